@@ -61,7 +61,7 @@ impl CheckIn {
             let first = steps.remove(0);
             (free_until, penalty) = (Some(first.0), first.1);
         }
-        Policy { free_until, penalty, guest_until: self.day_ends, steps }
+        Policy { free_until, penalty, guest_until: self.day_ends, steps, fee_min: None, discounts: None }
     }
 
     /// The payment schedule of a stay that is booked at `now`. If the time of its charge has passed, the total is due now.

@@ -6,6 +6,8 @@ mod api;
 mod bill;
 mod cancellation;
 mod change_by_night;
+mod change_limits;
+mod change_sequences;
 mod change_stay;
 mod collection;
 mod common;

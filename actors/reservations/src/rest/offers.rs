@@ -1,6 +1,6 @@
 //! Offers: the prices of a stay.
 
-use contracts::reservations::{GetHotel, GetOffers, Quote, Refusal, default_guests};
+use contracts::reservations::{GetHotel, GetOffers, GetReservation, Quote, Refusal, default_guests};
 use domain::{HotelId, ReservationId};
 use edge::{ApiError, Caller, Json, Page};
 use group::{Call, Client, Failure};
@@ -35,18 +35,19 @@ impl Api {
         /// The check-out date
         check_out: Parameter<edge::Date>,
         /// The number of guests in all rooms together, at least one for each room. If omitted, two, or one for each room if
-        /// there are more rooms.
+        /// there are more rooms; with `reservation_id`, the booked adults and the children.
         #[oai(validator(minimum(value = "1"), maximum(value = "1000")))]
         guests: Parameter<Option<u32>>,
         /// The age of each child among the guests, separated by commas: `4,9`. Prices and tourist taxes can depend on it. If omitted with
-        /// `reservation_id`, the ages stay as they are if the number of guests does.
+        /// `reservation_id`, the children stay, unless `guests` leaves no adult beside them.
         #[oai(validator(max_length = 200))]
         children: Parameter<Option<String>>,
-        /// The number of rooms
+        /// The number of rooms. If omitted, one; with `reservation_id`, as booked.
         #[oai(validator(minimum(value = "1"), maximum(value = "50")))]
         rooms: Parameter<Option<u32>>,
-        /// A reservation of yours at this hotel whose stay you want to change. Its own rooms count as available, and nights that it
-        /// keeps in the same room type and rate plan keep their price. Needs an access token.
+        /// A reservation of yours at this hotel whose stay you want to change. It keeps all that the request does not name. Its
+        /// own rooms count as available, and nights that it keeps in the same room type and rate plan keep their price.
+        /// Needs an access token.
         #[oai(validator(max_length = 64))]
         reservation_id: Parameter<Option<String>>,
         /// With `reservation_id`: the one room that changes. Dates, guests and children are then those of this room, and each offer is
@@ -66,10 +67,7 @@ impl Api {
     ) -> Result<Json<Page<OfferItem>>, ApiError> {
         let hotel = api_types::id_in_path::<HotelId>(&hotel_id)?;
         let stay = api_types::stay(check_in.0, check_out.0)?;
-        let rooms = rooms.0.unwrap_or(1);
         let children = api_types::party::children(children.0.as_deref())?;
-        let count = children.as_ref().map_or(0, Vec::len) as u32;
-        let guests = guests.0.unwrap_or_else(|| default_guests(rooms) + count);
         let id = reservation_id.0.as_deref();
         let change_of =
             id.map(|id| api_types::id_in_body::<ReservationId>(id, "/reservation_id")).transpose()?;
@@ -78,18 +76,20 @@ impl Api {
         if changed_room.is_some() && change_of.is_none() {
             return Err(ApiError::invalid("/stay_id", "only with `reservation_id`"));
         }
+        let unnamed = match change_of {
+            Some(reservation) => GetOffers::as_booked(
+                &self.0.call(&caller.call(), GetReservation { reservation }).await?,
+                changed_room,
+            ),
+            None => GetOffers::new(hotel, stay, default_guests(rooms.0.unwrap_or(1)), 1),
+        };
         let request = GetOffers {
             hotel,
             stay,
-            guests,
-            rooms,
-            children,
-            change_of,
             promo_code: promo_code.0,
             extras,
-            chosen_rooms: Vec::new(),
-            changed_room,
             overrides_restrictions: override_restrictions.0.unwrap_or(false),
+            ..unnamed.with_party(guests.0, rooms.0, children)
         };
         list(&self.0.client, &self.0.offers, &caller.call(), request).await.map(Json)
     }

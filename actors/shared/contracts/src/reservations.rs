@@ -107,10 +107,12 @@ pub use invoiced::Invoiced;
 pub use link::{BookingLink, GetGuestContact, GuestContact, RevokeLinks, SendLink, booking_path};
 pub use list::{DayList, GetDayList, ListBy, ListReservations, Position, ReservationPage, merge_pages};
 pub use number::{BookingNumber, FindBooking, MailLink, NotABookingNumber};
-pub use offer::{GetOffers, LocalTime, OFFER_SECS, Offer, Offers, Quote, Restriction, RoomPrices};
+pub use offer::{
+    GetOffers, LocalTime, OFFER_SECS, Offer, Offers, Quote, Restriction, RoomPrices, kept_children,
+};
 pub use owner::Owner;
 pub use payment::{GetPayable, OpenPayment, PaymentAccepted, PaymentFailed, PaymentSucceeded, RefundChanged};
-pub use policy::{FeeStep, Policy};
+pub use policy::{BookedDiscounts, FeeStep, Policy, Share};
 pub use privacy::{
     EraseGuest, ErasureCause, ErasureObstacle, FindGuestReservations, GuestReservation, ListPastRetention,
     RequestVacuum,

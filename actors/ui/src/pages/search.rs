@@ -2,7 +2,7 @@
 
 use std::collections::BTreeMap;
 
-use contracts::reservations::{CHILD_AGE_MAX, Quote, check_children, check_party};
+use contracts::reservations::{CHILD_AGE_MAX, GetOffers, Quote, check_children, check_party};
 use domain::{Date, StayDates};
 use protocol::Timestamp;
 use serde::Serialize;
@@ -111,14 +111,24 @@ impl SearchForm {
     /// Parses the form for another stay of a booking. Without dates, it has those of the booking.
     pub fn of_stay(fields: &Fields, quote: &Quote, children: &[u8], now: Timestamp, locale: Locale) -> Self {
         let mut fields = fields.clone();
-        if fields.get("check_in").is_empty() && fields.get("check_out").is_empty() {
-            for (name, value) in [
-                ("check_in", quote.stay.check_in().to_string()),
-                ("check_out", quote.stay.check_out().to_string()),
-                ("guests", quote.guests.to_string()),
-                ("rooms", quote.rooms.to_string()),
-                ("children", joined(children)),
-            ] {
+        // A change keeps all that the address does not name. The form names the whole party, with `adults`.
+        let is_named = |name: &str| fields.0.iter().any(|(key, _)| key == name);
+        let named_children =
+            ["adults", "age", "children"].into_iter().any(is_named).then(|| party(&fields).1);
+        let booked = GetOffers {
+            children: Some(children.to_vec()),
+            ..GetOffers::new(quote.hotel, quote.stay, quote.guests, quote.rooms)
+        };
+        let kept = booked.with_party(fields.get("guests").parse().ok(), None, named_children.clone());
+        let ages = if named_children.is_some() { Vec::new() } else { kept.children.unwrap_or_default() };
+        for (name, value) in [
+            ("check_in", quote.stay.check_in().to_string()),
+            ("check_out", quote.stay.check_out().to_string()),
+            ("guests", kept.guests.to_string()),
+            ("rooms", kept.rooms.to_string()),
+            ("children", joined(&ages)),
+        ] {
+            if fields.get(name).is_empty() {
                 fields.0.insert(0, (name.to_owned(), value));
             }
         }

@@ -4,7 +4,7 @@ use rmcp::schemars::{self, JsonSchema};
 use serde::{Deserialize, Serialize};
 use serde_json::{Value, json};
 
-use super::hotel::OfferPage;
+use super::hotel::{OfferItem, OfferPage};
 use super::{Call, Effect, reservation};
 use crate::endpoint::Visit;
 use crate::money::Money;
@@ -111,13 +111,13 @@ impl Call for ChangeDates {
         let query = [
             ("check_in", self.check_in),
             ("check_out", self.check_out),
-            ("guests", booked.guests.to_string()),
-            ("rooms", booked.rooms.to_string()),
             ("reservation_id", booked.id.clone()),
         ];
         let found: OfferPage = visit.api.get(&["v1", "hotels", &booked.hotel_id, "offers"], &query).await?;
-        let Some(offer) = found.items.into_iter().find(|offer| offer.rate_plan_id == booked.rate_plan_id)
-        else {
+        // Different rooms have one offer, with the rate plans that they are booked at.
+        let is_as_booked =
+            |offer: &OfferItem| offer.parts.is_some() || offer.rate_plan_id == booked.rate_plan_id;
+        let Some(offer) = found.items.into_iter().find(is_as_booked) else {
             return Err(Failed::new(
                 "Nothing has changed: these rooms are not available for these dates.",
                 "Try other dates.",

@@ -173,6 +173,8 @@ pub(super) struct OfferItem {
     cancellation: Cancellation,
     payment: PaymentTerms,
     time_zone: String,
+    /// Only for different rooms.
+    pub parts: Option<serde::de::IgnoredAny>,
     /// The sealed offer.
     pub offer: String,
 }

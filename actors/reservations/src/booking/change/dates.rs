@@ -1,7 +1,7 @@
 //! The dates to which a stay can change: the restrictions that its guest already has behind them do not count.
 
 use contracts::reservations::{Refusal, Reservation, Status};
-use domain::{Date, Obstacle, RatePlanId, StayDates};
+use domain::{Date, Obstacle, RatePlan, StayDates};
 
 use crate::inventory::booking_window::BookingWindow;
 use crate::inventory::calendar::Calendar;
@@ -33,12 +33,16 @@ pub(crate) fn check(
 pub(crate) fn is_waived(
     obstacle: Obstacle,
     reservation: &Reservation,
-    plan: RatePlanId,
+    plan: &RatePlan,
     (stay, rooms): (StayDates, u32),
     by_guest: bool,
+    today: Date,
 ) -> bool {
     let old = reservation.dates();
+    let is_too_far =
+        plan.rules.advance_days_max.is_some_and(|most| stay.check_in() > today.plus_days(most.into()));
     let is_as_booked = match obstacle {
+        Obstacle::Window if is_too_far && stay.check_in() != old.check_in() => false,
         // Or one early night would open the rate for any number of rooms and nights.
         Obstacle::Window if by_guest => contains(old, stay) && rooms <= reservation.rooms(),
         Obstacle::Window | Obstacle::Arrival => stay.check_in() == old.check_in(),
@@ -46,7 +50,7 @@ pub(crate) fn is_waived(
         Obstacle::TooShort => stay.check_in() == old.check_in() && stay.length() >= old.length(),
         Obstacle::TooLong => stay.check_in() == old.check_in() && stay.length() <= old.length(),
     };
-    plan == reservation.rate_plan() && (is_as_booked || reservation.status() == Status::CheckedIn)
+    plan.id == reservation.rate_plan() && (is_as_booked || reservation.status() == Status::CheckedIn)
 }
 
 /// Shows a calendar as it is for the guest of a reservation: its own rooms are free, and restrictions that its stay already has
@@ -57,6 +61,7 @@ pub(crate) fn open_for(
     reservation: &Reservation,
     stay: StayDates,
     today: Date,
+    by_guest: bool,
 ) {
     let (old, in_house) = (reservation.dates(), reservation.status() == Status::CheckedIn);
     for night in stay.nights() {
@@ -71,12 +76,16 @@ pub(crate) fn open_for(
             chunk.set_stop_sell(index, false);
         }
     }
-    let (chunk, index) = calendar.at_mut(stay.check_in());
-    if in_house || stay.check_in() == old.check_in() {
-        chunk.set_closed_to_arrival(index, false);
+    // Each room type has its own restrictions, and the stay has met only those of the booked one.
+    if by_guest && calendar.room_type() != reservation.room_type() {
+        return;
     }
-    if in_house || stay.length() >= old.length() {
-        chunk.set_min_stay(index, 0);
+    if in_house || stay.check_in() == old.check_in() {
+        let (chunk, index) = calendar.at_mut(stay.check_in());
+        chunk.set_closed_to_arrival(index, false);
+        if in_house || stay.length() >= old.length() {
+            chunk.set_min_stay(index, 0);
+        }
     }
     if in_house || stay.check_out() == old.check_out() {
         let (chunk, index) = calendar.at_mut(stay.check_out());

@@ -2,6 +2,7 @@
 
 pub(crate) mod cancel_room;
 pub(crate) mod dates;
+mod fees;
 pub(crate) mod kept_nights;
 pub(crate) mod pending;
 pub(crate) mod terms;
@@ -175,7 +176,7 @@ fn check_sold(
         BookingWindow::new(&time_zone, facts.times, now, horizon_days, is_staff),
     )?;
     let mut calendar = Calendar::of_turn(turn, quote.room_type, stay.check_in(), stay.check_out());
-    dates::open_for(&mut calendar, own, reservation, stay, today);
+    dates::open_for(&mut calendar, own, reservation, stay, today, !is_staff);
     calendar.check_restrictions(stay)
 }
 

@@ -3,17 +3,17 @@
 //! Guests and partners can change anything while cancellation is free, and get the whole difference back. After that, or if the
 //! rate plan has no free cancellation, the stay can get longer or shorter, and the nights and rooms that they give up incur its cancellation
 //! fee, whatever else they add. Its dates cannot move then, and the new stay is not free to cancel either: otherwise a change would be a way around the
-//! fee.
+//! fee. [`fees`] has its amount.
 
 use contracts::reservations::{
-    CancelledBy, ChangeStatus, InvalidField, PaymentSchedule, Policy, PreviewChange, Quote, Refusal,
-    Reservation, Status, StayChange, TimelineEvent,
+    BookedDiscounts, CancelledBy, ChangeStatus, InvalidField, PaymentSchedule, Policy, PreviewChange, Quote,
+    Refusal, Reservation, Status, StayChange, TimelineEvent,
 };
 use domain::{Hotel, Penalty};
 use protocol::Timestamp;
 
 use super::dates::contains;
-use super::kept_nights;
+use super::{fees, kept_nights};
 use crate::booking::cancel::{Caller, cancelled_by, checked_fee};
 use crate::booking::hold::check_quote;
 use crate::folio::Posting;
@@ -49,10 +49,14 @@ pub(crate) fn terms(
     for part in quote.parts_mut().iter_mut().filter(|part| !part.is_kept) {
         let Some(group) = reservation.group(part.group) else { continue };
         let booked = reservation.only(group);
+        if !by_hotel {
+            limit_discounts(part, &booked, now)?;
+        }
         keep_terms(part, &booked, by_hotel, now);
         if keep_price {
             kept_nights::keep_price(part, &booked, hotel);
         }
+        keep_fee(part, &booked, by_hotel, now);
     }
     let quote = quote.added_up().map_err(Refusal::Invalid)?;
     let cheaper = old.fee_base() - quote.fee_base();
@@ -151,40 +155,40 @@ fn guests_fee(
     if now > until {
         return Err(Refusal::TooLateToChange { until });
     }
-    let mut fee = 0;
-    for (old, new) in old.parts().iter().zip(new.parts()) {
+    let (mut fee, mut least) = (0, 0);
+    for (old, new) in old.parts().iter().zip(new.parts()).filter(|(_, new)| !new.is_kept) {
         if !old.policy.is_free_at(now) && !contains(old.stay, new.stay) && !contains(new.stay, old.stay) {
             return Err(Refusal::DatesAreFixed);
         }
-        let of_given_up = old.fee_for(given_up(old, new), now);
-        // The shorter stay still has its first nights, and cancelling it would charge them again.
-        let is_in_nights = old.policy.penalties_at(now).all(|penalty| matches!(penalty, Penalty::Nights(_)));
-        fee += if is_in_nights { (old.penalty_at(now) - new.penalty_at(now)).max(0) } else { of_given_up };
+        let (of_policy, lost) = (fees::of_policy(old, new, now), fees::discount_lost(old, new));
+        (fee, least) = (fee + of_policy.max(lost), least + lost);
     }
     let agreed = reservation.changes.agreed_total.unwrap_or(old.total);
     if pays_later && new.total > agreed.saturating_mul(UNPAID_GROWTH_MAX) {
         return Err(Refusal::UnpaidGrowsTooMuch);
     }
-    Ok(fee.min(reservation.fee_max()))
+    // A lost discount is a part of the price, so it is owed even if nothing is paid.
+    Ok(fee.min(reservation.fee_max()).max(least))
 }
 
-/// The price of the nights and rooms that `new` lacks, with their taxes but without tourist taxes.
-fn given_up(old: &Quote, new: &Quote) -> i64 {
-    let price_in = |quote: &Quote, night| {
-        quote.priced_nights().find(|(own, _)| *own == night).map_or(0, |(_, price)| price)
-    };
-    let surplus = |one: &Quote, other: &Quote| -> i64 {
-        one.priced_nights().map(|(night, price)| (price - price_in(other, night)).max(0)).sum()
-    };
-    if surplus(new, old) == 0 {
-        return (old.fee_base() - new.fee_base()).max(0);
+/// A guest can also change to an offer for a new booking, whose prices ignore the [`BookedDiscounts`]. Refuses one that may have
+/// higher discounts than these.
+fn limit_discounts(quote: &mut Quote, booked: &Reservation, now: Timestamp) -> Result<(), Refusal> {
+    let old = &booked.groups[0];
+    if booked.status() == Status::Held || old.policy.is_free_at(now) || quote.policy.discounts.is_some() {
+        return Ok(());
     }
-    let nights = old.nightly.iter().sum::<i64>().max(1);
-    domain::pricing::round(
-        i128::from(surplus(old, new)) * i128::from(old.fee_base()),
-        nights.into(),
-        old.currency,
-    )
+    let (stay, code) = match &old.policy.discounts {
+        Some(discounts) => (discounts.stay, &discounts.promo_code),
+        None => (booked.dates(), &old.promo_code),
+    };
+    let has_new_code = quote.promo_code.is_some() && quote.promo_code != *code;
+    if quote.savings > 0 && (has_new_code || quote.stay.length() > stay.length()) {
+        return Err(Refusal::Invalid(InvalidField::OfferForNewBooking));
+    }
+    quote.policy.discounts =
+        Some(BookedDiscounts { stay, promo_code: quote.promo_code.clone(), kept: None, unearned: None });
+    Ok(())
 }
 
 pub(crate) fn preview(total_before: i64, quote: Quote) -> StayChange {
@@ -220,8 +224,7 @@ pub(crate) fn keep_terms(quote: &mut Quote, booked: &Reservation, by_hotel: bool
         return;
     }
     let (old, is_same_plan) = (&booked.groups[0], quote.rate_plan == booked.rate_plan());
-    // Once a fee is due, only the hotel can lift it, by choosing another rate plan.
-    if !old.policy.is_free_at(now) && (is_same_plan || !by_hotel) {
+    if keeps_fee(quote, booked, by_hotel, now) {
         quote.policy = stricter(&old.policy, &quote.policy);
     }
     // The hotel cannot make a guest pay earlier than agreed, nor can a guest pay later once a fee applies.
@@ -239,6 +242,18 @@ pub(crate) fn keep_terms(quote: &mut Quote, booked: &Reservation, by_hotel: bool
     }
 }
 
+/// Gives such a quote, once it has its final prices, the part of a fee in nights that the change does not charge.
+pub(crate) fn keep_fee(quote: &mut Quote, booked: &Reservation, by_hotel: bool, now: Timestamp) {
+    if booked.status() != Status::Held && keeps_fee(quote, booked, by_hotel, now) {
+        fees::carry_over(&booked.quote_of(&booked.groups[0]), quote, now);
+    }
+}
+
+/// Once a fee is due, only the hotel can lift it, by choosing another rate plan.
+fn keeps_fee(quote: &Quote, booked: &Reservation, by_hotel: bool, now: Timestamp) -> bool {
+    !booked.groups[0].policy.is_free_at(now) && (quote.rate_plan == booked.rate_plan() || !by_hotel)
+}
+
 /// A policy that is never free, and has the fees of both.
 fn stricter(old: &Policy, new: &Policy) -> Policy {
     let mut steps = [old.steps.as_slice(), &new.steps].concat();
@@ -252,5 +267,5 @@ fn stricter(old: &Policy, new: &Policy) -> Policy {
     };
     steps.sort();
     steps.dedup();
-    Policy { free_until: None, penalty, steps, guest_until: new.guest_until }
+    Policy { free_until: None, penalty, steps, ..new.clone() }
 }

@@ -4,8 +4,8 @@ use contracts::reservations::{
     GetOffers, InvalidField, Offer, PARTS_MAX, PartyError, Quote, Refusal, Reservation, RoomChoice,
     RoomGroup, check_children, check_party,
 };
-use domain::combination;
 use domain::party::{CHILD_AGE_MAX, RoomParty};
+use domain::{StayDates, combination};
 
 use super::sale::{Own, Sale, Shop};
 use crate::booking::change::kept_nights;
@@ -108,7 +108,7 @@ fn for_one_room(
     Ok(offers)
 }
 
-/// The same rooms and guests. With other dates than the reservation's, all rooms get these.
+/// The same rooms and guests. Their dates [`follow`] those of the reservation.
 fn for_all_rooms(
     shop: &Shop<'_>,
     request: &GetOffers,
@@ -125,7 +125,8 @@ fn for_all_rooms(
         .is_some_and(|code| !code.trim().eq_ignore_ascii_case(found.promo_code().unwrap_or_default()));
     let offer = |group| {
         let kept = kept_nights::kept(found, group);
-        if request.stay == booked.stay && !has_new_code {
+        let stay = follow(kept.stay, booked.stay, request.stay)?;
+        if stay == kept.stay && !has_new_code {
             let room_type = shop.hotel.room_types.iter().find(|room_type| room_type.id == kept.room_type);
             return Ok(room_type.map(|room_type| Offer {
                 sleeps: room_type.sleeps,
@@ -133,11 +134,21 @@ fn for_all_rooms(
                 quote: kept,
             }));
         }
-        let stay = if request.stay == booked.stay { kept.stay } else { request.stay };
         offer_of(shop, &RoomChoice { stay, ..RoomChoice::from(&kept) }, Some(&Own::new(shop, found, group)))
     };
     let offers = found.groups.iter().map(offer).collect::<Result<Option<Vec<_>>, _>>()?;
     offers.map_or(Ok(None), |offers| together(offers, Quote::of_parts))
+}
+
+/// The dates of a room when those of its reservation change from `old` to `new`. A room that arrives later or leaves earlier than the
+/// others keeps that date, or moves with the whole stay.
+fn follow(room: StayDates, old: StayDates, new: StayDates) -> Result<StayDates, Refusal> {
+    let days = if new.check_out() == old.check_out() { 0 } else { new.check_in().0 - old.check_in().0 };
+    let moved = |own: domain::Date, old, new| if own == old { new } else { own.plus_days(days) };
+    let check_in = moved(room.check_in(), old.check_in(), new.check_in()).max(new.check_in());
+    let check_out = moved(room.check_out(), old.check_out(), new.check_out()).min(new.check_out());
+    // No night of this room would be left.
+    StayDates::new(check_in, check_out).map_err(|_| Refusal::Invalid(InvalidField::ChooseRoom))
 }
 
 fn offer_of(shop: &Shop<'_>, choice: &RoomChoice, own: Option<&Own<'_>>) -> Result<Option<Offer>, Refusal> {
@@ -169,10 +180,12 @@ fn together(
     let quote = combine(offers.into_iter().map(|offer| offer.quote).collect()).map_err(Refusal::Invalid)?;
     check_children(quote.guests, &quote.children).map_err(|error| Refusal::Invalid(error.into()))?;
     let has_rooms = |(part, left): (&Quote, &u32)| {
-        part.stay
-            .nights()
-            .skip(part.nights_over.into())
-            .all(|night| rooms_needed(&quote, part.room_type, night) <= *left)
+        part.is_kept
+            || part
+                .stay
+                .nights()
+                .skip(part.nights_over.into())
+                .all(|night| rooms_needed(&quote, part.room_type, night) <= *left)
     };
     let is_available = quote.parts().iter().zip(&left).all(has_rooms);
     Ok(is_available.then(|| Offer {

@@ -1,11 +1,12 @@
 //! Offers for a stay: the price of each room type and rate plan that fits and is available, and of different rooms together.
 
 mod different_rooms;
+mod discounts;
 mod nightly;
 mod sale;
 
 use contracts::reservations::{
-    GetOffers, Offer, Offers, Quote, Refusal, Reservation, check_children, check_party,
+    GetOffers, Offer, Offers, Quote, Refusal, Reservation, check_children, check_party, kept_children,
 };
 use contracts::{HotelTask, staff_may};
 use group::View;
@@ -94,8 +95,8 @@ fn for_change(shop: &Shop<'_>, request: &GetOffers, found: &Reservation) -> Resu
 
 /// The ages of the children, ascending: a party is the same in any order.
 fn children(request: &GetOffers, booked: Option<&Quote>) -> Vec<u8> {
-    let booked = booked.filter(|booked| booked.guests == request.guests).map(|booked| &booked.children);
-    let mut children = request.children.as_ref().or(booked).cloned().unwrap_or_default();
+    let booked = booked.map(|booked| kept_children(booked.children.clone(), booked.guests, request.guests));
+    let mut children = request.children.clone().or(booked).unwrap_or_default();
     children.sort_unstable();
     children
 }

@@ -6,7 +6,9 @@
 use contracts::reservations::{Night, RoomPrices, Stay};
 use domain::party::RoomParty;
 use domain::pricing::round;
-use domain::{Currency, Date, Promotion, RatePlan, RatePlanId, Rates, RoomUse, StayDates};
+use domain::{Currency, Date, RatePlan, RatePlanId, Rates, RoomUse, StayDates};
+
+use super::discounts::{Discount, Discounts};
 
 /// The stay to price.
 pub(super) struct Wanted<'a> {
@@ -14,23 +16,24 @@ pub(super) struct Wanted<'a> {
     /// The guests of each room.
     pub parties: Vec<RoomParty>,
     /// For rooms and nights without an agreed price.
-    pub promotion: Option<&'a Promotion>,
+    pub discounts: Discounts<'a>,
+    /// The hotel's date. These rooms and nights get no promotion that has expired by then.
+    pub today: Date,
     /// The booked rooms that the first of `parties` continue.
     pub continued: Vec<&'a Stay>,
     /// The discounts of agreed prices before the change and after it.
     pub agreed: [Discounts<'a>; 2],
 }
 
-/// The length of a stay, and the promotion that applies to it.
-pub(super) type Discounts<'a> = (u32, Option<&'a Promotion>);
-
 /// The prices for a [`Quote`](contracts::reservations::Quote).
 pub(super) struct Priced {
     pub nightly: Vec<i64>,
     pub room_prices: Vec<RoomPrices>,
     pub savings: i64,
-    /// Whether some night has an agreed price.
-    pub has_agreed: bool,
+    /// The part of the discounts in `nightly` whose conditions the stay does not meet.
+    pub unearned: i64,
+    /// Whether some night has an agreed price or a promotion.
+    pub can_have_code: bool,
 }
 
 impl Wanted<'_> {
@@ -44,35 +47,45 @@ impl Wanted<'_> {
         let mut given_up: i64 =
             booked.filter(|night: &&Night| !dates.contains(&night.date)).map(|night| night.price).sum();
         let (mut rooms, mut savings) = (vec![Vec::new(); self.parties.len()], 0i64);
-        let mut has_agreed = false;
+        let (mut can_have_code, mut unearned) = (false, 0i64);
         for night in self.stay.nights() {
             let agreed = |stay: &Stay| stay.agreed_price(night, (rates.room_type.id, plan.id));
             let is_free = self.continued.iter().all(|stay| agreed(stay).is_none_or(|price| price == 0));
             for (index, (party, prices)) in self.parties.iter().zip(&mut rooms).enumerate() {
-                let wanted = RoomUse { party, nights: self.stay.length(), promotion: self.promotion };
-                let current = rates.price(plan, night, wanted)?;
-                prices.push(match self.continued.get(index).and_then(|stay| Some((stay, agreed(stay)?))) {
-                    Some((stay, agreed)) => {
-                        let price = |party, (nights, promotion)| {
-                            rates.price(plan, night, RoomUse { party, nights, promotion })
-                        };
-                        let booked_party = stay.party();
-                        let after = price(party, self.agreed[1])?;
-                        let before = price(&booked_party, self.agreed[0]).unwrap_or(after);
-                        has_agreed = true;
-                        // Nights that staff has added for free take over the price of those that are given up, or a guest could
-                        // keep only the free ones.
-                        let taken_over = if is_free { given_up.min(before) } else { 0 };
-                        given_up -= taken_over;
-                        in_proportion(agreed + taken_over, before, after, rates.currency)
-                    }
-                    None => current,
-                });
+                let price = |party, (nights, promotion): Discount<'_>| {
+                    rates.price(plan, night, RoomUse { party, nights, promotion })
+                };
+                let discount = self.bookable(self.discounts.on(night));
+                let current = price(party, discount)?;
+                let (charged, earned) =
+                    match self.continued.get(index).and_then(|stay| Some((stay, agreed(stay)?))) {
+                        Some((stay, agreed)) => {
+                            let [old, new] = self.agreed;
+                            let (after, earned) =
+                                (price(party, new.on(night))?, price(party, new.earned_on(night))?);
+                            let (nights, promotion) = old.on(night);
+                            let booked = RoomUse { party: &stay.party(), nights, promotion };
+                            let before = rates.price(plan, night, booked).unwrap_or(after);
+                            can_have_code = true;
+                            // Nights that staff has added for free take over the price of those that are given up, or a guest could
+                            // keep only the free ones.
+                            let taken_over = if is_free { given_up.min(before) } else { 0 };
+                            given_up -= taken_over;
+                            let changed = |to| in_proportion(agreed + taken_over, before, to, rates.currency);
+                            (changed(after), changed(earned))
+                        }
+                        None => {
+                            let earned = self.bookable(self.discounts.earned_on(night));
+                            (current, if earned == discount { current } else { price(party, earned)? })
+                        }
+                    };
+                prices.push(charged);
+                unearned = unearned.saturating_add((earned - charged).max(0));
+                can_have_code |= discount.1.is_some();
                 if self.continued.is_empty()
-                    && (self.promotion.is_some() || !plan.rules.stay_discounts.is_empty())
+                    && (discount.1.is_some() || !plan.rules.stay_discounts.is_empty())
                 {
-                    let full = rates.price(plan, night, RoomUse { party, nights: 0, promotion: None })?;
-                    savings = savings.saturating_add(full - current);
+                    savings = savings.saturating_add(price(party, (0, None))? - current);
                 }
             }
         }
@@ -84,7 +97,11 @@ impl Wanted<'_> {
         let runs = rooms.chunk_by(|one, next| one == next).filter(|_| !are_equal_parts);
         let room_prices =
             runs.map(|run| RoomPrices { rooms: run.len() as u32, nightly: run[0].clone() }).collect();
-        Some(Priced { nightly, room_prices, savings, has_agreed })
+        Some(Priced { nightly, room_prices, savings, unearned, can_have_code })
+    }
+
+    fn bookable<'a>(&self, (nights, promotion): Discount<'a>) -> Discount<'a> {
+        (nights, promotion.filter(|one| one.book_until.is_none_or(|last| self.today <= last)))
     }
 }
 

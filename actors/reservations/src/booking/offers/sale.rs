@@ -3,8 +3,8 @@
 use std::borrow::Cow;
 
 use contracts::reservations::{
-    CancelledBy, InvalidField, Night, OFFER_SECS, Offer, PaymentSchedule, Quote, ROOMS_MAX, Refusal,
-    Reservation, RoomGroup, continued_stays,
+    BookedDiscounts, CancelledBy, InvalidField, Night, OFFER_SECS, Offer, PaymentSchedule, Policy, Quote,
+    ROOMS_MAX, Refusal, Reservation, RoomGroup, Share, Status, continued_stays,
 };
 use domain::party::distribute;
 use domain::tourist_tax::{Occupancy, TaxDue, due};
@@ -13,7 +13,8 @@ use group::View;
 use jiff::tz::TimeZone;
 use protocol::{Principal, Timestamp};
 
-use super::nightly::{Discounts, Wanted};
+use super::discounts::{self, Discounts};
+use super::nightly::Wanted;
 use crate::booking::cancel::{Caller, cancelled_by};
 use crate::booking::change::{dates, kept_nights, terms};
 use crate::inventory::booking_window::BookingWindow;
@@ -74,8 +75,9 @@ pub(super) struct Sale<'a> {
     check_in: zone::CheckIn,
     nights_over: u8,
     /// See [`Wanted`].
-    promotion: Option<&'a Promotion>,
+    discounts: Discounts<'a>,
     agreed: [Discounts<'a>; 2],
+    booked_discounts: Option<BookedDiscounts>,
     promo_code: Option<String>,
 }
 
@@ -86,31 +88,39 @@ impl<'a> Sale<'a> {
             None => window.check(stay)?,
             Some(own) => dates::check(&own.found, stay, window)?,
         }
-        let booked = own.and_then(|own| {
-            Promotion::find(
-                &hotel.promotions,
-                own.found.promo_code()?,
-                zone::today(time_zone, own.found.created_at),
-            )
-        });
+        let find = |code: &str| {
+            Promotion::find(&hotel.promotions, code, zone::today(time_zone, own?.found.created_at))
+        };
+        let booked = own.and_then(|own| find(own.found.promo_code()?));
         let (promotion, promo_code) = promotion(hotel, shop.promo_code, stay, own, booked, window.today)?;
-        let before = own
-            .map(|own| own.found.dates())
-            .map_or((0, None), |dates| (dates.length(), booked.filter(|one| one.applies_to(dates))));
-        // Once a cancellation fee applies, it takes the place of a lost discount, and would take back one that is earned.
         let has_fee = own.is_some_and(|own| own.found.was_confirmed() && !own.found.policy().is_free_at(now));
+        let booked_discounts =
+            own.and_then(|own| discounts::after_change(&own.found, stay, has_fee, own.by_guest));
+        let after = Discounts::new(stay, promotion, booked_discounts.as_ref(), find);
+        let before = own.map_or(after, |own| {
+            let record = discounts::before_change(&own.found, has_fee);
+            Discounts::new(own.found.dates(), booked, record.as_ref(), find)
+        });
+        // Guests who have arrived keep their discounts, as in an early departure.
+        let is_fixed = has_fee && own.is_some_and(|own| own.found.status() == Status::CheckedIn);
+        // Guests who overstay have had their rooms, whatever was sold. By the server's time, because a hotel can come back to it.
+        let is_sold =
+            |night: &Date| own.is_none() || *night >= hotel.times.business_date(time_zone, shop.view.now());
         let nights_over = own.map_or(0, |own| kept_nights::count_over(&own.found, stay, today));
         let stock = |room_type: &'a RoomType| {
             // The departure day is not a night of the stay, but can be closed to departure.
             let mut calendar = Calendar::of_view(shop.view, room_type.id, stay.check_in(), stay.check_out());
             if let Some(own) = own {
-                dates::open_for(&mut calendar, &own.taken, &own.found, stay, today);
+                dates::open_for(&mut calendar, &own.taken, &own.found, stay, today, own.by_guest);
             }
             if !shop.is_overridden {
                 calendar.check_restrictions(stay).ok()?;
             }
-            let free =
-                stay.nights().skip(nights_over.into()).map(|night| calendar.free(night, room_type.rooms));
+            let free = stay
+                .nights()
+                .skip(nights_over.into())
+                .filter(is_sold)
+                .map(|night| calendar.free(night, room_type.rooms));
             Some(Stock { room_type, rooms_left: free.min().unwrap_or(ROOMS_MAX), calendar })
         };
         Ok(Self {
@@ -120,8 +130,9 @@ impl<'a> Sale<'a> {
             own,
             check_in: zone::CheckIn::new(time_zone, stay.check_in(), hotel.times.check_in),
             nights_over,
-            promotion: promotion.filter(|one| one.book_until.is_none_or(|last| window.today <= last)),
-            agreed: [before, if has_fee { before } else { (stay.length(), promotion) }],
+            discounts: after,
+            agreed: [before, if is_fixed { before } else { after }],
+            booked_discounts,
             promo_code,
         })
     }
@@ -142,7 +153,8 @@ impl<'a> Sale<'a> {
         let wanted = Wanted {
             stay: self.stay,
             parties: distribute(guests, children, rooms),
-            promotion: self.promotion,
+            discounts: self.discounts,
+            today: self.shop.window.today,
             continued: own
                 .map(|own| continued_stays(&own.found.stays, first_open, rooms))
                 .unwrap_or_default(),
@@ -151,7 +163,14 @@ impl<'a> Sale<'a> {
         let is_waived = |obstacle, plan: &RatePlan| {
             self.shop.is_overridden
                 || self.own.is_some_and(|own| {
-                    dates::is_waived(obstacle, &own.found, plan.id, (self.stay, rooms), own.by_guest)
+                    dates::is_waived(
+                        obstacle,
+                        &own.found,
+                        plan,
+                        (self.stay, rooms),
+                        own.by_guest,
+                        self.shop.window.today,
+                    )
                 })
         };
         let is_sold = |plan: &&RatePlan| {
@@ -180,7 +199,10 @@ impl<'a> Sale<'a> {
     ) -> Option<Quote> {
         let Shop { hotel, now, .. } = *self.shop;
         let priced = wanted.price(&stock.calendar.rates(stock.room_type, hotel.currency), plan)?;
-        let has_code = !plan.rules.excludes_promotions && (priced.has_agreed || wanted.promotion.is_some());
+        let has_code = !plan.rules.excludes_promotions && priced.can_have_code;
+        let whole = priced.nightly.iter().copied().fold(0, i64::saturating_add);
+        let unearned = (priced.unearned > 0).then_some(Share { part: priced.unearned, whole });
+        let discounts = self.booked_discounts.clone().map(|booked| BookedDiscounts { unearned, ..booked });
         let nights = self.stay.nights().zip(priced.nightly.iter().copied());
         let meals = plan.meal_amount.saturating_mul(people.guests.into());
         let price = pricing::price_stay(nights, 1, meals, &hotel.taxes, hotel.currency);
@@ -200,7 +222,7 @@ impl<'a> Sale<'a> {
             nightly: priced.nightly,
             total: online.iter().fold(price.total, |total, tax| total.saturating_add(tax.amount)),
             taxes: price.taxes.into_iter().chain(online).collect(),
-            policy: self.check_in.policy(&plan.cancellation),
+            policy: Policy { discounts, ..self.check_in.policy(&plan.cancellation) },
             expires_at: now.plus_secs(OFFER_SECS),
             meal_plan: plan.meal_plan,
             meal_amount: plan.meal_amount,
@@ -238,6 +260,7 @@ impl<'a> Sale<'a> {
                 return None;
             }
             kept_nights::keep(&mut quote, found, self.nights_over, self.shop.hotel);
+            terms::keep_fee(&mut quote, found, !by_guest, self.shop.now);
         }
         Some(quote)
     }

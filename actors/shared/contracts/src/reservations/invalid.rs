@@ -134,7 +134,7 @@ pub enum InvalidField {
         domain::StayDates::NIGHTS_MAX
     )]
     RoomsApart,
-    #[error("the reservation has different rooms: name the stay whose room or guests change")]
+    #[error("the reservation has different rooms: name the stay whose room, guests or dates change")]
     ChooseRoom,
     #[error("this is the only room: cancel the reservation")]
     OnlyRoom,
@@ -217,6 +217,10 @@ pub enum InvalidField {
     InvoiceOutOfOrder,
     #[error("the document's reservation is not here: import the reservations first")]
     InvoiceWithoutReservation,
+    #[error(
+        "a cancellation fee applies, so the booked nights cannot earn its discount: list the offers for this reservation"
+    )]
+    OfferForNewBooking,
 }
 
 impl InvalidField {
@@ -225,7 +229,7 @@ impl InvalidField {
         match self {
             Self::NoOwner => "owner",
             Self::Party(error) => error.field(),
-            Self::OfferPrices | Self::OfferOfOtherHotel => "offer",
+            Self::OfferPrices | Self::OfferOfOtherHotel | Self::OfferForNewBooking => "offer",
             Self::EmailByLink | Self::TooManyEmails { .. } => "guest/email",
             Self::FeeNotByHotel
             | Self::FeeOfHold

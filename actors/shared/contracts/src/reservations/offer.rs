@@ -7,7 +7,7 @@ use domain::{
 use protocol::{Access, Request, Route, Timestamp};
 use serde::{Deserialize, Serialize};
 
-use super::{ExtraChoice, PaymentSchedule, Policy, RoomChoice};
+use super::{ExtraChoice, PaymentSchedule, Policy, Reservation, RoomChoice};
 
 /// How long a quote is valid, in seconds.
 pub const OFFER_SECS: i64 = 30 * 60;
@@ -169,7 +169,7 @@ pub struct GetOffers {
     /// All people, with the children.
     pub guests: u32,
     pub rooms: u32,
-    /// The age of each child. `None`: there are none, or for a change, the ages stay as they are if the number of guests does.
+    /// The age of each child. `None`: there are none, or for a change, the children stay, unless too few guests are left for that.
     pub children: Option<Vec<u8>>,
     /// The reservation whose stay is to change. Its own rooms count as free, and nights that it keeps in the same room type and
     /// rate plan keep their price, for the rooms that were booked. Nights that are over stay as they were.
@@ -181,7 +181,8 @@ pub struct GetOffers {
     /// For a new booking: asks for the one offer of exactly these rooms, in place of `stay`, `guests`, `rooms` and `children`.
     pub chosen_rooms: Vec<RoomChoice>,
     /// For a change: the number of the one stay that changes. `stay`, `guests` and `children` are then those of this room. Without
-    /// it, a reservation of different rooms has one offer: the same rooms and guests, with these dates and extras.
+    /// it, a reservation of different rooms has one offer: the same rooms and guests, with these dates and extras. A room
+    /// that arrives later or leaves earlier than the others keeps that date, or moves with the whole stay.
     pub changed_room: Option<u16>,
     /// For a new booking by staff: restrictions and closed nights do not apply. Rooms are still not oversold.
     pub overrides_restrictions: bool,
@@ -205,6 +206,40 @@ impl GetOffers {
         }
     }
 
+    /// For a change of a reservation, or of its room with this number, that changes nothing yet.
+    pub fn as_booked(reservation: &Reservation, changed_room: Option<u16>) -> Self {
+        let Quote { stay, guests, rooms, children, .. } = reservation.as_quote();
+        let (stay, guests, rooms, children) =
+            match reservation.stays.iter().find(|room| Some(room.number) == changed_room) {
+                Some(room) => {
+                    let own = StayDates::new(room.check_in(), room.check_out()).unwrap_or(stay);
+                    (own, room.guests(), 1, room.children.clone())
+                }
+                None => (stay, guests, rooms, children),
+            };
+        Self {
+            children: Some(children),
+            change_of: Some(reservation.id),
+            changed_room,
+            ..Self::new(reservation.hotel, stay, guests, rooms)
+        }
+    }
+
+    /// With the values that a caller has named. Other children alone leave the number of adults as it is.
+    #[must_use]
+    pub fn with_party(self, guests: Option<u32>, rooms: Option<u32>, children: Option<Vec<u8>>) -> Self {
+        let before = self.children.unwrap_or_default();
+        let adults = self.guests.saturating_sub(before.len() as u32);
+        let children =
+            children.unwrap_or_else(|| kept_children(before, self.guests, guests.unwrap_or(self.guests)));
+        Self {
+            guests: guests.unwrap_or(adults + children.len() as u32),
+            rooms: rooms.unwrap_or(self.rooms),
+            children: Some(children),
+            ..self
+        }
+    }
+
     /// For a new booking with the stay, the party, the code and the extras of a quote, and its rooms if they differ.
     pub fn like(quote: &Quote) -> Self {
         let choice = |(extra, quantity): (&domain::Extra, u32)| ExtraChoice {
@@ -219,6 +254,11 @@ impl GetOffers {
             ..Self::new(quote.hotel, quote.stay, quote.guests, quote.rooms)
         }
     }
+}
+
+/// The children of a party that changes from `before` to `after` guests without naming any: adults join or leave, while one is left.
+pub fn kept_children(children: Vec<u8>, before: u32, after: u32) -> Vec<u8> {
+    if before == after || after as usize > children.len() { children } else { Vec::new() }
 }
 
 /// A hotel's offers for a stay.

@@ -1,7 +1,7 @@
 //! The cancellation policy of a stay, and its fees.
 
-use domain::Penalty;
 use domain::pricing::{round, share};
+use domain::{Currency, Penalty, StayDates};
 use protocol::Timestamp;
 use serde::{Deserialize, Serialize};
 
@@ -19,6 +19,35 @@ pub struct Policy {
     pub guest_until: Timestamp,
     /// Further fees, each with the instant after which it applies. The highest fee that has begun is charged.
     pub steps: Vec<(Timestamp, Penalty)>,
+    /// The lowest fee, as a share of the price. It is a fee in nights that applied before a change gave the stay cheaper first nights.
+    pub fee_min: Option<Share>,
+    /// From the first change after a fee has begun.
+    pub discounts: Option<BookedDiscounts>,
+}
+
+/// The stay whose discounts apply to the nights that were booked when a cancellation fee began. No change earns them a higher one.
+#[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize)]
+pub struct BookedDiscounts {
+    pub stay: StayDates,
+    pub promo_code: Option<String>,
+    /// Its nights that no change has given up. They keep its discounts, also in a stay that is too short for these.
+    pub kept: Option<StayDates>,
+    /// The discounts that they keep that way, as a share of the price. The fees of changes have made up for them.
+    pub unearned: Option<Share>,
+}
+
+/// A part of a price. Unlike an amount, it stays right for each room when equal rooms are split.
+#[derive(Debug, Clone, Copy, PartialEq, Eq, Serialize, Deserialize)]
+pub struct Share {
+    pub part: i64,
+    pub whole: i64,
+}
+
+impl Share {
+    /// This share of an amount, in minor units.
+    pub fn of(self, amount: i64, currency: Currency) -> i64 {
+        round(i128::from(amount) * i128::from(self.part), self.whole.max(1).into(), currency)
+    }
 }
 
 /// A cancellation fee as guests are told it.
@@ -74,6 +103,16 @@ impl Quote {
 
     /// The fee at `now` for giving up so much of the [`Self::fee_base`] of equal rooms, in minor units.
     pub fn fee_for(&self, given_up: i64, now: Timestamp) -> i64 {
+        self.highest_fee(given_up, self.policy.penalties_at(now))
+    }
+
+    /// The cancellation fee of equal rooms at `now` without the fees in percent, in minor units.
+    pub fn fee_in_nights(&self, now: Timestamp) -> i64 {
+        let in_nights = self.policy.penalties_at(now).filter(|penalty| matches!(penalty, Penalty::Nights(_)));
+        self.highest_fee(self.fee_base(), in_nights)
+    }
+
+    fn highest_fee(&self, given_up: i64, penalties: impl Iterator<Item = Penalty>) -> i64 {
         let sum = |nights: usize| self.nightly.iter().take(nights).copied().map(i128::from).sum::<i128>();
         let fee = |penalty| match penalty {
             Penalty::Percent(percent) => share(given_up, percent, self.currency),
@@ -81,7 +120,9 @@ impl Quote {
                 round(i128::from(given_up) * sum(nights.into()), sum(usize::MAX).max(1), self.currency)
             }
         };
-        self.policy.penalties_at(now).map(fee).max().unwrap_or(0)
+        penalties
+            .map(fee)
+            .fold(self.policy.fee_min.map_or(0, |least| least.of(given_up, self.currency)), i64::max)
     }
 
     /// The amount of which fees are a share: the total without tourist taxes and extras, which are owed only for nights stayed.

@@ -37,32 +37,16 @@ fn wanted(opened: &Opened, booked: &Quote, fields: &Fields) -> (GetOffers, Optio
         .stays
         .iter()
         .find(|stay| reservation.stays.len() > 1 && fields.get("stay").parse() == Ok(stay.number));
-    let (dates, guests, rooms, children) = match one {
-        Some(stay) => (
-            StayDates::new(stay.check_in(), stay.check_out()).unwrap_or(booked.stay),
-            stay.guests(),
-            1,
-            &stay.children,
-        ),
-        None => (booked.stay, booked.guests, booked.rooms, &booked.children),
-    };
-    let guests = fields.get("guests").parse().unwrap_or(guests);
-    let request = GetOffers {
-        children: Some(if fields.get("guests").is_empty() {
-            children.clone()
-        } else {
-            read_ages(fields.get("children"))
-        }),
-        change_of: Some(reservation.id),
-        extras: extras::chosen(
-            fields,
-            &desk.hotel.extras,
-            &booked.current_extras(),
-            if one.is_some() { booked.guests } else { guests },
-        ),
-        changed_room: one.map(|stay| stay.number),
-        ..GetOffers::new(desk.hotel.id, dates, guests, fields.get("rooms").parse().unwrap_or(rooms))
-    };
+    let children =
+        fields.0.iter().any(|(name, _)| name == "children").then(|| read_ages(fields.get("children")));
+    let request = GetOffers::as_booked(reservation, one.map(|stay| stay.number)).with_party(
+        fields.get("guests").parse().ok(),
+        fields.get("rooms").parse().ok(),
+        children,
+    );
+    let (dates, guests) = (request.stay, if one.is_some() { booked.guests } else { request.guests });
+    let extras = extras::chosen(fields, &desk.hotel.extras, &booked.current_extras(), guests);
+    let request = GetOffers { extras, ..request };
     let date = |name, otherwise: Date| fields.get(name).parse().unwrap_or(otherwise);
     match StayDates::new(date("check_in", dates.check_in()), date("check_out", dates.check_out())) {
         Ok(stay) => (GetOffers { stay, ..request }, None),

@@ -1,0 +1,67 @@
+//! The fee of a guest's change once cancellation is no longer free. No sequence of changes costs less than the direct one, and
+//! cancelling afterwards costs no less than cancelling at once.
+
+use contracts::reservations::{Quote, Share};
+use domain::Penalty;
+use domain::pricing::{round, share};
+use protocol::Timestamp;
+
+use super::dates::contains;
+
+/// The part of the cancellation fee of equal rooms that their change to `new` makes due.
+pub(super) fn of_policy(old: &Quote, new: &Quote, now: Timestamp) -> i64 {
+    if only_adds_nights(old, new) {
+        return 0;
+    }
+    let percent = |penalty| if let Penalty::Percent(percent) = penalty { percent } else { 0 };
+    let percent = old.policy.penalties_at(now).map(percent).max().unwrap_or(0);
+    let in_nights = old.fee_in_nights(now) - left_in_nights(old, new, now);
+    share(given_up(old, new), percent, old.currency).max(in_nights)
+}
+
+/// The discounts that the booked nights keep although this change loses them. The fee is at least that, so that the stay costs
+/// no less than a booking of it.
+pub(super) fn discount_lost(old: &Quote, new: &Quote) -> i64 {
+    let unearned = |quote: &Quote| {
+        let share = quote.policy.discounts.as_ref().and_then(|discounts| discounts.unearned);
+        share.map_or(0, |share| share.of(quote.fee_base(), quote.currency))
+    };
+    if only_adds_nights(old, new) { 0 } else { (unearned(new) - unearned(old)).max(0) }
+}
+
+/// Keeps the rest of a fee in nights with the new stay, whose own first nights may be cheaper. `new` has its final prices.
+pub(super) fn carry_over(old: &Quote, new: &mut Quote, now: Timestamp) {
+    new.policy.fee_min = None;
+    let left = left_in_nights(old, new, now);
+    if left > new.fee_in_nights(now) {
+        new.policy.fee_min = Some(Share { part: left, whole: new.fee_base() });
+    }
+}
+
+/// The part of a fee in nights that the change does not charge: that of the rooms which stay, as far as their price covers it.
+fn left_in_nights(old: &Quote, new: &Quote, now: Timestamp) -> i64 {
+    let of_rooms = i128::from(old.fee_in_nights(now)) * i128::from(new.rooms.min(old.rooms));
+    round(of_rooms, old.rooms.into(), old.currency).min(new.fee_base())
+}
+
+/// A longer stay can earn a discount, which is no price reduction to charge a fee on.
+fn only_adds_nights(old: &Quote, new: &Quote) -> bool {
+    contains(new.stay, old.stay)
+        && (old.rate_plan, old.rooms, old.guests, &old.children)
+            == (new.rate_plan, new.rooms, new.guests, &new.children)
+}
+
+/// The price of the nights and rooms that `new` lacks, with their taxes but without tourist taxes.
+fn given_up(old: &Quote, new: &Quote) -> i64 {
+    let price_in = |quote: &Quote, night| {
+        quote.priced_nights().find(|(own, _)| *own == night).map_or(0, |(_, price)| price)
+    };
+    let surplus = |one: &Quote, other: &Quote| -> i64 {
+        one.priced_nights().map(|(night, price)| (price - price_in(other, night)).max(0)).sum()
+    };
+    if surplus(new, old) == 0 {
+        return (old.fee_base() - new.fee_base()).max(0);
+    }
+    let nights = old.nightly.iter().sum::<i64>().max(1);
+    round(i128::from(surplus(old, new)) * i128::from(old.fee_base()), nights.into(), old.currency)
+}

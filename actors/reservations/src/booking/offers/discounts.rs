@@ -1,0 +1,99 @@
+//! The discounts of each night of an offer: for the length of the stay, and by a promotion code.
+//!
+//! Once a cancellation fee applies, a change neither earns nor loses a discount on the nights that were booked by then. An earned
+//! one would refund money that the fee keeps, and a lost one would come on top of the fee. See [`BookedDiscounts`].
+
+use contracts::reservations::{BookedDiscounts, Reservation, Status};
+use domain::{Date, Promotion, StayDates};
+
+/// The length of stay and the promotion that the price of a night is calculated with.
+pub(super) type Discount<'a> = (u32, Option<&'a Promotion>);
+
+/// The discounts of a stay.
+#[derive(Clone, Copy)]
+pub(super) struct Discounts<'a> {
+    stay: StayDates,
+    promotion: Option<&'a Promotion>,
+    booked: Option<Booked<'a>>,
+}
+
+/// [`BookedDiscounts`] with the promotion of its code.
+#[derive(Clone, Copy)]
+struct Booked<'a> {
+    stay: StayDates,
+    kept: Option<StayDates>,
+    promotion: Option<&'a Promotion>,
+}
+
+impl<'a> Discounts<'a> {
+    /// `find` returns the promotion of a code that was booked.
+    pub fn new(
+        stay: StayDates,
+        promotion: Option<&'a Promotion>,
+        booked: Option<&BookedDiscounts>,
+        find: impl Fn(&str) -> Option<&'a Promotion>,
+    ) -> Self {
+        let booked = booked.map(|booked| Booked {
+            stay: booked.stay,
+            kept: booked.kept,
+            promotion: booked.promo_code.as_deref().and_then(find).filter(|one| one.applies_to(booked.stay)),
+        });
+        Self { stay, promotion: promotion.filter(|one| one.applies_to(stay)), booked }
+    }
+
+    /// Those that the price of a night has.
+    pub fn on(self, night: Date) -> Discount<'a> {
+        match self.booked {
+            Some(booked) if booked.kept.is_some_and(|kept| has(kept, night)) => {
+                (booked.stay.length(), booked.promotion)
+            }
+            _ => self.earned_on(night),
+        }
+    }
+
+    /// Those of them whose conditions the stay meets.
+    pub fn earned_on(self, night: Date) -> Discount<'a> {
+        match self.booked.filter(|booked| has(booked.stay, night)) {
+            Some(booked) => (
+                booked.stay.length().min(self.stay.length()),
+                booked.promotion.filter(|one| one.applies_to(self.stay)),
+            ),
+            None => (self.stay.length(), self.promotion),
+        }
+    }
+}
+
+/// The record of equal rooms that are `booked`, after a change to `stay`. `None` until `has_fee`.
+pub(super) fn after_change(
+    booked: &Reservation,
+    stay: StayDates,
+    has_fee: bool,
+    by_guest: bool,
+) -> Option<BookedDiscounts> {
+    let before = before_change(booked, has_fee)?;
+    // Staff charges no fee in place of a lost discount, so the nights themselves lose it.
+    let is_repriced = !by_guest
+        && booked.status() == Status::Confirmed
+        && before.unearned.is_none()
+        && stay.length() < booked.dates().length();
+    let overlap = |kept: StayDates| {
+        StayDates::new(kept.check_in().max(stay.check_in()), kept.check_out().min(stay.check_out())).ok()
+    };
+    Some(BookedDiscounts {
+        kept: before.kept.filter(|_| !is_repriced).and_then(overlap),
+        unearned: None,
+        ..before
+    })
+}
+
+/// The record of equal rooms that are `booked`. The first change after a fee has begun starts it.
+pub(super) fn before_change(booked: &Reservation, has_fee: bool) -> Option<BookedDiscounts> {
+    let (stay, group) = (booked.dates(), &booked.groups[0]);
+    let first =
+        || BookedDiscounts { stay, promo_code: group.promo_code.clone(), kept: Some(stay), unearned: None };
+    group.policy.discounts.clone().or_else(|| has_fee.then(first))
+}
+
+fn has(stay: StayDates, night: Date) -> bool {
+    (stay.check_in()..stay.check_out()).contains(&night)
+}
