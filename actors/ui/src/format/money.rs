@@ -39,7 +39,7 @@ const DIGITS_MAX: usize = 15;
 
 /// Parses an amount as a guest enters it, with or without currency and thousands separators: `200.50`, `1.200,50 €`,
 /// `CHF 1'200`. Where a single separator can be read in two ways (`1.200`), the locale decides. `digits` is the number of
-/// decimals of the currency.
+/// decimals of the currency. A percentage is no amount.
 pub(crate) fn parse_amount(locale: Locale, text: &str, digits: u32) -> Option<Bounds> {
     let compact: String = text
         .chars()
@@ -48,6 +48,11 @@ pub(crate) fn parse_amount(locale: Locale, text: &str, digits: u32) -> Option<Bo
         .collect();
     let symbol = |letter: char| !letter.is_ascii_digit() && !"+-−.,".contains(letter);
     let number = compact.trim_matches(symbol);
+    let (before, after) = compact.split_once(number)?;
+    // Anything else changes the meaning: `10%` is not 10.00.
+    if !is_currency(before) || !is_currency(after) {
+        return None;
+    }
     let (whole, decimals) = match decimal_separator(locale, number, digits) {
         Some(at) => (&number[..at], &number[at + 1..]),
         None => (number, ""),
@@ -67,6 +72,19 @@ pub(crate) fn parse_amount(locale: Locale, text: &str, digits: u32) -> Option<Bo
     let at_most: i64 = if minor.is_empty() { 0 } else { minor.parse().ok()? };
     let more = decimals[kept..].bytes().any(|digit| digit != b'0');
     Some(Bounds { at_least: at_most + i64::from(more), at_most })
+}
+
+/// Whether the text beside a number is empty or names a currency: `EUR`, `€`, `R$`, `zł`.
+fn is_currency(text: &str) -> bool {
+    const WORDS: [&str; 14] =
+        ["", "euro", "euros", "fr", "ft", "kr", "kč", "lei", "r", "rm", "rp", "zł", "円", "元"];
+    // Formatted Arabic amounts have marks for the direction of writing.
+    let text = text.trim_matches(['\u{200e}', '\u{200f}', '\u{61c}']);
+    let is_sign = |letter| matches!(letter, '$' | '£' | '¥' | '฿' | '＄' | '￥' | '\u{20a0}'..='\u{20c0}');
+    let is_country = |prefix: &str| prefix.len() <= 2 && prefix.bytes().all(|byte| byte.is_ascii_uppercase());
+    text.strip_suffix(is_sign).is_some_and(is_country)
+        || WORDS.contains(&text.to_lowercase().as_str())
+        || render::minor_digits(&text.to_ascii_uppercase()).is_some()
 }
 
 /// Arabic, Persian and full-width digits as those of ASCII.
@@ -197,6 +215,22 @@ mod tests {
             ("en", "1.2.3", 2, None),
             ("en", "12 EUR 50", 2, None),
             ("en", "1e3", 2, None),
+            // Only a currency may stand beside the number.
+            ("en", "10%", 2, None),
+            ("de", "10 %", 2, None),
+            ("en", "%10", 2, None),
+            ("ja", "１０％", 0, None),
+            ("ar", "١٠٪", 2, None),
+            ("en", "10 percent", 2, None),
+            ("en", "10 pct", 2, None),
+            ("en", "€10%", 2, None),
+            ("en", "2k", 2, None),
+            ("en", "$2k", 2, None),
+            ("en", "(10)", 2, None),
+            ("en", "10 eur", 2, Some(1_000)),
+            ("pt", "R$ 10", 2, Some(1_000)),
+            ("en", "10 zł", 2, Some(1_000)),
+            ("ja", "1000円", 0, Some(1_000)),
             ("en", "9999999999999999", 2, None),
         ];
         for (tag, text, digits, expected) in table {
