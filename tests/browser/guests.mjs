@@ -68,7 +68,7 @@ export async function guests(page, { desk, day, press, advance }) {
   await advance(`${day(5)}T08:00:00Z`);
   await page.getByRole("link", { name: "Write an invoice" }).click();
   await page.getByLabel("Minibar").uncheck();
-  await fill(page, { "Company or person": "Nordwind AG", "VAT ID": "DE123456789" });
+  await fill(page, { "Company or person": "Nordwind AG", "VAT ID": "DE123456789", "Days to pay": "14" });
   await shoot(page, "desk-invoice");
   await press(page, "Issue the invoice");
   await notice(page, "Invoice F-000001 has been issued.");

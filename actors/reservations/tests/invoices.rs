@@ -3,13 +3,14 @@
 use contracts::payments::HotelMethod;
 use contracts::privacy::{AddressHash, Retention};
 use contracts::reservations::{
-    BookForGuest, Buyer, DeskPayment, EraseGuest, ErasureCause, GetInvoice, InvalidField, InvoiceStatus,
-    IssueCreditNote, IssueInvoice, ListInvoices, NewLine, PaymentSucceeded, PostLine, PostalAddress, Refusal,
-    Reservation, ReverseLine,
+    BookForGuest, Buyer, Collection, DeskPayment, EraseGuest, ErasureCause, GetInvoice, InvalidField,
+    InvoiceStatus, IssueCreditNote, IssueInvoice, ListInvoices, NewLine, PaymentSucceeded, PostLine,
+    PostalAddress, Refusal, Reservation, ReverseLine,
 };
-use domain::{Money, PaymentId, Percent, PricePart, TaxRule};
+use domain::{Hotel, Money, PaymentDue, PaymentId, PaymentTerms, Percent, PricePart, TaxRule};
 use store::{Batch, State};
 
+use crate::collection::{give_card, hotel_with};
 use crate::common::*;
 use crate::rooms::clerk;
 
@@ -19,7 +20,7 @@ const INVOICES: u8 = 58;
 /// The folio lines of two nights, each with its tourist tax.
 const STAY: [u32; 4] = [1, 2, 3, 4];
 
-/// Rooms have 7 % VAT and a tourist tax of 5 % on top; the breakfast in their price has 19 %.
+/// Rooms have 7 % VAT and a tourist tax of 5 % on top; the breakfast in their price has 19 %. Companies have 14 days to pay.
 fn open_inn() -> ReservationBench {
     let mut inn = hotel();
     let vat = |name, rate, applies_to| TaxRule {
@@ -31,6 +32,7 @@ fn open_inn() -> ReservationBench {
     inn.room_types[0].rate_plans[0].meal_amount = 595;
     (inn.vat_id, inn.invoicing.prefix, inn.invoicing.first_number) =
         (Some("DE123456789".into()), Some("RE-".into()), Some(41));
+    inn.invoicing.payment_days = Some(14);
     open_with(inn)
 }
 
@@ -65,23 +67,31 @@ fn issue(
     booked: &Reservation,
     lines: Option<&[u32]>,
 ) -> Result<InvoiceStatus, Refusal> {
+    bench.call(&clerk(), to_company(booked, lines))
+}
+
+fn to_company(booked: &Reservation, lines: Option<&[u32]>) -> IssueInvoice {
     let address = PostalAddress {
         street: "Kai 1".into(),
         postcode: "20457".into(),
         city: "Hamburg".into(),
         country: "DE".into(),
     };
-    let request = IssueInvoice {
+    IssueInvoice {
         reservation: booked.id,
-        buyer: Buyer { name: "Nordwind AG".into(), address, vat_id: None, reference: None },
+        buyer: Buyer {
+            name: "Nordwind AG".into(),
+            address,
+            vat_id: Some("DE987654321".into()),
+            reference: None,
+        },
         lines: lines.map(<[u32]>::to_vec),
         paid: None,
         payment_days: None,
         language: None,
         is_test: false,
         letterhead: "{}".into(),
-    };
-    bench.call(&clerk(), request)
+    }
 }
 
 fn receive(
@@ -121,6 +131,46 @@ fn each_rate_has_its_net_amount_and_the_tourist_tax_has_no_vat() {
         ("RE-000041", 22_190, 0, 4)
     );
     assert_eq!(content.due_on, content.issued_on.plus_days(14));
+}
+
+#[test]
+fn days_to_pay_are_given_on_purpose() {
+    for (of_hotel, is_company, named, days) in [
+        (None, false, None, 0),
+        (None, true, None, 0),
+        (Some(30), false, None, 0),
+        (Some(30), true, None, 30),
+        (Some(30), true, Some(0), 0),
+        (None, false, Some(7), 7),
+    ] {
+        let bench = open_inn();
+        change_hotel(&bench, |hotel| hotel.invoicing.payment_days = of_hotel).unwrap();
+        let booked = unpaid(&bench);
+        let mut request = IssueInvoice { payment_days: named, ..to_company(&booked, None) };
+        request.buyer.vat_id.take_if(|_| !is_company);
+        let content = bench.call(&clerk(), request).unwrap().invoice.content;
+        assert_eq!(
+            (
+                content.due_on.0 - content.issued_on.0,
+                read(&bench, &clerk(), booked.id).unwrap().due_from_guest()
+            ),
+            (days, if days == 0 { 22_190 } else { 0 }),
+            "{of_hotel:?} {is_company} {named:?}"
+        );
+    }
+}
+
+#[test]
+fn a_guest_with_an_invoice_is_still_charged_on_schedule() {
+    let terms = PaymentTerms { due: PaymentDue::Guarantee, percent: 0, charge_days_before: Some(7) };
+    let bench = open_with(Hotel { vat_id: Some("DE123456789".into()), ..hotel_with(terms) });
+    let held = hold(&bench, &client("agency"), quote(&bench, nights("2026-12-24", 2), 1)).unwrap();
+    let mut request = to_company(&give_card(&bench, &held), None);
+    request.buyer.vat_id = None;
+    bench.call(&clerk(), request).unwrap();
+    bench.advance_secs(at("2026-12-17T14:01:00Z").seconds() - bench.now().seconds());
+    let collection = read(&bench, &clerk(), held.id).unwrap().collection;
+    assert!(matches!(collection, Some(Collection::Charging { amount: 21_000, .. })), "{collection:?}");
 }
 
 #[test]

@@ -7,7 +7,7 @@ use contracts::reservations::{
     Seller, TextField, VAT_ID_CHARS_MAX,
 };
 use domain::text::is_language_tag;
-use domain::{DocumentNumber, Hotel, InvoiceId, Invoicing};
+use domain::{DocumentNumber, Hotel, InvoiceId};
 use group::Turn;
 
 use super::{chain, lines, status};
@@ -42,7 +42,9 @@ pub(crate) fn issue_invoice(
     // No writes above this line, no refusals below it.
     let now = clock::now(turn, hotel.id);
     let issued_on = zone::today(&zone::in_turn(turn, &hotel.time_zone), now);
-    let days = request.payment_days.or(hotel.invoicing.payment_days).unwrap_or(Invoicing::PAYMENT_DAYS);
+    // Days to pay stop the scheduled charges and the warning at check-out, so a private guest never gets them by default.
+    let usual_days = hotel.invoicing.payment_days.filter(|_| request.buyer.vat_id.is_some());
+    let days = request.payment_days.or(usual_days).unwrap_or(0);
     let letterhead = chain::letterhead_hash(&request.letterhead);
     if !turn.has(&LETTERHEADS, &(hotel.id, letterhead)) {
         turn.put(&LETTERHEADS, &(hotel.id, letterhead), &request.letterhead);

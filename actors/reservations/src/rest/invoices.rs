@@ -27,7 +27,8 @@ struct InvoiceCreate {
     /// The part of its total that is paid already, in minor units. By default its nights are paid as far as the stay is.
     #[oai(validator(minimum(value = "0"), maximum(value = "1000000000000")))]
     paid: Option<i64>,
-    /// The days until the rest is due; by default the property's. With 0, check-out warns of it like of any balance.
+    /// The days until the rest is due; by default 0, or the property's `payment_days` for a buyer with a `vat_id`. With 0, it
+    /// stays the guest's balance: the saved card is charged on schedule, and check-out warns of it.
     #[oai(validator(minimum(value = "0"), maximum(value = "180")))]
     payment_days: Option<u8>,
     /// The language of the document, a tag of BCP 47; by default the guest's.

@@ -15,7 +15,7 @@ pub struct Invoicing {
     /// In capitals, without spaces.
     pub iban: Option<String>,
     pub bic: Option<String>,
-    /// The days from the date of an invoice to its due date; `None` for [`Self::PAYMENT_DAYS`].
+    /// The days to pay of a buyer with a VAT ID, unless the invoice names others; `None` for 0.
     pub payment_days: Option<u8>,
     /// Legal notices, such as the entry in the trade register.
     pub footer: Option<String>,
@@ -23,7 +23,6 @@ pub struct Invoicing {
 
 impl Invoicing {
     pub const PREFIX: &str = "INV-";
-    pub const PAYMENT_DAYS: u8 = 14;
 }
 
 /// Whether a text in capitals and without spaces has the form and the check digits of an IBAN (ISO 13616).

@@ -24,7 +24,7 @@ pub struct Invoicing {
     /// The bank of that account.
     #[oai(validator(min_length = 8, max_length = 11))]
     pub bic: Option<String>,
-    /// The days from the date of an invoice to its due date; 14 by default.
+    /// The days to pay of a buyer with a VAT ID, unless the invoice names others; 0 by default.
     #[oai(validator(minimum(value = "0"), maximum(value = "180")))]
     pub payment_days: Option<u8>,
     /// Legal notices, such as the entry in the trade register.

@@ -189,7 +189,7 @@ pub struct IssueInvoice {
     pub lines: Option<Vec<u32>>,
     /// [`InvoiceContent::paid`]; `None` for [the usual share](super::Reservation::paid_of_lines).
     pub paid: Option<i64>,
-    /// `None`: the hotel's. With 0, the open amount is due from the guest at check-out.
+    /// `None`: the hotel's for a buyer with a VAT ID, and otherwise 0. With 0, the open amount is due from the guest at check-out.
     pub payment_days: Option<u8>,
     /// `None`: that of the guest.
     pub language: Option<String>,

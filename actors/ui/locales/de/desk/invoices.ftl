@@ -1,6 +1,5 @@
 # Invoices and their settings.
 
-desk-14-by-default = Standard: 14
 desk-all-charges-of-booking = Alle Leistungen dieser Buchung sind abgerechnet.
 desk-amount-due-by-date = { $amount } fällig bis { $date }
 desk-amount-overdue = { $amount } überfällig
@@ -11,6 +10,9 @@ desk-cancelled-by-number = Storniert durch { $number }
 desk-cancels-number = Storniert { $number }
 desk-charges = Leistungen
 desk-company-or-person = Firma oder Person
+desk-days-to-pay-hint = Für Empfänger mit USt-IdNr. Andere erhalten ein Zahlungsziel nur, wenn Sie es auf der Rechnung eintragen.
+desk-days-to-pay-none = Ohne Zahlungsziel zahlt der Gast wie gebucht oder beim Check-out.
+desk-days-to-pay-of-companies = Ohne Angabe: { $days } für Empfänger mit USt-IdNr. Sonst zahlt der Gast wie gebucht oder beim Check-out.
 desk-days-to-pay-rest = Zahlungsziel für den Rest, in Tagen
 desk-iban = IBAN
 desk-if-not-hotel-name = Falls er vom Namen des Hotels abweicht
@@ -32,4 +34,3 @@ desk-show-only-open-invoices = Nur offene Rechnungen anzeigen
 desk-such-as-entry = Etwa Handelsregistereintrag und Geschäftsführung
 desk-to-split-bill-untick = Um die Rechnung aufzuteilen, wählen Sie die Leistungen ab, die jemand anderes bezahlt.
 desk-vat-id-or-tax = USt-IdNr. oder Steuernummer
-desk-with-0-guest-pays = Bei 0 zahlt der Gast beim Check-out.

@@ -1,6 +1,5 @@
 # Invoices and their settings.
 
-desk-14-by-default = 14 by default
 desk-all-charges-of-booking = All charges of this booking are on an invoice.
 desk-amount-due-by-date = { $amount } due by { $date }
 desk-amount-overdue = { $amount } overdue
@@ -11,6 +10,9 @@ desk-cancelled-by-number = Cancelled by { $number }
 desk-cancels-number = Cancels { $number }
 desk-charges = Charges
 desk-company-or-person = Company or person
+desk-days-to-pay-hint = For buyers with a VAT ID. Others get days to pay only if you enter them on the invoice.
+desk-days-to-pay-none = Without days to pay, the guest pays as booked or at check-out.
+desk-days-to-pay-of-companies = If empty: { $days } for a buyer with a VAT ID. Otherwise the guest pays as booked or at check-out.
 desk-days-to-pay-rest = Days to pay the rest
 desk-iban = IBAN
 desk-if-not-hotel-name = If it is not the hotel’s name
@@ -32,4 +34,3 @@ desk-show-only-open-invoices = Show only open invoices
 desk-such-as-entry = Such as the entry in the trade register and the directors
 desk-to-split-bill-untick = To split the bill, untick the charges that somebody else pays.
 desk-vat-id-or-tax = VAT ID or tax number
-desk-with-0-guest-pays = With 0, the guest pays at check-out.

@@ -4,7 +4,6 @@ use contracts::reservations::{
     Buyer, FolioLine, InvalidField, InvoiceStatus, IssueCreditNote, IssueInvoice, ListReservationInvoices,
     PostalAddress, Refusal, Reservation,
 };
-use domain::Invoicing;
 use group::Failure;
 use language::Language;
 use poem::web::Path;
@@ -71,7 +70,6 @@ pub(in crate::desk) async fn show(
         .and_then(|note| note.invoice.recipient)
         .map_or_else(|| usual_buyer(desk, reservation), |to| to.buyer);
     let PostalAddress { street, postcode, city, country } = buyer.address;
-    let days = desk.hotel.invoicing.payment_days.unwrap_or(Invoicing::PAYMENT_DAYS).to_string();
     let language =
         Language::of_tag(&reservation.details.language).unwrap_or(context.locale.language).code().to_owned();
     let (vat_id, reference) = (buyer.vat_id.unwrap_or_default(), buyer.reference.unwrap_or_default());
@@ -85,7 +83,7 @@ pub(in crate::desk) async fn show(
         vat_id,
         reference,
         String::new(),
-        days,
+        String::new(),
         language,
     ]));
     page(&mut context, &opened, form, lines.as_deref())
@@ -130,6 +128,7 @@ fn page(
         "href": opened.href(), "guest": reservation.guest.name, "form": form, "countries": countries(locale),
         "lines": reservation.lines_to_invoice().into_iter().map(line).collect::<Vec<_>>(),
         "paid": amount(locale, reservation.paid(), reservation.currency), "has_tax_number": opened.desk.hotel.vat_id.is_some(),
+        "company_days": opened.desk.hotel.invoicing.payment_days.filter(|days| *days > 0),
         "languages": Language::ALL.map(|language| (language.code(), language.name())),
     });
     opened.desk.page(context, "desk/invoice.html", Section::Other, "desk-new-invoice", view)
@@ -155,7 +154,7 @@ pub(in crate::desk) async fn issue(
         form.field_error("paid", text!(context.locale, "desk-enter-amount-as-number"));
     }
     let payment_days = days.parse().ok().filter(|days| *days <= 180);
-    if payment_days.is_none() {
+    if payment_days.is_none() && !days.is_empty() {
         form.field_error("days", text!(context.locale, "desk-enter-number-from-0"));
     }
     if !form.is_valid() {
