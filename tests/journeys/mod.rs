@@ -8,6 +8,7 @@ mod changes;
 mod clock;
 mod cluster_key;
 mod connections;
+mod desk_money;
 mod documentation;
 mod erased_addresses;
 mod events;

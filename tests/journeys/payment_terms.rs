@@ -43,7 +43,7 @@ impl Inn {
     }
 
     /// Advances to this hour of a day, in UTC.
-    async fn advance(&self, days: i64, hour: u8) {
+    pub async fn advance(&self, days: i64, hour: u8) {
         let now = json!({"now": format!("{}T{hour:02}:00:00Z", day(days))});
         self.staff.post(&format!("/v1/test-clocks/{}/advance", self.id), &now).await.expect(200);
     }

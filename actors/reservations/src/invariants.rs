@@ -9,7 +9,7 @@ use domain::{Date, RoomTypeId};
 use group::View;
 
 use crate::booking::collect::has_open_balance;
-use crate::booking::external;
+use crate::booking::{audit_indices, external};
 use crate::inventory::chunk::night_at;
 use crate::inventory::taken;
 use crate::invoices::invariants as invoices;
@@ -243,7 +243,8 @@ fn links_are_numbered_from_one(found: &Reservation) -> Option<String> {
 }
 
 /// A reservation is in the index of its owner and, once it is confirmed, of its hotel; a paid one in that of paid ones,
-/// and likewise one with a payment request, an open balance, an external id or stays in rooms.
+/// and likewise one with a payment request, an open balance, an amount owed to the guest, guests who are checked in, an external id
+/// or stays in rooms.
 fn a_reservation_is_in_its_indices(view: &View<'_>, found: &Reservation) -> Option<String> {
     let is_confirmed =
         matches!(found.status(), Status::Confirmed | Status::CheckedIn | Status::CheckedOut | Status::NoShow);
@@ -254,6 +255,7 @@ fn a_reservation_is_in_its_indices(view: &View<'_>, found: &Reservation) -> Opti
         || (is_paid && !view.has(&PAID, &(found.updated_at, found.id)))
         || found.payment_request().is_some() != view.has(&PAYMENT_REQUESTED, &(found.hotel, found.id))
         || has_open_balance(found) != view.has(&OPEN_BALANCES, &(found.hotel, found.id))
+        || !audit_indices::are_right_for(view, found)
         || (found.source.external_id().is_some()
             && view.get(&BY_EXTERNAL_ID, &external::key(found.hotel, &found.source)) != Some(found.id))
         || segments::of_reservation(found)

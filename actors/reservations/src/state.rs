@@ -267,6 +267,14 @@ pub enum Timer {
 /// Under key 0: the kind of bank, once it is set.
 pub(crate) const BANK: Tree<u8, contracts::payments::BankMode> = Tree::new(64, "bank");
 
+/// The reservations of a hotel that are checked in, by the day on which their guests are to leave.
+pub(crate) const CHECKED_IN: Tree<(HotelId, Date, ReservationId), ()> =
+    Tree::new(74, "checked-in reservations");
+
+/// The reservations of a hotel of which an amount is owed to the guest.
+pub(crate) const OWED_TO_GUESTS: Tree<(HotelId, ReservationId), ()> =
+    Tree::new(75, "reservations with an amount owed to the guest");
+
 /// A short, stable hash for index keys. Readers compare the reservation itself, so a collision discloses nothing.
 pub(crate) fn short_hash(text: &str) -> u64 {
     (codec::hash128(&[text.as_bytes()]) >> 64) as u64

@@ -30,6 +30,7 @@ mod invariants;
 mod invoices;
 mod links;
 mod model;
+mod night_audit;
 mod owners;
 mod payments;
 mod price_rules;

@@ -1,5 +1,6 @@
 //! Check-out. Before the last night it is an early departure: the nights that are left are released, and a fee takes their place on
 //! the folio. The rest is refunded when the hotel's day ends, because until then the check-out can be undone.
+//! After the booked departure, staff first extends the stay, or states that the nights since cost nothing.
 
 use contracts::HotelTask;
 use contracts::reservations::{
@@ -61,7 +62,10 @@ fn checked_out(
     now: Timestamp,
 ) -> Result<Reservation, Refusal> {
     access::require(caller, reservation.hotel, HotelTask::Bookings)?;
-    let stay = reservation.dates();
+    let (stay, today) = (reservation.dates(), times.business_date(zone, now));
+    if reservation.nights_overstayed(today) > 0 && !request.keep_price {
+        return Err(Refusal::Overstayed { departure: reservation.last_day(), today });
+    }
     let departure = match reservation.status() {
         // The time zone of the hotel may have been corrected since check-in.
         Status::CheckedIn => zone::today(zone, now).max(stay.check_in()),
@@ -84,11 +88,7 @@ fn checked_out(
     reservation.state = State::CheckedOut { departed_on: departure, settlement };
     record(&mut reservation, now, TimelineEvent::CheckedOut);
     if settlement.is_some() {
-        Posting { now, today: times.business_date(zone, now) }.early_departure(
-            &mut reservation,
-            departure,
-            fee,
-        );
+        Posting { now, today }.early_departure(&mut reservation, departure, fee);
         if !reservation.is_day_use {
             record(&mut reservation, now, TimelineEvent::DepartedEarly);
         }

@@ -3,6 +3,7 @@
 pub(crate) mod admission;
 mod agreed_price;
 pub(crate) mod assign_room;
+pub(crate) mod audit_indices;
 pub(crate) mod bill;
 pub(crate) mod book_for_guest;
 pub(crate) mod cancel;
@@ -161,6 +162,7 @@ fn write(
     now: Timestamp,
 ) -> Reservation {
     profile::update_index(turn, before, &after);
+    audit_indices::update(turn, before, &after);
     assignment::write(turn, before, after, |turn, after| Posting::at(turn, after, now).today)
 }
 

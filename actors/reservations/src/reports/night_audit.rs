@@ -13,7 +13,9 @@ use protocol::Principal;
 
 use crate::hotel::queries::{business_date, hotel};
 use crate::inventory::calendar::Calendar;
-use crate::state::{FEEDS, OPEN_BALANCES, PAYMENT_REQUESTED, RESERVATIONS, ROOMS};
+use crate::state::{
+    CHECKED_IN, FEEDS, OPEN_BALANCES, OWED_TO_GUESTS, PAYMENT_REQUESTED, RESERVATIONS, ROOMS,
+};
 use crate::{access, rooms};
 
 /// The most tasks of one kind about money.
@@ -34,7 +36,6 @@ pub(crate) fn get_night_audit(
     {
         let task = match segment.status {
             Status::Confirmed if segment.from < today => AuditTask::OverdueArrival,
-            Status::CheckedIn if segment.is_last && until < today => AuditTask::OverdueDeparture,
             Status::Confirmed | Status::CheckedIn
                 if segment.room.is_none() && until > today && numbered.contains(&room_type) =>
             {
@@ -50,6 +51,9 @@ pub(crate) fn get_night_audit(
     {
         tasks.extend(view.scan_back(index, &prefix).take(LISTED_MAX).map(|((_, id), ())| (task, id)));
     }
+    let overstayed = view.scan(&CHECKED_IN, &prefix).take_while(|((_, last_day, _), ())| *last_day < today);
+    tasks.extend(overstayed.map(|((_, _, id), ())| (AuditTask::OverdueDeparture, id)));
+    tasks.extend(view.scan(&OWED_TO_GUESTS, &prefix).map(|((_, id), ())| (AuditTask::OwedToGuest, id)));
     let nights = Nights { from: today, to: today.plus_days(CALENDAR_NIGHTS_MAX) };
     let mut overbookings = Vec::new();
     for room_type in &hotel.room_types {

@@ -21,7 +21,8 @@ pub(super) struct Api(pub Shared);
 struct ReservationCheckOut {
     /// The fee for the nights that are left, up to their price. 0 waives it. By default that of the cancellation policy.
     penalty: Option<api_types::Money>,
-    /// In place of `penalty`: the guest pays for all nights, without the tourist taxes of those that are left.
+    /// In place of `penalty`: the guest pays for all nights, without the tourist taxes of those that are left. After the
+    /// booked departure: the nights since cost nothing.
     #[oai(default)]
     keep_price: bool,
     /// If true, nothing changes: the response shows the reservation as it would be.
@@ -145,7 +146,8 @@ impl Api {
     /// Before the last night it is an early departure: the nights from `departed_on` on are released and taken off the folio,
     /// with their tourist taxes. They incur the fee of the cancellation policy, unless the body sets another. The rest is refunded
     /// at the end of the hotel's day. After the stay, a confirmed reservation can be checked
-    /// out too: its check-in was not recorded. `warnings` has `open_balance` if an amount is still due.
+    /// out too: its check-in was not recorded. `warnings` has `open_balance` if an amount is still due. A guest who is still checked in after
+    /// the day of departure gets 409 `overstayed`: extend the stay first, or send `keep_price`.
     #[oai(path = "/reservations/:reservation_id/check-out", method = "post", operation_id = "checkOut")]
     async fn check_out(
         &self,

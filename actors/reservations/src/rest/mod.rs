@@ -79,6 +79,8 @@ mod problems {
         WRONG_STATUS = "wrong-status", "The reservation's status does not allow this", 409;
         /// The date does not allow the action.
         WRONG_DAY = "wrong-day", "Not possible on this day", 409;
+        /// The guest has stayed for nights that are not on the folio.
+        OVERSTAYED = "overstayed", "The guest has stayed past the departure", 409;
         /// The reservation is not held, or a payment is open.
         NOT_PAYABLE = "not-payable", "The reservation cannot be paid now", 409;
         /// The reference is in use.
@@ -345,6 +347,7 @@ pub(crate) fn problem(refusal: Refusal) -> Problem {
         | Refusal::TooManyUnpaidRooms
         | Refusal::TooManyChanges { .. } => of(&problems::CHANGE_CLOSED),
         Refusal::InHouse { .. } => of(&problems::WRONG_DAY),
+        Refusal::Overstayed { today, .. } => of(&problems::OVERSTAYED).with("today", &today.to_string()),
         Refusal::NothingChanges => {
             of(&problem_types::UNPROCESSABLE).field("/offer", "identical to the booked stay")
         }

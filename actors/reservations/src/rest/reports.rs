@@ -214,6 +214,7 @@ enum NightAuditTaskKind {
     PaymentRequested,
     OpenBalance,
     CancelledAtPortal,
+    OwedToGuest,
 }
 
 /// A night on which more rooms of a type are taken than exist.
@@ -237,6 +238,7 @@ impl From<reservations::NightAudit> for NightAudit {
                 AuditTask::PaymentRequested => NightAuditTaskKind::PaymentRequested,
                 AuditTask::OpenBalance => NightAuditTaskKind::OpenBalance,
                 AuditTask::CancelledAtPortal => NightAuditTaskKind::CancelledAtPortal,
+                AuditTask::OwedToGuest => NightAuditTaskKind::OwedToGuest,
             },
             reservation_id: reservation.to_string(),
         };

@@ -2,8 +2,8 @@
 
 use contracts::HotelTask;
 use contracts::reservations::{
-    CheckIn, CheckOut, DeskAction, GetReservation, NoShow, RefundingAction, Reservation, Reservations,
-    Status, Undo,
+    CheckIn, CheckOut, DeskAction, GetReservation, NoShow, RefundingAction, Refusal, Reservation,
+    Reservations, Status, Undo,
 };
 use domain::{Money, ReservationId};
 use group::Failure;
@@ -20,6 +20,9 @@ use crate::text::text;
 
 /// The value of the field `action` of a form whose page has shown the warnings.
 pub(super) const ANYWAY: &str = "anyway";
+
+/// The same for a check-out that charges nothing for the nights after the booked departure.
+const KEEP_PRICE: &str = "keep-price";
 
 #[handler]
 pub(super) async fn check_in(
@@ -44,7 +47,8 @@ pub(super) async fn check_out(
     let penalty =
         fee.map(|(amount, currency)| Some(Money::new(amount.parse().ok()?, currency.parse().ok()?)));
     let penalty = penalty.map(|penalty| penalty.ok_or(PageError::BadRequest)).transpose()?;
-    let departure = |reservation| CheckOut { reservation, penalty, keep_price: false };
+    let keep_price = fields.get("action") == KEEP_PRICE;
+    let departure = |reservation| CheckOut { reservation, penalty, keep_price };
     if penalty.is_some() {
         context.check_form(&fields)?;
         let id = path.1.parse().map_err(|_| PageError::NotFound)?;
@@ -98,7 +102,7 @@ async fn warn(
     status: Status,
 ) -> Result<Option<Response>, PageError> {
     context.check_form(fields)?;
-    if fields.get("action") == ANYWAY {
+    if [ANYWAY, KEEP_PRICE].contains(&fields.get("action")) {
         return Ok(None);
     }
     let desk = Desk::open(context, hotel, HotelTask::Bookings).await?;
@@ -133,10 +137,8 @@ where
     let id: ReservationId = reservation.parse().map_err(|_| PageError::NotFound)?;
     let call = staff(&mut context).await?;
     let today = format!("/desk/{hotel}");
-    let back = match fields.get("back") {
-        "booking" => format!("{today}/bookings/{id}"),
-        _ => today,
-    };
+    let booking = format!("{today}/bookings/{id}");
+    let back = if fields.get("back") == "booking" { &booking } else { &today };
     match context.site.dependencies.client.call(&call, request(id)).await {
         Ok(_) => Ok(context.redirect(&format!("{back}?done={id}"))),
         Err(Failure::Refused(refusal)) => {
@@ -144,7 +146,8 @@ where
             Desk::open(&mut context, &hotel, HotelTask::Bookings).await?;
             let why = words::refusal(&context, &refusal);
             context.flash("failed", why);
-            Ok(context.redirect(&back))
+            // The booking offers the ways to go on.
+            Ok(context.redirect(if matches!(refusal, Refusal::Overstayed { .. }) { &booking } else { back }))
         }
         Err(failure) => Err(failure.into()),
     }

@@ -1,7 +1,9 @@
 //! The night audit: the decisions that the past business days have left.
 
 use contracts::HotelTask;
-use contracts::reservations::{AuditTask, GetNightAudit, GetReservation, Overbooking};
+use contracts::reservations::{
+    AuditTask, GetNightAudit, GetReservation, NightAudit, Overbooking, Reservation,
+};
 use futures::future::try_join_all;
 use poem::web::Path;
 use poem::{Response, handler};
@@ -18,13 +20,14 @@ use crate::text::text;
 const SHOWN_MAX: usize = 50;
 
 /// The kinds of tasks, with their titles and the decisions to take.
-const KINDS: [(AuditTask, &str, &str); 6] = [
+const KINDS: [(AuditTask, &str, &str); 7] = [
     (AuditTask::CancelledAtPortal, "desk-cancelled-at-portal", "desk-cancelled-at-portal-hint"),
     (AuditTask::OverdueArrival, "desk-overdue-arrivals", "desk-check-guests"),
     (AuditTask::OverdueDeparture, "desk-overdue-departures", "desk-check-guests-out"),
     (AuditTask::NoRoom, "desk-without-room", "desk-no-single-room-free"),
     (AuditTask::PaymentRequested, "desk-waiting-for-payment", "desk-guests-asked-to-pay"),
     (AuditTask::OpenBalance, "desk-open-balances", "desk-bookings-ended-record-their"),
+    (AuditTask::OwedToGuest, "desk-owed-to-guests", "desk-owed-to-guests-hint"),
 ];
 
 #[handler]
@@ -34,13 +37,9 @@ pub(super) async fn show(mut context: PageContext, Path(hotel): Path<String>) ->
     let audit = client.call(&desk.call, GetNightAudit { hotel: desk.hotel.id }).await?;
     let mut lists = Vec::new();
     for (kind, title, hint) in KINDS {
-        let ids: Vec<_> = audit.tasks.iter().filter(|(task, _)| *task == kind).map(|(_, id)| *id).collect();
-        let found = try_join_all(
-            ids.iter().take(SHOWN_MAX).map(|id| client.call(&desk.call, GetReservation { reservation: *id })),
-        )
-        .await?;
+        let (found, count) = reservations(&context, &desk, &audit, kind).await?;
         let rows: Vec<_> = found.iter().map(|one| today::row(&context, &desk, one)).collect();
-        lists.push(json!({ "title": text!(context.locale, title), "hint": text!(context.locale, hint), "count": ids.len(), "rows": rows }));
+        lists.push(json!({ "title": text!(context.locale, title), "hint": text!(context.locale, hint), "count": count, "rows": rows }));
     }
     let overbooking = |Overbooking { night, room_type, rooms }: &Overbooking| {
         json!({
@@ -60,4 +59,18 @@ pub(super) async fn show(mut context: PageContext, Path(hotel): Path<String>) ->
         "overbookings": audit.overbookings.iter().map(overbooking).collect::<Vec<_>>(),
     });
     desk.page(&mut context, "desk/audit.html", Section::Today, "desk-night-audit", view)
+}
+
+/// The first reservations with a task of this kind, and the number of all.
+pub(super) async fn reservations(
+    context: &PageContext,
+    desk: &Desk,
+    audit: &NightAudit,
+    kind: AuditTask,
+) -> Result<(Vec<Reservation>, usize), PageError> {
+    let ids: Vec<_> = audit.tasks.iter().filter(|(task, _)| *task == kind).map(|(_, id)| *id).collect();
+    let client = &context.site.dependencies.client;
+    let read =
+        ids.iter().take(SHOWN_MAX).map(|id| client.call(&desk.call, GetReservation { reservation: *id }));
+    Ok((try_join_all(read).await?, ids.len()))
 }

@@ -173,6 +173,10 @@ async fn page(
     let numbered = desk.rooms(context).await?;
     let warnings =
         warn(locale, &mut row, words::warnings(context, &reservation, &numbered), reservation.status());
+    // Its notice has the check-out.
+    if reservation.nights_overstayed(desk.today) > 0 {
+        row["actions"] = Value::Array(Vec::new());
+    }
     let is_confirmed = reservation.was_confirmed();
     let departure = departure::view(context, &desk, &reservation).await.filter(|_| !reservation.is_day_use);
     let rooms = rooms::view(context, &desk, &reservation).await;
@@ -186,7 +190,7 @@ async fn page(
         "profile": guest::summary(context, &desk, &reservation).await?,
         "left_early": (!reservation.is_day_use && reservation.departure() < reservation.dates().check_out()).then(|| format::day(locale, reservation.dates().check_out())),
         "has_terms": matches!(reservation.status(), Status::Held | Status::Confirmed),
-        "row": row, "warnings": warnings, "bill": bill::view(context, &desk, &reservation, &names),
+        "row": row, "warnings": warnings, "today": desk.today.to_string(), "bill": bill::view(context, &desk, &reservation, &names),
         "assigned": moves::view(&desk, &reservation, &numbered), "country": reservation.details.country,
         "departure": departure, "rooms": rooms, "collection": collection::view(context, &reservation),
         "money": money::view(context, &desk, &reservation, payments.as_deref()),

@@ -2,8 +2,8 @@
 
 use contracts::HotelTask;
 use contracts::reservations::{
-    CalendarNight, DayList, GetCalendar, GetDayList, GetNightAudit, GetReservation, ListBy, ListReservations,
-    Nights, Reservation, ReservationPage, Status, TimelineEvent,
+    AuditTask, CalendarNight, DayList, GetCalendar, GetDayList, GetNightAudit, GetReservation, ListBy,
+    ListReservations, Nights, Reservation, ReservationPage, Status, TimelineEvent,
 };
 use domain::{Date, ReservationId, RoomType, StayDates};
 use futures::future::{join_all, try_join_all};
@@ -41,6 +41,11 @@ pub(super) async fn show(
         done(&context, &desk, fields.get("done")),
     );
     let (rooms, audit, lists) = (rooms?, audit?, lists?);
+    let (owed, owed_count) = if is_today {
+        super::audit::reservations(&context, &desk, &audit, AuditTask::OwedToGuest).await?
+    } else {
+        (Vec::new(), 0)
+    };
     let row = |one: &Reservation| {
         let mut row = row(&context, &desk, one);
         row["numbers"] = words::room_numbers(&one.stays, &rooms).into();
@@ -73,6 +78,8 @@ pub(super) async fn show(
             { "id": "overstayed", "title": text!(context.locale, "desk-overdue-departures"), "rows": rows(&lists.overstayed), "empty": null, "hint": text!(context.locale, "desk-guests-not-checked-out") },
             { "id": "departures", "title": text!(context.locale, "desk-departures"), "rows": rows(&lists.departures), "empty": text!(context.locale, "desk-no-departures-on-day"), "hint": null },
             { "id": "in-house", "title": text!(context.locale, "desk-staying-on"), "rows": rows(&lists.in_house), "empty": text!(context.locale, "desk-no-other-guests-staying"), "hint": null },
+            { "id": "owed", "title": text!(context.locale, "desk-owed-to-guests"), "rows": rows(&owed), "count": owed_count, "empty": null,
+              "hint": text!(context.locale, "desk-owed-to-guests-hint") },
             { "id": "no-shows", "title": text!(context.locale, "desk-no-shows-recorded-today"), "rows": rows(&lists.no_shows), "empty": null, "hint": null },
         ],
     });
@@ -188,7 +195,7 @@ pub(super) fn row(context: &PageContext, desk: &Desk, one: &Reservation) -> Valu
     };
     json!({
         "href": path, "name": one.guest.name, "room": words::rooms(one), "people": text!(context.locale, "guests", guests = one.guests()),
-        "until": until,
+        "until": until, "owed": words::owed(context, one), "overstay": words::overstay(context.locale, one, today),
         "word": word, "pill": pill, "due": words::due(context, one), "requests": one.requests, "actions": actions, "undo": undo,
     })
 }

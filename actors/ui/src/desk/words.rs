@@ -87,6 +87,18 @@ pub(super) fn due(context: &PageContext, reservation: &Reservation) -> Option<St
     (owed > 0).then(|| amount(context.locale, owed, reservation.currency))
 }
 
+/// The amount that is owed to the guest, if any.
+pub(super) fn owed(context: &PageContext, reservation: &Reservation) -> Option<String> {
+    let owed = reservation.owed_to_guest();
+    (owed > 0).then(|| amount(context.locale, owed, reservation.currency))
+}
+
+/// `3 nights not on the folio`, for guests who are still checked in after their departure.
+pub(super) fn overstay(locale: Locale, reservation: &Reservation, today: Date) -> Option<String> {
+    let nights = reservation.nights_overstayed(today);
+    (nights > 0).then(|| text!(locale, "desk-overstay", nights = text!(locale, "nights", nights = nights)))
+}
+
 /// Why a service refuses a request from staff, and what to do.
 pub(super) fn refusal(context: &PageContext, refusal: &Refusal) -> String {
     let day = |date| format::day(context.locale, date);
@@ -151,6 +163,7 @@ pub(super) fn refusal(context: &PageContext, refusal: &Refusal) -> String {
         Refusal::InHouse { check_in, earliest } => {
             text!(context.locale, "desk-stay-has-begun", arrival = day(*check_in), departure = day(*earliest))
         }
+        Refusal::Overstayed { .. } => text!(context.locale, "desk-overstayed-not-checked-out"),
         Refusal::NoSuchRoom => text!(context.locale, "desk-this-room-has-been-removed"),
         Refusal::Invalid(InvalidField::Amount { .. }) => {
             text!(context.locale, "desk-amount-not-possible-discount")

@@ -85,6 +85,7 @@ pub(super) fn refusal_text(context: &PageContext, refusal: &Refusal) -> String {
         | Refusal::NothingToInvoice
         | Refusal::NoTaxNumber
         | Refusal::IsCreditNote
+        | Refusal::Overstayed { .. }
         | Refusal::InvalidItem { .. }
         | Refusal::ChangedLater { .. }
         | Refusal::StayNotOver { .. }

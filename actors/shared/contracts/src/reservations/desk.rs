@@ -29,7 +29,8 @@ pub struct CheckOut {
     pub reservation: ReservationId,
     /// The fee for the nights that are left. `None`: that of the cancellation policy.
     pub penalty: Option<Money>,
-    /// In place of `penalty`: the fee is the price of these nights.
+    /// In place of `penalty`: the fee is the price of these nights. After the booked departure it charges nothing for the nights
+    /// since; without it, that check-out is refused until the stay is extended.
     pub keep_price: bool,
 }
 

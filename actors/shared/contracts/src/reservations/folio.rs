@@ -313,6 +313,13 @@ impl Reservation {
         }
     }
 
+    /// The money that is owed to the guest and not on its way, in minor units: a negative balance, and failed refunds of payments
+    /// that are not on the folio.
+    pub fn owed_to_guest(&self) -> i64 {
+        let rejected = self.payments.iter().filter(|payment| !payment.is_accepted);
+        (-self.folio.balance()).max(0) + rejected.map(|payment| payment.refunds.failed).sum::<i64>()
+    }
+
     /// The sum of [`ReceivedPayment::for_due_at_hotel`].
     pub fn paid_for_due_at_hotel(&self) -> i64 {
         self.accepted_payments().map(|payment| payment.for_due_at_hotel).sum()

@@ -176,6 +176,11 @@ pub enum Refusal {
     NoTaxNumber,
     #[error("a credit note cannot be cancelled: issue a new invoice")]
     IsCreditNote,
+    /// A check-out after the business day of the booked `departure`. `today` is the business date.
+    #[error(
+        "the nights from {departure} to {today} are not on the folio: extend the stay, or check out with `keep_price` to charge nothing for them"
+    )]
+    Overstayed { departure: Date, today: Date },
 }
 
 /// Why a currency is in use.

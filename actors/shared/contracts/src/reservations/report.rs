@@ -180,6 +180,7 @@ pub struct NightAudit {
 pub enum AuditTask {
     /// The guest is neither checked in nor a no-show.
     OverdueArrival,
+    /// See [`Reservation::nights_overstayed`](super::Reservation::nights_overstayed).
     OverdueDeparture,
     /// A stay has no numbered room for tonight or tomorrow.
     NoRoom,
@@ -189,6 +190,8 @@ pub enum AuditTask {
     OpenBalance,
     /// The portal has cancelled the stay of a guest who is checked in.
     CancelledAtPortal,
+    /// See [`Reservation::owed_to_guest`](super::Reservation::owed_to_guest).
+    OwedToGuest,
 }
 
 /// A night on which more rooms of a type are taken than exist.

@@ -242,6 +242,15 @@ impl Reservation {
         if self.is_day_use { self.dates().check_in() } else { self.departure() }
     }
 
+    /// The nights since [`Self::last_day`] of guests who are still checked in on the business date `today`. They are not on the folio.
+    pub fn nights_overstayed(&self, today: Date) -> u32 {
+        if self.status() == Status::CheckedIn {
+            (today.0 - self.last_day().0).max(0).unsigned_abs()
+        } else {
+            0
+        }
+    }
+
     /// The nights for which it takes rooms.
     pub fn taken_nights(&self) -> impl Iterator<Item = &Night> {
         let (end, takes_rooms) = (self.departure(), self.status().takes_rooms());

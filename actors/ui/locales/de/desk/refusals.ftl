@@ -17,6 +17,7 @@ desk-night-of-date-closed = Für die Nacht vom { $date } gilt ein Verkaufsstopp.
 desk-no-card-saved = Für diese Buchung ist keine Karte hinterlegt. Bitte senden Sie einen Zahlungslink.
 desk-no-more-unpaid-rooms = Für diese Nächte lassen sich keine weiteren unbezahlten Zimmer buchen.
 desk-no-room-assigned = Es ist kein Zimmer zugewiesen.
+desk-overstayed-not-checked-out = Die Gäste wurden nicht ausgecheckt, weil die Nächte nach ihrem Abreisetag nicht berechnet sind.
 desk-possible-from-time = Das ist ab { $time } möglich.
 desk-possible-from-time-until = Das ist von { $time } bis { $until } möglich.
 desk-price-more-than-half = Der Preis war älter als eine halbe Stunde. Hier ist der aktuelle.

@@ -17,6 +17,7 @@ desk-night-of-date-closed = The night of { $date } is closed for sale. You can o
 desk-no-card-saved = No card is saved for this booking. Please send a payment link.
 desk-no-more-unpaid-rooms = No more unpaid rooms can be booked for these nights.
 desk-no-room-assigned = No room is assigned.
+desk-overstayed-not-checked-out = The guests were not checked out, because the nights after their departure are not on the folio.
 desk-possible-from-time = This is possible from { $time }.
 desk-possible-from-time-until = This is possible from { $time } until { $until }.
 desk-price-more-than-half = The price was more than half an hour old. Here is the current one.

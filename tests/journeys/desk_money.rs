@@ -1,0 +1,70 @@
+//! The pages of the front desk leave no money out: percentages, days to pay, refunds and nights after the departure.
+
+use serde_json::json;
+use test_support::{Stay, day};
+
+use crate::journeys::payment_terms::{Inn, path};
+use crate::journeys::sign_in::{register, submit};
+use crate::journeys::text;
+
+#[tokio::test]
+async fn the_desk_shows_money_that_would_be_lost_or_forgotten() {
+    let inn = Inn::open().await;
+    let (server, clerk) = (&inn.server, register(&inn.server, "clerk@hotel.example").await);
+    let link = server
+        .mail(&clerk.email, "confirm your address")
+        .await
+        .link(&format!("{}/verify-email", server.url))
+        .unwrap();
+    let token = json!({"token": link.split_once("token=").unwrap().1});
+    server.anyone().post("/v1/users/verify-email", &token).await.expect(204);
+    server.operate(&["user", "grant", &clerk.email, "--administrator"]).done();
+    let (mut cookie, credentials) =
+        (String::new(), [("email", &*clerk.email), ("password", &clerk.password)]);
+    submit(server, &mut cookie, ["/sign-in"; 2], &credentials).await;
+    let page =
+        async |path: &str| server.anyone().get(path).header("cookie", &cookie).await.expect(200).text();
+
+    // Three doubles for one night.
+    let stay = Stay { guests: 6, rooms: 3, ..Stay::from_day(30, 1) };
+    let booked =
+        inn.partner.hold(&inn.partner.offer(&inn.id, &stay, "At the hotel").await, "ann@guest.example").await;
+    inn.partner.post(&path(&booked, "confirm"), &json!({})).await.expect(200);
+    let (today, own) = (format!("/desk/{}", inn.id), format!("/bookings/{}", text(&booked["id"])));
+    let booking = format!("{today}{own}");
+    let send = async |action: &str, fields: &[(&str, &str)]| {
+        submit(server, &mut cookie.clone(), [&booking, &format!("{booking}/{action}")], fields).await
+    };
+    let balance = async || inn.partner.reservation(&booked).await["balance"]["amount"].clone();
+
+    let longer = format!("/change?check_in={}&check_out={}", day(30), day(32));
+    for path in [&own, &booking] {
+        assert!(
+            page(&format!("{path}{longer}")).await.contains("PLN\u{a0}600.00"),
+            "{path}: all three rooms stay"
+        );
+    }
+    send("payment-link", &[("amount", "30%")]).await;
+    send("folio", &[("kind", "discount"), ("amount", "10%"), ("once", "first")]).await;
+    assert!(inn.partner.reservation(&booked).await["payment"]["request"].is_null());
+    assert!(balance().await == 30_000);
+    assert!(page(&format!("{booking}/invoice")).await.contains(r#"name="days" type="text" value="""#));
+
+    send("payments", &[("method", "cash"), ("amount", "300"), ("once", "second")]).await;
+    send("folio", &[("kind", "discount"), ("amount", "30"), ("once", "third")]).await;
+    for path in [today.clone(), format!("{today}/audit")] {
+        assert!(page(&path).await.contains("Owed to the guest: PLN\u{a0}30.00"), "{path}");
+    }
+
+    inn.advance(30, 16).await;
+    send("check-in", &[("action", "anyway")]).await;
+    inn.advance(34, 9).await;
+    assert!(page(&today).await.contains("3 nights not on the folio"));
+    assert!(send("check-out", &[("action", "anyway")]).await == booking);
+    assert!(page(&booking).await.contains(&format!("change?check_out={}", day(34))));
+    assert!(page(&format!("{booking}/change?check_out={}", day(34))).await.contains("+ PLN\u{a0}900.00"));
+    inn.staff.post(&path(&booked, "check-out"), &json!({})).await.problem(409, "overstayed");
+    send("check-out", &[("action", "keep-price")]).await;
+    assert!(inn.partner.reservation(&booked).await["status"] == "checked_out");
+    inn.close().await;
+}
