@@ -186,6 +186,11 @@ pub enum Refusal {
     /// A hold exceeds an [`UnpaidLimit`](super::UnpaidLimit), and no card or payment can change that.
     #[error("no more rooms can be booked without a payment: ask the hotel")]
     UnpaidLimitReached,
+    /// A check-out after the business day of the booked `departure`. `today` is the business date.
+    #[error(
+        "the nights from {departure} to {today} are not on the folio: extend the stay, or check out with `keep_price` to charge nothing for them"
+    )]
+    Overstayed { departure: Date, today: Date },
 }
 
 /// Why a currency is in use.
