@@ -281,9 +281,9 @@ func (params *ListFindingsParams) query() url.Values {
 
 // List: List findings.
 //
-// The bank, payments and reservations are compared all the time. They differ after data was lost: a group was
-// recovered from a replica that lagged, or a backup was restored. Newest first: those of your hotels, or all for
-// an administrator.
+// The bank, payments and reservations are compared every hour by default, and at once after a loss of data. They
+// differ when a group was recovered from a replica that lagged, or a backup was restored. Newest first: those of
+// your hotels, or all for an administrator.
 //
 // Scope: `hotel:manage`.
 func (group *Findings) List(ctx context.Context, params *ListFindingsParams, options ...Option) (*FindingPage, error) {
@@ -501,22 +501,23 @@ type ListOffersParams struct {
 	// Required.
 	CheckOut string
 	// The number of guests in all rooms together, at least one for each room. If omitted, two, or one for each room
-	// if there are more rooms.
+	// if there are more rooms; with `reservation_id`, the booked adults and the children.
 	Guests int32
 	// The age of each child among the guests, separated by commas: `4,9`. Prices and tourist taxes can depend on it.
-	// If omitted with `reservation_id`, the ages stay as they are if the number of guests does.
+	// If omitted with `reservation_id`, the children stay, unless `guests` leaves no adult beside them.
 	Children string
-	// The number of rooms
+	// The number of rooms. If omitted, one; with `reservation_id`, as booked.
 	Rooms int32
-	// A reservation of yours at this hotel whose stay you want to change. Its own rooms count as available, and
-	// nights that it keeps in the same room type and rate plan keep their price. Needs an access token.
+	// A reservation of yours at this hotel whose stay you want to change. It keeps all that the request does not
+	// name. Its own rooms count as available, and nights that it keeps in the same room type and rate plan keep
+	// their price. Needs an access token.
 	ReservationID string
 	// With `reservation_id`: the one room that changes. Dates, guests and children are then those of this room, and
 	// each offer is for the whole reservation. Without it, a reservation of different rooms has one offer: the same
 	// rooms for these dates.
 	StayID string
-	// A promotion code of the hotel; 422 if it is not valid for this stay. With `reservation_id`, the reservation's
-	// own code applies if this is omitted.
+	// A promotion code of the hotel; 422 if it is not valid for this stay or is used up, and 429 after ten wrong
+	// codes from one address. With `reservation_id`, the reservation's own code applies if this is omitted.
 	PromoCode string
 	// Extras to include in each offer: ids from the hotel's `extras` separated by commas, each with an optional
 	// quantity after a colon. With `reservation_id`, they replace the reservation's extras, and `none` removes
@@ -2026,6 +2027,10 @@ func (group *Reservations) Change(ctx context.Context, reservationID string, bod
 // After a charge has failed, or to settle the bill. The bank answers later: read the reservation or its
 // payments. 409 `not-payable` without a card, if nothing is due, or while a payment is open.
 //
+// The card is charged at most the stay and the fees that the guest has agreed to, and from check-in on,
+// incidentals up to the property's `card_incidentals_max`. More is refused with 409 `not-payable`, which names
+// the `chargeable` amount. Each charge is in the security log.
+//
 // Scope: `hotel:manage`.
 func (group *Reservations) ChargeSavedCard(ctx context.Context, reservationID string, body *SavedCardCharge, options ...Option) (*Reservation, error) {
 	return send[Reservation](ctx, group.client, call{
@@ -2055,7 +2060,9 @@ func (group *Reservations) CheckIn(ctx context.Context, reservationID string, op
 // Before the last night it is an early departure: the nights from `departed_on` on are released and taken off
 // the folio, with their tourist taxes. They incur the fee of the cancellation policy, unless the body sets
 // another. The rest is refunded at the end of the hotel's day. After the stay, a confirmed reservation can be
-// checked out too: its check-in was not recorded. `warnings` has `open_balance` if an amount is still due.
+// checked out too: its check-in was not recorded. `warnings` has `open_balance` if an amount is still due. A
+// guest who is still checked in after the day of departure gets 409 `overstayed`: extend the stay first, or send
+// `keep_price`.
 //
 // Scope: `hotel:manage`.
 func (group *Reservations) CheckOut(ctx context.Context, reservationID string, body *ReservationCheckOut, options ...Option) (*Reservation, error) {
@@ -2070,8 +2077,9 @@ func (group *Reservations) CheckOut(ctx context.Context, reservationID string, b
 //
 // For a hold for which nothing is due now. 409 `payment-required` if it needs a payment or a card, by its rate
 // plan or because a limit of unpaid bookings is reached. A user whose account has no verified address is mailed
-// a code, at most once a minute: 409 `email-code-required`, and 422 for a wrong code. Partners and staff have no
-// limits and need no code. Confirming again returns the same reservation.
+// a code, at most once a minute: 409 `email-code-required`, and 422 for a wrong code. 409 `too-many-holds` if a
+// limit is reached and nothing can be paid. Partners and staff have no limits and need no code. Confirming again
+// returns the same reservation.
 //
 // Scope: `reservations:write`.
 func (group *Reservations) Confirm(ctx context.Context, reservationID string, body *ReservationConfirm, options ...Option) (*Reservation, error) {
@@ -2085,10 +2093,10 @@ func (group *Reservations) Confirm(ctx context.Context, reservationID string, bo
 // Create: Create a reservation.
 //
 // Holds the rooms for 15 minutes at the price of the offer. `payment.awaits` names the step that confirms it. A
-// reservation with a total of 0 is `confirmed` at once. 409 `sold-out`, `stop-sell`, `stay-restricted` or
-// `inactive`, with alternatives; 409 `too-many-holds` with the `limit`; 410 `offer-expired`, with a fresh offer.
-// 429 when too many unpaid rooms are held from a visitor's network; holds that were released count for up to 25
-// minutes.
+// reservation with a total of 0 is `confirmed` at once, unless a user has to prove an address first. 409
+// `sold-out`, `stop-sell`, `stay-restricted` or `inactive`, with alternatives; 409 `too-many-holds` with the
+// `limit`; 410 `offer-expired`, with a fresh offer. 429 when too many unpaid rooms are held from a visitor's
+// network; holds that were released count for up to 25 minutes.
 //
 // Scope: `reservations:write`.
 func (group *Reservations) Create(ctx context.Context, body *ReservationCreate, options ...Option) (*Reservation, error) {
@@ -2269,7 +2277,7 @@ type ListReservationsParams struct {
 	// Only if changed at or after this instant
 	UpdatedSince time.Time
 	// With `hotel_id`: a part of the name, the phone number, the email address, the booking number or the reference.
-	// The latest check-in comes first, there is one page, and other filters are not possible
+	// The latest check-in comes first, and other filters are not possible
 	Q string
 	// The maximum number of items of the page.
 	Limit int32
@@ -3117,7 +3125,7 @@ func (group *WebhookEndpoints) ListAll(ctx context.Context, params *ListWebhookE
 
 // ListWebhookDeliveriesParams are the parameters of WebhookEndpoints.ListDeliveries.
 type ListWebhookDeliveriesParams struct {
-	// Only with this status
+	// Only with this status. A page may then have few items, or none, and still have a next page.
 	Status WebhookDeliveryStatus
 	// The maximum number of items of the page.
 	Limit int32

@@ -630,12 +630,14 @@ type EventObject struct {
 	HoldExpiresAt *time.Time `json:"hold_expires_at,omitempty"`
 	// The hotel.
 	HotelID string `json:"hotel_id,omitempty"`
-	// The id of the resource; absent for `availability` and `rates`.
+	// The id of the resource; absent for `availability`, `rates` and `feed`.
 	ID string `json:"id,omitempty"`
+	// Of `feed`: events between this time and this event may be missing. If it is absent, any earlier event may be.
+	MissingSince *time.Time `json:"missing_since,omitempty"`
 	// The nights of `availability` and `rates`.
 	Nights []EventNight `json:"nights,omitempty"`
-	// The kind of object: `reservation`, `payment`, `refund`, `availability`, `rates`, `hotel`, `user` or
-	// `webhook_endpoint`.
+	// The kind of object: `reservation`, `payment`, `refund`, `availability`, `rates`, `hotel`, `user`,
+	// `webhook_endpoint` or `feed`.
 	Object string `json:"object"`
 	// The amount paid for a reservation.
 	Paid *Money `json:"paid,omitempty"`
@@ -919,6 +921,8 @@ const (
 	FindingKindPaymentMissing     FindingKind = "payment_missing"
 	FindingKindChargedTwice       FindingKind = "charged_twice"
 	FindingKindBookingLost        FindingKind = "booking_lost"
+	FindingKindCancellationLost   FindingKind = "cancellation_lost"
+	FindingKindChangeLost         FindingKind = "change_lost"
 )
 
 // How a difference ended.
@@ -1064,6 +1068,8 @@ type GuestNote struct {
 // A guest at one property: the reservations with the same email address, or without one, with the same name and
 // phone number.
 type GuestProfile struct {
+	// Whether earlier stays, and their notes, are left out.
+	HasMore bool `json:"has_more"`
 	// The notes about the guest, the newest first.
 	Notes []GuestNote `json:"notes"`
 	// The latest 100, by check-in date.
@@ -1441,7 +1447,8 @@ type InvoiceCreate struct {
 	// The part of its total that is paid already, in minor units. By default its nights are paid as far as the stay
 	// is.
 	Paid *int64 `json:"paid,omitempty"`
-	// The days until the rest is due; by default the property's. With 0, check-out warns of it like of any balance.
+	// The days until the rest is due; by default 0, or the property's `payment_days` for a buyer with a `vat_id`.
+	// With 0, it stays the guest's balance: the saved card is charged on schedule, and check-out warns of it.
 	PaymentDays *int32 `json:"payment_days,omitempty"`
 }
 
@@ -1527,7 +1534,7 @@ type Invoicing struct {
 	Iban string `json:"iban,omitempty"`
 	// The company or person that runs the property; by default its name.
 	LegalName string `json:"legal_name,omitempty"`
-	// The days from the date of an invoice to its due date; 14 by default.
+	// The days to pay of a buyer with a VAT ID, unless the invoice names others; 0 by default.
 	PaymentDays *int32 `json:"payment_days,omitempty"`
 	// The start of each number; `INV-` by default. Numbers go on when it changes.
 	Prefix string `json:"prefix,omitempty"`
@@ -1589,6 +1596,7 @@ const (
 	NightAuditTaskKindPaymentRequested  NightAuditTaskKind = "payment_requested"
 	NightAuditTaskKindOpenBalance       NightAuditTaskKind = "open_balance"
 	NightAuditTaskKindCancelledAtPortal NightAuditTaskKind = "cancelled_at_portal"
+	NightAuditTaskKindOwedToGuest       NightAuditTaskKind = "owed_to_guest"
 )
 
 // A price of a rate plan.
@@ -1877,8 +1885,8 @@ type PaymentRequest struct {
 	Reason PaymentRequestReason `json:"reason"`
 }
 
-// Why a guest was asked to pay: staff has sent the link, no card is saved, its charge has failed, or it needs
-// 3-D Secure.
+// Why a guest was asked to pay: staff has sent the link, no card is saved, its charge has failed, it needs 3-D
+// Secure, or the guest has not agreed to a charge of this amount.
 type PaymentRequestReason string
 
 const (
@@ -1886,6 +1894,7 @@ const (
 	PaymentRequestReasonNoCard                 PaymentRequestReason = "no_card"
 	PaymentRequestReasonChargeFailed           PaymentRequestReason = "charge_failed"
 	PaymentRequestReasonAuthenticationRequired PaymentRequestReason = "authentication_required"
+	PaymentRequestReasonNotAgreed              PaymentRequestReason = "not_agreed"
 )
 
 // The payment terms of a rate plan.
@@ -2065,6 +2074,7 @@ const (
 	ProblemCodeOfferExpired            ProblemCode = "offer-expired"
 	ProblemCodeOneNode                 ProblemCode = "one-node"
 	ProblemCodeOneNodeAtATime          ProblemCode = "one-node-at-a-time"
+	ProblemCodeOverstayed              ProblemCode = "overstayed"
 	ProblemCodeOwnClient               ProblemCode = "own-client"
 	ProblemCodeOwnRole                 ProblemCode = "own-role"
 	ProblemCodePaymentOpen             ProblemCode = "payment-open"
@@ -2115,6 +2125,9 @@ type Promotion struct {
 	BookUntil string `json:"book_until,omitempty"`
 	// Letters, digits, `-` and `_`. Case does not matter.
 	Code string `json:"code"`
+	// The most reservations that can have the code. Holds count, and those that are cancelled or expire give their
+	// use back.
+	MaxUses *int32 `json:"max_uses,omitempty"`
 	// The fewest nights of the stay.
 	MinStay *int32 `json:"min_stay,omitempty"`
 	// The discount in percent.
@@ -2135,6 +2148,9 @@ type Property struct {
 	Address string `json:"address"`
 	// Short names, such as `wifi`.
 	Amenities []string `json:"amenities"`
+	// The most incidentals of a stay that its saved card is charged, in minor units. Absent: the price of one of its
+	// nights.
+	CardIncidentalsMax *int64 `json:"card_incidentals_max,omitempty"`
 	// When check-in begins, in local time.
 	CheckInTime string `json:"check_in_time"`
 	// When check-out ends, in local time.
@@ -2174,7 +2190,7 @@ type Property struct {
 	Photos []string `json:"photos"`
 	// The postcode.
 	Postcode string `json:"postcode,omitempty"`
-	// The promotion codes.
+	// The promotion codes. Empty unless the caller is a manager or a revenue manager.
 	Promotions []Promotion `json:"promotions"`
 	// The rating by guests, 0 to 10.
 	Rating float64 `json:"rating"`
@@ -2216,6 +2232,9 @@ type PropertyCreate struct {
 	Address string `json:"address,omitempty"`
 	// Short names, such as `wifi`.
 	Amenities []string `json:"amenities,omitempty"`
+	// The most incidentals of a stay that its saved card is charged, in minor units. By default the price of one of
+	// its nights. An import keeps the stored value if it is absent.
+	CardIncidentalsMax *int64 `json:"card_incidentals_max,omitempty"`
 	// When check-in begins, in local time. Without it, `15:00`; an import keeps the stored value.
 	CheckInTime string `json:"check_in_time,omitempty"`
 	// When check-out ends, in local time. Without it, `11:00`; an import keeps the stored value.
@@ -2529,6 +2548,9 @@ type PropertyUpdate struct {
 	Address *string `json:"address,omitempty"`
 	// Short names, such as `wifi`.
 	Amenities *[]string `json:"amenities,omitempty"`
+	// The most incidentals of a stay that its saved card is charged, in minor units. Null: the price of one of its
+	// nights.
+	CardIncidentalsMax *Nullable[int64] `json:"card_incidentals_max,omitempty"`
 	// When check-in begins, in local time, such as `15:00`.
 	CheckInTime *string `json:"check_in_time,omitempty"`
 	// When check-out ends, in local time, such as `11:00`.
@@ -3042,7 +3064,8 @@ type ReservationChange struct {
 type ReservationCheckOut struct {
 	// If true, nothing changes: the response shows the reservation as it would be.
 	DryRun *bool `json:"dry_run,omitempty"`
-	// In place of `penalty`: the guest pays for all nights, without the tourist taxes of those that are left.
+	// In place of `penalty`: the guest pays for all nights, without the tourist taxes of those that are left. After
+	// the booked departure: the nights since cost nothing.
 	KeepPrice *bool `json:"keep_price,omitempty"`
 	// The fee for the nights that are left, up to their price. 0 waives it. By default that of the cancellation
 	// policy.
@@ -3542,7 +3565,7 @@ type RoomUpdate struct {
 
 // A charge of the saved card.
 type SavedCardCharge struct {
-	// A part of the balance to which the guest has agreed. By default `payment.now`.
+	// A part of the balance. By default as much of `payment.now` as the guest has agreed to.
 	Amount *Money `json:"amount,omitempty"`
 }
 

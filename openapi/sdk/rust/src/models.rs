@@ -876,14 +876,17 @@ pub struct EventObject {
     /// The hotel.
     #[serde(rename = "hotel_id", skip_serializing_if = "Option::is_none")]
     pub hotel_id: Option<String>,
-    /// The id of the resource; absent for `availability` and `rates`.
+    /// The id of the resource; absent for `availability`, `rates` and `feed`.
     #[serde(rename = "id", skip_serializing_if = "Option::is_none")]
     pub id: Option<String>,
+    /// Of `feed`: events between this time and this event may be missing. If it is absent, any earlier event may be.
+    #[serde(rename = "missing_since", skip_serializing_if = "Option::is_none")]
+    pub missing_since: Option<String>,
     /// The nights of `availability` and `rates`.
     #[serde(rename = "nights", skip_serializing_if = "Option::is_none")]
     pub nights: Option<Vec<models::EventNight>>,
-    /// The kind of object: `reservation`, `payment`, `refund`, `availability`, `rates`, `hotel`, `user` or
-    /// `webhook_endpoint`.
+    /// The kind of object: `reservation`, `payment`, `refund`, `availability`, `rates`, `hotel`, `user`,
+    /// `webhook_endpoint` or `feed`.
     #[serde(rename = "object")]
     pub object: String,
     /// The amount paid for a reservation.
@@ -1307,6 +1310,8 @@ crate::values::open_enum! {
         PaymentMissing = "payment_missing",
         ChargedTwice = "charged_twice",
         BookingLost = "booking_lost",
+        CancellationLost = "cancellation_lost",
+        ChangeLost = "change_lost",
     }
 }
 
@@ -1566,6 +1571,9 @@ pub struct GuestNote {
 /// phone number.
 #[derive(Debug, Clone, Default, PartialEq, Serialize, Deserialize)]
 pub struct GuestProfile {
+    /// Whether earlier stays, and their notes, are left out.
+    #[serde(rename = "has_more")]
+    pub has_more: bool,
     /// The notes about the guest, the newest first.
     #[serde(rename = "notes")]
     pub notes: Vec<models::GuestNote>,
@@ -2093,7 +2101,8 @@ pub struct InvoiceCreate {
     /// is.
     #[serde(rename = "paid", skip_serializing_if = "Option::is_none")]
     pub paid: Option<i64>,
-    /// The days until the rest is due; by default the property's. With 0, check-out warns of it like of any balance.
+    /// The days until the rest is due; by default 0, or the property's `payment_days` for a buyer with a `vat_id`.
+    /// With 0, it stays the guest's balance: the saved card is charged on schedule, and check-out warns of it.
     #[serde(rename = "payment_days", skip_serializing_if = "Option::is_none")]
     pub payment_days: Option<i32>,
 }
@@ -2210,7 +2219,7 @@ pub struct Invoicing {
     /// The company or person that runs the property; by default its name.
     #[serde(rename = "legal_name", skip_serializing_if = "Option::is_none")]
     pub legal_name: Option<String>,
-    /// The days from the date of an invoice to its due date; 14 by default.
+    /// The days to pay of a buyer with a VAT ID, unless the invoice names others; 0 by default.
     #[serde(rename = "payment_days", skip_serializing_if = "Option::is_none")]
     pub payment_days: Option<i32>,
     /// The start of each number; `INV-` by default. Numbers go on when it changes.
@@ -2412,18 +2421,19 @@ pub struct ListOffersParams {
     #[serde(rename = "check_out")]
     pub check_out: String,
     /// The number of guests in all rooms together, at least one for each room. If omitted, two, or one for each room
-    /// if there are more rooms.
+    /// if there are more rooms; with `reservation_id`, the booked adults and the children.
     #[serde(rename = "guests", skip_serializing_if = "Option::is_none")]
     pub guests: Option<i32>,
     /// The age of each child among the guests, separated by commas: `4,9`. Prices and tourist taxes can depend on it.
-    /// If omitted with `reservation_id`, the ages stay as they are if the number of guests does.
+    /// If omitted with `reservation_id`, the children stay, unless `guests` leaves no adult beside them.
     #[serde(rename = "children", skip_serializing_if = "Option::is_none")]
     pub children: Option<String>,
-    /// The number of rooms
+    /// The number of rooms. If omitted, one; with `reservation_id`, as booked.
     #[serde(rename = "rooms", skip_serializing_if = "Option::is_none")]
     pub rooms: Option<i32>,
-    /// A reservation of yours at this hotel whose stay you want to change. Its own rooms count as available, and
-    /// nights that it keeps in the same room type and rate plan keep their price. Needs an access token.
+    /// A reservation of yours at this hotel whose stay you want to change. It keeps all that the request does not
+    /// name. Its own rooms count as available, and nights that it keeps in the same room type and rate plan keep
+    /// their price. Needs an access token.
     #[serde(rename = "reservation_id", skip_serializing_if = "Option::is_none")]
     pub reservation_id: Option<String>,
     /// With `reservation_id`: the one room that changes. Dates, guests and children are then those of this room, and
@@ -2431,8 +2441,8 @@ pub struct ListOffersParams {
     /// rooms for these dates.
     #[serde(rename = "stay_id", skip_serializing_if = "Option::is_none")]
     pub stay_id: Option<String>,
-    /// A promotion code of the hotel; 422 if it is not valid for this stay. With `reservation_id`, the reservation's
-    /// own code applies if this is omitted.
+    /// A promotion code of the hotel; 422 if it is not valid for this stay or is used up, and 429 after ten wrong
+    /// codes from one address. With `reservation_id`, the reservation's own code applies if this is omitted.
     #[serde(rename = "promo_code", skip_serializing_if = "Option::is_none")]
     pub promo_code: Option<String>,
     /// Extras to include in each offer: ids from the hotel's `extras` separated by commas, each with an optional
@@ -2527,7 +2537,7 @@ pub struct ListReservationsParams {
     #[serde(rename = "updated_since", skip_serializing_if = "Option::is_none")]
     pub updated_since: Option<String>,
     /// With `hotel_id`: a part of the name, the phone number, the email address, the booking number or the reference.
-    /// The latest check-in comes first, there is one page, and other filters are not possible
+    /// The latest check-in comes first, and other filters are not possible
     #[serde(rename = "q", skip_serializing_if = "Option::is_none")]
     pub q: Option<String>,
     /// The maximum number of items of the page.
@@ -2577,7 +2587,7 @@ pub struct ListTestClocksParams {
 /// Query parameters.
 #[derive(Debug, Clone, Default, PartialEq, Serialize, Deserialize)]
 pub struct ListWebhookDeliveriesParams {
-    /// Only with this status
+    /// Only with this status. A page may then have few items, or none, and still have a next page.
     #[serde(rename = "status", skip_serializing_if = "Option::is_none")]
     pub status: Option<models::WebhookDeliveryStatus>,
     /// The maximum number of items of the page.
@@ -2667,6 +2677,7 @@ crate::values::open_enum! {
         PaymentRequested = "payment_requested",
         OpenBalance = "open_balance",
         CancelledAtPortal = "cancelled_at_portal",
+        OwedToGuest = "owed_to_guest",
     }
 }
 
@@ -3067,13 +3078,14 @@ pub struct PaymentRequest {
 }
 
 crate::values::open_enum! {
-    /// Why a guest was asked to pay: staff has sent the link, no card is saved, its charge has failed, or it needs
-    /// 3-D Secure.
+    /// Why a guest was asked to pay: staff has sent the link, no card is saved, its charge has failed, it needs 3-D
+    /// Secure, or the guest has not agreed to a charge of this amount.
     PaymentRequestReason {
         Staff = "staff",
         NoCard = "no_card",
         ChargeFailed = "charge_failed",
         AuthenticationRequired = "authentication_required",
+        NotAgreed = "not_agreed",
     }
 }
 
@@ -3291,6 +3303,7 @@ crate::values::open_enum! {
         OfferExpired = "offer-expired",
         OneNode = "one-node",
         OneNodeAtATime = "one-node-at-a-time",
+        Overstayed = "overstayed",
         OwnClient = "own-client",
         OwnRole = "own-role",
         PaymentOpen = "payment-open",
@@ -3346,6 +3359,10 @@ pub struct Promotion {
     /// Letters, digits, `-` and `_`. Case does not matter.
     #[serde(rename = "code")]
     pub code: String,
+    /// The most reservations that can have the code. Holds count, and those that are cancelled or expire give their
+    /// use back.
+    #[serde(rename = "max_uses", skip_serializing_if = "Option::is_none")]
+    pub max_uses: Option<i32>,
     /// The fewest nights of the stay.
     #[serde(rename = "min_stay", skip_serializing_if = "Option::is_none")]
     pub min_stay: Option<i32>,
@@ -3375,6 +3392,10 @@ pub struct Property {
     /// Short names, such as `wifi`.
     #[serde(rename = "amenities")]
     pub amenities: Vec<String>,
+    /// The most incidentals of a stay that its saved card is charged, in minor units. Absent: the price of one of its
+    /// nights.
+    #[serde(rename = "card_incidentals_max", skip_serializing_if = "Option::is_none")]
+    pub card_incidentals_max: Option<i64>,
     /// When check-in begins, in local time.
     #[serde(rename = "check_in_time")]
     pub check_in_time: String,
@@ -3433,7 +3454,7 @@ pub struct Property {
     /// The postcode.
     #[serde(rename = "postcode", skip_serializing_if = "Option::is_none")]
     pub postcode: Option<String>,
-    /// The promotion codes.
+    /// The promotion codes. Empty unless the caller is a manager or a revenue manager.
     #[serde(rename = "promotions")]
     pub promotions: Vec<models::Promotion>,
     /// The rating by guests, 0 to 10.
@@ -3494,6 +3515,10 @@ pub struct PropertyCreate {
     /// Short names, such as `wifi`.
     #[serde(rename = "amenities", skip_serializing_if = "Option::is_none")]
     pub amenities: Option<Vec<String>>,
+    /// The most incidentals of a stay that its saved card is charged, in minor units. By default the price of one of
+    /// its nights. An import keeps the stored value if it is absent.
+    #[serde(rename = "card_incidentals_max", skip_serializing_if = "Option::is_none")]
+    pub card_incidentals_max: Option<i64>,
     /// When check-in begins, in local time. Without it, `15:00`; an import keeps the stored value.
     #[serde(rename = "check_in_time", skip_serializing_if = "Option::is_none")]
     pub check_in_time: Option<String>,
@@ -3944,6 +3969,10 @@ pub struct PropertyUpdate {
     /// Short names, such as `wifi`.
     #[serde(rename = "amenities", skip_serializing_if = "Option::is_none")]
     pub amenities: Option<Vec<String>>,
+    /// The most incidentals of a stay that its saved card is charged, in minor units. Null: the price of one of its
+    /// nights.
+    #[serde(rename = "card_incidentals_max", skip_serializing_if = "Option::is_none")]
+    pub card_incidentals_max: Option<Option<i64>>,
     /// When check-in begins, in local time, such as `15:00`.
     #[serde(rename = "check_in_time", skip_serializing_if = "Option::is_none")]
     pub check_in_time: Option<String>,
@@ -4671,7 +4700,8 @@ pub struct ReservationCheckOut {
     /// If true, nothing changes: the response shows the reservation as it would be.
     #[serde(rename = "dry_run", skip_serializing_if = "Option::is_none")]
     pub dry_run: Option<bool>,
-    /// In place of `penalty`: the guest pays for all nights, without the tourist taxes of those that are left.
+    /// In place of `penalty`: the guest pays for all nights, without the tourist taxes of those that are left. After
+    /// the booked departure: the nights since cost nothing.
     #[serde(rename = "keep_price", skip_serializing_if = "Option::is_none")]
     pub keep_price: Option<bool>,
     /// The fee for the nights that are left, up to their price. 0 waives it. By default that of the cancellation
@@ -5357,7 +5387,7 @@ pub struct RoomUpdate {
 /// A charge of the saved card.
 #[derive(Debug, Clone, Default, PartialEq, Serialize, Deserialize)]
 pub struct SavedCardCharge {
-    /// A part of the balance to which the guest has agreed. By default `payment.now`.
+    /// A part of the balance. By default as much of `payment.now` as the guest has agreed to.
     #[serde(rename = "amount", skip_serializing_if = "Option::is_none")]
     pub amount: Option<models::Money>,
 }

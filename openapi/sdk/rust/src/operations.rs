@@ -218,9 +218,9 @@ impl Findings<'_> {
 
     /// List findings.
     ///
-    /// The bank, payments and reservations are compared all the time. They differ after data was lost: a group was
-    /// recovered from a replica that lagged, or a backup was restored. Newest first: those of your hotels, or all for
-    /// an administrator.
+    /// The bank, payments and reservations are compared every hour by default, and at once after a loss of data. They
+    /// differ when a group was recovered from a replica that lagged, or a backup was restored. Newest first: those of
+    /// your hotels, or all for an administrator.
     ///
     /// Scope: `hotel:manage`.
     pub fn list(&self, params: &models::ListFindingsParams) -> Request<models::FindingPage> {
@@ -1602,6 +1602,10 @@ impl Reservations<'_> {
     /// After a charge has failed, or to settle the bill. The bank answers later: read the reservation or its
     /// payments. 409 `not-payable` without a card, if nothing is due, or while a payment is open.
     ///
+    /// The card is charged at most the stay and the fees that the guest has agreed to, and from check-in on,
+    /// incidentals up to the property's `card_incidentals_max`. More is refused with 409 `not-payable`, which names
+    /// the `chargeable` amount. Each charge is in the security log.
+    ///
     /// Scope: `hotel:manage`.
     pub fn charge_saved_card(
         &self,
@@ -1641,7 +1645,9 @@ impl Reservations<'_> {
     /// Before the last night it is an early departure: the nights from `departed_on` on are released and taken off
     /// the folio, with their tourist taxes. They incur the fee of the cancellation policy, unless the body sets
     /// another. The rest is refunded at the end of the hotel's day. After the stay, a confirmed reservation can be
-    /// checked out too: its check-in was not recorded. `warnings` has `open_balance` if an amount is still due.
+    /// checked out too: its check-in was not recorded. `warnings` has `open_balance` if an amount is still due. A
+    /// guest who is still checked in after the day of departure gets 409 `overstayed`: extend the stay first, or send
+    /// `keep_price`.
     ///
     /// Scope: `hotel:manage`.
     pub fn check_out(
@@ -1663,8 +1669,9 @@ impl Reservations<'_> {
     ///
     /// For a hold for which nothing is due now. 409 `payment-required` if it needs a payment or a card, by its rate
     /// plan or because a limit of unpaid bookings is reached. A user whose account has no verified address is mailed
-    /// a code, at most once a minute: 409 `email-code-required`, and 422 for a wrong code. Partners and staff have no
-    /// limits and need no code. Confirming again returns the same reservation.
+    /// a code, at most once a minute: 409 `email-code-required`, and 422 for a wrong code. 409 `too-many-holds` if a
+    /// limit is reached and nothing can be paid. Partners and staff have no limits and need no code. Confirming again
+    /// returns the same reservation.
     ///
     /// Scope: `reservations:write`.
     pub fn confirm(
@@ -1685,10 +1692,10 @@ impl Reservations<'_> {
     /// Create a reservation.
     ///
     /// Holds the rooms for 15 minutes at the price of the offer. `payment.awaits` names the step that confirms it. A
-    /// reservation with a total of 0 is `confirmed` at once. 409 `sold-out`, `stop-sell`, `stay-restricted` or
-    /// `inactive`, with alternatives; 409 `too-many-holds` with the `limit`; 410 `offer-expired`, with a fresh offer.
-    /// 429 when too many unpaid rooms are held from a visitor's network; holds that were released count for up to 25
-    /// minutes.
+    /// reservation with a total of 0 is `confirmed` at once, unless a user has to prove an address first. 409
+    /// `sold-out`, `stop-sell`, `stay-restricted` or `inactive`, with alternatives; 409 `too-many-holds` with the
+    /// `limit`; 410 `offer-expired`, with a fresh offer. 429 when too many unpaid rooms are held from a visitor's
+    /// network; holds that were released count for up to 25 minutes.
     ///
     /// Scope: `reservations:write`.
     pub fn create(&self, body: &ReservationCreate) -> Request<models::Reservation> {

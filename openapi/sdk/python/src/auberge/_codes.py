@@ -67,6 +67,7 @@ class ProblemCode:
     OFFER_EXPIRED = "offer-expired"
     ONE_NODE = "one-node"
     ONE_NODE_AT_A_TIME = "one-node-at-a-time"
+    OVERSTAYED = "overstayed"
     OWN_CLIENT = "own-client"
     OWN_ROLE = "own-role"
     PAYMENT_OPEN = "payment-open"

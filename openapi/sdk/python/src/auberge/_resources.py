@@ -140,7 +140,7 @@ class Findings(_Resource):
     ) -> Pages[models.FindingPage, models.Finding]:
         """List findings.
 
-        The bank, payments and reservations are compared all the time. They differ after data was lost: a group was recovered from
+        The bank, payments and reservations are compared every hour by default, and at once after a loss of data. They differ when a group was recovered from
         a replica that lagged, or a backup was restored. Newest first: those of your hotels, or all for an administrator.
 
         Scope: `hotel:manage`.
@@ -290,12 +290,12 @@ class Hotels(_Resource):
 
         - `check_in`: The check-in date, local to the hotel
         - `check_out`: The check-out date
-        - `guests`: The number of guests in all rooms together, at least one for each room. If omitted, two, or one for each room if there are more rooms.
-        - `children`: The age of each child among the guests, separated by commas: `4,9`. Prices and tourist taxes can depend on it. If omitted with `reservation_id`, the ages stay as they are if the number of guests does.
-        - `rooms`: The number of rooms
-        - `reservation_id`: A reservation of yours at this hotel whose stay you want to change. Its own rooms count as available, and nights that it keeps in the same room type and rate plan keep their price. Needs an access token.
+        - `guests`: The number of guests in all rooms together, at least one for each room. If omitted, two, or one for each room if there are more rooms; with `reservation_id`, the booked adults and the children.
+        - `children`: The age of each child among the guests, separated by commas: `4,9`. Prices and tourist taxes can depend on it. If omitted with `reservation_id`, the children stay, unless `guests` leaves no adult beside them.
+        - `rooms`: The number of rooms. If omitted, one; with `reservation_id`, as booked.
+        - `reservation_id`: A reservation of yours at this hotel whose stay you want to change. It keeps all that the request does not name. Its own rooms count as available, and nights that it keeps in the same room type and rate plan keep their price. Needs an access token.
         - `stay_id`: With `reservation_id`: the one room that changes. Dates, guests and children are then those of this room, and each offer is for the whole reservation. Without it, a reservation of different rooms has one offer: the same rooms for these dates.
-        - `promo_code`: A promotion code of the hotel; 422 if it is not valid for this stay. With `reservation_id`, the reservation's own code applies if this is omitted.
+        - `promo_code`: A promotion code of the hotel; 422 if it is not valid for this stay or is used up, and 429 after ten wrong codes from one address. With `reservation_id`, the reservation's own code applies if this is omitted.
         - `extras`: Extras to include in each offer: ids from the hotel's `extras` separated by commas, each with an optional quantity after a colon. With `reservation_id`, they replace the reservation's extras, and `none` removes these.
         - `override_restrictions`: For staff: also lists rooms that restrictions or closed nights exclude. They are booked with an `override_reason`.
         """
@@ -1345,7 +1345,7 @@ class Reservations(_Resource):
         - `check_in_to`: Only with a check-in on or before this date
         - `reference`: Only with this reference of yours
         - `updated_since`: Only if changed at or after this instant
-        - `q`: With `hotel_id`: a part of the name, the phone number, the email address, the booking number or the reference. The latest check-in comes first, there is one page, and other filters are not possible
+        - `q`: With `hotel_id`: a part of the name, the phone number, the email address, the booking number or the reference. The latest check-in comes first, and other filters are not possible
         - `limit`: The maximum number of items of the page.
         """
         call = Call(
@@ -1368,7 +1368,8 @@ class Reservations(_Resource):
         """Create a reservation.
 
         Holds the rooms for 15 minutes at the price of the offer. `payment.awaits` names the step that confirms it. A
-        reservation with a total of 0 is `confirmed` at once. 409 `sold-out`, `stop-sell`, `stay-restricted` or `inactive`, with alternatives; 409
+        reservation with a total of 0 is `confirmed` at once, unless a user has to prove an address first.
+        409 `sold-out`, `stop-sell`, `stay-restricted` or `inactive`, with alternatives; 409
         `too-many-holds` with the `limit`; 410 `offer-expired`, with a fresh offer. 429 when too many unpaid rooms are held from
         a visitor's network; holds that were released count for up to 25 minutes.
 
@@ -1506,6 +1507,10 @@ class Reservations(_Resource):
         After a charge has failed, or to settle the bill. The bank answers later: read the
         reservation or its payments. 409 `not-payable` without a card, if nothing is due, or while a payment is open.
 
+        The card is charged at most the stay and the fees that the guest has agreed to, and from check-in on, incidentals up to the
+        property's `card_incidentals_max`. More is refused with 409 `not-payable`, which names the `chargeable` amount. Each charge is
+        in the security log.
+
         Scope: `hotel:manage`.
         """
         response = self._transport.send(
@@ -1560,7 +1565,8 @@ class Reservations(_Resource):
         Before the last night it is an early departure: the nights from `departed_on` on are released and taken off the folio,
         with their tourist taxes. They incur the fee of the cancellation policy, unless the body sets another. The rest is refunded
         at the end of the hotel's day. After the stay, a confirmed reservation can be checked
-        out too: its check-in was not recorded. `warnings` has `open_balance` if an amount is still due.
+        out too: its check-in was not recorded. `warnings` has `open_balance` if an amount is still due. A guest who is still checked in after
+        the day of departure gets 409 `overstayed`: extend the stay first, or send `keep_price`.
 
         Scope: `hotel:manage`.
         """
@@ -1572,8 +1578,8 @@ class Reservations(_Resource):
 
         For a hold for which nothing is due now. 409 `payment-required` if it needs a payment or a card, by its rate plan or because a
         limit of unpaid bookings is reached. A user whose account has no verified address is mailed a code, at most once a minute: 409
-        `email-code-required`, and 422 for a wrong code. Partners and staff have no limits and need no code. Confirming again returns
-        the same reservation.
+        `email-code-required`, and 422 for a wrong code. 409 `too-many-holds` if a limit is reached and nothing can be paid.
+        Partners and staff have no limits and need no code. Confirming again returns the same reservation.
 
         Scope: `reservations:write`.
         """
@@ -2271,7 +2277,7 @@ class WebhookEndpoints(_Resource):
 
         Scope: `reservations:read`.
 
-        - `status`: Only with this status
+        - `status`: Only with this status. A page may then have few items, or none, and still have a next page.
         - `limit`: The maximum number of items of the page.
         """
         call = Call(

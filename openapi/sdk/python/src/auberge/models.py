@@ -898,7 +898,8 @@ class InvoiceCreate(Model):
     """
     payment_days: int | None = None
     """
-    The days until the rest is due; by default the property's. With 0, check-out warns of it like of any balance.
+    The days until the rest is due; by default 0, or the property's `payment_days` for a buyer with a `vat_id`. With 0, it
+    stays the guest's balance: the saved card is charged on schedule, and check-out warns of it.
     """
 
 
@@ -1027,7 +1028,7 @@ class Invoicing(Model):
     """
     payment_days: int | None = None
     """
-    The days from the date of an invoice to its due date; 14 by default.
+    The days to pay of a buyer with a VAT ID, unless the invoice names others; 0 by default.
     """
     prefix: str | None = None
     """
@@ -2023,7 +2024,8 @@ class ReservationCheckOut(Model):
     """
     keep_price: bool = False
     """
-    In place of `penalty`: the guest pays for all nights, without the tourist taxes of those that are left.
+    In place of `penalty`: the guest pays for all nights, without the tourist taxes of those that are left. After the
+    booked departure: the nights since cost nothing.
     """
     penalty: Money | None = None
 
@@ -2384,7 +2386,7 @@ class SavedCardCharge(Model):
     """
     A charge of the saved card.
 
-    - `amount`: A part of the balance to which the guest has agreed. By default `payment.now`.
+    - `amount`: A part of the balance. By default as much of `payment.now` as the guest has agreed to.
     """
 
     model_config = ConfigDict(
@@ -3677,7 +3679,11 @@ class EventObject(Model):
     """
     id: str | None = None
     """
-    The id of the resource; absent for `availability` and `rates`.
+    The id of the resource; absent for `availability`, `rates` and `feed`.
+    """
+    missing_since: datetime | None = None
+    """
+    Of `feed`: events between this time and this event may be missing. If it is absent, any earlier event may be.
     """
     nights: list[EventNight] | None = None
     """
@@ -3685,7 +3691,7 @@ class EventObject(Model):
     """
     object: str
     """
-    The kind of object: `reservation`, `payment`, `refund`, `availability`, `rates`, `hotel`, `user` or `webhook_endpoint`.
+    The kind of object: `reservation`, `payment`, `refund`, `availability`, `rates`, `hotel`, `user`, `webhook_endpoint` or `feed`.
     """
     paid: Money | None = None
     payment_id: str | None = None
@@ -3992,7 +3998,18 @@ class Finding(Model):
     """
     The name of the hotel. Like the dates and the guest, it is absent while its source, which may be the bank, is unavailable.
     """
-    kind: Literal["payment_lost", "reservation_differs", "payment_missing", "charged_twice", "booking_lost"] | str
+    kind: (
+        Literal[
+            "payment_lost",
+            "reservation_differs",
+            "payment_missing",
+            "charged_twice",
+            "booking_lost",
+            "cancellation_lost",
+            "change_lost",
+        ]
+        | str
+    )
     """
     The kind of difference.
     """
@@ -4487,6 +4504,7 @@ class NightAuditTask(Model):
             "payment_requested",
             "open_balance",
             "cancelled_at_portal",
+            "owed_to_guest",
         ]
         | str
     )
@@ -4531,9 +4549,10 @@ class PaymentRequest(Model):
     """
     When the link was mailed.
     """
-    reason: Literal["staff", "no_card", "charge_failed", "authentication_required"] | str
+    reason: Literal["staff", "no_card", "charge_failed", "authentication_required", "not_agreed"] | str
     """
-    Why a guest was asked to pay: staff has sent the link, no card is saved, its charge has failed, or it needs 3-D Secure.
+    Why a guest was asked to pay: staff has sent the link, no card is saved, its charge has failed, it needs 3-D Secure, or the guest has not agreed
+    to a charge of this amount.
     """
 
 
@@ -4580,6 +4599,10 @@ class Promotion(Model):
     code: str
     """
     Letters, digits, `-` and `_`. Case does not matter.
+    """
+    max_uses: int | None = None
+    """
+    The most reservations that can have the code. Holds count, and those that are cancelled or expire give their use back.
     """
     min_stay: int | None = None
     """
@@ -5670,6 +5693,10 @@ class GuestProfile(Model):
     A guest at one property: the reservations with the same email address, or without one, with the same name and phone number.
     """
 
+    has_more: bool
+    """
+    Whether earlier stays, and their notes, are left out.
+    """
     notes: list[GuestNote]
     """
     The notes about the guest, the newest first.
@@ -6456,6 +6483,10 @@ class PropertyUpdate(Model):
     """
     Short names, such as `wifi`.
     """
+    card_incidentals_max: int | None = None
+    """
+    The most incidentals of a stay that its saved card is charged, in minor units. Null: the price of one of its nights.
+    """
     check_in_time: str | None = None
     """
     When check-in begins, in local time, such as `15:00`.
@@ -6829,6 +6860,10 @@ class Property(Model):
     """
     Short names, such as `wifi`.
     """
+    card_incidentals_max: int | None = None
+    """
+    The most incidentals of a stay that its saved card is charged, in minor units. Absent: the price of one of its nights.
+    """
     check_in_time: str
     """
     When check-in begins, in local time.
@@ -6904,7 +6939,7 @@ class Property(Model):
     """
     promotions: list[Promotion]
     """
-    The promotion codes.
+    The promotion codes. Empty unless the caller is a manager or a revenue manager.
     """
     rating: float
     """
@@ -6977,6 +7012,11 @@ class PropertyCreate(Model):
     amenities: list[str] = []
     """
     Short names, such as `wifi`.
+    """
+    card_incidentals_max: int | None = None
+    """
+    The most incidentals of a stay that its saved card is charged, in minor units. By default the price of one of its nights. An
+    import keeps the stored value if it is absent.
     """
     check_in_time: str | None = None
     """

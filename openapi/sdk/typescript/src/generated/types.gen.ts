@@ -1046,15 +1046,19 @@ export type EventObject = {
      */
     hotel_id?: string;
     /**
-     * The id of the resource; absent for `availability` and `rates`.
+     * The id of the resource; absent for `availability`, `rates` and `feed`.
      */
     id?: string;
+    /**
+     * Of `feed`: events between this time and this event may be missing. If it is absent, any earlier event may be.
+     */
+    missing_since?: string;
     /**
      * The nights of `availability` and `rates`.
      */
     nights?: Array<EventNight>;
     /**
-     * The kind of object: `reservation`, `payment`, `refund`, `availability`, `rates`, `hotel`, `user` or `webhook_endpoint`.
+     * The kind of object: `reservation`, `payment`, `refund`, `availability`, `rates`, `hotel`, `user`, `webhook_endpoint` or `feed`.
      */
     object: string;
     paid?: Money;
@@ -1527,7 +1531,7 @@ export type Finding = {
 /**
  * The kind of difference.
  */
-export type FindingKind = 'payment_lost' | 'reservation_differs' | 'payment_missing' | 'charged_twice' | 'booking_lost';
+export type FindingKind = 'payment_lost' | 'reservation_differs' | 'payment_missing' | 'charged_twice' | 'booking_lost' | 'cancellation_lost' | 'change_lost';
 
 /**
  * How a difference ended.
@@ -1744,6 +1748,10 @@ export type GuestNote = {
  * A guest at one property: the reservations with the same email address, or without one, with the same name and phone number.
  */
 export type GuestProfile = {
+    /**
+     * Whether earlier stays, and their notes, are left out.
+     */
+    has_more: boolean;
     /**
      * The notes about the guest, the newest first.
      */
@@ -2387,7 +2395,8 @@ export type InvoiceCreate = {
      */
     paid?: number;
     /**
-     * The days until the rest is due; by default the property's. With 0, check-out warns of it like of any balance.
+     * The days until the rest is due; by default 0, or the property's `payment_days` for a buyer with a `vat_id`. With 0, it
+     * stays the guest's balance: the saved card is charged on schedule, and check-out warns of it.
      */
     payment_days?: number;
 };
@@ -2530,7 +2539,7 @@ export type Invoicing = {
      */
     legal_name?: string;
     /**
-     * The days from the date of an invoice to its due date; 14 by default.
+     * The days to pay of a buyer with a VAT ID, unless the invoice names others; 0 by default.
      */
     payment_days?: number;
     /**
@@ -2606,7 +2615,7 @@ export type NightAuditTask = {
 /**
  * Why a reservation needs a decision.
  */
-export type NightAuditTaskKind = 'overdue_arrival' | 'overdue_departure' | 'no_room' | 'payment_requested' | 'open_balance' | 'cancelled_at_portal';
+export type NightAuditTaskKind = 'overdue_arrival' | 'overdue_departure' | 'no_room' | 'payment_requested' | 'open_balance' | 'cancelled_at_portal' | 'owed_to_guest';
 
 /**
  * A price of a rate plan.
@@ -3074,9 +3083,10 @@ export type PaymentRequest = {
 };
 
 /**
- * Why a guest was asked to pay: staff has sent the link, no card is saved, its charge has failed, or it needs 3-D Secure.
+ * Why a guest was asked to pay: staff has sent the link, no card is saved, its charge has failed, it needs 3-D Secure, or the guest has not agreed
+ * to a charge of this amount.
  */
-export type PaymentRequestReason = 'staff' | 'no_card' | 'charge_failed' | 'authentication_required';
+export type PaymentRequestReason = 'staff' | 'no_card' | 'charge_failed' | 'authentication_required' | 'not_agreed';
 
 /**
  * The payment terms of a rate plan.
@@ -3294,6 +3304,10 @@ export type Promotion = {
      */
     code: string;
     /**
+     * The most reservations that can have the code. Holds count, and those that are cancelled or expire give their use back.
+     */
+    max_uses?: number;
+    /**
      * The fewest nights of the stay.
      */
     min_stay?: number;
@@ -3333,6 +3347,10 @@ export type Property = {
      * Short names, such as `wifi`.
      */
     amenities: Array<string>;
+    /**
+     * The most incidentals of a stay that its saved card is charged, in minor units. Absent: the price of one of its nights.
+     */
+    card_incidentals_max?: number;
     /**
      * When check-in begins, in local time.
      */
@@ -3407,7 +3425,7 @@ export type Property = {
      */
     postcode?: string;
     /**
-     * The promotion codes.
+     * The promotion codes. Empty unless the caller is a manager or a revenue manager.
      */
     promotions: Array<Promotion>;
     /**
@@ -3488,6 +3506,11 @@ export type PropertyCreate = {
      * Short names, such as `wifi`.
      */
     amenities?: Array<string>;
+    /**
+     * The most incidentals of a stay that its saved card is charged, in minor units. By default the price of one of its nights. An
+     * import keeps the stored value if it is absent.
+     */
+    card_incidentals_max?: number;
     /**
      * When check-in begins, in local time. Without it, `15:00`; an import keeps the stored value.
      */
@@ -4051,6 +4074,10 @@ export type PropertyUpdate = {
      * Short names, such as `wifi`.
      */
     amenities?: Array<string>;
+    /**
+     * The most incidentals of a stay that its saved card is charged, in minor units. Null: the price of one of its nights.
+     */
+    card_incidentals_max?: number | null;
     /**
      * When check-in begins, in local time, such as `15:00`.
      */
@@ -4929,7 +4956,8 @@ export type ReservationCheckOut = {
      */
     dry_run?: boolean;
     /**
-     * In place of `penalty`: the guest pays for all nights, without the tourist taxes of those that are left.
+     * In place of `penalty`: the guest pays for all nights, without the tourist taxes of those that are left. After the
+     * booked departure: the nights since cost nothing.
      */
     keep_price?: boolean;
     penalty?: Money;
@@ -5732,7 +5760,7 @@ export type RoomUpdate = {
 /**
  * A charge of the saved card.
  *
- * - `amount`: A part of the balance to which the guest has agreed. By default `payment.now`.
+ * - `amount`: A part of the balance. By default as much of `payment.now` as the guest has agreed to.
  */
 export type SavedCardCharge = {
     amount?: Money;
@@ -6881,21 +6909,22 @@ export type ListOffersQuery = {
     check_out: string;
     /**
      * The number of guests in all rooms together, at least one for each room. If omitted, two, or one for each room if
-     * there are more rooms.
+     * there are more rooms; with `reservation_id`, the booked adults and the children.
      */
     guests?: number;
     /**
      * The age of each child among the guests, separated by commas: `4,9`. Prices and tourist taxes can depend on it. If omitted with
-     * `reservation_id`, the ages stay as they are if the number of guests does.
+     * `reservation_id`, the children stay, unless `guests` leaves no adult beside them.
      */
     children?: string;
     /**
-     * The number of rooms
+     * The number of rooms. If omitted, one; with `reservation_id`, as booked.
      */
     rooms?: number;
     /**
-     * A reservation of yours at this hotel whose stay you want to change. Its own rooms count as available, and nights that it
-     * keeps in the same room type and rate plan keep their price. Needs an access token.
+     * A reservation of yours at this hotel whose stay you want to change. It keeps all that the request does not name. Its
+     * own rooms count as available, and nights that it keeps in the same room type and rate plan keep their price.
+     * Needs an access token.
      */
     reservation_id?: string;
     /**
@@ -6904,8 +6933,8 @@ export type ListOffersQuery = {
      */
     stay_id?: string;
     /**
-     * A promotion code of the hotel; 422 if it is not valid for this stay. With `reservation_id`, the reservation's own code
-     * applies if this is omitted.
+     * A promotion code of the hotel; 422 if it is not valid for this stay or is used up, and 429 after ten wrong codes from one
+     * address. With `reservation_id`, the reservation's own code applies if this is omitted.
      */
     promo_code?: string;
     /**
@@ -7216,7 +7245,7 @@ export type ListReservationsQuery = {
     updated_since?: string;
     /**
      * With `hotel_id`: a part of the name, the phone number, the email address, the booking
-     * number or the reference. The latest check-in comes first, there is one page, and other filters are not possible
+     * number or the reference. The latest check-in comes first, and other filters are not possible
      */
     q?: string;
     /**

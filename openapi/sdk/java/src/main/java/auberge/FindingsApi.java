@@ -15,9 +15,9 @@ public final class FindingsApi {
     /**
      * List findings.
      *
-     * The bank, payments and reservations are compared all the time. They differ after data was lost: a group was
-     * recovered from a replica that lagged, or a backup was restored. Newest first: those of your hotels, or all for
-     * an administrator.
+     * The bank, payments and reservations are compared every hour by default, and at once after a loss of data. They
+     * differ when a group was recovered from a replica that lagged, or a backup was restored. Newest first: those of
+     * your hotels, or all for an administrator.
      *
      * Scope: {@code hotel:manage}.
      */

@@ -139,6 +139,10 @@ public final class ReservationsApi {
      * After a charge has failed, or to settle the bill. The bank answers later: read the reservation or its
      * payments. 409 {@code not-payable} without a card, if nothing is due, or while a payment is open.
      *
+     * The card is charged at most the stay and the fees that the guest has agreed to, and from check-in on,
+     * incidentals up to the property's {@code card_incidentals_max}. More is refused with 409 {@code not-payable}, which names
+     * the {@code chargeable} amount. Each charge is in the security log.
+     *
      * Scope: {@code hotel:manage}.
      */
     public Reservation chargeSavedCard(String reservationId) {
@@ -181,7 +185,9 @@ public final class ReservationsApi {
      * Before the last night it is an early departure: the nights from {@code departed_on} on are released and taken off
      * the folio, with their tourist taxes. They incur the fee of the cancellation policy, unless the body sets
      * another. The rest is refunded at the end of the hotel's day. After the stay, a confirmed reservation can be
-     * checked out too: its check-in was not recorded. {@code warnings} has {@code open_balance} if an amount is still due.
+     * checked out too: its check-in was not recorded. {@code warnings} has {@code open_balance} if an amount is still due. A
+     * guest who is still checked in after the day of departure gets 409 {@code overstayed}: extend the stay first, or send
+     * {@code keep_price}.
      *
      * Scope: {@code hotel:manage}.
      */
@@ -205,8 +211,9 @@ public final class ReservationsApi {
      *
      * For a hold for which nothing is due now. 409 {@code payment-required} if it needs a payment or a card, by its rate
      * plan or because a limit of unpaid bookings is reached. A user whose account has no verified address is mailed
-     * a code, at most once a minute: 409 {@code email-code-required}, and 422 for a wrong code. Partners and staff have no
-     * limits and need no code. Confirming again returns the same reservation.
+     * a code, at most once a minute: 409 {@code email-code-required}, and 422 for a wrong code. 409 {@code too-many-holds} if a
+     * limit is reached and nothing can be paid. Partners and staff have no limits and need no code. Confirming again
+     * returns the same reservation.
      *
      * Scope: {@code reservations:write}.
      */
@@ -229,9 +236,11 @@ public final class ReservationsApi {
      * Create a reservation.
      *
      * Holds the rooms for 15 minutes at the price of the offer. {@code payment.awaits} names the step that confirms it. A
-     * reservation with a total of 0 is {@code confirmed} at once. 409 {@code sold-out}, {@code stop-sell}, {@code stay-restricted} or
-     * {@code inactive}, with alternatives; 409 {@code too-many-holds} with the {@code limit}; 410 {@code offer-expired}, with a fresh
-     * offer. 429 when too many unpaid rooms are held from a visitor's network; holds that were released count for up to 25 minutes.
+     * reservation with a total of 0 is {@code confirmed} at once, unless a user has to prove an address first. 409
+     * {@code sold-out}, {@code stop-sell}, {@code stay-restricted} or {@code inactive}, with alternatives; 409 {@code too-many-holds} with
+     * the
+     * {@code limit}; 410 {@code offer-expired}, with a fresh offer. 429 when too many unpaid rooms are held from a visitor's
+     * network; holds that were released count for up to 25 minutes.
      *
      * Scope: {@code reservations:write}.
      */

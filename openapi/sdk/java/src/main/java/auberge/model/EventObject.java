@@ -35,6 +35,8 @@ public final class EventObject {
 
     @JsonProperty("id") private String id;
 
+    @JsonProperty("missing_since") private Instant missingSince;
+
     @JsonProperty("nights") private List<EventNight> nights;
 
     @JsonProperty("object") private String object;
@@ -211,7 +213,7 @@ public final class EventObject {
     }
 
     /**
-     * The id of the resource; absent for {@code availability} and {@code rates}.
+     * The id of the resource; absent for {@code availability}, {@code rates} and {@code feed}.
      */
     public String id() {
         return id;
@@ -220,6 +222,19 @@ public final class EventObject {
     /** Sets {@link #id()}. */
     public EventObject id(String id) {
         this.id = id;
+        return this;
+    }
+
+    /**
+     * Of {@code feed}: events between this time and this event may be missing. If it is absent, any earlier event may be.
+     */
+    public Instant missingSince() {
+        return missingSince;
+    }
+
+    /** Sets {@link #missingSince()}. */
+    public EventObject missingSince(Instant missingSince) {
+        this.missingSince = missingSince;
         return this;
     }
 
@@ -238,8 +253,8 @@ public final class EventObject {
 
     /**
      * The kind of object: {@code reservation}, {@code payment}, {@code refund}, {@code availability}, {@code rates}, {@code hotel}, {@code
-     * user} or
-     * {@code webhook_endpoint}.
+     * user},
+     * {@code webhook_endpoint} or {@code feed}.
      */
     public String object() {
         return object;

@@ -13,6 +13,8 @@ public enum FindingKind {
     PAYMENT_MISSING("payment_missing"),
     CHARGED_TWICE("charged_twice"),
     BOOKING_LOST("booking_lost"),
+    CANCELLATION_LOST("cancellation_lost"),
+    CHANGE_LOST("change_lost"),
     /** A value that this version of the package does not know. */
     @JsonEnumDefaultValue UNKNOWN("unknown");
 

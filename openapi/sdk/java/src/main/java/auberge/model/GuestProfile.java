@@ -9,9 +9,24 @@ import java.util.List;
  * phone number.
  */
 public final class GuestProfile {
+    @JsonProperty("has_more") private boolean hasMore;
+
     @JsonProperty("notes") private List<GuestNote> notes;
 
     @JsonProperty("stays") private List<GuestStay> stays;
+
+    /**
+     * Whether earlier stays, and their notes, are left out.
+     */
+    public boolean hasMore() {
+        return hasMore;
+    }
+
+    /** Sets {@link #hasMore()}. */
+    public GuestProfile hasMore(boolean hasMore) {
+        this.hasMore = hasMore;
+        return this;
+    }
 
     /**
      * The notes about the guest, the newest first.

@@ -72,7 +72,8 @@ public final class InvoiceCreate {
     }
 
     /**
-     * The days until the rest is due; by default the property's. With 0, check-out warns of it like of any balance.
+     * The days until the rest is due; by default 0, or the property's {@code payment_days} for a buyer with a {@code vat_id}.
+     * With 0, it stays the guest's balance: the saved card is charged on schedule, and check-out warns of it.
      */
     public Integer paymentDays() {
         return paymentDays;

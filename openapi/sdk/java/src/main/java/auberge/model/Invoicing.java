@@ -87,7 +87,7 @@ public final class Invoicing {
     }
 
     /**
-     * The days from the date of an invoice to its due date; 14 by default.
+     * The days to pay of a buyer with a VAT ID, unless the invoice names others; 0 by default.
      */
     public Integer paymentDays() {
         return paymentDays;

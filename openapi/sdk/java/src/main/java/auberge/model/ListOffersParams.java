@@ -56,7 +56,7 @@ public final class ListOffersParams {
 
     /**
      * The number of guests in all rooms together, at least one for each room. If omitted, two, or one for each room
-     * if there are more rooms.
+     * if there are more rooms; with {@code reservation_id}, the booked adults and the children.
      */
     public Integer guests() {
         return guests;
@@ -70,7 +70,7 @@ public final class ListOffersParams {
 
     /**
      * The age of each child among the guests, separated by commas: {@code 4,9}. Prices and tourist taxes can depend on it.
-     * If omitted with {@code reservation_id}, the ages stay as they are if the number of guests does.
+     * If omitted with {@code reservation_id}, the children stay, unless {@code guests} leaves no adult beside them.
      */
     public String children() {
         return children;
@@ -83,7 +83,7 @@ public final class ListOffersParams {
     }
 
     /**
-     * The number of rooms
+     * The number of rooms. If omitted, one; with {@code reservation_id}, as booked.
      */
     public Integer rooms() {
         return rooms;
@@ -96,8 +96,9 @@ public final class ListOffersParams {
     }
 
     /**
-     * A reservation of yours at this hotel whose stay you want to change. Its own rooms count as available, and
-     * nights that it keeps in the same room type and rate plan keep their price. Needs an access token.
+     * A reservation of yours at this hotel whose stay you want to change. It keeps all that the request does not
+     * name. Its own rooms count as available, and nights that it keeps in the same room type and rate plan keep
+     * their price. Needs an access token.
      */
     public String reservationId() {
         return reservationId;
@@ -125,8 +126,8 @@ public final class ListOffersParams {
     }
 
     /**
-     * A promotion code of the hotel; 422 if it is not valid for this stay. With {@code reservation_id}, the reservation's
-     * own code applies if this is omitted.
+     * A promotion code of the hotel; 422 if it is not valid for this stay or is used up, and 429 after ten wrong
+     * codes from one address. With {@code reservation_id}, the reservation's own code applies if this is omitted.
      */
     public String promoCode() {
         return promoCode;

@@ -107,7 +107,7 @@ public final class ListReservationsParams {
 
     /**
      * With {@code hotel_id}: a part of the name, the phone number, the email address, the booking number or the reference.
-     * The latest check-in comes first, there is one page, and other filters are not possible
+     * The latest check-in comes first, and other filters are not possible
      */
     public String q() {
         return q;

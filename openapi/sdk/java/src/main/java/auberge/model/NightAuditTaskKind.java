@@ -14,6 +14,7 @@ public enum NightAuditTaskKind {
     PAYMENT_REQUESTED("payment_requested"),
     OPEN_BALANCE("open_balance"),
     CANCELLED_AT_PORTAL("cancelled_at_portal"),
+    OWED_TO_GUEST("owed_to_guest"),
     /** A value that this version of the package does not know. */
     @JsonEnumDefaultValue UNKNOWN("unknown");
 

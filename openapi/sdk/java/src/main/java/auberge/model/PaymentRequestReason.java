@@ -5,14 +5,15 @@ import com.fasterxml.jackson.annotation.JsonEnumDefaultValue;
 import com.fasterxml.jackson.annotation.JsonValue;
 
 /**
- * Why a guest was asked to pay: staff has sent the link, no card is saved, its charge has failed, or it needs
- * 3-D Secure.
+ * Why a guest was asked to pay: staff has sent the link, no card is saved, its charge has failed, it needs 3-D
+ * Secure, or the guest has not agreed to a charge of this amount.
  */
 public enum PaymentRequestReason {
     STAFF("staff"),
     NO_CARD("no_card"),
     CHARGE_FAILED("charge_failed"),
     AUTHENTICATION_REQUIRED("authentication_required"),
+    NOT_AGREED("not_agreed"),
     /** A value that this version of the package does not know. */
     @JsonEnumDefaultValue UNKNOWN("unknown");
 

@@ -15,6 +15,8 @@ public final class Promotion {
 
     @JsonProperty("code") private String code;
 
+    @JsonProperty("max_uses") private Integer maxUses;
+
     @JsonProperty("min_stay") private Integer minStay;
 
     @JsonProperty("percent") private Double percent;
@@ -61,6 +63,20 @@ public final class Promotion {
     /** Sets {@link #code()}. */
     public Promotion code(String code) {
         this.code = code;
+        return this;
+    }
+
+    /**
+     * The most reservations that can have the code. Holds count, and those that are cancelled or expire give their
+     * use back.
+     */
+    public Integer maxUses() {
+        return maxUses;
+    }
+
+    /** Sets {@link #maxUses()}. */
+    public Promotion maxUses(int maxUses) {
+        this.maxUses = maxUses;
         return this;
     }
 

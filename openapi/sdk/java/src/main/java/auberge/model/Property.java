@@ -15,6 +15,8 @@ public final class Property {
 
     @JsonProperty("amenities") private List<String> amenities;
 
+    @JsonProperty("card_incidentals_max") private Long cardIncidentalsMax;
+
     @JsonProperty("check_in_time") private String checkInTime;
 
     @JsonProperty("check_out_time") private String checkOutTime;
@@ -115,6 +117,20 @@ public final class Property {
     /** Sets {@link #amenities()}. */
     public Property amenities(List<String> amenities) {
         this.amenities = amenities;
+        return this;
+    }
+
+    /**
+     * The most incidentals of a stay that its saved card is charged, in minor units. Absent: the price of one of its
+     * nights.
+     */
+    public Long cardIncidentalsMax() {
+        return cardIncidentalsMax;
+    }
+
+    /** Sets {@link #cardIncidentalsMax()}. */
+    public Property cardIncidentalsMax(long cardIncidentalsMax) {
+        this.cardIncidentalsMax = cardIncidentalsMax;
         return this;
     }
 
@@ -367,7 +383,7 @@ public final class Property {
     }
 
     /**
-     * The promotion codes.
+     * The promotion codes. Empty unless the caller is a manager or a revenue manager.
      */
     public List<Promotion> promotions() {
         return promotions;

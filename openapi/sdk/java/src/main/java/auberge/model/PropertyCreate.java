@@ -14,6 +14,8 @@ public final class PropertyCreate {
 
     @JsonProperty("amenities") private List<String> amenities;
 
+    @JsonProperty("card_incidentals_max") private Long cardIncidentalsMax;
+
     @JsonProperty("check_in_time") private String checkInTime;
 
     @JsonProperty("check_out_time") private String checkOutTime;
@@ -106,6 +108,20 @@ public final class PropertyCreate {
     /** Sets {@link #amenities()}. */
     public PropertyCreate amenities(List<String> amenities) {
         this.amenities = amenities;
+        return this;
+    }
+
+    /**
+     * The most incidentals of a stay that its saved card is charged, in minor units. By default the price of one of
+     * its nights. An import keeps the stored value if it is absent.
+     */
+    public Long cardIncidentalsMax() {
+        return cardIncidentalsMax;
+    }
+
+    /** Sets {@link #cardIncidentalsMax()}. */
+    public PropertyCreate cardIncidentalsMax(long cardIncidentalsMax) {
+        this.cardIncidentalsMax = cardIncidentalsMax;
         return this;
     }
 

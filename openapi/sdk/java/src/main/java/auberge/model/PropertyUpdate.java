@@ -15,6 +15,8 @@ public final class PropertyUpdate {
 
     @JsonProperty("amenities") private List<String> amenities;
 
+    @JsonProperty("card_incidentals_max") private Optional<Long> cardIncidentalsMax;
+
     @JsonProperty("check_in_time") private String checkInTime;
 
     @JsonProperty("check_out_time") private String checkOutTime;
@@ -86,6 +88,15 @@ public final class PropertyUpdate {
      */
     public PropertyUpdate amenities(List<String> amenities) {
         this.amenities = amenities;
+        return this;
+    }
+
+    /**
+     * The most incidentals of a stay that its saved card is charged, in minor units. Null: the price of one of its
+     * nights.
+     */
+    public PropertyUpdate cardIncidentalsMax(Long cardIncidentalsMax) {
+        this.cardIncidentalsMax = Optional.ofNullable(cardIncidentalsMax);
         return this;
     }
 

@@ -27,7 +27,8 @@ public final class ReservationCheckOut {
     }
 
     /**
-     * In place of {@code penalty}: the guest pays for all nights, without the tourist taxes of those that are left.
+     * In place of {@code penalty}: the guest pays for all nights, without the tourist taxes of those that are left. After
+     * the booked departure: the nights since cost nothing.
      */
     public Boolean keepPrice() {
         return keepPrice;

@@ -10,7 +10,7 @@ public final class SavedCardCharge {
     @JsonProperty("amount") private Money amount;
 
     /**
-     * A part of the balance to which the guest has agreed. By default {@code payment.now}.
+     * A part of the balance. By default as much of {@code payment.now} as the guest has agreed to.
      */
     public Money amount() {
         return amount;
