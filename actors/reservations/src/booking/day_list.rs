@@ -12,7 +12,7 @@ use protocol::{Principal, Timestamp};
 
 use super::list::position_by_check_in;
 use super::queries::reservation;
-use crate::state::{BY_HOTEL, NO_SHOWS, OPEN_BALANCES, PAYMENT_REQUESTED, Segment};
+use crate::state::{BY_HOTEL, CHECKED_IN, NO_SHOWS, OPEN_BALANCES, PAYMENT_REQUESTED, Segment};
 use crate::{Reservations, access, rooms, zone};
 
 pub(crate) fn get_day_list(
@@ -51,7 +51,8 @@ fn candidates(view: &View<'_>, hotel: &Hotel, date: Date, list: DayList) -> BTre
         DayList::InHouse => stays(date, date.plus_days(1), &|_, _| true),
         DayList::Overdue => stays(earliest, date, &|_, segment| segment.status == Status::Confirmed),
         DayList::OverdueDepartures => {
-            stays(earliest, date, &|end, segment| segment.status == Status::CheckedIn && end < date)
+            let rows = view.scan(&CHECKED_IN, &prefix).take_while(|((_, last_day, _), ())| *last_day < date);
+            rows.map(|((.., id), ())| id).collect()
         }
         DayList::PaymentRequested => all(&PAYMENT_REQUESTED),
         DayList::OpenBalance => all(&OPEN_BALANCES),

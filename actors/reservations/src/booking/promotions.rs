@@ -59,15 +59,14 @@ pub(super) fn require_uses(
 pub(super) fn require_valid(
     view: &View<'_>,
     hotel: &Hotel,
-    typed: Option<&str>,
+    code: &str,
     own: Option<&Reservation>,
     today: Date,
 ) -> Result<(), Refusal> {
-    let code = typed.unwrap_or_default().trim().to_uppercase();
-    if code.is_empty() || own.is_some_and(|own| used_by(own).contains(code.as_str())) {
+    if code.is_empty() || own.is_some_and(|own| used_by(own).contains(code)) {
         return Ok(());
     }
-    let found = Promotion::find(&hotel.promotions, &code, today);
+    let found = Promotion::find(&hotel.promotions, code, today);
     let found =
         found.filter(|found| !is_used_up(found, view.get(&PROMOTION_USES, &(hotel.id, found.code.clone()))));
     found.map(drop).ok_or(Refusal::Invalid(InvalidField::UnknownPromoCode))

@@ -45,7 +45,7 @@ pub(crate) fn get_offers(
     super::promotions::require_valid(
         view,
         hotel,
-        request.promo_code.as_deref(),
+        &request.promo_code.as_deref().unwrap_or_default().trim().to_uppercase(),
         found.as_ref(),
         window.today,
     )?;
