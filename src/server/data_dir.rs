@@ -37,7 +37,6 @@ use token::ClusterKey;
 
 use crate::files::write_private;
 use crate::instance::InstanceMetadata;
-use crate::rollback::Rollback;
 use crate::settings::Settings;
 
 /// The node name of a single node.
@@ -228,6 +227,21 @@ impl Drop for DataDir {
         let _ = fs::remove_file(self.path.join("pid"));
     }
 }
+
+/// The last rollback of a group, in `node.json`.
+#[derive(Debug, Clone, Copy, PartialEq, Eq, Serialize, Deserialize)]
+pub struct Rollback {
+    /// The time of its backup, if it is known.
+    pub point: Option<Timestamp>,
+    /// When the store was replaced; `None` for a restore of all groups.
+    pub at: Option<Timestamp>,
+    /// Whether the index is being rebuilt, or the gap was announced.
+    pub is_followed_up: bool,
+}
+
+/// The groups whose [`Rollback`] has to be followed up.
+pub(crate) const SEARCH: &str = "search/0";
+pub(crate) const EVENTS: &str = "events/0";
 
 impl NodeMetadata {
     /// The shard of a group, such as `reservations/3`.

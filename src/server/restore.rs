@@ -18,10 +18,9 @@ use protocol::Timestamp;
 use token::ClusterKey;
 
 use super::archive::{self, Behind, Head, Source, read_head, read_to_end};
-use super::data_dir::{self, DataDir, NodeMetadata};
+use super::data_dir::{self, DataDir, EVENTS, NodeMetadata, Rollback, SEARCH};
 use crate::files::write_private;
 use crate::instance::InstanceMetadata;
-use crate::rollback::{EVENTS, Rollback, SEARCH};
 use crate::settings::{Settings, stored};
 
 const CACHE_BYTES: u64 = 32 << 20;

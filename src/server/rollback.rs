@@ -16,32 +16,18 @@ use std::sync::Arc;
 
 use anyhow::{Context, anyhow, ensure};
 use protocol::Timestamp;
-use serde::{Deserialize, Serialize};
 use store::{NodeLog, Record, State};
 use token::ClusterKey;
 
 use crate::archive::Source;
-use crate::data_dir::{self, DataDir, groups_of};
+use crate::data_dir::{self, DataDir, Rollback, groups_of};
 use crate::files::write_private;
 use crate::restore::{self, open_store, store_of};
 
-pub(crate) const SEARCH: &str = "search/0";
-pub(crate) const EVENTS: &str = "events/0";
 /// The folder of the stores that were replaced.
 pub(crate) const DAMAGED: &str = "damaged";
 const STAGED: &str = "rollback";
 const POINT_FILE: &str = "point.json";
-
-/// The last rollback of a group, in `node.json`.
-#[derive(Debug, Clone, Copy, PartialEq, Eq, Serialize, Deserialize)]
-pub struct Rollback {
-    /// The time of its backup, if it is known.
-    pub point: Option<Timestamp>,
-    /// When the store was replaced; `None` for a restore of all groups.
-    pub at: Option<Timestamp>,
-    /// Whether the index is being rebuilt, or the gap was announced.
-    pub is_followed_up: bool,
-}
 
 /// Restores a group for the next start; without a source, as an empty one. Returns the time of its state, if it is known. Blocks.
 ///

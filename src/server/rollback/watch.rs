@@ -12,10 +12,9 @@ use indicatif::ProgressBar;
 use protocol::{Slot, Timestamp, Variant};
 use replica::Node;
 
-use super::{EVENTS, SEARCH};
 use crate::backups::fetch::fetch;
 use crate::backups::target::Target;
-use crate::data_dir::DataDir;
+use crate::data_dir::{DataDir, EVENTS, SEARCH};
 use crate::instance::Instance;
 use crate::settings::Backups;
 use crate::{Server, restore};

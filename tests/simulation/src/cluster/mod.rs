@@ -26,7 +26,7 @@ pub use faults::{Fault, Scheduled};
 pub use inspect::rows_of;
 use network::{Conditions, Network, Presence};
 use process::Process;
-pub use program::{Attempted, Program, SHARDS};
+pub use program::{Program, SHARDS};
 
 pub const NODES: usize = 4;
 pub const NAMES: [&str; NODES] = ["n0", "n1", "n2", "n3"];

@@ -18,21 +18,12 @@ use tokio::sync::oneshot;
 use super::counter::Counter;
 use crate::machine::START;
 use crate::outside::bank::Bank;
+use crate::outside::effects::Attempted;
 
 const ISSUER: &str = "https://auberge.example";
 
 /// The shards of the two services that have several.
 pub const SHARDS: u16 = 2;
-
-/// An attempt at an effect, for which a leader waits.
-pub struct Attempted {
-    /// [`EffectContext::id`].
-    pub id: String,
-    pub service: &'static str,
-    pub effect: Vec<u8>,
-    /// A report is an encoded command.
-    pub respond: oneshot::Sender<Outcome<Vec<u8>>>,
-}
 
 pub type Attempts = Arc<Mutex<Vec<Attempted>>>;
 

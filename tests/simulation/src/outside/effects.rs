@@ -12,11 +12,21 @@ use domain::PaymentId;
 use payments::Payments;
 use protocol::codec;
 use reservations::{Occasion, Recipient, Reservations};
+use tokio::sync::oneshot;
 
 use crate::Violation;
-use crate::cluster::Attempted;
 use crate::trace;
 use crate::world::{Sabotage, World};
+
+/// An attempt at an effect, for which a leader waits.
+pub struct Attempted {
+    /// [`EffectContext::id`].
+    pub id: String,
+    pub service: &'static str,
+    pub effect: Vec<u8>,
+    /// A report is an encoded command.
+    pub respond: oneshot::Sender<Outcome<Vec<u8>>>,
+}
 
 /// The outcome of an attempt.
 #[derive(Debug, Clone)]
