@@ -4,12 +4,14 @@ from collections.abc import Mapping
 from dataclasses import dataclass
 from datetime import date, datetime, time
 from typing import Any
+from zoneinfo import ZoneInfo
 
 from auberge.models import Money, PropertyCreate
 
 from rows import DAY, GUESTS_MAX
 
-# The clock stops twice a day. Check-out, check-in and all deadlines are hours away from both, whatever the time zone's offset.
+ZONE = ZoneInfo("Europe/Lisbon")
+# The clock stops in the morning and in the evening. All deadlines are hours away from both.
 DAY_END = time(4)
 MORNING = time(9)
 CHECK_IN = time(15)
@@ -101,7 +103,7 @@ def settings(rooms: Mapping[str, int]) -> PropertyCreate:
             "country": "PT",
             "latitude": 38.71,
             "longitude": -9.14,
-            "time_zone": "Europe/Lisbon",
+            "time_zone": ZONE.key,
             "currency": "EUR",
             "email": "desk@hotel.example",
             "vat_id": "PT501964843",

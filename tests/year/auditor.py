@@ -1,0 +1,66 @@
+"""Runs the comparisons each night, and proves that each of them can fail."""
+
+from dataclasses import replace
+
+from comparisons import BankStatement, Comparison, DayLists, Facts, Folios, Inventory, Invoices, NightAudit
+from feed import EventFeed
+from installation import Installation
+from ledger import Ledger
+from today import TodayPage
+from waiting import attempts
+
+
+class Auditor:
+    def __init__(self, site: Installation, patience: float) -> None:
+        self._site, self._patience = site, patience
+        self._comparisons = [
+            BankStatement(),
+            Folios(),
+            Invoices(),
+            DayLists(),
+            NightAudit(),
+            TodayPage(),
+            Inventory(),
+            EventFeed(),
+        ]
+        self._reported: set[tuple[str, str]] = set()
+        self.unproven = {comparison.name for comparison in self._comparisons}
+        """The comparisons that have not yet found their planted mistake."""
+
+    def compare(self, ledger: Ledger) -> list[str]:
+        """Returns the differences, except about subjects that the same comparison has reported before."""
+        found: list[str] = []
+        for comparison in self._comparisons:
+            expected = comparison.expected(ledger)
+            # The bank and the feed follow a moment later, so only a difference that lasts is one.
+            for _ in attempts(0 if found else self._patience):
+                observed = comparison.observed(self._site, ledger)
+                keys = [
+                    key for key in _differing(expected, observed) if (comparison.name, key[0]) not in self._reported
+                ]
+                if not keys:
+                    break
+            for key in keys:
+                self._reported.add((comparison.name, key[0]))
+                values = f"expected {expected.get(key, 'nothing')}, found {observed.get(key, 'nothing')}"
+                found.append(f"{key[0]}: {comparison.name}, {key[1]}: {values}")
+            if comparison.name in self.unproven and _finds_mistake(comparison, ledger, observed):
+                self.unproven.remove(comparison.name)
+        return found
+
+
+def _differing(expected: Facts, observed: Facts) -> list[tuple[str, str]]:
+    return sorted(
+        key for key in expected.keys() | observed.keys() if (expected.get(key) or 0) != (observed.get(key) or 0)
+    )
+
+
+def _finds_mistake(comparison: Comparison, ledger: Ledger, observed: Facts) -> bool:
+    """Plants the mistake in a copy of the ledger, for one booking after the other."""
+    known = set(_differing(comparison.expected(ledger), observed))
+    played = [reference for reference in sorted(ledger.changed) if ledger.accounts[reference].revision > 1]
+    for reference in played:
+        wrong = replace(ledger, accounts=ledger.accounts | {reference: comparison.mistake(ledger.accounts[reference])})
+        if set(_differing(comparison.expected(wrong), observed)) - known:
+            return True
+    return False

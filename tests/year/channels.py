@@ -1,0 +1,184 @@
+"""The ways in which a booking is made, changed and cancelled. Each gets the account as it is after the step."""
+
+import csv
+import io
+from typing import Protocol
+
+from auberge import models
+
+import hotel
+from browser import Browser, Page
+from hotel import euros
+from installation import Installation
+from ledger import Account
+from waiting import Failure
+
+IMPORT_ROWS_MAX = 2000
+
+
+class Channel(Protocol):
+    def book(self, site: Installation, account: Account) -> str:
+        """Returns the id of the reservation."""
+
+    def change(self, site: Installation, account: Account, id_: str) -> None: ...
+
+    def cancel(self, site: Installation, account: Account, id_: str) -> None: ...
+
+
+class Website:
+    """The guest's own browser. Only the search for the offer uses the API."""
+
+    def book(self, site: Installation, account: Account) -> str:
+        booking = account.booking
+        browser = site.guests[booking.reference] = site.browser()
+        checkout = browser.open("/checkout", {"offer": site.offer(site.visitor, booking, account.stay).offer})
+        guest = {"name": booking.name, "email": booking.email, "payment_method": str(booking.card)}
+        page = browser.submit(checkout.form("/checkout/book"), **guest)
+        if not page.path.startswith("/bookings/"):
+            raise Failure(f"the checkout ends at {page}")
+        id_ = page.path.split("/")[2]
+        # A visitor who pays nothing now proves the address, and gives the card afterwards.
+        if page.path.endswith("/confirm"):
+            page = browser.submit(page.form(page.path), code=site.mailed_code(id_))
+        self._pay(browser, page, account)
+        return id_
+
+    def change(self, site: Installation, account: Account, id_: str) -> None:
+        booking, stay, path = account.booking, account.stay, f"/bookings/{id_}"
+        browser = site.guests[booking.reference]
+        search = {"check_in": stay.check_in, "check_out": stay.check_out, "guests": stay.guests}
+        query = {name: str(value) for name, value in search.items()} | {"children": ",".join(map(str, stay.children))}
+        offers = browser.open(f"{path}/change", query)
+        page = browser.submit(offers.form(f"{path}/change", hotel.room_type_name(stay.room_type), booking.terms.name))
+        self._pay(browser, page, account)
+
+    def cancel(self, site: Installation, account: Account, id_: str) -> None:
+        browser, path = site.guests[account.booking.reference], f"/bookings/{id_}/cancel"
+        browser.submit(browser.open(path).form(path))
+
+    def _pay(self, browser: Browser, page: Page, account: Account) -> None:
+        if page.path.endswith("/pay"):
+            browser.submit(page.form(page.path), payment_method=str(account.booking.card))
+
+
+class Partner:
+    """A tour operator that books over the API, with the guest's card."""
+
+    def book(self, site: Installation, account: Account) -> str:
+        booking = account.booking
+        request = models.ReservationCreate(
+            offer=site.offer(site.partner, booking, account.stay).offer,
+            guest=models.Guest(name=booking.name, email=booking.email),
+            reference=booking.reference,
+        )
+        id_ = site.partner.reservations.create(request).id
+        self._pay(site, account, id_)
+        return id_
+
+    def change(self, site: Installation, account: Account, id_: str) -> None:
+        offer = site.offer(site.partner, account.booking, account.stay, changes=id_)
+        change = site.partner.reservations.change(id_, models.ReservationChange(offer=offer.offer)).change
+        if change and change.status == "awaiting_payment":
+            self._pay(site, account, id_)
+
+    def cancel(self, site: Installation, account: Account, id_: str) -> None:
+        site.partner.reservations.cancel(id_, models.ReservationCancel())
+
+    def _pay(self, site: Installation, account: Account, id_: str) -> None:
+        site.partner.payments.create(models.PaymentCreate(reservation_id=id_, payment_method=str(account.booking.card)))
+
+
+class Portal:
+    """A channel manager, which delivers each revision whole and with the portal's price."""
+
+    def book(self, site: Installation, account: Account) -> str:
+        booking, stay = account.booking, account.stay
+        room_type = site.room_types[stay.room_type]
+        room = models.ChannelStay(
+            check_in=stay.check_in,
+            check_out=stay.check_out,
+            adults=stay.adults,
+            children=list(stay.children),
+            room_type_id=room_type.id,
+            rate_plan_id=next(plan.id for plan in room_type.rate_plans if plan.name == booking.terms.name),
+            total=euros((booking.agreed_price or 0) * len(stay.nights)),
+        )
+        delivery = models.ChannelReservation(
+            revision=account.revision,
+            status="cancelled" if account.status == "cancelled" else "confirmed",
+            guest=models.DeskGuest(name=booking.name, email=booking.email),
+            paid_at_channel=booking.is_paid_elsewhere,
+            stays=[room],
+        )
+        return site.staff.properties.put_channel_reservation(site.id, "portal", booking.reference, delivery).id
+
+    def change(self, site: Installation, account: Account, id_: str) -> None:
+        self.book(site, account)
+
+    def cancel(self, site: Installation, account: Account, id_: str) -> None:
+        self.book(site, account)
+
+
+class Desk:
+    """Staff on the phone. The guest pays at the hotel."""
+
+    def book(self, site: Installation, account: Account) -> str:
+        booking = account.booking
+        request = models.DeskReservationCreate(
+            offer=site.offer(site.staff, booking, account.stay).offer,
+            guest=models.DeskGuest(name=booking.name, email=booking.email),
+            reference=booking.reference,
+            payment="at_hotel",
+        )
+        if booking.agreed_price is not None:
+            request.agreed_price = account.rooms
+        return site.staff.properties.book_for_guest(site.id, request).id
+
+    def change(self, site: Installation, account: Account, id_: str) -> None:
+        offer = site.offer(site.staff, account.booking, account.stay, changes=id_)
+        site.staff.reservations.change(id_, models.ReservationChange(offer=offer.offer))
+
+    def cancel(self, site: Installation, account: Account, id_: str) -> None:
+        site.staff.reservations.cancel(id_, models.ReservationCancel())
+
+
+CHANNELS: dict[str, Channel] = {
+    "website": Website(),
+    "partner": Partner(),
+    "portal": Portal(),
+    "desk": Desk(),
+    "import": Desk(),
+}
+
+
+def import_all(site: Installation, accounts: list[Account]) -> None:
+    """Uploads the old system's bookings as a spreadsheet."""
+    for first in range(0, len(accounts), IMPORT_ROWS_MAX):
+        rows = [_import_row(account) for account in accounts[first : first + IMPORT_ROWS_MAX]]
+        file = io.StringIO()
+        writer = csv.DictWriter(file, list(rows[0]))
+        writer.writeheader()
+        writer.writerows(rows)
+        result = site.staff.properties.import_reservations(site.id, models.ReservationImport(csv=file.getvalue()))
+        if not result.imported:
+            raise Failure(f"the import is refused: {result.errors[:5]}")
+    for reservation in site.staff.reservations.list(hotel_id=site.id, limit=100):
+        site.remember(str(reservation.reference), reservation.id)
+
+
+def _import_row(account: Account) -> dict[str, object]:
+    booking, stay = account.booking, account.stay
+    total = (booking.agreed_price or 0) * len(stay.nights)
+    return {
+        "reference": booking.reference,
+        "check_in": stay.check_in,
+        "check_out": stay.check_out,
+        "room_type": hotel.room_type_name(stay.room_type),
+        "adults": stay.adults,
+        "children": len(stay.children),
+        "total": f"{total / 100:.2f}",
+        "paid": f"{min(account.paid_elsewhere, total) / 100:.2f}",
+        "status": account.status,
+        "name": booking.name,
+        "email": booking.email,
+    }

@@ -1,0 +1,128 @@
+"""`auberge serve --nodes N` in a folder of its own, and the operator's commands."""
+
+import contextlib
+import json
+import os
+import random
+import re
+import shutil
+import signal
+import socket
+import subprocess
+from datetime import datetime, timezone
+from pathlib import Path
+from typing import Any
+
+from waiting import STUCK_SECS, Failure, attempts, wait_for
+
+
+class Cluster:
+    def __init__(self, binary: Path, folder: Path, nodes: int) -> None:
+        self.binary, self.folder, self.data = binary, folder, folder / "data"
+        self.nodes = [f"n{number + 1}" for number in range(nodes)]
+        self.ports = _free_ports(nodes)
+        self.url = f"http://127.0.0.1:{self.ports[0]}"
+        self.killed: str | None = None
+        self._environment = os.environ | {"AUBERGE_BACKUPS__TARGET": str(folder / "backups")}
+        self._processes: list[subprocess.Popen[bytes]] = []
+
+    def start(self) -> str:
+        """Returns the banner."""
+        address = self.url.removeprefix("http://")
+        log = self._spawn("serve", "--no-demo", "--nodes", len(self.nodes), "--data", self.data, "--http", address)
+        wait_for(
+            "the cluster to start", lambda: "to restart:" in log.read_text() or self._processes[0].poll() is not None
+        )
+        if self._processes[0].poll() is not None:
+            raise Failure(f"the cluster does not start: {log.read_text()}")
+        return log.read_text()
+
+    def stop(self) -> None:
+        for process in self._processes:
+            process.terminate()
+        for process in self._processes:
+            process.wait()
+        self._processes.clear()
+
+    def setting(self, name: str) -> str:
+        """One of the settings that `serve` has written for its nodes."""
+        return str(re.findall(rf'^{name} = "(.*)"$', (self.data / "nodes.toml").read_text(), re.MULTILINE)[0])
+
+    def command(self, *arguments: object) -> subprocess.CompletedProcess[str]:
+        """Runs an operator's command against a node that is up."""
+        port = next(port for node, port in zip(self.nodes, self.ports, strict=True) if node != self.killed)
+        return self._run(*arguments, "--admin", self.data / "admin.json", "--url", f"http://127.0.0.1:{port}")
+
+    def json(self, *arguments: object) -> Any:
+        """The output of a command, which is repeated while it has none."""
+        for _ in attempts(STUCK_SECS):
+            result = self.command(*arguments, "--json")
+            if result.stdout:
+                return json.loads(result.stdout)
+        raise Failure(f"auberge {arguments}: {result.stderr}")
+
+    def status(self) -> Any:
+        return self.json("cluster", "status")
+
+    def wait_until_complete(self) -> None:
+        def is_complete() -> bool:
+            status = self.status()
+            return not status["moves"] and all(group["state"] == "healthy" for group in status["groups"])
+
+        wait_for("all replicas to be up", is_complete)
+
+    def kill(self, node: str) -> None:
+        self.killed = node
+        os.kill(int((self.data / node / "pid").read_text()), signal.SIGKILL)
+
+    def restart_killed(self) -> None:
+        if self.killed:
+            self._spawn("node", "--config", self.data / "nodes.toml", "--name", self.killed)
+            self.wait_until_complete()
+            self.killed = None
+
+    def wait_for_backup(self) -> str:
+        """Returns the time of a shipped backup that has everything until now."""
+        now = datetime.now(timezone.utc).strftime("%Y-%m-%dT%H:%M:%S")
+        for _ in attempts(STUCK_SECS):
+            good_until: str = (self.status().get("backup") or {}).get("good_until") or ""
+            if good_until[: len(now)] > now:
+                return good_until
+        raise Failure("no backup is shipped")
+
+    def lose_and_restore(self, point: str) -> None:
+        """All nodes die and lose their disks. Only the backups, the cluster key and the bank are left."""
+        for node in self.nodes:
+            self.kill(node)
+        self.stop()
+        self.killed, lost = None, self.data.rename(self.folder / "lost")
+        source = (self.folder / "backups", "--key", lost / "n1" / "cluster.key", "--at", point)
+        result = self._run("restore", *source, "--data", self.data, "--nodes", "--take-over")
+        if result.returncode:
+            raise Failure(f"the restore failed: {result.stderr}")
+        (lost / "bank").rename(self.data / "bank")
+        shutil.rmtree(lost)
+        self.start()
+
+    def _run(self, *arguments: object) -> subprocess.CompletedProcess[str]:
+        command = [str(word) for word in (self.binary, *arguments)]
+        return subprocess.run(command, env=self._environment, capture_output=True, text=True, check=False)
+
+    def _spawn(self, *arguments: object) -> Path:
+        log = self.folder / f"{arguments[0]}.log"
+        with log.open("w") as output:
+            command = [str(word) for word in (self.binary, *arguments)]
+            self._processes.append(
+                subprocess.Popen(command, env=self._environment, stdin=subprocess.DEVNULL, stdout=output, stderr=output)
+            )
+        return log
+
+
+def _free_ports(count: int) -> list[int]:
+    """Consecutive ones, below those that the nodes and the kernel choose."""
+    while True:
+        first = random.randrange(10_000, 19_000)
+        with contextlib.suppress(OSError), contextlib.ExitStack() as sockets:
+            for port in range(first, first + count):
+                sockets.enter_context(socket.socket()).bind(("127.0.0.1", port))
+            return list(range(first, first + count))

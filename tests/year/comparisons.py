@@ -1,0 +1,216 @@
+"""Each night's comparisons. One states the same facts twice: from the ledger, and from the server or the bank."""
+
+from abc import ABC, abstractmethod
+from collections import Counter
+from collections.abc import Callable, Iterable
+from dataclasses import replace
+from datetime import date
+
+from auberge.models import Reservation
+
+import hotel
+from installation import Installation
+from ledger import Account, Ledger
+from rows import DAY
+
+Facts = dict[tuple[str, str], object]
+"""By subject, which is usually a booking's reference, and aspect. A fact that is left out equals 0 and `False`."""
+
+
+class Comparison(ABC):
+    name: str
+
+    @abstractmethod
+    def expected(self, ledger: Ledger) -> Facts: ...
+
+    @abstractmethod
+    def observed(self, site: Installation, ledger: Ledger) -> Facts:
+        """Uses the ledger only to choose the dates and bookings to read."""
+
+    @abstractmethod
+    def mistake(self, account: Account) -> Account:
+        """A wrong entry in the ledger that this comparison has to find."""
+
+
+def is_live(account: Account) -> bool:
+    return account.status not in ("cancelled", "no_show")
+
+
+LISTS: dict[str, Callable[[Account, date], bool]] = {
+    "arrival": lambda one, today: is_live(one) and one.stay.check_in == today,
+    "departure": lambda one, today: is_live(one) and one.departure == today,
+    "in house": lambda one, today: is_live(one) and one.stay.check_in <= today < one.departure,
+    "overdue arrival": lambda one, today: one.status == "confirmed" and one.stay.check_in < today,
+    "overdue departure": lambda one, today: one.status == "checked_in" and one.departure < today,
+    "payment requested": lambda one, _: one.is_payment_requested,
+    "open balance": lambda one, _: one.status not in ("confirmed", "checked_in") and one.balance > 0,
+    "owed to guest": lambda one, _: one.balance < 0,
+}
+
+
+def listed(ledger: Ledger, name: str) -> list[Account]:
+    return [account for account in ledger.accounts.values() if LISTS[name](account, ledger.today)]
+
+
+def rooms_taken(ledger: Ledger) -> Counter[tuple[str, date]]:
+    return Counter((account.stay.room_type, night) for account in ledger.accounts.values() for night in account.prices)
+
+
+class DayLists(Comparison):
+    name = "the day's lists"
+
+    def expected(self, ledger: Ledger) -> Facts:
+        return {
+            (one.booking.reference, name): (one.status, one.booking.name, one.stay.guests, one.balance)
+            for name in ("arrival", "departure", "in house", "overdue arrival", "payment requested")
+            for one in listed(ledger, name)
+        }
+
+    def observed(self, site: Installation, ledger: Ledger) -> Facts:
+        api = site.staff.properties
+        lists: dict[str, Iterable[Reservation]] = {
+            "arrival": api.list_arrivals(site.id, date=ledger.today),
+            "departure": api.list_departures(site.id, date=ledger.today),
+            "in house": api.list_in_house(site.id, date=ledger.today),
+            "overdue arrival": api.list_overdue_arrivals(site.id, date=ledger.today),
+            "payment requested": api.list_payment_requests(site.id),
+        }
+        return {
+            (site.reference(one.id), name): (one.status, one.guest.name, one.guests, one.balance.amount)
+            for name, reservations in lists.items()
+            for one in reservations
+        }
+
+    def mistake(self, account: Account) -> Account:
+        return replace(account, status="cancelled")
+
+
+class NightAudit(Comparison):
+    name = "the night audit"
+
+    def expected(self, ledger: Ledger) -> Facts:
+        names = ("overdue arrival", "overdue departure", "payment requested", "open balance", "owed to guest")
+        tasks: Facts = {(one.booking.reference, name): True for name in names for one in listed(ledger, name)}
+        return tasks | {("the hotel", "business date"): ledger.today}
+
+    def observed(self, site: Installation, ledger: Ledger) -> Facts:
+        audit = site.staff.properties.get_night_audit(site.id)
+        # The ledger does not assign rooms.
+        tasks = [task for task in audit.tasks if task.kind != "no_room"]
+        facts: Facts = {(site.reference(task.reservation_id), task.kind.replace("_", " ")): True for task in tasks}
+        return facts | {("the hotel", "business date"): audit.date, ("the hotel", "overbooked"): audit.overbookings}
+
+    def mistake(self, account: Account) -> Account:
+        return replace(account, is_payment_requested=not account.is_payment_requested)
+
+
+class Inventory(Comparison):
+    name = "the inventory"
+
+    def expected(self, ledger: Ledger) -> Facts:
+        taken = rooms_taken(ledger).items()
+        return {
+            (hotel.room_type_name(code), f"taken on {night}"): n for (code, night), n in taken if night >= ledger.today
+        }
+
+    def observed(self, site: Installation, ledger: Ledger) -> Facts:
+        last = max(ledger.today, *(account.stay.check_out for account in ledger.accounts.values())) + 2 * DAY
+        names = {room_type.id: room_type.name for room_type in site.room_types.values()}
+        return {
+            (names[calendar.room_type_id], f"taken on {night.date}"): night.taken
+            for calendar in site.staff.properties.get_calendars(site.id, from_=ledger.today, to=last)
+            for night in calendar.nights
+        }
+
+    def mistake(self, account: Account) -> Account:
+        return replace(account, prices={})
+
+
+class Folios(Comparison):
+    """Of the bookings that changed today. Of the imported past, a sample is enough."""
+
+    name = "the folios"
+
+    def expected(self, ledger: Ledger) -> Facts:
+        facts: Facts = {}
+        for one in self._chosen(ledger):
+            sums = {f"room_night {night}": price for night, price in one.prices.items()} | {
+                "extra": one.extras,
+                "tax": one.tourist_tax,
+                "fee": one.fees,
+                "incidental": one.incidentals,
+                "payment": -one.paid_by_card - one.paid_at_desk,
+                "paid_elsewhere": -one.paid_elsewhere,
+                "balance": one.balance,
+                "due on account": one.on_account,
+            }
+            facts |= {(one.booking.reference, aspect): amount for aspect, amount in sums.items()}
+        return facts
+
+    def observed(self, site: Installation, ledger: Ledger) -> Facts:
+        references = [account.booking.reference for account in self._chosen(ledger)]
+        folios = site.pool.map(lambda reference: site.staff.reservations.get_folio(site.ids[reference]), references)
+        sums: Counter[tuple[str, str]] = Counter()
+        for reference, folio in zip(references, folios, strict=True):
+            for line in folio.lines:
+                aspect = {"room_night": f"room_night {line.date}", "refund": "payment"}.get(line.kind, line.kind)
+                sums[reference, aspect] += line.amount
+            sums[reference, "balance"], sums[reference, "due on account"] = folio.balance.amount, folio.due_on_account
+        return dict(sums)
+
+    def mistake(self, account: Account) -> Account:
+        return replace(account, fees=account.fees + 1)
+
+    def _chosen(self, ledger: Ledger) -> list[Account]:
+        changed = [ledger.accounts[reference] for reference in sorted(ledger.changed)]
+        is_past = [one.revision == 1 and one.status not in ("confirmed", "checked_in") for one in changed]
+        return [one for index, one in enumerate(changed) if not is_past[index] or index % 25 == 0]
+
+
+class Invoices(Comparison):
+    name = "the invoices"
+
+    def expected(self, ledger: Ledger) -> Facts:
+        return {(one.booking.reference, "totals and days to pay"): one.invoices for one in self._chosen(ledger)}
+
+    def observed(self, site: Installation, ledger: Ledger) -> Facts:
+        def read(reference: str) -> object:
+            invoices = sorted(site.staff.reservations.list_invoices(site.ids[reference]), key=lambda one: one.issued_on)
+            return tuple((one.total.amount, (one.due_on - one.issued_on).days) for one in invoices)
+
+        references = [account.booking.reference for account in self._chosen(ledger)]
+        found = zip(references, site.pool.map(read, references), strict=True)
+        return {(reference, "totals and days to pay"): invoices for reference, invoices in found}
+
+    def mistake(self, account: Account) -> Account:
+        return replace(account, invoices=tuple((total + 1, days) for total, days in account.invoices))
+
+    def _chosen(self, ledger: Ledger) -> list[Account]:
+        return [ledger.accounts[reference] for reference in ledger.changed if ledger.accounts[reference].invoices]
+
+
+class BankStatement(Comparison):
+    """Charges and refunds apart, so that a second charge is found even if it was refunded."""
+
+    name = "the bank"
+
+    def expected(self, ledger: Ledger) -> Facts:
+        facts: Facts = {}
+        for reference, one in ledger.accounts.items():
+            if one.booking.card:
+                facts |= {(reference, "charged"): one.card_charges, (reference, "refunded"): one.card_refunds}
+        return facts
+
+    def observed(self, site: Installation, ledger: Ledger) -> Facts:
+        sums: Counter[tuple[str, str]] = Counter()
+        for charge in site.bank.charges().values():
+            sums[site.reference(charge.reservation_id), "charged"] += charge.amount
+            sums[site.reference(charge.reservation_id), "refunded"] += charge.refunded
+        for reference, amount in site.paid_again.items():
+            sums.subtract({(reference, "charged"): amount, (reference, "refunded"): amount})
+        for finding in site.staff.findings.list(open=True):
+            sums[site.reference(finding.reservation_id), f"open findings of the kind {finding.kind}"] += 1
+        return dict(sums)
+
+    def mistake(self, account: Account) -> Account:
+        return replace(account, card_charges=account.card_charges + 1, card_refunds=account.card_refunds + 1)

@@ -1,0 +1,115 @@
+"""The hotel on the server: its set-up, the clients of staff and partner, and the ids of its bookings."""
+
+import itertools
+import re
+from collections import Counter
+from collections.abc import Mapping
+from concurrent.futures import ThreadPoolExecutor
+from datetime import datetime
+from ipaddress import IPv4Address
+
+import httpx
+from auberge import Auberge
+from auberge.models import Offer, RoomCreate, TestClockAdvance, TestClockCreate
+
+import hotel
+from balancer import Balancer
+from bank import Bank
+from browser import Browser
+from cluster import Cluster
+from hotel import Stay
+from steps import Booking
+from waiting import STUCK_SECS, Failure, attempts
+
+MANAGER = {"email": "manager@hotel.example", "password": "a long year at the front desk"}
+BOOKING_SCOPES = "reservations:read reservations:write payments:read payments:write"
+
+
+class Installation:
+    def __init__(self, cluster: Cluster, pool: ThreadPoolExecutor, rooms: Mapping[str, int]) -> None:
+        banner = cluster.start()
+        self.cluster, self.bank, self.pool = cluster, Bank(cluster), pool
+        self._balancer = Balancer(cluster.ports)
+        self._addresses = map(IPv4Address, itertools.count(int(IPv4Address("127.1.0.1"))))
+
+        self.ids: dict[str, str] = {}
+        """The reservation of each booking, by reference."""
+        self.references: dict[str, str] = {}
+        """The other way round, and also for reservations that a restore has lost."""
+        self.guests: dict[str, Browser] = {}
+        """The browsers of the website's guests, by reference."""
+        self.paid_again: Counter[str] = Counter()
+        """By reference: the card payments that were refunded after a restore, and that the guest has made again."""
+
+        self.visitor = Auberge(cluster.url, http_client=httpx.Client(transport=self._balancer))
+        self.partner = self._client("--name", "Tour operator", "--scope", BOOKING_SCOPES)
+        self.staff = self._client("--name", "Desk", "--scope", f"hotel:manage {BOOKING_SCOPES}", "--all-hotels")
+        self.manager = self.browser()
+        form = self.manager.open(re.findall(r"/setup\?key=\S+", banner)[0]).form("/setup")
+        self.manager.submit(form, name="Manager", **MANAGER)
+
+        created = self.staff.properties.create(hotel.settings(rooms))
+        self.id = created.id
+        by_name = {room_type.name: room_type for room_type in created.room_types}
+        self.room_types = {code: by_name[hotel.room_type_name(code)] for code in rooms}
+        self.parking_id = created.extras[0].id
+        doors = [
+            RoomCreate(number=f"{code}{number + 1}", room_type_id=self.room_types[code].id)
+            for code, count in rooms.items()
+            for number in range(count)
+        ]
+        list(self.pool.map(lambda door: self.staff.properties.create_room(self.id, door), doors))
+        self.staff.test_clocks.create(TestClockCreate(property_id=self.id))
+
+    def browser(self) -> Browser:
+        """At an address of its own, because the server limits the unpaid bookings of each."""
+        return Browser(self.cluster.url, Balancer(self.cluster.ports, str(next(self._addresses))))
+
+    def sign_in(self) -> None:
+        self.manager = self.browser()
+        self.manager.submit(self.manager.open("/sign-in").form("/sign-in"), **MANAGER)
+
+    def advance(self, now: datetime) -> None:
+        self.staff.test_clocks.advance(self.id, TestClockAdvance(now=now.replace(tzinfo=hotel.ZONE)))
+
+    def now(self) -> datetime:
+        return self.staff.test_clocks.get(self.id).now.astimezone(hotel.ZONE).replace(tzinfo=None)
+
+    def mailed_code(self, reservation_id: str) -> str:
+        for _ in attempts(STUCK_SECS):
+            for mail in (self.cluster.data / "outbox").glob(f"code-*{reservation_id}*.eml"):
+                if code := re.search(r"^Subject: .*\b(\d{6})\b", mail.read_text(), re.MULTILINE):
+                    return code[1]
+        raise Failure("no code was mailed")
+
+    def remember(self, reference: str, reservation_id: str) -> None:
+        self.ids[reference], self.references[reservation_id] = reservation_id, reference
+
+    def reference(self, reservation_id: str | None) -> str:
+        """An unknown reservation keeps its id, and so appears as a difference."""
+        return self.references.get(reservation_id or "", str(reservation_id))
+
+    def offer(self, client: Auberge, booking: Booking, stay: Stay, changes: str | None = None) -> Offer:
+        """`changes` is the id of a reservation. Its extras are not named, because a change has to keep them."""
+        offers = client.hotels.list_offers(
+            self.id,
+            check_in=stay.check_in,
+            check_out=stay.check_out,
+            guests=stay.guests,
+            children=",".join(map(str, stay.children)) or None,
+            reservation_id=changes,
+            extras=self.parking_id if booking.has_parking and not changes else None,
+        )
+        for offer in offers:
+            if (offer.room_type_id, offer.rate_plan_name) == (self.room_types[stay.room_type].id, booking.terms.name):
+                return offer
+        raise Failure(f"no offer of {booking.terms.name} for {stay}")
+
+    def _client(self, *arguments: str) -> Auberge:
+        client = self.cluster.json("client", "create", *arguments)
+        return Auberge(
+            self.cluster.url,
+            client_id=client["client_id"],
+            client_secret=client["client_secret"],
+            http_client=httpx.Client(transport=self._balancer),
+        )
