@@ -1,0 +1,149 @@
+"""Plays a hotel's life on a cluster with a test clock, and compares the server with a ledger each night."""
+
+import argparse
+import shlex
+import shutil
+import signal
+import sys
+import tempfile
+import time
+from collections import Counter
+from concurrent.futures import ThreadPoolExecutor
+from datetime import date
+from pathlib import Path
+
+from auberge import AubergeError
+
+import faults
+import stories
+from cluster import Cluster
+from installation import Installation
+from play import Play, Script
+from selection import Selection, select
+from waiting import Failure
+
+CONCURRENT_REQUESTS = 8
+DIFFERENCES_SHOWN_MAX = 30
+
+
+def parse() -> argparse.Namespace:
+    parser = argparse.ArgumentParser("tests/year/run", description=__doc__)
+    add = parser.add_argument
+    add("--binary", type=Path, metavar="PATH", help="the server (default: target/debug/auberge)")
+    add("--bookings", type=Path, metavar="FILE", help="a .csv or .csv.gz file (default: rows from the seed)")
+    add(
+        "--from",
+        dest="first_arrival",
+        type=date.fromisoformat,
+        default=date(2016, 1, 1),
+        metavar="DATE",
+        help="the first arrival, before the move into the future (default: %(default)s)",
+    )
+    add("--days", type=int, default=10, metavar="N", help="the days with arrivals (default: %(default)s)")
+    add("--every", type=int, default=1, metavar="N", help="play only every Nth row")
+    add("--arrivals", type=int, default=25, metavar="N", help="a day, without a file (default: %(default)s)")
+    add("--past", type=int, default=45, metavar="DAYS", help="of imported stays (default: %(default)s)")
+    add(
+        "--booking-days",
+        type=int,
+        default=730,
+        metavar="N",
+        help="with a file: the most days to play before the first arrival",
+    )
+    add("--seed", type=int, default=1, metavar="N", help="(default: %(default)s)")
+    add("--faults", action="store_true", help="kill nodes, move replicas and restore from the backup")
+    add(
+        "--nodes",
+        type=int,
+        choices=range(2, 10),
+        metavar="N",
+        help="(default: 3; with --faults 4, so that a replica can move)",
+    )
+    add(
+        "--patience",
+        type=float,
+        default=120,
+        metavar="SECONDS",
+        help="how long a difference must last (default: %(default)s)",
+    )
+    add("--keep-going", action="store_true", help="go on after a day with differences")
+    return parser.parse_args()
+
+
+def main() -> int:
+    options = parse()
+    selection = select(options)
+    written = [stories.write(row, options.seed, selection.days[0]) for row in selection.rows]
+    script = Script(written, selection.days)
+    introduce(selection, written, script)
+
+    # So that the nodes are stopped in this case too.
+    signal.signal(signal.SIGTERM, lambda *_: sys.exit(143))
+    folder = Path(tempfile.mkdtemp(prefix="auberge-year-"))
+    cluster = Cluster(options.binary.resolve(), folder, options.nodes or (4 if options.faults else 3))
+    passed = False
+    try:
+        with ThreadPoolExecutor(CONCURRENT_REQUESTS) as pool:
+            site = Installation(cluster, pool, script.rooms)
+            passed = run(Play(script, site, options.seed, options.patience), selection, written, options)
+    except (AubergeError, Failure) as error:
+        print(f"stopped: {error}")
+    finally:
+        cluster.stop()
+        if passed:
+            shutil.rmtree(folder)
+        else:
+            # `run` puts the default binary first.
+            replay = shlex.join(["tests/year/run", *sys.argv[3:]])
+            print(f"FAILED. The data and the logs are in {folder}. To replay: {replay}")
+    return 0 if passed else 1
+
+
+def introduce(selection: Selection, written: list[stories.Story], script: Script) -> None:
+    days, by_channel = selection.days, Counter(str(story.booking.channel) for story in written)
+    print(f"{len(days)} days from {days[0]} to {days[-1]}, moved by {selection.moved_by.days // 7} weeks")
+    print(f"{len(written)} bookings in {sum(script.rooms.values())} rooms: {listing(by_channel)}")
+    for why, numbers in selection.unplayable.items():
+        print(f"not played, {why}: {len(numbers)} rows ({', '.join(map(str, numbers))})")
+
+
+def run(play: Play, selection: Selection, written: list[stories.Story], options: argparse.Namespace) -> bool:
+    began, count = time.monotonic(), 0
+    by_reference = {story.booking.reference: story for story in written}
+    planned = {}
+    if options.faults:
+        # The first day has the import, which is no operation to repeat.
+        entries = play.script.card_entries()
+        planned = faults.plan(options.seed, {day: entries[day] for day in selection.arrival_days[1:]})
+    for number, day in enumerate(selection.days, start=1):
+        try:
+            differences = play.day(day, planned.get(day))
+        except (AubergeError, Failure) as error:
+            raise Failure(f"{day} (day {number}): {error}") from error
+        count += len(differences)
+        for difference in differences[:DIFFERENCES_SHOWN_MAX]:
+            print(f"{day} (day {number}): {difference}")
+        for reference in dict.fromkeys(one.split(":")[0] for one in differences[:DIFFERENCES_SHOWN_MAX]):
+            if story := by_reference.get(reference):
+                print(f"  {story.booking}, {play.site.ids.get(reference)}")
+                print("".join(f"    {now:%Y-%m-%d %H:%M} {step}\n" for now, step in story.steps), end="")
+        if differences and not options.keep_going:
+            return False
+        if len(selection.days) <= 31 or day.day == 1:
+            print(f"{day}: {play.counts.total()} steps, {count} differences, {time.monotonic() - began:.0f} s")
+
+    print(f"{play.counts.total()} steps: {listing(play.counts)}")
+    check = play.site.cluster.command("check")
+    print(f"auberge check: {(check.stdout + check.stderr).strip()}")
+    for name in sorted(play.auditor.unproven):
+        print(f"{name}: the comparison has not found its planted mistake; is the play too short?")
+    print(f"{count} differences, {time.monotonic() - began:.0f} s")
+    return count == 0 and check.returncode == 0 and not play.auditor.unproven
+
+
+def listing(counts: Counter[str]) -> str:
+    return ", ".join(f"{name} {count}" for name, count in counts.most_common())
+
+
+if __name__ == "__main__":
+    sys.exit(main())

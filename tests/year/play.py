@@ -1,0 +1,191 @@
+"""Plays the days: each step goes into the ledger and to the server, and each night the two are compared."""
+
+import threading
+from collections import Counter, defaultdict
+from collections.abc import Callable
+from dataclasses import dataclass
+from datetime import date, datetime, timedelta
+from random import Random
+
+from auberge import AubergeError
+
+import channels
+import faults
+import operations
+import recovery
+import steps
+from auditor import Auditor
+from bank import Charge
+from hotel import CHECK_IN, EVENING, MORNING
+from installation import Installation
+from ledger import Entry, Ledger
+from rows import DAY
+from stories import Story
+from waiting import Failure, wait_for
+
+# Changes are shipped every 20 seconds. A backup that takes longer than this makes the restore easier, and no less correct.
+BACKUP_LEAD = timedelta(seconds=45)
+
+
+@dataclass(frozen=True)
+class Shift:
+    """A morning or an evening."""
+
+    now: datetime
+    timers: list[Entry]
+    steps: list[Entry]
+
+    @property
+    def entries(self) -> list[Entry]:
+        return self.timers + self.steps
+
+
+@dataclass(frozen=True)
+class Backup:
+    point: str
+    charges: dict[str, Charge]
+    """Those that the bank had before."""
+
+
+class Script:
+    """All stories, by time."""
+
+    def __init__(self, stories: list[Story], days: list[date]) -> None:
+        self.days = days
+        self.rooms = _enough_rooms(stories)
+        self._steps = defaultdict(list)
+        for story in stories:
+            for now, step in story.steps:
+                self._steps[now].append((story.booking, step))
+
+    def enter(self, ledger: Ledger, day: date) -> list[Shift]:
+        ledger.begin(day)
+        times = [datetime.combine(day, hour) for hour in (MORNING, EVENING)]
+        return [
+            Shift(now, ledger.run_timers(now), [ledger.enter(booking, step, now) for booking, step in self._steps[now]])
+            for now in times
+        ]
+
+    def card_entries(self) -> dict[date, list[Entry]]:
+        """A dry run: the entries of each day that charge or refund a card."""
+        ledger = Ledger(self.rooms)
+        shifts = {day: self.enter(ledger, day) for day in self.days}
+        return {
+            day: [
+                one
+                for shift in shifts[day]
+                for one in shift.entries
+                if one.before.paid_by_card != one.after.paid_by_card
+            ]
+            for day in self.days
+        }
+
+
+class Play:
+    def __init__(self, script: Script, site: Installation, seed: int, patience: float) -> None:
+        self.script, self.ledger = script, Ledger(script.rooms)
+        self.site = site
+        self.auditor = Auditor(self.site, patience)
+        self.counts: Counter[str] = Counter()
+        """The steps and faults so far, by kind."""
+        self._random, self._patience = Random(seed), patience
+
+    def day(self, day: date, fault: faults.Fault | None) -> list[str]:
+        """Returns the differences."""
+        cluster = self.site.cluster
+        morning, evening = self.script.enter(self.ledger, day)
+        backup = self._back_up() if fault == "lose the day" else None
+        differences = self._work(morning, None)
+        if fault == "lose the afternoon":
+            backup = self._back_up_before(datetime.combine(day, CHECK_IN))
+        differences += self._work(evening, faults.prepare(fault, cluster, self._random))
+        if backup:
+            differences += self._restore(backup, [morning, evening] if fault == "lose the day" else [evening])
+        differences += self.auditor.compare(self.ledger)
+        cluster.restart_killed()
+        self.counts.update(type(entry.step).__name__ for entry in morning.steps + evening.steps)
+        return differences
+
+    def _work(self, shift: Shift, fault: Callable[[], str] | None) -> list[str]:
+        self.site.advance(shift.now)
+        refusals = self._for_each_booking(shift.timers, self._send)
+        if imported := [entry.after for entry in shift.steps if isinstance(entry.step, steps.Import)]:
+            channels.import_all(self.site, imported)
+        entries = [entry for entry in shift.steps if not isinstance(entry.step, steps.Import)]
+        if not fault:
+            return refusals + self._for_each_booking(entries, self._send)
+
+        # The fault strikes when the first booking is done, while the requests of the others are on their way.
+        has_begun = threading.Event()
+        striking = self.site.pool.submit(lambda: has_begun.wait() and fault())
+
+        def send(of_booking: list[Entry]) -> None:
+            self._send(of_booking)
+            has_begun.set()
+
+        try:
+            refusals += self._for_each_booking(entries, send)
+        finally:
+            has_begun.set()
+        print(f"{shift.now.date()}: {striking.result()}")
+        return refusals
+
+    def _send(self, entries: list[Entry]) -> None:
+        for entry in entries:
+            operations.send(self.site, entry)
+            operations.wait_for_bank(self.site, entry, self._patience)
+
+    def _back_up(self) -> Backup:
+        charges = self.site.bank.charges()
+        return Backup(self.site.cluster.wait_for_backup(), charges)
+
+    def _back_up_before(self, due: datetime) -> Backup:
+        """A backup whose timers are overdue as soon as it is restored, as in life. A test clock runs on between advances, so it is
+        set to just before they are due, and left to pass that time."""
+        self.site.advance(due - BACKUP_LEAD)
+        backup = self._back_up()
+        wait_for("the time of the scheduled charges", lambda: self.site.now() > due)
+        return backup
+
+    def _restore(self, backup: Backup, lost: list[Shift]) -> list[str]:
+        self.site.cluster.lose_and_restore(backup.point)
+        self.site.advance(lost[-1].now)
+        self.site.sign_in()
+        recovery.wait_for_reconciliation(self.site, backup.charges)
+        entries = [entry for shift in lost for entry in shift.entries]
+        refusals = self._for_each_booking(entries, lambda one: recovery.repeat(self.site, one, self._patience))
+        recovery.close_findings(self.site)
+        print(f"{lost[-1].now.date()}: restored a backup, which lacked {len(entries)} steps and timers")
+        return refusals
+
+    def _for_each_booking(self, entries: list[Entry], work: Callable[[list[Entry]], None]) -> list[str]:
+        """Bookings run side by side, and the entries of one in order. Returns the refusals."""
+        by_booking = defaultdict(list)
+        for entry in entries:
+            by_booking[entry.after.booking.reference].append(entry)
+
+        def attempt(reference: str) -> str | None:
+            try:
+                work(by_booking[reference])
+            except (AubergeError, Failure) as error:
+                # All its later steps would fail too.
+                if reference not in self.site.ids:
+                    raise Failure(f"{reference} cannot be booked: {error}") from error
+                return f"{reference}: {error}"
+            return None
+
+        return [refusal for refusal in self.site.pool.map(attempt, by_booking) if refusal]
+
+
+def _enough_rooms(stories: list[Story]) -> dict[str, int]:
+    """Of each type: as if no booking were cancelled, and each kept all nights that it ever had, and one more."""
+    wanted: Counter[tuple[str, date]] = Counter()
+    for story in stories:
+        stays = [step.stay for _, step in story.steps if isinstance(step, steps.Book | steps.Import | steps.Change)]
+        wanted.update(
+            {(stay.room_type, night + more * DAY) for stay in stays for night in stay.nights for more in (0, 1)}
+        )
+    rooms: dict[str, int] = {}
+    for (room_type, _), count in sorted(wanted.items()):
+        rooms[room_type] = max(rooms.get(room_type, 0), count)
+    return rooms

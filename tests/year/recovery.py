@@ -1,0 +1,103 @@
+"""The work of staff and guests after a restore has lost a day: they settle the findings, and repeat the lost operations."""
+
+from auberge import ProblemError, models
+
+import operations
+import steps
+from bank import Charge
+from hotel import euros
+from installation import Installation
+from ledger import Account, Entry
+from waiting import STUCK_SECS, Failure, attempts, wait_for
+
+
+def wait_for_reconciliation(site: Installation, before: dict[str, Charge]) -> None:
+    """Until the server has recorded all that the bank has done since `before`."""
+
+    def is_recorded(payment_id: str, charge: Charge) -> bool:
+        try:
+            payment = site.staff.payments.get(payment_id)
+        except ProblemError as error:
+            if error.status == 404:
+                return False
+            raise
+        return payment.status != "processing" and charge.refunded == (payment.refunded or euros(0)).amount
+
+    for _ in attempts(STUCK_SECS):
+        lost = {id_: charge for id_, charge in site.bank.charges().items() if before.get(id_) != charge}
+        waiting = [charge.reservation_id for id_, charge in lost.items() if not is_recorded(id_, charge)]
+        waiting += [one.reservation_id for one in site.staff.findings.list(open=True) if not one.needs_staff]
+        if not waiting:
+            return
+    raise Failure(f"reconciliation does not record the payments of {', '.join(map(site.reference, waiting))}")
+
+
+def repeat(site: Installation, entries: list[Entry], patience: float) -> None:
+    """Repeats the lost entries of one booking, except those that the server has to recover from the bank."""
+    booking = entries[0].after.booking
+    is_lost = isinstance(entries[0].step, steps.Book)
+    is_listed = not (is_lost and booking.card) or _refund_lost_booking(site, entries[-1].after, patience)
+    for entry in entries:
+        match entry.step:
+            case None | steps.Pay("saved_card") | steps.Overcharge():
+                continue
+            case steps.Cancel() if booking.card and not is_lost:
+                _wait_for_cancellation(site, entry.after, patience)
+            case steps.Change() if booking.card and not is_lost:
+                _repeat_change(site, entry)
+            case _:
+                operations.send(site, entry)
+        if is_lost:
+            operations.wait_for_bank(site, entry, patience)
+    operations.wait_for_bank(site, Entry(None, entries[0].before, entries[-1].after), patience)
+    if not is_listed:
+        raise Failure("the lost booking has a card, but no finding")
+
+
+def close_findings(site: Installation) -> None:
+    """Those that asked for the work above. Any other stays open, and is a difference."""
+    for finding in site.staff.findings.list(open=True):
+        if finding.kind in ("change_lost", "cancellation_lost"):
+            site.staff.findings.resolve(finding.payment_id, models.FindingResolve(note="Entered again"))
+
+
+def _refund_lost_booking(site: Installation, account: Account, patience: float) -> bool:
+    """The guest then books and pays again. Returns whether staff could learn from the findings all that they need."""
+    reference = account.booking.reference
+    is_settled = account.status == "cancelled" and not account.paid_by_card
+    is_listed = is_settled or any(_unmatched(site, reference) for _ in attempts(patience))
+    _refund_unmatched(site, reference)
+    site.paid_again[reference] += account.card_charges
+    return is_listed
+
+
+def _repeat_change(site: Installation, entry: Entry) -> None:
+    """Without the change, its payment may pay for nothing. It is then refunded, and made again."""
+    reference = entry.after.booking.reference
+    if entry.after.card_charges > entry.before.card_charges:
+        site.paid_again[reference] += _refund_unmatched(site, reference)
+    operations.send(site, entry)
+
+
+def _wait_for_cancellation(site: Installation, account: Account, patience: float) -> None:
+    id_, desk = site.ids[account.booking.reference], site.staff.reservations
+    wait_for("the cancellation to be recovered from the bank", lambda: desk.get(id_).status == "cancelled", patience)
+    if account.is_payment_requested:
+        desk.send_payment_link(id_, models.PaymentLinkCreate())
+
+
+def _unmatched(site: Installation, reference: str) -> list[models.Finding]:
+    findings = site.staff.findings.list(open=True)
+    return [one for one in findings if (one.reservation_id, one.kind) == (site.ids[reference], "booking_lost")]
+
+
+def _refund_unmatched(site: Installation, reference: str) -> int:
+    """Returns the amount."""
+    refunded = 0
+    for finding in _unmatched(site, reference):
+        if finding.amount and finding.amount.amount:
+            refund = site.staff.payments.create_refund(finding.payment_id, models.RefundCreate(reason="Lost"))
+            refunded += refund.amount.amount
+        else:
+            site.staff.findings.resolve(finding.payment_id, models.FindingResolve(note="Booked again"))
+    return refunded
