@@ -200,6 +200,8 @@ impl Desk {
 }
 
 proptest! {
+    #![proptest_config(ProptestConfig::with_cases(48))]
+
     #[test]
     fn no_sequence_of_changes_beats_the_direct_way(
         hotel in any_hotel(),

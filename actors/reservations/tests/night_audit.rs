@@ -2,7 +2,7 @@
 
 use contracts::payments::RefundSums;
 use contracts::reservations::{
-    AuditTask, CheckIn, CheckOut, GetNightAudit, NewLine, PostLine, Refusal, Reservation,
+    AuditTask, CheckIn, CheckOut, DayList, GetDayList, GetNightAudit, NewLine, PostLine, Refusal, Reservation,
 };
 
 use crate::change_stay::{change, check};
@@ -93,6 +93,8 @@ fn a_check_out_that_was_forgotten_stays_listed_and_keeps_the_price() {
     check_out(&bench, &late, false).unwrap();
     bench.advance_secs(100 * 86_400);
     assert_eq!(tasks(&bench, &forgotten), [AuditTask::OverdueDeparture]);
+    let today = GetDayList { hotel: hotel().id, date: date("2027-04-05"), list: DayList::OverdueDepartures };
+    assert_eq!(bench.call(&clerk(), today).unwrap().items[0].1.id, forgotten.id);
     assert_eq!(check_out(&bench, &forgotten, true).unwrap().totals().balance, 0);
     assert_eq!(tasks(&bench, &forgotten), []);
 }
