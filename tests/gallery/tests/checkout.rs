@@ -204,8 +204,15 @@ async fn a_stay_for_nothing_is_booked_without_a_card() {
     );
     let booked = book(&mut browser, &checkout, "Ada Lovelace", "ada@inn.example", "").await;
     assert_eq!(booked.status, StatusCode::SEE_OTHER, "{}", booked.body);
-    let place = booked.location.clone();
-    assert!(place.starts_with("/bookings/rsv_") && !place.contains("paying"), "{place}");
+    // No payment proves the guest, so the code from a mail has to.
+    let asked = browser.follow(&booked).await;
+    assert!(asked.has("We have sent a six-digit code"), "{}", asked.body);
+    let id = booked.location.split(['/', '?']).nth(2).unwrap();
+    let code = site.reservation(id.parse().unwrap()).await.email_check.code.unwrap().to_string();
+    let (place, csrf, expected) = (format!("/bookings/{id}"), asked.hidden("csrf"), asked.hidden("expected"));
+    let fields = [("csrf", &*csrf), ("expected", &expected), ("code", &code)];
+    let confirmed = browser.post(&format!("{place}/confirm"), &fields).await;
+    assert_eq!((confirmed.status, confirmed.location.contains("paying")), (StatusCode::SEE_OTHER, false));
     let page = browser.get(&place).await;
     assert!(page.has("there is nothing to pay") && !page.has("is paid"), "{}", page.body);
     let cancel = browser.get(&format!("{place}/cancel")).await;

@@ -25,7 +25,7 @@ pub struct Attempted {
     pub service: &'static str,
     pub effect: Vec<u8>,
     /// A report is an encoded command.
-    pub respond: oneshot::Sender<Outcome<Vec<u8>>>,
+    pub respond: oneshot::Sender<group::Outcome<Vec<u8>>>,
 }
 
 /// The outcome of an attempt.
