@@ -171,7 +171,8 @@ async fn a_cluster_ships_from_another_node_and_is_restored_with_one_command() {
         cluster.wait_until_healthy().await;
         let admin = cluster.admin("n2").await;
         assert_eq!(admin.get("/v1/cluster").await.expect(200).json()["epoch"], epoch);
-        assert_eq!(admin.get("/v1/properties").await.expect(200).json()["items"][0]["reference"], "river");
+        let hotels = admin.get("/v1/properties").await.expect(200).json();
+        assert_eq!(hotels["items"][0]["reference"], test_support::IN_FIRST_SHARD);
         shipped(&admin).await;
     }
 }

@@ -47,7 +47,7 @@ async fn a_reconciliation_that_fails_shows_in_the_status_and_to_the_doctor() {
     let bank = SharedBank::open().await;
     let server = bank.server().hotels(Vec::new()).open().await;
     let fault = serde_json::json!({"operation": "list_refunds", "fault": "error", "times": u32::MAX});
-    bank.caller().post("/_sandbox/faults", &fault).await.expect(200);
+    assert_eq!(bank.caller().post("/_sandbox/faults", &fault).await.status, 200);
     let status = failing(&server, "reconciliation").await;
     assert!(status.contains("the bank's refunds") && !status.contains("guests cannot pay"), "{status}");
     let doctor = server.auberge(&["doctor", "--data", server.data.to_str().unwrap()]);

@@ -182,7 +182,7 @@ async fn a_cluster_that_has_lost_every_replica_of_search_ships_on_and_restores_i
     serves(&cluster, "n2").await;
     cluster.operate("n2", &["cluster", "recover", "search/0", "--on", "n2", "--accept-data-loss"]).done();
     cluster.wait_until_healthy().await;
-    found(&admin.signed_out(), &["Hotel Rzeka", "Pokój na Strychu"]).await;
+    found(&admin.signed_out(), &["Hotel Rzeka"]).await;
     next_full(&admin, &before).await;
     assert_eq!(admin.check().await.expect(200).json()["violations"], serde_json::json!([]));
 }

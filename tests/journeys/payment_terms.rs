@@ -160,6 +160,7 @@ async fn a_restored_store_repeats_no_charge_and_charges_no_booking_that_was_canc
     restored.advance(23, 20).await;
     restored.server.operate(&["restore", "--take-over", "--running", "--url", &restored.server.url]).done();
     restored.once(&stays, "/balance/amount", json!(0)).await;
+    restored.once(&cancels, "/status", json!("cancelled")).await;
     let cancelled = restored.once(&cancels, "/refund/status", json!("succeeded")).await;
     assert_eq!(
         json!([cancelled["status"], cancelled["paid"]["amount"], cancelled["balance"]["amount"]]),
