@@ -18,7 +18,7 @@ pub(crate) fn describe(view: &View<'_>, effect: &Effect) -> EffectDescription {
         | Effect::Check { payment, .. }
         | Effect::Cancel { payment, .. } => bank().about(payment),
         Effect::Refund { refund, .. } | Effect::RefundAll { refund, .. } => bank().about(refund),
-        Effect::LeaveMark { mark } => bank().about(&mark.reservation),
+        Effect::LeaveMark { mark } => bank().about(mark.reservation),
         Effect::Reconcile { .. } => bank(),
         Effect::MailReceipt { payment } | Effect::MailLoss { payment, .. } => mail(payment).about(payment),
         Effect::MailRefund { payment, refund } => mail(payment).about(refund),

@@ -127,8 +127,11 @@ fn set_calendar(bench: &ReservationBench, hotel: &Hotel, (room_type, day, kind):
         1 => change.closed_to_arrival = Some(true),
         2 => change.closed_to_departure = Some(true),
         _ => {
-            change.prices =
-                room_type.rate_plans.iter().map(|plan| (plan.id, Some(i64::from(kind - 2) * 7_000))).collect()
+            change.prices = room_type
+                .rate_plans
+                .iter()
+                .map(|plan| (plan.id, Some(i64::from(kind - 2) * 7_000)))
+                .collect();
         }
     }
     let request = SetCalendar::one(hotel.id, room_type.id, Nights { from: night, to: night }, change);

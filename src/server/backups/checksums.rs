@@ -77,7 +77,7 @@ impl Checks {
                 return;
             }
         }
-        std::future::pending().await
+        std::future::pending::<()>().await;
     }
 }
 

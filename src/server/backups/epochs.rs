@@ -60,7 +60,7 @@ impl TargetEpochs {
         match (newest, own) {
             (Some(epoch), _) if newest > own => self.instance.learn(epoch).await,
             (_, Some(epoch)) if own > newest => {
-                drop(tokio::time::timeout(TIMEOUT, target.add_epoch(epoch)).await)
+                drop(tokio::time::timeout(TIMEOUT, target.add_epoch(epoch)).await);
             }
             _ => {}
         }

@@ -115,7 +115,7 @@ pub enum DayList {
     PaymentRequested,
     /// Reservations of any date that have ended, and of which an amount is still due.
     OpenBalance,
-    /// Guests who are still checked in, and were to depart before the date. It goes back as far as [`Self::Overdue`].
+    /// Guests who are still checked in, and were to depart before the date.
     OverdueDepartures,
     /// The no-shows that were recorded on this business date.
     NoShows,
