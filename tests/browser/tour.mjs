@@ -18,7 +18,7 @@ async function book(page, city, email) {
 export async function tour() {
   const { context, page } = await browser();
   for (const city of CITIES) {
-    await page.goto(`${SERVER_URL}/search?where=${city}`);
+    await page.goto(`${SERVER_URL}/search?city=${city}`);
     const hotels = page.locator(".hotel-card h2 a");
     const [name, links] = [await hotels.first().innerText(), await hotels.evaluateAll((all) => all.map((link) => link.href))];
     for (const link of links.slice(1, 5)) assert.equal((await page.request.get(link)).status(), 200, `${city}: ${link}`);

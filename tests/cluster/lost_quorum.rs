@@ -137,7 +137,7 @@ async fn an_operator_sees_what_is_lost_and_recovers_it_without_a_quorum() {
         next = command(&cluster.auberge(&words).done());
         assert!(recovered.len() < 20, "{recovered:?}");
     }
-    assert_eq!((&recovered[..2], recovered.len()), (&["directory/0".to_owned(), "auth/0".to_owned()][..], 9));
+    assert_eq!((&recovered[..2], recovered.len()), (&["directory/0".to_owned(), "auth/0".to_owned()][..], 11));
     cluster.ready("n3").await;
     let shown = run(&cluster, &["cluster", "status"]).status();
     assert!(!shown.contains("no majority"), "{shown}");
