@@ -137,7 +137,10 @@ async fn an_operator_sees_what_is_lost_and_recovers_it_without_a_quorum() {
         next = command(&cluster.auberge(&words).done());
         assert!(recovered.len() < 20, "{recovered:?}");
     }
-    assert_eq!((&recovered[..2], recovered.len()), (&["directory/0".to_owned(), "auth/0".to_owned()][..], 11));
+    assert_eq!(
+        (&recovered[..2], recovered.len()),
+        (&["directory/0".to_owned(), "auth/0".to_owned()][..], 11)
+    );
     cluster.ready("n3").await;
     let shown = run(&cluster, &["cluster", "status"]).status();
     assert!(!shown.contains("no majority"), "{shown}");
@@ -255,20 +258,23 @@ async fn with_service_apart(service: &str) -> Cluster {
     cluster
 }
 
-/// Loses n2 and n3, and recovers the group from n1, which was stopped before and lacks entries.
-async fn recover_from_n1(cluster: &mut Cluster, group: &str) {
+/// Loses n2 and n3, and recovers both shards of a service from n1, which was stopped before and lacks entries.
+async fn recover_from_n1(cluster: &mut Cluster, service: &str) {
     for lost in ["n2", "n3"] {
         cluster.kill(lost);
         std::fs::remove_dir_all(cluster.data(lost)).unwrap();
     }
     cluster.launch("n1");
     let data = cluster.data("n1").to_string_lossy().into_owned();
-    eventually("the recovery to be accepted", || async {
-        let arguments = ["cluster", "recover", group, "--on", "n1", "--data", &data, "--accept-data-loss"];
-        let ran = cluster.operate("n4", &arguments);
-        (ran.code == Some(0)).then_some(())
-    })
-    .await;
+    for group in [format!("{service}/0"), format!("{service}/1")] {
+        eventually("the recovery to be accepted", || async {
+            let arguments =
+                ["cluster", "recover", &group, "--on", "n1", "--data", &data, "--accept-data-loss"];
+            let ran = cluster.operate("n4", &arguments);
+            (ran.code == Some(0)).then_some(())
+        })
+        .await;
+    }
     cluster.ready("n1").await;
 }
 
@@ -343,7 +349,7 @@ async fn bookings_go_on_after_the_recovery_of_a_lagging_replica() {
         orphans.push(partner.pay(&held, "pm_card_visa").await);
     }
     cluster.wait_until_outboxes_empty("n4").await;
-    recover_from_n1(&mut cluster, "reservations/0").await;
+    recover_from_n1(&mut cluster, "reservations").await;
     partner.reservation(&kept).await;
 
     let rooms_left = || async {
@@ -396,7 +402,7 @@ async fn payments_that_a_recovery_has_lost_are_entered_again() {
     let cancel = |held: &serde_json::Value| format!("/v1/reservations/{}/cancel", text(&held["id"]));
     partner.post(&cancel(&booked[0].0), &json!({})).await.expect(200);
     cluster.wait_until_outboxes_empty("n4").await;
-    recover_from_n1(&mut cluster, "payments/0").await;
+    recover_from_n1(&mut cluster, "payments").await;
 
     let status = async |payment: &serde_json::Value| {
         let path = format!("/v1/payments/{}", text(&payment["id"]));
