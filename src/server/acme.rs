@@ -24,6 +24,7 @@ use crate::settings::Acme;
 const CERTIFICATE: &str = "certificate";
 const ACCOUNT: &str = "acme-account";
 const CHALLENGE: &str = "acme-challenge";
+const LEASE: &str = "acme-lease";
 const POLL: Duration = Duration::from_secs(2);
 const ORDER_MAX: Duration = Duration::from_secs(180);
 /// Pauses after failed orders, in seconds. Let's Encrypt allows five failed validations an hour.
@@ -39,6 +40,9 @@ struct Certificate {
 
 /// The token, and its key authorization.
 type Challenge = (String, String);
+
+/// The node that is ordering a certificate, and the time by which it has ended.
+type Lease = (String, Timestamp);
 
 /// The file that the edge reads.
 pub fn files(data: &Path) -> Tls {
@@ -81,15 +85,24 @@ impl Renewal {
         let mut ordered = None;
         loop {
             let is_current = self.install(&mut known, &mut is_installed).await.is_ok();
-            if (is_installed && !self.is_due()) || !self.node.leads(crate::IN_CHARGE) {
+            if is_installed && !self.is_due() {
                 (failure, backoff, ordered) = (None, BACKOFF_SECS.into_iter(), None);
-            } else if is_current && ordered.is_none() && Instant::now() >= next_order {
+            } else if !self.node.leads(crate::IN_CHARGE) {
+                (failure, backoff) = (None, BACKOFF_SECS.into_iter());
+            } else if is_current
+                && ordered.is_none()
+                && Instant::now() >= next_order
+                && self.lease(ORDER_MAX).await
+            {
                 match tokio::time::timeout(ORDER_MAX, self.order())
                     .await
                     .unwrap_or_else(|_| bail!("no response in time"))
                 {
                     Ok(certificate) => ordered = Some(certificate),
-                    Err(error) => failure = Some(format!("{error:#}")),
+                    Err(error) => {
+                        failure = Some(format!("{error:#}"));
+                        self.lease(Duration::ZERO).await;
+                    }
                 }
                 next_order = Instant::now() + Duration::from_secs(backoff.next().unwrap_or(3600));
             }
@@ -105,6 +118,15 @@ impl Renewal {
             }
             tokio::time::sleep(POLL).await;
         }
+    }
+
+    /// Reserves ordering for this node, unless another has. The leader may change during an order, and must not order again.
+    async fn lease(&self, duration: Duration) -> bool {
+        let (own, now) = (self.sealed.data.node_name(), Timestamp::wall_clock());
+        let Ok((version, (holder, until))) = self.sealed.get::<Lease>(LEASE).await else { return false };
+        let is_free = holder == own || until <= now;
+        let lease: Lease = (own, now.plus_secs(duration.as_secs().cast_signed()));
+        is_free && self.sealed.put(LEASE, version, &lease).await.unwrap_or(false)
     }
 
     /// Writes the stored certificate to the file, if it is new and for this domain.
