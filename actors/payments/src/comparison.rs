@@ -124,7 +124,7 @@ fn sentence(finding: &Finding) -> String {
             "the cancellation of {reservation} was lost: settle its fee at the desk, and resolve the finding of {payment}"
         ),
         FindingKind::ChangeLost => format!(
-            "a change of {reservation} was lost, and its card is not charged: ask the guest, make the change again, and resolve the finding of {payment}"
+            "a change, a discount or a payment at the hotel of {reservation} was lost, and its card is not charged: ask the desk and the guest, enter it again, and resolve the finding of {payment}"
         ),
         FindingKind::ChargedTwice => format!(
             "the bank has charged {payment} of {reservation} twice: refund the second charge at the bank, and resolve the finding"

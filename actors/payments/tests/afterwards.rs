@@ -169,8 +169,9 @@ fn events_trigger_retrieval_or_are_parked() {
     let payment = confirming(&bench, 1, 100);
     bench.effects();
     let event = |id: &str, kind: &str, payment: Option<PaymentId>, intent: &str| {
+        let is_of_refund = kind.contains("refund");
         let (event, kind, intent) = (id.into(), kind.into(), Some(intent.into()));
-        bench.call(&own(), BankEvent { event, kind, payment, intent })
+        bench.call(&own(), BankEvent { event, kind, is_of_refund, payment, intent })
     };
     for (payment, intent) in [(None, "pi_1"), (Some(PaymentId(9)), "pi_1"), (Some(payment), "pi_other")] {
         assert_eq!(event("evt", "payment_intent.succeeded", payment, intent), Ok(BankEventReply::Parked));
@@ -211,7 +212,13 @@ fn the_number_of_parked_events_is_limited() {
     let bench = bench();
     let rows = |bench: &PaymentBench| bench.rows().iter().filter(|(key, _)| key.first() == Some(&41)).count();
     for n in 0..limits::PARKED_MAX + 20 {
-        let command = BankEvent { event: format!("evt_{n}"), kind: "x".into(), payment: None, intent: None };
+        let command = BankEvent {
+            event: format!("evt_{n}"),
+            kind: "x".into(),
+            is_of_refund: false,
+            payment: None,
+            intent: None,
+        };
         bench.call(&own(), command).expect("parked");
     }
     assert_eq!(rows(&bench), limits::PARKED_MAX as usize);

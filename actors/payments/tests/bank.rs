@@ -292,6 +292,7 @@ async fn pending_and_failing_refunds_are_followed_up() {
     let event = BankEvent {
         event: "evt_1".into(),
         kind: "refund.failed".into(),
+        is_of_refund: true,
         payment: Some(fails.id),
         intent: None,
     };

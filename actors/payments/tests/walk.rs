@@ -129,7 +129,13 @@ fn step(bench: &PaymentBench, produced: &mut Produced, rng: &mut Rng) {
             let kind =
                 rng.pick(&["payment_intent.succeeded", "charge.refunded", "refund.failed"]).expect("one");
             let intent = payment.map(intent_of);
-            let event = BankEvent { event: format!("evt_{}", rng.0), kind: kind.into(), payment, intent };
+            let event = BankEvent {
+                event: format!("evt_{}", rng.0),
+                kind: kind.into(),
+                is_of_refund: kind.contains("refund"),
+                payment,
+                intent,
+            };
             bench.call(&own(), event).expect("never refused");
         }
         _ => bench.advance_secs(i64::try_from(rng.roll(900)).expect("small")),

@@ -94,7 +94,7 @@ fn to_company(booked: &Reservation, lines: Option<&[u32]>) -> IssueInvoice {
     }
 }
 
-fn receive(
+pub fn receive(
     bench: &ReservationBench,
     booked: &Reservation,
     payment: u128,
@@ -171,6 +171,21 @@ fn a_guest_with_an_invoice_is_still_charged_on_schedule() {
     bench.advance_secs(at("2026-12-17T14:01:00Z").seconds() - bench.now().seconds());
     let collection = read(&bench, &clerk(), held.id).unwrap().collection;
     assert!(matches!(collection, Some(Collection::Charging { amount: 21_000, .. })), "{collection:?}");
+}
+
+#[test]
+fn after_a_credit_note_the_card_pays_what_the_company_was_to_pay() {
+    let terms = PaymentTerms { due: PaymentDue::Guarantee, percent: 0, charge_days_before: Some(7) };
+    let bench = open_with(Hotel { vat_id: Some("DE123456789".into()), ..hotel_with(terms) });
+    let held = hold(&bench, &client("agency"), quote(&bench, nights("2026-12-24", 2), 1)).unwrap();
+    let request = IssueInvoice { payment_days: Some(30), ..to_company(&give_card(&bench, &held), None) };
+    let invoice = bench.call(&clerk(), request).unwrap().invoice.content.id;
+    bench.advance_secs(at("2026-12-18T14:00:00Z").seconds() - bench.now().seconds());
+    bench.call(&clerk(), IssueCreditNote { invoice }).unwrap();
+    let collection = || read(&bench, &clerk(), held.id).unwrap().collection;
+    assert_eq!(collection(), None);
+    bench.advance_secs(15 * 60);
+    assert!(matches!(collection(), Some(Collection::Charging { amount: 21_000, .. })), "{:?}", collection());
 }
 
 #[test]

@@ -1,11 +1,11 @@
 //! Saved cards after a restore or a recovery: nothing is charged twice, or for a booking that was cancelled or changed.
 
 use contracts::payments::{
-    self, CapturedPayment, FindingKind, FindingOutcome, Mark, MarkKind, Payments, RefundSums,
+    self, CapturedPayment, FindingKind, FindingOutcome, HotelMethod, Mark, MarkKind, Payments, RefundSums,
 };
 use contracts::reservations::{
-    BeginPass, ChargePostponed, NoShow, PaymentFailed, ReconcileMark, ReconcilePayment, Refusal, Reservation,
-    ResumeCharges, RetryCharge, Status,
+    BeginPass, ChargePostponed, DeskAction, NewLine, NoShow, PaymentFailed, PostLine, ReconcileMark,
+    ReconcilePayment, Refusal, Reservation, ResumeCharges, RetryCharge, Status, Undo, WaiveFees,
 };
 use domain::{Money, PaymentId};
 use protocol::Timestamp;
@@ -13,6 +13,7 @@ use protocol::Timestamp;
 use crate::change_stay::change;
 use crate::collection::{DAY, DEPOSIT, GUARANTEE, agency, booked_with, charged, charges, go_to, now};
 use crate::common::*;
+use crate::invoices::receive;
 
 const DUE: &str = "2026-12-17T14:00:00Z";
 
@@ -166,4 +167,45 @@ fn after_a_lost_change_the_card_is_charged_only_when_the_change_is_made_again() 
         let amounts: Vec<_> = charges(&bench).iter().map(|charge| charge.amount.amount).collect();
         assert_eq!(amounts, Vec::from_iter(is_made_again.then_some(10_500 - 6_300)));
     }
+}
+
+#[test]
+fn a_card_is_not_charged_for_what_the_desk_has_settled_in_the_lost_period() {
+    let settlements: [fn(&ReservationBench, &Reservation); 2] = [
+        |bench, of| drop(receive(bench, of, 9, HotelMethod::Cash, 14_700)),
+        |bench, of| {
+            let line = NewLine::Discount { amount: 5_000 };
+            bench.call(&staff(hotel().id), PostLine { reservation: of.id, line }).unwrap();
+        },
+    ];
+    for settle in settlements {
+        let (original, booked) = booked_with(DEPOSIT);
+        settle(&original, &booked);
+        let [kind] = marks(&original)[..] else { panic!("no mark") };
+
+        let (bench, booked) = restored();
+        assert_eq!(enter(&bench, &booked, kind), (Some((FindingKind::ChangeLost, None)), 0));
+        catch_up(&bench);
+        assert_eq!(charges(&bench), []);
+    }
+}
+
+#[test]
+fn an_undone_no_show_and_a_waived_fee_leave_a_mark_and_a_charge_of_the_card_none() {
+    let ((bench, booked), desk) = (booked_with(GUARANTEE), staff(hotel().id));
+    let reservation = booked.id;
+    go_to(&bench, "2026-12-24T22:00:00Z");
+    bench.call(&desk, NoShow { reservation }).unwrap();
+    marks(&bench);
+    bench.call(&desk, Undo { reservation, expect: None, action: DeskAction::NoShow }).unwrap();
+    assert_eq!(marks(&bench).len(), 1);
+    bench.call(&desk, NoShow { reservation }).unwrap();
+    marks(&bench);
+    bench.call(&desk, WaiveFees { reservation }).unwrap();
+    assert_eq!(marks(&bench).len(), 1);
+
+    let (bench, booked) = booked_with(DEPOSIT);
+    go_to(&bench, DUE);
+    pay_sum(&bench, &booked, charged(&bench, 14_700).payment.0, Money::new(14_700, booked.currency));
+    assert_eq!(marks(&bench), []);
 }

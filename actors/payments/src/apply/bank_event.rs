@@ -7,7 +7,7 @@ use crate::limits;
 use crate::state::{PARKED, PARKED_COUNT, PAYMENTS, Parked};
 
 pub(super) fn bank_event(turn: &mut T<'_>, request: BankEvent) -> BankEventReply {
-    let BankEvent { event, kind, payment, intent } = request;
+    let BankEvent { event, kind, is_of_refund, payment, intent } = request;
     let record = payment.and_then(|payment| turn.get(&PAYMENTS, &payment));
     // If the payment has no intent yet, the report of its creation is pending, so the event's intent is accepted.
     let known =
@@ -16,7 +16,7 @@ pub(super) fn bank_event(turn: &mut T<'_>, request: BankEvent) -> BankEventReply
         park(turn, event, Parked { kind, intent });
         return BankEventReply::Parked;
     };
-    if kind.contains("refund") {
+    if is_of_refund {
         let open = record
             .refunds
             .iter()

@@ -108,7 +108,14 @@ pub fn read_event(body: &[u8]) -> Option<BankEvent> {
     let intent = intent.or_else(|| text(&object["payment_intent"]["id"]));
     let payment = object["metadata"]["payment"].as_str().and_then(|id| id.parse().ok());
     let (id, kind) = (raw.id, raw.kind);
-    (id.len() <= 255 && kind.len() <= 255).then_some(BankEvent { event: id, kind, payment, intent })
+    let is_of_refund = kind.contains("refund");
+    (id.len() <= 255 && kind.len() <= 255).then_some(BankEvent {
+        event: id,
+        kind,
+        is_of_refund,
+        payment,
+        intent,
+    })
 }
 
 #[cfg(test)]
@@ -167,7 +174,7 @@ mod tests {
         assert_eq!((read.payment, read.intent.as_deref()), (Some(payment), Some("pi_1")));
         let refund = br#"{"id":"evt_2","type":"refund.updated","data":{"object":{"object":"refund","id":"re_1","payment_intent":"pi_1"}}}"#;
         let read = read_event(refund).expect("an event");
-        assert_eq!((read.payment, read.intent.as_deref()), (None, Some("pi_1")));
+        assert_eq!((read.payment, read.intent.as_deref(), read.is_of_refund), (None, Some("pi_1"), true));
         for garbage in [&b""[..], b"{}", b"[]", b"{\"id\":1}", b"\xff"] {
             assert_eq!(read_event(garbage), None);
         }

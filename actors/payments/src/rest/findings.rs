@@ -42,7 +42,8 @@ pub enum FindingKind {
     BookingLost,
     /// A cancellation was lost. If its fee is unknown or unpaid, nothing is collected until staff does so.
     CancellationLost,
-    /// A change of a stay with a saved card was lost. The card is not charged on schedule until the change is made again.
+    /// A change of a stay with a saved card was lost, or a payment at the hotel, a discount or a waived fee. The card is not charged
+    /// on schedule until it is entered again.
     ChangeLost,
 }
 

@@ -102,7 +102,7 @@ fn is_set_back(turn: &Turn<'_, Reservations>) -> bool {
 
 /// After a lost change, the amount that is due is unknown. After a lost cancellation, its fee may have been waived or paid in cash.
 fn is_left_to_staff(reservation: &Reservation) -> bool {
-    reservation.changes.number < reservation.lost_change
+    reservation.marked_changes < reservation.lost_change
         || matches!(reservation.state, State::Cancelled { by: None, .. })
 }
 
@@ -143,8 +143,8 @@ pub(super) fn restart(turn: &mut Turn<'_, Reservations>, reservation: &mut Reser
     }
 }
 
-/// By the server's time, like the payment that it waits for.
-fn wait(turn: &mut Turn<'_, Reservations>, id: ReservationId) {
+/// Collects again later, by the server's time, like the payment that it may wait for.
+pub(crate) fn wait(turn: &mut Turn<'_, Reservations>, id: ReservationId) {
     turn.schedule(turn.now().plus_secs(WAIT_SECS), Timer::Collect(id));
 }
 

@@ -146,7 +146,7 @@ pub(crate) fn save(
     let before = find(turn, reservation.id);
     collect::update_request(turn, before.as_ref(), &mut reservation);
     collect::update_balance(turn, before.as_ref(), &reservation);
-    reconciliation::leave_mark(turn, before.as_ref(), &reservation);
+    reconciliation::leave_mark(turn, before.as_ref(), &mut reservation);
     unpaid::update(turn, before.as_ref(), &reservation);
     let known = before.as_ref().map_or(0, |before| before.timeline.len());
     for entry in reservation.timeline.iter_mut().skip(known) {

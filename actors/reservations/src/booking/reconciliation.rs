@@ -61,9 +61,9 @@ fn booking_state(found: &Reservation) -> BookingState {
     BookingState {
         status: found.status(),
         was_confirmed: found.was_confirmed(),
-        was_cancelled: found.has_event(TimelineEvent::Cancelled) || found.lost_change == u8::MAX,
+        was_cancelled: found.has_event(TimelineEvent::Cancelled) || found.lost_change == u16::MAX,
         has_card: found.card.is_some(),
-        change: found.changes.number.max(found.lost_change),
+        change: found.marked_changes.max(found.lost_change),
         updated_at: found.updated_at,
     }
 }
@@ -72,23 +72,34 @@ fn booking_state(found: &Reservation) -> BookingState {
 pub(super) fn leave_mark(
     turn: &mut Turn<'_, Reservations>,
     before: Option<&Reservation>,
-    after: &Reservation,
+    after: &mut Reservation,
 ) {
     let Some(before) = before.filter(|before| before.was_confirmed()) else { return };
     let card = after.card.as_ref().map(|card| card.payment);
     let by_card = || after.accepted_payments().find(|paid| paid.method.is_none()).map(|paid| paid.id);
     let Some(payment) = card.or_else(by_card) else { return };
-    let terms = |reservation: &Reservation| (reservation.dates(), reservation.booked_total());
     let kind = match after.state {
         State::Cancelled { by: Some(_), .. } if before.status() != Status::Cancelled => {
             MarkKind::Cancelled { fee: (fees(after) - after.folio.discount()).max(0) }
         }
-        State::Confirmed | State::CheckedIn if card.is_some() && terms(before) != terms(after) => {
-            MarkKind::Changed { number: after.changes.number }
+        State::Cancelled { .. } => return,
+        _ if card.is_some() && is_hidden_from_bank(before, after) => {
+            after.marked_changes = after.marked_changes.saturating_add(1).min(u16::MAX - 1);
+            MarkKind::Changed { number: after.marked_changes }
         }
         _ => return,
     };
     turn.emit(after.id.0, LeaveMark { mark: Mark { reservation: after.id, payment, kind } });
+}
+
+/// Whether a restored `before` would charge its card wrongly, and no charge at the bank shows why.
+fn is_hidden_from_bank(before: &Reservation, after: &Reservation) -> bool {
+    let terms = |reservation: &Reservation| (reservation.dates(), reservation.booked_total());
+    let by_card = |of: &Reservation| of.accepted_payments().filter(|paid| paid.method.is_none()).count();
+    let is_active = matches!(after.status(), Status::Confirmed | Status::CheckedIn);
+    let is_settled_at_desk =
+        after.due_from_guest() < before.due_from_guest() && by_card(before) == by_card(after);
+    is_settled_at_desk || is_active && (terms(before) != terms(after) || before.status() == Status::NoShow)
 }
 
 fn fees(reservation: &Reservation) -> i64 {
@@ -115,7 +126,7 @@ pub(crate) fn reconcile_mark(turn: &mut Turn<'_, Reservations>, mark: Mark) {
         }
         // The desk has recorded an arrival or a no-show since.
         MarkKind::Cancelled { .. } => {
-            reservation.lost_change = u8::MAX;
+            reservation.lost_change = u16::MAX;
             (FindingKind::CancellationLost, false)
         }
         MarkKind::Changed { number } => {

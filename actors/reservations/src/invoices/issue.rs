@@ -11,7 +11,7 @@ use domain::{DocumentNumber, Hotel, InvoiceId};
 use group::Turn;
 
 use super::{chain, lines, status};
-use crate::booking::{erase, find, find_visible, save};
+use crate::booking::{collect, erase, find, find_visible, save};
 use crate::state::{HOTELS, INVOICES, LETTERHEADS};
 use crate::{Reservations, access, clock, zone};
 
@@ -127,6 +127,10 @@ pub(crate) fn issue_credit_note(
     };
     let note = chain::append(turn, &hotel, content, recipient);
     reservation.invoices[index].credit_note = Some(note.content.reference());
+    if reservation.invoices[index].is_on_account {
+        // The guest owes this part again. But a corrected invoice usually follows at once.
+        collect::wait(turn, reservation.id);
+    }
     Ok(status(note, &save(turn, reservation, now)))
 }
 

@@ -151,6 +151,7 @@ impl Bank {
         self.connection().events.push(BankEvent {
             event,
             kind,
+            is_of_refund: false,
             payment: None,
             intent: Some("pi_stranger".to_owned()),
         });

@@ -162,8 +162,10 @@ pub struct BankReported {
 pub struct BankEvent {
     /// The bank's id of the event.
     pub event: String,
-    /// The bank's type of the event: `payment_intent.succeeded`, …
+    /// The bank's name for the type of the event. It is only shown to operators.
     pub kind: String,
+    /// Whether the event is about a refund of the payment, and not about the payment itself.
+    pub is_of_refund: bool,
     /// The payment in the intent's metadata, if it names one.
     pub payment: Option<PaymentId>,
     /// The bank's id of the intent, if the event is about one.

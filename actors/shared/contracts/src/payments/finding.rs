@@ -44,7 +44,7 @@ pub enum FindingKind {
     BookingLost,
     /// A cancellation was lost, and its fee is unknown or unpaid. Nothing is collected without staff.
     CancellationLost,
-    /// A change of a stay with a saved card was lost. Nothing is collected without staff until the change is made again.
+    /// A change of what a saved card owes was lost. Nothing is collected without staff until the change is made again.
     ChangeLost,
 }
 

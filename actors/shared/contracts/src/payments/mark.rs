@@ -20,10 +20,10 @@ pub enum MarkKind {
         /// All fees that the guest owes, those of earlier changes included, in minor units.
         fee: i64,
     },
-    /// The dates or the total have changed, or a room was cancelled.
+    /// The saved card owes another amount: the stay has changed, a no-show was undone, or the desk has settled a part.
     Changed {
-        /// See [`Changes::number`](crate::reservations::Changes::number).
-        number: u8,
+        /// See [`Reservation::marked_changes`](crate::reservations::Reservation::marked_changes).
+        number: u16,
     },
 }
 

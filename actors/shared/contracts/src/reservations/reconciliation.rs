@@ -81,7 +81,7 @@ pub struct BookingState {
     pub was_cancelled: bool,
     pub has_card: bool,
     /// The number of the latest change that was made, or found to be lost.
-    pub change: u8,
+    pub change: u16,
     pub updated_at: Timestamp,
 }
 
