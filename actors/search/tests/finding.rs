@@ -2,7 +2,7 @@
 
 use crate::common::*;
 use contracts::search::{
-    City, CityName, Command, FindHotels, GetCity, GetHotel, ListTopCities, Night, Refusal, Sort,
+    Circle, City, CityName, Command, FindHotels, GetCity, GetHotel, ListTopCities, Night, Refusal, Sort,
     SuggestCities, UpdateHotel, UpdateNights, UpdateTakenRooms,
 };
 use domain::pricing;
@@ -376,4 +376,17 @@ fn past_nights_are_deleted_from_calendars() {
     let bytes = store::State::size(&*bench.memory());
     assert!(bytes < 10_000, "{bytes}");
     assert_valid(&bench);
+}
+
+#[test]
+fn an_area_with_more_hotels_than_a_search_considers_is_incomplete() {
+    let bench = bench();
+    let centre = plain("centre");
+    let near = Circle::parse(&format!("{},{}", centre.latitude, centre.longitude), None).unwrap();
+    let around = FindHotels { city: CityName::Near(near), ..sought(None) };
+    (0..5_000).for_each(|number| add(&bench, &plain(&number.to_string())));
+    assert!(!found(&bench, &around).is_incomplete);
+    add(&bench, &centre);
+    let listed = found(&bench, &around);
+    assert_eq!((listed.is_incomplete, listed.city.hotels), (true, 5_001));
 }

@@ -119,9 +119,8 @@ pub async fn until_emptied(
                     now = get_node(client, node).await?;
                     refresh(client, &mut all).await?;
                     // Moves that could not begin at once begin later.
-                    let active: Page<MoveResponse> =
-                        client.get("/v1/cluster/moves?active=true&limit=100").await?;
-                    all.extend(by_id(active.items.into_iter().filter(leaves)));
+                    let active = moves_while(client, "active=true&", |_| true).await?;
+                    all.extend(by_id(active.into_iter().filter(leaves)));
                 }
             }
         }
@@ -202,12 +201,8 @@ pub async fn until_settled(
             // In this order: a move that the plan still has, and that begins meanwhile, is in the list.
             let planned: Configured = client.post_idempotent(path, dry_run).await?;
             refresh(client, &mut all).await?;
-            let page: Page<MoveResponse> = client.get("/v1/cluster/moves?limit=100").await?;
-            let made = page
-                .items
-                .into_iter()
-                .filter(|one| one.id.parse::<MoveId>().is_ok_and(|id| Some(id) > since));
-            all.extend(by_id(made));
+            let is_made = |one: &MoveResponse| one.id.parse::<MoveId>().is_ok_and(|id| Some(id) > since);
+            all.extend(by_id(moves_while(client, "", is_made).await?));
             let settled = planned.plan.is_empty() && all.values().all(|one| one.phase.is_final());
             all.values().for_each(|one| progress.show(one));
             if settled {
@@ -222,6 +217,23 @@ pub async fn until_settled(
         _ = tokio::signal::ctrl_c() => {
             bail!("interrupted; the settings are applied, and the operation continues: follow it with `auberge cluster watch`")
         }
+    }
+}
+
+/// The newest moves with this filter, up to the first that is not wanted.
+async fn moves_while(
+    client: &mut RetryingClient<'_>,
+    filter: &str,
+    is_wanted: impl Fn(&MoveResponse) -> bool,
+) -> anyhow::Result<Vec<MoveResponse>> {
+    let (mut moves, mut from) = (Vec::new(), String::new());
+    loop {
+        let page: Page<MoveResponse> =
+            client.get(&format!("/v1/cluster/moves?{filter}limit=100{from}")).await?;
+        let next = page.next_cursor.filter(|_| page.items.iter().all(&is_wanted));
+        moves.extend(page.items.into_iter().take_while(&is_wanted));
+        let Some(cursor) = next else { return Ok(moves) };
+        from = format!("&cursor={cursor}");
     }
 }
 

@@ -27,8 +27,8 @@ impl Positions {
         self.0.contains_key(&(millionths(position.0), number))
     }
 
-    /// The numbers of the hotels within a distance of a point, the nearest first.
-    pub fn within(&self, centre: (f64, f64), metres_max: f64) -> Vec<u32> {
+    /// The numbers of the nearest hotels within a distance of a point, the nearest first, and how many are within it.
+    pub fn within(&self, centre: (f64, f64), metres_max: f64) -> (Vec<u32>, usize) {
         let north = metres_max / METRES_PER_DEGREE_MIN;
         // Near a pole, this admits every longitude.
         let east = north / (centre.0.abs() + north).min(90.0).to_radians().cos();
@@ -42,12 +42,13 @@ impl Positions {
             (metres <= metres_max).then_some((metres.round() as u32, *id, *number))
         });
         let mut near: Vec<_> = near.collect();
-        if near.len() > AREA_HOTELS_MAX {
+        let count = near.len();
+        if count > AREA_HOTELS_MAX {
             near.select_nth_unstable(AREA_HOTELS_MAX);
             near.truncate(AREA_HOTELS_MAX);
         }
         near.sort_unstable();
-        near.into_iter().map(|(_, _, number)| number).collect()
+        (near.into_iter().map(|(_, _, number)| number).collect(), count)
     }
 }
 

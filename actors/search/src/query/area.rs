@@ -58,7 +58,7 @@ pub(super) fn matching(index: &Index, numbers: &[u32], pass: Pass<'_>) -> impl I
 /// At most `count` hotels that match, the nearest to a point first.
 pub(super) fn nearest(index: &Index, point: (f64, f64), count: usize, pass: Pass<'_>) -> Vec<ListedHotel> {
     let within = |metres| -> Vec<ListedHotel> {
-        let numbers = index.places.positions.within(point, metres);
+        let (numbers, _) = index.places.positions.within(point, metres);
         matching(index, &numbers, pass).take(count).collect()
     };
     NEARBY_METRES.into_iter().map(within).find(|found| !found.is_empty()).unwrap_or_default()

@@ -67,6 +67,7 @@ pub(super) fn find(
         hotels: selected.hotels.iter().map(found).collect(),
         nearby: selected.nearby.iter().map(found).collect(),
         next: selected.next,
+        is_incomplete: selected.place.is_incomplete(),
         as_of: index.as_of,
     })
 }
@@ -122,6 +123,7 @@ pub(super) fn page<'a>(
         as_of: index.as_of,
         city,
         region,
+        is_incomplete: selected.place.is_incomplete(),
         count: count.then(|| selected.count(now, index, request)),
         nights: request.stay.map_or(0, |stay| stay.length()),
     })

@@ -23,6 +23,7 @@ pub(super) struct Page<'a> {
     /// The city up to the number of its hotels, and that number.
     pub city: Option<(Cow<'a, str>, u32)>,
     pub region: Option<Destination>,
+    pub is_incomplete: bool,
     /// The length of the stay.
     pub nights: u32,
     /// The number of all hotels that match, if it was requested.
@@ -85,6 +86,9 @@ impl Page<'_> {
         if let Some(count) = self.count {
             json.text(",\"count\":");
             json.number(count);
+        }
+        if self.is_incomplete {
+            json.text(",\"incomplete\":true");
         }
         json.text("}");
         HotelPage { json: json.0, cursor_at, next: self.next }

@@ -87,7 +87,7 @@ impl Place {
 
     fn around(index: &Index, circle: Circle) -> Self {
         let (latitude, longitude) = circle.centre();
-        let hotels = index.places.positions.within((latitude, longitude), circle.metres.into());
+        let (hotels, count) = index.places.positions.within((latitude, longitude), circle.metres.into());
         let nearest = hotels.first().map(|number| index.numbered(*number));
         let name = format!("{latitude}, {longitude}");
         let point = City {
@@ -102,7 +102,7 @@ impl Place {
             // Without a hotel, the zone in which every date ends last: no stay is refused that can still begin.
             time_zone: nearest
                 .map_or_else(|| "Etc/GMT+12".into(), |hotel| hotel.description.time_zone.clone()),
-            hotels: hotels.len() as u32,
+            hotels: count as u32,
             region: "".into(),
             full_name: name.into(),
         };
@@ -116,6 +116,11 @@ impl Place {
             Self::Town(town) => Some(CityKey::Town(town.id)),
             Self::Area(..) => None,
         }
+    }
+
+    /// Whether it is an area with more hotels than a search considers.
+    pub fn is_incomplete(&self) -> bool {
+        matches!(self, Self::Area(area, numbers) if numbers.len() < area.hotels as usize)
     }
 
     pub fn time_zone(&self) -> &str {

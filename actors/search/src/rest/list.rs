@@ -31,6 +31,9 @@ pub struct HotelList {
     /// The number of hotels on all pages. Omitted if the request has no `count=true`.
     #[oai(skip_serializing_if_is_none)]
     pub count: Option<u32>,
+    /// `true` if the region or the radius has more hotels than one search considers: search a smaller area. Otherwise omitted.
+    #[oai(skip_serializing_if_is_none)]
+    pub incomplete: Option<bool>,
 }
 
 /// A hotel in a list. If the request has dates, it includes the cheapest offer.

@@ -449,6 +449,8 @@ pub struct FoundHotels {
     pub nearby: Vec<FoundHotel>,
     /// The position of the last one, if more hotels follow.
     pub next: Option<Position>,
+    /// Whether the place has more hotels than one search considers.
+    pub is_incomplete: bool,
     /// The time up to which changes in `reservations` are reflected.
     pub as_of: Timestamp,
 }

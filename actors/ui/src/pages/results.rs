@@ -245,6 +245,7 @@ pub(super) async fn results(mut context: PageContext, fields: Fields) -> Result<
         Some(found) if found.city.hotels == 0 && !found.hotels.is_empty() => {
             Some(text!(locale, "place-nearest"))
         }
+        Some(found) if found.is_incomplete => Some(text!(locale, "place-too-large")),
         Some(found) => destinations::matched(locale, &listed, &found.city),
         None => None,
     };
