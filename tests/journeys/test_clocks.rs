@@ -133,3 +133,17 @@ async fn clocks_belong_to_the_staff_of_their_properties() {
     staff.post(&path, &json!({"now": at(1000, 12)})).await.complains_of(422, "unprocessable", "/now");
     server.assert_invariants().await;
 }
+
+#[tokio::test]
+async fn the_website_takes_dates_by_the_clock_of_the_hotel() {
+    let server = TestServer::open().await;
+    let river = server.hotel_id("river").await;
+    let (staff, _) = people(&server, &river).await;
+    staff.post("/v1/test-clocks", &json!({"property_id": river})).await.expect(201);
+    advance(&staff, &river, &at(300, 12)).await;
+    let has_offers = async |first_day| {
+        let path = format!("/hotels/{river}?{}", Stay::from_day(first_day, 2).query());
+        server.anyone().get(&path).await.expect(200).text().contains("/checkout")
+    };
+    assert_eq!((has_offers(290).await, has_offers(600).await), (false, true));
+}

@@ -223,7 +223,7 @@ async fn page(
     }
     let search = match room {
         Some(room) => room_form(context, fields, quote, room),
-        None => SearchForm::of_stay(fields, quote, &quote.children, context.now, context.locale),
+        None => SearchForm::of_stay(fields, quote, &quote.children, context.hotel_now, context.locale),
     };
     let (price_list, booked, guests) = (&hotel.profile.extras, quote.current_extras(), search.guests.into());
     // Extras that the guest has not touched follow the party.
@@ -279,7 +279,7 @@ async fn page(
 fn room_form(context: &PageContext, fields: &Fields, booked: &Quote, room: &Stay) -> SearchForm {
     let stay = StayDates::new(room.check_in(), room.check_out()).unwrap_or(booked.stay);
     let own = Quote { stay, guests: room.guests(), rooms: 1, ..booked.clone() };
-    let mut form = SearchForm::of_stay(fields, &own, &room.children, context.now, context.locale);
+    let mut form = SearchForm::of_stay(fields, &own, &room.children, context.hotel_now, context.locale);
     let children = form.children.len() as u16;
     if children > 0 && (fields.get("adults") == "0" || form.guests == children) {
         (form.adults, form.guests) = (0, children);

@@ -47,8 +47,8 @@ pub(super) async fn page(
     fields: Fields,
 ) -> Result<Response, PageError> {
     let id = hotel.profile.id;
-    let search = SearchForm::of(&fields, context.now, context.locale);
     lookup::set_time(&mut context, id).await;
+    let search = SearchForm::of(&fields, context.hotel_now, context.locale);
     let (offers, notice) = match search.stay.filter(|_| search.is_valid()) {
         Some(stay) => offers(&context, id, stay, &search).await?,
         None => (Vec::new(), None),
