@@ -138,6 +138,14 @@ async fn without_scheduled_backups_the_other_groups_are_archived_and_search_is_r
     server.start().await;
     let created = server.operate(&["backup", "create", "rest.backup"]);
     assert!(created.code == Some(3) && created.err.contains("events/0, search/0"), "{}", created.err);
+    let admin = server.admin().await;
+    let begun = admin.post("/v1/cluster/backups", &serde_json::json!({})).await.expect(202).json();
+    let made = eventually("the console's archive", || async {
+        let backup = admin.get(&format!("/v1/cluster/backups/{}", text(&begun["id"]))).await.json();
+        (backup["state"] != "creating").then_some(backup)
+    })
+    .await;
+    assert!(made["state"] == "created" && text(&made["problem"]).contains("events/0, search/0"), "{made}");
     let status = server.operate(&["cluster", "status"]).status();
     assert!(status.contains("restore --group search/0") && !status.contains("restore FILE"), "{status}");
     let restore = ["restore", "--group", "search/0", "--data", server.data.to_str().unwrap(), "--empty"];

@@ -8,7 +8,7 @@ use edge::{ApiError, Problem, problem_types};
 use poem::http::StatusCode;
 use poem::{Body, Response, handler};
 use protocol::Principal;
-use replica::{SnapshotError, Task};
+use replica::{ClusterSnapshot, SnapshotError, Task};
 
 use crate::attention;
 use crate::context::{Context, allows};
@@ -26,15 +26,7 @@ const BUFFER_BYTES: usize = 256 << 10;
 pub async fn stream(request: &poem::Request, context: poem::web::Data<&Context>) -> poem::Result<Response> {
     let caller = edge::Caller::of(request)?;
     let by = allows(&context.verifier, caller.token(), MANAGE.with_recent_sign_in())?;
-    context.check_no_poison()?;
-    let damaged = context.node.damaged_groups();
-    let (omitted, groups): (Vec<_>, Vec<_>) =
-        context.local.groups().into_iter().partition(|group| damaged.contains(group));
-    let snapshot = context.node.take_snapshot(groups).await.map_err(|error| unavailable(&error))?;
-    // While the security log itself is damaged, the log of the process has the only record.
-    if !damaged.contains("events/0") {
-        context.record_export(&by, Export::Downloaded, None).await?;
-    }
+    let (snapshot, omitted) = context.snapshot_for_export(&by, Export::Downloaded, None).await?;
     tracing::warn!(by = by.subject, "audit: backup started");
     let local = Arc::clone(&context.local);
     let (writer, reader) = tokio::io::duplex(BUFFER_BYTES);
@@ -83,14 +75,22 @@ pub async fn release_effects(
 }
 
 impl Context {
-    /// Refuses a backup that would not have all groups until an operator acts.
-    pub(crate) fn check_groups_are_whole(&self) -> Result<(), ApiError> {
+    /// A snapshot of the groups that are not damaged, and the names of the others. The export is in the security log.
+    pub(crate) async fn snapshot_for_export(
+        &self,
+        by: &Principal,
+        export: Export,
+        backup: Option<&str>,
+    ) -> Result<(ClusterSnapshot, Vec<String>), ApiError> {
         self.check_no_poison()?;
-        self.node.damaged_groups().first().map_or(Ok(()), |group| {
-            Err(no_backup(&format!(
-                "{group} is damaged. `auberge backup create FILE` archives the other groups"
-            )))
-        })
+        let damaged = self.node.damaged_groups();
+        let (omitted, groups) = self.local.groups().into_iter().partition(|group| damaged.contains(group));
+        let snapshot = self.node.take_snapshot(groups).await.map_err(|error| unavailable(&error))?;
+        // While the security log itself is damaged, the log of the process has the only record.
+        if !damaged.contains("events/0") {
+            self.record_export(by, export, backup).await?;
+        }
+        Ok((snapshot, omitted))
     }
 
     fn check_no_poison(&self) -> Result<(), ApiError> {

@@ -18,7 +18,7 @@ pub struct BackupResponse {
     pub state: BackupState,
     /// Its size in bytes, or how much is written
     pub bytes: u64,
-    /// Why it could not be created, or is damaged
+    /// Why it could not be created, is damaged, or lacks a group
     #[oai(skip_serializing_if_is_none)]
     #[serde(skip_serializing_if = "Option::is_none")]
     pub problem: Option<String>,

@@ -117,10 +117,12 @@ impl BackupFiles {
         self.set(id, BackupState::Failed, Some(why));
     }
 
-    /// Writes a backup. Blocks.
-    pub fn write(&self, id: &str, snapshot: &ClusterSnapshot) {
+    /// Writes a backup, which lacks the `omitted` groups. Blocks.
+    pub fn write(&self, id: &str, snapshot: &ClusterSnapshot, omitted: &[String]) {
+        let lacks =
+            format!("it has nothing of the damaged {}: keep your earlier backups", omitted.join(", "));
         match self.try_write(id, snapshot) {
-            Ok(()) => self.set(id, BackupState::Created, None),
+            Ok(()) => self.set(id, BackupState::Created, (!omitted.is_empty()).then_some(lacks)),
             Err(error) => self.fail(id, error.to_string()),
         }
     }

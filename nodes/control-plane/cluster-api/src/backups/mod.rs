@@ -162,19 +162,15 @@ impl BackupsApi {
 /// Writes a backup on this node.
 async fn write(context: Context, by: Principal, id: String) {
     let files = Arc::clone(&context.backups);
-    if let Err(refused) = context.check_groups_are_whole() {
-        return files.fail(&id, refused.problem().detail_text().unwrap_or_default().to_owned());
-    }
-    let snapshot = match context.node.take_snapshot(context.local.groups()).await {
-        Ok(snapshot) => snapshot,
-        Err(error) => return files.fail(&id, error.to_string()),
+    let (snapshot, omitted) = match context.snapshot_for_export(&by, Export::Created, Some(&id)).await {
+        Ok(taken) => taken,
+        Err(refused) => {
+            return files.fail(&id, refused.problem().detail_text().unwrap_or_default().to_owned());
+        }
     };
-    if let Err(refused) = context.record_export(&by, Export::Created, Some(&id)).await {
-        return files.fail(&id, refused.problem().detail_text().unwrap_or_default().to_owned());
-    }
     let writing = {
         let (files, id) = (Arc::clone(&files), id.clone());
-        tokio::task::spawn_blocking(move || files.write(&id, &snapshot))
+        tokio::task::spawn_blocking(move || files.write(&id, &snapshot, &omitted))
     };
     if writing.await.is_err() {
         files.fail(&id, "writing it panicked".to_owned());
