@@ -238,10 +238,9 @@ impl Node {
         };
         let network: Arc<dyn consensus::Network> = Arc::<MeshTransport>::clone(&cluster.transport);
         launcher.launch(Arc::clone(self), LaunchOptions { options, state, network, bootstrap }).await?;
-        let consensus = self.with_handle(group, |handle| handle.consensus()).flatten();
-        let Some(status) = consensus.map(|consensus| consensus.status()) else { return Ok(()) };
-        let created = stored.start == StartMode::Join || !status.voters.is_empty();
-        if stored.lifecycle == Lifecycle::Creating && created {
+        // `launch` has initialized a new group, unless the replica is quarantined. Raft's metrics may not show it yet.
+        let is_open = self.with_handle(group, |handle| handle.consensus()).flatten().is_some();
+        if stored.lifecycle == Lifecycle::Creating && is_open {
             // A group is initialized once: later starts of this replica join it.
             *stored = StoredReplica { start: StartMode::Join, lifecycle: Lifecycle::Active, ..*stored };
             self.store_replica(group, Some(*stored)).await?;
