@@ -63,6 +63,15 @@ macro_rules! ids {
                 read($prefix, text).map(Self)
             }
         }
+
+        input::text_form!(
+            $name,
+            Self,
+            input::Shape::line(1, 64),
+            input::Code::new("not-an-id").with("prefix", $prefix),
+            Self(0),
+            |text| text.parse().ok()
+        );
     )*};
 }
 

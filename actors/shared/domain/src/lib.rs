@@ -14,6 +14,7 @@ pub mod email;
 mod extra;
 mod hotel;
 mod id;
+pub mod input;
 mod invoicing;
 mod meal_plan;
 mod money;

@@ -1,0 +1,6 @@
+//! The use cases that take more than one call: each is one function here. Pages, REST and imports only parse their input, call it, and
+//! present its result. A use case that is a single command needs none.
+//!
+//! Deliberately absent: HTTP, words, and rules that a turn can check.
+
+pub mod hotels;

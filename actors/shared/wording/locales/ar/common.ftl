@@ -1,0 +1,16 @@
+missing = يرجى ملء هذا الحقل
+too-short = الحد الأدنى لعدد الأحرف { $min }
+too-long = الحد الأقصى لعدد الأحرف { $max }
+control-characters = لا يُسمح بأحرف التحكم
+not-a-whole-number = أدخل عددًا صحيحًا
+not-a-number = أدخل رقمًا
+out-of-range = أدخل قيمة من { $min } إلى { $max }
+too-few = الحد الأدنى { $min }
+too-many = الحد الأقصى { $max }
+repeated = مستخدم أعلاه بالفعل
+not-listed = اختر من القائمة
+not-an-amount = أدخل مبلغًا مثل { $example }
+not-a-date = أدخل تاريخًا مثل 2027-05-14
+not-a-time = أدخل وقتًا مثل 15:00
+not-an-email-address = أدخل عنوان بريد إلكتروني
+not-a-phone-number = أدخل رقم هاتف مع رمز الدولة

@@ -1,0 +1,16 @@
+missing = Bitte ausfüllen
+too-short = Mindestens { $min } Zeichen
+too-long = Höchstens { $max } Zeichen
+control-characters = Bitte ohne Steuerzeichen
+not-a-whole-number = Bitte eine ganze Zahl eingeben
+not-a-number = Bitte eine Zahl eingeben
+out-of-range = Bitte einen Wert von { $min } bis { $max } eingeben
+too-few = Mindestens { $min } angeben
+too-many = Höchstens { $max } sind möglich
+repeated = Das steht schon weiter oben
+not-listed = Bitte aus der Liste wählen
+not-an-amount = Bitte einen Betrag wie { $example } eingeben
+not-a-date = Bitte ein Datum wie 2027-05-14 eingeben
+not-a-time = Bitte eine Uhrzeit wie 15:00 eingeben
+not-an-email-address = Bitte eine E-Mail-Adresse eingeben
+not-a-phone-number = Bitte eine Telefonnummer mit Ländervorwahl eingeben, etwa +49 30 123456

@@ -1,0 +1,16 @@
+missing = Rellene este campo
+too-short = Al menos { $min } caracteres
+too-long = Como máximo { $max } caracteres
+control-characters = Sin caracteres de control
+not-a-whole-number = Introduzca un número entero
+not-a-number = Introduzca un número
+out-of-range = Introduzca un valor de { $min } a { $max }
+too-few = Al menos { $min }
+too-many = Como máximo { $max }
+repeated = Ya se usa más arriba
+not-listed = Elija una opción de la lista
+not-an-amount = Introduzca un importe, como { $example }
+not-a-date = Introduzca una fecha, como 2027-05-14
+not-a-time = Introduzca una hora, como 15:00
+not-an-email-address = Introduzca una dirección de correo electrónico
+not-a-phone-number = Introduzca un teléfono con prefijo, como +34 912 345 678

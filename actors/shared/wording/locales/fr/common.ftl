@@ -1,0 +1,16 @@
+missing = Veuillez remplir ce champ
+too-short = Au moins { $min } caractères
+too-long = Au plus { $max } caractères
+control-characters = Sans caractères de contrôle
+not-a-whole-number = Saisissez un nombre entier
+not-a-number = Saisissez un nombre
+out-of-range = Saisissez une valeur de { $min } à { $max }
+too-few = Au moins { $min }
+too-many = Au plus { $max }
+repeated = Déjà utilisé plus haut
+not-listed = Choisissez dans la liste
+not-an-amount = Saisissez un montant, par exemple { $example }
+not-a-date = Saisissez une date, par exemple 2027-05-14
+not-a-time = Saisissez une heure, par exemple 15:00
+not-an-email-address = Saisissez une adresse e-mail
+not-a-phone-number = Saisissez un numéro avec son indicatif, par exemple +33 4 50 12 34 56

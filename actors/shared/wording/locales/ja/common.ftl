@@ -1,0 +1,16 @@
+missing = 入力してください
+too-short = { $min }文字以上で入力してください
+too-long = { $max }文字以内で入力してください
+control-characters = 制御文字は使えません
+not-a-whole-number = 整数を入力してください
+not-a-number = 数値を入力してください
+out-of-range = { $min }から{ $max }の値を入力してください
+too-few = { $min }件以上必要です
+too-many = { $max }件までです
+repeated = すでに上で使われています
+not-listed = 一覧から選んでください
+not-an-amount = { $example }のように金額を入力してください
+not-a-date = 2027-05-14のように日付を入力してください
+not-a-time = 15:00のように時刻を入力してください
+not-an-email-address = メールアドレスを入力してください
+not-a-phone-number = +81 3 1234 5678のように国番号から入力してください

@@ -1,0 +1,16 @@
+missing = Preencha este campo
+too-short = Pelo menos { $min } caracteres
+too-long = No máximo { $max } caracteres
+control-characters = Sem caracteres de controlo
+not-a-whole-number = Introduza um número inteiro
+not-a-number = Introduza um número
+out-of-range = Introduza um valor de { $min } a { $max }
+too-few = Pelo menos { $min }
+too-many = No máximo { $max }
+repeated = Já é usado acima
+not-listed = Escolha uma opção da lista
+not-an-amount = Introduza um valor, como { $example }
+not-a-date = Introduza uma data, como 2027-05-14
+not-a-time = Introduza uma hora, como 15:00
+not-an-email-address = Introduza um endereço de e-mail
+not-a-phone-number = Introduza um telefone com indicativo, como +351 21 123 4567

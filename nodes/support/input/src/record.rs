@@ -1,0 +1,120 @@
+//! Records: objects with known members. `#[derive(Input)]` implements [`Record`] for a struct.
+
+use serde_json::{Map, Value};
+
+use crate::{Code, Faults, Member, Presence, Shape};
+
+/// The longest name of an unknown member that is reported. Longer ones may be values in the wrong place.
+const NAME_BYTES_MAX: usize = 64;
+
+/// A struct that is read member by member.
+pub trait Record: crate::Input + Sized {
+    fn members() -> &'static [Member];
+
+    /// Reads one member, and ignores unknown names. Null gives the member its default.
+    fn set(&mut self, name: &str, value: &Value, faults: &mut Faults);
+
+    /// Writes all members, the absent ones too.
+    fn write_members(&self, into: &mut Map<String, Value>);
+
+    /// Checks the rules between members, and derives values from them.
+    fn check(&mut self, faults: &mut Faults);
+}
+
+/// [`Input::read`](crate::Input::read) of a record.
+pub fn read_record<T: Record>(value: &Value, faults: &mut Faults) -> T {
+    let mut record = T::blank();
+    let Some(object) = object(value, faults) else { return record };
+    let readable = || T::members().iter().filter(|member| !member.is_read_only);
+    refuse_unknown(object, |name| readable().any(|member| member.name == name), faults);
+    assign(&mut record, readable(), object, faults);
+    record
+}
+
+/// Replaces some members of a record by those of an object. Those that it lacks get their defaults.
+pub fn assign<'a, T: Record>(
+    record: &mut T,
+    members: impl Iterator<Item = &'a Member>,
+    object: &Map<String, Value>,
+    faults: &mut Faults,
+) {
+    for member in members {
+        faults.at(member.name, |faults| match object.get(member.name).unwrap_or(&Value::Null) {
+            Value::Null if member.presence == Presence::Required => faults.add(Code::new("missing")),
+            value => record.set(member.name, value, faults),
+        });
+    }
+    record.check(faults);
+}
+
+/// Applies changes (RFC 7396, with whole members): absent members are unchanged, and null clears those that [can be](Member::is_nullable).
+pub fn patch<T: Record>(record: &mut T, changes: &Value, faults: &mut Faults) {
+    let Some(object) = object(changes, faults) else { return };
+    let changeable = || T::members().iter().filter(|member| !member.is_read_only && !member.is_fixed);
+    refuse_unknown(object, |name| changeable().any(|member| member.name == name), faults);
+    for member in changeable().filter(|member| object.get(member.name) == Some(&Value::Null)) {
+        faults.require(member.name, member.is_nullable(), Code::new("null"));
+    }
+    assign(record, changeable().filter(|member| object.contains_key(member.name)), object, faults);
+}
+
+/// Gives a record that was read from `input` the stored values of the [kept](Member::is_kept) members that the input lacks.
+pub fn keep<T: Record>(record: &mut T, stored: &T, input: &Value) {
+    let mut values = Map::new();
+    stored.write_members(&mut values);
+    for member in T::members().iter().filter(|member| member.is_kept && input[member.name].is_null()) {
+        record.set(member.name, &member.shape.readable(&values[member.name]), &mut Faults::default());
+    }
+}
+
+/// [`Input::write`](crate::Input::write) of a record.
+pub fn write_record<T: Record>(record: &T) -> Value {
+    let mut object = Map::new();
+    record.write_members(&mut object);
+    for member in T::members() {
+        if matches!(&member.presence, Presence::Optional(absent) if object.get(member.name) == Some(absent)) {
+            object.remove(member.name);
+        }
+    }
+    Value::Object(object)
+}
+
+impl Member {
+    /// Whether a change can clear it with null.
+    pub const fn is_nullable(&self) -> bool {
+        matches!(
+            (&self.presence, &self.shape),
+            (Presence::Optional(Value::Null), _) | (Presence::Default(_), Shape::Record { .. })
+        )
+    }
+}
+
+impl Shape {
+    /// A written value without its read-only members, so that it can be read again.
+    pub fn readable(&self, value: &Value) -> Value {
+        match (self, value) {
+            (Self::List { item, .. }, Value::Array(items)) => items.iter().map(|one| item.readable(one)).collect(),
+            (Self::Record { members, .. }, Value::Object(object)) => {
+                let members = members.iter().filter(|member| !member.is_read_only);
+                members.filter_map(|member| Some((member.name, member.shape.readable(object.get(member.name)?)))).collect()
+            }
+            _ => value.clone(),
+        }
+    }
+}
+
+fn object<'a>(value: &'a Value, faults: &mut Faults) -> Option<&'a Map<String, Value>> {
+    faults.require("", value.is_object(), Code::new("not-an-object"));
+    value.as_object()
+}
+
+/// An unknown member is more likely a typing error than meant to be ignored.
+fn refuse_unknown(object: &Map<String, Value>, is_known: impl Fn(&str) -> bool, faults: &mut Faults) {
+    let is_plain = |name: &&String| {
+        (1..=NAME_BYTES_MAX).contains(&name.len())
+            && name.bytes().all(|byte| byte.is_ascii_alphanumeric() || b"_-.[]$".contains(&byte))
+    };
+    let (plain, others): (Vec<_>, Vec<_>) = object.keys().filter(|name| !is_known(name)).partition(is_plain);
+    faults.require("", others.is_empty(), Code::new("unknown-members"));
+    plain.iter().for_each(|name| faults.require(name, false, Code::new("unknown-member")));
+}
