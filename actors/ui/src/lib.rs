@@ -1,7 +1,8 @@
 //! The website: server-rendered pages, which work without JavaScript, and a service that stores browser sessions and their
 //! bookings.
 //!
-//! - [`routes`] returns the pages: handlers that call services through their contracts and render templates;
+//! - [`routes`] returns the pages of four applications: `site`, `desk`, `operate` and `setup`. None imports another. They are built
+//!   on `kit`, and share `parts`;
 //! - [`Ui`] is the state machine of `contracts::ui`;
 //! - [`illustration`] generates the hotel illustrations.
 //!
@@ -16,45 +17,24 @@
 //! cookies before they are needed.
 
 mod apply;
-mod assets;
-mod brand;
-mod choice;
-mod context;
-mod credentials;
 mod desk;
-mod download;
-mod error;
-mod extras;
-mod folio;
-mod format;
 pub mod illustration;
 pub mod installation;
+mod kit;
 mod map;
 mod operate;
-mod operator_texts;
-mod pages;
-mod party;
-mod picture;
-mod qr;
+mod parts;
 mod query;
-mod recent_sign_in;
-mod registration;
-mod rooms;
-mod schedule;
 mod service;
-mod session;
+mod setup;
 mod site;
 mod state;
-mod terms;
-mod text;
-mod user_agent;
-mod view;
 
+pub use kit::dependencies::{Bank, Dependencies, Documents, File, Site};
+pub use kit::operator_texts::{Article, OperatorText, OperatorTexts};
 pub use map::MapTiles;
-pub use operator_texts::{Article, OperatorText, OperatorTexts};
-pub use pages::error_page;
 pub use service::{Effect, ForgetBooking, Ui, opened_bookings_are_bounded};
-pub use site::{Bank, Dependencies, Documents, File, Site};
+pub use site::error_page;
 
 use std::sync::Arc;
 
@@ -66,5 +46,5 @@ pub const PHOTOS_FORM: (&str, usize) = ("/desk/:hotel/photos", 32 << 20);
 
 /// All pages, for `edge::Server::pages`. Errors are rendered as pages.
 pub fn routes(site: Arc<Site>) -> BoxEndpoint<'static, Response> {
-    pages::routes(site, |routes| operate::add_to(desk::add_to(routes)))
+    site::routes(site, |routes| setup::add_to(operate::add_to(desk::add_to(routes))))
 }

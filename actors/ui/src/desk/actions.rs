@@ -13,10 +13,8 @@ use protocol::Variant;
 
 use super::frame::{Desk, staff};
 use super::words;
-use crate::context::{Fields, PageContext};
-use crate::error::PageError;
-use crate::recent_sign_in;
-use crate::text::text;
+use crate::kit::{Fields, PageContext, PageError, text};
+use crate::parts::recent_sign_in;
 
 /// The value of the field `action` of a form whose page has shown the warnings.
 pub(super) const ANYWAY: &str = "anyway";

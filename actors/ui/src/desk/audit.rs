@@ -11,10 +11,7 @@ use serde_json::json;
 
 use super::frame::{Desk, Section};
 use super::today;
-use crate::context::PageContext;
-use crate::error::PageError;
-use crate::format;
-use crate::text::text;
+use crate::kit::{PageContext, PageError, text, format};
 
 /// The most reservations that are shown of one kind.
 const SHOWN_MAX: usize = 50;

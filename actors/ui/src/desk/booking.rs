@@ -31,13 +31,10 @@ use serde_json::{Value, json};
 
 use super::frame::{Desk, Section};
 use super::{actions, today, words};
-use crate::context::{Fields, PageContext};
-use crate::error::PageError;
-use crate::format;
-use crate::pages::details::invoice_text;
-use crate::pages::search::escape;
-use crate::text::text;
-use crate::view::{Form, HotelView, StaySummary};
+use crate::kit::{Fields, PageContext, PageError, text, format};
+use crate::site::details::invoice_text;
+use crate::site::search::escape;
+use crate::parts::view::{Form, HotelView, StaySummary};
 
 /// The fields of the guest's details.
 const GUEST_FIELDS: [&str; 4] = ["name", "email", "phone", "requests"];

@@ -14,10 +14,7 @@ use serde_json::{Value, json};
 
 use super::frame::{Desk, Section, staff};
 use super::words;
-use crate::context::{Fields, PageContext};
-use crate::error::PageError;
-use crate::format;
-use crate::text::text;
+use crate::kit::{Fields, PageContext, PageError, text, format};
 
 /// The numbers of nights to choose from.
 const WIDTHS: [i32; 3] = [7, 14, 31];

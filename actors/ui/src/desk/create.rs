@@ -10,11 +10,9 @@ use serde_json::{Value, json};
 use super::frame::staff;
 use super::location::Location;
 use super::settings::fields::{explain, number};
-use crate::context::{Fields, PageContext};
-use crate::error::PageError;
-use crate::format::{self, parse_amount};
-use crate::text::text;
-use crate::view::Form;
+use crate::kit::{Fields, PageContext, PageError, text};
+use crate::kit::format::{self, parse_amount};
+use crate::parts::view::Form;
 
 const FIELDS: [&str; 18] = [
     "name",

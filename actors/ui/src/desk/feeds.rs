@@ -10,10 +10,7 @@ use serde_json::{Value, json};
 
 use super::frame::Desk;
 use super::words;
-use crate::context::{Fields, PageContext};
-use crate::error::PageError;
-use crate::format;
-use crate::text::text;
+use crate::kit::{Fields, PageContext, PageError, text, format};
 
 /// `None` for staff other than managers: the addresses are secret.
 pub(super) async fn view(

@@ -9,10 +9,7 @@ use serde_json::{Value, json};
 
 use super::frame::{Desk, Section};
 use super::words;
-use crate::context::{Fields, PageContext};
-use crate::error::PageError;
-use crate::format;
-use crate::text::text;
+use crate::kit::{Fields, PageContext, PageError, text, format};
 
 /// The most bookings on the page.
 const FOUND_MAX: u32 = 60;

@@ -11,11 +11,10 @@ use poem::Response;
 use serde::Serialize;
 use serde_json::{Value, json};
 
-use crate::context::PageContext;
-use crate::error::PageError;
-use crate::format::business_date;
-use crate::pages::lookup;
-use crate::text::{DESK_LANGUAGES, text};
+use crate::kit::{PageContext, PageError, text};
+use crate::kit::format::{business_date};
+use crate::site::lookup;
+use crate::kit::text::{DESK_LANGUAGES};
 
 /// The most other hotels in the menu. The page `/desk` has all of them.
 const MENU_MAX: u32 = 12;

@@ -11,9 +11,7 @@ use spreadsheets::import::{self, Mode, ROWS_MAX, Summary};
 use spreadsheets::{COLUMNS, Column, Mapping, Sheet};
 
 use super::frame::{Desk, Section};
-use crate::context::{Fields, PageContext};
-use crate::error::PageError;
-use crate::text::text;
+use crate::kit::{Fields, PageContext, PageError, text};
 
 /// How long the import of a file may take.
 const TIMEOUT: Duration = Duration::from_secs(25);

@@ -7,10 +7,8 @@ use poem::{Response, handler};
 use serde_json::{Value, json};
 
 use super::frame::{Desk, Section};
-use crate::context::{Fields, PageContext};
-use crate::error::PageError;
-use crate::format::{self, amount};
-use crate::text::text;
+use crate::kit::{Fields, PageContext, PageError, text};
+use crate::kit::format::{self, amount};
 
 /// The documents of a page.
 const PAGE: usize = 50;

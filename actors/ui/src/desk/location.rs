@@ -4,9 +4,7 @@ use domain::Hotel;
 use gazetteer::{Cities, CityRecord, Doubt, Lookup, Whereabouts};
 use serde_json::{Value, json};
 
-use crate::context::Fields;
-use crate::format::Locale;
-use crate::text::text;
+use crate::kit::{Fields, Locale, text};
 
 /// The fields of the forms.
 pub(super) const FIELDS: [&str; 6] = ["city", "postcode", "region", "country", "location", "time_zone"];

@@ -18,15 +18,12 @@ use serde_json::{Value, json};
 use super::booking::{read_guest, record};
 use super::frame::{Desk, Section};
 use super::words;
-use crate::context::{Fields, PageContext};
+use crate::kit::{Fields, PageContext, PageError, Locale, text};
 use crate::desk::words::read_ages;
-use crate::error::PageError;
-use crate::extras;
-use crate::format::Locale;
-use crate::format::{self, amount};
-use crate::party::taxes_at_hotel;
-use crate::text::text;
-use crate::view::Form;
+use crate::parts::extras;
+use crate::kit::format::{self, amount};
+use crate::parts::party::taxes_at_hotel;
+use crate::parts::view::Form;
 
 /// The fields of the guest's details, as [`read_guest`] reads them.
 const GUEST_FIELDS: [&str; 4] = ["name", "email", "phone", "requests"];

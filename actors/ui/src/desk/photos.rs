@@ -12,9 +12,7 @@ use poem::{Request, Response, handler};
 use serde_json::{Value, json};
 
 use super::frame::{Desk, Section};
-use crate::context::{Fields, PageContext};
-use crate::error::PageError;
-use crate::text::text;
+use crate::kit::{Fields, PageContext, PageError, text};
 
 /// The page with the logo.
 const WEBSITE: &str = "/hotel/website";

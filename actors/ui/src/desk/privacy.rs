@@ -9,12 +9,9 @@ use poem::{Response, handler};
 use serde_json::{Value, json};
 
 use super::frame::{Desk, Section};
-use crate::context::{Fields, PageContext};
-use crate::download::export_file;
-use crate::error::PageError;
-use crate::format::{self, Locale};
-use crate::text::text;
-use crate::view::Form;
+use crate::kit::{Fields, PageContext, PageError, Locale, format, text};
+use crate::kit::download::export_file;
+use crate::parts::view::Form;
 
 const FIELDS: [&str; 1] = ["email"];
 
@@ -37,7 +34,7 @@ pub(super) async fn act(
         (context.personal_data(), fields.get("email"), Form::typed(&FIELDS, &fields));
     let records = match data.find(&desk.call, Some(email.to_owned())).await {
         Err(Failure::Refused(Refusal::Invalid(why))) => {
-            form.field_error("email", crate::text::invalid(context.locale, why));
+            form.field_error("email", crate::kit::text::invalid(context.locale, why));
             return page(&mut context, &desk, json!({ "form": form }));
         }
         found => found?,

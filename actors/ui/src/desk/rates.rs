@@ -17,10 +17,7 @@ use serde_json::{Value, json};
 use self::edit::Edit;
 use super::frame::{Desk, Section};
 use super::words;
-use crate::context::{Fields, PageContext};
-use crate::error::PageError;
-use crate::format;
-use crate::text::text;
+use crate::kit::{Fields, PageContext, PageError, text, format};
 
 /// The nights on the page.
 const NIGHTS: i32 = 14;

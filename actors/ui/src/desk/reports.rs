@@ -13,10 +13,7 @@ use spreadsheets::report::{self, Figure};
 
 use super::frame::{Desk, Section};
 use super::words;
-use crate::context::{Fields, PageContext};
-use crate::error::PageError;
-use crate::format::Locale;
-use crate::text::text;
+use crate::kit::{Fields, PageContext, PageError, Locale, text};
 
 /// The size of a chart's plot, and the space left of it, in the units of its `viewBox`.
 const PLOT: (f64, f64, f64) = (520.0, 150.0, 72.0);

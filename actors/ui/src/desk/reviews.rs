@@ -14,12 +14,8 @@ use serde_json::{Value, json};
 
 use super::frame::{Desk, Section, staff};
 use super::words;
-use crate::context::{Fields, PageContext};
-use crate::error::PageError;
-use crate::format;
-use crate::format::Locale;
-use crate::pages::paragraphs;
-use crate::text::text;
+use crate::kit::{Fields, PageContext, PageError, Locale, text, format};
+use crate::site::paragraphs;
 
 /// Reviews on a page.
 const PAGE: u8 = 20;

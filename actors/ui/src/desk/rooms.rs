@@ -12,10 +12,7 @@ use serde_json::json;
 
 use super::frame::{Desk, Section};
 use super::words;
-use crate::context::{Fields, PageContext};
-use crate::error::PageError;
-use crate::format;
-use crate::text::text;
+use crate::kit::{Fields, PageContext, PageError, text, format};
 
 #[handler]
 pub(super) async fn list(mut context: PageContext, Path(hotel): Path<String>) -> Result<Response, PageError> {

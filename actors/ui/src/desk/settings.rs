@@ -21,10 +21,7 @@ use serde_json::{Value, json};
 
 use super::frame::{Desk, Section};
 use super::location::{self, Location};
-use crate::context::{Fields, PageContext};
-use crate::error::PageError;
-use crate::format::Locale;
-use crate::text::text;
+use crate::kit::{Fields, PageContext, PageError, Locale, text};
 
 #[handler]
 pub(super) async fn show(mut context: PageContext, Path(hotel): Path<String>) -> Result<Response, PageError> {

@@ -11,12 +11,8 @@ use serde_json::{Value, json};
 
 use super::frame::{Desk, Section, staff};
 use super::words;
-use crate::context::{Fields, PageContext};
-use crate::error::PageError;
-use crate::format;
-use crate::format::Locale;
-use crate::text::text;
-use crate::view::Form;
+use crate::kit::{Fields, PageContext, PageError, Locale, text, format};
+use crate::parts::view::Form;
 
 const FIELDS: [&str; 2] = ["email", "role"];
 
@@ -179,7 +175,7 @@ pub(super) async fn join(mut context: PageContext, fields: Fields) -> Result<Res
 
 fn explain(locale: Locale, refusal: &Refusal) -> String {
     match refusal {
-        Refusal::Invalid(why) => crate::text::invalid(locale, *why),
+        Refusal::Invalid(why) => crate::kit::text::invalid(locale, *why),
         Refusal::TooManyMails(secs) => {
             text!(
                 locale,

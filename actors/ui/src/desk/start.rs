@@ -9,9 +9,7 @@ use serde_json::json;
 use super::create;
 use super::frame::{by_name, name, staff};
 use super::reviews;
-use crate::context::{Fields, PageContext};
-use crate::error::PageError;
-use crate::text::text;
+use crate::kit::{Fields, PageContext, PageError, text};
 
 /// The most hotels on the page.
 const SHOWN_MAX: usize = 60;

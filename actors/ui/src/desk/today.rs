@@ -13,10 +13,8 @@ use serde_json::{Value, json};
 
 use super::frame::{Desk, Section};
 use super::{actions, words};
-use crate::context::{Fields, PageContext};
-use crate::error::PageError;
-use crate::format::{self, business_date};
-use crate::text::text;
+use crate::kit::{Fields, PageContext, PageError, text};
+use crate::kit::format::{self, business_date};
 
 /// The nights for which free rooms are shown.
 const NIGHTS: i32 = 7;

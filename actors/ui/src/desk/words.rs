@@ -8,9 +8,8 @@ use contracts::reservations::{
 use domain::Date;
 use language::Language;
 
-use crate::context::PageContext;
-use crate::format::{self, Locale, amount};
-use crate::text::text;
+use crate::kit::{PageContext, Locale, text};
+use crate::kit::format::{self, amount};
 
 /// Some Monday.
 pub(super) const MONDAY: Date = Date(4);

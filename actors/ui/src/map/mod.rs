@@ -10,8 +10,7 @@ mod tiles;
 use gazetteer::Cities;
 use serde::Serialize;
 
-use crate::format::Locale;
-use crate::text::text;
+use crate::kit::{Locale, text};
 use labels::{Area, Labels, text_width};
 use projection::{Point, Projection};
 pub use tiles::MapTiles;

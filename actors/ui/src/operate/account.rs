@@ -7,11 +7,10 @@ use poem::{Request, Response, handler};
 use serde_json::json;
 
 use super::{Frame, installation};
-use crate::context::{Fields, PageContext};
-use crate::error::PageError;
-use crate::pages::{sign_in, sign_up};
-use crate::text::invalid;
-use crate::view::Form;
+use crate::kit::{Fields, PageContext, PageError};
+use crate::site::{sign_in, sign_up};
+use crate::kit::text::{invalid};
+use crate::parts::view::Form;
 
 /// The most hotels that are read from a shard at a time.
 const HOTELS_PAGE: u32 = 100;

@@ -8,8 +8,7 @@ use group::Failure;
 use poem::{IntoResponse, Response, handler};
 use serde_json::json;
 
-use crate::context::{Fields, PageContext};
-use crate::error::PageError;
+use crate::kit::{Fields, PageContext, PageError};
 
 #[handler]
 pub(super) async fn show(mut context: PageContext) -> Result<Response, PageError> {

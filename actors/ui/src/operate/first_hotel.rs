@@ -10,14 +10,12 @@ use poem::{Request, Response, handler};
 use serde_json::{Value, json};
 
 use super::{Frame, Operator};
-use crate::context::{Fields, PageContext};
+use crate::kit::{Fields, PageContext, PageError, text};
 use crate::desk::location::Location;
 use crate::desk::{create, rooms};
-use crate::error::PageError;
-use crate::format::{self, parse_amount};
-use crate::pages::search::escape;
-use crate::text::text;
-use crate::view::Form;
+use crate::kit::format::{self, parse_amount};
+use crate::site::search::escape;
+use crate::parts::view::Form;
 
 const HOTEL: [&str; 8] = ["name", "address", "postcode", "city", "country", "location", "email", "currency"];
 const ROOMS: [&str; 12] = [

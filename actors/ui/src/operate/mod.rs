@@ -17,8 +17,7 @@ use poem::Route;
 use protocol::Principal;
 use serde_json::{Value, json};
 
-use crate::context::PageContext;
-use crate::error::PageError;
+use crate::kit::{PageContext, PageError};
 use crate::installation::Installation;
 
 /// The steps of the set-up: their paths below `/setup`, and their names.

@@ -5,8 +5,7 @@ use poem::{Response, handler};
 use serde_json::json;
 
 use super::{Frame, Operator, unavailable};
-use crate::context::{Fields, PageContext};
-use crate::error::PageError;
+use crate::kit::{Fields, PageContext, PageError};
 use crate::installation::Table;
 
 #[handler]

@@ -9,12 +9,10 @@ use poem::{Response, handler};
 use serde_json::{Value, json};
 
 use super::{Frame, Operator, unavailable};
-use crate::context::{Fields, PageContext};
-use crate::error::PageError;
-use crate::format;
+use crate::kit::{Fields, PageContext, PageError, format};
 use crate::installation::{Rejection, Table, TableState, Values};
-use crate::operator_texts::Article;
-use crate::view::Form;
+use crate::kit::operator_texts::Article;
+use crate::parts::view::Form;
 
 const STRIPE: &str = "https://api.stripe.com";
 

@@ -10,11 +10,9 @@ use serde_json::{Value, json};
 use super::Opened;
 use super::history::Names;
 use super::money::typed_amount;
-use crate::context::{Fields, PageContext};
+use crate::kit::{Fields, PageContext, PageError, text};
 use crate::desk::frame::Desk;
-use crate::error::PageError;
-use crate::format::{self, amount};
-use crate::text::text;
+use crate::kit::format::{self, amount};
 
 /// `None` until the reservation is confirmed.
 pub(super) fn view(

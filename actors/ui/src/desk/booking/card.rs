@@ -9,13 +9,11 @@ use serde_json::json;
 
 use super::Opened;
 use super::money::await_report;
-use crate::context::{Fields, PageContext};
+use crate::kit::{Fields, PageContext, PageError, text};
 use crate::desk::frame::Section;
-use crate::error::PageError;
-use crate::format::money;
-use crate::pages::card::{self, Attempt, Due};
-use crate::text::text;
-use crate::view::Form;
+use crate::kit::format::{money};
+use crate::site::card::{self, Attempt, Due};
+use crate::parts::view::Form;
 
 /// The amount that the card is charged; `None` if there is none that a card can pay.
 pub(super) fn payable(reservation: &Reservation) -> Option<Money> {

@@ -10,14 +10,11 @@ use poem::{Response, handler};
 use serde_json::{Value, json};
 
 use super::{GUEST_FIELDS, Opened, page};
-use crate::context::{Fields, PageContext};
+use crate::kit::{Fields, PageContext, PageError, Locale, text};
 use crate::desk::frame::Desk;
-use crate::error::PageError;
-use crate::format::Locale;
-use crate::format::{self, money, parse_amount};
-use crate::recent_sign_in;
-use crate::text::text;
-use crate::view::Form;
+use crate::kit::format::{self, money, parse_amount};
+use crate::parts::recent_sign_in;
+use crate::parts::view::Form;
 
 /// The longest special requests, in characters.
 const REQUESTS_MAX: usize = 1_000;
@@ -78,12 +75,12 @@ pub(in crate::desk) fn read_guest(locale: Locale, fields: &Fields) -> (Form, Gue
     let mut form = Form::typed(&GUEST_FIELDS, fields);
     let (name, email, phone) = (fields.get("name"), fields.get("email"), fields.get("phone"));
     if let Err(why) = check_name(name) {
-        form.field_error("name", crate::text::invalid(locale, why));
+        form.field_error("name", crate::kit::text::invalid(locale, why));
     }
     if !email.is_empty()
         && let Err(why) = check_email(email)
     {
-        form.field_error("email", crate::text::invalid(locale, why));
+        form.field_error("email", crate::kit::text::invalid(locale, why));
     }
     let number = domain::phone::parse(phone);
     if !phone.is_empty() && number.is_none() {

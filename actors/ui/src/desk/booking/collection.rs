@@ -10,11 +10,8 @@ use serde_json::{Value, json};
 
 use super::Opened;
 use super::money::typed_amount;
-use crate::context::{Fields, PageContext};
-use crate::error::PageError;
-use crate::format::Locale;
-use crate::format::{self, amount};
-use crate::text::text;
+use crate::kit::{Fields, PageContext, PageError, Locale, text};
+use crate::kit::format::{self, amount};
 
 pub(super) fn view(context: &PageContext, hotel: &Hotel, reservation: &Reservation) -> Value {
     let now = context.hotel_now;

@@ -4,10 +4,9 @@ use contracts::reservations::{CheckOut, PreviewCheckOut, Reservation, Status};
 use domain::Money;
 use serde_json::{Value, json};
 
-use crate::context::PageContext;
+use crate::kit::{PageContext, text};
 use crate::desk::frame::Desk;
-use crate::format::{self, money};
-use crate::text::text;
+use crate::kit::format::{self, money};
 
 /// `None` unless the guest is in the house and has nights left.
 pub(super) async fn view(context: &PageContext, desk: &Desk, reservation: &Reservation) -> Option<Value> {

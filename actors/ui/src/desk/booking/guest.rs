@@ -11,12 +11,11 @@ use protocol::Timestamp;
 use serde_json::{Value, json};
 
 use super::Opened;
-use crate::context::{Fields, PageContext};
+use crate::kit::{Fields, PageContext, PageError};
 use crate::desk::frame::{Desk, Section};
 use crate::desk::words;
-use crate::error::PageError;
-use crate::format::{self, amount};
-use crate::view::Form;
+use crate::kit::format::{self, amount};
+use crate::parts::view::Form;
 
 async fn read(
     context: &PageContext,
@@ -110,8 +109,8 @@ pub(in crate::desk) async fn registration(
     Path((hotel, id)): Path<(String, String)>,
 ) -> Result<Response, PageError> {
     let opened = Opened::read(&mut context, &hotel, &id).await?;
-    let stored = crate::registration::stored(&opened.reservation);
-    form_page(&mut context, &opened, &stored, crate::registration::form(&stored)).await
+    let stored = crate::parts::registration::stored(&opened.reservation);
+    form_page(&mut context, &opened, &stored, crate::parts::registration::form(&stored)).await
 }
 
 #[handler]
@@ -121,7 +120,7 @@ pub(in crate::desk) async fn register(
     fields: Fields,
 ) -> Result<Response, PageError> {
     let opened = Opened::of_form(&mut context, path, &fields).await?;
-    match crate::registration::save(&context, &opened.desk.call, &opened.reservation, &fields).await? {
+    match crate::parts::registration::save(&context, &opened.desk.call, &opened.reservation, &fields).await? {
         Ok(()) => Ok(context.redirect(&format!("{}/registration", opened.href()))),
         Err(form) => form_page(&mut context, &opened, &fields, form).await,
     }
@@ -154,7 +153,7 @@ async fn form_page(
         [form.address.street.clone(), form.address.town(), country(&form.address.country)].join(", ")
     });
     let view = json!({
-        "href": opened.href(), "guest": reservation.guest.name, "registration": crate::registration::view(locale, reservation, fields, &form),
+        "href": opened.href(), "guest": reservation.guest.name, "registration": crate::parts::registration::view(locale, reservation, fields, &form),
         "hotel_address": [desk.hotel.address.clone(), desk.hotel.with_postcode(&desk.hotel.city)], "home": home,
         "number": BookingNumber::from(reservation.id).to_string(), "rooms": words::room_numbers(&reservation.stays, &desk.rooms(context).await?),
         "arrival": format::day(locale, reservation.dates().check_in()), "departure": format::day(locale, reservation.last_day()),

@@ -11,14 +11,12 @@ use poem::{Response, handler};
 use serde_json::{Value, json};
 
 use super::Opened;
-use crate::context::{Fields, PageContext};
+use crate::kit::{Fields, PageContext, PageError, text};
 use crate::desk::frame::{Desk, Section};
 use crate::desk::{invoices, words};
-use crate::error::PageError;
-use crate::format::{self, amount, parse_amount};
-use crate::registration::countries;
-use crate::text::text;
-use crate::view::Form;
+use crate::kit::format::{self, amount, parse_amount};
+use crate::parts::registration::countries;
+use crate::parts::view::Form;
 
 const FIELDS: [&str; 10] =
     ["name", "street", "postcode", "city", "country", "vat_id", "reference", "paid", "days", "language"];

@@ -14,11 +14,9 @@ use poem::{Response, handler};
 use serde_json::{Value, json};
 
 use super::{Explain, Opened};
-use crate::context::{Fields, PageContext};
+use crate::kit::{Fields, PageContext, PageError, text};
 use crate::desk::frame::Desk;
-use crate::error::PageError;
-use crate::format::{self, money, parse_amount};
-use crate::text::text;
+use crate::kit::format::{self, money, parse_amount};
 
 /// How long a page waits until a payment is recorded.
 const WAIT: Duration = Duration::from_secs(5);

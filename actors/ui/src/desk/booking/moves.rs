@@ -10,12 +10,9 @@ use poem::{Response, handler};
 use serde_json::{Value, json};
 
 use super::Opened;
-use crate::context::{Fields, PageContext};
+use crate::kit::{Fields, PageContext, PageError, text, format};
 use crate::desk::frame::{Desk, Section};
 use crate::desk::words;
-use crate::error::PageError;
-use crate::format;
-use crate::text::text;
 
 /// One line for each stay; empty if the hotel has no numbered rooms.
 pub(super) fn view(desk: &Desk, reservation: &Reservation, rooms: &[RoomStatus]) -> Vec<Value> {

@@ -9,12 +9,10 @@ use poem::{Response, handler};
 use serde_json::{Value, json};
 
 use super::Opened;
-use crate::context::{Fields, PageContext};
+use crate::kit::{Fields, PageContext, PageError, text};
 use crate::desk::frame::Desk;
-use crate::error::PageError;
-use crate::format::{self, amount, parse_amount};
-use crate::text::text;
-use crate::{party, recent_sign_in};
+use crate::kit::format::{self, amount, parse_amount};
+use crate::parts::{party, recent_sign_in};
 
 /// Empty for a booking of one room without a guest of its own.
 pub(super) async fn view(context: &PageContext, desk: &Desk, reservation: &Reservation) -> Vec<Value> {

@@ -12,13 +12,11 @@ use poem::{Response, handler};
 use serde_json::{Value, json};
 
 use super::Opened;
-use crate::context::{Fields, PageContext};
+use crate::kit::{Fields, PageContext, PageError, text};
 use crate::desk::frame::Section;
 use crate::desk::words::{self, read_ages};
-use crate::error::PageError;
-use crate::format::{self, amount};
-use crate::text::text;
-use crate::{extras, recent_sign_in};
+use crate::kit::format::{self, amount};
+use crate::parts::{extras, recent_sign_in};
 
 #[handler]
 pub(in crate::desk) async fn show(

@@ -1,7 +1,6 @@
 //! Two managers have changed the hotel at the same time. The form keeps the later one's values, and lists those that are stored.
 
-use crate::format::Locale;
-use crate::text::text;
+use crate::kit::{Locale, text};
 use edge::{Problem, problem_types};
 use serde_json::Value;
 

@@ -3,11 +3,9 @@
 use domain::{Bed, Hotel, MealPlan, Penalty, RoomType};
 use serde_json::{Value, json};
 
-use crate::context::{Fields, PageContext};
+use crate::kit::{Fields, PageContext, Locale, text};
 use crate::desk::words::MONDAY;
-use crate::format::Locale;
-use crate::format::{self, parse_amount};
-use crate::text::text;
+use crate::kit::format::{self, parse_amount};
 
 /// Empty lines for further rates.
 const SPARE: usize = 1;

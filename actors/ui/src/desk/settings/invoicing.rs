@@ -8,10 +8,9 @@ use poem::{Request, Response, handler};
 use serde_json::{Value, json};
 
 use super::{Property, outcome, reasons};
-use crate::context::{Fields, PageContext};
+use crate::kit::{Fields, PageContext, PageError};
 use crate::desk::frame::{Desk, Section};
-use crate::error::PageError;
-use crate::view::Form;
+use crate::parts::view::Form;
 
 /// The members of `invoicing` in the REST API, and the hotel's `vat_id`.
 const FIELDS: [&str; 8] =

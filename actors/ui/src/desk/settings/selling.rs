@@ -10,11 +10,8 @@ use serde_json::{Map, Value, json};
 use super::fields::rate_plan_bodies;
 use super::table::{Column, Kind, Table};
 use super::{Property, outcome};
-use crate::context::{Fields, PageContext};
+use crate::kit::{Fields, PageContext, PageError, Locale, text};
 use crate::desk::frame::{Desk, Section};
-use crate::error::PageError;
-use crate::format::Locale;
-use crate::text::text;
 
 const WEEKDAYS: Column = Column("weekdays", "desk-only-on", Kind::Weekdays);
 const FIRST_NIGHT: Column = Column("valid_from", "desk-first-night", Kind::Date);
@@ -197,7 +194,7 @@ pub(in crate::desk) async fn rules(
             Err(problem) => errors = explain(context.locale, &problem, &names),
         }
     }
-    let price = crate::format::amount(context.locale, plan.amount, currency);
+    let price = crate::kit::format::amount(context.locale, plan.amount, currency);
     let about = text!(context.locale, "desk-standard-price-price-per", price = &price);
     page(&mut context, &desk, &format!("{}: {}", room.name, plan.name), &about, tables, errors)
 }

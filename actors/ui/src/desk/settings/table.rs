@@ -4,9 +4,8 @@ use domain::Currency;
 use serde_json::{Value, json};
 
 use super::fields::{decimal, number};
-use crate::context::Fields;
-use crate::format::{self, Locale, parse_amount};
-use crate::text::text;
+use crate::kit::{Fields, Locale, text};
+use crate::kit::format::{self, parse_amount};
 
 /// The values of `weekdays` in the REST API.
 const WEEKDAYS: [&str; 7] = ["monday", "tuesday", "wednesday", "thursday", "friday", "saturday", "sunday"];

@@ -8,10 +8,8 @@ use poem::{Request, Response, handler};
 use serde_json::json;
 
 use super::{Property, outcome, reasons};
-use crate::context::{Fields, PageContext};
+use crate::kit::{Fields, PageContext, PageError, text};
 use crate::desk::frame::{Desk, Section};
-use crate::error::PageError;
-use crate::text::text;
 
 /// Shows the page, or saves the colour. The logo is uploaded like a photo.
 #[handler]

@@ -1,0 +1,391 @@
+//! The context of one request: session, locale, form checks and responses.
+
+use std::sync::Arc;
+use std::time::Duration;
+
+use contracts::search::{ListFewHotels, Photo};
+use domain::{Hotel, HotelId};
+use edge::{Caller, ClientAddress};
+use group::Call;
+use language::Language;
+use poem::http::{HeaderValue, Method, StatusCode, Uri, header};
+use poem::{FromRequest, Request, RequestBody, Response};
+use protocol::Timestamp;
+use serde::Serialize;
+use serde_json::{Value, json};
+
+use crate::kit::brand::Brand;
+use crate::kit::choice::{self, Choice};
+use crate::kit::error::PageError;
+use crate::kit::format::Locale;
+use crate::site::texts;
+use crate::kit::session::{Flash, Session};
+use crate::kit::dependencies::Site;
+
+/// How long a page waits for a service.
+const CALL_TIMEOUT: Duration = Duration::from_secs(8);
+/// How long it waits for the brand of the server.
+const BRAND_TIMEOUT: Duration = Duration::from_millis(300);
+
+/// The longest target of a redirect, in bytes. The address of a checkout contains its offer.
+const PATH_BYTES_MAX: usize = 8_000;
+
+/// The context of one request.
+#[derive(Clone)]
+pub(crate) struct PageContext {
+    pub site: Arc<Site>,
+    pub session: Session,
+    pub locale: Locale,
+    /// The languages of the visitor (ISO 639-1): that of the page, then those of the browser.
+    pub languages: Vec<String>,
+    pub address: ClientAddress,
+    pub now: Timestamp,
+    /// The time at the hotel that the page is about. It differs from `now` if the hotel has a test clock.
+    pub hotel_now: Timestamp,
+    /// The brand of the hotel that the page is about.
+    brand: Option<Brand>,
+    caller: Caller,
+    uri: Uri,
+    /// The address of the page that led here.
+    referrer: Option<Uri>,
+    /// The page can be opened again in another language. A page that answers a form cannot.
+    is_link: bool,
+    /// The language was selected with this request, so the response sets its cookie.
+    new_language: Option<Choice>,
+    /// The request comes from another site.
+    cross_site: bool,
+    /// The response sets the session cookie.
+    set_cookie: bool,
+}
+
+/// Fields of a form or URL parameters. Fields can be repeated.
+#[derive(Debug, Clone, Default)]
+pub(crate) struct Fields(pub Vec<(String, String)>);
+
+impl Fields {
+    /// The first field with this name, trimmed. Empty when there is none.
+    pub fn get(&self, name: &str) -> &str {
+        self.0.iter().find(|(key, _)| key == name).map_or("", |(_, value)| value.trim())
+    }
+
+    /// All fields with this name that are not empty.
+    pub fn all<'a>(&'a self, name: &'a str) -> impl Iterator<Item = &'a str> {
+        self.0
+            .iter()
+            .filter(move |(key, _)| key == name)
+            .map(|(_, value)| value.trim())
+            .filter(|value| !value.is_empty())
+    }
+
+    /// The first field with this name, not trimmed: for passwords.
+    pub fn raw(&self, name: &str) -> &str {
+        self.0.iter().find(|(key, _)| key == name).map_or("", |(_, value)| value)
+    }
+}
+
+impl PageContext {
+    /// The context of a request.
+    pub fn of(site: &Arc<Site>, request: &Request) -> Self {
+        let now = Timestamp::wall_clock();
+        let text =
+            |name: header::HeaderName| request.headers().get(name).and_then(|value| value.to_str().ok());
+        let session = text(header::COOKIE)
+            .and_then(|cookies| Session::of_header(&site.dependencies.sessions, cookies, now));
+        let choice = Choice::of(request.uri(), text(header::COOKIE), text(header::ACCEPT_LANGUAGE));
+        let mut languages = text(header::ACCEPT_LANGUAGE).map(edge::accepted_languages).unwrap_or_default();
+        let own = choice.locale.language.code();
+        languages.retain(|language| language != own);
+        languages.insert(0, own.to_owned());
+        Self {
+            site: Arc::clone(site),
+            set_cookie: false,
+            session: session.unwrap_or_else(Session::new),
+            locale: choice.locale,
+            languages,
+            address: ClientAddress::of(request),
+            now,
+            hotel_now: now,
+            brand: None,
+            caller: Caller::with_token(request, None),
+            uri: request.uri().clone(),
+            referrer: text(header::REFERER).and_then(|address| address.parse().ok()),
+            is_link: request.method() == Method::GET,
+            new_language: Some(choice).filter(|choice| choice.is_new),
+            cross_site: edge::csrf::is_cross_site(request, &site.dependencies.public_url),
+        }
+    }
+
+    /// Sets the session cookie with the response.
+    pub fn save_session(&mut self) {
+        self.set_cookie = true;
+    }
+
+    /// Shows a message on the next page. `tone` is a CSS class.
+    pub fn flash(&mut self, tone: &str, text: impl Into<String>) {
+        self.session.flash = Some(Flash { tone: tone.to_owned(), text: text.into() });
+        self.save_session();
+    }
+
+    /// Renews the cached brand of the server if it is due. While `search` is unavailable, the last one stays.
+    pub async fn renew_brand(&self) {
+        if self.site.brand.begin_renewal(self.now) {
+            let call = Call { deadline: tokio::time::Instant::now() + BRAND_TIMEOUT, ..self.anonymous() };
+            if let Ok(hotels) = self.site.dependencies.client.call(&call, ListFewHotels { limit: 1 }).await {
+                self.site.brand.set(&hotels);
+            }
+        }
+    }
+
+    /// Whether the server has no other hotel than this one.
+    pub fn is_only_hotel(&self, hotel: HotelId) -> bool {
+        self.site.brand.get().is_some_and(|brand| brand.hotel == hotel)
+    }
+
+    /// Gives the page the brand of the hotel that it is about.
+    pub fn set_brand(&mut self, hotel: &Hotel, logo: Option<&Photo>) {
+        if logo.is_some() || hotel.colour.is_some() {
+            let href =
+                if self.is_only_hotel(hotel.id) { "/".to_owned() } else { format!("/hotels/{}", hotel.id) };
+            self.brand = Some(Brand::new(hotel, logo, href));
+        }
+    }
+
+    /// The id of the request.
+    pub fn request_id(&self) -> &str {
+        self.caller.request_id()
+    }
+
+    /// The path of the request.
+    pub fn path(&self) -> &str {
+        self.uri.path()
+    }
+
+    /// The path to return to after signing in: this page, or the one whose form it answers.
+    pub fn way_back(&self) -> &str {
+        if self.is_link { self.path() } else { self.referrer.as_ref().map_or("", Uri::path) }
+    }
+
+    /// A call without a token.
+    pub fn anonymous(&self) -> Call {
+        let call = self.caller.call();
+        Call { deadline: call.deadline.min(tokio::time::Instant::now() + CALL_TIMEOUT), ..call }
+    }
+
+    /// A call with this token.
+    pub fn with_token(&self, token: Arc<str>) -> Call {
+        Call { token: Some(token), ..self.anonymous() }
+    }
+
+    /// Checks the form token of a submitted form.
+    ///
+    /// # Errors
+    /// [`PageError::InvalidForm`] when the token belongs to another session or the request comes from another site.
+    pub fn check_form(&self, fields: &Fields) -> Result<(), PageError> {
+        let token_is_valid = self.site.csrf.verify(&self.session.form_subject(), fields.get("csrf"));
+        if token_is_valid && !self.cross_site { Ok(()) } else { Err(PageError::InvalidForm) }
+    }
+
+    /// A token for the forms of a page. It is bound to the session, so the cookie is set.
+    fn form_token(&mut self) -> String {
+        self.save_session();
+        self.site.csrf.token(&self.session.form_subject())
+    }
+
+    /// A page with forms that change state.
+    pub fn form_page(
+        &mut self,
+        template: &str,
+        title: &str,
+        view: impl Serialize,
+    ) -> Result<Response, PageError> {
+        let token = self.form_token();
+        self.render(template, title, &token, view)
+    }
+
+    /// A page without forms that change state.
+    pub fn page(&mut self, template: &str, title: &str, view: impl Serialize) -> Result<Response, PageError> {
+        // Every page of a signed-in user contains the sign-out form.
+        let token = if self.session.user.is_some() { self.form_token() } else { String::new() };
+        self.render(template, title, &token, view)
+    }
+
+    fn render(
+        &mut self,
+        template: &str,
+        title: &str,
+        csrf: &str,
+        view: impl Serialize,
+    ) -> Result<Response, PageError> {
+        let flash = self.session.flash.take();
+        if flash.is_some() {
+            self.save_session();
+        }
+        let mut whole = serde_json::to_value(view).map_err(|error| PageError::Internal(error.to_string()))?;
+        let here = match self.uri.path().split('/').nth(1).unwrap_or_default() {
+            place @ ("bookings" | "account" | "operate" | "sign-in") => place,
+            _ => "",
+        };
+        let languages = languages_of(template);
+        let (locale, path) = (self.locale.among(languages), self.uri.path());
+        let texts = &self.site.dependencies.texts;
+        let indexed =
+            path == "/" || path.starts_with("/hotels/") || texts::paths(texts).any(|text| text == path);
+        let url = format!("{}{path}", self.site.dependencies.public_url);
+        // Each language has an address of its own; that without a language is in the browser's.
+        let canonical = match self.new_language {
+            Some(choice) => format!("{url}?lang={}", choice.locale.language.code()),
+            None => url.clone(),
+        };
+        if let Value::Object(members) = &mut whole {
+            members.insert(
+                "page".to_owned(),
+                json!({
+                    "title": title, "lang": locale.language.code(), "direction": locale.language.direction(),
+                    "languages": self.language_links(languages), "here": here, "posted": !self.is_link, "csrf": csrf, "flash": flash,
+                    "operates": self.session.user.as_ref().is_some_and(|user| user.operates),
+                    "signed_in": self.session.user.is_some(), "test": self.site.dependencies.bank.test,
+                    "indexed": indexed, "url": url, "canonical": canonical, "texts": texts::links(texts),
+                    "brand": self.brand.clone().or_else(|| self.site.brand.get()),
+                }),
+            );
+        }
+        let html = self.site.renderer(locale).render(template, &whole)?;
+        let response = Response::builder()
+            .content_type("text/html; charset=utf-8")
+            .header(header::CACHE_CONTROL, "private, no-store")
+            .header(header::CONTENT_SECURITY_POLICY, self.content_security_policy())
+            .header(header::REFERRER_POLICY, "same-origin")
+            .body(html);
+        Ok(self.with_cookie(response))
+    }
+
+    /// The links to this page in each language.
+    fn language_links(&self, languages: &[Language]) -> Vec<Value> {
+        let languages = languages.iter().copied().filter(|_| self.is_link);
+        let link = |language: Language| json!({ "code": language.code(), "name": language.name(), "href": choice::link(&self.uri, language) });
+        languages.map(link).collect()
+    }
+
+    /// The content security policy: no inline code or styles, photos over TLS, map tiles of the operator's server, card details to the bank only. Only pages with
+    /// forms have the bank's script.
+    fn content_security_policy(&self) -> String {
+        let bank = &self.site.dependencies.bank;
+        let (mut scripts, mut connections) = (String::new(), String::new());
+        if !bank.tokenise_url.is_empty() {
+            connections = format!(" {}", origin(&bank.tokenise_url));
+        }
+        if !bank.script_url.is_empty() {
+            scripts = format!(" {}", origin(&bank.script_url));
+            connections = format!(" {}", origin(&bank.api_url));
+        }
+        // Stripe.js shows its card field and 3-D Secure in frames of these hosts.
+        let frames = match scripts.as_str() {
+            // The inbox shows a mail in a frame.
+            _ if self.path().starts_with("/operate/inbox/") => "'self'".to_owned(),
+            "" => "'none'".to_owned(),
+            own => format!("{own} https://hooks.stripe.com").trim_start().to_owned(),
+        };
+        let tiles = self.site.dependencies.map_tiles.as_ref();
+        let tiles = tiles.map(|tiles| format!(" {}", origin(&tiles.url))).unwrap_or_default();
+        format!(
+            "default-src 'self'; script-src 'self'{scripts}; frame-src {frames}; img-src 'self' data: https:{tiles}; \
+             connect-src 'self'{connections}; object-src 'none'; base-uri 'none'; form-action 'self'; frame-ancestors 'none'"
+        )
+    }
+
+    /// Redirects to a local path (303).
+    pub fn redirect(&mut self, path: &str) -> Response {
+        let path = local_path(path).unwrap_or("/");
+        let location = HeaderValue::from_str(path).unwrap_or(HeaderValue::from_static("/"));
+        let response = Response::builder().status(StatusCode::SEE_OTHER).header(header::LOCATION, location);
+        self.with_cookie(response.header(header::CACHE_CONTROL, "no-store").finish())
+    }
+
+    /// A response that is no page, with the session cookie if it has changed.
+    pub fn with_session(&self, response: Response) -> Response {
+        self.with_cookie(response)
+    }
+
+    fn with_cookie(&self, mut response: Response) -> Response {
+        if self.set_cookie {
+            let cookie =
+                self.session.to_header(&self.site.dependencies.sessions, self.now, self.site.secure());
+            response.headers_mut().append(header::SET_COOKIE, cookie);
+        }
+        if let Some(choice) = self.new_language {
+            response.headers_mut().append(header::SET_COOKIE, choice.to_header(self.site.secure()));
+        }
+        response
+    }
+}
+
+/// The languages that a page is available in.
+fn languages_of(template: &str) -> &'static [Language] {
+    match template {
+        _ if template.starts_with("operate") => &[],
+        _ if template.starts_with("desk/") => &crate::kit::text::DESK_LANGUAGES,
+        _ => &Language::ALL,
+    }
+}
+
+/// The origin of a URL.
+fn origin(url: &str) -> &str {
+    let host = url.find("://").map_or(0, |at| at + 3);
+    url[host..].find('/').map_or(url, |end| &url[..host + end])
+}
+
+/// The path, if it is local: it starts with exactly one slash and contains nothing that browsers parse as a host.
+pub(crate) fn local_path(path: &str) -> Option<&str> {
+    let plain = path.bytes().all(|byte| byte.is_ascii_graphic() && byte != b'\\');
+    (plain && path.starts_with('/') && !path.starts_with("//") && path.len() <= PATH_BYTES_MAX)
+        .then_some(path)
+}
+
+impl<'a> FromRequest<'a> for PageContext {
+    async fn from_request(request: &'a Request, _body: &mut RequestBody) -> poem::Result<Self> {
+        let site = request.data::<Arc<Site>>().ok_or_else(|| PageError::Internal("no site".into()))?;
+        let context = Self::of(site, request);
+        context.renew_brand().await;
+        Ok(context)
+    }
+}
+
+impl<'a> FromRequest<'a> for Fields {
+    async fn from_request(request: &'a Request, body: &mut RequestBody) -> poem::Result<Self> {
+        let form = if request.method() == poem::http::Method::POST {
+            poem::web::Form::<Vec<(String, String)>>::from_request(request, body)
+                .await
+                .map(|form| form.0)
+                .map_err(|_| PageError::BadRequest)
+        } else {
+            request.params::<Vec<(String, String)>>().map_err(|_| PageError::BadRequest)
+        };
+        // Browsers send line breaks as CR LF.
+        Ok(Self(form?.into_iter().map(|(name, value)| (name, value.replace("\r\n", "\n"))).collect()))
+    }
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+
+    #[test]
+    fn only_local_paths_are_redirect_targets() {
+        for good in ["/", "/bookings", "/search?city=Z%C3%BCrich&x=1"] {
+            assert_eq!(local_path(good), Some(good));
+        }
+        for bad in
+            ["", "bookings", "//evil.example", "/\\evil.example", "https://evil.example", "/a b", "/\n", "/é"]
+        {
+            assert_eq!(local_path(bad), None, "{bad}");
+        }
+    }
+
+    #[test]
+    fn fields_are_trimmed_except_raw_ones() {
+        let fields =
+            Fields(vec![("a".into(), " x ".into()), ("a".into(), String::new()), ("a".into(), "y".into())]);
+        assert_eq!((fields.get("a"), fields.raw("a"), fields.get("b")), ("x", " x ", ""));
+        assert_eq!(fields.all("a").collect::<Vec<_>>(), ["x", "y"]);
+    }
+}

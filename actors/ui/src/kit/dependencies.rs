@@ -1,0 +1,189 @@
+//! Dependencies and shared state of the pages.
+
+use std::sync::Arc;
+
+use contracts::reservations::BookingLink;
+use domain::ReservationId;
+use edge::csrf::Csrf;
+use edge::rate_limit::CardLimits;
+use futures::future::BoxFuture;
+use group::{Call, Client, Credentials};
+use language::{Language, Locale};
+use quick_cache::sync::Cache;
+use render::{RenderError, Renderer};
+use serde::Serialize;
+use visitor::attempts::AttemptLimits;
+use visitor::sign_in::SignIns;
+
+use crate::kit::assets::{AssetUrls, assets, templates};
+use crate::map::MapTiles;
+use crate::kit::operator_texts::OperatorTexts;
+use crate::kit::text::messages;
+
+/// Dependencies of the pages.
+pub struct Dependencies {
+    /// The client for calls to services.
+    pub client: Client,
+    /// Issues the tokens of `svc:ui`.
+    pub credentials: Arc<dyn Credentials>,
+    /// Seals browser sessions and cursors: `cluster_key.seal("ui-session")`.
+    pub sessions: token::Seal,
+    /// Seals offers, the same as the REST API of reservations: `cluster_key.seal("offers")`.
+    pub offers: token::Seal,
+    /// Tags the secret links of bookings, as in the mails: `cluster_key.booking_link_mac("booking-link")`.
+    pub links: token::MacKey,
+    /// Verifies the links in mails about accounts. See [`visitor::mail_link`].
+    pub account_links: token::MacKey,
+    /// Tags form tokens: `cluster_key.mac("ui-forms")`.
+    pub forms: token::MacKey,
+    /// Hashes the addresses of visitors, as the REST API of reservations does: `cluster_key.mac("client-address")`.
+    pub addresses: token::MacKey,
+    /// The public URL, for example `https://inn.example`. Links use it, never the `Host` header.
+    pub public_url: String,
+    /// The bank's settings for browsers.
+    pub bank: Bank,
+    /// Creates documents.
+    pub documents: Arc<dyn Documents>,
+    /// Limits failed sign-ins and requests for mails; shared with the APIs.
+    pub attempts: AttemptLimits,
+    /// Signs users in; shared with the pages for apps and devices.
+    pub sign_ins: SignIns,
+    /// Limits the cards that guests try; as in the REST API of payments.
+    pub card_limits: CardLimits,
+    /// The operator's terms, privacy policy and contact details.
+    pub texts: OperatorTexts,
+    /// How long personal data is kept.
+    pub retention: contracts::privacy::Retention,
+    /// The server of map tiles, if the operator has one.
+    pub map_tiles: Option<MapTiles>,
+}
+
+/// The bank's settings for browsers.
+#[derive(Debug, Clone, Serialize)]
+pub struct Bank {
+    pub mode: contracts::payments::BankMode,
+    /// Test mode: pages show TEST and offer test cards to browsers without JavaScript.
+    pub test: bool,
+    /// The sandbox bank's address for card details: the browser exchanges them for a token, with the publishable key as bearer
+    /// token. Empty for any other bank, whose own card field is used.
+    pub tokenise_url: String,
+    /// The bank's script with its card field (Stripe.js). Empty for the sandbox bank.
+    pub script_url: String,
+    /// The bank's API, which its script calls. Empty for the sandbox bank.
+    pub api_url: String,
+    /// The publishable key for both.
+    pub publishable_key: String,
+}
+
+/// A document.
+#[derive(Debug, Clone, PartialEq, Eq)]
+pub struct File {
+    /// The file name: `confirmation-rsv_….pdf`.
+    pub name: String,
+    /// The content.
+    pub bytes: Vec<u8>,
+}
+
+/// Creates the documents of a reservation, as a caller who may see the reservation.
+pub trait Documents: Send + Sync + 'static {
+    /// The confirmation as PDF, or `None` if the caller has no such reservation.
+    fn confirmation<'a>(
+        &'a self,
+        call: &'a Call,
+        reservation: ReservationId,
+    ) -> BoxFuture<'a, Result<Option<File>, group::Unavailable>>;
+    /// An invoice or a credit note as PDF with its XML inside, or `None` if the caller has no such invoice.
+    fn invoice<'a>(
+        &'a self,
+        call: &'a Call,
+        invoice: domain::InvoiceId,
+    ) -> BoxFuture<'a, Result<Option<File>, group::Unavailable>>;
+    /// The stay as a calendar file, or `None` if the caller has no such reservation.
+    fn calendar<'a>(
+        &'a self,
+        call: &'a Call,
+        reservation: ReservationId,
+    ) -> BoxFuture<'a, Result<Option<File>, group::Unavailable>>;
+}
+
+/// The state that all page handlers share.
+pub struct Site {
+    pub(crate) dependencies: Dependencies,
+    pub(crate) csrf: Csrf,
+    /// Without it, there are no pages for settings.
+    pub(crate) installation: Option<Arc<dyn crate::installation::Installation>>,
+    /// One for each language, in the order of [`Language::ALL`].
+    renderers: Vec<Renderer>,
+    /// Cached access tokens by session, with their expiry.
+    pub(crate) tokens: Cache<String, (Arc<str>, protocol::Timestamp)>,
+    pub(crate) assets: edge::assets::Assets,
+    pub(crate) brand: crate::kit::brand::SiteBrand,
+}
+
+impl std::fmt::Debug for Site {
+    fn fmt(&self, f: &mut std::fmt::Formatter<'_>) -> std::fmt::Result {
+        f.write_str("Site")
+    }
+}
+
+/// The most sessions whose access tokens are cached.
+const TOKENS_MAX: usize = 10_000;
+
+impl Site {
+    /// Compiles the templates.
+    ///
+    /// # Errors
+    /// When a template does not compile. The tests of this crate exclude this.
+    pub fn new(mut dependencies: Dependencies) -> Result<Self, RenderError> {
+        dependencies.public_url.truncate(dependencies.public_url.trim_end_matches('/').len());
+        let (assets, urls): (_, AssetUrls) = assets();
+        let renderer = |language: Language| {
+            let renderer = Renderer::embedded(templates())?.with_global("assets", &urls);
+            Ok(renderer.with_messages(messages(), language.into()))
+        };
+        let renderers = Language::ALL.into_iter().map(renderer).collect::<Result<_, RenderError>>()?;
+        let csrf = Csrf::new(dependencies.forms.clone());
+        Ok(Self {
+            dependencies,
+            csrf,
+            installation: None,
+            renderers,
+            tokens: Cache::new(TOKENS_MAX),
+            assets,
+            brand: Default::default(),
+        })
+    }
+
+    /// Adds the set-up, the settings and the inbox of the process.
+    #[must_use]
+    pub fn with_installation(self, installation: Arc<dyn crate::installation::Installation>) -> Self {
+        Self { installation: Some(installation), ..self }
+    }
+
+    /// For development: templates are read from `directory` for each page.
+    #[must_use]
+    pub fn reloading(self, directory: &std::path::Path) -> Self {
+        let renderers = self.renderers.into_iter().map(|renderer| renderer.reloading(directory)).collect();
+        Self { renderers, ..self }
+    }
+
+    /// The templates in a language.
+    pub(crate) fn renderer(&self, locale: Locale) -> &Renderer {
+        &self.renderers[locale.language as usize]
+    }
+
+    /// Whether the public URL uses TLS.
+    pub(crate) fn secure(&self) -> bool {
+        self.dependencies.public_url.starts_with("https://")
+    }
+
+    /// The tag in a booking's secret link.
+    pub(crate) fn tag(&self, link: BookingLink) -> String {
+        self.dependencies.links.tag(&link.parts().each_ref().map(String::as_str))
+    }
+
+    /// A booking's secret link.
+    pub(crate) fn secret_link(&self, link: BookingLink) -> String {
+        format!("{}{}", self.dependencies.public_url, link.path(&self.tag(link)))
+    }
+}

@@ -1,0 +1,89 @@
+//! The fields in which guests and staff choose extras.
+
+use contracts::reservations::ExtraChoice;
+use domain::{Currency, Extra, ExtraUnit, Money};
+use serde_json::{Value, json};
+
+use crate::kit::{Fields, Locale, text};
+use crate::kit::format::{money};
+
+/// The data of the macro `extra_fields`: a field for each extra that is `booked` or on the price list, for a stay of so many guests.
+/// It has the quantity that is `chosen`, else the booked one.
+pub(crate) fn fields(
+    locale: Locale,
+    (price_list, currency): (&[Extra], Currency),
+    booked: &[(&Extra, u32)],
+    chosen: Option<&[ExtraChoice]>,
+    guests: u32,
+) -> Vec<Value> {
+    let field = |extra: &Extra| {
+        let quantity = match chosen {
+            Some(chosen) => {
+                chosen.iter().find(|choice| choice.extra == extra.id).and_then(|choice| choice.quantity)
+            }
+            None => Some(quantity_of(extra, booked)),
+        };
+        json!({
+            "name": extra.id.to_string(), "label": extra.name, "price": price(locale, extra, currency),
+            "most": most(extra, price_list, booked, guests), "quantity": quantity.unwrap_or(0),
+        })
+    };
+    offered(price_list, booked).map(field).collect()
+}
+
+/// The extras in the fields of a form; `None` if it has no such fields. Quantities are limited to what so many guests can have.
+pub(crate) fn chosen(
+    fields: &Fields,
+    price_list: &[Extra],
+    booked: &[(&Extra, u32)],
+    guests: u32,
+) -> Option<Vec<ExtraChoice>> {
+    let choice = |extra: &Extra| {
+        let quantity: u32 = fields.get(&extra.id.to_string()).parse().ok()?;
+        Some(ExtraChoice {
+            extra: extra.id,
+            quantity: Some(quantity.min(most(extra, price_list, booked, guests))),
+        })
+    };
+    Some(offered(price_list, booked).filter_map(choice).collect::<Vec<_>>())
+        .filter(|chosen| !chosen.is_empty())
+}
+
+/// Whether the form has the quantities that are booked.
+pub(crate) fn are_as_booked(fields: &Fields, price_list: &[Extra], booked: &[(&Extra, u32)]) -> bool {
+    offered(price_list, booked).all(|extra| {
+        let before = quantity_of(extra, booked);
+        fields.get(&extra.id.to_string()).parse().unwrap_or(before) == before
+    })
+}
+
+/// `€14.00 per person and night`, with a tax that is added.
+pub(crate) fn price(locale: Locale, extra: &Extra, currency: Currency) -> String {
+    let one = domain::BookedExtra { extra: extra.clone(), quantity: 1, from: domain::Date(0), charges: 1 };
+    let price = money(locale, Money::new(one.total(currency), currency));
+    match extra.per {
+        ExtraUnit::Stay => text!(locale, "extra-per-stay", price = price),
+        ExtraUnit::Night => text!(locale, "extra-per-night", price = price),
+        ExtraUnit::Person => text!(locale, "extra-per-person", price = price),
+        ExtraUnit::PersonNight => text!(locale, "extra-per-person-night", price = price),
+    }
+}
+
+/// The price list, and then the booked extras that are no longer on it.
+fn offered<'a>(price_list: &'a [Extra], booked: &'a [(&'a Extra, u32)]) -> impl Iterator<Item = &'a Extra> {
+    let withdrawn = booked
+        .iter()
+        .map(|(extra, _)| *extra)
+        .filter(|extra| price_list.iter().all(|listed| listed.id != extra.id));
+    price_list.iter().chain(withdrawn)
+}
+
+fn quantity_of(extra: &Extra, booked: &[(&Extra, u32)]) -> u32 {
+    booked.iter().find(|(one, _)| one.id == extra.id).map_or(0, |(_, quantity)| *quantity)
+}
+
+/// The largest quantity to offer. Guests can keep what they have booked.
+fn most(extra: &Extra, price_list: &[Extra], booked: &[(&Extra, u32)], guests: u32) -> u32 {
+    let kept = quantity_of(extra, booked).min(if extra.per.is_per_person() { guests } else { u32::MAX });
+    if price_list.contains(extra) { extra.most_for(guests).max(kept) } else { kept }
+}

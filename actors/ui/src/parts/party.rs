@@ -1,0 +1,86 @@
+//! The party, in words: the ages of children, and the taxes that are paid at the hotel.
+
+use contracts::reservations::{Quote, Reservation};
+use domain::TaxAmount;
+use domain::party::RoomParty;
+use domain::{Currency, Money, TaxDue, TouristTax};
+
+use crate::kit::{Locale, text};
+use crate::kit::format::{amount, money};
+use crate::parts::view::{PriceLine, StaySummary};
+
+/// `Children’s ages: 4, 9`; `None` without children.
+pub(crate) fn ages(locale: Locale, children: &[u8]) -> Option<String> {
+    let ages: Vec<_> = children.iter().map(u8::to_string).collect();
+    let ages = locale.language.join(ages.iter().map(String::as_str));
+    (!children.is_empty()).then(|| text!(locale, "children-ages", children = children.len(), ages = ages))
+}
+
+/// `2 adults, 1 child (age 4)`.
+pub(crate) fn of_room(locale: Locale, party: &RoomParty) -> String {
+    let ages: Vec<_> = party.children.iter().map(u8::to_string).collect();
+    let (children, ages) = (ages.len(), locale.language.join(ages.iter().map(String::as_str)));
+    let parts = [
+        (party.adults > 0).then(|| text!(locale, "room-adults", adults = party.adults)),
+        (children > 0).then(|| text!(locale, "room-children", children = children, ages = ages)),
+    ];
+    locale.language.join(parts.iter().flatten().map(String::as_str))
+}
+
+/// `City tax, to pay at the hotel: €12.40`, for each tax.
+pub(crate) fn taxes_at_hotel(locale: Locale, taxes: &[TaxAmount], currency: Currency) -> Vec<String> {
+    let text = |tax: &TaxAmount| {
+        let amount = money(locale, Money::new(tax.amount, currency));
+        text!(locale, "tax-at-hotel", tax = &tax.name, amount = amount)
+    };
+    taxes.iter().map(text).collect()
+}
+
+/// Ages of children as a URL parameter; empty without children.
+pub(crate) fn parameter(children: &[u8]) -> String {
+    let ages: Vec<_> = children.iter().map(u8::to_string).collect();
+    if ages.is_empty() { String::new() } else { format!("&children={}", ages.join(",")) }
+}
+
+/// The tax in words, for the hotel's policies: its amount, when it is paid, and who is exempt.
+pub(crate) fn policy(locale: Locale, tax: &TouristTax, currency: Currency) -> String {
+    let price = money(locale, Money::new(tax.amount, currency));
+    let key = match tax.due {
+        TaxDue::Online => "policy-person-tax-in-totals",
+        TaxDue::AtHotel => "policy-person-tax-at-hotel",
+    };
+    let mut parts = vec![text!(locale, key, tax = &tax.name, amount = price)];
+    if let Some(nights) = tax.nights_max {
+        parts.push(text!(locale, "policy-person-tax-nights", nights = nights));
+    }
+    if let Some(age) = tax.exempt_below_age {
+        parts.push(text!(locale, "policy-person-tax-age", age = age));
+    }
+    locale.language.join(parts.iter().map(String::as_str))
+}
+
+impl StaySummary {
+    /// Leaves out the taxes that are due at the hotel once they are paid. The folio still has them.
+    pub fn without_paid_taxes(mut self, reservation: &Reservation) -> Self {
+        let totals = reservation.totals();
+        if reservation.was_confirmed() && totals.due == totals.due_for_stay {
+            self.price.at_hotel.clear();
+        }
+        self
+    }
+
+    /// Adds the ages of children, and the amount payable at the hotel.
+    pub fn with_party(mut self, quote: &Quote, locale: Locale) -> Self {
+        if let Some(ages) = ages(locale, &quote.children) {
+            self.people = format!("{} · {ages}", self.people);
+        }
+        self.hotel_href.push_str(&parameter(&quote.children));
+        let line = |tax: &TaxAmount| PriceLine {
+            text: text!(locale, "price-at-hotel", tax = &tax.name),
+            amount: amount(locale, tax.amount, quote.currency),
+            included: false,
+        };
+        self.price.at_hotel = quote.taxes_at_hotel.iter().map(line).collect();
+        self
+    }
+}

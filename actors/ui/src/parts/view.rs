@@ -1,0 +1,338 @@
+//! Data of templates that several pages share.
+
+use std::collections::BTreeMap;
+
+use contracts::payments::rooms_text;
+use contracts::reservations::{Quote, Reservation};
+use contracts::search::City;
+use domain::{Date, Hotel};
+use protocol::Timestamp;
+use serde::Serialize;
+
+use crate::kit::{Locale, text};
+use crate::kit::format::{self, amount};
+use crate::parts::picture::{Picture, PictureSource, of_hotel};
+use crate::parts::rooms::RoomLine;
+use crate::parts::terms;
+
+/// A form: the values as typed, errors by field, and an error of the form as a whole.
+#[derive(Debug, Clone, Default, Serialize)]
+pub(crate) struct Form {
+    pub values: BTreeMap<&'static str, String>,
+    pub errors: BTreeMap<&'static str, String>,
+    pub failure: Option<FormFailure>,
+}
+
+/// An error of the form as a whole.
+#[derive(Debug, Clone, Default, Serialize)]
+pub(crate) struct FormFailure {
+    pub title: String,
+    pub text: String,
+}
+
+impl Form {
+    /// An empty form. It has an entry for each field, because templates access fields by name.
+    pub fn of(names: &[&'static str]) -> Self {
+        let empty = |name: &&'static str| (*name, String::new());
+        Self {
+            values: names.iter().map(empty).collect(),
+            errors: names.iter().map(empty).collect(),
+            failure: None,
+        }
+    }
+
+    /// A form with the submitted values.
+    pub fn typed(names: &[&'static str], fields: &crate::kit::Fields) -> Self {
+        let mut form = Self::of(names);
+        for (name, value) in &mut form.values {
+            *value = fields.get(name).to_owned();
+        }
+        form
+    }
+
+    /// Sets the error of a field.
+    pub fn field_error(&mut self, name: &'static str, why: impl Into<String>) {
+        self.errors.insert(name, why.into());
+    }
+
+    /// Sets the error of the form as a whole.
+    pub fn fail(&mut self, title: &str, text: &str) {
+        self.failure = Some(FormFailure { title: title.to_owned(), text: text.to_owned() });
+    }
+
+    /// Whether there are no errors.
+    pub fn is_valid(&self) -> bool {
+        self.failure.is_none() && self.errors.values().all(String::is_empty)
+    }
+}
+
+/// A hotel with data of its city.
+#[derive(Debug, Clone)]
+pub(crate) struct HotelView {
+    pub profile: Hotel,
+    pub population: u32,
+    pub locale: Locale,
+    /// The names of city and country in the visitor's language.
+    pub city: String,
+    pub country: String,
+    /// Selects the city in a search.
+    pub city_search: String,
+    pub distance_metres: Option<u32>,
+    /// The city, if `search` has returned it.
+    pub found_city: Option<City>,
+    pub logo: Option<contracts::search::Photo>,
+}
+
+impl HotelView {
+    /// The hotel's picture.
+    pub fn picture(&self, now: Timestamp, wide: bool) -> Picture {
+        let source = PictureSource {
+            hotel: self.profile.id,
+            name: &self.profile.name,
+            stars: self.profile.stars,
+            latitude: self.profile.latitude,
+            population: self.population,
+            time_zone: &self.profile.time_zone,
+            photos: &self.profile.photos,
+        };
+        of_hotel(&source, now, wide)
+    }
+
+    /// One of the hotel's texts in the visitor's language, if it has a translation.
+    pub fn text<'a>(&'a self, original: &'a str) -> &'a str {
+        self.profile.translate(self.locale.language.code(), original)
+    }
+
+    /// The language of [`Self::text`]; empty if it is not known.
+    pub fn language_of(&self, original: &str) -> &str {
+        let own = self.profile.language.as_deref().unwrap_or_default();
+        if self.text(original) == original { own } else { self.locale.language.code() }
+    }
+
+    /// A quote to display in the visitor's language.
+    pub fn translated(&self, quote: &Quote) -> Quote {
+        // Only the names: after an early departure, the amounts are not the sums of the parts.
+        let Quote { room_name, plan_name, extras, combined, .. } =
+            quote.translated(&self.profile, self.locale.language.code());
+        Quote { room_name, plan_name, extras, combined, ..quote.clone() }
+    }
+
+    /// Translates the labels of the fields for extras.
+    pub fn translated_extras(&self, mut fields: Vec<serde_json::Value>) -> Vec<serde_json::Value> {
+        for field in &mut fields {
+            field["label"] = self.text(field["label"].as_str().unwrap_or_default()).into();
+        }
+        fields
+    }
+
+    /// Street, city, region and country.
+    pub fn place(&self) -> String {
+        let town = self.profile.with_postcode(&self.city);
+        let region = self.profile.region.as_deref().filter(|region| *region != self.city).unwrap_or_default();
+        let parts = [self.profile.address.as_str(), &town, region, &self.country];
+        self.locale.language.join(parts.into_iter().filter(|part| !part.is_empty()))
+    }
+}
+
+/// A stay with its price, for the checkout and for bookings.
+#[derive(Debug, Clone, Serialize)]
+pub(crate) struct StaySummary {
+    pub hotel: String,
+    pub hotel_href: String,
+    pub stars: u8,
+    #[serde(rename = "where")]
+    pub place: String,
+    pub picture: Picture,
+    pub room: String,
+    /// The language of `room`, if it is known.
+    pub lang: String,
+    /// Each room, if there are several.
+    pub rooms: Vec<RoomLine>,
+    pub people: String,
+    /// The meals in the price, if the hotel states them.
+    pub meals: Option<String>,
+    pub arrive: String,
+    /// When check-in begins: `from 15:00`.
+    pub from: String,
+    pub leave: String,
+    /// When check-out ends: `until 11:00`.
+    pub until: String,
+    pub nights: String,
+    pub price: Price,
+    pub terms: String,
+}
+
+/// A price breakdown.
+#[derive(Debug, Clone, Serialize)]
+pub(crate) struct Price {
+    pub lines: Vec<PriceLine>,
+    pub taxes: Vec<PriceLine>,
+    pub total: String,
+    pub total_label: String,
+    /// The charges payable at the hotel in addition to the total.
+    pub at_hotel: Vec<PriceLine>,
+}
+
+/// A line of a price breakdown.
+#[derive(Debug, Clone, Serialize)]
+pub(crate) struct PriceLine {
+    pub text: String,
+    pub amount: String,
+    pub included: bool,
+}
+
+impl StaySummary {
+    /// The stay of a quote, without the list of its rooms.
+    pub fn of(quote: &Quote, hotel: &HotelView, locale: Locale, now: Timestamp) -> Self {
+        let (lang, quote) = (hotel.language_of(&quote.room_name).to_owned(), &hotel.translated(quote));
+        Self {
+            hotel: hotel.profile.name.clone(),
+            hotel_href: format!(
+                "/hotels/{}?check_in={}&check_out={}&guests={}&rooms={}",
+                quote.hotel,
+                quote.stay.check_in(),
+                quote.stay.check_out(),
+                quote.guests,
+                quote.rooms
+            ),
+            stars: hotel.profile.stars,
+            place: hotel.place(),
+            picture: hotel.picture(now, false),
+            room: format!("{}, {}", quote.rooms_text(), quote.plan_name),
+            lang,
+            rooms: Vec::new(),
+            people: text!(locale, "party", guests = quote.guests, rooms = quote.rooms),
+            meals: quote.meal_plan.map(|meals| guest_texts::meals(locale, meals)),
+            arrive: format::near_day(locale, quote.stay.check_in(), now),
+            from: text!(locale, "from-time", time = format::time(locale, hotel.profile.times.check_in)),
+            leave: format::near_day(locale, quote.stay.check_out(), now),
+            until: text!(locale, "until-time", time = format::time(locale, hotel.profile.times.check_out)),
+            nights: text!(locale, "nights", nights = quote.stay.length()),
+            price: Price::of(quote, |_| None, locale),
+            terms: terms::of_offer(quote, locale, now),
+        }
+        .with_party(quote, locale)
+    }
+
+    /// The stay of an offer for a new booking.
+    pub fn offered(quote: &Quote, hotel: &HotelView, locale: Locale, now: Timestamp) -> Self {
+        let mut summary = Self::of(quote, hotel, locale, now);
+        if quote.rooms > 1 {
+            summary.rooms = RoomLine::all(quote, &quote.stays(&[], &[]), hotel, locale, now);
+        }
+        summary
+    }
+
+    /// The stay of a reservation, with the price of the nights stayed. After a move, each line names its rooms.
+    pub fn booked(reservation: &Reservation, hotel: &HotelView, locale: Locale, now: Timestamp) -> Self {
+        let quote = reservation.price();
+        let mut summary = Self::of(&quote, hotel, locale, now);
+        if quote.stay.nights().any(|night| reservation.other_rooms_on(night).is_some()) {
+            let rooms_on = |night| {
+                let (rooms, name) =
+                    reservation.other_rooms_on(night).unwrap_or((quote.rooms, &quote.room_name));
+                Some(rooms_text(rooms, hotel.text(name)))
+            };
+            summary.price.lines = Price::of(&hotel.translated(&quote), rooms_on, locale).lines;
+        }
+        let stays = &reservation.stays;
+        if stays.len() + reservation.cancelled_stays.len() > 1 || stays[0].guest_name.is_some() {
+            summary.rooms = RoomLine::all(&reservation.as_quote(), stays, hotel, locale, now);
+        }
+        if reservation.departure() < reservation.dates().check_out() {
+            // They would be those of nights that were not stayed.
+            summary.rooms.iter_mut().for_each(|room| room.price = None);
+        }
+        summary.terms = terms::of_booking(reservation, locale, now);
+        summary.leave = format::near_day(locale, reservation.departure(), now);
+        summary.nights = text!(locale, "nights", nights = quote.nightly.len() as u32);
+        summary
+    }
+}
+
+impl Price {
+    fn of(quote: &Quote, rooms_on: impl Fn(Date) -> Option<String>, locale: Locale) -> Self {
+        let line = |text: String, sum: i64, included| PriceLine {
+            text,
+            amount: amount(locale, sum, quote.currency),
+            included,
+        };
+        let nights: Vec<_> =
+            quote.priced_nights().map(|(night, price)| (night, (price, rooms_on(night)))).collect();
+        let lines = group_nights(&nights).into_iter().map(|(first, last, (price, rooms))| {
+            let length = last.0 - first.0 + 1;
+            let text = if length == 1 {
+                text!(locale, "price-night", date = format::day_month(locale, first))
+            } else {
+                let (date, price) = (format::day_month(locale, first), amount(locale, price, quote.currency));
+                text!(locale, "price-nights", nights = length, date = date, price = price)
+            };
+            let text = rooms.map_or_else(|| text.clone(), |rooms| format!("{text} · {rooms}"));
+            line(text, price.saturating_mul(i64::from(length)), false)
+        });
+        let extra =
+            |booked| line(guest_texts::extra_text(locale, booked), booked.price(quote.currency), false);
+        let taxes = quote.all_taxes();
+        let tax = |tax: &domain::TaxAmount| {
+            let label = guest_texts::tax_label(locale, tax, quote.currency);
+            let text = if tax.included { text!(locale, "price-of-which", tax = label) } else { label };
+            line(text, tax.amount, tax.included)
+        };
+        Self {
+            lines: lines.chain(quote.extras.iter().map(extra)).collect(),
+            // Included taxes are part of the nights, so they stand under these.
+            taxes: taxes
+                .iter()
+                .filter(|tax| tax.included)
+                .chain(taxes.iter().filter(|tax| !tax.included))
+                .map(tax)
+                .collect(),
+            total: amount(locale, quote.total, quote.currency),
+            total_label: text!(locale, "price-total"),
+            at_hotel: Vec::new(),
+        }
+    }
+}
+
+/// `You save €21.00 · Promotion code SPRING`; `None` if the quote has no discount.
+pub(crate) fn savings(locale: Locale, quote: &Quote) -> Option<String> {
+    let saved = text!(locale, "rate-savings", amount = amount(locale, quote.savings, quote.currency));
+    let code =
+        quote.promo_code.as_ref().map(|code| format!(" · {}", text!(locale, "promo-code-used", code = code)));
+    (quote.savings > 0).then(|| saved + &code.unwrap_or_default())
+}
+
+/// Groups consecutive nights with the same price: first night, last night, price.
+fn group_nights<P: Clone + PartialEq>(nights: &[(Date, P)]) -> Vec<(Date, Date, P)> {
+    let mut groups: Vec<(Date, Date, P)> = Vec::new();
+    for (night, price) in nights {
+        match groups.last_mut() {
+            Some((_, last, same)) if same == price => *last = *night,
+            Some(_) | None => groups.push((*night, *night, price.clone())),
+        }
+    }
+    groups
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+
+    #[test]
+    fn consecutive_nights_with_one_price_are_one_line() {
+        let nights = [(Date(1), 5), (Date(2), 5), (Date(3), 7), (Date(4), 5)];
+        let grouped = group_nights(&nights);
+        assert_eq!(grouped, [(Date(1), Date(2), 5), (Date(3), Date(3), 7), (Date(4), Date(4), 5)]);
+    }
+
+    #[test]
+    fn a_form_keeps_the_submitted_values() {
+        let fields =
+            crate::kit::Fields(vec![("name".into(), " Ada ".into()), ("other".into(), "x".into())]);
+        let mut form = Form::typed(&["name", "email"], &fields);
+        assert_eq!((form.values["name"].as_str(), form.values["email"].as_str()), ("Ada", ""));
+        assert!(form.is_valid());
+        form.field_error("email", "is required");
+        assert!(!form.is_valid());
+    }
+}

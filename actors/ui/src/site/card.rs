@@ -1,0 +1,284 @@
+//! Paying by card: with a token that the bank issued. The card number is sent to the bank only.
+
+use std::time::Duration;
+
+use contracts::payments::{
+    self, CancelPayment, GuestReturned, ListReservationPayments, Payment, StartPayment,
+};
+use contracts::reservations::{self, Awaited, GetPayable, Reservation, StayChange};
+use domain::{Money, PaymentId, ReservationId};
+use group::{Call, Failure};
+use serde_json::{Value, json};
+
+use crate::kit::{PageContext, PageError, Locale, text};
+use crate::kit::dependencies::Bank;
+
+/// The bank's documented test cards, for browsers without JavaScript: token, name, and a message that describes the outcome.
+const TEST_CARDS: [(&str, &str, &str); 7] = [
+    ("pm_card_visa", "Visa 4242", "test-card-succeeds"),
+    ("pm_card_mastercard", "Mastercard 4444", "test-card-succeeds"),
+    ("pm_card_threeDSecure2Required", "Visa 3220", "test-card-3ds"),
+    ("pm_card_visa_chargeDeclined", "Visa 0002", "test-card-declined"),
+    ("pm_card_visa_chargeDeclinedInsufficientFunds", "Visa 9995", "test-card-funds"),
+    ("pm_card_chargeDeclinedExpiredCard", "Visa 0069", "test-card-expired"),
+    ("pm_card_chargeDeclinedIncorrectCvc", "Visa 0127", "test-card-code"),
+];
+
+/// The longest token, in bytes.
+const TOKEN_BYTES_MAX: usize = 120;
+
+/// How long a request waits for the payment's result before the response is a page that reloads itself.
+const WAIT: Duration = Duration::from_secs(6);
+const POLL_INTERVAL: Duration = Duration::from_millis(100);
+
+/// The data of the card form.
+pub(crate) fn form(locale: Locale, bank: &Bank) -> Value {
+    json!({
+        "test": bank.test, "tokenise_url": bank.tokenise_url, "script_url": bank.script_url,
+        "publishable_key": bank.publishable_key, "absent": bank.mode == contracts::payments::BankMode::None,
+        "cards": TEST_CARDS.map(|(token, name, key)| json!({ "token": token, "name": text!(locale, key, card = name) })),
+    })
+}
+
+/// The token in a form. A card number is refused.
+pub(crate) fn token(locale: Locale, text: &str) -> Result<&str, String> {
+    let plain = text.bytes().all(|byte| byte.is_ascii_alphanumeric() || byte == b'_');
+    let named = ["pm_", "tok_", "card_"].iter().any(|prefix| text.starts_with(prefix));
+    if text.is_empty() {
+        Err(text!(locale, "card-missing"))
+    } else if named && plain && text.len() <= TOKEN_BYTES_MAX {
+        Ok(text)
+    } else {
+        Err(text!(locale, "card-unchecked"))
+    }
+}
+
+/// The result of starting a payment.
+pub(crate) enum Attempt {
+    /// A payment exists. The page `/paying` shows its result.
+    Started,
+    /// The bank does not accept the card.
+    BadCard,
+    /// The reservation can no longer be paid.
+    TooLate,
+    /// Too many cards were tried, by this guest, from this address or for this reservation. Explains the guest's options.
+    TooManyCards(String),
+}
+
+/// Redirects to the payment page at `address`, which asks for another card.
+pub(crate) fn refused(context: &mut PageContext, address: &str) -> poem::Response {
+    let locale = context.locale;
+    super::retry::fail(
+        context,
+        address,
+        &text!(locale, "pay-bad-card"),
+        &text!(locale, "failed-another-card"),
+    )
+}
+
+/// The beginning of [`Due::expected`] for a change.
+pub(crate) const EXPECTED_CHANGE: &str = "change";
+
+/// The subject of a payment: a held booking, a change of a booking, or its balance.
+#[derive(Debug, Clone, Copy)]
+pub(crate) struct Due {
+    pub reservation: ReservationId,
+    /// The amount that the guest sees. A payment of 0 saves the card.
+    pub amount: Money,
+}
+
+impl Due {
+    pub fn of(reservation: &Reservation, change: Option<&StayChange>) -> Self {
+        let amount = match (change, reservation.awaited()) {
+            (Some(change), _) => change.payable,
+            (None, Some(Awaited::Payment | Awaited::Card)) => reservation.due_now(),
+            // In place of the code.
+            (None, _) => reservation.booked_total(),
+        };
+        Self { reservation: reservation.id, amount: Money::new(amount, reservation.currency) }
+    }
+
+    /// Names the stay and the amount in a form. Another tab may change either before the form is sent.
+    pub fn expected(reservation: &Reservation) -> String {
+        let change = reservation.pending_change();
+        let stay = change.map_or(reservation.dates(), |change| change.quote.stay);
+        let subject = if change.is_some() { EXPECTED_CHANGE } else { "stay" };
+        format!(
+            "{subject}_{}_{}_{}_{}",
+            stay.check_in(),
+            stay.check_out(),
+            reservation.booked_total(),
+            Self::of(reservation, change).amount.amount
+        )
+    }
+}
+
+/// Starts a payment as the caller. `once` is the idempotency key.
+pub(crate) async fn start(
+    context: &PageContext,
+    call: &Call,
+    due: Due,
+    card: &str,
+    once: &str,
+) -> Result<Attempt, PageError> {
+    let client = &context.site.dependencies.client;
+    let payable = GetPayable { reservation: due.reservation, amount: Some(due.amount), at_hotel: false };
+    match client.call(call, payable).await {
+        Ok(_) => {}
+        // Payments decides whether a payment is open: the event that one has failed may be on its way to reservations.
+        Err(Failure::Refused(reservations::Refusal::NotPayable(
+            contracts::payments::NotPayable::PaymentOpen,
+        ))) => {}
+        Err(Failure::Refused(_)) => return Ok(Attempt::TooLate),
+        Err(failure) => return Err(failure.into()),
+    }
+    let limits = &context.site.dependencies.card_limits;
+    match visitor::card_attempts::count(client, call, limits, context.address).await {
+        Ok(()) => {}
+        Err(Failure::Refused(payments::Refusal::TooManyCards { retry_after_secs })) => {
+            let minutes = retry_after_secs.div_ceil(60);
+            return Ok(Attempt::TooManyCards(text!(
+                context.locale,
+                "pay-many-cards-wait",
+                minutes = minutes
+            )));
+        }
+        Err(Failure::Refused(refusal)) => {
+            return Err(PageError::Internal(format!("payments refused to count: {refusal:?}")));
+        }
+        Err(failure) => return Err(failure.into()),
+    }
+    let start = StartPayment {
+        reservation: due.reservation,
+        payment_method: card.to_owned(),
+        return_url: format!(
+            "{}/bookings/{}/paying?back=1",
+            context.site.dependencies.public_url, due.reservation
+        ),
+        amount: Some(due.amount),
+    };
+    let call = call.with_key("ui pay", &due.reservation.to_string(), once);
+    match client.call(&call, start).await {
+        Ok(_) => Ok(Attempt::Started),
+        Err(Failure::Refused(payments::Refusal::PaymentOpen(_))) => Ok(Attempt::Started),
+        Err(Failure::Refused(payments::Refusal::Invalid(_))) => Ok(Attempt::BadCard),
+        Err(Failure::Refused(payments::Refusal::TooManyAttempts { .. })) => {
+            Ok(Attempt::TooManyCards(text!(context.locale, "pay-many-cards-end")))
+        }
+        // The same form was submitted again with another card. The first card counts.
+        Err(Failure::KeyReused) => Ok(Attempt::Started),
+        Err(Failure::Refused(refusal)) => {
+            Err(PageError::Internal(format!("payments refused to start: {refusal:?}")))
+        }
+        Err(failure) => Err(failure.into()),
+    }
+}
+
+/// Abandons the open payment of a reservation, so that another card can be used. Waits for the bank. Returns the payment as it
+/// is then, or `None` if there is none.
+pub(crate) async fn abandon(
+    context: &PageContext,
+    call: &Call,
+    reservation: ReservationId,
+) -> Result<Option<Payment>, PageError> {
+    let Some(open) = latest(context, call, reservation).await?.filter(Payment::is_open) else {
+        return latest(context, call, reservation).await;
+    };
+    match context.site.dependencies.client.call(call, CancelPayment { payment: open.id }).await {
+        Ok(()) | Err(Failure::Refused(_)) => {}
+        Err(failure) => return Err(failure.into()),
+    }
+    settled(context, call, reservation, |payment| payment.is_open()).await
+}
+
+/// The latest payment of a reservation.
+pub(crate) async fn latest(
+    context: &PageContext,
+    call: &Call,
+    reservation: ReservationId,
+) -> Result<Option<Payment>, PageError> {
+    match context.site.dependencies.client.call(call, ListReservationPayments { reservation }).await {
+        Ok(found) => Ok(found.into_iter().next()),
+        Err(Failure::Refused(_) | Failure::Forbidden(_)) => Ok(None),
+        Err(failure) => Err(failure.into()),
+    }
+}
+
+/// Polls the latest payment while `waits`, or for at most [`WAIT`].
+pub(crate) async fn settled(
+    context: &PageContext,
+    call: &Call,
+    reservation: ReservationId,
+    waits: impl Fn(&Payment) -> bool,
+) -> Result<Option<Payment>, PageError> {
+    let until = tokio::time::Instant::now() + WAIT;
+    loop {
+        let payment = latest(context, call, reservation).await?;
+        let done = payment.as_ref().is_some_and(|payment| !waits(payment));
+        if done || tokio::time::Instant::now() + POLL_INTERVAL >= until.min(call.deadline) {
+            return Ok(payment);
+        }
+        tokio::time::sleep(POLL_INTERVAL).await;
+    }
+}
+
+/// Reports that the guest has returned from the bank's page.
+pub(crate) async fn returned(
+    context: &PageContext,
+    call: &Call,
+    payment: PaymentId,
+) -> Result<(), PageError> {
+    match context.site.dependencies.client.call(call, GuestReturned { payment }).await {
+        Ok(_) | Err(Failure::Refused(_)) => Ok(()),
+        Err(failure) => Err(failure.into()),
+    }
+}
+
+/// The title and text for a failed payment, as keys of messages, by the bank's error code.
+pub(crate) fn failure_text(code: &str) -> (&'static str, &'static str) {
+    match code {
+        "card_declined" | "generic_decline" | "do_not_honor" => ("failed-declined", "failed-declined-text"),
+        "insufficient_funds" => ("failed-funds", "failed-another-card"),
+        "expired_card" => ("failed-expired", "failed-another-card"),
+        "incorrect_cvc" | "invalid_cvc" => ("failed-code", "failed-details-again"),
+        "incorrect_number" | "invalid_number" => ("failed-number", "failed-details-again"),
+        "authentication_required"
+        | "authentication_expired"
+        | "payment_intent_authentication_failure"
+        | "setup_intent_authentication_failure" => ("failed-unconfirmed", "failed-unconfirmed-text"),
+        "cancelled" => ("failed-cancelled", "failed-cancelled-text"),
+        "bank_mismatch" => ("failed-wrong-amount", "failed-wrong-amount-text"),
+        "bank_unavailable" => ("failed-bank", "failed-bank-text"),
+        "amount_changed" => ("failed-amount", "failed-amount-text"),
+        "amount_too_small" | "amount_too_large" | "amount_beyond_bank_limits" => {
+            ("failed-limit", "failed-limit-text")
+        }
+        "reservation_nothing_due" | "reservation_paid" => ("failed-nothing-due", "failed-nothing-due-text"),
+        "reservation_not_held" => ("failed-hold", "failed-hold-text"),
+        _ => ("failed-other", "failed-other-text"),
+    }
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+
+    #[test]
+    fn only_tokens_of_the_bank_are_accepted() {
+        for good in ["pm_card_visa", "pm_1ABCdef", "tok_visa"] {
+            assert_eq!(token(Locale::DEFAULT, good), Ok(good));
+        }
+        for bad in [
+            "",
+            "4242424242424242",
+            "4242 4242 4242 4242",
+            "pm_",
+            "pm_<x>",
+            "visa",
+            &format!("pm_{}", "x".repeat(200)),
+        ] {
+            // A bare prefix is left for the bank to refuse.
+            assert_eq!(token(Locale::DEFAULT, bad).is_err(), bad != "pm_", "{bad}");
+        }
+    }
+}

@@ -1,0 +1,79 @@
+//! The offers on the page that changes a booking.
+
+use contracts::reservations::{ChangeOffer, PreviewChange, Quote, Refusal, Reservation, Status};
+use domain::Money;
+use group::{Call, Failure};
+use serde_json::{Value, json};
+
+use super::lookup::Visitor;
+use crate::kit::{PageContext, PageError, text};
+use crate::kit::format::{self, money};
+use crate::parts::party::taxes_at_hotel;
+use crate::parts::schedule::Schedule;
+use crate::parts::terms;
+use crate::parts::view::HotelView;
+
+/// An offer with its difference, or why it cannot be chosen.
+pub(super) async fn view(
+    context: &PageContext,
+    call: &Call,
+    reservation: &Reservation,
+    hotel: &HotelView,
+    quote: Quote,
+    visitor: Visitor,
+) -> Result<Result<Value, Refusal>, PageError> {
+    let preview =
+        PreviewChange { reservation: reservation.id, quote: quote.clone(), penalty: None, keep_price: false };
+    let (locale, now) = (context.locale, context.hotel_now);
+    let (mut agreed, mut payments) = (quote.clone(), Vec::new());
+    let price = |amount| money(locale, Money::new(amount, quote.currency));
+    let (note, expected) = match context.site.dependencies.client.call(call, preview).await {
+        Ok(change) => {
+            let difference = change.difference();
+            let schedule = match reservation.status() {
+                Status::Held => Schedule::of_offer(&change.quote),
+                _ => Schedule::after(&change, reservation, now),
+            };
+            let has_terms = reservation.is_on_credit() || change.quote.saves_card();
+            if has_terms || change.payable > 0 && !schedule.is_all_now() {
+                payments = schedule.texts(locale, now);
+            }
+            let note = match difference {
+                0 => text!(locale, "change-same"),
+                more if more > 0 && change.due_at_hotel > 0 && !has_terms => {
+                    text!(locale, "change-more-at-hotel", amount = price(more))
+                }
+                more if more > 0 => text!(locale, "change-more", amount = price(more)),
+                less if change.refund == 0 => {
+                    text!(locale, "change-less", amount = price(-less))
+                }
+                _ => text!(locale, "change-refund", amount = price(change.refund)),
+            };
+            let note = match change.penalty {
+                0 => note,
+                fee => text!(locale, "change-after-fee", difference = note, fee = price(fee)),
+            };
+            // After free cancellation has ended, they are stricter than those of the offer.
+            agreed = change.quote;
+            (note, Some(difference.to_string()))
+        }
+        Err(Failure::Refused(Refusal::NothingChanges)) => (text!(locale, "change-current"), None),
+        Err(Failure::Refused(refusal)) => return Ok(Err(refusal)),
+        Err(failure) => return Err(failure.into()),
+    };
+    let can_keep_price = visitor == Visitor::Staff
+        && reservation.status() != Status::Held
+        && quote.fee_base() != reservation.as_quote().fee_base();
+    let sealed = ChangeOffer { change_of: reservation.id, new_stay: quote.clone() };
+    let quote = hotel.translated(&agreed);
+    let room = quote.changed_parts().next().filter(|_| quote.changed_room.is_some()).unwrap_or(&quote);
+    let name = if room.combined.is_empty() { room.room_name.clone() } else { room.rooms_text() };
+    Ok(Ok(json!({
+        "room": name, "rate": room.plan_name, "meals": room.meal_plan.map(|meals| guest_texts::meals(locale, meals)), "total": price(quote.total), "difference": note,
+        "extras": quote.extras.iter().map(|booked| guest_texts::extra_text(locale, booked)).collect::<Vec<_>>(),
+        "can_keep_price": can_keep_price, "expected": expected, "offer": context.site.dependencies.offers.seal(&sealed, Some(sealed.new_stay.expires_at)),
+        "terms": terms::of_offer(room, locale, now), "payments": payments,
+        "at_hotel": taxes_at_hotel(locale, &quote.taxes_at_hotel, quote.currency),
+        "dates": format!("{} – {}", format::day(locale, room.stay.check_in()), format::day(locale, room.stay.check_out())),
+    })))
+}

@@ -1,0 +1,195 @@
+//! The destination of a search: suggestions for the field "Where", and what results show about the place that was found.
+
+use contracts::search::{
+    Circle, City, CityMatch, CityMatchKind, CityName, Destination, FoundHotel, GetCity, HotelMatch,
+    PlaceKind, SuggestDestinations,
+};
+use domain::HotelId;
+use poem::http::header;
+use poem::{Response, handler};
+use serde_json::{Value, json};
+
+use super::results::distance;
+use super::search::SearchForm;
+use super::{lookup, places};
+use crate::kit::{Fields, PageContext, PageError, Locale, text};
+
+/// The number of destinations that are suggested for a text, and that are proposed besides the chosen one.
+const SUGGESTIONS: u8 = 7;
+const RUNNERS_UP: usize = 4;
+
+/// Suggestions for a text, as list items.
+#[handler]
+pub(super) async fn complete(context: PageContext, fields: Fields) -> Result<Response, PageError> {
+    let text: String = fields.get("q").chars().take(120).collect();
+    let locale = context.locale;
+    let option = |found: &Destination| {
+        let name = label(locale, found);
+        match found {
+            Destination::Place(found) => {
+                let hotels = match found.city.hotels {
+                    0 => text!(locale, "search-no-hotels"),
+                    hotels => text!(locale, "hotels", hotels = hotels),
+                };
+                let is_region = found.city.kind == PlaceKind::Region;
+                let note = if is_region { text!(locale, "place-region", hotels = hotels) } else { hotels };
+                json!({ "id": found.city.api_id(), "name": name, "matched": matched_name(found, &name), "note": note })
+            }
+            Destination::Hotel(hotel) => {
+                json!({ "id": hotel.id.to_string(), "name": name, "matched": null, "note": text!(locale, "place-hotel") })
+            }
+        }
+    };
+    let options: Vec<_> = suggest(&context, &text).await?.iter().map(option).collect();
+    let html = context.site.renderer(locale).render("parts/options.html", &json!({ "options": options }))?;
+    let response = Response::builder().content_type("text/html; charset=utf-8");
+    let response = response.header(header::VARY, "accept-language, cookie");
+    Ok(response.header(header::CACHE_CONTROL, "public, max-age=60").body(html))
+}
+
+/// The destinations that a text can mean, the most likely one first.
+pub(super) async fn suggest(context: &PageContext, text: &str) -> Result<Vec<Destination>, PageError> {
+    if text.is_empty() {
+        return Ok(Vec::new());
+    }
+    let request = SuggestDestinations {
+        text: text.to_owned(),
+        limit: SUGGESTIONS,
+        languages: context.languages.clone(),
+    };
+    match context.site.dependencies.client.call(&context.anonymous(), request).await {
+        Ok(found) => Ok(found),
+        Err(group::Failure::Refused(_)) => Ok(Vec::new()),
+        Err(failure) => Err(failure.into()),
+    }
+}
+
+/// A place from a URL or an input field: coordinates, an id, or else a name.
+pub(super) fn place(text: &str, fields: &Fields) -> CityName {
+    Circle::parse(text, fields.get("radius_km").parse().ok())
+        .map_or_else(|| CityName::parse(text), CityName::Near)
+}
+
+/// The place as the value of the parameter `city`. A point has no id.
+pub(super) fn parameter(place: &City) -> String {
+    if place.kind == PlaceKind::Point { place.name.to_string() } else { place.api_id() }
+}
+
+/// The radius of a search around a point in kilometres, as the value of the parameter `radius_km`; otherwise empty.
+pub(super) fn radius(place: &CityName) -> String {
+    match place {
+        CityName::Near(circle) => (f64::from(circle.metres) / 1_000.0).to_string(),
+        CityName::Id(_) | CityName::Name(_) | CityName::Region(_) => String::new(),
+    }
+}
+
+/// The place of an id, for a search that was not run.
+pub(super) async fn of_id(context: &PageContext, place: &CityName) -> Option<City> {
+    if !matches!(place, CityName::Id(_) | CityName::Region(_)) {
+        return None;
+    }
+    lookup::cities(context, GetCity { city: place.clone() }).await.ok()?.pop()
+}
+
+/// The hotel of which the text is the whole name, if there is exactly one.
+pub(super) fn only_hotel(listed: &[Destination]) -> Option<HotelId> {
+    let mut exact = listed.iter().filter_map(|found| match found {
+        Destination::Hotel(HotelMatch { id, is_exact: true, .. }) => Some(*id),
+        Destination::Hotel(_) | Destination::Place(_) => None,
+    });
+    exact.next().filter(|_| exact.next().is_none())
+}
+
+pub(super) fn hotel_href(hotel: HotelId, search: &SearchForm) -> String {
+    format!("/hotels/{hotel}?{}", search.query())
+}
+
+/// `Monaco di Baviera → Munich`, if another name of the chosen place was typed.
+pub(super) fn matched(locale: Locale, listed: &[Destination], chosen: &City) -> Option<String> {
+    let name = matched_name(of_chosen(listed, chosen)?, &places::full_name(locale, chosen))?;
+    Some(text!(locale, "results-matched", name = name, city = places::city(locale, chosen)))
+}
+
+/// Links to the other destinations that the text can mean. If a place was chosen, names that only begin with the text are left out.
+pub(super) fn runners_up(
+    locale: Locale,
+    listed: &[Destination],
+    chosen: Option<&City>,
+    search: &SearchForm,
+) -> Vec<Value> {
+    let is_other = |found: &&Destination| match (found, chosen) {
+        (_, None) => true,
+        (Destination::Place(found), Some(chosen)) => {
+            found.city.id != chosen.id && matches!(found.kind, CityMatchKind::Name | CityMatchKind::Code)
+        }
+        (Destination::Hotel(hotel), Some(_)) => hotel.is_exact,
+    };
+    let link = |found: &Destination| {
+        let href = match found {
+            Destination::Place(found) => format!("/search?city={}&{}", found.city.api_id(), search.query()),
+            Destination::Hotel(hotel) => hotel_href(hotel.id, search),
+        };
+        json!({ "name": label(locale, found), "href": href })
+    };
+    let most = if chosen.is_some() { RUNNERS_UP } else { SUGGESTIONS.into() };
+    listed.iter().filter(is_other).take(most).map(link).collect()
+}
+
+/// The heading of a list of hotels.
+pub(super) fn heading(locale: Locale, place: &City, has_hotels: bool) -> String {
+    let city = places::city(locale, place);
+    if place.kind == PlaceKind::Point || (place.hotels == 0 && has_hotels) {
+        text!(locale, "place-near", city = city)
+    } else {
+        text!(locale, "results-heading", city = city)
+    }
+}
+
+/// Where a hotel is in relation to the place that was searched.
+pub(super) fn whereabouts(locale: Locale, place: &City, hotel: &FoundHotel) -> String {
+    let (id, name) = &hotel.city;
+    let town = gazetteer::local_name(locale.language.code(), *id).unwrap_or(name);
+    let from_centre = || distance(locale, hotel.distance_metres, &places::city(locale, place));
+    match place.kind {
+        PlaceKind::City if place.hotels > 0 => from_centre(),
+        PlaceKind::City => format!("{town} · {}", from_centre()),
+        PlaceKind::Point => {
+            let kilometres = language::number(locale, ((hotel.distance_metres + 50) / 100).into(), 1);
+            format!("{town} · {}", text!(locale, "place-away", distance = kilometres))
+        }
+        // The centre of a town is not known, and a region has none.
+        PlaceKind::Town if !hotel.address.is_empty() => hotel.address.to_string(),
+        PlaceKind::Town | PlaceKind::Region | PlaceKind::Country => town.to_owned(),
+    }
+}
+
+fn of_chosen<'a>(listed: &'a [Destination], chosen: &City) -> Option<&'a CityMatch> {
+    listed.iter().find_map(|found| match found {
+        Destination::Place(found) if found.city.id == chosen.id => Some(found),
+        Destination::Place(_) | Destination::Hotel(_) => None,
+    })
+}
+
+fn label(locale: Locale, found: &Destination) -> String {
+    match found {
+        Destination::Place(found) => places::full_name(locale, &found.city),
+        Destination::Hotel(hotel) => {
+            format!("{}{}{}", hotel.name, locale.language.separator(), places::city(locale, &hotel.city))
+        }
+    }
+}
+
+/// The name that matched, if it is not the one that is shown: `Monaco di Baviera` for Munich.
+fn matched_name<'a>(found: &'a CityMatch, shown: &str) -> Option<&'a str> {
+    let is_shown = found.city.name.starts_with(&*found.name) || shown.contains(&*found.name);
+    (found.kind != CityMatchKind::Spelling && !is_shown).then_some(&*found.name)
+}
+
+/// The inhabitants of a hotel's own city; 0 if their number is not known.
+pub(super) fn population(place: &City, hotel: &FoundHotel) -> u32 {
+    if place.id == hotel.city.0 {
+        return place.population;
+    }
+    let city = u32::try_from(hotel.city.0).ok().and_then(|id| gazetteer::Cities::new().by_id(id));
+    city.map_or(0, |city| city.population)
+}

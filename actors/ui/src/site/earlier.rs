@@ -1,0 +1,97 @@
+//! The bookings that a visitor has made already for the hotel and the arrival of a checkout. After Back or in a second tab, a
+//! checkout shows these instead of its form, until the guest asks for another room.
+
+use std::time::Duration;
+
+use contracts::reservations::{Guest, ListBy, ListReservations, Quote, Reservation, Status, merge_pages};
+use group::Call;
+use poem::Response;
+use serde_json::json;
+
+use super::booking::status_label;
+use crate::kit::{PageContext, PageError, text};
+use crate::parts::view::{HotelView, StaySummary};
+
+/// The list comes from all shards. One that is down must not stop the bookings of the others.
+const WAIT: Duration = Duration::from_secs(2);
+/// The most bookings that are read at a time.
+const LIMIT: u32 = 100;
+
+/// The visitor's bookings with this hotel and check-in date, in any status.
+pub(super) struct Earlier(Vec<Reservation>);
+
+impl Earlier {
+    /// Those of the account and of this browser. Without an answer there are none: the idempotency key still protects a form that
+    /// is sent twice.
+    pub async fn of(context: &mut PageContext, quote: &Quote) -> Result<Self, PageError> {
+        let mut calls = Vec::from_iter(context.as_user().await?);
+        calls.push(context.on_behalf_of(&context.session.guest).await?);
+        let (check_in, until) = (Some(quote.stay.check_in()), tokio::time::Instant::now() + WAIT);
+        let mut found = Vec::new();
+        for call in calls {
+            let mut request = ListReservations {
+                by: ListBy::Owner,
+                status: None,
+                check_in_from: check_in,
+                check_in_to: check_in,
+                reference: None,
+                updated_since: None,
+                after: None,
+                limit: LIMIT,
+            };
+            let call = Call { deadline: call.deadline.min(until), ..call };
+            while let Ok(pages) =
+                context.site.dependencies.client.call_available_shards(&call, request.clone()).await
+            {
+                let (page, next) = merge_pages(pages.replies, LIMIT as usize);
+                found.extend(page.into_iter().filter(|one| one.hotel == quote.hotel));
+                request.after = next;
+                if next.is_none() {
+                    break;
+                }
+            }
+        }
+        Ok(Self(found))
+    }
+
+    /// Their number. It only grows, so an address or a form with another number was made before the latest booking.
+    pub fn count(&self) -> usize {
+        self.0.len()
+    }
+
+    /// Whether the guest has to see them first. `seen` is the number in the address or the form.
+    pub fn are_news(&self, seen: &str) -> bool {
+        self.active().next().is_some() && seen.parse() != Ok(self.count())
+    }
+
+    /// The booking that a form with this offer and guest has made before.
+    pub fn same(&self, quote: &Quote, guest: &Guest) -> Option<&Reservation> {
+        let rooms = |quote: &Quote| (quote.room_type, quote.rate_plan, quote.stay, quote.rooms, quote.total);
+        self.active().find(|one| one.guest == *guest && rooms(&one.as_quote()) == rooms(quote))
+    }
+
+    fn active(&self) -> impl Iterator<Item = &Reservation> {
+        self.0
+            .iter()
+            .filter(|one| matches!(one.status(), Status::Held | Status::Confirmed | Status::CheckedIn))
+    }
+
+    /// The page that lists them. `another_href` leads to the form.
+    pub fn page(
+        &self,
+        context: &mut PageContext,
+        hotel: &HotelView,
+        another_href: &str,
+    ) -> Result<Response, PageError> {
+        let (locale, now) = (context.locale, context.hotel_now);
+        let bookings = self.active().map(|one| {
+            let (word, pill) = status_label(locale, one);
+            json!({
+                "stay": StaySummary::booked(one, hotel, locale, now), "guest": one.guest.name, "word": word, "pill": pill,
+                "href": format!("/bookings/{}", one.id),
+            })
+        });
+        let view = json!({ "bookings": bookings.collect::<Vec<_>>(), "another_href": another_href });
+        context.page("site/earlier.html", &text!(locale, "earlier-title"), view)
+    }
+}

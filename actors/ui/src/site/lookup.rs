@@ -1,0 +1,222 @@
+//! Lookups that several pages share: hotels, cities and bookings.
+
+use contracts::reservations::{
+    BookingLink, GetHotel, GetHotelTime, GetReservation, GetReservationByLink, Refusal, Reservation,
+};
+use contracts::search::{self, City, PlaceKind, Search};
+use contracts::ui::{GetOpenedBooking, RememberBooking};
+use contracts::users::{Account, GetOwnAccount};
+use domain::{HotelId, ReservationId};
+use group::{Call, Failure};
+use protocol::Variant;
+
+use super::places;
+use crate::kit::{PageContext, PageError};
+use crate::parts::view::HotelView;
+
+/// The hotel that a page is about. The page gets its brand.
+pub(super) async fn hotel(context: &mut PageContext, id: HotelId) -> Result<HotelView, PageError> {
+    let hotel = listed_hotel(context, id).await?;
+    context.set_brand(&hotel.profile, hotel.logo.as_ref());
+    Ok(hotel)
+}
+
+/// A hotel by its id. `search` also returns its city. When `search` has no entry yet or is unavailable, the hotel comes
+/// from `reservations`.
+pub(super) async fn listed_hotel(context: &PageContext, id: HotelId) -> Result<HotelView, PageError> {
+    let client = &context.site.dependencies.client;
+    if let Ok(details) = client.call(&context.anonymous(), search::GetHotel { hotel: id }).await {
+        return Ok(view_of(context, *details));
+    }
+    match client.call(&context.anonymous(), GetHotel { hotel: id }).await {
+        Ok(profile) => Ok(HotelView {
+            locale: context.locale,
+            city: profile.city.clone(),
+            country: language::country(context.locale, &profile.country)
+                .unwrap_or(&profile.country)
+                .to_owned(),
+            city_search: format!("{}, {}", profile.city, profile.country),
+            population: 100_000,
+            distance_metres: None,
+            found_city: None,
+            logo: None,
+            profile,
+        }),
+        Err(Failure::Refused(_)) => Err(PageError::NotFound),
+        Err(failure) => Err(failure.into()),
+    }
+}
+
+/// A hotel as `search` returns it.
+pub(super) fn view_of(context: &PageContext, details: search::HotelDetails) -> HotelView {
+    let is_town = details.city.kind == PlaceKind::Town;
+    HotelView {
+        locale: context.locale,
+        city: places::city(context.locale, &details.city),
+        country: places::country(context.locale, &details.city),
+        city_search: if is_town && details.city.hotels == 0 {
+            // The town has no id while none of its hotels is on sale.
+            format!("{},{}", details.city.latitude, details.city.longitude)
+        } else {
+            details.city.id.to_string()
+        },
+        population: details.city.population,
+        // The centre of a town that only hotels name is not known.
+        distance_metres: (!is_town).then_some(details.distance_metres),
+        found_city: Some(details.city),
+        profile: details.profile,
+        logo: details.logo,
+    }
+}
+
+/// Cities that match a query; empty when there is no such city.
+pub(super) async fn cities(
+    context: &PageContext,
+    request: impl Variant<Contract = Search, Reply = Vec<City>>,
+) -> Result<Vec<City>, PageError> {
+    match context.site.dependencies.client.call(&context.anonymous(), request).await {
+        Ok(cities) => Ok(cities),
+        Err(Failure::Refused(_)) => Ok(Vec::new()),
+        Err(failure) => Err(failure.into()),
+    }
+}
+
+/// The account of the signed-in user.
+pub(super) async fn account(context: &mut PageContext) -> Result<Option<Account>, PageError> {
+    let Some(call) = context.as_user().await? else { return Ok(None) };
+    Ok(context.site.dependencies.client.call(&call, GetOwnAccount).await.ok())
+}
+
+/// Whether the visitor is signed in to an account with a verified address.
+pub(super) async fn is_verified(context: &mut PageContext) -> Result<bool, PageError> {
+    Ok(account(context).await?.is_some_and(|account| account.verified))
+}
+
+/// A visitor's relationship to a booking.
+#[derive(Debug, Clone, Copy, PartialEq, Eq)]
+pub(super) enum Visitor {
+    /// The owner: the account or the browser that made the booking.
+    Owner,
+    /// Whoever opened it with its secret link.
+    Bearer,
+    /// Staff of the hotel, or an administrator.
+    Staff,
+}
+
+/// A booking, and the call with which it can be changed.
+pub(super) struct OpenedBooking {
+    pub reservation: Reservation,
+    pub call: Call,
+    pub visitor: Visitor,
+}
+
+impl OpenedBooking {
+    /// The secret link, for visitors who have the guest's rights.
+    pub fn link(&self) -> Option<BookingLink> {
+        match self.visitor {
+            Visitor::Owner | Visitor::Bearer => Some(self.reservation.link()),
+            Visitor::Staff => None,
+        }
+    }
+}
+
+/// Sets the page's time to that of a hotel. Only hotels of test stores can have another.
+pub(crate) async fn set_time(context: &mut PageContext, hotel: HotelId) {
+    if context.site.dependencies.bank.test {
+        let time = context.site.dependencies.client.call(&context.anonymous(), GetHotelTime { hotel }).await;
+        context.hotel_now = time.unwrap_or(context.now);
+    }
+}
+
+/// Opens a booking for this visitor, and sets the page's time to that of the hotel.
+pub(super) async fn booking(
+    context: &mut PageContext,
+    id: &str,
+    key: &str,
+) -> Result<OpenedBooking, PageError> {
+    let opened = open(context, id, key).await?;
+    set_time(context, opened.reservation.hotel).await;
+    Ok(opened)
+}
+
+/// With the secret link, given now or earlier in this browser; as its owner; or as staff.
+async fn open(context: &mut PageContext, id: &str, key: &str) -> Result<OpenedBooking, PageError> {
+    let id: ReservationId = id.parse().map_err(|_| PageError::NotFound)?;
+    let client = context.site.dependencies.client.clone();
+    let mut replaced = false;
+    if !key.is_empty() {
+        let request = GetReservationByLink { reservation: id, tag: key.to_owned() };
+        match client.call(&context.anonymous(), request).await {
+            Ok(reservation) => return with_link(context, reservation).await,
+            // The owner and staff can open the booking without the link.
+            Err(Failure::Refused(refusal)) => replaced = refusal == Refusal::LinkReplaced,
+            Err(failure) => return Err(failure.into()),
+        }
+    }
+    if let Some(opened) = without_link(context, id).await? {
+        return Ok(opened);
+    }
+    let remembered = GetOpenedBooking { guest: context.session.guest.clone(), reservation: id };
+    let link = match client.call(&context.as_ui().await?, remembered).await {
+        Ok(link) => link,
+        Err(Failure::Refused(_)) => None,
+        Err(failure) => return Err(failure.into()),
+    };
+    if let Some(link) = link {
+        let call = context.on_behalf_of(&link.subject()).await?;
+        match client.call(&call, GetReservation { reservation: id }).await {
+            Ok(reservation) => return Ok(OpenedBooking { reservation, call, visitor: Visitor::Bearer }),
+            Err(Failure::Refused(_) | Failure::Forbidden(_)) => replaced = true,
+            Err(failure) => return Err(failure.into()),
+        }
+    }
+    Err(if replaced { PageError::LinkReplaced } else { PageError::NoSuchBooking(id) })
+}
+
+/// Opens a booking as the signed-in user, or as the guest session of this browser.
+async fn without_link(
+    context: &mut PageContext,
+    id: ReservationId,
+) -> Result<Option<OpenedBooking>, PageError> {
+    let client = context.site.dependencies.client.clone();
+    let request = GetReservation { reservation: id };
+    let mut calls = Vec::new();
+    if let Some(call) = context.as_user().await? {
+        let user = context.session.user.as_ref().map(|user| user.user.clone());
+        calls.push((call, user.unwrap_or_default()));
+    }
+    // A signed-in visitor can also open the bookings that this browser made before the sign-in.
+    let guest = context.session.guest.clone();
+    calls.push((context.on_behalf_of(&guest).await?, guest));
+    for (call, subject) in calls {
+        match client.call(&call, request.clone()).await {
+            Ok(reservation) => {
+                let visitor = if reservation.owner.is(&subject) { Visitor::Owner } else { Visitor::Staff };
+                return Ok(Some(OpenedBooking { reservation, call, visitor }));
+            }
+            Err(Failure::Refused(_) | Failure::Forbidden(_)) => {}
+            Err(failure) => return Err(failure.into()),
+        }
+    }
+    Ok(None)
+}
+
+/// Opens a booking whose valid link was given. The link itself is the credential: calls are made for its bearer, who has
+/// rights to this booking only. The browser's session remembers it, so that further URLs need no secret.
+async fn with_link(context: &mut PageContext, reservation: Reservation) -> Result<OpenedBooking, PageError> {
+    if reservation.owner.is(&context.session.guest) {
+        let call = context.on_behalf_of(&reservation.owner.subject()).await?;
+        return Ok(OpenedBooking { reservation, call, visitor: Visitor::Owner });
+    }
+    let link = reservation.link();
+    let call = context.on_behalf_of(&link.subject()).await?;
+    let remember = RememberBooking { guest: context.session.guest.clone(), link };
+    let ours = context.as_ui().await?;
+    // The booking is shown even if it cannot be remembered.
+    if context.site.dependencies.client.call(&ours, remember).await.is_ok() {
+        context.save_session();
+    }
+    let owns = context.session.user.as_ref().is_some_and(|user| reservation.owner.is(&user.user));
+    let visitor = if owns { Visitor::Owner } else { Visitor::Bearer };
+    Ok(OpenedBooking { reservation, call, visitor })
+}

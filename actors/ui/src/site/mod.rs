@@ -1,0 +1,158 @@
+//! The pages, one file each, and their routes.
+
+mod account;
+mod admission;
+mod balance;
+mod booked_rooms;
+mod booking;
+mod bookings;
+mod cancel;
+mod cancel_room;
+pub(crate) mod card;
+mod change;
+mod change_offers;
+mod check_in;
+mod checkout;
+mod choose_rooms;
+mod confirm;
+mod destinations;
+pub(crate) mod details;
+mod earlier;
+mod error_page;
+mod files;
+mod find_booking;
+mod guest_form;
+mod home;
+mod hotel;
+mod hotel_map;
+mod hotel_reviews;
+mod links;
+pub(crate) mod lookup;
+mod passkeys;
+mod pay;
+mod paying;
+mod personal_data;
+mod photos;
+mod pictures;
+mod places;
+mod price_calendar;
+mod refusals;
+mod reset;
+mod results;
+mod retry;
+mod review;
+mod room_details;
+mod sealed_offer;
+pub(crate) mod search;
+mod sessions;
+pub(crate) mod sign_in;
+pub(crate) mod sign_up;
+mod site_map;
+mod structured_data;
+pub(crate) mod texts;
+mod timeline;
+mod two_step;
+mod verify;
+mod widget;
+
+use std::sync::Arc;
+
+use edge::{get, post};
+use poem::endpoint::BoxEndpoint;
+use poem::http::{Method, StatusCode};
+use poem::middleware::AddData;
+use poem::{Endpoint, EndpointExt, IntoResponse, Request, Response, Route};
+
+use crate::kit::{PageContext};
+use crate::kit::dependencies::Site;
+
+pub use error_page::error_page;
+pub(crate) use hotel_reviews::paragraphs;
+
+/// The pages for guests, plus any that `add` adds.
+pub(crate) fn routes(site: Arc<Site>, add: impl FnOnce(Route) -> Route) -> BoxEndpoint<'static, Response> {
+    let assets = site.assets.clone().endpoint();
+    let route = Route::new()
+        .at("/", get(home::home))
+        .at("/complete", get(destinations::complete))
+        .at("/search", get(results::results))
+        .at("/hotels/:hotel", get(hotel::show))
+        .at("/hotels/:hotel/widget.js", get(widget::script))
+        .at("/colours/:file", get(widget::colour))
+        .at("/checkout", get(checkout::show))
+        .at("/checkout/rooms", get(choose_rooms::show))
+        .at("/checkout/book", get(checkout::without_offer).post(checkout::book))
+        .at("/bookings", get(bookings::bookings))
+        .at("/find-booking", get(find_booking::show).post(find_booking::find))
+        .at("/bookings/:reservation", get(booking::show))
+        .at("/bookings/:reservation/pay", get(pay::show).post(pay::pay))
+        .at("/bookings/:reservation/confirm", get(confirm::show).post(confirm::submit))
+        .at("/bookings/:reservation/balance", get(balance::show).post(balance::pay))
+        .at("/bookings/:reservation/paying", get(paying::paying))
+        .at("/bookings/:reservation/paying/cancel", post(paying::cancel))
+        .at("/bookings/:reservation/cancel", get(cancel::show).post(cancel::cancel))
+        .at("/bookings/:reservation/cancel/:room", get(cancel_room::show).post(cancel_room::cancel))
+        .at("/bookings/:reservation/guests", post(booked_rooms::name_guests))
+        .at("/bookings/:reservation/change", get(change::show).post(change::submit))
+        .at("/bookings/:reservation/review", get(review::show).post(review::send))
+        .at("/bookings/:reservation/links", post(links::change))
+        .at("/bookings/:reservation/confirmation.pdf", get(files::confirmation))
+        .at("/bookings/:reservation/receipt.pdf", get(files::receipt))
+        .at("/bookings/:reservation/invoices/:document", get(files::invoice))
+        .at("/bookings/:reservation/check-in", get(check_in::show).post(check_in::send))
+        .at("/bookings/:reservation/credit-notes/:document", get(files::credit_note))
+        .at("/bookings/:reservation/calendar.ics", get(files::calendar))
+        .at("/bookings/:reservation/qr.svg", get(files::qr))
+        .at("/b/:reservation/:tag", get(booking::short))
+        .at("/sign-in", get(sign_in::show).post(sign_in::sign_in))
+        .at("/sign-in/code", post(sign_in::code))
+        .at("/sign-in/passkey", post(passkeys::sign_in))
+        .at("/sign-out", post(sign_in::sign_out))
+        .at("/check-email/:about", get(sign_up::check_email))
+        .at("/sign-up", get(sign_up::show).post(sign_up::sign_up))
+        .at("/verify-email", get(verify::show).post(verify::verify))
+        .at("/verify-email/resend", post(verify::resend))
+        .at("/password-reset", get(reset::show).post(reset::send_link))
+        .at("/reset-password", get(reset::choose).post(reset::reset))
+        .at("/account", get(account::show).post(account::save))
+        .at("/account/email", post(account::change_email))
+        .at("/account/password", post(account::change_password))
+        .at("/account/close", post(account::close))
+        .at("/account/export", post(personal_data::export))
+        .at("/account/erase", get(personal_data::show).post(personal_data::erase))
+        .at("/account/sessions", post(sessions::end))
+        .at("/account/passkeys", post(passkeys::add))
+        .at("/account/passkeys/remove", post(passkeys::remove))
+        .at("/account/two-step", get(two_step::show).post(two_step::enable))
+        .at("/account/two-step/off", post(two_step::disable))
+        .at("/pictures/skyline.svg", get(pictures::skyline))
+        .at("/pictures/hotels/:hotel", get(pictures::hotel))
+        .at("/pictures/cities/:city", get(pictures::city))
+        .at("/favicon.ico", get(pictures::icon))
+        .at("/photos/:photo/:file", get(photos::photo))
+        .at("/terms", get(texts::terms))
+        .at("/privacy", get(texts::privacy))
+        .at("/contact", get(texts::contact))
+        .at("/robots.txt", get(site_map::robots))
+        .at("/sitemap.xml", get(site_map::all))
+        .at("/sitemaps/:parts/:part", get(site_map::one_part))
+        .nest("/assets", assets);
+    let route = add(route).with(AddData::new(Arc::clone(&site)));
+    let with_error_pages = route.around(move |route, request: Request| {
+        let site = Arc::clone(&site);
+        async move {
+            let mut context = PageContext::of(&site, &request);
+            let is_get = request.method() == Method::GET;
+            match route.call(request).await.map(IntoResponse::into_response) {
+                // The address of a form's action, from the history or a restored tab: the form is on the page above it.
+                Ok(response) if is_get && response.status() == StatusCode::METHOD_NOT_ALLOWED => {
+                    let above = context.path().rsplit_once('/').unwrap_or_default().0.to_owned();
+                    Ok(context.redirect(&above))
+                }
+                Ok(response) => Ok::<_, poem::Error>(response),
+                Err(error) => Ok(error_page::page(context, error).await),
+            }
+        }
+    });
+    with_error_pages.map_to_response().boxed()
+}

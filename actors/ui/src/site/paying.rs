@@ -1,0 +1,137 @@
+//! The page between submitting a payment and its result: waits for the bank, redirects to 3-D Secure, and reloads
+//! itself, with or without JavaScript.
+
+use std::time::Duration;
+
+use contracts::payments::{Payment, PaymentStatus};
+use contracts::reservations::{Awaited, GetReservation, Reservation};
+use group::Call;
+use poem::web::Path;
+use poem::{Response, handler};
+use serde_json::json;
+
+use super::{card, confirm, lookup};
+use crate::kit::{Fields, PageContext, PageError, text};
+
+/// How often the page reloads itself, in seconds.
+const RELOAD_SECS: u32 = 3;
+
+/// How often, and at which interval, the reservation is polled until it has the result of the payment.
+const CONFIRMATION_POLLS: u32 = 10;
+const CONFIRMATION_POLL_INTERVAL: Duration = Duration::from_millis(100);
+
+#[handler]
+pub(super) async fn paying(
+    mut context: PageContext,
+    Path(id): Path<String>,
+    fields: Fields,
+) -> Result<Response, PageError> {
+    let opened = lookup::booking(&mut context, &id, "").await?;
+    let (id, call) = (opened.reservation.id, opened.call);
+    let is_back = fields.get("back") == "1";
+    let mut payment = card::settled(&context, &call, id, is_processing).await?;
+    if is_back
+        && let Some(waiting) =
+            payment.as_ref().filter(|payment| payment.status == PaymentStatus::RequiresAction)
+    {
+        card::returned(&context, &call, waiting.id).await?;
+        payment = card::settled(&context, &call, id, |payment| payment.is_open()).await?;
+    }
+    let booking = format!("/bookings/{id}");
+    let Some(payment) = payment else { return Ok(context.redirect(&booking)) };
+    let saves_card = opened.reservation.awaited() == Some(Awaited::Card);
+    match payment.status {
+        // Includes a mistaken capture: it is refunded, and another attempt is allowed.
+        _ if payment.failure.is_some() => Ok(context.redirect(&next_attempt(&opened.reservation, &payment))),
+        PaymentStatus::Failed => Ok(context.redirect(&next_attempt(&opened.reservation, &payment))),
+        PaymentStatus::PartiallyRefunded | PaymentStatus::Refunded => Ok(context.redirect(&booking)),
+        // The reservation gets the result by an event shortly after.
+        PaymentStatus::Succeeded => match with_result(&context, &call, &payment).await? {
+            Some(reservation) => Ok(context.redirect(&confirm::next_step(&reservation))),
+            None => wait(&mut context, &format!("{booking}/paying"), 1, saves_card),
+        },
+        PaymentStatus::Processing => {
+            wait(&mut context, &format!("{booking}/paying"), RELOAD_SECS, saves_card)
+        }
+        PaymentStatus::RequiresAction => match payment.redirect_url.filter(|url| is_web(url)) {
+            Some(url) => {
+                let again = format!("{booking}/paying?back=1");
+                let view = json!({
+                    "url": url, "seconds": if is_back { 20 } else { 1 }, "again_href": again,
+                    // A guest who has come back may want to use another card: the page only checks the payment again.
+                    "refresh": if is_back { again.clone() } else { url.clone() },
+                    "action": format!("{booking}/paying/cancel"), "saves_card": saves_card,
+                });
+                let title = if saves_card { "bank-card-title" } else { "bank-title" };
+                context.form_page("site/bank.html", &text!(context.locale, title), view)
+            }
+            None => wait(&mut context, &format!("{booking}/paying?back=1"), RELOAD_SECS, saves_card),
+        },
+    }
+}
+
+/// Abandons the payment: the guest wants to use another card.
+#[handler]
+pub(super) async fn cancel(
+    mut context: PageContext,
+    Path(id): Path<String>,
+    fields: Fields,
+) -> Result<Response, PageError> {
+    context.check_form(&fields)?;
+    let opened = lookup::booking(&mut context, &id, "").await?;
+    let id = opened.reservation.id;
+    let payment = card::abandon(&context, &opened.call, id).await?;
+    let booking = format!("/bookings/{id}");
+    match payment {
+        // The bank has not answered yet, or the card was charged before.
+        Some(payment) if payment.failure.is_none() => Ok(context.redirect(&format!("{booking}/paying"))),
+        Some(payment) => Ok(context.redirect(&next_attempt(&opened.reservation, &payment))),
+        None => Ok(context.redirect(&format!("{booking}/pay"))),
+    }
+}
+
+fn is_processing(payment: &Payment) -> bool {
+    payment.status == PaymentStatus::Processing && payment.failure.is_none()
+}
+
+/// The page on which a payment that has failed is tried again.
+fn next_attempt(reservation: &Reservation, failed: &Payment) -> String {
+    let is_of_change =
+        reservation.pending_change().is_some() || reservation.changes.payment == Some(failed.id);
+    let page = if reservation.was_confirmed() && !is_of_change { "balance?failed=1" } else { "pay" };
+    format!("/bookings/{}/{page}", reservation.id)
+}
+
+/// Polls the reservation until the payment is no longer open there. `None` if that takes longer.
+async fn with_result(
+    context: &PageContext,
+    call: &Call,
+    payment: &Payment,
+) -> Result<Option<Reservation>, PageError> {
+    for _ in 0..CONFIRMATION_POLLS {
+        let request = GetReservation { reservation: payment.reservation };
+        let reservation = context.site.dependencies.client.call(call, request).await?;
+        if reservation.open_payment != Some(payment.id) {
+            return Ok(Some(reservation));
+        }
+        tokio::time::sleep(CONFIRMATION_POLL_INTERVAL).await;
+    }
+    Ok(None)
+}
+
+fn wait(
+    context: &mut PageContext,
+    again: &str,
+    seconds: u32,
+    saves_card: bool,
+) -> Result<Response, PageError> {
+    let title = text!(context.locale, if saves_card { "paying-card-title" } else { "paying-title" });
+    context.page("site/waiting.html", &title, json!({ "seconds": seconds, "again_href": again }))
+}
+
+/// Whether the bank's URL is safe as a redirect target: `http` or `https`, never a script.
+fn is_web(url: &str) -> bool {
+    (url.starts_with("https://") || url.starts_with("http://"))
+        && url.len() <= 2_000
+        && url.bytes().all(|byte| byte.is_ascii_graphic())
+}

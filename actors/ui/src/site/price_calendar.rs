@@ -1,0 +1,250 @@
+//! The calendar of a hotel's prices: two months with the lowest price of each night. A guest selects the check-in date and then
+//! the check-out date; both are links, so that it works without JavaScript.
+
+use std::collections::BTreeSet;
+
+use contracts::search::{GetNightPrices, NightPrice, NightPrices, PRICED_NIGHTS_MAX};
+use domain::{Date, HotelId, Money, StayDates};
+use serde::Serialize;
+
+use super::search::SearchForm;
+use crate::kit::{Fields, PageContext, Locale, text};
+use crate::kit::format::{self, amount_rounded, money_rounded};
+
+/// The calendar.
+#[derive(Debug, Serialize)]
+pub(super) struct PriceCalendar {
+    /// Whether it is shown without being opened: a guest is selecting dates.
+    open: bool,
+    /// The next step.
+    hint: String,
+    note: String,
+    weekdays: [String; 7],
+    months: Vec<Month>,
+    previous_href: Option<String>,
+    next_href: Option<String>,
+    /// Selects another check-in date.
+    again_href: Option<String>,
+}
+
+#[derive(Debug, Serialize)]
+struct Month {
+    name: String,
+    /// Weeks of seven days; those of other months are empty.
+    weeks: Vec<Vec<Option<Day>>>,
+}
+
+#[derive(Debug, Serialize)]
+struct Day {
+    number: i8,
+    price: Option<String>,
+    /// Whether it is the lowest price of the calendar.
+    lowest: bool,
+    /// Whether the selected stay includes the night, or ends on the day.
+    selected: bool,
+    /// Selects the day.
+    href: Option<String>,
+    /// The link's action, with the date and the price.
+    label: String,
+}
+
+/// The calendar from the month in the URL on, else from that of the stay. `None` if prices cannot be read.
+pub(super) async fn of_hotel(
+    context: &PageContext,
+    hotel: HotelId,
+    fields: &Fields,
+    search: &SearchForm,
+    zone: &str,
+) -> Option<PriceCalendar> {
+    let today = format::today_in(context.hotel_now, zone);
+    let arrival = fields.get("arrival").parse::<Date>().ok().filter(|date| *date >= today);
+    let named = format!("{}-01", fields.get("month")).parse::<Date>().ok();
+    let shown = named.or(arrival).or(search.stay.map(|stay| stay.check_in())).unwrap_or(today);
+    let first = month_start(shown.max(today));
+    let (second, end) = (next_month(first), next_month(next_month(first)));
+    let read = async |from: Date, nights: u32| {
+        let (guests, rooms, children) = (search.guests, search.rooms, search.children.clone());
+        let request = GetNightPrices { hotel, from, nights, guests, rooms, children };
+        context.site.dependencies.client.call(&context.anonymous(), request).await
+    };
+    let prices = read(first, (end.0 - first.0).unsigned_abs()).await.ok()?;
+    let departures = match arrival {
+        Some(arrival) => Some((arrival, departures(&read(arrival, PRICED_NIGHTS_MAX).await.ok()?))),
+        None => None,
+    };
+    let picker = Picker { locale: context.locale, hotel, search, prices: &prices, departures };
+    let month_href = |month: Date| picker.href(&format!("&month={}", &month.to_string()[..7]), "calendar");
+    let last: Option<Date> = search.last_day.parse().ok();
+    let currency = prices.currency.to_string();
+    Some(PriceCalendar {
+        open: !fields.get("month").is_empty() || arrival.is_some(),
+        hint: picker.hint(),
+        note: text!(
+            context.locale,
+            "calendar-note",
+            currency = currency,
+            guests = search.guests,
+            rooms = search.rooms
+        ),
+        weekdays: language::weekdays(context.locale),
+        months: vec![picker.month(first), picker.month(second)],
+        previous_href: (first > today).then(|| month_href(previous_month(first))),
+        next_href: last.is_none_or(|last| end <= last).then(|| month_href(second)),
+        again_href: arrival.map(|_| {
+            format!("/hotels/{hotel}?{}&month={}#calendar", search.query(), &first.to_string()[..7])
+        }),
+    })
+}
+
+/// The days on which a stay can end that begins on the first night.
+fn departures(prices: &NightPrices) -> BTreeSet<Date> {
+    let nights = &prices.nights;
+    let Some(shortest) = nights.first().and_then(|first| first.min_stay) else { return BTreeSet::new() };
+    let available = nights.iter().take_while(|night| night.price.is_some()).count();
+    let reached = nights.iter().take(available + 1).enumerate().skip(shortest.into());
+    let longest = StayDates::NIGHTS_MAX as usize;
+    reached
+        .take_while(|(length, _)| *length <= longest)
+        .filter(|(_, night)| night.departure)
+        .map(|(_, night)| night.date)
+        .collect()
+}
+
+struct Picker<'a> {
+    locale: Locale,
+    hotel: HotelId,
+    search: &'a SearchForm,
+    prices: &'a NightPrices,
+    /// The selected check-in date, and the check-out dates that it allows.
+    departures: Option<(Date, BTreeSet<Date>)>,
+}
+
+impl Picker<'_> {
+    fn hint(&self) -> String {
+        match &self.departures {
+            None => text!(self.locale, "calendar-choose-check-in"),
+            Some((arrival, dates)) => {
+                let date = format::day(self.locale, *arrival);
+                let key =
+                    if dates.is_empty() { "calendar-no-check-out" } else { "calendar-choose-check-out" };
+                text!(self.locale, key, date = date)
+            }
+        }
+    }
+
+    /// This page with the selected check-in date.
+    fn href(&self, parameters: &str, fragment: &str) -> String {
+        let arrival = self.departures.as_ref().map(|(arrival, _)| format!("&arrival={arrival}"));
+        let arrival = arrival.unwrap_or_default();
+        format!("/hotels/{}?{}{arrival}{parameters}#{fragment}", self.hotel, self.search.query())
+    }
+
+    fn month(&self, first: Date) -> Month {
+        let before = (first.weekday0() + 7 - language::first_weekday(self.locale)) % 7;
+        let end = next_month(first);
+        let nights = self.prices.nights.iter().filter(|night| (first..end).contains(&night.date));
+        let mut days: Vec<Option<Day>> = (0..before).map(|_| None).collect();
+        days.extend(nights.map(|night| Some(self.day(night))));
+        let mut weeks = Vec::new();
+        while !days.is_empty() {
+            let mut rest = days.split_off(days.len().min(7));
+            days.resize_with(7, || None);
+            std::mem::swap(&mut days, &mut rest);
+            weeks.push(rest);
+        }
+        Month { name: language::month(self.locale, first.civil()), weeks }
+    }
+
+    fn day(&self, night: &NightPrice) -> Day {
+        let date = night.date;
+        let lowest = self.prices.nights.iter().filter_map(|night| night.price).min();
+        let day = format::day(self.locale, date);
+        let price = night.price.map(|amount| Money { amount, currency: self.prices.currency });
+        let with_price = price.map(|price| money_rounded(self.locale, price));
+        let (href, label) = match (&self.departures, with_price) {
+            (Some((arrival, dates)), _) if dates.contains(&date) => {
+                let stay = format!("check_in={arrival}&check_out={date}&{}", self.search.party());
+                let href = format!("/hotels/{}?{stay}#rooms", self.hotel);
+                (Some(href), text!(self.locale, "calendar-check-out", date = day))
+            }
+            (None, Some(price)) if night.min_stay.is_some() => {
+                let href = self.href(&format!("&arrival={date}"), "calendar");
+                (Some(href), text!(self.locale, "calendar-check-in", date = day, price = price))
+            }
+            (_, Some(price)) => (None, text!(self.locale, "calendar-night", date = day, price = price)),
+            (_, None) => (None, text!(self.locale, "calendar-closed", date = day)),
+        };
+        Day {
+            number: date.civil().day(),
+            price: price.map(|price| amount_rounded(self.locale, price)),
+            lowest: night.price.is_some() && night.price == lowest,
+            selected: self.is_selected(date),
+            href,
+            label,
+        }
+    }
+
+    fn is_selected(&self, date: Date) -> bool {
+        match (&self.departures, self.search.stay) {
+            (Some((arrival, _)), _) => *arrival == date,
+            (None, Some(stay)) => (stay.check_in()..=stay.check_out()).contains(&date),
+            (None, None) => false,
+        }
+    }
+}
+
+fn month_start(date: Date) -> Date {
+    Date::from(date.civil().first_of_month())
+}
+
+fn next_month(first: Date) -> Date {
+    Date::from(first.civil().last_of_month()).plus_days(1)
+}
+
+fn previous_month(first: Date) -> Date {
+    month_start(first.plus_days(-1))
+}
+
+#[cfg(test)]
+mod tests {
+    use domain::Currency;
+
+    use super::*;
+
+    fn prices(nights: &[(Option<i64>, Option<u8>, bool)]) -> NightPrices {
+        let night =
+            |(day, (price, min_stay, departure)): (usize, &(Option<i64>, Option<u8>, bool))| NightPrice {
+                date: Date(20_000 + day as i32),
+                price: *price,
+                min_stay: *min_stay,
+                departure: *departure,
+            };
+        NightPrices { currency: Currency::EUR, nights: nights.iter().enumerate().map(night).collect() }
+    }
+
+    #[test]
+    fn a_stay_ends_before_the_first_sold_out_night_at_the_latest() {
+        let (open, no_departure, full) =
+            ((Some(1), Some(1), true), (Some(1), Some(1), false), (None, None, true));
+        let table: [(&[_], &[i32]); 5] = [
+            (&[open, open, full, open], &[1, 2]),
+            (&[open, no_departure, open, full], &[2, 3]),
+            (&[(Some(1), Some(3), true), open, open, open, full], &[3, 4]),
+            (&[(Some(1), None, true), open], &[]),
+            (&[full, open], &[]),
+        ];
+        for (nights, expected) in table {
+            let found: Vec<i32> = departures(&prices(nights)).iter().map(|date| date.0 - 20_000).collect();
+            assert_eq!(found, expected, "{nights:?}");
+        }
+    }
+
+    #[test]
+    fn months_begin_on_their_first_day() {
+        let date: Date = "2026-12-31".parse().unwrap();
+        let first = month_start(date);
+        assert_eq!(first.to_string(), "2026-12-01");
+        assert_eq!(next_month(first).to_string(), "2027-01-01");
+        assert_eq!(previous_month(next_month(first)), first);
+    }
+}

@@ -1,0 +1,45 @@
+//! The booking widget for other sites, and the style sheet of a hotel's colour.
+
+use domain::{Colour, HotelId};
+use poem::http::header;
+use poem::web::Path;
+use poem::{Response, handler};
+use serde_json::json;
+
+use super::lookup;
+use crate::kit::{PageContext, PageError, text};
+use crate::kit::format::{today_in};
+
+/// The colour of the button for hotels without their own.
+const USUAL_COLOUR: Colour = Colour([0x1f, 0x4d, 0x3a]);
+
+/// A script that puts a form for dates and guests in its own place. The form opens the hotel's page, so the other site never sees a
+/// guest's data, and needs neither frames nor cookies.
+#[handler]
+pub(super) async fn script(context: PageContext, Path(id): Path<String>) -> Result<Response, PageError> {
+    let id: HotelId = id.parse().map_err(|_| PageError::NotFound)?;
+    let (hotel, locale) = (lookup::listed_hotel(&context, id).await?.profile, context.locale);
+    let settings = json!({
+        "action": format!("{}/hotels/{id}#rooms", context.site.dependencies.public_url), "name": hotel.name,
+        "lang": locale.language.code(), "dir": locale.language.direction(),
+        "today": today_in(context.now, &hotel.time_zone).to_string(),
+        "colour": hotel.colour.unwrap_or(USUAL_COLOUR).readable_on(Colour::WHITE).to_string(),
+        "labels": {
+            "check_in": text!(locale, "check-in"), "check_out": text!(locale, "check-out"),
+            "guests": text!(locale, "search-adults"), "submit": text!(locale, "widget-submit"),
+        },
+    });
+    Ok(Response::builder()
+        .content_type("text/javascript; charset=utf-8")
+        .header(header::CACHE_CONTROL, "private, max-age=300")
+        .body(format!("{}({settings});\n", include_str!("widget.js").trim_end())))
+}
+
+#[handler]
+pub(super) async fn colour(Path(file): Path<String>) -> Result<Response, PageError> {
+    let colour = file.strip_suffix(".css").and_then(|digits| format!("#{digits}").parse().ok());
+    Ok(Response::builder()
+        .content_type("text/css; charset=utf-8")
+        .header(header::CACHE_CONTROL, "public, max-age=86400")
+        .body(crate::kit::brand::style_sheet(colour.ok_or(PageError::NotFound)?)))
+}
