@@ -105,8 +105,7 @@ async fn warn(
     }
     let desk = Desk::open(context, hotel, HotelTask::Bookings).await?;
     let reservation = id.parse().map_err(|_| PageError::NotFound)?;
-    let Ok(found) = context.site.dependencies.client.call(&desk.call, GetReservation { reservation }).await
-    else {
+    let Ok(found) = context.client().call(&desk.call, GetReservation { reservation }).await else {
         return Ok(None);
     };
     if found.status() != status || words::warnings(context, &found, &desk.rooms(context).await?).is_empty() {
@@ -137,7 +136,7 @@ where
     let today = format!("/desk/{hotel}");
     let booking = format!("{today}/bookings/{id}");
     let back = if fields.get("back") == "booking" { &booking } else { &today };
-    match context.site.dependencies.client.call(&call, request(id)).await {
+    match context.client().call(&call, request(id)).await {
         Ok(_) => Ok(context.redirect(&format!("{back}?done={id}"))),
         Err(Failure::Refused(refusal)) => {
             // For the time at the hotel.

@@ -11,7 +11,7 @@ use serde_json::json;
 
 use super::frame::{Desk, Section};
 use super::today;
-use crate::kit::{PageContext, PageError, text, format};
+use crate::kit::{PageContext, PageError, format, text};
 
 /// The most reservations that are shown of one kind.
 const SHOWN_MAX: usize = 50;

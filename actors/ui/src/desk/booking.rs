@@ -31,10 +31,10 @@ use serde_json::{Value, json};
 
 use super::frame::{Desk, Section};
 use super::{actions, today, words};
-use crate::kit::{Fields, PageContext, PageError, text, format};
+use crate::kit::{Fields, PageContext, PageError, format, text};
+use crate::parts::view::{Form, HotelView, StaySummary};
 use crate::site::details::invoice_text;
 use crate::site::search::escape;
-use crate::parts::view::{Form, HotelView, StaySummary};
 
 /// The fields of the guest's details.
 const GUEST_FIELDS: [&str; 4] = ["name", "email", "phone", "requests"];
@@ -141,7 +141,7 @@ async fn page(
     done: Option<Value>,
     form: Form,
 ) -> Result<Response, PageError> {
-    let client = context.site.dependencies.client.clone();
+    let client = context.client().clone();
     let (href, Opened { desk, reservation }) = (opened.href(), opened);
     let id = reservation.id;
     // The page is shown without payments while their service is unavailable.

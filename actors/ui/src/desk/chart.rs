@@ -14,7 +14,7 @@ use serde_json::{Value, json};
 
 use super::frame::{Desk, Section, staff};
 use super::words;
-use crate::kit::{Fields, PageContext, PageError, text, format};
+use crate::kit::{Fields, PageContext, PageError, format, text};
 
 /// The numbers of nights to choose from.
 const WIDTHS: [i32; 3] = [7, 14, 31];
@@ -182,7 +182,7 @@ pub(super) async fn revision(
     Path(hotel): Path<String>,
 ) -> Result<Response, PageError> {
     let (hotel, call) = (hotel.parse().map_err(|_| PageError::NotFound)?, staff(&mut context).await?);
-    let revision = match context.site.dependencies.client.call(&call, GetChartRevision { hotel }).await {
+    let revision = match context.client().call(&call, GetChartRevision { hotel }).await {
         Err(group::Failure::Refused(_)) => return Err(PageError::NotFound),
         found => found?,
     };

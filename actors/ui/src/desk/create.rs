@@ -10,8 +10,8 @@ use serde_json::{Value, json};
 use super::frame::staff;
 use super::location::Location;
 use super::settings::fields::{explain, number};
-use crate::kit::{Fields, PageContext, PageError, text};
 use crate::kit::format::{self, parse_amount};
+use crate::kit::{Fields, PageContext, PageError, text};
 use crate::parts::view::Form;
 
 const FIELDS: [&str; 18] = [
@@ -58,7 +58,7 @@ fn page(context: &mut PageContext, form: Form) -> Result<Response, PageError> {
 
 /// Whether the user may create hotels.
 pub(super) async fn may_create(context: &PageContext, call: &Call) -> bool {
-    let account = context.site.dependencies.client.call(call, GetOwnAccount).await;
+    let account = context.client().call(call, GetOwnAccount).await;
     account.is_ok_and(|account| account.roles.administrator || account.roles.all_hotels)
 }
 

@@ -10,7 +10,7 @@ use serde_json::{Value, json};
 
 use super::frame::Desk;
 use super::words;
-use crate::kit::{Fields, PageContext, PageError, text, format};
+use crate::kit::{Fields, PageContext, PageError, format, text};
 
 /// `None` for staff other than managers: the addresses are secret.
 pub(super) async fn view(

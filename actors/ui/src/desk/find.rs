@@ -9,7 +9,7 @@ use serde_json::{Value, json};
 
 use super::frame::{Desk, Section};
 use super::words;
-use crate::kit::{Fields, PageContext, PageError, text, format};
+use crate::kit::{Fields, PageContext, PageError, format, text};
 
 /// The most bookings on the page.
 const FOUND_MAX: u32 = 60;
@@ -24,7 +24,7 @@ pub(super) async fn find(
 ) -> Result<Response, PageError> {
     let desk = Desk::open(&mut context, &hotel, HotelTask::Bookings).await?;
     let text: String = fields.get("q").chars().take(TEXT_MAX).collect();
-    let client = context.site.dependencies.client.clone();
+    let client = context.client().clone();
     // A number opens the booking, also one that was never confirmed.
     if let Ok(reservation) = text.to_lowercase().parse::<ReservationId>()
         && let Ok(found) = client.call(&desk.call, GetReservation { reservation }).await

@@ -9,12 +9,12 @@ use domain::{Date, Hotel, HotelId, RoomTypeId};
 use group::{Call, Failure};
 use poem::Response;
 use serde::Serialize;
-use serde_json::{Value, json};
+use serde_json::Value;
 
-use crate::kit::{PageContext, PageError, text};
-use crate::kit::format::{business_date};
+use crate::kit::format::business_date;
+use crate::kit::text::DESK_LANGUAGES;
+use crate::kit::{PageContext, PageError, View, text};
 use crate::site::lookup;
-use crate::kit::text::{DESK_LANGUAGES};
 
 /// The most other hotels in the menu. The page `/desk` has all of them.
 const MENU_MAX: u32 = 12;
@@ -71,7 +71,7 @@ impl Desk {
     pub async fn open(context: &mut PageContext, id: &str, task: HotelTask) -> Result<Self, PageError> {
         let id: HotelId = id.parse().map_err(|_| PageError::NotFound)?;
         let call = staff(context).await?;
-        let client = context.site.dependencies.client.clone();
+        let client = context.client().clone();
         let (hotel, role, others) = futures::join!(
             client.call(&call, GetManagedHotel { hotel: id }),
             client.call(&call, GetOwnRole { hotel: id }),
@@ -95,6 +95,7 @@ impl Desk {
             return Err(PageError::OtherRole { path: format!("{start}{own}"), explained });
         }
         lookup::set_time(context, id).await;
+        context.currency = hotel.currency;
         let mut others: Vec<_> =
             others.into_iter().flat_map(|others| others.replies).flatten().map(name).collect();
         others.retain(|(other, _)| *other != id);
@@ -111,7 +112,7 @@ impl Desk {
 
     /// The numbered rooms, by number.
     pub async fn rooms(&self, context: &PageContext) -> Result<Vec<RoomStatus>, PageError> {
-        Ok(context.site.dependencies.client.call(&self.call, ListRooms { hotel: self.hotel.id }).await?)
+        Ok(context.client().call(&self.call, ListRooms { hotel: self.hotel.id }).await?)
     }
 
     /// The name of a room type.
@@ -136,26 +137,70 @@ impl Desk {
         self.titled_page(context, template, section, &title, view)
     }
 
-    /// A page of this hotel, with any text as its title.
+    /// A page of this hotel.
+    pub fn show<V: View>(
+        &self,
+        context: &mut PageContext,
+        section: Section,
+        title: &str,
+        view: &V,
+    ) -> Result<Response, PageError> {
+        self.titled_page(context, V::TEMPLATE, section, title, view)
+    }
+
+    /// A page of this hotel that has no typed view yet, with any text as its title.
     pub fn titled_page(
         &self,
         context: &mut PageContext,
         template: &str,
         section: Section,
         title: &str,
-        mut view: Value,
+        view: impl Serialize,
     ) -> Result<Response, PageError> {
-        let others =
-            self.others.iter().map(|(id, name)| json!({ "name": name, "href": format!("/desk/{id}") }));
-        view["desk"] = json!({
-            "name": self.hotel.name, "city": self.hotel.city, "href": self.href(""), "section": section,
-            "others": others.collect::<Vec<_>>(), "active": self.hotel.active,
-            "bookings": self.role.may(HotelTask::Bookings), "rates": self.role.may(HotelTask::Rates),
-            "housekeeping": self.role.may(HotelTask::Housekeeping), "reports": self.role.may(HotelTask::Reports),
-            "manager": self.role.may(HotelTask::Hotel),
-        });
-        context.form_page(template, title, view)
+        let may = |task| self.role.may(task);
+        let others = self.others.iter().map(|(id, name)| OtherHotel { name, href: format!("/desk/{id}") });
+        let desk = DeskFrame {
+            name: &self.hotel.name,
+            href: self.href(""),
+            section,
+            others: others.collect(),
+            active: self.hotel.active,
+            bookings: may(HotelTask::Bookings),
+            rates: may(HotelTask::Rates),
+            housekeeping: may(HotelTask::Housekeeping),
+            reports: may(HotelTask::Reports),
+            manager: may(HotelTask::Hotel),
+        };
+        context.form_page(template, title, Framed { desk, view })
     }
+}
+
+#[derive(Serialize)]
+struct Framed<'a, V> {
+    desk: DeskFrame<'a>,
+    #[serde(flatten)]
+    view: V,
+}
+
+/// The variable `desk` of the templates: the hotel, and the tasks that the user's role includes.
+#[derive(Serialize)]
+struct DeskFrame<'a> {
+    name: &'a str,
+    href: String,
+    section: Section,
+    others: Vec<OtherHotel<'a>>,
+    active: bool,
+    bookings: bool,
+    rates: bool,
+    housekeeping: bool,
+    reports: bool,
+    manager: bool,
+}
+
+#[derive(Serialize)]
+struct OtherHotel<'a> {
+    name: &'a str,
+    href: String,
 }
 
 /// The id and the name of a hotel.

@@ -9,7 +9,7 @@ use serde_json::{Value, json};
 
 use super::frame::{Desk, Section};
 use super::words;
-use crate::kit::{Fields, PageContext, PageError, text, format};
+use crate::kit::{Fields, PageContext, PageError, format, text};
 
 #[handler]
 pub(super) async fn show(mut context: PageContext, Path(hotel): Path<String>) -> Result<Response, PageError> {
@@ -77,7 +77,7 @@ pub(super) async fn set_condition(
         room: fields.get("room").parse().map_err(|_| PageError::BadRequest)?,
         condition,
     };
-    let (tone, text) = match context.site.dependencies.client.call(&desk.call, request).await {
+    let (tone, text) = match context.client().call(&desk.call, request).await {
         Ok(room) => (
             "",
             text!(

@@ -7,8 +7,8 @@ use poem::{Response, handler};
 use serde_json::{Value, json};
 
 use super::frame::{Desk, Section};
-use crate::kit::{Fields, PageContext, PageError, text};
 use crate::kit::format::{self, amount};
+use crate::kit::{Fields, PageContext, PageError, text};
 
 /// The documents of a page.
 const PAGE: usize = 50;
@@ -27,7 +27,7 @@ pub(super) async fn list(
         only_open,
         limit: PAGE as u32 + 1,
     };
-    let found = context.site.dependencies.client.call(&desk.call, request).await?;
+    let found = context.client().call(&desk.call, request).await?;
     let view = json!({
         "invoices": found.iter().take(PAGE).map(|status| row(&context, &desk, status)).collect::<Vec<_>>(), "only_open": only_open,
         "older": (found.len() > PAGE).then(|| found[PAGE - 1].invoice.content.sequence),

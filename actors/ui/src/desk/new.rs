@@ -18,10 +18,10 @@ use serde_json::{Value, json};
 use super::booking::{read_guest, record};
 use super::frame::{Desk, Section};
 use super::words;
-use crate::kit::{Fields, PageContext, PageError, Locale, text};
 use crate::desk::words::read_ages;
-use crate::parts::extras;
 use crate::kit::format::{self, amount};
+use crate::kit::{Fields, Locale, PageContext, PageError, text};
+use crate::parts::extras;
 use crate::parts::party::taxes_at_hotel;
 use crate::parts::view::Form;
 
@@ -250,7 +250,7 @@ pub(super) async fn book(
         is_day_use: !fields.get("day_use").is_empty(),
     };
     let keyed = desk.call.with_key("desk book", &context.session.form_subject(), fields.get("once"));
-    let booked = match context.site.dependencies.client.call(&keyed, request).await {
+    let booked = match context.client().call(&keyed, request).await {
         Ok(booked) => booked,
         Err(failure) => {
             match failure {
@@ -290,7 +290,7 @@ pub(super) async fn book(
             room: Some(room),
             from: None,
         };
-        if context.site.dependencies.client.call(&desk.call, request).await.is_err() {
+        if context.client().call(&desk.call, request).await.is_err() {
             text = format!("{text} {}", text!(context.locale, "desk-chosen-room-not-free"));
         }
     }
@@ -306,7 +306,7 @@ pub(super) async fn book(
     }
     if sends_link && booked.totals().due_for_stay > 0 {
         let request = RequestPayment { reservation: booked.id, amount: None };
-        match context.site.dependencies.client.call(&desk.call, request).await {
+        match context.client().call(&desk.call, request).await {
             // The form was sent twice.
             Ok(_) | Err(Failure::Refused(Refusal::LinkJustSent { .. })) => {
                 text = format!("{text} {}", text!(context.locale, "desk-the-payment-link-is-on-its-way"));

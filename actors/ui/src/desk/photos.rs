@@ -25,7 +25,7 @@ pub(super) async fn show(mut context: PageContext, Path(hotel): Path<String>) ->
 
 /// The page; `refused` are the reasons why photos were not added.
 async fn page(context: &mut PageContext, desk: &Desk, refused: Vec<String>) -> Result<Response, PageError> {
-    let client = context.site.dependencies.client.clone();
+    let client = context.client().clone();
     let all = client.call(&desk.call, ListPhotos { hotel: desk.hotel.id }).await?;
     // Positions count the logo too.
     let photos: Vec<_> = (1..).zip(&all).filter(|(_, photo)| photo.subject != PhotoSubject::Logo).collect();
@@ -123,7 +123,7 @@ pub(super) async fn change(
     let desk = Desk::open(&mut context, &hotel, HotelTask::Hotel).await?;
     let hotel = desk.hotel.id;
     let photo: PhotoId = fields.get("photo").parse().map_err(|_| PageError::BadRequest)?;
-    let client = context.site.dependencies.client.clone();
+    let client = context.client().clone();
     let changed = match fields.get("do") {
         "remove" => client.call(&desk.call, RemovePhoto { hotel, photo }).await,
         "move" => {

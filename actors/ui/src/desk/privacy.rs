@@ -9,8 +9,8 @@ use poem::{Response, handler};
 use serde_json::{Value, json};
 
 use super::frame::{Desk, Section};
-use crate::kit::{Fields, PageContext, PageError, Locale, format, text};
 use crate::kit::download::export_file;
+use crate::kit::{Fields, Locale, PageContext, PageError, format, text};
 use crate::parts::view::Form;
 
 const FIELDS: [&str; 1] = ["email"];

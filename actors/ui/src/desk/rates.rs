@@ -17,7 +17,7 @@ use serde_json::{Value, json};
 use self::edit::Edit;
 use super::frame::{Desk, Section};
 use super::words;
-use crate::kit::{Fields, PageContext, PageError, text, format};
+use crate::kit::{Fields, PageContext, PageError, format, text};
 
 /// The nights on the page.
 const NIGHTS: i32 = 14;
@@ -189,7 +189,7 @@ pub(super) async fn save(
     if !edit.is_complete() {
         return page(&mut context, &desk, &fields, edit).await;
     }
-    let client = context.site.dependencies.client.clone();
+    let client = context.client().clone();
     let (hotel, mut edits) = (desk.hotel.id, Vec::new());
     for room in desk.hotel.room_types.iter().filter(|room| edit.concerns(room)) {
         let calendar =
@@ -228,7 +228,7 @@ pub(super) async fn undo(
     let desk = Desk::open(&mut context, &hotel, HotelTask::Rates).await?;
     let number = fields.get("number").parse().map_err(|_| PageError::BadRequest)?;
     let request = UndoCalendarChange { hotel: desk.hotel.id, number };
-    match context.site.dependencies.client.call(&desk.call, request).await {
+    match context.client().call(&desk.call, request).await {
         Ok(()) => context.flash("", text!(context.locale, "desk-undone-previous-values-restored")),
         Err(Failure::Refused(refusal)) => {
             let why = words::refusal(&context, &refusal);

@@ -13,7 +13,7 @@ use spreadsheets::report::{self, Figure};
 
 use super::frame::{Desk, Section};
 use super::words;
-use crate::kit::{Fields, PageContext, PageError, Locale, text};
+use crate::kit::{Fields, Locale, PageContext, PageError, text};
 
 /// The size of a chart's plot, and the space left of it, in the units of its `viewBox`.
 const PLOT: (f64, f64, f64) = (520.0, 150.0, 72.0);
@@ -28,7 +28,7 @@ pub(super) async fn show(
     let (periods, hotel) = (periods(desk.today), &desk.hotel);
     let date = |name, otherwise| fields.get(name).parse().unwrap_or(otherwise);
     let nights = Nights { from: date("from", periods[0].1.from), to: date("to", periods[0].1.to) };
-    let client = context.site.dependencies.client.clone();
+    let client = context.client().clone();
     let comparison = match client.call(&desk.call, GetReport { hotel: hotel.id, nights }).await {
         Ok(comparison) => comparison,
         Err(Failure::Refused(refusal)) => {

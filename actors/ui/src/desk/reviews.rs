@@ -14,7 +14,7 @@ use serde_json::{Value, json};
 
 use super::frame::{Desk, Section, staff};
 use super::words;
-use crate::kit::{Fields, PageContext, PageError, Locale, text, format};
+use crate::kit::{Fields, Locale, PageContext, PageError, format, text};
 use crate::site::paragraphs;
 
 /// Reviews on a page.
@@ -30,7 +30,7 @@ pub(super) async fn show(
     let desk = Desk::open(&mut context, &hotel, HotelTask::Hotel).await?;
     let after = position(&context, &fields);
     let request = ListReviews { hotel: desk.hotel.id, after, limit: PAGE };
-    let page = context.site.dependencies.client.call(&desk.call, request).await?;
+    let page = context.client().call(&desk.call, request).await?;
     let view = json!({
         "reviews": items(&context, &page), "count": page.count,
         "next_href": next_href(&context, &desk.href("/reviews"), &page),
@@ -59,7 +59,7 @@ pub(super) async fn answer(
 pub(super) async fn pending(mut context: PageContext, fields: Fields) -> Result<Response, PageError> {
     let call = staff(&mut context).await?;
     let request = ListPendingReviews { after: position(&context, &fields), limit: PAGE };
-    let page = match context.site.dependencies.client.call(&call, request).await {
+    let page = match context.client().call(&call, request).await {
         Ok(page) => page,
         Err(Failure::Refused(_) | Failure::Forbidden(_)) => return Err(PageError::NotFound),
         Err(failure) => return Err(failure.into()),
@@ -88,7 +88,7 @@ pub(super) async fn decide(mut context: PageContext, fields: Fields) -> Result<R
 /// How many reviews wait for a decision of this user. `None` for users who do not moderate.
 pub(super) async fn waiting(context: &PageContext, call: &Call) -> Option<String> {
     let request = ListPendingReviews { after: None, limit: 1 };
-    let page = context.site.dependencies.client.call(call, request).await.ok()?;
+    let page = context.client().call(call, request).await.ok()?;
     Some(text!(context.locale, "desk-count-reviews", reviews = page.count))
 }
 
@@ -96,7 +96,7 @@ async fn send<M>(context: &mut PageContext, call: &Call, request: M, done: &str)
 where
     M: Variant<Contract = Search, Reply = Review>,
 {
-    match context.site.dependencies.client.call(call, request).await {
+    match context.client().call(call, request).await {
         Ok(_) => context.flash("", text!(context.locale, done)),
         Err(Failure::Refused(refusal)) => context.flash("failed", explain(context.locale, &refusal)),
         Err(failure) => return Err(failure.into()),

@@ -12,7 +12,7 @@ use serde_json::json;
 
 use super::frame::{Desk, Section};
 use super::words;
-use crate::kit::{Fields, PageContext, PageError, text, format};
+use crate::kit::{Fields, PageContext, PageError, format, text};
 
 #[handler]
 pub(super) async fn list(mut context: PageContext, Path(hotel): Path<String>) -> Result<Response, PageError> {
@@ -41,8 +41,7 @@ pub(super) async fn add(
     let room_type = fields.get("room_type").parse().map_err(|_| PageError::BadRequest)?;
     let rooms: Vec<_> =
         numbers(fields.get("numbers")).into_iter().map(|number| (number, room_type)).collect();
-    let added =
-        context.site.dependencies.client.call(&desk.call, AddRooms { hotel: desk.hotel.id, rooms }).await;
+    let added = context.client().call(&desk.call, AddRooms { hotel: desk.hotel.id, rooms }).await;
     let result = added.map(|added| {
         text!(
             context.locale,
@@ -113,7 +112,7 @@ pub(super) async fn change(
 ) -> Result<Response, PageError> {
     context.check_form(&fields)?;
     let (desk, stored) = open(&mut context, path).await?;
-    let (hotel, room, client) = (desk.hotel.id, stored.id, context.site.dependencies.client.clone());
+    let (hotel, room, client) = (desk.hotel.id, stored.id, context.client().clone());
     let date = |name| fields.get(name).parse().map_err(|_| PageError::BadRequest);
     let mut back = desk.href(&format!("/rooms/{room}"));
     let result = match fields.get("action") {

@@ -21,7 +21,7 @@ use serde_json::{Value, json};
 
 use super::frame::{Desk, Section};
 use super::location::{self, Location};
-use crate::kit::{Fields, PageContext, PageError, Locale, text};
+use crate::kit::{Fields, Locale, PageContext, PageError, text};
 
 #[handler]
 pub(super) async fn show(mut context: PageContext, Path(hotel): Path<String>) -> Result<Response, PageError> {

@@ -11,7 +11,7 @@ use serde_json::{Value, json};
 
 use super::frame::{Desk, Section, staff};
 use super::words;
-use crate::kit::{Fields, PageContext, PageError, Locale, text, format};
+use crate::kit::{Fields, Locale, PageContext, PageError, format, text};
 use crate::parts::view::Form;
 
 const FIELDS: [&str; 2] = ["email", "role"];
@@ -37,7 +37,7 @@ pub(super) async fn show(mut context: PageContext, Path(hotel): Path<String>) ->
 
 async fn page(context: &mut PageContext, desk: &Desk, form: Form) -> Result<Response, PageError> {
     let request = ListStaff { hotel: desk.hotel.id };
-    let found = context.site.dependencies.client.call(&desk.call, request).await?;
+    let found = context.client().call(&desk.call, request).await?;
     let own = context.session.user.as_ref().map(|user| user.user.clone()).unwrap_or_default();
     let members = found.members.iter().map(|member| {
         let user = member.user.to_string();
@@ -66,7 +66,7 @@ pub(super) async fn invite(
     let email = fields.get("email").to_owned();
     let role = HotelRole::named(fields.get("role")).ok_or(PageError::BadRequest)?;
     let request = InviteStaff { hotel: desk.hotel.id, email: email.clone(), role };
-    match context.site.dependencies.client.call(&desk.call, request).await {
+    match context.client().call(&desk.call, request).await {
         Ok(()) => {
             context.flash("", text!(context.locale, "desk-we-sent-invitation", email = &email));
             Ok(context.redirect(&desk.href("/staff")))
@@ -92,7 +92,7 @@ pub(super) async fn change_role(
     let role = HotelRole::named(fields.get("role")).ok_or(PageError::BadRequest)?;
     let user = fields.get("user").parse().map_err(|_| PageError::BadRequest)?;
     let request = SetStaffRole { hotel: desk.hotel.id, user, role };
-    match context.site.dependencies.client.call(&desk.call, request).await {
+    match context.client().call(&desk.call, request).await {
         Ok(()) => {
             let text = text!(
                 context.locale,
@@ -120,7 +120,7 @@ pub(super) async fn remove(
 ) -> Result<Response, PageError> {
     context.check_form(&fields)?;
     let desk = Desk::open(&mut context, &hotel, HotelTask::Hotel).await?;
-    let (client, hotel) = (context.site.dependencies.client.clone(), desk.hotel.id);
+    let (client, hotel) = (context.client().clone(), desk.hotel.id);
     let removed = match fields.get("user") {
         "" => {
             client.call(&desk.call, RevokeInvitation { hotel, email: fields.get("email").to_owned() }).await
@@ -155,7 +155,7 @@ pub(super) async fn show_invitation(mut context: PageContext) -> Result<Response
 pub(super) async fn join(mut context: PageContext, fields: Fields) -> Result<Response, PageError> {
     context.check_form(&fields)?;
     let call = staff(&mut context).await?;
-    match context.site.dependencies.client.call(&call, AcceptInvitations).await {
+    match context.client().call(&call, AcceptInvitations).await {
         Ok(()) => {
             context.end_visit().await;
             context.flash("", text!(context.locale, "desk-you-now-work"));

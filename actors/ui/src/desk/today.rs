@@ -13,8 +13,8 @@ use serde_json::{Value, json};
 
 use super::frame::{Desk, Section};
 use super::{actions, words};
-use crate::kit::{Fields, PageContext, PageError, text};
 use crate::kit::format::{self, business_date};
+use crate::kit::{Fields, PageContext, PageError, text};
 
 /// The nights for which free rooms are shown.
 const NIGHTS: i32 = 7;
@@ -30,7 +30,7 @@ pub(super) async fn show(
     let is_today = date == desk.today;
     let (rooms, audit, lists, free, done) = futures::join!(
         desk.rooms(&context),
-        context.site.dependencies.client.call(&desk.call, GetNightAudit { hotel: desk.hotel.id }),
+        context.client().call(&desk.call, GetNightAudit { hotel: desk.hotel.id }),
         Lists::read(&context, &desk, date),
         free_rooms(&context, &desk, date),
         done(&context, &desk, fields.get("done")),
@@ -223,7 +223,7 @@ async fn free_rooms(context: &PageContext, desk: &Desk, date: Date) -> Value {
     let nights = Nights { from: date, to: date.plus_days(NIGHTS - 1) };
     let read = desk.hotel.room_types.iter().filter(|room| room.active).map(async |room| {
         let request = GetCalendar { hotel: desk.hotel.id, room_type: room.id, nights };
-        let found = context.site.dependencies.client.call(&desk.call, request).await.ok()?;
+        let found = context.client().call(&desk.call, request).await.ok()?;
         Some((room, found))
     });
     let found: Vec<_> = join_all(read).await.into_iter().flatten().collect();

@@ -8,8 +8,8 @@ use contracts::reservations::{
 use domain::Date;
 use language::Language;
 
-use crate::kit::{PageContext, Locale, text};
 use crate::kit::format::{self, amount};
+use crate::kit::{Locale, PageContext, text};
 
 /// Some Monday.
 pub(super) const MONDAY: Date = Date(4);

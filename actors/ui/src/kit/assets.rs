@@ -21,6 +21,7 @@ struct Locales;
 pub(crate) struct AssetUrls {
     css: String,
     js: String,
+    htmx: String,
     operate_css: String,
     operate_js: String,
     desk_css: String,
@@ -66,6 +67,7 @@ pub(crate) fn assets() -> (Assets, AssetUrls) {
     let urls = AssetUrls {
         css: assets.url("auberge.css"),
         js: assets.url("auberge.js"),
+        htmx: assets.url("htmx.min.js"),
         operate_css: assets.url("operate.css"),
         operate_js: assets.url("operate.js"),
         desk_css: assets.url("desk.css"),

@@ -4,9 +4,9 @@ use std::sync::Arc;
 use std::time::Duration;
 
 use contracts::search::{ListFewHotels, Photo};
-use domain::{Hotel, HotelId};
+use domain::{Currency, Hotel, HotelId};
 use edge::{Caller, ClientAddress};
-use group::Call;
+use group::{Call, Client};
 use language::Language;
 use poem::http::{HeaderValue, Method, StatusCode, Uri, header};
 use poem::{FromRequest, Request, RequestBody, Response};
@@ -14,13 +14,14 @@ use protocol::Timestamp;
 use serde::Serialize;
 use serde_json::{Value, json};
 
+use crate::kit::View;
 use crate::kit::brand::Brand;
 use crate::kit::choice::{self, Choice};
+use crate::kit::dependencies::Site;
 use crate::kit::error::PageError;
 use crate::kit::format::Locale;
-use crate::site::texts;
 use crate::kit::session::{Flash, Session};
-use crate::kit::dependencies::Site;
+use crate::site::texts;
 
 /// How long a page waits for a service.
 const CALL_TIMEOUT: Duration = Duration::from_secs(8);
@@ -42,6 +43,8 @@ pub(crate) struct PageContext {
     pub now: Timestamp,
     /// The time at the hotel that the page is about. It differs from `now` if the hotel has a test clock.
     pub hotel_now: Timestamp,
+    /// The currency of the amounts in forms: that of the hotel that the page is about.
+    pub currency: Currency,
     /// The brand of the hotel that the page is about.
     brand: Option<Brand>,
     caller: Caller,
@@ -50,6 +53,7 @@ pub(crate) struct PageContext {
     referrer: Option<Uri>,
     /// The page can be opened again in another language. A page that answers a form cannot.
     is_link: bool,
+    is_posted: bool,
     /// The language was selected with this request, so the response sets its cookie.
     new_language: Option<Choice>,
     /// The request comes from another site.
@@ -70,11 +74,16 @@ impl Fields {
 
     /// All fields with this name that are not empty.
     pub fn all<'a>(&'a self, name: &'a str) -> impl Iterator<Item = &'a str> {
-        self.0
-            .iter()
-            .filter(move |(key, _)| key == name)
-            .map(|(_, value)| value.trim())
-            .filter(|value| !value.is_empty())
+        self.each(name).filter(|value| !value.is_empty())
+    }
+
+    /// The same with the empty ones.
+    pub fn each<'a>(&'a self, name: &'a str) -> impl Iterator<Item = &'a str> {
+        self.0.iter().filter(move |(key, _)| key == name).map(|(_, value)| value.trim())
+    }
+
+    pub fn has(&self, name: &str) -> bool {
+        self.each(name).next().is_some()
     }
 
     /// The first field with this name, not trimmed: for passwords.
@@ -105,11 +114,13 @@ impl PageContext {
             address: ClientAddress::of(request),
             now,
             hotel_now: now,
+            currency: Currency::EUR,
             brand: None,
             caller: Caller::with_token(request, None),
             uri: request.uri().clone(),
             referrer: text(header::REFERER).and_then(|address| address.parse().ok()),
             is_link: request.method() == Method::GET,
+            is_posted: request.method() == Method::POST,
             new_language: Some(choice).filter(|choice| choice.is_new),
             cross_site: edge::csrf::is_cross_site(request, &site.dependencies.public_url),
         }
@@ -148,6 +159,16 @@ impl PageContext {
                 if self.is_only_hotel(hotel.id) { "/".to_owned() } else { format!("/hotels/{}", hotel.id) };
             self.brand = Some(Brand::new(hotel, logo, href));
         }
+    }
+
+    /// The client for calls to services.
+    pub fn client(&self) -> &Client {
+        &self.site.dependencies.client
+    }
+
+    /// Whether the request submits a form.
+    pub fn is_posted(&self) -> bool {
+        self.is_posted
     }
 
     /// The id of the request.
@@ -191,7 +212,17 @@ impl PageContext {
         self.site.csrf.token(&self.session.form_subject())
     }
 
+    /// A page without forms that change state.
+    pub fn show<V: View>(&mut self, title: &str, view: &V) -> Result<Response, PageError> {
+        self.page(V::TEMPLATE, title, view)
+    }
+
     /// A page with forms that change state.
+    pub fn show_form<V: View>(&mut self, title: &str, view: &V) -> Result<Response, PageError> {
+        self.form_page(V::TEMPLATE, title, view)
+    }
+
+    /// As [`Self::show_form`], for a view within a frame, and for the pages that have no typed view yet.
     pub fn form_page(
         &mut self,
         template: &str,
@@ -199,14 +230,14 @@ impl PageContext {
         view: impl Serialize,
     ) -> Result<Response, PageError> {
         let token = self.form_token();
-        self.render(template, title, &token, view)
+        self.render(template, title, &token, serde_json::to_value(view))
     }
 
-    /// A page without forms that change state.
+    /// As [`Self::show`], for the pages that have no typed view yet.
     pub fn page(&mut self, template: &str, title: &str, view: impl Serialize) -> Result<Response, PageError> {
         // Every page of a signed-in user contains the sign-out form.
         let token = if self.session.user.is_some() { self.form_token() } else { String::new() };
-        self.render(template, title, &token, view)
+        self.render(template, title, &token, serde_json::to_value(view))
     }
 
     fn render(
@@ -214,13 +245,13 @@ impl PageContext {
         template: &str,
         title: &str,
         csrf: &str,
-        view: impl Serialize,
+        view: serde_json::Result<Value>,
     ) -> Result<Response, PageError> {
         let flash = self.session.flash.take();
         if flash.is_some() {
             self.save_session();
         }
-        let mut whole = serde_json::to_value(view).map_err(|error| PageError::Internal(error.to_string()))?;
+        let mut whole = view.map_err(|error| PageError::Internal(error.to_string()))?;
         let here = match self.uri.path().split('/').nth(1).unwrap_or_default() {
             place @ ("bookings" | "account" | "operate" | "sign-in") => place,
             _ => "",
@@ -323,7 +354,9 @@ impl PageContext {
 fn languages_of(template: &str) -> &'static [Language] {
     match template {
         _ if template.starts_with("operate") => &[],
-        _ if template.starts_with("desk/") => &crate::kit::text::DESK_LANGUAGES,
+        _ if template.starts_with("desk/") || template.starts_with("setup/") => {
+            &crate::kit::text::DESK_LANGUAGES
+        }
         _ => &Language::ALL,
     }
 }

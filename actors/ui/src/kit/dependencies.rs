@@ -16,9 +16,9 @@ use visitor::attempts::AttemptLimits;
 use visitor::sign_in::SignIns;
 
 use crate::kit::assets::{AssetUrls, assets, templates};
-use crate::map::MapTiles;
 use crate::kit::operator_texts::OperatorTexts;
 use crate::kit::text::messages;
+use crate::map::MapTiles;
 
 /// Dependencies of the pages.
 pub struct Dependencies {

@@ -7,10 +7,10 @@ use poem::{Request, Response, handler};
 use serde_json::json;
 
 use super::{Frame, installation};
+use crate::kit::text::invalid;
 use crate::kit::{Fields, PageContext, PageError};
-use crate::site::{sign_in, sign_up};
-use crate::kit::text::{invalid};
 use crate::parts::view::Form;
+use crate::site::{sign_in, sign_up};
 
 /// The most hotels that are read from a shard at a time.
 const HOTELS_PAGE: u32 = 100;
@@ -28,7 +28,7 @@ pub(super) async fn show(
     if let Some(refusal) = refusal(&mut context, &fields).await? {
         return Ok(refusal);
     }
-    let client = context.site.dependencies.client.clone();
+    let client = context.client().clone();
     if let Some(hotel) = installation(&mut context)?.local_demo_hotel()
         && client.call(&context.anonymous(), GetHotel { hotel }).await.is_ok()
     {
@@ -71,7 +71,7 @@ pub(super) async fn create(
     let mut after = None;
     let has_own = loop {
         let request = ListManagedHotels { after, limit: HOTELS_PAGE };
-        let pages = context.site.dependencies.client.call_every_shard(&call, request).await?;
+        let pages = context.client().call_every_shard(&call, request).await?;
         let is_found = pages.iter().flatten().any(|managed| !managed.hotel.demo);
         let full = pages.iter().filter(|page| page.len() == HOTELS_PAGE as usize);
         after = full.filter_map(|page| page.last()).map(|last| last.hotel.id).min();
@@ -85,7 +85,7 @@ pub(super) async fn create(
 /// The page for a link that does not work.
 async fn refusal(context: &mut PageContext, fields: &Fields) -> Result<Option<Response>, PageError> {
     let is_valid = installation(context)?.is_set_up_key(fields.get("key"));
-    let is_used = context.site.dependencies.client.call(&context.as_ui().await?, HasHadAdministrator).await?;
+    let is_used = context.client().call(&context.as_ui().await?, HasHadAdministrator).await?;
     if is_valid && !is_used {
         return Ok(None);
     }
@@ -108,7 +108,7 @@ async fn sign_in_as_new(
     password: &str,
 ) -> Result<bool, PageError> {
     let password_hash = sign_up::hash(context, password).await?;
-    let (client, ours) = (context.site.dependencies.client.clone(), context.as_ui().await?);
+    let (client, ours) = (context.client().clone(), context.as_ui().await?);
     let new = CreateAdministrator { email: email.to_owned(), name: name.to_owned(), password_hash };
     let Some(account) = client.call(&ours, new).await? else { return Ok(false) };
     let grants = client.call(&ours, GetGrants { user: account.id }).await?;

@@ -30,7 +30,7 @@ pub(super) async fn token(mut context: PageContext, fields: Fields) -> Result<Re
         token_id: access_token_id(random),
     };
     let call = context.as_ui().await?;
-    let response = match context.site.dependencies.client.call(&call, request).await {
+    let response = match context.client().call(&call, request).await {
         Ok(issued) if issued.scopes.iter().any(|scope| scope == CLUSTER_READ) => {
             let expires_in = issued.expires_at.seconds() - context.now.seconds();
             let scope = issued.scopes.join(" ");

@@ -6,8 +6,8 @@ use poem::{Response, handler};
 use serde_json::{Value, json};
 
 use super::{Frame, Operator};
-use crate::kit::{Fields, PageContext, PageError, format};
 use crate::installation::InboxMail;
+use crate::kit::{Fields, PageContext, PageError, format};
 use crate::site::search::escape;
 
 /// A mail has inline styles, and runs in no origin. Its links open in tabs of their own.

@@ -17,8 +17,8 @@ use poem::Route;
 use protocol::Principal;
 use serde_json::{Value, json};
 
-use crate::kit::{PageContext, PageError};
 use crate::installation::Installation;
+use crate::kit::{PageContext, PageError};
 
 /// The steps of the set-up: their paths below `/setup`, and their names.
 const STEPS: [(&str, &str); 8] = [

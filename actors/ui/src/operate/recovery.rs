@@ -5,8 +5,8 @@ use poem::{Response, handler};
 use serde_json::json;
 
 use super::{Frame, Operator, unavailable};
-use crate::kit::{Fields, PageContext, PageError};
 use crate::installation::Table;
+use crate::kit::{Fields, PageContext, PageError};
 
 #[handler]
 pub(super) async fn download(mut context: PageContext, fields: Fields) -> Result<Response, PageError> {

@@ -9,9 +9,9 @@ use poem::{Response, handler};
 use serde_json::{Value, json};
 
 use super::{Frame, Operator, unavailable};
-use crate::kit::{Fields, PageContext, PageError, format};
 use crate::installation::{Rejection, Table, TableState, Values};
 use crate::kit::operator_texts::Article;
+use crate::kit::{Fields, PageContext, PageError, format};
 use crate::parts::view::Form;
 
 const STRIPE: &str = "https://api.stripe.com";
@@ -53,7 +53,7 @@ pub(super) async fn show(mut context: PageContext, Path(name): Path<String>) -> 
             .unwrap_or_default();
     }
     let is_set_up = Frame::of(&context) == Frame::SetUp;
-    let account = context.site.dependencies.client.call(&operator.call, GetOwnAccount).await?;
+    let account = context.client().call(&operator.call, GetOwnAccount).await?;
     let defaults = [
         ("transport", if is_set_up { "smtp" } else { "files" }),
         ("bank", if is_set_up { "stripe" } else { context.site.dependencies.bank.mode.as_str() }),
@@ -191,7 +191,7 @@ async fn preview(
     form: &Form,
 ) -> Result<Option<Value>, PageError> {
     let before = context.site.dependencies.bank.mode;
-    let shards = context.site.dependencies.client.call_every_shard(&operator.call, GetRehearsal).await?;
+    let shards = context.client().call_every_shard(&operator.call, GetRehearsal).await?;
     let [open, ended, demo_hotels] = shards.iter().fold([0; 3], |[open, ended, demo], shard| {
         [open + shard.open, ended + shard.ended, demo + shard.demo_hotels]
     });

@@ -4,8 +4,8 @@ use contracts::reservations::ExtraChoice;
 use domain::{Currency, Extra, ExtraUnit, Money};
 use serde_json::{Value, json};
 
+use crate::kit::format::money;
 use crate::kit::{Fields, Locale, text};
-use crate::kit::format::{money};
 
 /// The data of the macro `extra_fields`: a field for each extra that is `booked` or on the price list, for a stay of so many guests.
 /// It has the quantity that is `chosen`, else the booked one.

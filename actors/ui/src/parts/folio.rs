@@ -4,8 +4,8 @@ use contracts::reservations::{FolioItem, Reservation};
 use domain::Money;
 use serde_json::{Value, json};
 
-use crate::kit::{Locale, text};
 use crate::kit::format::{self, money};
+use crate::kit::{Locale, text};
 
 /// The data of the macro `folio`; `None` if the reservation has no folio. Reversed lines are left out.
 pub(crate) fn view(

@@ -5,8 +5,8 @@ use domain::TaxAmount;
 use domain::party::RoomParty;
 use domain::{Currency, Money, TaxDue, TouristTax};
 
-use crate::kit::{Locale, text};
 use crate::kit::format::{amount, money};
+use crate::kit::{Locale, text};
 use crate::parts::view::{PriceLine, StaySummary};
 
 /// `Children’s ages: 4, 9`; `None` without children.

@@ -6,7 +6,7 @@ use domain::HotelId;
 use protocol::Timestamp;
 use serde::Serialize;
 
-use crate::kit::format::{local_hour};
+use crate::kit::format::local_hour;
 
 /// The version of the drawing style. Increase it with each change, so that cached pictures are not used.
 pub(crate) const STYLE: u32 = 1;

@@ -12,7 +12,7 @@ pub(crate) async fn require(
     reservation: ReservationId,
     action: RefundingAction,
 ) -> Result<(), PageError> {
-    match context.site.dependencies.client.call(call, CheckSignIn { reservation, action }).await? {
+    match context.client().call(call, CheckSignIn { reservation, action }).await? {
         SignInStatus::Sufficient => Ok(()),
         SignInStatus::Stale => Err(PageError::SignInAgain { with_factor: false }),
     }

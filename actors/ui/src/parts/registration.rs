@@ -4,7 +4,7 @@ use contracts::reservations::{InvalidField, PostalAddress, Refusal, Register, Re
 use group::{Call, Failure};
 use serde_json::{Value, json};
 
-use crate::kit::{Fields, PageContext, PageError, Locale, text};
+use crate::kit::{Fields, Locale, PageContext, PageError, text};
 use crate::parts::view::Form;
 
 /// The fields besides those of each guest.
@@ -108,7 +108,7 @@ pub(crate) async fn save(
     let [street, postcode, city, country, arrival] = FIELDS.map(|name| fields.get(name).to_owned());
     let address = PostalAddress { street, postcode, city, country };
     let request = Register { reservation: reservation.id, guests, address, arrival: arrival.parse().ok() };
-    let why = match context.site.dependencies.client.call(call, request).await {
+    let why = match context.client().call(call, request).await {
         Ok(_) => return Ok(Ok(())),
         Err(Failure::Refused(Refusal::Invalid(InvalidField::BirthDate))) => {
             text!(locale, "register-born-wrong")

@@ -5,7 +5,7 @@ use domain::pricing::allocate;
 use protocol::Timestamp;
 use serde::Serialize;
 
-use crate::kit::{Locale};
+use crate::kit::Locale;
 use crate::kit::format::{self, amount};
 use crate::parts::view::HotelView;
 use crate::parts::{party, terms};

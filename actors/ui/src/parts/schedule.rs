@@ -5,8 +5,8 @@ use domain::Currency;
 use protocol::Timestamp;
 use serde_json::{Value, json};
 
-use crate::kit::{Locale, text};
 use crate::kit::format::{self, amount};
+use crate::kit::{Locale, text};
 use crate::parts::view::PriceLine;
 
 /// The parts of an unpaid amount, in minor units. Taxes that are paid at the hotel are not among them.

@@ -4,8 +4,8 @@ use contracts::reservations::{Quote, Reservation};
 use domain::PaymentDue;
 use protocol::Timestamp;
 
-use crate::kit::{Locale, text};
 use crate::kit::format::{self, amount};
+use crate::kit::{Locale, text};
 
 /// The fee at this time, and each later one with its deadline.
 pub(crate) fn of_offer(quote: &Quote, locale: Locale, now: Timestamp) -> String {

@@ -9,8 +9,8 @@ use domain::{Date, Hotel};
 use protocol::Timestamp;
 use serde::Serialize;
 
-use crate::kit::{Locale, text};
 use crate::kit::format::{self, amount};
+use crate::kit::{Locale, text};
 use crate::parts::picture::{Picture, PictureSource, of_hotel};
 use crate::parts::rooms::RoomLine;
 use crate::parts::terms;
@@ -327,8 +327,7 @@ mod tests {
 
     #[test]
     fn a_form_keeps_the_submitted_values() {
-        let fields =
-            crate::kit::Fields(vec![("name".into(), " Ada ".into()), ("other".into(), "x".into())]);
+        let fields = crate::kit::Fields(vec![("name".into(), " Ada ".into()), ("other".into(), "x".into())]);
         let mut form = Form::typed(&["name", "email"], &fields);
         assert_eq!((form.values["name"].as_str(), form.values["email"].as_str()), ("Ada", ""));
         assert!(form.is_valid());

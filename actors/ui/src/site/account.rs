@@ -12,8 +12,8 @@ use serde_json::json;
 use super::passkeys::PasskeysView;
 use super::sessions::SessionsView;
 use super::{sign_in, sign_up, two_step};
+use crate::kit::text::invalid;
 use crate::kit::{Fields, PageContext, PageError, text};
-use crate::kit::text::{invalid};
 use crate::parts::view::Form;
 
 const EMAIL_FIELDS: [&str; 2] = ["new-email", "email-password"];
@@ -64,7 +64,7 @@ pub(super) async fn save(mut context: PageContext, fields: Fields) -> Result<Res
     let selected = Language::of_tag(fields.get("language")).filter(|selected| *selected != present);
     let language = selected.map(|selected| selected.code().to_owned());
     let request = UpdateProfile { name: Some(fields.get("name").to_owned()), expected_version, language };
-    match context.site.dependencies.client.call(&call, request).await {
+    match context.client().call(&call, request).await {
         Ok(_) => {
             context.flash("", text!(context.locale, "account-saved"));
             Ok(context.redirect("/account"))
@@ -104,7 +104,7 @@ pub(super) async fn change_email(mut context: PageContext, fields: Fields) -> Re
     }
     let request = ChangeEmail { user: account.id, email: email.to_owned(), expected_version: None };
     let ours = context.as_ui().await?;
-    match context.site.dependencies.client.call(&ours, request).await {
+    match context.client().call(&ours, request).await {
         Ok(_) => {
             context.flash("", text!(context.locale, "account-email-sent"));
             Ok(context.redirect("/account"))
@@ -144,7 +144,7 @@ pub(super) async fn change_password(mut context: PageContext, fields: Fields) ->
     }
     let request = ChangePassword { user: account.id, password_hash: sign_up::hash(&context, new).await? };
     let ours = context.as_ui().await?;
-    context.site.dependencies.client.call(&ours, request).await?;
+    context.client().call(&ours, request).await?;
     context.end_visit().await;
     context.flash("", text!(context.locale, "reset-done"));
     Ok(context.redirect("/sign-in?next=%2Faccount"))
@@ -164,7 +164,7 @@ pub(super) async fn close(mut context: PageContext, fields: Fields) -> Result<Re
     }
     let ours = context.as_ui().await?;
     let request = CloseAccount { user: account.id, expected_version: None };
-    match context.site.dependencies.client.call(&ours, request).await {
+    match context.client().call(&ours, request).await {
         Ok(_) => {
             sign_in::end(&mut context).await?;
             context.flash("", text!(context.locale, "account-closed"));
@@ -206,7 +206,7 @@ pub(super) async fn signed_in(context: &mut PageContext) -> Result<Call, PageErr
 }
 
 pub(super) async fn me(context: &PageContext, call: &Call) -> Result<Account, PageError> {
-    match context.site.dependencies.client.call(call, GetOwnAccount).await {
+    match context.client().call(call, GetOwnAccount).await {
         Ok(account) => Ok(account),
         // The account was closed, or its sessions were ended.
         Err(Failure::Refused(_)) => Err(PageError::SignInRequired(String::new())),

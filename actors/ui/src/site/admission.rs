@@ -4,7 +4,7 @@ use contracts::reservations::{AdmissionId, Quote, Refusal};
 use group::{Call, Failure};
 pub(super) use visitor::admission::Admitted;
 
-use crate::kit::{PageContext, Locale, text};
+use crate::kit::{Locale, PageContext, text};
 
 /// Asks for the admission of a hold that will be sent with `call`.
 pub(super) async fn admit(

@@ -12,8 +12,8 @@ use serde_json::{Value, json};
 use super::card::{self, Attempt, Due};
 use super::lookup::{self, OpenedBooking, Visitor};
 use super::retry;
-use crate::kit::{Fields, PageContext, PageError, Locale, text};
 use crate::kit::format::{amount, money};
+use crate::kit::{Fields, Locale, PageContext, PageError, text};
 use crate::parts::schedule::Schedule;
 use crate::parts::view::StaySummary;
 

@@ -52,7 +52,7 @@ pub(super) async fn name_guests(
     let (tone, text) = match names.collect::<Result<_, String>>() {
         Ok(guest_names) => {
             let modify = Modify { guest_names, ..Modify::new(booking.id) };
-            match context.site.dependencies.client.call(&opened.call, modify).await {
+            match context.client().call(&opened.call, modify).await {
                 Ok(_) => ("", text!(locale, "room-guests-saved")),
                 Err(Failure::Refused(refusal)) => ("failed", refusal_text(&context, &refusal)),
                 Err(failure) => return Err(failure.into()),

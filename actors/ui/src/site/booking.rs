@@ -10,8 +10,8 @@ use serde_json::{Value, json};
 use super::checkout::countdown;
 use super::lookup::{self, OpenedBooking, Visitor};
 use super::{balance, booked_rooms, change, confirm, details, links, review, timeline};
-use crate::kit::{Fields, PageContext, PageError, Locale, text};
 use crate::kit::format::{self, money};
+use crate::kit::{Fields, Locale, PageContext, PageError, text};
 use crate::parts::schedule::Schedule;
 use crate::parts::terms;
 use crate::parts::view::{HotelView, StaySummary};
@@ -278,7 +278,7 @@ async fn payments(context: &PageContext, opened: &OpenedBooking) -> Vec<Payment>
         return Vec::new();
     }
     let request = ListReservationPayments { reservation: opened.reservation.id };
-    let mut payments = context.site.dependencies.client.call(&opened.call, request).await.unwrap_or_default();
+    let mut payments = context.client().call(&opened.call, request).await.unwrap_or_default();
     payments.reverse();
     payments
 }

@@ -14,8 +14,8 @@ use protocol::Timestamp;
 use serde_json::{Value, json};
 
 use super::{balance, booking, lookup, review};
-use crate::kit::{Fields, PageContext, PageError, text};
 use crate::kit::format::{self, money, today_in};
+use crate::kit::{Fields, PageContext, PageError, text};
 use crate::parts::picture;
 use crate::parts::view::HotelView;
 
@@ -96,7 +96,7 @@ async fn list(
         after,
         limit: PAGE,
     };
-    match context.site.dependencies.client.call_available_shards(call, listing).await {
+    match context.client().call_available_shards(call, listing).await {
         Ok(pages) => Ok(merge_pages(missing.note(pages), PAGE as usize)),
         Err(Failure::Refused(_) | Failure::Forbidden(_)) => Ok((Vec::new(), None)),
         Err(failure) => Err(failure.into()),

@@ -10,8 +10,8 @@ use serde_json::json;
 use super::lookup::{self, OpenedBooking, Visitor};
 use super::refusals::refusal_text;
 use super::retry;
-use crate::kit::{Fields, PageContext, PageError, Locale, text};
 use crate::kit::format::{self, money};
+use crate::kit::{Fields, Locale, PageContext, PageError, text};
 use crate::parts::recent_sign_in;
 use crate::parts::view::{Form, StaySummary};
 
@@ -53,7 +53,7 @@ pub(super) async fn cancel(
     )
     .await?;
     let cancel = Cancel { reservation: reservation.id, expect: Some(reservation.version), penalty: None };
-    match context.site.dependencies.client.call(&opened.call, cancel).await {
+    match context.client().call(&opened.call, cancel).await {
         Ok(_) => Ok(context.redirect(&booking)),
         Err(Failure::Refused(Refusal::Changed)) => {
             context.flash("heed", text!(context.locale, "cancel-changed"));

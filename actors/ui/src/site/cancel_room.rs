@@ -9,8 +9,8 @@ use serde_json::json;
 use super::lookup::{self, OpenedBooking};
 use super::refusals::refusal_text;
 use super::{cancel as whole, retry};
+use crate::kit::format::amount;
 use crate::kit::{Fields, PageContext, PageError, text};
-use crate::kit::format::{amount};
 use crate::parts::recent_sign_in;
 use crate::parts::rooms::RoomLine;
 use crate::parts::schedule::Schedule;
@@ -58,7 +58,7 @@ pub(super) async fn cancel(
         Ok(change) if fields.get("expected") == expected(&change) => {
             let action = RefundingAction::CancelRoom(request(&opened, room));
             recent_sign_in::require(&context, &opened.call, id, action).await?;
-            context.site.dependencies.client.call(&opened.call, request(&opened, room)).await
+            context.client().call(&opened.call, request(&opened, room)).await
         }
         Ok(_) => Err(Failure::Refused(Refusal::Changed)),
         Err(refusal) => Err(Failure::Refused(refusal)),
@@ -88,7 +88,7 @@ async fn preview(
     room: u16,
 ) -> Result<Result<StayChange, Refusal>, PageError> {
     let request = CancelRoom { expect: None, ..request(opened, room) };
-    match context.site.dependencies.client.call(&opened.call, PreviewCancelRoom { cancel: request }).await {
+    match context.client().call(&opened.call, PreviewCancelRoom { cancel: request }).await {
         Ok(change) => Ok(Ok(change)),
         Err(Failure::Refused(refusal)) => Ok(Err(refusal)),
         Err(failure) => Err(failure.into()),

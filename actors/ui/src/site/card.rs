@@ -10,8 +10,8 @@ use domain::{Money, PaymentId, ReservationId};
 use group::{Call, Failure};
 use serde_json::{Value, json};
 
-use crate::kit::{PageContext, PageError, Locale, text};
 use crate::kit::dependencies::Bank;
+use crate::kit::{Locale, PageContext, PageError, text};
 
 /// The bank's documented test cards, for browsers without JavaScript: token, name, and a message that describes the outcome.
 const TEST_CARDS: [(&str, &str, &str); 7] = [
@@ -184,7 +184,7 @@ pub(crate) async fn abandon(
     let Some(open) = latest(context, call, reservation).await?.filter(Payment::is_open) else {
         return latest(context, call, reservation).await;
     };
-    match context.site.dependencies.client.call(call, CancelPayment { payment: open.id }).await {
+    match context.client().call(call, CancelPayment { payment: open.id }).await {
         Ok(()) | Err(Failure::Refused(_)) => {}
         Err(failure) => return Err(failure.into()),
     }
@@ -197,7 +197,7 @@ pub(crate) async fn latest(
     call: &Call,
     reservation: ReservationId,
 ) -> Result<Option<Payment>, PageError> {
-    match context.site.dependencies.client.call(call, ListReservationPayments { reservation }).await {
+    match context.client().call(call, ListReservationPayments { reservation }).await {
         Ok(found) => Ok(found.into_iter().next()),
         Err(Failure::Refused(_) | Failure::Forbidden(_)) => Ok(None),
         Err(failure) => Err(failure.into()),
@@ -228,7 +228,7 @@ pub(crate) async fn returned(
     call: &Call,
     payment: PaymentId,
 ) -> Result<(), PageError> {
-    match context.site.dependencies.client.call(call, GuestReturned { payment }).await {
+    match context.client().call(call, GuestReturned { payment }).await {
         Ok(_) | Err(Failure::Refused(_)) => Ok(()),
         Err(failure) => Err(failure.into()),
     }

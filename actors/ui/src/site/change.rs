@@ -17,11 +17,11 @@ use super::lookup::{self, OpenedBooking, Visitor};
 use super::refusals::refusal_text;
 use super::search::{SearchForm, escape};
 use super::{change_offers, retry};
-use crate::kit::{Fields, PageContext, PageError, Locale, text};
-use crate::parts::{extras, recent_sign_in};
 use crate::kit::format::{self, money};
+use crate::kit::{Fields, Locale, PageContext, PageError, text};
 use crate::parts::rooms::RoomLine;
 use crate::parts::view::{Form, HotelView, Price, PriceLine, StaySummary};
+use crate::parts::{extras, recent_sign_in};
 
 /// Whether this visitor can change the stay now.
 pub(super) fn can_change(reservation: &Reservation, visitor: Visitor, now: protocol::Timestamp) -> bool {
@@ -119,7 +119,7 @@ pub(super) async fn submit(
     let opened = lookup::booking(&mut context, &id, "").await?;
     let reservation = opened.reservation.id;
     let booking = format!("/bookings/{reservation}");
-    let client = context.site.dependencies.client.clone();
+    let client = context.client().clone();
     if fields.get("do") == "withdraw" {
         return match client.call(&opened.call, WithdrawChange { reservation }).await {
             Ok(left) if !left.status().takes_rooms() => Ok(context.redirect(&booking)),
@@ -245,7 +245,7 @@ async fn page(
             changed_room: room.map(|room| room.number),
             ..GetOffers::new(reservation.hotel, stay, guests, search.rooms.into())
         };
-        match context.site.dependencies.client.call(&call, request).await {
+        match context.client().call(&call, request).await {
             Ok(found) => {
                 for offer in found.offers {
                     match change_offers::view(context, &call, &reservation, &hotel, offer.quote, visitor)

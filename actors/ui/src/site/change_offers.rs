@@ -6,8 +6,8 @@ use group::{Call, Failure};
 use serde_json::{Value, json};
 
 use super::lookup::Visitor;
-use crate::kit::{PageContext, PageError, text};
 use crate::kit::format::{self, money};
+use crate::kit::{PageContext, PageError, text};
 use crate::parts::party::taxes_at_hotel;
 use crate::parts::schedule::Schedule;
 use crate::parts::terms;
@@ -27,7 +27,7 @@ pub(super) async fn view(
     let (locale, now) = (context.locale, context.hotel_now);
     let (mut agreed, mut payments) = (quote.clone(), Vec::new());
     let price = |amount| money(locale, Money::new(amount, quote.currency));
-    let (note, expected) = match context.site.dependencies.client.call(call, preview).await {
+    let (note, expected) = match context.client().call(call, preview).await {
         Ok(change) => {
             let difference = change.difference();
             let schedule = match reservation.status() {

@@ -14,7 +14,7 @@ use super::card::{self, Attempt};
 use super::earlier::Earlier;
 use super::refusals::refusal_text;
 use super::{choose_rooms, confirm, details, guest_form, lookup, retry, sealed_offer, search};
-use crate::kit::{Fields, PageContext, PageError, Locale, text};
+use crate::kit::{Fields, Locale, PageContext, PageError, text};
 use crate::parts::schedule::Schedule;
 use crate::parts::view::{Form, HotelView, StaySummary};
 use crate::parts::{extras, party};
@@ -177,7 +177,7 @@ pub(super) async fn book(mut context: PageContext, fields: Fields) -> Result<Res
         guest_names,
         has_verified_account,
     };
-    let held = context.site.dependencies.client.call(&keyed, hold).await;
+    let held = context.client().call(&keyed, hold).await;
     if matches!(held, Err(Failure::Refused(_))) {
         admission::give_back(&context, &keyed, admission).await;
     }

@@ -13,7 +13,7 @@ use serde_json::{Value, json};
 
 use super::search::SearchForm;
 use super::{checkout, hotel, lookup, sealed_offer};
-use crate::kit::{Fields, PageContext, PageError, text, format};
+use crate::kit::{Fields, PageContext, PageError, format, text};
 use crate::parts::party;
 use crate::parts::view::HotelView;
 
@@ -216,7 +216,7 @@ impl Shop<'_> {
     }
 
     async fn quotes(&self, request: GetOffers) -> Result<Vec<Quote>, PageError> {
-        match self.context.site.dependencies.client.call(&self.context.anonymous(), request).await {
+        match self.context.client().call(&self.context.anonymous(), request).await {
             Ok(found) => Ok(found.offers.into_iter().map(|offer| offer.quote).collect()),
             Err(Failure::Refused(Refusal::NoSuchHotel)) => Err(PageError::NotFound),
             Err(Failure::Refused(_)) => Ok(Vec::new()),

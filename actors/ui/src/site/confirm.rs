@@ -13,8 +13,8 @@ use super::checkout::countdown;
 use super::lookup::{self, OpenedBooking};
 use super::refusals::refusal_text;
 use super::{guest_form, retry};
+use crate::kit::format::money;
 use crate::kit::{Fields, PageContext, PageError, text};
-use crate::kit::format::{money};
 use crate::parts::schedule::Schedule;
 use crate::parts::view::{Form, StaySummary};
 
@@ -39,13 +39,13 @@ pub(super) async fn send(
 ) -> Result<Reservation, PageError> {
     let has_verified_account = lookup::is_verified(context).await?;
     let confirm = Confirm { reservation: hold.id, code, has_verified_account };
-    match context.site.dependencies.client.call(call, confirm).await {
+    match context.client().call(call, confirm).await {
         Ok(reservation) => Ok(reservation),
         // Nothing that the guest can do would confirm the hold, so its rooms are released.
         Err(Failure::Refused(refusal @ Refusal::UnpaidLimitReached)) => {
             context.flash("failed", super::refusals::refusal_text(context, &refusal));
             let cancel = Cancel { reservation: hold.id, expect: Some(hold.version), penalty: None };
-            Ok(context.site.dependencies.client.call(call, cancel).await.unwrap_or_else(|_| hold.clone()))
+            Ok(context.client().call(call, cancel).await.unwrap_or_else(|_| hold.clone()))
         }
         Err(Failure::Refused(_)) => Ok(hold.clone()),
         Err(failure) => Err(failure.into()),
@@ -154,8 +154,7 @@ async fn correct(
         Some(why) => why,
         None => {
             let guest = Some(Guest { email: domain::email::readable(email), ..hold.guest.clone() });
-            match context.site.dependencies.client.call(call, Modify { guest, ..Modify::new(hold.id) }).await
-            {
+            match context.client().call(call, Modify { guest, ..Modify::new(hold.id) }).await {
                 Ok(corrected) => return mail(context, call, &corrected).await,
                 Err(Failure::Refused(refusal)) => refusal_text(context, &refusal),
                 Err(failure) => return Err(failure.into()),

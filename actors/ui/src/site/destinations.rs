@@ -12,7 +12,7 @@ use serde_json::{Value, json};
 use super::results::distance;
 use super::search::SearchForm;
 use super::{lookup, places};
-use crate::kit::{Fields, PageContext, PageError, Locale, text};
+use crate::kit::{Fields, Locale, PageContext, PageError, text};
 
 /// The number of destinations that are suggested for a text, and that are proposed besides the chosen one.
 const SUGGESTIONS: u8 = 7;
@@ -57,7 +57,7 @@ pub(super) async fn suggest(context: &PageContext, text: &str) -> Result<Vec<Des
         limit: SUGGESTIONS,
         languages: context.languages.clone(),
     };
-    match context.site.dependencies.client.call(&context.anonymous(), request).await {
+    match context.client().call(&context.anonymous(), request).await {
         Ok(found) => Ok(found),
         Err(group::Failure::Refused(_)) => Ok(Vec::new()),
         Err(failure) => Err(failure.into()),

@@ -40,9 +40,7 @@ impl Earlier {
                 limit: LIMIT,
             };
             let call = Call { deadline: call.deadline.min(until), ..call };
-            while let Ok(pages) =
-                context.site.dependencies.client.call_available_shards(&call, request.clone()).await
-            {
+            while let Ok(pages) = context.client().call_available_shards(&call, request.clone()).await {
                 let (page, next) = merge_pages(pages.replies, LIMIT as usize);
                 found.extend(page.into_iter().filter(|one| one.hotel == quote.hotel));
                 request.after = next;

@@ -7,9 +7,9 @@ use poem::{IntoResponse, Response};
 use serde_json::{Value, json};
 
 use super::search::escape;
-use crate::kit::{PageContext, PageError, Locale, text};
-use crate::parts::picture;
 use crate::kit::dependencies::Site;
+use crate::kit::{Locale, PageContext, PageError, text};
+use crate::parts::picture;
 
 /// The page for a failed handler.
 pub(super) async fn page(mut context: PageContext, error: poem::Error) -> Response {

@@ -10,9 +10,9 @@ use poem::web::Path;
 use poem::{Response, handler};
 
 use super::lookup::{self, OpenedBooking};
-use crate::kit::{Fields, PageContext, PageError};
-use crate::kit::qr::svg;
 use crate::kit::dependencies::File;
+use crate::kit::qr::svg;
+use crate::kit::{Fields, PageContext, PageError};
 
 #[handler]
 pub(super) async fn confirmation(
@@ -121,7 +121,7 @@ pub(super) async fn qr(
 ) -> Result<Response, PageError> {
     let reservation: ReservationId = id.parse().map_err(|_| PageError::NotFound)?;
     let request = GetReservationByLink { reservation, tag: fields.get("key").to_owned() };
-    let found = match context.site.dependencies.client.call(&context.anonymous(), request).await {
+    let found = match context.client().call(&context.anonymous(), request).await {
         Ok(found) => found,
         Err(Failure::Refused(_)) => return Err(PageError::NotFound),
         Err(failure) => return Err(failure.into()),

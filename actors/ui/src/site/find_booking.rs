@@ -6,8 +6,8 @@ use poem::{Response, handler};
 use serde_json::json;
 
 use super::sign_in::{field, hinted};
+use crate::kit::text::invalid;
 use crate::kit::{Fields, PageContext, PageError, text};
-use crate::kit::text::{invalid};
 use crate::parts::view::Form;
 
 /// How a booking number looks.
@@ -34,7 +34,7 @@ pub(super) async fn find(mut context: PageContext, fields: Fields) -> Result<Res
     }
     let (Ok(number), true) = (number, form.is_valid()) else { return page(&mut context, &form) };
     context.site.dependencies.attempts.mail(context.address).await?;
-    let client = context.site.dependencies.client.clone();
+    let client = context.client().clone();
     api_types::find_booking::mail_link(client, context.as_ui().await?, number, email.to_owned());
     Ok(context.redirect("/check-email/booking"))
 }

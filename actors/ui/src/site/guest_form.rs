@@ -4,8 +4,8 @@ use contracts::reservations::{Guest, GuestDetails};
 
 use super::details;
 use super::search::ROOMS_MAX;
+use crate::kit::text::invalid;
 use crate::kit::{Fields, Locale, text};
-use crate::kit::text::{invalid};
 use crate::parts::view::Form;
 
 /// The fields for the name of each room's guest, in the order of the rooms.

@@ -16,7 +16,7 @@ const CITIES: u8 = 8;
 pub(super) async fn home(mut context: PageContext, fields: Fields) -> Result<Response, PageError> {
     let request = ListFewHotels { limit: FEW_HOTELS_MAX };
     // If `search` is unavailable, the page is shown without hotels and cities.
-    let few = context.site.dependencies.client.call(&context.anonymous(), request).await.ok();
+    let few = context.client().call(&context.anonymous(), request).await.ok();
     few.iter().for_each(|hotels| context.site.brand.set(hotels));
     let cities = match few.as_deref() {
         Some([only]) => {

@@ -13,8 +13,8 @@ use super::results::{amenity, by_popularity, distance, per_night, rating};
 use super::search::{ROOMS_MAX, SearchForm, escape};
 use super::{choose_rooms, hotel_map, hotel_reviews, lookup, price_calendar, sealed_offer, structured_data};
 
-use crate::kit::{Fields, PageContext, PageError, Locale, text};
 use crate::kit::format::{self, money};
+use crate::kit::{Fields, Locale, PageContext, PageError, text};
 use crate::parts::party::taxes_at_hotel;
 use crate::parts::picture::{self, Photo, is_shown};
 use crate::parts::rooms::RoomLine;
@@ -63,13 +63,8 @@ pub(super) async fn page(
     let (locale, guests, rooms_wanted) = (context.locale, search.guests, search.rooms);
     let summary = text!(locale, "stay-and-party", nights = nights, guests = guests, rooms = rooms_wanted);
     let profile = &hotel.profile;
-    let uploads = context
-        .site
-        .dependencies
-        .client
-        .call(&context.anonymous(), ListPhotos { hotel: id })
-        .await
-        .unwrap_or_default();
+    let uploads =
+        context.client().call(&context.anonymous(), ListPhotos { hotel: id }).await.unwrap_or_default();
     let photos = photos(profile, &uploads);
     let mut picture = hotel.picture(context.now, true);
     picture.photo = photos.first().cloned();
@@ -241,8 +236,11 @@ fn policies(locale: Locale, hotel: &HotelView, now: protocol::Timestamp) -> Vec<
     let today = format::today_in(now, &profile.time_zone);
     let current = profile.taxes.iter().filter(|tax| tax.valid_until.is_none_or(|last| last >= today));
     let taxes = current.map(|tax| tax_policy(locale, tax, today));
-    let per_person =
-        hotel.profile.tourist_taxes.iter().map(|tax| crate::parts::party::policy(locale, tax, profile.currency));
+    let per_person = hotel
+        .profile
+        .tourist_taxes
+        .iter()
+        .map(|tax| crate::parts::party::policy(locale, tax, profile.currency));
     let taxes: Vec<_> = taxes.chain(per_person).collect();
     let (from, until) = (
         format::time(locale, hotel.profile.times.check_in),
@@ -266,7 +264,11 @@ fn policies(locale: Locale, hotel: &HotelView, now: protocol::Timestamp) -> Vec<
         policies.push(policy("policy-taxes", taxes.join(" · ")));
     }
     let extra = |extra: &domain::Extra| {
-        format!("{}: {}", hotel.text(&extra.name), crate::parts::extras::price(locale, extra, profile.currency))
+        format!(
+            "{}: {}",
+            hotel.text(&extra.name),
+            crate::parts::extras::price(locale, extra, profile.currency)
+        )
     };
     if !profile.extras.is_empty() {
         policies

@@ -8,13 +8,13 @@ use serde_json::{Value, json};
 
 use super::places;
 use super::search::SearchForm;
-use crate::kit::{PageContext};
-use crate::kit::format::{money_rounded};
+use crate::kit::PageContext;
+use crate::kit::format::money_rounded;
 use crate::map::{Drawing, MapCity, MapHotel, draw};
 
 /// All hotels that match a search. `None` if they cannot be read: the list is shown without them.
 pub(super) async fn all(context: &PageContext, search: FindHotels) -> Option<HotelMap> {
-    context.site.dependencies.client.call(&context.anonymous(), MapHotels(search)).await.ok()
+    context.client().call(&context.anonymous(), MapHotels(search)).await.ok()
 }
 
 /// The map of a page of results: prices of the hotels on the page, and dots for the others.

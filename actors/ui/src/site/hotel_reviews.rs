@@ -5,7 +5,7 @@ use domain::HotelId;
 use serde_json::{Value, json};
 
 use super::search::SearchForm;
-use crate::kit::{Fields, PageContext, Locale, format, text};
+use crate::kit::{Fields, Locale, PageContext, format, text};
 
 /// Reviews on a page.
 const PAGE: u8 = 5;
@@ -20,7 +20,7 @@ pub(super) async fn of_hotel(
     let sessions = &context.site.dependencies.sessions;
     let after: Option<ReviewPosition> = sessions.open(fields.get("reviews"), context.now).ok();
     let request = ListReviews { hotel, after, limit: PAGE };
-    let page = context.site.dependencies.client.call(&context.anonymous(), request).await.ok()?;
+    let page = context.client().call(&context.anonymous(), request).await.ok()?;
     let locale = context.locale;
     let href = format!("/hotels/{hotel}?{}", search.query());
     (page.count > 0).then(|| {

@@ -7,7 +7,7 @@ use poem::{Response, handler};
 use serde_json::{Value, json};
 
 use super::lookup::{self, Visitor};
-use crate::kit::{Fields, PageContext, PageError, Locale, text};
+use crate::kit::{Fields, Locale, PageContext, PageError, text};
 
 /// The data of the card on the booking's page. `None` before the first mail with a link.
 pub(super) fn card(locale: Locale, reservation: &Reservation, visitor: Visitor) -> Option<Value> {
@@ -36,7 +36,7 @@ pub(super) async fn change(
     context.check_form(&fields)?;
     let opened = lookup::booking(&mut context, &id, "").await?;
     let (reservation, email) = (opened.reservation.id, opened.reservation.guest.email);
-    let (client, locale) = (context.site.dependencies.client.clone(), context.locale);
+    let (client, locale) = (context.client().clone(), context.locale);
     let (result, text) = match fields.get("do") {
         "send" => (
             client.call(&opened.call, SendLink { reservation, expect: None }).await,

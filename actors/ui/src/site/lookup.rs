@@ -17,6 +17,7 @@ use crate::parts::view::HotelView;
 /// The hotel that a page is about. The page gets its brand.
 pub(super) async fn hotel(context: &mut PageContext, id: HotelId) -> Result<HotelView, PageError> {
     let hotel = listed_hotel(context, id).await?;
+    context.currency = hotel.profile.currency;
     context.set_brand(&hotel.profile, hotel.logo.as_ref());
     Ok(hotel)
 }
@@ -74,7 +75,7 @@ pub(super) async fn cities(
     context: &PageContext,
     request: impl Variant<Contract = Search, Reply = Vec<City>>,
 ) -> Result<Vec<City>, PageError> {
-    match context.site.dependencies.client.call(&context.anonymous(), request).await {
+    match context.client().call(&context.anonymous(), request).await {
         Ok(cities) => Ok(cities),
         Err(Failure::Refused(_)) => Ok(Vec::new()),
         Err(failure) => Err(failure.into()),
@@ -84,7 +85,7 @@ pub(super) async fn cities(
 /// The account of the signed-in user.
 pub(super) async fn account(context: &mut PageContext) -> Result<Option<Account>, PageError> {
     let Some(call) = context.as_user().await? else { return Ok(None) };
-    Ok(context.site.dependencies.client.call(&call, GetOwnAccount).await.ok())
+    Ok(context.client().call(&call, GetOwnAccount).await.ok())
 }
 
 /// Whether the visitor is signed in to an account with a verified address.
@@ -123,7 +124,7 @@ impl OpenedBooking {
 /// Sets the page's time to that of a hotel. Only hotels of test stores can have another.
 pub(crate) async fn set_time(context: &mut PageContext, hotel: HotelId) {
     if context.site.dependencies.bank.test {
-        let time = context.site.dependencies.client.call(&context.anonymous(), GetHotelTime { hotel }).await;
+        let time = context.client().call(&context.anonymous(), GetHotelTime { hotel }).await;
         context.hotel_now = time.unwrap_or(context.now);
     }
 }
@@ -142,7 +143,7 @@ pub(super) async fn booking(
 /// With the secret link, given now or earlier in this browser; as its owner; or as staff.
 async fn open(context: &mut PageContext, id: &str, key: &str) -> Result<OpenedBooking, PageError> {
     let id: ReservationId = id.parse().map_err(|_| PageError::NotFound)?;
-    let client = context.site.dependencies.client.clone();
+    let client = context.client().clone();
     let mut replaced = false;
     if !key.is_empty() {
         let request = GetReservationByLink { reservation: id, tag: key.to_owned() };
@@ -178,7 +179,7 @@ async fn without_link(
     context: &mut PageContext,
     id: ReservationId,
 ) -> Result<Option<OpenedBooking>, PageError> {
-    let client = context.site.dependencies.client.clone();
+    let client = context.client().clone();
     let request = GetReservation { reservation: id };
     let mut calls = Vec::new();
     if let Some(call) = context.as_user().await? {
@@ -213,7 +214,7 @@ async fn with_link(context: &mut PageContext, reservation: Reservation) -> Resul
     let remember = RememberBooking { guest: context.session.guest.clone(), link };
     let ours = context.as_ui().await?;
     // The booking is shown even if it cannot be remembered.
-    if context.site.dependencies.client.call(&ours, remember).await.is_ok() {
+    if context.client().call(&ours, remember).await.is_ok() {
         context.save_session();
     }
     let owns = context.session.user.as_ref().is_some_and(|user| reservation.owner.is(&user.user));

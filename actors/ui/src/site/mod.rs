@@ -63,7 +63,7 @@ use poem::http::{Method, StatusCode};
 use poem::middleware::AddData;
 use poem::{Endpoint, EndpointExt, IntoResponse, Request, Response, Route};
 
-use crate::kit::{PageContext};
+use crate::kit::PageContext;
 use crate::kit::dependencies::Site;
 
 pub use error_page::error_page;

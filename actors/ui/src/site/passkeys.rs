@@ -11,10 +11,10 @@ use visitor::sign_in::SignInError;
 
 use super::account::{me, signed_in};
 use super::sign_in::{FIELDS, after_new_factor, explain, finish, page, require_factor};
-use crate::kit::{Fields, PageContext, PageError, text};
 use crate::kit::format::{day, today_in};
-use crate::kit::text::{invalid};
+use crate::kit::text::invalid;
 use crate::kit::user_agent;
+use crate::kit::{Fields, PageContext, PageError, text};
 use crate::parts::view::Form;
 
 const PASSWORD: &str = "passkey-password";
@@ -56,7 +56,7 @@ impl PasskeysView {
     pub async fn of(context: &PageContext, account: &Account) -> Result<Self, PageError> {
         let ours = context.as_ui().await?;
         let request = ListPasskeys { user: account.id };
-        let found = context.site.dependencies.client.call(&ours, request).await?;
+        let found = context.client().call(&ours, request).await?;
         let item = |one: &Passkey| PasskeyView {
             id: BASE64URL_NOPAD.encode(&one.passkey.credential),
             name: match one.passkey.name.as_str() {
@@ -115,7 +115,7 @@ pub(super) async fn add(
     let name = request.header(header::USER_AGENT).map(user_agent::describe).unwrap_or_default();
     let passkey = NewPasskey { credential, key: key.der, algorithm, name };
     let add = AddPasskey { user: account.id, passkey };
-    match context.site.dependencies.client.call(&ours, add).await {
+    match context.client().call(&ours, add).await {
         Ok(()) => {
             after_new_factor(&mut context, request, account.id).await?;
             context.flash("", text!(context.locale, "passkey-is-added"));
@@ -139,7 +139,7 @@ pub(super) async fn remove(mut context: PageContext, fields: Fields) -> Result<R
     require_factor(&context, account.id).await?;
     let ours = context.as_ui().await?;
     let request = RemovePasskey { user: account.id, credential: bytes(&fields, "credential")? };
-    context.site.dependencies.client.call(&ours, request).await?;
+    context.client().call(&ours, request).await?;
     context.flash("", text!(context.locale, "passkey-is-removed"));
     Ok(context.redirect("/account"))
 }

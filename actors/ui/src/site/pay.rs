@@ -10,8 +10,8 @@ use super::card::{self, Attempt};
 use super::checkout::countdown;
 use super::lookup::{self, OpenedBooking};
 use super::{change, confirm, retry};
+use crate::kit::format::money;
 use crate::kit::{Fields, PageContext, PageError, text};
-use crate::kit::format::{money};
 use crate::parts::schedule::Schedule;
 use crate::parts::view::{Form, StaySummary};
 

@@ -110,7 +110,7 @@ async fn with_result(
 ) -> Result<Option<Reservation>, PageError> {
     for _ in 0..CONFIRMATION_POLLS {
         let request = GetReservation { reservation: payment.reservation };
-        let reservation = context.site.dependencies.client.call(call, request).await?;
+        let reservation = context.client().call(call, request).await?;
         if reservation.open_payment != Some(payment.id) {
             return Ok(Some(reservation));
         }

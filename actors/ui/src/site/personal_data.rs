@@ -7,8 +7,8 @@ use serde_json::json;
 
 use super::account::{is_password, me, signed_in};
 use super::sign_in;
-use crate::kit::{Fields, PageContext, PageError, text};
 use crate::kit::download::export_file;
+use crate::kit::{Fields, PageContext, PageError, text};
 use crate::parts::view::Form;
 
 const FIELDS: [&str; 1] = ["password"];

@@ -5,8 +5,8 @@ use poem::http::header;
 use poem::web::Path;
 use poem::{Response, handler};
 
-use crate::kit::{Fields, PageContext, PageError};
 use crate::illustration::{self, Scene};
+use crate::kit::{Fields, PageContext, PageError};
 use crate::parts::picture::population;
 
 const IMMUTABLE: &str = "public, max-age=31536000, immutable";

@@ -3,7 +3,7 @@
 use contracts::search::{City, PlaceKind};
 use language::Language;
 
-use crate::kit::{Locale};
+use crate::kit::Locale;
 
 /// The name of a place.
 pub(super) fn city(locale: Locale, city: &City) -> String {

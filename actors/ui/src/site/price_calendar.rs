@@ -8,8 +8,8 @@ use domain::{Date, HotelId, Money, StayDates};
 use serde::Serialize;
 
 use super::search::SearchForm;
-use crate::kit::{Fields, PageContext, Locale, text};
 use crate::kit::format::{self, amount_rounded, money_rounded};
+use crate::kit::{Fields, Locale, PageContext, text};
 
 /// The calendar.
 #[derive(Debug, Serialize)]
@@ -65,7 +65,7 @@ pub(super) async fn of_hotel(
     let read = async |from: Date, nights: u32| {
         let (guests, rooms, children) = (search.guests, search.rooms, search.children.clone());
         let request = GetNightPrices { hotel, from, nights, guests, rooms, children };
-        context.site.dependencies.client.call(&context.anonymous(), request).await
+        context.client().call(&context.anonymous(), request).await
     };
     let prices = read(first, (end.0 - first.0).unsigned_abs()).await.ok()?;
     let departures = match arrival {

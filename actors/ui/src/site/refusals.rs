@@ -2,7 +2,7 @@
 
 use contracts::reservations::{InvalidField, PartyError, Refusal, Restriction};
 
-use crate::kit::{PageContext, text, format};
+use crate::kit::{PageContext, format, text};
 
 /// The text of a refusal for guests.
 pub(super) fn refusal_text(context: &PageContext, refusal: &Refusal) -> String {

@@ -9,8 +9,8 @@ use visitor::mail_link;
 use super::sign_in::{field, hinted};
 use super::sign_up::hash;
 use super::verify::fail_incomplete_link;
+use crate::kit::text::invalid;
 use crate::kit::{Fields, PageContext, PageError, text};
-use crate::kit::text::{invalid};
 use crate::parts::view::Form;
 
 #[handler]
@@ -29,7 +29,7 @@ pub(super) async fn send_link(mut context: PageContext, fields: Fields) -> Resul
     }
     context.site.dependencies.attempts.mail(context.address).await?;
     let request = RequestPasswordReset { email: email.to_owned() };
-    match context.site.dependencies.client.call(&context.anonymous(), request).await {
+    match context.client().call(&context.anonymous(), request).await {
         Ok(_) | Err(Failure::Refused(_)) => Ok(context.redirect("/check-email/password")),
         Err(failure) => Err(failure.into()),
     }
@@ -59,7 +59,7 @@ pub(super) async fn reset(mut context: PageContext, fields: Fields) -> Result<Re
     }
     let password_hash = hash(&context, password).await?;
     let request = ResetPassword { link, password_hash };
-    match context.site.dependencies.client.call(&context.anonymous(), request).await {
+    match context.client().call(&context.anonymous(), request).await {
         Ok(account) => {
             context.site.dependencies.attempts.trust(&account.email, context.address).await;
             // The reset has ended all sessions of the account, also the one in this browser.

@@ -10,8 +10,8 @@ use serde_json::{Value, json};
 
 use super::search::{SearchForm, escape};
 use super::{destinations, hotel_map, places};
-use crate::kit::{Fields, PageContext, PageError, Locale, text};
 use crate::kit::format::{self, Bounds, money, parse_amount};
+use crate::kit::{Fields, Locale, PageContext, PageError, text};
 use crate::parts::party::taxes_at_hotel;
 use crate::parts::picture::{self, PictureSource};
 
@@ -195,7 +195,7 @@ pub(super) async fn results(mut context: PageContext, fields: Fields) -> Result<
             children: search.children.clone(),
         };
         let call = context.anonymous();
-        let find = context.site.dependencies.client.call(&call, query.clone());
+        let find = context.client().call(&call, query.clone());
         let (hotels, mapped) = futures::join!(find, hotel_map::all(&context, query));
         all = mapped;
         match hotels {
@@ -532,7 +532,7 @@ async fn usual_currency(context: &PageContext, place: &CityName) -> Option<Curre
         free_cancellation: false,
         children: Vec::new(),
     };
-    let found = context.site.dependencies.client.call(&context.anonymous(), cheapest).await.ok()?;
+    let found = context.client().call(&context.anonymous(), cheapest).await.ok()?;
     found.hotels.first().or(found.nearby.first()).map(|hotel| hotel.currency)
 }
 

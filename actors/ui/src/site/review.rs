@@ -9,7 +9,7 @@ use poem::{Response, handler};
 use serde_json::{Value, json};
 
 use super::lookup::{self, OpenedBooking, Visitor};
-use crate::kit::{Fields, PageContext, PageError, Locale, format, text};
+use crate::kit::{Fields, Locale, PageContext, PageError, format, text};
 use crate::parts::view::{Form, HotelView};
 
 const FIELDS: [&str; 4] = ["rating", "title", "text", "author"];
@@ -45,7 +45,7 @@ pub(super) async fn send(
     };
     let booking = format!("/bookings/{}", opened.reservation.id);
     let request = ReviewStay { reservation: opened.reservation.id, content };
-    match context.site.dependencies.client.call(&opened.call, request).await {
+    match context.client().call(&opened.call, request).await {
         Ok(()) => {
             context.flash("", text!(locale, "review-pending"));
             Ok(context.redirect(&booking))
@@ -123,7 +123,7 @@ fn is_over(context: &PageContext, reservation: &Reservation, hotel: &HotelView) 
 /// The review of a stay. `None` also while `search` is unavailable: a second one is refused.
 async fn of_stay(context: &PageContext, reservation: ReservationId) -> Option<Review> {
     let call = context.as_ui().await.ok()?;
-    context.site.dependencies.client.call(&call, GetReviewOfStay { reservation }).await.ok()?
+    context.client().call(&call, GetReviewOfStay { reservation }).await.ok()?
 }
 
 fn explain(locale: Locale, why: InvalidReview) -> String {

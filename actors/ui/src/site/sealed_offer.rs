@@ -9,7 +9,7 @@ use domain::BookedExtra;
 use protocol::codec;
 use token::SealError;
 
-use crate::kit::{PageContext};
+use crate::kit::PageContext;
 
 pub(super) fn seal(context: &PageContext, quote: &Quote) -> String {
     let (offers, expires) = (&context.site.dependencies.offers, Some(quote.expires_at));

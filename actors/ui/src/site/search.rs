@@ -7,8 +7,8 @@ use domain::{Date, StayDates};
 use protocol::Timestamp;
 use serde::Serialize;
 
+use crate::kit::format::today_in;
 use crate::kit::{Fields, Locale, text};
-use crate::kit::format::{today_in};
 use crate::parts::party::parameter;
 
 /// The most guests and rooms in one search.

@@ -9,8 +9,8 @@ use protocol::Timestamp;
 use serde::Serialize;
 
 use super::account::signed_in;
-use crate::kit::{Fields, PageContext, PageError, Locale, text};
 use crate::kit::user_agent;
+use crate::kit::{Fields, Locale, PageContext, PageError, text};
 
 /// The sessions section of the account page.
 #[derive(Debug, Serialize)]
@@ -39,7 +39,7 @@ impl SessionsView {
     /// The sessions of the signed-in user.
     pub async fn of(context: &PageContext, call: &Call) -> Result<Self, PageError> {
         let token = call.token.as_ref().map(|token| BearerToken(token.to_string()));
-        let sessions = context.site.dependencies.client.call(call, ListOwnSessions { token }).await?;
+        let sessions = context.client().call(call, ListOwnSessions { token }).await?;
         let browser = |session: &OwnSession| BrowserView {
             id: session.id.clone(),
             name: match session.browser.as_str() {
@@ -73,7 +73,7 @@ pub(super) async fn end(mut context: PageContext, fields: Fields) -> Result<Resp
         ("", app) => (OwnSessions::OfClient(app.to_owned()), "sessions-app-ended"),
         (session, _) => (OwnSessions::One(session.to_owned()), "sessions-one-ended"),
     };
-    match context.site.dependencies.client.call(&call, EndOwnSessions { which }).await {
+    match context.client().call(&call, EndOwnSessions { which }).await {
         // It has ended already.
         Ok(()) | Err(Failure::Refused(Refusal::NoSuchSession)) => {
             context.flash("", text!(context.locale, done));

@@ -10,10 +10,10 @@ use serde_json::{Value, json};
 use visitor::sign_in::{PasswordStep, SignInError, SignedIn as SignedInUser};
 
 use super::passkeys;
-use crate::kit::{Fields, PageContext, PageError, Locale, text};
-use crate::kit::{local_path};
+use crate::kit::local_path;
 use crate::kit::session::SignedIn;
 use crate::kit::user_agent;
+use crate::kit::{Fields, Locale, PageContext, PageError, text};
 use crate::parts::view::Form;
 
 pub(super) const FIELDS: [&str; 2] = ["email", "password"];
@@ -121,7 +121,7 @@ pub(super) async fn after_new_factor(
     request: &Request,
     user: UserId,
 ) -> Result<(), PageError> {
-    let grants = context.site.dependencies.client.call(&context.as_ui().await?, GetGrants { user }).await?;
+    let grants = context.client().call(&context.as_ui().await?, GetGrants { user }).await?;
     start(context, request, grants, true).await
 }
 
@@ -147,7 +147,7 @@ pub(crate) async fn start(
 ) -> Result<(), PageError> {
     let browser = request.header(header::USER_AGENT).map(user_agent::describe).unwrap_or_default();
     let ours = context.as_ui().await?;
-    let client = context.site.dependencies.client.clone();
+    let client = context.client().clone();
     if let Some(earlier) = context.session.user.take() {
         client.call(&ours, EndSession { refresh_hash: refresh_hash(&earlier.refresh) }).await?;
     }
@@ -175,7 +175,7 @@ pub(super) async fn end(context: &mut PageContext) -> Result<(), PageError> {
     if let Some(user) = context.session.user.clone() {
         let request = EndSession { refresh_hash: refresh_hash(&user.refresh) };
         let ours = context.as_ui().await?;
-        context.site.dependencies.client.call(&ours, request).await?;
+        context.client().call(&ours, request).await?;
         context.end_visit().await;
     }
     Ok(())

@@ -7,9 +7,9 @@ use poem::{Response, handler};
 use serde_json::json;
 
 use super::sign_in::{field, hinted};
+use crate::kit::text::invalid;
 use crate::kit::{Fields, PageContext, PageError, text};
 use crate::parts::picture;
-use crate::kit::text::{invalid};
 use crate::parts::view::Form;
 
 const FIELDS: [&str; 3] = ["name", "email", "password"];
@@ -40,7 +40,7 @@ pub(super) async fn sign_up(mut context: PageContext, fields: Fields) -> Result<
     let password_hash = hash(&context, password).await?;
     let language = context.locale.tag().to_owned();
     let request = Register { email: email.to_owned(), name: name.to_owned(), password_hash, language };
-    match context.site.dependencies.client.call(&context.anonymous(), request).await {
+    match context.client().call(&context.anonymous(), request).await {
         Ok(()) => Ok(context.redirect("/check-email/account")),
         Err(Failure::Refused(users::Refusal::Invalid(why))) => {
             match FIELDS.into_iter().find(|known| *known == why.field()) {
@@ -73,7 +73,7 @@ fn page(context: &mut PageContext, form: &Form) -> Result<Response, PageError> {
 pub(crate) async fn hash(context: &PageContext, password: &str) -> Result<String, PageError> {
     let salt = token::random_bytes()[..16].try_into().expect("16 of 32 bytes");
     let request = HashPassword { password: password.to_owned(), salt };
-    Ok(context.site.dependencies.client.call(&context.as_ui().await?, request).await?)
+    Ok(context.client().call(&context.as_ui().await?, request).await?)
 }
 
 /// The page after a form that sends an email. It does not reveal whether one was sent, and reloading it sends none.

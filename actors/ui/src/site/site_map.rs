@@ -55,7 +55,7 @@ pub(super) async fn one_part(
 }
 
 async fn read(context: &PageContext, part: u32, parts: u32) -> Result<SiteMapPart, PageError> {
-    match context.site.dependencies.client.call(&context.anonymous(), ListSiteMap { part, parts }).await {
+    match context.client().call(&context.anonymous(), ListSiteMap { part, parts }).await {
         Ok(found) => Ok(found),
         Err(Failure::Refused(_)) => Err(PageError::NotFound),
         Err(failure) => Err(failure.into()),

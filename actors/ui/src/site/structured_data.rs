@@ -2,8 +2,8 @@
 
 use serde_json::{Map, Value, json};
 
-use crate::parts::picture::is_shown;
 use crate::kit::dependencies::Site;
+use crate::parts::picture::is_shown;
 use crate::parts::view::HotelView;
 
 /// The hotel as `https://schema.org/Hotel`. Properties without a value are left out.

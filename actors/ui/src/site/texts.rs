@@ -3,8 +3,8 @@
 use poem::{Response, handler};
 use serde_json::{Value, json};
 
-use crate::kit::{PageContext, PageError, text};
 use crate::kit::operator_texts::{OperatorText, OperatorTexts};
+use crate::kit::{PageContext, PageError, text};
 
 const TERMS: &str = "/terms";
 const PRIVACY: &str = "/privacy";

@@ -12,9 +12,9 @@ use visitor::sign_in::PasswordStep;
 
 use super::account::{me, signed_in};
 use super::sign_in::{after_new_factor, explain, require_factor};
-use crate::kit::{Fields, PageContext, PageError, text};
 use crate::kit::format::{day, today_in};
 use crate::kit::qr::svg;
+use crate::kit::{Fields, PageContext, PageError, text};
 use crate::parts::view::Form;
 
 const FIELDS: [&str; 2] = ["code", "password"];
@@ -67,7 +67,7 @@ pub(super) async fn enable(
     }
     let (codes, recovery) = sign_ins.recovery_codes(account.id);
     let secret = sign_ins.wrap(&secret);
-    let client = context.site.dependencies.client.clone();
+    let client = context.client().clone();
     let enable = EnableSecondFactor { user: account.id, secret, step, recovery };
     match client.call(&ours, enable).await {
         Ok(()) => {}
@@ -105,7 +105,7 @@ pub(super) async fn disable(mut context: PageContext, fields: Fields) -> Result<
         form.field_error("code", explain(context.locale, error)?);
         return off_page(&mut context, &factor, &form);
     }
-    let client = context.site.dependencies.client.clone();
+    let client = context.client().clone();
     client.call(&ours, DisableSecondFactor { user: account.id }).await?;
     context.flash("", text!(context.locale, "two-step-is-off"));
     Ok(context.redirect("/account"))
@@ -113,7 +113,7 @@ pub(super) async fn disable(mut context: PageContext, fields: Fields) -> Result<
 
 async fn factor(context: &PageContext, account: &Account) -> Result<Option<SecondFactor>, PageError> {
     let request = GetSecondFactor { user: account.id };
-    Ok(context.site.dependencies.client.call(&context.as_ui().await?, request).await?)
+    Ok(context.client().call(&context.as_ui().await?, request).await?)
 }
 
 fn set_up_page(

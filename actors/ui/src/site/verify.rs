@@ -8,7 +8,7 @@ use serde_json::json;
 use visitor::mail_link;
 
 use super::search::escape;
-use crate::kit::{Fields, PageContext, PageError, Locale, text};
+use crate::kit::{Fields, Locale, PageContext, PageError, text};
 use crate::parts::view::Form;
 
 /// Sets the error for a link whose token cannot be parsed.
@@ -42,7 +42,7 @@ pub(super) async fn verify(mut context: PageContext, fields: Fields) -> Result<R
         form.fail(&text!(context.locale, "verify-other-account"), &text!(context.locale, "verify-sign-in"));
         return page(&mut context, fields.get("token"), &form);
     }
-    match context.site.dependencies.client.call(&context.anonymous(), VerifyEmail { link }).await {
+    match context.client().call(&context.anonymous(), VerifyEmail { link }).await {
         Ok(_) => {
             context.flash("", text!(context.locale, "verify-done"));
             Ok(context.redirect("/account"))
@@ -66,7 +66,7 @@ pub(super) async fn verify(mut context: PageContext, fields: Fields) -> Result<R
 pub(super) async fn resend(mut context: PageContext, fields: Fields) -> Result<Response, PageError> {
     context.check_form(&fields)?;
     let call = context.as_user().await?.ok_or_else(|| PageError::SignInRequired("/account".into()))?;
-    match context.site.dependencies.client.call(&call, ResendVerification).await {
+    match context.client().call(&call, ResendVerification).await {
         Ok(_) => context.flash("", text!(context.locale, "verify-sent")),
         Err(Failure::Refused(_)) => context.flash("heed", text!(context.locale, "verify-already")),
         Err(failure) => return Err(failure.into()),

@@ -7,8 +7,8 @@ use poem::{Response, handler};
 use serde_json::json;
 
 use super::lookup;
+use crate::kit::format::today_in;
 use crate::kit::{PageContext, PageError, text};
-use crate::kit::format::{today_in};
 
 /// The colour of the button for hotels without their own.
 const USUAL_COLOUR: Colour = Colour([0x1f, 0x4d, 0x3a]);

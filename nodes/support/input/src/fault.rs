@@ -80,7 +80,12 @@ impl Faults {
     }
 
     /// Adds a fault for each item of a list whose `member` an earlier one has too. Items without a key are ignored.
-    pub fn require_unique<K: Ord>(&mut self, list: &str, member: &str, keys: impl Iterator<Item = Option<K>>) {
+    pub fn require_unique<K: Ord>(
+        &mut self,
+        list: &str,
+        member: &str,
+        keys: impl Iterator<Item = Option<K>>,
+    ) {
         let mut seen = std::collections::BTreeSet::new();
         for (index, key) in keys.enumerate() {
             let is_new = key.is_none_or(|key| seen.insert(key));

@@ -93,10 +93,14 @@ impl Shape {
     /// A written value without its read-only members, so that it can be read again.
     pub fn readable(&self, value: &Value) -> Value {
         match (self, value) {
-            (Self::List { item, .. }, Value::Array(items)) => items.iter().map(|one| item.readable(one)).collect(),
+            (Self::List { item, .. }, Value::Array(items)) => {
+                items.iter().map(|one| item.readable(one)).collect()
+            }
             (Self::Record { members, .. }, Value::Object(object)) => {
                 let members = members.iter().filter(|member| !member.is_read_only);
-                members.filter_map(|member| Some((member.name, member.shape.readable(object.get(member.name)?)))).collect()
+                members
+                    .filter_map(|member| Some((member.name, member.shape.readable(object.get(member.name)?))))
+                    .collect()
             }
             _ => value.clone(),
         }

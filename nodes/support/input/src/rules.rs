@@ -46,14 +46,21 @@ pub fn text(shape: &Shape, value: &Value, faults: &mut Faults) -> String {
         0 if min > 0 => faults.add(Code::new("missing")),
         length if length < min => faults.add(Code::new("too-short").with("min", min)),
         length if length > max => faults.add(Code::new("too-long").with("max", max)),
-        _ if kind != TextKind::Secret && text.contains(is_control) => faults.add(Code::new("control-characters")),
+        _ if kind != TextKind::Secret && text.contains(is_control) => {
+            faults.add(Code::new("control-characters"))
+        }
         _ => {}
     }
     text
 }
 
 /// Reads a text of a certain form, which `code` explains. `parse` gets it trimmed.
-pub fn parsed<T>(value: &Value, faults: &mut Faults, code: Code, parse: impl FnOnce(&str) -> Option<T>) -> Option<T> {
+pub fn parsed<T>(
+    value: &Value,
+    faults: &mut Faults,
+    code: Code,
+    parse: impl FnOnce(&str) -> Option<T>,
+) -> Option<T> {
     let parsed = value.as_str().map(str::trim).and_then(parse);
     faults.require("", parsed.is_some(), code);
     parsed

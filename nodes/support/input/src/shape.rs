@@ -6,15 +6,39 @@ use serde_json::Value;
 #[derive(Debug, Clone, PartialEq)]
 pub enum Shape {
     /// Lengths are in characters. `pattern` is a regular expression that every valid text matches.
-    Text { min: usize, max: usize, kind: TextKind, pattern: Option<&'static str> },
-    Integer { min: i64, max: i64, unit: Unit },
-    Decimal { min: i64, max: i64 },
+    Text {
+        min: usize,
+        max: usize,
+        kind: TextKind,
+        pattern: Option<&'static str>,
+    },
+    Integer {
+        min: i64,
+        max: i64,
+        unit: Unit,
+    },
+    Decimal {
+        min: i64,
+        max: i64,
+    },
     Flag,
-    Choice { name: &'static str, doc: &'static str, values: &'static [&'static str] },
-    List { min: usize, max: usize, item: Box<Shape> },
+    Choice {
+        name: &'static str,
+        doc: &'static str,
+        values: &'static [&'static str],
+    },
+    List {
+        min: usize,
+        max: usize,
+        item: Box<Shape>,
+    },
     /// An object with any names.
     Map(Box<Shape>),
-    Record { name: &'static str, doc: &'static str, members: &'static [Member] },
+    Record {
+        name: &'static str,
+        doc: &'static str,
+        members: &'static [Member],
+    },
 }
 
 /// The kind of a text, by which a form chooses its field.

@@ -10,9 +10,9 @@ use serde_json::{Value, json};
 use super::Opened;
 use super::history::Names;
 use super::money::typed_amount;
-use crate::kit::{Fields, PageContext, PageError, text};
 use crate::desk::frame::Desk;
 use crate::kit::format::{self, amount};
+use crate::kit::{Fields, PageContext, PageError, text};
 
 /// `None` until the reservation is confirmed.
 pub(super) fn view(
@@ -73,7 +73,7 @@ pub(in crate::desk) async fn post_line(
     };
     let reservation = opened.reservation.id;
     let call = opened.desk.call.with_key("desk line", &reservation.to_string(), fields.get("once"));
-    let posted = context.site.dependencies.client.call(&call, PostLine { reservation, line }).await;
+    let posted = context.client().call(&call, PostLine { reservation, line }).await;
     if let Err(Failure::KeyReused) = posted {
         context.flash("failed", text!(context.locale, "desk-form-sent-before-check"));
         return Ok(context.redirect(&opened.href()));
@@ -119,7 +119,7 @@ pub(in crate::desk) async fn reverse(
         reservation: opened.reservation.id,
         line: fields.get("action").parse().map_err(|_| PageError::BadRequest)?,
     };
-    let reversed = context.site.dependencies.client.call(&opened.desk.call, request).await;
+    let reversed = context.client().call(&opened.desk.call, request).await;
     let result = reversed.map(|_| text!(context.locale, "desk-line-reversed"));
     opened.show_result(context, result, "")
 }

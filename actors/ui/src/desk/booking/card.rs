@@ -9,11 +9,11 @@ use serde_json::json;
 
 use super::Opened;
 use super::money::await_report;
-use crate::kit::{Fields, PageContext, PageError, text};
 use crate::desk::frame::Section;
-use crate::kit::format::{money};
-use crate::site::card::{self, Attempt, Due};
+use crate::kit::format::money;
+use crate::kit::{Fields, PageContext, PageError, text};
 use crate::parts::view::Form;
+use crate::site::card::{self, Attempt, Due};
 
 /// The amount that the card is charged; `None` if there is none that a card can pay.
 pub(super) fn payable(reservation: &Reservation) -> Option<Money> {

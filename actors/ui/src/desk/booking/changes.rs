@@ -10,9 +10,9 @@ use poem::{Response, handler};
 use serde_json::{Value, json};
 
 use super::{GUEST_FIELDS, Opened, page};
-use crate::kit::{Fields, PageContext, PageError, Locale, text};
 use crate::desk::frame::Desk;
 use crate::kit::format::{self, money, parse_amount};
+use crate::kit::{Fields, Locale, PageContext, PageError, text};
 use crate::parts::recent_sign_in;
 use crate::parts::view::Form;
 
@@ -59,7 +59,7 @@ pub(in crate::desk) async fn change_guest(
     }
     let details = DetailsChange { country: Some(country), ..DetailsChange::default() };
     let request = Modify { guest, requests, details, ..Modify::new(reservation) };
-    let changed = context.site.dependencies.client.call(&opened.desk.call, request).await;
+    let changed = context.client().call(&opened.desk.call, request).await;
     let result = changed.map(|_| text!(context.locale, "desk-guest-details-saved"));
     opened.show_result(context, result, "")
 }
@@ -103,7 +103,7 @@ pub(in crate::desk) async fn add_note(
     let opened = Opened::of_form(&mut context, path, &fields).await?;
     let text = fields.get("note").to_owned();
     let request = AddNote { reservation: opened.reservation.id, text, is_about_guest: false };
-    let added = context.site.dependencies.client.call(&opened.desk.call, request).await;
+    let added = context.client().call(&opened.desk.call, request).await;
     opened.show_result(context, added.map(|()| String::new()), "#notes")
 }
 
@@ -116,7 +116,7 @@ pub(in crate::desk) async fn send_mail(
 ) -> Result<Response, PageError> {
     let opened = Opened::of_form(&mut context, path, &fields).await?;
     let request = SendLink { reservation: opened.reservation.id, expect: None };
-    let sent = context.site.dependencies.client.call(&opened.desk.call, request).await;
+    let sent = context.client().call(&opened.desk.call, request).await;
     let text =
         |sent: Reservation| text!(context.locale, "desk-confirmation-on-way", email = &sent.guest.email);
     let result = sent.map(text);
@@ -167,7 +167,7 @@ pub(in crate::desk) async fn cancel(
     };
     let action = RefundingAction::Cancel { penalty: request.penalty };
     recent_sign_in::require(&context, &opened.desk.call, request.reservation, action).await?;
-    let cancelled = context.site.dependencies.client.call(&opened.desk.call, request).await;
+    let cancelled = context.client().call(&opened.desk.call, request).await;
     let locale = context.locale;
     let text = |cancelled: Reservation| {
         let back = opened.reservation.refund_with(cancelled.penalty());

@@ -10,8 +10,8 @@ use serde_json::{Value, json};
 
 use super::Opened;
 use super::money::typed_amount;
-use crate::kit::{Fields, PageContext, PageError, Locale, text};
 use crate::kit::format::{self, amount};
+use crate::kit::{Fields, Locale, PageContext, PageError, text};
 
 pub(super) fn view(context: &PageContext, hotel: &Hotel, reservation: &Reservation) -> Value {
     let now = context.hotel_now;
@@ -70,7 +70,7 @@ pub(in crate::desk) async fn send_link(
         return Ok(context.redirect(&opened.href()));
     }
     let request = RequestPayment { reservation: opened.reservation.id, amount };
-    let sent = context.site.dependencies.client.call(&opened.desk.call, request).await;
+    let sent = context.client().call(&opened.desk.call, request).await;
     let text =
         |sent: Reservation| text!(context.locale, "desk-payment-link-on-way", email = &sent.guest.email);
     let result = sent.map(text);
@@ -94,7 +94,7 @@ pub(in crate::desk) async fn charge_again(
         "" => opened.desk.call.clone(),
         once => opened.desk.call.with_key("desk charge", &opened.href(), once),
     };
-    let started = context.site.dependencies.client.call(&call, request).await;
+    let started = context.client().call(&call, request).await;
     let text = text!(context.locale, "desk-card-being-charged-reload");
     opened.show_result(context, started.map(|_| text), "")
 }
@@ -107,7 +107,7 @@ pub(in crate::desk) async fn waive(
 ) -> Result<Response, PageError> {
     let opened = Opened::of_form(&mut context, path, &fields).await?;
     let request = WaiveFees { reservation: opened.reservation.id };
-    let waived = context.site.dependencies.client.call(&opened.desk.call, request).await;
+    let waived = context.client().call(&opened.desk.call, request).await;
     let result = waived.map(|_| text!(context.locale, "desk-fee-waived"));
     opened.show_result(context, result, "")
 }

@@ -4,9 +4,9 @@ use contracts::reservations::{CheckOut, PreviewCheckOut, Reservation, Status};
 use domain::Money;
 use serde_json::{Value, json};
 
-use crate::kit::{PageContext, text};
 use crate::desk::frame::Desk;
 use crate::kit::format::{self, money};
+use crate::kit::{PageContext, text};
 
 /// `None` unless the guest is in the house and has nights left.
 pub(super) async fn view(context: &PageContext, desk: &Desk, reservation: &Reservation) -> Option<Value> {
@@ -30,14 +30,7 @@ pub(super) async fn view(context: &PageContext, desk: &Desk, reservation: &Reser
             penalty: Some(Money::new(fee, currency)),
             keep_price: false,
         };
-        let after = context
-            .site
-            .dependencies
-            .client
-            .call(&desk.call, PreviewCheckOut { check_out })
-            .await
-            .ok()?
-            .totals();
+        let after = context.client().call(&desk.call, PreviewCheckOut { check_out }).await.ok()?.totals();
         let terms = match fee {
             0 => text!(context.locale, "desk-no-fee"),
             _ if fee == whole => text!(context.locale, "desk-charge-them-in-full"),

@@ -11,10 +11,10 @@ use protocol::Timestamp;
 use serde_json::{Value, json};
 
 use super::Opened;
-use crate::kit::{Fields, PageContext, PageError};
 use crate::desk::frame::{Desk, Section};
 use crate::desk::words;
 use crate::kit::format::{self, amount};
+use crate::kit::{Fields, PageContext, PageError};
 use crate::parts::view::Form;
 
 async fn read(
@@ -22,12 +22,7 @@ async fn read(
     desk: &Desk,
     reservation: &Reservation,
 ) -> Result<GuestProfile, PageError> {
-    Ok(context
-        .site
-        .dependencies
-        .client
-        .call(&desk.call, GetGuestProfile { reservation: reservation.id })
-        .await?)
+    Ok(context.client().call(&desk.call, GetGuestProfile { reservation: reservation.id }).await?)
 }
 
 /// The part of the profile on the booking's page.

@@ -8,8 +8,8 @@ use contracts::users::GetStaffNames;
 use domain::UserId;
 use serde_json::{Value, json};
 
-use crate::kit::{PageContext, text, format};
 use crate::desk::frame::Desk;
+use crate::kit::{PageContext, format, text};
 
 /// The names of the people and clients in a history, by subject.
 pub(super) type Names = BTreeMap<String, String>;

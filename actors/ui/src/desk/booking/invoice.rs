@@ -11,10 +11,10 @@ use poem::{Response, handler};
 use serde_json::{Value, json};
 
 use super::Opened;
-use crate::kit::{Fields, PageContext, PageError, text};
 use crate::desk::frame::{Desk, Section};
 use crate::desk::{invoices, words};
 use crate::kit::format::{self, amount, parse_amount};
+use crate::kit::{Fields, PageContext, PageError, text};
 use crate::parts::registration::countries;
 use crate::parts::view::Form;
 
@@ -29,12 +29,7 @@ async fn issued(
     if reservation.invoices.is_empty() {
         return Ok(Vec::new());
     }
-    Ok(context
-        .site
-        .dependencies
-        .client
-        .call(&desk.call, ListReservationInvoices { reservation: reservation.id })
-        .await?)
+    Ok(context.client().call(&desk.call, ListReservationInvoices { reservation: reservation.id }).await?)
 }
 
 /// The section on the booking's page.
@@ -213,7 +208,7 @@ pub(in crate::desk) async fn cancel(
     let opened = Opened::of_form(&mut context, path, &fields).await?;
     let request =
         IssueCreditNote { invoice: fields.get("action").parse().map_err(|_| PageError::BadRequest)? };
-    let issued = context.site.dependencies.client.call(&opened.desk.call, request).await;
+    let issued = context.client().call(&opened.desk.call, request).await;
     let text = |note: InvoiceStatus| {
         text!(context.locale, "desk-credit-note-number-issued", number = &note.invoice.content.number)
     };

@@ -14,9 +14,9 @@ use poem::{Response, handler};
 use serde_json::{Value, json};
 
 use super::{Explain, Opened};
-use crate::kit::{Fields, PageContext, PageError, text};
 use crate::desk::frame::Desk;
 use crate::kit::format::{self, money, parse_amount};
+use crate::kit::{Fields, PageContext, PageError, text};
 
 /// How long a page waits until a payment is recorded.
 const WAIT: Duration = Duration::from_secs(5);
@@ -216,7 +216,7 @@ pub(super) async fn await_report(
 ) -> Result<(), PageError> {
     let request = GetReservation { reservation: reservation.id };
     while tokio::time::Instant::now() + REPORT_PAUSE < call.deadline {
-        let now = context.site.dependencies.client.call(call, request.clone()).await?;
+        let now = context.client().call(call, request.clone()).await?;
         if now.payments.iter().any(|received| received.id == payment) {
             break;
         }
@@ -241,7 +241,7 @@ pub(in crate::desk) async fn give_refund(
     let payment = fields.get("payment").parse().map_err(|_| PageError::BadRequest)?;
     let (reason, is_correction) = (fields.get("reason").to_owned(), !fields.get("correction").is_empty());
     let request = RequestRefund { payment, amount: Some(amount.amount), reason, is_correction };
-    let refunded = context.site.dependencies.client.call(&call, request).await;
+    let refunded = context.client().call(&call, request).await;
     if let Err(Failure::KeyReused) = refunded {
         context.flash("failed", text!(context.locale, "desk-refund-sent-before"));
         return Ok(context.redirect(&opened.href()));
@@ -263,7 +263,7 @@ pub(in crate::desk) async fn settle(
         refund: fields.get("refund").parse().map_err(|_| PageError::BadRequest)?,
         note: fields.get("note").to_owned(),
     };
-    let settled = context.site.dependencies.client.call(&opened.desk.call, request).await;
+    let settled = context.client().call(&opened.desk.call, request).await;
     let result = settled.map(|()| text!(context.locale, "desk-refund-recorded-as-paid"));
     opened.show_result(context, result, "")
 }

@@ -10,9 +10,9 @@ use poem::{Response, handler};
 use serde_json::{Value, json};
 
 use super::Opened;
-use crate::kit::{Fields, PageContext, PageError, text, format};
 use crate::desk::frame::{Desk, Section};
 use crate::desk::words;
+use crate::kit::{Fields, PageContext, PageError, format, text};
 
 /// One line for each stay; empty if the hotel has no numbered rooms.
 pub(super) fn view(desk: &Desk, reservation: &Reservation, rooms: &[RoomStatus]) -> Vec<Value> {
@@ -54,12 +54,7 @@ async fn page(
     let first = stay.check_in().max(desk.today).min(last);
     let from = fields.get("from").parse().map_or(first, |from: Date| from.clamp(first, last));
     let nights = Nights { from, to: last };
-    let chart = context
-        .site
-        .dependencies
-        .client
-        .call(&desk.call, GetTapeChart { hotel: desk.hotel.id, nights })
-        .await?;
+    let chart = context.client().call(&desk.call, GetTapeChart { hotel: desk.hotel.id, nights }).await?;
     let chosen = fields.get("room").parse().ok().or(stay.night(from).and_then(|night| night.room));
     let option = |RoomStatus { room, condition, .. }: &RoomStatus| {
         let others = chart.bars.iter().filter(|bar| {
@@ -117,7 +112,7 @@ pub(in crate::desk) async fn assign(
     let (number, rooms) = (request.stay, opened.desk.rooms(&context).await?);
     let numbers =
         |of: &Reservation| words::room_numbers(of.stays.iter().filter(|stay| stay.number == number), &rooms);
-    let failure = match context.site.dependencies.client.call(&opened.desk.call, request).await {
+    let failure = match context.client().call(&opened.desk.call, request).await {
         Ok(moved) => {
             let text = match numbers(&moved) {
                 numbers if numbers.is_empty() => text!(context.locale, "desk-stay-gets-room"),

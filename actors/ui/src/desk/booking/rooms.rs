@@ -9,9 +9,9 @@ use poem::{Response, handler};
 use serde_json::{Value, json};
 
 use super::Opened;
-use crate::kit::{Fields, PageContext, PageError, text};
 use crate::desk::frame::Desk;
 use crate::kit::format::{self, amount, parse_amount};
+use crate::kit::{Fields, PageContext, PageError, text};
 use crate::parts::{party, recent_sign_in};
 
 /// Empty for a booking of one room without a guest of its own.
@@ -47,8 +47,7 @@ async fn cancel_view(
     stay: &Stay,
 ) -> Option<Value> {
     let cancel = CancelRoom { reservation: reservation.id, expect: None, stay: stay.number, penalty: None };
-    let change =
-        context.site.dependencies.client.call(&desk.call, PreviewCancelRoom { cancel }).await.ok()?;
+    let change = context.client().call(&desk.call, PreviewCancelRoom { cancel }).await.ok()?;
     let (now, money) = (context.hotel_now, |minor| amount(context.locale, minor, reservation.currency));
     let fee = reservation.as_quote().penalty_at(now) - change.quote.penalty_at(now);
     let fee = fee.min(reservation.fee_max());
@@ -70,7 +69,7 @@ pub(in crate::desk) async fn name_guest(
     let stay = fields.get("stay").parse().map_err(|_| PageError::BadRequest)?;
     let name = Some(fields.get("guest_name").to_owned()).filter(|name| !name.is_empty());
     let request = Modify { guest_names: vec![(stay, name)], ..Modify::new(opened.reservation.id) };
-    let changed = context.site.dependencies.client.call(&opened.desk.call, request).await;
+    let changed = context.client().call(&opened.desk.call, request).await;
     let result = changed.map(|_| text!(context.locale, "desk-guest-name-saved"));
     opened.show_result(context, result, "")
 }
@@ -99,7 +98,7 @@ pub(in crate::desk) async fn cancel_room(
     };
     let action = RefundingAction::CancelRoom(request.clone());
     recent_sign_in::require(&context, &opened.desk.call, request.reservation, action).await?;
-    let cancelled = context.site.dependencies.client.call(&opened.desk.call, request).await;
+    let cancelled = context.client().call(&opened.desk.call, request).await;
     let text = |cancelled: ChangedReservation| match cancelled.change.refund {
         0 => text!(context.locale, "desk-room-cancelled"),
         refund => {

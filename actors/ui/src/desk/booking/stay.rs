@@ -12,10 +12,10 @@ use poem::{Response, handler};
 use serde_json::{Value, json};
 
 use super::Opened;
-use crate::kit::{Fields, PageContext, PageError, text};
 use crate::desk::frame::Section;
 use crate::desk::words::{self, read_ages};
 use crate::kit::format::{self, amount};
+use crate::kit::{Fields, PageContext, PageError, text};
 use crate::parts::{extras, recent_sign_in};
 
 #[handler]
@@ -58,7 +58,7 @@ async fn page(
     fields: &Fields,
     failure: Option<String>,
 ) -> Result<Response, PageError> {
-    let (Opened { desk, reservation }, client) = (opened, context.site.dependencies.client.clone());
+    let (Opened { desk, reservation }, client) = (opened, context.client().clone());
     let booked = reservation.as_quote();
     let (request, found) = match wanted(opened, &booked, fields) {
         (request, None) => match client.call(&desk.call, request.clone()).await {
@@ -148,8 +148,7 @@ pub(in crate::desk) async fn submit(
     fields: Fields,
 ) -> Result<Response, PageError> {
     let opened = Opened::of_form(&mut context, path, &fields).await?;
-    let (reservation, client, call) =
-        (opened.reservation.id, context.site.dependencies.client.clone(), &opened.desk.call);
+    let (reservation, client, call) = (opened.reservation.id, context.client().clone(), &opened.desk.call);
     let sealed = context.site.dependencies.offers.open::<ChangeOffer>(fields.get("offer"), context.hotel_now);
     let Some(ChangeOffer { new_stay: quote, .. }) =
         sealed.ok().filter(|offer| offer.change_of == reservation)

@@ -4,7 +4,7 @@ use contracts::reservations::{PARTS_MAX, RoomChoice};
 use domain::{Hotel, RatePlan, RoomType, StayDates};
 use serde_json::{Value, json};
 
-use crate::kit::{Fields};
+use crate::kit::Fields;
 
 /// Empty lines for further rooms.
 const SPARE: usize = 2;

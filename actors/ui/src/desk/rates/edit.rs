@@ -4,10 +4,10 @@ use contracts::reservations::{CalendarChange, CalendarEdit, CalendarNight, Night
 use domain::{Date, Days, Percent, PriceChange, RatePlanId, Rates, RoomType, RoomTypeId};
 use serde_json::{Value, json};
 
-use crate::kit::{Fields, PageContext, text};
 use crate::desk::frame::Desk;
 use crate::desk::words::MONDAY;
 use crate::kit::format::{self, parse_amount};
+use crate::kit::{Fields, PageContext, text};
 
 /// The input that resets a price to the standard one.
 const STANDARD: &str = "standard";

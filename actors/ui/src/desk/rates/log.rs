@@ -4,11 +4,11 @@ use contracts::reservations::{CalendarChange, RecordedChange};
 use domain::{Currency, Days};
 use serde_json::{Value, json};
 
-use crate::kit::{PageContext, text};
 use crate::desk::frame::Desk;
 use crate::desk::words;
 use crate::desk::words::MONDAY;
 use crate::kit::format::{self, amount};
+use crate::kit::{PageContext, text};
 
 pub(super) fn view(context: &PageContext, desk: &Desk, recorded: &RecordedChange) -> Value {
     let rooms: Vec<_> = recorded.room_types.iter().map(|id| desk.room_type_name(*id)).collect();

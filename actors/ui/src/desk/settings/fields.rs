@@ -3,9 +3,9 @@
 use domain::{Bed, Hotel, MealPlan, Penalty, RoomType};
 use serde_json::{Value, json};
 
-use crate::kit::{Fields, PageContext, Locale, text};
 use crate::desk::words::MONDAY;
 use crate::kit::format::{self, parse_amount};
+use crate::kit::{Fields, Locale, PageContext, text};
 
 /// Empty lines for further rates.
 const SPARE: usize = 1;

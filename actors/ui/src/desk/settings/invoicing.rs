@@ -8,8 +8,8 @@ use poem::{Request, Response, handler};
 use serde_json::{Value, json};
 
 use super::{Property, outcome, reasons};
-use crate::kit::{Fields, PageContext, PageError};
 use crate::desk::frame::{Desk, Section};
+use crate::kit::{Fields, PageContext, PageError};
 use crate::parts::view::Form;
 
 /// The members of `invoicing` in the REST API, and the hotel's `vat_id`.

@@ -10,8 +10,8 @@ use serde_json::{Map, Value, json};
 use super::fields::rate_plan_bodies;
 use super::table::{Column, Kind, Table};
 use super::{Property, outcome};
-use crate::kit::{Fields, PageContext, PageError, Locale, text};
 use crate::desk::frame::{Desk, Section};
+use crate::kit::{Fields, Locale, PageContext, PageError, text};
 
 const WEEKDAYS: Column = Column("weekdays", "desk-only-on", Kind::Weekdays);
 const FIRST_NIGHT: Column = Column("valid_from", "desk-first-night", Kind::Date);

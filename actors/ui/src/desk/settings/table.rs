@@ -4,8 +4,8 @@ use domain::Currency;
 use serde_json::{Value, json};
 
 use super::fields::{decimal, number};
-use crate::kit::{Fields, Locale, text};
 use crate::kit::format::{self, parse_amount};
+use crate::kit::{Fields, Locale, text};
 
 /// The values of `weekdays` in the REST API.
 const WEEKDAYS: [&str; 7] = ["monday", "tuesday", "wednesday", "thursday", "friday", "saturday", "sunday"];

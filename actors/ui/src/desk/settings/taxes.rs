@@ -4,7 +4,7 @@ use domain::{Date, Hotel, PricePart, TaxBase, TaxRule};
 use serde_json::{Value, json};
 
 use super::fields::{decimal, value};
-use crate::kit::{Fields};
+use crate::kit::Fields;
 
 const TAXES_MAX: usize = 10;
 

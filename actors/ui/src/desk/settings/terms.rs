@@ -10,8 +10,8 @@ use super::fields::{self, rate_plan_bodies};
 use super::selling::{on_sale, page, posted};
 use super::table::{Column, Kind, Table};
 use super::{Property, outcome, reasons};
-use crate::kit::{Fields, PageContext, PageError, Locale, text};
 use crate::desk::frame::Desk;
+use crate::kit::{Fields, Locale, PageContext, PageError, text};
 
 const DUE: Kind = Kind::Choice(&[
     ("now", "desk-pays-in-full"),

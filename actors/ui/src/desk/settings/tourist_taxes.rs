@@ -5,8 +5,8 @@ use domain::{Hotel, TaxDue, TouristTax};
 use serde_json::{Value, json};
 
 use super::fields::{number, value};
-use crate::kit::{Fields, PageContext};
 use crate::kit::format::{self, parse_amount};
+use crate::kit::{Fields, PageContext};
 
 /// A line for each tax, and an empty one for another.
 pub(super) fn lines(context: &PageContext, hotel: &Hotel, typed: Option<&Fields>) -> Vec<Value> {

@@ -9,8 +9,8 @@ use poem::{Request, Response, handler};
 use serde_json::json;
 
 use super::{Property, outcome, reasons};
-use crate::kit::{Fields, PageContext, PageError};
 use crate::desk::frame::{Desk, Section};
+use crate::kit::{Fields, PageContext, PageError};
 
 /// Shows the texts in the language `to`, or saves them.
 #[handler]

@@ -8,8 +8,8 @@ use poem::{Request, Response, handler};
 use serde_json::json;
 
 use super::{Property, outcome, reasons};
-use crate::kit::{Fields, PageContext, PageError, text};
 use crate::desk::frame::{Desk, Section};
+use crate::kit::{Fields, PageContext, PageError, text};
 
 /// Shows the page, or saves the colour. The logo is uploaded like a photo.
 #[handler]

@@ -1,0 +1,13 @@
+form-missing = يرجى ملء هذا الحقل
+form-check = يرجى مراجعة الحقول المحددة
+form-failed = تعذّر إتمام العملية
+form-conflict = قام شخص آخر بتغيير هذا في الأثناء
+form-conflict-text = لم يُحفظ شيء وما زالت بياناتك هنا. إذا حفظت مجددًا فستحل محل ذلك التغيير.
+form-stored-value = القيمة المحفوظة: «{ $value }»
+form-sent-before = سبق إرسال هذا النموذج
+form-sent-before-text = كانت قيمه مختلفة حينها. أرسله مجددًا لتطبيق هذه القيم أيضًا.
+form-add-row = إضافة صف
+form-remove = إزالة
+form-unit = الوحدة: { $label }
+form-days = أيام
+form-hours = ساعات

@@ -1,0 +1,13 @@
+form-missing = Bitte ausfüllen
+form-check = Bitte prüfen Sie die markierten Felder
+form-failed = Das hat nicht geklappt
+form-conflict = Jemand anderes hat dies inzwischen geändert
+form-conflict-text = Nichts wurde gespeichert, und Ihre Eingaben sind noch da. Wenn Sie erneut speichern, ersetzen sie diese Änderung.
+form-stored-value = Inzwischen gespeichert: „{ $value }“
+form-sent-before = Dieses Formular wurde schon einmal gesendet
+form-sent-before-text = Damals hatte es andere Werte. Senden Sie es erneut, um auch diese zu übernehmen.
+form-add-row = Weitere Zeile
+form-remove = Entfernen
+form-unit = Einheit: { $label }
+form-days = Tage
+form-hours = Stunden

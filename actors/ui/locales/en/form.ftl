@@ -1,0 +1,13 @@
+form-missing = Please fill this in
+form-check = Please check the marked fields
+form-failed = That did not work
+form-conflict = Someone else has changed this meanwhile
+form-conflict-text = Nothing was saved, and your entries are still here. If you save again, they replace that change.
+form-stored-value = Saved meanwhile: “{ $value }”
+form-sent-before = This form was sent before
+form-sent-before-text = It had other values then. To apply these too, send it again.
+form-add-row = Add another
+form-remove = Remove
+form-unit = Unit: { $label }
+form-days = days
+form-hours = hours

@@ -1,0 +1,13 @@
+form-missing = Rellene este campo
+form-check = Revise los campos marcados
+form-failed = No se ha podido completar
+form-conflict = Otra persona lo ha cambiado mientras tanto
+form-conflict-text = No se ha guardado nada y sus datos siguen aquí. Si vuelve a guardar, sustituirán ese cambio.
+form-stored-value = Guardado mientras tanto: «{ $value }»
+form-sent-before = Este formulario ya se ha enviado
+form-sent-before-text = Entonces tenía otros valores. Envíelo de nuevo para aplicar también estos.
+form-add-row = Añadir otra fila
+form-remove = Quitar
+form-unit = Unidad: { $label }
+form-days = días
+form-hours = horas

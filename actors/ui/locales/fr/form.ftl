@@ -1,0 +1,13 @@
+form-missing = Veuillez remplir ce champ
+form-check = Vérifiez les champs signalés
+form-failed = Cela n’a pas fonctionné
+form-conflict = Quelqu’un d’autre a modifié ces données entre-temps
+form-conflict-text = Rien n’a été enregistré, et vos saisies sont conservées. Si vous enregistrez à nouveau, elles remplaceront cette modification.
+form-stored-value = Enregistré entre-temps : « { $value } »
+form-sent-before = Ce formulaire a déjà été envoyé
+form-sent-before-text = Il contenait alors d’autres valeurs. Renvoyez-le pour appliquer aussi celles-ci.
+form-add-row = Ajouter une ligne
+form-remove = Supprimer
+form-unit = Unité : { $label }
+form-days = jours
+form-hours = heures

@@ -1,0 +1,13 @@
+form-missing = 入力してください
+form-check = 印の付いた項目をご確認ください
+form-failed = 処理できませんでした
+form-conflict = 他の人がこの内容を変更しました
+form-conflict-text = 保存されていません。入力内容は残っています。もう一度保存すると、その変更を上書きします。
+form-stored-value = 保存済みの値:「{ $value }」
+form-sent-before = このフォームはすでに送信されています
+form-sent-before-text = 前回は別の内容でした。この内容も反映するには、もう一度送信してください。
+form-add-row = 行を追加
+form-remove = 削除
+form-unit = 単位: { $label }
+form-days = 日
+form-hours = 時間

@@ -1,0 +1,13 @@
+form-missing = Preencha este campo
+form-check = Verifique os campos assinalados
+form-failed = Não foi possível concluir
+form-conflict = Outra pessoa alterou estes dados entretanto
+form-conflict-text = Nada foi guardado e os seus dados continuam aqui. Se guardar novamente, substituem essa alteração.
+form-stored-value = Guardado entretanto: «{ $value }»
+form-sent-before = Este formulário já foi enviado
+form-sent-before-text = Na altura tinha outros valores. Envie-o de novo para aplicar também estes.
+form-add-row = Adicionar outra linha
+form-remove = Remover
+form-unit = Unidade: { $label }
+form-days = dias
+form-hours = horas

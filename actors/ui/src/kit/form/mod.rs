@@ -1,0 +1,112 @@
+//! A form is one struct with `#[derive(Input)]`. It is read into that struct, checked by it, and shown again with what was typed and
+//! with its errors.
+//!
+//! ```ignore
+//! let mut form = Form::<NewRoom>::new(&context);
+//! if let Some(room) = form.submitted(&context, &fields)?
+//!     && form.send(&context, &call, room.command()).await?.is_some()
+//! {
+//!     return Ok(context.redirect("/desk"));
+//! }
+//! context.show_form(&title, &NewRoomPage { form: form.view() })
+//! ```
+
+mod draft;
+mod field;
+mod state;
+
+use group::{Call, Failure};
+use input::{Faults, Record};
+use protocol::{Contract, Variant};
+use serde_json::Map;
+use wording::Worded;
+
+pub(crate) use self::field::{Choice, FormView};
+pub(crate) use self::state::FormState;
+use super::{Fields, PageContext, PageError};
+
+/// A form for a `T`, or for some of its members. See [`FormState`] for its errors, its choices and its view.
+pub(crate) struct Form<T> {
+    /// As far as it could be read.
+    pub value: T,
+    state: FormState,
+}
+
+impl<T: Record + Clone> Form<T> {
+    /// An empty form, with the defaults of `T`.
+    pub fn new(context: &PageContext) -> Self {
+        Self { value: T::blank(), state: FormState::new(context, T::members().iter().collect(), None) }
+    }
+
+    /// A form that shows a value.
+    pub fn showing(context: &PageContext, value: T) -> Self {
+        let names: Vec<_> = T::members().iter().map(|member| member.name).collect();
+        Self::showing_only(context, value, &names)
+    }
+
+    /// A form for some members of a value. The others stay as they are.
+    pub fn showing_only(context: &PageContext, value: T, names: &[&str]) -> Self {
+        let members = names.iter().filter_map(|name| T::members().iter().find(|member| member.name == *name));
+        let mut written = Map::new();
+        value.write_members(&mut written);
+        Self { value, state: FormState::new(context, members.collect(), Some(&written)) }
+    }
+
+    /// Reads the fields of a form that changes nothing, such as a search. Returns the value if it is valid.
+    pub fn read(&mut self, fields: &Fields) -> Option<T> {
+        let (typed, mut faults) = (self.state.read(fields), Faults::default());
+        input::assign(&mut self.value, self.state.members(), &typed, &mut faults);
+        self.report(&faults);
+        self.is_valid().then(|| self.value.clone())
+    }
+
+    /// Reads a form that was posted, and returns its value if it is valid. `None` for a GET, and after a button named `refresh`,
+    /// which shows the form again without errors.
+    ///
+    /// # Errors
+    /// [`PageError::InvalidForm`] if the request does not come from this session's page.
+    pub fn submitted(&mut self, context: &PageContext, fields: &Fields) -> Result<Option<T>, PageError> {
+        if !context.is_posted() {
+            return Ok(None);
+        }
+        context.check_form(fields)?;
+        let value = self.read(fields);
+        let is_refresh = fields.has("refresh");
+        if is_refresh {
+            self.clear_errors();
+        }
+        Ok(value.filter(|_| !is_refresh))
+    }
+
+    /// Sends the command of the form, once even if the form is posted twice. After a refusal, the form has the reason.
+    ///
+    /// # Errors
+    /// As [`FormState::outcome`].
+    pub async fn send<M>(
+        &mut self,
+        context: &PageContext,
+        call: &Call,
+        command: M,
+    ) -> Result<Option<M::Reply>, PageError>
+    where
+        M: Variant,
+        <M::Contract as Contract>::Refusal: Worded,
+    {
+        let result: Result<_, Failure<_>> = context.client().call(&self.keyed(context, call), command).await;
+        self.outcome(result)
+    }
+}
+
+impl<T> std::ops::Deref for Form<T> {
+    type Target = FormState;
+
+    fn deref(&self) -> &FormState {
+        &self.state
+    }
+}
+
+impl<T> std::ops::DerefMut for Form<T> {
+    fn deref_mut(&mut self) -> &mut FormState {
+        &mut self.state
+    }
+}

@@ -1,0 +1,215 @@
+//! What was typed into a form, and its errors.
+
+use std::collections::BTreeMap;
+
+use group::{Call, Failure};
+use input::{Faults, Member};
+use poem::Response;
+use serde::{Deserialize, Serialize};
+use serde_json::{Map, Value};
+use wording::Worded;
+
+use super::draft::{self, Units};
+use super::field::{self, Choice, FormFailure, FormView};
+use crate::kit::{Fields, PageContext, PageError, text};
+
+/// How long an address shows a form again, in seconds.
+const KEPT_SECS: i64 = 3_600;
+/// The longest such address, in bytes. Reverse proxies often allow 4 kB for all headers of a response.
+const ADDRESS_BYTES_MAX: usize = 3_200;
+
+/// The part of a [`Form`](super::Form) that does not depend on its type. Fields are named by JSON pointers: `/taxes/0/name`.
+pub(crate) struct FormState {
+    pub(super) members: Vec<&'static Member>,
+    pub(super) units: Units,
+    pub(super) shown: Shown,
+    /// By path, without the numbers of rows.
+    pub(super) choices: BTreeMap<String, Vec<Choice>>,
+    /// The idempotency key with which the form was posted.
+    once: String,
+    /// The version of the stored value, and the one that the form was opened with.
+    version: String,
+    opened_with: Option<String>,
+}
+
+#[derive(Default, Clone, Serialize, Deserialize)]
+pub(super) struct Shown {
+    /// See [`draft`].
+    pub draft: Value,
+    /// The code and the text of each error.
+    pub errors: BTreeMap<String, (String, String)>,
+    pub failure: Option<FormFailure>,
+}
+
+impl FormState {
+    pub(super) fn new(
+        context: &PageContext,
+        members: Vec<&'static Member>,
+        value: Option<&Map<String, Value>>,
+    ) -> Self {
+        let units = Units { locale: context.locale, currency: context.currency };
+        let shown = Shown { draft: draft::of_members(&members, value, units), ..Shown::default() };
+        Self {
+            members,
+            units,
+            shown,
+            choices: BTreeMap::new(),
+            once: String::new(),
+            version: String::new(),
+            opened_with: None,
+        }
+    }
+
+    pub(super) fn members(&self) -> impl Iterator<Item = &'static Member> + use<> {
+        self.members.clone().into_iter()
+    }
+
+    /// Takes over the fields, and returns them as JSON.
+    pub(super) fn read(&mut self, fields: &Fields) -> Map<String, Value> {
+        self.shown =
+            Shown { draft: draft::typed_members(&self.members, "", fields, self.units), ..Shown::default() };
+        self.once = fields.get("once").to_owned();
+        self.opened_with = Some(fields.get("version").to_owned()).filter(|version| !version.is_empty());
+        draft::json_of_members(&self.members, &self.shown.draft, self.units)
+    }
+
+    pub fn view(&self) -> FormView {
+        let version = self.opened_with.as_ref().unwrap_or(&self.version);
+        field::view(self, token::random_secret("once_"), version.clone())
+    }
+
+    /// Makes a field a list to choose from, or a list of texts a set of check boxes. `path` has no numbers of rows.
+    pub fn offer(&mut self, path: &str, choices: impl IntoIterator<Item = Choice>) {
+        self.choices.insert(path.to_owned(), choices.into_iter().collect());
+    }
+
+    /// Replaces the text of a field.
+    pub fn fill(&mut self, path: &str, text: impl Into<String>) {
+        if let Some(field) = self.shown.draft.pointer_mut(path) {
+            *field = text.into().into();
+        }
+    }
+
+    /// The text of a field.
+    pub fn typed(&self, path: &str) -> &str {
+        self.shown.draft.pointer(path).and_then(Value::as_str).unwrap_or_default()
+    }
+
+    /// For each row of a list, its position in the value that the form was opened with. A new row has none.
+    pub fn origins(&self, list: &str) -> Vec<Option<usize>> {
+        let rows = self.shown.draft.pointer(list).and_then(Value::as_array).into_iter().flatten();
+        rows.map(|row| row[draft::ORIGIN].as_str()?.parse().ok()).collect()
+    }
+
+    pub fn is_valid(&self) -> bool {
+        self.shown.errors.is_empty() && self.shown.failure.is_none()
+    }
+
+    pub fn clear_errors(&mut self) {
+        (self.shown.errors, self.shown.failure) = Default::default();
+    }
+
+    /// Gives a field an error, unless it has one.
+    pub fn reject(&mut self, path: &str, why: impl Into<String>) {
+        self.shown.errors.entry(path.to_owned()).or_insert((String::new(), why.into()));
+    }
+
+    /// Gives the form as a whole an error.
+    pub fn fail(&mut self, title: impl Into<String>, text: impl Into<String>) {
+        self.shown.failure = Some(FormFailure { title: title.into(), text: text.into() });
+    }
+
+    /// Shows faults beside their fields, and above the form if it lacks the field.
+    pub fn report(&mut self, faults: &Faults) {
+        for fault in faults.iter() {
+            let error = (fault.code.name.to_owned(), field::error_text(self, fault));
+            self.shown.errors.entry(fault.path.clone()).or_insert(error);
+        }
+    }
+
+    /// Sets the version of the stored value that the form changes.
+    pub fn set_version(&mut self, version: impl ToString) {
+        self.version = version.to_string();
+    }
+
+    /// The version that the stored value had when the form was opened.
+    pub fn opened_with<V: std::str::FromStr>(&self) -> Option<V> {
+        self.opened_with.as_ref()?.parse().ok()
+    }
+
+    /// Someone else has saved in between. The form keeps what was typed, and saving it again overwrites their change.
+    pub fn conflict(&mut self) {
+        let locale = self.units.locale;
+        self.opened_with = None;
+        self.fail(text!(locale, "form-conflict"), text!(locale, "form-conflict-text"));
+    }
+
+    /// Notes beside each field the stored value, where it differs from the typed one. `stored` is the same form, unread.
+    pub fn compare_with(&mut self, stored: &Self) {
+        for (path, value) in draft::differences("", &stored.shown.draft, &self.shown.draft) {
+            self.reject(&path, text!(self.units.locale, "form-stored-value", value = value));
+        }
+    }
+
+    /// A call whose commands are applied once, however often this form is posted.
+    pub fn keyed(&self, context: &PageContext, call: &Call) -> Call {
+        if self.once.is_empty() {
+            return call.clone();
+        }
+        call.clone().with_key(context.path(), &context.session.form_subject(), &self.once)
+    }
+
+    /// The reply of a call or a use case; `None` after a refusal, which the form then shows.
+    ///
+    /// # Errors
+    /// Any other failure.
+    pub fn outcome<T, R: Worded + std::fmt::Debug>(
+        &mut self,
+        result: Result<T, Failure<R>>,
+    ) -> Result<Option<T>, PageError> {
+        let locale = self.units.locale;
+        match result {
+            Ok(reply) => return Ok(Some(reply)),
+            Err(Failure::Refused(refusal)) => self.refuse(&refusal),
+            Err(Failure::KeyReused) => {
+                self.fail(text!(locale, "form-sent-before"), text!(locale, "form-sent-before-text"))
+            }
+            Err(failure) => return Err(failure.into()),
+        }
+        Ok(None)
+    }
+
+    /// Shows a refusal beside its field, if the form has one of that name, and otherwise above the form.
+    pub fn refuse(&mut self, refusal: &dyn Worded) {
+        let (locale, path) = (self.units.locale, refusal.path().unwrap_or_default());
+        let last = &path[path.rfind('/').unwrap_or_default()..];
+        match [&*path, last]
+            .into_iter()
+            .find(|path| !path.is_empty() && self.shown.draft.pointer(path).is_some())
+        {
+            _ if refusal.is_conflict() => self.conflict(),
+            Some(path) => self.reject(path, refusal.words(locale)),
+            None => self.fail(text!(locale, "form-failed"), refusal.words(locale)),
+        }
+    }
+
+    /// Redirects to a page that [shows this form again](Self::restore), because Back to a page that answered a POST is a browser error.
+    /// The address has the form: encrypted, for this browser, and for a limited time. `None` if it is too long for that.
+    pub fn redirect(&self, context: &mut PageContext, address: &str) -> Option<Response> {
+        let shown =
+            Shown { draft: draft::without_secrets(&self.members, &self.shown.draft), ..self.shown.clone() };
+        let kept = (&context.session.guest, serde_json::to_string(&shown).ok()?);
+        let sealed = context.site.dependencies.sessions.seal(&kept, Some(context.now.plus_secs(KEPT_SECS)));
+        let address = format!("{address}{}form={sealed}", if address.contains('?') { '&' } else { '?' });
+        (address.len() <= ADDRESS_BYTES_MAX).then(|| context.redirect(&address))
+    }
+
+    /// Takes over the form in the page's address, and returns whether there is one.
+    pub fn restore(&mut self, context: &PageContext, fields: &Fields) -> bool {
+        let kept =
+            context.site.dependencies.sessions.open::<(String, String)>(fields.get("form"), context.now);
+        let kept = kept.ok().filter(|(browser, _)| *browser == context.session.guest);
+        let shown = kept.and_then(|(_, shown)| serde_json::from_str(&shown).ok());
+        shown.map(|shown| self.shown = shown).is_some()
+    }
+}
