@@ -1,27 +1,37 @@
 //! Extras: services that a hotel sells with a stay, such as breakfast, parking or a dog.
 
+use input::{Input, Int};
 use serde::{Deserialize, Serialize};
 
+use crate::input::{Amount, Name, TaxName};
 use crate::pricing::round;
 use crate::{Currency, Date, ExtraId, Percent, TaxAmount, TaxRule, tax};
 
-/// An extra on a hotel's price list.
-#[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize)]
+/// A service that guests can add to a stay, such as breakfast or parking.
+#[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize, Input)]
 pub struct Extra {
-    /// See [`ExtraId::of_name`].
+    /// Its id. It changes with the name.
+    #[input(read_only)]
     pub id: ExtraId,
+    /// The name that guests see; unique within the property.
+    #[input(Name)]
     pub name: String,
     /// The price of one, in minor units.
+    #[input(Amount)]
     pub amount: i64,
+    /// The unit.
     pub per: ExtraUnit,
-    /// The most that one reservation can have. For an extra per person, the number of guests is a limit too.
+    /// The most items or persons in one reservation. Absent: 9 items, or all guests.
+    #[input(Option<Int<1, 1_000>>, name = "max_quantity")]
     pub quantity_max: Option<u32>,
-    /// The hotel's taxes on rooms do not apply to it.
+    /// Its tax. The hotel's taxes on rooms do not apply.
     pub tax: Option<ExtraTax>,
 }
 
-/// The unit that the price of an extra is for. Stored: variants are only appended.
-#[derive(Debug, Clone, Copy, PartialEq, Eq, Serialize, Deserialize)]
+/// The unit that the price of an extra is for.
+///
+/// Stored: variants are only appended.
+#[derive(Debug, Clone, Copy, PartialEq, Eq, Serialize, Deserialize, Input)]
 pub enum ExtraUnit {
     Stay,
     Night,
@@ -40,11 +50,16 @@ impl ExtraUnit {
 }
 
 /// The tax on an extra.
-#[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize)]
+#[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize, Input)]
 pub struct ExtraTax {
+    /// The name on receipts.
+    #[input(TaxName)]
     pub name: String,
+    /// Percent, with at most four decimals.
+    #[input(name = "percent")]
     pub rate: Percent,
     /// Whether the price includes it.
+    #[input(default)]
     pub included: bool,
 }
 

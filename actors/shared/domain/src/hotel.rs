@@ -1,85 +1,152 @@
 //! A hotel: one record with one version, as its staff describe it, and as search and the pages show it.
+//!
+//! A field with `#[input(…)]` is a member of REST and of import lines, with the first paragraph of its comment as its description. To
+//! show it at the desk, add its name to a subject in `ui/src/parts/hotel/subjects.rs`.
 
+use input::{Decimal, Input, Int, Lines, List, Text, Via};
 use jiff::tz::TimeZone;
 use protocol::Timestamp;
 use serde::{Deserialize, Serialize};
 
+use crate::input::{
+    Amenity, Amount, Country, Email, Language, Name, Phone, PhotoUrl, PromotionRule, Rating, Reference,
+    RoomCount, Sleeps, Thousandths, VatId, ZoneName, checks,
+};
 use crate::party::beds_needed;
 use crate::{
-    Cancellation, Colour, Currency, Date, Extra, HotelId, Invoicing, MealPlan, PaymentTerms, PriceRules,
-    Promotion, RatePlanId, RoomDetails, RoomTypeId, TaxRule, TimeOfDay, TouristTax, Translation,
+    Cancellation, CancellationPolicy, Colour, Currency, Date, Extra, HotelId, Invoicing, MealPlan,
+    NamedPaymentTerms, PaymentTerms, PriceRules, Promotion, RatePlanId, RoomDetails, RoomTypeId, Season,
+    TaxRule, TimeOfDay, TouristTax, Translation,
 };
 
 /// A hotel with its room types and rate plans.
-#[derive(Debug, Clone, PartialEq, Serialize, Deserialize)]
+#[derive(Debug, Clone, PartialEq, Serialize, Deserialize, Input)]
+#[input(check = checks::hotel)]
 pub struct Hotel {
-    /// See [`HotelId::of_reference`].
+    /// Its id, which follows from the reference.
+    #[input(read_only)]
     pub id: HotelId,
-    /// The owner's identifier of the hotel, used by imports.
+    /// Your own reference of the property.
+    #[input(Reference, fixed)]
     pub reference: String,
+    /// The name that guests see.
+    #[input(Text<1, 120>)]
     pub name: String,
-    /// The name of the city, town or village, as the hotel writes it. Search resolves it to a place.
+    /// The name of the city, town or village. Any place is accepted.
+    #[input(Text<1, 120>)]
     pub city: String,
+    /// The postcode. An import with another city does not keep it.
+    #[input(Option<Text<0, 20>>, kept)]
     pub postcode: Option<String>,
-    /// The region or island, as the hotel writes it.
+    /// The region or island, by which guests can search. An import with another city does not keep it.
+    #[input(Option<Text<0, 120>>, kept)]
     pub region: Option<String>,
     /// ISO 3166-1 alpha-2.
+    #[input(Country)]
     pub country: String,
     /// Street and number, as far as known.
+    #[input(Text<0, 200>, default)]
     pub address: String,
     /// Degrees north.
+    #[input(Decimal<-90, 90>)]
     pub latitude: f64,
     /// Degrees east.
+    #[input(Decimal<-180, 180>)]
     pub longitude: f64,
     /// IANA name. All local dates and deadlines of the hotel are in this time zone.
+    #[input(ZoneName)]
     pub time_zone: String,
     /// 0 (none) to 5.
+    #[input(Int<0, 5>, default)]
     pub stars: u8,
-    /// The rating by guests in tenths, 0 to 100; 0 without a rating.
+    /// The rating by guests, 0 to 10; 0 without a rating.
+    ///
+    /// Stored in tenths.
+    #[input(Rating, name = "rating", default, read_only)]
     pub rating_tenths: u8,
     /// Plain text.
+    #[input(Lines<0, 4_000>, default)]
     pub description: String,
     /// Identifiers such as `wifi` and `pool`, sorted.
+    #[input(List<Amenity, 0, 60>, default)]
     pub amenities: Vec<String>,
-    /// The currency of all its prices.
+    /// The currency of all its prices (ISO 4217).
+    #[input(fixed)]
     pub currency: Currency,
     /// Mandatory taxes and fees.
+    #[input(List<TaxRule, 0, 10>, default)]
     pub taxes: Vec<TaxRule>,
     /// The address for mails to the hotel.
+    #[input(Option<Email>)]
     pub email: Option<String>,
-    /// URLs of photos. Without photos, pages show a generated picture.
+    /// HTTPS URLs of photos. Without photos, pages show a generated picture.
+    #[input(List<PhotoUrl, 0, 20>, default)]
     pub photos: Vec<String>,
+    #[input(skip)]
     pub room_types: Vec<RoomType>,
     /// Whether the hotel can be booked.
+    #[input(default = true)]
     pub active: bool,
     /// Whether it is a demo hotel.
+    #[input(skip)]
     pub demo: bool,
+    #[input(flatten)]
     pub times: HotelTimes,
-    /// The phone number for guests.
+    /// The phone number for guests, with country code.
+    #[input(Option<Phone>, kept)]
     pub phone: Option<String>,
     /// The VAT id, or another tax number, for receipts.
+    #[input(Option<VatId>, kept)]
     pub vat_id: Option<String>,
     /// Taxes with an amount for each person and night.
+    #[input(List<TouristTax, 0, { crate::tourist_tax::TOURIST_TAXES_MAX }>, default, kept)]
     pub tourist_taxes: Vec<TouristTax>,
     /// The services that guests can add to a stay.
+    #[input(List<Extra, 0, 20>, default, kept)]
     pub extras: Vec<Extra>,
-    /// Secret: only staff who set prices can read them.
+    /// The promotion codes. Only managers and revenue managers can read them.
+    #[input(List<Via<PromotionRule>, 0, 100>, default, kept)]
     pub promotions: Vec<Promotion>,
     /// The language of its own texts (ISO 639-1), if it is known.
+    #[input(Option<Language>, kept)]
     pub language: Option<String>,
-    /// Its texts in other languages.
+    /// Its texts in other languages, with at most 100,000 characters together.
+    #[input(List<Translation, 0, 1_000>, default, kept)]
     pub translations: Vec<Translation>,
     /// The colour of its pages, mails and documents.
+    #[input(kept)]
     pub colour: Option<Colour>,
+    /// The settings for invoices. Issued invoices do not change with them.
+    #[input(default, kept)]
     pub invoicing: Invoicing,
-    /// The most incidentals of a stay that its saved card is charged, in minor units. `None`: the price of one of its nights.
+    /// The most incidentals of a stay that its saved card is charged, in minor units. Absent: the price of one of its nights.
+    #[input(Option<Amount>, kept)]
     pub card_incidentals_max: Option<i64>,
+    /// The seasons for which rate plans can have prices. Entries with the same name are periods of one season.
+    #[input(List<Season, 0, 40>, default, kept)]
+    pub seasons: Vec<Season>,
+    /// The cancellation policies that rate plans can choose by name.
+    #[input(List<CancellationPolicy, 0, 100>, default, kept)]
+    pub cancellation_policies: Vec<CancellationPolicy>,
+    /// The payment terms that rate plans can choose by name.
+    #[input(List<NamedPaymentTerms, 0, 100>, default, kept)]
+    pub payment_terms: Vec<NamedPaymentTerms>,
 }
 
 impl Hotel {
+    /// The most room types that are on sale or in one input.
+    pub const ROOM_TYPES_MAX: usize = 50;
+
     /// A name of the hotel's town, [with its postcode](with_postcode).
     pub fn with_postcode(&self, town: &str) -> String {
         with_postcode(town, self.postcode.as_deref(), &self.country)
+    }
+}
+
+/// Without a name or a place, and with the default of each setting.
+impl Default for Hotel {
+    fn default() -> Self {
+        Self::blank()
     }
 }
 
@@ -97,13 +164,16 @@ pub fn with_postcode(town: &str, postcode: Option<&str>, country: &str) -> Strin
 }
 
 /// The local times of a hotel's day.
-#[derive(Debug, Clone, Copy, PartialEq, Eq, Serialize, Deserialize)]
+#[derive(Debug, Clone, Copy, PartialEq, Eq, Serialize, Deserialize, Input)]
 pub struct HotelTimes {
-    /// When check-in begins. The cancellation deadlines of new offers are counted back from it, and no-shows are recorded from it on.
+    /// When check-in begins, in local time. Cancellation deadlines are counted back from it, and no-shows are recorded from it on.
+    #[input(name = "check_in_time", default = TimeOfDay::hour(15), kept)]
     pub check_in: TimeOfDay,
-    /// When check-out ends.
+    /// When check-out ends, in local time.
+    #[input(name = "check_out_time", default = TimeOfDay::hour(11), kept)]
     pub check_out: TimeOfDay,
-    /// When the business day ends, on the morning after its date. Before noon.
+    /// When the business day ends, in local time, before noon. Until then staff can sell the running night, and undo the day's actions.
+    #[input(name = "day_end_time", default = TimeOfDay::hour(5), kept)]
     pub day_end: TimeOfDay,
 }
 
@@ -124,33 +194,47 @@ impl HotelTimes {
 
 impl Default for HotelTimes {
     fn default() -> Self {
-        Self { check_in: TimeOfDay::hour(15), check_out: TimeOfDay::hour(11), day_end: TimeOfDay::hour(5) }
+        Self::blank()
     }
 }
 
 /// A room type.
-#[derive(Debug, Clone, PartialEq, Serialize, Deserialize)]
+#[derive(Debug, Clone, PartialEq, Serialize, Deserialize, Input)]
 pub struct RoomType {
-    /// Derived at creation from the reference or the name. It does not change with them.
+    /// Its id. It is derived at creation from the reference or the name, and does not change with them.
+    #[input(read_only)]
     pub id: RoomTypeId,
+    /// The name that guests see; unique within the property.
+    #[input(Name)]
     pub name: String,
     /// The maximum number of guests in one room.
+    #[input(Sleeps)]
     pub sleeps: u8,
     /// The number of rooms on nights without a calendar entry.
+    #[input(RoomCount)]
     pub rooms: u32,
+    #[input(skip)]
     pub rate_plans: Vec<RatePlan>,
     /// Price factors by month and weekday.
-    pub season: Season,
+    #[input(default = SeasonFactors::FLAT, kept)]
+    pub season: SeasonFactors,
     /// Whether it is sold.
+    #[input(default = true)]
     pub active: bool,
-    /// The owner's identifier of the room type, unique in the hotel. Imports find it by its reference, else by its name.
+    /// Your own reference, unique within the property. Imports find the room type by it, else by its name.
+    #[input(Option<Reference>)]
     pub reference: Option<String>,
-    /// So many infants in a room do not count towards `sleeps`.
+    /// So many children under 2 in a room do not count towards `sleeps`.
+    #[input(Int<0, 4>, default, kept)]
     pub cots: u8,
+    #[input(flatten)]
     pub details: RoomDetails,
 }
 
 impl RoomType {
+    /// The most rate plans that are on sale or in one input.
+    pub const RATE_PLANS_MAX: usize = 20;
+
     /// Whether so many rooms have beds and cots for a party. `guests` includes the children.
     pub fn fits(&self, guests: u32, children: &[u8], rooms: u32) -> bool {
         beds_needed(guests, children, self.cots, rooms) <= u32::from(self.sleeps).saturating_mul(rooms)
@@ -168,38 +252,62 @@ impl RoomType {
 }
 
 /// A rate plan: price and conditions.
-#[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize)]
+#[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize, Input)]
 pub struct RatePlan {
-    /// Derived at creation from the reference or the name. It does not change with them.
+    /// Its id. It is derived at creation from the reference or the name, and does not change with them.
+    #[input(read_only)]
     pub id: RatePlanId,
+    /// The name that guests see; unique within the room type.
+    #[input(Name)]
     pub name: String,
-    /// The price of a room for a night before [`Season`] and `rules`, in minor units. A derived rate plan does not use it.
+    /// The price of a room for a night before [`SeasonFactors`] and `rules`, in minor units. A derived rate plan does not use it.
+    #[input(skip)]
     pub amount: i64,
     /// The cancellation policy.
+    #[input(skip = Cancellation::new(None, 0))]
     pub cancellation: Cancellation,
     /// Whether it is sold.
+    #[input(default = true)]
     pub active: bool,
-    /// The owner's identifier of the rate plan, unique in the room type. Imports find it by its reference, else by its name.
+    /// Your own reference, unique within the room type. Imports find the rate plan by it, else by its name.
+    #[input(Option<Reference>)]
     pub reference: Option<String>,
-    /// The meals in the price, if the hotel states them.
+    /// The meals in the price, if the hotel states them. If a request lacks it, the stored value is kept.
     pub meal_plan: Option<MealPlan>,
     /// The part of a night's price that is for the meals of each guest, in minor units. Only taxes depend on it.
+    #[input(Amount, sparse)]
     pub meal_amount: i64,
+    #[input(flatten)]
     pub rules: PriceRules,
+    #[input(skip)]
     pub payment: PaymentTerms,
+    /// The name of one of the property's `cancellation_policies`. The rate plan's `cancellation` follows it.
+    #[input(Option<Name>)]
+    pub cancellation_policy: Option<String>,
+    /// The name of one of the property's `payment_terms`. The rate plan's `payment` follows it.
+    #[input(Option<Name>, kept)]
+    pub payment_terms: Option<String>,
+}
+
+impl Default for RatePlan {
+    fn default() -> Self {
+        Self::blank()
+    }
 }
 
 /// Price factors in thousandths, by month and by weekday. The price of a night is the product of both with the rate plan's
 /// amount, rounded half up to a minor unit. Prices in the calendar override it.
-#[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize)]
-pub struct Season {
+#[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize, Input)]
+pub struct SeasonFactors {
     /// From January.
+    #[input([Thousandths; 12])]
     pub months: [u16; 12],
     /// From Monday.
+    #[input([Thousandths; 7])]
     pub weekdays: [u16; 7],
 }
 
-impl Season {
+impl SeasonFactors {
     /// The same price for all nights.
     pub const FLAT: Self = Self { months: [1000; 12], weekdays: [1000; 7] };
 
@@ -215,7 +323,7 @@ impl Season {
     }
 }
 
-impl Default for Season {
+impl Default for SeasonFactors {
     fn default() -> Self {
         Self::FLAT
     }

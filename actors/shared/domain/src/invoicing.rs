@@ -1,23 +1,36 @@
 //! A hotel's settings for invoices, and the numbers of its documents.
 
+use input::{Input, Int, Text};
 use protocol::Timestamp;
 use serde::{Deserialize, Serialize};
 
+use crate::input::{Bic, Iban, NumberPrefix};
+
 /// The seller's details and terms on invoices. The address and the VAT id are the hotel's.
-#[derive(Debug, Clone, Default, PartialEq, Eq, Serialize, Deserialize)]
+#[derive(Debug, Clone, Default, PartialEq, Eq, Serialize, Deserialize, Input)]
 pub struct Invoicing {
-    /// The company or person that runs the hotel; `None` for the hotel's name.
+    /// The company or person that runs the hotel; by default the hotel's name.
+    #[input(Option<Text<1, 200>>)]
     pub legal_name: Option<String>,
-    /// The start of each number; `None` for [`Self::PREFIX`].
+    /// The start of each number; `INV-` by default. Numbers go on when it changes.
+    #[input(Option<NumberPrefix>)]
     pub prefix: Option<String>,
-    /// The position of the first invoice, to continue the series of an earlier system; `None` for 1.
+    /// The number of the first invoice, to continue the series of an earlier system; 1 by default.
+    #[input(Option<Int<1, 999_999_999>>)]
     pub first_number: Option<u32>,
+    /// The account for bank transfers.
+    ///
     /// In capitals, without spaces.
+    #[input(Option<Iban>)]
     pub iban: Option<String>,
+    /// The bank of that account.
+    #[input(Option<Bic>)]
     pub bic: Option<String>,
-    /// The days to pay of a buyer with a VAT ID, unless the invoice names others; `None` for 0.
+    /// The days to pay of a buyer with a VAT ID, unless the invoice names others; 0 by default.
+    #[input(Option<Int<0, 180>>)]
     pub payment_days: Option<u8>,
     /// Legal notices, such as the entry in the trade register.
+    #[input(Option<Text<1, 500>>)]
     pub footer: Option<String>,
 }
 

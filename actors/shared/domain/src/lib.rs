@@ -4,7 +4,7 @@
 //! - these types are stored and logged: enum variants and fields are only appended;
 //! - there is one price calculation ([`Rates`] and [`pricing`]), so search shows exactly the price that reservations quotes.
 //!
-//! Deliberately absent: requests between services (see `contracts`), I/O, and REST types (see `api-types`).
+//! Deliberately absent: requests between services (see `contracts`), I/O, and HTTP (see `api-types`).
 
 mod adjustment;
 mod colour;
@@ -14,6 +14,7 @@ pub mod email;
 mod extra;
 mod hotel;
 mod id;
+pub mod identity;
 pub mod input;
 mod invoicing;
 mod meal_plan;
@@ -35,7 +36,7 @@ pub use adjustment::{Adjustment, FeeKind};
 pub use colour::{Colour, ColourError};
 pub use date::{Date, StayDates, StayError};
 pub use extra::{BookedExtra, Extra, ExtraTax, ExtraUnit};
-pub use hotel::{Hotel, HotelTimes, RatePlan, RoomType, Season, with_postcode};
+pub use hotel::{Hotel, HotelTimes, RatePlan, RoomType, SeasonFactors, with_postcode};
 pub use id::{
     EndpointId, EventId, ExtraId, FeedId, HotelId, IdError, InvoiceId, PaymentId, PhotoId, RatePlanId,
     RefundId, ReservationId, ReviewId, RoomId, RoomTypeId, SecurityEntryId, UserId,
@@ -44,13 +45,15 @@ pub use invoicing::{DocumentNumber, Invoicing, is_iban};
 pub use meal_plan::{MealPlan, MealPlanError};
 pub use money::{Currency, CurrencyError, Money};
 pub use price_rules::{
-    ChildAmount, Days, Derivation, Obstacle, PriceChange, PriceRules, Promotion, SeasonalAmount,
+    ChildAmount, Days, Derivation, Obstacle, PriceChange, PriceRules, Promotion, Season, SeasonalAmount,
     StayRestriction,
 };
 pub use rates::{DERIVATIONS_MAX, Rates, RoomUse};
 pub use room_details::{Bed, RoomDetails};
 pub use tax::{Percent, PricePart, TaxAmount, TaxBase, TaxRule, TaxedNights};
-pub use terms::{Cancellation, CancellationStep, PaymentDue, PaymentTerms, Penalty};
+pub use terms::{
+    Cancellation, CancellationPolicy, CancellationStep, NamedPaymentTerms, PaymentDue, PaymentTerms, Penalty,
+};
 pub use time_of_day::{TimeOfDay, TimeOfDayError};
 pub use tourist_tax::{TaxDue, TouristTax};
 pub use translation::{Translation, translate};

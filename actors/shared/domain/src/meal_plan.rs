@@ -1,9 +1,10 @@
 //! The meals that a rate plan includes.
 
+use input::Input;
 use serde::{Deserialize, Serialize};
 
-/// The meals that a rate plan includes, as hotels name them.
-#[derive(Debug, Clone, Copy, PartialEq, Eq, Hash, Serialize, Deserialize)]
+/// The meals that a rate plan includes: none, breakfast, breakfast and dinner, all three, or also snacks and drinks.
+#[derive(Debug, Clone, Copy, PartialEq, Eq, Hash, Serialize, Deserialize, Input)]
 pub enum MealPlan {
     /// RO: no meals.
     RoomOnly,

@@ -1,54 +1,101 @@
 //! The rules of a rate plan beyond its base price, and a hotel's promotion codes. [`crate::Rates`] applies them.
 
+use input::{Input, Int, List, Via};
 use serde::{Deserialize, Serialize};
 
+use crate::input::{AdultAmounts, AdvanceDays, Amount, Name, Nights, StayDiscount, Weekdays, checks};
 use crate::pricing::round;
 use crate::{Currency, Date, Percent, RatePlanId, StayDates};
 
 /// The rules of a rate plan. By default there are none.
-#[derive(Debug, Clone, Default, PartialEq, Eq, Serialize, Deserialize)]
+#[derive(Debug, Clone, Default, PartialEq, Eq, Serialize, Deserialize, Input)]
+#[input(check = checks::price_rules)]
 pub struct PriceRules {
-    /// The price of a room for a night by the number of adults, in minor units; ascending by that number.
+    /// The price of a room for a night by the number of adults, in minor units: `{"1": 8000, "3": 13000}`. Other numbers pay `amount`,
+    /// but never less than fewer adults.
+    ///
+    /// Ascending by that number.
+    #[input(AdultAmounts, sparse, kept)]
     pub adult_amounts: Vec<(u8, i64)>,
-    /// Ascending by age. A child who is older than all of them pays as an adult.
+    /// The prices of children, the youngest first. Older children pay as adults. Children under 2 are free unless one applies.
+    #[input(List<ChildAmount, 0, 6>, sparse, kept)]
     pub child_amounts: Vec<ChildAmount>,
-    /// The last one that contains a night applies.
+    /// Prices for seasons and weekdays. Of the named seasons that contain a night, that with the shortest period applies, and then
+    /// that with the fewest weekdays. Without one, the last price whose own dates contain the night applies.
+    ///
+    /// As stored, the last one that contains a night applies, and a named season has an entry for each period.
+    #[input(List<SeasonalAmount, 0, 40>, sparse, kept)]
     pub seasonal_amounts: Vec<SeasonalAmount>,
     /// With it, the three lists above are empty.
+    #[input(skip)]
     pub derived_from: Option<Derivation>,
-    /// The discount for stays of at least so many nights; ascending by that number.
+    /// Discounts for the length of the stay. That of the longest minimum which a stay reaches applies.
+    ///
+    /// Ascending by that number.
+    #[input(List<Via<StayDiscount>, 0, 6>, sparse, kept)]
     pub stay_discounts: Vec<(u8, Percent)>,
-    /// All of them apply.
+    /// All of them apply, in addition to those of the calendar.
+    #[input(List<StayRestriction, 0, 20>, sparse, kept)]
     pub restrictions: Vec<StayRestriction>,
     /// The fewest days from booking to arrival.
+    #[input(AdvanceDays, name = "min_advance_days", sparse, kept)]
     pub advance_days_min: u16,
     /// The most days from booking to arrival.
+    #[input(Option<AdvanceDays>, name = "max_advance_days", kept)]
     pub advance_days_max: Option<u16>,
+    /// Whether promotion codes do not lower its prices. Absent: they do.
+    #[input(sparse, kept)]
     pub excludes_promotions: bool,
 }
 
 /// The price of a child for a night, in addition to the room.
-#[derive(Debug, Clone, Copy, PartialEq, Eq, Serialize, Deserialize)]
+#[derive(Debug, Clone, Copy, PartialEq, Eq, Serialize, Deserialize, Input)]
 pub struct ChildAmount {
+    /// It is for children below this age who are too old for the previous one.
+    #[input(Int<1, 18>)]
     pub below_age: u8,
     /// In minor units.
+    #[input(Amount)]
     pub amount: i64,
 }
 
 /// A price that replaces a rate plan's `amount` and the room type's season factors on some nights.
-#[derive(Debug, Clone, Copy, PartialEq, Eq, Serialize, Deserialize)]
+#[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize, Input)]
 pub struct SeasonalAmount {
+    #[input(flatten)]
     pub nights: Days,
-    /// In minor units.
+    /// The price of a room for a night, in minor units.
+    #[input(Amount)]
     pub amount: i64,
+    /// The name of one of the property's `seasons`, in place of dates and weekdays.
+    #[input(Option<Name>)]
+    pub season: Option<String>,
+}
+
+/// A period of a season, for which rate plans can have prices.
+#[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize, Input)]
+pub struct Season {
+    /// Guests do not see it.
+    #[input(Name)]
+    pub name: String,
+    #[input(flatten)]
+    pub nights: Days,
 }
 
 /// Some weekdays within a range of dates.
-#[derive(Debug, Clone, Copy, PartialEq, Eq, Serialize, Deserialize)]
+#[derive(Debug, Clone, Copy, PartialEq, Eq, Serialize, Deserialize, Input)]
+#[input(check = checks::days)]
 pub struct Days {
+    /// The first day or night.
+    #[input(name = "valid_from")]
     pub first: Option<Date>,
+    /// The last day or night.
+    #[input(name = "valid_until")]
     pub last: Option<Date>,
-    /// A bit for each weekday; Monday is bit 0.
+    /// Only these days of the week, or the nights that begin on them. Absent: all.
+    ///
+    /// Stored as a bit for each weekday; Monday is bit 0.
+    #[input(Weekdays, sparse = Days::ALL.weekdays)]
     pub weekdays: u8,
 }
 
@@ -95,14 +142,22 @@ impl PriceChange {
 }
 
 /// Limits on the stays of a rate plan that begin on some days, or for `closed_to_departure`, end on them.
-#[derive(Debug, Clone, Copy, PartialEq, Eq, Serialize, Deserialize)]
+#[derive(Debug, Clone, Copy, PartialEq, Eq, Serialize, Deserialize, Input)]
+#[input(check = checks::restriction)]
 pub struct StayRestriction {
+    #[input(flatten)]
     pub days: Days,
-    /// In nights.
+    /// The fewest nights.
+    #[input(Option<Nights>)]
     pub min_stay: Option<u8>,
-    /// In nights.
+    /// The most nights.
+    #[input(Option<Nights>)]
     pub max_stay: Option<u8>,
+    /// Whether no stay can begin on these days.
+    #[input(default)]
     pub closed_to_arrival: bool,
+    /// Whether no stay can end on these days.
+    #[input(default)]
     pub closed_to_departure: bool,
 }
 

@@ -20,7 +20,7 @@ pub struct PriceBreakdown {
     pub total: i64,
 }
 
-/// An amount in minor units times a [season factor](crate::Season::factor) in millionths.
+/// An amount in minor units times a [season factor](crate::SeasonFactors::factor) in millionths.
 pub fn seasonal(amount: i64, factor: u64, currency: Currency) -> i64 {
     // Search does this for every night of every hotel, and 64 bits nearly always suffice.
     if (0..1 << 31).contains(&amount) && factor < 1 << 32 && currency.rounding_increment() == 1 {

@@ -4,8 +4,10 @@
 //! one such part. The included taxes are taken out of each part, which leaves its net price. An added tax is rounded once, on
 //! the sum of its bases in all parts, so a receipt's base times its rate is its amount.
 
+use input::Input;
 use serde::{Deserialize, Serialize};
 
+use crate::input::TaxName;
 use crate::pricing::{half_up, round};
 use crate::{Currency, Date};
 
@@ -41,24 +43,36 @@ impl Percent {
 }
 
 /// A tax or service charge that is a percentage of the price.
-#[derive(Debug, Clone, Default, PartialEq, Eq, Serialize, Deserialize)]
+#[derive(Debug, Clone, Default, PartialEq, Eq, Serialize, Deserialize, Input)]
 pub struct TaxRule {
+    /// The name on receipts. Taxes of the same name must be for different nights, or for different parts of the price.
+    #[input(TaxName)]
     pub name: String,
+    /// Percent, with at most four decimals.
+    #[input(name = "percent")]
     pub rate: Percent,
     /// Whether prices already include it.
+    #[input(default)]
     pub included: bool,
+    /// The amount on which it is due. Absent: `price`.
+    #[input(sparse)]
     pub base: TaxBase,
+    /// The part of the price on which it is due. Absent: `all`.
+    #[input(sparse)]
     pub applies_to: PricePart,
     /// The first night for which it is due.
     pub valid_from: Option<Date>,
     /// The last night for which it is due.
     pub valid_until: Option<Date>,
-    /// Whether it is owed only for nights stayed.
+    /// Whether it is owed only for nights stayed, and so is never part of a cancellation fee. Absent: no.
+    #[input(name = "tourist_tax", sparse)]
     pub is_tourist_tax: bool,
 }
 
-/// The amount on which a tax is due. Stored: variants are only appended.
-#[derive(Debug, Clone, Copy, Default, PartialEq, Eq, Serialize, Deserialize)]
+/// The amount on which a tax is due.
+///
+/// Stored: variants are only appended.
+#[derive(Debug, Clone, Copy, Default, PartialEq, Eq, Serialize, Deserialize, Input)]
 pub enum TaxBase {
     /// The nightly prices as they are. An included tax is due on the net price.
     #[default]
@@ -70,8 +84,10 @@ pub enum TaxBase {
     Compound,
 }
 
-/// A part of the price of a night. Stored: variants are only appended.
-#[derive(Debug, Clone, Copy, Default, PartialEq, Eq, Serialize, Deserialize)]
+/// A part of the price of a night.
+///
+/// Stored: variants are only appended.
+#[derive(Debug, Clone, Copy, Default, PartialEq, Eq, Serialize, Deserialize, Input)]
 pub enum PricePart {
     #[default]
     All,

@@ -1,6 +1,33 @@
 //! The terms of a rate plan: what a cancellation costs, and when the guest pays.
 
+use input::{Input, Via};
 use serde::{Deserialize, Serialize};
+
+use crate::input::{CancellationRule, Name, PaymentRule};
+
+/// A cancellation policy that rate plans choose by its name.
+#[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize, Input)]
+#[input(name = "NamedCancellationRule")]
+pub struct CancellationPolicy {
+    /// Unique within the property. Guests do not see it.
+    #[input(Name)]
+    pub name: String,
+    /// The terms.
+    #[input(Via<CancellationRule>)]
+    pub cancellation: Cancellation,
+}
+
+/// Payment terms that rate plans choose by their name.
+#[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize, Input)]
+#[input(name = "NamedPaymentRule")]
+pub struct NamedPaymentTerms {
+    /// Unique within the property. Guests do not see it.
+    #[input(Name)]
+    pub name: String,
+    /// The terms.
+    #[input(Via<PaymentRule>)]
+    pub payment: PaymentTerms,
+}
 
 /// A cancellation policy: free until some hours before [`HotelTimes::check_in`](crate::HotelTimes::check_in), then a fee that can
 /// rise in steps.
@@ -68,8 +95,10 @@ impl PaymentTerms {
     }
 }
 
-/// The payment that is due when booking, from the most to the least. Stored: variants are only appended.
-#[derive(Debug, Clone, Copy, Default, PartialEq, Eq, PartialOrd, Ord, Serialize, Deserialize)]
+/// The payment that is due when booking: the total, a deposit, a saved card as guarantee, or nothing.
+///
+/// Stored: variants are only appended.
+#[derive(Debug, Clone, Copy, Default, PartialEq, Eq, PartialOrd, Ord, Serialize, Deserialize, Input)]
 pub enum PaymentDue {
     /// The total.
     #[default]

@@ -1,8 +1,10 @@
 //! Per-person, per-night taxes, such as a city tax or a Kurtaxe. `search` and `reservations` use this one
 //! calculation, as they do for [`pricing`](crate::pricing).
 
+use input::{Input, Int, Money};
 use serde::{Deserialize, Serialize};
 
+use crate::input::TaxName;
 use crate::pricing::round;
 use crate::{Currency, TaxAmount, TaxedNights};
 
@@ -10,20 +12,29 @@ use crate::{Currency, TaxAmount, TaxedNights};
 pub const TOURIST_TAXES_MAX: usize = 5;
 
 /// A tax with an amount for each person and night.
-#[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize)]
+#[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize, Input)]
 pub struct TouristTax {
+    /// The name, as shown to guests.
+    #[input(TaxName)]
     pub name: String,
     /// For one person and night, in minor units of the hotel's currency.
+    #[input(Money<1, 1_000_000_000>)]
     pub amount: i64,
     /// Children below this age are exempt.
+    #[input(Option<Int<1, 18>>)]
     pub exempt_below_age: Option<u8>,
     /// The tax is due for this number of nights of a stay at most.
+    #[input(Option<Int<1, 365>>, name = "max_nights")]
     pub nights_max: Option<u16>,
+    /// When it is paid.
     pub due: TaxDue,
 }
 
-/// When a tax is paid. Stored: variants are only appended.
-#[derive(Debug, Clone, Copy, PartialEq, Eq, Serialize, Deserialize)]
+/// When a tax is paid.
+///
+/// Stored: variants are only appended.
+#[derive(Debug, Clone, Copy, PartialEq, Eq, Serialize, Deserialize, Input)]
+#[input(name = "TouristTaxDue")]
 pub enum TaxDue {
     /// With the stay: it is part of the total.
     Online,

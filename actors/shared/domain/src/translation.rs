@@ -3,17 +3,30 @@
 //! As in gettext, the original text is the key. So a name that several room types share is translated once, names that bookings
 //! have recorded are translated too, and a translation is not shown after its original has changed.
 
+use input::{Input, Lines};
 use serde::{Deserialize, Serialize};
 
 use crate::Hotel;
+use crate::input::Language;
 
-/// One text in one language.
-#[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize)]
+/// One of the hotel's texts in another language. It applies wherever the original occurs as a description, or as the name of a room
+/// type, a rate plan or an extra.
+#[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize, Input)]
 pub struct Translation {
-    /// ISO 639-1.
+    /// The language of `text` (ISO 639-1).
+    #[input(Language)]
     pub language: String,
+    /// The whole text as the hotel has written it.
+    #[input(Lines<1, 4_000>)]
     pub original: String,
+    /// The translated text.
+    #[input(Lines<1, { Translation::CHARS_MAX }>)]
     pub text: String,
+}
+
+impl Translation {
+    /// The longest translated text.
+    pub const CHARS_MAX: usize = 5_000;
 }
 
 /// A text in a language (ISO 639-1); the original if it has no translation.

@@ -1,4 +1,5 @@
 //! Integration tests of `domain`.
 
+mod hotel_input;
 mod prices;
 mod taxes;

@@ -1,7 +1,7 @@
 //! Prices against exact rational arithmetic.
 
 use domain::pricing::{price_stay, seasonal, share, total};
-use domain::{Currency, Date, Percent, Season, TaxRule};
+use domain::{Currency, Date, Percent, SeasonFactors, TaxRule};
 use proptest::prelude::*;
 
 /// An exact fraction with a positive denominator.
@@ -77,7 +77,7 @@ proptest! {
         amount in 0..1_000_000_000_000i64, month in 100..=10_000u16, weekday in 100..=10_000u16, percent in 0..=100u8,
         currency in currency(),
     ) {
-        let season = Season { months: [month; 12], weekdays: [weekday; 7] };
+        let season = SeasonFactors { months: [month; 12], weekdays: [weekday; 7] };
         let increment = currency.rounding_increment();
         let price = seasonal(amount, season.factor(Date(0)), currency);
         let exact = Fraction(i128::from(amount) * i128::from(month) * i128::from(weekday), 1_000_000);

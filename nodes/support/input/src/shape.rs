@@ -77,6 +77,8 @@ pub struct Member {
     pub is_kept: bool,
     /// It is set at creation, and cannot be changed.
     pub is_fixed: bool,
+    /// Although an input can lack it, a response always has it.
+    pub is_shown: bool,
     /// It is written, and never read.
     pub is_read_only: bool,
 }

@@ -2,6 +2,17 @@
 //!
 //! Turns call nothing here, so that it can use the tables of Unicode and the gazetteer.
 
+pub(crate) mod checks;
+mod hotel;
+mod import;
+mod prices;
+mod rate_plan;
+mod terms;
 mod values;
 
-pub use values::{Amount, Country, Email, Hours, Language, Phone, TimeZone};
+pub use hotel::{HotelInput, RoomTypeInput};
+pub use import::ImportLine;
+pub use prices::{AdultAmounts, DerivationRule, PromotionRule, StayDiscount, Weekday, Weekdays};
+pub use rate_plan::RatePlanInput;
+pub use terms::{CancellationRule, PaymentRule};
+pub use values::*;

@@ -1,11 +1,29 @@
 //! Single values.
 
-use input::{Code, Faults, Input, Money, Shape, TextKind, Value, integer, text_form};
+use input::{Code, Faults, Input, Int, Money, Shape, Text, TextKind, Value, integer, text_form};
 
 use crate::{Colour, Currency, Date, Percent, TimeOfDay};
 
 /// A price in minor units.
 pub type Amount = Money<0, 1_000_000_000_000>;
+
+/// The name of a room type, a rate plan, an extra, a season or terms.
+pub type Name = Text<1, 80>;
+pub type TaxName = Text<1, 60>;
+/// The owner's own identifier.
+pub type Reference = Text<1, 100>;
+pub type Amenity = Text<1, 40>;
+/// The most guests in one room.
+pub type Sleeps = Int<1, 20>;
+pub type RoomCount = Int<0, 100_000>;
+/// The length of a stay.
+pub type Nights = Int<1, { crate::StayDates::NIGHTS_MAX as i64 }>;
+/// Days from booking to arrival.
+pub type AdvanceDays = Int<0, 730>;
+
+/// A factor of prices.
+pub struct Thousandths;
+integer!([] Thousandths, Thousandths, 100, 10_000);
 
 /// Hours before check-in, up to a year.
 pub struct Hours;
@@ -36,8 +54,8 @@ text_form!(
 );
 
 /// An IANA name.
-pub struct TimeZone;
-text_form!(TimeZone, String, Shape::line(1, 64), Code::new("not-a-time-zone"), String::new(), |name| {
+pub struct ZoneName;
+text_form!(ZoneName, String, Shape::line(1, 64), Code::new("not-a-time-zone"), String::new(), |name| {
     jiff::tz::TimeZone::get(name).is_ok().then(|| name.to_owned())
 });
 
@@ -119,3 +137,82 @@ impl Input for Percent {
         Self::default()
     }
 }
+
+/// A rating from 0 to 10, as tenths.
+pub struct Rating;
+
+impl Input<u8> for Rating {
+    fn shape() -> Shape {
+        input::Decimal::<0, 10>::shape()
+    }
+    fn read(value: &Value, faults: &mut Faults) -> u8 {
+        (input::Decimal::<0, 10>::read(value, faults) * 10.0).round() as u8
+    }
+    fn write(tenths: &u8) -> Value {
+        (f64::from(*tenths) / 10.0).into()
+    }
+    fn blank() -> u8 {
+        0
+    }
+}
+
+/// The text, if it has so many characters, and only letters, digits and some signs.
+fn made_of(text: &str, length: std::ops::RangeInclusive<usize>, signs: &str) -> Option<String> {
+    let is_known = |letter: char| letter.is_alphanumeric() || signs.contains(letter);
+    (length.contains(&text.chars().count()) && text.chars().all(is_known)).then(|| text.to_owned())
+}
+
+pub struct PhotoUrl;
+text_form!(
+    PhotoUrl,
+    String,
+    Shape::text(TextKind::Url, 9, 500),
+    Code::new("not-a-photo-url"),
+    String::new(),
+    |text| {
+        (text.len() <= 500 && text.starts_with("https://") && !text.contains(char::is_whitespace))
+            .then(|| text.to_owned())
+    }
+);
+
+/// A VAT id, or another tax number.
+pub struct VatId;
+text_form!(VatId, String, Shape::line(0, 30), Code::new("not-a-vat-id"), String::new(), |text| made_of(
+    text,
+    0..=30,
+    " -./"
+));
+
+/// Read in capitals.
+pub struct PromotionCode;
+text_form!(
+    PromotionCode,
+    String,
+    Shape::line(3, 30),
+    Code::new("not-a-promotion-code"),
+    String::new(),
+    |text| { made_of(&text.to_uppercase(), 3..=30, "-_") }
+);
+
+/// The start of the numbers of invoices.
+pub struct NumberPrefix;
+text_form!(
+    NumberPrefix,
+    String,
+    Shape::matching("^[A-Za-z0-9./_-]+$", 1, 16),
+    Code::new("not-a-prefix"),
+    String::new(),
+    |text| { made_of(text, 1..=16, "./_-").filter(|text| text.is_ascii()) }
+);
+
+/// Read in capitals, without spaces.
+pub struct Iban;
+text_form!(Iban, String, Shape::line(15, 42), Code::new("not-an-iban"), String::new(), |text| {
+    Some(text.replace(' ', "").to_ascii_uppercase()).filter(|text| crate::is_iban(text))
+});
+
+pub struct Bic;
+text_form!(Bic, String, Shape::line(8, 11), Code::new("not-a-bic"), String::new(), |text| {
+    made_of(&text.replace(' ', "").to_ascii_uppercase(), 8..=11, "")
+        .filter(|text| text.is_ascii() && matches!(text.len(), 8 | 11))
+});

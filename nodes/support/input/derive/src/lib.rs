@@ -14,7 +14,7 @@ use syn::{Attribute, Data, DataEnum, DataStruct, DeriveInput, Expr, Ident, LitSt
 /// - `name = "member"`;
 /// - `default`, or `default = value`: an input can lack it. `Option`s need none;
 /// - `sparse`: the same, and it is not written while it has its default;
-/// - `kept`, `fixed`, `read_only`: see `Member`;
+/// - `kept`, `fixed`, `shown`, `read_only`: see `Member`;
 /// - `flatten`: its members are those of this record;
 /// - `skip`: it is no member, and has its default.
 #[proc_macro_derive(Input, attributes(input))]
@@ -28,7 +28,7 @@ pub fn derive(item: proc_macro::TokenStream) -> proc_macro::TokenStream {
     derived.unwrap_or_else(syn::Error::into_compile_error).into()
 }
 
-const FLAGS: [&str; 7] = ["default", "sparse", "kept", "fixed", "read_only", "flatten", "skip"];
+const FLAGS: [&str; 8] = ["default", "sparse", "kept", "fixed", "shown", "read_only", "flatten", "skip"];
 
 #[derive(Default)]
 struct Options {
@@ -107,11 +107,11 @@ fn record(this: &Ident, options: &Options, data: &DataStruct) -> syn::Result<Tok
                 (false, true) => quote!(Default(#input::write(&#blank))),
                 (false, false) => quote!(Required),
             };
-            let (doc, [is_kept, is_fixed, is_read_only]) =
-                (&own.doc, ["kept", "fixed", "read_only"].map(|flag| own.has(flag)));
+            let (doc, [is_kept, is_fixed, is_shown, is_read_only]) =
+                (&own.doc, ["kept", "fixed", "shown", "read_only"].map(|flag| own.has(flag)));
             members.extend(quote!(members.push(::input::Member {
                 name: #name, doc: #doc, shape: #input::shape(), presence: ::input::Presence::#presence,
-                is_kept: #is_kept, is_fixed: #is_fixed, is_read_only: #is_read_only,
+                is_kept: #is_kept, is_fixed: #is_fixed, is_shown: #is_shown, is_read_only: #is_read_only,
             });));
             sets.extend(quote!(if name == #name {
                 self.#id = if value.is_null() { #blank } else { #input::read(value, faults) };

@@ -2,16 +2,25 @@
 //! import adds rooms.
 //!
 //! An entry matches, in this order:
-//! 1. the stored one with its reference;
-//! 2. the stored one with its name, unless both have a reference;
-//! 3. the stored one that was created under its name and was renamed since, unless it has a reference.
+//! 1. the stored one with its id, if [`Ids::Stored`];
+//! 2. the stored one with its reference;
+//! 3. the stored one with its name, unless both have a reference;
+//! 4. the stored one that was created under its name and was renamed since, unless it has a reference.
 //!
-//! All others are new. An entry without a reference, or without a meal plan, leaves the stored one as it is.
+//! All others are new. Unless it matches by its id, an entry without a reference or a meal plan leaves the stored one as it is.
 
 use std::collections::BTreeSet;
 
-use contracts::reservations::{InvalidField, Refusal};
-use domain::{HotelId, RatePlan, RatePlanId, RoomType, RoomTypeId};
+use crate::{HotelId, RatePlan, RatePlanId, RoomType, RoomTypeId};
+
+/// The meaning of the ids that new entries come with.
+#[derive(Debug, Clone, Copy, PartialEq, Eq)]
+pub enum Ids {
+    /// They were derived from names and references, which may have changed.
+    Derived,
+    /// Entries that were copied from stored ones have their ids.
+    Stored,
+}
 
 /// The key by which room types and rate plans are matched.
 trait Entry {
@@ -58,14 +67,16 @@ impl Entry for RatePlan {
 }
 
 /// Gives the entries the ids of the stored room types and rate plans that they are about, and all others ids of their own.
-pub(crate) fn adopt_room_types(hotel: HotelId, new: &mut [RoomType], stored: &[RoomType]) {
-    let found = matches(new, stored, |name| RoomTypeId::of_name(hotel, name));
+pub fn adopt_room_types(hotel: HotelId, new: &mut [RoomType], stored: &[RoomType], ids: Ids) {
+    let found = matches(new, stored, ids, |name| RoomTypeId::of_name(hotel, name));
     let mut used: BTreeSet<_> = stored.iter().map(|room_type| room_type.id).collect();
     for (room_type, found) in new.iter_mut().zip(found) {
         let plans = match found {
             Some(stored) => {
+                if ids == Ids::Derived || room_type.id != stored.id {
+                    room_type.reference = room_type.reference.take().or_else(|| stored.reference.clone());
+                }
                 room_type.id = stored.id;
-                room_type.reference = room_type.reference.take().or_else(|| stored.reference.clone());
                 stored.rate_plans.as_slice()
             }
             None => {
@@ -74,23 +85,25 @@ pub(crate) fn adopt_room_types(hotel: HotelId, new: &mut [RoomType], stored: &[R
                 &[]
             }
         };
-        adopt_rate_plans(room_type, plans);
+        adopt_rate_plans(room_type, plans, ids);
     }
 }
 
 /// Gives the rate plans of a room type the ids of the stored ones that they are about, and all others ids of their own.
-pub(crate) fn adopt_rate_plans(room_type: &mut RoomType, stored: &[RatePlan]) {
+pub fn adopt_rate_plans(room_type: &mut RoomType, stored: &[RatePlan], ids: Ids) {
     let id = room_type.id;
-    let found = matches(&room_type.rate_plans, stored, |name| RatePlanId::of_name(id, name));
+    let found = matches(&room_type.rate_plans, stored, ids, |name| RatePlanId::of_name(id, name));
     let mut used: BTreeSet<_> = stored.iter().map(|plan| plan.id).collect();
     let position = |id| room_type.rate_plans.iter().position(|plan| plan.id == id);
     let bases: Vec<_> =
         room_type.rate_plans.iter().map(|plan| position(plan.rules.derived_from?.base)).collect();
     for (plan, found) in room_type.rate_plans.iter_mut().zip(found) {
         if let Some(stored) = found {
+            if ids == Ids::Derived || plan.id != stored.id {
+                plan.meal_plan = plan.meal_plan.or(stored.meal_plan);
+                plan.reference = plan.reference.take().or_else(|| stored.reference.clone());
+            }
             plan.id = stored.id;
-            plan.meal_plan = plan.meal_plan.or(stored.meal_plan);
-            plan.reference = plan.reference.take().or_else(|| stored.reference.clone());
         } else {
             let derived = match &plan.reference {
                 Some(reference) => RatePlanId::of_reference(id, reference),
@@ -108,27 +121,8 @@ pub(crate) fn adopt_rate_plans(room_type: &mut RoomType, stored: &[RatePlan]) {
     }
 }
 
-/// Refuses a room type whose reference another one of the hotel has, or whose name another one on sale has.
-pub(crate) fn check_unique<'a>(
-    room_type: &RoomType,
-    others: impl Iterator<Item = &'a RoomType> + Clone,
-) -> Result<(), Refusal> {
-    let others = || others.clone();
-    if room_type.reference.is_some() && others().any(|other| other.reference == room_type.reference) {
-        return Err(Refusal::Invalid(InvalidField::ReferenceTaken));
-    }
-    if room_type.active && others().any(|other| other.active && other.name == room_type.name) {
-        return Err(Refusal::Invalid(InvalidField::NameTaken));
-    }
-    Ok(())
-}
-
 /// The id of a new room type. `used` has the ids of the hotel's room types.
-pub(crate) fn new_room_type_id(
-    hotel: HotelId,
-    room_type: &RoomType,
-    used: &BTreeSet<RoomTypeId>,
-) -> RoomTypeId {
+pub fn new_room_type_id(hotel: HotelId, room_type: &RoomType, used: &BTreeSet<RoomTypeId>) -> RoomTypeId {
     let derived = match &room_type.reference {
         Some(reference) => RoomTypeId::of_reference(hotel, reference),
         None => RoomTypeId::of_name(hotel, &room_type.name),
@@ -152,6 +146,7 @@ type Rule<'a, T> = &'a dyn Fn(&T, &T) -> bool;
 fn matches<'a, T: Entry>(
     new: &[T],
     stored: &'a [T],
+    ids: Ids,
     id_of_name: impl Fn(&str) -> T::Id,
 ) -> Vec<Option<&'a T>> {
     // Names are unique on sale only, so those on sale come first.
@@ -164,7 +159,8 @@ fn matches<'a, T: Entry>(
     };
     let by_first_name =
         |new: &T, stored: &T| stored.reference().is_none() && stored.id() == id_of_name(new.name());
-    let rules: [Rule<'_, T>; 3] = [&by_reference, &by_name, &by_first_name];
+    let by_id = |new: &T, stored: &T| ids == Ids::Stored && new.id() == stored.id();
+    let rules: [Rule<'_, T>; 4] = [&by_id, &by_reference, &by_name, &by_first_name];
     let mut found: Vec<Option<&T>> = vec![None; new.len()];
     let mut matched = BTreeSet::new();
     for rule in rules {

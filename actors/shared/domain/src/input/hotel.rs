@@ -1,0 +1,119 @@
+//! The one input type for a hotel, which imports, REST and the desk share.
+
+use input::{Faults, Input, List};
+
+use super::rate_plan::{self, RatePlanInput};
+use crate::identity::{self, Ids};
+use crate::{Hotel, RoomType};
+
+/// A property, with the members of an import line.
+///
+/// [`Self::resolve`] makes the hotel of it.
+#[derive(Debug, Clone, PartialEq, Input)]
+#[input(name = "Property", check = Self::check_names)]
+pub struct HotelInput {
+    /// Without its room types.
+    #[input(flatten)]
+    pub hotel: Hotel,
+    /// The room types.
+    #[input(List<RoomTypeInput, 1, { Hotel::ROOM_TYPES_MAX }>, fixed)]
+    pub room_types: Vec<RoomTypeInput>,
+}
+
+/// A room type. In an import, it updates the one with its reference, else with its name.
+#[derive(Debug, Clone, PartialEq, Input)]
+#[input(name = "PropertyRoomType", check = Self::check_names)]
+pub struct RoomTypeInput {
+    /// Without its rate plans.
+    #[input(flatten)]
+    pub room_type: RoomType,
+    /// The rate plans. Stored ones that a request lacks go off sale.
+    #[input(List<RatePlanInput, 0, { RoomType::RATE_PLANS_MAX }>)]
+    pub rate_plans: Vec<RatePlanInput>,
+}
+
+impl HotelInput {
+    /// A stored hotel, to be changed. Its room types and rate plans keep their ids under new names.
+    pub fn of(hotel: &Hotel) -> Self {
+        let room_type = |stored: &RoomType| RoomTypeInput {
+            room_type: RoomType { rate_plans: Vec::new(), ..stored.clone() },
+            rate_plans: stored.rate_plans.iter().map(|plan| RatePlanInput::of(plan, stored)).collect(),
+        };
+        let room_types = hotel.room_types.iter().map(room_type).collect();
+        Self { hotel: Hotel { room_types: Vec::new(), ..hotel.clone() }, room_types }
+    }
+
+    /// A stored hotel, to be read: named terms are spelled out too.
+    pub fn shown(hotel: &Hotel) -> Self {
+        let mut shown = Self::of(hotel);
+        for input in shown.rate_plans() {
+            input.cancellation = Some(input.plan.cancellation.clone());
+            input.payment = Some(input.plan.payment);
+        }
+        shown
+    }
+
+    /// The rate plans of all room types.
+    pub fn rate_plans(&mut self) -> impl Iterator<Item = &mut RatePlanInput> {
+        self.room_types.iter_mut().flat_map(|room_type| &mut room_type.rate_plans)
+    }
+
+    /// The hotel that replaces `stored`. Its room types and rate plans are in the order of the input.
+    ///
+    /// # Errors
+    /// The `faults` of reading the input, with those between its parts.
+    pub fn resolve(mut self, stored: Option<&Hotel>, mut faults: Faults) -> Result<Hotel, Faults> {
+        self.identify(stored);
+        let mut room_types = Vec::new();
+        for (index, RoomTypeInput { mut room_type, rate_plans }) in self.room_types.into_iter().enumerate() {
+            faults.at(&format!("room_types/{index}"), |faults| {
+                for (index, input) in rate_plans.iter().enumerate() {
+                    let (path, is_sold) =
+                        (format!("rate_plans/{index}"), room_type.active && input.plan.active);
+                    let plan = faults.at(&path, |faults| input.resolve(&self.hotel, is_sold, faults));
+                    room_type.rate_plans.push(plan);
+                }
+                rate_plan::derive(&mut room_type, &rate_plans, faults);
+                // Prices cannot be calculated from rules that are invalid.
+                if faults.is_empty() {
+                    rate_plan::refuse_negative_prices(&room_type, faults);
+                }
+            });
+            room_types.push(room_type);
+        }
+        faults.or(Hotel { room_types, ..self.hotel })
+    }
+
+    /// Gives each room type and rate plan the id of the stored one that it is about, or a new one.
+    pub fn identify(&mut self, stored: Option<&Hotel>) {
+        let whole = |input: &RoomTypeInput| RoomType {
+            rate_plans: input.rate_plans.iter().map(|input| input.plan.clone()).collect(),
+            ..input.room_type.clone()
+        };
+        let mut room_types: Vec<_> = self.room_types.iter().map(whole).collect();
+        let stored = stored.map_or(&[][..], |hotel| &hotel.room_types);
+        identity::adopt_room_types(self.hotel.id, &mut room_types, stored, Ids::Stored);
+        for (input, mut room_type) in self.room_types.iter_mut().zip(room_types) {
+            let plans = input.rate_plans.iter_mut().zip(room_type.rate_plans.drain(..));
+            plans.for_each(|(input, plan)| input.plan = plan);
+            input.room_type = room_type;
+        }
+    }
+
+    /// Stored entries that are off sale can repeat a name.
+    fn check_names(&self, faults: &mut Faults) {
+        let all = || self.room_types.iter().map(|input| &input.room_type);
+        let names = all().map(|one| (one.active || one.id.0 == 0).then_some(&one.name));
+        faults.require_unique("room_types", "name", names);
+        faults.require_unique("room_types", "reference", all().map(|one| one.reference.as_ref()));
+    }
+}
+
+impl RoomTypeInput {
+    fn check_names(&self, faults: &mut Faults) {
+        let all = || self.rate_plans.iter().map(|input| &input.plan);
+        let names = all().map(|one| (one.active || one.id.0 == 0).then_some(&one.name));
+        faults.require_unique("rate_plans", "name", names);
+        faults.require_unique("rate_plans", "reference", all().map(|one| one.reference.as_ref()));
+    }
+}

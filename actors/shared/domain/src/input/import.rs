@@ -1,0 +1,83 @@
+//! A line of an import. Settings that staff usually enter at the desk stay as they are unless the line has them.
+
+use input::{Faults, Input, Record, Value, keep};
+
+use super::{HotelInput, RatePlanInput, Rating};
+use crate::Hotel;
+
+/// A hotel as an import describes it.
+#[derive(Debug, Clone)]
+pub struct ImportLine {
+    pub input: HotelInput,
+    json: Value,
+}
+
+impl ImportLine {
+    /// # Errors
+    /// The faults that do not depend on the stored hotel.
+    pub fn read(mut json: Value) -> Result<Self, Faults> {
+        let mut faults = Faults::default();
+        // Only an import can set it.
+        let rating = json.as_object_mut().and_then(|members| members.remove("rating")).unwrap_or_default();
+        let mut input = HotelInput::read(&json, &mut faults);
+        let rating = faults.at("rating", |faults| Option::<Rating>::read(&rating, faults));
+        input.hotel.rating_tenths = rating.unwrap_or_default();
+        faults.or(Self { input, json })
+    }
+
+    /// The hotel after the import.
+    ///
+    /// # Errors
+    /// The faults between its parts.
+    pub fn applied_to(&self, stored: Option<&Hotel>) -> Result<Hotel, Faults> {
+        let mut new = self.input.clone();
+        if let Some(stored) = stored {
+            new.identify(Some(stored));
+            self.keep_settings(&mut new, HotelInput::of(stored));
+        }
+        new.resolve(stored, Faults::default())
+    }
+
+    fn keep_settings(&self, new: &mut HotelInput, HotelInput { mut hotel, mut room_types }: HotelInput) {
+        if new.hotel.city != hotel.city {
+            (hotel.postcode, hotel.region) = (None, None);
+        }
+        // Amounts mean nothing in another currency.
+        if new.hotel.currency != hotel.currency {
+            (hotel.tourist_taxes, hotel.extras, hotel.promotions, hotel.card_incidentals_max) =
+                Default::default();
+            room_types.iter_mut().for_each(|room_type| room_type.rate_plans.clear());
+        }
+        keep(&mut new.hotel, &hotel, &self.json);
+        // For the ids of the extras.
+        new.hotel.check(&mut Faults::default());
+        for (index, new) in new.room_types.iter_mut().enumerate() {
+            let Some(old) = room_types.iter().find(|old| old.room_type.id == new.room_type.id) else {
+                continue;
+            };
+            let json = &self.json["room_types"][index];
+            keep(&mut new.room_type, &old.room_type, json);
+            for (index, new) in new.rate_plans.iter_mut().enumerate() {
+                if let Some(old) = old.rate_plans.iter().find(|old| old.plan.id == new.plan.id) {
+                    keep_rules(new, old.clone(), &json["rate_plans"][index]);
+                }
+            }
+        }
+    }
+}
+
+/// A derivation is never kept: a line without one states the rate plan's own `amount`.
+fn keep_rules(new: &mut RatePlanInput, mut old: RatePlanInput, json: &Value) {
+    let has = |members: [&str; 2]| members.iter().any(|member| !json[member].is_null());
+    let rules = &mut old.plan.rules;
+    if new.derived_from.is_some() {
+        (rules.adult_amounts, rules.child_amounts, rules.seasonal_amounts) = Default::default();
+    }
+    if has(["min_advance_days", "max_advance_days"]) {
+        (rules.advance_days_min, rules.advance_days_max) = (0, None);
+    }
+    if has(["payment", "payment_terms"]) {
+        (old.payment, old.plan.payment_terms) = (None, None);
+    }
+    keep(new, &old, json);
+}

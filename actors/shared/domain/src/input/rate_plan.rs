@@ -1,0 +1,162 @@
+//! A rate plan as staff enter it. It names its terms, its seasons and its base, and is stored with their values.
+
+use std::cmp::Reverse;
+use std::collections::BTreeSet;
+
+use input::{Code, Faults, Input, Via};
+
+use super::{Amount, CancellationRule, DerivationRule, PaymentRule};
+use crate::party::distribute;
+use crate::{
+    Cancellation, Currency, DERIVATIONS_MAX, Date, Days, Derivation, Hotel, PaymentTerms, RatePlan, Rates,
+    RoomType, RoomUse, SeasonFactors, SeasonalAmount,
+};
+
+/// Like a stored `amount`, the prices that are checked here are rounded to a minor unit only.
+const UNROUNDED: Currency = Currency::EUR;
+
+/// A rate plan. In a request, it updates the one with its reference, else with its name.
+#[derive(Debug, Clone, PartialEq, Input)]
+#[input(name = "PropertyRatePlan")]
+pub struct RatePlanInput {
+    #[input(flatten)]
+    pub plan: RatePlan,
+    /// The price of a room for a night, in minor units. Required without `derived_from`; with it, it follows from the base.
+    #[input(Option<Amount>, shown)]
+    pub amount: Option<i64>,
+    /// Another rate plan from which this one takes all its prices, in place of `amount` and its adult, child and seasonal prices.
+    pub derived_from: Option<DerivationRule>,
+    /// The cancellation terms. Required without `cancellation_policy`; with it, they can only repeat its terms.
+    #[input(Option<Via<CancellationRule>>, shown)]
+    pub cancellation: Option<Cancellation>,
+    /// The payment terms. Without them and `payment_terms`, the total is paid at once; with those, they can only repeat them.
+    #[input(Option<Via<PaymentRule>>, kept, shown)]
+    pub payment: Option<PaymentTerms>,
+}
+
+impl RatePlanInput {
+    pub(super) fn of(stored: &RatePlan, room_type: &RoomType) -> Self {
+        let (mut plan, mut seasons) = (stored.clone(), BTreeSet::new());
+        let derivation = plan.rules.derived_from.take();
+        let prices = &mut plan.rules.seasonal_amounts;
+        prices.retain(|price| price.season.clone().is_none_or(|name| seasons.insert(name)));
+        prices.iter_mut().filter(|price| price.season.is_some()).for_each(|price| price.nights = Days::ALL);
+        let rule = |one: Derivation| Some(DerivationRule::of(room_type.rate_plan(one.base)?, one.change));
+        Self {
+            amount: Some(plan.amount),
+            derived_from: derivation.and_then(rule),
+            cancellation: plan.cancellation_policy.is_none().then(|| plan.cancellation.clone()),
+            payment: plan.payment_terms.is_none().then_some(plan.payment),
+            plan,
+        }
+    }
+
+    /// The rate plan without its derivation. Off sale, it keeps terms whose name is gone.
+    pub(super) fn resolve(&self, hotel: &Hotel, is_sold: bool, faults: &mut Faults) -> RatePlan {
+        let mut plan = RatePlan { amount: self.amount.unwrap_or_default(), ..self.plan.clone() };
+        faults.require("amount", self.amount.is_some() || self.derived_from.is_some(), Code::new("missing"));
+        let rules = &plan.rules;
+        let prices = rules.adult_amounts.len() + rules.child_amounts.len() + rules.seasonal_amounts.len();
+        faults.require(
+            "derived_from",
+            self.derived_from.is_none() || prices == 0,
+            Code::new("derived-with-prices"),
+        );
+        let has_policy = self.cancellation.is_some() || plan.cancellation_policy.is_some();
+        faults.require("cancellation", has_policy, Code::new("missing"));
+
+        let mut require_known = |member: &str, name: &Option<String>, is_known: bool| {
+            let unknown = Code::new("unknown-name").with("name", name.clone());
+            faults.require(member, is_known || name.is_none() || !is_sold, unknown);
+        };
+        let (policy, terms) = (plan.cancellation_policy.take(), plan.payment_terms.take());
+        let cancellation = hotel.cancellation_policies.iter().find(|one| Some(&one.name) == policy.as_ref());
+        let payment = hotel.payment_terms.iter().find(|one| Some(&one.name) == terms.as_ref());
+        require_known("cancellation_policy", &policy, cancellation.is_some());
+        require_known("payment_terms", &terms, payment.is_some());
+        (plan.cancellation_policy, plan.payment_terms) = (cancellation.and(policy), payment.and(terms));
+
+        let (mut prices, mut named) = (Vec::new(), Vec::new());
+        for (index, price) in plan.rules.seasonal_amounts.iter().enumerate() {
+            let periods = hotel.seasons.iter().filter(|season| Some(&season.name) == price.season.as_ref());
+            require_known(
+                &format!("seasonal_amounts/{index}/season"),
+                &price.season,
+                periods.clone().count() > 0,
+            );
+            prices.extend(price.season.is_none().then(|| price.clone()));
+            named.extend(periods.map(|season| SeasonalAmount { nights: season.nights, ..price.clone() }));
+        }
+        // The last one applies, so Christmas comes after winter, and winter after weekends.
+        named.sort_by_key(|SeasonalAmount { nights: Days { first, last, weekdays }, .. }| {
+            let length =
+                last.map_or(i32::MAX / 2, |last| last.0) - first.map_or(i32::MIN / 4, |first| first.0);
+            Reverse((length, weekdays.count_ones()))
+        });
+        plan.rules.seasonal_amounts = [prices, named].concat();
+
+        // Terms that are named and spelled out too must agree, or one of them would be ignored.
+        let differs = Code::new("differs-from-named");
+        let agrees =
+            choose(&mut plan.cancellation, cancellation.map(|one| &one.cancellation), &self.cancellation);
+        faults.require("cancellation", agrees, differs.clone());
+        let agrees = choose(&mut plan.payment, payment.map(|one| &one.payment), &self.payment);
+        faults.require("payment", agrees, differs);
+        plan
+    }
+}
+
+fn choose<T: Clone + PartialEq>(terms: &mut T, named: Option<&T>, spelled_out: &Option<T>) -> bool {
+    named.or(spelled_out.as_ref()).inspect(|chosen| terms.clone_from(chosen));
+    spelled_out.as_ref().is_none_or(|own| own == terms)
+}
+
+/// Links the derived rate plans of a room type to their bases, and gives them the `amount` that follows. `inputs` are in the same order.
+pub(super) fn derive(room_type: &mut RoomType, inputs: &[RatePlanInput], faults: &mut Faults) {
+    let at = |index: usize| format!("rate_plans/{index}/derived_from/rate_plan");
+    for (index, input) in inputs.iter().enumerate() {
+        let Some(rule) = &input.derived_from else { continue };
+        let plans = || room_type.rate_plans.iter();
+        let by_reference = plans().find(|plan| plan.reference.as_ref() == Some(&rule.rate_plan));
+        let by_name = plans().filter(|plan| plan.name == rule.rate_plan).min_by_key(|plan| !plan.active);
+        let base = rule.base.or(by_reference.or(by_name).map(|plan| plan.id));
+        faults.require(&at(index), base.is_some(), Code::new("unknown-base"));
+        room_type.rate_plans[index].rules.derived_from =
+            base.zip(rule.change()).map(|(base, change)| Derivation { base, change });
+    }
+    let base_of = |plan: &&RatePlan| room_type.rate_plan(plan.rules.derived_from?.base);
+    for (index, plan) in room_type.rate_plans.iter().enumerate() {
+        let bases = || std::iter::successors(base_of(&plan), base_of).take(room_type.rate_plans.len());
+        faults.require(&at(index), bases().all(|base| base.id != plan.id), Code::new("derived-from-itself"));
+        let too_long = Code::new("too-many-derivations").with("max", DERIVATIONS_MAX);
+        faults.require(&at(index), bases().count() <= DERIVATIONS_MAX, too_long);
+    }
+    let flat = RoomType { season: SeasonFactors::FLAT, ..room_type.clone() };
+    let rates = Rates { room_type: &flat, currency: UNROUNDED, calendar: |_, _| None };
+    for plan in room_type.rate_plans.iter_mut().filter(|plan| plan.rules.derived_from.is_some()) {
+        plan.amount = rates.lowest(plan, None).max(0);
+    }
+}
+
+/// Refuses rate plans on sale whose price would be negative for some number of adults, in some season.
+pub(super) fn refuse_negative_prices(room_type: &RoomType, faults: &mut Faults) {
+    let parties: Vec<_> =
+        (1..=room_type.sleeps).flat_map(|adults| distribute(adults.into(), &[], 1)).collect();
+    let is_negative = |plan: &RatePlan, lowest: Option<(crate::RatePlanId, i64)>| {
+        let calendar = |id, _| lowest.filter(|(of, _)| *of == id).map(|(_, amount)| amount);
+        let rates = Rates { room_type, currency: UNROUNDED, calendar };
+        parties.iter().any(|party| match lowest {
+            None => rates.lowest(plan, Some(party)) < 0,
+            Some(_) => rates.price(plan, Date(0), RoomUse { party, nights: 0, promotion: None }).is_none(),
+        })
+    };
+    let lowest_seasonal =
+        |plan: &RatePlan| Some((plan.id, plan.rules.seasonal_amounts.iter().map(|one| one.amount).min()?));
+    let seasons: Vec<_> =
+        room_type.rate_plans.iter().filter_map(lowest_seasonal).map(Some).chain([None]).collect();
+    for (index, plan) in room_type.rate_plans.iter().enumerate().filter(|(_, plan)| plan.active) {
+        let member = if plan.rules.derived_from.is_some() { "derived_from" } else { "seasonal_amounts" };
+        let is_valid = !seasons.iter().any(|lowest| is_negative(plan, *lowest));
+        faults.require(&format!("rate_plans/{index}/{member}"), is_valid, Code::new("negative-price"));
+    }
+}
