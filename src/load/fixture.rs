@@ -227,7 +227,7 @@ mod tests {
     #[test]
     fn an_import_accepts_the_hotels() {
         for number in [1, HOTELS] {
-            assert!(reservations::import::hotel_of_json(&line(number, true).to_string()).is_ok());
+            assert!(domain::input::ImportLine::read(line(number, true)).unwrap().applied_to(None).is_ok());
         }
         let bytes: usize = (1..=HOTELS).map(|number| line(number, true).to_string().len() + 1).sum();
         assert!(HOTELS <= 200 && bytes <= 1 << 20, "{bytes}");

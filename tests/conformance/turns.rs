@@ -118,7 +118,7 @@ fn turns_compose_no_text_and_ask_no_library() {
     // Turns also call functions of the contracts and the domain. `text.rs` has the rules for letters that never change.
     let shared =
         ["contracts", "domain"].map(|name| sources(&root.join("actors/shared").join(name).join("src")));
-    for file in shared.concat().into_iter().filter(|file| !file.ends_with("text.rs")) {
+    for file in shared.concat().into_iter().filter(|file| !file.ends_with("text.rs") && !is_input(file)) {
         let text = std::fs::read_to_string(&file).expect("a source file");
         let mut wrong = Vec::new();
         inspect(
@@ -256,6 +256,11 @@ fn sources(folder: &Path) -> Vec<PathBuf> {
     found
 }
 
+/// The input types of the domain are neither stored nor used by turns.
+fn is_input(file: &Path) -> bool {
+    file.parent().is_some_and(|folder| folder.ends_with("domain/src/input"))
+}
+
 /// All types of the contracts and the domain.
 fn types() -> Types {
     let root = test_support::workspace();
@@ -264,7 +269,7 @@ fn types() -> Types {
         ["actors/shared/contracts/src", "actors/shared/domain/src", "nodes/control-plane/directory/src"]
             .map(|folder| root.join(folder))
     {
-        for file in sources(&folder) {
+        for file in sources(&folder).into_iter().filter(|file| !is_input(file)) {
             let below = file.strip_prefix(&folder).expect("below").with_extension("");
             let module = match folder.ends_with("directory/src") {
                 true => "directory".to_owned(),

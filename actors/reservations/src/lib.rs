@@ -45,7 +45,6 @@ pub use documents::booking_links::BookingLinks;
 pub use documents::ics::calendar_file;
 pub use documents::{confirmation_pdf, link_for};
 pub use effects::ReservationEffects;
-pub use hotel::import;
 pub use invoices::document::{invoice_file_name, invoice_pdf};
 pub use mails::Mails;
 pub use rest::api;

@@ -305,7 +305,7 @@ fn each_role_does_its_own_work() {
         assert_eq!(read(&bench, &caller, reservation).is_ok(), bookings, "{role:?}");
         let set = SetCalendar::one(own, room_type, day, change.clone());
         assert_eq!(bench.call(&caller, set), if rates { Ok(()) } else { Err(Refusal::NotYourHotel) });
-        let put = PutHotel { hotel: hotel(), expect: Precondition::None };
+        let put = PutHotel { hotel: hotel(), expect: Precondition::None, rooms: Vec::new() };
         assert_eq!(bench.call(&caller, put).is_ok(), role == HotelRole::Manager, "{role:?}");
         // All of them see the hotel and its calendar.
         assert_eq!(bench.call(&caller, GetManagedHotel { hotel: own }).unwrap().hotel, hotel());

@@ -26,7 +26,7 @@ pub fn line(plans: Value) -> Value {
 }
 
 pub fn of_line(line: &Value) -> Hotel {
-    reservations::import::hotel_of_json(&line.to_string()).unwrap().hotel
+    imported(line).unwrap()
 }
 
 fn request(from: &str, length: i32, adults: u32, children: &[u8]) -> GetOffers {
@@ -334,8 +334,8 @@ async fn a_rule_that_cannot_work_is_refused_by_field_and_changes_nothing() {
             "{}",
             refused.text
         );
-        let faults = reservations::import::hotel_of_json(&line.to_string()).unwrap_err();
-        assert_eq!(faults[0].pointer, format!("/room_types/0/rate_plans/{pointer}"));
+        let faults = imported(line).unwrap_err();
+        assert_eq!(faults[0].path, format!("/room_types/0/rate_plans/{pointer}"));
     }
     assert_eq!(api.get(&administrator(), &path).await.json, created.json);
 }
@@ -378,4 +378,8 @@ async fn rules_are_read_back_as_they_were_sent_and_survive_a_new_name_of_their_b
         "{}",
         changed.text
     );
+}
+
+fn imported(line: Value) -> Result<Hotel, input::Faults> {
+    domain::input::ImportLine::read(line)?.applied_to(None)
 }

@@ -6,7 +6,7 @@ use contracts::search::{
     SuggestCities, UpdateHotel, UpdateNights, UpdateTakenRooms,
 };
 use domain::pricing;
-use domain::{Cancellation, Hotel, Season, TaxRule};
+use domain::{Cancellation, Hotel, SeasonFactors, TaxRule};
 
 #[test]
 fn totals_equal_the_price_calculation_of_reservations() {
@@ -24,7 +24,7 @@ fn totals_equal_the_price_calculation_of_reservations() {
         TaxRule::new("Fee", domain::Percent::from_basis_points(1_475), false),
     ];
     for room in &mut grand.room_types {
-        room.season = Season {
+        room.season = SeasonFactors {
             months: [801, 822, 933, 1000, 1077, 1191, 1234, 1222, 1390, 1013, 907, 1111],
             weekdays: [901, 903, 907, 911, 1201, 1301, 877],
         };

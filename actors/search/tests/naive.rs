@@ -11,7 +11,7 @@ use domain::party::distribute;
 use domain::tourist_tax::{self, Occupancy};
 use domain::{
     Currency, Date, Days, Derivation, Hotel, HotelId, Percent, PriceChange, PriceRules, Rates, RoomTypeId,
-    RoomUse, Season, SeasonalAmount, StayDates, TaxDue, TaxRule, TouristTax, pricing,
+    RoomUse, SeasonFactors, SeasonalAmount, StayDates, TaxDue, TaxRule, TouristTax, pricing,
 };
 use proptest::prelude::*;
 use protocol::Timestamp;
@@ -194,10 +194,10 @@ impl Model {
     }
 }
 
-fn season() -> impl Strategy<Value = Season> {
-    let flat = Just(Season::FLAT);
+fn season() -> impl Strategy<Value = SeasonFactors> {
+    let flat = Just(SeasonFactors::FLAT);
     let moving = (proptest::array::uniform12(500..2_000u16), proptest::array::uniform7(700..1_500u16));
-    prop_oneof![flat, moving.prop_map(|(months, weekdays)| Season { months, weekdays })]
+    prop_oneof![flat, moving.prop_map(|(months, weekdays)| SeasonFactors { months, weekdays })]
 }
 
 /// Rules that can take a price below the rate plan's amount. A derivation gets its base in [`any_hotel`].
@@ -210,20 +210,20 @@ fn any_rules() -> impl Strategy<Value = PriceRules> {
         (-1_500..1_500i64).prop_map(PriceChange::PerPerson),
     ];
     let seasonal = proptest::option::of((1..128u8, 1_000..30_000i64));
-    let rules =
-        (1_000..20_000i64, seasonal, proptest::option::of(change), percent(), 0..4u16).prop_map(
-            |(single, seasonal, change, discount, advance_days_min)| PriceRules {
-                adult_amounts: vec![(1, single)],
-                seasonal_amounts: Vec::from_iter(seasonal.map(|(weekdays, amount)| SeasonalAmount {
-                    nights: Days { weekdays, ..Days::ALL },
-                    amount,
-                })),
-                derived_from: change.map(|change| Derivation { base: domain::RatePlanId(0), change }),
-                stay_discounts: vec![(3, discount)],
-                advance_days_min,
-                ..PriceRules::default()
-            },
-        );
+    let rules = (1_000..20_000i64, seasonal, proptest::option::of(change), percent(), 0..4u16).prop_map(
+        |(single, seasonal, change, discount, advance_days_min)| PriceRules {
+            adult_amounts: vec![(1, single)],
+            seasonal_amounts: Vec::from_iter(seasonal.map(|(weekdays, amount)| SeasonalAmount {
+                nights: Days { weekdays, ..Days::ALL },
+                amount,
+                season: None,
+            })),
+            derived_from: change.map(|change| Derivation { base: domain::RatePlanId(0), change }),
+            stay_discounts: vec![(3, discount)],
+            advance_days_min,
+            ..PriceRules::default()
+        },
+    );
     prop_oneof![2 => Just(PriceRules::default()), 1 => rules]
 }
 

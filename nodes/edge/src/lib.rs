@@ -71,7 +71,7 @@ pub use methods::{Methods, get, post};
 pub use metrics::{count, install as install_metrics, recorded as recorded_metrics};
 pub use openapi::{DataDictionary, OpenApiDocuments, Scopes, lint_document};
 pub use optional_json::OptionalJson;
-pub use payload::{Json, MergePatch, Unread, WrittenJson, json_bytes};
+pub use payload::{Json, MergePatch, Unchecked, Unread, WrittenJson, json_bytes};
 pub use preference::{Prefer, PreferenceApplied};
 pub use problem::{FieldError, Problem, ProblemJson, ProblemType, problem_table, problem_types};
 pub use response::{

@@ -13,7 +13,7 @@ use poem_openapi::{ApiExtractor, ApiExtractorType, ApiResponse, ExtractParamOpti
 
 use crate::error::ApiError;
 use crate::json::parse_json;
-use crate::problem::{Problem, problem_types};
+use crate::problem::{FieldError, Problem, problem_types};
 use crate::validate::{self, Nulls};
 
 pub(crate) const JSON: &str = "application/json";
@@ -118,21 +118,65 @@ impl<T: ParseFromJSON> ParsePayload for Json<T> {
 
 /// Parses a value. The error names each invalid field.
 pub(crate) fn parse<T: ParseFromJSON>(bytes: &[u8], nulls: Nulls) -> Result<T, ApiError> {
-    let (value, mut wrong) = parse_json(bytes).map_err(|error| match error.classify() {
-        serde_json::error::Category::Eof => ApiError::bad_request("The body is truncated JSON."),
-        _ => ApiError::bad_request(format!(
-            "The body is not valid JSON at line {}, column {}.",
-            error.line(),
-            error.column()
-        )),
-    })?;
-    let invalid = |wrong| ApiError::from(Problem::new(&problem_types::INVALID).fields(wrong));
+    let (value, mut wrong) = parse_json(bytes).map_err(malformed)?;
     wrong.extend(validate::against_schema::<T>(&value, nulls));
     if !wrong.is_empty() {
         return Err(invalid(wrong));
     }
     // Rules beyond the schema are checked by parsing.
     T::parse_from_json(Some(value)).map_err(|error| invalid(validate::from_message(error.message())))
+}
+
+fn malformed(error: serde_json::Error) -> ApiError {
+    let (line, column) = (error.line(), error.column());
+    match error.classify() {
+        serde_json::error::Category::Eof => ApiError::bad_request("The body is truncated JSON."),
+        _ => ApiError::bad_request(format!("The body is not valid JSON at line {line}, column {column}.")),
+    }
+}
+
+fn invalid(fields: Vec<FieldError>) -> ApiError {
+    Problem::new(&problem_types::INVALID).fields(fields).into()
+}
+
+/// A JSON body with the schema of `T`, which the operation checks itself. With `IS_PATCH` it is like a [`MergePatch`].
+#[derive(Debug)]
+pub struct Unchecked<T, const IS_PATCH: bool = false>(pub serde_json::Value, PhantomData<fn() -> T>);
+
+impl<'a, T: ParseFromJSON, const IS_PATCH: bool> ApiExtractor<'a> for Unchecked<T, IS_PATCH> {
+    const TYPES: &'static [ApiExtractorType] = &[ApiExtractorType::RequestObject];
+    type ParamType = ();
+    type ParamRawType = ();
+
+    fn register(registry: &mut Registry) {
+        T::register(registry);
+    }
+
+    fn request_meta() -> Option<MetaRequest> {
+        if IS_PATCH { MergePatch::<T>::request_meta() } else { Json::<T>::request_meta() }
+    }
+
+    async fn from_request(
+        request: &'a Request,
+        body: &mut RequestBody,
+        _options: ExtractParamOptions<()>,
+    ) -> poem::Result<Self> {
+        if IS_PATCH {
+            check_patch_type(request)?
+        } else {
+            check_content_type(request)?
+        }
+        let bytes = <Vec<u8> as FromRequest>::from_request(request, body).await?;
+        let (value, repeated) = parse_json(&bytes).map_err(malformed)?;
+        if repeated.is_empty() { Ok(Self(value, PhantomData)) } else { Err(invalid(repeated).into()) }
+    }
+}
+
+fn check_patch_type(request: &Request) -> Result<(), ContentTypeError> {
+    check_content_type(request)?;
+    let named = request.content_type().map(media_type).unwrap_or_default();
+    let is_known = MERGE_PATCH.iter().any(|known| named.eq_ignore_ascii_case(known));
+    is_known.then_some(()).ok_or(ContentTypeError::NotSupported { content_type: String::new() })
 }
 
 impl<'a, T: ParseFromJSON> ApiExtractor<'a> for Json<T> {
@@ -226,11 +270,7 @@ impl<'a, T: ParseFromJSON> ApiExtractor<'a> for MergePatch<T> {
         body: &mut RequestBody,
         _options: ExtractParamOptions<()>,
     ) -> poem::Result<Self> {
-        check_content_type(request)?;
-        let named = request.content_type().map(media_type).unwrap_or_default();
-        if !MERGE_PATCH.iter().any(|known| named.eq_ignore_ascii_case(known)) {
-            return Err(ContentTypeError::NotSupported { content_type: String::new() }.into());
-        }
+        check_patch_type(request)?;
         let bytes = <Vec<u8> as FromRequest>::from_request(request, body).await?;
         Ok(Self(parse(&bytes, Nulls::Refused)?))
     }

@@ -4,7 +4,7 @@ use contracts::reservations::ImportHotels;
 use contracts::search::{AddReview, AnswerReview, ModerateReview, ReviewText};
 use domain::{
     Cancellation, Date, Hotel, HotelId, HotelTimes, MealPlan, RatePlan, RatePlanId, ReservationId, ReviewId,
-    RoomType, RoomTypeId, Season, TaxDue, TaxRule, TimeOfDay, TouristTax,
+    RoomType, RoomTypeId, SeasonFactors, TaxDue, TaxRule, TimeOfDay, TouristTax,
 };
 use protocol::Principal;
 
@@ -136,6 +136,7 @@ fn profile(index: usize) -> Hotel {
         colour: None,
         invoicing: domain::Invoicing::default(),
         card_incidentals_max: None,
+        ..Default::default()
     }
 }
 
@@ -153,6 +154,7 @@ fn room_type(index: usize, name: &str, sleeps: u8, rooms: u32, price: f64) -> Ro
         meal_amount: 0,
         rules: Default::default(),
         payment: Default::default(),
+        ..Default::default()
     };
     let flexible = index.is_multiple_of(2).then(|| plan("Flexible", price * 1.14, Some(48), 80));
     RoomType {
@@ -161,7 +163,7 @@ fn room_type(index: usize, name: &str, sleeps: u8, rooms: u32, price: f64) -> Ro
         sleeps,
         rooms,
         rate_plans: flexible.into_iter().chain([plan("Saver", price, None, 100)]).collect(),
-        season: Season { weekdays: [1000, 1000, 1000, 1000, 1150, 1150, 1150], ..Season::FLAT },
+        season: SeasonFactors { weekdays: [1000, 1000, 1000, 1000, 1150, 1150, 1150], ..SeasonFactors::FLAT },
         active: true,
         reference: None,
         cots: 0,

@@ -52,7 +52,8 @@ impl Gallery {
             book_until: None,
             uses_max: None,
         });
-        self.as_administrator(PutHotel { hotel, expect: Precondition::Version(version) }).await;
+        self.as_administrator(PutHotel { hotel, expect: Precondition::Version(version), rooms: Vec::new() })
+            .await;
         let photo = Photo {
             id: PhotoId(1),
             alt_text: "Logo".into(),
@@ -208,7 +209,7 @@ fn room_type(hotel: HotelId, like: &RoomType, name: &str, amount: i64) -> RoomTy
         rate_plans,
         rooms: 40,
         cots: 1,
-        season: domain::Season::FLAT,
+        season: domain::SeasonFactors::FLAT,
         ..like.clone()
     }
 }

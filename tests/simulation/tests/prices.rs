@@ -51,7 +51,7 @@ fn any_hotel(rng: &mut Rng) -> Hotel {
             {"name": "Dog", "amount": rng.between(500, 2_000), "per": "stay", "tax": extra_taxes[1]},
         ],
         "promotions": [{"code": "CODE", "percent": rng.between(1, 3_000) as f64 / 100.0}]});
-    reservations::import::hotel_of_json(&line.to_string()).expect("a valid hotel").hotel
+    domain::input::ImportLine::read(line).and_then(|line| line.applied_to(None)).expect("a valid hotel")
 }
 
 fn any_request(hotel: &Hotel, rng: &mut Rng) -> GetOffers {

@@ -2,8 +2,6 @@
 
 mod currency;
 mod discontinue;
-pub(crate) mod identity;
-pub mod import;
 pub(crate) mod limits;
 pub(crate) mod put;
 pub(crate) mod queries;

@@ -4,17 +4,18 @@ use std::collections::BTreeSet;
 
 use contracts::HotelTask;
 use contracts::reservations::{
-    AddRoomType, IMPORT_MAX, ImportHotels, Imported, InvalidField, ManagedHotel, Precondition, PutHotel,
-    Refusal,
+    AddRoomType, AddRooms, IMPORT_MAX, ImportHotels, Imported, InvalidField, ManagedHotel, Precondition,
+    PutHotel, Refusal,
 };
 use contracts::search::UpdateHotel;
+use domain::identity::{self, Ids};
 use domain::tourist_tax::TOURIST_TAXES_MAX;
 use domain::{Cancellation, Hotel, HotelId, PaymentDue, Penalty, RatePlan, RoomType};
 use group::Turn;
 
 use super::discontinue::Removed;
-use super::limits::{CALENDAR_ROWS_MAX, RATE_PLANS_MAX, ROOM_TYPES_MAX};
-use super::{currency, discontinue, identity};
+use super::limits::CALENDAR_ROWS_MAX;
+use super::{currency, discontinue};
 use crate::inventory::chunk::night_at;
 use crate::state::{CALENDAR, HOTELS, HotelRow, ROOM_TYPES, RoomTypeFacts};
 use crate::{Reservations, access, clock, publish, zone};
@@ -28,7 +29,7 @@ pub(crate) fn import(turn: &mut Turn<'_, Reservations>, request: ImportHotels) -
         access::require(turn.caller(), hotel.id, HotelTask::Hotel)?;
         check_ids(turn, &hotel)?;
         if let Some(row) = turn.get(&HOTELS, &hotel.id) {
-            identity::adopt_room_types(hotel.id, &mut hotel.room_types, &row.hotel.room_types);
+            identity::adopt_room_types(hotel.id, &mut hotel.room_types, &row.hotel.room_types, Ids::Derived);
         }
         match upsert(turn, hotel)? {
             (_, Upserted::Created) => imported.created += 1,
@@ -40,7 +41,7 @@ pub(crate) fn import(turn: &mut Turn<'_, Reservations>, request: ImportHotels) -
 }
 
 pub(crate) fn put(turn: &mut Turn<'_, Reservations>, request: PutHotel) -> Result<ManagedHotel, Refusal> {
-    let PutHotel { hotel, expect } = request;
+    let PutHotel { hotel, expect, rooms } = request;
     access::require(turn.caller(), hotel.id, HotelTask::Hotel)?;
     let found = turn.get(&HOTELS, &hotel.id);
     match (expect, &found) {
@@ -52,6 +53,10 @@ pub(crate) fn put(turn: &mut Turn<'_, Reservations>, request: PutHotel) -> Resul
         (Precondition::Absent, None) | (Precondition::Version(_), Some(_)) | (Precondition::None, _) => {}
     }
     let (row, _) = upsert(turn, hotel)?;
+    if !rooms.is_empty() {
+        // The rooms need their room types. If they are refused, the turn leaves nothing.
+        crate::rooms::edit::add(turn, AddRooms { hotel: row.hotel.id, rooms })?;
+    }
     Ok(row.into())
 }
 
@@ -66,15 +71,27 @@ pub(crate) fn add_room_type(
         return Err(Refusal::Changed);
     }
     let mut hotel = row.hotel;
-    identity::check_unique(&room_type, hotel.room_types.iter())?;
+    check_unique(&room_type, &hotel)?;
     let used: BTreeSet<_> = hotel.room_types.iter().map(|known| known.id).collect();
     room_type.id = identity::new_room_type_id(hotel.id, &room_type, &used);
-    identity::adopt_rate_plans(&mut room_type, &[]);
+    identity::adopt_rate_plans(&mut room_type, &[], Ids::Derived);
     // Entries on sale come first, so the last entries have been off sale longest.
     let at = hotel.room_types.iter().rposition(|known| known.active).map_or(0, |last| last + 1);
     hotel.room_types.insert(at, room_type);
     let (row, _) = upsert(turn, hotel)?;
     Ok(row.into())
+}
+
+/// Refuses a room type whose reference another one of the hotel has, or whose name another one on sale has.
+fn check_unique(room_type: &RoomType, hotel: &Hotel) -> Result<(), Refusal> {
+    let others = || hotel.room_types.iter();
+    if room_type.reference.is_some() && others().any(|other| other.reference == room_type.reference) {
+        return Err(Refusal::Invalid(InvalidField::ReferenceTaken));
+    }
+    if room_type.active && others().any(|other| other.active && other.name == room_type.name) {
+        return Err(Refusal::Invalid(InvalidField::NameTaken));
+    }
+    Ok(())
 }
 
 enum Upserted {
@@ -182,8 +199,8 @@ fn has_valid_terms(plan: &RatePlan) -> bool {
 /// Limits the entries on sale, and keeps their names unique. Entries that are off sale are not limited.
 fn check_on_sale(hotel: &Hotel) -> Result<(), Refusal> {
     let on_sale: Vec<_> = hotel.room_types.iter().filter(|room_type| room_type.active).collect();
-    if on_sale.len() > ROOM_TYPES_MAX {
-        return Err(Refusal::Invalid(InvalidField::TooManyRoomTypes { max: ROOM_TYPES_MAX as u32 }));
+    if on_sale.len() > Hotel::ROOM_TYPES_MAX {
+        return Err(Refusal::Invalid(InvalidField::TooManyRoomTypes { max: Hotel::ROOM_TYPES_MAX as u32 }));
     }
     if !unique(on_sale.iter().map(|room_type| &room_type.name)) {
         return Err(Refusal::Invalid(InvalidField::RoomTypeNames));
@@ -194,8 +211,10 @@ fn check_on_sale(hotel: &Hotel) -> Result<(), Refusal> {
     for room_type in &hotel.room_types {
         let plans = &room_type.rate_plans;
         let on_sale: Vec<_> = plans.iter().filter(|plan| plan.active).collect();
-        if on_sale.len() > RATE_PLANS_MAX {
-            return Err(Refusal::Invalid(InvalidField::TooManyRatePlans { max: RATE_PLANS_MAX as u32 }));
+        if on_sale.len() > RoomType::RATE_PLANS_MAX {
+            return Err(Refusal::Invalid(InvalidField::TooManyRatePlans {
+                max: RoomType::RATE_PLANS_MAX as u32,
+            }));
         }
         if !unique(on_sale.iter().map(|plan| &plan.name)) {
             return Err(Refusal::Invalid(InvalidField::RatePlanNames));

@@ -8,7 +8,8 @@ use poem_openapi::types::MaybeUndefined;
 use poem_openapi::{Object, OpenApi};
 
 use super::{Shared, Tag};
-use crate::hotel::import::Weekday;
+
+type Weekday = api_types::Schema<domain::input::Weekday>;
 
 pub(super) struct Api(pub Shared);
 
@@ -245,7 +246,7 @@ impl CalendarUpdate {
             closed_to_arrival: self.closed_to_arrival,
             closed_to_departure: self.closed_to_departure,
         };
-        let bits = |days: Vec<Weekday>| days.into_iter().fold(0, |bits, day| bits | 1 << day as u8);
+        let bits = |days: Vec<Weekday>| days.into_iter().fold(0, |bits, day| bits | 1 << day.0 as u8);
         let weekdays = self.weekdays.map_or(Days::ALL.weekdays, bits);
         Ok(CalendarEdit { room_type, nights, weekdays, change })
     }

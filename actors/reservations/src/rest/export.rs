@@ -13,7 +13,6 @@ use protocol::codec;
 
 use super::record::ReservationRecord;
 use super::{Shared, Tag};
-use crate::hotel::import::PropertyCreate;
 
 pub(super) struct Api(pub Shared);
 
@@ -80,7 +79,8 @@ impl Api {
         let next =
             last.first().and_then(|last| u32::try_from(last.invoice.content.position.position + 1).ok());
         hotel.invoicing.first_number = next.or(hotel.invoicing.first_number);
-        let line = PropertyCreate::from(&hotel).to_json_string() + "\n";
+        let line =
+            api_types::Creation::from(domain::input::HotelInput::shown(&hotel)).to_json_string() + "\n";
         Ok(JsonLines { name: "hotel.jsonl".to_owned(), bytes: line.into_bytes() })
     }
 

@@ -1,22 +1,54 @@
 //! Operations on hotels and their room types, for staff. The API calls hotels properties.
 
-use contracts::reservations::{
-    AddRoomType, GetManagedHotel, ListManagedHotels, ManagedHotel, Precondition, PutHotel,
-};
-use domain::{Hotel, HotelId, RoomTypeId};
+use api_types::{Creation, Members, Update};
+use contracts::reservations::{GetManagedHotel, ListManagedHotels, ManagedHotel};
+use domain::input::{HotelInput, RoomTypeInput};
+use domain::{HotelId, RoomTypeId};
 use edge::{
-    ApiError, Created, Cursor, IdempotencyKey, IfMatch, Json, Limit, MergePatch, Page, SignedIn, WithETag,
+    ApiError, Created, Cursor, IdempotencyKey, IfMatch, Json, Limit, Page, SignedIn, Unchecked, WithETag,
 };
 use group::Call;
-use poem_openapi::OpenApi;
+use input::{Faults, Input};
 use poem_openapi::param::{Header, Path, Query as Parameter};
+use poem_openapi::{Object, OpenApi};
 use protocol::Timestamp;
+use use_cases::hotels::{self, Edit, Rejected};
 
-use super::hotel::{HotelResponse, PropertyRoomTypeUpdate, PropertyUpdate, invalid};
 use super::import::{ImportResults, import};
 use super::import_items::ImportItems;
-use super::{Shared, Tag, expected_version};
-use crate::hotel::import::{PropertyCreate, PropertyRoomTypeCreate, validate, validate_room_type};
+use super::warnings::{self, PropertyWarning};
+use super::{Shared, Tag, expected_version, problem};
+
+/// A property.
+#[derive(Debug, Clone, Object)]
+#[oai(rename = "Property")]
+struct HotelResponse {
+    #[oai(flatten)]
+    hotel: Members<HotelInput>,
+    /// When it was last changed.
+    updated_at: edge::Instant,
+    /// Values of the location that do not fit the coordinates. Omitted if there are none.
+    #[oai(skip_serializing_if_is_none)]
+    warnings: Option<Vec<PropertyWarning>>,
+}
+
+impl From<ManagedHotel> for HotelResponse {
+    fn from(ManagedHotel { hotel, updated_at, .. }: ManagedHotel) -> Self {
+        Self {
+            hotel: HotelInput::shown(&hotel).into(),
+            updated_at: updated_at.into(),
+            warnings: warnings::of(&hotel),
+        }
+    }
+}
+
+/// `body` is the path of the request's body within the hotel.
+pub(super) fn rejection(rejected: Rejected, body: &str) -> ApiError {
+    match rejected {
+        Rejected::Invalid(faults) => api_types::invalid(faults.below(body)),
+        Rejected::Failed(failure) => edge::api_error(failure, problem),
+    }
+}
 
 pub(super) struct Api(pub Shared);
 
@@ -31,11 +63,13 @@ impl Api {
         &self,
         #[oai(scope = "api_types::scope::HOTEL_MANAGE")] caller: SignedIn,
         #[oai(name = "Idempotency-Key")] key: Header<Option<IdempotencyKey>>,
-        new: Json<PropertyCreate>,
+        new: Unchecked<Creation<HotelInput>>,
     ) -> Result<Created<HotelResponse>, ApiError> {
-        let hotel = validate(&new.0).map_err(invalid)?;
-        let call = caller.call_with(key.0.as_ref(), "createProperty", &hotel.id.to_string());
-        let created = self.put(&call, hotel, Precondition::Absent).await?;
+        let mut edit = Edit::from(HotelInput::blank());
+        edit.input = HotelInput::read(&new.0, &mut edit.faults);
+        let call = caller.call_with(key.0.as_ref(), "createProperty", &edit.input.hotel.id.to_string());
+        let created =
+            hotels::save(&self.0.client, &call, None, edit).await.map_err(|why| rejection(why, ""))?;
         Ok(Created::new(
             format!("/v1/properties/{}", created.hotel.id),
             created.version.into(),
@@ -115,7 +149,7 @@ impl Api {
 
     /// Change a property
     ///
-    /// Its location and its reference cannot be changed.
+    /// Its reference and its currency cannot be changed. Rate plans follow the seasons and terms that they name.
     #[oai(path = "/properties/:property_id", method = "patch", operation_id = "updateProperty")]
     async fn update(
         &self,
@@ -123,14 +157,14 @@ impl Api {
         #[oai(name = "If-Match")] if_match: Header<Option<IfMatch>>,
         /// The property
         property_id: Path<String>,
-        change: MergePatch<PropertyUpdate>,
+        change: Unchecked<Update<HotelInput>, true>,
     ) -> Result<WithETag<HotelResponse>, ApiError> {
         let expected = expected_version(if_match.0.as_ref())?;
         let call = caller.call();
         let found = self.read(&call, &property_id).await?;
-        let hotel = change.0.apply(&found.hotel)?;
-        let stored = self.put(&call, hotel, Precondition::Version(expected.unwrap_or(found.version))).await?;
-        Ok(with_etag(stored))
+        let mut edit = Edit::from(HotelInput::of(&found.hotel));
+        input::patch(&mut edit.input, &change.0, &mut edit.faults);
+        self.save(&call, found, expected, edit, "").await
     }
 
     /// Add a room type
@@ -144,20 +178,16 @@ impl Api {
         #[oai(name = "If-Match")] if_match: Header<Option<IfMatch>>,
         /// The property
         property_id: Path<String>,
-        new: Json<PropertyRoomTypeCreate>,
+        new: Unchecked<Creation<RoomTypeInput>>,
     ) -> Result<Created<HotelResponse>, ApiError> {
         let expect = expected_version(if_match.0.as_ref())?;
-        let hotel = api_types::id_in_path::<HotelId>(&property_id)?;
-        let room_type = validate_room_type(hotel, &new.0).map_err(invalid)?;
-        let (name, active) = (room_type.name.clone(), room_type.active);
+        let (found, mut faults) = (self.read(&caller.call(), &property_id).await?, Faults::default());
+        let new = faults.at("room_types/0", |faults| RoomTypeInput::read(&new.0, faults));
         let call = caller.call_with(key.0.as_ref(), "createRoomType", &property_id);
-        let stored = self.0.call(&call, AddRoomType { hotel, room_type, expect }).await?;
-        // The state decides on the id. The latest of this name is the first one.
-        let added = stored.hotel.room_types.iter().find(|known| known.name == name && known.active == active);
-        let location = match added {
-            Some(added) => format!("/v1/properties/{hotel}/room-types/{}", added.id),
-            None => format!("/v1/properties/{hotel}"),
-        };
+        let added = hotels::add_room_type(&self.0.client, &call, &found, (new, faults), expect).await;
+        let (stored, id) = added.map_err(|why| rejection(why, "/room_types/0"))?;
+        let room_type = id.map(|id| format!("/room-types/{id}")).unwrap_or_default();
+        let location = format!("/v1/properties/{}{room_type}", stored.hotel.id);
         Ok(Created::new(location, stored.version.into(), stored.into()))
     }
 
@@ -177,18 +207,18 @@ impl Api {
         property_id: Path<String>,
         /// The room type
         room_type_id: Path<String>,
-        change: MergePatch<PropertyRoomTypeUpdate>,
+        change: Unchecked<Update<RoomTypeInput>, true>,
     ) -> Result<WithETag<HotelResponse>, ApiError> {
         let expected = expected_version(if_match.0.as_ref())?;
         let id = api_types::id_in_path::<RoomTypeId>(&room_type_id)?;
         let call = caller.call();
         let found = self.read(&call, &property_id).await?;
-        let mut hotel = found.hotel;
         let missing = || ApiError::not_found("There is no such room type.");
-        let at = hotel.room_types.iter().position(|room_type| room_type.id == id).ok_or_else(missing)?;
-        hotel.room_types[at] = change.0.apply(&hotel, &hotel.room_types[at])?;
-        let stored = self.put(&call, hotel, Precondition::Version(expected.unwrap_or(found.version))).await?;
-        Ok(with_etag(stored))
+        let at =
+            found.hotel.room_types.iter().position(|room_type| room_type.id == id).ok_or_else(missing)?;
+        let (mut edit, path) = (Edit::from(HotelInput::of(&found.hotel)), format!("/room_types/{at}"));
+        edit.faults.at(&path[1..], |faults| input::patch(&mut edit.input.room_types[at], &change.0, faults));
+        self.save(&call, found, expected, edit, &path).await
     }
 }
 
@@ -197,8 +227,19 @@ impl Api {
         self.0.call(call, GetManagedHotel { hotel: api_types::id_in_path(id)? }).await
     }
 
-    async fn put(&self, call: &Call, hotel: Hotel, expect: Precondition) -> Result<ManagedHotel, ApiError> {
-        self.0.call(call, PutHotel { hotel, expect }).await
+    async fn save(
+        &self,
+        call: &Call,
+        found: ManagedHotel,
+        expected: Option<u32>,
+        edit: Edit,
+        body: &str,
+    ) -> Result<WithETag<HotelResponse>, ApiError> {
+        let stored = ManagedHotel { version: expected.unwrap_or(found.version), ..found };
+        hotels::save(&self.0.client, call, Some(&stored), edit)
+            .await
+            .map(with_etag)
+            .map_err(|why| rejection(why, body))
     }
 }
 

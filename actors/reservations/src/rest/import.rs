@@ -2,17 +2,17 @@
 
 use std::collections::BTreeSet;
 
-use contracts::reservations::{GetManagedHotel, Precondition, PutHotel, Refusal};
 use domain::HotelId;
+use domain::input::ImportLine;
 use edge::{ApiError, Problem, problem_types};
 use futures::StreamExt as _;
-use group::{Call, Failure};
+use group::Call;
 use poem_openapi::{Enum, Object};
+use use_cases::hotels::{self, Imported};
 
-use super::hotel::invalid;
+use super::Shared;
+use super::hotels::rejection;
 use super::warnings::{self, PropertyWarning};
-use super::{Shared, problem};
-use crate::hotel::import::{Description, hotel_of_json};
 
 /// The most items of a request.
 pub(super) const ITEMS_MAX: usize = 200;
@@ -20,8 +20,8 @@ pub(super) const ITEMS_MAX: usize = 200;
 pub(super) const BYTES_MAX: usize = 1 << 20;
 /// How many hotels are written concurrently.
 const CONCURRENCY: usize = 16;
-/// How often a hotel is read and written, if others change it in between.
-const ATTEMPTS: usize = 5;
+/// The longest item, in bytes.
+const ITEM_BYTES_MAX: usize = 256 * 1024;
 
 /// The outcome of an item.
 #[derive(Debug, Clone, Copy, PartialEq, Eq, Enum)]
@@ -139,54 +139,36 @@ pub(super) async fn import(
 
 /// Reads an item. The second item about the same hotel fails, because items are written concurrently and the order would be
 /// undefined.
-fn read(item: &str, seen: &mut BTreeSet<HotelId>) -> Result<Box<Description>, ApiError> {
-    let described = hotel_of_json(item.trim()).map_err(invalid)?;
-    if seen.insert(described.hotel.id) {
-        Ok(Box::new(described))
-    } else {
-        Err(ApiError::unprocessable("/reference", "an item above has the same reference"))
+fn read(item: &str, seen: &mut BTreeSet<HotelId>) -> Result<Box<ImportLine>, ApiError> {
+    if item.len() > ITEM_BYTES_MAX {
+        return Err(ApiError::invalid("", format!("a line has at most {ITEM_BYTES_MAX} bytes")));
     }
+    let (json, repeated) = edge::parse_json(item.trim().as_bytes())
+        .map_err(|error| ApiError::invalid("", format!("invalid JSON at column {}", error.column())))?;
+    if !repeated.is_empty() {
+        return Err(Problem::new(&problem_types::INVALID).fields(repeated).into());
+    }
+    let line = ImportLine::read(json).map_err(api_types::invalid)?;
+    let taken = || ApiError::unprocessable("/reference", "an item above has the same reference");
+    seen.insert(line.input.hotel.id).then(|| Box::new(line)).ok_or_else(taken)
 }
 
 async fn write(
     shared: &Shared,
     call: &Call,
     line: u32,
-    described: Result<Box<Description>, ApiError>,
+    read: Result<Box<ImportLine>, ApiError>,
 ) -> ImportResult {
-    let failed = |error: ApiError| (ImportStatus::Failed, Some(ImportProblem::from(Problem::from(error))));
-    let warnings = described.as_ref().ok().and_then(|described| warnings::of(&described.hotel));
-    let (reference, property_id, (status, problem)) = match described {
-        Err(error) => (None, None, failed(error)),
-        Ok(described) => {
-            let (reference, id) = (described.hotel.reference.clone(), described.hotel.id);
-            let result = store(shared, call, &described).await.map_or_else(failed, |status| (status, None));
-            (Some(reference), Some(id.to_string()), result)
-        }
+    let hotel = read.as_ref().ok().map(|read| &read.input.hotel);
+    let (reference, property_id) = hotel.map(|hotel| (hotel.reference.clone(), hotel.id.to_string())).unzip();
+    let warnings = hotel.and_then(warnings::of);
+    let imported =
+        async { hotels::import(&shared.client, call, &*read?).await.map_err(|why| rejection(why, "")) };
+    let (status, problem) = match imported.await {
+        Ok(Imported::Created) => (ImportStatus::Created, None),
+        Ok(Imported::Updated) => (ImportStatus::Updated, None),
+        Ok(Imported::Unchanged) => (ImportStatus::Unchanged, None),
+        Err(error) => (ImportStatus::Failed, Some(Problem::from(error).into())),
     };
     ImportResult { line, reference, property_id, status, problem, warnings }
-}
-
-/// Creates or updates a hotel with one command. A line keeps some stored settings, so it is written only over the version that
-/// they were read from.
-async fn store(shared: &Shared, call: &Call, described: &Description) -> Result<ImportStatus, ApiError> {
-    let refused = |failure| edge::api_error(failure, problem);
-    for _ in 0..ATTEMPTS {
-        let (hotel, expect) =
-            match shared.client.call(call, GetManagedHotel { hotel: described.hotel.id }).await {
-                Ok(stored) => (described.applied_to(&stored.hotel), Precondition::Version(stored.version)),
-                Err(Failure::Refused(Refusal::NoSuchHotel)) => {
-                    (described.hotel.clone(), Precondition::Absent)
-                }
-                Err(failure) => return Err(refused(failure)),
-            };
-        return match shared.client.call(call, PutHotel { hotel, expect }).await {
-            Ok(_) if expect == Precondition::Absent => Ok(ImportStatus::Created),
-            Ok(stored) if expect == Precondition::Version(stored.version) => Ok(ImportStatus::Unchanged),
-            Ok(_) => Ok(ImportStatus::Updated),
-            Err(Failure::Refused(Refusal::Changed | Refusal::ReferenceTaken)) => continue,
-            Err(failure) => Err(refused(failure)),
-        };
-    }
-    Err(problem(Refusal::Changed).into())
 }

@@ -9,7 +9,8 @@ use poem_openapi::{ApiExtractor, ApiExtractorType, ExtractParamOptions};
 use serde::de::IgnoredAny;
 
 use super::import::{BYTES_MAX, ITEMS_MAX};
-use crate::hotel::import::PropertyCreate;
+
+type PropertyCreate = api_types::Creation<domain::input::HotelInput>;
 
 /// The JSON text of each property with its number from 1: its position in the array, or its line.
 pub(super) struct ImportItems(pub Vec<(u32, String)>);

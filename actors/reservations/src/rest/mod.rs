@@ -17,7 +17,6 @@ mod find_booking;
 mod folio;
 mod front_desk;
 mod guests;
-mod hotel;
 mod hotels;
 mod import;
 mod import_items;

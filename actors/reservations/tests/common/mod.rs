@@ -11,7 +11,7 @@ use contracts::reservations::{
 use contracts::scope;
 use domain::{
     Cancellation, Currency, Date, Hotel, HotelId, Money, PaymentId, RatePlan, RatePlanId, ReservationId,
-    RoomType, RoomTypeId, Season, StayDates, TaxRule,
+    RoomType, RoomTypeId, SeasonFactors, StayDates, TaxRule,
 };
 use group::testing::Bench;
 use protocol::{Principal, Timestamp};
@@ -72,6 +72,7 @@ pub fn hotel_in(reference: &str, zone: &str) -> Hotel {
             meal_amount: 0,
             rules: Default::default(),
             payment: Default::default(),
+            ..Default::default()
         };
         let flexible = Cancellation::new(Some(24), 80);
         let fixed = Cancellation::new(None, 100);
@@ -81,7 +82,7 @@ pub fn hotel_in(reference: &str, zone: &str) -> Hotel {
             sleeps,
             rooms,
             rate_plans: vec![plan("Flexible", amount, flexible), plan("Saver", amount * 9 / 10, fixed)],
-            season: Season::FLAT,
+            season: SeasonFactors::FLAT,
             active: true,
             reference: None,
             cots: 0,
@@ -125,6 +126,7 @@ pub fn hotel_in(reference: &str, zone: &str) -> Hotel {
         colour: None,
         invoicing: Default::default(),
         card_incidentals_max: None,
+        ..Default::default()
     }
 }
 
@@ -157,7 +159,7 @@ pub fn change_hotel(
     let ManagedHotel { mut hotel, version, .. } =
         bench.call(&manager, GetManagedHotel { hotel: hotel().id })?;
     change(&mut hotel);
-    bench.call(&manager, PutHotel { hotel, expect: Precondition::Version(version) })
+    bench.call(&manager, PutHotel { hotel, expect: Precondition::Version(version), rooms: Vec::new() })
 }
 
 pub fn date(text: &str) -> Date {

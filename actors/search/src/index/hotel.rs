@@ -11,8 +11,8 @@ use domain::TaxAmount;
 use domain::party::beds_needed;
 use domain::tourist_tax::{Occupancy, TaxDue};
 use domain::{
-    Currency, Date, Hotel, HotelId, MealPlan, Percent, RatePlanId, RoomType, RoomTypeId, Season, TaxRule,
-    TimeOfDay, TouristTax, pricing, tourist_tax,
+    Currency, Date, Hotel, HotelId, MealPlan, Percent, RatePlanId, RoomType, RoomTypeId, SeasonFactors,
+    TaxRule, TimeOfDay, TouristTax, pricing, tourist_tax,
 };
 
 use self::rules::RuledRoom;
@@ -85,7 +85,7 @@ pub(crate) struct Room {
     amount: i64,
     /// The price of a night on the cheapest weekday of the cheapest month.
     pub from: i64,
-    pub season: Season,
+    pub season: SeasonFactors,
     /// Whether no night has a calendar entry, and no rate plan has rules.
     is_plain: bool,
     cots: u8,

@@ -2,7 +2,7 @@
 
 use domain::party::{RoomParty, distribute};
 use domain::tourist_tax::Occupancy;
-use domain::{Currency, Season, StayDates, pricing};
+use domain::{Currency, SeasonFactors, StayDates, pricing};
 use protocol::Timestamp;
 
 /// A query for rooms for a stay.
@@ -49,7 +49,7 @@ impl StayQuery {
     }
 
     /// The price of a room for all nights by the season, without calendar prices.
-    pub fn by_season(&self, amount: i64, season: &Season, currency: Currency) -> i64 {
+    pub fn by_season(&self, amount: i64, season: &SeasonFactors, currency: Currency) -> i64 {
         self.kinds.iter().fold(0i64, |sum, (month, weekday, count)| {
             let price = night_price(
                 amount,
@@ -90,7 +90,7 @@ mod tests {
             length in 1..=60i32, code in prop_oneof!["EUR", "KWD", "MGA"],
         ) {
             let currency: Currency = code.parse().unwrap();
-            let season = Season { months, weekdays };
+            let season = SeasonFactors { months, weekdays };
             let stay = StayDates::new(Date(day), Date(day + length)).unwrap();
             let exact = |night| pricing::round(i128::from(amount) * i128::from(season.factor(night)), 1_000_000, currency);
             let query = StayQuery::new(stay, 1, &[], 1, Timestamp(0));

@@ -1,7 +1,8 @@
 //! The response for a hotel with its room types and rate plans.
 
-use api_types::TaxRule;
+use api_types::{Members, Schema};
 use contracts::search::HotelDetails;
+use domain::input::{CancellationRule, PaymentRule};
 use poem_openapi::Object;
 
 use super::list::{kilometres, rating};
@@ -59,18 +60,18 @@ pub struct Hotel {
     /// The currency code (ISO 4217) of all prices of this hotel.
     pub currency: String,
     /// The mandatory taxes and fees.
-    pub taxes: Vec<TaxRule>,
+    pub taxes: Vec<Schema<domain::TaxRule>>,
     /// The taxes with an amount for each person and night.
-    pub tourist_taxes: Vec<api_types::TouristTax>,
+    pub tourist_taxes: Vec<Schema<domain::TouristTax>>,
     /// The room types that can be booked.
     pub room_types: Vec<RoomType>,
     /// The services that guests can add to a stay.
-    pub extras: Vec<api_types::Extra>,
+    pub extras: Vec<Schema<domain::Extra>>,
     /// The language of its own texts (ISO 639-1).
     #[oai(skip_serializing_if_is_none)]
     pub language: Option<String>,
     /// Its texts in other languages.
-    pub translations: Vec<api_types::Translation>,
+    pub translations: Vec<Schema<domain::Translation>>,
     /// The colour of its pages, mails and documents.
     #[oai(skip_serializing_if_is_none)]
     pub colour: Option<String>,
@@ -95,7 +96,7 @@ pub struct RoomType {
     /// So many children under 2 in a room do not count towards `sleeps`.
     pub cots: u8,
     #[oai(flatten)]
-    pub details: api_types::RoomDetails,
+    pub details: Members<domain::RoomDetails>,
     /// The rate plans that can be booked.
     pub rate_plans: Vec<RatePlan>,
 }
@@ -108,9 +109,9 @@ pub struct RatePlan {
     /// The name.
     pub name: String,
     /// The cancellation policy.
-    pub cancellation: api_types::CancellationRule,
+    pub cancellation: Schema<CancellationRule>,
     /// The payment terms.
-    pub payment: api_types::PaymentRule,
+    pub payment: Schema<PaymentRule>,
     /// The meals in the price. Omitted if the hotel does not state them.
     #[oai(skip_serializing_if_is_none)]
     pub meal_plan: Option<api_types::MealPlan>,
@@ -142,7 +143,7 @@ impl From<HotelDetails> for Hotel {
             phone: profile.phone,
             vat_id: profile.vat_id,
             currency: profile.currency.to_string(),
-            taxes: profile.taxes.iter().map(TaxRule::from).collect(),
+            taxes: profile.taxes.into_iter().map(Into::into).collect(),
             tourist_taxes: profile.tourist_taxes.into_iter().map(Into::into).collect(),
             room_types: profile
                 .room_types
@@ -180,8 +181,8 @@ impl From<domain::RatePlan> for RatePlan {
         Self {
             id: plan.id.to_string(),
             name: plan.name,
-            cancellation: (&plan.cancellation).into(),
-            payment: (&plan.payment).into(),
+            cancellation: Schema(plan.cancellation.into()),
+            payment: Schema(plan.payment.into()),
             meal_plan: plan.meal_plan.map(Into::into),
         }
     }

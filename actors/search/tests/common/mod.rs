@@ -4,7 +4,7 @@ use contracts::search::{
     UpdateTakenRooms,
 };
 use domain::{
-    Cancellation, Currency, Date, Hotel, HotelId, RatePlan, RatePlanId, RoomType, RoomTypeId, Season,
+    Cancellation, Currency, Date, Hotel, HotelId, RatePlan, RatePlanId, RoomType, RoomTypeId, SeasonFactors,
     StayDates, TaxRule,
 };
 use group::testing::Bench;
@@ -41,6 +41,7 @@ pub fn plan(name: &str, amount: i64) -> RatePlan {
         meal_amount: 0,
         rules: Default::default(),
         payment: Default::default(),
+        ..Default::default()
     }
 }
 
@@ -51,7 +52,7 @@ pub fn room(name: &str, sleeps: u8, rooms: u32, rate_plans: Vec<RatePlan>) -> Ro
         sleeps,
         rooms,
         rate_plans,
-        season: Season::FLAT,
+        season: SeasonFactors::FLAT,
         active: true,
         reference: None,
         cots: 0,
@@ -95,6 +96,7 @@ pub fn hotel(reference: &str, room_types: Vec<RoomType>) -> Hotel {
         colour: None,
         invoicing: Default::default(),
         card_incidentals_max: None,
+        ..Default::default()
     };
     with_ids(&mut hotel);
     hotel

@@ -26,15 +26,3 @@ impl From<domain::MealPlan> for MealPlan {
         }
     }
 }
-
-impl From<MealPlan> for domain::MealPlan {
-    fn from(plan: MealPlan) -> Self {
-        match plan {
-            MealPlan::RoomOnly => Self::RoomOnly,
-            MealPlan::Breakfast => Self::Breakfast,
-            MealPlan::HalfBoard => Self::HalfBoard,
-            MealPlan::FullBoard => Self::FullBoard,
-            MealPlan::AllInclusive => Self::AllInclusive,
-        }
-    }
-}

@@ -79,7 +79,7 @@ pub fn hotel() -> Hotel {
             rules: domain::PriceRules::default(),
             ..model.rate_plans[0].clone()
         };
-        let season = domain::Season {
+        let season = domain::SeasonFactors {
             months: DEMAND.map(|demand| 780 + 5 * demand as u16),
             weekdays: [1000, 1000, 1000, 1000, 1100, 1100, 950],
         };

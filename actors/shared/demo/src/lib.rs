@@ -124,6 +124,7 @@ fn hotel(
         colour: None,
         invoicing: domain::Invoicing::default(),
         card_incidentals_max: None,
+        ..Default::default()
     };
     info::add_to(&mut hotel);
     hotel.tourist_taxes = tourist_tax::tourist_taxes(&hotel);

@@ -1,7 +1,8 @@
 //! Room types, rate plans and seasons.
 
 use domain::{
-    Bed, Cancellation, HotelId, MealPlan, RatePlan, RatePlanId, RoomDetails, RoomType, RoomTypeId, Season,
+    Bed, Cancellation, HotelId, MealPlan, RatePlan, RatePlanId, RoomDetails, RoomType, RoomTypeId,
+    SeasonFactors,
 };
 
 use crate::country::Country;
@@ -135,6 +136,7 @@ impl RatePlans {
             }),
             rules: Default::default(),
             payment: Default::default(),
+            ..Default::default()
         });
         made.collect()
     }
@@ -150,7 +152,7 @@ const BLOSSOM: [u16; 12] = [830, 850, 1060, 1240, 1080, 940, 1020, 1060, 980, 11
 const ALPINE: [u16; 12] = [1180, 1220, 1080, 880, 890, 1040, 1150, 1170, 1060, 930, 850, 1230];
 
 /// Price factors of months, by climate, and of weekdays, by whether most guests are business travellers.
-fn season(place: &CityRecord, country: &Country, random: &mut Random) -> Season {
+fn season(place: &CityRecord, country: &Country, random: &mut Random) -> SeasonFactors {
     let mut months = match (place.country, place.latitude.abs()) {
         ("JP" | "KR" | "TW" | "CN" | "HK", _) => BLOSSOM,
         ("AE" | "SA" | "QA" | "KW" | "OM" | "EG" | "JO" | "IQ", _) => DESERT,
@@ -172,5 +174,5 @@ fn season(place: &CityRecord, country: &Country, random: &mut Random) -> Season 
         weekdays[day] = weekend;
     }
     weekdays[(country.culture.weekend[1] + 1) % 7] = 920;
-    Season { months, weekdays }
+    SeasonFactors { months, weekdays }
 }

@@ -1,1 +1,117 @@
-//! Creates and changes hotels.
+//! Creates and changes hotels, for imports, REST and the desk.
+
+use contracts::reservations::{AddRoomType, GetManagedHotel, ManagedHotel, Precondition, PutHotel, Refusal};
+use domain::RoomTypeId;
+use domain::input::{HotelInput, ImportLine, RoomTypeInput};
+use group::{Call, Client, Failure};
+use input::Faults;
+
+/// How often an import reads and writes a hotel, if others change it in between.
+const ATTEMPTS: usize = 5;
+
+/// Why a hotel was not stored.
+#[derive(Debug)]
+pub enum Rejected {
+    Invalid(Faults),
+    Failed(Failure<Refusal>),
+}
+
+impl From<Faults> for Rejected {
+    fn from(faults: Faults) -> Self {
+        Self::Invalid(faults)
+    }
+}
+
+impl From<Failure<Refusal>> for Rejected {
+    fn from(failure: Failure<Refusal>) -> Self {
+        Self::Failed(failure)
+    }
+}
+
+/// A hotel as it is to be.
+pub struct Edit {
+    pub input: HotelInput,
+    /// Those that were found while it was read.
+    pub faults: Faults,
+    /// Numbered rooms to add, each with the position of its room type in `input`.
+    pub rooms: Vec<(String, usize)>,
+}
+
+impl From<HotelInput> for Edit {
+    fn from(input: HotelInput) -> Self {
+        Self { input, faults: Faults::default(), rooms: Vec::new() }
+    }
+}
+
+/// Creates a hotel, or replaces the `stored` one if it still has that version.
+///
+/// # Errors
+/// All faults of the input; [`Refusal::ReferenceTaken`]; [`Refusal::Changed`].
+pub async fn save(
+    client: &Client,
+    call: &Call,
+    stored: Option<&ManagedHotel>,
+    edit: Edit,
+) -> Result<ManagedHotel, Rejected> {
+    let hotel = edit.input.resolve(stored.map(|stored| &stored.hotel), edit.faults)?;
+    let room = |(number, at): (String, usize)| Some((number, hotel.room_types.get(at)?.id));
+    let rooms = edit.rooms.into_iter().filter_map(room).collect();
+    Ok(client.call(call, PutHotel { hotel, expect: precondition(stored), rooms }).await?)
+}
+
+/// Adds a room type, and returns the hotel with the new id. `expect` is the version that the hotel must have.
+///
+/// # Errors
+/// `faults` and the other faults of the room type, with paths below `/room_types/0`.
+pub async fn add_room_type(
+    client: &Client,
+    call: &Call,
+    stored: &ManagedHotel,
+    (new, faults): (RoomTypeInput, Faults),
+    expect: Option<u32>,
+) -> Result<(ManagedHotel, Option<RoomTypeId>), Rejected> {
+    // Alone, so that a retry sends the same command.
+    let alone = HotelInput { room_types: vec![new], ..HotelInput::of(&stored.hotel) };
+    let room_type = alone.resolve(None, faults)?.room_types.remove(0);
+    let key = (room_type.name.clone(), room_type.active);
+    let changed = client.call(call, AddRoomType { hotel: stored.hotel.id, room_type, expect }).await?;
+    // The turn decides on the id. The latest of this name is the first one.
+    let added = changed.hotel.room_types.iter().find(|known| (&known.name, known.active) == (&key.0, key.1));
+    let id = added.map(|added| added.id);
+    Ok((changed, id))
+}
+
+/// The effect of an import on a hotel.
+#[derive(Debug, Clone, Copy, PartialEq, Eq)]
+pub enum Imported {
+    Created,
+    Updated,
+    Unchanged,
+}
+
+/// Creates or updates a hotel. A line keeps some stored settings, so it is written only over the version that they were read from.
+///
+/// # Errors
+/// The faults of the line that depend on the stored hotel.
+pub async fn import(client: &Client, call: &Call, line: &ImportLine) -> Result<Imported, Rejected> {
+    for _ in 0..ATTEMPTS {
+        let stored = match client.call(call, GetManagedHotel { hotel: line.input.hotel.id }).await {
+            Err(Failure::Refused(Refusal::NoSuchHotel)) => None,
+            found => Some(found?),
+        };
+        let hotel = line.applied_to(stored.as_ref().map(|stored| &stored.hotel))?;
+        let put = PutHotel { hotel, expect: precondition(stored.as_ref()), rooms: Vec::new() };
+        return match (client.call(call, put).await, stored) {
+            (Ok(_), None) => Ok(Imported::Created),
+            (Ok(new), Some(old)) if new.version == old.version => Ok(Imported::Unchanged),
+            (Ok(_), Some(_)) => Ok(Imported::Updated),
+            (Err(Failure::Refused(Refusal::Changed | Refusal::ReferenceTaken)), _) => continue,
+            (Err(failure), _) => Err(failure.into()),
+        };
+    }
+    Err(Failure::Refused(Refusal::Changed).into())
+}
+
+fn precondition(stored: Option<&ManagedHotel>) -> Precondition {
+    stored.map_or(Precondition::Absent, |stored| Precondition::Version(stored.version))
+}

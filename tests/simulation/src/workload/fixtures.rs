@@ -5,7 +5,7 @@ use contracts::scope;
 use domain::{
     Cancellation, CancellationStep, Currency, Derivation, Extra, ExtraId, ExtraTax, ExtraUnit, Hotel,
     HotelId, PaymentDue, PaymentTerms, Penalty, Percent, PriceChange, PriceRules, RatePlan, RatePlanId,
-    RoomType, RoomTypeId, Season, TaxDue, TaxRule, TouristTax,
+    RoomType, RoomTypeId, SeasonFactors, TaxDue, TaxRule, TouristTax,
 };
 use protocol::Principal;
 
@@ -56,6 +56,7 @@ pub fn hotel_named(reference: String, place: usize, rng: &mut Rng) -> Hotel {
             meal_amount: 0,
             rules: Default::default(),
             payment: Default::default(),
+            ..Default::default()
         };
         let ten = Percent::from_basis_points(1_000);
         let flexible = PriceRules {
@@ -89,7 +90,7 @@ pub fn hotel_named(reference: String, place: usize, rng: &mut Rng) -> Hotel {
                 // Confirmed without a payment.
                 plan("Guest of the house", 0, Some(24), 80, rng.chance(15)),
             ],
-            season: Season::FLAT,
+            season: SeasonFactors::FLAT,
             active: rng.chance(95),
             reference: Some(name.to_lowercase()),
             cots: 0,
@@ -140,6 +141,7 @@ pub fn hotel_named(reference: String, place: usize, rng: &mut Rng) -> Hotel {
         colour: None,
         invoicing: domain::Invoicing::default(),
         card_incidentals_max: None,
+        ..Default::default()
     }
 }
 

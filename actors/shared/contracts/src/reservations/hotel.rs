@@ -40,8 +40,9 @@ pub struct Imported {
 )]
 pub struct PutHotel {
     pub hotel: Hotel,
-    /// The value to store now.
     pub expect: Precondition,
+    /// Numbered rooms to add with it.
+    pub rooms: Vec<(String, domain::RoomTypeId)>,
 }
 
 /// Adds a room type to a hotel.
