@@ -330,4 +330,9 @@
 
   for (const button of all("[data-print]")) button.addEventListener("click", () => print());
   document.querySelector("[role=alert]")?.focus();
+  // Leaving a form with unsaved input asks first.
+  let unsaved = document.querySelector("form[data-unsaved=now]");
+  document.addEventListener("input", ({ target }) => { unsaved = target.closest("form[data-unsaved]") ?? unsaved; });
+  document.addEventListener("submit", ({ target }) => { if (target === unsaved) unsaved = null; });
+  addEventListener("beforeunload", (event) => { if (unsaved) event.preventDefault(); });
 })();

@@ -7,14 +7,13 @@ mod actions;
 mod audit;
 mod booking;
 mod chart;
-pub(crate) mod create;
+mod create;
 mod feeds;
 mod find;
 mod frame;
 mod housekeeping;
 mod import;
 mod invoices;
-pub(crate) mod location;
 mod new;
 mod photos;
 mod privacy;
@@ -35,7 +34,7 @@ use poem::Route;
 pub(crate) fn add_to(routes: Route) -> Route {
     routes
         .at("/desk", get(start::start))
-        .at("/desk/create", get(create::show).post(create::create))
+        .at("/desk/create", get(create::create).post(create::create))
         .at("/desk/join", get(staff::show_invitation).post(staff::join))
         .at("/desk/reviews", get(reviews::pending).post(reviews::decide))
         .at("/desk/:hotel", get(today::show))
@@ -53,16 +52,9 @@ pub(crate) fn add_to(routes: Route) -> Route {
         .at("/desk/:hotel/new", get(new::show).post(new::book))
         .at("/desk/:hotel/rates", get(rates::show).post(rates::save))
         .at("/desk/:hotel/rates/undo", post(rates::undo))
-        .at("/desk/:hotel/hotel", get(settings::show).post(settings::save))
-        .at("/desk/:hotel/hotel/extras", get(settings::selling::extras).post(settings::selling::extras))
-        .at("/desk/:hotel/hotel/invoicing", get(settings::invoicing::show).post(settings::invoicing::show))
-        .at("/desk/:hotel/hotel/website", get(settings::website::show).post(settings::website::show))
-        .at(
-            "/desk/:hotel/hotel/translations",
-            get(settings::translations::show).post(settings::translations::show),
-        )
-        .at("/desk/:hotel/hotel/rates/:plan", get(settings::selling::rules).post(settings::selling::rules))
-        .at("/desk/:hotel/hotel/rates/:plan/terms", get(settings::terms::show).post(settings::terms::show))
+        .at("/desk/:hotel/hotel", get(settings::profile).post(settings::profile))
+        .at("/desk/:hotel/hotel/:subject", get(settings::subject).post(settings::subject))
+        .at("/desk/:hotel/hotel/:subject/:entry", get(settings::entry).post(settings::entry))
         .at("/desk/:hotel/reviews", get(reviews::show).post(reviews::answer))
         .at("/desk/:hotel/photos", get(photos::show).post(photos::add))
         .at("/desk/:hotel/photos/change", post(photos::change))

@@ -1,180 +1,284 @@
-//! The hotel's own data: texts, photos, taxes, room types and rates. Changes go through the operations of the REST API, so that
-//! both have the same rules.
-
-mod conflict;
-pub(super) mod fields;
-pub(super) mod invoicing;
-pub(super) mod selling;
-mod table;
-mod taxes;
-pub(super) mod terms;
-mod tourist_taxes;
-pub(super) mod translations;
-pub(super) mod website;
+//! The hotel's settings: a side menu, and one subject on a page.
 
 use contracts::HotelTask;
-use domain::{Hotel, RoomType};
-use edge::{InProcess, Problem, problem_types};
+use contracts::reservations::ManagedHotel;
+use contracts::search::{ListPhotos, PhotoSubject};
+use domain::input::{HotelInput, Language};
+use domain::{Colour, Hotel, Translation};
+use input::{Input, Int, Lines, List};
 use poem::web::Path;
-use poem::{Request, Response, handler};
-use serde_json::{Value, json};
+use poem::{Response, handler};
+use serde::Serialize;
 
 use super::frame::{Desk, Section};
-use super::location::{self, Location};
-use crate::kit::{Fields, Locale, PageContext, PageError, text};
+use crate::kit::form::Choice;
+use crate::kit::{Fields, Form, PageContext, PageError, View, template, text};
+use crate::parts::hotel::{Editor, Outcome, Sheet, rate_plans, rooms, subjects};
+
+/// The colour of pages without a colour of their own.
+const STANDARD_COLOUR: Colour = Colour([0x1f, 0x4d, 0x3a]);
+
+#[derive(Serialize)]
+struct SettingsPage {
+    /// The entry of the menu.
+    here: &'static str,
+    sheet: Option<Sheet>,
+    /// Each room type on sale with its id, for the links to their descriptions.
+    room_types: Vec<(String, String)>,
+    rate_plans: Vec<rate_plans::Listed>,
+}
+
+template!(SettingsPage, "desk/settings.html");
+
+/// A page of the settings.
+struct Settings {
+    context: PageContext,
+    desk: Desk,
+    stored: ManagedHotel,
+    fields: Fields,
+}
+
+impl Settings {
+    async fn open(mut context: PageContext, hotel: &str, fields: Fields) -> Result<Self, PageError> {
+        let desk = Desk::open(&mut context, hotel, HotelTask::Hotel).await?;
+        let stored =
+            ManagedHotel { hotel: desk.hotel.clone(), version: desk.version, updated_at: context.now };
+        Ok(Self { context, desk, stored, fields })
+    }
+
+    fn editor(&self) -> Editor<'_> {
+        let (context, call, input) = (&self.context, &self.desk.call, HotelInput::of(&self.stored.hotel));
+        Editor { context, call, fields: &self.fields, stored: Some(&self.stored), input }
+    }
+
+    /// Shows the form, or redirects to `next` below `/hotel` when it was saved.
+    fn finish<V: View>(
+        mut self,
+        outcome: Outcome,
+        next: &str,
+        title: Option<String>,
+        view: impl FnOnce(Sheet) -> V,
+    ) -> Result<Response, PageError> {
+        let locale = self.context.locale;
+        let Outcome::Shown(sheet) = outcome else {
+            self.context.flash("", text!(locale, "settings-saved"));
+            return Ok(self.context.redirect(&self.desk.href(&format!("/hotel{next}"))));
+        };
+        let title = title.unwrap_or_else(|| text!(locale, &format!("settings-{}", sheet.subject)));
+        self.desk.show(&mut self.context, Section::Hotel, &title, &view(sheet))
+    }
+}
+
+fn page(here: &'static str, sheet: Sheet) -> SettingsPage {
+    SettingsPage { here, sheet: Some(sheet), room_types: Vec::new(), rate_plans: Vec::new() }
+}
 
 #[handler]
-pub(super) async fn show(mut context: PageContext, Path(hotel): Path<String>) -> Result<Response, PageError> {
-    let desk = Desk::open(&mut context, &hotel, HotelTask::Hotel).await?;
-    page(&mut context, &desk, None).await
-}
-
-/// A failed save: the form, the input, and the reason.
-struct Refused<'a> {
-    form: String,
-    typed: &'a Fields,
-    problem: Problem,
-}
-
-async fn page(
-    context: &mut PageContext,
-    desk: &Desk,
-    refused: Option<Refused<'_>>,
-) -> Result<Response, PageError> {
-    let typed =
-        |form: &str| refused.as_ref().filter(|refused| refused.form == form).map(|refused| refused.typed);
-    let hotel = &desk.hotel;
-    let rooms = hotel.room_types.iter().map(|room| {
-        let id = room.id.to_string();
-        let values = fields::room_values(context, hotel, Some(room), typed(&id));
-        json!({ "id": id, "title": room.name, "active": room.active, "form": values, "open": typed(&id).is_some() })
-    });
-    let rooms: Vec<_> = rooms.collect();
-    let faults = refused
-        .as_ref()
-        .map(|refused| json!({ "form": refused.form, "errors": reasons(context.locale, &refused.problem) }));
-    let view = json!({
-        "version": desk.version, "details": fields::details(context.locale, hotel, typed("details")),
-        "taxes": taxes::lines(hotel, typed("taxes")),
-        "tourist_taxes": tourist_taxes::lines(context, hotel, typed("tourist-taxes")), "rooms": rooms, "refused": faults,
-        "meal_plans": fields::meal_plans(context), "extras": hotel.extras.len(), "promotions": hotel.promotions.len(),
-        "new_room": fields::room_values(context, hotel, None, typed("new")), "adding": typed("new").is_some(),
-        "location": location::values(hotel, typed("location")), "warnings": location::warnings(context.locale, hotel),
-        "currency": hotel.currency.to_string(), "id": hotel.id.to_string(), "reference": hotel.reference,
-    });
-    desk.page(context, "desk/settings.html", Section::Hotel, "desk-hotel", view)
-}
-
-/// Saves one of the forms: `details`, `location`, `taxes`, `tourist-taxes`, the id of a room type, or `new` for another room type.
-#[handler]
-pub(super) async fn save(
-    request: &Request,
-    mut context: PageContext,
+pub(super) async fn profile(
+    context: PageContext,
     Path(hotel): Path<String>,
     fields: Fields,
 ) -> Result<Response, PageError> {
-    context.check_form(&fields)?;
-    let desk = Desk::open(&mut context, &hotel, HotelTask::Hotel).await?;
-    let property = Property::read(request, &desk).await?;
-    let form = fields.get("form").to_owned();
-    let saved = match form.as_str() {
-        "details" => {
-            property.patch(&[], &fields::details_body(context.locale, &desk.hotel, &fields), &fields).await?
+    let settings = Settings::open(context, &hotel, fields).await?;
+    let outcome = subjects::edit(settings.editor(), "profile").await?;
+    settings.finish(outcome, "", None, |sheet| page("profile", sheet))
+}
+
+#[handler]
+pub(super) async fn subject(
+    context: PageContext,
+    Path((hotel, name)): Path<(String, String)>,
+    fields: Fields,
+) -> Result<Response, PageError> {
+    let mut settings = Settings::open(context, &hotel, fields).await?;
+    let (hotel, locale) = (&settings.stored.hotel, settings.context.locale);
+    let sold = hotel.room_types.iter().filter(|one| one.active);
+    let room_types = sold.map(|one| (one.name.clone(), one.id.to_string())).collect();
+    match &*name {
+        "website" => website(settings).await,
+        "translations" => translations(settings).await,
+        "rate-plans" => {
+            let view = SettingsPage {
+                here: "rate-plans",
+                sheet: None,
+                room_types,
+                rate_plans: rate_plans::list(hotel, locale),
+            };
+            settings.desk.show(
+                &mut settings.context,
+                Section::Hotel,
+                &text!(locale, "settings-rate-plans"),
+                &view,
+            )
         }
-        "location" => match Location::of(&fields) {
-            Ok(location) => {
-                let mut body = json!({});
-                location.add_to(&mut body, &fields);
-                property.patch(&[], &body, &fields).await?
-            }
-            Err((_, why)) => Err(Problem::new(&problem_types::INVALID).detail(text!(context.locale, why))),
-        },
-        "taxes" => property.patch(&[], &taxes::body(&fields), &fields).await?,
-        "tourist-taxes" => {
-            property.patch(&[], &tourist_taxes::body(&context, &desk.hotel, &fields), &fields).await?
+        _ => {
+            let outcome = subjects::edit(settings.editor(), &name).await?;
+            settings.finish(outcome, &format!("/{name}"), None, |sheet| SettingsPage {
+                room_types,
+                ..page(sheet.subject, sheet)
+            })
         }
-        "new" => {
-            let body = fields::room_body(&context, &desk.hotel, &[], &fields);
-            property.api.post(&["v1", "properties", &property.id, "room-types"], &body).await
+    }
+}
+
+/// One room type, one rate plan, or `rate-plans/new`.
+#[handler]
+pub(super) async fn entry(
+    context: PageContext,
+    Path((hotel, list, id)): Path<(String, String, String)>,
+    fields: Fields,
+) -> Result<Response, PageError> {
+    let settings = Settings::open(context, &hotel, fields).await?;
+    let room_type = settings.stored.hotel.room_types.iter().find(|one| id.parse() == Ok(one.id));
+    let (here, outcome) = match (&*list, room_type) {
+        ("room-types", Some(one)) => ("room-types", rooms::edit_one(settings.editor(), one.id).await?),
+        ("rate-plans", _) => {
+            let id = (id != "new").then(|| id.parse()).transpose().map_err(|_| PageError::NotFound)?;
+            ("rate-plans", rate_plans::edit(settings.editor(), id).await?)
         }
-        id => {
-            let room = room_type(&desk.hotel, id).ok_or(PageError::BadRequest)?;
-            let body = fields::room_body(&context, &desk.hotel, property.rate_plans(room), &fields);
-            property.patch(&["room-types", id], &body, &fields).await?
-        }
+        _ => return Err(PageError::NotFound),
     };
-    match outcome(&mut context, &desk, saved, "/hotel")? {
-        Ok(response) => Ok(response),
-        Err(problem) => page(&mut context, &desk, Some(Refused { form, typed: &fields, problem })).await,
-    }
+    let title = room_type.map(|one| one.name.clone());
+    settings.finish(outcome, &format!("/{here}"), title, |sheet| page(here, sheet))
 }
 
-/// The hotel in the REST API, as the signed-in user sees it.
-struct Property {
-    api: InProcess,
-    id: String,
-    json: Value,
+#[derive(Clone, Input)]
+struct Website {
+    /// Only its photos.
+    #[input(flatten)]
+    hotel: Hotel,
+    #[input(default)]
+    has_colour: bool,
+    #[input(default = STANDARD_COLOUR)]
+    own_colour: Colour,
 }
 
-impl Property {
-    async fn read(request: &Request, desk: &Desk) -> Result<Self, PageError> {
-        let api = InProcess::of(request).ok_or_else(|| PageError::Internal("no operations".into()))?;
-        let (api, id) =
-            (api.with_token(desk.call.token.as_deref().unwrap_or_default()), desk.hotel.id.to_string());
-        let json = api.get(&["v1", "properties", &id], &[]).await.map_err(|_| unavailable())?;
-        Ok(Self { api, id, json })
-    }
-
-    fn rate_plans(&self, room: &RoomType) -> &[Value] {
-        let found = self.json["room_types"]
-            .as_array()
-            .and_then(|rooms| rooms.iter().find(|one| one["id"] == room.id.to_string()));
-        found.and_then(|room| room["rate_plans"].as_array()).map_or(&[], Vec::as_slice)
-    }
-
-    /// Changes the resource at `path` below the property, if that still has the version in the form.
-    async fn patch(
-        &self,
-        path: &[&str],
-        body: &Value,
-        form: &Fields,
-    ) -> Result<Result<Value, Problem>, PageError> {
-        let version = form.get("version").parse().map_err(|_| PageError::BadRequest)?;
-        let saved = self.api.patch(&[&["v1", "properties", &self.id], path].concat(), body, version).await;
-        Ok(saved.map_err(|problem| conflict::with_both_versions(problem, &self.json, path, body)))
-    }
+#[derive(Serialize)]
+struct WebsitePage {
+    here: &'static str,
+    sheet: Sheet,
+    /// Its id and its address.
+    logo: Option<(String, String)>,
+    /// The hotel's page.
+    path: String,
+    url: String,
 }
 
-/// The redirect to the desk's page `back` after a save, or the problem to show in the form.
-fn outcome(
-    context: &mut PageContext,
-    desk: &Desk,
-    saved: Result<Value, Problem>,
-    back: &str,
-) -> Result<Result<Response, Problem>, PageError> {
-    match saved {
-        Ok(_) => context.flash("", text!(context.locale, "desk-saved-guests-see-change")),
-        Err(problem) if problem.status().is_server_error() => return Err(unavailable()),
-        Err(problem) => return Ok(Err(problem)),
-    }
-    Ok(Ok(context.redirect(&desk.href(back))))
+template!(WebsitePage, "desk/website.html");
+
+/// The colour, the logo, and the link and the widget for the hotel's other sites. The logo is uploaded like a photo.
+async fn website(settings: Settings) -> Result<Response, PageError> {
+    let (context, hotel) = (&settings.context, settings.stored.hotel.clone());
+    let photos = context.client().call(&settings.desk.call, ListPhotos { hotel: hotel.id }).await?;
+    let logo = photos.iter().find(|photo| photo.subject == PhotoSubject::Logo);
+    let (logo, path) =
+        (logo.map(|logo| (logo.id.to_string(), logo.path(logo.width()))), format!("/hotels/{}", hotel.id));
+    let url = format!("{}{path}", context.site.dependencies.public_url);
+    let value = Website {
+        has_colour: hotel.colour.is_some(),
+        own_colour: hotel.colour.unwrap_or(STANDARD_COLOUR),
+        hotel,
+    };
+    let form = Form::showing_only(context, value, &["has_colour", "own_colour", "photos"]);
+    let saved =
+        settings.editor().submit("website", form, |Website { hotel, has_colour, own_colour }, _, edit| {
+            // Whoever picks a first colour wants it.
+            let is_picked = hotel.colour.is_none() && own_colour != STANDARD_COLOUR;
+            edit.input.hotel = Hotel { colour: (has_colour || is_picked).then_some(own_colour), ..hotel };
+        });
+    let outcome = saved.await?;
+    settings.finish(outcome, "/website", None, |sheet| WebsitePage {
+        here: "website",
+        sheet,
+        logo,
+        path,
+        url,
+    })
 }
 
-/// The reasons of a failed save, in the words of the forms.
-fn reasons(locale: Locale, problem: &Problem) -> Vec<String> {
-    if conflict::is_conflict(problem) {
-        return conflict::reasons(locale, problem);
-    }
-    match problem.errors() {
-        [] => vec![problem.detail_text().unwrap_or(problem.kind().title).to_owned()],
-        errors => errors.iter().map(|error| fields::explain(locale, &error.pointer, &error.detail)).collect(),
-    }
+#[derive(Clone, Input)]
+struct Translations {
+    #[input(Option<Language>)]
+    language: Option<String>,
+    #[input(List<Line, 0, 2_000>, default)]
+    lines: Vec<Line>,
 }
 
-fn unavailable() -> PageError {
-    PageError::Unavailable(group::Unavailable::new(group::Why::Overloaded))
+#[derive(Clone, Input)]
+struct Line {
+    /// The position of its original.
+    #[input(Int<0, 2_000>)]
+    number: u16,
+    #[input(Lines<0, { Translation::CHARS_MAX }>, default)]
+    text: String,
 }
 
-fn room_type<'a>(hotel: &'a Hotel, id: &str) -> Option<&'a RoomType> {
-    hotel.room_types.iter().find(|room| room.id.to_string() == id)
+#[derive(Serialize)]
+struct TranslationsPage {
+    here: &'static str,
+    sheet: Sheet,
+    to: &'static str,
+    /// The code and the name of each, and the number of texts that it has.
+    languages: Vec<(&'static str, &'static str, usize)>,
+    originals: Vec<String>,
+    /// So many of them are in use.
+    current: usize,
+}
+
+template!(TranslationsPage, "desk/translations.html");
+
+/// The hotel's texts in the language `to`.
+async fn translations(settings: Settings) -> Result<Response, PageError> {
+    let (hotel, all) = (&settings.stored.hotel, language::Language::ALL);
+    let codes = || all.into_iter().map(language::Language::code);
+    let other = codes().find(|code| Some(*code) != hotel.language.as_deref());
+    let to = codes().find(|code| *code == settings.fields.get("to")).or(other).unwrap_or_default();
+    let find = |code: &str, original: &str| {
+        hotel.translations.iter().find(|one| one.language == code && one.original == original)
+    };
+    let texts = hotel.translatable_texts();
+    let done = |code| texts.iter().filter(|original| find(code, original).is_some()).count();
+    let languages = all.into_iter().map(|one| (one.code(), one.name(), done(one.code()))).collect();
+    // Translations whose original has changed stay in the form, so that staff can copy from them.
+    let outdated =
+        hotel.translations.iter().filter(|one| one.language == to && !texts.contains(&&*one.original));
+    let originals: Vec<_> =
+        texts.iter().map(|text| (*text).to_owned()).chain(outdated.map(|one| one.original.clone())).collect();
+    let line = |(number, original): (u16, &String)| Line {
+        number,
+        text: find(to, original).map(|one| one.text.clone()).unwrap_or_default(),
+    };
+    let value =
+        Translations { language: hotel.language.clone(), lines: (0..).zip(&originals).map(line).collect() };
+    let (mut form, current) = (Form::showing(&settings.context, value), texts.len());
+    form.offer("/language", all.map(|one| Choice::new(one.code(), one.name())));
+    let saved =
+        settings.editor().submit("translations", form, |Translations { language, lines }, form, edit| {
+            let hotel = &mut edit.input.hotel;
+            let translation = |Line { number, text }| {
+                Some(Translation {
+                    language: to.to_owned(),
+                    original: originals.get(usize::from(number))?.clone(),
+                    text,
+                })
+            };
+            let others = hotel.translations.iter().filter(|one| one.language != to).cloned();
+            let all: Vec<_> = lines
+                .into_iter()
+                .filter(|line| !line.text.is_empty())
+                .filter_map(translation)
+                .chain(others)
+                .collect();
+            // Read as REST would, for the limits of all translations together.
+            let changes = serde_json::Map::from_iter([(
+                "translations".to_owned(),
+                all.iter().map(Translation::write).collect(),
+            )]);
+            input::patch(hotel, &changes.into(), &mut edit.faults);
+            hotel.language = language;
+            form.report(&edit.faults);
+        });
+    let outcome = saved.await?;
+    let view = |sheet| TranslationsPage { here: "translations", sheet, to, languages, originals, current };
+    settings.finish(outcome, &format!("/translations?to={to}"), None, view)
 }

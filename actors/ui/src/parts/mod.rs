@@ -1,7 +1,9 @@
 //! Parts of pages that several applications show: stays, prices, terms and pictures.
 
+pub(crate) mod amenities;
 pub(crate) mod extras;
 pub(crate) mod folio;
+pub(crate) mod hotel;
 pub(crate) mod party;
 pub(crate) mod picture;
 pub(crate) mod recent_sign_in;

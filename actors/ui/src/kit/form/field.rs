@@ -271,7 +271,7 @@ impl Builder<'_> {
         let names: Vec<_> = names(path).collect();
         let key = |count: usize| {
             let last = names[names.len().saturating_sub(count)..].join("-").replace('_', "-");
-            format!("{prefix}-{last}{suffix}")
+            format!("{}{prefix}-{last}{suffix}", self.form.scope)
         };
         let key = [key(2), key(1)].into_iter().find(|key| text::messages().messages().contains_key(key))?;
         Some(text!(self.form.units.locale, &key))

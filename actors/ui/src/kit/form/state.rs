@@ -25,6 +25,8 @@ pub(crate) struct FormState {
     pub(super) shown: Shown,
     /// By path, without the numbers of rows.
     pub(super) choices: BTreeMap<String, Vec<Choice>>,
+    /// The start of the keys of its labels.
+    pub(super) scope: String,
     /// The idempotency key with which the form was posted.
     once: String,
     /// The version of the stored value, and the one that the form was opened with.
@@ -54,6 +56,7 @@ impl FormState {
             units,
             shown,
             choices: BTreeMap::new(),
+            scope: String::new(),
             once: String::new(),
             version: String::new(),
             opened_with: None,
@@ -144,11 +147,33 @@ impl FormState {
         self.fail(text!(locale, "form-conflict"), text!(locale, "form-conflict-text"));
     }
 
-    /// Notes beside each field the stored value, where it differs from the typed one. `stored` is the same form, unread.
-    pub fn compare_with(&mut self, stored: &Self) {
-        for (path, value) in draft::differences("", &stored.shown.draft, &self.shown.draft) {
+    /// Takes the labels from the messages `SCOPE-field-NAME`.
+    pub fn set_scope(&mut self, scope: &str) {
+        self.scope = format!("{scope}-");
+    }
+
+    /// The stored values, before the form is read. They become its version, so that changes of other values are no conflict.
+    pub fn snapshot(&mut self) -> Value {
+        self.set_version(protocol::codec::hash128(&[self.shown.draft.to_string().as_bytes()]));
+        self.shown.draft.clone()
+    }
+
+    /// Whether the form was opened with these stored values, or has them itself. If not, it shows the conflict and the other values.
+    pub fn is_based_on(&mut self, snapshot: &Value) -> bool {
+        if self.opened_with.as_ref().is_none_or(|version| *version == self.version) {
+            return true;
+        }
+        let mut differences = draft::differences("", snapshot, &self.shown.draft);
+        let has_same_rows = draft::differences("", &self.shown.draft, snapshot).is_empty();
+        if differences.is_empty() && has_same_rows {
+            return true;
+        }
+        self.conflict();
+        differences.retain(|(path, _)| snapshot.pointer(path).is_some());
+        for (path, value) in differences {
             self.reject(&path, text!(self.units.locale, "form-stored-value", value = value));
         }
+        false
     }
 
     /// A call whose commands are applied once, however often this form is posted.

@@ -1,0 +1,273 @@
+# The settings of a hotel, at the desk and in the set-up. See `src/parts/hotel`.
+
+settings-menu = Einstellungen
+settings-saved = Gespeichert. Gäste sehen die Änderung in wenigen Sekunden.
+settings-back = Zurück
+settings-save-and-continue = Speichern und weiter
+settings-numbered-rooms = Zimmernummern
+settings-photos = Fotos
+settings-import = Buchungen importieren
+
+## The hotel
+
+settings-profile = Hoteldaten
+settings-profile-intro = Diese Angaben sehen Gäste auf Ihrer Seite und in ihren E-Mails.
+settings-no-stars = Keine
+settings-field-name = Name
+settings-field-stars = Sterne
+settings-field-email = E-Mail
+settings-field-email-hint = Erhält eine Nachricht zu jeder Buchung und die Antworten der Gäste.
+settings-field-phone = Telefon für Gäste
+settings-field-phone-hint = Mit Ländervorwahl, etwa +49 30 1234567
+settings-field-description = Beschreibung
+settings-field-amenities = Ausstattung
+settings-field-active = Im Verkauf
+settings-front-desk = Rezeption
+settings-front-desk-intro = Die Zeiten Ihres Tages und die Grenze für hinterlegte Karten.
+settings-field-check-in-time = Anreise ab
+settings-field-check-out-time = Abreise bis
+settings-field-day-end-time = Geschäftstag endet um
+settings-field-day-end-time-hint = Bis dahin können Sie die vergangene Nacht noch verkaufen und Anreisen, Abreisen und Nichtanreisen des Tages zurücknehmen.
+settings-field-card-incidentals-max = Nebenkosten auf hinterlegter Karte
+settings-field-card-incidentals-max-hint = So viel kann das Personal ab der Anreise höchstens pro Aufenthalt abbuchen. Leer: der Preis einer Nacht.
+
+## The place
+
+settings-new-hotel = Neues Hotel
+settings-new-hotel-intro = Geben Sie Namen und Anschrift ein. Bei einem Dorf nennen Sie außerdem die nächste Stadt oder fügen den Link zu einer Karte ein.
+settings-hotel-created = Das Hotel wurde angelegt. Ergänzen Sie Zimmerkategorien, Bedingungen und Raten, und nehmen Sie es dann unter Hoteldaten in den Verkauf.
+settings-location = Lage
+settings-location-intro = Gäste finden Sie über Ihren Ort und sehen ihn auf einer Karte.
+settings-field-contact = E-Mail für Buchungen
+settings-field-address = Straße und Hausnummer
+settings-field-postcode = Postleitzahl
+settings-field-city = Ort
+settings-field-region = Region oder Insel
+settings-field-in-country = Land
+settings-field-near = Nächste Stadt
+settings-field-near-hint = Nur bei Orten unter 15.000 Einwohnern.
+settings-field-position = Kartenlink oder Koordinaten
+settings-field-position-hint = Für die genaue Lage: Kopieren Sie die Adresse aus dem Browser, während eine Karte den Ort zeigt.
+settings-field-own-time-zone = Zeitzone
+settings-field-own-time-zone-hint = Leer: die der nächsten Stadt.
+settings-field-own-currency = Währung
+settings-field-own-currency-hint = Leer: die Landeswährung. Sie lässt sich später nicht ändern.
+settings-small-place = Dieser Ort steht nicht in unserer Liste. Nennen Sie die nächste größere Stadt, oder fügen Sie einen Kartenlink ein.
+settings-unknown-town = Diese Stadt steht nicht in unserer Liste für das Land. Versuchen Sie eine größere.
+settings-no-position = Darin stehen keine Koordinaten. Öffnen Sie einen Kurzlink zuerst, und kopieren Sie die lange Adresse aus dem Browser.
+settings-choose-country = Bitte wählen Sie das Land.
+settings-no-currency = Bitte geben Sie einen Währungscode ein, etwa EUR.
+settings-doubtful-country = Das Land passt nicht zu den Koordinaten.
+settings-doubtful-time-zone = Die Zeitzone { $zone } passt nicht zu den Koordinaten.
+settings-doubtful-city = Die Koordinaten liegen weit von { $city } entfernt.
+
+## Room types
+
+settings-room-types = Zimmerkategorien
+settings-room-types-intro = Tragen Sie jede Art von Zimmer mit den Nummern an den Türen ein, etwa 1-6, 10. Ohne Nummern geben Sie die Anzahl an.
+settings-field-room-types = Kategorien
+settings-field-sleeps = Gäste pro Zimmer
+settings-field-numbers = Zimmernummern
+settings-field-rooms = Oder Anzahl
+settings-room-removed = Zimmer { $number } fehlt. Entfernen Sie es unter Zimmernummern.
+settings-room-twice = Zimmer { $number } ist doppelt eingetragen.
+settings-no-rooms = Bitte geben Sie die Nummern oder die Anzahl der Zimmer ein.
+settings-name-twice = Dieser Name steht schon weiter oben.
+settings-descriptions = Beschreibung, Betten und Ausstattung
+settings-room-type = Zimmerkategorie
+settings-room-type-intro = Anhand dieser Angaben wählen Gäste ihr Zimmer.
+settings-field-size-m2 = Größe in m²
+settings-field-cots = Babybetten für Kinder unter 2
+settings-field-bed-counts = Betten
+settings-too-many-beds = Ein Zimmer hat höchstens { $max } Betten.
+settings-field-photos = Fotos auf anderen Servern
+settings-field-photos-hint = Eine Adresse pro Zeile, beginnend mit https://. Eigene laden Sie unter Fotos hoch.
+settings-field-season-months = Preis nach Monat, in %
+settings-field-season-weekdays = Preis nach Wochentag, in %
+settings-field-season-weekdays-hint = Diese Faktoren ändern den Standardpreis aller Raten der Kategorie. Ein Saisonpreis ersetzt sie.
+
+## Seasons and terms
+
+settings-seasons = Saisons
+settings-seasons-intro = Benennen Sie jede Saison einmal, und geben Sie ihr in den Raten einen Preis. Ohne Daten gilt sie jede Woche in den angehakten Nächten. Für einen weiteren Zeitraum oder ein weiteres Jahr verwenden Sie denselben Namen. Bei Überschneidungen gilt die kürzere Saison.
+settings-weekend = Wochenende
+settings-field-seasons = Zeiträume
+settings-field-valid-from = Erste Nacht
+settings-field-valid-until = Letzte Nacht
+settings-field-weekdays = An diesen Wochentagen
+settings-terms = Stornierung und Zahlung
+settings-terms-intro = Benennen Sie Ihre Bedingungen einmal, und wählen Sie sie in den Raten aus. Änderungen gelten für neue Buchungen.
+settings-first-policy = Regulär
+settings-field-cancellation-policies = Stornobedingungen
+settings-field-cancellation-policies-hint = Ist die Stornierung nie kostenlos, lassen Sie die Frist leer. Bei Nichtanreise gilt die höchste Gebühr.
+settings-field-free-until-hours = Kostenlos bis, vor Anreise
+settings-field-penalty-percent = Gebühr in %
+settings-field-penalty-nights = Oder Gebühr in Nächten
+settings-field-steps = Höhere Gebühren kurz vor der Anreise
+settings-field-hours-before = Ab, vor Anreise
+settings-field-payment-terms = Zahlungsbedingungen
+settings-field-payment-due = Bei der Buchung
+settings-choice-payment-due-now = Gesamtbetrag
+settings-choice-payment-due-deposit = Anzahlung
+settings-choice-payment-due-guarantee = Karte als Garantie
+settings-choice-payment-due-at-hotel = Zahlung vor Ort
+settings-field-payment-percent = Anzahlung in %
+settings-field-charge-days-before = Rest abbuchen, Tage vor Anreise
+
+## Rate plans
+
+settings-rate-plans = Raten
+settings-rate-plans-intro = Eine Rate verbindet Ihre Preise mit Bedingungen. Einzelne Nächte ändern Sie im Preiskalender.
+settings-add-rate-plan = Rate hinzufügen
+settings-room-types-first = Legen Sie zuerst eine Zimmerkategorie an
+settings-rate-plan = Rate
+settings-rate-plan-intro = Richten Sie die Rate für alle Kategorien auf einmal ein. Änderungen gelten für neue Buchungen.
+settings-first-rate-plan = Flexibel
+settings-field-cancellation-policy = Stornobedingungen
+settings-field-meal-plan = Verpflegung
+settings-choice-meal-plan-room-only = Ohne Verpflegung
+settings-choice-meal-plan-breakfast = Frühstück
+settings-choice-meal-plan-half-board = Halbpension
+settings-choice-meal-plan-full-board = Vollpension
+settings-choice-meal-plan-all-inclusive = Alles inklusive
+settings-field-prices = Preise pro Zimmer und Nacht
+settings-field-prices-hint = Für eine Saison ohne Preis gilt der Standardpreis.
+settings-standard-price = Standardpreis
+settings-by-adults = Preise nach Zahl der Erwachsenen
+settings-adults = { $adults ->
+    [one] 1 Erwachsener
+   *[other] { $adults } Erwachsene
+}
+settings-field-dated = Preise für andere Zeiträume
+settings-field-amount = Preis
+settings-field-child-amounts = Kinderpreise
+settings-field-child-amounts-hint = Zuschlag pro Kind und Nacht. Beginnen Sie mit den Jüngsten. Ältere Kinder zahlen wie Erwachsene; unter 2 Jahren sind sie frei, wenn kein Preis für sie gilt.
+settings-field-below-age = Jünger als
+settings-more-rules = Rabatte, Einschränkungen und weitere Regeln
+settings-field-stay-discounts = Rabatte für längere Aufenthalte
+settings-field-min-stay = Mindestzahl der Nächte
+settings-field-max-stay = Höchstzahl der Nächte
+settings-field-percent = Prozent
+settings-field-restrictions = Einschränkungen
+settings-field-restrictions-hint = Für Aufenthalte, die an diesen Tagen beginnen; „Keine Abreise“ gilt für solche, die dann enden.
+settings-field-restrictions-valid-from = Erster Tag
+settings-field-restrictions-valid-until = Letzter Tag
+settings-field-closed-to-arrival = Keine Anreise
+settings-field-closed-to-departure = Keine Abreise
+settings-field-derived-from = Von einer anderen Rate ableiten
+settings-field-derived-from-hint = Die Rate folgt dann allen Preisen der anderen, und die Preise oben gelten nicht. Tragen Sie eine Differenz ein, etwa -10 für weniger.
+settings-field-rate-plan = Basisrate
+settings-field-derived-from-amount = Pro Zimmer und Nacht
+settings-field-amount-per-person = Pro Person und Nacht
+settings-field-min-advance-days = Mindestens Tage vor Anreise
+settings-field-max-advance-days = Höchstens Tage vor Anreise
+settings-field-meal-amount = Verpflegungsanteil pro Gast
+settings-field-meal-amount-hint = Zählt nur, wenn Verpflegung anders besteuert wird als das Zimmer.
+settings-field-excludes-promotions = Aktionscodes gelten nicht
+
+## Extras and codes
+
+settings-extras = Zusatzleistungen
+settings-extras-intro = Gäste wählen sie bei der Buchung oder später. Sie zählen nicht zu Stornogebühren. Buchungen behalten ihre Leistungen und Preise.
+settings-field-extras = Preisliste
+settings-field-per = Pro
+settings-choice-per-stay = Aufenthalt
+settings-choice-per-night = Nacht
+settings-choice-per-person = Person
+settings-choice-per-person-night = Person und Nacht
+settings-field-max-quantity = Höchstzahl pro Buchung
+settings-field-tax-name = Steuer
+settings-field-tax-percent = Steuer in %
+settings-field-included = Im Preis enthalten
+settings-promotions = Aktionscodes
+settings-promotions-intro = Tragen Sie einen Prozentsatz oder einen Betrag ein. Gäste geben den Code auf Ihrer Seite ein oder folgen einem Link, der auf ?promo_code=CODE endet.
+settings-field-promotions = Codes
+settings-field-code = Code
+settings-field-promotions-percent = Rabatt in %
+settings-field-promotions-amount = Oder pro Zimmer und Nacht
+settings-field-max-uses = Höchstzahl Buchungen
+settings-field-book-until = Buchbar bis
+
+## Taxes and invoices
+
+settings-taxes = Steuern
+settings-taxes-intro = Steuern, die nicht im Preis enthalten sind, kommen hinzu. Ändert sich ein Satz, geben Sie dem alten eine letzte Nacht und fügen Sie den neuen hinzu. Änderungen gelten für neue Buchungen.
+settings-vat = MwSt.
+settings-field-taxes = Steuern und Gebühren in Prozent
+settings-field-base = Berechnet auf
+settings-choice-base-price = Den Preis
+settings-choice-base-net = Den Nettopreis
+settings-choice-base-compound = Preis und übrige Abgaben
+settings-field-applies-to = Für
+settings-choice-applies-to-all = Zimmer und Verpflegung
+settings-choice-applies-to-room = Nur das Zimmer
+settings-choice-applies-to-meals = Nur die Verpflegung
+settings-field-tourist-tax = Ist eine Kurtaxe
+settings-field-tourist-taxes = Kurtaxen pro Person und Nacht
+settings-field-tourist-taxes-amount = Betrag
+settings-field-exempt-below-age = Befreit, wenn jünger als
+settings-field-max-nights = Höchstzahl der Nächte
+settings-field-due = Bezahlt
+settings-choice-due-online = Mit dem Aufenthalt
+settings-choice-due-at-hotel = Im Hotel
+settings-invoicing = Rechnungen
+settings-invoicing-intro = Diese Angaben stehen ab jetzt auf Rechnungen. Ausgestellte Rechnungen ändern sich nicht.
+settings-field-vat-id = USt-IdNr. oder Steuernummer
+settings-field-legal-name = Firmenname
+settings-field-legal-name-hint = Leer: der Name des Hotels.
+settings-field-prefix = Anfang jeder Nummer
+settings-field-prefix-hint = Leer: INV-
+settings-field-first-number = Erste Nummer
+settings-field-first-number-hint = Um die Reihe Ihres bisherigen Systems fortzusetzen.
+settings-field-iban = IBAN
+settings-field-bic = BIC
+settings-field-payment-days = Zahlungsziel für Firmen, in Tagen
+settings-field-payment-days-hint = Für Empfänger mit USt-IdNr. Privatgäste zahlen sofort.
+settings-field-footer = Pflichtangaben
+settings-field-footer-hint = Etwa Ihr Eintrag im Handelsregister.
+
+## The website
+
+settings-website = Internetauftritt
+settings-website-intro = Ihre Farbe und Ihr Logo erscheinen auf Seiten, in E-Mails und in Dokumenten.
+settings-field-has-colour = Eigene Farbe verwenden
+settings-field-own-colour = Farbe der Schaltflächen, Links und Überschriften
+settings-field-own-colour-hint = Sie wird dunkler oder heller, wo Text sonst schlecht lesbar wäre.
+settings-translations = Übersetzungen
+settings-translations-intro = Wo eine Übersetzung leer ist, sehen Gäste das Original. Ein Name, der in mehreren Kategorien vorkommt, wird nur einmal übersetzt.
+settings-field-translations = Übersetzungen
+
+## Weekdays, months and beds
+
+settings-choice-weekdays-monday = Mo
+settings-choice-weekdays-tuesday = Di
+settings-choice-weekdays-wednesday = Mi
+settings-choice-weekdays-thursday = Do
+settings-choice-weekdays-friday = Fr
+settings-choice-weekdays-saturday = Sa
+settings-choice-weekdays-sunday = So
+cell-season-weekdays-1 = Mo
+cell-season-weekdays-2 = Di
+cell-season-weekdays-3 = Mi
+cell-season-weekdays-4 = Do
+cell-season-weekdays-5 = Fr
+cell-season-weekdays-6 = Sa
+cell-season-weekdays-7 = So
+cell-season-months-1 = Jan
+cell-season-months-2 = Feb
+cell-season-months-3 = Mär
+cell-season-months-4 = Apr
+cell-season-months-5 = Mai
+cell-season-months-6 = Jun
+cell-season-months-7 = Jul
+cell-season-months-8 = Aug
+cell-season-months-9 = Sep
+cell-season-months-10 = Okt
+cell-season-months-11 = Nov
+cell-season-months-12 = Dez
+cell-bed-counts-1 = Ab 180 cm
+cell-bed-counts-2 = Ab 150 cm
+cell-bed-counts-3 = Doppelbett
+cell-bed-counts-4 = Einzelbett
+cell-bed-counts-5 = Etagenbett
+cell-bed-counts-6 = Schlafsofa

@@ -1,0 +1,273 @@
+# The settings of a hotel, at the desk and in the set-up. See `src/parts/hotel`.
+
+settings-menu = Settings
+settings-saved = Saved. Guests see the change in a few seconds.
+settings-back = Back
+settings-save-and-continue = Save and continue
+settings-numbered-rooms = Numbered rooms
+settings-photos = Photos
+settings-import = Import bookings
+
+## The hotel
+
+settings-profile = Hotel details
+settings-profile-intro = Guests see these on your page and in their emails.
+settings-no-stars = Not rated
+settings-field-name = Name
+settings-field-stars = Stars
+settings-field-email = Email
+settings-field-email-hint = Gets a message about each booking, and guests’ replies.
+settings-field-phone = Phone for guests
+settings-field-phone-hint = With country code, such as +44 20 1234 5678
+settings-field-description = Description
+settings-field-amenities = Amenities
+settings-field-active = On sale
+settings-front-desk = Front desk
+settings-front-desk-intro = The times of your day, and the limit for saved cards.
+settings-field-check-in-time = Check-in from
+settings-field-check-out-time = Check-out until
+settings-field-day-end-time = Business day ends at
+settings-field-day-end-time-hint = Until then you can sell the past night to walk-ins, and undo the day’s check-ins, check-outs and no-shows.
+settings-field-card-incidentals-max = Incidentals on a saved card
+settings-field-card-incidentals-max-hint = The most that staff can charge for each stay, from check-in on. Empty: the price of one night.
+
+## The place
+
+settings-new-hotel = New hotel
+settings-new-hotel-intro = Enter the name and the address. For a village, also enter the nearest town or paste a link to a map.
+settings-hotel-created = The hotel was created. Add its room types, terms and rate plans, and then put it on sale under Hotel details.
+settings-location = Location
+settings-location-intro = Guests find you by your place, and see it on a map.
+settings-field-contact = Email for bookings
+settings-field-address = Street and number
+settings-field-postcode = Postcode
+settings-field-city = Town or village
+settings-field-region = Region or island
+settings-field-in-country = Country
+settings-field-near = Nearest town
+settings-field-near-hint = Only for places with fewer than 15,000 inhabitants.
+settings-field-position = Map link or coordinates
+settings-field-position-hint = For the exact spot: copy the address from your browser while a map shows it.
+settings-field-own-time-zone = Time zone
+settings-field-own-time-zone-hint = Empty: that of the nearest town.
+settings-field-own-currency = Currency
+settings-field-own-currency-hint = Empty: that of the country. It cannot be changed later.
+settings-small-place = This place is not in our list. Enter the nearest larger town, or paste a map link.
+settings-unknown-town = This town is not in our list for the country. Try a larger one.
+settings-no-position = This has no coordinates. Open a short link first, and copy the long address from your browser.
+settings-choose-country = Choose the country.
+settings-no-currency = Enter the code of a currency, such as EUR.
+settings-doubtful-country = The country does not fit the coordinates.
+settings-doubtful-time-zone = The time zone { $zone } does not fit the coordinates.
+settings-doubtful-city = The coordinates are far from { $city }.
+
+## Room types
+
+settings-room-types = Room types
+settings-room-types-intro = Enter each kind of room, with the numbers on its doors, such as 1-6, 10. Without numbers, enter how many rooms there are.
+settings-field-room-types = Room types
+settings-field-sleeps = Guests per room
+settings-field-numbers = Room numbers
+settings-field-rooms = Or number of rooms
+settings-room-removed = Room { $number } is missing. Remove it under Numbered rooms.
+settings-room-twice = Room { $number } is listed twice.
+settings-no-rooms = Enter the rooms’ numbers, or how many there are.
+settings-name-twice = This name is used above.
+settings-descriptions = Descriptions, beds and amenities
+settings-room-type = Room type
+settings-room-type-intro = Guests choose their room by these details.
+settings-field-size-m2 = Size in m²
+settings-field-cots = Cots for children under 2
+settings-field-bed-counts = Beds
+settings-too-many-beds = A room has at most { $max } beds.
+settings-field-photos = Photos on other servers
+settings-field-photos-hint = One address on each line, beginning with https://. Upload your own under Photos.
+settings-field-season-months = Price by month, in %
+settings-field-season-weekdays = Price by weekday, in %
+settings-field-season-weekdays-hint = These factors change the standard price of all its rate plans. The price of a season replaces them.
+
+## Seasons and terms
+
+settings-seasons = Seasons
+settings-seasons-intro = Name each season once, and give it a price in your rate plans. Without dates, it is every week on the ticked nights. For another period or year, use the same name again. Where seasons overlap, the shorter one applies.
+settings-weekend = Weekend
+settings-field-seasons = Periods
+settings-field-valid-from = First night
+settings-field-valid-until = Last night
+settings-field-weekdays = On these weekdays
+settings-terms = Cancellation and payment
+settings-terms-intro = Name your terms once, and choose them in your rate plans. Changes apply to new bookings.
+settings-first-policy = Standard
+settings-field-cancellation-policies = Cancellation policies
+settings-field-cancellation-policies-hint = If cancellation is never free, leave the time empty. A no-show costs the highest fee.
+settings-field-free-until-hours = Free until, before arrival
+settings-field-penalty-percent = Fee in %
+settings-field-penalty-nights = Or fee in nights
+settings-field-steps = Higher fees closer to arrival
+settings-field-hours-before = From, before arrival
+settings-field-payment-terms = Payment terms
+settings-field-payment-due = When booking
+settings-choice-payment-due-now = Full payment
+settings-choice-payment-due-deposit = Deposit
+settings-choice-payment-due-guarantee = Card as guarantee
+settings-choice-payment-due-at-hotel = Nothing until arrival
+settings-field-payment-percent = Deposit in %
+settings-field-charge-days-before = Charge the rest, days before arrival
+
+## Rate plans
+
+settings-rate-plans = Rate plans
+settings-rate-plans-intro = A rate plan is your prices with their terms. Change single nights under Rates.
+settings-add-rate-plan = Add a rate plan
+settings-room-types-first = Add a room type first
+settings-rate-plan = Rate plan
+settings-rate-plan-intro = Set it up for all its room types at once. Changes apply to new bookings.
+settings-first-rate-plan = Flexible
+settings-field-cancellation-policy = Cancellation policy
+settings-field-meal-plan = Meals
+settings-choice-meal-plan-room-only = Room only
+settings-choice-meal-plan-breakfast = Breakfast
+settings-choice-meal-plan-half-board = Half board
+settings-choice-meal-plan-full-board = Full board
+settings-choice-meal-plan-all-inclusive = All inclusive
+settings-field-prices = Prices per room and night
+settings-field-prices-hint = A season without a price has the standard price.
+settings-standard-price = Standard price
+settings-by-adults = Prices by number of adults
+settings-adults = { $adults ->
+    [one] 1 adult
+   *[other] { $adults } adults
+}
+settings-field-dated = Prices for other dates
+settings-field-amount = Price
+settings-field-child-amounts = Prices for children
+settings-field-child-amounts-hint = Added for each child and night. Begin with the youngest. Older children pay as adults, and those under 2 are free unless you enter a price for them.
+settings-field-below-age = Under the age of
+settings-more-rules = Discounts, restrictions and other rules
+settings-field-stay-discounts = Discounts for longer stays
+settings-field-min-stay = Minimum nights
+settings-field-max-stay = Maximum nights
+settings-field-percent = Percent
+settings-field-restrictions = Restrictions
+settings-field-restrictions-hint = For stays that begin on these days; “No departure” is for those that end on them.
+settings-field-restrictions-valid-from = First day
+settings-field-restrictions-valid-until = Last day
+settings-field-closed-to-arrival = No arrival
+settings-field-closed-to-departure = No departure
+settings-field-derived-from = Derive from another rate plan
+settings-field-derived-from-hint = It then follows all prices of the other one, and the prices above do not apply. Enter one difference, such as -10 for less.
+settings-field-rate-plan = Base rate plan
+settings-field-derived-from-amount = Per room and night
+settings-field-amount-per-person = Per person and night
+settings-field-min-advance-days = Minimum days before arrival
+settings-field-max-advance-days = Maximum days before arrival
+settings-field-meal-amount = Meals’ share per guest
+settings-field-meal-amount-hint = Only matters if meals have another tax rate than rooms.
+settings-field-excludes-promotions = Promotion codes do not apply
+
+## Extras and codes
+
+settings-extras = Extras
+settings-extras-intro = Guests choose them when they book, or later. They are not part of cancellation fees. Bookings keep their extras and prices.
+settings-field-extras = Price list
+settings-field-per = Per
+settings-choice-per-stay = Stay
+settings-choice-per-night = Night
+settings-choice-per-person = Person
+settings-choice-per-person-night = Person and night
+settings-field-max-quantity = Maximum per booking
+settings-field-tax-name = Tax
+settings-field-tax-percent = Tax in %
+settings-field-included = Included in the price
+settings-promotions = Promotion codes
+settings-promotions-intro = Enter a percentage or an amount. Guests type the code on your page, or follow a link that ends with ?promo_code=CODE.
+settings-field-promotions = Codes
+settings-field-code = Code
+settings-field-promotions-percent = Discount in %
+settings-field-promotions-amount = Or per room and night
+settings-field-max-uses = Maximum bookings
+settings-field-book-until = Book by
+
+## Taxes and invoices
+
+settings-taxes = Taxes
+settings-taxes-intro = Taxes that are not included are added to the price. If a rate changes, give the old one a last night and add the new one. Changes apply to new bookings.
+settings-vat = VAT
+settings-field-taxes = Taxes and fees in percent
+settings-field-base = Due on
+settings-choice-base-price = The price
+settings-choice-base-net = The net price
+settings-choice-base-compound = Price and other charges
+settings-field-applies-to = For
+settings-choice-applies-to-all = Room and meals
+settings-choice-applies-to-room = The room only
+settings-choice-applies-to-meals = The meals only
+settings-field-tourist-tax = It is a tourist tax
+settings-field-tourist-taxes = Tourist taxes per person and night
+settings-field-tourist-taxes-amount = Amount
+settings-field-exempt-below-age = Exempt under the age of
+settings-field-max-nights = Maximum nights
+settings-field-due = Paid
+settings-choice-due-online = With the stay
+settings-choice-due-at-hotel = At the hotel
+settings-invoicing = Invoices
+settings-invoicing-intro = These are printed on invoices from now on. Issued invoices do not change.
+settings-field-vat-id = VAT ID or tax number
+settings-field-legal-name = Legal name
+settings-field-legal-name-hint = Empty: the hotel’s name.
+settings-field-prefix = Start of each number
+settings-field-prefix-hint = Empty: INV-
+settings-field-first-number = First number
+settings-field-first-number-hint = To continue the series of your earlier system.
+settings-field-iban = IBAN
+settings-field-bic = BIC
+settings-field-payment-days = Days to pay for companies
+settings-field-payment-days-hint = For buyers with a VAT ID. Private guests pay at once.
+settings-field-footer = Legal notices
+settings-field-footer-hint = Such as your entry in the trade register.
+
+## The website
+
+settings-website = Website
+settings-website-intro = Your colour and logo are on your pages, emails and documents.
+settings-field-has-colour = Use our own colour
+settings-field-own-colour = Colour of buttons, links and headings
+settings-field-own-colour-hint = It is made darker or lighter where text would be hard to read.
+settings-translations = Translations
+settings-translations-intro = Guests see the original where a translation is empty. A name that several room types share is translated once.
+settings-field-translations = Translations
+
+## Weekdays, months and beds
+
+settings-choice-weekdays-monday = Mon
+settings-choice-weekdays-tuesday = Tue
+settings-choice-weekdays-wednesday = Wed
+settings-choice-weekdays-thursday = Thu
+settings-choice-weekdays-friday = Fri
+settings-choice-weekdays-saturday = Sat
+settings-choice-weekdays-sunday = Sun
+cell-season-weekdays-1 = Mon
+cell-season-weekdays-2 = Tue
+cell-season-weekdays-3 = Wed
+cell-season-weekdays-4 = Thu
+cell-season-weekdays-5 = Fri
+cell-season-weekdays-6 = Sat
+cell-season-weekdays-7 = Sun
+cell-season-months-1 = Jan
+cell-season-months-2 = Feb
+cell-season-months-3 = Mar
+cell-season-months-4 = Apr
+cell-season-months-5 = May
+cell-season-months-6 = Jun
+cell-season-months-7 = Jul
+cell-season-months-8 = Aug
+cell-season-months-9 = Sep
+cell-season-months-10 = Oct
+cell-season-months-11 = Nov
+cell-season-months-12 = Dec
+cell-bed-counts-1 = King
+cell-bed-counts-2 = Queen
+cell-bed-counts-3 = Double
+cell-bed-counts-4 = Single
+cell-bed-counts-5 = Bunk
+cell-bed-counts-6 = Sofa bed

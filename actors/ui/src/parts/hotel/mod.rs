@@ -1,0 +1,73 @@
+//! The forms for a hotel's settings, one subject each. The desk and the guided set-up show the same ones.
+
+pub(crate) mod location;
+pub(crate) mod rate_plans;
+pub(crate) mod rooms;
+pub(crate) mod subjects;
+
+use contracts::reservations::ManagedHotel;
+use domain::input::HotelInput;
+use group::Call;
+use input::Record;
+use serde::Serialize;
+use use_cases::hotels::{self, Edit, Rejected};
+
+use crate::kit::{Fields, Form, FormView, PageContext, PageError};
+
+/// A form of `parts/hotel.html`.
+#[derive(Serialize)]
+pub(crate) struct Sheet {
+    /// The messages `settings-SUBJECT` and `settings-SUBJECT-intro` are its title and its introduction.
+    pub subject: &'static str,
+    pub form: FormView,
+    pub warnings: Vec<String>,
+}
+
+/// The result of a request for a form.
+pub(crate) enum Outcome {
+    Saved(Box<ManagedHotel>),
+    Shown(Sheet),
+}
+
+/// A request that shows or saves one form for a hotel.
+pub(crate) struct Editor<'a> {
+    pub context: &'a PageContext,
+    pub call: &'a Call,
+    pub fields: &'a Fields,
+    /// `None` for a new hotel.
+    pub stored: Option<&'a ManagedHotel>,
+    /// The hotel with which the form begins. It can have suggestions that are not stored yet.
+    pub input: HotelInput,
+}
+
+impl Editor<'_> {
+    /// Saves the form if it was posted and is valid. `apply` changes the hotel by its value, and can give the form errors.
+    ///
+    /// Two managers conflict only if they change the same form.
+    pub async fn submit<T: Record + Clone>(
+        self,
+        subject: &'static str,
+        mut form: Form<T>,
+        apply: impl FnOnce(T, &mut Form<T>, &mut Edit),
+    ) -> Result<Outcome, PageError> {
+        form.set_scope("settings");
+        let unread = form.snapshot();
+        if let Some(value) = form.submitted(self.context, self.fields)?
+            && form.is_based_on(&unread)
+        {
+            let mut edit = Edit::from(self.input);
+            apply(value, &mut form, &mut edit);
+            let names: Vec<_> = edit.input.room_types.iter().map(rate_plans::names).collect();
+            if form.is_valid() {
+                match hotels::save(self.context.client(), self.call, self.stored, edit).await {
+                    Ok(saved) => return Ok(Outcome::Saved(Box::new(saved))),
+                    Err(Rejected::Invalid(faults)) => {
+                        rate_plans::report(&mut form, self.context.locale, &faults, &names)
+                    }
+                    Err(Rejected::Failed(failure)) => drop(form.outcome::<(), _>(Err(failure))?),
+                }
+            }
+        }
+        Ok(Outcome::Shown(Sheet { subject, form: form.view(), warnings: Vec::new() }))
+    }
+}

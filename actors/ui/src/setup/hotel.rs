@@ -1,0 +1,73 @@
+//! The steps of the set-up that make a hotel, with the forms of the desk's settings. Each saves its subject, and the last one puts the
+//! hotel on sale. Their addresses have its id.
+
+use contracts::reservations::GetManagedHotel;
+use domain::input::HotelInput;
+use domain::{Cancellation, CancellationPolicy, Days, NamedPaymentTerms, Season, TaxRule};
+use input::Input;
+use poem::{Response, handler};
+use serde::Serialize;
+
+use crate::kit::{Fields, Locale, PageContext, PageError, template, text};
+use crate::parts::hotel::{Editor, Outcome, Sheet, location, rate_plans, subjects};
+
+/// In their order.
+pub(super) const STEPS: [&str; 6] = ["hotel", "rooms", "taxes", "seasons", "terms", "prices"];
+
+#[derive(Serialize)]
+struct StepPage {
+    sheet: Sheet,
+    hotel: Option<String>,
+    back: Option<&'static str>,
+}
+
+template!(StepPage, "setup/hotel.html");
+
+#[handler]
+pub(super) async fn step(mut context: PageContext, fields: Fields) -> Result<Response, PageError> {
+    let call = super::operator(&mut context).await?.call;
+    let at = STEPS.iter().position(|step| context.path().ends_with(step)).ok_or(PageError::NotFound)?;
+    let stored = match fields.get("hotel").parse() {
+        Ok(hotel) => Some(context.client().call(&call, GetManagedHotel { hotel }).await.map_err(|_| PageError::NotFound)?),
+        Err(_) if at == 0 => None,
+        Err(_) => return Ok(context.redirect("/setup/hotel")),
+    };
+    let mut input = stored.as_ref().map_or_else(HotelInput::blank, |stored| HotelInput::of(&stored.hotel));
+    context.currency = input.hotel.currency;
+    suggest(&mut input, STEPS[at], context.locale);
+    let plan = input.rate_plans().find(|one| one.plan.active).map(|one| one.plan.id);
+    let editor = Editor { context: &context, call: &call, fields: &fields, stored: stored.as_ref(), input };
+    let outcome = match STEPS[at] {
+        "hotel" => location::create(editor).await?,
+        "rooms" => subjects::edit(editor, "room-types").await?,
+        "prices" => rate_plans::edit(editor, plan).await?,
+        subject => subjects::edit(editor, subject).await?,
+    };
+    match outcome {
+        Outcome::Saved(saved) => Ok(context.redirect(&format!("{}?hotel={}", super::step_after(STEPS[at]), saved.hotel.id))),
+        Outcome::Shown(sheet) => {
+            let title = text!(context.locale, &format!("settings-{}", sheet.subject));
+            let (hotel, back) = (stored.map(|stored| stored.hotel.id.to_string()), at.checked_sub(1).map(|at| STEPS[at]));
+            super::show(&mut context, STEPS[at], &title, &StepPage { sheet, hotel, back })
+        }
+    }
+}
+
+/// Begins a step with what most small hotels have.
+fn suggest(input: &mut HotelInput, step: &str, locale: Locale) {
+    let hotel = &mut input.hotel;
+    match step {
+        "taxes" if hotel.taxes.is_empty() => hotel.taxes.push(TaxRule::new(&text!(locale, "settings-vat"), Default::default(), true)),
+        "seasons" if hotel.seasons.is_empty() => {
+            // The nights from Friday and from Saturday.
+            hotel.seasons.push(Season { name: text!(locale, "settings-weekend"), nights: Days { weekdays: 0b011_0000, ..Days::ALL } });
+        }
+        "terms" if hotel.cancellation_policies.is_empty() => {
+            let (name, cancellation) = (text!(locale, "settings-first-policy"), Cancellation::new(Some(24), 100));
+            hotel.cancellation_policies.push(CancellationPolicy { name, cancellation });
+            hotel.payment_terms.push(NamedPaymentTerms { name: text!(locale, "settings-first-policy"), payment: Default::default() });
+        }
+        "prices" => hotel.active = true,
+        _ => {}
+    }
+}
