@@ -102,7 +102,12 @@ impl<'de> Visitor<'de> for Element<'_> {
             self.pointer.truncate(parent);
             if found.contains_key(&name) {
                 if self.repeated.len() < ERRORS_MAX {
-                    self.repeated.push(FieldError::named(self.pointer, &name, "given more than once"));
+                    self.repeated.push(FieldError::named(
+                        self.pointer,
+                        &name,
+                        "repeated",
+                        "given more than once",
+                    ));
                 }
             } else {
                 found.insert(name, value);

@@ -86,6 +86,8 @@ pub fn problem_table(kinds: &[&ProblemType]) -> String {
 pub struct FieldError {
     /// A JSON pointer (RFC 6901) into the body, or `/NAME` of a parameter.
     pub pointer: String,
+    /// The name of the fault, for programs: `missing`, `too-long`. It is `invalid` if the fault has no name.
+    pub code: &'static str,
     /// Why the field is invalid. It must not contain the field's value.
     pub detail: String,
 }
@@ -95,13 +97,13 @@ impl FieldError {
     const NAME_BYTES_MAX: usize = 64;
 
     /// An error of the member `name` of `parent`. Only plain names are reported: others may be values in the wrong place.
-    pub fn named(parent: &str, name: &str, detail: &str) -> Self {
+    pub fn named(parent: &str, name: &str, code: &'static str, detail: &str) -> Self {
         let plain = (1..=Self::NAME_BYTES_MAX).contains(&name.len())
             && name.bytes().all(|byte| byte.is_ascii_alphanumeric() || b"_-.[]$".contains(&byte));
         if plain {
-            Self { pointer: format!("{parent}/{name}"), detail: detail.to_owned() }
+            Self { pointer: format!("{parent}/{name}"), code, detail: detail.to_owned() }
         } else {
-            Self { pointer: parent.to_owned(), detail: format!("a member is {detail}") }
+            Self { pointer: parent.to_owned(), code, detail: format!("a member is {detail}") }
         }
     }
 }
@@ -142,7 +144,7 @@ impl Problem {
     /// Adds an invalid field, by JSON pointer: `/guest/email`.
     #[must_use]
     pub fn field(mut self, pointer: impl Into<String>, detail: impl Into<String>) -> Self {
-        self.errors.push(FieldError { pointer: pointer.into(), detail: detail.into() });
+        self.errors.push(FieldError { pointer: pointer.into(), code: "invalid", detail: detail.into() });
         self
     }
 
@@ -252,9 +254,10 @@ impl Type for Problem {
         registry.create_schema::<FieldError, _>("FieldProblem".to_owned(), |_| MetaSchema {
             title: Some("FieldProblem".to_owned()),
             description: Some("An invalid field."),
-            required: vec!["pointer", "detail"],
+            required: vec!["pointer", "code", "detail"],
             properties: vec![
                 ("pointer", text("A JSON pointer into the body, or `/NAME` of a parameter.")),
+                ("code", text("The name of the fault, such as `missing` or `too-long`, or else `invalid`. More names may be added.")),
                 ("detail", text("Why the field is invalid.")),
             ],
             ..MetaSchema::new("object")
@@ -380,7 +383,7 @@ mod tests {
             .field("/a", "wrong")
             .with("extra", &1)
             .instance("i");
-        let members = r#"{"type":"/problems/conflict","title":"The request conflicts with the current state","status":409,"detail":"D","instance":"i","errors":[{"pointer":"/a","detail":"wrong"}],"extra":1}"#;
+        let members = r#"{"type":"/problems/conflict","title":"The request conflicts with the current state","status":409,"detail":"D","instance":"i","errors":[{"pointer":"/a","code":"invalid","detail":"wrong"}],"extra":1}"#;
         assert_eq!(serde_json::to_string(&problem).unwrap(), members);
     }
 

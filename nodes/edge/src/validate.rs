@@ -67,9 +67,9 @@ fn pattern(text: &str) -> Option<&'static regex::Regex> {
 
 /// The invalid field in an error message of poem-openapi, for rules that the schema does not contain.
 pub(crate) fn from_message(message: &str) -> Vec<FieldError> {
-    let (name, what) = match (message.split_once("unknown field `"), message.split_once("field `")) {
-        (Some((_, rest)), _) => (rest, "not a known field"),
-        (None, Some((_, rest))) => (rest, "not valid"),
+    let (name, code, what) = match (message.split_once("unknown field `"), message.split_once("field `")) {
+        (Some((_, rest)), _) => (rest, "unknown-member", "not a known field"),
+        (None, Some((_, rest))) => (rest, "invalid", "not valid"),
         (None, None) => return Vec::new(),
     };
     let Some((name, rest)) = name.split_once('`') else { return Vec::new() };
@@ -82,7 +82,7 @@ pub(crate) fn from_message(message: &str) -> Vec<FieldError> {
         (true, true) => (String::new(), format!("`{name}` is {what}")),
         (false, _) => (String::new(), format!("a field is {what}")),
     };
-    vec![FieldError { pointer, detail }]
+    vec![FieldError { pointer, code, detail }]
 }
 
 struct Check<'a> {
@@ -92,9 +92,9 @@ struct Check<'a> {
 }
 
 impl Check<'_> {
-    fn wrong(&mut self, pointer: &str, detail: impl Into<String>) {
+    fn wrong(&mut self, pointer: &str, code: &'static str, detail: impl Into<String>) {
         if self.errors.len() < ERRORS_MAX {
-            self.errors.push(FieldError { pointer: pointer.to_owned(), detail: detail.into() });
+            self.errors.push(FieldError { pointer: pointer.to_owned(), code, detail: detail.into() });
         }
     }
 
@@ -107,8 +107,9 @@ impl Check<'_> {
             return;
         };
         for name in members.keys().filter(|name| !known.contains(name.as_str())) {
-            let FieldError { pointer, detail } = FieldError::named(pointer, name, "not a known field");
-            self.wrong(&pointer, detail);
+            let FieldError { pointer, code, detail } =
+                FieldError::named(pointer, name, "unknown-member", "not a known field");
+            self.wrong(&pointer, code, detail);
         }
     }
 
@@ -123,12 +124,12 @@ impl Check<'_> {
         }
         let variants = if schema.one_of.is_empty() { &schema.any_of } else { &schema.one_of };
         if !variants.is_empty() && !self.fits_one(schema, variants, value, pointer, depth) {
-            self.wrong(pointer, "matches none of the allowed schemas");
+            self.wrong(pointer, "not-a-choice", "matches none of the allowed schemas");
         }
         if !schema.enum_items.is_empty() && !schema.enum_items.contains(value) {
             let known: Vec<String> =
                 schema.enum_items.iter().map(|item| item.to_string().replace('"', "`")).collect();
-            return self.wrong(pointer, format!("must be one of {}", known.join(", ")));
+            return self.wrong(pointer, "not-a-choice", format!("must be one of {}", known.join(", ")));
         }
         match (schema.ty, value) {
             ("object", Value::Object(members)) => self.object(schema, members, pointer, depth),
@@ -137,10 +138,15 @@ impl Check<'_> {
             ("integer" | "number", Value::Number(number)) => self.number(schema, number, pointer),
             ("boolean", Value::Bool(_)) => {}
             (ty @ ("object" | "array" | "string" | "integer" | "number" | "boolean"), _) => {
-                self.wrong(
-                    pointer,
-                    format!("must be {} {ty}", if "aio".contains(&ty[..1]) { "an" } else { "a" }),
-                );
+                let (code, kind) = match ty {
+                    "object" => ("not-an-object", "an object"),
+                    "array" => ("not-a-list", "an array"),
+                    "string" => ("not-a-text", "a string"),
+                    "integer" => ("not-a-whole-number", "an integer"),
+                    "number" => ("not-a-number", "a number"),
+                    _ => ("not-a-boolean", "a boolean"),
+                };
+                self.wrong(pointer, code, format!("must be {kind}"));
             }
             // Other types are checked by parsing.
             _ => {}
@@ -182,7 +188,7 @@ impl Check<'_> {
     ) {
         for name in &schema.required {
             if members.get(*name).is_none_or(Value::is_null) && !nullable(self.registry, schema, name) {
-                self.wrong(&format!("{pointer}/{name}"), "missing");
+                self.wrong(&format!("{pointer}/{name}"), "missing", "missing");
             }
         }
         for (name, property) in &schema.properties {
@@ -191,7 +197,7 @@ impl Check<'_> {
                 let required = schema.required.contains(name);
                 if self.nulls == Nulls::Refused && !required && !nullable(self.registry, schema, name) {
                     let detail = "must not be null: omit it to leave it unchanged";
-                    self.wrong(&format!("{pointer}/{name}"), detail);
+                    self.wrong(&format!("{pointer}/{name}"), "null", detail);
                 }
                 // Otherwise it is an absent member. One that is required was reported above.
                 continue;
@@ -206,10 +212,10 @@ impl Check<'_> {
 
     fn array(&mut self, schema: &MetaSchema, items: &[Value], pointer: &mut String, depth: usize) {
         if let Some(least) = schema.min_items.filter(|least| items.len() < *least) {
-            self.wrong(pointer, format!("must have at least {least} items"));
+            self.wrong(pointer, "too-few", format!("must have at least {least} items"));
         }
         if let Some(most) = schema.max_items.filter(|most| items.len() > *most) {
-            self.wrong(pointer, format!("must have at most {most} items"));
+            self.wrong(pointer, "too-many", format!("must have at most {most} items"));
         }
         let Some(item_schema) = &schema.items else { return };
         // A changed array is a whole one, and its items are no changes (RFC 7396, 1).
@@ -226,41 +232,41 @@ impl Check<'_> {
     fn string(&mut self, schema: &MetaSchema, text: &str, pointer: &str) {
         let length = text.chars().count();
         if let Some(least) = schema.min_length.filter(|least| length < *least) {
-            self.wrong(pointer, format!("must have at least {least} characters"));
+            self.wrong(pointer, "too-short", format!("must have at least {least} characters"));
         } else if let Some(most) = schema.max_length.filter(|most| length > *most) {
-            self.wrong(pointer, format!("must have at most {most} characters"));
+            self.wrong(pointer, "too-long", format!("must have at most {most} characters"));
         }
         match schema.format {
             Some("date") if text.parse::<crate::Date>().is_err() => {
-                self.wrong(pointer, "must be a date of the form YYYY-MM-DD");
+                self.wrong(pointer, "not-a-date", "must be a date of the form YYYY-MM-DD");
             }
             Some("date-time") if text.parse::<crate::Instant>().is_err() => {
-                self.wrong(pointer, "must be an instant of the form 2026-11-23T15:00:00Z");
+                self.wrong(pointer, "invalid", "must be an instant of the form 2026-11-23T15:00:00Z");
             }
             _ => {}
         }
         if let Some(rule) = &schema.pattern
             && pattern(rule).is_some_and(|pattern| !pattern.is_match(text))
         {
-            self.wrong(pointer, format!("must match {rule}"));
+            self.wrong(pointer, "invalid", format!("must match {rule}"));
         }
     }
 
     fn number(&mut self, schema: &MetaSchema, number: &serde_json::Number, pointer: &str) {
         if schema.ty == "integer" && !(number.is_i64() || number.is_u64()) {
-            return self.wrong(pointer, "must be an integer");
+            return self.wrong(pointer, "not-a-whole-number", "must be an integer");
         }
         let value = number.as_f64().unwrap_or(f64::NAN);
         let exclusive = |flag: Option<bool>| flag.unwrap_or(false);
         if let Some(least) = schema.minimum
             && (value < least || (exclusive(schema.exclusive_minimum) && value <= least))
         {
-            return self.wrong(pointer, format!("must be at least {least}"));
+            return self.wrong(pointer, "out-of-range", format!("must be at least {least}"));
         }
         if let Some(most) = schema.maximum
             && (value > most || (exclusive(schema.exclusive_maximum) && value >= most))
         {
-            return self.wrong(pointer, format!("must be at most {most}"));
+            return self.wrong(pointer, "out-of-range", format!("must be at most {most}"));
         }
         let (least, most) = match schema.format {
             Some("uint8") => (0.0, f64::from(u8::MAX)),
@@ -273,7 +279,7 @@ impl Check<'_> {
             _ => return,
         };
         if !(least..=most).contains(&value) {
-            self.wrong(pointer, format!("must be from {least} to {most}"));
+            self.wrong(pointer, "out-of-range", format!("must be from {least} to {most}"));
         }
     }
 }

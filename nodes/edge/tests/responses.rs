@@ -142,7 +142,7 @@ async fn every_invalid_field_is_reported() {
         let answer = ask(&server, &format!("GET /v1/notes?{query}"), &[], "").await;
         assert_eq!(
             answer.problem()["errors"][0],
-            serde_json::json!({ "pointer": pointer, "detail": detail }),
+            serde_json::json!({ "pointer": pointer, "code": "invalid", "detail": detail }),
             "{query}"
         );
     }

@@ -103,7 +103,7 @@ mod tests {
             text(&problem.into()),
             json!({
                 "type": "/problems/invalid-request", "detail": "Some fields of the request are invalid",
-                "errors": [{ "pointer": "/check_in", "detail": "not a date" }],
+                "errors": [{ "pointer": "/check_in", "code": "invalid", "detail": "not a date" }],
                 "what_to_do": "Correct the arguments that `errors` names, and call the tool again.",
             })
         );

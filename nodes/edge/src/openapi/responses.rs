@@ -64,7 +64,7 @@ fn problem_example(status: u16) -> Value {
         "instance": "k4d2m6q7w3x5z4a2b6c7d3e5",
     });
     if status == 400 {
-        problem["errors"] = json!([{ "pointer": "/guest/email", "detail": "not a valid email address" }]);
+        problem["errors"] = json!([{ "pointer": "/guest/email", "code": "missing", "detail": "missing" }]);
     }
     problem
 }

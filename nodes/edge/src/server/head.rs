@@ -72,13 +72,13 @@ fn check_values(headers: &HeaderMap) -> Result<(), Problem> {
     let mut errors = Vec::new();
     for name in &SINGLE {
         if headers.get_all(name).iter().nth(1).is_some() {
-            errors.push(FieldError::named("", &title_case(name), "given more than once"));
+            errors.push(FieldError::named("", &title_case(name), "repeated", "given more than once"));
         }
     }
     for name in &READ {
         if headers.get_all(name).iter().any(|value| value.to_str().is_err()) {
             let detail = "contains characters that are not visible ASCII";
-            errors.push(FieldError::named("", &title_case(name), detail));
+            errors.push(FieldError::named("", &title_case(name), "invalid", detail));
         }
     }
     if errors.is_empty() {

@@ -104,10 +104,15 @@ impl Inputs {
             let mut values = request.headers().get_all(header).iter();
             let first = values.next();
             if first.is_some_and(|value| value.to_str().is_err()) {
-                errors.push(FieldError::named("", name, "contains characters that are not visible ASCII"));
+                errors.push(FieldError::named(
+                    "",
+                    name,
+                    "invalid",
+                    "contains characters that are not visible ASCII",
+                ));
             }
             if values.next().is_some() && !LISTS.contains(header) {
-                errors.push(FieldError::named("", name, "given more than once"));
+                errors.push(FieldError::named("", name, "repeated", "given more than once"));
             }
         }
         if errors.is_empty() { Ok(()) } else { Err(Problem::new(&problem_types::INVALID).fields(errors)) }
@@ -141,15 +146,17 @@ impl Inputs {
         for (at, (name, value)) in query.iter().enumerate() {
             let known = self.query.iter().find(|parameter| parameter.name == *name);
             let mut earlier = query[..at].iter().filter(|(other, _)| other == name);
-            let detail = match known {
+            let (code, detail) = match known {
                 // Reported once.
                 None if earlier.next().is_some() => continue,
-                None => "not a known parameter",
-                Some(parameter) if !parameter.is_list && earlier.next().is_some() => "given more than once",
-                Some(_) if value.contains(char::REPLACEMENT_CHARACTER) => "not UTF-8 text",
+                None => ("unknown-member", "not a known parameter"),
+                Some(parameter) if !parameter.is_list && earlier.next().is_some() => {
+                    ("repeated", "given more than once")
+                }
+                Some(_) if value.contains(char::REPLACEMENT_CHARACTER) => ("invalid", "not UTF-8 text"),
                 Some(_) => continue,
             };
-            let error = FieldError::named("", name, detail);
+            let error = FieldError::named("", name, code, detail);
             if errors.len() < ERRORS_MAX && !errors.contains(&error) {
                 errors.push(error);
             }
