@@ -261,14 +261,14 @@ fn the_currency_changes_only_without_prices_and_reservations() {
     let in_use = |result: Result<Hotel, Refusal>, used: &str| {
         let refusal = result.unwrap_err();
         assert!(matches!(refusal, Refusal::CurrencyInUse { currency: Currency::EUR, .. }), "{refusal:?}");
-        assert!(refusal.to_string().contains(used), "{refusal}");
+        assert!(wording::for_developers(&refusal).contains(used), "{refusal}");
     };
     in_use(import(&bench, dollars()), "rooms are on sale");
     let offer = quote(&bench, nights(DAY, 1), 1);
     let held = hold(&bench, &user("ann"), quote(&bench, nights("2026-12-20", 1), 1)).unwrap();
     let off_sale = Hotel { active: false, ..hotel() };
     import(&bench, off_sale.clone()).unwrap();
-    in_use(import(&bench, dollars()), "held or sold, first on 2026-12-20");
+    in_use(import(&bench, dollars()), "held or sold, first on Sunday, 20 December 2026");
     cancel(&bench, &user("ann"), held.id).unwrap();
     let room_type = &hotel().room_types[0];
     let set = |price| {
@@ -279,7 +279,7 @@ fn the_currency_changes_only_without_prices_and_reservations() {
         bench.call(&administrator(), request).unwrap();
     };
     set(Some(9_900));
-    in_use(import(&bench, dollars()), "calendar has prices, first on 2026-12-25");
+    in_use(import(&bench, dollars()), "calendar has prices, first on Friday, 25 December 2026");
     set(None);
     // The new description leaves out a room type, which must not come back at its old price.
     let mut smaller = dollars();

@@ -51,7 +51,6 @@ fn the_front_desk_works_by_the_hotel_s_hours() {
     let local = |day: &str, at: &str| LocalTime { date: date(day), time: time(at) };
     bench.set_now(at("2026-12-24T15:29:59Z"));
     let early = Refusal::OutsideHours { from: local("2026-12-24", "16:30"), until: None };
-    assert_eq!(early.to_string(), "this is possible from 2026-12-24 16:30 on, the hotel's local time");
     assert_eq!(bench.call(&desk, NoShow { reservation: absent.id }), Err(early));
     bench.set_now(at("2026-12-24T15:30:00Z"));
     bench.call(&desk, NoShow { reservation: absent.id }).unwrap();

@@ -120,7 +120,8 @@ fn the_pages_use_existing_messages_with_their_variables() {
     let catalogue = catalogue();
     let mut wrong = Vec::new();
     for Use { place, key, variables } in uses() {
-        match catalogue.messages().get(&key) {
+        let of_wording = wording::messages().messages().get(&key).filter(|_| place.ends_with(".rs"));
+        match catalogue.messages().get(&key).or(of_wording) {
             None => wrong.push(format!("{place}: there is no message {key}")),
             Some(expected) if *expected != variables => {
                 wrong.push(format!("{place}: {key} needs {expected:?}, and gets {variables:?}"));

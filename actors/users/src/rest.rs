@@ -265,33 +265,21 @@ impl From<Account> for User {
 }
 
 fn problem(refusal: Refusal) -> Problem {
+    let of = |kind| api_types::refused(kind, &refusal);
     match refusal {
-        Refusal::NotYourHotel => Problem::new(&problem_types::FORBIDDEN).detail("This is not one of your hotels."),
-        Refusal::PartialAccess => Problem::new(&problem_types::INSUFFICIENT_SCOPE)
-            .detail("All of these scopes are required: profile, reservations:read, payments:read."),
-        Refusal::OwnRole => Problem::new(&OWN_ROLE),
-        Refusal::NotInvited => Problem::new(&problem_types::NOT_FOUND).detail("There is no invitation to this address."),
-        Refusal::TooManyInvitations => Problem::new(&TOO_MANY_INVITATIONS),
-        Refusal::NoSuchUser => Problem::new(&problem_types::NOT_FOUND).detail("The account does not exist."),
-        Refusal::BadLink => Problem::new(&BAD_LINK).detail("Request a new link."),
-        Refusal::Stale(_) => {
-            Problem::new(&problem_types::PRECONDITION_FAILED).detail("The account has been changed.")
-        }
-        Refusal::NotAUser => Problem::new(&NOT_A_USER).detail("Sign in as a user: clients have no account."),
-        Refusal::Unverified => Problem::new(&UNVERIFIED).detail(
-            "Ask the owner to open the link in the verification mail (the account page sends it again), then grant the roles.",
-        ),
-        Refusal::AddressTaken => {
-            Problem::new(&ADDRESS_TAKEN).detail("Sign in to the other account, or choose another address.")
-        }
-        Refusal::SecondFactorExists => {
-            Problem::new(&problem_types::CONFLICT).detail("Two-step verification is already on.")
-        }
-        Refusal::WrongCode => Problem::new(&problem_types::FORBIDDEN).detail("The code is wrong."),
-        Refusal::TooManyMails(secs) => Problem::new(&problem_types::RATE_LIMITED).retry_after(secs),
-        Refusal::Invalid(why) => Problem::new(&problem_types::INVALID)
-            .detail(format!("`{}` {why}.", why.field()))
-            .field(format!("/{}", why.field()), why.to_string()),
+        Refusal::NotYourHotel | Refusal::WrongCode => of(&problem_types::FORBIDDEN),
+        Refusal::PartialAccess => of(&problem_types::INSUFFICIENT_SCOPE),
+        Refusal::OwnRole => of(&OWN_ROLE),
+        Refusal::NotInvited | Refusal::NoSuchUser => of(&problem_types::NOT_FOUND),
+        Refusal::TooManyInvitations => of(&TOO_MANY_INVITATIONS),
+        Refusal::BadLink => of(&BAD_LINK),
+        Refusal::Stale(_) => of(&problem_types::PRECONDITION_FAILED),
+        Refusal::NotAUser => of(&NOT_A_USER),
+        Refusal::Unverified => of(&UNVERIFIED),
+        Refusal::AddressTaken => of(&ADDRESS_TAKEN),
+        Refusal::SecondFactorExists => of(&problem_types::CONFLICT),
+        Refusal::TooManyMails(secs) => of(&problem_types::RATE_LIMITED).retry_after(secs),
+        Refusal::Invalid(_) => of(&problem_types::INVALID),
     }
 }
 
@@ -308,7 +296,7 @@ fn email_failed(failure: Failure<Refusal>) -> ApiError {
 }
 
 fn invalid(pointer: &str, why: InvalidField) -> ApiError {
-    ApiError::invalid(pointer, why.to_string())
+    Problem::new(&problem_types::INVALID).fields([api_types::refused_field(pointer, &why)]).into()
 }
 
 fn link(signatures: &token::MacKey, token: &str) -> Result<MailLink, ApiError> {

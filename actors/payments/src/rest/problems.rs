@@ -29,57 +29,55 @@ edge::problems! {
 
 /// Converts a refusal of payments.
 pub(super) fn payment_problem(refusal: Refusal) -> Problem {
+    let of = |kind| api_types::refused(kind, &refusal);
     match refusal {
-        Refusal::NoSuchPayment => Problem::new(&problem_types::NOT_FOUND).detail("There is no such payment."),
-        Refusal::PaymentOpen(payment) => Problem::new(&PAYMENT_OPEN)
-            .detail("Complete the action that it requires, wait for its outcome, or cancel it to use another card.")
-            .with("payment_id", &payment.to_string()),
-        Refusal::AlreadyPaid(payment) => Problem::new(&ALREADY_PAID).with("payment_id", &payment.to_string()),
-        Refusal::Invalid(why) => {
-            Problem::new(&problem_types::INVALID).field(format!("/{}", why.field()), why.to_string())
+        Refusal::NoSuchPayment
+        | Refusal::NoSuchCreditNote
+        | Refusal::NoSuchRefund
+        | Refusal::NoSuchFinding => of(&problem_types::NOT_FOUND),
+        Refusal::PaymentOpen(payment) => of(&PAYMENT_OPEN).with("payment_id", &payment.to_string()),
+        Refusal::AlreadyPaid(payment) => of(&ALREADY_PAID).with("payment_id", &payment.to_string()),
+        Refusal::Invalid(_) => of(&problem_types::INVALID),
+        Refusal::NotRefundable => of(&NOT_REFUNDABLE),
+        Refusal::MoreThanLeft { .. } => of(&REFUND_TOO_LARGE),
+        Refusal::NoReceipt => of(&NO_RECEIPT),
+        Refusal::TooManyCards { retry_after_secs } => {
+            of(&problem_types::RATE_LIMITED).retry_after(retry_after_secs)
         }
-        Refusal::NotRefundable => Problem::new(&NOT_REFUNDABLE),
-        Refusal::MoreThanLeft { left } => Problem::new(&REFUND_TOO_LARGE)
-            .detail(format!("{left} minor units are left."))
-            .field("/amount", "exceeds the refundable amount"),
-        Refusal::NoReceipt => Problem::new(&NO_RECEIPT),
-        Refusal::NoSuchCreditNote => {
-            Problem::new(&problem_types::NOT_FOUND).detail("This payment has no credit note with this number.")
-        }
-        Refusal::TooManyCards { retry_after_secs } => Problem::new(&problem_types::RATE_LIMITED)
-            .detail("Too many cards were tried by this guest or from this network. Wait for the time given in `Retry-After`.")
-            .retry_after(retry_after_secs),
-        Refusal::TooManyAttempts { limit } => Problem::new(&TOO_MANY_ATTEMPTS)
-            .detail(format!("{limit} payments have failed. Cancel this reservation, and make another one.")),
-        Refusal::NoSuchRefund => Problem::new(&problem_types::NOT_FOUND).detail("There is no such refund."),
-        Refusal::NoSuchFinding => Problem::new(&problem_types::NOT_FOUND)
-            .detail("This payment has no finding, or none that staff can resolve."),
-        Refusal::NothingToMail => Problem::new(&problem_types::CONFLICT).detail(
-            "No email was sent: the guest is not affected, the finding is still being repaired, or staff has resolved it.",
-        ),
-        Refusal::RefundNotFailed => Problem::new(&REFUND_NOT_FAILED)
-            .detail("Only a refund that failed, and that no other refund replaces, can be retried or settled."),
+        Refusal::TooManyAttempts { .. } => of(&TOO_MANY_ATTEMPTS),
+        Refusal::NothingToMail => of(&problem_types::CONFLICT),
+        Refusal::RefundNotFailed => of(&REFUND_NOT_FAILED),
     }
 }
 
 /// Converts a refusal of [`reservations::GetPayable`].
 pub(super) fn reservation_problem(refusal: reservations::Refusal) -> Problem {
-    match refusal {
-        reservations::Refusal::NotPayable(why) => not_payable(&why),
-        reservations::Refusal::NoSuchReservation => not_payable(&NotPayable::NoSuchReservation),
+    let kind = match &refusal {
+        reservations::Refusal::NotPayable(why) => match why {
+            NotPayable::NoSuchReservation => &problem_types::NOT_FOUND,
+            NotPayable::NotHeld | NotPayable::NothingDue => &NOT_PAYABLE,
+            NotPayable::PaymentOpen => &PAYMENT_OPEN,
+            NotPayable::Paid => &ALREADY_PAID,
+            NotPayable::WrongAmount { .. } | NotPayable::BeyondBankLimits { .. } => {
+                &problem_types::UNPROCESSABLE
+            }
+        },
+        reservations::Refusal::NoSuchReservation => &problem_types::NOT_FOUND,
         // The query has no other refusals.
-        other => Problem::new(&NOT_PAYABLE).detail(other.to_string()),
-    }
+        _ => &NOT_PAYABLE,
+    };
+    api_types::refused(kind, &refusal)
 }
 
 /// The problem of a payment that failed because its reservation cannot be paid: an error of the request, not of the card.
 pub(super) fn payment_failure_problem(failure: &Failure) -> Option<Problem> {
+    let not_payable = |why| Some(reservation_problem(reservations::Refusal::NotPayable(why)));
     match failure.code.as_str() {
-        "reservation_not_found" => Some(not_payable(&NotPayable::NoSuchReservation)),
-        "reservation_not_held" => Some(not_payable(&NotPayable::NotHeld)),
-        "reservation_payment_open" => Some(not_payable(&NotPayable::PaymentOpen)),
-        "reservation_nothing_due" => Some(not_payable(&NotPayable::NothingDue)),
-        "reservation_paid" => Some(not_payable(&NotPayable::Paid)),
+        "reservation_not_found" => not_payable(NotPayable::NoSuchReservation),
+        "reservation_not_held" => not_payable(NotPayable::NotHeld),
+        "reservation_payment_open" => not_payable(NotPayable::PaymentOpen),
+        "reservation_nothing_due" => not_payable(NotPayable::NothingDue),
+        "reservation_paid" => not_payable(NotPayable::Paid),
         "amount_beyond_bank_limits" => Some(
             Problem::new(&NOT_PAYABLE).detail("No card can be charged this amount: pay it at the hotel."),
         ),
@@ -87,37 +85,5 @@ pub(super) fn payment_failure_problem(failure: &Failure) -> Option<Problem> {
             Problem::new(&NOT_PAYABLE).detail("This amount is not due any more: read the reservation again."),
         ),
         _ => None,
-    }
-}
-
-fn not_payable(why: &NotPayable) -> Problem {
-    match why {
-        NotPayable::NoSuchReservation => {
-            Problem::new(&problem_types::NOT_FOUND).detail("There is no such reservation.")
-        }
-        NotPayable::NotHeld => {
-            Problem::new(&NOT_PAYABLE).detail("The reservation is no longer held, or was cancelled.")
-        }
-        NotPayable::PaymentOpen => Problem::new(&PAYMENT_OPEN),
-        NotPayable::Paid => Problem::new(&ALREADY_PAID),
-        NotPayable::WrongAmount { due, in_full } => {
-            let (amount, currency, increment) = (due.amount, due.currency, due.currency.rounding_increment());
-            let why = match (in_full, increment) {
-                (true, _) => format!("must be {amount} minor units of {currency}: this is paid in full"),
-                (false, 1) => format!("must be from 1 to {amount} minor units of {currency}, the amount due"),
-                (false, _) => format!(
-                    "must be a multiple of {increment} up to {amount} minor units of {currency}, the amount due"
-                ),
-            };
-            Problem::new(&problem_types::UNPROCESSABLE).field("/amount", why)
-        }
-        NotPayable::BeyondBankLimits { amount } => {
-            let (currency, (min, max)) = (amount.currency, amount.currency.charge_limits().into_inner());
-            Problem::new(&problem_types::UNPROCESSABLE)
-                .detail("No card can be charged this amount. It can be paid at the hotel.")
-                .field("/amount", format!("a card is charged from {min} to {max} minor units of {currency}"))
-        }
-        NotPayable::NothingDue => Problem::new(&NOT_PAYABLE)
-            .detail("Its total is 0: the reservation was confirmed without a payment."),
     }
 }

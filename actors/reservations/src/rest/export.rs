@@ -151,7 +151,8 @@ impl Api {
             self.0.call(&call, PreviewRecording { record: record.clone() }).await?.into_iter().enumerate()
         {
             match outcome.map_err(|why| {
-                ApiError::unprocessable(format!("/items/{nth}"), format!("{}: {why}", why.field()))
+                let field = api_types::refused_field(format!("/items/{nth}"), &why);
+                edge::Problem::new(&edge::problem_types::UNPROCESSABLE).fields([field])
             })? {
                 RecordOutcome::Created | RecordOutcome::Updated => result.created += 1,
                 RecordOutcome::Unchanged => result.unchanged += 1,

@@ -58,7 +58,7 @@ impl From<reservations::Feed> for CalendarFeed {
             room_id: feed.room.to_string(),
             stale: feed.is_stale(now()),
             fetched_at: feed.fetched_at.map(Into::into),
-            error: feed.error.map(|error| error.to_string()),
+            error: feed.error.as_ref().map(wording::for_developers),
             bookings: feed.events.len() as u32,
             channel: feed.channel,
             url: feed.url,

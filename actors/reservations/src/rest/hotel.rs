@@ -370,7 +370,8 @@ fn changed<T>(change: MaybeUndefined<T>, old: Option<T>) -> Option<T> {
 /// All faults of a description as one problem.
 pub(super) fn invalid(faults: Vec<Fault>) -> ApiError {
     let problem = edge::Problem::new(&edge::problem_types::INVALID);
-    let field = |fault: Fault| edge::FieldError { pointer: fault.pointer, detail: fault.why };
+    let field =
+        |fault: Fault| edge::FieldError { pointer: fault.pointer, code: "invalid", detail: fault.why };
     problem.fields(faults.into_iter().map(field)).into()
 }
 

@@ -40,8 +40,7 @@ use std::time::Duration;
 
 use contracts::payments::NotPayable;
 use contracts::reservations::{
-    CancelledBy, CheckSignIn, GetManagedHotel, RefundingAction, Refusal, Reservation, Restriction,
-    SignInStatus, Status,
+    CheckSignIn, GetManagedHotel, RefundingAction, Refusal, Reservation, Restriction, SignInStatus, Status,
 };
 use domain::{Hotel, HotelId, ReservationId};
 use edge::{ApiError, Cursors, IfMatch, Problem, problem_types};
@@ -265,8 +264,7 @@ fn expected_version(if_match: Option<&IfMatch>) -> Result<Option<u32>, ApiError>
 
 /// Converts a refusal.
 pub(crate) fn problem(refusal: Refusal) -> Problem {
-    let detail = format!("{refusal}.");
-    let of = |kind: &'static edge::ProblemType| Problem::new(kind).detail(sentence(&detail));
+    let of = |kind| api_types::refused(kind, &refusal);
     match refusal {
         Refusal::NoSuchReservation
         | Refusal::NoSuchHotel
@@ -278,8 +276,15 @@ pub(crate) fn problem(refusal: Refusal) -> Problem {
         | Refusal::NoSuchInvoice
         | Refusal::NoSuchFeed
         | Refusal::NoSuchChange => of(&problem_types::NOT_FOUND),
-        Refusal::NoSuchRatePlan => {
-            of(&problem_types::UNPROCESSABLE).field("/prices", "no such rate plan of this room type")
+        Refusal::Invalid(_)
+        | Refusal::InvalidItem { .. }
+        | Refusal::InvalidReview(_)
+        | Refusal::NoSuchRatePlan
+        | Refusal::InThePast { .. }
+        | Refusal::BeyondHorizon { .. }
+        | Refusal::NothingChanges
+        | Refusal::NotPayable(NotPayable::WrongAmount { .. } | NotPayable::BeyondBankLimits { .. }) => {
+            of(&problem_types::UNPROCESSABLE)
         }
         Refusal::SoldOut { night } => of(&problems::SOLD_OUT).with("night", &night.to_string()),
         Refusal::StopSell { night } => of(&problems::STOP_SELL).with("night", &night.to_string()),
@@ -288,32 +293,14 @@ pub(crate) fn problem(refusal: Refusal) -> Problem {
             of(&problems::NOT_INVOICEABLE)
         }
         Refusal::NotReversible => of(&problems::NOT_REVERSIBLE),
-        Refusal::InvalidItem { why, .. } => {
-            let is_of_stay = matches!(
-                why.field(),
-                "room_type_id" | "rate_plan_id" | "total" | "guests" | "children" | "to"
-            );
-            let field = if is_of_stay { "stays" } else { why.field() };
-            Problem::new(&problem_types::UNPROCESSABLE).field(format!("/{field}"), why.to_string())
-        }
         Refusal::Inactive => of(&problems::INACTIVE),
         Refusal::OfferExpired => of(&problems::OFFER_EXPIRED),
-        Refusal::InThePast { .. } => {
-            of(&problem_types::UNPROCESSABLE).field("/check_in", "before the hotel's current date")
-        }
-        Refusal::BeyondHorizon { .. } => {
-            of(&problem_types::UNPROCESSABLE).field("/check_out", "after the last bookable night")
-        }
         Refusal::TooManyHolds { limit } | Refusal::TooManyRooms { limit } => {
             of(&problems::TOO_MANY_HOLDS).with("limit", &limit)
         }
         Refusal::UnpaidLimitReached => of(&problems::TOO_MANY_HOLDS),
         Refusal::NotAdmitted => of(&problem_types::FORBIDDEN),
-        Refusal::Invalid(why) => {
-            Problem::new(&problem_types::UNPROCESSABLE).field(format!("/{}", why.field()), why.to_string())
-        }
-        Refusal::Changed => Problem::new(&problem_types::PRECONDITION_FAILED)
-            .detail("It has changed in the meantime: read it again."),
+        Refusal::Changed => of(&problem_types::PRECONDITION_FAILED),
         Refusal::WrongStatus { status } => {
             of(&problems::WRONG_STATUS).with("reservation_status", &status.as_str())
         }
@@ -331,13 +318,6 @@ pub(crate) fn problem(refusal: Refusal) -> Problem {
             }
         }
         Refusal::NotPayable(NotPayable::NoSuchReservation) => of(&problem_types::NOT_FOUND),
-        Refusal::NotPayable(NotPayable::WrongAmount { due, .. }) => of(&problem_types::UNPROCESSABLE).field(
-            "/amount",
-            format!("at most {} minor units of {}, the amount due", due.amount, due.currency),
-        ),
-        Refusal::NotPayable(NotPayable::BeyondBankLimits { .. }) => {
-            of(&problem_types::UNPROCESSABLE).field("/amount", "no card can be charged this amount")
-        }
         Refusal::NotPayable(_) | Refusal::ChargesPaused | Refusal::NoSavedCard => of(&problems::NOT_PAYABLE),
         Refusal::NotAgreed { chargeable } => of(&problems::NOT_PAYABLE)
             .with("chargeable", &api_types::Money::new(chargeable.amount, chargeable.currency)),
@@ -351,51 +331,23 @@ pub(crate) fn problem(refusal: Refusal) -> Problem {
         | Refusal::TooManyChanges { .. } => of(&problems::CHANGE_CLOSED),
         Refusal::InHouse { .. } => of(&problems::WRONG_DAY),
         Refusal::Overstayed { today, .. } => of(&problems::OVERSTAYED).with("today", &today.to_string()),
-        Refusal::NothingChanges => {
-            of(&problem_types::UNPROCESSABLE).field("/offer", "identical to the booked stay")
-        }
         Refusal::TestClockExists => of(&problems::TEST_CLOCK_EXISTS),
         Refusal::TestClockIsLater { now } => {
-            let why = format!(
-                "it is {} at the property, and a test clock only goes forward",
-                edge::Instant::from(now)
-            );
-            of(&problem_types::UNPROCESSABLE).field("/now", why)
+            of(&problem_types::UNPROCESSABLE).with("now", &edge::Instant::from(now))
         }
         Refusal::ChangedLater { number } => of(&problems::CHANGED_LATER).with("change", &number),
         Refusal::StayNotOver { from } => of(&problems::WRONG_DAY).with("from", &from.to_string()),
         Refusal::AlreadyReviewed => of(&problems::ALREADY_REVIEWED),
         Refusal::GuestErased => of(&problems::GUEST_ERASED),
-        Refusal::InvalidReview(why) => {
-            Problem::new(&problem_types::UNPROCESSABLE).field(format!("/{}", why.field()), why.to_string())
-        }
         Refusal::ReferenceTaken => of(&problems::REFERENCE_TAKEN),
-        Refusal::CurrencyInUse { used, .. } => {
-            of(&problems::CURRENCY_IN_USE).field("/currency", used.to_string())
-        }
+        Refusal::CurrencyInUse { .. } => of(&problems::CURRENCY_IN_USE),
         Refusal::InventoryBelowTaken { night, taken, .. } => {
             of(&problems::INVENTORY_BELOW_TAKEN).with("night", &night.to_string()).with("taken", &taken)
         }
-        Refusal::TooLateToCancel { until, by } => {
-            let detail = match by {
-                CancelledBy::Guest | CancelledBy::Partner => {
-                    "Guests and partners can cancel until the end of the check-in day. Please contact the hotel."
-                }
-                CancelledBy::Hotel => {
-                    "The hotel can cancel until check-out. Mark the reservation as a no-show, or refund its payment."
-                }
-            };
-            Problem::new(&problems::CANCELLATION_CLOSED)
-                .detail(detail)
-                .with("cancellable_until", &edge::Instant::from(until))
+        Refusal::TooLateToCancel { until, .. } => {
+            of(&problems::CANCELLATION_CLOSED).with("cancellable_until", &edge::Instant::from(until))
         }
     }
-}
-
-/// Capitalizes the first letter.
-fn sentence(text: &str) -> String {
-    let mut letters = text.chars();
-    letters.next().map_or_else(String::new, |first| first.to_uppercase().chain(letters).collect())
 }
 
 /// The status of a reservation in requests and responses.

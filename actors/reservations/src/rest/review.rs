@@ -85,7 +85,7 @@ impl Shared {
         let found = self.client.call(&self.service_call().await?, GetReviewOfStay { reservation }).await;
         found.map_err(|failure| {
             edge::api_error(failure, |refusal: contracts::search::Refusal| {
-                edge::Problem::new(&edge::problem_types::NOT_FOUND).detail(refusal.to_string())
+                api_types::refused(&edge::problem_types::NOT_FOUND, &refusal)
             })
         })
     }

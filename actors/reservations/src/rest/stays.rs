@@ -191,7 +191,8 @@ impl Shared {
             quotes.push(quote);
         }
         let refused = |why: contracts::reservations::InvalidField| {
-            edge::Problem::new(&edge::problem_types::UNPROCESSABLE).field("/stays", why.to_string())
+            edge::Problem::new(&edge::problem_types::UNPROCESSABLE)
+                .fields([api_types::refused_field("/stays", &why)])
         };
         Ok((Quote::combine(quotes).map_err(refused)?, names))
     }

@@ -93,44 +93,25 @@ pub fn api(client: group::Client, cursors: Cursors) -> impl OpenApi + 'static {
 
 /// The problem document for a refusal.
 fn problem(refusal: Refusal) -> Problem {
-    match refusal {
-        Refusal::NoSuchHotel | Refusal::NoSuchPhoto => {
-            Problem::new(&problem_types::NOT_FOUND).detail("There is no resource with this id.")
-        }
-        Refusal::NotYourHotel => Problem::new(&problem_types::FORBIDDEN).detail(
-            "Only managers of the property may do this. Reviews are published by operators and managers of all properties.",
-        ),
-        Refusal::TooManyPhotos { .. } | Refusal::PhotoTooLarge => {
-            Problem::new(&problem_types::UNPROCESSABLE).field("/image", refusal.to_string())
-        }
-        Refusal::NoSuchRoomType | Refusal::LogoIsNoPhoto => Problem::new(&problem_types::INVALID).fields([edge::FieldError { pointer: "/room_type_id".to_owned(), detail: refusal.to_string() }]),
-        Refusal::PhotoChanged => Problem::new(&problem_types::PRECONDITION_FAILED)
-            .detail("It has changed in the meantime: read it again."),
-        Refusal::NoSuchCity => Problem::new(&NO_SUCH_CITY)
-            .detail("No city or region has this id or name.")
-            .field("/city", "not a known place"),
+    let of = |kind| api_types::refused(kind, &refusal);
+    match &refusal {
+        Refusal::NoSuchHotel | Refusal::NoSuchPhoto | Refusal::NoSuchReview => of(&problem_types::NOT_FOUND),
+        Refusal::NotYourHotel => of(&problem_types::FORBIDDEN),
+        Refusal::TooManyPhotos { .. }
+        | Refusal::PhotoTooLarge
+        | Refusal::InvalidReview(_)
+        | Refusal::Party(_) => of(&problem_types::UNPROCESSABLE),
+        Refusal::NoSuchRoomType | Refusal::LogoIsNoPhoto => of(&problem_types::INVALID),
+        Refusal::PhotoChanged => of(&problem_types::PRECONDITION_FAILED),
+        Refusal::NoSuchCity => of(&NO_SUCH_CITY),
         Refusal::UncertainCity { candidates } => {
-            let names: Vec<&str> = candidates.iter().map(|one| one.full_name.as_str()).collect();
             let listed: Vec<_> = candidates
                 .iter()
                 .map(|one| serde_json::json!({ "id": one.kind.api_id(one.id), "full_name": one.full_name }))
                 .collect();
-            Problem::new(&NO_SUCH_CITY)
-                .detail(format!("No city or region has this name. Did you mean {}?", names.join("; ")))
-                .with("candidates", &listed)
-                .field("/city", "not a known place; see `candidates`")
+            of(&NO_SUCH_CITY).with("candidates", &listed)
         }
-        Refusal::StayInThePast { today } => Problem::new(&STAY_IN_THE_PAST)
-            .detail(format!("The check-in date is before today, {today} in the city."))
-            .field("/check_in", format!("before {today}")),
-        Refusal::NoSuchReview => {
-            Problem::new(&problem_types::NOT_FOUND).detail("There is no review with this id.")
-        }
-        Refusal::InvalidReview(why) => {
-            Problem::new(&problem_types::UNPROCESSABLE).field(format!("/{}", why.field()), why.to_string())
-        }
-        Refusal::Party(error) => Problem::new(&problem_types::UNPROCESSABLE)
-            .field(format!("/{}", error.field()), error.to_string()),
+        Refusal::StayInThePast { .. } => of(&STAY_IN_THE_PAST),
     }
 }
 

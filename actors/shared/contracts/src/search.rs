@@ -96,50 +96,39 @@ pub struct UpdateTakenRooms {
     pub at: Timestamp,
 }
 
-/// Why a query is refused.
+/// Why a query is refused. `Display` is for logs: the crate `wording` has the words.
 #[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize, thiserror::Error)]
+#[error("{self:?}")]
 pub enum Refusal {
-    #[error("the hotel does not exist")]
     NoSuchHotel,
     /// No city has this name or id.
-    #[error("the city does not exist")]
     NoSuchCity,
     /// The check-in date is in the past.
-    #[error("the check-in date is before {today}, the current date in the city")]
     StayInThePast {
         /// The current date in the city.
         today: Date,
     },
     /// The numbers of guests and rooms do not fit: the rule of offers.
-    #[error(transparent)]
-    Party(#[from] domain::party::PartyError),
+    Party(domain::party::PartyError),
     /// No place has this name, but some have a similar one, or one that begins with it.
-    #[error("no city has this name; similar names: {}", full_names(candidates))]
     UncertainCity {
         /// The most likely ones first.
         candidates: Vec<CityCandidate>,
     },
-    #[error("the review does not exist")]
     NoSuchReview,
     /// Staff answer reviews of their own hotels, and only managers of all hotels publish reviews.
-    #[error("not allowed for this hotel")]
     NotYourHotel,
-    #[error("{}: {_0}", _0.field())]
     InvalidReview(InvalidReview),
-    #[error("the photo does not exist")]
     NoSuchPhoto,
-    #[error("the hotel has reached the limit of {max} photos: remove one first")]
-    TooManyPhotos { max: u32 },
+    TooManyPhotos {
+        max: u32,
+    },
     /// Its files are too large, or its description is too long.
-    #[error("the photo is too large")]
     PhotoTooLarge,
-    #[error("someone else has changed the photo")]
     PhotoChanged,
     /// The subject of a photo is invalid.
-    #[error("the hotel has no such room type")]
     NoSuchRoomType,
     /// A logo and a photo are stored in different sizes.
-    #[error("a logo cannot be used as a photo, nor a photo as a logo")]
     LogoIsNoPhoto,
 }
 
@@ -152,9 +141,10 @@ pub struct CityCandidate {
     pub full_name: String,
 }
 
-fn full_names(candidates: &[CityCandidate]) -> String {
-    let names: Vec<&str> = candidates.iter().map(|candidate| candidate.full_name.as_str()).collect();
-    names.join("; ")
+impl From<domain::party::PartyError> for Refusal {
+    fn from(error: domain::party::PartyError) -> Self {
+        Self::Party(error)
+    }
 }
 
 /// Reads one hotel.

@@ -317,54 +317,40 @@ pub struct ListAccounts {
 #[derive(Debug, Clone, Copy, PartialEq, Eq, Serialize, Deserialize)]
 pub struct WrongPassword;
 
-/// A domain refusal.
+/// A domain refusal. `Display` is for logs: the crate `wording` has the words.
 #[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize, thiserror::Error)]
+#[error("{self:?}")]
 pub enum Refusal {
     /// The account does not exist or is closed.
-    #[error("no such user")]
     NoSuchUser,
     /// The link is forged, has expired, or was used.
-    #[error("the link is not valid")]
     BadLink,
     /// The account has another version than expected: its current version.
-    #[error("the account has been changed")]
     Stale(u64),
     /// The caller is a client or a service, not a user.
-    #[error("only a user can do this")]
     NotAUser,
     /// A field is invalid.
-    #[error("{}: {_0}", _0.field())]
     Invalid(InvalidField),
     /// The email address of the account is not verified.
-    #[error("the email address of the account is not verified")]
     Unverified,
     /// Another account has the email address.
-    #[error("another account has this email address")]
     AddressTaken,
     /// Mails to this account were requested too often. The next one can be requested after this number of seconds.
-    #[error("too many mails were requested")]
     TooManyMails(u32),
     /// Two-step verification is on already.
-    #[error("two-step verification is already on")]
     SecondFactorExists,
     /// The code of the authenticator app is wrong or was used, or two-step verification is off; or a passkey is unknown or has
     /// signed a newer challenge.
-    #[error("the code is wrong or was already used")]
     WrongCode,
     /// The caller is not staff of this hotel and no administrator.
-    #[error("not one of your hotels")]
     NotYourHotel,
     /// Staff cannot take the role away from themselves.
-    #[error("only another member of staff can revoke your role")]
     OwnRole,
     /// See [`INVITATIONS_MAX`].
-    #[error("the hotel has {INVITATIONS_MAX} open invitations")]
     TooManyInvitations,
     /// There is no valid invitation to the caller's address.
-    #[error("there is no invitation to this address")]
     NotInvited,
     /// The token lacks one of the scopes that an export of the user's data needs.
-    #[error("an export needs the scopes profile, reservations:read and payments:read")]
     PartialAccess,
 }
 

@@ -54,13 +54,10 @@ pub fn beds_needed(guests: u32, children: &[u8], cots: u8, rooms: u32) -> u32 {
 }
 
 /// Why no rooms are offered for a number of guests and rooms.
-#[derive(Debug, Clone, Copy, PartialEq, Eq, Serialize, Deserialize, thiserror::Error)]
+#[derive(Debug, Clone, Copy, PartialEq, Eq, Serialize, Deserialize)]
 pub enum PartyError {
-    #[error("1 to {ROOMS_MAX} rooms can be booked at once")]
     Rooms,
-    #[error("at least one guest for each room")]
     Guests,
-    #[error("an age from 0 to {CHILD_AGE_MAX} for each child, and at least one guest who is older")]
     Children,
 }
 

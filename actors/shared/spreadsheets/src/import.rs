@@ -71,7 +71,11 @@ pub async fn run(
             match outcome {
                 Ok(RecordOutcome::Created) => new.push(row.clone()),
                 Ok(RecordOutcome::Updated | RecordOutcome::Unchanged) => summary.unchanged += 1,
-                Err(why) => summary.errors.push(LineError::new(row.0, row::column_of(why), why.to_string())),
+                Err(why) => summary.errors.push(LineError::new(
+                    row.0,
+                    row::column_of(why),
+                    wording::for_developers(&why),
+                )),
             }
         }
     }

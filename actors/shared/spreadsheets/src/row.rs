@@ -89,8 +89,10 @@ pub(crate) fn read<'a>(
         None => 0,
     };
     let name = optional("name").unwrap_or("Imported booking");
-    check_name(name).map_err(|why| wrong("name", &format!("the name {why}")))?;
-    optional("email").map_or(Ok(()), check_email).map_err(|why| wrong("email", &format!("this {why}")))?;
+    check_name(name).map_err(|why| wrong("name", &wording::for_developers(&why)))?;
+    optional("email")
+        .map_or(Ok(()), check_email)
+        .map_err(|why| wrong("email", &wording::for_developers(&why)))?;
     let phone = optional("phone")
         .map(|phone| domain::phone::parse(phone).ok_or_else(|| wrong("phone", "not a phone number")));
     Ok(ExternalReservation {

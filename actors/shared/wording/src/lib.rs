@@ -1,6 +1,13 @@
 //! The words for the faults of inputs and for the refusals of services, from the Fluent files in `locales`. REST takes the English ones.
 //!
-//! Messages in `common.ftl` can be shown to guests, and are in all languages. The others are in English and German.
+//! Messages in `common.ftl` and `refusals.ftl` can be shown to guests, and are in all languages. Those in `hints.ftl` are for
+//! developers, in English. The others are in English and German.
+
+mod payments;
+mod reservations;
+mod search;
+mod users;
+mod variable;
 
 use std::sync::LazyLock;
 
@@ -15,8 +22,10 @@ macro_rules! files {
 
 static MESSAGES: LazyLock<Catalogue> = LazyLock::new(|| {
     let files = files!(
-        English "en" "common" "staff" "hotel", German "de" "common" "staff" "hotel", French "fr" "common", Spanish "es" "common",
-        Portuguese "pt" "common", Japanese "ja" "common", Arabic "ar" "common"
+        English "en" "common" "refusals" "staff" "staff-refusals" "hotel" "hints",
+        German "de" "common" "refusals" "staff" "staff-refusals" "hotel",
+        French "fr" "common" "refusals", Spanish "es" "common" "refusals", Portuguese "pt" "common" "refusals",
+        Japanese "ja" "common" "refusals", Arabic "ar" "common" "refusals"
     );
     Catalogue::new(files).expect("the tests read the files")
 });
@@ -28,12 +37,17 @@ pub fn messages() -> &'static Catalogue {
 
 /// The words for a code.
 pub fn words(locale: Locale, code: &Code) -> String {
+    message(locale, code.name, code)
+}
+
+/// The message `key` with the variables of a code.
+fn message(locale: Locale, key: &str, code: &Code) -> String {
     let value = |value: &input::Value| match value.as_i64() {
         Some(number) => Value::Number(number),
         None => value.as_str().unwrap_or_default().to_owned().into(),
     };
     let values: Vec<_> = code.values.iter().map(|(name, given)| (*name, value(given))).collect();
-    MESSAGES.text(locale, code.name, &values)
+    MESSAGES.text(locale, key, &values)
 }
 
 /// The refusal of a service.
@@ -52,14 +66,66 @@ pub trait Worded {
     }
 }
 
-macro_rules! by_display {
-    ($($module:ident),+) => {$(
-        impl Worded for contracts::$module::Refusal {
-            fn words(&self, _: Locale) -> String {
-                self.to_string()
-            }
-        }
-    )+};
+/// A refusal that has a code, and so is [`Worded`].
+pub trait Coded {
+    /// Its code, with dates and amounts formatted for the locale.
+    fn code(&self, locale: Locale) -> Code;
+
+    /// [`Worded::path`] without the first slash.
+    fn member(&self) -> Option<&'static str> {
+        None
+    }
+
+    /// See [`Worded::is_conflict`].
+    fn is_stale(&self) -> bool {
+        false
+    }
 }
 
-by_display!(auth, payments, reservations, search, users);
+impl<T: Coded> Worded for T {
+    fn words(&self, locale: Locale) -> String {
+        let code = self.code(locale);
+        if MESSAGES.has(locale.language, code.name) { words(locale, &code) } else { for_guests(locale, self) }
+    }
+
+    fn path(&self) -> Option<String> {
+        self.member().map(|member| format!("/{member}"))
+    }
+
+    fn is_conflict(&self) -> bool {
+        self.is_stale()
+    }
+}
+
+/// The words for a refusal on a guest's page. They are the same in all languages: a refusal that is worded for staff gets a general sentence.
+pub fn for_guests(locale: Locale, refusal: &impl Coded) -> String {
+    let code = refusal.code(locale);
+    let variant = format!("guest-{}", code.name);
+    let is_for_guests = |key: &&str| Language::ALL.into_iter().all(|language| MESSAGES.has(language, key));
+    message(locale, [&variant, code.name].into_iter().find(is_for_guests).unwrap_or("refused-other"), &code)
+}
+
+/// The words for a refusal at the desk, which can name a remedy that only staff have.
+pub fn for_staff(locale: Locale, refusal: &impl Coded) -> String {
+    let code = refusal.code(locale);
+    let variant = format!("staff-{}", code.name);
+    message(locale, if MESSAGES.has(locale.language, &variant) { &variant } else { code.name }, &code)
+}
+
+/// The English words for a refusal, and its hint for developers if it has one.
+pub fn for_developers(refusal: &impl Coded) -> String {
+    let (locale, code) = (Locale::DEFAULT, refusal.code(Locale::DEFAULT));
+    let (text, hint) = (words(locale, &code), format!("hint-{}", code.name));
+    if MESSAGES.has(locale.language, &hint) {
+        format!("{text} {}", message(locale, &hint, &code))
+    } else {
+        text
+    }
+}
+
+/// Pages explain the refusals of `auth` that a user can cause. Its own sentences are the error descriptions of OAuth.
+impl Coded for contracts::auth::Refusal {
+    fn code(&self, _: Locale) -> Code {
+        Code::new("refused-other")
+    }
+}

@@ -9,7 +9,5 @@ extra-per-person = { $price } للشخص
 extra-per-person-night = { $price } للشخص في الليلة
 promo-code = الرمز الترويجي
 promo-code-used = الرمز الترويجي { $code }
-promo-code-unknown = هذا الرمز الترويجي غير صالح في هذا الفندق. الأسعار أدناه من دونه.
-promo-code-other-stays = هذا الرمز الترويجي غير صالح لهذه التواريخ أو لمدة الإقامة هذه. الأسعار أدناه من دونه.
 rate-savings = توفّر { $amount }
 room-cots = سرير للرضّع دون السنتين

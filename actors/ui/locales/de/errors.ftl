@@ -20,17 +20,3 @@ error-request-id = Falls Sie sich deshalb an uns wenden, nennen Sie bitte diese 
 error-signed-out = Sie wurden abgemeldet. Bitte melden Sie sich erneut an.
 error-sign-in-again = Bitte melden Sie sich zu Ihrer Sicherheit erneut an. Es wurde noch nichts geändert.
 error-sign-in-with-factor = Bitte melden Sie sich zu Ihrer Sicherheit erneut mit Ihrem Passkey oder Ihrer Authenticator-App an. Es wurde noch nichts geändert.
-
-invalid-email = Das ist keine gültige E-Mail-Adresse.
-invalid-email-long = Die E-Mail-Adresse darf höchstens { $max } Zeichen lang sein.
-invalid-email-same = Das ist bereits die Adresse Ihres Kontos.
-invalid-name-missing = Bitte geben Sie einen Namen an.
-invalid-name-long = Der Name darf höchstens { $max } Zeichen lang sein.
-invalid-name-controls = Der Name darf keine Zeilenumbrüche oder Steuerzeichen enthalten.
-invalid-password-short = Das Passwort muss mindestens { $min } Zeichen lang sein.
-invalid-password-long = Das Passwort darf höchstens { $max } Zeichen lang sein.
-invalid-password-email = Das Passwort darf nicht die E-Mail-Adresse sein.
-invalid-password-repeats = Das Passwort darf nicht aus einem einzigen wiederholten Zeichen bestehen.
-invalid-password-common = Dieses Passwort ist zu verbreitet. Bitte wählen Sie ein anderes.
-invalid-passkey = Dieser Passkey kann nicht hinzugefügt werden: Er ist bereits bekannt, oder es sind zu viele.
-invalid-other = Dieser Wert wird nicht angenommen.

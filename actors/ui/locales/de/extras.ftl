@@ -9,7 +9,5 @@ extra-per-person = { $price } pro Person
 extra-per-person-night = { $price } pro Person und Nacht
 promo-code = Aktionscode
 promo-code-used = Aktionscode { $code }
-promo-code-unknown = Dieser Aktionscode gilt in diesem Hotel nicht. Die Preise unten gelten ohne ihn.
-promo-code-other-stays = Dieser Aktionscode gilt nicht für diese Reisedaten oder diese Aufenthaltsdauer. Die Preise unten gelten ohne ihn.
 rate-savings = Sie sparen { $amount }
 room-cots = Babybett für Kinder unter 2

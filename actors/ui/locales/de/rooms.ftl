@@ -26,9 +26,6 @@ cancel-room-kept = Sie behalten
 cancel-room-done = Das Zimmer wurde storniert.
 change-rule-all-rooms = Neue Daten gelten für alle Zimmer. Um ein Zimmer oder seine Gäste zu ändern, wählen Sie es auf der Buchungsseite aus.
 event-room-cancelled = Ein Zimmer storniert
-refused-no-room = Dieses Zimmer gehört nicht mehr zur Buchung.
-refused-only-room = Dies ist das einzige Zimmer. Bitte stornieren Sie stattdessen die ganze Buchung.
-refused-rooms-apart = Eine Buchung kann keine Nacht ohne Zimmer enthalten. Bitte buchen Sie diese Tage separat.
 room-adults = { $adults ->
     [one] { $adults } Erwachsener
    *[other] { $adults } Erwachsene

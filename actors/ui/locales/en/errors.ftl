@@ -24,16 +24,3 @@ error-sign-in-again = For your security, please sign in again. Nothing has been 
 error-sign-in-with-factor = For your security, please sign in again with your passkey or your authenticator app. Nothing has been changed yet.
 
 # Why a field of a form is invalid
-invalid-email = This is not a valid email address.
-invalid-email-long = The email address must be at most { $max } characters long.
-invalid-email-same = This is already your account’s email address.
-invalid-name-missing = Please enter a name.
-invalid-name-long = The name must be at most { $max } characters long.
-invalid-name-controls = The name must not contain line breaks or control characters.
-invalid-password-short = The password must be at least { $min } characters long.
-invalid-password-long = The password must be at most { $max } characters long.
-invalid-password-email = The password must not be the email address.
-invalid-password-repeats = The password must not be a single repeated character.
-invalid-password-common = This password is too common. Please choose another one.
-invalid-passkey = This passkey cannot be added: it is already registered, or you have too many.
-invalid-other = This value is not accepted.

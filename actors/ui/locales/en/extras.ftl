@@ -11,7 +11,5 @@ extra-per-person = { $price } per person
 extra-per-person-night = { $price } per person per night
 promo-code = Promotion code
 promo-code-used = Promotion code { $code }
-promo-code-unknown = This promotion code is not valid at this hotel. The prices below are without it.
-promo-code-other-stays = This promotion code is not valid for these dates or this length of stay. The prices below are without it.
 rate-savings = You save { $amount }
 room-cots = Cot for children under 2

@@ -27,9 +27,6 @@ cancel-room-kept = You keep
 cancel-room-done = The room has been cancelled.
 change-rule-all-rooms = New dates apply to all rooms. To change one room or its guests, choose that room on the booking page.
 event-room-cancelled = One room cancelled
-refused-no-room = This room is no longer part of the booking.
-refused-only-room = This is the only room. Please cancel the whole booking instead.
-refused-rooms-apart = A booking cannot have a night without a room. Please make a separate booking for these dates.
 room-adults = { $adults ->
     [one] { $adults } adult
    *[other] { $adults } adults

@@ -20,17 +20,3 @@ error-request-id = Si se pone en contacto con nosotros por esto, indique este n�
 error-signed-out = Se ha cerrado su sesión. Vuelva a iniciarla.
 error-sign-in-again = Por su seguridad, vuelva a iniciar sesión. Todavía no se ha cambiado nada.
 error-sign-in-with-factor = Por su seguridad, vuelva a iniciar sesión con su llave de acceso o su aplicación de autenticación. Todavía no se ha cambiado nada.
-
-invalid-email = Este correo electrónico no es válido.
-invalid-email-long = El correo electrónico puede tener como máximo { $max } caracteres.
-invalid-email-same = Ya es la dirección de su cuenta.
-invalid-name-missing = Indique un nombre.
-invalid-name-long = El nombre puede tener como máximo { $max } caracteres.
-invalid-name-controls = El nombre no puede contener saltos de línea ni caracteres de control.
-invalid-password-short = La contraseña debe tener al menos { $min } caracteres.
-invalid-password-long = La contraseña puede tener como máximo { $max } caracteres.
-invalid-password-email = La contraseña no puede ser el correo electrónico.
-invalid-password-repeats = La contraseña no puede repetir un solo carácter.
-invalid-password-common = Esta contraseña es demasiado común. Elija otra.
-invalid-passkey = Esta llave de acceso no se puede añadir: ya existe, o hay demasiadas.
-invalid-other = Este valor no se acepta.

@@ -9,7 +9,5 @@ extra-per-person = { $price } por persona
 extra-per-person-night = { $price } por persona y noche
 promo-code = Código promocional
 promo-code-used = Código promocional { $code }
-promo-code-unknown = Este código promocional no es válido en este hotel. Los precios siguientes no lo incluyen.
-promo-code-other-stays = Este código promocional no es válido para estas fechas o esta duración de la estancia. Los precios siguientes no lo incluyen.
 rate-savings = Ahorra { $amount }
 room-cots = Cuna para menores de 2 años

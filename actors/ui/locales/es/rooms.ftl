@@ -26,9 +26,6 @@ cancel-room-kept = Usted conserva
 cancel-room-done = Se ha cancelado la habitación.
 change-rule-all-rooms = Las nuevas fechas se aplican a todas las habitaciones. Para modificar una habitación o sus huéspedes, elíjala en la página de la reserva.
 event-room-cancelled = Una habitación cancelada
-refused-no-room = Esta habitación ya no forma parte de la reserva.
-refused-only-room = Es la única habitación. Cancele toda la reserva.
-refused-rooms-apart = Una reserva no puede tener noches sin habitación. Haga otra reserva para estas fechas.
 room-adults = { $adults ->
     [one] { $adults } adulto
    *[other] { $adults } adultos

@@ -20,17 +20,3 @@ error-request-id = Si vous nous contactez à ce sujet, indiquez ce numéro :
 error-signed-out = Vous avez été déconnecté. Connectez-vous de nouveau.
 error-sign-in-again = Pour votre sécurité, veuillez vous reconnecter. Rien n’a encore été modifié.
 error-sign-in-with-factor = Pour votre sécurité, veuillez vous reconnecter avec votre clé d’accès ou votre application d’authentification. Rien n’a encore été modifié.
-
-invalid-email = Cette adresse e-mail n’est pas valide.
-invalid-email-long = L’adresse e-mail peut compter au maximum { $max } caractères.
-invalid-email-same = C’est déjà l’adresse de votre compte.
-invalid-name-missing = Indiquez un nom.
-invalid-name-long = Le nom peut compter au maximum { $max } caractères.
-invalid-name-controls = Le nom ne doit contenir ni saut de ligne ni caractère de contrôle.
-invalid-password-short = Le mot de passe doit compter au moins { $min } caractères.
-invalid-password-long = Le mot de passe peut compter au maximum { $max } caractères.
-invalid-password-email = Le mot de passe ne doit pas être l’adresse e-mail.
-invalid-password-repeats = Le mot de passe ne doit pas répéter un seul caractère.
-invalid-password-common = Ce mot de passe est trop courant. Veuillez en choisir un autre.
-invalid-passkey = Cette clé d’accès ne peut pas être ajoutée : elle est déjà connue, ou il y en a trop.
-invalid-other = Cette valeur n’est pas acceptée.

@@ -9,7 +9,5 @@ extra-per-person = { $price } par personne
 extra-per-person-night = { $price } par personne et par nuit
 promo-code = Code promo
 promo-code-used = Code promo { $code }
-promo-code-unknown = Ce code promo n’est pas valable dans cet hôtel. Les prix ci-dessous n’en tiennent pas compte.
-promo-code-other-stays = Ce code promo n’est pas valable pour ces dates ou cette durée de séjour. Les prix ci-dessous n’en tiennent pas compte.
 rate-savings = Vous économisez { $amount }
 room-cots = Lit bébé pour les moins de 2 ans

@@ -26,9 +26,6 @@ cancel-room-kept = Vous conservez
 cancel-room-done = La chambre a été annulée.
 change-rule-all-rooms = Les nouvelles dates s’appliquent à toutes les chambres. Pour modifier une chambre ou ses occupants, choisissez-la sur la page de la réservation.
 event-room-cancelled = Une chambre annulée
-refused-no-room = Cette chambre ne fait plus partie de la réservation.
-refused-only-room = C’est la seule chambre. Annulez plutôt toute la réservation.
-refused-rooms-apart = Une réservation ne peut pas comporter de nuit sans chambre. Faites une réservation distincte pour ces dates.
 room-adults = { $adults ->
     [one] { $adults } adulte
    *[other] { $adults } adultes

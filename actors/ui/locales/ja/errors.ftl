@@ -20,17 +20,3 @@ error-request-id = お問い合わせの際は、次の番号をお知らせく�
 error-signed-out = ログアウトされました。もう一度ログインしてください。
 error-sign-in-again = セキュリティのため、もう一度ログインしてください。まだ何も変更されていません。
 error-sign-in-with-factor = セキュリティのため、パスキーまたは認証アプリでもう一度ログインしてください。まだ何も変更されていません。
-
-invalid-email = メールアドレスが正しくありません。
-invalid-email-long = メールアドレスは{ $max }文字以内で入力してください。
-invalid-email-same = 現在登録されているアドレスと同じです。
-invalid-name-missing = お名前を入力してください。
-invalid-name-long = お名前は{ $max }文字以内で入力してください。
-invalid-name-controls = お名前に改行や制御文字は使えません。
-invalid-password-short = パスワードは{ $min }文字以上で入力してください。
-invalid-password-long = パスワードは{ $max }文字以内で入力してください。
-invalid-password-email = メールアドレスはパスワードに使えません。
-invalid-password-repeats = 同じ文字だけのパスワードは使えません。
-invalid-password-common = このパスワードはよく使われているため使えません。別のものを選んでください。
-invalid-passkey = このパスキーは追加できません。登録済みか、登録数が上限に達しています。
-invalid-other = この値は使えません。

@@ -9,7 +9,5 @@ extra-per-person = 1名につき{ $price }
 extra-per-person-night = 1名1泊につき{ $price }
 promo-code = プロモーションコード
 promo-code-used = プロモーションコード { $code }
-promo-code-unknown = このプロモーションコードは当ホテルではご利用いただけません。以下はコードを適用していない料金です。
-promo-code-other-stays = このプロモーションコードはご指定の日程または泊数ではご利用いただけません。以下はコードを適用していない料金です。
 rate-savings = { $amount }お得
 room-cots = 2歳未満用ベビーベッド

@@ -20,17 +20,3 @@ error-request-id = Se falar conosco sobre isso, informe este número:
 error-signed-out = Você saiu da conta. Entre novamente.
 error-sign-in-again = Para sua segurança, entre novamente. Nada foi alterado ainda.
 error-sign-in-with-factor = Para sua segurança, entre novamente com sua chave de acesso ou seu aplicativo autenticador. Nada foi alterado ainda.
-
-invalid-email = Este e-mail não é válido.
-invalid-email-long = O e-mail pode ter no máximo { $max } caracteres.
-invalid-email-same = Este já é o e-mail da sua conta.
-invalid-name-missing = Informe um nome.
-invalid-name-long = O nome pode ter no máximo { $max } caracteres.
-invalid-name-controls = O nome não pode conter quebras de linha nem caracteres de controle.
-invalid-password-short = A senha deve ter pelo menos { $min } caracteres.
-invalid-password-long = A senha pode ter no máximo { $max } caracteres.
-invalid-password-email = A senha não pode ser o e-mail.
-invalid-password-repeats = A senha não pode repetir um único caractere.
-invalid-password-common = Esta senha é muito comum. Escolha outra.
-invalid-passkey = Esta chave de acesso não pode ser adicionada: ela já existe, ou há chaves demais.
-invalid-other = Este valor não é aceito.

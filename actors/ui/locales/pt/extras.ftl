@@ -9,7 +9,5 @@ extra-per-person = { $price } por pessoa
 extra-per-person-night = { $price } por pessoa e por noite
 promo-code = Código promocional
 promo-code-used = Código promocional { $code }
-promo-code-unknown = Este código promocional não é válido neste hotel. Os preços abaixo não o incluem.
-promo-code-other-stays = Este código promocional não é válido para estas datas ou esta duração da estadia. Os preços abaixo não o incluem.
 rate-savings = Você economiza { $amount }
 room-cots = Berço para menores de 2 anos

@@ -26,9 +26,6 @@ cancel-room-kept = Você mantém
 cancel-room-done = O quarto foi cancelado.
 change-rule-all-rooms = As novas datas valem para todos os quartos. Para alterar um quarto ou seus hóspedes, escolha-o na página da reserva.
 event-room-cancelled = Um quarto cancelado
-refused-no-room = Este quarto não faz mais parte da reserva.
-refused-only-room = Este é o único quarto. Cancele a reserva inteira.
-refused-rooms-apart = Uma reserva não pode ter noites sem quarto. Faça outra reserva para essas datas.
 room-adults = { $adults ->
     [one] { $adults } adulto
    *[other] { $adults } adultos

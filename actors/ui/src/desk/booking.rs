@@ -20,9 +20,7 @@ pub(super) use rooms::{cancel_room, name_guest};
 
 use contracts::HotelTask;
 use contracts::payments::ListReservationPayments;
-use contracts::reservations::{
-    BookingNumber, GetReservation, GuestDetails, Refusal, Reservation, Source, Status,
-};
+use contracts::reservations::{BookingNumber, GetReservation, GuestDetails, Reservation, Source, Status};
 use domain::ReservationId;
 use group::Failure;
 use poem::web::Path;
@@ -80,7 +78,7 @@ impl Opened {
     }
 
     /// Returns to the booking, which shows the result, or the reason for a refusal. `section` follows its path.
-    fn show_result<R: Explain>(
+    fn show_result<R: wording::Coded + std::fmt::Debug>(
         &self,
         mut context: PageContext,
         result: Result<String, Failure<R>>,
@@ -90,7 +88,7 @@ impl Opened {
             Ok(done) if done.is_empty() => {}
             Ok(done) => context.flash("", done),
             Err(Failure::Refused(refusal)) => {
-                let why = refusal.explain(&context);
+                let why = wording::for_staff(context.locale, &refusal);
                 context.flash("failed", why);
             }
             Err(failure) => return Err(failure.into()),
@@ -110,17 +108,6 @@ impl Opened {
 
     fn href(&self) -> String {
         self.desk.href(&format!("/bookings/{}", self.reservation.id))
-    }
-}
-
-/// A service's refusal, in words for the front desk.
-trait Explain: std::fmt::Debug {
-    fn explain(&self, context: &PageContext) -> String;
-}
-
-impl Explain for Refusal {
-    fn explain(&self, context: &PageContext) -> String {
-        words::refusal(context, self)
     }
 }
 

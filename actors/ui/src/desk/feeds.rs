@@ -28,7 +28,7 @@ pub(super) async fn view(
         json!({
             "id": feed.id.to_string(), "channel": feed.channel, "is_stale": feed.is_stale(context.now), "bookings": feed.events.len(),
             "fetched_at": feed.fetched_at.map(|at| format::deadline(context.locale, at, &desk.hotel.time_zone, context.now)),
-            "error": feed.error.map(|error| words::sentence(&error.to_string())),
+            "error": feed.error.map(|error| wording::Worded::words(&error, context.locale)),
         })
     };
     let incoming: Vec<_> = feeds.iter().filter(|feed| feed.room == room.id).map(feed).collect();

@@ -67,11 +67,11 @@ impl Wanted {
         let children = read_ages(&ages);
         let check = || check_party(guests, rooms).and_then(|()| check_children(guests, &children));
         let stay = match StayDates::new(check_in, check_out) {
-            Err(why) => Err(words::sentence(&why.to_string())),
+            Err(why) => Err(wording::Worded::words(&why, locale)),
             Ok(_) if check_in < today => Err(text!(locale, "desk-arrival-in-past")),
             Ok(stay) => match check() {
                 Ok(()) => Ok(stay),
-                Err(why) => Err(words::sentence(&why.to_string())),
+                Err(why) => Err(wording::Worded::words(&why, locale)),
             },
         };
         Self { stay, check_in, check_out, guests, rooms, ages, children }

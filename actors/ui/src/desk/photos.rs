@@ -152,10 +152,9 @@ pub(super) async fn change(
         Err(Failure::Refused(Refusal::NoSuchPhoto)) => {
             context.flash("heed", text!(context.locale, "desk-someone-else-removed-photo"));
         }
-        Err(Failure::Refused(refusal)) => context.flash(
-            "heed",
-            text!(context.locale, "desk-nothing-saved-refusal", refusal = refusal.to_string()),
-        ),
+        Err(Failure::Refused(refusal)) => {
+            context.flash("heed", wording::Worded::words(&refusal, context.locale))
+        }
         Err(failure) => return Err(failure.into()),
     }
     Ok(context.redirect(&desk.href(if fields.get("subject") == "logo" { WEBSITE } else { "/photos" })))

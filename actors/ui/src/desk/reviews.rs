@@ -2,8 +2,7 @@
 
 use contracts::HotelTask;
 use contracts::search::{
-    AnswerReview, ListPendingReviews, ListReviews, ModerateReview, Refusal, Review, ReviewPage,
-    ReviewPosition, Search,
+    AnswerReview, ListPendingReviews, ListReviews, ModerateReview, Review, ReviewPage, ReviewPosition, Search,
 };
 use domain::{HotelId, ReviewId};
 use group::{Call, Failure};
@@ -13,8 +12,7 @@ use protocol::Variant;
 use serde_json::{Value, json};
 
 use super::frame::{Desk, Section, staff};
-use super::words;
-use crate::kit::{Fields, Locale, PageContext, PageError, format, text};
+use crate::kit::{Fields, PageContext, PageError, format, text};
 use crate::site::paragraphs;
 
 /// Reviews on a page.
@@ -98,20 +96,12 @@ where
 {
     match context.client().call(call, request).await {
         Ok(_) => context.flash("", text!(context.locale, done)),
-        Err(Failure::Refused(refusal)) => context.flash("failed", explain(context.locale, &refusal)),
+        Err(Failure::Refused(refusal)) => {
+            context.flash("failed", wording::Worded::words(&refusal, context.locale))
+        }
         Err(failure) => return Err(failure.into()),
     }
     Ok(())
-}
-
-fn explain(locale: Locale, refusal: &Refusal) -> String {
-    match refusal {
-        Refusal::InvalidReview(why) => {
-            words::sentence(&text!(locale, "desk-enter-why", why = why.to_string()))
-        }
-        Refusal::NoSuchReview => text!(locale, "desk-review-no-longer-published"),
-        refusal => words::sentence(&refusal.to_string()),
-    }
 }
 
 fn id(fields: &Fields) -> Result<ReviewId, PageError> {

@@ -10,7 +10,6 @@ use poem::{Response, handler};
 use serde_json::{Value, json};
 
 use super::frame::{Desk, Section, staff};
-use super::words;
 use crate::kit::{Fields, Locale, PageContext, PageError, format, text};
 use crate::parts::view::Form;
 
@@ -184,6 +183,6 @@ fn explain(locale: Locale, refusal: &Refusal) -> String {
             )
         }
         Refusal::OwnRole => text!(locale, "desk-you-cannot-revoke-your"),
-        refusal => words::sentence(&refusal.to_string()),
+        refusal => wording::Worded::words(refusal, locale),
     }
 }

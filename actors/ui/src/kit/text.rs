@@ -21,9 +21,10 @@ pub(crate) fn messages() -> &'static Catalogue {
     &MESSAGES
 }
 
-/// The text of a message. [`text!`] is shorter.
+/// The text of a message of the pages, or of `wording` if a page states a refusal before it occurs. [`text!`] is shorter.
 pub(crate) fn message(locale: Locale, key: &str, values: &[(&str, Value<'_>)]) -> String {
-    MESSAGES.text(locale, key, values)
+    let catalogue = if MESSAGES.has(Language::English, key) { messages() } else { wording::messages() };
+    catalogue.text(locale, key, values)
 }
 
 /// The text of a message in a locale: `text!(context.locale, "results-heading", city = city.name)`.
@@ -37,29 +38,5 @@ pub(crate) use text;
 
 /// Why a field of an account is invalid.
 pub(crate) fn invalid(locale: Locale, why: InvalidField) -> String {
-    match why {
-        InvalidField::EmailTooLong { bytes_max } => text!(locale, "invalid-email-long", max = bytes_max),
-        InvalidField::Email => text!(locale, "invalid-email"),
-        InvalidField::SameEmail => text!(locale, "invalid-email-same"),
-        InvalidField::NoName => text!(locale, "invalid-name-missing"),
-        InvalidField::NameTooLong { chars_max } => text!(locale, "invalid-name-long", max = chars_max),
-        InvalidField::NameWithControls => text!(locale, "invalid-name-controls"),
-        InvalidField::PasswordTooShort { chars_min } => {
-            text!(locale, "invalid-password-short", min = chars_min)
-        }
-        InvalidField::PasswordTooLong { chars_max } => {
-            text!(locale, "invalid-password-long", max = chars_max)
-        }
-        InvalidField::PasswordIsEmail => text!(locale, "invalid-password-email"),
-        InvalidField::PasswordIsCommon => text!(locale, "invalid-password-common"),
-        InvalidField::PasswordRepeats => text!(locale, "invalid-password-repeats"),
-        InvalidField::Passkey => text!(locale, "invalid-passkey"),
-        InvalidField::PasswordNotHashed
-        | InvalidField::TooManyHotels { .. }
-        | InvalidField::NoRole
-        | InvalidField::SecondFactor
-        | InvalidField::Language => {
-            text!(locale, "invalid-other")
-        }
-    }
+    wording::Worded::words(&why, locale)
 }

@@ -243,7 +243,9 @@ async fn create(
         .flat_map(|(room, stored)| room.numbers.iter().map(move |number| (number.clone(), stored.id)));
     match client.call(call, AddRooms { hotel, rooms: rooms.collect() }).await {
         Ok(_) => Ok(Ok(true)),
-        Err(Failure::Refused(why)) => Ok(Err(format!("Its room numbers were refused: {why}."))),
+        Err(Failure::Refused(why)) => {
+            Ok(Err(format!("Its room numbers were refused. {}", wording::for_developers(&why))))
+        }
         Err(failure) => Err(failure.into()),
     }
 }

@@ -125,6 +125,11 @@ impl Catalogue {
         key.to_owned()
     }
 
+    /// Whether a language has a message of its own.
+    pub fn has(&self, language: Language, key: &str) -> bool {
+        self.variables[language as usize].contains_key(key)
+    }
+
     /// The messages with their variables, in English.
     pub fn messages(&self) -> &BTreeMap<String, BTreeSet<String>> {
         &self.variables[0]

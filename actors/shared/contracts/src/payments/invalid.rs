@@ -4,27 +4,28 @@ use domain::Currency;
 use serde::{Deserialize, Serialize};
 
 /// Why a field is invalid: a code, because replies are stored and versions of the program word them differently.
-#[derive(Debug, Clone, Copy, PartialEq, Eq, Serialize, Deserialize, thiserror::Error)]
+#[derive(Debug, Clone, Copy, PartialEq, Eq, Serialize, Deserialize)]
 pub enum InvalidField {
-    #[error("must be a payment method's id, such as `pm_card_visa`")]
     PaymentMethod,
-    #[error("must not contain a card number")]
     CardNumber,
-    #[error("must be an absolute http or https address")]
     ReturnUrl,
     /// Of the reason of a refund.
-    #[error("at most {chars_max} characters")]
-    Reason { chars_max: u32 },
-    #[error("must be at least 1 minor unit")]
+    Reason {
+        chars_max: u32,
+    },
     NoAmount,
     /// See [`Currency::rounding_increment`].
-    #[error("amounts in {currency} must be a multiple of {increment} minor units")]
-    AmountIncrement { currency: Currency, increment: i64 },
-    #[error("this payment already has {max} refunds")]
-    TooManyRefunds { max: u32 },
+    AmountIncrement {
+        currency: Currency,
+        increment: i64,
+    },
+    TooManyRefunds {
+        max: u32,
+    },
     /// How a guest was paid in another way.
-    #[error("1 to {chars_max} characters")]
-    Note { chars_max: u32 },
+    Note {
+        chars_max: u32,
+    },
 }
 
 impl InvalidField {

@@ -68,17 +68,12 @@ pub struct FeedEvent {
 }
 
 /// Why a feed was not read. Stored: variants are only appended.
-#[derive(Debug, Clone, Copy, PartialEq, Eq, Serialize, Deserialize, thiserror::Error)]
+#[derive(Debug, Clone, Copy, PartialEq, Eq, Serialize, Deserialize)]
 pub enum FeedError {
-    #[error("the address is private or not allowed")]
     ForbiddenAddress,
-    #[error("the portal cannot be reached")]
     Unreachable,
-    #[error("the portal answered with the status {0}")]
     Status(u16),
-    #[error("the file is too large")]
     TooLarge,
-    #[error("the file is not a complete calendar")]
     Malformed,
 }
 

@@ -26,15 +26,19 @@ impl std::fmt::Display for LocalTime {
 }
 
 /// A restriction of the calendar that a stay does not meet.
-#[derive(Debug, Clone, Copy, PartialEq, Eq, Serialize, Deserialize, thiserror::Error)]
+#[derive(Debug, Clone, Copy, PartialEq, Eq, Serialize, Deserialize)]
 pub enum Restriction {
-    #[error("no guests arrive on {day}: choose another check-in date")]
-    ClosedToArrival { day: Date },
-    #[error("no guests depart on {day}: choose another check-out date")]
-    ClosedToDeparture { day: Date },
+    ClosedToArrival {
+        day: Date,
+    },
+    ClosedToDeparture {
+        day: Date,
+    },
     /// The minimum stay of guests who arrive on `day`.
-    #[error("guests who arrive on {day} stay at least {nights} nights: choose a later check-out date")]
-    MinStay { day: Date, nights: u8 },
+    MinStay {
+        day: Date,
+        nights: u8,
+    },
 }
 
 impl Restriction {

@@ -58,19 +58,13 @@ impl ReviewText {
 }
 
 /// Why a review, its answer or its rejection is invalid.
-#[derive(Debug, Clone, Copy, PartialEq, Eq, Serialize, Deserialize, thiserror::Error)]
+#[derive(Debug, Clone, Copy, PartialEq, Eq, Serialize, Deserialize)]
 pub enum InvalidReview {
-    #[error("a whole number from 1 to {max}")]
     Rating { max: u8 },
-    #[error("a name of 1 to {chars_max} characters")]
     Author { chars_max: u32 },
-    #[error("at most {chars_max} characters")]
     Title { chars_max: u32 },
-    #[error("at most {chars_max} characters")]
     Text { chars_max: u32 },
-    #[error("a text of 1 to {chars_max} characters")]
     Answer { chars_max: u32 },
-    #[error("a text of 1 to {chars_max} characters, which the guest can read")]
     Reason { chars_max: u32 },
 }
 

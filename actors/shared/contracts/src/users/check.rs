@@ -9,48 +9,40 @@ use super::{EMAIL_BYTES_MAX, NAME_CHARS_MAX, PASSWORD_CHARS_MAX, PASSWORD_CHARS_
 const COMMON_PASSWORDS: &str = include_str!("../../data/common-passwords.txt");
 const ROWS: [&str; 3] = ["1234567890", "abcdefghijklmnopqrstuvwxyz", "qwertyuiopasdfghjklzxcvbnm"];
 
-/// Why a field is invalid: a code, because replies are stored and versions of the program word them differently. The text is
-/// the end of a sentence.
-#[derive(Debug, Clone, Copy, PartialEq, Eq, Serialize, Deserialize, thiserror::Error)]
+/// Why a field is invalid: a code, because replies are stored and versions of the program word them differently.
+#[derive(Debug, Clone, Copy, PartialEq, Eq, Serialize, Deserialize)]
 pub enum InvalidField {
-    #[error("must be at most {bytes_max} bytes long")]
-    EmailTooLong { bytes_max: u32 },
-    #[error("is not a valid email address")]
+    EmailTooLong {
+        bytes_max: u32,
+    },
     Email,
     /// The new address of an account is its current one.
-    #[error("is already the address of this account")]
     SameEmail,
-    #[error("is required")]
     NoName,
-    #[error("must be at most {chars_max} characters long")]
-    NameTooLong { chars_max: u32 },
-    #[error("must not contain line breaks or control characters")]
+    NameTooLong {
+        chars_max: u32,
+    },
     NameWithControls,
-    #[error("must be at least {chars_min} characters long")]
-    PasswordTooShort { chars_min: u32 },
-    #[error("must be at most {chars_max} characters long")]
-    PasswordTooLong { chars_max: u32 },
-    #[error("must not be the email address")]
+    PasswordTooShort {
+        chars_min: u32,
+    },
+    PasswordTooLong {
+        chars_max: u32,
+    },
     PasswordIsEmail,
-    #[error("must not be a single repeated character")]
     PasswordRepeats,
     /// A command contains a password that is not hashed.
-    #[error("is not hashed")]
     PasswordNotHashed,
     /// Of a member of staff.
-    #[error("must be at most {max}")]
-    TooManyHotels { max: u32 },
+    TooManyHotels {
+        max: u32,
+    },
     /// A secret or a recovery code is too long, or there are too many codes.
-    #[error("is not a valid second factor")]
     SecondFactor,
     /// A passkey is known already or too long, or the account has too many.
-    #[error("cannot be added: it is already registered, or there are too many")]
     Passkey,
-    #[error("must be a language tag such as `ja`")]
     Language,
-    #[error("is too common: attackers try it first")]
     PasswordIsCommon,
-    #[error("is required for a hotel at which the user has no role yet")]
     NoRole,
 }
 

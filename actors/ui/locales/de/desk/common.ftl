@@ -34,10 +34,6 @@ desk-count-reviews = { $reviews ->
     [one] { $reviews } Bewertung
    *[other] { $reviews } Bewertungen
 }
-desk-count-seconds = { $seconds ->
-    [one] { $seconds } Sekunde
-   *[other] { $seconds } Sekunden
-}
 desk-country = Land
 desk-date = Datum
 desk-day-use-on-arrive = Tageszimmer am { $arrive }

@@ -1,36 +1,9 @@
-# Statuses, warnings and refusals.
+# Statuses and warnings.
 
-desk-amount-not-possible-amount = Dieser Betrag ist nicht möglich: Fällig sind { $amount }.
-desk-amount-not-possible-discount = Dieser Betrag ist nicht möglich. Ein Rabatt darf den Preis des Aufenthalts nicht übersteigen.
-desk-another-payment-in-progress = Eine andere Zahlung läuft gerade. Bitte warten Sie kurz und versuchen Sie es erneut.
-desk-booking-not-paid-yet = Die Buchung ist noch nicht bezahlt.
-desk-booking-status-status-which = Die Buchung hat den Status „{ $status }“, der das nicht erlaubt.
-desk-can-only-undone = Das lässt sich nur am selben Geschäftstag zurücknehmen.
-desk-card-cannot-charged-amount = Eine Karte lässt sich nicht mit { $amount } belasten. Bitte kassieren Sie diesen Betrag an der Rezeption.
-desk-charges-add-up = Diese Leistungen ergeben keinen abrechenbaren Betrag. Um eine Rechnung zu korrigieren, stornieren Sie sie zuerst.
 desk-due-still-to-pay = { $due } sind noch offen.
-desk-email-sent-less-than = Vor weniger als einer Minute wurde eine E-Mail gesendet. Die nächste ist in { $seconds } möglich.
 desk-expired = Verfallen
 desk-held = Option
-desk-later-change-concerns-same = Eine spätere Änderung betrifft dieselben Nächte. Bitte nehmen Sie diese zuerst zurück.
-desk-night-of-date-closed = Für die Nacht vom { $date } gilt ein Verkaufsstopp. Sie können ihn unter „Raten“ aufheben.
-desk-charges-paused = Daten wurden wiederhergestellt, und die Zahlungen werden mit der Bank abgeglichen. Bitte versuchen Sie es in einigen Minuten erneut.
-desk-no-card-saved = Für diese Buchung ist keine Karte hinterlegt. Bitte senden Sie einen Zahlungslink.
 desk-charge-not-agreed = Die hinterlegte Karte kann mit höchstens { $amount } belastet werden. Senden Sie für mehr einen Zahlungslink.
-desk-no-more-unpaid-rooms = Für diese Nächte lassen sich keine weiteren unbezahlten Zimmer buchen.
 desk-no-room-assigned = Es ist kein Zimmer zugewiesen.
-desk-overstayed-not-checked-out = Die Gäste wurden nicht ausgecheckt, weil die Nächte nach ihrem Abreisetag nicht berechnet sind.
-desk-possible-from-time = Das ist ab { $time } möglich.
-desk-possible-from-time-until = Das ist von { $time } bis { $until } möglich.
-desk-price-more-than-half = Der Preis war älter als eine halbe Stunde. Hier ist der aktuelle.
-desk-room-no-longer-part = Dieses Zimmer gehört nicht mehr zur Buchung.
 desk-room-number-dirty = Zimmer { $number } ist nicht gereinigt.
 desk-room-number-still-occupied = Zimmer { $number } ist noch belegt.
-desk-room-taken-or-out = In der Nacht vom { $date } ist das Zimmer belegt oder außer Betrieb.
-desk-rooms-booked-for-night = Für die Nacht vom { $date } sind { $rooms } gebucht, daher kann es nicht nur { $other_rooms } geben.
-desk-rooms-sold-to-others = Die Zimmer wurden anderweitig verkauft: Für die Nacht vom { $date } ist keines mehr frei.
-desk-someone-else-changed = Jemand anderes hat das inzwischen geändert. Bitte prüfen Sie es und versuchen Sie es erneut.
-desk-stay-over-so-booking = Der Aufenthalt ist vorbei, die Buchung lässt sich nicht mehr stornieren. Die Zahlung können Sie noch erstatten.
-desk-this-room-has-been-removed = Dieses Zimmer wurde entfernt.
-desk-time-on-date = { $date }, { $time }
-desk-stay-has-begun = Der Aufenthalt hat am { $arrival } begonnen und kann frühestens am { $departure } enden.

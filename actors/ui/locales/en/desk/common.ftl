@@ -34,10 +34,6 @@ desk-count-reviews = { $reviews ->
     [one] { $reviews } review
    *[other] { $reviews } reviews
 }
-desk-count-seconds = { $seconds ->
-    [one] { $seconds } second
-   *[other] { $seconds } seconds
-}
 desk-country = Country
 desk-date = Date
 desk-day-use-on-arrive = Day use on { $arrive }

@@ -1,36 +1,9 @@
-# Statuses, warnings and refusals.
+# Statuses and warnings.
 
-desk-amount-not-possible-amount = This amount is not possible: { $amount } is due.
-desk-amount-not-possible-discount = This amount is not possible. A discount cannot exceed the price of the stay.
-desk-another-payment-in-progress = Another payment is in progress. Please wait a moment and try again.
-desk-booking-not-paid-yet = The booking is not paid yet.
-desk-booking-status-status-which = The booking has the status “{ $status }”, which does not allow this.
-desk-can-only-undone = This can only be undone on the same business day.
-desk-card-cannot-charged-amount = A card cannot be charged { $amount }. Please take this amount at the desk.
-desk-charges-add-up = These charges add up to nothing that can be invoiced. To correct an invoice, cancel it first.
 desk-due-still-to-pay = { $due } is still to pay.
-desk-email-sent-less-than = An email was sent less than a minute ago. You can send another one in { $seconds }.
 desk-expired = Expired
 desk-held = Held
-desk-later-change-concerns-same = A later change concerns the same nights. Please undo that one first.
-desk-night-of-date-closed = The night of { $date } is closed for sale. You can open it under Rates.
-desk-charges-paused = Data was restored, and payments are being compared with the bank. Please try again in a few minutes.
-desk-no-card-saved = No card is saved for this booking. Please send a payment link.
 desk-charge-not-agreed = The saved card can be charged at most { $amount }. For more, send a payment link.
-desk-no-more-unpaid-rooms = No more unpaid rooms can be booked for these nights.
 desk-no-room-assigned = No room is assigned.
-desk-overstayed-not-checked-out = The guests were not checked out, because the nights after their departure are not on the folio.
-desk-possible-from-time = This is possible from { $time }.
-desk-possible-from-time-until = This is possible from { $time } until { $until }.
-desk-price-more-than-half = The price was more than half an hour old. Here is the current one.
-desk-room-no-longer-part = This room is no longer part of the booking.
 desk-room-number-dirty = Room { $number } is dirty.
 desk-room-number-still-occupied = Room { $number } is still occupied.
-desk-room-taken-or-out = The room is taken or out of order on the night of { $date }.
-desk-rooms-booked-for-night = { $rooms } are booked for the night of { $date }, so there cannot be only { $other_rooms }.
-desk-rooms-sold-to-others = The rooms have been sold to others: none are left for the night of { $date }.
-desk-someone-else-changed = Someone else has changed this in the meantime. Please check it and try again.
-desk-stay-over-so-booking = The stay is over, so the booking can no longer be cancelled. You can still refund the payment.
-desk-this-room-has-been-removed = This room has been removed.
-desk-time-on-date = { $time } on { $date }
-desk-stay-has-begun = The stay began on { $arrival }, and can end on { $departure } at the earliest.

@@ -3,8 +3,8 @@
 use std::time::Duration;
 
 use contracts::payments::{
-    AwaitPayment, HotelMethod, Payment, PaymentStatus, RecordPayment, Refund, RefundStatus, Refusal,
-    RequestRefund, SettleRefund,
+    AwaitPayment, HotelMethod, Payment, PaymentStatus, RecordPayment, Refund, RefundStatus, RequestRefund,
+    SettleRefund,
 };
 use contracts::reservations::{GetReservation, Reservation, Status};
 use domain::{Money, PaymentId};
@@ -13,7 +13,7 @@ use poem::web::Path;
 use poem::{Response, handler};
 use serde_json::{Value, json};
 
-use super::{Explain, Opened};
+use super::Opened;
 use crate::desk::frame::Desk;
 use crate::kit::format::{self, money, parse_amount};
 use crate::kit::{Fields, PageContext, PageError, text};
@@ -188,7 +188,7 @@ pub(in crate::desk) async fn record(
     let keyed = call.with_key("desk payment", &reservation.id.to_string(), fields.get("once"));
     let payment = match client.call(&keyed, request).await {
         Ok(payment) => payment,
-        Err(Failure::Refused(refusal)) => return Ok(Err(refusal.explain(context))),
+        Err(Failure::Refused(refusal)) => return Ok(Err(wording::for_staff(context.locale, &refusal))),
         Err(Failure::KeyReused) => {
             return Ok(Err(text!(context.locale, "desk-payment-sent-before-check")));
         }
@@ -266,23 +266,4 @@ pub(in crate::desk) async fn settle(
     let settled = context.client().call(&opened.desk.call, request).await;
     let result = settled.map(|()| text!(context.locale, "desk-refund-recorded-as-paid"));
     opened.show_result(context, result, "")
-}
-
-impl Explain for Refusal {
-    fn explain(&self, context: &PageContext) -> String {
-        match self {
-            Self::PaymentOpen(_) => {
-                text!(context.locale, "desk-payment-by-card")
-            }
-            Self::MoreThanLeft { left: 0 } => text!(context.locale, "desk-all-of-payment-refunded"),
-            Self::MoreThanLeft { .. } => {
-                text!(context.locale, "desk-nothing-refunded-amount-exceeds")
-            }
-            Self::RefundNotFailed => text!(context.locale, "desk-refund-already-handled"),
-            refusal => {
-                tracing::debug!(request_id = context.request_id(), %refusal, "payments refused");
-                text!(context.locale, "desk-not-possible-refusal", refusal = refusal.to_string())
-            }
-        }
-    }
 }

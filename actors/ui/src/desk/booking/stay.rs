@@ -4,7 +4,7 @@ use contracts::reservations::{
     AssignRoom, ChangeOffer, ChangeStay, GetOffers, Offer, PreviewChange, Quote, RefundingAction, Refusal,
     Reservation, Status, StayChange,
 };
-use domain::{Date, StayDates};
+use domain::{Date, StayDates, StayError};
 use futures::future::join_all;
 use group::Failure;
 use poem::web::Path;
@@ -29,7 +29,7 @@ pub(in crate::desk) async fn show(
 }
 
 /// The request for the stay that the form describes, and why its dates are impossible. Empty fields keep the booked values.
-fn wanted(opened: &Opened, booked: &Quote, fields: &Fields) -> (GetOffers, Option<String>) {
+fn wanted(opened: &Opened, booked: &Quote, fields: &Fields) -> (GetOffers, Option<StayError>) {
     let Opened { desk, reservation } = opened;
     let one = reservation
         .stays
@@ -48,7 +48,7 @@ fn wanted(opened: &Opened, booked: &Quote, fields: &Fields) -> (GetOffers, Optio
     let date = |name, otherwise: Date| fields.get(name).parse().unwrap_or(otherwise);
     match StayDates::new(date("check_in", dates.check_in()), date("check_out", dates.check_out())) {
         Ok(stay) => (GetOffers { stay, ..request }, None),
-        Err(why) => (request, Some(words::sentence(&why.to_string()))),
+        Err(why) => (request, Some(why)),
     }
 }
 
@@ -66,7 +66,7 @@ async fn page(
             Err(Failure::Refused(refusal)) => (request, Err(words::refusal(context, &refusal))),
             Err(failure) => return Err(failure.into()),
         },
-        (request, Some(why)) => (request, Err(why)),
+        (request, Some(why)) => (request, Err(wording::for_staff(context.locale, &why))),
     };
     let preview = async |Offer { quote, .. }: &Offer| {
         let request = PreviewChange {

@@ -1,0 +1,60 @@
+//! The codes of the refusals of `payments`.
+
+use contracts::payments::{InvalidField, Refusal};
+use domain::Money;
+use input::Code;
+use language::Locale;
+
+use crate::Coded;
+use crate::variable::code;
+
+impl Coded for Refusal {
+    fn code(&self, locale: Locale) -> Code {
+        match self {
+            Self::NoSuchPayment => Code::new("refused-no-such-payment"),
+            Self::PaymentOpen(_) => Code::new("refused-card-payment-open"),
+            Self::AlreadyPaid(_) => Code::new("refused-already-paid"),
+            Self::Invalid(why) => why.code(locale),
+            Self::NotRefundable => Code::new("refused-not-refundable"),
+            Self::MoreThanLeft { left: 0 } => Code::new("refused-all-refunded"),
+            Self::MoreThanLeft { left: max } => code!(locale, "refused-refund-too-large", max),
+            Self::NoReceipt => Code::new("refused-no-receipt"),
+            Self::NoSuchCreditNote => Code::new("refused-no-such-credit-note"),
+            Self::NoSuchRefund => Code::new("refused-no-such-refund"),
+            Self::RefundNotFailed => Code::new("refused-refund-not-failed"),
+            Self::TooManyCards { .. } => Code::new("refused-too-many-cards"),
+            Self::TooManyAttempts { limit } => code!(locale, "refused-too-many-payments", limit),
+            Self::NoSuchFinding => Code::new("refused-no-such-finding"),
+            Self::NothingToMail => Code::new("refused-nothing-to-mail"),
+        }
+    }
+
+    fn member(&self) -> Option<&'static str> {
+        Some(match self {
+            Self::Invalid(why) => why.field(),
+            Self::MoreThanLeft { .. } => "amount",
+            _ => return None,
+        })
+    }
+}
+
+impl Coded for InvalidField {
+    fn code(&self, locale: Locale) -> Code {
+        match self {
+            Self::PaymentMethod => Code::new("invalid-payment-method"),
+            Self::CardNumber => Code::new("invalid-card-number"),
+            Self::ReturnUrl => Code::new("invalid-return-url"),
+            Self::Reason { chars_max: max } => code!(locale, "invalid-refund-reason", max),
+            Self::NoAmount => Code::new("invalid-no-amount"),
+            Self::AmountIncrement { currency, increment } => {
+                code!(locale, "invalid-increment", step = Money::new(*increment, *currency))
+            }
+            Self::TooManyRefunds { max } => code!(locale, "invalid-too-many-refunds", max),
+            Self::Note { chars_max: max } => code!(locale, "invalid-note", max),
+        }
+    }
+
+    fn member(&self) -> Option<&'static str> {
+        Some(self.field())
+    }
+}

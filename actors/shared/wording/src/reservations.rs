@@ -1,0 +1,282 @@
+//! The codes of the refusals of `reservations`.
+
+use contracts::payments::NotPayable;
+use contracts::reservations::{CancelledBy, CurrencyUse, FeedError, InvalidField, Refusal, Restriction};
+use domain::party::{PartyError, ROOMS_MAX};
+use domain::{Money, StayDates, StayError};
+use input::Code;
+use language::Locale;
+
+use crate::Coded;
+use crate::variable::code;
+
+impl Coded for Refusal {
+    fn code(&self, locale: Locale) -> Code {
+        match self {
+            Self::NoSuchReservation | Self::NotPayable(NotPayable::NoSuchReservation) => {
+                Code::new("refused-no-such-reservation")
+            }
+            Self::NoSuchHotel => Code::new("refused-no-such-hotel"),
+            Self::NoSuchRoomType => Code::new("refused-no-such-room-type"),
+            Self::NoSuchRatePlan => Code::new("refused-no-such-rate-plan"),
+            Self::SoldOut { night: date } => code!(locale, "refused-sold-out", date),
+            Self::StopSell { night: date } => code!(locale, "refused-stop-sell", date),
+            Self::Inactive => Code::new("refused-inactive"),
+            Self::OfferExpired => Code::new("refused-offer-expired"),
+            Self::InThePast { today } => code!(locale, "refused-past", today),
+            Self::BeyondHorizon { last: date } => code!(locale, "refused-horizon", date),
+            Self::TooManyHolds { limit } => code!(locale, "refused-holds", limit),
+            Self::TooManyRooms { limit: rooms } => code!(locale, "refused-many-rooms", rooms),
+            Self::Invalid(why) | Self::InvalidItem { why, .. } => why.code(locale),
+            Self::InvalidReview(why) => why.code(locale),
+            Self::Changed => Code::new("refused-changed"),
+            Self::WrongStatus { status } => code!(locale, "refused-wrong-status", status = status.as_str()),
+            Self::WrongDay { .. } => Code::new("refused-wrong-day"),
+            Self::OutsideHours { from: time, until: Some(until) } => {
+                code!(locale, "refused-outside-hours", time, until)
+            }
+            Self::OutsideHours { from: time, until: None } => code!(locale, "refused-too-early", time),
+            Self::NotPayable(NotPayable::NotHeld) => Code::new("refused-not-held"),
+            Self::NotPayable(NotPayable::PaymentOpen) => Code::new("refused-payment-open"),
+            Self::NotPayable(NotPayable::NothingDue) => Code::new("refused-nothing-due"),
+            Self::NotPayable(NotPayable::Paid) => Code::new("refused-already-paid"),
+            Self::NotPayable(NotPayable::WrongAmount { due: amount, in_full: true }) => {
+                code!(locale, "refused-part-payment", amount)
+            }
+            Self::NotPayable(NotPayable::WrongAmount { due: amount, in_full: false }) => {
+                code!(locale, "refused-wrong-amount", amount)
+            }
+            Self::NotPayable(NotPayable::BeyondBankLimits { amount }) => {
+                code!(locale, "refused-beyond-bank-limits", amount)
+            }
+            Self::NotYourHotel => Code::new("refused-not-your-hotel"),
+            Self::ReferenceTaken => Code::new("refused-reference-taken"),
+            Self::InventoryBelowTaken { room_type, night: date, taken, rooms } => {
+                code!(locale, "refused-inventory-below-taken", room_type, date, taken, rooms)
+            }
+            Self::Restricted { restriction } => restriction.code(locale),
+            Self::TooLateToCancel { by: CancelledBy::Guest | CancelledBy::Partner, .. } => {
+                Code::new("refused-late-cancellation")
+            }
+            Self::TooLateToCancel { by: CancelledBy::Hotel, .. } => Code::new("refused-stay-over"),
+            Self::NotAdmitted => Code::new("refused-not-admitted"),
+            Self::CurrencyInUse { currency, used: CurrencyUse::OnSale } => {
+                code!(locale, "refused-currency-on-sale", currency)
+            }
+            Self::CurrencyInUse { currency, used: CurrencyUse::Calendar { night } } => {
+                code!(locale, "refused-currency-in-calendar", currency, night)
+            }
+            Self::CurrencyInUse { currency, used: CurrencyUse::Reserved { night } } => {
+                code!(locale, "refused-currency-booked", currency, night)
+            }
+            Self::LinkReplaced => Code::new("refused-link-replaced"),
+            Self::NotTheGuest => Code::new("refused-not-the-guest"),
+            Self::LinkJustSent { wait_secs: seconds } => code!(locale, "refused-link-just-sent", seconds),
+            Self::NoSuchTestClock => Code::new("refused-no-such-test-clock"),
+            Self::TestClockExists => Code::new("refused-test-clock-exists"),
+            Self::TestClockIsLater { .. } => Code::new("refused-test-clock-is-later"),
+            Self::TooLateToChange { .. } => Code::new("refused-late-change"),
+            Self::TooManyChanges { limit } => code!(locale, "refused-too-many-changes", limit),
+            Self::DatesAreFixed => Code::new("refused-fixed-dates"),
+            Self::UnpaidGrowsTooMuch => Code::new("refused-unpaid-growth"),
+            Self::InHouse { check_in: arrival, earliest } => {
+                code!(locale, "refused-in-house", arrival, earliest)
+            }
+            Self::NothingChanges => Code::new("refused-no-change"),
+            Self::NoSuchChange => Code::new("refused-no-such-change"),
+            Self::ChangedLater { .. } => Code::new("refused-changed-later"),
+            Self::StayNotOver { from: date } => code!(locale, "refused-stay-not-over", date),
+            Self::AlreadyReviewed => Code::new("refused-already-reviewed"),
+            Self::GuestErased => Code::new("refused-guest-erased"),
+            Self::NoSuchStay => Code::new("refused-no-room"),
+            Self::NoSavedCard => Code::new("refused-no-saved-card"),
+            Self::TooManyUnpaidRooms => Code::new("refused-unpaid-rooms"),
+            Self::UnpaidLimitReached => Code::new("refused-unpaid-limit"),
+            Self::NoSuchRoom => Code::new("refused-no-such-room"),
+            Self::RoomTaken { night: date } => code!(locale, "refused-room-taken", date),
+            Self::NoSuchLine => Code::new("refused-no-such-line"),
+            Self::NotReversible => Code::new("refused-not-reversible"),
+            Self::NoSuchInvoice => Code::new("refused-no-such-invoice"),
+            Self::NoSuchFeed => Code::new("refused-no-such-feed"),
+            Self::NothingToInvoice => Code::new("refused-nothing-to-invoice"),
+            Self::NoTaxNumber => Code::new("refused-no-tax-number"),
+            Self::IsCreditNote => Code::new("refused-is-credit-note"),
+            Self::ChargesPaused => Code::new("refused-charges-paused"),
+            Self::NotAgreed { chargeable: amount } => code!(locale, "refused-not-agreed", amount),
+            Self::Overstayed { .. } => Code::new("refused-overstayed"),
+        }
+    }
+
+    fn member(&self) -> Option<&'static str> {
+        Some(match self {
+            Self::Invalid(why) => why.field(),
+            Self::InvalidReview(why) => why.field(),
+            Self::InvalidItem { why, .. } => match why.field() {
+                "room_type_id" | "rate_plan_id" | "total" | "guests" | "children" | "to" => "stays",
+                field => field,
+            },
+            Self::NoSuchRatePlan => "prices",
+            Self::InThePast { .. } => "check_in",
+            Self::BeyondHorizon { .. } => "check_out",
+            Self::NotPayable(NotPayable::WrongAmount { .. } | NotPayable::BeyondBankLimits { .. }) => {
+                "amount"
+            }
+            Self::NothingChanges => "offer",
+            Self::TestClockIsLater { .. } => "now",
+            Self::CurrencyInUse { .. } => "currency",
+            _ => return None,
+        })
+    }
+
+    fn is_stale(&self) -> bool {
+        matches!(self, Self::Changed)
+    }
+}
+
+impl Coded for Restriction {
+    fn code(&self, locale: Locale) -> Code {
+        match self {
+            Self::ClosedToArrival { day: date } => code!(locale, "refused-arrival", date),
+            Self::ClosedToDeparture { day: date } => code!(locale, "refused-departure", date),
+            Self::MinStay { day: date, nights } => code!(locale, "refused-min-stay", date, nights),
+        }
+    }
+}
+
+impl Coded for InvalidField {
+    fn code(&self, locale: Locale) -> Code {
+        match self {
+            Self::NoOwner => Code::new("invalid-no-owner"),
+            Self::Party(why) => why.code(locale),
+            Self::OfferPrices => Code::new("invalid-offer-prices"),
+            Self::EmailByLink => Code::new("invalid-email-by-link"),
+            Self::TooManyEmails { max } => code!(locale, "invalid-too-many-emails", max),
+            Self::FeeNotByHotel => Code::new("invalid-fee-not-by-hotel"),
+            Self::KeepPrice => Code::new("invalid-keep-price"),
+            Self::FeeOfHold => Code::new("invalid-fee-of-hold"),
+            Self::FeeCurrency { currency } => code!(locale, "invalid-fee-currency", currency),
+            Self::FeeIncrement { currency, increment } => {
+                code!(locale, "invalid-increment", step = Money::new(*increment, *currency))
+            }
+            Self::FeeRange { paid: max } => code!(locale, "invalid-fee-range", max),
+            Self::FeeAboveDifference { difference: max } => {
+                code!(locale, "invalid-fee-above-difference", max)
+            }
+            Self::NegativePrice => Code::new("invalid-negative-price"),
+            Self::NightsBackwards => Code::new("invalid-nights-backwards"),
+            Self::TooManyNights { max } => code!(locale, "invalid-too-many-nights", max),
+            Self::NightOutOfRange => Code::new("invalid-night-out-of-range"),
+            Self::TooManyHotels { max } => code!(locale, "invalid-too-many-hotels", max),
+            Self::HotelId => Code::new("invalid-hotel-id"),
+            Self::NoSuchTimeZone => Code::new("invalid-no-such-time-zone"),
+            Self::RoomTypeIds => Code::new("invalid-room-type-ids"),
+            Self::RoomTypeOfOther | Self::UnknownRoomType => Code::new("invalid-unknown-room-type"),
+            Self::TooManyRoomTypes { max } => code!(locale, "invalid-too-many-room-types", max),
+            Self::RoomTypeNames | Self::NameTaken => Code::new("invalid-room-type-name-taken"),
+            Self::RoomTypeReferences | Self::ReferenceTaken => Code::new("invalid-room-type-reference-taken"),
+            Self::RatePlans => Code::new("invalid-rate-plans"),
+            Self::TooManyRatePlans { max } => code!(locale, "invalid-too-many-rate-plans", max),
+            Self::RatePlanNames => Code::new("invalid-rate-plan-name-taken"),
+            Self::RatePlanReferences => Code::new("invalid-rate-plan-reference-taken"),
+            Self::TestClockTooFar { days_max: max } => code!(locale, "invalid-test-clock-too-far", max),
+            Self::OfferOfOtherHotel => Code::new("invalid-offer-of-other-hotel"),
+            Self::Note { chars_max: max } => code!(locale, "invalid-note", max),
+            Self::TooManyNotes { max } => code!(locale, "invalid-too-many-notes", max),
+            Self::Language => Code::new("invalid-language"),
+            Self::ArrivalTime => Code::new("invalid-arrival-time"),
+            Self::InvoiceName { chars_max: max } => code!(locale, "invalid-invoice-name", max),
+            Self::InvoiceAddress { chars_max: max } => code!(locale, "invalid-invoice-address", max),
+            Self::VatId { chars_max: max } => code!(locale, "invalid-vat-id", max),
+            Self::InvoiceFixed => Code::new("invalid-invoice-fixed"),
+            Self::TouristTaxes { max } => code!(locale, "invalid-tourist-taxes", max),
+            Self::UnknownPromoCode => Code::new("invalid-promo-code"),
+            Self::PromoCodeForOtherStays => Code::new("invalid-promo-code-stay"),
+            Self::UnknownExtra => Code::new("invalid-unknown-extra"),
+            Self::ExtraQuantity { max } => code!(locale, "invalid-extra-quantity", max),
+            Self::TooManyParts { max } => code!(locale, "invalid-too-many-parts", max),
+            Self::OffersOfSeveralHotels => Code::new("invalid-offers-of-several-hotels"),
+            Self::RoomsApart => Code::new("invalid-rooms-apart"),
+            Self::ChooseRoom => Code::new("invalid-choose-room"),
+            Self::OnlyRoom => Code::new("invalid-only-room"),
+            Self::GuestName { chars_max: max } => code!(locale, "invalid-name-long", max),
+            Self::NoEmail => Code::new("invalid-no-email"),
+            Self::RoomNumber { chars_max: max } => code!(locale, "invalid-room-number", max),
+            Self::RoomNumberTaken => Code::new("invalid-room-number-taken"),
+            Self::TooManyNumberedRooms { max } => code!(locale, "invalid-too-many-numbered-rooms", max),
+            Self::UnknownRatePlan => Code::new("refused-no-such-rate-plan"),
+            Self::UnknownRoom => Code::new("invalid-unknown-room"),
+            Self::FirstNight => Code::new("invalid-first-night"),
+            Self::NightOver => Code::new("invalid-night-over"),
+            Self::Reason { chars_max: max } => code!(locale, "invalid-reason", max),
+            Self::TooManyOutages { max } => code!(locale, "invalid-too-many-outages", max),
+            Self::Description { chars_max: max } => code!(locale, "invalid-description", max),
+            Self::Amount { min, max, increment } => code!(locale, "invalid-amount", min, max, increment),
+            Self::Quantity { max } => code!(locale, "invalid-quantity", max),
+            Self::FolioFull => Code::new("invalid-folio-full"),
+            Self::Country | Self::CountryOf { .. } => Code::new("invalid-country"),
+            Self::Total => Code::new("invalid-total"),
+            Self::Paid => Code::new("invalid-paid"),
+            Self::Commission => Code::new("invalid-commission"),
+            Self::ExternalId { chars_max: max } => code!(locale, "invalid-external-id", max),
+            Self::NotArrived => Code::new("invalid-not-arrived"),
+            Self::TooManyReservations { max } => code!(locale, "invalid-too-many-reservations", max),
+            Self::Line { chars_max: max, .. } => code!(locale, "invalid-line", max),
+            Self::InvoiceLine { number } => code!(locale, "invalid-invoice-line", number),
+            Self::TooManyInvoiceLines { max } => code!(locale, "invalid-too-many-invoice-lines", max),
+            Self::TooManyInvoices { max } => code!(locale, "invalid-too-many-invoices", max),
+            Self::InvoicePaid { min, max } => code!(locale, "invalid-invoice-paid", min, max),
+            Self::RegisteredGuests { max } => code!(locale, "invalid-registered-guests", max),
+            Self::BirthDate => Code::new("invalid-birth-date"),
+            Self::DayUse => Code::new("invalid-day-use"),
+            Self::DayUseFixed => Code::new("invalid-day-use-fixed"),
+            Self::CalendarEdits { max } => code!(locale, "invalid-calendar-edits", max),
+            Self::TooManyFeeds { max } => code!(locale, "invalid-too-many-feeds", max),
+            Self::ExternalDetails { charges_max: charges, notes_max: notes } => {
+                code!(locale, "invalid-external-details", charges, notes)
+            }
+            Self::InvoiceChanged => Code::new("invalid-invoice-changed"),
+            Self::InvoiceOutOfOrder => Code::new("invalid-invoice-out-of-order"),
+            Self::InvoiceWithoutReservation => Code::new("invalid-invoice-without-reservation"),
+            Self::OfferForNewBooking => Code::new("invalid-offer-for-new-booking"),
+        }
+    }
+
+    fn member(&self) -> Option<&'static str> {
+        Some(self.field())
+    }
+}
+
+impl Coded for PartyError {
+    fn code(&self, locale: Locale) -> Code {
+        match self {
+            Self::Rooms => code!(locale, "invalid-party-rooms", max = ROOMS_MAX),
+            Self::Guests => Code::new("invalid-party-guests"),
+            Self::Children => Code::new("invalid-party-children"),
+        }
+    }
+
+    fn member(&self) -> Option<&'static str> {
+        Some(self.field())
+    }
+}
+
+impl Coded for StayError {
+    fn code(&self, locale: Locale) -> Code {
+        match self {
+            Self::Backwards => Code::new("invalid-stay-backwards"),
+            Self::TooLong => code!(locale, "invalid-stay-too-long", nights = StayDates::NIGHTS_MAX),
+        }
+    }
+}
+
+impl Coded for FeedError {
+    fn code(&self, locale: Locale) -> Code {
+        match self {
+            Self::ForbiddenAddress => Code::new("feed-forbidden-address"),
+            Self::Unreachable => Code::new("feed-unreachable"),
+            Self::Status(status) => code!(locale, "feed-status", status),
+            Self::TooLarge => Code::new("feed-too-large"),
+            Self::Malformed => Code::new("feed-malformed"),
+        }
+    }
+}

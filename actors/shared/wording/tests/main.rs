@@ -1,0 +1,4 @@
+//! Integration tests of `wording`.
+
+mod messages;
+mod refusals;
