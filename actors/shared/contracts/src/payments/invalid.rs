@@ -5,27 +5,19 @@ use serde::{Deserialize, Serialize};
 
 /// Why a field is invalid: a code, because replies are stored and versions of the program word them differently.
 #[derive(Debug, Clone, Copy, PartialEq, Eq, Serialize, Deserialize)]
+#[rustfmt::skip] // One line for each variant.
 pub enum InvalidField {
     PaymentMethod,
     CardNumber,
     ReturnUrl,
     /// Of the reason of a refund.
-    Reason {
-        chars_max: u32,
-    },
+    Reason { chars_max: u32 },
     NoAmount,
     /// See [`Currency::rounding_increment`].
-    AmountIncrement {
-        currency: Currency,
-        increment: i64,
-    },
-    TooManyRefunds {
-        max: u32,
-    },
+    AmountIncrement { currency: Currency, increment: i64 },
+    TooManyRefunds { max: u32 },
     /// How a guest was paid in another way.
-    Note {
-        chars_max: u32,
-    },
+    Note { chars_max: u32 },
 }
 
 impl InvalidField {

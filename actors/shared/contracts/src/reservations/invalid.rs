@@ -8,6 +8,7 @@ use super::TextField;
 
 /// Why a field is invalid: a code, because replies are stored and versions of the program word them differently.
 #[derive(Debug, Clone, Copy, PartialEq, Eq, Serialize, Deserialize)]
+#[rustfmt::skip] // One line for each variant.
 pub enum InvalidField {
     /// The caller is a service in its own name, or the bearer of a link.
     NoOwner,
@@ -17,9 +18,7 @@ pub enum InvalidField {
     /// The bearer of a link cannot change the address to which links are sent.
     EmailByLink,
     /// Each new address gets a mail.
-    TooManyEmails {
-        max: u32,
-    },
+    TooManyEmails { max: u32 },
     /// Guests and partners pay the fee that the policy sets.
     FeeNotByHotel,
     KeepPrice,
@@ -29,30 +28,21 @@ pub enum InvalidField {
         currency: Currency,
     },
     /// See [`Currency::rounding_increment`].
-    FeeIncrement {
-        currency: Currency,
-        increment: i64,
-    },
+    FeeIncrement { currency: Currency, increment: i64 },
     FeeRange {
         /// Minor units.
         paid: i64,
     },
     NegativePrice,
     NightsBackwards,
-    TooManyNights {
-        max: u32,
-    },
+    TooManyNights { max: u32 },
     NightOutOfRange,
-    TooManyHotels {
-        max: u32,
-    },
+    TooManyHotels { max: u32 },
     HotelId,
     NoSuchTimeZone,
     RoomTypeIds,
     RoomTypeOfOther,
-    TooManyRoomTypes {
-        max: u32,
-    },
+    TooManyRoomTypes { max: u32 },
     RoomTypeNames,
     RoomTypeReferences,
     /// Of a room type that is added.
@@ -60,15 +50,11 @@ pub enum InvalidField {
     /// Of a room type that is added.
     ReferenceTaken,
     RatePlans,
-    TooManyRatePlans {
-        max: u32,
-    },
+    TooManyRatePlans { max: u32 },
     RatePlanNames,
     RatePlanReferences,
     /// The time of a test clock.
-    TestClockTooFar {
-        days_max: u32,
-    },
+    TestClockTooFar { days_max: u32 },
     /// Of a change of the stay.
     OfferOfOtherHotel,
     /// Of a change of the stay.
@@ -77,127 +63,66 @@ pub enum InvalidField {
         difference: i64,
     },
     /// Of a note of staff.
-    Note {
-        chars_max: u32,
-    },
-    TooManyNotes {
-        max: u32,
-    },
+    Note { chars_max: u32 },
+    TooManyNotes { max: u32 },
     /// Of the guest's mails and documents.
     Language,
     /// Not sent any more: a [`domain::TimeOfDay`] is always valid.
     ArrivalTime,
-    InvoiceName {
-        chars_max: u32,
-    },
-    InvoiceAddress {
-        chars_max: u32,
-    },
-    VatId {
-        chars_max: u32,
-    },
+    InvoiceName { chars_max: u32 },
+    InvoiceAddress { chars_max: u32 },
+    VatId { chars_max: u32 },
     /// The receipt has the address, and is never changed.
     InvoiceFixed,
     /// Of a hotel.
-    TouristTaxes {
-        max: u32,
-    },
+    TouristTaxes { max: u32 },
     /// The hotel has no such code, or it has expired or is used up.
     UnknownPromoCode,
     PromoCodeForOtherStays,
     UnknownExtra,
-    ExtraQuantity {
-        max: u32,
-    },
-    TooManyParts {
-        max: u32,
-    },
+    ExtraQuantity { max: u32 },
+    TooManyParts { max: u32 },
     OffersOfSeveralHotels,
     RoomsApart,
     ChooseRoom,
     OnlyRoom,
-    GuestName {
-        chars_max: u32,
-    },
+    GuestName { chars_max: u32 },
     /// A payment link needs it.
     NoEmail,
-    RoomNumber {
-        chars_max: u32,
-    },
+    RoomNumber { chars_max: u32 },
     RoomNumberTaken,
-    TooManyNumberedRooms {
-        max: u32,
-    },
+    TooManyNumberedRooms { max: u32 },
     UnknownRoomType,
     UnknownRatePlan,
     UnknownRoom,
     FirstNight,
     NightOver,
-    Reason {
-        chars_max: u32,
-    },
-    TooManyOutages {
-        max: u32,
-    },
-    Description {
-        chars_max: u32,
-    },
-    Amount {
-        min: i64,
-        max: i64,
-        increment: i64,
-    },
-    Quantity {
-        max: u32,
-    },
+    Reason { chars_max: u32 },
+    TooManyOutages { max: u32 },
+    Description { chars_max: u32 },
+    Amount { min: i64, max: i64, increment: i64 },
+    Quantity { max: u32 },
     FolioFull,
     Country,
     Total,
     Paid,
     Commission,
-    ExternalId {
-        chars_max: u32,
-    },
+    ExternalId { chars_max: u32 },
     NotArrived,
-    TooManyReservations {
-        max: u32,
-    },
-    Line {
-        of: TextField,
-        chars_max: u32,
-    },
-    CountryOf {
-        of: TextField,
-    },
-    InvoiceLine {
-        number: u32,
-    },
-    TooManyInvoiceLines {
-        max: u32,
-    },
-    TooManyInvoices {
-        max: u32,
-    },
-    InvoicePaid {
-        min: i64,
-        max: i64,
-    },
-    RegisteredGuests {
-        max: u32,
-    },
+    TooManyReservations { max: u32 },
+    Line { of: TextField, chars_max: u32 },
+    CountryOf { of: TextField },
+    InvoiceLine { number: u32 },
+    TooManyInvoiceLines { max: u32 },
+    TooManyInvoices { max: u32 },
+    InvoicePaid { min: i64, max: i64 },
+    RegisteredGuests { max: u32 },
     BirthDate,
     DayUse,
     DayUseFixed,
-    CalendarEdits {
-        max: u32,
-    },
-    TooManyFeeds {
-        max: u32,
-    },
-    ExternalDetails {
-        charges_max: u32,
-        notes_max: u32,
-    },
+    CalendarEdits { max: u32 },
+    TooManyFeeds { max: u32 },
+    ExternalDetails { charges_max: u32, notes_max: u32 },
     InvoiceChanged,
     InvoiceOutOfOrder,
     InvoiceWithoutReservation,

@@ -27,18 +27,12 @@ impl std::fmt::Display for LocalTime {
 
 /// A restriction of the calendar that a stay does not meet.
 #[derive(Debug, Clone, Copy, PartialEq, Eq, Serialize, Deserialize)]
+#[rustfmt::skip] // One line for each variant.
 pub enum Restriction {
-    ClosedToArrival {
-        day: Date,
-    },
-    ClosedToDeparture {
-        day: Date,
-    },
+    ClosedToArrival { day: Date },
+    ClosedToDeparture { day: Date },
     /// The minimum stay of guests who arrive on `day`.
-    MinStay {
-        day: Date,
-        nights: u8,
-    },
+    MinStay { day: Date, nights: u8 },
 }
 
 impl Restriction {

@@ -12,6 +12,7 @@ use protocol::Timestamp;
 /// A refusal: a decision of the service, replicated like a reply. `Display` is for logs: the crate `wording` has the words.
 #[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize, thiserror::Error)]
 #[error("{self:?}")]
+#[rustfmt::skip] // One line for each variant.
 pub enum Refusal {
     /// The reservation does not exist, or the caller may not see it.
     NoSuchReservation,
@@ -19,38 +20,24 @@ pub enum Refusal {
     NoSuchRoomType,
     NoSuchRatePlan,
     /// `night` is the first night without enough rooms.
-    SoldOut {
-        night: Date,
-    },
+    SoldOut { night: Date },
     /// `night` is the first night that is closed for sale.
-    StopSell {
-        night: Date,
-    },
+    StopSell { night: Date },
     /// The hotel, the room type or the rate plan is off sale.
     Inactive,
     OfferExpired,
     /// The check-in date is in the past. `today` is the hotel's local date.
-    InThePast {
-        today: Date,
-    },
+    InThePast { today: Date },
     /// The stay ends after `last`, the last departure date that is sold.
-    BeyondHorizon {
-        last: Date,
-    },
-    TooManyHolds {
-        limit: u32,
-    },
+    BeyondHorizon { last: Date },
+    TooManyHolds { limit: u32 },
     /// A field is invalid.
     Invalid(InvalidField),
     /// The version is not the expected one.
     Changed,
-    WrongStatus {
-        status: Status,
-    },
+    WrongStatus { status: Status },
     /// An action of an earlier day. `today` is the hotel's local date.
-    WrongDay {
-        today: Date,
-    },
+    WrongDay { today: Date },
     NotPayable(NotPayable),
     /// The caller is not staff of this hotel and no administrator.
     NotYourHotel,
@@ -66,9 +53,7 @@ pub enum Refusal {
         rooms: u32,
     },
     /// The hotel does not accept this arrival, departure or length of stay.
-    Restricted {
-        restriction: Restriction,
-    },
+    Restricted { restriction: Restriction },
     /// The reservation could be cancelled until `until`.
     TooLateToCancel {
         until: Timestamp,
@@ -76,9 +61,7 @@ pub enum Refusal {
         by: CancelledBy,
     },
     /// More rooms than visitors may hold unpaid at a time.
-    TooManyRooms {
-        limit: u32,
-    },
+    TooManyRooms { limit: u32 },
     /// The hold has no admission.
     NotAdmitted,
     /// The hotel's currency cannot change.
@@ -92,50 +75,32 @@ pub enum Refusal {
     /// The caller may see the reservation, but does not have the guest's rights, such as to its link.
     NotTheGuest,
     /// A new link was mailed less than a minute ago.
-    LinkJustSent {
-        wait_secs: u32,
-    },
+    LinkJustSent { wait_secs: u32 },
     NoSuchTestClock,
     TestClockExists,
     /// `now` is the time at the hotel.
-    TestClockIsLater {
-        now: Timestamp,
-    },
+    TestClockIsLater { now: Timestamp },
     /// Guests and partners could change the stay until `until`.
-    TooLateToChange {
-        until: Timestamp,
-    },
+    TooLateToChange { until: Timestamp },
     /// Free cancellation has ended, or the rate plan has none: the stay can get longer or shorter, but not move.
     DatesAreFixed,
     /// Nothing secures the rooms of a booking that is paid at the hotel.
     UnpaidGrowsTooMuch,
     /// Guests who are in the hotel keep their check-in date, and depart today or later.
-    InHouse {
-        check_in: Date,
-        earliest: Date,
-    },
+    InHouse { check_in: Date, earliest: Date },
     NothingChanges,
-    TooManyChanges {
-        limit: u8,
-    },
+    TooManyChanges { limit: u8 },
     /// It was never made, or is too old to be kept.
     NoSuchChange,
     /// A later change of the calendar concerns the same nights.
-    ChangedLater {
-        number: u32,
-    },
-    StayNotOver {
-        from: Date,
-    },
+    ChangedLater { number: u32 },
+    StayNotOver { from: Date },
     AlreadyReviewed,
     /// No later erasure could find a text that is written now.
     GuestErased,
     InvalidReview(InvalidReview),
     /// The front desk may do this only between two times at the hotel; without `until` at any time after `from`.
-    OutsideHours {
-        from: LocalTime,
-        until: Option<LocalTime>,
-    },
+    OutsideHours { from: LocalTime, until: Option<LocalTime> },
     /// The reservation has no such room, or it was given up.
     NoSuchStay,
     NoSavedCard,
@@ -143,16 +108,11 @@ pub enum Refusal {
     TooManyUnpaidRooms,
     NoSuchRoom,
     /// `night` is the first one on which another stay has the room, or it is out of order.
-    RoomTaken {
-        night: Date,
-    },
+    RoomTaken { night: Date },
     NoSuchLine,
     NotReversible,
     /// One of several reservations that are recorded together; `index` counts from 0.
-    InvalidItem {
-        index: u32,
-        why: InvalidField,
-    },
+    InvalidItem { index: u32, why: InvalidField },
     NoSuchInvoice,
     NoSuchFeed,
     NothingToInvoice,
@@ -160,16 +120,11 @@ pub enum Refusal {
     IsCreditNote,
     ChargesPaused,
     /// See [`Reservation::chargeable`](super::Reservation::chargeable).
-    NotAgreed {
-        chargeable: Money,
-    },
+    NotAgreed { chargeable: Money },
     /// A hold exceeds an [`UnpaidLimit`](super::UnpaidLimit), and no card or payment can change that.
     UnpaidLimitReached,
     /// A check-out after the business day of the booked `departure`. `today` is the business date.
-    Overstayed {
-        departure: Date,
-        today: Date,
-    },
+    Overstayed { departure: Date, today: Date },
 }
 
 /// Why a currency is in use.

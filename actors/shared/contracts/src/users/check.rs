@@ -11,32 +11,23 @@ const ROWS: [&str; 3] = ["1234567890", "abcdefghijklmnopqrstuvwxyz", "qwertyuiop
 
 /// Why a field is invalid: a code, because replies are stored and versions of the program word them differently.
 #[derive(Debug, Clone, Copy, PartialEq, Eq, Serialize, Deserialize)]
+#[rustfmt::skip] // One line for each variant.
 pub enum InvalidField {
-    EmailTooLong {
-        bytes_max: u32,
-    },
+    EmailTooLong { bytes_max: u32 },
     Email,
     /// The new address of an account is its current one.
     SameEmail,
     NoName,
-    NameTooLong {
-        chars_max: u32,
-    },
+    NameTooLong { chars_max: u32 },
     NameWithControls,
-    PasswordTooShort {
-        chars_min: u32,
-    },
-    PasswordTooLong {
-        chars_max: u32,
-    },
+    PasswordTooShort { chars_min: u32 },
+    PasswordTooLong { chars_max: u32 },
     PasswordIsEmail,
     PasswordRepeats,
     /// A command contains a password that is not hashed.
     PasswordNotHashed,
     /// Of a member of staff.
-    TooManyHotels {
-        max: u32,
-    },
+    TooManyHotels { max: u32 },
     /// A secret or a recovery code is too long, or there are too many codes.
     SecondFactor,
     /// A passkey is known already or too long, or the account has too many.
