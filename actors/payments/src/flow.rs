@@ -3,11 +3,10 @@
 use std::time::Duration;
 
 use contracts::payments::{
-    AwaitPayment, CancelPayment, GetPayment, Payment, Payments, Refund, Refusal, RequestRefund, RetryRefund,
+    AwaitPayment, CancelPayment, GetPayment, Payment, Refund, Refusal, RequestRefund, RetryRefund,
 };
 use domain::{PaymentId, RefundId};
 use group::{Call, Client, Failure, Unavailable, Why};
-use protocol::Variant;
 use tokio::time::Instant;
 
 /// The longest wait for the bank, after which the payment is returned as it is.
@@ -15,18 +14,17 @@ pub const WAIT_MAX: Duration = Duration::from_secs(9);
 /// Reserved before the call's deadline for the reply.
 const MARGIN: Duration = Duration::from_millis(400);
 
-/// Starts or records a payment and waits until it leaves `PaymentStatus::Processing`, for at most `wait` or until shortly before the call's
+/// Waits until a payment leaves `PaymentStatus::Processing`, for at most `wait` or until shortly before the call's
 /// deadline. Then it is returned as it is.
 ///
 /// # Errors
-/// The refusals of [`StartPayment`](contracts::payments::StartPayment) or [`RecordPayment`](contracts::payments::RecordPayment), and the other cases of [`Failure`].
-pub async fn start_and_wait(
+/// Those of [`AwaitPayment`].
+pub async fn wait_for(
     client: &Client,
     call: &Call,
-    start: impl Variant<Contract = Payments, Reply = PaymentId>,
+    payment: PaymentId,
     wait: Duration,
 ) -> Result<Payment, Failure<Refusal>> {
-    let payment = client.call(call, start).await?;
     if wait.is_zero() {
         // The idempotency key belongs to the command, not to the query.
         return client.call(&Call { key: None, ..call.clone() }, GetPayment { payment }).await;
@@ -34,7 +32,7 @@ pub async fn start_and_wait(
     settled(client, call, AwaitPayment { payment, refund: None }, wait).await
 }
 
-/// Requests a refund and waits until it succeeds or fails, like [`start_and_wait`].
+/// Requests a refund and waits until it succeeds or fails, like [`wait_for`].
 ///
 /// # Errors
 /// The refusals of [`RequestRefund`], and the other cases of [`Failure`].
@@ -61,7 +59,7 @@ async fn refund_settled(
     Ok((payment, refund))
 }
 
-/// Cancels an open payment and waits until the bank has answered, like [`start_and_wait`].
+/// Cancels an open payment and waits until the bank has answered, like [`wait_for`].
 ///
 /// # Errors
 /// The refusals of [`CancelPayment`], and the other cases of [`Failure`].
@@ -75,7 +73,7 @@ pub async fn cancel_and_wait(
     settled(client, call, AwaitPayment { payment, refund: None }, WAIT_MAX).await
 }
 
-/// Retries a refund and waits until it succeeds or fails, like [`start_and_wait`].
+/// Retries a refund and waits until it succeeds or fails, like [`wait_for`].
 ///
 /// # Errors
 /// The refusals of [`RetryRefund`], and the other cases of [`Failure`].

@@ -25,6 +25,7 @@ use group::{Call, Client, Credentials, Failure};
 use poem_openapi::param::{Header, Path, Query};
 use poem_openapi::{Object, OpenApi, Tags};
 use protocol::{Timestamp, Variant};
+use use_cases::payments::{CardFailure, check_payable, pay_by_card};
 
 use crate::bank::{Bank, Signature, WebhookSecret, read_event};
 use crate::flow;
@@ -201,25 +202,35 @@ impl Api {
             // Not its open amount, which would be another one when the request is repeated.
             amount = amount.or(Some(domain::Money::new(one.due, found.currency)));
         }
-        let request = GetPayable { reservation, amount, at_hotel: method.is_some() };
-        let not_payable = self.check_payable(&unkeyed, request, key.0.is_some()).await?;
-        let (started, wait) = if let Some(method) = method {
+        let (client, has_key) = (&self.client, key.0.is_some());
+        let not_due = |failure| edge::api_error(failure, problems::reservation_problem);
+        let wait = prefer.0.wait.filter(|_| method.is_none()).map(|wait| wait.min(flow::WAIT_MAX));
+        let (payment, not_payable) = if let Some(method) = method {
+            let request = GetPayable { reservation, amount, at_hotel: true };
+            let not_payable = check_payable(client, &call, request, has_key).await.map_err(not_due)?;
             let hotel = self.reservation(&unkeyed, reservation).await?.hotel;
             let record =
                 RecordPayment { hotel, reservation, method, amount, mode: self.settings.mode, invoice };
-            (flow::start_and_wait(&self.client, &call, record, flow::WAIT_MAX).await, None)
+            (client.call(&call, record).await.map_err(failed)?, not_payable)
         } else {
-            self.count_card_attempt(&caller, request_head).await?;
+            let payer = (&self.settings.card_limits, edge::ClientAddress::of(request_head));
             let return_url = return_url.unwrap_or_else(|| format!("{}/", self.settings.public_url));
             let start = StartPayment { reservation, payment_method, return_url, amount };
-            let wait = prefer.0.wait.map(|wait| wait.min(flow::WAIT_MAX));
-            (flow::start_and_wait(&self.client, &call, start, wait.unwrap_or(flow::WAIT_MAX)).await, wait)
+            pay_by_card(client, &call, payer, start, has_key).await.map_err(|failure| match failure {
+                CardFailure::Reservations(failure) => not_due(failure),
+                CardFailure::Payments(failure) => failed(failure),
+            })?
         };
+        let started = flow::wait_for(client, &call, payment, wait.unwrap_or(flow::WAIT_MAX)).await;
         let payment = self.once_applied(&call, started.map_err(failed)?).await;
         // The reservation may have changed since it was checked.
         if let Some(problem) = payment.failure.as_ref().and_then(payment_failure_problem) {
             return Err(self
-                .with_open_payment(&unkeyed, reservation, not_payable.unwrap_or(problem))
+                .with_open_payment(
+                    &unkeyed,
+                    reservation,
+                    not_payable.map_or(problem, problems::reservation_problem),
+                )
                 .await
                 .into());
         }

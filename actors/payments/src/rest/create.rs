@@ -1,10 +1,10 @@
 //! The checks around the creation of a payment.
 
-use contracts::payments::{ListReservationPayments, NotPayable};
-use contracts::reservations::{GetPayable, GetReservation, Refusal, Reservation};
+use contracts::payments::ListReservationPayments;
+use contracts::reservations::{GetReservation, Reservation};
 use domain::{Money, ReservationId};
-use edge::{ApiError, Caller, Problem};
-use group::{Call, Failure};
+use edge::{ApiError, Problem};
+use group::Call;
 
 use super::problems::{PAYMENT_OPEN, reservation_problem};
 use super::{Api, PartAmount};
@@ -32,49 +32,6 @@ impl Api {
             None => self.reservation(call, reservation).await?.currency,
         };
         Ok(Some(Money::new(amount, currency)))
-    }
-
-    /// Refuses a payment that the caller may not make, or that is not due. A request with an idempotency key may be the retry of
-    /// one that has paid the amount: then the problem is returned, and applies only if the payment fails.
-    pub(super) async fn check_payable(
-        &self,
-        call: &Call,
-        request: GetPayable,
-        mut has_key: bool,
-    ) -> Result<Option<Problem>, ApiError> {
-        let GetPayable { reservation, amount, .. } = request;
-        let payable = self.client.call(call, request).await;
-        // An amount that is not due and was never paid is no retry, and must not leave a failed payment behind.
-        if let (
-            Err(Failure::Refused(Refusal::NotPayable(NotPayable::WrongAmount { .. } | NotPayable::Paid))),
-            Some(amount),
-        ) = (&payable, amount)
-        {
-            let paid = self.reservation(call, reservation).await?.payments;
-            has_key &= paid.iter().any(|payment| payment.captured == amount.amount);
-        }
-        match payable {
-            // Payments knows by itself whether a payment is open; reservations learns a moment later that one has failed.
-            Ok(_) | Err(Failure::Refused(Refusal::NotPayable(NotPayable::PaymentOpen))) => Ok(None),
-            Err(Failure::Refused(
-                refusal @ Refusal::NotPayable(
-                    NotPayable::NotHeld | NotPayable::Paid | NotPayable::WrongAmount { .. },
-                ),
-            )) if has_key => Ok(Some(reservation_problem(refusal))),
-            Err(failure) => Err(edge::api_error(failure, reservation_problem)),
-        }
-    }
-
-    /// Limits the cards that a guest tries.
-    pub(super) async fn count_card_attempt(
-        &self,
-        caller: &Caller,
-        request: &poem::Request,
-    ) -> Result<(), ApiError> {
-        let (limits, address) = (&self.settings.card_limits, edge::ClientAddress::of(request));
-        visitor::card_attempts::count(&self.client, &caller.call(), limits, address)
-            .await
-            .map_err(super::failed)
     }
 
     /// Adds the id of the reservation's open payment to a problem that says that there is one.

@@ -37,7 +37,7 @@ impl Shared {
     }
 }
 
-fn later(retry_after_secs: u32) -> ApiError {
+pub(super) fn later(retry_after_secs: u32) -> ApiError {
     Problem::new(&problem_types::RATE_LIMITED)
         .detail(
             "Too many unpaid rooms are held from this network. Pay for them or cancel them, or wait as long as `Retry-After` \

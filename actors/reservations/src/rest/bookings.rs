@@ -4,8 +4,8 @@ use api_types::Money;
 use api_types::details::{InvoiceAddress, arrival_time};
 use contracts::reservations::{
     Cancel, DetailsChange, FindReservations, GetReservation, GetReservationByLink, Guest, GuestDetails, Hold,
-    ListBy, ListReservations, Modify, Position, Quote, RefundingAction, Refusal, Reservation, RevokeLinks,
-    SendLink, merge_pages,
+    ListBy, ListReservations, Modify, Position, Quote, Refusal, Reservation, RevokeLinks, SendLink,
+    merge_pages,
 };
 use domain::{HotelId, ReservationId};
 use edge::{
@@ -137,7 +137,8 @@ impl Api {
         let shards = self.0.client.shards_of("reservations").unwrap_or(1);
         let mut in_progress = InProgress::begin(quote.hotel.slot(), shards);
         let admission = self.0.admit(&call, ClientAddress::of(request), &quote).await?;
-        let has_verified_account = quote.due_now() == 0 && self.0.has_verified_account(&caller).await;
+        let has_verified_account = quote.due_now() == 0
+            && use_cases::confirmation::has_verified_account(&self.0.client, &caller.call()).await;
         let hold = Hold {
             quote: quote.clone(),
             guest,
@@ -341,8 +342,9 @@ impl Api {
         let expect = expected_version(if_match.0.as_ref())?;
         let penalty = cancellation.0.and_then(|cancellation| cancellation.penalty);
         let penalty = penalty.map(|penalty| penalty.into_contract("/penalty")).transpose()?;
-        self.0.check_sign_in(&caller.call(), reservation, RefundingAction::Cancel { penalty }).await?;
-        let cancelled = self.0.call(&call, Cancel { reservation, expect, penalty }).await?;
+        let cancelled =
+            use_cases::changes::cancel(&self.0.client, &call, Cancel { reservation, expect, penalty }).await;
+        let cancelled = cancelled.map_err(|failure| edge::api_error(failure, super::problem))?;
         Ok(WithETag::new(cancelled.version.into(), self.0.response(&caller.call(), cancelled).await))
     }
 

@@ -2,14 +2,14 @@
 
 use api_types::Money;
 use contracts::reservations::{
-    self, CancelRoom, ChangeOffer, ChangeStay, GetReservation, PreviewCancelRoom, PreviewChange, Quote,
-    RefundingAction, StayChange, WithdrawChange,
+    self, CancelRoom, ChangeOffer, GetReservation, PreviewCancelRoom, PreviewChange, Quote, StayChange,
+    WithdrawChange,
 };
 use domain::ReservationId;
 use edge::{ApiError, ClientAddress, IdempotencyKey, IfMatch, Json, OptionalJson, SignedIn, WithETag};
-use group::Failure;
 use poem_openapi::param::{Header, Path};
 use poem_openapi::{Object, OpenApi};
+use use_cases::changes::{self, StayChangeOutcome};
 
 use super::response::ReservationResponse;
 use super::{Shared, Tag, expected_version, now, problem};
@@ -155,26 +155,21 @@ impl Api {
         let quote = self.quote(reservation, &offer)?;
         let penalty = penalty.map(|penalty| penalty.into_contract("/penalty")).transpose()?;
         let expect = expected_version(if_match.0.as_ref())?;
+        let change = PreviewChange { reservation, quote, penalty, keep_price };
         if dry_run {
             let call = caller.call();
-            let change =
-                self.0.call(&call, PreviewChange { reservation, quote, penalty, keep_price }).await?;
+            let change = self.0.call(&call, change).await?;
             let found = self.0.call(&call, GetReservation { reservation }).await?;
             return Ok(self.response(&caller, found, change).await);
         }
-        let preview = Box::new(PreviewChange { reservation, quote: quote.clone(), penalty, keep_price });
-        self.0.check_sign_in(&caller.call(), reservation, RefundingAction::ChangeStay(preview)).await?;
         let call = caller.call_with(key.0.as_ref(), "changeReservation", &reservation_id);
-        let admission = self.0.admit(&call, ClientAddress::of(request), &quote).await?;
-        let change = ChangeStay { reservation, expect, quote, penalty, admission, keep_price };
-        match self.0.client.call(&call, change).await {
-            Ok(changed) => Ok(self.response(&caller, changed.reservation, changed.change).await),
-            Err(failure) => {
-                if matches!(failure, Failure::Refused(_)) {
-                    visitor::admission::give_back(&self.0.client, &call, admission).await;
-                }
-                Err(edge::api_error(failure, problem))
+        let address = ClientAddress::of(request).hashed(&self.0.addresses);
+        match changes::change_stay(&self.0.client, &call, address, change, expect).await {
+            Ok(StayChangeOutcome::Accepted(changed)) => {
+                Ok(self.response(&caller, changed.reservation, changed.change).await)
             }
+            Ok(StayChangeOutcome::Later(seconds)) => Err(super::admission::later(seconds)),
+            Err(failure) => Err(edge::api_error(failure, problem)),
         }
     }
 
@@ -209,8 +204,8 @@ impl Api {
             let found = self.0.call(&call, GetReservation { reservation }).await?;
             return Ok(self.response(&caller, found, change).await);
         }
-        self.0.check_sign_in(&call, reservation, RefundingAction::CancelRoom(cancel.clone())).await?;
-        let changed = self.0.call(&call, cancel).await?;
+        let changed = changes::cancel_room(&self.0.client, &call, cancel).await;
+        let changed = changed.map_err(|failure| edge::api_error(failure, problem))?;
         Ok(self.response(&caller, changed.reservation, changed.change).await)
     }
 

@@ -39,7 +39,7 @@ impl Api {
         })?;
         self.0.attempts.mail(ClientAddress::of(request)).await?;
         let call = self.0.service_call().await?;
-        api_types::find_booking::mail_link(self.0.client.clone(), call, number, email);
+        use_cases::find_booking::mail_link(self.0.client.clone(), call, number, email);
         Ok(NoContent)
     }
 }

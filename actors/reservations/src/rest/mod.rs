@@ -40,8 +40,7 @@ use std::time::Duration;
 
 use contracts::payments::NotPayable;
 use contracts::reservations::{
-    CancelledBy, CheckSignIn, GetManagedHotel, RefundingAction, Refusal, Reservation, Restriction,
-    SignInStatus, Status,
+    CancelledBy, GetManagedHotel, RefundingAction, Refusal, Reservation, Restriction, Status,
 };
 use domain::{Hotel, HotelId, ReservationId};
 use edge::{ApiError, Cursors, IfMatch, Problem, problem_types};
@@ -214,10 +213,8 @@ impl Shared {
         reservation: ReservationId,
         action: RefundingAction,
     ) -> Result<(), ApiError> {
-        match self.call(call, CheckSignIn { reservation, action }).await? {
-            SignInStatus::Sufficient => Ok(()),
-            SignInStatus::Stale => Err(ApiError::stale_sign_in()),
-        }
+        let checked = use_cases::changes::check_sign_in(&self.client, call, reservation, action).await;
+        checked.map_err(|failure| edge::api_error(failure, problem))
     }
 
     /// A call in the name of this service, for data that a guest's token cannot access: documents, and a hotel's mail address.

@@ -12,7 +12,6 @@
 mod buyer;
 pub mod details;
 mod extra;
-pub mod find_booking;
 mod guest;
 mod id;
 mod meal_plan;

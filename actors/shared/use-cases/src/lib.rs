@@ -3,4 +3,8 @@
 //!
 //! Deliberately absent: HTTP, words, and rules that a turn can check.
 
+pub mod changes;
+pub mod confirmation;
+pub mod find_booking;
 pub mod hotels;
+pub mod payments;

@@ -1,4 +1,4 @@
-//! Finds a booking by its number and the guest's mail address, for the API and the pages.
+//! Finds a booking by its number and the guest's mail address.
 
 use contracts::reservations::{BookingNumber, FindBooking, MailLink};
 use group::{Call, Client, Failure};
