@@ -14,7 +14,6 @@ use protocol::Variant;
 use super::frame::{Desk, staff};
 use super::words;
 use crate::kit::{Fields, PageContext, PageError, text};
-use crate::parts::recent_sign_in;
 
 /// The value of the field `action` of a form whose page has shown the warnings.
 pub(super) const ANYWAY: &str = "anyway";
@@ -51,7 +50,13 @@ pub(super) async fn check_out(
         context.check_form(&fields)?;
         let id = path.1.parse().map_err(|_| PageError::NotFound)?;
         let call = staff(&mut context).await?;
-        recent_sign_in::require(&context, &call, id, RefundingAction::CheckOut(departure(id))).await?;
+        use_cases::changes::check_sign_in(
+            context.client(),
+            &call,
+            id,
+            RefundingAction::CheckOut(departure(id)),
+        )
+        .await?;
     } else if let Some(warning) = warn(&mut context, &path, &fields, Status::CheckedIn).await? {
         return Ok(warning);
     }

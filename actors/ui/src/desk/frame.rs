@@ -14,7 +14,7 @@ use serde_json::Value;
 use crate::kit::format::business_date;
 use crate::kit::text::DESK_LANGUAGES;
 use crate::kit::{PageContext, PageError, View, text};
-use crate::site::lookup;
+use crate::parts::hotel_time;
 
 /// The most other hotels in the menu. The page `/desk` has all of them.
 const MENU_MAX: u32 = 12;
@@ -94,7 +94,7 @@ impl Desk {
             let explained = context.path() != start;
             return Err(PageError::OtherRole { path: format!("{start}{own}"), explained });
         }
-        lookup::set_time(context, id).await;
+        hotel_time::set_time(context, id).await;
         context.currency = hotel.currency;
         let mut others: Vec<_> =
             others.into_iter().flat_map(|others| others.replies).flatten().map(name).collect();

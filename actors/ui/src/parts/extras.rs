@@ -2,12 +2,22 @@
 
 use contracts::reservations::ExtraChoice;
 use domain::{Currency, Extra, ExtraUnit, Money};
-use serde_json::{Value, json};
+use serde::Serialize;
 
 use crate::kit::format::money;
 use crate::kit::{Fields, Locale, text};
 
-/// The data of the macro `extra_fields`: a field for each extra that is `booked` or on the price list, for a stay of so many guests.
+/// An entry of the macro `extra_fields`.
+#[derive(Serialize)]
+pub(crate) struct ExtraField {
+    pub name: String,
+    pub label: String,
+    price: String,
+    most: u32,
+    pub quantity: u32,
+}
+
+/// A field for each extra that is `booked` or on the price list, for a stay of so many guests.
 /// It has the quantity that is `chosen`, else the booked one.
 pub(crate) fn fields(
     locale: Locale,
@@ -15,7 +25,7 @@ pub(crate) fn fields(
     booked: &[(&Extra, u32)],
     chosen: Option<&[ExtraChoice]>,
     guests: u32,
-) -> Vec<Value> {
+) -> Vec<ExtraField> {
     let field = |extra: &Extra| {
         let quantity = match chosen {
             Some(chosen) => {
@@ -23,10 +33,13 @@ pub(crate) fn fields(
             }
             None => Some(quantity_of(extra, booked)),
         };
-        json!({
-            "name": extra.id.to_string(), "label": extra.name, "price": price(locale, extra, currency),
-            "most": most(extra, price_list, booked, guests), "quantity": quantity.unwrap_or(0),
-        })
+        ExtraField {
+            name: extra.id.to_string(),
+            label: extra.name.clone(),
+            price: price(locale, extra, currency),
+            most: most(extra, price_list, booked, guests),
+            quantity: quantity.unwrap_or(0),
+        }
     };
     offered(price_list, booked).map(field).collect()
 }

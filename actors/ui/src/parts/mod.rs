@@ -1,10 +1,12 @@
 //! Parts of pages that several applications show: stays, prices, terms and pictures.
 
+pub(crate) mod card;
+pub(crate) mod countdown;
 pub(crate) mod extras;
 pub(crate) mod folio;
+pub(crate) mod hotel_time;
 pub(crate) mod party;
 pub(crate) mod picture;
-pub(crate) mod recent_sign_in;
 pub(crate) mod registration;
 pub(crate) mod rooms;
 pub(crate) mod schedule;

@@ -1,16 +1,51 @@
 //! The registration form, which the guest's online check-in and the front desk share.
 
 use contracts::reservations::{InvalidField, PostalAddress, Refusal, Register, RegisteredGuest, Reservation};
+use contracts::users::NAME_CHARS_MAX;
+use domain::input::Country;
+use domain::{Date, TimeOfDay};
 use group::{Call, Failure};
-use serde_json::{Value, json};
+use input::{Input, List, Text};
+use serde::Serialize;
 
-use crate::kit::{Fields, Locale, PageContext, PageError, text};
-use crate::parts::view::Form;
+use crate::kit::form::Choice;
+use crate::kit::{Fields, Form, FormView, Locale, PageContext, PageError, format, text};
 
-/// The fields besides those of each guest.
-const FIELDS: [&str; 5] = ["street", "postcode", "city", "country", "arrival"];
 /// The most guests in the form. The API takes those of larger groups.
-const GUESTS_MAX: u32 = 30;
+const GUESTS_MAX: usize = 30;
+/// The last hour after midnight in which a guest can announce to arrive.
+const NIGHT_HOUR_LAST: i8 = 3;
+
+#[derive(Clone, Input)]
+pub(crate) struct RegistrationInput {
+    #[input(List<GuestInput, 1, GUESTS_MAX>)]
+    guests: Vec<GuestInput>,
+    #[input(Text<1, 200>)]
+    street: String,
+    #[input(Text<0, 20>, default)]
+    postcode: String,
+    #[input(Text<1, 120>)]
+    city: String,
+    #[input(Country)]
+    country: String,
+    arrival: Option<TimeOfDay>,
+}
+
+#[derive(Clone, Default, Input)]
+struct GuestInput {
+    #[input(Text<1, NAME_CHARS_MAX>)]
+    name: String,
+    born_on: Option<Date>,
+    /// The name of a country.
+    #[input(Option<Text<1, 60>>)]
+    nationality: Option<String>,
+}
+
+/// The data of the macro `registration_fields`.
+#[derive(Serialize)]
+pub(crate) struct RegistrationView {
+    form: FormView,
+}
 
 /// The codes and names of all countries, by name.
 pub(crate) fn countries(locale: Locale) -> Vec<(&'static str, &'static str)> {
@@ -22,103 +57,93 @@ pub(crate) fn countries(locale: Locale) -> Vec<(&'static str, &'static str)> {
     countries
 }
 
-/// The values of the form: those that are stored, or else the names that the booking has.
-pub(crate) fn stored(reservation: &Reservation) -> Fields {
-    let mut fields = Vec::new();
-    let mut set = |name: String, value: Option<String>| fields.extend(value.map(|value| (name, value)));
-    set("arrival".into(), reservation.details.arrival.map(|time| time.to_string()));
-    set("country".into(), reservation.details.country.clone());
-    let Some(registration) = &reservation.registration else {
-        let others = reservation
-            .stays
-            .iter()
-            .filter_map(|stay| stay.guest_name.as_ref())
-            .filter(|name| **name != reservation.guest.name);
-        (1..)
-            .zip(std::iter::once(&reservation.guest.name).chain(others))
-            .for_each(|(nth, name)| set(format!("name-{nth}"), Some(name.clone())));
-        return Fields(fields);
+/// The hours of arrival to select, from the hotel's check-in time on.
+pub(crate) fn arrival_times(locale: Locale, check_in: TimeOfDay) -> impl Iterator<Item = Choice> {
+    let hours =
+        (check_in.parts().0..24).chain(0..=NIGHT_HOUR_LAST).filter_map(|hour| u8::try_from(hour).ok());
+    let times = hours.map(move |hour| {
+        let (begin, end) = (TimeOfDay::hour(hour), TimeOfDay::hour((hour + 1) % 24));
+        Choice::new(begin, format!("{} – {}", format::time(locale, begin), format::time(locale, end)))
+    });
+    std::iter::once(Choice::new("", text!(locale, "details-arrival-open"))).chain(times)
+}
+
+/// The form with the values that are stored, or else with the names that the booking has.
+pub(crate) fn form(context: &PageContext, reservation: &Reservation) -> Form<RegistrationInput> {
+    let named = |code: &String| language::country(context.locale, code).unwrap_or(code).to_owned();
+    let (guests, address): (Vec<_>, _) = match &reservation.registration {
+        Some(stored) => {
+            let guests = stored.guests.iter().map(|guest| GuestInput {
+                name: guest.name.clone(),
+                born_on: guest.born_on,
+                nationality: guest.nationality.as_ref().map(named),
+            });
+            (guests.take(GUESTS_MAX).collect(), stored.address.clone())
+        }
+        None => {
+            let booker = &reservation.guest.name;
+            let others = reservation.stays.iter().filter_map(|stay| stay.guest_name.as_ref());
+            let names =
+                std::iter::once(booker).chain(others.filter(|name| *name != booker)).take(rows(reservation));
+            let guests = names.map(|name| GuestInput { name: name.clone(), ..GuestInput::default() });
+            (guests.collect(), PostalAddress::default())
+        }
     };
-    let PostalAddress { street, postcode, city, .. } = registration.address.clone();
-    FIELDS.into_iter().zip([street, postcode, city]).for_each(|(name, value)| set(name.into(), Some(value)));
-    for (nth, guest) in (1..).zip(registration.guests.clone()) {
-        set(format!("name-{nth}"), Some(guest.name));
-        set(format!("born-{nth}"), guest.born_on.map(|date| date.to_string()));
-        set(format!("nationality-{nth}"), guest.nationality);
-    }
-    Fields(fields)
+    let (PostalAddress { street, postcode, city, .. }, details) = (address, &reservation.details);
+    let (country, arrival) = (details.country.clone().unwrap_or_default(), details.arrival);
+    Form::showing(context, RegistrationInput { guests, street, postcode, city, country, arrival })
 }
 
-/// The form with these values and no errors.
-pub(crate) fn form(fields: &Fields) -> Form {
-    Form::typed(&FIELDS, fields)
+fn rows(reservation: &Reservation) -> usize {
+    GUESTS_MAX.min(reservation.guests() as usize)
 }
 
-/// The data of the macro `registration`.
-pub(crate) fn view(locale: Locale, reservation: &Reservation, fields: &Fields, form: &Form) -> Value {
-    let guest = |nth| {
-        let [name, born, nationality] =
-            ["name", "born", "nationality"].map(|field| fields.get(&format!("{field}-{nth}")));
-        let country =
-            gazetteer::country(nationality).and_then(|country| language::country(locale, country.code));
-        json!({ "name": name, "born": born, "nationality": country.unwrap_or(nationality) })
-    };
-    let guests: Vec<_> = (1..=reservation.guests().min(GUESTS_MAX)).map(guest).collect();
-    json!({ "form": form, "guests": guests, "countries": countries(locale) })
+/// The form with a row for each guest of the booking.
+pub(crate) fn view(
+    locale: Locale,
+    reservation: &Reservation,
+    mut form: Form<RegistrationInput>,
+) -> RegistrationView {
+    form.pad("/guests", rows(reservation));
+    form.offer("/country", countries(locale).into_iter().map(|(code, name)| Choice::new(code, name)));
+    RegistrationView { form: form.view() }
 }
 
-/// Saves a form that was sent. The inner error is the form with its errors.
+/// Saves the form if it was posted and is valid, and returns whether it has.
 pub(crate) async fn save(
     context: &PageContext,
     call: &Call,
     reservation: &Reservation,
+    form: &mut Form<RegistrationInput>,
     fields: &Fields,
-) -> Result<Result<(), Form>, PageError> {
-    let (locale, mut form) = (context.locale, form(fields));
-    for name in ["street", "city", "country"].into_iter().filter(|name| fields.get(name).is_empty()) {
-        form.field_error(name, text!(locale, "register-missing"));
-    }
-    let (mut guests, names) = (Vec::new(), countries(locale));
-    for nth in 1..=GUESTS_MAX {
-        let [name, born, nationality] =
-            ["name", "born", "nationality"].map(|field| fields.get(&format!("{field}-{nth}")));
-        let listed = names
-            .iter()
-            .find(|(_, name)| language::folded(name) == language::folded(nationality))
-            .map(|(code, _)| *code);
-        let code = listed.or_else(|| Some(gazetteer::Cities::new().country_named(nationality)?.code));
-        let guest = RegisteredGuest {
-            name: name.to_owned(),
-            born_on: born.parse().ok(),
-            nationality: code.map(str::to_owned),
-        };
-        if guest.born_on.is_none() && !born.is_empty() {
-            form.fail(&text!(locale, "register-wrong"), &text!(locale, "register-born-wrong"));
-        } else if guest.nationality.is_none() && !nationality.is_empty() {
-            form.fail(
-                &text!(locale, "register-wrong"),
-                &format!("{}: {nationality}", text!(locale, "register-nationality")),
-            );
+) -> Result<bool, PageError> {
+    let Some(input) = form.submitted(context, fields)? else { return Ok(false) };
+    let RegistrationInput { guests: typed, street, postcode, city, country, arrival } = input;
+    let (locale, mut guests) = (context.locale, Vec::new());
+    for (index, GuestInput { name, born_on, nationality }) in typed.into_iter().enumerate() {
+        let code = nationality.map(|name| country_named(locale, &name));
+        if code == Some(None) {
+            form.reject(&format!("/guests/{index}/nationality"), text!(locale, "register-nationality-wrong"));
         }
-        guests.extend(Some(guest).filter(|_| nth == 1 || [name, born, nationality] != [""; 3]));
+        guests.push(RegisteredGuest { name, born_on, nationality: code.flatten().map(str::to_owned) });
     }
     if !form.is_valid() {
-        return Ok(Err(form));
+        return Ok(false);
     }
-    let [street, postcode, city, country, arrival] = FIELDS.map(|name| fields.get(name).to_owned());
     let address = PostalAddress { street, postcode, city, country };
-    let request = Register { reservation: reservation.id, guests, address, arrival: arrival.parse().ok() };
-    let why = match context.client().call(call, request).await {
-        Ok(_) => return Ok(Ok(())),
+    let request = Register { reservation: reservation.id, guests, address, arrival };
+    match context.client().call(call, request).await {
         Err(Failure::Refused(Refusal::Invalid(InvalidField::BirthDate))) => {
-            text!(locale, "register-born-wrong")
+            form.fail(text!(locale, "register-wrong"), text!(locale, "register-born-wrong"));
+            Ok(false)
         }
-        Err(Failure::Refused(Refusal::Invalid(why))) if why.field() == "guests" => {
-            format!("{}: {}", text!(locale, "register-name"), text!(locale, "register-missing"))
-        }
-        Err(Failure::Refused(_)) => String::new(),
-        Err(failure) => return Err(failure.into()),
-    };
-    form.fail(&text!(locale, "register-wrong"), &why);
-    Ok(Err(form))
+        result => Ok(form.outcome(result)?.is_some()),
+    }
+}
+
+/// The code of a country, by its name in the page's language or in the gazetteer.
+fn country_named(locale: Locale, typed: &str) -> Option<&'static str> {
+    let listed =
+        countries(locale).into_iter().find(|(_, name)| language::folded(name) == language::folded(typed));
+    listed.map(|(code, _)| code).or_else(|| Some(gazetteer::Cities::new().country_named(typed)?.code))
 }

@@ -3,7 +3,7 @@
 use contracts::reservations::{Quote, Reservation, ScheduledCharge, Status, StayChange};
 use domain::Currency;
 use protocol::Timestamp;
-use serde_json::{Value, json};
+use serde::Serialize;
 
 use crate::kit::format::{self, amount};
 use crate::kit::{Locale, text};
@@ -19,6 +19,22 @@ pub(crate) struct Schedule {
     has_card: bool,
     currency: Currency,
     time_zone: String,
+}
+
+/// The payment terms of an offer.
+#[derive(Serialize)]
+pub(crate) struct PaymentSummary {
+    name: String,
+    parts: Vec<String>,
+}
+
+/// The data of the macro `payment_terms` and of the button, for a form that books.
+#[derive(Serialize)]
+pub(crate) struct PaymentTerms {
+    lines: Vec<PriceLine>,
+    pub agreement: Option<String>,
+    pub button: String,
+    takes_card: bool,
 }
 
 impl Schedule {
@@ -119,7 +135,7 @@ impl Schedule {
     }
 
     /// The name of the terms, and the parts if the name leaves them open. `None` if there is nothing to pay.
-    pub fn summary(&self, locale: Locale, now: Timestamp) -> Option<Value> {
+    pub fn summary(&self, locale: Locale, now: Timestamp) -> Option<PaymentSummary> {
         let (name, is_plain) = match (self.now > 0, self.is_all_now()) {
             (false, true) => return None,
             (true, true) => ("schedule-name-now", true),
@@ -128,11 +144,10 @@ impl Schedule {
             (false, false) => ("schedule-name-hotel", true),
         };
         let parts = if is_plain { Vec::new() } else { self.texts(locale, now) };
-        Some(json!({ "name": text!(locale, name), "parts": parts }))
+        Some(PaymentSummary { name: text!(locale, name), parts })
     }
 
-    /// The data of the macro `payment_terms` and of the button, for a form that books.
-    pub fn form(&self, hotel: &str, locale: Locale, now: Timestamp) -> Value {
+    pub fn form(&self, hotel: &str, locale: Locale, now: Timestamp) -> PaymentTerms {
         let price = |part| amount(locale, part, self.currency);
         let mut lines = if self.is_all_now() { Vec::new() } else { self.lines(locale, now) };
         if self.now == 0 && !lines.is_empty() {
@@ -152,7 +167,7 @@ impl Schedule {
             true => Some(text!(locale, "checkout-mandate", hotel = hotel)),
             false => (!self.is_all_now()).then(|| text!(locale, "checkout-fee-by-link")),
         };
-        json!({ "lines": lines, "agreement": agreement, "button": button, "takes_card": self.takes_card() })
+        PaymentTerms { lines, agreement, button, takes_card: self.takes_card() }
     }
 }
 

@@ -11,6 +11,7 @@ use serde::Serialize;
 
 use crate::kit::format::{self, amount};
 use crate::kit::{Locale, text};
+use crate::parts::extras::ExtraField;
 use crate::parts::picture::{Picture, PictureSource, of_hotel};
 use crate::parts::rooms::RoomLine;
 use crate::parts::terms;
@@ -118,9 +119,9 @@ impl HotelView {
     }
 
     /// Translates the labels of the fields for extras.
-    pub fn translated_extras(&self, mut fields: Vec<serde_json::Value>) -> Vec<serde_json::Value> {
+    pub fn translated_extras(&self, mut fields: Vec<ExtraField>) -> Vec<ExtraField> {
         for field in &mut fields {
-            field["label"] = self.text(field["label"].as_str().unwrap_or_default()).into();
+            field.label = self.text(&field.label).to_owned();
         }
         fields
     }

@@ -12,8 +12,7 @@ use super::money::await_report;
 use crate::desk::frame::Section;
 use crate::kit::format::money;
 use crate::kit::{Fields, PageContext, PageError, text};
-use crate::parts::view::Form;
-use crate::site::card::{self, Attempt, Due};
+use crate::parts::card::{self, Attempt, Due};
 
 /// The amount that the card is charged; `None` if there is none that a card can pay.
 pub(super) fn payable(reservation: &Reservation) -> Option<Money> {
@@ -34,7 +33,7 @@ pub(in crate::desk) async fn show(
     let Some(due) = payable(&opened.reservation) else { return Ok(context.redirect(&opened.href())) };
     let view = json!({
         "href": opened.href(), "guest": opened.reservation.guest.name, "amount": money(context.locale, due), "expected": due.amount,
-        "once": token::random_secret("once_"), "form": Form::of(&["payment_method"]),
+        "once": token::random_secret("once_"),
         "bank": card::form(context.locale, &context.site.dependencies.bank),
     });
     opened.desk.page(&mut context, "desk/card.html", Section::Other, "desk-card-payment", view)

@@ -1,8 +1,6 @@
 //! Changes by staff: the guest's details, notes, emails, and cancelling.
 
-use contracts::reservations::{
-    AddNote, Cancel, DetailsChange, Guest, Modify, RefundingAction, Reservation, SendLink, Status,
-};
+use contracts::reservations::{AddNote, Cancel, DetailsChange, Guest, Modify, Reservation, SendLink, Status};
 use contracts::users::{check_email, check_name};
 use domain::Money;
 use poem::web::Path;
@@ -13,7 +11,6 @@ use super::{GUEST_FIELDS, Opened, page};
 use crate::desk::frame::Desk;
 use crate::kit::format::{self, money, parse_amount};
 use crate::kit::{Fields, Locale, PageContext, PageError, text};
-use crate::parts::recent_sign_in;
 use crate::parts::view::Form;
 
 /// The longest special requests, in characters.
@@ -165,9 +162,7 @@ pub(in crate::desk) async fn cancel(
         expect: fields.get("version").parse().ok(),
         penalty: Some(Money::new(kept, currency)),
     };
-    let action = RefundingAction::Cancel { penalty: request.penalty };
-    recent_sign_in::require(&context, &opened.desk.call, request.reservation, action).await?;
-    let cancelled = context.client().call(&opened.desk.call, request).await;
+    let cancelled = use_cases::changes::cancel(context.client(), &opened.desk.call, request).await;
     let locale = context.locale;
     let text = |cancelled: Reservation| {
         let back = opened.reservation.refund_with(cancelled.penalty());

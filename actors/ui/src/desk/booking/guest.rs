@@ -14,8 +14,8 @@ use super::Opened;
 use crate::desk::frame::{Desk, Section};
 use crate::desk::words;
 use crate::kit::format::{self, amount};
-use crate::kit::{Fields, PageContext, PageError};
-use crate::parts::view::Form;
+use crate::kit::{Fields, Form, PageContext, PageError};
+use crate::parts::registration::RegistrationInput;
 
 async fn read(
     context: &PageContext,
@@ -104,8 +104,8 @@ pub(in crate::desk) async fn registration(
     Path((hotel, id)): Path<(String, String)>,
 ) -> Result<Response, PageError> {
     let opened = Opened::read(&mut context, &hotel, &id).await?;
-    let stored = crate::parts::registration::stored(&opened.reservation);
-    form_page(&mut context, &opened, &stored, crate::parts::registration::form(&stored)).await
+    let form = crate::parts::registration::form(&context, &opened.reservation);
+    form_page(&mut context, &opened, form).await
 }
 
 #[handler]
@@ -115,18 +115,20 @@ pub(in crate::desk) async fn register(
     fields: Fields,
 ) -> Result<Response, PageError> {
     let opened = Opened::of_form(&mut context, path, &fields).await?;
-    match crate::parts::registration::save(&context, &opened.desk.call, &opened.reservation, &fields).await? {
-        Ok(()) => Ok(context.redirect(&format!("{}/registration", opened.href()))),
-        Err(form) => form_page(&mut context, &opened, &fields, form).await,
+    let mut form = crate::parts::registration::form(&context, &opened.reservation);
+    if crate::parts::registration::save(&context, &opened.desk.call, &opened.reservation, &mut form, &fields)
+        .await?
+    {
+        return Ok(context.redirect(&format!("{}/registration", opened.href())));
     }
+    form_page(&mut context, &opened, form).await
 }
 
 /// The form to print, with empty lines for the guests who are not entered, and the fields to enter them.
 async fn form_page(
     context: &mut PageContext,
     opened: &Opened,
-    fields: &Fields,
-    form: Form,
+    form: Form<RegistrationInput>,
 ) -> Result<Response, PageError> {
     let (desk, reservation, locale) = (&opened.desk, &opened.reservation, context.locale);
     let country = |code: &str| language::country(locale, code).unwrap_or(code).to_owned();
@@ -148,7 +150,7 @@ async fn form_page(
         [form.address.street.clone(), form.address.town(), country(&form.address.country)].join(", ")
     });
     let view = json!({
-        "href": opened.href(), "guest": reservation.guest.name, "registration": crate::parts::registration::view(locale, reservation, fields, &form),
+        "href": opened.href(), "guest": reservation.guest.name, "registration": crate::parts::registration::view(locale, reservation, form),
         "hotel_address": [desk.hotel.address.clone(), desk.hotel.with_postcode(&desk.hotel.city)], "home": home,
         "number": BookingNumber::from(reservation.id).to_string(), "rooms": words::room_numbers(&reservation.stays, &desk.rooms(context).await?),
         "arrival": format::day(locale, reservation.dates().check_in()), "departure": format::day(locale, reservation.last_day()),

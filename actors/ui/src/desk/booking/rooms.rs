@@ -1,7 +1,7 @@
 //! The rooms of a booking one by one: their guests' names, and cancelling one of them.
 
 use contracts::reservations::{
-    CancelRoom, ChangedReservation, Modify, PreviewCancelRoom, RefundingAction, Reservation, Status, Stay,
+    CancelRoom, ChangedReservation, Modify, PreviewCancelRoom, Reservation, Status, Stay,
 };
 use domain::Money;
 use poem::web::Path;
@@ -12,7 +12,7 @@ use super::Opened;
 use crate::desk::frame::Desk;
 use crate::kit::format::{self, amount, parse_amount};
 use crate::kit::{Fields, PageContext, PageError, text};
-use crate::parts::{party, recent_sign_in};
+use crate::parts::party;
 
 /// Empty for a booking of one room without a guest of its own.
 pub(super) async fn view(context: &PageContext, desk: &Desk, reservation: &Reservation) -> Vec<Value> {
@@ -96,9 +96,7 @@ pub(in crate::desk) async fn cancel_room(
         stay: fields.get("stay").parse().map_err(|_| PageError::BadRequest)?,
         penalty: Some(Money::new(fee, currency)),
     };
-    let action = RefundingAction::CancelRoom(request.clone());
-    recent_sign_in::require(&context, &opened.desk.call, request.reservation, action).await?;
-    let cancelled = context.client().call(&opened.desk.call, request).await;
+    let cancelled = use_cases::changes::cancel_room(context.client(), &opened.desk.call, request).await;
     let text = |cancelled: ChangedReservation| match cancelled.change.refund {
         0 => text!(context.locale, "desk-room-cancelled"),
         refund => {

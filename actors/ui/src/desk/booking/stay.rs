@@ -16,7 +16,7 @@ use crate::desk::frame::Section;
 use crate::desk::words::{self, read_ages};
 use crate::kit::format::{self, amount};
 use crate::kit::{Fields, PageContext, PageError, text};
-use crate::parts::{extras, recent_sign_in};
+use crate::parts::extras;
 
 #[handler]
 pub(in crate::desk) async fn show(
@@ -159,7 +159,13 @@ pub(in crate::desk) async fn submit(
     let (keep_price, yours) = (!fields.get("keep_price").is_empty(), summary(&context, &quote));
     let stay = quote.changed_room.unwrap_or(opened.reservation.lead_stay().number);
     let preview = Box::new(PreviewChange { reservation, quote: quote.clone(), penalty: None, keep_price });
-    recent_sign_in::require(&context, call, reservation, RefundingAction::ChangeStay(preview)).await?;
+    use_cases::changes::check_sign_in(
+        context.client(),
+        call,
+        reservation,
+        RefundingAction::ChangeStay(preview),
+    )
+    .await?;
     let request = ChangeStay {
         reservation,
         expect: fields.get("version").parse().ok(),

@@ -110,3 +110,15 @@ impl<T> std::ops::DerefMut for Form<T> {
         &mut self.state
     }
 }
+
+/// Redirects to a page that [restores](FormState::restore) its form, which is then empty and has this error.
+pub(crate) fn redirect_with_failure(
+    context: &mut PageContext,
+    address: &str,
+    title: &str,
+    text: &str,
+) -> poem::Response {
+    let mut form = FormState::new(context, Vec::new(), None);
+    form.fail(title, text);
+    form.redirect(context, address).unwrap_or_else(|| context.redirect(address))
+}

@@ -212,4 +212,11 @@ impl FormState {
         let shown = kept.and_then(|(_, shown)| serde_json::from_str(&shown).ok());
         shown.map(|shown| self.shown = shown).is_some()
     }
+
+    /// Adds empty rows to a list that has fewer than `count`.
+    pub fn pad(&mut self, list: &str, count: usize) {
+        if let Some(Value::Array(rows)) = self.shown.draft.pointer_mut(list) {
+            rows.resize(count.max(rows.len()), Value::Null);
+        }
+    }
 }

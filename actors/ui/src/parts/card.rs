@@ -5,12 +5,14 @@ use std::time::Duration;
 use contracts::payments::{
     self, CancelPayment, GuestReturned, ListReservationPayments, Payment, StartPayment,
 };
-use contracts::reservations::{self, Awaited, GetPayable, Reservation, StayChange};
+use contracts::reservations::{Awaited, Reservation, StayChange};
 use domain::{Money, PaymentId, ReservationId};
 use group::{Call, Failure};
-use serde_json::{Value, json};
+use serde::Serialize;
+use use_cases::payments::{CardFailure, pay_by_card};
 
 use crate::kit::dependencies::Bank;
+use crate::kit::form::{Choice, redirect_with_failure};
 use crate::kit::{Locale, PageContext, PageError, text};
 
 /// The bank's documented test cards, for browsers without JavaScript: token, name, and a message that describes the outcome.
@@ -31,13 +33,29 @@ const TOKEN_BYTES_MAX: usize = 120;
 const WAIT: Duration = Duration::from_secs(6);
 const POLL_INTERVAL: Duration = Duration::from_millis(100);
 
-/// The data of the card form.
-pub(crate) fn form(locale: Locale, bank: &Bank) -> Value {
-    json!({
-        "test": bank.test, "tokenise_url": bank.tokenise_url, "script_url": bank.script_url,
-        "publishable_key": bank.publishable_key, "absent": bank.mode == contracts::payments::BankMode::None,
-        "cards": TEST_CARDS.map(|(token, name, key)| json!({ "token": token, "name": text!(locale, key, card = name) })),
-    })
+/// The data of the macro `card`.
+#[derive(Serialize)]
+pub(crate) struct CardFields {
+    test: bool,
+    tokenise_url: String,
+    script_url: String,
+    publishable_key: String,
+    absent: bool,
+    cards: Vec<Choice>,
+}
+
+pub(crate) fn form(locale: Locale, bank: &Bank) -> CardFields {
+    let Bank { test, tokenise_url, script_url, publishable_key, mode, .. } = bank.clone();
+    let cards =
+        TEST_CARDS.map(|(token, name, key)| Choice::new(token, text!(locale, key, card = name))).into();
+    CardFields {
+        test,
+        tokenise_url,
+        script_url,
+        publishable_key,
+        absent: mode == payments::BankMode::None,
+        cards,
+    }
 }
 
 /// The token in a form. A card number is refused.
@@ -67,13 +85,8 @@ pub(crate) enum Attempt {
 
 /// Redirects to the payment page at `address`, which asks for another card.
 pub(crate) fn refused(context: &mut PageContext, address: &str) -> poem::Response {
-    let locale = context.locale;
-    super::retry::fail(
-        context,
-        address,
-        &text!(locale, "pay-bad-card"),
-        &text!(locale, "failed-another-card"),
-    )
+    let (title, text) = (text!(context.locale, "pay-bad-card"), text!(context.locale, "failed-another-card"));
+    redirect_with_failure(context, address, &title, &text)
 }
 
 /// The beginning of [`Due::expected`] for a change.
@@ -121,57 +134,32 @@ pub(crate) async fn start(
     card: &str,
     once: &str,
 ) -> Result<Attempt, PageError> {
-    let client = &context.site.dependencies.client;
-    let payable = GetPayable { reservation: due.reservation, amount: Some(due.amount), at_hotel: false };
-    match client.call(call, payable).await {
-        Ok(_) => {}
-        // Payments decides whether a payment is open: the event that one has failed may be on its way to reservations.
-        Err(Failure::Refused(reservations::Refusal::NotPayable(
-            contracts::payments::NotPayable::PaymentOpen,
-        ))) => {}
-        Err(Failure::Refused(_)) => return Ok(Attempt::TooLate),
-        Err(failure) => return Err(failure.into()),
-    }
-    let limits = &context.site.dependencies.card_limits;
-    match visitor::card_attempts::count(client, call, limits, context.address).await {
-        Ok(()) => {}
-        Err(Failure::Refused(payments::Refusal::TooManyCards { retry_after_secs })) => {
-            let minutes = retry_after_secs.div_ceil(60);
-            return Ok(Attempt::TooManyCards(text!(
-                context.locale,
-                "pay-many-cards-wait",
-                minutes = minutes
-            )));
-        }
-        Err(Failure::Refused(refusal)) => {
-            return Err(PageError::Internal(format!("payments refused to count: {refusal:?}")));
-        }
-        Err(failure) => return Err(failure.into()),
-    }
-    let start = StartPayment {
-        reservation: due.reservation,
-        payment_method: card.to_owned(),
-        return_url: format!(
-            "{}/bookings/{}/paying?back=1",
-            context.site.dependencies.public_url, due.reservation
-        ),
-        amount: Some(due.amount),
+    let (dependencies, Due { reservation, amount }) = (&context.site.dependencies, due);
+    let return_url = format!("{}/bookings/{reservation}/paying?back=1", dependencies.public_url);
+    let start =
+        StartPayment { reservation, payment_method: card.to_owned(), return_url, amount: Some(amount) };
+    let call = call.with_key("ui pay", &reservation.to_string(), once);
+    let payer = (&dependencies.card_limits, context.address);
+    let refusal = match pay_by_card(context.client(), &call, payer, start, false).await {
+        // The same form may have been submitted again with another card. The first card counts.
+        Ok(_) | Err(CardFailure::Payments(Failure::KeyReused)) => return Ok(Attempt::Started),
+        Err(CardFailure::Reservations(Failure::Refused(_))) => return Ok(Attempt::TooLate),
+        Err(CardFailure::Reservations(failure)) => return Err(failure.into()),
+        Err(CardFailure::Payments(Failure::Refused(refusal))) => refusal,
+        Err(CardFailure::Payments(failure)) => return Err(failure.into()),
     };
-    let call = call.with_key("ui pay", &due.reservation.to_string(), once);
-    match client.call(&call, start).await {
-        Ok(_) => Ok(Attempt::Started),
-        Err(Failure::Refused(payments::Refusal::PaymentOpen(_))) => Ok(Attempt::Started),
-        Err(Failure::Refused(payments::Refusal::Invalid(_))) => Ok(Attempt::BadCard),
-        Err(Failure::Refused(payments::Refusal::TooManyAttempts { .. })) => {
-            Ok(Attempt::TooManyCards(text!(context.locale, "pay-many-cards-end")))
+    Ok(match refusal {
+        payments::Refusal::PaymentOpen(_) => Attempt::Started,
+        payments::Refusal::Invalid(_) => Attempt::BadCard,
+        payments::Refusal::TooManyCards { retry_after_secs } => {
+            let minutes = retry_after_secs.div_ceil(60);
+            Attempt::TooManyCards(text!(context.locale, "pay-many-cards-wait", minutes = minutes))
         }
-        // The same form was submitted again with another card. The first card counts.
-        Err(Failure::KeyReused) => Ok(Attempt::Started),
-        Err(Failure::Refused(refusal)) => {
-            Err(PageError::Internal(format!("payments refused to start: {refusal:?}")))
+        payments::Refusal::TooManyAttempts { .. } => {
+            Attempt::TooManyCards(text!(context.locale, "pay-many-cards-end"))
         }
-        Err(failure) => Err(failure.into()),
-    }
+        refusal => return Err(Failure::Refused(refusal).into()),
+    })
 }
 
 /// Abandons the open payment of a reservation, so that another card can be used. Waits for the bank. Returns the payment as it
