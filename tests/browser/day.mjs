@@ -141,7 +141,8 @@ export async function day() {
   await paid();
   await yuki.page.locator("a[href$='/change']").first().click();
   await yuki.page.locator("#check_out").fill(plusDays(arrival, 3));
-  await yuki.page.locator("form.dates button").click();
+  await yuki.page.locator(".dates button").click();
+  await yuki.page.waitForURL(/check_out=/);
   await yuki.page.locator("#offers button").first().click();
   await arrive(yuki.page, /\/pay$/);
   await card(yuki.page, "4242 4242 4242 4242");

@@ -40,7 +40,7 @@ export async function guests(page, { desk, day, press, advance }) {
   const phone = (await browser({ viewport: { width: 390, height: 800 } }, `${process.env.PROFILE}-guest`)).page;
   await phone.goto(await mailed("fiona@guest.example", `/bookings/${family.split("/").pop()}/check-in`));
   await fill(phone, { "Street and number": "Hafenstraße 1", "Town or city": "Kiel", Nationality: "Germany" });
-  await phone.locator("#name-2").fill("Finn Family");
+  await phone.locator("#f-guests-1-name").fill("Finn Family");
   await phone.getByLabel("Country").selectOption("Germany");
   await shoot(phone, "check-in");
   await press(phone, "Save");

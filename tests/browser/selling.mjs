@@ -125,10 +125,10 @@ export async function selling() {
   await page.locator("a", { hasText: "Change the booking" }).click();
   await arrive(page, /\/change/);
   await page.getByLabel("Dog").selectOption("1");
-  await page.locator("button[form=stay]").click();
+  await page.locator("#extras button").click();
   await page.waitForURL(/ext_/);
   await shoot(page, "selling-change");
-  await page.locator("#offers form", { hasText: "€30.00 more" }).getByRole("button").click();
+  await page.locator("#offers article", { hasText: "€30.00 more" }).getByRole("button").click();
   await arrive(page, /\/pay$/);
   await card(page, "4242 4242 4242 4242");
   await confirmed(page);

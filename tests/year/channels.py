@@ -49,7 +49,9 @@ class Website:
         search = {"check_in": stay.check_in, "check_out": stay.check_out, "guests": stay.guests}
         query = {name: str(value) for name, value in search.items()} | {"children": ",".join(map(str, stay.children))}
         offers = browser.open(f"{path}/change", query)
-        page = browser.submit(offers.form(f"{path}/change", hotel.room_type_name(stay.room_type), booking.terms.name))
+        form, names = offers.form(f"{path}/change"), (hotel.room_type_name(stay.room_type), booking.terms.name)
+        buttons = (one for one in form.having("button", "name", "offer") if all(name in one.text for name in names))
+        page = browser.submit(form, offer=next(buttons).attributes["value"], **query)
         self._pay(browser, page, account)
 
     def cancel(self, site: Installation, account: Account, id_: str) -> None:

@@ -36,12 +36,23 @@ async fn a_guest_changes_the_dates_after_seeing_the_difference() {
         "{}",
         offers.body
     );
-    let hidden = ["csrf", "once", "offer", "expected"].map(|name| (name, offers.hidden(name)));
-    let good = hidden.each_ref().map(|(name, value)| (*name, value.as_str()));
-    let stale = good.map(|(name, value)| (name, if name == "expected" { "1" } else { value }));
-    let refused = browser.post(&format!("{booking}/change"), &stale).await;
-    let refused = browser.follow(&refused).await;
-    assert!(refused.has("The difference has changed"), "{}", refused.body);
+    let hidden = ["csrf", "once", "offer", "priced"].map(|name| (name, offers.hidden(name)));
+    let with_departure = |check_out| {
+        let mut fields: Vec<_> = hidden.iter().map(|(name, value)| (*name, value.as_str())).collect();
+        fields.extend([
+            ("check_in", "2025-04-12"),
+            ("check_out", check_out),
+            ("guests", "2"),
+            ("rooms", "1"),
+        ]);
+        fields
+    };
+    // The button of an offer does not apply other dates than the fields have.
+    let edited = browser.post(&format!("{booking}/change"), &with_departure("2025-04-20")).await;
+    let edited = browser.follow(&edited).await;
+    assert!(edited.has("your new entries") && edited.has(r#"value="2025-04-20""#), "{}", edited.body);
+    assert_eq!(site.reservation(id).await.pending_change(), None);
+    let good = with_departure("2025-04-21");
     // A longer stay is changed once the difference is paid.
     let dearer = browser.post(&format!("{booking}/change"), &good).await;
     assert_eq!(dearer.location, format!("{booking}/pay"), "{}", dearer.body);
@@ -52,11 +63,15 @@ async fn a_guest_changes_the_dates_after_seeing_the_difference() {
     // A shorter one is changed at once.
     let dates = "check_in=2025-04-12&check_out=2025-04-14&guests=2&rooms=1";
     let offers = browser.get(&format!("{booking}/change?{dates}")).await;
-    let hidden = ["csrf", "once", "offer", "expected"].map(|name| (name, offers.hidden(name)));
+    let hidden = ["csrf", "once", "offer"].map(|name| (name, offers.hidden(name)));
     let cheaper = hidden.each_ref().map(|(name, value)| (*name, value.as_str()));
     let changed = browser.post(&format!("{booking}/change"), &cheaper).await;
     assert_eq!((changed.status, changed.location.as_str()), (StatusCode::SEE_OTHER, booking.as_str()));
     assert!(browser.get(&booking).await.has("Your booking has been changed."));
+    // The first offer is still valid, but its difference is another.
+    let refused = browser.post(&format!("{booking}/change"), &good).await;
+    let refused = browser.follow(&refused).await;
+    assert!(refused.has("The difference has changed"), "{}", refused.body);
 }
 
 #[tokio::test]

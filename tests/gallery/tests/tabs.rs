@@ -28,7 +28,7 @@ async fn open(site: &Site, browser: &mut Browser, status: Status) -> (Reservatio
 async fn extend(browser: &mut Browser, booking: &str, check_out: &str) -> Seen {
     let change = format!("{booking}/change");
     let offers = browser.get(&format!("{change}?check_in=2025-04-12&check_out={check_out}")).await;
-    let held = submit(browser, &change, &offers, &["csrf", "once", "offer", "expected"]).await;
+    let held = submit(browser, &change, &offers, &["csrf", "once", "offer"]).await;
     browser.follow(&held).await
 }
 

@@ -130,6 +130,7 @@
     const pick = (date) => {
       if (!from || date <= from) { from = date; return draw(`[value="${date}"]`); }
       [arrive.value, leave.value, leave.min] = [from, date, from];
+      leave.dispatchEvent(new Event("change", { bubbles: true }));
       dialog.close();
     };
     const cell = (date) => {

@@ -21,6 +21,7 @@ change-unpaid-text = نحفظ لك غرف الإقامة الجديدة من { $
 change-withdrawn = بقي حجزك كما كان. لم يُخصم أي مبلغ.
 change-done = تم تغيير حجزك.
 change-ended = لم يعد هذا التعديل معلّقًا، ولذلك لم يُنفَّذ.
+change-edited = الأسعار المعروضة الآن تخص بياناتك الجديدة
 change-price-expired = انتهت مدة هذا السعر
 change-price-expired-text = يُرجى مراجعة السعر الحالي والاختيار من جديد.
 change-difference-changed = تغيّر الفرق

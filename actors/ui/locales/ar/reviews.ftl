@@ -31,5 +31,3 @@ review-rejected = لم ننشر تقييمك: { $reason }
 review-already = لقد قيّمت هذه الإقامة من قبل.
 review-too-early = يمكنك تقييم إقامتك ابتداءً من { $date }.
 review-rating-missing = يُرجى اختيار تقييم من 1 إلى 10.
-review-author-wrong = يُرجى إدخال اسم لا يزيد على { $max } حرفًا.
-review-too-long = يُرجى اختصار النص إلى { $max } حرفًا.

@@ -21,6 +21,7 @@ change-unpaid-text = Wir halten die Zimmer für Ihren neuen Aufenthalt vom { $fr
 change-withdrawn = Ihre Buchung bleibt, wie sie war. Es wurde nichts abgebucht.
 change-done = Ihre Buchung wurde geändert.
 change-ended = Diese Änderung ist nicht mehr vorgemerkt und wurde daher nicht vorgenommen.
+change-edited = Die Preise gelten jetzt für Ihre neuen Angaben
 change-price-expired = Dieser Preis ist abgelaufen
 change-price-expired-text = Bitte prüfen Sie den aktuellen Preis, und wählen Sie erneut.
 change-difference-changed = Die Differenz hat sich geändert

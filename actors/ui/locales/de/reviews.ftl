@@ -27,5 +27,3 @@ review-rejected = Wir haben Ihre Bewertung nicht veröffentlicht: { $reason }
 review-already = Sie haben diesen Aufenthalt bereits bewertet.
 review-too-early = Sie können Ihren Aufenthalt ab { $date } bewerten.
 review-rating-missing = Bitte wählen Sie eine Note von 1 bis 10.
-review-author-wrong = Bitte geben Sie einen Namen mit höchstens { $max } Zeichen ein.
-review-too-long = Bitte kürzen Sie den Text auf { $max } Zeichen.

@@ -21,6 +21,7 @@ change-unpaid-text = We are holding the rooms for your new stay from { $from } t
 change-withdrawn = Your booking is unchanged. Nothing was charged.
 change-done = Your booking has been changed.
 change-ended = This change is no longer on hold, so it has not been made.
+change-edited = The prices are now those of your new entries
 change-price-expired = This price has expired
 change-price-expired-text = Please check the current price, and choose again.
 change-difference-changed = The difference has changed

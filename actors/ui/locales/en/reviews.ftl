@@ -28,5 +28,3 @@ review-rejected = We have not published your review: { $reason }
 review-already = You have already reviewed this stay.
 review-too-early = You can review your stay from { $date }.
 review-rating-missing = Please choose a rating from 1 to 10.
-review-author-wrong = Please enter a name of up to { $max } characters.
-review-too-long = Please shorten this to { $max } characters.

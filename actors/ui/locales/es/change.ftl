@@ -21,6 +21,7 @@ change-unpaid-text = Guardamos las habitaciones para su nueva estancia del { $fr
 change-withdrawn = Su reserva sigue como estaba. No se ha cobrado nada.
 change-done = Su reserva se ha modificado.
 change-ended = Este cambio ya no está pendiente, por lo que no se ha realizado.
+change-edited = Los precios corresponden ahora a los nuevos datos
 change-price-expired = Este precio ha caducado
 change-price-expired-text = Compruebe el precio actual y elija de nuevo.
 change-difference-changed = La diferencia ha cambiado

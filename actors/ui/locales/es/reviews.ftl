@@ -27,5 +27,3 @@ review-rejected = No hemos publicado su opinión: { $reason }
 review-already = Ya ha opinado sobre esta estancia.
 review-too-early = Podrá opinar sobre su estancia a partir del { $date }.
 review-rating-missing = Elija una nota del 1 al 10.
-review-author-wrong = Indique un nombre de { $max } caracteres como máximo.
-review-too-long = Acorte el texto a { $max } caracteres.

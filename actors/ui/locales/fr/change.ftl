@@ -21,6 +21,7 @@ change-unpaid-text = Nous gardons les chambres pour votre nouveau séjour du { $
 change-withdrawn = Votre réservation reste inchangée. Rien n’a été débité.
 change-done = Votre réservation a été modifiée.
 change-ended = Cette modification n’est plus en attente : elle n’a donc pas été effectuée.
+change-edited = Les prix correspondent maintenant à vos nouveaux choix
 change-price-expired = Ce prix a expiré
 change-price-expired-text = Veuillez vérifier le prix actuel et choisir à nouveau.
 change-difference-changed = La différence a changé

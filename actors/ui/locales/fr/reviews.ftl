@@ -27,5 +27,3 @@ review-rejected = Nous n’avons pas publié votre avis : { $reason }
 review-already = Vous avez déjà donné votre avis sur ce séjour.
 review-too-early = Vous pourrez donner votre avis à partir du { $date }.
 review-rating-missing = Veuillez choisir une note de 1 à 10.
-review-author-wrong = Veuillez saisir un nom de { $max } caractères au maximum.
-review-too-long = Veuillez raccourcir ce texte à { $max } caractères.

@@ -21,6 +21,7 @@ change-unpaid-text = { $from }から{ $to }までの新しいご滞在の客室�
 change-withdrawn = ご予約は元のままです。請求は発生していません。
 change-done = ご予約を変更しました。
 change-ended = この変更の仮押さえは終了したため、変更は行われていません。
+change-edited = 新しい入力内容の料金を表示しています
 change-price-expired = この料金の有効期限が切れました
 change-price-expired-text = 現在の料金をご確認のうえ、もう一度お選びください。
 change-difference-changed = 差額が変わりました

@@ -26,5 +26,3 @@ review-rejected = クチコミを掲載できませんでした：{ $reason }
 review-already = このご滞在のクチコミは投稿済みです。
 review-too-early = クチコミは{ $date }から投稿できます。
 review-rating-missing = 1から10の評価を選択してください。
-review-author-wrong = 名前を{ $max }文字以内で入力してください。
-review-too-long = { $max }文字以内に短くしてください。

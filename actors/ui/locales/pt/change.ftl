@@ -21,6 +21,7 @@ change-unpaid-text = Estamos guardando os quartos para sua nova estadia de { $fr
 change-withdrawn = Sua reserva continua como estava. Nada foi cobrado.
 change-done = Sua reserva foi alterada.
 change-ended = Esta alteração não está mais pendente e, por isso, não foi feita.
+change-edited = Os preços correspondem agora aos novos dados
 change-price-expired = Este preço expirou
 change-price-expired-text = Confira o preço atual e escolha novamente.
 change-difference-changed = A diferença mudou

@@ -27,5 +27,3 @@ review-rejected = Não publicamos a sua avaliação: { $reason }
 review-already = Esta estadia já foi avaliada.
 review-too-early = Poderá avaliar a sua estadia a partir de { $date }.
 review-rating-missing = Escolha uma nota de 1 a 10.
-review-author-wrong = Informe um nome com até { $max } caracteres.
-review-too-long = Reduza o texto para { $max } caracteres.

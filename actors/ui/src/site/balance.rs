@@ -7,15 +7,37 @@ use contracts::reservations::{Collection, RequestReason, Reservation, Status};
 use domain::Money;
 use poem::web::Path;
 use poem::{Response, handler};
-use serde_json::{Value, json};
+use serde::Serialize;
 
-use super::card::{self, Attempt, Due};
-use super::lookup::{self, OpenedBooking, Visitor};
-use super::retry;
+use super::card::{self, CardFields, Due};
+use super::lookup::{self, Visitor};
+use super::{expected, pay};
 use crate::kit::format::{amount, money};
-use crate::kit::{Fields, Locale, PageContext, PageError, text};
+use crate::kit::{Fields, FormView, Locale, PageContext, PageError, template, text};
 use crate::parts::schedule::Schedule;
-use crate::parts::view::StaySummary;
+use crate::parts::view::{PriceLine, StaySummary};
+
+#[derive(Serialize)]
+pub(super) struct Balance {
+    paid: String,
+    card: Option<String>,
+    lines: Vec<PriceLine>,
+    reason: Option<String>,
+    /// The amount that this visitor can pay.
+    pay: Option<String>,
+}
+
+#[derive(Serialize)]
+struct BalancePage {
+    href: String,
+    form: FormView,
+    expected: String,
+    stay: StaySummary,
+    balance: Option<Balance>,
+    amount: String,
+    bank: CardFields,
+}
+template!(BalancePage, "site/balance.html");
 
 /// The amount that the guest can pay by card: the requested one, or else all that is due.
 fn payable(booking: &Reservation) -> Option<Money> {
@@ -33,7 +55,7 @@ fn is_charging(booking: &Reservation) -> bool {
 }
 
 /// Whether the guest has to pay now: after a request, or a fee that no saved card pays.
-pub(super) fn is_asked_for(booking: &Reservation) -> bool {
+fn is_asked_for(booking: &Reservation) -> bool {
     let has_ended = matches!(booking.status(), Status::Cancelled | Status::NoShow);
     payable(booking).is_some()
         && (booking.payment_request().is_some() || (has_ended && booking.card.is_none()))
@@ -51,7 +73,7 @@ fn reason(locale: Locale, booking: &Reservation) -> Option<String> {
 }
 
 /// The payment state on the booking's page. `None` unless something is due or a card is saved.
-pub(super) fn card(context: &PageContext, booking: &Reservation, visitor: Visitor) -> Option<Value> {
+pub(super) fn card(context: &PageContext, booking: &Reservation, visitor: Visitor) -> Option<Balance> {
     let (locale, totals) = (context.locale, booking.totals());
     let is_due = totals.due_for_stay > 0 || booking.payment_request().is_some();
     if !booking.was_confirmed() || !(is_due || booking.card.is_some()) {
@@ -66,82 +88,39 @@ pub(super) fn card(context: &PageContext, booking: &Reservation, visitor: Visito
         }
         _ => text!(locale, "balance-card", card = card),
     });
-    Some(json!({
-        "paid": amount(locale, totals.paid, booking.currency), "card": card,
-        "lines": Schedule::of_booking(booking, context.hotel_now).lines(locale, context.hotel_now),
-        "reason": reason(locale, booking).filter(|_| to_pay.is_some()), "pay": to_pay, "href": format!("/bookings/{}/balance", booking.id),
-    }))
-}
-
-/// Names the amount in a form, and the payments before it: a form that is sent again must not pay another part.
-fn expected(booking: &Reservation, due: Money) -> String {
-    format!("{}_{}", booking.payments.len(), due.amount)
+    let lines = Schedule::of_booking(booking, context.hotel_now).lines(locale, context.hotel_now);
+    let reason = reason(locale, booking).filter(|_| to_pay.is_some());
+    Some(Balance { paid: amount(locale, totals.paid, booking.currency), card, lines, reason, pay: to_pay })
 }
 
 #[handler]
-pub(super) async fn show(
+pub(super) async fn page(
     mut context: PageContext,
     Path(id): Path<String>,
     fields: Fields,
 ) -> Result<Response, PageError> {
-    let OpenedBooking { reservation, call, visitor } =
-        lookup::booking(&mut context, &id, fields.get("key")).await?;
-    let booking = format!("/bookings/{}", reservation.id);
-    let Some(due) = payable(&reservation) else { return Ok(context.redirect(&booking)) };
-    let latest = card::latest(&context, &call, reservation.id).await?;
+    let posted = expected::posted(&context, &fields)?;
+    let opened = lookup::booking(&mut context, &id, fields.get("key")).await?;
+    let (booking, href, locale) = (&opened.reservation, opened.href(), context.locale);
+    let Some(due) = payable(booking) else { return Ok(context.redirect(&href)) };
+    // With the number of payments, because a form that is sent again must not pay another part.
+    let expected = format!("{}_{}", booking.payments.len(), due.amount);
+    if let Some(form) = posted {
+        let due = Due { reservation: booking.id, amount: due };
+        return pay::submit(&mut context, &opened, due, &expected, form).await;
+    }
+    let latest = card::latest(&context, &opened.call, booking.id).await?;
     if latest.as_ref().is_some_and(Payment::is_open) {
-        return Ok(context.redirect(&format!("{booking}/paying")));
+        return Ok(context.redirect(&format!("{href}/paying")));
     }
-    let (mut form, locale) = (retry::form(&context, &fields, &["payment_method"]), context.locale);
     // Otherwise the latest failure may be that of the saved card, which is the reason on the page.
-    if let Some(failure) = latest.and_then(|payment| payment.failure).filter(|_| fields.get("failed") == "1")
-    {
-        let (title, text) = card::failure_text(&failure.code);
-        form.fail(&text!(locale, title), &text!(locale, text));
-    }
-    let hotel = lookup::hotel(&mut context, reservation.hotel).await?;
-    let view = json!({
-        "stay": StaySummary::booked(&reservation, &hotel, locale, context.hotel_now), "form": form,
-        "balance": card(&context, &reservation, visitor), "amount": money(locale, due),
-        "once": token::random_secret("once_"), "expected": expected(&reservation, due), "back_href": booking,
-        "bank": card::form(locale, &context.site.dependencies.bank),
-    });
-    context.form_page("site/balance.html", &text!(locale, "pay-amount", amount = money(locale, due)), view)
-}
-
-#[handler]
-pub(super) async fn pay(
-    mut context: PageContext,
-    Path(id): Path<String>,
-    fields: Fields,
-) -> Result<Response, PageError> {
-    context.check_form(&fields)?;
-    let OpenedBooking { reservation, call, .. } = lookup::booking(&mut context, &id, "").await?;
-    let (booking, locale) = (format!("/bookings/{}", reservation.id), context.locale);
-    let address = format!("{booking}/balance");
-    let Some(amount) = payable(&reservation) else { return Ok(context.redirect(&booking)) };
-    if fields.get("expected") != expected(&reservation, amount) {
-        return Ok(retry::fail(
-            &mut context,
-            &address,
-            &text!(locale, "pay-changed"),
-            &text!(locale, "pay-changed-text"),
-        ));
-    }
-    let card = match card::token(locale, fields.get("payment_method")) {
-        Ok(card) => card,
-        Err(why) => return Ok(retry::fail(&mut context, &address, &why, "")),
-    };
-    let due = Due { reservation: reservation.id, amount };
-    Ok(match card::start(&context, &call, due, card, fields.get("once")).await? {
-        Attempt::Started => context.redirect(&format!("{booking}/paying")),
-        Attempt::BadCard => card::refused(&mut context, &address),
-        Attempt::TooManyCards(_) => retry::fail(
-            &mut context,
-            &address,
-            &text!(locale, "pay-many-cards"),
-            &text!(locale, "balance-many-cards"),
-        ),
-        Attempt::TooLate => context.redirect(&booking),
-    })
+    let failure = latest.and_then(|payment| payment.failure).filter(|_| fields.has("failed"));
+    let form = expected::view(&context, &fields, failure.as_ref().map(|failure| &*failure.code));
+    let hotel = lookup::hotel(&mut context, booking.hotel).await?;
+    let (stay, amount) =
+        (StaySummary::booked(booking, &hotel, locale, context.hotel_now), money(locale, due));
+    let (balance, bank) =
+        (card(&context, booking, opened.visitor), card::form(locale, &context.site.dependencies.bank));
+    let title = text!(locale, "pay-amount", amount = &amount);
+    context.show_form(&title, &BalancePage { href, form, expected, stay, balance, amount, bank })
 }

@@ -1,25 +1,38 @@
 //! The rooms on the page of a booking: their links, and the names of their guests.
 
 use contracts::reservations::{Modify, Reservation, Status};
+use contracts::users::NAME_CHARS_MAX;
 use group::Failure;
+use input::{Input, Int, List, Text};
 use poem::web::Path;
 use poem::{Response, handler};
-use serde_json::{Value, json};
+use serde::Serialize;
 
+use super::change;
 use super::lookup::{self, Visitor};
 use super::refusals::refusal_text;
-use super::{change, guest_form};
-use crate::kit::{Fields, PageContext, PageError, text};
+use crate::kit::{Fields, Form, PageContext, PageError, text};
 use crate::parts::rooms::RoomLine;
 use crate::parts::view::HotelView;
 
+/// The most rooms in the form for the names.
+const ROOMS_MAX: usize = 100;
+
 /// The numbers of the rooms that can be changed or cancelled alone, and the rooms that were cancelled.
+#[derive(Serialize)]
+pub(super) struct BookedRooms {
+    can_name: bool,
+    to_change: Vec<u16>,
+    to_cancel: Vec<u16>,
+    cancelled: Vec<RoomLine>,
+}
+
 pub(super) fn view(
     context: &PageContext,
     booking: &Reservation,
     hotel: &HotelView,
     visitor: Visitor,
-) -> Value {
+) -> BookedRooms {
     let stays = || booking.current_stays().filter(|_| booking.rooms() > 1);
     let can_change = change::can_change(booking, visitor, context.hotel_now);
     let can_cancel = |number| {
@@ -27,12 +40,30 @@ pub(super) fn view(
             && stays().any(|other| other.number != number && other.adults > 0)
     };
     let can_name = matches!(booking.status(), Status::Held | Status::Confirmed | Status::CheckedIn);
-    json!({
-        "href": format!("/bookings/{}", booking.id), "can_name": can_name && booking.erased_at.is_none(),
-        "to_change": stays().filter(|_| can_change).map(|stay| stay.number).collect::<Vec<_>>(),
-        "to_cancel": stays().map(|stay| stay.number).filter(|number| can_cancel(*number)).collect::<Vec<_>>(),
-        "cancelled": booking.cancelled_stays.iter().map(|stay| RoomLine::of(stay, hotel, context.locale)).collect::<Vec<_>>(),
-    })
+    let cancelled = booking.cancelled_stays.iter().map(|stay| RoomLine::of(stay, hotel, context.locale));
+    BookedRooms {
+        can_name: can_name && booking.erased_at.is_none(),
+        to_change: stays().filter(|_| can_change).map(|stay| stay.number).collect(),
+        to_cancel: stays().map(|stay| stay.number).filter(|number| can_cancel(*number)).collect(),
+        cancelled: cancelled.collect(),
+    }
+}
+
+#[derive(Clone, Input)]
+struct GuestNames {
+    #[input(List<GuestName, 0, ROOMS_MAX>, default)]
+    rooms: Vec<GuestName>,
+}
+
+#[derive(Clone, Input)]
+struct GuestName {
+    #[input(Int<0, { u16::MAX as i64 }>)]
+    number: u16,
+    #[input(Option<Text<1, NAME_CHARS_MAX>>)]
+    name: Option<String>,
+    /// The name with which the form was opened.
+    #[input(Option<Text<1, NAME_CHARS_MAX>>)]
+    shown: Option<String>,
 }
 
 /// Sets the names that the form has changed, so that it undoes nothing that another tab has saved.
@@ -42,24 +73,19 @@ pub(super) async fn name_guests(
     Path(id): Path<String>,
     fields: Fields,
 ) -> Result<Response, PageError> {
-    context.check_form(&fields)?;
-    let opened = lookup::booking(&mut context, &id, "").await?;
-    let (booking, locale) = (&opened.reservation, context.locale);
-    let names = booking.stays.iter().filter_map(|stay| {
-        let [name, shown] = ["guest", "shown"].map(|field| fields.get(&format!("{field}{}", stay.number)));
-        (name != shown).then(|| Ok((stay.number, guest_form::room_guest(locale, name)?)))
-    });
-    let (tone, text) = match names.collect::<Result<_, String>>() {
-        Ok(guest_names) => {
-            let modify = Modify { guest_names, ..Modify::new(booking.id) };
-            match context.client().call(&opened.call, modify).await {
-                Ok(_) => ("", text!(locale, "room-guests-saved")),
-                Err(Failure::Refused(refusal)) => ("failed", refusal_text(&context, &refusal)),
-                Err(failure) => return Err(failure.into()),
-            }
-        }
-        Err(why) => ("failed", why),
+    let names = Form::<GuestNames>::new(&context).submitted(&context, &fields)?;
+    let (opened, locale) = (lookup::booking(&mut context, &id, "").await?, context.locale);
+    let Some(GuestNames { rooms }) = names else {
+        context.flash("failed", text!(locale, "invalid-name-long", max = NAME_CHARS_MAX));
+        return Ok(context.redirect(&opened.href()));
     };
-    context.flash(tone, text);
-    Ok(context.redirect(&format!("/bookings/{}", booking.id)))
+    let changed =
+        rooms.into_iter().filter(|room| room.name != room.shown).map(|room| (room.number, room.name));
+    let modify = Modify { guest_names: changed.collect(), ..Modify::new(opened.reservation.id) };
+    match context.client().call(&opened.call, modify).await {
+        Ok(_) => context.flash("", text!(locale, "room-guests-saved")),
+        Err(Failure::Refused(refusal)) => context.flash("failed", refusal_text(&context, &refusal)),
+        Err(failure) => return Err(failure.into()),
+    }
+    Ok(context.redirect(&opened.href()))
 }

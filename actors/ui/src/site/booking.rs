@@ -1,20 +1,91 @@
 //! A booking: its number, price and terms, next steps, and the cancellation deadline.
 
 use contracts::payments::{ListReservationPayments, Payment};
-use contracts::reservations::{Awaited, BookingNumber, CancelledBy, RefundStatus, Reservation, Status};
+use contracts::reservations::{
+    Awaited, BookingNumber, CancelledBy, RefundStatus, Reservation, Status, StayChange,
+};
 use domain::Money;
 use poem::web::Path;
 use poem::{Response, handler};
-use serde_json::{Value, json};
+use serde::Serialize;
 
-use super::checkout::countdown;
 use super::lookup::{self, OpenedBooking, Visitor};
-use super::{balance, booked_rooms, change, confirm, details, links, review, timeline};
+use super::{balance, booked_rooms, change, check_in, confirm, details, review, timeline};
 use crate::kit::format::{self, money};
-use crate::kit::{Fields, Locale, PageContext, PageError, text};
+use crate::kit::{Fields, Locale, PageContext, PageError, template, text};
+use crate::parts::countdown::{Countdown, countdown};
 use crate::parts::schedule::Schedule;
-use crate::parts::terms;
 use crate::parts::view::{HotelView, StaySummary};
+use crate::parts::{folio, terms};
+
+#[derive(Serialize)]
+struct BookingPage<'a> {
+    href: String,
+    /// `?key=…` if the page was opened with the secret link, for links that work without cookies.
+    query: String,
+    state: State,
+    status: StatusLabel,
+    stay: StaySummary,
+    number: String,
+    name: &'a str,
+    email: &'a str,
+    phone: Option<&'a str>,
+    dial: Option<String>,
+    reference: Option<&'a str>,
+    requests: Option<&'a str>,
+    arrival: Option<String>,
+    invoice: Option<String>,
+    hold: Option<Countdown>,
+    refund: String,
+    next: Vec<String>,
+    timeline: Vec<timeline::EventLine>,
+    balance: Option<balance::Balance>,
+    rooms: booked_rooms::BookedRooms,
+    review: Option<review::ReviewCard>,
+    folio: Option<folio::FolioView>,
+    files: Vec<FileLink>,
+    qr_key: Option<String>,
+    cancellation_terms: Option<String>,
+    visitor: Visitor,
+    can_register: bool,
+    is_registered: bool,
+    was_confirmed: bool,
+    can_change: bool,
+    change_waits: bool,
+    can_cancel: bool,
+}
+template!(BookingPage<'_>, "site/booking.html");
+
+/// The first thing that the visitor sees: the booking's status in words, and the next step.
+#[derive(Serialize)]
+struct State {
+    tone: &'static str,
+    icon: &'static str,
+    title: String,
+    text: String,
+    primary: Option<NextStep>,
+}
+
+#[derive(Serialize)]
+struct NextStep {
+    href: String,
+    label: String,
+}
+
+/// The key of the message for a booking's status, and the CSS class of its pill.
+#[derive(Serialize)]
+pub(super) struct StatusLabel {
+    pub key: &'static str,
+    pub pill: &'static str,
+}
+
+#[derive(Serialize)]
+struct FileLink {
+    /// Below the booking's path.
+    path: String,
+    icon: &'static str,
+    label: String,
+}
 
 /// A short form of the secret link.
 #[handler]
@@ -33,53 +104,58 @@ pub(super) async fn show(
     Path(id): Path<String>,
     fields: Fields,
 ) -> Result<Response, PageError> {
-    let key = fields.get("key").to_owned();
-    let opened = lookup::booking(&mut context, &id, &key).await?;
-    let payments = payments(&context, &opened).await;
-    let change = opened.reservation.pending_change().cloned();
-    let hotel = lookup::hotel(&mut context, opened.reservation.hotel).await?;
-    let review = review::card(&context, &opened, &hotel).await;
-    let (link, visitor, reservation) = (opened.link(), opened.visitor, opened.reservation);
-    let is_staff = visitor == Visitor::Staff;
-    let (locale, now) = (context.locale, context.hotel_now);
-    let state = match &change {
-        _ if is_staff => staff_state(locale, &reservation),
-        Some(change) => change::state(locale, &reservation, change),
-        None => state(&context, &reservation, &hotel),
+    let key = fields.get("key");
+    let opened = lookup::booking(&mut context, &id, key).await?;
+    let query = if key.is_empty() { String::new() } else { format!("?key={}", super::search::escape(key)) };
+    let (booking, visitor, locale, now) =
+        (&opened.reservation, opened.visitor, context.locale, context.hotel_now);
+    let hotel = lookup::hotel(&mut context, booking.hotel).await?;
+    let (change, guest) = (booking.pending_change(), &booking.guest);
+    let (is_staff, is_held) = (visitor == Visitor::Staff, booking.status() == Status::Held);
+    let until = booking.hold_expires_at().filter(|_| is_held).or_else(|| change?.expires_at);
+    let link = opened.link().filter(|_| booking.status().takes_rooms() && !is_held);
+    let view = BookingPage {
+        href: opened.href(),
+        state: match change {
+            _ if is_staff => staff_state(locale, booking),
+            Some(change) => change_state(locale, booking, change),
+            None => state(&context, booking, &hotel),
+        },
+        status: status_label(booking),
+        stay: StaySummary::booked(booking, &hotel, locale, now).without_paid_taxes(booking),
+        number: BookingNumber::from(booking.id).to_string(),
+        name: &guest.name,
+        email: &guest.email,
+        phone: guest.phone.as_deref(),
+        dial: guest.phone.as_deref().map(format::dialled),
+        reference: booking.reference.as_deref(),
+        requests: booking.requests.as_deref(),
+        arrival: booking.details.arrival.map(|time| format::time(locale, time)),
+        invoice: booking.details.invoice.as_ref().map(details::invoice_text),
+        hold: until.map(|until| countdown(locale, "hold-room", until, now, "hold-room-expired")),
+        refund: refund(locale, booking),
+        next: if is_staff { Vec::new() } else { next(&context, booking, &hotel) },
+        timeline: timeline::view(locale, booking),
+        balance: balance::card(&context, booking, visitor),
+        rooms: booked_rooms::view(&context, booking, &hotel, visitor),
+        review: review::card(&context, &opened, &hotel).await,
+        folio: folio::view(locale, booking, &hotel.profile.translations),
+        files: files(locale, booking, &payments(&context, &opened).await, &query),
+        query,
+        qr_key: link.map(|link| context.site.tag(link)),
+        cancellation_terms: cancellation_terms(&context, booking, &hotel),
+        visitor,
+        can_register: check_in::is_open(booking) && !is_staff,
+        is_registered: booking.registration.is_some(),
+        was_confirmed: booking.was_confirmed(),
+        can_change: change::can_change(booking, visitor, now),
+        change_waits: change.is_some(),
+        can_cancel: booking.guest_can_cancel_at(now),
     };
-    let title = state["title"].as_str().unwrap_or_default().to_owned();
-    let stay = StaySummary::booked(&reservation, &hotel, locale, now).without_paid_taxes(&reservation);
-    let is_held = reservation.status() == Status::Held;
-    let until = reservation.hold_expires_at().filter(|_| is_held);
-    let until = until.or_else(|| change.as_ref()?.expires_at);
-    let view = json!({
-        "state": state, "stay": stay, "number": BookingNumber::from(reservation.id).to_string(),
-        "guest": { "name": reservation.guest.name, "requests": reservation.requests },
-        "details": details::shown(locale, &reservation.details),
-        "hold": until.map(|until| countdown(locale, "hold-room", until, now, "hold-room-expired")),
-        "refund": refund(locale, &reservation), "next": if is_staff { Vec::new() } else { next(&context, &reservation, &hotel) },
-        "timeline": timeline::view(locale, &reservation), "balance": balance::card(&context, &reservation, visitor),
-        "rooms": booked_rooms::view(&context, &reservation, &hotel, visitor),
-        "qr_href": link.filter(|_| reservation.status().takes_rooms() && !is_held)
-            .map(|link| format!("/bookings/{}/qr.svg?key={}", reservation.id, context.site.tag(link))),
-        "staff": is_staff.then(|| contact(&reservation)),
-        "check_in": super::check_in::card(&reservation).filter(|_| !is_staff && review.is_none()),
-        "review": review, "folio": crate::parts::folio::view(locale, &reservation, &hotel.profile.translations),
-        "links": links::card(locale, &reservation, visitor),
-        "change": change::card(&reservation, visitor, change.is_some(), now),
-        "files": files(locale, &reservation, &payments, &key), "cancel": cancel(&reservation, &hotel, &context, &key),
-    });
-    context.form_page("site/booking.html", &title, view)
+    context.show_form(&view.state.title, &view)
 }
 
-/// How staff reaches the guest.
-fn contact(reservation: &Reservation) -> Value {
-    let guest = &reservation.guest;
-    json!({ "name": guest.name, "email": guest.email, "phone": guest.phone, "dial": guest.phone.as_deref().map(format::dialled), "reference": reservation.reference })
-}
-
-/// The label of a booking's status, and the CSS class of its pill.
-pub(super) fn status_label(locale: Locale, reservation: &Reservation) -> (String, &'static str) {
+pub(super) fn status_label(reservation: &Reservation) -> StatusLabel {
     let (key, pill) = match reservation.status() {
         Status::Held if reservation.due_now() == 0 => ("booking-unconfirmed", "heed"),
         Status::Held => ("booking-held", "heed"),
@@ -90,18 +166,28 @@ pub(super) fn status_label(locale: Locale, reservation: &Reservation) -> (String
         Status::Cancelled => ("booking-cancelled", "bad"),
         Status::NoShow => ("booking-no-show", "bad"),
     };
-    (text!(locale, key), pill)
+    StatusLabel { key, pill }
 }
 
-/// The first thing that the guest sees: the booking's status in words, and the next step.
-fn state(context: &PageContext, reservation: &Reservation, hotel: &HotelView) -> Value {
+/// The state while a change waits for its payment.
+fn change_state(locale: Locale, reservation: &Reservation, change: &StayChange) -> State {
+    let (stay, day) = (change.quote.stay, |date| format::day(locale, date));
+    let text = text!(locale, "change-unpaid-text", from = day(stay.check_in()), to = day(stay.check_out()));
+    let amount = money(locale, Money::new(change.payable, change.quote.currency));
+    let pay = NextStep {
+        href: format!("/bookings/{}/pay", reservation.id),
+        label: text!(locale, "pay-amount", amount = amount),
+    };
+    State { tone: "heed", icon: "clock", title: text!(locale, "change-unpaid"), text, primary: Some(pay) }
+}
+
+fn state(context: &PageContext, reservation: &Reservation, hotel: &HotelView) -> State {
     let locale = context.locale;
-    let (word, pill) = status_label(locale, reservation);
     let booking = format!("/bookings/{}", reservation.id);
     let (city, email) = (&hotel.city, &reservation.guest.email);
     let search = || {
         let label = text!(locale, "booking-find-room");
-        Some(json!({ "href": format!("/hotels/{}", reservation.hotel), "label": label }))
+        Some(NextStep { href: format!("/hotels/{}", reservation.hotel), label })
     };
     let due = reservation.totals().due_for_stay;
     let booked = || text!(locale, "booking-booked", city = city);
@@ -109,13 +195,13 @@ fn state(context: &PageContext, reservation: &Reservation, hotel: &HotelView) ->
     let (tone, icon, title, text, primary) = match (reservation.status(), reservation.open_payment) {
         (Status::Held, Some(_)) => {
             let label = text!(locale, "booking-paying-check");
-            let check = json!({ "href": format!("{booking}/paying?back=1"), "label": label });
+            let check = NextStep { href: format!("{booking}/paying?back=1"), label };
             let text = text!(locale, "booking-paying-text");
             ("heed", "clock", text!(locale, "booking-paying"), text, Some(check))
         }
         (Status::Held, _) => {
             let (text, label) = held_texts(locale, reservation);
-            let next = json!({ "href": confirm::next_step(reservation), "label": label });
+            let next = NextStep { href: confirm::next_step(reservation), label };
             ("heed", "clock", text!(locale, "booking-unpaid"), text, Some(next))
         }
         (Status::Confirmed, _) if is_over(context, reservation, hotel) => {
@@ -161,7 +247,7 @@ fn state(context: &PageContext, reservation: &Reservation, hotel: &HotelView) ->
             ("bad", "cross", text!(locale, "booking-missed"), text!(locale, "booking-missed-text"), None)
         }
     };
-    json!({ "tone": tone, "icon": icon, "title": title, "text": text, "primary": primary, "word": word, "pill": pill })
+    State { tone, icon, title, text, primary }
 }
 
 /// The step that confirms a hold, and the label of its button.
@@ -184,8 +270,7 @@ fn is_over(context: &PageContext, reservation: &Reservation, hotel: &HotelView) 
 }
 
 /// The text that staff see in place of the guest's.
-fn staff_state(locale: Locale, reservation: &Reservation) -> Value {
-    let (word, pill) = status_label(locale, reservation);
+fn staff_state(locale: Locale, reservation: &Reservation) -> State {
     let (tone, icon, key) = match reservation.status() {
         Status::Held => ("heed", "clock", "staff-held"),
         Status::Confirmed if reservation.totals().due_for_stay > 0 => (
@@ -201,10 +286,9 @@ fn staff_state(locale: Locale, reservation: &Reservation) -> Value {
         Status::NoShow => ("bad", "cross", "staff-no-show"),
     };
     let title = text!(locale, "staff-title", guest = &reservation.guest.name);
-    let text = text!(locale, key);
     let href = format!("/desk/{}/bookings/{}", reservation.hotel, reservation.id);
-    let desk = json!({ "href": href, "label": text!(locale, "staff-desk") });
-    json!({ "tone": tone, "icon": icon, "title": title, "text": text, "primary": desk, "word": word, "pill": pill })
+    let primary = Some(NextStep { href, label: text!(locale, "staff-desk") });
+    State { tone, icon, title, text: text!(locale, key), primary }
 }
 
 /// Who cancelled, and the fee that the hotel keeps.
@@ -247,29 +331,19 @@ fn refund(locale: Locale, reservation: &Reservation) -> String {
 
 fn next(context: &PageContext, reservation: &Reservation, hotel: &HotelView) -> Vec<String> {
     let locale = context.locale;
-    match reservation.status() {
-        Status::Confirmed if !is_over(context, reservation, hotel) => {
-            let has_requests = reservation.requests.is_some();
-            let received = if has_requests { "booking-next-hotel-requests" } else { "booking-next-hotel" };
-            let time = format::time(locale, hotel.profile.times.check_in);
-            let mut next = vec![
-                text!(locale, "booking-next-mail", email = &reservation.guest.email),
-                text!(locale, received, hotel = &hotel.profile.name),
-                text!(locale, "booking-next-arrival", time = time, place = hotel.place()),
-            ];
-            if let Some(phone) = &hotel.profile.phone {
-                next.push(text!(locale, "booking-next-phone", phone = phone));
-            }
-            next
-        }
-        Status::Confirmed
-        | Status::Held
-        | Status::CheckedIn
-        | Status::CheckedOut
-        | Status::Expired
-        | Status::Cancelled
-        | Status::NoShow => Vec::new(),
+    if reservation.status() != Status::Confirmed || is_over(context, reservation, hotel) {
+        return Vec::new();
     }
+    let received =
+        if reservation.requests.is_some() { "booking-next-hotel-requests" } else { "booking-next-hotel" };
+    let time = format::time(locale, hotel.profile.times.check_in);
+    let mut next = vec![
+        text!(locale, "booking-next-mail", email = &reservation.guest.email),
+        text!(locale, received, hotel = &hotel.profile.name),
+        text!(locale, "booking-next-arrival", time = time, place = hotel.place()),
+    ];
+    next.extend(hotel.profile.phone.as_ref().map(|phone| text!(locale, "booking-next-phone", phone = phone)));
+    next
 }
 
 /// The payments, the oldest first. The page is shown without them while `payments` is unavailable.
@@ -283,9 +357,12 @@ async fn payments(context: &PageContext, opened: &OpenedBooking) -> Vec<Payment>
     payments
 }
 
-fn files(locale: Locale, reservation: &Reservation, payments: &[Payment], key: &str) -> Vec<Value> {
-    let key = if key.is_empty() { String::new() } else { format!("?key={}", super::search::escape(key)) };
-    let file = |name: &str, icon: &str, label: &str| json!({ "href": format!("/bookings/{}/{name}{key}", reservation.id), "icon": icon, "label": label, "download": name.ends_with("ics") });
+fn files(locale: Locale, reservation: &Reservation, payments: &[Payment], query: &str) -> Vec<FileLink> {
+    let file = |name: &str, icon, label: &str| FileLink {
+        path: format!("{name}{query}"),
+        icon,
+        label: label.to_owned(),
+    };
     let mut files = Vec::new();
     if reservation.status() == Status::Cancelled && reservation.was_confirmed() {
         files.push(file("confirmation.pdf", "paper", &text!(locale, "booking-cancellation-file")));
@@ -300,11 +377,8 @@ fn files(locale: Locale, reservation: &Reservation, payments: &[Payment], key: &
     }
     let later = payments.iter().filter(|payment| Some(payment.id) != first);
     for number in later.filter_map(|payment| payment.receipt_number.as_ref()) {
-        let query = if key.is_empty() { "?" } else { "&" };
-        let href = format!("/bookings/{}/receipt.pdf{key}{query}number={number}", reservation.id);
-        files.push(
-            json!({ "href": href, "icon": "sum", "label": format!("{label} {number}"), "download": false }),
-        );
+        let path = format!("receipt.pdf{query}{}number={number}", if query.is_empty() { '?' } else { '&' });
+        files.push(FileLink { path, icon: "sum", label: format!("{label} {number}") });
     }
     let mut credit_notes: Vec<_> =
         payments.iter().flat_map(|payment| &payment.credit_notes).map(|note| &note.number).collect();
@@ -326,16 +400,14 @@ fn files(locale: Locale, reservation: &Reservation, payments: &[Payment], key: &
     files
 }
 
-fn cancel(reservation: &Reservation, hotel: &HotelView, context: &PageContext, key: &str) -> Option<Value> {
-    let can = reservation.guest_can_cancel_at(context.hotel_now);
-    if !can && reservation.status() == Status::Confirmed && !is_over(context, reservation, hotel) {
-        let terms = text!(context.locale, "refused-late-cancellation");
-        return Some(json!({ "terms": terms, "href": null }));
+fn cancellation_terms(context: &PageContext, booking: &Reservation, hotel: &HotelView) -> Option<String> {
+    let locale = context.locale;
+    match (booking.guest_can_cancel_at(context.hotel_now), booking.status()) {
+        (true, Status::Held) => Some(text!(locale, "booking-release-free")),
+        (true, _) => Some(terms::of_booking(booking, locale, context.hotel_now)),
+        (false, Status::Confirmed) if !is_over(context, booking, hotel) => {
+            Some(text!(locale, "refused-late-cancellation"))
+        }
+        (false, _) => None,
     }
-    let terms = match reservation.status() {
-        Status::Held => text!(context.locale, "booking-release-free"),
-        _ => terms::of_booking(reservation, context.locale, context.hotel_now),
-    };
-    let key = if key.is_empty() { String::new() } else { format!("?key={}", super::search::escape(key)) };
-    can.then(|| json!({ "terms": terms, "href": format!("/bookings/{}/cancel{key}", reservation.id) }))
 }

@@ -11,16 +11,44 @@ use futures::future::join_all;
 use group::{Call, Failure};
 use poem::{Response, handler};
 use protocol::Timestamp;
-use serde_json::{Value, json};
+use serde::Serialize;
 
-use super::{balance, booking, lookup, review};
+use super::{booking, lookup, review};
 use crate::kit::format::{self, money, today_in};
-use crate::kit::{Fields, PageContext, PageError, text};
-use crate::parts::picture;
+use crate::kit::{Fields, PageContext, PageError, template, text};
+use crate::parts::picture::{self, Picture};
 use crate::parts::view::HotelView;
 
 /// Bookings on a page.
 const PAGE: u32 = 20;
+
+#[derive(Serialize)]
+struct BookingsPage {
+    groups: Vec<BookingGroup>,
+    incomplete: bool,
+    cursor: Option<String>,
+    empty_picture: Picture,
+}
+template!(BookingsPage, "site/bookings.html");
+
+#[derive(Serialize)]
+struct BookingGroup {
+    /// The key of a message.
+    title: &'static str,
+    bookings: Vec<BookingRow>,
+}
+
+#[derive(Serialize)]
+struct BookingRow {
+    id: String,
+    hotel: String,
+    place: String,
+    picture: Picture,
+    dates: String,
+    status: booking::StatusLabel,
+    total: String,
+    lacks_review: bool,
+}
 
 #[handler]
 pub(super) async fn bookings(mut context: PageContext, fields: Fields) -> Result<Response, PageError> {
@@ -41,34 +69,25 @@ pub(super) async fn bookings(mut context: PageContext, fields: Fields) -> Result
     }
     let hotels = hotels(&context, found.values().map(|reservation| reservation.hotel)).await;
     let today = today_in(context.now, "UTC");
-    let mut groups = [
-        ("bookings-upcoming", Vec::new()),
-        ("bookings-past", Vec::new()),
-        ("bookings-cancelled", Vec::new()),
-    ];
+    let mut groups = ["bookings-upcoming", "bookings-past", "bookings-cancelled"]
+        .map(|title| BookingGroup { title, bookings: Vec::new() });
     let mut sorted: Vec<_> = found.into_values().collect();
     sorted.sort_by_key(|one| (one.dates().check_in(), one.id));
     let with_hotels = sorted.iter().filter_map(|one| Some((one, hotels.get(&one.hotel)?)));
     let rows = with_hotels.map(async |(one, hotel)| {
-        let mut row = row(&context, one, hotel);
-        row["review_href"] = json!(review::href(&context, one, hotel).await);
-        (group(one.status(), one.dates().check_out(), today), row)
+        (group(one.status(), one.dates().check_out(), today), row(&context, one, hotel).await)
     });
     for (group, row) in join_all(rows).await {
-        groups[group].1.push(row);
+        groups[group].bookings.push(row);
     }
-    groups[1].1.reverse();
-    groups[2].1.reverse();
-    let groups: Vec<_> = groups
-        .into_iter()
-        .filter(|(_, rows)| !rows.is_empty())
-        .map(|(title, rows)| json!({ "title": text!(context.locale, title), "bookings": rows }))
-        .collect();
-    let next_href = next.map(|position| {
-        format!("/bookings?cursor={}", context.site.dependencies.sessions.seal(&position, None))
-    });
-    let view = json!({ "groups": groups, "incomplete": !missing.groups().is_empty(), "next_href": next_href, "empty_picture": picture::of_city(20, 46.0, 30_000) });
-    context.page("site/bookings.html", &text!(context.locale, "my-bookings"), view)
+    groups[1..].iter_mut().for_each(|group| group.bookings.reverse());
+    let view = BookingsPage {
+        groups: groups.into(),
+        incomplete: !missing.groups().is_empty(),
+        cursor: next.map(|position| context.site.dependencies.sessions.seal(&position, None)),
+        empty_picture: picture::of_city(20, 46.0, 30_000),
+    };
+    context.show(&text!(context.locale, "my-bookings"), &view)
 }
 
 fn group(status: Status, leaves: Date, today: Date) -> usize {
@@ -126,8 +145,7 @@ async fn hotels(
     join_all(asked).await.into_iter().flatten().collect()
 }
 
-fn row(context: &PageContext, one: &Reservation, hotel: &HotelView) -> Value {
-    let (word, pill) = booking::status_label(context.locale, one);
+async fn row(context: &PageContext, one: &Reservation, hotel: &HotelView) -> BookingRow {
     let (locale, now, stay) = (context.locale, context.now, one.dates());
     let dates = text!(
         locale,
@@ -136,9 +154,14 @@ fn row(context: &PageContext, one: &Reservation, hotel: &HotelView) -> Value {
         to = format::near_day(locale, stay.check_out(), now),
         nights = stay.length()
     );
-    json!({
-        "href": format!("/bookings/{}", one.id), "hotel": hotel.profile.name, "where": hotel.place(),
-        "dates": dates, "rooms": hotel.translated(&one.as_quote()).rooms_text(), "is_due": balance::is_asked_for(one),
-        "word": word, "pill": pill, "total": money(context.locale, one.total()), "picture": hotel.picture(context.now, false),
-    })
+    BookingRow {
+        id: one.id.to_string(),
+        hotel: hotel.profile.name.clone(),
+        place: hotel.place(),
+        picture: hotel.picture(now, false),
+        dates,
+        status: booking::status_label(one),
+        total: money(locale, one.total()),
+        lacks_review: review::is_missing(context, one, hotel).await,
+    }
 }

@@ -1,77 +1,104 @@
 //! Cancelling a booking. The refund, or the fee that is still to pay, is shown first.
 
-use contracts::reservations::{Cancel, FolioItem, RefundingAction, Refusal, Reservation, Status};
+use contracts::reservations::{Cancel, FolioItem, Refusal, Reservation, Status};
 use domain::Money;
 use group::Failure;
 use poem::web::Path;
 use poem::{Response, handler};
-use serde_json::json;
+use serde::Serialize;
 
+use super::expected;
 use super::lookup::{self, OpenedBooking, Visitor};
 use super::refusals::refusal_text;
-use super::retry;
 use crate::kit::format::{self, money};
-use crate::kit::{Fields, Locale, PageContext, PageError, text};
-use crate::parts::recent_sign_in;
-use crate::parts::view::{Form, StaySummary};
+use crate::kit::{Fields, FormView, Locale, PageContext, PageError, template, text};
+use crate::parts::view::StaySummary;
+
+#[derive(Serialize)]
+struct CancelPage {
+    href: String,
+    form: FormView,
+    expected: String,
+    stay: StaySummary,
+    by_staff: bool,
+    is_on_credit: bool,
+    paid: String,
+    kept: Option<String>,
+    refund: String,
+    owed: Option<String>,
+    collection: Option<String>,
+    explanation: String,
+}
+template!(CancelPage, "site/cancel.html");
 
 #[handler]
-pub(super) async fn show(
+pub(super) async fn page(
     mut context: PageContext,
     Path(id): Path<String>,
     fields: Fields,
 ) -> Result<Response, PageError> {
+    let posted = expected::posted(&context, &fields)?;
     let opened = lookup::booking(&mut context, &id, fields.get("key")).await?;
-    let form = retry::form(&context, &fields, &[]);
-    page(&mut context, opened, form).await
-}
-
-#[handler]
-pub(super) async fn cancel(
-    mut context: PageContext,
-    Path(id): Path<String>,
-    fields: Fields,
-) -> Result<Response, PageError> {
-    context.check_form(&fields)?;
-    let opened = lookup::booking(&mut context, &id, "").await?;
-    let reservation = &opened.reservation;
-    let booking = format!("/bookings/{}", reservation.id);
-    if !reservation.guest_can_cancel_at(context.hotel_now) {
-        return page(&mut context, opened, Form::of(&[])).await;
-    }
-    if fields.get("expected") != expected(&opened, context.hotel_now) {
-        let locale = context.locale;
-        let title = if reservation.is_on_credit() { "failed-amount" } else { "cancel-refund-changed" };
-        let (title, text) = (text!(locale, title), text!(locale, "cancel-refund-changed-text"));
-        return Ok(retry::fail(&mut context, &format!("{booking}/cancel"), &title, &text));
-    }
-    recent_sign_in::require(
-        &context,
-        &opened.call,
-        reservation.id,
-        RefundingAction::Cancel { penalty: None },
-    )
-    .await?;
-    let cancel = Cancel { reservation: reservation.id, expect: Some(reservation.version), penalty: None };
-    match context.client().call(&opened.call, cancel).await {
-        Ok(_) => Ok(context.redirect(&booking)),
-        Err(Failure::Refused(Refusal::Changed)) => {
-            context.flash("heed", text!(context.locale, "cancel-changed"));
-            Ok(context.redirect(&booking))
+    let (booking, href, locale, now) =
+        (&opened.reservation, opened.href(), context.locale, context.hotel_now);
+    if !booking.guest_can_cancel_at(now) {
+        if booking.status() == Status::Confirmed {
+            context.flash("heed", text!(locale, "refused-late-cancellation"));
         }
-        Err(Failure::Refused(refusal)) => {
-            let why = refusal_text(&context, &refusal);
-            context.flash("failed", why);
-            Ok(context.redirect(&booking))
-        }
-        Err(failure) => Err(failure.into()),
+        return Ok(context.redirect(&href));
     }
-}
-
-/// The amounts on the page: the booking is cancelled only if they still apply. The refund alone would not do, because it is 0 both
-/// for a hold and for a non-refundable booking that another tab has paid.
-fn expected(opened: &OpenedBooking, now: protocol::Timestamp) -> String {
-    format!("{}_{}", opened.reservation.paid(), refund(opened, now).amount - owed(opened, now))
+    let by_staff = opened.visitor == Visitor::Staff;
+    // When the hotel cancels, it keeps nothing.
+    let refund = if by_staff { booking.refund_with(0) } else { booking.refund_at(now).amount };
+    let (paid, owed, is_on_credit) = (booking.paid(), owed(&opened, now), booking.is_on_credit());
+    // The refund alone would not do: it is 0 both for a hold and for a non-refundable booking that another tab has paid.
+    let expected = format!("{paid}_{}", refund - owed);
+    if let Some(form) = posted {
+        if form.expected != expected {
+            let title = if is_on_credit { "failed-amount" } else { "cancel-refund-changed" };
+            return Ok(expected::retry(&mut context, title, "cancel-refund-changed-text"));
+        }
+        let cancel = Cancel { reservation: booking.id, expect: Some(booking.version), penalty: None };
+        match use_cases::changes::cancel(context.client(), &opened.call, cancel).await {
+            Ok(_) => {}
+            Err(Failure::Refused(Refusal::Changed)) => context.flash("heed", text!(locale, "cancel-changed")),
+            Err(Failure::Refused(refusal)) => context.flash("failed", refusal_text(&context, &refusal)),
+            Err(failure) => return Err(failure.into()),
+        }
+        return Ok(context.redirect(&href));
+    }
+    let (hotel, quote) = (lookup::hotel(&mut context, booking.hotel).await?, booking.as_quote());
+    let free_until = quote.fee_steps().first().map_or(Some(quote.policy.guest_until), |step| step.after);
+    let explanation = match (booking.status(), free_until) {
+        (Status::Held, _) => text!(locale, "cancel-hold"),
+        _ if booking.booked_total() == 0 => text!(locale, "cancel-free-stay"),
+        _ if by_staff => text!(locale, "cancel-staff-text"),
+        (_, Some(until)) => {
+            let key = match until >= now {
+                true if refund == 0 => "terms-free",
+                true => "cancel-free-until",
+                false => "cancel-was-free-until",
+            };
+            text!(locale, key, until = format::deadline(locale, until, &hotel.profile.time_zone, now))
+        }
+        (_, None) => text!(locale, "cancel-never-free"),
+    };
+    let (price, kept) = (|amount| money(locale, Money::new(amount, booking.currency)), paid - refund + owed);
+    let view = CancelPage {
+        href,
+        form: expected::view(&context, &fields, None),
+        expected,
+        stay: StaySummary::booked(booking, &hotel, locale, now),
+        by_staff,
+        is_on_credit,
+        paid: price(paid),
+        kept: (kept > 0).then(|| price(kept)),
+        refund: price(refund),
+        owed: (owed > 0).then(|| price(owed)),
+        collection: collection_text(locale, booking, owed),
+        explanation,
+    };
+    context.show_form(&text!(locale, "cancel-title"), &view)
 }
 
 /// The fees that are not paid if this visitor cancels, in minor units.
@@ -90,58 +117,4 @@ pub(super) fn collection_text(locale: Locale, booking: &Reservation, due: i64) -
             None => text!(locale, "cancel-sends-link", amount = amount),
         }
     })
-}
-
-/// The refund if this visitor cancels. When the hotel cancels, it keeps nothing.
-fn refund(opened: &OpenedBooking, now: protocol::Timestamp) -> Money {
-    let reservation = &opened.reservation;
-    match opened.visitor {
-        Visitor::Owner | Visitor::Bearer => reservation.refund_at(now),
-        Visitor::Staff => Money::new(reservation.refund_with(0), reservation.currency),
-    }
-}
-
-async fn page(context: &mut PageContext, opened: OpenedBooking, form: Form) -> Result<Response, PageError> {
-    let by_staff = opened.visitor == Visitor::Staff;
-    let refund = refund(&opened, context.hotel_now);
-    let expected = expected(&opened, context.hotel_now);
-    let owed = owed(&opened, context.hotel_now);
-    let reservation = opened.reservation;
-    let booking = format!("/bookings/{}", reservation.id);
-    if !reservation.guest_can_cancel_at(context.hotel_now) {
-        if reservation.status() == Status::Confirmed {
-            context.flash("heed", text!(context.locale, "refused-late-cancellation"));
-        }
-        return Ok(context.redirect(&booking));
-    }
-    let hotel = lookup::hotel(context, reservation.hotel).await?;
-    let (locale, now) = (context.locale, context.hotel_now);
-    let kept = reservation.paid() - refund.amount + owed;
-    let quote = reservation.as_quote();
-    let free_until = quote.fee_steps().first().map_or(Some(quote.policy.guest_until), |step| step.after);
-    let explanation = match (reservation.status(), free_until) {
-        (Status::Held, _) => text!(locale, "cancel-hold"),
-        _ if reservation.booked_total() == 0 => text!(locale, "cancel-free-stay"),
-        _ if by_staff => text!(locale, "cancel-staff-text"),
-        (_, Some(until)) => {
-            let key = match until >= now {
-                true if refund.amount == 0 => "terms-free",
-                true => "cancel-free-until",
-                false => "cancel-was-free-until",
-            };
-            text!(locale, key, until = format::deadline(locale, until, &hotel.profile.time_zone, now))
-        }
-        (_, None) => text!(locale, "cancel-never-free"),
-    };
-    let price = |amount| money(locale, Money::new(amount, reservation.currency));
-    let view = json!({
-        "stay": StaySummary::booked(&reservation, &hotel, locale, now), "form": form,
-        "paid": { "label": text!(locale, if by_staff { "cancel-staff-paid" } else { "cancel-paid" }), "amount": price(reservation.paid()) },
-        "kept": (kept > 0).then(|| price(kept)), "refund": money(locale, refund),
-        "kept_label": text!(locale, if reservation.is_on_credit() { "cancel-fee" } else { "cancel-kept" }),
-        "owed": (owed > 0).then(|| price(owed)), "collection": collection_text(locale, &reservation, owed),
-        "expected": expected, "explanation": explanation,
-        "action": format!("{booking}/cancel"), "back_href": booking,
-    });
-    context.form_page("site/cancel.html", &text!(locale, "cancel-title"), view)
 }

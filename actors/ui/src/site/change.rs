@@ -3,25 +3,62 @@
 //! With `room` in its address, the page changes only the room with that number.
 
 use contracts::reservations::{
-    ChangeOffer, ChangeStatus, ChangeStay, GetOffers, PreviewChange, Quote, RefundingAction, Refusal,
-    Reservation, Status, Stay, StayChange, TimelineEvent, WithdrawChange,
+    ChangeOffer, ChangeStatus, GetOffers, PreviewChange, Quote, Refusal, Reservation, Status, Stay,
+    StayChange, TimelineEvent, WithdrawChange,
 };
 use domain::{Money, StayDates};
 use group::Failure;
+use input::{Input, Text};
 use poem::web::Path;
 use poem::{Response, handler};
-use serde_json::{Value, json};
+use serde::Serialize;
+use use_cases::changes::{self, StayChangeOutcome};
 
-use super::admission::{self, Admitted, admit};
+use super::admission;
+use super::change_offers::{self, OfferCard};
 use super::lookup::{self, OpenedBooking, Visitor};
 use super::refusals::refusal_text;
 use super::search::{SearchForm, escape};
-use super::{change_offers, retry};
-use crate::kit::format::{self, money};
-use crate::kit::{Fields, Locale, PageContext, PageError, text};
+use crate::kit::form::redirect_with_failure;
+use crate::kit::format::money;
+use crate::kit::{Fields, Form, FormView, PageContext, PageError, template, text};
+use crate::parts::extras::{self, ExtraField};
 use crate::parts::rooms::RoomLine;
-use crate::parts::view::{Form, HotelView, Price, PriceLine, StaySummary};
-use crate::parts::{extras, recent_sign_in};
+use crate::parts::view::{HotelView, Price, PriceLine, StaySummary};
+
+/// The fields besides those of the stay and its extras.
+#[derive(Clone, Input)]
+struct OfferChoice {
+    /// The value of the button that was pressed.
+    #[input(Option<Text<1, 40_000>>)]
+    offer: Option<String>,
+    /// The stay and the extras for which the offers were made.
+    #[input(Option<Text<1, 4_000>>)]
+    priced: Option<String>,
+    #[input(default)]
+    keep_price: bool,
+    #[input(Text<0, 200>, default)]
+    once: String,
+}
+
+#[derive(Serialize)]
+struct ChangePage {
+    href: String,
+    form: FormView,
+    stay: StaySummary,
+    room: Option<RoomLine>,
+    keeps_rooms: bool,
+    /// The key of a message.
+    rule: &'static str,
+    search: SearchForm,
+    extras: Vec<ExtraField>,
+    priced: String,
+    offers: Vec<OfferCard>,
+    can_keep_price: bool,
+    keeps_price: bool,
+    notice: Option<String>,
+}
+template!(ChangePage, "site/change.html");
 
 /// Whether this visitor can change the stay now.
 pub(super) fn can_change(reservation: &Reservation, visitor: Visitor, now: protocol::Timestamp) -> bool {
@@ -74,160 +111,40 @@ pub(super) fn stay_to_pay(
     }
 }
 
-/// The notice at the top of the booking's page while a change waits for its payment.
-pub(super) fn state(locale: Locale, reservation: &Reservation, change: &StayChange) -> Value {
-    let price = money(locale, Money::new(change.payable, change.quote.currency));
-    let day = |date| format::day(locale, date);
-    let (from, to) = (day(change.quote.stay.check_in()), day(change.quote.stay.check_out()));
-    json!({
-        "tone": "heed", "icon": "clock", "title": text!(locale, "change-unpaid"), "word": text!(locale, "booking-confirmed"), "pill": "good",
-        "text": text!(locale, "change-unpaid-text", from = from, to = to),
-        "primary": { "href": format!("/bookings/{}/pay", reservation.id), "label": text!(locale, "pay-amount", amount = price) },
-    })
-}
-
-/// The card on the booking's page.
-pub(super) fn card(
-    reservation: &Reservation,
-    visitor: Visitor,
-    waits: bool,
-    now: protocol::Timestamp,
-) -> Option<Value> {
-    let href = format!("/bookings/{}/change", reservation.id);
-    can_change(reservation, visitor, now).then(|| json!({ "href": href, "waits": waits }))
-}
-
 #[handler]
-pub(super) async fn show(
+pub(super) async fn page(
     mut context: PageContext,
     Path(id): Path<String>,
     fields: Fields,
 ) -> Result<Response, PageError> {
+    let mut form = Form::<OfferChoice>::new(&context);
+    let posted = form.submitted(&context, &fields)?;
     let opened = lookup::booking(&mut context, &id, fields.get("key")).await?;
-    let form = retry::form(&context, &fields, &[]);
-    page(&mut context, opened, &fields, form).await
-}
-
-/// Changes the booking to the offer of the button, or gives up a change that is not paid.
-#[handler]
-pub(super) async fn submit(
-    mut context: PageContext,
-    Path(id): Path<String>,
-    fields: Fields,
-) -> Result<Response, PageError> {
-    context.check_form(&fields)?;
-    let opened = lookup::booking(&mut context, &id, "").await?;
-    let reservation = opened.reservation.id;
-    let booking = format!("/bookings/{reservation}");
-    let client = context.client().clone();
-    if fields.get("do") == "withdraw" {
-        return match client.call(&opened.call, WithdrawChange { reservation }).await {
-            Ok(left) if !left.status().takes_rooms() => Ok(context.redirect(&booking)),
-            Ok(left) => {
-                // Another tab may have paid for it.
-                let key = if was_made(&left) { "change-done" } else { "change-withdrawn" };
-                context.flash("", text!(context.locale, key));
-                Ok(context.redirect(&booking))
-            }
-            Err(failure) => Err(failure.into()),
-        };
+    let (booking, href, locale, now) =
+        (&opened.reservation, opened.href(), context.locale, context.hotel_now);
+    if posted.is_some() && fields.has("do") {
+        return withdraw(&mut context, &opened).await;
     }
-    let stay = ["check_in", "check_out", "guests", "rooms", "children", "room"]
-        .map(|name| format!("{name}={}", escape(fields.get(name))));
-    let address = format!("{booking}/change?{}", stay.join("&"));
-    let sealed = context.site.dependencies.offers.open::<ChangeOffer>(fields.get("offer"), context.hotel_now);
-    let offer = sealed.ok().filter(|offer| offer.change_of == reservation);
-    let Some(ChangeOffer { new_stay: quote, .. }) = offer else {
-        return Ok(failed(&mut context, &address, "change-price-expired", "change-price-expired-text"));
-    };
-    let preview = PreviewChange { reservation, quote: quote.clone(), penalty: None, keep_price: false };
-    // The booking is changed only if the difference matches the amount shown on the page.
-    match client.call(&opened.call, preview).await {
-        Ok(change) if change.difference().to_string() == fields.get("expected") => {}
-        Ok(_) => {
-            return Ok(failed(
-                &mut context,
-                &address,
-                "change-difference-changed",
-                "change-difference-changed-text",
-            ));
-        }
-        // Another tab, or the first of two clicks, has made this change.
-        Err(Failure::Refused(Refusal::NothingChanges)) => return Ok(context.redirect(&booking)),
-        Err(Failure::Refused(refusal)) => return Ok(refused(&mut context, &address, &refusal)),
-        Err(failure) => return Err(failure.into()),
+    if !can_change(booking, opened.visitor, now) {
+        context.flash("heed", text!(locale, "refused-late-change"));
+        return Ok(context.redirect(&href));
     }
-    let keep_price = !fields.get("keep_price").is_empty();
-    let change = Box::new(PreviewChange { reservation, quote: quote.clone(), penalty: None, keep_price });
-    recent_sign_in::require(&context, &opened.call, reservation, RefundingAction::ChangeStay(change)).await?;
-    let call = opened.call.with_key("ui change", &reservation.to_string(), fields.get("once"));
-    let admission = match admit(&context, &call, &quote).await {
-        Ok(Admitted::Yes(admission)) => admission,
-        Ok(Admitted::Later(seconds)) => {
-            let text = admission::later_text(context.locale, seconds, context.session.user.is_some());
-            let title = text!(context.locale, "checkout-busy-network");
-            return Ok(retry::fail(&mut context, &address, &title, &text));
-        }
-        Err(Failure::Refused(refusal)) => return Ok(refused(&mut context, &address, &refusal)),
-        Err(failure) => return Err(failure.into()),
-    };
-    let change = ChangeStay { reservation, expect: None, quote, penalty: None, admission, keep_price };
-    match client.call(&call, change).await {
-        Ok(changed) if changed.change.status == ChangeStatus::AwaitingPayment => {
-            Ok(context.redirect(&format!("{booking}/pay")))
-        }
-        Ok(_) => {
-            context.flash("", text!(context.locale, "change-done"));
-            Ok(context.redirect(&booking))
-        }
-        Err(Failure::KeyReused) => Ok(context.redirect(&booking)),
-        Err(Failure::Refused(refusal)) => {
-            admission::give_back(&context, &call, admission).await;
-            Ok(refused(&mut context, &address, &refusal))
-        }
-        Err(failure) => Err(failure.into()),
-    }
-}
-
-fn failed(context: &mut PageContext, address: &str, title: &str, text: &str) -> Response {
-    let locale = context.locale;
-    retry::fail(context, address, &text!(locale, title), &text!(locale, text))
-}
-
-fn refused(context: &mut PageContext, address: &str, refusal: &Refusal) -> Response {
-    let (title, text) = (text!(context.locale, "change-failed"), refusal_text(context, refusal));
-    retry::fail(context, address, &title, &text)
-}
-
-async fn page(
-    context: &mut PageContext,
-    opened: OpenedBooking,
-    fields: &Fields,
-    form: Form,
-) -> Result<Response, PageError> {
-    let OpenedBooking { reservation, call, visitor } = opened;
-    let booking = format!("/bookings/{}", reservation.id);
-    if !can_change(&reservation, visitor, context.hotel_now) {
-        context.flash("heed", text!(context.locale, "refused-late-change"));
-        return Ok(context.redirect(&booking));
-    }
-    let hotel = lookup::hotel(context, reservation.hotel).await?;
-    let quote = &reservation.as_quote();
-    let room = reservation.current_stays().find(|stay| fields.get("room").parse() == Ok(stay.number));
+    let (hotel, quote) = (lookup::hotel(&mut context, booking.hotel).await?, &booking.as_quote());
+    let room = booking.current_stays().find(|stay| fields.get("room").parse() == Ok(stay.number));
     // Another tab has cancelled it.
-    if room.is_none() && !fields.get("room").is_empty() {
-        return Ok(context.redirect(&booking));
+    if room.is_none() && fields.has("room") {
+        return Ok(context.redirect(&href));
     }
     let search = match room {
-        Some(room) => room_form(context, fields, quote, room),
-        None => SearchForm::of_stay(fields, quote, &quote.children, context.hotel_now, context.locale),
+        Some(room) => room_form(&context, &fields, quote, room),
+        None => SearchForm::of_stay(&fields, quote, &quote.children, now, locale),
     };
     let (price_list, booked, guests) = (&hotel.profile.extras, quote.current_extras(), search.guests.into());
     // Extras that the guest has not touched follow the party.
-    let chosen = extras::chosen(fields, price_list, &booked, guests)
-        .filter(|_| !extras::are_as_booked(fields, price_list, &booked));
+    let chosen = extras::chosen(&fields, price_list, &booked, guests)
+        .filter(|_| !extras::are_as_booked(&fields, price_list, &booked));
     let extras = extras::fields(
-        context.locale,
+        locale,
         (price_list, quote.currency),
         &booked,
         chosen.as_deref(),
@@ -235,41 +152,139 @@ async fn page(
     );
     // They belong to the whole booking.
     let extras = if room.is_some() { Vec::new() } else { hotel.translated_extras(extras) };
-    let mut notice = None;
-    let mut offers = Vec::new();
+    let priced = extras.iter().fold(search.query(), |query, extra| format!("{query}&{}", extra.quantity));
+    if context.is_posted() {
+        let address = format!("{href}/change?{}", query(&fields));
+        let Some(choice) = posted.filter(|choice| choice.offer.is_some()) else {
+            return Ok(context.redirect(&format!("{address}#offers")));
+        };
+        if choice.priced.as_ref().is_some_and(|shown| *shown != priced || !search.is_valid()) {
+            return Ok(failed(&mut context, &address, "change-edited", "change-price-expired-text"));
+        }
+        return change(&mut context, &opened, &address, choice).await;
+    }
+    form.restore(&context, &fields);
+    let (mut offers, mut notice) = (Vec::new(), None);
     if let Some(stay) = search.stay.filter(|_| search.is_valid()) {
         let request = GetOffers {
             children: Some(search.children.clone()),
-            change_of: Some(reservation.id),
+            change_of: Some(booking.id),
             extras: chosen.filter(|_| room.is_none()),
             changed_room: room.map(|room| room.number),
-            ..GetOffers::new(reservation.hotel, stay, guests, search.rooms.into())
+            ..GetOffers::new(booking.hotel, stay, guests, search.rooms.into())
         };
-        match context.client().call(&call, request).await {
+        match context.client().call(&opened.call, request).await {
             Ok(found) => {
                 for offer in found.offers {
-                    match change_offers::view(context, &call, &reservation, &hotel, offer.quote, visitor)
-                        .await?
-                    {
+                    match change_offers::view(&context, &opened, &hotel, offer.quote).await? {
                         Ok(view) => offers.push(view),
-                        Err(refusal) => notice = Some(refusal_text(context, &refusal)),
+                        Err(refusal) => notice = Some(refusal_text(&context, &refusal)),
                     }
                 }
             }
-            Err(Failure::Refused(refusal)) => notice = Some(refusal_text(context, &refusal)),
+            Err(Failure::Refused(refusal)) => notice = Some(refusal_text(&context, &refusal)),
             Err(failure) => return Err(failure.into()),
         }
     }
-    let (locale, now) = (context.locale, context.hotel_now);
-    let stay = StaySummary::booked(&reservation, &hotel, locale, now);
-    let view = json!({
-        "room": stay.rooms.iter().find(|line| Some(line.number) == room.map(|room| room.number)),
-        "keeps_rooms": room.is_none() && reservation.groups.len() > 1, "stay": stay, "search": search, "form": form,
-        "offers": offers, "extras": extras, "notice": notice, "rule": text!(locale, rule(&reservation, room, visitor, now)), "once": token::random_secret("once_"),
-        "action": format!("{booking}/change"), "back_href": booking,
-    });
-    let title = if room.is_some() { "room-change" } else { "change-title" };
-    context.form_page("site/change.html", &text!(locale, title), view)
+    let stay = StaySummary::booked(booking, &hotel, locale, now);
+    let view = ChangePage {
+        href,
+        form: form.view(),
+        room: room.and_then(|room| stay.rooms.iter().find(|line| line.number == room.number)).cloned(),
+        stay,
+        keeps_rooms: room.is_none() && booking.groups.len() > 1,
+        rule: rule(booking, room, opened.visitor, now),
+        search,
+        extras,
+        priced,
+        can_keep_price: offers.iter().any(|offer| offer.can_keep_price),
+        keeps_price: fields.has("keep_price"),
+        offers,
+        notice,
+    };
+    context.show_form(&text!(locale, if room.is_some() { "room-change" } else { "change-title" }), &view)
+}
+
+/// The fields that the guest has filled in, as the parameters of this page.
+fn query(fields: &Fields) -> String {
+    let is_typed = |name: &str| !["csrf", "once", "offer", "priced"].contains(&name);
+    let typed = fields.0.iter().filter(|(name, value)| is_typed(name) && !value.is_empty());
+    typed.map(|(name, value)| format!("{}={}", escape(name), escape(value))).collect::<Vec<_>>().join("&")
+}
+
+/// Gives up a change that is not paid.
+async fn withdraw(context: &mut PageContext, opened: &OpenedBooking) -> Result<Response, PageError> {
+    let left =
+        context.client().call(&opened.call, WithdrawChange { reservation: opened.reservation.id }).await?;
+    if left.status().takes_rooms() {
+        // Another tab may have paid for it.
+        context.flash(
+            "",
+            text!(context.locale, if was_made(&left) { "change-done" } else { "change-withdrawn" }),
+        );
+    }
+    Ok(context.redirect(&opened.href()))
+}
+
+/// Changes the booking to an offer, if the difference is still the one that was shown. Errors are shown at `address`.
+async fn change(
+    context: &mut PageContext,
+    opened: &OpenedBooking,
+    address: &str,
+    choice: OfferChoice,
+) -> Result<Response, PageError> {
+    let (reservation, href, locale) = (opened.reservation.id, opened.href(), context.locale);
+    let (sealed, dependencies) = (choice.offer.unwrap_or_default(), &context.site.dependencies);
+    let offer = dependencies.offers.open::<(ChangeOffer, i64)>(&sealed, context.hotel_now).ok();
+    let Some((offer, difference)) = offer.filter(|(offer, _)| offer.change_of == reservation) else {
+        return Ok(failed(context, address, "change-price-expired", "change-price-expired-text"));
+    };
+    let mut request = PreviewChange { reservation, quote: offer.new_stay, penalty: None, keep_price: false };
+    let changed = match context.client().call(&opened.call, request.clone()).await {
+        Ok(preview) if preview.difference() != difference => {
+            return Ok(failed(
+                context,
+                address,
+                "change-difference-changed",
+                "change-difference-changed-text",
+            ));
+        }
+        Ok(_) => {
+            request.keep_price = choice.keep_price;
+            let (call, visitor) = (
+                opened.call.with_key("ui change", &sealed, &choice.once),
+                context.address.hashed(&dependencies.addresses),
+            );
+            changes::change_stay(context.client(), &call, visitor, request, None).await
+        }
+        Err(failure) => Err(failure),
+    };
+    let (title, text) = match changed {
+        Ok(StayChangeOutcome::Accepted(changed))
+            if changed.change.status == ChangeStatus::AwaitingPayment =>
+        {
+            return Ok(context.redirect(&format!("{href}/pay")));
+        }
+        Ok(StayChangeOutcome::Accepted(_)) => {
+            context.flash("", text!(locale, "change-done"));
+            return Ok(context.redirect(&href));
+        }
+        // Another tab, or the first of two clicks, has made this change.
+        Err(Failure::Refused(Refusal::NothingChanges) | Failure::KeyReused) => {
+            return Ok(context.redirect(&href));
+        }
+        Ok(StayChangeOutcome::Later(seconds)) => {
+            ("checkout-busy-network", admission::later_text(locale, seconds, context.session.user.is_some()))
+        }
+        Err(Failure::Refused(refusal)) => ("change-failed", refusal_text(context, &refusal)),
+        Err(failure) => return Err(failure.into()),
+    };
+    Ok(redirect_with_failure(context, address, &text!(locale, title), &text))
+}
+
+fn failed(context: &mut PageContext, address: &str, title: &str, text: &str) -> Response {
+    let locale = context.locale;
+    redirect_with_failure(context, address, &text!(locale, title), &text!(locale, text))
 }
 
 /// The form for one room of a booking. Unlike a booking, a room may have children only.

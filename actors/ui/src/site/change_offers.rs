@@ -1,11 +1,11 @@
 //! The offers on the page that changes a booking.
 
-use contracts::reservations::{ChangeOffer, PreviewChange, Quote, Refusal, Reservation, Status};
+use contracts::reservations::{ChangeOffer, PreviewChange, Quote, Refusal, Status};
 use domain::Money;
-use group::{Call, Failure};
-use serde_json::{Value, json};
+use group::Failure;
+use serde::Serialize;
 
-use super::lookup::Visitor;
+use super::lookup::{OpenedBooking, Visitor};
 use crate::kit::format::{self, money};
 use crate::kit::{PageContext, PageError, text};
 use crate::parts::party::taxes_at_hotel;
@@ -13,15 +13,31 @@ use crate::parts::schedule::Schedule;
 use crate::parts::terms;
 use crate::parts::view::HotelView;
 
+#[derive(Serialize)]
+pub(super) struct OfferCard {
+    room: String,
+    rate: String,
+    meals: Option<String>,
+    dates: String,
+    extras: Vec<String>,
+    total: String,
+    difference: String,
+    at_hotel: Vec<String>,
+    payments: Vec<String>,
+    terms: String,
+    /// The offer and its difference. `None` for the stay that is booked.
+    sealed: Option<String>,
+    #[serde(skip)]
+    pub can_keep_price: bool,
+}
+
 /// An offer with its difference, or why it cannot be chosen.
 pub(super) async fn view(
     context: &PageContext,
-    call: &Call,
-    reservation: &Reservation,
+    OpenedBooking { reservation, call, visitor }: &OpenedBooking,
     hotel: &HotelView,
     quote: Quote,
-    visitor: Visitor,
-) -> Result<Result<Value, Refusal>, PageError> {
+) -> Result<Result<OfferCard, Refusal>, PageError> {
     let preview =
         PreviewChange { reservation: reservation.id, quote: quote.clone(), penalty: None, keep_price: false };
     let (locale, now) = (context.locale, context.hotel_now);
@@ -55,25 +71,39 @@ pub(super) async fn view(
             };
             // After free cancellation has ended, they are stricter than those of the offer.
             agreed = change.quote;
-            (note, Some(difference.to_string()))
+            (note, Some(difference))
         }
         Err(Failure::Refused(Refusal::NothingChanges)) => (text!(locale, "change-current"), None),
         Err(Failure::Refused(refusal)) => return Ok(Err(refusal)),
         Err(failure) => return Err(failure.into()),
     };
-    let can_keep_price = visitor == Visitor::Staff
+    let can_keep_price = *visitor == Visitor::Staff
         && reservation.status() != Status::Held
         && quote.fee_base() != reservation.as_quote().fee_base();
-    let sealed = ChangeOffer { change_of: reservation.id, new_stay: quote.clone() };
+    let (offer, offers) = (
+        ChangeOffer { change_of: reservation.id, new_stay: quote.clone() },
+        &context.site.dependencies.offers,
+    );
+    let sealed = expected.map(|difference| offers.seal(&(offer, difference), Some(quote.expires_at)));
     let quote = hotel.translated(&agreed);
     let room = quote.changed_parts().next().filter(|_| quote.changed_room.is_some()).unwrap_or(&quote);
     let name = if room.combined.is_empty() { room.room_name.clone() } else { room.rooms_text() };
-    Ok(Ok(json!({
-        "room": name, "rate": room.plan_name, "meals": room.meal_plan.map(|meals| guest_texts::meals(locale, meals)), "total": price(quote.total), "difference": note,
-        "extras": quote.extras.iter().map(|booked| guest_texts::extra_text(locale, booked)).collect::<Vec<_>>(),
-        "can_keep_price": can_keep_price, "expected": expected, "offer": context.site.dependencies.offers.seal(&sealed, Some(sealed.new_stay.expires_at)),
-        "terms": terms::of_offer(room, locale, now), "payments": payments,
-        "at_hotel": taxes_at_hotel(locale, &quote.taxes_at_hotel, quote.currency),
-        "dates": format!("{} – {}", format::day(locale, room.stay.check_in()), format::day(locale, room.stay.check_out())),
-    })))
+    Ok(Ok(OfferCard {
+        room: name,
+        rate: room.plan_name.clone(),
+        meals: room.meal_plan.map(|meals| guest_texts::meals(locale, meals)),
+        dates: format!(
+            "{} – {}",
+            format::day(locale, room.stay.check_in()),
+            format::day(locale, room.stay.check_out())
+        ),
+        extras: quote.extras.iter().map(|booked| guest_texts::extra_text(locale, booked)).collect(),
+        total: price(quote.total),
+        difference: note,
+        at_hotel: taxes_at_hotel(locale, &quote.taxes_at_hotel, quote.currency),
+        payments,
+        terms: terms::of_offer(room, locale, now),
+        sealed,
+        can_keep_price,
+    }))
 }

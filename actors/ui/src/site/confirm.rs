@@ -1,49 +1,72 @@
 //! Confirming a hold for which nothing is due now. Visitors enter the code that they were mailed.
 
-use contracts::reservations::{
-    Awaited, Cancel, Confirm, EmailCheck, EmailCode, Guest, Modify, Refusal, Reservation,
-};
+use contracts::reservations::{Awaited, Cancel, EmailCheck, EmailCode, Guest, Modify, Refusal, Reservation};
+use domain::input::Email;
 use group::{Call, Failure};
+use input::{Input, Text};
 use poem::web::Path;
 use poem::{Response, handler};
-use serde_json::json;
+use serde::Serialize;
 
 use super::card::Due;
-use super::checkout::countdown;
 use super::lookup::{self, OpenedBooking};
 use super::refusals::refusal_text;
-use super::{guest_form, retry};
 use crate::kit::format::money;
-use crate::kit::{Fields, PageContext, PageError, text};
-use crate::parts::schedule::Schedule;
-use crate::parts::view::{Form, StaySummary};
+use crate::kit::{Fields, Form, FormView, PageContext, PageError, template, text};
+use crate::parts::countdown::{Countdown, countdown};
+use crate::parts::schedule::{PaymentTerms, Schedule};
+use crate::parts::view::StaySummary;
 
-const FIELDS: [&str; 2] = ["code", "email"];
+#[derive(Clone, Input)]
+struct Confirmation {
+    #[input(Text<0, 200>, default)]
+    expected: String,
+    #[input(Text<0, 20>, default)]
+    code: String,
+    /// The same or a corrected address, to which the code is mailed again.
+    #[input(Option<Email>)]
+    email: Option<String>,
+}
+
+#[derive(Serialize)]
+struct ConfirmPage<'a> {
+    href: String,
+    form: FormView,
+    expected: String,
+    stay: StaySummary,
+    payment: PaymentTerms,
+    email: &'a str,
+    asks_code: bool,
+    can_mail: bool,
+    /// The total, once the codes are used up.
+    pay_instead: Option<String>,
+    hold: Countdown,
+}
+template!(ConfirmPage<'_>, "site/confirm.html");
 
 /// The page for the step that a hold needs; for other reservations, the booking's page.
 pub(super) fn next_step(reservation: &Reservation) -> String {
-    let page = match reservation.awaited() {
+    let step = match reservation.awaited() {
         Some(Awaited::Payment | Awaited::Card) => "/pay",
         Some(Awaited::EmailCode | Awaited::Confirmation) => "/confirm",
         None => "",
     };
-    format!("/bookings/{}{page}", reservation.id)
+    format!("/bookings/{}{step}", reservation.id)
 }
 
-/// Sends [`Confirm`], and returns the reservation as it is then. If the hold has ended, the next page shows that.
+/// Confirms a hold, and returns the reservation as it is then. If the hold has ended, the next page shows that.
 pub(super) async fn send(
     context: &mut PageContext,
     call: &Call,
     hold: &Reservation,
     code: Option<EmailCode>,
 ) -> Result<Reservation, PageError> {
-    let has_verified_account = lookup::is_verified(context).await?;
-    let confirm = Confirm { reservation: hold.id, code, has_verified_account };
-    match context.client().call(call, confirm).await {
+    let account = context.as_user().await?.unwrap_or_else(|| context.anonymous());
+    match use_cases::confirmation::confirm(context.client(), call, &account, hold.id, code).await {
         Ok(reservation) => Ok(reservation),
         // Nothing that the guest can do would confirm the hold, so its rooms are released.
         Err(Failure::Refused(refusal @ Refusal::UnpaidLimitReached)) => {
-            context.flash("failed", super::refusals::refusal_text(context, &refusal));
+            context.flash("failed", refusal_text(context, &refusal));
             let cancel = Cancel { reservation: hold.id, expect: Some(hold.version), penalty: None };
             Ok(context.client().call(call, cancel).await.unwrap_or_else(|_| hold.clone()))
         }
@@ -52,116 +75,96 @@ pub(super) async fn send(
     }
 }
 
-fn is_next(reservation: &Reservation) -> bool {
-    matches!(reservation.awaited(), Some(Awaited::EmailCode | Awaited::Confirmation))
-}
-
 #[handler]
-pub(super) async fn show(
+pub(super) async fn page(
     mut context: PageContext,
     Path(id): Path<String>,
     fields: Fields,
 ) -> Result<Response, PageError> {
-    let hold = lookup::booking(&mut context, &id, fields.get("key")).await?.reservation;
-    if !is_next(&hold) {
-        return Ok(context.redirect(&next_step(&hold)));
+    let mut form = Form::<Confirmation>::new(&context);
+    let posted = form.submitted(&context, &fields)?;
+    let opened = lookup::booking(&mut context, &id, fields.get("key")).await?;
+    let (hold, locale, now) = (&opened.reservation, context.locale, context.hotel_now);
+    let (asks_code, expected) = (hold.awaited() == Some(Awaited::EmailCode), Due::expected(hold));
+    if !asks_code && hold.awaited() != Some(Awaited::Confirmation) {
+        return Ok(context.redirect(&next_step(hold)));
+    }
+    if context.is_posted() {
+        let mut after = None;
+        match posted {
+            None => {}
+            // Each button can confirm, for example after a sign-in in another tab.
+            Some(typed) if typed.expected != expected => {
+                form.fail(text!(locale, "pay-changed"), text!(locale, "cancel-refund-changed-text"));
+            }
+            Some(_) if fields.has("do") => after = mail(&mut context, &opened, &mut form).await?,
+            Some(_) if asks_code => after = check(&mut context, &opened, &mut form).await?,
+            Some(_) => after = Some(send(&mut context, &opened.call, hold, None).await?),
+        }
+        let address = next_step(after.as_ref().unwrap_or(hold));
+        let again = (!form.is_valid()).then(|| form.redirect(&mut context, &address)).flatten();
+        return Ok(again.unwrap_or_else(|| context.redirect(&address)));
+    }
+    form.restore(&context, &fields);
+    if form.typed("/email").is_empty() {
+        form.fill("/email", &hold.guest.email);
     }
     let hotel = lookup::hotel(&mut context, hold.hotel).await?;
-    let (locale, now, check) = (context.locale, context.hotel_now, hold.email_check);
-    let mut form = retry::form(&context, &fields, &FIELDS);
-    if form.errors["email"].is_empty() {
-        form.values.insert("email", hold.guest.email.clone());
-    }
-    let (booking, asks_code) = (format!("/bookings/{}", hold.id), hold.awaited() == Some(Awaited::EmailCode));
-    let view = json!({
-        "stay": StaySummary::booked(&hold, &hotel, locale, now), "form": form, "email": hold.guest.email,
-        "payment": Schedule::of_hold(&hold, 0).form(&hotel.profile.name, locale, now),
-        "asks_code": asks_code, "can_mail": check.mails < EmailCheck::MAILS_MAX,
-        "pay_instead": (asks_code && check.is_used_up()).then(|| text!(locale, "pay-amount", amount = money(locale, hold.total()))),
-        "booking_href": booking, "expected": Due::expected(&hold),
-        "hold": countdown(locale, "hold-room", hold.hold_expires_at().unwrap_or(now), now, "hold-room-expired-unpaid"),
-    });
-    context.form_page("site/confirm.html", &text!(locale, "confirm-title"), view)
-}
-
-/// Confirms, or mails the code again to the same or a corrected address, by the name of the button.
-#[handler]
-pub(super) async fn submit(
-    mut context: PageContext,
-    Path(id): Path<String>,
-    fields: Fields,
-) -> Result<Response, PageError> {
-    context.check_form(&fields)?;
-    let opened = lookup::booking(&mut context, &id, "").await?;
-    let (hold, locale) = (&opened.reservation, context.locale);
-    let address = next_step(hold);
-    if !is_next(hold) {
-        return Ok(context.redirect(&address));
-    }
-    // Each button can confirm, for example after a sign-in in another tab.
-    if fields.get("expected") != Due::expected(hold) {
-        let (title, text) = (text!(locale, "pay-changed"), text!(locale, "cancel-refund-changed-text"));
-        return Ok(retry::fail(&mut context, &address, &title, &text));
-    }
-    let mut form = Form::of(&FIELDS);
-    let after = match fields.get("do") {
-        "correct" => correct(&mut context, &opened, fields.get("email"), &mut form).await?,
-        _ if hold.awaited() == Some(Awaited::Confirmation) => {
-            send(&mut context, &opened.call, hold, None).await?
-        }
-        _ => check(&mut context, &opened, fields.get("code"), &mut form).await?,
+    let view = ConfirmPage {
+        href: opened.href(),
+        form: form.view(),
+        expected,
+        stay: StaySummary::booked(hold, &hotel, locale, now),
+        payment: Schedule::of_hold(hold, 0).form(&hotel.profile.name, locale, now),
+        email: &hold.guest.email,
+        asks_code,
+        can_mail: hold.email_check.mails < EmailCheck::MAILS_MAX,
+        pay_instead: (asks_code && hold.email_check.is_used_up()).then(|| money(locale, hold.total())),
+        hold: countdown(
+            locale,
+            "hold-room",
+            hold.hold_expires_at().unwrap_or(now),
+            now,
+            "hold-room-expired-unpaid",
+        ),
     };
-    let address = next_step(&after);
-    let again = (!form.is_valid()).then(|| retry::redirect(&mut context, &address, &form)).flatten();
-    Ok(again.unwrap_or_else(|| context.redirect(&address)))
+    context.show_form(&text!(locale, "confirm-title"), &view)
 }
 
 async fn check(
     context: &mut PageContext,
-    OpenedBooking { reservation: hold, call, .. }: &OpenedBooking,
-    code: &str,
-    form: &mut Form,
-) -> Result<Reservation, PageError> {
-    let Ok(code) = code.parse() else {
-        form.field_error("code", text!(context.locale, "confirm-code-digits"));
-        return Ok(hold.clone());
+    opened: &OpenedBooking,
+    form: &mut Form<Confirmation>,
+) -> Result<Option<Reservation>, PageError> {
+    let Ok(code) = form.value.code.parse() else {
+        form.reject("/code", text!(context.locale, "confirm-code-digits"));
+        return Ok(None);
     };
-    let after = send(context, call, hold, Some(code)).await?;
+    let after = send(context, &opened.call, &opened.reservation, Some(code)).await?;
     if after.awaited() == Some(Awaited::EmailCode) {
-        form.field_error("code", text!(context.locale, "confirm-code-wrong"));
+        form.reject("/code", text!(context.locale, "confirm-code-wrong"));
     }
-    Ok(after)
+    Ok(Some(after))
 }
 
-async fn mail(context: &mut PageContext, call: &Call, hold: &Reservation) -> Result<Reservation, PageError> {
-    let after = send(context, call, hold, None).await?;
+/// Mails the code to the address in the form, which becomes that of the guest.
+async fn mail(
+    context: &mut PageContext,
+    OpenedBooking { reservation: hold, call, .. }: &OpenedBooking,
+    form: &mut Form<Confirmation>,
+) -> Result<Option<Reservation>, PageError> {
+    let Some(email) = form.value.email.as_deref().map(domain::email::readable) else {
+        form.reject("/email", text!(context.locale, "form-missing"));
+        return Ok(None);
+    };
+    let correction = Modify { guest: Some(Guest { email, ..hold.guest.clone() }), ..Modify::new(hold.id) };
+    let Some(hold) = form.outcome(context.client().call(call, correction).await)? else { return Ok(None) };
+    let after = send(context, call, &hold, None).await?;
     let check = after.email_check;
     if check.mails > hold.email_check.mails {
         context.flash("", text!(context.locale, "confirm-sent", email = &after.guest.email));
     } else if check.code.is_some() && check.mails < EmailCheck::MAILS_MAX {
         context.flash("heed", text!(context.locale, "confirm-just-sent"));
     }
-    Ok(after)
-}
-
-async fn correct(
-    context: &mut PageContext,
-    OpenedBooking { reservation: hold, call, .. }: &OpenedBooking,
-    email: &str,
-    form: &mut Form,
-) -> Result<Reservation, PageError> {
-    let why = match guest_form::email_error(context.locale, email) {
-        Some(why) => why,
-        None => {
-            let guest = Some(Guest { email: domain::email::readable(email), ..hold.guest.clone() });
-            match context.client().call(call, Modify { guest, ..Modify::new(hold.id) }).await {
-                Ok(corrected) => return mail(context, call, &corrected).await,
-                Err(Failure::Refused(refusal)) => refusal_text(context, &refusal),
-                Err(failure) => return Err(failure.into()),
-            }
-        }
-    };
-    form.values.insert("email", email.to_owned());
-    form.field_error("email", why);
-    Ok(hold.clone())
+    Ok(Some(after))
 }

@@ -63,14 +63,6 @@ pub(super) fn arrival_times(locale: Locale, check_in: TimeOfDay, chosen: &str) -
     times.collect()
 }
 
-/// The details on the page of a booking.
-pub(super) fn shown(locale: Locale, details: &GuestDetails) -> Value {
-    json!({
-        "arrival": details.arrival.map(|time| format::time(locale, time)),
-        "invoice": details.invoice.as_ref().map(invoice_text),
-    })
-}
-
 /// The address of an invoice on one line.
 pub(crate) fn invoice_text(invoice: &InvoiceAddress) -> String {
     let address = invoice.address.lines().map(str::trim);

@@ -83,7 +83,8 @@ impl Earlier {
     ) -> Result<Response, PageError> {
         let (locale, now) = (context.locale, context.hotel_now);
         let bookings = self.active().map(|one| {
-            let (word, pill) = status_label(locale, one);
+            let status = status_label(one);
+            let (word, pill) = (text!(locale, status.key), status.pill);
             json!({
                 "stay": StaySummary::booked(one, hotel, locale, now), "guest": one.guest.name, "word": word, "pill": pill,
                 "href": format!("/bookings/{}", one.id),

@@ -1,30 +1,12 @@
 //! The secret link to a booking: sending a new one, and turning off the old ones.
 
-use contracts::reservations::{Refusal, Reservation, RevokeLinks, SendLink};
+use contracts::reservations::{Refusal, RevokeLinks, SendLink};
 use group::Failure;
 use poem::web::Path;
 use poem::{Response, handler};
-use serde_json::{Value, json};
 
 use super::lookup::{self, Visitor};
-use crate::kit::{Fields, Locale, PageContext, PageError, text};
-
-/// The data of the card on the booking's page. `None` before the first mail with a link.
-pub(super) fn card(locale: Locale, reservation: &Reservation, visitor: Visitor) -> Option<Value> {
-    let text = match visitor {
-        Visitor::Owner | Visitor::Bearer => {
-            text!(locale, "link-text", email = &reservation.guest.email)
-        }
-        Visitor::Staff => text!(locale, "staff-link-text"),
-    };
-    reservation.was_confirmed().then(|| {
-        json!({
-            "action": format!("/bookings/{}/links", reservation.id), "text": text,
-            // Whoever only has the link would lock themselves out.
-            "can_revoke": visitor != Visitor::Bearer,
-        })
-    })
-}
+use crate::kit::{Fields, PageContext, PageError, text};
 
 /// Sends a new link, or turns off the old ones, by the name of the button.
 #[handler]

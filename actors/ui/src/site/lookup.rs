@@ -1,7 +1,7 @@
 //! Lookups that several pages share: hotels, cities and bookings.
 
 use contracts::reservations::{
-    BookingLink, GetHotel, GetHotelTime, GetReservation, GetReservationByLink, Refusal, Reservation,
+    BookingLink, GetHotel, GetReservation, GetReservationByLink, Refusal, Reservation,
 };
 use contracts::search::{self, City, PlaceKind, Search};
 use contracts::ui::{GetOpenedBooking, RememberBooking};
@@ -12,6 +12,7 @@ use protocol::Variant;
 
 use super::places;
 use crate::kit::{PageContext, PageError};
+pub(super) use crate::parts::hotel_time::set_time;
 use crate::parts::view::HotelView;
 
 /// The hotel that a page is about. The page gets its brand.
@@ -94,7 +95,7 @@ pub(super) async fn is_verified(context: &mut PageContext) -> Result<bool, PageE
 }
 
 /// A visitor's relationship to a booking.
-#[derive(Debug, Clone, Copy, PartialEq, Eq)]
+#[derive(Debug, Clone, Copy, PartialEq, Eq, serde::Serialize)]
 pub(super) enum Visitor {
     /// The owner: the account or the browser that made the booking.
     Owner,
@@ -112,20 +113,17 @@ pub(super) struct OpenedBooking {
 }
 
 impl OpenedBooking {
+    /// The path of the booking's page.
+    pub fn href(&self) -> String {
+        format!("/bookings/{}", self.reservation.id)
+    }
+
     /// The secret link, for visitors who have the guest's rights.
     pub fn link(&self) -> Option<BookingLink> {
         match self.visitor {
             Visitor::Owner | Visitor::Bearer => Some(self.reservation.link()),
             Visitor::Staff => None,
         }
-    }
-}
-
-/// Sets the page's time to that of a hotel. Only hotels of test stores can have another.
-pub(crate) async fn set_time(context: &mut PageContext, hotel: HotelId) {
-    if context.site.dependencies.bank.test {
-        let time = context.client().call(&context.anonymous(), GetHotelTime { hotel }).await;
-        context.hotel_now = time.unwrap_or(context.now);
     }
 }
 

@@ -8,7 +8,6 @@ mod booking;
 mod bookings;
 mod cancel;
 mod cancel_room;
-pub(crate) mod card;
 mod change;
 mod change_offers;
 mod check_in;
@@ -19,6 +18,7 @@ mod destinations;
 pub(crate) mod details;
 mod earlier;
 mod error_page;
+mod expected;
 mod files;
 mod find_booking;
 mod guest_form;
@@ -27,7 +27,7 @@ mod hotel;
 mod hotel_map;
 mod hotel_reviews;
 mod links;
-pub(crate) mod lookup;
+mod lookup;
 mod passkeys;
 mod pay;
 mod paying;
@@ -65,6 +65,7 @@ use poem::{Endpoint, EndpointExt, IntoResponse, Request, Response, Route};
 
 use crate::kit::PageContext;
 use crate::kit::dependencies::Site;
+use crate::parts::card;
 
 pub use error_page::error_page;
 pub(crate) use hotel_reviews::paragraphs;
@@ -83,23 +84,23 @@ pub(crate) fn routes(site: Arc<Site>, add: impl FnOnce(Route) -> Route) -> BoxEn
         .at("/checkout/rooms", get(choose_rooms::show))
         .at("/checkout/book", get(checkout::without_offer).post(checkout::book))
         .at("/bookings", get(bookings::bookings))
-        .at("/find-booking", get(find_booking::show).post(find_booking::find))
+        .at("/find-booking", get(find_booking::page).post(find_booking::page))
         .at("/bookings/:reservation", get(booking::show))
-        .at("/bookings/:reservation/pay", get(pay::show).post(pay::pay))
-        .at("/bookings/:reservation/confirm", get(confirm::show).post(confirm::submit))
-        .at("/bookings/:reservation/balance", get(balance::show).post(balance::pay))
+        .at("/bookings/:reservation/pay", get(pay::page).post(pay::page))
+        .at("/bookings/:reservation/confirm", get(confirm::page).post(confirm::page))
+        .at("/bookings/:reservation/balance", get(balance::page).post(balance::page))
         .at("/bookings/:reservation/paying", get(paying::paying))
         .at("/bookings/:reservation/paying/cancel", post(paying::cancel))
-        .at("/bookings/:reservation/cancel", get(cancel::show).post(cancel::cancel))
-        .at("/bookings/:reservation/cancel/:room", get(cancel_room::show).post(cancel_room::cancel))
+        .at("/bookings/:reservation/cancel", get(cancel::page).post(cancel::page))
+        .at("/bookings/:reservation/cancel/:room", get(cancel_room::page).post(cancel_room::page))
         .at("/bookings/:reservation/guests", post(booked_rooms::name_guests))
-        .at("/bookings/:reservation/change", get(change::show).post(change::submit))
-        .at("/bookings/:reservation/review", get(review::show).post(review::send))
+        .at("/bookings/:reservation/change", get(change::page).post(change::page))
+        .at("/bookings/:reservation/review", get(review::page).post(review::page))
         .at("/bookings/:reservation/links", post(links::change))
         .at("/bookings/:reservation/confirmation.pdf", get(files::confirmation))
         .at("/bookings/:reservation/receipt.pdf", get(files::receipt))
         .at("/bookings/:reservation/invoices/:document", get(files::invoice))
-        .at("/bookings/:reservation/check-in", get(check_in::show).post(check_in::send))
+        .at("/bookings/:reservation/check-in", get(check_in::page).post(check_in::page))
         .at("/bookings/:reservation/credit-notes/:document", get(files::credit_note))
         .at("/bookings/:reservation/calendar.ics", get(files::calendar))
         .at("/bookings/:reservation/qr.svg", get(files::qr))

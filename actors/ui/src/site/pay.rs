@@ -4,69 +4,128 @@ use contracts::payments::Payment;
 use contracts::reservations::{Awaited, Reservation, TimelineEvent, UnpaidLimit};
 use poem::web::Path;
 use poem::{Response, handler};
-use serde_json::json;
+use serde::Serialize;
 
-use super::card::{self, Attempt};
-use super::checkout::countdown;
+use super::card::{self, Attempt, CardFields, Due};
+use super::expected::{self, Acceptance};
 use super::lookup::{self, OpenedBooking};
-use super::{change, confirm, retry};
+use super::{change, confirm};
+use crate::kit::form::redirect_with_failure;
 use crate::kit::format::money;
-use crate::kit::{Fields, PageContext, PageError, text};
-use crate::parts::schedule::Schedule;
-use crate::parts::view::{Form, StaySummary};
+use crate::kit::{Fields, FormView, PageContext, PageError, template, text};
+use crate::parts::countdown::{Countdown, countdown};
+use crate::parts::schedule::{PaymentTerms, Schedule};
+use crate::parts::view::StaySummary;
 
-const FIELDS: [&str; 1] = ["payment_method"];
-
-#[handler]
-pub(super) async fn show(
-    mut context: PageContext,
-    Path(id): Path<String>,
-    fields: Fields,
-) -> Result<Response, PageError> {
-    let opened = lookup::booking(&mut context, &id, fields.get("key")).await?;
-    let form = retry::form(&context, &fields, &FIELDS);
-    page(&mut context, opened, form).await
+#[derive(Serialize)]
+struct PayPage<'a> {
+    href: String,
+    form: FormView,
+    expected: String,
+    stay: StaySummary,
+    payment: PaymentTerms,
+    /// The key of the message that explains why the hold has to be paid.
+    limit: Option<&'static str>,
+    name: &'a str,
+    email: &'a str,
+    is_change: bool,
+    bank: CardFields,
+    hold: Countdown,
 }
+template!(PayPage<'_>, "site/pay.html");
 
 #[handler]
-pub(super) async fn pay(
+pub(super) async fn page(
     mut context: PageContext,
     Path(id): Path<String>,
     fields: Fields,
 ) -> Result<Response, PageError> {
-    context.check_form(&fields)?;
-    let opened = lookup::booking(&mut context, &id, "").await?;
-    let (reservation, locale) = (&opened.reservation, context.locale);
-    let booking = format!("/bookings/{}", reservation.id);
-    let address = format!("{booking}/pay");
-    let change = reservation.pending_change();
+    let posted = expected::posted(&context, &fields)?;
+    let opened = lookup::booking(&mut context, &id, fields.get("key")).await?;
+    let (reservation, href, locale) = (&opened.reservation, opened.href(), context.locale);
     // A form that is sent again must not pay the balance of the folio. The booking's page says what has happened meanwhile.
     if !takes_card(reservation) {
-        if fields.get("expected").starts_with(card::EXPECTED_CHANGE) && !change::was_made(reservation) {
+        if posted.is_some_and(|form| form.expected.starts_with(card::EXPECTED_CHANGE))
+            && !change::was_made(reservation)
+        {
             context.flash("heed", text!(locale, "change-ended"));
         }
         return Ok(context.redirect(&confirm::next_step(reservation)));
     }
-    if fields.get("expected") != card::Due::expected(reservation) {
-        return Ok(retry::fail(
-            &mut context,
-            &address,
-            &text!(locale, "pay-changed"),
-            &text!(locale, "pay-changed-text"),
-        ));
+    let change = reservation.pending_change();
+    let (due, expected) = (Due::of(reservation, change), Due::expected(reservation));
+    if let Some(form) = posted {
+        return submit(&mut context, &opened, due, &expected, form).await;
     }
-    let card = match card::token(locale, fields.get("payment_method")) {
-        Ok(card) => card,
-        Err(why) => return Ok(retry::fail(&mut context, &address, &why, "")),
+    let latest = card::latest(&context, &opened.call, reservation.id).await?;
+    // Payments decides whether one is open: the event that it has failed may be on its way to reservations.
+    if latest.as_ref().is_some_and(Payment::is_open) {
+        return Ok(context.redirect(&format!("{href}/paying")));
+    }
+    let failed = latest.filter(|payment| change.is_none() || is_of_change(reservation, payment));
+    let failure = failed.and_then(|payment| payment.failure);
+    let hotel = lookup::hotel(&mut context, reservation.hotel).await?;
+    let (due, now) = (due.amount, context.hotel_now);
+    let (stay, schedule) = match change {
+        Some(change) => (
+            change::stay_to_pay(&context, reservation, change, &hotel),
+            Schedule::after(change, reservation, now),
+        ),
+        None => (
+            StaySummary::booked(reservation, &hotel, locale, now),
+            Schedule::of_hold(reservation, due.amount),
+        ),
     };
-    let due = card::Due::of(reservation, change);
-    Ok(match card::start(&context, &opened.call, due, card, fields.get("once")).await? {
-        Attempt::Started => context.redirect(&format!("{booking}/paying")),
-        Attempt::BadCard => card::refused(&mut context, &address),
-        Attempt::TooManyCards(what_to_do) => {
-            retry::fail(&mut context, &address, &text!(locale, "pay-many-cards"), &what_to_do)
+    let mut payment = schedule.form(&hotel.profile.name, locale, now);
+    if change.is_some() || schedule.is_all_now() {
+        (payment.button, payment.agreement) =
+            (text!(locale, "pay-amount", amount = money(locale, due)), None);
+    }
+    let limit = reservation.unpaid_limit.filter(|_| change.is_none()).map(|limit| match limit {
+        UnpaidLimit::OfHotel => "pay-limit-of-hotel",
+        UnpaidLimit::OfGuest => "pay-limit-of-guest",
+    });
+    let until = change.map_or(reservation.hold_expires_at(), |change| change.expires_at).unwrap_or(now);
+    let view = PayPage {
+        href,
+        form: expected::view(&context, &fields, failure.as_ref().map(|failure| &*failure.code)),
+        expected,
+        stay,
+        payment,
+        limit,
+        name: &reservation.guest.name,
+        email: &reservation.guest.email,
+        is_change: change.is_some(),
+        bank: card::form(locale, &context.site.dependencies.bank),
+        hold: countdown(locale, "hold-room", until, now, "hold-room-expired-unpaid"),
+    };
+    context.show_form(&text!(locale, if due.amount == 0 { "pay-card-title" } else { "pay-title" }), &view)
+}
+
+/// Starts the payment of a posted form, if its page has shown the `expected` amounts.
+pub(super) async fn submit(
+    context: &mut PageContext,
+    opened: &OpenedBooking,
+    due: Due,
+    expected: &str,
+    form: Acceptance,
+) -> Result<Response, PageError> {
+    if form.expected != expected {
+        return Ok(expected::retry(context, "pay-changed", "pay-changed-text"));
+    }
+    let (address, locale) = (context.path().to_owned(), context.locale);
+    let card = match card::token(locale, &form.payment_method) {
+        Ok(card) => card,
+        Err(why) => return Ok(redirect_with_failure(context, &address, &why, "")),
+    };
+    Ok(match card::start(context, &opened.call, due, card, &form.once).await? {
+        Attempt::Started => context.redirect(&format!("{}/paying", opened.href())),
+        Attempt::BadCard => card::refused(context, &address),
+        Attempt::TooManyCards(advice) if takes_card(&opened.reservation) => {
+            redirect_with_failure(context, &address, &text!(locale, "pay-many-cards"), &advice)
         }
-        Attempt::TooLate => context.redirect(&booking),
+        Attempt::TooManyCards(_) => expected::retry(context, "pay-many-cards", "balance-many-cards"),
+        Attempt::TooLate => context.redirect(&opened.href()),
     })
 }
 
@@ -83,65 +142,4 @@ fn takes_card(reservation: &Reservation) -> bool {
 /// Whether a payment was started since the change was requested. An earlier one that failed does not concern it.
 fn is_of_change(reservation: &Reservation, payment: &Payment) -> bool {
     reservation.time_of(TimelineEvent::ChangeHeld).is_some_and(|at| payment.created_at >= at)
-}
-
-async fn page(
-    context: &mut PageContext,
-    opened: OpenedBooking,
-    mut form: Form,
-) -> Result<Response, PageError> {
-    let OpenedBooking { reservation, call, .. } = opened;
-    let booking = format!("/bookings/{}", reservation.id);
-    let change = reservation.pending_change().cloned();
-    if !takes_card(&reservation) {
-        return Ok(context.redirect(&confirm::next_step(&reservation)));
-    }
-    let latest = card::latest(context, &call, reservation.id).await?;
-    // Payments decides whether one is open: the event that it has failed may be on its way to reservations.
-    if latest.as_ref().is_some_and(Payment::is_open) {
-        return Ok(context.redirect(&format!("{booking}/paying")));
-    }
-    if form.failure.is_none()
-        && let Some(payment) =
-            latest.filter(|payment| change.is_none() || is_of_change(&reservation, payment))
-        && let Some(failure) = &payment.failure
-    {
-        let (title, text) = card::failure_text(&failure.code);
-        form.fail(&text!(context.locale, title), &text!(context.locale, text));
-    }
-    let hotel = lookup::hotel(context, reservation.hotel).await?;
-    let (locale, now) = (context.locale, context.hotel_now);
-    let due = card::Due::of(&reservation, change.as_ref()).amount;
-    let (stay, schedule) = match &change {
-        Some(change) => (
-            change::stay_to_pay(context, &reservation, change, &hotel),
-            Schedule::after(change, &reservation, now),
-        ),
-        None => (
-            StaySummary::booked(&reservation, &hotel, locale, now),
-            Schedule::of_hold(&reservation, due.amount),
-        ),
-    };
-    let mut payment = schedule.form(&hotel.profile.name, locale, now);
-    if change.is_some() || schedule.is_all_now() {
-        payment["button"] = text!(locale, "pay-amount", amount = money(locale, due)).into();
-        payment["agreement"].take();
-    }
-    let limit = reservation.unpaid_limit.filter(|_| change.is_none()).map(|limit| match limit {
-        UnpaidLimit::OfHotel => text!(locale, "pay-limit-of-hotel"),
-        UnpaidLimit::OfGuest => text!(locale, "pay-limit-of-guest"),
-    });
-    let until =
-        change.as_ref().map_or(reservation.hold_expires_at(), |change| change.expires_at).unwrap_or(now);
-    let view = json!({
-        "stay": stay, "payment": payment, "limit": limit,
-        "guest": { "name": reservation.guest.name, "email": reservation.guest.email },
-        "form": form, "once": token::random_secret("once_"), "action": format!("{booking}/pay"),
-        "expected": card::Due::expected(&reservation), "cancel_href": format!("{booking}/cancel"),
-        "withdraw_action": change.is_some().then(|| format!("{booking}/change")),
-        "bank": card::form(locale, &context.site.dependencies.bank),
-        "hold": countdown(locale, "hold-room", until, now, "hold-room-expired-unpaid"),
-    });
-    let title = if due.amount == 0 { "pay-card-title" } else { "pay-title" };
-    context.form_page("site/pay.html", &text!(locale, title), view)
 }

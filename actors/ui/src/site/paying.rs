@@ -8,10 +8,10 @@ use contracts::reservations::{Awaited, GetReservation, Reservation};
 use group::Call;
 use poem::web::Path;
 use poem::{Response, handler};
-use serde_json::json;
+use serde::Serialize;
 
 use super::{card, confirm, lookup};
-use crate::kit::{Fields, PageContext, PageError, text};
+use crate::kit::{Fields, PageContext, PageError, template, text};
 
 /// How often the page reloads itself, in seconds.
 const RELOAD_SECS: u32 = 3;
@@ -19,6 +19,23 @@ const RELOAD_SECS: u32 = 3;
 /// How often, and at which interval, the reservation is polled until it has the result of the payment.
 const CONFIRMATION_POLLS: u32 = 10;
 const CONFIRMATION_POLL_INTERVAL: Duration = Duration::from_millis(100);
+
+#[derive(Serialize)]
+struct BankPage {
+    href: String,
+    /// The page of the guest's bank.
+    url: String,
+    is_back: bool,
+    saves_card: bool,
+}
+template!(BankPage, "site/bank.html");
+
+#[derive(Serialize)]
+struct WaitingPage<'a> {
+    seconds: u32,
+    again_href: &'a str,
+}
+template!(WaitingPage<'_>, "site/waiting.html");
 
 #[handler]
 pub(super) async fn paying(
@@ -55,15 +72,11 @@ pub(super) async fn paying(
         }
         PaymentStatus::RequiresAction => match payment.redirect_url.filter(|url| is_web(url)) {
             Some(url) => {
-                let again = format!("{booking}/paying?back=1");
-                let view = json!({
-                    "url": url, "seconds": if is_back { 20 } else { 1 }, "again_href": again,
-                    // A guest who has come back may want to use another card: the page only checks the payment again.
-                    "refresh": if is_back { again.clone() } else { url.clone() },
-                    "action": format!("{booking}/paying/cancel"), "saves_card": saves_card,
-                });
                 let title = if saves_card { "bank-card-title" } else { "bank-title" };
-                context.form_page("site/bank.html", &text!(context.locale, title), view)
+                context.show_form(
+                    &text!(context.locale, title),
+                    &BankPage { href: booking, url, is_back, saves_card },
+                )
             }
             None => wait(&mut context, &format!("{booking}/paying?back=1"), RELOAD_SECS, saves_card),
         },
@@ -126,7 +139,7 @@ fn wait(
     saves_card: bool,
 ) -> Result<Response, PageError> {
     let title = text!(context.locale, if saves_card { "paying-card-title" } else { "paying-title" });
-    context.page("site/waiting.html", &title, json!({ "seconds": seconds, "again_href": again }))
+    context.show(&title, &WaitingPage { seconds, again_href: again })
 }
 
 /// Whether the bank's URL is safe as a redirect target: `http` or `https`, never a script.

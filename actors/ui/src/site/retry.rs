@@ -41,13 +41,6 @@ pub(super) fn redirect(context: &mut PageContext, address: &str, form: &Form) ->
     (address.len() <= ADDRESS_BYTES_MAX).then(|| context.redirect(&address))
 }
 
-/// The same for a form that has only an error as a whole.
-pub(super) fn fail(context: &mut PageContext, address: &str, title: &str, text: &str) -> Response {
-    let mut form = Form::of(&[]);
-    form.fail(title, text);
-    redirect(context, address, &form).unwrap_or_else(|| context.redirect(address))
-}
-
 /// The form in the address, or an empty one.
 pub(super) fn form(context: &PageContext, fields: &Fields, names: &[&'static str]) -> Form {
     let mut form = Form::of(names);

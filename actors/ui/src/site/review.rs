@@ -1,115 +1,100 @@
 //! A guest's review of a stay: the invitation on the booking's page, and the form.
 
 use contracts::reservations::{Refusal, Reservation, ReviewStay};
-use contracts::search::{GetReviewOfStay, InvalidReview, RATING_MAX, Review, ReviewStatus, ReviewText};
+use contracts::search::{
+    GetReviewOfStay, RATING_MAX, REVIEW_AUTHOR_CHARS_MAX, REVIEW_TEXT_CHARS_MAX, REVIEW_TITLE_CHARS_MAX,
+    Review, ReviewStatus, ReviewText,
+};
 use domain::ReservationId;
 use group::Failure;
+use input::{Input, Int, Lines, Text};
 use poem::web::Path;
 use poem::{Response, handler};
-use serde_json::{Value, json};
+use serde::Serialize;
 
 use super::lookup::{self, OpenedBooking, Visitor};
-use crate::kit::{Fields, Locale, PageContext, PageError, format, text};
-use crate::parts::view::{Form, HotelView};
+use crate::kit::{Fields, Form, FormView, Locale, PageContext, PageError, format, template, text};
+use crate::parts::view::HotelView;
 
-const FIELDS: [&str; 4] = ["rating", "title", "text", "author"];
+#[derive(Clone, Input)]
+struct ReviewInput {
+    #[input(Int<1, { RATING_MAX as i64 }>)]
+    rating: u8,
+    #[input(Text<0, REVIEW_TITLE_CHARS_MAX>, default)]
+    title: String,
+    #[input(Lines<0, REVIEW_TEXT_CHARS_MAX>, default)]
+    text: String,
+    #[input(Text<1, REVIEW_AUTHOR_CHARS_MAX>)]
+    author: String,
+}
+
+#[derive(Serialize)]
+struct ReviewPage {
+    href: String,
+    form: FormView,
+}
+template!(ReviewPage, "site/review.html");
+
+/// The section on the booking's page: an invitation to write a review, or its status.
+#[derive(Serialize)]
+pub(super) struct ReviewCard {
+    status: Option<String>,
+}
 
 #[handler]
-pub(super) async fn show(
+pub(super) async fn page(
     mut context: PageContext,
     Path(id): Path<String>,
     fields: Fields,
 ) -> Result<Response, PageError> {
+    let mut form = Form::<ReviewInput>::new(&context);
+    let posted = form.submitted(&context, &fields)?;
     // The key is that of the link in the invitation.
     let opened = lookup::booking(&mut context, &id, fields.get("key")).await?;
-    let mut form = Form::of(&FIELDS);
-    let name = &opened.reservation.guest.name;
-    form.values.insert("author", name.split_whitespace().next().unwrap_or_default().to_owned());
-    page(&mut context, &opened, form).await
-}
-
-#[handler]
-pub(super) async fn send(
-    mut context: PageContext,
-    Path(id): Path<String>,
-    fields: Fields,
-) -> Result<Response, PageError> {
-    context.check_form(&fields)?;
-    let opened = lookup::booking(&mut context, &id, "").await?;
-    let locale = context.locale;
-    let content = ReviewText {
-        rating: fields.get("rating").parse().unwrap_or(0),
-        title: fields.get("title").trim().to_owned(),
-        text: fields.get("text").to_owned(),
-        author: fields.get("author").trim().to_owned(),
-    };
-    let booking = format!("/bookings/{}", opened.reservation.id);
-    let request = ReviewStay { reservation: opened.reservation.id, content };
-    match context.client().call(&opened.call, request).await {
-        Ok(()) => {
-            context.flash("", text!(locale, "review-pending"));
-            Ok(context.redirect(&booking))
+    let (booking, href, locale) = (&opened.reservation, opened.href(), context.locale);
+    if let Some(ReviewInput { rating, title, text, author }) = posted {
+        let request =
+            ReviewStay { reservation: booking.id, content: ReviewText { rating, title, text, author } };
+        match context.client().call(&opened.call, request).await {
+            Ok(()) => context.flash("", text!(locale, "review-pending")),
+            Err(Failure::Refused(refusal @ Refusal::InvalidReview(_))) => form.refuse(&refusal),
+            Err(Failure::Refused(refusal)) => context.flash("heed", refused(locale, &refusal)),
+            Err(failure) => return Err(failure.into()),
         }
-        Err(Failure::Refused(Refusal::InvalidReview(why))) => {
-            let mut form = Form::typed(&FIELDS, &fields);
-            form.field_error(why.field(), explain(locale, why));
-            page(&mut context, &opened, form).await
+        if form.is_valid() {
+            return Ok(context.redirect(&href));
         }
-        Err(Failure::Refused(refusal)) => {
-            context.flash("heed", refused(locale, &refusal));
-            Ok(context.redirect(&booking))
-        }
-        Err(failure) => Err(failure.into()),
     }
-}
-
-async fn page(context: &mut PageContext, opened: &OpenedBooking, form: Form) -> Result<Response, PageError> {
-    let reservation = &opened.reservation;
-    let hotel = lookup::hotel(context, reservation.hotel).await?;
-    let booking = format!("/bookings/{}", reservation.id);
-    if !can_write(context, opened, &hotel) || of_stay(context, reservation.id).await.is_some() {
-        return Ok(context.redirect(&booking));
+    let hotel = lookup::hotel(&mut context, booking.hotel).await?;
+    if !can_write(&context, &opened, &hotel) || of_stay(&context, booking.id).await.is_some() {
+        return Ok(context.redirect(&href));
     }
-    let title = text!(context.locale, "review-title", hotel = &hotel.profile.name);
-    let ratings: Vec<_> = (1..=RATING_MAX)
-        .rev()
-        .map(|rating| json!({ "value": rating, "checked": form.values["rating"] == rating.to_string() }))
-        .collect();
-    let view = json!({
-        "form": form, "ratings": ratings, "action": format!("{booking}/review"), "back_href": booking,
-        "picture": hotel.picture(context.now, true), "heading": title,
-    });
-    context.form_page("site/review.html", &title, view)
+    if !context.is_posted() {
+        form.fill("/author", booking.guest.name.split_whitespace().next().unwrap_or_default());
+    }
+    let title = text!(locale, "review-title", hotel = &hotel.profile.name);
+    context.show_form(&title, &ReviewPage { href, form: form.view() })
 }
 
-/// The review section of the booking's page: an invitation to write one, or its status.
-pub(super) async fn card(context: &PageContext, opened: &OpenedBooking, hotel: &HotelView) -> Option<Value> {
+pub(super) async fn card(
+    context: &PageContext,
+    opened: &OpenedBooking,
+    hotel: &HotelView,
+) -> Option<ReviewCard> {
     if !can_write(context, opened, hotel) {
         return None;
     }
-    let locale = context.locale;
-    let Some(review) = of_stay(context, opened.reservation.id).await else {
-        let href = format!("/bookings/{}/review", opened.reservation.id);
-        return Some(json!({ "text": text!(locale, "review-invite-text"), "href": href }));
-    };
-    let text = match &review.status {
-        ReviewStatus::Pending => text!(locale, "review-pending"),
-        ReviewStatus::Published => text!(locale, "review-published"),
-        ReviewStatus::Rejected { reason } => text!(locale, "review-rejected", reason = reason),
-    };
-    Some(json!({ "text": text, "href": null }))
+    let status = of_stay(context, opened.reservation.id).await.map(|review| match &review.status {
+        ReviewStatus::Pending => text!(context.locale, "review-pending"),
+        ReviewStatus::Published => text!(context.locale, "review-published"),
+        ReviewStatus::Rejected { reason } => text!(context.locale, "review-rejected", reason = reason),
+    });
+    Some(ReviewCard { status })
 }
 
-/// Where a guest reviews a stay, if it has no review.
-pub(super) async fn href(
-    context: &PageContext,
-    reservation: &Reservation,
-    hotel: &HotelView,
-) -> Option<String> {
-    if !is_over(context, reservation, hotel) || of_stay(context, reservation.id).await.is_some() {
-        return None;
-    }
-    Some(format!("/bookings/{}/review", reservation.id))
+/// Whether a stay is over and has no review.
+pub(super) async fn is_missing(context: &PageContext, reservation: &Reservation, hotel: &HotelView) -> bool {
+    is_over(context, reservation, hotel) && of_stay(context, reservation.id).await.is_none()
 }
 
 fn can_write(context: &PageContext, opened: &OpenedBooking, hotel: &HotelView) -> bool {
@@ -124,17 +109,6 @@ fn is_over(context: &PageContext, reservation: &Reservation, hotel: &HotelView) 
 async fn of_stay(context: &PageContext, reservation: ReservationId) -> Option<Review> {
     let call = context.as_ui().await.ok()?;
     context.client().call(&call, GetReviewOfStay { reservation }).await.ok()?
-}
-
-fn explain(locale: Locale, why: InvalidReview) -> String {
-    match why {
-        InvalidReview::Rating { .. } => text!(locale, "review-rating-missing"),
-        InvalidReview::Author { chars_max } => text!(locale, "review-author-wrong", max = chars_max),
-        InvalidReview::Title { chars_max }
-        | InvalidReview::Text { chars_max }
-        | InvalidReview::Answer { chars_max }
-        | InvalidReview::Reason { chars_max } => text!(locale, "review-too-long", max = chars_max),
-    }
 }
 
 fn refused(locale: Locale, refusal: &Refusal) -> String {

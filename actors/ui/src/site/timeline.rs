@@ -1,12 +1,19 @@
 //! The history of a booking, for guests.
 
 use contracts::reservations::{CancelledBy, Reservation, TimelineEntry, TimelineEvent};
-use protocol::Timestamp;
-use serde_json::{Value, json};
+use serde::Serialize;
 
-use crate::kit::{Locale, format, text};
+use crate::kit::{Locale, format};
 
-pub(super) fn view(locale: Locale, reservation: &Reservation) -> Vec<Value> {
+#[derive(Serialize)]
+pub(super) struct EventLine {
+    at: String,
+    iso: String,
+    /// The key of a message.
+    what: &'static str,
+}
+
+pub(super) fn view(locale: Locale, reservation: &Reservation) -> Vec<EventLine> {
     let next = reservation.events().skip(1).map(Some).chain([None]);
     // A payment that saves the card may be for 0.
     let entries = reservation.timeline.iter().zip(next);
@@ -15,15 +22,12 @@ pub(super) fn view(locale: Locale, reservation: &Reservation) -> Vec<Value> {
         entry.event != TimelineEvent::RoomAssigned
             && (entry.event, *next) != (TimelineEvent::PaymentStarted, Some(TimelineEvent::CardSaved))
     });
-    let view = |(TimelineEntry { at, event, .. }, _): (&TimelineEntry, _)| {
-        let what = text!(locale, event_text(*event, reservation));
-        json!({ "at": format::instant(locale, *at, &reservation.time_zone), "iso": iso(*at), "what": what })
+    let view = |(TimelineEntry { at, event, .. }, _): (&TimelineEntry, _)| EventLine {
+        at: format::instant(locale, *at, &reservation.time_zone),
+        iso: jiff::Timestamp::from_millisecond(at.millis()).unwrap_or_default().to_string(),
+        what: event_text(*event, reservation),
     };
     shown.map(view).collect()
-}
-
-fn iso(at: Timestamp) -> String {
-    jiff::Timestamp::from_millisecond(at.millis()).unwrap_or_default().to_string()
 }
 
 /// The message for a timeline event.
