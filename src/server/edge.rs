@@ -10,6 +10,7 @@ use replica::Node;
 use rustix::process::{Resource, getrlimit};
 use tokio::sync::oneshot;
 use tokio::task::JoinHandle;
+use use_cases::congestion::Channel;
 
 use super::Server;
 use super::data_dir::DataDir;
@@ -19,10 +20,6 @@ use crate::settings::{Limits, Settings};
 
 /// Maximum time that a shutdown waits for accepted requests.
 const SHUTDOWN_MAX: Duration = Duration::from_secs(20);
-
-/// The requests for new bookings. While the process is overloaded they are refused, so that guests can still pay and the front desk
-/// works.
-const NEW_BOOKINGS: &[&str] = &["/v1/reservations", "/checkout/book"];
 
 /// A running HTTP server.
 pub struct Serving {
@@ -83,7 +80,9 @@ pub fn http_server(server: &Server) -> anyhow::Result<edge::Server> {
     };
     let http = http
         .notice(move || unavailable().or_else(replica::clock_problem))
-        .refuse_when(reservations::rest::congestion::is_overloaded, NEW_BOOKINGS);
+        // Only new bookings are refused, so that guests can still pay and the front desk works.
+        .refuse_when(|| Channel::Api.is_overloaded(), &["/v1/reservations"])
+        .refuse_when(|| Channel::Website.is_overloaded(), &["/checkout/book"]);
     let (node, data) = (Arc::clone(&server.node), Arc::clone(&server.data));
     Ok(http.ready(move || std::future::ready(readiness(&node, &data))))
 }

@@ -3,13 +3,9 @@
 use contracts::reservations::{AdmissionId, Quote};
 use edge::{ApiError, ClientAddress, Problem, problem_types};
 use group::Call;
-use protocol::codec;
 use visitor::admission::{Admitted, admit};
 
 use super::{Shared, problem};
-
-/// The most callers and hotels that are remembered as exempt.
-pub(super) const EXEMPT_MAX: usize = 10_000;
 
 impl Shared {
     /// The admission of a hold that will be sent with `call`; `None` if the caller needs none.
@@ -19,25 +15,15 @@ impl Shared {
         address: ClientAddress,
         quote: &Quote,
     ) -> Result<Option<AdmissionId>, ApiError> {
-        // The reply is the same for the whole life of a token, and the hold itself is checked again.
-        let exempt =
-            codec::hash128(&[call.token.as_deref().unwrap_or("").as_bytes(), &quote.hotel.0.to_be_bytes()]);
-        if self.exempt.get(&exempt).is_some() {
-            return Ok(None);
-        }
         let admitted = admit(&self.client, call, address.hashed(&self.addresses), quote).await;
         match admitted.map_err(|failure| edge::api_error(failure, problem))? {
-            Admitted::Yes(None) => {
-                self.exempt.insert(exempt, ());
-                Ok(None)
-            }
             Admitted::Yes(admission) => Ok(admission),
             Admitted::Later(retry_after_secs) => Err(later(retry_after_secs)),
         }
     }
 }
 
-fn later(retry_after_secs: u32) -> ApiError {
+pub(super) fn later(retry_after_secs: u32) -> ApiError {
     Problem::new(&problem_types::RATE_LIMITED)
         .detail(
             "Too many unpaid rooms are held from this network. Pay for them or cancel them, or wait as long as `Retry-After` \

@@ -3,7 +3,7 @@
 use api_types::Money;
 use api_types::details::{InvoiceAddress, arrival_time};
 use contracts::reservations::{
-    Cancel, DetailsChange, FindReservations, GetReservation, GetReservationByLink, Guest, GuestDetails, Hold,
+    Cancel, DetailsChange, FindReservations, GetReservation, GetReservationByLink, Guest, GuestDetails,
     ListBy, ListReservations, Modify, Position, Quote, RefundingAction, Refusal, Reservation, RevokeLinks,
     SendLink, merge_pages,
 };
@@ -17,8 +17,9 @@ use poem_openapi::param::{Header, Path, Query as Parameter};
 use poem_openapi::types::MaybeUndefined;
 use poem_openapi::{Object, OpenApi};
 use protocol::Timestamp;
+use use_cases::booking::{self, NewBooking, NotHeld};
+use use_cases::congestion::Channel;
 
-use super::congestion::InProgress;
 use super::folio::Folio;
 use super::response::ReservationResponse;
 use super::stays::{self, StayCreate, StayUpdate};
@@ -134,29 +135,13 @@ impl Api {
         let requests = prose(new.requests, "/requests")?;
         let reference = line(new.reference, "/reference")?;
         let call = caller.call_with(key.0.as_ref(), "createReservation", &quote.hotel.to_string());
-        let shards = self.0.client.shards_of("reservations").unwrap_or(1);
-        let mut in_progress = InProgress::begin(quote.hotel.slot(), shards);
-        let admission = self.0.admit(&call, ClientAddress::of(request), &quote).await?;
-        let has_verified_account = quote.due_now() == 0 && self.0.has_verified_account(&caller).await;
-        let hold = Hold {
-            quote: quote.clone(),
-            guest,
-            requests,
-            reference,
-            admission,
-            details,
-            guest_names,
-            has_verified_account,
-        };
-        let held = self.0.client.call(&call, hold).await;
-        in_progress.is_answered = !matches!(held, Err(Failure::Unavailable(_)));
-        let held = match held {
+        let address = ClientAddress::of(request).hashed(&self.0.addresses);
+        let booking = NewBooking { quote: &quote, guest, requests, reference, details, guest_names };
+        let held = match booking::hold(&self.0.client, &call, Channel::Api, address, booking).await {
             Ok(held) => held,
-            Err(failure) => {
-                if matches!(failure, Failure::Refused(_)) {
-                    visitor::admission::give_back(&self.0.client, &call, admission).await;
-                }
-                // Boxed, so that the future of each successful hold is not as large as this one.
+            Err(NotHeld::Later(seconds)) => return Err(super::admission::later(seconds)),
+            // Boxed, so that the future of each successful hold is not as large as this one.
+            Err(NotHeld::Failed(failure)) => {
                 return Err(Box::pin(self.hold_error(&caller.call(), &quote, failure)).await);
             }
         };

@@ -1,7 +1,6 @@
 //! Confirms a hold for which nothing is due now.
 
 use contracts::reservations::{Awaited, Confirm, EmailCode, Reservation, UnpaidLimit};
-use contracts::users::HasVerifiedAddress;
 use edge::{ApiError, OptionalJson, Problem, SignedIn, WithETag, problem_types};
 use poem_openapi::param::Path;
 use poem_openapi::{Object, OpenApi};
@@ -44,7 +43,8 @@ impl Api {
         let code =
             proof.0.and_then(|proof| proof.email_code).map(|code| code.parse::<EmailCode>()).transpose();
         let code = code.map_err(|why| ApiError::invalid("/email_code", why.to_string()))?;
-        let has_verified_account = self.0.has_verified_account(&caller).await;
+        let has_verified_account =
+            use_cases::booking::has_verified_account(&self.0.client, &caller.call()).await;
         let found = self.0.call(&caller.call(), Confirm { reservation, code, has_verified_account }).await?;
         match obstacle(&found, code.is_some()) {
             Some(problem) => Err(problem.into()),
@@ -75,12 +75,4 @@ fn obstacle(hold: &Reservation, had_code: bool) -> Option<Problem> {
         _ => Problem::new(&problems::EMAIL_CODE_REQUIRED)
             .detail("The guest was mailed six digits. Send them as `email_code`."),
     })
-}
-
-impl Shared {
-    /// If `users` cannot tell, the guest is mailed a code.
-    pub(super) async fn has_verified_account(&self, caller: &SignedIn) -> bool {
-        caller.unverified_subject().is_some_and(|subject| subject.starts_with("usr_"))
-            && self.client.call(&caller.call(), HasVerifiedAddress).await.unwrap_or(false)
-    }
 }

@@ -7,7 +7,6 @@ mod calendar;
 mod change;
 mod collection;
 mod confirm;
-pub mod congestion;
 mod desk;
 mod export;
 mod external;
@@ -50,7 +49,6 @@ use group::{Call, Client, Credentials};
 use outbound::AddressRule;
 use poem_openapi::{OpenApi, Tags};
 use protocol::{Timestamp, Variant};
-use quick_cache::sync::Cache;
 use token::{MacKey, Seal};
 use visitor::attempts::AttemptLimits;
 
@@ -145,8 +143,6 @@ struct Shared {
     cursors: Cursors,
     /// Hashes the addresses of visitors.
     addresses: MacKey,
-    /// Tokens and hotels whose holds need no admission, as a hash.
-    exempt: Arc<Cache<u128, ()>>,
     attempts: AttemptLimits,
     /// Where calendar feeds may be.
     feeds: AddressRule,
@@ -164,8 +160,7 @@ pub fn api(
     attempts: AttemptLimits,
     feeds: AddressRule,
 ) -> impl OpenApi + 'static {
-    let exempt = Arc::new(Cache::new(admission::EXEMPT_MAX));
-    let shared = Shared { client, credentials, offers, links, cursors, addresses, exempt, attempts, feeds };
+    let shared = Shared { client, credentials, offers, links, cursors, addresses, attempts, feeds };
     (
         offers::Api(shared.clone()),
         bookings::Api(shared.clone()),

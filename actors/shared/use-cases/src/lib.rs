@@ -3,4 +3,6 @@
 //!
 //! Deliberately absent: HTTP, words, and rules that a turn can check.
 
+pub mod booking;
+pub mod congestion;
 pub mod hotels;

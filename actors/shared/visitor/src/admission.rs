@@ -3,11 +3,21 @@
 //! Owners and addresses are counted in shards that have nothing to do with the hotel. If such a shard is down, the hold goes uncounted:
 //! the limits are against abuse, and must not close hotels whose own shard works.
 
+use std::sync::LazyLock;
+
 use contracts::reservations::{
     Admission, AdmissionEnd, AdmissionId, AdmitHold, AdmitRooms, EndAdmission, Quote, Refusal, VisitorAddress,
 };
 use edge::HashedAddress;
 use group::{Call, Client, Failure};
+use quick_cache::sync::Cache;
+
+/// The most callers and hotels that are remembered as exempt.
+const EXEMPT_MAX: usize = 10_000;
+
+/// Tokens and hotels whose holds need no admission, as a hash. The reply is the same for the whole life of a token, and the hold
+/// itself is checked again.
+static EXEMPT: LazyLock<Cache<u128, ()>> = LazyLock::new(|| Cache::new(EXEMPT_MAX));
 
 /// The reply of [`admit`].
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
@@ -29,6 +39,11 @@ pub async fn admit(
     quote: &Quote,
 ) -> Result<Admitted, Failure<Refusal>> {
     let (hotel, rooms) = (quote.hotel, quote.rooms);
+    let caller =
+        protocol::codec::hash128(&[call.token.as_deref().unwrap_or("").as_bytes(), &hotel.0.to_be_bytes()]);
+    if EXEMPT.get(&caller).is_some() {
+        return Ok(Admitted::Yes(None));
+    }
     let address = VisitorAddress { address: address.address, network: address.network };
     // It only chooses the shard, which verifies the token.
     let owner = call.token.as_deref().and_then(token::unverified_subject).unwrap_or_default();
@@ -42,7 +57,10 @@ pub async fn admit(
     }
     match reply {
         Ok(Admission::Counted | Admission::AskAddress) => Ok(Admitted::Yes(Some(admission))),
-        Ok(Admission::Exempt) => Ok(Admitted::Yes(None)),
+        Ok(Admission::Exempt) => {
+            EXEMPT.insert(caller, ());
+            Ok(Admitted::Yes(None))
+        }
         Ok(Admission::Later { retry_after_secs }) => {
             end(client, call, admission, AdmissionEnd::Withdrawn).await;
             Ok(Admitted::Later(retry_after_secs))

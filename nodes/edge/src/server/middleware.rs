@@ -49,7 +49,7 @@ pub(crate) struct Special {
     pub fast_routes: Vec<FastRoute>,
     /// The longest body of operations with a limit of their own, by path.
     pub body_limits: BTreeMap<String, usize>,
-    pub overload: Overload,
+    pub overload: Vec<Overload>,
 }
 
 pub(crate) struct Middleware<E> {
@@ -143,7 +143,7 @@ impl<E: Endpoint<Output = Response>> Middleware<E> {
     async fn handle(&self, request: Request, address: ClientAddress, coding: Coding) -> (Response, Quota) {
         match self.requests.take(&request, address) {
             Err((limited, quota)) => (limited.into_response(), quota),
-            Ok(quota) if self.special.overload.refuses(&request) => {
+            Ok(quota) if self.special.overload.iter().any(|rule| rule.refuses(&request)) => {
                 (overload::busy().await.into_response(), quota)
             }
             Ok(quota) if !coding.is_possible() => {

@@ -155,7 +155,7 @@ pub struct Server {
     deprecations: Deprecations,
     verifier: Option<Arc<Verifier>>,
     body_limits: BTreeMap<String, usize>,
-    overload: overload::Overload,
+    overload: Vec<overload::Overload>,
     problems: Vec<&'static ProblemType>,
     pages: Option<BoxEndpoint<'static>>,
     error_page: Option<ErrorPage>,
@@ -189,7 +189,7 @@ impl Server {
             deprecations: Deprecations::default(),
             verifier: None,
             body_limits: BTreeMap::new(),
-            overload: overload::Overload::default(),
+            overload: Vec::new(),
             problems: problem_types::ALL.to_vec(),
             pages: None,
             error_page: None,
@@ -259,14 +259,15 @@ impl Server {
     }
 
     /// Refuses POST requests to these paths, with a 503 and before they are read, while `is_overloaded`: those that begin
-    /// something new. Requests that continue what was begun are never refused for this reason.
+    /// something new. Requests that continue what was begun are never refused for this reason. Each call adds a rule.
     #[must_use]
     pub fn refuse_when(
-        self,
+        mut self,
         is_overloaded: impl Fn() -> bool + Send + Sync + 'static,
         paths: &'static [&'static str],
     ) -> Self {
-        Self { overload: overload::Overload::new(is_overloaded, paths), ..self }
+        self.overload.push(overload::Overload::new(is_overloaded, paths));
+        self
     }
 
     /// Adds the problem types of a service, which the documents list.

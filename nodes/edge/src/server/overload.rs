@@ -23,12 +23,6 @@ pub(crate) struct Overload {
     paths: &'static [&'static str],
 }
 
-impl Default for Overload {
-    fn default() -> Self {
-        Self::new(|| false, &[])
-    }
-}
-
 impl Overload {
     pub fn new(
         is_overloaded: impl Fn() -> bool + Send + Sync + 'static,

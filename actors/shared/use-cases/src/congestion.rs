@@ -2,7 +2,9 @@
 //!
 //! A booking waits for a CPU several times: to be read, proposed, written, applied and answered. When more are asked for than
 //! can be made, these waits grow until every client times out, and refusing a booking that was read costs nearly half as much as
-//! making it. The edge therefore asks [`is_overloaded`] before it reads one.
+//! making it. The edge therefore asks [`Channel::is_overloaded`] before it reads one.
+//!
+//! Each channel is counted and refused by itself, so that the load of partners does not stop the few guests on the website.
 //!
 //! Bookings that wait for a shard without a leader use no CPU. They do not count, or they would stop the bookings of all other shards.
 
@@ -24,16 +26,30 @@ const INTERVAL: Duration = Duration::from_millis(250);
 /// A shard is stalled when it has bookings in progress, and has answered none for this long.
 const STALL: Duration = Duration::from_secs(1);
 
-/// Those of the whole process, since they share its processors.
-static BOOKINGS: LazyLock<Congestion> = LazyLock::new(Congestion::default);
+/// Those of the whole process by channel, since they share its processors.
+static BOOKINGS: LazyLock<[Congestion; 2]> = LazyLock::new(Default::default);
 
-/// Whether new bookings should be refused until some of those in progress have ended.
-pub fn is_overloaded() -> bool {
-    BOOKINGS.is_overloaded(Instant::now())
+/// Where a booking comes from.
+#[derive(Debug, Clone, Copy)]
+pub enum Channel {
+    Api,
+    Website,
+}
+
+impl Channel {
+    /// Whether its new bookings should be refused until some of those in progress have ended.
+    pub fn is_overloaded(self) -> bool {
+        self.bookings().is_overloaded(Instant::now())
+    }
+
+    fn bookings(self) -> &'static Congestion {
+        &BOOKINGS[self as usize]
+    }
 }
 
 /// A booking that is being made, until this is dropped.
-pub(super) struct InProgress {
+pub(crate) struct InProgress {
+    channel: Channel,
     shard: Option<u16>,
     /// Whether the shard has accepted or refused it.
     pub is_answered: bool,
@@ -41,16 +57,16 @@ pub(super) struct InProgress {
 
 impl InProgress {
     /// `shards` is the number of shards. If the only one stalls, there are no other bookings to protect.
-    pub fn begin(slot: Slot, shards: u16) -> Self {
+    pub fn begin(channel: Channel, slot: Slot, shards: u16) -> Self {
         let shard = (shards > 1).then(|| slot.shard(shards));
-        BOOKINGS.begin(Instant::now(), shard);
-        Self { shard, is_answered: false }
+        channel.bookings().begin(Instant::now(), shard);
+        Self { channel, shard, is_answered: false }
     }
 }
 
 impl Drop for InProgress {
     fn drop(&mut self) {
-        BOOKINGS.end(Instant::now(), self.shard, self.is_answered);
+        self.channel.bookings().end(Instant::now(), self.shard, self.is_answered);
     }
 }
 
@@ -186,6 +202,19 @@ mod tests {
         assert!(longest > WAIT_MAX / 2 && longest < WAIT_MAX * 3 / 2, "{longest:?}");
         // Of 27,000 bookings, 9,000 can be made.
         assert!((15_000..18_000).contains(&refused), "{refused}");
+    }
+
+    #[test]
+    fn a_crowd_is_refused_on_its_own_channel_only() {
+        for (crowded, other) in [(Channel::Api, Channel::Website), (Channel::Website, Channel::Api)] {
+            let begin = |_| InProgress::begin(crowded, Slot::default(), 1);
+            let crowd: Vec<_> = (0..2 * IN_PROGRESS_MIN).map(begin).collect();
+            crowded.bookings().begin(Instant::now(), None);
+            crowded.bookings().end(Instant::now() + INTERVAL, None, true);
+            assert!(crowded.is_overloaded() && !other.is_overloaded(), "{crowded:?}");
+            drop(crowd);
+            assert!(!crowded.is_overloaded());
+        }
     }
 
     #[test]

@@ -1,0 +1,66 @@
+//! A new booking by a guest or a partner.
+
+use contracts::reservations::{Guest, GuestDetails, Hold, Quote, Refusal, Reservation};
+use contracts::users::HasVerifiedAddress;
+use edge::HashedAddress;
+use group::{Call, Client, Failure};
+use visitor::admission::{self, Admitted};
+
+use crate::congestion::{Channel, InProgress};
+
+/// The members of a [`Hold`] that the booker provides.
+#[derive(Debug)]
+pub struct NewBooking<'a> {
+    pub quote: &'a Quote,
+    pub guest: Guest,
+    pub requests: Option<String>,
+    pub reference: Option<String>,
+    pub details: GuestDetails,
+    pub guest_names: Vec<Option<String>>,
+}
+
+/// Why no rooms are held.
+#[derive(Debug)]
+pub enum NotHeld {
+    /// Too many unpaid rooms are held from the booker's address. The number of seconds to wait.
+    Later(u32),
+    Failed(Failure<Refusal>),
+}
+
+/// Holds the rooms of an offer. The booking counts towards the congestion of its channel while it is made, and towards the limits of
+/// its owner and its address unless it is refused.
+///
+/// # Errors
+/// When the booking is not admitted, or the hold fails.
+pub async fn hold(
+    client: &Client,
+    call: &Call,
+    channel: Channel,
+    address: HashedAddress,
+    booking: NewBooking<'_>,
+) -> Result<Reservation, NotHeld> {
+    let NewBooking { quote, guest, requests, reference, details, guest_names } = booking;
+    let shards = client.shards_of("reservations").unwrap_or(1);
+    let mut in_progress = InProgress::begin(channel, quote.hotel.slot(), shards);
+    let admission = match admission::admit(client, call, address, quote).await.map_err(NotHeld::Failed)? {
+        Admitted::Yes(admission) => admission,
+        Admitted::Later(seconds) => return Err(NotHeld::Later(seconds)),
+    };
+    let has_verified_account = quote.due_now() == 0 && has_verified_account(client, call).await;
+    let quote = quote.clone();
+    let hold =
+        Hold { quote, guest, requests, reference, admission, details, guest_names, has_verified_account };
+    let held = client.call(call, hold).await;
+    in_progress.is_answered = !matches!(held, Err(Failure::Unavailable(_)));
+    if matches!(held, Err(Failure::Refused(_))) {
+        admission::give_back(client, call, admission).await;
+    }
+    held.map_err(NotHeld::Failed)
+}
+
+/// Whether the caller is an account with a verified address. `false` while that cannot be read.
+pub async fn has_verified_account(client: &Client, call: &Call) -> bool {
+    let subject = call.token.as_deref().and_then(token::unverified_subject);
+    subject.is_some_and(|subject| subject.starts_with("usr_"))
+        && client.call(&Call { key: None, ..call.clone() }, HasVerifiedAddress).await.unwrap_or(false)
+}
