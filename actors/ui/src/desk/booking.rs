@@ -31,10 +31,10 @@ use serde_json::{Value, json};
 
 use super::frame::{Desk, Section};
 use super::{actions, today, words};
+use crate::kit::escape;
 use crate::kit::{Fields, PageContext, PageError, format, text};
+use crate::parts::prose::invoice_text;
 use crate::parts::view::{Form, HotelView, StaySummary};
-use crate::site::details::invoice_text;
-use crate::site::search::escape;
 
 /// The fields of the guest's details.
 const GUEST_FIELDS: [&str; 4] = ["name", "email", "phone", "requests"];

@@ -15,7 +15,7 @@ use serde_json::{Value, json};
 use super::frame::{Desk, Section, staff};
 use super::words;
 use crate::kit::{Fields, Locale, PageContext, PageError, format, text};
-use crate::site::paragraphs;
+use crate::parts::prose::paragraphs;
 
 /// Reviews on a page.
 const PAGE: u8 = 20;

@@ -2,6 +2,7 @@
 //!
 //! A handler reads a [`Form`], sends its command, and shows a [`View`]. See `docs/internals/pages.md`.
 
+mod address;
 pub(crate) mod assets;
 pub(crate) mod brand;
 pub(crate) mod choice;
@@ -18,6 +19,7 @@ pub(crate) mod session;
 pub(crate) mod text;
 pub(crate) mod user_agent;
 
+pub(crate) use address::escape;
 pub(crate) use context::{Fields, PageContext, local_path};
 pub(crate) use error::PageError;
 pub(crate) use form::{Form, FormView};

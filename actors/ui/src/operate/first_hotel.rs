@@ -12,10 +12,10 @@ use serde_json::{Value, json};
 use super::{Frame, Operator};
 use crate::desk::location::Location;
 use crate::desk::{create, rooms};
+use crate::kit::escape;
 use crate::kit::format::{self, parse_amount};
 use crate::kit::{Fields, PageContext, PageError, text};
 use crate::parts::view::Form;
-use crate::site::search::escape;
 
 const HOTEL: [&str; 8] = ["name", "address", "postcode", "city", "country", "location", "email", "currency"];
 const ROOMS: [&str; 12] = [

@@ -7,8 +7,8 @@ use serde_json::{Value, json};
 
 use super::{Frame, Operator};
 use crate::installation::InboxMail;
+use crate::kit::escape;
 use crate::kit::{Fields, PageContext, PageError, format};
-use crate::site::search::escape;
 
 /// A mail has inline styles, and runs in no origin. Its links open in tabs of their own.
 const MAIL_POLICY: &str = "sandbox allow-popups allow-popups-to-escape-sandbox; default-src 'none'; style-src 'unsafe-inline'; img-src * data:; \

@@ -4,6 +4,7 @@ pub(crate) mod extras;
 pub(crate) mod folio;
 pub(crate) mod party;
 pub(crate) mod picture;
+pub(crate) mod prose;
 pub(crate) mod recent_sign_in;
 pub(crate) mod registration;
 pub(crate) mod rooms;

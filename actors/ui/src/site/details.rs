@@ -8,6 +8,7 @@ use domain::TimeOfDay;
 use serde_json::{Value, json};
 
 use crate::kit::{Fields, Locale, format, text};
+use crate::parts::prose::invoice_text;
 use crate::parts::view::Form;
 
 /// The fields of the form.
@@ -69,13 +70,6 @@ pub(super) fn shown(locale: Locale, details: &GuestDetails) -> Value {
         "arrival": details.arrival.map(|time| format::time(locale, time)),
         "invoice": details.invoice.as_ref().map(invoice_text),
     })
-}
-
-/// The address of an invoice on one line.
-pub(crate) fn invoice_text(invoice: &InvoiceAddress) -> String {
-    let address = invoice.address.lines().map(str::trim);
-    let parts = std::iter::once(invoice.name.as_str()).chain(address).chain(invoice.vat_id.as_deref());
-    parts.filter(|part| !part.is_empty()).collect::<Vec<_>>().join(", ")
 }
 
 #[cfg(test)]

@@ -84,7 +84,7 @@ pub(super) async fn page(
             "name": profile.name, "stars": profile.stars, "rating": rating(locale, profile.rating_tenths), "demo": profile.demo,
             "city": hotel.city, "lang": hotel.language_of(&profile.description), "where": location(locale, &hotel), "picture": picture,
             "photos": gallery,
-            "paragraphs": super::paragraphs(hotel.text(&profile.description)),
+            "paragraphs": crate::parts::prose::paragraphs(hotel.text(&profile.description)),
             "amenities": by_popularity(&profile.amenities).into_iter().map(|key| amenity(locale, key)).collect::<Vec<_>>(),
             "policies": policies(locale, &hotel, context.hotel_now),
         },

@@ -6,6 +6,7 @@ use serde_json::{Value, json};
 
 use super::search::SearchForm;
 use crate::kit::{Fields, Locale, PageContext, format, text};
+use crate::parts::prose::paragraphs;
 
 /// Reviews on a page.
 const PAGE: u8 = 5;
@@ -46,9 +47,4 @@ fn item(locale: Locale, review: &Review) -> Value {
             "at": format::day(locale, format::today_in(answer.at, "UTC")),
         })),
     })
-}
-
-/// The paragraphs of a text that somebody entered.
-pub(crate) fn paragraphs(text: &str) -> Vec<&str> {
-    text.lines().map(str::trim).filter(|line| !line.is_empty()).collect()
 }

@@ -16,7 +16,7 @@ mod checkout;
 mod choose_rooms;
 mod confirm;
 mod destinations;
-pub(crate) mod details;
+mod details;
 mod earlier;
 mod error_page;
 mod files;
@@ -43,7 +43,7 @@ mod retry;
 mod review;
 mod room_details;
 mod sealed_offer;
-pub(crate) mod search;
+mod search;
 mod sessions;
 pub(crate) mod sign_in;
 pub(crate) mod sign_up;
@@ -67,7 +67,6 @@ use crate::kit::PageContext;
 use crate::kit::dependencies::Site;
 
 pub use error_page::error_page;
-pub(crate) use hotel_reviews::paragraphs;
 
 /// The pages for guests, plus any that `add` adds.
 pub(crate) fn routes(site: Arc<Site>, add: impl FnOnce(Route) -> Route) -> BoxEndpoint<'static, Response> {

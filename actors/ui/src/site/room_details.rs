@@ -23,7 +23,7 @@ pub(super) fn view(hotel: &HotelView, room: &RoomType, uploads: &[contracts::sea
         photos.map(|address| Photo::described(address, picture::CARD, uploads, hotel.text(&room.name)));
     json!({
         "facts": size.into_iter().chain(beds).collect::<Vec<_>>(), "amenities": amenities.collect::<Vec<_>>(),
-        "paragraphs": super::paragraphs(hotel.text(&details.description)), "lang": hotel.language_of(&details.description),
+        "paragraphs": crate::parts::prose::paragraphs(hotel.text(&details.description)), "lang": hotel.language_of(&details.description),
         "photos": photos.collect::<Vec<_>>(),
     })
 }

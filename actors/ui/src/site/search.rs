@@ -7,6 +7,7 @@ use domain::{Date, StayDates};
 use protocol::Timestamp;
 use serde::Serialize;
 
+pub(super) use crate::kit::escape;
 use crate::kit::format::today_in;
 use crate::kit::{Fields, Locale, text};
 use crate::parts::party::parameter;
@@ -224,19 +225,6 @@ fn stay(check_in: &str, check_out: &str, today: Date, locale: Locale) -> Result<
     })
 }
 
-/// Percent-encodes a URL parameter (RFC 3986 §2.3: unreserved characters are not encoded).
-pub(crate) fn escape(text: &str) -> String {
-    let mut out = String::with_capacity(text.len());
-    for byte in text.bytes() {
-        match byte {
-            b'A'..=b'Z' | b'a'..=b'z' | b'0'..=b'9' | b'-' | b'.' | b'_' | b'~' => out.push(char::from(byte)),
-            b' ' => out.push('+'),
-            other => out.push_str(&format!("%{other:02X}")),
-        }
-    }
-    out
-}
-
 #[cfg(test)]
 mod tests {
     use super::*;
@@ -306,10 +294,5 @@ mod tests {
         }
         let form = form(&[("adults", "2"), ("age", "4"), ("age", "9")]);
         assert_eq!(form.party(), "guests=4&rooms=1&children=4,9");
-    }
-
-    #[test]
-    fn url_parameters_are_percent_encoded() {
-        assert_eq!(escape("Zürich, CH&x=1"), "Z%C3%BCrich%2C+CH%26x%3D1");
     }
 }
