@@ -97,6 +97,22 @@ async fn submitted_values_are_kept_and_errors_are_shown_with_their_fields() {
 }
 
 #[tokio::test]
+async fn an_invoice_has_a_name_and_an_address() {
+    let site = Site::start().await;
+    let mut browser = site.browser();
+    let checkout = to_checkout(&mut browser).await;
+    let hidden = ["csrf", "offer", "once"].map(|name| (name, checkout.hidden(name)));
+    let mut fields = vec![("name", "Ada"), ("email", "a@b.example"), ("phone", "call me"), ("vat_id", "DE1")];
+    fields.extend(hidden.iter().map(|(name, value)| (*name, value.as_str())));
+    let again = browser.post("/checkout/book", &fields).await;
+    let again = browser.follow(&again).await;
+    for field in ["phone", "invoice_name", "invoice_address"] {
+        assert!(again.has(&format!("class=\"wrong\" id=\"f-{field}-note\"")), "{field}: {}", again.body);
+    }
+    assert!(again.has("<details class=\"more\" open>") && again.has("value=\"DE1\""));
+}
+
+#[tokio::test]
 async fn a_visitor_whose_network_holds_too_many_rooms_waits_and_keeps_what_was_typed() {
     let site = Site::start().await;
     let settings = Settings { address_rooms_max: 1, ..Settings::default() };

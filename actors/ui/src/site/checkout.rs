@@ -3,21 +3,73 @@
 //!
 //! Its address contains the sealed offer, and `booked`: the number of the guest's [`Earlier`] bookings that the guest has seen.
 
-use contracts::reservations::{Awaited, Hold, Quote, Refusal, Reservation};
+use contracts::reservations::{Awaited, Quote, Refusal, Reservation};
 use group::Failure;
+use input::{Input, Int, Text};
 use poem::{Response, handler};
 use protocol::Timestamp;
-use serde_json::json;
+use serde::Serialize;
+use serde_json::Value;
+use use_cases::booking::{self, NotHeld};
+use use_cases::congestion::Channel;
 
-use super::admission::{self, Admitted};
 use super::card::{self, Attempt};
 use super::earlier::Earlier;
+use super::guest_form::{self, GuestForm};
 use super::refusals::refusal_text;
-use super::{choose_rooms, confirm, details, guest_form, lookup, retry, sealed_offer, search};
-use crate::kit::{Fields, Locale, PageContext, PageError, text};
+use super::{admission, choose_rooms, confirm, details, lookup, sealed_offer, search};
+use crate::kit::form::Choice;
+use crate::kit::{Fields, Form, FormView, Locale, PageContext, PageError, template, text};
 use crate::parts::schedule::Schedule;
-use crate::parts::view::{Form, HotelView, StaySummary};
+use crate::parts::view::{HotelView, StaySummary, savings};
 use crate::parts::{extras, party};
+
+/// The parameters of the address, which the form repeats, and its idempotency key.
+#[derive(Clone, Input)]
+struct Parameters {
+    #[input(Text<1, 20_000>)]
+    offer: String,
+    #[input(Option<Int<0, 1_000_000>>)]
+    booked: Option<u32>,
+    #[input(Text<20, 200>, default)]
+    once: String,
+}
+
+impl Parameters {
+    /// Those that are not valid are checked where they are used.
+    fn of(context: &PageContext, fields: &Fields) -> Self {
+        let mut form = Form::<Self>::new(context);
+        form.read(fields);
+        form.value
+    }
+}
+
+#[derive(Serialize)]
+struct CheckoutPage<'a> {
+    form: FormView,
+    offer: &'a str,
+    booked: usize,
+    stay: StaySummary,
+    free: bool,
+    savings: Option<String>,
+    extras: Vec<Value>,
+    payment: Value,
+    bank: Value,
+    hold: Countdown,
+}
+
+template!(CheckoutPage<'_>, "site/checkout.html");
+
+/// The data of the macro `countdown`.
+#[derive(Serialize)]
+pub(super) struct Countdown {
+    text: String,
+    /// With `{time}`, which the script replaces.
+    running: String,
+    /// In milliseconds.
+    left: i64,
+    expired: String,
+}
 
 /// The address of the checkout of a sealed offer.
 pub(super) fn address(sealed: &str, booked: usize) -> String {
@@ -46,8 +98,7 @@ struct Checkout<'a> {
 }
 
 impl<'a> Checkout<'a> {
-    async fn open(context: &mut PageContext, fields: &'a Fields) -> Result<Self, PageError> {
-        let sealed = fields.get("offer");
+    async fn open(context: &mut PageContext, sealed: &'a str) -> Result<Self, PageError> {
         let (quote, is_expired) = sealed_offer::open(context, sealed).ok_or(PageError::BadRequest)?;
         let hotel = lookup::hotel(context, quote.hotel).await?;
         lookup::set_time(context, quote.hotel).await;
@@ -55,8 +106,8 @@ impl<'a> Checkout<'a> {
         Ok(Self { sealed, quote, is_expired, hotel, earlier })
     }
 
-    /// The address and the total of the same offer with the extras in the form; `None` if it has these already.
-    fn with_extras(&self, context: &PageContext, fields: &Fields) -> Option<(String, i64)> {
+    /// The same offer with the extras in the form, and its seal; `None` if it has these already.
+    fn with_extras(&self, context: &PageContext, fields: &Fields) -> Option<(String, Quote)> {
         let (price_list, current) = (&self.hotel.profile.extras, self.quote.current_extras());
         if self.is_expired || extras::are_as_booked(fields, price_list, &current) {
             return None;
@@ -69,138 +120,104 @@ impl<'a> Checkout<'a> {
                 extras::chosen(fields, price_list, &current, quote.guests).as_deref(),
             )
             .ok()?;
-        Some((address(&sealed_offer::seal(context, &quote), self.earlier.count()), quote.total))
+        Some((sealed_offer::seal(context, &quote), quote))
     }
 
     /// Shows the form again with its errors.
-    fn retry(&self, context: &mut PageContext, mut form: Form) -> Result<Response, PageError> {
-        // A card number that was typed in place of a token is kept nowhere.
-        if !form.errors["payment_method"].is_empty() {
-            form.values.insert("payment_method", String::new());
-        }
-        match retry::redirect(context, &address(self.sealed, self.earlier.count()), &form) {
+    fn retry(&self, context: &mut PageContext, form: Form<GuestForm>) -> Result<Response, PageError> {
+        match form.redirect(context, &address(self.sealed, self.earlier.count())) {
             Some(response) => Ok(response),
-            None => page(context, self, &form),
+            None => page(context, self, form),
         }
     }
 }
 
 #[handler]
 pub(super) async fn show(mut context: PageContext, fields: Fields) -> Result<Response, PageError> {
-    if fields.get("offer").is_empty() {
+    let Parameters { offer, booked, .. } = Parameters::of(&context, &fields);
+    if offer.is_empty() {
         return Ok(room_first(&mut context));
     }
-    let checkout = Checkout::open(&mut context, &fields).await?;
-    if checkout.earlier.are_news(fields.get("booked")) {
-        let another = address(checkout.sealed, checkout.earlier.count());
+    let checkout = Checkout::open(&mut context, &offer).await?;
+    if checkout.earlier.are_news(booked) {
+        let another = address(&offer, checkout.earlier.count());
         return checkout.earlier.page(&mut context, &checkout.hotel, &another);
     }
     if checkout.is_expired {
         return back_to_hotel(&mut context, &checkout.quote, &Refusal::OfferExpired).await;
     }
-    if let Some((address, _)) = checkout.with_extras(&context, &fields) {
-        return Ok(context.redirect(&address));
+    if let Some((sealed, _)) = checkout.with_extras(&context, &fields) {
+        return Ok(context.redirect(&address(&sealed, checkout.earlier.count())));
     }
-    let mut form = retry::form(&context, &fields, &guest_form::fields());
-    if form.is_valid()
+    let mut form = guest_form::empty(&context, &checkout.quote);
+    if !form.restore(&context, &fields)
         && let Ok(Some(account)) = lookup::account(&mut context).await
     {
-        form.values.insert("name", account.name);
-        form.values.insert("email", account.email);
+        form.fill("/name", account.name);
+        form.fill("/email", account.email);
     }
-    page(&mut context, &checkout, &form)
+    page(&mut context, &checkout, form)
 }
 
 /// Holds the rooms, and takes the step that confirms them.
 #[handler]
 pub(super) async fn book(mut context: PageContext, fields: Fields) -> Result<Response, PageError> {
     context.check_form(&fields)?;
-    let checkout = Checkout::open(&mut context, &fields).await?;
-    let (quote, locale) = (&checkout.quote, context.locale);
-    let (mut form, guest, requests, details) = guest_form::read(locale, &fields);
-    let guest_names = guest_form::room_guests(locale, quote.rooms, &mut form);
-    let once = fields.get("once");
+    let Parameters { offer, booked, once } = Parameters::of(&context, &fields);
+    let checkout = Checkout::open(&mut context, &offer).await?;
     if once.len() < 20 {
         return Err(PageError::BadRequest);
     }
-    let card = match card::token(locale, fields.get("payment_method")) {
-        _ if !Schedule::of_offer(quote).takes_card() => None,
-        Ok(card) => Some(card),
-        Err(why) => {
-            form.field_error("payment_method", why);
-            None
-        }
-    };
-    if checkout.earlier.are_news(fields.get("booked")) {
-        return match checkout.earlier.same(quote, &guest) {
+    let (quote, locale) = (&checkout.quote, context.locale);
+    let mut form = guest_form::empty(&context, quote);
+    let booking = guest_form::read(&mut form, &fields, quote, locale);
+    let card = card::token(locale, form.typed("/payment_method")).map(str::to_owned);
+    // A card number that was typed in place of a token is kept nowhere.
+    form.fill("/payment_method", card.as_deref().unwrap_or_default());
+    let takes_card = Schedule::of_offer(quote).takes_card();
+    if takes_card && let Err(why) = &card {
+        form.explain("/payment_method", why);
+    }
+    let card = card.as_deref().ok().filter(|_| takes_card);
+    if checkout.earlier.are_news(booked) {
+        return match checkout.earlier.same(quote, &booking.guest) {
             // A double click, whose first request may have ended before the payment.
-            Some(same) => pay(&mut context, same, card, once).await,
-            None => Ok(context.redirect(&address(checkout.sealed, 0))),
+            Some(same) => pay(&mut context, same, card, &once).await,
+            None => Ok(context.redirect(&address(&offer, 0))),
         };
     }
     if checkout.is_expired {
         return back_to_hotel(&mut context, quote, &Refusal::OfferExpired).await;
     }
     // Nobody is charged a total that they have not seen.
-    if let Some((address, total)) = checkout.with_extras(&context, &fields) {
-        let total = crate::kit::format::amount(locale, total, quote.currency);
-        form.fail(&text!(locale, "extras-changed", total = total), &text!(locale, "extras-changed-text"));
-        form.errors.insert("payment_method", String::new());
-        form.values.insert("payment_method", card.unwrap_or_default().to_owned());
-        return Ok(
-            retry::redirect(&mut context, &address, &form).unwrap_or_else(|| context.redirect(&address))
-        );
+    if let Some((sealed, quote)) = checkout.with_extras(&context, &fields) {
+        let total = crate::kit::format::amount(locale, quote.total, quote.currency);
+        form.clear_errors();
+        form.fail(text!(locale, "extras-changed", total = total), text!(locale, "extras-changed-text"));
+        return Checkout { sealed: &sealed, quote, ..checkout }.retry(&mut context, form);
     }
     if !form.is_valid() {
         return checkout.retry(&mut context, form);
     }
-    let keyed = context.as_visitor().await?.with_key("ui book", &context.session.form_subject(), once);
-    let admission = match admission::admit(&context, &keyed, quote).await {
-        Ok(Admitted::Yes(admission)) => admission,
-        Ok(Admitted::Later(seconds)) => {
+    let keyed = context.as_visitor().await?.with_key("ui book", &context.session.form_subject(), &once);
+    let visitor = context.address.hashed(&context.site.dependencies.addresses);
+    match booking::hold(context.client(), &keyed, Channel::Website, visitor, booking).await {
+        Ok(held) => return pay(&mut context, &held, card, &once).await,
+        Err(NotHeld::Later(seconds)) => {
             let text = admission::later_text(locale, seconds, context.session.user.is_some());
-            form.fail(&text!(locale, "checkout-busy-network"), &text);
-            return checkout.retry(&mut context, form);
+            form.fail(text!(locale, "checkout-busy-network"), text);
         }
-        Err(Failure::Refused(refusal)) => return back_to_hotel(&mut context, quote, &refusal).await,
-        Err(failure) => return Err(failure.into()),
-    };
-    let has_verified_account = quote.due_now() == 0 && lookup::is_verified(&mut context).await?;
-    let quote = quote.clone();
-    let hold = Hold {
-        quote,
-        guest,
-        requests,
-        reference: None,
-        admission,
-        details,
-        guest_names,
-        has_verified_account,
-    };
-    let held = context.client().call(&keyed, hold).await;
-    if matches!(held, Err(Failure::Refused(_))) {
-        admission::give_back(&context, &keyed, admission).await;
-    }
-    match held {
-        Ok(held) => pay(&mut context, &held, card, once).await,
         // The same page was submitted before with other content. If that made a booking, the checkout shows it.
-        Err(Failure::KeyReused) => {
-            form.fail(&text!(locale, "checkout-again"), &text!(locale, "checkout-again-text"));
-            checkout.retry(&mut context, form)
+        Err(NotHeld::Failed(Failure::KeyReused)) => {
+            form.fail(text!(locale, "checkout-again"), text!(locale, "checkout-again-text"))
         }
-        Err(Failure::Refused(Refusal::Invalid(why))) => {
-            let field =
-                guest_form::fields().into_iter().find(|known| why.field().rsplit('/').next() == Some(known));
-            let text = refusal_text(&context, &Refusal::Invalid(why));
-            match field {
-                Some(field) => form.field_error(field, text),
-                None => form.fail(&text!(locale, "checkout-details"), &text),
-            }
-            checkout.retry(&mut context, form)
+        Err(NotHeld::Failed(Failure::Refused(refusal @ Refusal::Invalid(_)))) => form.refuse(&refusal),
+        Err(NotHeld::Failed(Failure::Refused(refusal))) => {
+            return back_to_hotel(&mut context, quote, &refusal).await;
         }
-        Err(Failure::Refused(refusal)) => back_to_hotel(&mut context, &checkout.quote, &refusal).await,
-        Err(failure) => Err(failure.into()),
+        Err(NotHeld::Failed(failure)) => return Err(failure.into()),
     }
+    checkout.retry(&mut context, form)
 }
 
 /// Starts the payment of a hold, or confirms one that needs none, and redirects to the result.
@@ -257,26 +274,45 @@ async fn back_to_hotel(
     }))
 }
 
-fn page(context: &mut PageContext, checkout: &Checkout<'_>, form: &Form) -> Result<Response, PageError> {
+fn page(
+    context: &mut PageContext,
+    checkout: &Checkout<'_>,
+    mut form: Form<GuestForm>,
+) -> Result<Response, PageError> {
     let Checkout { sealed, quote, hotel, earlier, .. } = checkout;
+    let (profile, locale, now) = (&hotel.profile, context.locale, context.hotel_now);
+    let undecided = Choice::new("", text!(locale, "details-arrival-open"));
+    form.offer(
+        "/arrival",
+        [undecided].into_iter().chain(details::arrival_choices(locale, profile.times.check_in)),
+    );
+    let mut form = form.view();
     // All tabs with this checkout have one idempotency key, so they book once even at the same moment. After an error, the key
     // may have a stored refusal.
-    let once = if form.is_valid() {
-        format!("once_{:032x}_{}", protocol::codec::hash128(&[sealed.as_bytes()]), earlier.count())
-    } else {
-        token::random_secret("once_")
+    if !form.has_errors {
+        form.once =
+            format!("once_{:032x}_{}", protocol::codec::hash128(&[sealed.as_bytes()]), earlier.count());
+    }
+    let extras = extras::fields(
+        locale,
+        (&profile.extras, quote.currency),
+        &quote.current_extras(),
+        None,
+        quote.guests,
+    );
+    let view = CheckoutPage {
+        form,
+        offer: sealed,
+        booked: earlier.count(),
+        stay: StaySummary::offered(quote, hotel, locale, now),
+        free: quote.total == 0,
+        savings: savings(locale, quote),
+        extras: hotel.translated_extras(extras),
+        payment: Schedule::of_offer(quote).form(&profile.name, locale, now),
+        bank: card::form(locale, &context.site.dependencies.bank),
+        hold: countdown(locale, "hold-price", quote.expires_at, now, "hold-price-expired"),
     };
-    let (locale, now) = (context.locale, context.hotel_now);
-    let stay = StaySummary::offered(quote, hotel, locale, now);
-    let view = json!({
-        "payment": Schedule::of_offer(quote).form(&hotel.profile.name, locale, now), "room_guests": guest_form::ROOM_GUESTS,
-        "stay": stay, "free": quote.total == 0, "savings": crate::parts::view::savings(locale, quote),
-        "extras": hotel.translated_extras(extras::fields(locale, (&hotel.profile.extras, quote.currency), &quote.current_extras(), None, quote.guests)),
-        "form": form, "details": details::view(locale, hotel.profile.times.check_in, form), "offer": sealed, "once": once, "booked": earlier.count(), "action": "/checkout/book",
-        "bank": card::form(locale, &context.site.dependencies.bank),
-        "hold": countdown(locale, "hold-price", quote.expires_at, now, "hold-price-expired"),
-    });
-    context.form_page("site/checkout.html", &text!(locale, "checkout-title"), view)
+    context.show_form(&text!(locale, "checkout-title"), &view)
 }
 
 /// The data of a countdown. `running` and `expired` are messages. Without JavaScript it shows the time that was left when the page
@@ -287,13 +323,13 @@ pub(super) fn countdown(
     until: Timestamp,
     now: Timestamp,
     expired: &str,
-) -> serde_json::Value {
+) -> Countdown {
     let minutes = (until.seconds() - now.seconds()).max(0).div_euclid(60);
     let time = text!(locale, "minutes", minutes = minutes.max(1));
-    json!({
-        "text": text!(locale, running, time = time),
-        // The script replaces the braces and their content.
-        "running": text!(locale, running, time = "{time}"),
-        "left": until.millis() - now.millis(), "expired": text!(locale, expired),
-    })
+    Countdown {
+        text: text!(locale, running, time = time),
+        running: text!(locale, running, time = "{time}"),
+        left: until.millis() - now.millis(),
+        expired: text!(locale, expired),
+    }
 }

@@ -6,16 +6,33 @@ use std::time::Duration;
 use contracts::reservations::{Guest, ListBy, ListReservations, Quote, Reservation, Status, merge_pages};
 use group::Call;
 use poem::Response;
-use serde_json::json;
+use serde::Serialize;
 
 use super::booking::status_label;
-use crate::kit::{PageContext, PageError, text};
+use crate::kit::{PageContext, PageError, template, text};
 use crate::parts::view::{HotelView, StaySummary};
 
 /// The list comes from all shards. One that is down must not stop the bookings of the others.
 const WAIT: Duration = Duration::from_secs(2);
 /// The most bookings that are read at a time.
 const LIMIT: u32 = 100;
+
+#[derive(Serialize)]
+struct EarlierPage<'a> {
+    bookings: Vec<Booking<'a>>,
+    another_href: &'a str,
+}
+
+template!(EarlierPage<'_>, "site/earlier.html");
+
+#[derive(Serialize)]
+struct Booking<'a> {
+    id: String,
+    stay: StaySummary,
+    guest: &'a str,
+    word: String,
+    pill: &'static str,
+}
 
 /// The visitor's bookings with this hotel and check-in date, in any status.
 pub(super) struct Earlier(Vec<Reservation>);
@@ -58,8 +75,8 @@ impl Earlier {
     }
 
     /// Whether the guest has to see them first. `seen` is the number in the address or the form.
-    pub fn are_news(&self, seen: &str) -> bool {
-        self.active().next().is_some() && seen.parse() != Ok(self.count())
+    pub fn are_news(&self, seen: Option<u32>) -> bool {
+        self.active().next().is_some() && seen.map(|seen| seen as usize) != Some(self.count())
     }
 
     /// The booking that a form with this offer and guest has made before.
@@ -84,12 +101,12 @@ impl Earlier {
         let (locale, now) = (context.locale, context.hotel_now);
         let bookings = self.active().map(|one| {
             let (word, pill) = status_label(locale, one);
-            json!({
-                "stay": StaySummary::booked(one, hotel, locale, now), "guest": one.guest.name, "word": word, "pill": pill,
-                "href": format!("/bookings/{}", one.id),
-            })
+            let stay = StaySummary::booked(one, hotel, locale, now);
+            Booking { id: one.id.to_string(), stay, guest: &one.guest.name, word, pill }
         });
-        let view = json!({ "bookings": bookings.collect::<Vec<_>>(), "another_href": another_href });
-        context.page("site/earlier.html", &text!(locale, "earlier-title"), view)
+        context.show(
+            &text!(locale, "earlier-title"),
+            &EarlierPage { bookings: bookings.collect(), another_href },
+        )
     }
 }

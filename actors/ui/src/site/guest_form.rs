@@ -1,24 +1,113 @@
 //! The guest's details at checkout.
 
-use contracts::reservations::{Guest, GuestDetails};
+use contracts::reservations::{
+    Guest, GuestDetails, INVOICE_ADDRESS_CHARS_MAX, INVOICE_NAME_CHARS_MAX, InvoiceAddress, Quote,
+    VAT_ID_CHARS_MAX,
+};
+use contracts::users::{NAME_CHARS_MAX, check_name};
+use domain::TimeOfDay;
+use domain::input::{Email, Phone};
+use input::{Input, Lines, Record, Text};
+use use_cases::booking::NewBooking;
 
-use super::details;
-use super::search::ROOMS_MAX;
 use crate::kit::text::invalid;
-use crate::kit::{Fields, Locale, text};
-use crate::parts::view::Form;
+use crate::kit::{Fields, Form, Locale, PageContext, text};
 
-/// The fields for the name of each room's guest, in the order of the rooms.
-pub(super) const ROOM_GUESTS: [&str; ROOMS_MAX as usize] =
-    ["guest1", "guest2", "guest3", "guest4", "guest5", "guest6", "guest7", "guest8", "guest9"];
+type RoomGuest = Option<Text<0, NAME_CHARS_MAX>>;
 
-/// The longest special requests, in characters.
-const REQUESTS_MAX: usize = 1_000;
+#[derive(Clone, Input)]
+pub(super) struct GuestForm {
+    #[input(Text<1, NAME_CHARS_MAX>)]
+    name: String,
+    #[input(Email)]
+    email: String,
+    #[input(Option<Phone>)]
+    phone: Option<String>,
+    #[input(Option<Lines<0, 1_000>>)]
+    requests: Option<String>,
+    arrival: Option<TimeOfDay>,
+    #[input(Option<Text<0, INVOICE_NAME_CHARS_MAX>>)]
+    invoice_name: Option<String>,
+    #[input(Option<Lines<0, INVOICE_ADDRESS_CHARS_MAX>>)]
+    invoice_address: Option<String>,
+    #[input(Option<Text<0, VAT_ID_CHARS_MAX>>)]
+    vat_id: Option<String>,
+    #[input(Option<Text<0, 200>>)]
+    payment_method: Option<String>,
+    #[input(RoomGuest)]
+    guest1: Option<String>,
+    #[input(RoomGuest)]
+    guest2: Option<String>,
+    #[input(RoomGuest)]
+    guest3: Option<String>,
+    #[input(RoomGuest)]
+    guest4: Option<String>,
+    #[input(RoomGuest)]
+    guest5: Option<String>,
+    #[input(RoomGuest)]
+    guest6: Option<String>,
+    #[input(RoomGuest)]
+    guest7: Option<String>,
+    #[input(RoomGuest)]
+    guest8: Option<String>,
+    #[input(RoomGuest)]
+    guest9: Option<String>,
+}
 
-/// The names of all fields.
-pub(super) fn fields() -> Vec<&'static str> {
-    [["name", "email", "phone", "requests", "payment_method"].as_slice(), &details::FIELDS, &ROOM_GUESTS]
-        .concat()
+/// An empty form, with a field for the guest of each room.
+pub(super) fn empty(context: &PageContext, quote: &Quote) -> Form<GuestForm> {
+    let is_shown = |name: &&str| {
+        name.strip_prefix("guest")
+            .and_then(|room| room.parse().ok())
+            .is_none_or(|room: u32| room <= quote.rooms)
+    };
+    let names: Vec<_> = GuestForm::members().iter().map(|member| member.name).filter(is_shown).collect();
+    Form::showing_only(context, GuestForm::blank(), &names)
+}
+
+/// Reads the form. The booking is as far as it could be read, and its language is that of the page.
+pub(super) fn read<'a>(
+    form: &mut Form<GuestForm>,
+    fields: &Fields,
+    quote: &'a Quote,
+    locale: Locale,
+) -> NewBooking<'a> {
+    form.read(fields);
+    let typed = form.value.clone();
+    if let Err(why) = check_name(&typed.name) {
+        form.explain("/name", invalid(locale, why));
+    }
+    if let Some(why) = email_error(locale, form.typed("/email")) {
+        form.explain("/email", why);
+    }
+    let invoice = match (typed.invoice_name, typed.invoice_address, typed.vat_id) {
+        (None, None, None) => None,
+        (Some(name), Some(address), vat_id) => Some(InvoiceAddress { name, address, vat_id }),
+        (name, address, _) => {
+            if name.is_none() {
+                form.reject("/invoice_name", text!(locale, "details-name-missing"));
+            }
+            if address.is_none() {
+                form.reject("/invoice_address", text!(locale, "details-address-missing"));
+            }
+            None
+        }
+    };
+    let GuestForm { guest1, guest2, guest3, guest4, guest5, guest6, guest7, guest8, guest9, .. } = typed;
+    let guests = [guest1, guest2, guest3, guest4, guest5, guest6, guest7, guest8, guest9];
+    NewBooking {
+        quote,
+        guest: Guest { name: typed.name, email: domain::email::readable(&typed.email), phone: typed.phone },
+        requests: typed.requests,
+        reference: None,
+        details: GuestDetails {
+            language: locale.tag().to_owned(),
+            arrival: typed.arrival,
+            invoice,
+            country: None,
+        },
+        guest_names: guests.into_iter().take(quote.rooms as usize).collect(),
+    }
 }
 
 /// Why an address is not accepted.
@@ -34,69 +123,5 @@ pub(super) fn room_guest(locale: Locale, name: &str) -> Result<Option<String>, S
     if name.is_empty() {
         return Ok(None);
     }
-    contracts::users::check_name(name).map(|_| Some(name.to_owned())).map_err(|why| invalid(locale, why))
-}
-
-/// Reads the names of the guests of so many rooms, and reports invalid ones in the form.
-pub(super) fn room_guests(locale: Locale, rooms: u32, form: &mut Form) -> Vec<Option<String>> {
-    let read = |field| {
-        room_guest(locale, &form.values[field]).unwrap_or_else(|why| {
-            form.field_error(field, why);
-            None
-        })
-    };
-    ROOM_GUESTS.into_iter().take(rooms as usize).map(read).collect()
-}
-
-/// Reads and checks the guest's details.
-pub(super) fn read(locale: Locale, fields: &Fields) -> (Form, Guest, Option<String>, GuestDetails) {
-    let mut form = Form::typed(&self::fields(), fields);
-    let (name, email, phone, requests) =
-        (fields.get("name"), fields.get("email"), fields.get("phone"), fields.get("requests"));
-    if let Err(why) = contracts::users::check_name(name) {
-        form.field_error("name", invalid(locale, why));
-    }
-    if let Some(why) = email_error(locale, email) {
-        form.field_error("email", why);
-    }
-    let number = domain::phone::parse(phone);
-    if !phone.is_empty() && number.is_none() {
-        form.field_error("phone", text!(locale, "checkout-phone-wrong"));
-    }
-    if requests.chars().count() > REQUESTS_MAX {
-        form.field_error("requests", text!(locale, "checkout-requests-long", max = REQUESTS_MAX));
-    }
-    let guest = Guest { name: name.to_owned(), email: domain::email::readable(email), phone: number };
-    let details = details::read(locale, fields, &mut form);
-    (form, guest, (!requests.is_empty()).then(|| requests.to_owned()), details)
-}
-
-#[cfg(test)]
-mod tests {
-    use super::*;
-
-    #[test]
-    fn invalid_fields_are_reported_and_their_values_kept() {
-        let table = [
-            ("Ada Lovelace", "ada@inn.example", "", ""),
-            ("Ada Lovelace", "ada@inn.example", "+44 20 7946 0000", ""),
-            ("", "ada@inn.example", "", "name"),
-            ("A\nB", "ada@inn.example", "", "name"),
-            ("Ada", "", "", "email"),
-            ("Ada", "ada", "", "email"),
-            ("Ada", "ada@inn.example", "call me", "phone"),
-            ("Ada", "ada@inn.example", "123", "phone"),
-        ];
-        for (name, email, phone, wrong) in table {
-            let pairs = [("name", name), ("email", email), ("phone", phone)];
-            let (form, ..) = read(
-                Locale::DEFAULT,
-                &Fields(pairs.map(|(key, value)| (key.to_owned(), value.to_owned())).to_vec()),
-            );
-            let found: Vec<_> =
-                form.errors.iter().filter(|(_, why)| !why.is_empty()).map(|(key, _)| *key).collect();
-            assert_eq!(found.join(","), wrong, "{name} {email} {phone}");
-            assert_eq!(form.values["email"], email);
-        }
-    }
+    check_name(name).map(|_| Some(name.to_owned())).map_err(|why| invalid(locale, why))
 }

@@ -114,6 +114,11 @@ impl FormState {
         self.shown.errors.entry(path.to_owned()).or_insert((String::new(), why.into()));
     }
 
+    /// The same in place of the error that its type has found, for a page that has better words.
+    pub fn explain(&mut self, path: &str, why: impl Into<String>) {
+        self.shown.errors.entry(path.to_owned()).or_default().1 = why.into();
+    }
+
     /// Gives the form as a whole an error.
     pub fn fail(&mut self, title: impl Into<String>, text: impl Into<String>) {
         self.shown.failure = Some(FormFailure { title: title.into(), text: text.into() });
