@@ -141,7 +141,7 @@ await measure("results", { open: at(results), use: tap(".filters summary") });
 await way.goto(results);
 await way.locator(".hotel-card h2 a").first().click();
 await way.waitForURL(/\/hotels\//);
-const hotel = way.url(), book = "form[action='/checkout'] button";
+const hotel = way.url(), book = "button[name=offer]";
 await measure("hotel", { open: at(hotel), use: tap("#check_in") });
 await measure("checkout", {
   prepare: at(hotel),

@@ -108,7 +108,7 @@ export async function languages() {
     await page.locator(".hotel-card h2 a").first().click();
     await arrive(page, /\/hotels\//);
     await check(code);
-    await page.locator("form[action='/checkout'] button").first().click();
+    await page.locator("button[name=offer]").first().click();
     await arrive(page, /\/checkout/);
     await check(code);
   }
@@ -153,12 +153,12 @@ export async function choosing() {
   await page.locator(".hotel-card .free").first().waitFor();
   await page.locator(".hotel-card h2 a").first().click();
   await page.getByText("Compare prices by date").click();
-  await page.getByRole("link", { name: /^Check in on / }).last().click();
+  await page.getByRole("button", { name: /^Check in on / }).last().click();
   await page.getByText("Now select your check-out date").waitFor();
   await shoot(page, "price-calendar");
-  await page.getByRole("link", { name: /^Check out on / }).first().click();
+  await page.getByRole("button", { name: /^Check out on / }).first().click();
   await page.waitForURL(/check_out=[^#]*#rooms/);
-  await page.locator("form[action='/checkout'] button").first().waitFor();
+  await page.locator("button[name=offer]").first().waitFor();
   await context.close();
 }
 

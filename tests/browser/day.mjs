@@ -129,7 +129,7 @@ export async function day() {
   await yuki.page.locator("#check_out").fill(plusDays(arrival, 2));
   await yuki.page.locator(".seek button:not([type=button])").first().click();
   await yuki.page.waitForURL(/check_in=/);
-  await yuki.page.locator("form[action='/checkout'] button").first().click();
+  await yuki.page.locator("button[name=offer]").first().click();
   await arrive(yuki.page, /\/checkout/);
   await yuki.page.locator("#f-name").fill("山田 由紀");
   await yuki.page.locator("#f-email").fill("yuki@guest.example");

@@ -40,7 +40,7 @@ async function setTerms(page, hotel) {
 async function bookTwoRooms(page, hotel) {
   await page.goto(`${SERVER_URL}/hotels/${hotel}?check_in=${inDays(30)}&check_out=${inDays(32)}&guests=4&children=0,15&rooms=2&promo_code=lake`);
   await shoot(page, "family-hotel");
-  await follow(page, "Choose each room separately");
+  await press(page, "Choose each room separately");
   for (const [guest, room] of [["Adult 1", "1"], ["Adult 2", "1"], ["Child (age 0)", "1"], ["Child (age 15)", "2"]]) {
     await page.getByLabel(guest).selectOption(room);
   }

@@ -139,7 +139,7 @@ export async function goldens() {
   await arrive(page, /\/hotels\//);
   await look("hotel-phone", PHONE);
   await look("hotel-desktop", DESKTOP);
-  await page.locator("form[action='/checkout'] button").first().click();
+  await page.locator("button[name=offer]").first().click();
   await arrive(page, /\/checkout/);
   await look("checkout-phone", PHONE);
   await look("checkout-desktop", DESKTOP);

@@ -103,7 +103,7 @@ export async function setUp() {
 
   const pay = await bankField(page);
   await page.goto(`${SERVER_URL}/?check_in=${inDays(20)}&check_out=${inDays(22)}&adults=2`);
-  await page.locator("form[action='/checkout'] button").first().click();
+  await page.locator("button[name=offer]").first().click();
   await arrive(page, /\/checkout/);
   await who(page, "first@guest.example");
   await page.waitForLoadState();

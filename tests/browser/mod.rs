@@ -135,6 +135,11 @@ async fn a_family_books_the_prices_and_extras_that_a_manager_has_set_up() {
 }
 
 #[tokio::test(flavor = "multi_thread", worker_threads = 2)]
+async fn the_buttons_of_a_hotel_act_on_the_values_that_are_shown() {
+    play_in(TestServer::plan().hotels(vec![]), "oneForm", "").await;
+}
+
+#[tokio::test(flavor = "multi_thread", worker_threads = 2)]
 async fn a_family_books_two_rooms_with_a_deposit_cancels_one_and_is_charged_the_rest() {
     play_in(TestServer::plan().hotels(vec![]), "family", "").await;
 }

@@ -33,8 +33,8 @@ export async function phone() {
   await inView(".book-bar .button");
   await page.locator(".book-bar .button").tap();
   await page.locator(".book-bar").waitFor({ state: "hidden" });
-  await inView("form[action='/checkout'] button");
+  await inView("button[name=offer]");
   await page.locator("#check_in").tap();
-  await page.getByRole("link", { name: /^Check in on .*, from €/ }).last().waitFor();
+  await page.getByRole("button", { name: /^Check in on .*, from €/ }).last().waitFor();
   await context.close();
 }

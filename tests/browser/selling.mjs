@@ -109,11 +109,11 @@ export async function selling() {
   await notice(page, "This promotion code is not valid at this hotel.");
   assert.deepEqual(await prices(), ["€260.00", "€234.00"]);
   await page.getByLabel("Promotion code").fill("Lake");
-  await page.getByLabel("Promotion code").press("Enter");
+  await page.getByLabel("Promotion code").blur();
   await page.waitForURL(/promo_code=Lake/);
   assert.deepEqual(await prices(), ["€208.00", "€187.20"]);
   await shoot(page, "selling-hotel");
-  await page.locator("form[action='/checkout'] button").last().click();
+  await page.locator("button[name=offer]").last().click();
   await arrive(page, /\/checkout/);
   await who(page, "family@guest.example");
   await page.getByLabel("Breakfast").selectOption("3");
@@ -140,7 +140,7 @@ export async function selling() {
   // Without JavaScript, the guest sees the new total before paying.
   const plain = await browser({ javaScriptEnabled: false }, `${PROFILE}-plain`);
   await plain.page.goto(rooms);
-  await plain.page.locator("form[action='/checkout'] button").first().click();
+  await plain.page.locator("button[name=offer]").first().click();
   await who(plain.page, "plain@guest.example");
   await plain.page.getByLabel("Dog").selectOption("2");
   await plain.page.locator(".pay-line .button", { hasText: "€260.00" }).click();

@@ -101,7 +101,7 @@ export async function site() {
   await page.getByRole("button", { name: "Preise anzeigen" }).click();
   await arrive(page, /^\/hotels\/htl_/);
   assert.equal(await page.locator("#check_out").inputValue(), inDays(31));
-  await page.locator("form[action='/checkout'] button").first().click();
+  await page.locator("button[name=offer]").first().click();
   await arrive(page, /\/checkout/);
   await page.getByText("Dreibettzimmer, Flexibler Tarif").waitFor();
   await page.locator("#f-name").fill("Gerda Gast");

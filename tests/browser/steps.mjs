@@ -32,7 +32,7 @@ export async function search(page, city, days) {
 export async function checkout(page) {
   await page.locator(".hotel-card h2 a").first().click();
   await arrive(page, /\/hotels\//);
-  await page.locator("form[action='/checkout'] button").first().click();
+  await page.locator("button[name=offer]").first().click();
   await arrive(page, /\/checkout/);
 }
 

@@ -143,7 +143,7 @@ async fn the_website_takes_dates_by_the_clock_of_the_hotel() {
     advance(&staff, &river, &at(300, 12)).await;
     let has_offers = async |first_day| {
         let path = format!("/hotels/{river}?{}", Stay::from_day(first_day, 2).query());
-        server.anyone().get(&path).await.expect(200).text().contains("/checkout")
+        server.anyone().get(&path).await.expect(200).text().contains("name=\"offer\"")
     };
     assert_eq!((has_offers(290).await, has_offers(600).await), (false, true));
 }

@@ -3,7 +3,7 @@
 use contracts::reservations::Status;
 use poem::http::StatusCode;
 
-use crate::browser::{Browser, Seen, assert_well_formed};
+use crate::browser::{Browser, Seen, assert_well_formed, escape};
 use crate::site::Site;
 
 #[tokio::test]
@@ -138,21 +138,37 @@ async fn dates_are_selected_by_their_prices() {
     assert!(
         page.has("Compare prices by date") && !page.has("<details class=\"calendar\" id=\"calendar\" open>")
     );
-    let link = |page: &Seen, part: &str| {
-        let links = page.body.split("<a href=\"").skip(1).filter_map(|rest| rest.split('"').next());
-        let found = links.map(|href| href.replace("&amp;", "&").replace("&#x2f;", "/"));
-        found.filter(|href| href.contains(part)).last().unwrap_or_else(|| panic!("no link with {part}"))
+    let button = |page: &Seen, start: &str| {
+        let values =
+            page.body.split("name=\"set\" value=\"").skip(1).filter_map(|rest| rest.split('"').next());
+        let found = values.filter(|value| value.starts_with(start) && !value.contains("month="));
+        found.last().unwrap_or_else(|| panic!("no button with {start}")).replace("&amp;", "&")
     };
-    let arrival = link(&page, "&arrival=");
-    let selecting = browser.get(arrival.split('#').next().unwrap()).await;
+    let arrival = button(&page, "arrival=");
+    let chosen = arrival.trim_start_matches("arrival=");
+    let selecting = browser.get(&format!("{hotel}?adults=1&set={}", escape(&arrival))).await;
+    assert!(selecting.location.contains("&guests=1&"), "the fields are kept: {}", selecting.location);
+    let selecting = browser.follow(&selecting).await;
     assert_well_formed(&selecting, &arrival);
     assert!(selecting.has("Now select your check-out date"), "{}", selecting.body);
-    let chosen = arrival.split("&arrival=").nth(1).unwrap()[..10].to_owned();
-    let later = browser.get(&format!("{}&month={}", arrival.split('#').next().unwrap(), &chosen[..7])).await;
-    let stay = link(&later, &format!("?check_in={chosen}&check_out="));
-    let page = browser.get(stay.split('#').next().unwrap()).await;
+    let stay = button(&selecting, &format!("check_in={chosen}&amp;check_out="));
+    let page = browser.get(&format!("{hotel}?set={}", escape(&stay))).await;
+    let page = browser.follow(&page).await;
     assert_eq!(page.status, StatusCode::OK);
     assert!(page.has(&format!("name=\"check_in\" type=\"date\" value=\"{chosen}\"")), "{stay}");
+}
+
+#[tokio::test]
+async fn the_button_of_a_rate_leads_to_the_checkout_only_with_the_search_of_its_price() {
+    let site = Site::start().await;
+    let mut browser = site.browser();
+    let hotel = format!("/hotels/{}", gallery::hotel(0));
+    let offer = browser.get(&hotel).await.hidden("offer");
+    let same = browser.get(&format!("{hotel}?adults=2&offer={offer}")).await;
+    assert_eq!(same.location, format!("/checkout?offer={offer}"));
+    let other = browser.get(&format!("{hotel}?adults=1&offer={offer}")).await;
+    assert_well_formed(&other, "hotel with new prices");
+    assert!(other.has("Please choose your room again.") && other.hidden("offer") != offer, "{}", other.body);
 }
 
 #[tokio::test]

@@ -93,28 +93,22 @@
   // Marks the days between the check-in date and the pointer.
   const previewRange = (calendar) => calendar.addEventListener("pointerover", ({ target }) => {
     const days = all("td:has(*)", calendar), selected = days.filter((day) => day.matches(".selected"));
-    const from = days.indexOf(selected[0]), to = days.indexOf(target.closest("a, button:enabled")?.parentElement);
+    const from = days.indexOf(selected[0]), to = days.indexOf(target.closest("button:enabled")?.parentElement);
     days.forEach((day, at) => day.classList.toggle("within", selected.length === 1 && at > from && at <= to));
   });
 
-  // A hotel's calendar has prices. Its links work without this script, which only spares the guest a new page for each step.
+  // A hotel's calendar has prices. It opens in place of the browser's.
   const prices = document.querySelector("#calendar");
   if (prices) {
     onDateFields(document.querySelector("#check_in").form, () => { prices.open = true; prices.scrollIntoView({ block: "nearest" }); });
     previewRange(prices);
-    prices.addEventListener("click", async (event) => {
-      const link = event.target.closest("a[href$='#calendar']");
-      if (!link) return;
-      event.preventDefault();
-      prices.setAttribute("aria-busy", "true");
-      try {
-        const next = new DOMParser().parseFromString(await (await fetch(link.href)).text(), "text/html");
-        prices.replaceChildren(...next.querySelector("#calendar").children);
-        Object.assign(prices.querySelector("[role=status]"), { tabIndex: -1 }).focus({ preventScroll: true });
-      } catch { location.assign(link.href); }
-      prices.removeAttribute("aria-busy");
-    });
   }
+
+  // After prices have changed in place, Back and reload show the same ones. The calendar announces its next step.
+  document.addEventListener("htmx:afterSettle", ({ detail: { xhr, requestConfig: { verb, elt } } }) => {
+    if (verb === "get" && document.querySelector("#prices")) history.replaceState(null, "", xhr.responseURL);
+    if (prices && elt.name === "set") Object.assign(prices.querySelector("[role=status]"), { tabIndex: -1 }).focus({ preventScroll: true });
+  });
 
   // Before a hotel is chosen, the calendar has no prices.
   for (const { dataset: texts, parentElement: form } of all("[data-range]")) {
@@ -319,7 +313,9 @@
         const response = await fetch("/checkout?" + new URLSearchParams(fields.map((field) => [field.name, field.value])), { signal: request.signal });
         const page = new DOMParser().parseFromString(await response.text(), "text/html"), other = page.querySelector("[data-extras]")?.form;
         if (!response.ok) return;
-        if (!other || !other.querySelector(".cardbox") !== !extras.form.querySelector(".cardbox")) return location.replace(response.url);
+        if (!other) return location.replace(response.url);
+        // The card fields come or go. The server shows the form again, with what was typed and the new total.
+        if (!other.querySelector(".cardbox") !== !extras.form.querySelector(".cardbox")) return extras.form.submit();
         for (const name of ["offer", "once"]) own[name].value = other.elements[name].value;
         const prices = all("[data-price]", page);
         all("[data-price]").forEach((price, at) => price.replaceChildren(...prices[at].childNodes));

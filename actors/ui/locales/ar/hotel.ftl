@@ -6,6 +6,7 @@ hotel-description = { $hotel } في { $place }: الغرف والأسعار شا
 hotel-good-to-know = معلومات تهمك
 hotel-rooms = الغرف والأسعار
 hotel-change-dates = تغيير التواريخ
+hotel-prices-updated = هذه أسعار التواريخ والضيوف والرمز أعلاه. يُرجى اختيار الغرفة مرة أخرى.
 hotel-change = تغيير
 hotel-room-list = غرف { $hotel }، { $summary }
 hotel-room = الغرفة

@@ -6,6 +6,7 @@ hotel-description = { $hotel } in { $place }: Zimmer und Preise einschließlich 
 hotel-good-to-know = Gut zu wissen
 hotel-rooms = Zimmer und Preise
 hotel-change-dates = Reisedaten ändern
+hotel-prices-updated = Dies sind die Preise für die Daten, die Gäste und den Code oben. Bitte wählen Sie Ihr Zimmer erneut.
 hotel-change = Ändern
 hotel-room-list = { $hotel }: Zimmer, { $summary }
 hotel-room = Zimmer

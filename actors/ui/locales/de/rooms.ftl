@@ -20,6 +20,7 @@ choose-empty-room = In jedem Zimmer muss mindestens ein Gast schlafen.
 choose-infant-alone = Kinder unter 2 Jahren schlafen im Zimmer eines Erwachsenen.
 choose-too-few = Von diesen Zimmern sind nicht genug frei. Bitte wählen Sie für eines eine andere Kategorie.
 choose-some-rates = Für ein Zimmer ohne Erwachsene werden nur einige Tarife angezeigt. Für weitere wenden Sie sich bitte an das Hotel.
+choose-prices-updated = Die Preise entsprechen jetzt der Zimmeraufteilung. Bitte prüfen Sie sie und fahren Sie fort.
 choose-other-rate = Ein gewähltes Zimmer ist für seine Gäste nicht verfügbar. Bitte prüfen Sie die Auswahl.
 cancel-room-title = Dieses Zimmer stornieren?
 cancel-room-kept = Sie behalten

@@ -6,6 +6,7 @@ hotel-description = { $hotel } in { $place }: rooms and prices with all taxes an
 hotel-good-to-know = Good to know
 hotel-rooms = Rooms and prices
 hotel-change-dates = Change dates
+hotel-prices-updated = These are the prices for the dates, guests and code above. Please choose your room again.
 hotel-change = Change
 hotel-room-list = Rooms at { $hotel }, { $summary }
 hotel-room = Room

@@ -21,6 +21,7 @@ choose-empty-room = Each room needs at least one guest.
 choose-infant-alone = Children under 2 must share a room with an adult.
 choose-too-few = Not enough of these rooms are left. Please choose another type for one of them.
 choose-some-rates = Only some rates are shown for a room without adults. For others, please contact the hotel.
+choose-prices-updated = The prices now match who sleeps where. Please check them and continue.
 choose-other-rate = A room you chose is not available for its guests. Please check the selection.
 cancel-room-title = Cancel this room?
 cancel-room-kept = You keep

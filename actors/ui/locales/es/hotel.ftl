@@ -6,6 +6,7 @@ hotel-description = { $hotel }, { $place }: habitaciones y precios con todos los
 hotel-good-to-know = Información útil
 hotel-rooms = Habitaciones y precios
 hotel-change-dates = Cambiar las fechas
+hotel-prices-updated = Estos son los precios para las fechas, los huéspedes y el código indicados. Vuelva a elegir la habitación.
 hotel-change = Cambiar
 hotel-room-list = Habitaciones de { $hotel }, { $summary }
 hotel-room = Habitación

@@ -20,6 +20,7 @@ choose-empty-room = Cada habitación necesita al menos un huésped.
 choose-infant-alone = Los menores de 2 años deben compartir habitación con un adulto.
 choose-too-few = No quedan suficientes habitaciones de este tipo. Elija otro tipo para una de ellas.
 choose-some-rates = Para una habitación sin adultos solo se muestran algunas tarifas. Para las demás, póngase en contacto con el hotel.
+choose-prices-updated = Los precios corresponden ahora a la distribución. Revíselos antes de continuar.
 choose-other-rate = Una habitación elegida no está disponible para sus huéspedes. Revise la selección.
 cancel-room-title = ¿Cancelar esta habitación?
 cancel-room-kept = Usted conserva

@@ -6,6 +6,7 @@ hotel-description = { $hotel }, { $place } : chambres et prix, taxes et frais co
 hotel-good-to-know = Bon à savoir
 hotel-rooms = Chambres et tarifs
 hotel-change-dates = Modifier les dates
+hotel-prices-updated = Voici les prix pour les dates, les voyageurs et le code ci-dessus. Veuillez choisir à nouveau votre chambre.
 hotel-change = Modifier
 hotel-room-list = { $hotel } : chambres, { $summary }
 hotel-room = Chambre

@@ -20,6 +20,7 @@ choose-empty-room = Chaque chambre doit avoir au moins un occupant.
 choose-infant-alone = Les enfants de moins de 2 ans doivent dormir dans la chambre d’un adulte.
 choose-too-few = Il ne reste pas assez de ces chambres. Choisissez un autre type pour l’une d’elles.
 choose-some-rates = Seuls certains tarifs sont affichés pour une chambre sans adulte. Pour les autres, veuillez contacter l’hôtel.
+choose-prices-updated = Les prix correspondent maintenant à la répartition. Veuillez les vérifier avant de continuer.
 choose-other-rate = Une chambre choisie n’est pas disponible pour ses occupants. Vérifiez votre sélection.
 cancel-room-title = Annuler cette chambre ?
 cancel-room-kept = Vous conservez

@@ -6,6 +6,7 @@ hotel-description = { $place }の{ $hotel }。税金・手数料込みの客室�
 hotel-good-to-know = ご宿泊にあたって
 hotel-rooms = 客室と料金
 hotel-change-dates = 日程を変更
+hotel-prices-updated = 上記の日付、人数、コードでの料金です。もう一度客室をお選びください。
 hotel-change = 変更
 hotel-room-list = { $hotel }の客室、{ $summary }
 hotel-room = 客室

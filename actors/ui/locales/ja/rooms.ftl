@@ -20,6 +20,7 @@ choose-empty-room = 各客室に1名以上をご指定ください。
 choose-infant-alone = 2歳未満のお子様は大人と同室にしてください。
 choose-too-few = 空室が足りません。いずれかを別の客室タイプにしてください。
 choose-some-rates = 大人のいない客室には一部の料金プランのみ表示しています。その他のプランはホテルにお問い合わせください。
+choose-prices-updated = 部屋割りに合わせて料金を更新しました。ご確認のうえお進みください。
 choose-other-rate = 選択した客室の中に、その人数ではご利用いただけないものがあります。選択内容をご確認ください。
 cancel-room-title = この客室をキャンセルしますか？
 cancel-room-kept = 残る客室

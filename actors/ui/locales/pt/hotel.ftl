@@ -6,6 +6,7 @@ hotel-description = { $hotel }, { $place }: quartos e preços com todos os impos
 hotel-good-to-know = Bom saber
 hotel-rooms = Quartos e preços
 hotel-change-dates = Alterar as datas
+hotel-prices-updated = Estes são os preços para as datas, os hóspedes e o código acima. Escolha o quarto novamente.
 hotel-change = Alterar
 hotel-room-list = { $hotel }: quartos, { $summary }
 hotel-room = Quarto

@@ -20,6 +20,7 @@ choose-empty-room = Cada quarto precisa de pelo menos um hóspede.
 choose-infant-alone = Crianças com menos de 2 anos devem ficar no quarto de um adulto.
 choose-too-few = Não restam quartos suficientes desse tipo. Escolha outro tipo para um deles.
 choose-some-rates = Para um quarto sem adultos, só aparecem algumas tarifas. Para as outras, entre em contato com o hotel.
+choose-prices-updated = Os preços agora correspondem à distribuição. Verifique-os antes de continuar.
 choose-other-rate = Um quarto escolhido não está disponível para seus hóspedes. Confira a seleção.
 cancel-room-title = Cancelar este quarto?
 cancel-room-kept = Você mantém

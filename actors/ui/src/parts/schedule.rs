@@ -21,6 +21,13 @@ pub(crate) struct Schedule {
     time_zone: String,
 }
 
+/// The payment terms of an offer in a list.
+#[derive(Debug, serde::Serialize)]
+pub(crate) struct PaymentSummary {
+    name: String,
+    parts: Vec<String>,
+}
+
 impl Schedule {
     pub fn of_offer(quote: &Quote) -> Self {
         let (now, charges) = (quote.due_now(), quote.scheduled_charges());
@@ -119,7 +126,7 @@ impl Schedule {
     }
 
     /// The name of the terms, and the parts if the name leaves them open. `None` if there is nothing to pay.
-    pub fn summary(&self, locale: Locale, now: Timestamp) -> Option<Value> {
+    pub fn summary(&self, locale: Locale, now: Timestamp) -> Option<PaymentSummary> {
         let (name, is_plain) = match (self.now > 0, self.is_all_now()) {
             (false, true) => return None,
             (true, true) => ("schedule-name-now", true),
@@ -128,7 +135,7 @@ impl Schedule {
             (false, false) => ("schedule-name-hotel", true),
         };
         let parts = if is_plain { Vec::new() } else { self.texts(locale, now) };
-        Some(json!({ "name": text!(locale, name), "parts": parts }))
+        Some(PaymentSummary { name: text!(locale, name), parts })
     }
 
     /// The data of the macro `payment_terms` and of the button, for a form that books.

@@ -1,24 +1,71 @@
 //! A room and a rate for each of several rooms, and who sleeps in which.
 //!
 //! Its address has the search, `in` for each guest (the number of the room; adults first, then children in the order of the search),
-//! and `rate1`, `rate2`, … for the rooms.
+//! and `rate1`, `rate2`, … for the rooms. `priced` has the rooms of the guests for which the page showed its prices.
 
 use contracts::reservations::{GetOffers, Quote, Refusal, RoomChoice};
 use domain::party::{INFANT_BELOW_AGE, RoomParty, distribute};
 use domain::{HotelId, StayDates, combination};
 use futures::future::try_join_all;
 use group::Failure;
+use input::{Input, Int, List, Text};
 use poem::{Response, handler};
-use serde_json::{Value, json};
+use serde::Serialize;
 
-use super::search::SearchForm;
+use super::hotel::Rate;
+use super::search::{GUESTS_MAX, ROOMS_MAX, SearchForm};
 use super::{checkout, hotel, lookup, sealed_offer};
-use crate::kit::{Fields, PageContext, PageError, format, text};
+use crate::kit::{Fields, Form, PageContext, PageError, format, template, text};
 use crate::parts::party;
 use crate::parts::view::HotelView;
 
 /// The most rates that are listed for a room of children. Each takes a query of its own.
 const RATES_MAX: usize = 30;
+
+/// The fields beside those of the search and the rates. One that is not valid counts as absent.
+#[derive(Clone, Input)]
+struct Choices {
+    hotel: HotelId,
+    #[input(List<Int<1, { ROOMS_MAX as i64 }>, 0, { GUESTS_MAX as usize }>, name = "in", default)]
+    places: Vec<u8>,
+    #[input(Option<Text<0, { GUESTS_MAX as usize }>>)]
+    priced: Option<String>,
+    #[input(name = "do")]
+    goes_on: bool,
+}
+
+#[derive(Serialize)]
+struct ChooseRoomsPage<'a> {
+    hotel: &'a str,
+    hotel_id: String,
+    back_href: String,
+    /// The key of a message.
+    notice: Option<&'static str>,
+    arrive: String,
+    leave: String,
+    nights: u32,
+    search: &'a SearchForm,
+    places: &'a [usize],
+    rooms: Vec<RoomView<'a>>,
+    /// The chosen rates, which the form keeps while it cannot list any.
+    kept: Vec<&'a str>,
+}
+
+template!(ChooseRoomsPage<'_>, "site/choose-rooms.html");
+
+#[derive(Serialize)]
+struct RoomView<'a> {
+    people: String,
+    rates: Vec<RoomRate<'a>>,
+}
+
+#[derive(Serialize)]
+struct RoomRate<'a> {
+    room: &'a str,
+    lang: &'a str,
+    chosen: bool,
+    rate: Rate<'a>,
+}
 
 /// The address for the parameters of a search. It has the rooms of a quote for that search, if one is given.
 pub(super) fn address(hotel: HotelId, search: &str, quote: Option<&Quote>) -> String {
@@ -33,7 +80,9 @@ pub(super) fn address(hotel: HotelId, search: &str, quote: Option<&Quote>) -> St
 
 #[handler]
 pub(super) async fn show(mut context: PageContext, fields: Fields) -> Result<Response, PageError> {
-    let id: HotelId = fields.get("hotel").parse().map_err(|_| PageError::NotFound)?;
+    let mut form = Form::<Choices>::new(&context);
+    form.read(&fields);
+    let Choices { hotel: id, places, priced, goes_on } = form.value;
     let hotel = lookup::hotel(&mut context, id).await?;
     lookup::set_time(&mut context, id).await;
     let (locale, now) = (context.locale, context.hotel_now);
@@ -50,43 +99,53 @@ pub(super) async fn show(mut context: PageContext, fields: Fields) -> Result<Res
         Some(_) => search.promo_code.clear(),
         None => {}
     }
-    let places = read_places(&fields, &search);
+    let places = read_places(&places, &search);
     let parties = parties(&places, &search);
     let shop = Shop { context: &context, hotel: &hotel, stay, promo_code: &search.promo_code };
-    let mut notice = problem(&parties).map(|key| text!(locale, key));
+    let mut notice = problem(&parties);
     let rooms = if notice.is_none() { shop.rooms(&parties, &fields).await? } else { Vec::new() };
     let choices = rooms.iter().map(|room| room.chosen().map(RoomChoice::from)).collect::<Option<Vec<_>>>();
     let mut quote = None;
     if let Some(choices) = choices.filter(|choices| !choices.is_empty()) {
         quote = shop.together(choices).await?;
-        notice = quote.is_none().then(|| text!(locale, "choose-too-few"));
+        notice = quote.is_none().then_some("choose-too-few");
     }
     // Nobody goes on with a rate that was put in place of the chosen one.
     let is_as_asked = rooms.iter().all(|room| room.asked.is_some());
+    // Nor with prices that were for other guests.
+    let is_outdated =
+        priced.is_some_and(|priced| priced != places.iter().map(usize::to_string).collect::<String>());
     match &quote {
-        Some(_) if fields.get("do") != "book" => {}
+        Some(_) if !goes_on => {}
+        Some(_) if is_as_asked && is_outdated => notice = Some("choose-prices-updated"),
         Some(quote) if is_as_asked => {
             let address = checkout::address(&sealed_offer::seal(&context, quote), 0);
             return Ok(context.redirect(&address));
         }
-        Some(_) => notice = Some(text!(locale, "choose-other-rate")),
+        Some(_) => notice = Some("choose-other-rate"),
         None => {}
     }
     if parties.iter().any(|party| party.adults == 0 && shop.rates_for(party).len() > RATES_MAX) {
-        notice = notice.or_else(|| Some(text!(locale, "choose-some-rates")));
+        notice = notice.or(Some("choose-some-rates"));
     }
-    let adults = (1..=search.adults).map(|number| text!(locale, "choose-adult", number = number));
-    let children = search.children.iter().map(|age| text!(locale, "choose-child", age = *age));
-    let guests =
-        adults.chain(children).zip(&places).map(|(label, room)| json!({ "label": label, "room": room }));
-    let day = |date| format::near_day(locale, date, now);
-    let view = json!({
-        "hotel": hotel.profile.name, "hotel_id": id.to_string(), "back_href": back_href, "notice": notice,
-        "dates": text!(locale, "bookings-dates", from = day(stay.check_in()), to = day(stay.check_out()), nights = stay.length()),
-        "guests": guests.collect::<Vec<_>>(), "search": search,
-        "rooms": rooms.iter().zip(&parties).map(|(room, party)| room.view(&context, &hotel, party)).collect::<Vec<_>>(),
-    });
-    context.page("site/choose-rooms.html", &text!(locale, "choose-title"), view)
+    let view = ChooseRoomsPage {
+        hotel: &hotel.profile.name,
+        hotel_id: id.to_string(),
+        back_href,
+        notice,
+        arrive: format::near_day(locale, stay.check_in(), now),
+        leave: format::near_day(locale, stay.check_out(), now),
+        nights: stay.length(),
+        search: &search,
+        places: &places,
+        rooms: rooms.iter().zip(&parties).map(|(room, party)| room.view(&context, &hotel, party)).collect(),
+        kept: (0..parties.len()).map(|index| asked_rate(&fields, index)).collect(),
+    };
+    context.show(&text!(locale, "choose-title"), &view)
+}
+
+fn asked_rate(fields: &Fields, room: usize) -> &str {
+    fields.get(&format!("rate{}", room + 1))
 }
 
 /// The number of each guest's room: adults first, then children by age.
@@ -100,9 +159,9 @@ fn places(parties: &[RoomParty]) -> Vec<usize> {
 }
 
 /// Those in the address, or else an even spread.
-fn read_places(fields: &Fields, search: &SearchForm) -> Vec<usize> {
-    let room = |text: &str| text.parse().ok().filter(|room| (1..=search.rooms.into()).contains(room));
-    let read: Option<Vec<usize>> = fields.all("in").map(room).collect();
+fn read_places(typed: &[u8], search: &SearchForm) -> Vec<usize> {
+    let room = |room: &u8| (1..=search.rooms).contains(&u16::from(*room)).then_some(usize::from(*room));
+    let read: Option<Vec<usize>> = typed.iter().map(room).collect();
     read.filter(|read| read.len() == usize::from(search.guests))
         .unwrap_or_else(|| places(&distribute(search.guests.into(), &search.children, search.rooms.into())))
 }
@@ -132,7 +191,7 @@ struct Room {
 
 impl Room {
     fn new(quotes: Vec<Quote>, index: usize, fields: &Fields) -> Self {
-        let asked = fields.get(&format!("rate{}", index + 1)).parse().ok();
+        let asked = asked_rate(fields, index).parse().ok();
         Self { asked: quotes.iter().position(|quote| Some(quote.rate_plan) == asked), quotes }
     }
 
@@ -143,14 +202,17 @@ impl Room {
             .or_else(|| self.quotes.iter().min_by_key(|quote| quote.total))
     }
 
-    fn view(&self, context: &PageContext, hotel: &HotelView, party: &RoomParty) -> Value {
-        let rate = |quote: &Quote| {
-            json!({
-                "id": quote.rate_plan.to_string(), "room": hotel.text(&quote.room_name), "lang": hotel.language_of(&quote.room_name),
-                "chosen": self.chosen() == Some(quote), "rate": hotel::conditions(context, hotel, quote),
-            })
+    fn view<'a>(&'a self, context: &PageContext, hotel: &'a HotelView, party: &RoomParty) -> RoomView<'a> {
+        let rate = |quote: &'a Quote| RoomRate {
+            room: hotel.text(&quote.room_name),
+            lang: hotel.language_of(&quote.room_name),
+            chosen: self.chosen() == Some(quote),
+            rate: Rate::of(context, hotel, quote, quote.rate_plan.to_string()),
         };
-        json!({ "people": party::of_room(context.locale, party), "rates": self.quotes.iter().map(rate).collect::<Vec<_>>() })
+        RoomView {
+            people: party::of_room(context.locale, party),
+            rates: self.quotes.iter().map(rate).collect(),
+        }
     }
 }
 

@@ -7,16 +7,37 @@ use contracts::search::{
 use domain::HotelId;
 use poem::http::header;
 use poem::{Response, handler};
-use serde_json::{Value, json};
+use serde::Serialize;
 
 use super::results::distance;
 use super::search::SearchForm;
 use super::{lookup, places};
-use crate::kit::{Fields, Locale, PageContext, PageError, text};
+use crate::kit::{Fields, Locale, PageContext, PageError, View, template, text};
 
 /// The number of destinations that are suggested for a text, and that are proposed besides the chosen one.
 const SUGGESTIONS: u8 = 7;
 const RUNNERS_UP: usize = 4;
+
+#[derive(Serialize)]
+struct Suggestions {
+    options: Vec<Suggestion>,
+}
+
+template!(Suggestions, "parts/options.html");
+
+#[derive(Serialize)]
+struct Suggestion {
+    id: String,
+    name: String,
+    matched: Option<String>,
+    note: String,
+}
+
+#[derive(Serialize)]
+pub(super) struct Link {
+    pub name: String,
+    pub href: String,
+}
 
 /// Suggestions for a text, as list items.
 #[handler]
@@ -33,15 +54,23 @@ pub(super) async fn complete(context: PageContext, fields: Fields) -> Result<Res
                 };
                 let is_region = found.city.kind == PlaceKind::Region;
                 let note = if is_region { text!(locale, "place-region", hotels = hotels) } else { hotels };
-                json!({ "id": found.city.api_id(), "name": name, "matched": matched_name(found, &name), "note": note })
+                Suggestion {
+                    id: found.city.api_id(),
+                    matched: matched_name(found, &name).map(Into::into),
+                    name,
+                    note,
+                }
             }
-            Destination::Hotel(hotel) => {
-                json!({ "id": hotel.id.to_string(), "name": name, "matched": null, "note": text!(locale, "place-hotel") })
-            }
+            Destination::Hotel(hotel) => Suggestion {
+                id: hotel.id.to_string(),
+                name,
+                matched: None,
+                note: text!(locale, "place-hotel"),
+            },
         }
     };
-    let options: Vec<_> = suggest(&context, &text).await?.iter().map(option).collect();
-    let html = context.site.renderer(locale).render("parts/options.html", &json!({ "options": options }))?;
+    let view = Suggestions { options: suggest(&context, &text).await?.iter().map(option).collect() };
+    let html = context.site.renderer(locale).render(Suggestions::TEMPLATE, &view)?;
     let response = Response::builder().content_type("text/html; charset=utf-8");
     let response = response.header(header::VARY, "accept-language, cookie");
     Ok(response.header(header::CACHE_CONTROL, "public, max-age=60").body(html))
@@ -116,7 +145,7 @@ pub(super) fn runners_up(
     listed: &[Destination],
     chosen: Option<&City>,
     search: &SearchForm,
-) -> Vec<Value> {
+) -> Vec<Link> {
     let is_other = |found: &&Destination| match (found, chosen) {
         (_, None) => true,
         (Destination::Place(found), Some(chosen)) => {
@@ -129,7 +158,7 @@ pub(super) fn runners_up(
             Destination::Place(found) => format!("/search?city={}&{}", found.city.api_id(), search.query()),
             Destination::Hotel(hotel) => hotel_href(hotel.id, search),
         };
-        json!({ "name": label(locale, found), "href": href })
+        Link { name: label(locale, found), href }
     };
     let most = if chosen.is_some() { RUNNERS_UP } else { SUGGESTIONS.into() };
     listed.iter().filter(is_other).take(most).map(link).collect()

@@ -2,15 +2,36 @@
 
 use contracts::search::{FEW_HOTELS_MAX, HotelDetails, ListFewHotels, ListTopCities};
 use poem::{Response, handler};
-use serde_json::json;
+use serde::Serialize;
 
-use super::search::{SearchForm, escape};
-use super::{hotel, lookup, places};
-use crate::kit::{Fields, PageContext, PageError, text};
-use crate::parts::picture;
+use super::search::SearchForm;
+use super::{destinations, hotel, lookup, places};
+use crate::kit::{Fields, PageContext, PageError, escape, template, text};
+use crate::parts::picture::{self, Picture};
 
 /// Popular cities on the home page.
 const CITIES: u8 = 8;
+
+#[derive(Serialize)]
+struct HomePage {
+    search: SearchForm,
+    hotels: Vec<Card>,
+    cities: Vec<Card>,
+    meta_description: String,
+}
+
+template!(HomePage, "site/home.html");
+
+/// A hotel or a city.
+#[derive(Serialize)]
+struct Card {
+    name: String,
+    place: String,
+    /// Of stars, or of hotels.
+    number: u32,
+    href: String,
+    picture: Picture,
+}
 
 #[handler]
 pub(super) async fn home(mut context: PageContext, fields: Fields) -> Result<Response, PageError> {
@@ -29,29 +50,29 @@ pub(super) async fn home(mut context: PageContext, fields: Fields) -> Result<Res
     let search = SearchForm::of(&fields, context.now, context.locale);
     let hotels: Vec<_> = few.into_iter().flatten().map(|hotel| card(&context, hotel, &search)).collect();
     let (query, locale) = (search.query(), context.locale);
-    let cities: Vec<_> = cities
-        .iter()
-        .map(|city| {
-            json!({
-                "name": places::city(locale, city), "country": places::country(locale, city),
-                "hotels": text!(locale, "hotels", hotels = city.hotels),
-                "href": format!("/search?city={}&{query}", escape(&city.full_name)),
-                "picture": picture::of_city(city.id, city.latitude, city.population),
-            })
-        })
-        .collect();
-    let title = text!(locale, "home-title");
-    let description = text!(locale, "home-description");
-    let view =
-        json!({ "search": search, "hotels": hotels, "cities": cities, "meta_description": description });
-    context.page("site/home.html", &title, view)
+    let cities = cities.iter().map(|city| Card {
+        name: places::city(locale, city),
+        place: places::country(locale, city),
+        number: city.hotels,
+        href: format!("/search?city={}&{query}", escape(&city.full_name)),
+        picture: picture::of_city(city.id, city.latitude, city.population),
+    });
+    let view = HomePage {
+        search,
+        hotels,
+        cities: cities.collect(),
+        meta_description: text!(locale, "home-description"),
+    };
+    context.show(&text!(locale, "home-title"), &view)
 }
 
-fn card(context: &PageContext, details: HotelDetails, search: &SearchForm) -> serde_json::Value {
+fn card(context: &PageContext, details: HotelDetails, search: &SearchForm) -> Card {
     let hotel = lookup::view_of(context, details);
-    json!({
-        "name": hotel.profile.name, "stars": hotel.profile.stars, "picture": hotel.picture(context.now, false),
-        "where": context.locale.language.join([hotel.city.as_str(), hotel.country.as_str()]),
-        "href": format!("/hotels/{}?{}", hotel.profile.id, search.query()),
-    })
+    Card {
+        place: context.locale.language.join([hotel.city.as_str(), hotel.country.as_str()]),
+        number: hotel.profile.stars.into(),
+        href: destinations::hotel_href(hotel.profile.id, search),
+        picture: hotel.picture(context.now, false),
+        name: hotel.profile.name.clone(),
+    }
 }

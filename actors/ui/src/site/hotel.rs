@@ -1,32 +1,137 @@
 //! One hotel: picture, facts, policies, and a table of its rooms with total prices.
+//!
+//! The search, the calendar and the rooms are one form, so that every button acts on the values that are shown. See [`Pressed`].
 
 use contracts::reservations::{GetOffers, Offer, Quote, Refusal};
 use contracts::search::ListPhotos;
-use domain::{Date, Hotel, HotelId, Money, PaymentDue, PricePart, RoomTypeId, StayDates, TaxDue, TaxRule};
+use domain::{Date, Hotel, HotelId, PaymentDue, PricePart, StayDates, TaxDue, TaxRule};
 use group::Failure;
+use input::{Input, Text};
 use poem::web::Path;
 use poem::{Response, handler};
-use serde_json::{Value, json};
+use serde::Serialize;
 
+use super::hotel_reviews::{self, Reviews};
+use super::price_calendar::{self, PriceCalendar};
 use super::refusals::refusal_text;
-use super::results::{amenity, by_popularity, distance, per_night, rating};
-use super::search::{ROOMS_MAX, SearchForm, escape};
-use super::{choose_rooms, hotel_map, hotel_reviews, lookup, price_calendar, sealed_offer, structured_data};
-
-use crate::kit::format::{self, money};
-use crate::kit::{Fields, Locale, PageContext, PageError, text};
-use crate::parts::party::taxes_at_hotel;
-use crate::parts::picture::{self, Photo, is_shown};
+use super::results::{Fact, Rating, amenity, by_popularity, distance, per_night, rating};
+use super::room_details::RoomDetails;
+use super::search::{ROOMS_MAX, SearchForm};
+use super::{checkout, choose_rooms, hotel_map, lookup, sealed_offer, structured_data};
+use crate::kit::{Fields, Form, Locale, PageContext, PageError, escape, format, template, text};
+use crate::map::Drawing;
+use crate::parts::party::{self, taxes_at_hotel};
+use crate::parts::picture::{self, Photo, Picture, is_shown};
+use crate::parts::prose::paragraphs;
 use crate::parts::rooms::RoomLine;
-use crate::parts::schedule::Schedule;
-use crate::parts::terms;
-use crate::parts::view::HotelView;
+use crate::parts::schedule::{PaymentSummary, Schedule};
+use crate::parts::view::{HotelView, savings};
+use crate::parts::{extras, terms};
 
 /// Photos in addition to the first.
 const PHOTOS: usize = 11;
 
-/// Up to this number, the page shows how many rooms are left.
-const FEW: u32 = 3;
+/// The button that was pressed.
+#[derive(Clone, Input)]
+struct Pressed {
+    /// Of a rate: its sealed offer.
+    #[input(Option<Text<0, 20_000>>)]
+    offer: Option<String>,
+    /// Of the calendar, or for more rooms: parameters that replace those of the fields, as in `arrival=2027-05-14&month=2027-06`.
+    #[input(Option<Text<0, 80>>)]
+    set: Option<String>,
+    /// For the choice of different rooms.
+    choose: bool,
+}
+
+#[derive(Serialize)]
+struct HotelPage<'a> {
+    meta_description: String,
+    /// JSON-LD, which the template does not look into.
+    structured_data: serde_json::Value,
+    search: &'a SearchForm,
+    back_href: Option<String>,
+    hotel: Profile<'a>,
+    calendar: Option<PriceCalendar>,
+    reviews: Option<Reviews>,
+    map: Option<Drawing<'a>>,
+    rooms: Vec<Room<'a>>,
+    /// The cheapest different rooms for the party, and their lines.
+    combination: Option<Rate<'a>>,
+    combined: Vec<RoomLine>,
+    can_choose: bool,
+    nights: u32,
+    notice: Option<String>,
+    /// A rate was pressed whose price was for another search.
+    is_outdated: bool,
+    lowest: Option<String>,
+    has_taxes_at_hotel: bool,
+    too_small: Option<TooSmall>,
+}
+
+template!(HotelPage<'_>, "site/hotel.html");
+
+#[derive(Serialize)]
+struct Profile<'a> {
+    id: String,
+    name: &'a str,
+    stars: u8,
+    rating: Option<Rating>,
+    demo: bool,
+    active: bool,
+    city: &'a str,
+    lang: &'a str,
+    location: String,
+    map_href: String,
+    picture: Picture,
+    photos: &'a [Photo],
+    paragraphs: Vec<&'a str>,
+    amenities: Vec<Fact>,
+    policies: Vec<Policy>,
+}
+
+#[derive(Serialize)]
+struct Policy {
+    /// The key of a message.
+    name: &'static str,
+    text: String,
+    dial: Option<String>,
+}
+
+#[derive(Serialize)]
+struct Room<'a> {
+    name: &'a str,
+    lang: &'a str,
+    sleeps: u32,
+    left: u32,
+    details: Option<RoomDetails<'a>>,
+    rates: Vec<Rate<'a>>,
+}
+
+/// The price and the terms of an offer.
+#[derive(Serialize)]
+pub(super) struct Rate<'a> {
+    /// The value of its button.
+    value: String,
+    name: &'a str,
+    lang: &'a str,
+    meals: Option<String>,
+    terms: String,
+    free: bool,
+    payment: Option<PaymentSummary>,
+    total: String,
+    savings: Option<String>,
+    per_night: String,
+    at_hotel: Vec<String>,
+}
+
+/// The party does not fit into so few rooms.
+#[derive(Serialize)]
+struct TooSmall {
+    sleeps: u32,
+    /// The least number of rooms that fits.
+    rooms: Option<u16>,
+}
 
 #[handler]
 pub(super) async fn show(
@@ -46,70 +151,117 @@ pub(super) async fn page(
 ) -> Result<Response, PageError> {
     let id = hotel.profile.id;
     lookup::set_time(&mut context, id).await;
+    let mut form = Form::<Pressed>::new(&context);
+    let pressed = form.read(&fields).ok_or(PageError::BadRequest)?;
+    if let Some(parameters) = pressed.set {
+        let address = address_with(&context, id, &parameters, fields);
+        return Ok(context.redirect(&address));
+    }
     let search = SearchForm::of(&fields, context.hotel_now, context.locale);
     let (offers, notice) = match search.stay.filter(|_| search.is_valid()) {
         Some(stay) => offers(&context, id, stay, &search).await?,
         None => (Vec::new(), None),
     };
+    let quotes = || offers.iter().map(|offer| &offer.quote);
+    if let Some(sealed) = &pressed.offer
+        && let Some((shown, _)) = sealed_offer::open(&context, sealed)
+        && quotes().any(|quote| is_same_choice(quote, &shown))
+    {
+        return Ok(context.redirect(&checkout::address(sealed, 0)));
+    }
+    let combination = quotes().find(|quote| !quote.combined.is_empty());
+    let can_choose =
+        domain::combination::is_searched(search.guests.into(), search.rooms.into()) && !offers.is_empty();
+    if pressed.choose && can_choose {
+        return Ok(context.redirect(&choose_rooms::address(id, &search.query(), combination)));
+    }
+    let (profile, locale, now, site) =
+        (&hotel.profile, context.locale, context.hotel_now, context.site.clone());
     let (calendar, reviews, map) = futures::join!(
-        price_calendar::of_hotel(&context, id, &fields, &search, &hotel.profile.time_zone),
+        price_calendar::of_hotel(&context, id, &fields, &search, &profile.time_zone),
         hotel_reviews::of_hotel(&context, id, &fields, &search),
-        async {
-            let place = hotel.found_city.as_ref()?;
-            hotel_map::of_hotel(&context, &search, &hotel.profile, place).await
-        },
+        async { hotel_map::of_hotel(&context, &site, &search, profile, hotel.found_city.as_ref()?).await },
     );
-    let nights = search.stay.map_or(1, |stay| stay.length());
-    let (locale, guests, rooms_wanted) = (context.locale, search.guests, search.rooms);
-    let summary = text!(locale, "stay-and-party", nights = nights, guests = guests, rooms = rooms_wanted);
-    let profile = &hotel.profile;
     let uploads =
         context.client().call(&context.anonymous(), ListPhotos { hotel: id }).await.unwrap_or_default();
     let photos = photos(profile, &uploads);
-    let mut picture = hotel.picture(context.now, true);
-    picture.photo = photos.first().cloned();
-    let gallery = photos.get(1..).unwrap_or_default();
-    let time = format::time(locale, hotel.profile.times.check_in);
+    let time = format::time(locale, profile.times.check_in);
     let city = locale.language.join([hotel.city.as_str(), hotel.country.as_str()]);
-    let description = text!(locale, "hotel-description", hotel = &profile.name, place = city, time = time);
-    let combination = offers.iter().map(|offer| &offer.quote).find(|quote| !quote.combined.is_empty());
-    let can_choose =
-        domain::combination::is_searched(guests.into(), rooms_wanted.into()) && !offers.is_empty();
-    let choose_href = can_choose.then(|| choose_rooms::address(id, &search.query(), combination));
-    let view = json!({
-        "meta_description": description, "structured_data": structured_data::hotel(&context.site, &hotel),
-        "search": search,
-        "back_href": (!context.is_only_hotel(id)).then(|| format!("/search?city={}&{}", escape(&hotel.city_search), search.query())),
-        "hotel": {
-            "name": profile.name, "stars": profile.stars, "rating": rating(locale, profile.rating_tenths), "demo": profile.demo,
-            "city": hotel.city, "lang": hotel.language_of(&profile.description), "where": location(locale, &hotel), "picture": picture,
-            "photos": gallery,
-            "paragraphs": crate::parts::prose::paragraphs(hotel.text(&profile.description)),
-            "amenities": by_popularity(&profile.amenities).into_iter().map(|key| amenity(locale, key)).collect::<Vec<_>>(),
-            "policies": policies(locale, &hotel, context.hotel_now),
-        },
-        "calendar": calendar.filter(|_| profile.active),
-        "reviews": reviews,
-        "map": map,
-        "map_href": format!(
-            "https://www.openstreetmap.org/?mlat={0:.5}&mlon={1:.5}#map=16/{0:.5}/{1:.5}",
-            profile.latitude, profile.longitude
+    let view = HotelPage {
+        meta_description: text!(
+            locale,
+            "hotel-description",
+            hotel = &profile.name,
+            place = city,
+            time = time
         ),
-        "rooms": rooms(&context, &hotel, &offers, &uploads),
-        "combination": combination.map(|quote| {
-            let mut rate = rate(&context, &hotel, quote);
-            rate["rooms"] = json!(RoomLine::all(quote, &quote.stays(&[], &[]), &hotel, locale, context.hotel_now));
-            rate
-        }),
-        "choose_href": choose_href,
-        "summary": summary, "notice": notice,
-        "lowest": offers.iter().map(|offer| &offer.quote).min_by_key(|quote| quote.total)
-            .map(|quote| money(locale, Money::new(quote.total, quote.currency))),
-        "price_note": text!(locale, "hotel-price-note", nights = nights, guests = guests, rooms = rooms_wanted),
-        "price_extra": offers.iter().any(|offer| !offer.quote.taxes_at_hotel.is_empty()).then(|| text!(locale, "hotel-price-extra")),
-        "empty": no_rooms_text(locale, &hotel, &search),
-    });
-    context.page("site/hotel.html", &profile.name, view)
+        structured_data: structured_data::hotel(&site, &hotel),
+        search: &search,
+        back_href: (!context.is_only_hotel(id))
+            .then(|| format!("/search?city={}&{}", escape(&hotel.city_search), search.query())),
+        hotel: Profile {
+            id: id.to_string(),
+            name: &profile.name,
+            stars: profile.stars,
+            rating: rating(locale, profile.rating_tenths),
+            demo: profile.demo,
+            active: profile.active,
+            city: &hotel.city,
+            lang: hotel.language_of(&profile.description),
+            location: location(locale, &hotel),
+            map_href: format!(
+                "https://www.openstreetmap.org/?mlat={0:.5}&mlon={1:.5}#map=16/{0:.5}/{1:.5}",
+                profile.latitude, profile.longitude
+            ),
+            picture: Picture { photo: photos.first().cloned(), ..hotel.picture(context.now, true) },
+            photos: photos.get(1..).unwrap_or_default(),
+            paragraphs: paragraphs(hotel.text(&profile.description)),
+            amenities: by_popularity(&profile.amenities)
+                .into_iter()
+                .map(|key| amenity(locale, key))
+                .collect(),
+            policies: policies(locale, &hotel, now),
+        },
+        calendar: calendar.filter(|_| profile.active),
+        reviews,
+        map,
+        rooms: rooms(&context, &hotel, &offers, &uploads),
+        combination: combination
+            .map(|quote| Rate::of(&context, &hotel, quote, sealed_offer::seal(&context, quote))),
+        combined: combination
+            .map_or_else(Vec::new, |quote| RoomLine::all(quote, &quote.stays(&[], &[]), &hotel, locale, now)),
+        can_choose,
+        nights: search.stay.map_or(1, |stay| stay.length()),
+        notice,
+        is_outdated: pressed.offer.is_some(),
+        lowest: quotes()
+            .map(|quote| quote.total)
+            .min()
+            .map(|total| format::amount(locale, total, profile.currency)),
+        has_taxes_at_hotel: quotes().any(|quote| !quote.taxes_at_hotel.is_empty()),
+        too_small: too_small(profile, &search),
+    };
+    context.show(&profile.name, &view)
+}
+
+/// The address of this page for the fields of its form, some of which are replaced by `parameters`.
+fn address_with(context: &PageContext, hotel: HotelId, parameters: &str, mut fields: Fields) -> String {
+    let pairs = parameters.split('&').filter_map(|pair| pair.split_once('='));
+    fields.0.splice(..0, pairs.map(|(name, value)| (name.to_owned(), value.to_owned())));
+    let search = SearchForm::of(&fields, context.hotel_now, context.locale);
+    let calendar = ["arrival", "month"].into_iter().filter(|name| fields.has(name));
+    let calendar = calendar.map(|name| format!("&{name}={}", escape(fields.get(name))));
+    format!("/hotels/{hotel}?{}{}", search.query(), calendar.collect::<String>())
+}
+
+/// Whether two quotes are for the same rate, dates, party and code. The price of an offer holds until it expires, so it may differ.
+fn is_same_choice(one: &Quote, other: &Quote) -> bool {
+    let choice = |quote: &Quote| {
+        let mut children = quote.children.clone();
+        children.sort_unstable();
+        (quote.hotel, quote.rate_plan, quote.stay, quote.guests, quote.rooms, children, quote.combined.len())
+    };
+    choice(one) == choice(other) && one.promo_code == other.promo_code
 }
 
 /// The photos of the hotel, with descriptions for its own uploads.
@@ -158,59 +310,51 @@ fn location(locale: Locale, hotel: &HotelView) -> String {
     [Some(hotel.place()), far].into_iter().flatten().collect::<Vec<_>>().join(" · ")
 }
 
-/// The price and the terms of an offer, and the offer as its button sends it.
-fn rate(context: &PageContext, hotel: &HotelView, quote: &Quote) -> Value {
-    let mut rate = conditions(context, hotel, quote);
-    rate["offer"] = sealed_offer::seal(context, quote).into();
-    rate
-}
-
-/// The price and the terms of an offer.
-pub(super) fn conditions(context: &PageContext, hotel: &HotelView, quote: &Quote) -> Value {
-    let (locale, now, nights) = (context.locale, context.hotel_now, quote.stay.length());
-    let price = |amount| money(locale, Money::new(amount, quote.currency));
-    json!({
-        "name": hotel.text(&quote.plan_name), "lang": hotel.language_of(&quote.plan_name),
-        "meals": quote.meal_plan.map(|meals| guest_texts::meals(locale, meals)),
-        "terms": terms::of_offer(quote, locale, now), "free": quote.penalty_at(now) == 0,
-        "payment": Schedule::of_offer(quote).summary(locale, now),
-        "total": price(quote.total), "savings": crate::parts::view::savings(locale, quote),
-        "per_night": if nights > 1 { text!(locale, "per-night", price = price(per_night(quote.total, nights))) } else { String::new() },
-        "at_hotel": taxes_at_hotel(locale, &quote.taxes_at_hotel, quote.currency),
-    })
+impl<'a> Rate<'a> {
+    pub fn of(context: &PageContext, hotel: &'a HotelView, quote: &'a Quote, value: String) -> Self {
+        let (locale, now) = (context.locale, context.hotel_now);
+        Self {
+            value,
+            name: hotel.text(&quote.plan_name),
+            lang: hotel.language_of(&quote.plan_name),
+            meals: quote.meal_plan.map(|meals| guest_texts::meals(locale, meals)),
+            terms: terms::of_offer(quote, locale, now),
+            free: quote.penalty_at(now) == 0,
+            payment: Schedule::of_offer(quote).summary(locale, now),
+            total: format::amount(locale, quote.total, quote.currency),
+            savings: savings(locale, quote),
+            per_night: format::amount(locale, per_night(quote.total, quote.stay.length()), quote.currency),
+            at_hotel: taxes_at_hotel(locale, &quote.taxes_at_hotel, quote.currency),
+        }
+    }
 }
 
 /// One row for each room type, in the hotel's order, with its rates.
-fn rooms(
+fn rooms<'a>(
     context: &PageContext,
-    hotel: &HotelView,
-    offers: &[Offer],
+    hotel: &'a HotelView,
+    offers: &'a [Offer],
     uploads: &[contracts::search::Photo],
-) -> Vec<Value> {
-    let mut rooms: Vec<(RoomTypeId, Value, Vec<Value>)> = Vec::new();
+) -> Vec<Room<'a>> {
+    let (mut ids, mut rooms) = (Vec::new(), Vec::new());
     for offer in offers.iter().filter(|offer| offer.quote.combined.is_empty()) {
         let quote = &offer.quote;
-        let rate = rate(context, hotel, quote);
-        match rooms.iter_mut().find(|(id, ..)| *id == quote.room_type) {
-            Some((.., rates)) => rates.push(rate),
-            None => {
-                let left = (offer.rooms_left <= FEW)
-                    .then(|| text!(context.locale, "hotel-left", rooms = offer.rooms_left));
-                let known = hotel.profile.room_types.iter().find(|room| room.id == quote.room_type);
-                let room = json!({
-                    "name": hotel.text(&quote.room_name), "lang": hotel.language_of(&quote.room_name), "sleeps": offer.sleeps,
-                    "cot": known.is_some_and(|room| room.cots > 0), "left": left,
-                    "details": known.map(|room| super::room_details::view(hotel, room, uploads)),
-                });
-                rooms.push((quote.room_type, room, vec![rate]));
-            }
+        let index = ids.iter().position(|id| *id == quote.room_type).unwrap_or(ids.len());
+        if index == ids.len() {
+            let known = hotel.profile.room_types.iter().find(|room| room.id == quote.room_type);
+            ids.push(quote.room_type);
+            rooms.push(Room {
+                name: hotel.text(&quote.room_name),
+                lang: hotel.language_of(&quote.room_name),
+                sleeps: offer.sleeps.into(),
+                left: offer.rooms_left,
+                details: known.map(|room| RoomDetails::of(hotel, room, uploads)),
+                rates: Vec::new(),
+            });
         }
+        rooms[index].rates.push(Rate::of(context, hotel, quote, sealed_offer::seal(context, quote)));
     }
-    let with_rates = |(_, mut room, rates): (RoomTypeId, Value, Vec<Value>)| {
-        room["rates"] = Value::Array(rates);
-        room
-    };
-    rooms.into_iter().map(with_rates).collect()
+    rooms
 }
 
 /// A percentage tax in words: `VAT 19 %, included in all prices, on meals only`.
@@ -231,22 +375,16 @@ fn tax_policy(locale: Locale, tax: &TaxRule, today: Date) -> String {
     locale.language.join(parts.iter().flatten().map(String::as_str))
 }
 
-fn policies(locale: Locale, hotel: &HotelView, now: protocol::Timestamp) -> Vec<Value> {
+fn policies(locale: Locale, hotel: &HotelView, now: protocol::Timestamp) -> Vec<Policy> {
     let profile = &hotel.profile;
     let today = format::today_in(now, &profile.time_zone);
     let current = profile.taxes.iter().filter(|tax| tax.valid_until.is_none_or(|last| last >= today));
     let taxes = current.map(|tax| tax_policy(locale, tax, today));
-    let per_person = hotel
-        .profile
-        .tourist_taxes
-        .iter()
-        .map(|tax| crate::parts::party::policy(locale, tax, profile.currency));
+    let per_person = profile.tourist_taxes.iter().map(|tax| party::policy(locale, tax, profile.currency));
     let taxes: Vec<_> = taxes.chain(per_person).collect();
-    let (from, until) = (
-        format::time(locale, hotel.profile.times.check_in),
-        format::time(locale, hotel.profile.times.check_out),
-    );
-    let policy = |name: &str, text: String| json!({ "name": text!(locale, name), "text": text });
+    let [from, until] =
+        [profile.times.check_in, profile.times.check_out].map(|time| format::time(locale, time));
+    let policy = |name, text| Policy { name, text, dial: None };
     let at_hotel = hotel.profile.tourist_taxes.iter().any(|tax| tax.due == TaxDue::AtHotel);
     let mut plans = profile.room_types.iter().filter(|room| room.active).flat_map(|room| &room.rate_plans);
     let payment = match plans.any(|plan| plan.active && plan.payment.due != PaymentDue::Now) {
@@ -264,20 +402,14 @@ fn policies(locale: Locale, hotel: &HotelView, now: protocol::Timestamp) -> Vec<
         policies.push(policy("policy-taxes", taxes.join(" · ")));
     }
     let extra = |extra: &domain::Extra| {
-        format!(
-            "{}: {}",
-            hotel.text(&extra.name),
-            crate::parts::extras::price(locale, extra, profile.currency)
-        )
+        format!("{}: {}", hotel.text(&extra.name), extras::price(locale, extra, profile.currency))
     };
     if !profile.extras.is_empty() {
         policies
             .push(policy("extras-title", profile.extras.iter().map(extra).collect::<Vec<_>>().join(" · ")));
     }
     if let Some(phone) = &hotel.profile.phone {
-        let mut phone_number = policy("policy-phone", phone.clone());
-        phone_number["dial"] = json!(format::dialled(phone));
-        policies.push(phone_number);
+        policies.push(Policy { dial: Some(format::dialled(phone)), ..policy("policy-phone", phone.clone()) });
     }
     if let Some(vat_id) = &hotel.profile.vat_id {
         policies.push(policy("policy-vat-id", vat_id.clone()));
@@ -285,25 +417,11 @@ fn policies(locale: Locale, hotel: &HotelView, now: protocol::Timestamp) -> Vec<
     policies
 }
 
-fn no_rooms_text(locale: Locale, hotel: &HotelView, search: &SearchForm) -> Value {
-    let on_sale = || hotel.profile.room_types.iter().filter(|room| room.active);
-    let sleeps = on_sale().map(|room| u32::from(room.sleeps)).max().unwrap_or(0);
-    let fits =
-        |rooms: u16| on_sale().any(|room| room.fits(search.guests.into(), &search.children, rooms.into()));
-    if !hotel.profile.active {
-        json!({ "title": text!(locale, "hotel-inactive"), "text": text!(locale, "hotel-inactive-text") })
-    } else if sleeps > 0 && !fits(search.rooms) {
-        let more = (search.rooms..=search.guests.min(ROOMS_MAX)).find(|rooms| fits(*rooms)).map(|rooms| {
-            let query = SearchForm { rooms, ..search.clone() }.query();
-            let href = format!("/hotels/{}?{query}#rooms", hotel.profile.id);
-            json!({ "href": href, "label": text!(locale, "hotel-more-rooms", rooms = rooms) })
-        });
-        json!({
-            "more": more,
-            "title": text!(locale, "hotel-too-small"),
-            "text": text!(locale, "hotel-too-small-text", sleeps = sleeps),
-        })
-    } else {
-        json!({ "title": text!(locale, "hotel-full"), "text": text!(locale, "hotel-full-text") })
-    }
+fn too_small(hotel: &Hotel, search: &SearchForm) -> Option<TooSmall> {
+    let on_sale = || hotel.room_types.iter().filter(|room| room.active);
+    let fits = |rooms: &u16| {
+        on_sale().any(|room| room.fits(search.guests.into(), &search.children, (*rooms).into()))
+    };
+    let sleeps = on_sale().map(|room| u32::from(room.sleeps)).max().filter(|_| !fits(&search.rooms))?;
+    Some(TooSmall { sleeps, rooms: (search.rooms..=search.guests.min(ROOMS_MAX)).find(fits) })
 }

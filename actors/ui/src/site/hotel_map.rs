@@ -4,11 +4,11 @@ use std::collections::BTreeSet;
 
 use contracts::search::{City, CityName, FindHotels, FoundHotels, HotelMap, MapHotels, MappedHotel, Sort};
 use domain::{Hotel, HotelId, Money};
-use serde_json::{Value, json};
 
 use super::places;
 use super::search::SearchForm;
 use crate::kit::PageContext;
+use crate::kit::dependencies::Site;
 use crate::kit::format::money_rounded;
 use crate::map::{Drawing, MapCity, MapHotel, draw};
 
@@ -18,12 +18,13 @@ pub(super) async fn all(context: &PageContext, search: FindHotels) -> Option<Hot
 }
 
 /// The map of a page of results: prices of the hotels on the page, and dots for the others.
-pub(super) fn of_results(
+pub(super) fn of_results<'a>(
     context: &PageContext,
+    site: &'a Site,
     search: &SearchForm,
     found: &FoundHotels,
     all: &HotelMap,
-) -> Value {
+) -> Drawing<'a> {
     let price = |hotel: &MappedHotel| {
         money_rounded(context.locale, Money { amount: hotel.price, currency: hotel.currency })
     };
@@ -38,16 +39,17 @@ pub(super) fn of_results(
         .collect();
     // Prices find their places before the dots.
     hotels.sort_by_key(|hotel| hotel.label.is_none());
-    json!(drawn(context, &found.city, &hotels))
+    drawn(context, site, &found.city, &hotels)
 }
 
 /// The map of a hotel with its city's centre and the other hotels. `None` if the others cannot be read.
-pub(super) async fn of_hotel(
+pub(super) async fn of_hotel<'a>(
     context: &PageContext,
+    site: &'a Site,
     search: &SearchForm,
     hotel: &Hotel,
     place: &City,
-) -> Option<Value> {
+) -> Option<Drawing<'a>> {
     let find = FindHotels {
         city: CityName::Id(place.id),
         stay: None,
@@ -76,7 +78,7 @@ pub(super) async fn of_hotel(
     let others = all.hotels.iter().filter(|other| other.id != hotel.id);
     let hotels: Vec<_> =
         std::iter::once(own).chain(others.map(|other| on_map(other, None, search))).collect();
-    Some(json!(drawn(context, place, &hotels)))
+    Some(drawn(context, site, place, &hotels))
 }
 
 fn on_map(hotel: &MappedHotel, label: Option<String>, search: &SearchForm) -> MapHotel {
@@ -90,10 +92,10 @@ fn on_map(hotel: &MappedHotel, label: Option<String>, search: &SearchForm) -> Ma
     }
 }
 
-fn drawn<'a>(context: &'a PageContext, city: &City, hotels: &[MapHotel]) -> Drawing<'a> {
+fn drawn<'a>(context: &PageContext, site: &'a Site, city: &City, hotels: &[MapHotel]) -> Drawing<'a> {
     let (latitude, longitude) = (city.latitude, city.longitude);
     let city = MapCity { id: city.id, name: places::city(context.locale, city), latitude, longitude };
-    draw(context.locale, &city, hotels, context.site.dependencies.map_tiles.as_ref())
+    draw(context.locale, &city, hotels, site.dependencies.map_tiles.as_ref())
 }
 
 /// A name that fits on a narrow map.

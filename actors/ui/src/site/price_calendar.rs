@@ -1,5 +1,5 @@
 //! The calendar of a hotel's prices: two months with the lowest price of each night. A guest selects the check-in date and then
-//! the check-out date; both are links, so that it works without JavaScript.
+//! the check-out date; both are buttons of the hotel's form, whose values are the parameters to set.
 
 use std::collections::BTreeSet;
 
@@ -21,10 +21,10 @@ pub(super) struct PriceCalendar {
     note: String,
     weekdays: [String; 7],
     months: Vec<Month>,
-    previous_href: Option<String>,
-    next_href: Option<String>,
+    previous: Option<String>,
+    next: Option<String>,
     /// Selects another check-in date.
-    again_href: Option<String>,
+    again: Option<String>,
 }
 
 #[derive(Debug, Serialize)]
@@ -43,8 +43,8 @@ struct Day {
     /// Whether the selected stay includes the night, or ends on the day.
     selected: bool,
     /// Selects the day.
-    href: Option<String>,
-    /// The link's action, with the date and the price.
+    set: Option<String>,
+    /// The button's action, with the date and the price.
     label: String,
 }
 
@@ -72,8 +72,10 @@ pub(super) async fn of_hotel(
         Some(arrival) => Some((arrival, departures(&read(arrival, PRICED_NIGHTS_MAX).await.ok()?))),
         None => None,
     };
-    let picker = Picker { locale: context.locale, hotel, search, prices: &prices, departures };
-    let month_href = |month: Date| picker.href(&format!("&month={}", &month.to_string()[..7]), "calendar");
+    let picker = Picker { locale: context.locale, search, prices: &prices, departures };
+    let month = |first: Date| format!("month={}", &first.to_string()[..7]);
+    let turn =
+        |first| arrival.map_or_else(|| month(first), |arrival| format!("arrival={arrival}&{}", month(first)));
     let last: Option<Date> = search.last_day.parse().ok();
     let currency = prices.currency.to_string();
     Some(PriceCalendar {
@@ -88,11 +90,9 @@ pub(super) async fn of_hotel(
         ),
         weekdays: language::weekdays(context.locale),
         months: vec![picker.month(first), picker.month(second)],
-        previous_href: (first > today).then(|| month_href(previous_month(first))),
-        next_href: last.is_none_or(|last| end <= last).then(|| month_href(second)),
-        again_href: arrival.map(|_| {
-            format!("/hotels/{hotel}?{}&month={}#calendar", search.query(), &first.to_string()[..7])
-        }),
+        previous: (first > today).then(|| turn(previous_month(first))),
+        next: last.is_none_or(|last| end <= last).then(|| turn(second)),
+        again: arrival.map(|_| month(first)),
     })
 }
 
@@ -112,7 +112,6 @@ fn departures(prices: &NightPrices) -> BTreeSet<Date> {
 
 struct Picker<'a> {
     locale: Locale,
-    hotel: HotelId,
     search: &'a SearchForm,
     prices: &'a NightPrices,
     /// The selected check-in date, and the check-out dates that it allows.
@@ -130,13 +129,6 @@ impl Picker<'_> {
                 text!(self.locale, key, date = date)
             }
         }
-    }
-
-    /// This page with the selected check-in date.
-    fn href(&self, parameters: &str, fragment: &str) -> String {
-        let arrival = self.departures.as_ref().map(|(arrival, _)| format!("&arrival={arrival}"));
-        let arrival = arrival.unwrap_or_default();
-        format!("/hotels/{}?{}{arrival}{parameters}#{fragment}", self.hotel, self.search.query())
     }
 
     fn month(&self, first: Date) -> Month {
@@ -161,15 +153,14 @@ impl Picker<'_> {
         let day = format::day(self.locale, date);
         let price = night.price.map(|amount| Money { amount, currency: self.prices.currency });
         let with_price = price.map(|price| money_rounded(self.locale, price));
-        let (href, label) = match (&self.departures, with_price) {
+        let (set, label) = match (&self.departures, with_price) {
             (Some((arrival, dates)), _) if dates.contains(&date) => {
-                let stay = format!("check_in={arrival}&check_out={date}&{}", self.search.party());
-                let href = format!("/hotels/{}?{stay}#rooms", self.hotel);
-                (Some(href), text!(self.locale, "calendar-check-out", date = day))
+                let set = format!("check_in={arrival}&check_out={date}");
+                (Some(set), text!(self.locale, "calendar-check-out", date = day))
             }
             (None, Some(price)) if night.min_stay.is_some() => {
-                let href = self.href(&format!("&arrival={date}"), "calendar");
-                (Some(href), text!(self.locale, "calendar-check-in", date = day, price = price))
+                let set = format!("arrival={date}");
+                (Some(set), text!(self.locale, "calendar-check-in", date = day, price = price))
             }
             (_, Some(price)) => (None, text!(self.locale, "calendar-night", date = day, price = price)),
             (_, None) => (None, text!(self.locale, "calendar-closed", date = day)),
@@ -179,7 +170,7 @@ impl Picker<'_> {
             price: price.map(|price| amount_rounded(self.locale, price)),
             lowest: night.price.is_some() && night.price == lowest,
             selected: self.is_selected(date),
-            href,
+            set,
             label,
         }
     }

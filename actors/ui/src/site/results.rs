@@ -6,14 +6,16 @@ use contracts::search::{
 use domain::{Currency, Money};
 use group::Failure;
 use poem::{Response, handler};
-use serde_json::{Value, json};
+use serde::Serialize;
 
-use super::search::{SearchForm, escape};
-use super::{destinations, hotel_map, places};
+use super::destinations::{self, Link};
+use super::search::SearchForm;
+use super::{hotel_map, places};
 use crate::kit::format::{self, Bounds, money, parse_amount};
-use crate::kit::{Fields, Locale, PageContext, PageError, text};
+use crate::kit::{Fields, Locale, PageContext, PageError, escape, template, text};
+use crate::map::Drawing;
 use crate::parts::party::taxes_at_hotel;
-use crate::parts::picture::{self, PictureSource};
+use crate::parts::picture::{self, Picture, PictureSource};
 
 /// Hotels on a page.
 const PAGE: u8 = 20;
@@ -57,7 +59,64 @@ pub(super) const AMENITIES: [(&str, &str); 24] = [
 /// The number of amenities that are offered as filters.
 const AMENITY_FILTERS: usize = 10;
 
+#[derive(Serialize)]
+struct ResultsPage<'a> {
+    search: &'a SearchForm,
+    filters: &'a Filters,
+    links: &'a Links,
+    heading: &'a str,
+    summary: String,
+    cards: Vec<Card>,
+    map: Option<Drawing<'a>>,
+    count: Option<u32>,
+    also: Vec<Link>,
+    /// Their names are those in URLs.
+    sorts: Vec<Link>,
+    sort: &'static str,
+    active_filters: usize,
+    amenities: Vec<&'static str>,
+    currency: Option<String>,
+    /// The name of the place that was found, and whether it has any hotels.
+    city: Option<String>,
+    has_hotels: bool,
+    picture: Picture,
+    next_href: Option<String>,
+    as_of: Option<String>,
+}
+
+template!(ResultsPage<'_>, "site/results.html");
+
+#[derive(Serialize)]
+struct Card {
+    key: String,
+    href: String,
+    name: String,
+    stars: u8,
+    rating: Option<Rating>,
+    distance: String,
+    facts: Vec<Fact>,
+    total: String,
+    nights: u32,
+    per_night: String,
+    at_hotel: Vec<String>,
+    free_until: Option<String>,
+    picture: Picture,
+}
+
+#[derive(Serialize)]
+pub(super) struct Fact {
+    icon: &'static str,
+    pub label: String,
+}
+
+#[derive(Serialize)]
+pub(super) struct Rating {
+    value: String,
+    word: String,
+}
+
 /// Filters and sort order.
+#[derive(Serialize)]
 struct Filters {
     stars: Vec<u8>,
     amenities: Vec<String>,
@@ -253,6 +312,7 @@ pub(super) async fn results(mut context: PageContext, fields: Fields) -> Result<
     show(&mut context, &search, &filters, (found, all), also, links)
 }
 
+#[derive(Serialize)]
 struct Links {
     /// With city, dates, guests and rooms.
     base: String,
@@ -273,7 +333,7 @@ fn show(
     search: &SearchForm,
     filters: &Filters,
     (found, all): (Option<FoundHotels>, Option<HotelMap>),
-    also: Vec<Value>,
+    also: Vec<Link>,
     links: Links,
 ) -> Result<Response, PageError> {
     let (locale, now) = (context.locale, context.now);
@@ -302,66 +362,45 @@ fn show(
         ),
         None => String::new(),
     };
-    let keep = [
-        ("city", if search.place_id.is_empty() { &search.place } else { &search.place_id }.clone()),
-        ("radius_km", links.radius.clone()),
-        ("check_in", search.check_in.clone()),
-        ("check_out", search.check_out.clone()),
-        ("guests", search.guests.to_string()),
-        ("rooms", search.rooms.to_string()),
-        ("children", search.children.iter().map(u8::to_string).collect::<Vec<_>>().join(",")),
-        (
-            "sort",
-            SORTS.iter().find(|(sort, _)| *sort == filters.sort).map_or("", |(_, word)| word).to_owned(),
+    let (all, site) = (all.filter(|all| all.count > 0), context.site.clone());
+    let city = found.as_ref().map(|found| &found.city);
+    // A map shows distances from a centre, and a region has none.
+    let mapped = found.as_ref().filter(|found| !found.city.kind.is_region()).zip(all.as_ref());
+    let sort = |(sort, name): (Sort, &str)| Link {
+        name: name.to_owned(),
+        href: format!("{}{}", links.base, filters.query(sort)),
+    };
+    let view = ResultsPage {
+        search,
+        filters,
+        links: &links,
+        heading: &heading,
+        summary,
+        cards,
+        map: mapped.map(|(found, all)| hotel_map::of_results(context, &site, search, found, all)),
+        count: all.map(|all| all.count),
+        also,
+        sorts: SORTS.map(sort).into(),
+        sort: SORTS.iter().find(|(sort, _)| *sort == filters.sort).map_or("", |(_, word)| word),
+        active_filters: filters.active(),
+        amenities: AMENITIES[..AMENITY_FILTERS].iter().map(|(key, _)| *key).collect(),
+        currency: currency.map(|currency| currency.to_string()),
+        city: city.map(|city| places::city(locale, city)),
+        has_hotels: city.is_some_and(|city| city.hotels > 0),
+        picture: city.map_or_else(
+            || picture::of_city(1, 47.0, 8_000),
+            |city| picture::of_city(city.id, city.latitude, city.population),
         ),
-        ("currency", currency.map(|currency| currency.to_string()).unwrap_or_default()),
-    ];
-    let keep: Vec<_> = keep
-        .iter()
-        .filter(|(_, value)| !value.is_empty())
-        .map(|(name, value)| json!({ "name": name, "value": value }))
-        .collect();
-    let stars =
-        [5u8, 4, 3, 2, 1].map(|stars| json!({ "value": stars, "checked": filters.stars.contains(&stars) }));
-    let sorts = SORTS.map(|(sort, word)| {
-        let label = text!(locale, &format!("sort-{word}"));
-        json!({ "label": label, "current": sort == filters.sort, "href": format!("{}{}", links.base, filters.query(sort)) })
-    });
-    let amenities = AMENITIES[..AMENITY_FILTERS].iter().map(|(key, _)| {
-        let label = text!(locale, &format!("amenity-{key}"));
-        json!({ "value": key, "label": label, "checked": filters.amenities.iter().any(|chosen| chosen == key) })
-    });
-    let amenities: Vec<_> = amenities.collect();
-    let all = all.filter(|all| all.count > 0);
-    let map = found
-        .as_ref()
-        // A map shows distances from a centre, and a region has none.
-        .filter(|found| !found.city.kind.is_region())
-        .zip(all.as_ref())
-        .map(|(found, all)| hotel_map::of_results(context, search, found, all));
-    let view = json!({
-        "search": search, "heading": heading, "summary": summary, "cards": cards, "map": map,
-        "count": all.map(|all| text!(locale, "hotels", hotels = all.count)), "also": also, "matched": links.matched,
-        "sorts": found.as_ref().is_some_and(|found| found.city.hotels > 0).then_some(sorts),
-        "filters": {
-            "active": filters.active(), "keep": keep, "clear_href": links.base,
-            "min_price": filters.min_price, "max_price": filters.max_price,
-            "price_error": links.price_error,
-            "currency": currency.map(|currency| currency.to_string()),
-            "stars": stars,
-            "amenities": amenities,
-            "free_cancellation": filters.free_cancellation,
-        },
-        "empty": no_results_text(locale, found.as_ref(), search, filters, &links),
-        "next_href": next_href,
-        "first_href": (!links.is_first).then_some(&links.filtered),
-        "as_of": found.as_ref().filter(|found| !found.hotels.is_empty())
+        next_href,
+        as_of: found
+            .as_ref()
+            .filter(|found| !found.hotels.is_empty())
             .map(|found| format::instant(locale, found.as_of, &found.city.time_zone)),
-    });
-    context.page("site/results.html", &heading, view)
+    };
+    context.show(&heading, &view)
 }
 
-fn card(context: &PageContext, search: &SearchForm, city: &City, hotel: &FoundHotel) -> Value {
+fn card(context: &PageContext, search: &SearchForm, city: &City, hotel: &FoundHotel) -> Card {
     let at_hotel = hotel.offer.as_ref().map(|offer| offer.taxes_at_hotel.as_slice());
     let source = PictureSource {
         hotel: hotel.id,
@@ -389,27 +428,29 @@ fn card(context: &PageContext, search: &SearchForm, city: &City, hotel: &FoundHo
                 let rooms = [&offer.room_type_name].into_iter().chain(&offer.other_rooms);
                 rooms.map(|room| name(room).to_string()).collect::<Vec<_>>().join(" + ")
             };
-            json!({ "icon": "key", "label": label })
+            Fact { icon: "key", label }
         })
         .collect();
     if let Some(meals) = hotel.offer.as_ref().and_then(|offer| offer.meal_plan) {
-        facts.push(json!({ "icon": "breakfast", "label": guest_texts::meals(locale, meals) }));
+        facts.push(Fact { icon: "breakfast", label: guest_texts::meals(locale, meals) });
     }
     facts.extend(by_popularity(&hotel.amenities).into_iter().take(4).map(|key| amenity(locale, key)));
     let free_until = hotel.offer.as_ref().and_then(|offer| offer.free_cancellation_until);
-    json!({
-        "key": hotel.id.to_string(), "href": format!("/hotels/{}?{}", hotel.id, search.query()),
-        "name": hotel.name, "stars": hotel.stars, "rating": rating(locale, hotel.rating_tenths),
-        "distance": destinations::whereabouts(locale, city, hotel), "facts": facts,
-        "total": price(total),
-        "nights": text!(locale, "nights-and-guests", nights = nights, guests = search.guests),
-        "per_night": (nights > 1).then(|| text!(locale, "per-night", price = price(per_night(total, nights)))),
-        "at_hotel": taxes_at_hotel(locale, at_hotel.unwrap_or_default(), hotel.currency),
-        "free_until": free_until.map(|until| {
-            text!(locale, "results-free-until", until = format::deadline(locale, until, &hotel.time_zone, now))
-        }),
-        "picture": picture::of_hotel(&source, now, false),
-    })
+    Card {
+        key: hotel.id.to_string(),
+        href: destinations::hotel_href(hotel.id, search),
+        name: hotel.name.to_string(),
+        stars: hotel.stars,
+        rating: rating(locale, hotel.rating_tenths),
+        distance: destinations::whereabouts(locale, city, hotel),
+        facts,
+        total: price(total),
+        nights,
+        per_night: price(per_night(total, nights)),
+        at_hotel: taxes_at_hotel(locale, at_hotel.unwrap_or_default(), hotel.currency),
+        free_until: free_until.map(|until| format::deadline(locale, until, &hotel.time_zone, now)),
+        picture: picture::of_hotel(&source, now, false),
+    }
 }
 
 /// The price per night, rounded half up.
@@ -419,7 +460,7 @@ pub(super) fn per_night(total: i64, nights: u32) -> i64 {
 }
 
 /// A rating as `8.4` and a label.
-pub(super) fn rating(locale: Locale, tenths: u8) -> Option<Value> {
+pub(super) fn rating(locale: Locale, tenths: u8) -> Option<Rating> {
     let word = match tenths {
         0 => return None,
         90.. => "rating-outstanding",
@@ -428,7 +469,7 @@ pub(super) fn rating(locale: Locale, tenths: u8) -> Option<Value> {
         60.. => "rating-pleasant",
         _ => "rating-simple",
     };
-    Some(json!({ "value": language::number(locale, tenths.into(), 1), "word": text!(locale, word) }))
+    Some(Rating { value: language::number(locale, tenths.into(), 1), word: text!(locale, word) })
 }
 
 /// `850 m from the centre of Paris`.
@@ -455,61 +496,18 @@ pub(super) fn by_popularity(amenities: &[String]) -> Vec<&str> {
 }
 
 /// An amenity with its label and icon. The label of an unknown amenity is derived from its key.
-pub(super) fn amenity(locale: Locale, key: &str) -> Value {
+pub(super) fn amenity(locale: Locale, key: &str) -> Fact {
     let normalized = key.to_lowercase().replace([' ', '_'], "-");
     let known = AMENITIES.iter().find(|(known, _)| *known == normalized);
     match known {
-        Some((key, icon)) => json!({ "icon": icon, "label": text!(locale, &format!("amenity-{key}")) }),
+        Some((key, icon)) => Fact { icon, label: text!(locale, &format!("amenity-{key}")) },
         None => {
             let mut label = key.replace(['-', '_'], " ");
             if let Some(first) = label.get_mut(..1) {
                 first.make_ascii_uppercase();
             }
-            json!({ "icon": "dot", "label": label })
+            Fact { icon: "dot", label }
         }
-    }
-}
-
-fn no_results_text(
-    locale: Locale,
-    found: Option<&FoundHotels>,
-    search: &SearchForm,
-    filters: &Filters,
-    links: &Links,
-) -> Value {
-    let picture = found.map_or_else(
-        || picture::of_city(1, 47.0, 8_000),
-        |found| picture::of_city(found.city.id, found.city.latitude, found.city.population),
-    );
-    match found {
-        None if links.is_uncertain => json!({
-            "title": text!(locale, "results-which"),
-            "text": text!(locale, "results-which-text"),
-            "href": null, "action": "", "picture": picture,
-        }),
-        None if !search.errors["city"].is_empty() && !search.place.is_empty() => json!({
-            "title": text!(locale, "results-no-place"),
-            "text": text!(locale, "results-no-place-text"),
-            "href": "/", "action": text!(locale, "home-cities"), "picture": picture,
-        }),
-        None => json!({
-            "title": text!(locale, "results-check"), "text": text!(locale, "results-check-text"),
-            "href": null, "action": "", "picture": picture,
-        }),
-        Some(_) if filters.active() > 0 => json!({
-            "title": text!(locale, "results-filtered"), "text": text!(locale, "results-filtered-text"),
-            "href": links.base, "action": text!(locale, "results-filtered-clear"), "picture": picture,
-        }),
-        Some(found) if found.city.hotels == 0 => json!({
-            "title": text!(locale, "results-no-hotels", city = places::city(locale, &found.city)),
-            "text": text!(locale, "results-no-hotels-text"),
-            "href": "/", "action": text!(locale, "home-cities"), "picture": picture,
-        }),
-        Some(found) => json!({
-            "title": text!(locale, "results-full", city = places::city(locale, &found.city)),
-            "text": text!(locale, "results-full-text"),
-            "href": null, "action": "", "picture": picture,
-        }),
     }
 }
 

@@ -1,31 +1,46 @@
 //! The photos and facts of a room type in the table of rooms.
 
 use domain::{Bed, RoomType};
-use serde_json::{Value, json};
+use serde::Serialize;
 
 use super::results::{amenity, by_popularity};
 use crate::kit::{Locale, text};
 use crate::parts::picture::{self, Photo, is_shown};
+use crate::parts::prose::paragraphs;
 use crate::parts::view::HotelView;
 
-/// The data for `hotel.html`. `uploads` has the descriptions of photos.
-pub(super) fn view(hotel: &HotelView, room: &RoomType, uploads: &[contracts::search::Photo]) -> Value {
-    let (locale, details) = (hotel.locale, &room.details);
-    let beds = Bed::ALL
-        .into_iter()
-        .filter(|kind| details.count(*kind) > 0)
-        .map(|kind| beds(locale, kind, details.count(kind)));
-    let size = details.size_m2.map(|size| text!(locale, "room-size", size = u32::from(size)));
-    let amenities =
-        by_popularity(&details.amenities).into_iter().map(|key| amenity(locale, key)["label"].take());
-    let photos = details.photos.iter().filter(|photo| is_shown(photo));
-    let photos =
-        photos.map(|address| Photo::described(address, picture::CARD, uploads, hotel.text(&room.name)));
-    json!({
-        "facts": size.into_iter().chain(beds).collect::<Vec<_>>(), "amenities": amenities.collect::<Vec<_>>(),
-        "paragraphs": crate::parts::prose::paragraphs(hotel.text(&details.description)), "lang": hotel.language_of(&details.description),
-        "photos": photos.collect::<Vec<_>>(),
-    })
+#[derive(Serialize)]
+pub(super) struct RoomDetails<'a> {
+    facts: Vec<String>,
+    amenities: Vec<String>,
+    paragraphs: Vec<&'a str>,
+    lang: &'a str,
+    photos: Vec<Photo>,
+    has_cots: bool,
+}
+
+impl<'a> RoomDetails<'a> {
+    /// `uploads` has the descriptions of photos.
+    pub fn of(hotel: &'a HotelView, room: &'a RoomType, uploads: &[contracts::search::Photo]) -> Self {
+        let (locale, details) = (hotel.locale, &room.details);
+        let beds = Bed::ALL
+            .into_iter()
+            .filter(|kind| details.count(*kind) > 0)
+            .map(|kind| beds(locale, kind, details.count(kind)));
+        let size = details.size_m2.map(|size| text!(locale, "room-size", size = u32::from(size)));
+        let amenities = by_popularity(&details.amenities).into_iter().map(|key| amenity(locale, key).label);
+        let photos = details.photos.iter().filter(|photo| is_shown(photo));
+        let photos =
+            photos.map(|address| Photo::described(address, picture::CARD, uploads, hotel.text(&room.name)));
+        Self {
+            facts: size.into_iter().chain(beds).collect(),
+            amenities: amenities.collect(),
+            paragraphs: paragraphs(hotel.text(&details.description)),
+            lang: hotel.language_of(&details.description),
+            photos: photos.collect(),
+            has_cots: room.cots > 0,
+        }
+    }
 }
 
 fn beds(locale: Locale, kind: Bed, beds: u32) -> String {

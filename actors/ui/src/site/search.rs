@@ -13,7 +13,7 @@ use crate::kit::{Fields, Locale, text};
 use crate::parts::party::parameter;
 
 /// The most guests and rooms in one search.
-const GUESTS_MAX: u16 = 20;
+pub(super) const GUESTS_MAX: u16 = 20;
 pub(super) const ROOMS_MAX: u16 = 9;
 
 /// The least number of fields for the ages of children. Fields that are not needed yet are hidden by the style sheet.
