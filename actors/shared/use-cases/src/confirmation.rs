@@ -1,7 +1,6 @@
 //! Confirms a hold for which nothing is due now.
 
 use contracts::reservations::{Confirm, EmailCode, Refusal, Reservation};
-use contracts::users::HasVerifiedAddress;
 use domain::ReservationId;
 use group::{Call, Client, Failure};
 
@@ -16,15 +15,6 @@ pub async fn confirm(
     reservation: ReservationId,
     code: Option<EmailCode>,
 ) -> Result<Reservation, Failure<Refusal>> {
-    let has_verified_account = has_verified_account(client, account).await;
+    let has_verified_account = crate::booking::has_verified_account(client, account).await;
     client.call(call, Confirm { reservation, code, has_verified_account }).await
-}
-
-/// Whether the caller is a user with a verified address. False while `users` is unavailable, so that the guest is mailed a code.
-pub async fn has_verified_account(client: &Client, call: &Call) -> bool {
-    call.token
-        .as_deref()
-        .and_then(token::unverified_subject)
-        .is_some_and(|subject| subject.starts_with("usr_"))
-        && client.call(&call.preliminary(), HasVerifiedAddress).await.unwrap_or(false)
 }

@@ -3,8 +3,10 @@
 //!
 //! Deliberately absent: HTTP, words, and rules that a turn can check.
 
+pub mod booking;
 pub mod changes;
 pub mod confirmation;
+pub mod congestion;
 pub mod find_booking;
 pub mod hotels;
 pub mod payments;

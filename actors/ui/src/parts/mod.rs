@@ -7,6 +7,7 @@ pub(crate) mod folio;
 pub(crate) mod hotel_time;
 pub(crate) mod party;
 pub(crate) mod picture;
+pub(crate) mod prose;
 pub(crate) mod registration;
 pub(crate) mod rooms;
 pub(crate) mod schedule;

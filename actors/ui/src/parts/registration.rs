@@ -9,12 +9,10 @@ use input::{Input, List, Text};
 use serde::Serialize;
 
 use crate::kit::form::Choice;
-use crate::kit::{Fields, Form, FormView, Locale, PageContext, PageError, format, text};
+use crate::kit::{Fields, Form, FormView, Locale, PageContext, PageError, text};
 
 /// The most guests in the form. The API takes those of larger groups.
 const GUESTS_MAX: usize = 30;
-/// The last hour after midnight in which a guest can announce to arrive.
-const NIGHT_HOUR_LAST: i8 = 3;
 
 #[derive(Clone, Input)]
 pub(crate) struct RegistrationInput {
@@ -55,17 +53,6 @@ pub(crate) fn countries(locale: Locale) -> Vec<(&'static str, &'static str)> {
     let mut countries: Vec<_> = gazetteer::countries().iter().map(named).collect();
     countries.sort_by_cached_key(|(_, name)| language::folded(name));
     countries
-}
-
-/// The hours of arrival to select, from the hotel's check-in time on.
-pub(crate) fn arrival_times(locale: Locale, check_in: TimeOfDay) -> impl Iterator<Item = Choice> {
-    let hours =
-        (check_in.parts().0..24).chain(0..=NIGHT_HOUR_LAST).filter_map(|hour| u8::try_from(hour).ok());
-    let times = hours.map(move |hour| {
-        let (begin, end) = (TimeOfDay::hour(hour), TimeOfDay::hour((hour + 1) % 24));
-        Choice::new(begin, format!("{} – {}", format::time(locale, begin), format::time(locale, end)))
-    });
-    std::iter::once(Choice::new("", text!(locale, "details-arrival-open"))).chain(times)
 }
 
 /// The form with the values that are stored, or else with the names that the booking has.

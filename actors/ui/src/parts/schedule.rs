@@ -21,8 +21,8 @@ pub(crate) struct Schedule {
     time_zone: String,
 }
 
-/// The payment terms of an offer.
-#[derive(Serialize)]
+/// The payment terms of an offer in a list.
+#[derive(Debug, Serialize)]
 pub(crate) struct PaymentSummary {
     name: String,
     parts: Vec<String>,

@@ -10,13 +10,13 @@ use poem::{Response, handler};
 use serde::Serialize;
 
 use super::lookup::{self, OpenedBooking, Visitor};
-use super::{balance, booked_rooms, change, check_in, confirm, details, review, timeline};
+use super::{balance, booked_rooms, change, check_in, confirm, review, timeline};
 use crate::kit::format::{self, money};
 use crate::kit::{Fields, Locale, PageContext, PageError, template, text};
 use crate::parts::countdown::{Countdown, countdown};
 use crate::parts::schedule::Schedule;
 use crate::parts::view::{HotelView, StaySummary};
-use crate::parts::{folio, terms};
+use crate::parts::{folio, prose, terms};
 
 #[derive(Serialize)]
 struct BookingPage<'a> {
@@ -131,7 +131,7 @@ pub(super) async fn show(
         reference: booking.reference.as_deref(),
         requests: booking.requests.as_deref(),
         arrival: booking.details.arrival.map(|time| format::time(locale, time)),
-        invoice: booking.details.invoice.as_ref().map(details::invoice_text),
+        invoice: booking.details.invoice.as_ref().map(prose::invoice_text),
         hold: until.map(|until| countdown(locale, "hold-room", until, now, "hold-room-expired")),
         refund: refund(locale, booking),
         next: if is_staff { Vec::new() } else { next(&context, booking, &hotel) },

@@ -5,7 +5,7 @@ use poem::web::Path;
 use poem::{Response, handler};
 use serde::Serialize;
 
-use super::lookup;
+use super::{details, lookup};
 use crate::kit::{Fields, PageContext, PageError, template, text};
 use crate::parts::registration::{self, RegistrationView};
 
@@ -39,7 +39,7 @@ pub(super) async fn page(
         return Ok(context.redirect(&href));
     }
     let hotel = lookup::hotel(&mut context, booking.hotel).await?.profile;
-    form.offer("/arrival", registration::arrival_times(locale, hotel.times.check_in));
+    form.offer("/arrival", details::arrival_choices(locale, hotel.times.check_in));
     let registration = registration::view(locale, booking, form);
     context.show_form(
         &text!(locale, "register-heading"),

@@ -89,11 +89,6 @@ pub(super) async fn account(context: &mut PageContext) -> Result<Option<Account>
     Ok(context.client().call(&call, GetOwnAccount).await.ok())
 }
 
-/// Whether the visitor is signed in to an account with a verified address.
-pub(super) async fn is_verified(context: &mut PageContext) -> Result<bool, PageError> {
-    Ok(account(context).await?.is_some_and(|account| account.verified))
-}
-
 /// A visitor's relationship to a booking.
 #[derive(Debug, Clone, Copy, PartialEq, Eq, serde::Serialize)]
 pub(super) enum Visitor {
