@@ -7,7 +7,6 @@ mod calendar;
 mod change;
 mod collection;
 mod confirm;
-pub mod congestion;
 mod desk;
 mod export;
 mod external;
@@ -39,7 +38,7 @@ use std::time::Duration;
 
 use contracts::payments::NotPayable;
 use contracts::reservations::{
-    CheckSignIn, GetManagedHotel, RefundingAction, Refusal, Reservation, Restriction, SignInStatus, Status,
+    GetManagedHotel, RefundingAction, Refusal, Reservation, Restriction, Status,
 };
 use domain::{Hotel, HotelId, ReservationId};
 use edge::{ApiError, Cursors, IfMatch, Problem, problem_types};
@@ -48,7 +47,6 @@ use group::{Call, Client, Credentials};
 use outbound::AddressRule;
 use poem_openapi::{OpenApi, Tags};
 use protocol::{Timestamp, Variant};
-use quick_cache::sync::Cache;
 use token::{MacKey, Seal};
 use visitor::attempts::AttemptLimits;
 
@@ -143,8 +141,6 @@ struct Shared {
     cursors: Cursors,
     /// Hashes the addresses of visitors.
     addresses: MacKey,
-    /// Tokens and hotels whose holds need no admission, as a hash.
-    exempt: Arc<Cache<u128, ()>>,
     attempts: AttemptLimits,
     /// Where calendar feeds may be.
     feeds: AddressRule,
@@ -162,8 +158,7 @@ pub fn api(
     attempts: AttemptLimits,
     feeds: AddressRule,
 ) -> impl OpenApi + 'static {
-    let exempt = Arc::new(Cache::new(admission::EXEMPT_MAX));
-    let shared = Shared { client, credentials, offers, links, cursors, addresses, exempt, attempts, feeds };
+    let shared = Shared { client, credentials, offers, links, cursors, addresses, attempts, feeds };
     (
         offers::Api(shared.clone()),
         bookings::Api(shared.clone()),
@@ -212,10 +207,8 @@ impl Shared {
         reservation: ReservationId,
         action: RefundingAction,
     ) -> Result<(), ApiError> {
-        match self.call(call, CheckSignIn { reservation, action }).await? {
-            SignInStatus::Sufficient => Ok(()),
-            SignInStatus::Stale => Err(ApiError::stale_sign_in()),
-        }
+        let checked = use_cases::changes::check_sign_in(&self.client, call, reservation, action).await;
+        checked.map_err(|failure| edge::api_error(failure, problem))
     }
 
     /// A call in the name of this service, for data that a guest's token cannot access: documents, and a hotel's mail address.

@@ -12,8 +12,9 @@ use protocol::Variant;
 use serde_json::{Value, json};
 
 use super::frame::{Desk, Section, staff};
-use crate::kit::{Fields, PageContext, PageError, format, text};
-use crate::site::paragraphs;
+use super::words;
+use crate::kit::{Fields, Locale, PageContext, PageError, format, text};
+use crate::parts::prose::paragraphs;
 
 /// Reviews on a page.
 const PAGE: u8 = 20;

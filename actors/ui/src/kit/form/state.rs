@@ -117,6 +117,11 @@ impl FormState {
         self.shown.errors.entry(path.to_owned()).or_insert((String::new(), why.into()));
     }
 
+    /// The same in place of the error that its type has found, for a page that has better words.
+    pub fn explain(&mut self, path: &str, why: impl Into<String>) {
+        self.shown.errors.entry(path.to_owned()).or_default().1 = why.into();
+    }
+
     /// Gives the form as a whole an error.
     pub fn fail(&mut self, title: impl Into<String>, text: impl Into<String>) {
         self.shown.failure = Some(FormFailure { title: title.into(), text: text.into() });
@@ -236,5 +241,12 @@ impl FormState {
         let kept = kept.ok().filter(|(browser, _)| *browser == context.session.guest);
         let shown = kept.and_then(|(_, shown)| serde_json::from_str(&shown).ok());
         shown.map(|shown| self.shown = shown).is_some()
+    }
+
+    /// Adds empty rows to a list that has fewer than `count`.
+    pub fn pad(&mut self, list: &str, count: usize) {
+        if let Some(Value::Array(rows)) = self.shown.draft.pointer_mut(list) {
+            rows.resize(count.max(rows.len()), Value::Null);
+        }
     }
 }
