@@ -1,6 +1,7 @@
 //! The contract of `users`: accounts and their roles.
 
 mod check;
+mod entered;
 mod passkey;
 mod privacy;
 mod second_factor;
@@ -8,6 +9,7 @@ mod security_log;
 mod staff;
 
 pub use check::{InvalidField, check_email, check_name, check_password};
+pub use entered::{AccountEmail, CurrentPassword, NewPassword, PersonName};
 pub use passkey::{
     AddPasskey, GetPasskey, ListPasskeys, NewPasskey, PASSKEYS_MAX, Passkey, RemovePasskey, UsePasskey,
 };

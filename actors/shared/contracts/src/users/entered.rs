@@ -1,0 +1,100 @@
+//! The types that check a name, an address or a password that a person enters. They apply the same rules as the turns.
+
+use input::{Code, Faults, Input, Secret, Shape, TextKind, Value};
+
+use super::{
+    EMAIL_BYTES_MAX, InvalidField, NAME_CHARS_MAX, PASSWORD_CHARS_MAX, PASSWORD_CHARS_MIN, check_email,
+    check_name, check_password,
+};
+
+/// The name of a person.
+pub struct PersonName;
+
+/// The email address of an account.
+pub struct AccountEmail;
+
+/// A password that is being chosen.
+pub struct NewPassword;
+
+/// A password that is typed to sign in or to confirm a change.
+pub type CurrentPassword = Secret<1, PASSWORD_CHARS_MAX>;
+
+macro_rules! checked {
+    ($Rule:ident, $kind:ident, $min:expr, $max:expr, $check:expr) => {
+        impl Input<String> for $Rule {
+            fn shape() -> Shape {
+                Shape::text(TextKind::$kind, $min, $max)
+            }
+            fn read(value: &Value, faults: &mut Faults) -> String {
+                faults.require("", value.is_string(), Code::new("not-a-text"));
+                // The check has the limits too, and its codes are more exact.
+                let text = input::text(&Self::shape(), value, &mut Faults::default());
+                report($check(&text), faults);
+                text
+            }
+            fn write(value: &String) -> Value {
+                value.as_str().into()
+            }
+            fn blank() -> String {
+                String::new()
+            }
+        }
+    };
+}
+
+checked!(PersonName, Line, 1, NAME_CHARS_MAX, check_name);
+checked!(AccountEmail, Email, 3, EMAIL_BYTES_MAX, check_email);
+checked!(NewPassword, Secret, PASSWORD_CHARS_MIN, PASSWORD_CHARS_MAX, |text| check_password(text, ""));
+
+impl NewPassword {
+    /// Checks the password at `path` for the account with this address.
+    pub fn check_for(email: &str, path: &str, password: &str, faults: &mut Faults) {
+        faults.at(path, |faults| report(check_password(password, email), faults));
+    }
+}
+
+fn report(checked: Result<(), InvalidField>, faults: &mut Faults) {
+    let Err(why) = checked else { return };
+    faults.add(match why {
+        InvalidField::EmailTooLong { bytes_max } => Code::new("invalid-email-long").with("max", bytes_max),
+        InvalidField::Email => Code::new("invalid-email"),
+        InvalidField::NoName => Code::new("invalid-name-missing"),
+        InvalidField::NameTooLong { chars_max } => Code::new("invalid-name-long").with("max", chars_max),
+        InvalidField::NameWithControls => Code::new("invalid-name-controls"),
+        InvalidField::PasswordTooShort { chars_min } => {
+            Code::new("invalid-password-short").with("min", chars_min)
+        }
+        InvalidField::PasswordTooLong { chars_max } => {
+            Code::new("invalid-password-long").with("max", chars_max)
+        }
+        InvalidField::PasswordIsEmail => Code::new("invalid-password-email"),
+        InvalidField::PasswordIsCommon => Code::new("invalid-password-common"),
+        InvalidField::PasswordRepeats => Code::new("invalid-password-repeats"),
+        _ => Code::new("invalid-other"),
+    });
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+
+    fn read<I: Input<String>>(text: &str) -> Option<String> {
+        let mut faults = Faults::default();
+        let read = I::read(&text.into(), &mut faults);
+        faults.or(read).ok()
+    }
+
+    #[test]
+    fn only_a_password_keeps_the_spaces_around_it() {
+        assert_eq!(read::<PersonName>(" Ada ").as_deref(), Some("Ada"));
+        assert_eq!(read::<AccountEmail>(" a@b.example ").as_deref(), Some("a@b.example"));
+        assert_eq!(read::<NewPassword>(" long enough ").as_deref(), Some(" long enough "));
+    }
+
+    #[test]
+    fn the_types_refuse_what_the_turns_refuse() {
+        assert_eq!(read::<PersonName>("a\nb"), None);
+        assert_eq!(read::<AccountEmail>("a..b@c.example"), None);
+        assert_eq!(read::<NewPassword>("Password123"), None);
+    }
+}
