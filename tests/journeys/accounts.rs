@@ -22,6 +22,11 @@ async fn an_account_is_registered_verified_changed_and_deleted() {
         wrong[field] = json!(value);
         anyone.post("/v1/users", &wrong).await.complains_of(400, "invalid-request", pointer);
     }
+    let wrong = json!({"email": "nobody", "password": "Password123", "name": " "});
+    let refused = anyone.post("/v1/users", &wrong).await;
+    for pointer in ["/email", "/password", "/name"] {
+        refused.complains_of(400, "invalid-request", pointer);
+    }
 
     let verify = |token: &str| anyone.post("/v1/users/verify-email", &json!({"token": token}));
     let address =

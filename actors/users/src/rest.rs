@@ -9,9 +9,8 @@ use std::sync::Arc;
 
 use contracts::privacy::Retention;
 use contracts::users::{
-    self as contract, Account, ChangeEmail, ChangePassword, CloseAccount, GetOwnAccount, InvalidField,
-    ListAccounts, MailLink, Refusal, Register, RequestPasswordReset, ResendVerification, ResetPassword,
-    ResetSecondFactor, Roles, SetRoles, UpdateProfile, VerifyEmail, VerifyPassword, check_password,
+    Account, AccountEmail, GetOwnAccount, ListAccounts, MailLink, NewPassword, PersonName, Refusal,
+    ResendVerification, ResetSecondFactor, Roles, SetRoles, UpdateProfile, VerifyEmail,
 };
 use contracts::{ALL_HOTELS, HotelRole};
 use edge::{
@@ -19,15 +18,15 @@ use edge::{
     ProblemType, SignedIn, WithETag, problem_types,
 };
 use group::{Client, Credentials, Failure};
+use input::{Faults, Input};
+use language::Locale;
 use personal_data::PersonalData;
 use poem::Request;
 use poem_openapi::param::{Header, Query as Parameter};
 use poem_openapi::{Object, OpenApi, Tags};
 use protocol::Timestamp;
-use tokio::sync::Semaphore;
+use use_cases::accounts::{AccountError, Accounts, NewAccount};
 use visitor::attempts::AttemptLimits;
-
-use crate::password;
 
 edge::problems! {
     /// A link from a mail has expired or was used.
@@ -62,8 +61,6 @@ pub struct Api {
     client: Client,
     credentials: Arc<dyn Credentials>,
     cursors: Cursors,
-    /// Hashing a password takes 19 MiB and a core, so there are at most as many at a time as cores.
-    hashing: Arc<Semaphore>,
     /// Limits password guesses with a stolen access token, and mails.
     attempts: AttemptLimits,
     /// See [`visitor::mail_link`].
@@ -79,9 +76,7 @@ impl Api {
         attempts: AttemptLimits,
         link_signatures: token::MacKey,
     ) -> Self {
-        let cores = std::thread::available_parallelism().map_or(2, std::num::NonZero::get);
-        let hashing = Arc::new(Semaphore::new(cores));
-        Self { client, credentials, cursors, hashing, attempts, link_signatures }
+        Self { client, credentials, cursors, attempts, link_signatures }
     }
 
     /// With the operations on the staff of properties, on the accounts of others, and on personal data.
@@ -299,16 +294,29 @@ fn failed(failure: Failure<Refusal>) -> ApiError {
     edge::api_error(failure, problem)
 }
 
-/// As [`failed`], for a request in which the address is nested.
-fn email_failed(failure: Failure<Refusal>) -> ApiError {
-    match failure {
-        Failure::Refused(Refusal::Invalid(why)) => invalid("/email/new", why),
-        failure => failed(failure),
+/// `password` points to the current password in the request.
+fn account_failed(error: AccountError, password: &str) -> ApiError {
+    match error {
+        AccountError::WrongPassword => Problem::new(&WRONG_PASSWORD).field(password, "is wrong").into(),
+        AccountError::FactorRequired => {
+            ApiError::forbidden("This account has a second factor: change its address on the account page.")
+        }
+        AccountError::Limited(refused) => refused.into(),
+        AccountError::Refused(refusal) => problem(refusal).into(),
+        AccountError::Failed(failure) => failed(failure),
     }
 }
 
-fn invalid(pointer: &str, why: InvalidField) -> ApiError {
-    ApiError::invalid(pointer, why.to_string())
+fn invalid(faults: Faults) -> ApiError {
+    let add = |problem: Problem, fault: &input::Fault| {
+        problem.field(&fault.path, wording::words(Locale::DEFAULT, &fault.code))
+    };
+    faults.iter().fold(Problem::new(&problem_types::INVALID), add).into()
+}
+
+/// Reads the text at a path of the request.
+fn read<I: Input<String>>(path: &str, text: String, faults: &mut Faults) -> String {
+    faults.at(path, |faults| I::read(&text.into(), faults))
 }
 
 fn link(signatures: &token::MacKey, token: &str) -> Result<MailLink, ApiError> {
@@ -328,14 +336,13 @@ impl Api {
         user: Json<UserCreate>,
     ) -> Result<Created<Registration>, ApiError> {
         let UserCreate { email, password, name, language } = user.0;
-        contract::check_email(&email).map_err(|why| invalid("/email", why))?;
-        contract::check_name(&name).map_err(|why| invalid("/name", why))?;
-        check_password(&password, &email).map_err(|why| invalid("/password", why))?;
-        self.attempts.mail(ClientAddress::of(request)).await?;
-        let password_hash = self.hash(password).await?;
-        let language = language.unwrap_or_default();
-        let registration = Register { email: email.clone(), name, password_hash, language };
-        self.client.call(&caller.call(), registration).await.map_err(failed)?;
+        let account = serde_json::json!({ "name": name, "email": email, "password": password });
+        let account: NewAccount = input::read(&account).map_err(invalid)?;
+        let (email, accounts) = (account.email.clone(), self.accounts(request, &caller).await?);
+        accounts
+            .register(account, language.unwrap_or_default())
+            .await
+            .map_err(|error| account_failed(error, ""))?;
         let registration = Registration { email, status: "verification_sent".to_owned() };
         Ok(Created::new("/v1/users/me", 1, registration))
     }
@@ -364,10 +371,14 @@ impl Api {
         caller: edge::Caller,
         reset: Json<PasswordResetCreate>,
     ) -> Result<NoContent, ApiError> {
-        contract::check_email(&reset.0.email).map_err(|why| invalid("/email", why))?;
-        self.attempts.mail(ClientAddress::of(request)).await?;
-        let request = RequestPasswordReset { email: reset.0.email };
-        self.client.call(&caller.call(), request).await.map_err(failed)?;
+        let mut faults = Faults::default();
+        let email = read::<AccountEmail>("email", reset.0.email, &mut faults);
+        let email = faults.or(email).map_err(invalid)?;
+        self.accounts(request, &caller)
+            .await?
+            .request_reset(email)
+            .await
+            .map_err(|error| account_failed(error, ""))?;
         Ok(NoContent)
     }
 
@@ -377,13 +388,16 @@ impl Api {
     #[oai(path = "/users/password-reset/confirm", method = "post", operation_id = "confirmPasswordReset")]
     async fn confirm_reset(
         &self,
+        request: &Request,
         caller: edge::Caller,
         reset: Json<PasswordResetConfirm>,
     ) -> Result<NoContent, ApiError> {
         let link = link(&self.link_signatures, &reset.0.token)?;
-        check_password(&reset.0.password, "").map_err(|why| invalid("/password", why))?;
-        let request = ResetPassword { link, password_hash: self.hash(reset.0.password).await? };
-        self.client.call(&caller.call(), request).await.map_err(failed)?;
+        let mut faults = Faults::default();
+        let password = read::<NewPassword>("password", reset.0.password, &mut faults);
+        let (password, accounts) =
+            (faults.or(password).map_err(invalid)?, self.accounts(request, &caller).await?);
+        accounts.reset_password(link, password).await.map_err(|error| account_failed(error, ""))?;
         Ok(NoContent)
     }
 
@@ -412,31 +426,35 @@ impl Api {
         #[oai(name = "If-Match")] if_match: Header<Option<IfMatch>>,
         change: MergePatch<UserUpdate>,
     ) -> Result<WithETag<User>, ApiError> {
-        let expected_version = edge::expected_version(if_match.0.as_ref())?;
+        let mut expected_version = edge::expected_version(if_match.0.as_ref())?;
         let UserUpdate { name, password, email, language } = change.0;
-        if let Some(name) = &name {
-            contract::check_name(name).map_err(|why| invalid("/name", why))?;
-        }
         let call = caller.call();
         let mut account = self.account(&call).await?;
         if expected_version.is_some_and(|expected| expected != account.version) {
             return Err(problem(Refusal::Stale(account.version)).into());
         }
-        let address = ClientAddress::of(request);
-        let mut expected_version = expected_version;
+        let mut faults = Faults::default();
+        let name = name.map(|name| read::<PersonName>("name", name, &mut faults));
+        let email =
+            email.map(|email| (email.password, read::<AccountEmail>("email/new", email.new, &mut faults)));
         if let Some(PasswordUpdate { new, .. }) = &password {
-            check_password(new, &account.email).map_err(|why| invalid("/password/new", why))?;
+            NewPassword::check_for(&account.email, "password/new", new, &mut faults);
         }
-        if let Some(EmailUpdate { password, new }) = email {
-            contract::check_email(&new).map_err(|why| invalid("/email/new", why))?;
-            self.check_current(&account, password, "/email/password", address).await?;
-            self.check_no_factor(account.id).await?;
-            let request = ChangeEmail { user: account.id, email: new, expected_version };
-            account = self.client.call(&self.own_call().await?, request).await.map_err(email_failed)?;
+        faults.or(()).map_err(invalid)?;
+        let accounts = self.accounts(request, &caller).await?;
+        if let Some((password, new)) = email {
+            let changed = accounts.change_email(&account, password, new, expected_version).await;
+            account = changed.map_err(|error| match error {
+                AccountError::Refused(refusal @ Refusal::Invalid(_)) => {
+                    ApiError::invalid("/email/new", wording::Worded::words(&refusal, Locale::DEFAULT))
+                }
+                error => account_failed(error, "/email/password"),
+            })?;
             expected_version = expected_version.map(|_| account.version);
         }
         if let Some(PasswordUpdate { current, new }) = password {
-            account = self.change_password(account, current, new, address).await?;
+            let changed = accounts.change_password(&account, current, new).await;
+            account = changed.map_err(|error| account_failed(error, "/password/current"))?;
             expected_version = expected_version.map(|_| account.version);
         }
         if name.is_some() || language.is_some() {
@@ -461,9 +479,12 @@ impl Api {
     ) -> Result<NoContent, ApiError> {
         let expected_version = edge::expected_version(if_match.0.as_ref())?;
         let account = self.account(&caller.call()).await?;
-        self.check_current(&account, closure.0.password, "/password", ClientAddress::of(request)).await?;
-        let request = CloseAccount { user: account.id, expected_version };
-        self.client.call(&self.own_call().await?, request).await.map_err(failed)?;
+        let closed = self
+            .accounts(request, &caller)
+            .await?
+            .close(&account, closure.0.password, expected_version)
+            .await;
+        closed.map_err(|error| account_failed(error, "/password"))?;
         Ok(NoContent)
     }
 
@@ -557,82 +578,27 @@ impl Api {
 }
 
 impl Api {
-    /// Hashes a password on a blocking thread.
-    async fn hash(&self, password: String) -> Result<String, ApiError> {
-        let salt: [u8; 32] = token::random_bytes();
-        let mut half = [0; 16];
-        half.copy_from_slice(&salt[..16]);
-        let permit = Arc::clone(&self.hashing).acquire_owned().await;
-        let permit = permit.map_err(|_| ApiError::unavailable(1))?;
-        let hashed = tokio::task::spawn_blocking(move || {
-            // Held until the hash is computed, even if the request was cancelled.
-            let _permit = permit;
-            password::hash(&password, half)
-        });
-        hashed.await.map_err(|_| ApiError::unavailable(1))
-    }
-
     async fn account(&self, call: &group::Call) -> Result<Account, ApiError> {
         self.client.call(call, GetOwnAccount).await.map_err(failed)
     }
 
-    async fn change_password(
-        &self,
-        account: Account,
-        current: String,
-        new: String,
-        address: ClientAddress,
-    ) -> Result<Account, ApiError> {
-        self.check_current(&account, current, "/password/current", address).await?;
-        let request = ChangePassword { user: account.id, password_hash: self.hash(new).await? };
-        self.client.call(&self.own_call().await?, request).await.map_err(failed)
-    }
-
-    /// Verifies the current password of an account. Wrong ones count like failed sign-ins.
-    async fn check_current(
-        &self,
-        account: &Account,
-        password: String,
-        pointer: &str,
-        address: ClientAddress,
-    ) -> Result<(), ApiError> {
-        // Counted before the password is verified, so that concurrent attempts cannot exceed the limit.
-        let attempt = self.attempts.sign_in(&account.email, address).await?;
-        let request = VerifyPassword { email: account.email.clone(), password };
-        let call = self.own_call().await?;
-        let verified = self.client.call(&call, request).await.map_err(failed)?;
-        if verified.is_none_or(|grants| grants.user != account.id) {
-            visitor::failures::wrong_password(&self.client, &call, Some(account.id)).await;
-            return Err(Problem::new(&WRONG_PASSWORD).field(pointer, "is wrong").into());
-        }
-        self.attempts.succeeded(attempt).await;
-        Ok(())
-    }
-
-    /// A call as `svc:users`.
-    /// A token does not tell whether its user has presented a second factor.
-    async fn check_no_factor(&self, user: domain::UserId) -> Result<(), ApiError> {
-        let call = self.own_call().await?;
-        let has_app =
-            self.client.call(&call, contract::GetSecondFactor { user }).await.map_err(failed)?.is_some();
-        let passkeys = self.client.call(&call, contract::ListPasskeys { user }).await.map_err(failed)?;
-        if has_app || !passkeys.is_empty() {
-            return Err(ApiError::forbidden(
-                "This account has a second factor: change its address on the account page.",
-            ));
-        }
-        Ok(())
-    }
-
-    async fn own_call(&self) -> Result<group::Call, ApiError> {
+    /// The use cases, as `svc:users`. A token does not show whether its user has presented a second factor.
+    async fn accounts(&self, request: &Request, caller: &edge::Caller) -> Result<Accounts, ApiError> {
         let token = self.credentials.service_token("users", None).await;
         let token = token.map_err(|unavailable| failed(Failure::Unavailable(unavailable)))?;
-        Ok(group::Call::bearer(token, std::time::Duration::from_secs(10)))
+        Ok(Accounts {
+            client: self.client.clone(),
+            attempts: self.attempts.clone(),
+            call: group::Call { token: Some(token), ..caller.call() },
+            address: ClientAddress::of(request),
+            with_factor: false,
+        })
     }
 }
 
 #[cfg(test)]
 mod tests {
+    use contracts::users::VerifyPassword;
     use group::NoEffects;
     use group::testing::TestServices;
     use protocol::Principal;
@@ -643,19 +609,19 @@ mod tests {
     async fn password_guesses_with_a_token_are_limited() {
         let services = TestServices::new();
         services.add(crate::Users::new(token::ClusterKey::random().mac("users")), NoEffects);
-        let limits = AttemptLimits::in_memory();
-        let key = token::ClusterKey::random().mac("signatures");
-        let api = Api::new(services.client(), Arc::new(services.clone()), Cursors::random(), limits, key);
-        let (email, right) = ("ann@example.org", "correct horse battery");
-        let register = Register {
-            email: email.into(),
-            name: "Ann".into(),
-            language: String::new(),
-            password_hash: api.hash(right.into()).await.unwrap(),
-        };
-        let timeout = std::time::Duration::from_secs(60);
-        services.client().call(&group::Call::anonymous(timeout), register).await.unwrap();
+        let (attempts, timeout) = (AttemptLimits::in_memory(), std::time::Duration::from_secs(60));
         let own = group::Call::bearer(services.token(&Principal::service("users")), timeout);
+        let from = |ip: &str| Accounts {
+            client: services.client(),
+            attempts: attempts.clone(),
+            call: own.clone(),
+            address: ClientAddress { ip: ip.parse().ok(), local: false },
+            with_factor: false,
+        };
+        let (here, elsewhere) = (from("192.0.2.1"), from("192.0.2.2"));
+        let (email, right) = ("ann@example.org", "correct horse battery");
+        let new = NewAccount { name: "Ann".into(), email: email.into(), password: right.into() };
+        here.register(new, String::new()).await.unwrap();
         let request = VerifyPassword { email: email.into(), password: right.into() };
         let grants = services.client().call(&own, request).await.unwrap().expect("the right password");
         let me = Principal {
@@ -664,20 +630,16 @@ mod tests {
             ..Principal::default()
         };
         let call = group::Call::bearer(services.token(&me), timeout);
-        let account = api.account(&call).await.unwrap();
-        let here = ClientAddress { ip: "192.0.2.1".parse().ok(), local: false };
-        let elsewhere = ClientAddress { ip: "192.0.2.2".parse().ok(), local: false };
-        let change_from = |address, current: &str| {
-            api.change_password(account.clone(), current.to_owned(), right.to_owned(), address)
+        let account = services.client().call(&call, GetOwnAccount).await.unwrap();
+        let change = async |accounts: &Accounts, current: &str| {
+            let changed = accounts.change_password(&account, current.to_owned(), right.to_owned()).await;
+            changed.err().map(|error| account_failed(error, "/password").problem().status().as_u16())
         };
-        let change = |current: &str| change_from(here, current);
-        assert!(change(right).await.is_ok());
+        assert_eq!(change(&here, right).await, None);
         for guess in 0..5 {
-            let refused = change(&format!("guess number {guess}")).await.unwrap_err();
-            assert_eq!(refused.problem().status().as_u16(), 403);
+            assert_eq!(change(&here, &format!("guess number {guess}")).await, Some(403));
         }
-        let limited = change(right).await.unwrap_err();
-        assert_eq!(limited.problem().status().as_u16(), 429, "even when it is right");
-        assert!(change_from(elsewhere, right).await.is_ok(), "the owner is not delayed");
+        assert_eq!(change(&here, right).await, Some(429), "even when it is right");
+        assert_eq!(change(&elsewhere, right).await, None, "the owner is not delayed");
     }
 }

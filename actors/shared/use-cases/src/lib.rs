@@ -3,4 +3,5 @@
 //!
 //! Deliberately absent: HTTP, words, and rules that a turn can check.
 
+pub mod accounts;
 pub mod hotels;

@@ -3,6 +3,7 @@
 use edge::{ApiError, Json, NoStore, Problem, SignedIn};
 use personal_data::{Erased, Export, PersonalData};
 use poem_openapi::{Object, OpenApi};
+use use_cases::accounts;
 
 use super::{STILL_NEEDED, Tag, failed};
 
@@ -58,8 +59,9 @@ impl PrivacyApi {
         request: Json<PrivacyRequest>,
     ) -> Result<Json<Erased>, ApiError> {
         let call = caller.call();
-        let records = self.personal_data.find(&call, Some(request.0.email)).await.map_err(failed)?;
-        let erased = self.personal_data.erase(&call, &records).await.map_err(failed)?;
+        let erased = accounts::erase(&self.personal_data, &call, &call, Some(request.0.email))
+            .await
+            .map_err(failed)?;
         erased.map(Json).map_err(|obstacles| {
             let reasons: Vec<_> = obstacles.iter().take(10).map(ToString::to_string).collect();
             Problem::new(&STILL_NEEDED).detail(reasons.join(" ")).into()
@@ -69,8 +71,6 @@ impl PrivacyApi {
 
 impl PrivacyApi {
     async fn export_of(&self, caller: &SignedIn, email: Option<String>) -> Result<NoStore<Export>, ApiError> {
-        let call = caller.call();
-        let records = self.personal_data.find(&call, email).await.map_err(failed)?;
-        self.personal_data.export(&call, records).await.map(NoStore).map_err(failed)
+        accounts::export(&self.personal_data, &caller.call(), email).await.map(NoStore).map_err(failed)
     }
 }
