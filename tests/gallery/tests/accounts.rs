@@ -18,7 +18,11 @@ async fn registration_and_reset_do_not_reveal_accounts() {
     let bad = browser
         .post("/sign-up", &[("csrf", &csrf), ("name", ""), ("email", "x"), ("password", "short")])
         .await;
-    assert!(bad.has("Please enter a name.") && bad.has("at least 10 characters"));
+    assert!(
+        bad.has("Please fill this in")
+            && bad.has("not a valid email address")
+            && bad.has("at least 10 characters")
+    );
     let mut bodies = Vec::new();
     for email in [EMAIL, "unknown@analytical.example"] {
         let seen = browser.post("/password-reset", &[("csrf", &csrf), ("email", email)]).await;
@@ -98,14 +102,16 @@ async fn the_account_page_requires_sign_in() {
         assert!(account.has(text), "{text}: {}", account.body);
     }
     let empty = browser.post("/account", &[("csrf", &account.hidden("csrf")), ("name", " ")]).await;
-    assert!(empty.has("Please enter a name."));
+    assert!(empty.has("Please fill this in"));
     let csrf = account.hidden("csrf");
     let close = async |browser: &mut Browser, password: &str| {
         browser.post("/account/close", &[("csrf", &*csrf), ("close-password", password)]).await
     };
-    for password in ["", "wrong"] {
+    for (password, error) in
+        [("", "Please fill this in"), ("wrong", "Incorrect password. Your account has not been closed.")]
+    {
         let open = close(&mut browser, password).await;
-        assert!(open.has("Incorrect password. Your account has not been closed."), "{password}");
+        assert!(open.has(error), "{password}");
         assert_well_formed(&open, "/account/close");
     }
     let change = async |browser: &mut Browser, email: &str, password: &str| {

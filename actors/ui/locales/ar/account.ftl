@@ -7,10 +7,6 @@ account-name = الاسم
 account-language = لغة رسائلنا
 account-save = حفظ
 account-saved = حُفظت تغييراتك.
-account-stale = تغيّر حسابك في نافذة أخرى
-account-stale-text = يُرجى مراجعة البيانات والحفظ من جديد.
-account-not-saved = تعذّر حفظ تغييراتك
-account-reload = يُرجى إعادة تحميل الصفحة والمحاولة من جديد.
 
 account-email = البريد الإلكتروني
 account-your-address = عنوانك الحالي
@@ -18,9 +14,6 @@ account-email-pending = سيحل { $email } محله عندما تفتح الر�
 account-new-email = البريد الإلكتروني الجديد
 account-change-email = تغيير البريد الإلكتروني
 account-email-sent = أرسلنا إليك رسالة فيها رابط. يتغيّر عنوانك عندما تفتح الرابط وتؤكده.
-account-mail-just-sent = أرسلنا إليك رسالة قبل قليل
-account-mail-wait = يمكنك طلب رسالة أخرى بعد { minutes }.
-account-email-unchanged = تعذّر تغيير عنوانك
 
 account-password-text = عند تغيير كلمة المرور يُسجَّل خروجك من كل الأجهزة.
 account-current-password = كلمة المرور الحالية
@@ -101,7 +94,6 @@ account-close-text = عند إغلاق حسابك نحذف منه اسمك وب�
 account-close-button = إغلاق الحساب
 account-still-open = هذه ليست كلمة مرورك. ما زال حسابك مفتوحًا.
 account-closed = أُغلق حسابك. ما زالت الروابط في رسائلنا تفتح حجوزاتك.
-account-not-closed = تعذّر إغلاق حسابك. يُرجى إعادة المحاولة.
 
 account-data = بياناتك
 account-data-text = نزّل نسخة من حسابك وحجوزاتك ومدفوعاتك وتقييماتك، أو اطلب محوها.

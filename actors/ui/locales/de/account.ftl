@@ -7,10 +7,6 @@ account-name = Name
 account-language = Sprache unserer E-Mails
 account-save = Speichern
 account-saved = Ihre Änderungen sind gespeichert.
-account-stale = Ihr Konto wurde in einem anderen Fenster geändert
-account-stale-text = Bitte prüfen Sie die Angaben und speichern Sie noch einmal.
-account-not-saved = Ihre Änderungen konnten nicht gespeichert werden
-account-reload = Bitte laden Sie die Seite neu und versuchen Sie es noch einmal.
 
 account-email = E-Mail-Adresse
 account-your-address = Ihre Adresse
@@ -18,9 +14,6 @@ account-email-pending = { $email } ersetzt sie, sobald Sie den Link öffnen, den
 account-new-email = Neue E-Mail-Adresse
 account-change-email = E-Mail-Adresse ändern
 account-email-sent = Wir haben Ihnen eine E-Mail mit einem Link gesendet. Ihre Adresse ändert sich, wenn Sie den Link öffnen und bestätigen.
-account-mail-just-sent = Wir haben Ihnen gerade erst eine E-Mail gesendet
-account-mail-wait = In { minutes } können Sie eine weitere anfordern.
-account-email-unchanged = Ihre Adresse konnte nicht geändert werden
 
 account-password-text = Wenn Sie Ihr Passwort ändern, werden Sie auf allen Geräten abgemeldet.
 account-current-password = Aktuelles Passwort
@@ -102,7 +95,6 @@ account-close-text = Wenn Sie Ihr Konto schließen, löschen wir Namen und E-Mai
 account-close-button = Konto schließen
 account-still-open = Das ist nicht Ihr Passwort. Ihr Konto besteht weiterhin.
 account-closed = Ihr Konto ist geschlossen. Die Links in unseren E-Mails öffnen Ihre Buchungen weiterhin.
-account-not-closed = Ihr Konto konnte nicht geschlossen werden. Bitte versuchen Sie es noch einmal.
 
 account-data = Ihre Daten
 account-data-text = Laden Sie eine Kopie von Konto, Buchungen, Zahlungen und Bewertungen herunter, oder lassen Sie sie löschen.

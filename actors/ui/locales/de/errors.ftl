@@ -17,6 +17,7 @@ error-attempts-text = Bitte warten Sie einige Minuten und versuchen Sie es dann 
 error-internal = Da ist etwas schiefgegangen
 error-internal-text = Es tut uns leid: Der Fehler liegt bei uns und ist erfasst. Es wurde nichts doppelt abgebucht. Bitte prüfen Sie Ihre Buchungen, bevor Sie es noch einmal versuchen.
 error-request-id = Falls Sie sich deshalb an uns wenden, nennen Sie bitte diese Nummer:
+error-other-role = Ihre Rolle erlaubt das nicht. Die Hotelleitung kann Ihre Rolle ändern.
 error-signed-out = Sie wurden abgemeldet. Bitte melden Sie sich erneut an.
 error-sign-in-again = Bitte melden Sie sich zu Ihrer Sicherheit erneut an. Es wurde noch nichts geändert.
 error-sign-in-with-factor = Bitte melden Sie sich zu Ihrer Sicherheit erneut mit Ihrem Passkey oder Ihrer Authenticator-App an. Es wurde noch nichts geändert.

@@ -28,7 +28,6 @@ sign-up-intro = Sehen Sie Ihre Buchungen auf allen Ihren Geräten. Sie können a
 sign-up-name = Ihr Name
 sign-up-button = Konto anlegen
 sign-up-known = Sie haben schon ein Konto?
-sign-up-failed = Ihr Konto konnte nicht angelegt werden
 password-hint = Mindestens { $min } Zeichen. Ein Satz lässt sich leicht merken.
 sign-up-done = Falls dies Ihre Adresse ist, erhalten Sie eine E-Mail, die erklärt, wie es weitergeht. Buchen können Sie schon jetzt.
 check-email = Bitte sehen Sie in Ihr Postfach

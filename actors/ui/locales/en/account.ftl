@@ -7,10 +7,6 @@ account-name = Name
 account-language = Email language
 account-save = Save
 account-saved = Your changes have been saved.
-account-stale = Your account was changed in another window
-account-stale-text = Please check it and save again.
-account-not-saved = Your changes could not be saved
-account-reload = Please reload the page and try again.
 
 account-email = Email address
 account-your-address = Your address
@@ -18,9 +14,6 @@ account-email-pending = It will change to { $email } when you open the link that
 account-new-email = New email address
 account-change-email = Change email address
 account-email-sent = We have sent you an email with a link. Your address changes when you open the link and confirm it.
-account-mail-just-sent = We have just sent you an email
-account-mail-wait = You can request another one in { minutes }.
-account-email-unchanged = Your address could not be changed
 
 account-password-text = Changing your password signs you out on all devices.
 account-current-password = Current password
@@ -104,7 +97,6 @@ account-close-text = When you close your account, we delete your name and email 
 account-close-button = Close account
 account-still-open = Incorrect password. Your account has not been closed.
 account-closed = Your account is closed. The links in our emails still open your bookings.
-account-not-closed = Your account could not be closed. Please try again.
 
 account-data = Your data
 account-data-text = Download a copy of your account, bookings, payments and reviews, or have them erased.

@@ -19,6 +19,7 @@ error-attempts-text = Please wait a few minutes, then try again.
 error-internal = Something went wrong
 error-internal-text = Sorry, something went wrong on our side. You have not been charged twice. Please check your bookings before you try again.
 error-request-id = If you contact us, please quote this reference:
+error-other-role = Your role does not include this. A manager of the hotel can change your role.
 error-signed-out = You have been signed out. Please sign in again.
 error-sign-in-again = For your security, please sign in again. Nothing has been changed yet.
 error-sign-in-with-factor = For your security, please sign in again with your passkey or your authenticator app. Nothing has been changed yet.

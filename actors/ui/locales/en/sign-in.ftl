@@ -31,7 +31,6 @@ sign-up-intro = See your bookings on all your devices. You can also book without
 sign-up-name = Your name
 sign-up-button = Create account
 sign-up-known = Already have an account?
-sign-up-failed = Your account could not be created
 password-hint = At least { $min } characters. A sentence is easy to remember.
 sign-up-done = If this is your address, you will receive an email with the next steps. You can book in the meantime.
 check-email = Check your email

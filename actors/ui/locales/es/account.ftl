@@ -7,10 +7,6 @@ account-name = Nombre
 account-language = Idioma de nuestros correos
 account-save = Guardar
 account-saved = Se han guardado los cambios.
-account-stale = Su cuenta se modificó en otra ventana
-account-stale-text = Revise los datos y vuelva a guardar.
-account-not-saved = No se han podido guardar los cambios
-account-reload = Vuelva a cargar la página e inténtelo de nuevo.
 
 account-email = Correo electrónico
 account-your-address = Su dirección
@@ -18,9 +14,6 @@ account-email-pending = { $email } la sustituirá cuando abra el enlace que envi
 account-new-email = Correo electrónico nuevo
 account-change-email = Cambiar el correo electrónico
 account-email-sent = Le hemos enviado un correo con un enlace. Su dirección cambiará cuando abra el enlace y lo confirme.
-account-mail-just-sent = Acabamos de enviarle un correo
-account-mail-wait = Podrá pedir otro en { minutes }.
-account-email-unchanged = No se ha podido cambiar su dirección
 
 account-password-text = Al cambiar la contraseña, se cerrará su sesión en todos los dispositivos.
 account-current-password = Contraseña actual
@@ -102,7 +95,6 @@ account-close-text = Al cerrar su cuenta, borramos de ella su nombre y su correo
 account-close-button = Cerrar cuenta
 account-still-open = Esta no es su contraseña. Su cuenta sigue abierta.
 account-closed = Su cuenta está cerrada. Los enlaces de nuestros correos siguen abriendo sus reservas.
-account-not-closed = No se ha podido cerrar su cuenta. Vuelva a intentarlo.
 
 account-data = Sus datos
 account-data-text = Descargue una copia de su cuenta, reservas, pagos y opiniones, o pida que se borren.

@@ -17,6 +17,7 @@ error-attempts-text = Espere unos minutos y vuelva a intentarlo.
 error-internal = Algo ha salido mal
 error-internal-text = Lo sentimos: el error es nuestro y ha quedado registrado. No se ha cobrado nada dos veces. Compruebe sus reservas antes de volver a intentarlo.
 error-request-id = Si se pone en contacto con nosotros por esto, indique este número:
+error-other-role = Su rol no lo permite. Un responsable del hotel puede cambiar su rol.
 error-signed-out = Se ha cerrado su sesión. Vuelva a iniciarla.
 error-sign-in-again = Por su seguridad, vuelva a iniciar sesión. Todavía no se ha cambiado nada.
 error-sign-in-with-factor = Por su seguridad, vuelva a iniciar sesión con su llave de acceso o su aplicación de autenticación. Todavía no se ha cambiado nada.

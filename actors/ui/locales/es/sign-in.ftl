@@ -28,7 +28,6 @@ sign-up-intro = Vea sus reservas en todos sus dispositivos. También puede reser
 sign-up-name = Su nombre
 sign-up-button = Crear cuenta
 sign-up-known = ¿Ya tiene cuenta?
-sign-up-failed = No se ha podido crear su cuenta
 password-hint = Al menos { $min } caracteres. Una frase es fácil de recordar.
 sign-up-done = Si esta dirección es suya, recibirá un correo que explica cómo continuar. Mientras tanto, ya puede reservar.
 check-email = Revise su correo

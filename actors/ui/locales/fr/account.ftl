@@ -7,10 +7,6 @@ account-name = Nom
 account-language = Langue de nos e-mails
 account-save = Enregistrer
 account-saved = Vos modifications sont enregistrées.
-account-stale = Votre compte a été modifié dans une autre fenêtre
-account-stale-text = Vérifiez les données et enregistrez de nouveau.
-account-not-saved = Vos modifications n’ont pas pu être enregistrées
-account-reload = Rechargez la page et réessayez.
 
 account-email = Adresse e-mail
 account-your-address = Votre adresse
@@ -18,9 +14,6 @@ account-email-pending = { $email } la remplacera quand vous ouvrirez le lien que
 account-new-email = Nouvelle adresse e-mail
 account-change-email = Changer d’adresse e-mail
 account-email-sent = Nous vous avons envoyé un e-mail avec un lien. Votre adresse change quand vous ouvrez le lien et confirmez.
-account-mail-just-sent = Nous venons de vous envoyer un e-mail
-account-mail-wait = Vous pourrez en demander un autre dans { minutes }.
-account-email-unchanged = Votre adresse n’a pas pu être modifiée
 
 account-password-text = Si vous changez de mot de passe, vous serez déconnecté de tous vos appareils.
 account-current-password = Mot de passe actuel
@@ -102,7 +95,6 @@ account-close-text = Quand vous fermez votre compte, nous en effaçons votre nom
 account-close-button = Fermer le compte
 account-still-open = Ce n’est pas votre mot de passe. Votre compte est toujours ouvert.
 account-closed = Votre compte est fermé. Les liens de nos e-mails ouvrent toujours vos réservations.
-account-not-closed = Votre compte n’a pas pu être fermé. Réessayez.
 
 account-data = Vos données
 account-data-text = Téléchargez une copie de votre compte, de vos réservations, de vos paiements et de vos avis, ou faites-les effacer.

@@ -17,6 +17,7 @@ error-attempts-text = Patientez quelques minutes, puis réessayez.
 error-internal = Une erreur s’est produite
 error-internal-text = Nous sommes désolés : l’erreur vient de nous et elle a été enregistrée. Rien n’a été débité deux fois. Vérifiez vos réservations avant de réessayer.
 error-request-id = Si vous nous contactez à ce sujet, indiquez ce numéro :
+error-other-role = Votre rôle ne le permet pas. Un responsable de l’hôtel peut modifier votre rôle.
 error-signed-out = Vous avez été déconnecté. Connectez-vous de nouveau.
 error-sign-in-again = Pour votre sécurité, veuillez vous reconnecter. Rien n’a encore été modifié.
 error-sign-in-with-factor = Pour votre sécurité, veuillez vous reconnecter avec votre clé d’accès ou votre application d’authentification. Rien n’a encore été modifié.

@@ -28,7 +28,6 @@ sign-up-intro = Retrouvez vos réservations sur tous vos appareils. Vous pouvez 
 sign-up-name = Votre nom
 sign-up-button = Créer le compte
 sign-up-known = Vous avez déjà un compte ?
-sign-up-failed = Votre compte n’a pas pu être créé
 password-hint = Au moins { $min } caractères. Une phrase est facile à retenir.
 sign-up-done = Si cette adresse est la vôtre, vous recevrez un e-mail qui indique la suite. Vous pouvez réserver en attendant.
 check-email = Consultez votre messagerie

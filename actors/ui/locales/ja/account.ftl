@@ -7,10 +7,6 @@ account-name = お名前
 account-language = メールの言語
 account-save = 保存
 account-saved = 変更を保存しました。
-account-stale = 別のウィンドウでアカウントが変更されました
-account-stale-text = 内容をご確認のうえ、もう一度保存してください。
-account-not-saved = 変更を保存できませんでした
-account-reload = ページを再読み込みして、もう一度お試しください。
 
 account-email = メールアドレス
 account-your-address = 現在のアドレス
@@ -18,9 +14,6 @@ account-email-pending = { $email }にお送りしたリンクを開くと、そ�
 account-new-email = 新しいメールアドレス
 account-change-email = メールアドレスを変更
 account-email-sent = リンクを記載したメールをお送りしました。リンクを開いて確認すると、アドレスが変わります。
-account-mail-just-sent = 先ほどメールをお送りしました
-account-mail-wait = { minutes }後に再送できます。
-account-email-unchanged = アドレスを変更できませんでした
 
 account-password-text = パスワードを変更すると、すべての端末からログアウトします。
 account-current-password = 現在のパスワード
@@ -96,7 +89,6 @@ account-close-text = アカウントを削除すると、お名前とメール�
 account-close-button = アカウントを削除する
 account-still-open = パスワードが違います。アカウントは削除されていません。
 account-closed = アカウントを削除しました。ご予約は、メールのリンクから引き続き開けます。
-account-not-closed = アカウントを削除できませんでした。もう一度お試しください。
 
 account-data = お客様のデータ
 account-data-text = アカウント、予約、お支払い、クチコミのコピーをダウンロードしたり、消去したりできます。

@@ -28,7 +28,6 @@ sign-up-intro = どの端末からでも予約を確認できます。アカウ�
 sign-up-name = お名前
 sign-up-button = アカウントを作成
 sign-up-known = アカウントをお持ちの方：
-sign-up-failed = アカウントを作成できませんでした
 password-hint = { $min }文字以上。文章にすると覚えやすくなります。
 sign-up-done = ご本人のアドレスであれば、次のお手続きをご案内するメールが届きます。その間もご予約いただけます。
 check-email = メールをご確認ください

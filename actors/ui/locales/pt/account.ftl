@@ -7,10 +7,6 @@ account-name = Nome
 account-language = Idioma dos nossos e-mails
 account-save = Salvar
 account-saved = Suas alterações foram salvas.
-account-stale = Sua conta foi alterada em outra janela
-account-stale-text = Confira os dados e salve novamente.
-account-not-saved = Não foi possível salvar suas alterações
-account-reload = Recarregue a página e tente novamente.
 
 account-email = E-mail
 account-your-address = Seu endereço
@@ -18,9 +14,6 @@ account-email-pending = { $email } o substituirá quando você abrir o link que 
 account-new-email = Novo e-mail
 account-change-email = Alterar e-mail
 account-email-sent = Enviamos um e-mail com um link. Seu endereço muda quando você abrir o link e confirmar.
-account-mail-just-sent = Acabamos de enviar um e-mail para você
-account-mail-wait = Você pode pedir outro em { minutes }.
-account-email-unchanged = Não foi possível alterar seu endereço
 
 account-password-text = Ao alterar a senha, você sai da sua conta em todos os dispositivos.
 account-current-password = Senha atual
@@ -102,7 +95,6 @@ account-close-text = Quando você encerra sua conta, apagamos dela seu nome e se
 account-close-button = Encerrar conta
 account-still-open = Esta não é a sua senha. Sua conta continua aberta.
 account-closed = Sua conta foi encerrada. Os links dos nossos e-mails continuam abrindo suas reservas.
-account-not-closed = Não foi possível encerrar sua conta. Tente novamente.
 
 account-data = Seus dados
 account-data-text = Baixe uma cópia da sua conta, reservas, pagamentos e avaliações, ou peça que sejam apagados.

@@ -17,6 +17,7 @@ error-attempts-text = Aguarde alguns minutos e tente novamente.
 error-internal = Algo deu errado
 error-internal-text = Sentimos muito: o erro é nosso e foi registrado. Nada foi cobrado duas vezes. Confira suas reservas antes de tentar novamente.
 error-request-id = Se falar conosco sobre isso, informe este número:
+error-other-role = A sua função não o permite. Um gerente do hotel pode alterar a sua função.
 error-signed-out = Você saiu da conta. Entre novamente.
 error-sign-in-again = Para sua segurança, entre novamente. Nada foi alterado ainda.
 error-sign-in-with-factor = Para sua segurança, entre novamente com sua chave de acesso ou seu aplicativo autenticador. Nada foi alterado ainda.

@@ -28,7 +28,6 @@ sign-up-intro = Veja suas reservas em todos os seus aparelhos. Você também pod
 sign-up-name = Seu nome
 sign-up-button = Criar conta
 sign-up-known = Já tem uma conta?
-sign-up-failed = Não foi possível criar sua conta
 password-hint = Pelo menos { $min } caracteres. Uma frase é fácil de lembrar.
 sign-up-done = Se este endereço for seu, você receberá um e-mail que explica como continuar. Enquanto isso, você já pode reservar.
 check-email = Confira seu e-mail

@@ -12,7 +12,6 @@ use poem::http::{HeaderValue, Method, StatusCode, Uri, header};
 use poem::{FromRequest, Request, RequestBody, Response};
 use protocol::Timestamp;
 use serde::Serialize;
-use serde_json::{Value, json};
 
 use crate::kit::View;
 use crate::kit::brand::Brand;
@@ -20,8 +19,8 @@ use crate::kit::choice::{self, Choice};
 use crate::kit::dependencies::Site;
 use crate::kit::error::PageError;
 use crate::kit::format::Locale;
+use crate::kit::frame::{LanguageLink, PageFrame};
 use crate::kit::session::{Flash, Session};
-use crate::site::texts;
 
 /// How long a page waits for a service.
 const CALL_TIMEOUT: Duration = Duration::from_secs(8);
@@ -230,14 +229,14 @@ impl PageContext {
         view: impl Serialize,
     ) -> Result<Response, PageError> {
         let token = self.form_token();
-        self.render(template, title, &token, serde_json::to_value(view))
+        self.render(template, title, &token, view)
     }
 
     /// As [`Self::show`], for the pages that have no typed view yet.
     pub fn page(&mut self, template: &str, title: &str, view: impl Serialize) -> Result<Response, PageError> {
         // Every page of a signed-in user contains the sign-out form.
         let token = if self.session.user.is_some() { self.form_token() } else { String::new() };
-        self.render(template, title, &token, serde_json::to_value(view))
+        self.render(template, title, &token, view)
     }
 
     fn render(
@@ -245,41 +244,45 @@ impl PageContext {
         template: &str,
         title: &str,
         csrf: &str,
-        view: serde_json::Result<Value>,
+        view: impl Serialize,
     ) -> Result<Response, PageError> {
         let flash = self.session.flash.take();
         if flash.is_some() {
             self.save_session();
         }
-        let mut whole = view.map_err(|error| PageError::Internal(error.to_string()))?;
-        let here = match self.uri.path().split('/').nth(1).unwrap_or_default() {
-            place @ ("bookings" | "account" | "operate" | "sign-in") => place,
-            _ => "",
-        };
         let languages = languages_of(template);
         let (locale, path) = (self.locale.among(languages), self.uri.path());
         let texts = &self.site.dependencies.texts;
-        let indexed =
-            path == "/" || path.starts_with("/hotels/") || texts::paths(texts).any(|text| text == path);
         let url = format!("{}{path}", self.site.dependencies.public_url);
         // Each language has an address of its own; that without a language is in the browser's.
         let canonical = match self.new_language {
             Some(choice) => format!("{url}?lang={}", choice.locale.language.code()),
             None => url.clone(),
         };
-        if let Value::Object(members) = &mut whole {
-            members.insert(
-                "page".to_owned(),
-                json!({
-                    "title": title, "lang": locale.language.code(), "direction": locale.language.direction(),
-                    "languages": self.language_links(languages), "here": here, "posted": !self.is_link, "csrf": csrf, "flash": flash,
-                    "operates": self.session.user.as_ref().is_some_and(|user| user.operates),
-                    "signed_in": self.session.user.is_some(), "test": self.site.dependencies.bank.test,
-                    "indexed": indexed, "url": url, "canonical": canonical, "texts": texts::links(texts),
-                    "brand": self.brand.clone().or_else(|| self.site.brand.get()),
-                }),
-            );
-        }
+        let link = |&language: &Language| LanguageLink {
+            code: language.code(),
+            name: language.name(),
+            href: choice::link(&self.uri, language),
+        };
+        let frame = PageFrame {
+            title,
+            lang: locale.language.code(),
+            direction: locale.language.direction(),
+            languages: languages.iter().filter(|_| self.is_link).map(link).collect(),
+            here: path.split('/').nth(1).unwrap_or_default(),
+            posted: !self.is_link,
+            csrf,
+            flash,
+            signed_in: self.session.user.is_some(),
+            operates: self.session.user.as_ref().is_some_and(|user| user.operates),
+            test: self.site.dependencies.bank.test,
+            indexed: path == "/" || path.starts_with("/hotels/") || texts.paths().any(|text| text == path),
+            url,
+            canonical,
+            texts: texts.links(),
+            brand: self.brand.clone().or_else(|| self.site.brand.get()),
+        };
+        let whole = frame.around(view).map_err(|error| PageError::Internal(error.to_string()))?;
         let html = self.site.renderer(locale).render(template, &whole)?;
         let response = Response::builder()
             .content_type("text/html; charset=utf-8")
@@ -288,13 +291,6 @@ impl PageContext {
             .header(header::REFERRER_POLICY, "same-origin")
             .body(html);
         Ok(self.with_cookie(response))
-    }
-
-    /// The links to this page in each language.
-    fn language_links(&self, languages: &[Language]) -> Vec<Value> {
-        let languages = languages.iter().copied().filter(|_| self.is_link);
-        let link = |language: Language| json!({ "code": language.code(), "name": language.name(), "href": choice::link(&self.uri, language) });
-        languages.map(link).collect()
     }
 
     /// The content security policy: no inline code or styles, photos over TLS, map tiles of the operator's server, card details to the bank only. Only pages with

@@ -12,6 +12,7 @@ pub(crate) mod download;
 mod error;
 pub(crate) mod form;
 pub(crate) mod format;
+pub(crate) mod frame;
 pub(crate) mod operator_texts;
 pub(crate) mod qr;
 pub(crate) mod session;

@@ -4,6 +4,7 @@ use std::collections::BTreeMap;
 
 use language::Language;
 use pulldown_cmark::{Event, HeadingLevel, Options, Parser, Tag, TagEnd, html};
+use serde::Serialize;
 
 /// The texts. Without a text, its page does not exist, and no page links to it.
 #[derive(Debug, Clone, Default)]
@@ -34,6 +35,37 @@ pub struct Article {
     pub(crate) title: Option<String>,
     /// The rest, as HTML.
     pub(crate) html: String,
+}
+
+/// The addresses of the texts.
+#[derive(Default, Serialize)]
+pub(crate) struct TextLinks<'a> {
+    terms: Option<&'a str>,
+    privacy: Option<&'a str>,
+    contact: Option<&'a str>,
+}
+
+impl OperatorTexts {
+    /// The texts with their paths.
+    pub(crate) fn all(&self) -> [(&'static str, Option<&OperatorText>); 3] {
+        [("/terms", &self.terms), ("/privacy", &self.privacy), ("/contact", &self.contact)]
+            .map(|(path, text)| (path, text.as_ref()))
+    }
+
+    pub(crate) fn links(&self) -> TextLinks<'_> {
+        let [terms, privacy, contact] = self.all().map(|(path, text)| match text? {
+            OperatorText::Address(address) => Some(address.as_str()),
+            OperatorText::Page { .. } => Some(path),
+        });
+        TextLinks { terms, privacy, contact }
+    }
+
+    /// The paths of the pages that exist.
+    pub(crate) fn paths(&self) -> impl Iterator<Item = &'static str> {
+        self.all()
+            .into_iter()
+            .filter_map(|(path, text)| matches!(text?, OperatorText::Page { .. }).then_some(path))
+    }
 }
 
 impl OperatorText {

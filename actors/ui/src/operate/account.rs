@@ -9,8 +9,8 @@ use serde_json::json;
 use super::{Frame, installation};
 use crate::kit::text::invalid;
 use crate::kit::{Fields, PageContext, PageError};
+use crate::parts::sign_in;
 use crate::parts::view::Form;
-use crate::site::{sign_in, sign_up};
 
 /// The most hotels that are read from a shard at a time.
 const HOTELS_PAGE: u32 = 100;
@@ -107,7 +107,7 @@ async fn sign_in_as_new(
     email: &str,
     password: &str,
 ) -> Result<bool, PageError> {
-    let password_hash = sign_up::hash(context, password).await?;
+    let password_hash = sign_in::hash(context, password).await?;
     let (client, ours) = (context.client().clone(), context.as_ui().await?);
     let new = CreateAdministrator { email: email.to_owned(), name: name.to_owned(), password_hash };
     let Some(account) = client.call(&ours, new).await? else { return Ok(false) };

@@ -8,5 +8,6 @@ pub(crate) mod recent_sign_in;
 pub(crate) mod registration;
 pub(crate) mod rooms;
 pub(crate) mod schedule;
+pub(crate) mod sign_in;
 pub(crate) mod terms;
 pub(crate) mod view;

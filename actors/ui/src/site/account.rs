@@ -1,241 +1,232 @@
 //! The account of the signed-in user.
 
 use contracts::users::{
-    self, Account, ChangeEmail, ChangePassword, CloseAccount, GetOwnAccount, PASSWORD_CHARS_MIN,
-    UpdateProfile, VerifyPassword,
+    Account, AccountEmail, CurrentPassword, GetOwnAccount, NewPassword, PASSWORD_CHARS_MIN, PersonName,
+    Refusal, UpdateProfile,
 };
 use group::{Call, Failure};
+use input::{Faults, Input, Text};
 use language::Language;
 use poem::{Response, handler};
-use serde_json::json;
+use serde::Serialize;
+use use_cases::accounts::{AccountError, Accounts};
+use wording::Worded;
 
 use super::passkeys::PasskeysView;
 use super::sessions::SessionsView;
-use super::{sign_in, sign_up, two_step};
-use crate::kit::text::invalid;
-use crate::kit::{Fields, PageContext, PageError, text};
-use crate::parts::view::Form;
+use super::{sign_in, two_step};
+use crate::kit::form::Choice;
+use crate::kit::{Fields, Form, FormView, PageContext, PageError, template, text};
 
-const EMAIL_FIELDS: [&str; 2] = ["new-email", "email-password"];
-const PASSWORD_FIELDS: [&str; 2] = ["current-password", "new-password"];
-const CLOSE_FIELDS: [&str; 1] = ["close-password"];
+#[derive(Clone, Input)]
+struct Profile {
+    #[input(PersonName)]
+    name: String,
+    #[input(Text<0, 35>, default)]
+    language: String,
+}
+
+#[derive(Clone, Input)]
+struct EmailChange {
+    #[input(AccountEmail, name = "new-email")]
+    email: String,
+    #[input(CurrentPassword, name = "email-password")]
+    password: String,
+}
+
+#[derive(Clone, Input)]
+struct PasswordChange {
+    #[input(CurrentPassword, name = "current-password")]
+    current: String,
+    #[input(NewPassword, name = "new-password")]
+    new: String,
+}
+
+#[derive(Clone, Input)]
+struct Closure {
+    #[input(CurrentPassword, name = "close-password")]
+    password: String,
+}
+
+#[derive(Serialize)]
+struct AccountPage {
+    form: FormView,
+    email_form: FormView,
+    password_form: FormView,
+    close_form: FormView,
+    password_min: usize,
+    email: String,
+    pending_email: Option<String>,
+    unverified: bool,
+    /// The day on which it was turned on.
+    two_step: Option<String>,
+    sessions: SessionsView,
+    passkeys: PasskeysView,
+}
+template!(AccountPage, "site/account.html");
 
 #[handler]
-pub(super) async fn show(mut context: PageContext) -> Result<Response, PageError> {
-    let call = signed_in(&mut context).await?;
-    let account = me(&context, &call).await?;
-    page(&mut context, &account, Forms::of(&account)).await
-}
-
-/// The forms of the page.
-struct Forms {
-    profile: Form,
-    email: Form,
-    password: Form,
-    closing: Form,
-}
-
-impl Forms {
-    fn of(account: &Account) -> Self {
-        let mut profile = Form::of(&["name"]);
-        profile.values.insert("name", account.name.clone());
-        Self {
-            profile,
-            email: Form::of(&EMAIL_FIELDS),
-            password: Form::of(&PASSWORD_FIELDS),
-            closing: Form::of(&CLOSE_FIELDS),
+pub(super) async fn profile(mut context: PageContext, fields: Fields) -> Result<Response, PageError> {
+    if context.is_posted() {
+        context.check_form(&fields)?;
+    }
+    let (call, account) = me(&mut context).await?;
+    let mut form = profile_form(&context, &account);
+    let present = form.value.language.clone();
+    if let Some(Profile { name, language }) = form.submitted(&context, &fields)? {
+        // The form shows the language without its region, which stays unless another language is selected.
+        let language =
+            Language::of_tag(&language).map(|one| one.code().to_owned()).filter(|code| *code != present);
+        let update = UpdateProfile { name: Some(name), expected_version: form.opened_with(), language };
+        if form.send(&context, &call, update).await?.is_some() {
+            let saved = text!(context.locale, "account-saved");
+            return Ok(back(&mut context, "", saved));
         }
     }
+    page(&mut context, &call, account, |page| page.form = form.view()).await
 }
 
-#[handler]
-pub(super) async fn save(mut context: PageContext, fields: Fields) -> Result<Response, PageError> {
-    context.check_form(&fields)?;
-    let call = signed_in(&mut context).await?;
-    let account = me(&context, &call).await?;
-    let mut form = Form::typed(&["name"], &fields);
-    if let Err(why) = users::check_name(fields.get("name")) {
-        form.field_error("name", invalid(context.locale, why));
-        return profile_page(&mut context, &account, form).await;
-    }
-    let expected_version = fields.get("version").parse().ok();
-    // The form shows the language without its region, which stays unless another language is selected.
-    let present = guest_texts::locale(&account.language).language;
-    let selected = Language::of_tag(fields.get("language")).filter(|selected| *selected != present);
-    let language = selected.map(|selected| selected.code().to_owned());
-    let request = UpdateProfile { name: Some(fields.get("name").to_owned()), expected_version, language };
-    match context.client().call(&call, request).await {
-        Ok(_) => {
-            context.flash("", text!(context.locale, "account-saved"));
-            Ok(context.redirect("/account"))
-        }
-        Err(Failure::Refused(users::Refusal::Stale(_))) => {
-            let locale = context.locale;
-            form.fail(&text!(locale, "account-stale"), &text!(locale, "account-stale-text"));
-            profile_page(&mut context, &account, form).await
-        }
-        Err(Failure::Refused(_)) => {
-            let locale = context.locale;
-            form.fail(&text!(locale, "account-not-saved"), &text!(locale, "account-reload"));
-            profile_page(&mut context, &account, form).await
-        }
-        Err(failure) => Err(failure.into()),
-    }
-}
-
-/// Requests another email address. It changes when the link in the mail to it is opened.
 #[handler]
 pub(super) async fn change_email(mut context: PageContext, fields: Fields) -> Result<Response, PageError> {
-    context.check_form(&fields)?;
-    let call = signed_in(&mut context).await?;
-    let account = me(&context, &call).await?;
-    sign_in::require_factor(&context, account.id).await?;
-    let mut form = Form::typed(&EMAIL_FIELDS, &fields);
-    let email = fields.get("new-email");
-    if let Err(why) = users::check_email(email) {
-        form.field_error("new-email", invalid(context.locale, why));
-    }
-    if form.is_valid() && !is_password(&context, &account, fields.raw("email-password")).await? {
-        form.field_error("email-password", text!(context.locale, "sign-in-not-your-password"));
-    }
-    if !form.is_valid() {
-        let forms = Forms { email: form, ..Forms::of(&account) };
-        return page(&mut context, &account, forms).await;
-    }
-    let request = ChangeEmail { user: account.id, email: email.to_owned(), expected_version: None };
-    let ours = context.as_ui().await?;
-    match context.client().call(&ours, request).await {
-        Ok(_) => {
-            context.flash("", text!(context.locale, "account-email-sent"));
-            Ok(context.redirect("/account"))
-        }
-        Err(Failure::Refused(refusal)) => {
-            let locale = context.locale;
-            match refusal {
-                users::Refusal::Invalid(why) => form.field_error("new-email", invalid(locale, why)),
-                users::Refusal::TooManyMails(secs) => form.fail(
-                    &text!(locale, "account-mail-just-sent"),
-                    &text!(locale, "account-mail-wait", minutes = secs.div_ceil(60)),
-                ),
-                _ => form.fail(&text!(locale, "account-email-unchanged"), &text!(locale, "account-reload")),
+    let (mut form, locale) = (Form::<EmailChange>::new(&context), context.locale);
+    let (change, (call, account)) = (form.submitted(&context, &fields)?, me(&mut context).await?);
+    if let Some(EmailChange { email, password }) = change {
+        match accounts(&context).await?.change_email(&account, password, email, None).await {
+            Ok(_) => return Ok(back(&mut context, "", text!(locale, "account-email-sent"))),
+            Err(AccountError::WrongPassword) => {
+                form.reject("/email-password", text!(locale, "sign-in-not-your-password"));
             }
-            let forms = Forms { email: form, ..Forms::of(&account) };
-            page(&mut context, &account, forms).await
+            Err(AccountError::Refused(refusal @ Refusal::Invalid(_))) => {
+                form.reject("/new-email", refusal.words(locale));
+            }
+            Err(AccountError::Refused(refusal)) => form.refuse(&refusal),
+            Err(error) => return Err(error.into()),
         }
-        Err(failure) => Err(failure.into()),
     }
+    page(&mut context, &call, account, |page| page.email_form = form.view()).await
 }
 
 /// Changes the password. That ends all sessions of the account, also the one in this browser.
 #[handler]
 pub(super) async fn change_password(mut context: PageContext, fields: Fields) -> Result<Response, PageError> {
-    context.check_form(&fields)?;
-    let call = signed_in(&mut context).await?;
-    let account = me(&context, &call).await?;
-    sign_in::require_factor(&context, account.id).await?;
-    let (mut form, new) = (Form::of(&PASSWORD_FIELDS), fields.raw("new-password"));
-    if let Err(why) = users::check_password(new, &account.email) {
-        form.field_error("new-password", invalid(context.locale, why));
-    } else if !is_password(&context, &account, fields.raw("current-password")).await? {
-        form.field_error("current-password", text!(context.locale, "sign-in-not-your-password"));
+    let (mut form, locale) = (Form::<PasswordChange>::new(&context), context.locale);
+    let (change, (call, account)) = (form.submitted(&context, &fields)?, me(&mut context).await?);
+    let (accounts, mut faults) = (accounts(&context).await?, Faults::default());
+    accounts.require_factor(account.id).await?;
+    NewPassword::check_for(&account.email, "new-password", &form.value.new, &mut faults);
+    form.report(&faults);
+    if let Some(PasswordChange { current, new }) = change.filter(|_| form.is_valid()) {
+        match accounts.change_password(&account, current, new).await {
+            Ok(_) => {
+                context.end_visit().await;
+                context.flash("", text!(locale, "reset-done"));
+                return Ok(context.redirect("/sign-in?next=%2Faccount"));
+            }
+            Err(AccountError::WrongPassword) => {
+                form.reject("/current-password", text!(locale, "sign-in-not-your-password"));
+            }
+            Err(error) => return Err(error.into()),
+        }
     }
-    if !form.is_valid() {
-        return page(&mut context, &account, Forms { password: form, ..Forms::of(&account) }).await;
-    }
-    let request = ChangePassword { user: account.id, password_hash: sign_up::hash(&context, new).await? };
-    let ours = context.as_ui().await?;
-    context.client().call(&ours, request).await?;
-    context.end_visit().await;
-    context.flash("", text!(context.locale, "reset-done"));
-    Ok(context.redirect("/sign-in?next=%2Faccount"))
+    page(&mut context, &call, account, |page| page.password_form = form.view()).await
 }
 
-/// Closes the account. The password confirms that it is the owner who does it, and not somebody at an unlocked screen.
 #[handler]
 pub(super) async fn close(mut context: PageContext, fields: Fields) -> Result<Response, PageError> {
-    context.check_form(&fields)?;
-    let call = signed_in(&mut context).await?;
-    let account = me(&context, &call).await?;
-    if !is_password(&context, &account, fields.raw("close-password")).await? {
-        let mut form = Form::of(&CLOSE_FIELDS);
-        form.field_error("close-password", text!(context.locale, "account-still-open"));
-        let forms = Forms { closing: form, ..Forms::of(&account) };
-        return page(&mut context, &account, forms).await;
-    }
-    let ours = context.as_ui().await?;
-    let request = CloseAccount { user: account.id, expected_version: None };
-    match context.client().call(&ours, request).await {
-        Ok(_) => {
-            sign_in::end(&mut context).await?;
-            context.flash("", text!(context.locale, "account-closed"));
-            Ok(context.redirect("/"))
+    let (mut form, locale) = (Form::<Closure>::new(&context), context.locale);
+    let (closure, (call, account)) = (form.submitted(&context, &fields)?, me(&mut context).await?);
+    if let Some(Closure { password }) = closure {
+        match accounts(&context).await?.close(&account, password, None).await {
+            Ok(()) => {
+                sign_in::end(&mut context).await?;
+                context.flash("", text!(locale, "account-closed"));
+                return Ok(context.redirect("/"));
+            }
+            Err(AccountError::WrongPassword) => {
+                form.reject("/close-password", text!(locale, "account-still-open"));
+            }
+            Err(AccountError::Refused(refusal)) => form.refuse(&refusal),
+            Err(error) => return Err(error.into()),
         }
-        Err(Failure::Refused(_)) => {
-            context.flash("failed", text!(context.locale, "account-not-closed"));
-            Ok(context.redirect("/account"))
-        }
-        Err(failure) => Err(failure.into()),
     }
+    page(&mut context, &call, account, |page| page.close_form = form.view()).await
 }
 
-/// Whether this is the password of the account. Wrong ones count like failed sign-ins.
-pub(super) async fn is_password(
-    context: &PageContext,
-    account: &Account,
-    password: &str,
-) -> Result<bool, PageError> {
-    if password.is_empty() {
-        return Ok(false);
+/// The use cases of this request.
+pub(super) async fn accounts(context: &PageContext) -> Result<Accounts, PageError> {
+    let presented = context.session.user.as_ref().and_then(|user| user.factor_at);
+    Ok(Accounts {
+        call: context.as_ui().await?,
+        client: context.client().clone(),
+        attempts: context.site.dependencies.attempts.clone(),
+        address: context.address,
+        with_factor: presented.is_some_and(|at| context.now <= at.plus_secs(token::RECENT_SIGN_IN_SECS)),
+    })
+}
+
+impl From<AccountError> for PageError {
+    fn from(error: AccountError) -> Self {
+        match error {
+            AccountError::FactorRequired => Self::SignInAgain { with_factor: true },
+            AccountError::Limited(refused) => refused.into(),
+            AccountError::Failed(failure) => failure.into(),
+            // Handlers match the ones that can occur.
+            AccountError::WrongPassword | AccountError::Refused(_) => {
+                Self::Internal(format!("unexpected refusal: {error:?}"))
+            }
+        }
     }
-    let dependencies = &context.site.dependencies;
-    let attempt = dependencies.attempts.sign_in(&account.email, context.address).await?;
-    let request = VerifyPassword { email: account.email.clone(), password: password.to_owned() };
-    let ours = context.as_ui().await?;
-    let verified = dependencies.client.call(&ours, request).await?;
-    let is_right = verified.is_some_and(|grants| grants.user == account.id);
-    if is_right {
-        dependencies.attempts.succeeded(attempt).await;
-    } else {
-        visitor::failures::wrong_password(&dependencies.client, &ours, Some(account.id)).await;
-    }
-    Ok(is_right)
 }
 
 pub(super) async fn signed_in(context: &mut PageContext) -> Result<Call, PageError> {
     context.as_user().await?.ok_or_else(|| PageError::SignInRequired("/account".into()))
 }
 
-pub(super) async fn me(context: &PageContext, call: &Call) -> Result<Account, PageError> {
-    match context.client().call(call, GetOwnAccount).await {
-        Ok(account) => Ok(account),
+/// A call as the signed-in user, and the user's account.
+pub(super) async fn me(context: &mut PageContext) -> Result<(Call, Account), PageError> {
+    let call = signed_in(context).await?;
+    match context.client().call(&call, GetOwnAccount).await {
+        Ok(account) => Ok((call, account)),
         // The account was closed, or its sessions were ended.
         Err(Failure::Refused(_)) => Err(PageError::SignInRequired(String::new())),
         Err(failure) => Err(failure.into()),
     }
 }
 
-async fn profile_page(
-    context: &mut PageContext,
-    account: &Account,
-    profile: Form,
-) -> Result<Response, PageError> {
-    page(context, account, Forms { profile, ..Forms::of(account) }).await
+/// Returns to the account page with a message.
+pub(super) fn back(context: &mut PageContext, tone: &str, message: String) -> Response {
+    context.flash(tone, message);
+    context.redirect("/account")
 }
 
-async fn page(context: &mut PageContext, account: &Account, forms: Forms) -> Result<Response, PageError> {
-    let call = signed_in(context).await?;
-    let sessions = SessionsView::of(context, &call).await?;
-    let two_step = two_step::status(context, account).await?;
-    let passkeys = PasskeysView::of(context, account).await?;
-    let Forms { profile, email, password, closing } = forms;
-    let language = guest_texts::locale(&account.language).language;
-    let languages = Language::ALL
-        .map(|one| json!({ "code": one.code(), "name": one.name(), "selected": one == language }));
-    let view = json!({
-        "form": profile, "email_form": email, "close_form": closing, "email": account.email,
-        "password_form": password, "password_hint": text!(context.locale, "password-hint", min = PASSWORD_CHARS_MIN),
-        "pending_email": account.pending_email, "unverified": !account.verified,
-        "languages": languages, "version": account.version.to_string(), "sessions": sessions, "two_step": two_step, "passkeys": passkeys,
-    });
-    context.form_page("site/account.html", &text!(context.locale, "account-title"), view)
+fn profile_form(context: &PageContext, account: &Account) -> Form<Profile> {
+    let language = guest_texts::locale(&account.language).language.code().to_owned();
+    let mut form = Form::showing(context, Profile { name: account.name.clone(), language });
+    form.offer("/language", Language::ALL.map(|one| Choice::new(one.code(), one.name())));
+    form.set_version(account.version);
+    form
+}
+
+/// `submitted` replaces the form that was posted.
+async fn page(
+    context: &mut PageContext,
+    call: &Call,
+    account: Account,
+    submitted: impl FnOnce(&mut AccountPage),
+) -> Result<Response, PageError> {
+    let mut page = AccountPage {
+        sessions: SessionsView::of(context, call).await?,
+        two_step: two_step::status(context, &account).await?.map(|status| status.since),
+        passkeys: PasskeysView::of(context, &account).await?,
+        form: profile_form(context, &account).view(),
+        email_form: Form::<EmailChange>::new(context).view(),
+        password_form: Form::<PasswordChange>::new(context).view(),
+        close_form: Form::<Closure>::new(context).view(),
+        password_min: PASSWORD_CHARS_MIN,
+        email: account.email,
+        pending_email: account.pending_email,
+        unverified: !account.verified,
+    };
+    submitted(&mut page);
+    context.show_form(&text!(context.locale, "account-title"), &page)
 }

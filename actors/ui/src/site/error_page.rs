@@ -4,12 +4,31 @@ use contracts::reservations::booking_path;
 use edge::Problem;
 use poem::http::{HeaderValue, StatusCode, header};
 use poem::{IntoResponse, Response};
-use serde_json::{Value, json};
+use serde::Serialize;
 
 use super::search::escape;
 use crate::kit::dependencies::Site;
-use crate::kit::{Locale, PageContext, PageError, text};
-use crate::parts::picture;
+use crate::kit::frame::PageFrame;
+use crate::kit::{Locale, PageContext, PageError, View, template, text};
+use crate::parts::picture::{self, Picture};
+
+/// A message with links. The text and the labels are keys of messages.
+#[derive(Serialize)]
+pub(super) struct MessagePage<'a> {
+    pub text: &'a str,
+    pub links: Vec<Link<'a>>,
+    pub request_id: Option<&'a str>,
+    pub picture: Picture,
+}
+template!(MessagePage<'_>, "site/message.html");
+
+#[derive(Serialize)]
+pub(super) struct Link<'a> {
+    pub href: &'a str,
+    pub label: &'a str,
+}
+
+pub(super) const HOME: Link<'_> = Link { href: "/", label: "find-hotel" };
 
 /// The page for a failed handler.
 pub(super) async fn page(mut context: PageContext, error: poem::Error) -> Response {
@@ -39,10 +58,7 @@ pub(super) async fn page(mut context: PageContext, error: poem::Error) -> Respon
     }
     if let PageError::OtherRole { path, explained } = page_error {
         if *explained {
-            context.flash(
-                "heed",
-                "Your role does not include this. A manager of the hotel can change your role.",
-            );
+            context.flash("heed", text!(context.locale, "error-other-role"));
         }
         return context.redirect(path);
     }
@@ -51,15 +67,15 @@ pub(super) async fn page(mut context: PageContext, error: poem::Error) -> Respon
     }
     let (status, title, text) = page_error.message();
     let request_id = (status >= 500).then(|| context.request_id().to_owned());
-    let (locale, title) = (context.locale, text!(context.locale, title));
-    let mut view = view(locale, text, request_id.as_deref(), matches!(status, 404 | 410));
+    let mut view = view(text, request_id.as_deref(), matches!(status, 404 | 410));
+    let sign_in;
     if let PageError::NoSuchBooking(id) = page_error
         && context.session.user.is_none()
     {
-        let href = format!("/sign-in?next={}", escape(&booking_path(*id)));
-        view["links"] = json!([{ "href": href, "label": text!(locale, "sign-in") }, { "href": "/bookings", "label": text!(locale, "my-bookings") }]);
+        sign_in = format!("/sign-in?next={}", escape(&booking_path(*id)));
+        view.links[0] = Link { href: &sign_in, label: "sign-in" };
     }
-    let page = context.page("site/message.html", &title, view);
+    let page = context.show(&text!(context.locale, title), &view);
     let status = StatusCode::from_u16(status).unwrap_or(StatusCode::INTERNAL_SERVER_ERROR);
     let mut response = page.unwrap_or_else(|_| status.into_response());
     response.set_status(status);
@@ -81,12 +97,12 @@ fn from_poem(error: &poem::Error) -> PageError {
     }
 }
 
-fn view(locale: Locale, text: &str, request_id: Option<&str>, is_not_found: bool) -> Value {
-    let mut links = vec![json!({ "href": "/", "label": text!(locale, "find-hotel") })];
+fn view<'a>(text: &'a str, request_id: Option<&'a str>, is_not_found: bool) -> MessagePage<'a> {
+    let mut links = vec![HOME];
     if is_not_found || request_id.is_some() {
-        links.push(json!({ "href": "/bookings", "label": text!(locale, "my-bookings") }));
+        links.push(Link { href: "/bookings", label: "my-bookings" });
     }
-    json!({ "text": text!(locale, text), "links": links, "request_id": request_id, "picture": picture::of_city(404, 52.0, 8_000) })
+    MessagePage { text, links, request_id, picture: picture::of_city(404, 52.0, 8_000) }
 }
 
 /// For `edge::Server::error_page`: renders an error that occurred outside the pages. It is in English, since nothing is known of
@@ -102,10 +118,8 @@ pub fn error_page(site: &Site, problem: &Problem, request_id: &str) -> String {
     let (status, title, text) = page_error.message();
     let locale = Locale::DEFAULT;
     let title = text!(locale, title);
-    let mut view = view(locale, text, (status >= 500).then_some(request_id), status == 404);
-    view["page"] = json!({
-        "title": title, "lang": "en", "direction": "ltr", "languages": [], "here": "", "posted": false, "csrf": "", "flash": null, "signed_in": false,
-        "test": site.dependencies.bank.test, "indexed": false,
-    });
-    site.renderer(locale).render("site/message.html", &view).unwrap_or(title)
+    let test = site.dependencies.bank.test;
+    let frame = PageFrame { title: &title, lang: "en", direction: "ltr", test, ..PageFrame::default() };
+    let whole = frame.around(view(text, (status >= 500).then_some(request_id), status == 404)).ok();
+    whole.and_then(|whole| site.renderer(locale).render(MessagePage::TEMPLATE, &whole).ok()).unwrap_or(title)
 }

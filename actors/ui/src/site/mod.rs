@@ -45,11 +45,11 @@ mod room_details;
 mod sealed_offer;
 pub(crate) mod search;
 mod sessions;
-pub(crate) mod sign_in;
-pub(crate) mod sign_up;
+mod sign_in;
+mod sign_up;
 mod site_map;
 mod structured_data;
-pub(crate) mod texts;
+mod texts;
 mod timeline;
 mod two_step;
 mod verify;
@@ -104,35 +104,35 @@ pub(crate) fn routes(site: Arc<Site>, add: impl FnOnce(Route) -> Route) -> BoxEn
         .at("/bookings/:reservation/calendar.ics", get(files::calendar))
         .at("/bookings/:reservation/qr.svg", get(files::qr))
         .at("/b/:reservation/:tag", get(booking::short))
-        .at("/sign-in", get(sign_in::show).post(sign_in::sign_in))
+        .at("/sign-in", get(sign_in::sign_in).post(sign_in::sign_in))
         .at("/sign-in/code", post(sign_in::code))
         .at("/sign-in/passkey", post(passkeys::sign_in))
         .at("/sign-out", post(sign_in::sign_out))
         .at("/check-email/:about", get(sign_up::check_email))
-        .at("/sign-up", get(sign_up::show).post(sign_up::sign_up))
-        .at("/verify-email", get(verify::show).post(verify::verify))
+        .at("/sign-up", get(sign_up::sign_up).post(sign_up::sign_up))
+        .at("/verify-email", get(verify::verify).post(verify::verify))
         .at("/verify-email/resend", post(verify::resend))
-        .at("/password-reset", get(reset::show).post(reset::send_link))
-        .at("/reset-password", get(reset::choose).post(reset::reset))
-        .at("/account", get(account::show).post(account::save))
+        .at("/password-reset", get(reset::send_link).post(reset::send_link))
+        .at("/reset-password", get(reset::reset).post(reset::reset))
+        .at("/account", get(account::profile).post(account::profile))
         .at("/account/email", post(account::change_email))
         .at("/account/password", post(account::change_password))
         .at("/account/close", post(account::close))
         .at("/account/export", post(personal_data::export))
-        .at("/account/erase", get(personal_data::show).post(personal_data::erase))
+        .at("/account/erase", get(personal_data::erase).post(personal_data::erase))
         .at("/account/sessions", post(sessions::end))
         .at("/account/passkeys", post(passkeys::add))
         .at("/account/passkeys/remove", post(passkeys::remove))
-        .at("/account/two-step", get(two_step::show).post(two_step::enable))
+        .at("/account/two-step", get(two_step::enable).post(two_step::enable))
         .at("/account/two-step/off", post(two_step::disable))
         .at("/pictures/skyline.svg", get(pictures::skyline))
         .at("/pictures/hotels/:hotel", get(pictures::hotel))
         .at("/pictures/cities/:city", get(pictures::city))
         .at("/favicon.ico", get(pictures::icon))
         .at("/photos/:photo/:file", get(photos::photo))
-        .at("/terms", get(texts::terms))
-        .at("/privacy", get(texts::privacy))
-        .at("/contact", get(texts::contact))
+        .at("/terms", get(texts::show))
+        .at("/privacy", get(texts::show))
+        .at("/contact", get(texts::show))
         .at("/robots.txt", get(site_map::robots))
         .at("/sitemap.xml", get(site_map::all))
         .at("/sitemaps/:parts/:part", get(site_map::one_part))

@@ -1,23 +1,53 @@
 //! Passkeys: added and removed on the account page, and used to sign in.
 
-use contracts::users::{Account, AddPasskey, ListPasskeys, NewPasskey, Passkey, Refusal, RemovePasskey};
+use contracts::users::{
+    Account, AddPasskey, CurrentPassword, ListPasskeys, NewPasskey, Passkey, Refusal, RemovePasskey,
+};
 use data_encoding::BASE64URL_NOPAD;
 use group::Failure;
+use input::{Input, Int, Text};
 use poem::http::header;
 use poem::{Request, Response, handler};
 use serde::Serialize;
 use token::{PasskeyPublicKey, PasskeyResponse};
 use visitor::sign_in::SignInError;
+use wording::Worded;
 
-use super::account::{me, signed_in};
-use super::sign_in::{FIELDS, after_new_factor, explain, finish, page, require_factor};
+use super::account::{accounts, back, me};
+use super::sign_in::{Sealed, after_new_factor, explain, finish, next, restart};
 use crate::kit::format::{day, today_in};
-use crate::kit::text::invalid;
-use crate::kit::user_agent;
-use crate::kit::{Fields, PageContext, PageError, text};
-use crate::parts::view::Form;
+use crate::kit::{Fields, Form, FormView, PageContext, PageError, text, user_agent};
 
-const PASSWORD: &str = "passkey-password";
+/// Bytes that the script has filled in. See [`bytes`].
+type Base64 = Text<0, 16_000>;
+
+/// An authenticator's answer to a challenge.
+#[derive(Clone, Input)]
+struct Answer {
+    #[input(Sealed, default)]
+    challenge: String,
+    #[input(Base64, default)]
+    credential: String,
+    #[input(Base64, default)]
+    client_data: String,
+    #[input(Base64, default)]
+    authenticator_data: String,
+    #[input(Base64, default)]
+    signature: String,
+}
+
+#[derive(Clone, Input)]
+struct Addition {
+    #[input(CurrentPassword, name = "passkey-password")]
+    password: String,
+    #[input(flatten)]
+    answer: Answer,
+    #[input(Base64, default)]
+    public_key: String,
+    /// As in COSE.
+    #[input(Int<-65_536, 65_535>)]
+    algorithm: i32,
+}
 
 /// A challenge for the browser, and the host that it is for.
 #[derive(Debug, Serialize)]
@@ -33,15 +63,13 @@ pub(super) fn challenge(context: &PageContext) -> Option<Challenge> {
 }
 
 /// The passkeys section of the account page.
-#[derive(Debug, Serialize)]
+#[derive(Serialize)]
 pub(super) struct PasskeysView {
     challenge: Option<Challenge>,
     /// With which the authenticator distinguishes accounts.
     user: String,
     items: Vec<PasskeyView>,
-    /// The ids of all items, so that no authenticator gets a second passkey.
-    known: String,
-    form: Form,
+    form: FormView,
 }
 
 #[derive(Debug, Serialize)]
@@ -65,25 +93,28 @@ impl PasskeysView {
             },
             added: day(context.locale, today_in(one.created_at, "UTC")),
         };
-        let items: Vec<PasskeyView> = found.iter().map(item).collect();
         Ok(Self {
             challenge: challenge(context),
             user: account.id.to_string(),
-            known: items.iter().map(|item| item.id.as_str()).collect::<Vec<_>>().join(" "),
-            items,
-            form: Form::of(&[PASSWORD]),
+            items: found.iter().map(item).collect(),
+            form: Form::<Addition>::new(context).view(),
         })
     }
 }
 
-/// A field with bytes that the script has filled in.
-fn bytes(fields: &Fields, name: &str) -> Result<Vec<u8>, PageError> {
-    BASE64URL_NOPAD.decode(fields.get(name).as_bytes()).map_err(|_| PageError::BadRequest)
+fn bytes(text: &str) -> Result<Vec<u8>, PageError> {
+    BASE64URL_NOPAD.decode(text.as_bytes()).map_err(|_| PageError::BadRequest)
 }
 
-fn response(fields: &Fields) -> Result<PasskeyResponse, PageError> {
-    let client_data = bytes(fields, "client_data")?;
-    Ok(PasskeyResponse { client_data, authenticator_data: bytes(fields, "authenticator_data")? })
+impl Answer {
+    fn submitted(context: &PageContext, fields: &Fields) -> Result<Self, PageError> {
+        Form::new(context).submitted(context, fields)?.ok_or(PageError::BadRequest)
+    }
+
+    fn response(&self) -> Result<PasskeyResponse, PageError> {
+        let client_data = bytes(&self.client_data)?;
+        Ok(PasskeyResponse { client_data, authenticator_data: bytes(&self.authenticator_data)? })
+    }
 }
 
 #[handler]
@@ -92,56 +123,44 @@ pub(super) async fn add(
     mut context: PageContext,
     fields: Fields,
 ) -> Result<Response, PageError> {
-    context.check_form(&fields)?;
-    let call = signed_in(&mut context).await?;
-    let account = me(&context, &call).await?;
-    require_factor(&context, account.id).await?;
-    let sign_ins = context.site.dependencies.sign_ins.clone();
-    let ours = context.as_ui().await?;
+    let addition = Form::<Addition>::new(&context).submitted(&context, &fields)?;
+    let ((_, account), locale) = (me(&mut context).await?, context.locale);
+    accounts(&context).await?.require_factor(account.id).await?;
+    let Some(Addition { password, answer, public_key, algorithm }) = addition else {
+        return Ok(back(&mut context, "failed", text!(locale, "passkey-not-added")));
+    };
+    let (sign_ins, ours) = (context.site.dependencies.sign_ins.clone(), context.as_ui().await?);
     // Whoever adds a passkey can sign in from then on, so an unlocked screen is not enough.
-    let verified = sign_ins.password(&ours, &account.email, fields.raw(PASSWORD), context.address).await;
-    if let Err(error) = verified {
-        context.flash("failed", explain(context.locale, error)?);
-        return Ok(context.redirect("/account"));
+    if let Err(error) = sign_ins.password(&ours, &account.email, &password, context.address).await {
+        return Ok(back(&mut context, "failed", explain(locale, error)?));
     }
-    let algorithm = fields.get("algorithm").parse().map_err(|_| PageError::BadRequest)?;
-    let key = PasskeyPublicKey { algorithm, der: bytes(&fields, "public_key")? };
+    let key = PasskeyPublicKey { algorithm, der: bytes(&public_key)? };
     let Some(credential) =
-        sign_ins.new_passkey((fields.get("challenge"), &context.session.guest), &response(&fields)?, &key)
+        sign_ins.new_passkey((&answer.challenge, &context.session.guest), &answer.response()?, &key)
     else {
-        context.flash("failed", text!(context.locale, "passkey-not-added"));
-        return Ok(context.redirect("/account"));
+        return Ok(back(&mut context, "failed", text!(locale, "passkey-not-added")));
     };
     let name = request.header(header::USER_AGENT).map(user_agent::describe).unwrap_or_default();
     let passkey = NewPasskey { credential, key: key.der, algorithm, name };
-    let add = AddPasskey { user: account.id, passkey };
-    match context.client().call(&ours, add).await {
+    let (tone, message) = match context.client().call(&ours, AddPasskey { user: account.id, passkey }).await {
         Ok(()) => {
             after_new_factor(&mut context, request, account.id).await?;
-            context.flash("", text!(context.locale, "passkey-is-added"));
+            ("", text!(locale, "passkey-is-added"))
         }
-        Err(Failure::Refused(Refusal::Unverified)) => {
-            context.flash("failed", text!(context.locale, "account-unverified"));
-        }
-        Err(Failure::Refused(Refusal::Invalid(why))) => {
-            context.flash("failed", invalid(context.locale, why));
-        }
+        Err(Failure::Refused(Refusal::Unverified)) => ("failed", text!(locale, "account-unverified")),
+        Err(Failure::Refused(refusal)) => ("failed", refusal.words(locale)),
         Err(failure) => return Err(failure.into()),
-    }
-    Ok(context.redirect("/account"))
+    };
+    Ok(back(&mut context, tone, message))
 }
 
 #[handler]
 pub(super) async fn remove(mut context: PageContext, fields: Fields) -> Result<Response, PageError> {
-    context.check_form(&fields)?;
-    let call = signed_in(&mut context).await?;
-    let account = me(&context, &call).await?;
-    require_factor(&context, account.id).await?;
-    let ours = context.as_ui().await?;
-    let request = RemovePasskey { user: account.id, credential: bytes(&fields, "credential")? };
-    context.client().call(&ours, request).await?;
-    context.flash("", text!(context.locale, "passkey-is-removed"));
-    Ok(context.redirect("/account"))
+    let credential = bytes(&Answer::submitted(&context, &fields)?.credential)?;
+    let ((_, account), locale) = (me(&mut context).await?, context.locale);
+    accounts(&context).await?.require_factor(account.id).await?;
+    context.client().call(&context.as_ui().await?, RemovePasskey { user: account.id, credential }).await?;
+    Ok(back(&mut context, "", text!(locale, "passkey-is-removed")))
 }
 
 #[handler]
@@ -150,23 +169,17 @@ pub(super) async fn sign_in(
     mut context: PageContext,
     fields: Fields,
 ) -> Result<Response, PageError> {
-    context.check_form(&fields)?;
-    let sign_ins = context.site.dependencies.sign_ins.clone();
-    let ours = context.as_ui().await?;
-    let (credential, signature) = (bytes(&fields, "credential")?, bytes(&fields, "signature")?);
-    let response = response(&fields)?;
-    let signed_in = sign_ins
-        .passkey(&ours, (fields.get("challenge"), &context.session.guest), credential, &response, &signature)
-        .await;
-    let locale = context.locale;
-    let (title, text) = match signed_in {
-        Ok(signed_in) => return finish(&mut context, request, signed_in, fields.get("next")).await,
-        Err(SignInError::WrongCode) => {
-            (text!(locale, "sign-in-passkey-unknown"), text!(locale, "sign-in-passkey-unknown-text"))
-        }
-        Err(error) => (text!(locale, "sign-in-failed"), explain(locale, error)?),
-    };
-    let mut form = Form::of(&FIELDS);
-    form.fail(&title, &text);
-    page(&mut context, fields.get("next"), &form)
+    let (answer, locale) = (Answer::submitted(&context, &fields)?, context.locale);
+    let (sign_ins, ours) = (&context.site.dependencies.sign_ins, context.as_ui().await?);
+    let (credential, signature) = (bytes(&answer.credential)?, bytes(&answer.signature)?);
+    let challenge = (&*answer.challenge, &*context.session.guest);
+    let (title, text) =
+        match sign_ins.passkey(&ours, challenge, credential, &answer.response()?, &signature).await {
+            Ok(signed_in) => return finish(&mut context, request, signed_in, next(&fields)).await,
+            Err(SignInError::WrongCode) => {
+                (text!(locale, "sign-in-passkey-unknown"), text!(locale, "sign-in-passkey-unknown-text"))
+            }
+            Err(error) => (text!(locale, "sign-in-failed"), explain(locale, error)?),
+        };
+    restart(&mut context, next(&fields), title, text)
 }

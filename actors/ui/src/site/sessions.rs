@@ -4,13 +4,23 @@ use contracts::auth::{
     AuthorizedApp, BearerToken, EndOwnSessions, ListOwnSessions, OwnSession, OwnSessions, Refusal, UI_CLIENT,
 };
 use group::{Call, Failure};
+use input::{Input, Text};
 use poem::{Response, handler};
 use protocol::Timestamp;
 use serde::Serialize;
 
 use super::account::signed_in;
 use crate::kit::user_agent;
-use crate::kit::{Fields, Locale, PageContext, PageError, text};
+use crate::kit::{Fields, Form, Locale, PageContext, PageError, text};
+
+/// A session or an app; neither for all other sessions.
+#[derive(Clone, Input)]
+struct Ending {
+    #[input(Text<0, 2_000>, default)]
+    session: String,
+    #[input(Text<0, 2_000>, default)]
+    app: String,
+}
 
 /// The sessions section of the account page.
 #[derive(Debug, Serialize)]
@@ -65,10 +75,10 @@ impl SessionsView {
 /// Ends one session, all others, or the access of an app.
 #[handler]
 pub(super) async fn end(mut context: PageContext, fields: Fields) -> Result<Response, PageError> {
-    context.check_form(&fields)?;
+    let ending = Form::<Ending>::new(&context).submitted(&context, &fields)?.ok_or(PageError::BadRequest)?;
     let call = signed_in(&mut context).await?;
     let own = context.session.user.as_ref().map(|user| user.session.clone());
-    let (which, done) = match (fields.get("session"), fields.get("app")) {
+    let (which, done) = match (&*ending.session, &*ending.app) {
         ("", "") => (OwnSessions::Except(own), "sessions-others-ended"),
         ("", app) => (OwnSessions::OfClient(app.to_owned()), "sessions-app-ended"),
         (session, _) => (OwnSessions::One(session.to_owned()), "sessions-one-ended"),

@@ -1,34 +1,58 @@
 //! Signing in and out.
 
 use contracts::ALL_HOTELS;
-use contracts::auth::{EndSession, StartBrowserSession, StartSession, refresh_hash};
-use contracts::users::{GetGrants, GetSecondFactor, Grants, ListPasskeys};
+use contracts::auth::{EndSession, refresh_hash};
+use contracts::users::{CurrentPassword, GetGrants};
 use domain::UserId;
-use poem::http::header;
+use domain::input::Email;
+use input::{Input, Text};
 use poem::{Request, Response, handler};
-use serde_json::{Value, json};
-use visitor::sign_in::{PasswordStep, SignInError, SignedIn as SignedInUser};
+use serde::Serialize;
+use visitor::sign_in::{PasswordStep, SignInError, SignedIn};
 
-use super::passkeys;
-use crate::kit::local_path;
-use crate::kit::session::SignedIn;
-use crate::kit::user_agent;
-use crate::kit::{Fields, Locale, PageContext, PageError, text};
-use crate::parts::view::Form;
+use super::passkeys::{self, Challenge};
+use crate::kit::{Fields, Form, FormView, Locale, PageContext, PageError, local_path, template, text};
+use crate::parts::sign_in::start;
 
-pub(super) const FIELDS: [&str; 2] = ["email", "password"];
+/// A code of an authenticator app, or a recovery code.
+pub(super) type Code = Text<1, 30>;
+/// A hidden field with a value that this server has sealed or signed.
+pub(super) type Sealed = Text<0, 2_000>;
 
-#[handler]
-pub(super) async fn show(mut context: PageContext, fields: Fields) -> Result<Response, PageError> {
-    let next = fields.get("next").to_owned();
-    // Staff who are signed in follow the link in a mail straight to the booking.
-    if let Some(next) = local_path(&next)
-        && fields.get("again").is_empty()
-        && context.as_user().await?.is_some()
-    {
-        return Ok(context.redirect(next));
-    }
-    page(&mut context, &next, &Form::of(&FIELDS))
+#[derive(Clone, Input)]
+struct SignIn {
+    #[input(Email)]
+    email: String,
+    #[input(CurrentPassword)]
+    password: String,
+}
+
+#[derive(Clone, Input)]
+struct SecondStep {
+    #[input(Sealed, default)]
+    proof: String,
+    #[input(Code)]
+    code: String,
+}
+
+#[derive(Serialize)]
+struct SignInPage<'a> {
+    form: FormView,
+    next: &'a str,
+    passkey: Option<Challenge>,
+}
+template!(SignInPage<'_>, "site/sign-in.html");
+
+#[derive(Serialize)]
+struct CodePage<'a> {
+    form: FormView,
+    next: &'a str,
+}
+template!(CodePage<'_>, "site/sign-in-code.html");
+
+/// The page to continue at. Empty if there is none.
+pub(super) fn next(fields: &Fields) -> &str {
+    local_path(fields.get("next")).unwrap_or_default()
 }
 
 #[handler]
@@ -37,26 +61,29 @@ pub(super) async fn sign_in(
     mut context: PageContext,
     fields: Fields,
 ) -> Result<Response, PageError> {
-    context.check_form(&fields)?;
-    let (email, next) = (fields.get("email").to_owned(), fields.get("next").to_owned());
-    let sign_ins = context.site.dependencies.sign_ins.clone();
-    let ours = context.as_ui().await?;
-    match sign_ins.password(&ours, &email, fields.raw("password"), context.address).await {
-        Ok(PasswordStep::Complete(signed_in)) => finish(&mut context, request, signed_in, &next).await,
-        Ok(PasswordStep::CodeNeeded(proof)) => code_page(&mut context, &next, &proof, &Form::of(&["code"])),
-        Err(SignInError::WrongPassword) => {
-            let mut form = Form::typed(&FIELDS, &fields);
-            let locale = context.locale;
-            form.fail(&text!(locale, "sign-in-wrong"), &text!(locale, "sign-in-wrong-text"));
-            page(&mut context, &next, &form)
-        }
-        Err(error) => {
-            let mut form = Form::typed(&FIELDS, &fields);
-            let locale = context.locale;
-            form.fail(&text!(locale, "sign-in-failed"), &explain(locale, error)?);
-            page(&mut context, &next, &form)
+    let (mut form, next, locale) = (Form::<SignIn>::new(&context), next(&fields), context.locale);
+    // Staff who are signed in follow the link in a mail straight to the booking.
+    if !context.is_posted() && !next.is_empty() && !fields.has("again") && context.as_user().await?.is_some()
+    {
+        return Ok(context.redirect(next));
+    }
+    if let Some(SignIn { email, password }) = form.submitted(&context, &fields)? {
+        let (sign_ins, ours) = (&context.site.dependencies.sign_ins, context.as_ui().await?);
+        match sign_ins.password(&ours, &email, &password, context.address).await {
+            Ok(PasswordStep::Complete(signed_in)) => {
+                return finish(&mut context, request, signed_in, next).await;
+            }
+            Ok(PasswordStep::CodeNeeded(proof)) => {
+                let form = Form::showing(&context, SecondStep { proof, code: String::new() }).view();
+                return context.show_form(&text!(locale, "two-step"), &CodePage { form, next });
+            }
+            Err(SignInError::WrongPassword) => {
+                form.fail(text!(locale, "sign-in-wrong"), text!(locale, "sign-in-wrong-text"));
+            }
+            Err(error) => form.fail(text!(locale, "sign-in-failed"), explain(locale, error)?),
         }
     }
+    page(&mut context, next, form.view())
 }
 
 /// The second step, for users who have two-step verification.
@@ -66,24 +93,24 @@ pub(super) async fn code(
     mut context: PageContext,
     fields: Fields,
 ) -> Result<Response, PageError> {
-    context.check_form(&fields)?;
-    let (proof, next) = (fields.get("proof").to_owned(), fields.get("next").to_owned());
-    let sign_ins = context.site.dependencies.sign_ins.clone();
-    let ours = context.as_ui().await?;
-    match sign_ins.code(&ours, &proof, fields.get("code")).await {
-        Ok(signed_in) => finish(&mut context, request, signed_in, &next).await,
-        Err(SignInError::Expired) => {
-            let mut form = Form::of(&FIELDS);
-            let locale = context.locale;
-            form.fail(&text!(locale, "sign-in-restart"), &text!(locale, "sign-in-restart-text"));
-            page(&mut context, &next, &form)
-        }
-        Err(error) => {
-            let mut form = Form::of(&["code"]);
-            form.field_error("code", explain(context.locale, error)?);
-            code_page(&mut context, &next, &proof, &form)
+    let (mut form, next, locale) = (Form::<SecondStep>::new(&context), next(&fields), context.locale);
+    if let Some(step) = form.submitted(&context, &fields)? {
+        match context.site.dependencies.sign_ins.code(&context.as_ui().await?, &step.proof, &step.code).await
+        {
+            Ok(signed_in) => return finish(&mut context, request, signed_in, next).await,
+            Err(SignInError::Expired) => {
+                return restart(
+                    &mut context,
+                    next,
+                    text!(locale, "sign-in-restart"),
+                    text!(locale, "sign-in-restart-text"),
+                );
+            }
+            Err(error) => form.reject("/code", explain(locale, error)?),
         }
     }
+    form.fill("/code", "");
+    context.show_form(&text!(locale, "two-step"), &CodePage { form: form.view(), next })
 }
 
 /// The text of an error that the user can mend.
@@ -100,7 +127,7 @@ pub(super) fn explain(locale: Locale, error: SignInError) -> Result<String, Page
 pub(super) async fn finish(
     context: &mut PageContext,
     request: &Request,
-    signed_in: SignedInUser,
+    signed_in: SignedIn,
     next: &str,
 ) -> Result<Response, PageError> {
     // Staff of single hotels begin the day at the front desk; administrators have other work too.
@@ -125,43 +152,6 @@ pub(super) async fn after_new_factor(
     start(context, request, grants, true).await
 }
 
-/// Refuses to change the ways into an account that has a factor, unless the user has just signed in with one. Otherwise the password
-/// alone would be enough to add another.
-pub(super) async fn require_factor(context: &PageContext, user: UserId) -> Result<(), PageError> {
-    let presented = context.session.user.as_ref().and_then(|user| user.factor_at);
-    if presented.is_some_and(|at| context.now <= at.plus_secs(token::RECENT_SIGN_IN_SECS)) {
-        return Ok(());
-    }
-    let (client, ours) = (&context.site.dependencies.client, context.as_ui().await?);
-    let has_factor = client.call(&ours, GetSecondFactor { user }).await?.is_some()
-        || !client.call(&ours, ListPasskeys { user }).await?.is_empty();
-    if has_factor { Err(PageError::SignInAgain { with_factor: true }) } else { Ok(()) }
-}
-
-/// Starts a session with these grants in this browser. One that it has ends.
-pub(crate) async fn start(
-    context: &mut PageContext,
-    request: &Request,
-    grants: Grants,
-    with_factor: bool,
-) -> Result<(), PageError> {
-    let browser = request.header(header::USER_AGENT).map(user_agent::describe).unwrap_or_default();
-    let ours = context.as_ui().await?;
-    let client = context.client().clone();
-    if let Some(earlier) = context.session.user.take() {
-        client.call(&ours, EndSession { refresh_hash: refresh_hash(&earlier.refresh) }).await?;
-    }
-    let refresh = token::random_secret("rt_");
-    let user = grants.user.to_string();
-    let operates = grants.scopes.iter().any(|scope| scope == contracts::scope::CLUSTER_READ);
-    let session = StartSession { grants, scopes: None, refresh_hash: refresh_hash(&refresh) };
-    let session = client.call(&ours, StartBrowserSession { session, browser }).await?.session;
-    let (made, factor_at) = (context.now, with_factor.then_some(context.now));
-    context.session.user = Some(SignedIn { user, session, refresh, made, operates, factor_at });
-    context.save_session();
-    Ok(())
-}
-
 #[handler]
 pub(super) async fn sign_out(mut context: PageContext, fields: Fields) -> Result<Response, PageError> {
     context.check_form(&fields)?;
@@ -181,47 +171,19 @@ pub(super) async fn end(context: &mut PageContext) -> Result<(), PageError> {
     Ok(())
 }
 
-pub(super) fn page(context: &mut PageContext, next: &str, form: &Form) -> Result<Response, PageError> {
-    let (next, locale) = (local_path(next).unwrap_or(""), context.locale);
-    let view = json!({
-        "action": "/sign-in", "button": text!(locale, "sign-in"), "form": form, "intro": null,
-        "passkey": passkeys::challenge(context), "next": next,
-        "hidden": [{ "name": "next", "value": next }],
-        "fields": [
-            field("email", &text!(locale, "email"), "email", "username", 254),
-            field("password", &text!(locale, "password"), "password", "current-password", 128),
-        ],
-        "links": [
-            { "before": text!(locale, "sign-in-no-account"), "href": "/sign-up", "label": text!(locale, "sign-in-create") },
-            { "before": text!(locale, "sign-in-forgotten"), "href": "/password-reset", "label": text!(locale, "sign-in-reset") },
-            { "before": text!(locale, "sign-in-also"), "href": "/", "label": text!(locale, "sign-in-guest") },
-        ],
-    });
-    context.form_page("site/sign-in.html", &text!(locale, "sign-in"), view)
+/// The empty form, after a later step has failed.
+pub(super) fn restart(
+    context: &mut PageContext,
+    next: &str,
+    title: String,
+    text: String,
+) -> Result<Response, PageError> {
+    let mut form = Form::<SignIn>::new(context);
+    form.fail(title, text);
+    page(context, next, form.view())
 }
 
-fn code_page(context: &mut PageContext, next: &str, proof: &str, form: &Form) -> Result<Response, PageError> {
-    let (next, locale) = (local_path(next).unwrap_or(""), context.locale);
-    let hint = text!(locale, "sign-in-code-hint");
-    let view = json!({
-        "action": "/sign-in/code", "button": text!(locale, "sign-in"), "form": form, "intro": text!(locale, "sign-in-code-intro"),
-        "hidden": [{ "name": "next", "value": next }, { "name": "proof", "value": proof }],
-        "fields": [hinted(field("code", &text!(locale, "sign-in-code"), "text", "one-time-code", 30), &hint)],
-        "links": [{ "before": text!(locale, "sign-in-other-account"), "href": "/sign-in", "label": text!(locale, "sign-in-start-again") }],
-    });
-    context.form_page("site/form.html", &text!(locale, "two-step"), view)
-}
-
-/// A field of `form.html`.
-pub(super) fn field(name: &str, label: &str, kind: &str, autocomplete: &str, maxlength: u32) -> Value {
-    json!({
-        "name": name, "label": label, "kind": kind, "autocomplete": autocomplete, "maxlength": maxlength,
-        "hint": "", "required": true,
-    })
-}
-
-/// The same field with a hint.
-pub(super) fn hinted(mut field: Value, hint: &str) -> Value {
-    field["hint"] = hint.into();
-    field
+fn page(context: &mut PageContext, next: &str, form: FormView) -> Result<Response, PageError> {
+    let page = SignInPage { form, next, passkey: passkeys::challenge(context) };
+    context.show_form(&text!(context.locale, "sign-in"), &page)
 }

@@ -6,7 +6,6 @@ use poem::http::header;
 use poem::web::Path;
 use poem::{Response, handler};
 
-use super::texts;
 use crate::kit::{PageContext, PageError};
 
 /// The most parts, so that an address cannot ask for any number.
@@ -32,7 +31,7 @@ pub(super) async fn all(context: PageContext) -> Result<Response, PageError> {
     let SiteMapPart { parts, hotels } = read(&context, 0, 1).await?;
     let public_url = &context.site.dependencies.public_url;
     if parts == 1 {
-        let texts = texts::paths(&context.site.dependencies.texts);
+        let texts = context.site.dependencies.texts.paths();
         let others = std::iter::once("/").chain(texts).map(|path| format!("{public_url}{path}"));
         let hotels = hotels.iter().map(|hotel| format!("{public_url}/hotels/{hotel}"));
         return Ok(xml("urlset", "url", others.chain(hotels)));

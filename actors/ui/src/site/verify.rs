@@ -1,64 +1,70 @@
 //! Verifying an email address. The link in the mail opens a page with a button, because mail scanners open links too. The button
 //! works for the account's own user only: otherwise the owner of an address could be led to verify a stranger's account.
 
-use contracts::users::{Refusal, ResendVerification, VerifyEmail};
+use contracts::users::{MailLink, Refusal, ResendVerification, VerifyEmail};
 use group::Failure;
+use input::Input;
 use poem::{Response, handler};
-use serde_json::json;
-use visitor::mail_link;
+use serde::Serialize;
 
 use super::search::escape;
-use crate::kit::{Fields, Locale, PageContext, PageError, text};
-use crate::parts::view::Form;
+use super::sign_in::Sealed;
+use crate::kit::form::FormState;
+use crate::kit::{Fields, Form, FormView, PageContext, PageError, template, text};
 
-/// Sets the error for a link whose token cannot be parsed.
-pub(super) fn fail_incomplete_link(locale: Locale, form: &mut Form) {
-    form.fail(&text!(locale, "mail-link-incomplete"), &text!(locale, "mail-link-incomplete-text"));
+#[derive(Clone, Input)]
+struct Verification {
+    #[input(Sealed, default)]
+    token: String,
 }
 
-#[handler]
-pub(super) async fn show(mut context: PageContext, fields: Fields) -> Result<Response, PageError> {
-    let mut form = Form::of(&[]);
-    if mail_link::open(&context.site.dependencies.account_links, fields.get("token")).is_none() {
-        fail_incomplete_link(context.locale, &mut form);
-    } else if context.as_user().await?.is_none() {
-        context.flash("", text!(context.locale, "verify-sign-in"));
-        let back = format!("/verify-email?token={}", fields.get("token"));
-        return Ok(context.redirect(&format!("/sign-in?next={}", escape(&back))));
+#[derive(Serialize)]
+struct VerifyPage {
+    form: FormView,
+}
+template!(VerifyPage, "site/verify.html");
+
+/// The link with this token. If it cannot be parsed, the form has the error.
+pub(super) fn open_link(context: &PageContext, token: &str, form: &mut FormState) -> Option<MailLink> {
+    let link = visitor::mail_link::open(&context.site.dependencies.account_links, token);
+    if link.is_none() {
+        form.fail(
+            text!(context.locale, "mail-link-incomplete"),
+            text!(context.locale, "mail-link-incomplete-text"),
+        );
     }
-    page(&mut context, fields.get("token"), &form)
+    link
 }
 
 #[handler]
 pub(super) async fn verify(mut context: PageContext, fields: Fields) -> Result<Response, PageError> {
-    context.check_form(&fields)?;
-    let mut form = Form::of(&[]);
-    let Some(link) = mail_link::open(&context.site.dependencies.account_links, fields.get("token")) else {
-        fail_incomplete_link(context.locale, &mut form);
-        return page(&mut context, fields.get("token"), &form);
-    };
-    let is_signed_in = context.as_user().await?.is_some();
-    if !is_signed_in || context.session.user.as_ref().is_none_or(|user| user.user != link.user.to_string()) {
-        form.fail(&text!(context.locale, "verify-other-account"), &text!(context.locale, "verify-sign-in"));
-        return page(&mut context, fields.get("token"), &form);
+    let (mut form, locale) = (Form::<Verification>::new(&context), context.locale);
+    let read = if context.is_posted() { form.submitted(&context, &fields)? } else { form.read(&fields) };
+    let token = read.map(|read| read.token).unwrap_or_default();
+    if let Some(link) = open_link(&context, &token, &mut form) {
+        let is_signed_in = context.as_user().await?.is_some();
+        if !context.is_posted() {
+            if !is_signed_in {
+                context.flash("", text!(locale, "verify-sign-in"));
+                let back = escape(&format!("/verify-email?token={token}"));
+                return Ok(context.redirect(&format!("/sign-in?next={back}")));
+            }
+        } else if !is_signed_in
+            || context.session.user.as_ref().is_none_or(|user| user.user != link.user.to_string())
+        {
+            form.fail(text!(locale, "verify-other-account"), text!(locale, "verify-sign-in"));
+        } else {
+            let (title, text) = match context.client().call(&context.anonymous(), VerifyEmail { link }).await
+            {
+                Ok(_) => return Ok(super::account::back(&mut context, "", text!(locale, "verify-done"))),
+                Err(Failure::Refused(Refusal::AddressTaken)) => ("verify-taken", "verify-taken-text"),
+                Err(Failure::Refused(_)) => ("mail-link-invalid", "mail-link-invalid-verify"),
+                Err(failure) => return Err(failure.into()),
+            };
+            form.fail(text!(locale, title), text!(locale, text));
+        }
     }
-    match context.client().call(&context.anonymous(), VerifyEmail { link }).await {
-        Ok(_) => {
-            context.flash("", text!(context.locale, "verify-done"));
-            Ok(context.redirect("/account"))
-        }
-        Err(Failure::Refused(Refusal::AddressTaken)) => {
-            let locale = context.locale;
-            form.fail(&text!(locale, "verify-taken"), &text!(locale, "verify-taken-text"));
-            page(&mut context, fields.get("token"), &form)
-        }
-        Err(Failure::Refused(_)) => {
-            let locale = context.locale;
-            form.fail(&text!(locale, "mail-link-invalid"), &text!(locale, "mail-link-invalid-verify"));
-            page(&mut context, fields.get("token"), &form)
-        }
-        Err(failure) => Err(failure.into()),
-    }
+    context.show_form(&text!(locale, "verify-title"), &VerifyPage { form: form.view() })
 }
 
 /// Sends the verification mail again to the signed-in user.
@@ -72,14 +78,4 @@ pub(super) async fn resend(mut context: PageContext, fields: Fields) -> Result<R
         Err(failure) => return Err(failure.into()),
     }
     Ok(context.redirect("/account"))
-}
-
-fn page(context: &mut PageContext, token: &str, form: &Form) -> Result<Response, PageError> {
-    let locale = context.locale;
-    let view = json!({
-        "action": "/verify-email", "button": text!(locale, "verify-button"), "form": form,
-        "intro": text!(locale, "verify-intro"),
-        "hidden": [{ "name": "token", "value": token }], "fields": [], "links": [],
-    });
-    context.form_page("site/form.html", &text!(locale, "verify-title"), view)
 }

@@ -1,0 +1,52 @@
+//! The variable `page`, which all templates have beside their view.
+
+use serde::Serialize;
+
+use super::brand::Brand;
+use super::operator_texts::TextLinks;
+use super::session::Flash;
+
+/// The head, the header and the footer of a page.
+#[derive(Default, Serialize)]
+pub(crate) struct PageFrame<'a> {
+    pub title: &'a str,
+    pub lang: &'a str,
+    pub direction: &'a str,
+    pub languages: Vec<LanguageLink>,
+    /// The first segment of the path.
+    pub here: &'a str,
+    /// The page answers a form.
+    pub posted: bool,
+    pub csrf: &'a str,
+    pub flash: Option<Flash>,
+    pub signed_in: bool,
+    /// The user may open `/operate`.
+    pub operates: bool,
+    /// The bank is in test mode.
+    pub test: bool,
+    /// Search engines may list the page.
+    pub indexed: bool,
+    pub url: String,
+    pub canonical: String,
+    pub texts: TextLinks<'a>,
+    pub brand: Option<Brand>,
+}
+
+/// The same page in a language.
+#[derive(Serialize)]
+pub(crate) struct LanguageLink {
+    pub code: &'static str,
+    pub name: &'static str,
+    pub href: String,
+}
+
+impl PageFrame<'_> {
+    /// All variables of a template.
+    pub fn around(&self, view: impl Serialize) -> serde_json::Result<serde_json::Value> {
+        let mut whole = serde_json::to_value(view)?;
+        if let Some(members) = whole.as_object_mut() {
+            members.insert("page".to_owned(), serde_json::to_value(self)?);
+        }
+        Ok(whole)
+    }
+}

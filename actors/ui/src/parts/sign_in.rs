@@ -1,0 +1,38 @@
+//! The steps that signing in and the set-up's first account share.
+
+use contracts::auth::{EndSession, StartBrowserSession, StartSession, refresh_hash};
+use contracts::users::Grants;
+use poem::Request;
+use poem::http::header;
+
+use crate::kit::session::SignedIn;
+use crate::kit::{PageContext, PageError, user_agent};
+
+/// Starts a session with these grants in this browser. One that it has ends.
+pub(crate) async fn start(
+    context: &mut PageContext,
+    request: &Request,
+    grants: Grants,
+    with_factor: bool,
+) -> Result<(), PageError> {
+    let browser = request.header(header::USER_AGENT).map(user_agent::describe).unwrap_or_default();
+    let ours = context.as_ui().await?;
+    let client = context.client().clone();
+    if let Some(earlier) = context.session.user.take() {
+        client.call(&ours, EndSession { refresh_hash: refresh_hash(&earlier.refresh) }).await?;
+    }
+    let refresh = token::random_secret("rt_");
+    let user = grants.user.to_string();
+    let operates = grants.scopes.iter().any(|scope| scope == contracts::scope::CLUSTER_READ);
+    let session = StartSession { grants, scopes: None, refresh_hash: refresh_hash(&refresh) };
+    let session = client.call(&ours, StartBrowserSession { session, browser }).await?.session;
+    let (made, factor_at) = (context.now, with_factor.then_some(context.now));
+    context.session.user = Some(SignedIn { user, session, refresh, made, operates, factor_at });
+    context.save_session();
+    Ok(())
+}
+
+/// Hashes a password, so that commands contain the hash only.
+pub(crate) async fn hash(context: &PageContext, password: &str) -> Result<String, PageError> {
+    Ok(use_cases::accounts::hash(context.client(), &context.as_ui().await?, password.to_owned()).await?)
+}
