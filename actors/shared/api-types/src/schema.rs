@@ -34,6 +34,7 @@ impl<T, const USE: u8> From<T> for Schema<T, USE> {
 pub fn invalid(faults: Faults) -> ApiError {
     let field = |Fault { path, code }: &Fault| FieldError {
         pointer: path.clone(),
+        code: code.name,
         detail: wording::words(language::Locale::DEFAULT, code),
     };
     Problem::new(&problem_types::INVALID).fields(faults.iter().map(field)).into()

@@ -3,6 +3,7 @@
 //!
 //! Deliberately absent: HTTP, words, and rules that a turn can check.
 
+pub mod accounts;
 pub mod booking;
 pub mod changes;
 pub mod confirmation;
