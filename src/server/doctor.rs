@@ -304,10 +304,7 @@ impl Patient {
                 PaymentSettings::of_settings(&self.settings, kind)?;
             let bank = payments::Bank::new(payments::BankSettings { timeout: Some(TIMEOUT), ..bank })
                 .map_err(anyhow::Error::msg)?;
-            bank.try_keys(&publishable_key)
-                .await
-                .map(|()| bank.mode())
-                .map_err(|(_, why)| anyhow::Error::msg(why))
+            bank.try_keys(&publishable_key).await.map(|()| bank.mode()).map_err(anyhow::Error::new)
         };
         match tried.await {
             Err(error) => failed(

@@ -6,9 +6,10 @@ use std::sync::Arc;
 use async_trait::async_trait;
 use contracts::events::{RecordSecurityEntry, SecurityKind};
 use contracts::payments::BankMode;
+use payments::KeyRejection;
 use protocol::{Principal, Timestamp};
 use token::Verifier;
-use ui::installation::{InboxMail, Rejection, Table, TableState, Values};
+use ui::installation::{InboxMail, Passed, Reason, Rejection, Table, TableState, Values};
 
 use crate::backups::recovery_file::RecoveryFile;
 use crate::backups::target::Target;
@@ -17,7 +18,7 @@ use crate::reload::Reload;
 use crate::security_log::SecurityLog;
 use crate::settings::stored::{self, Tables};
 use crate::settings::{self, Bank, Settings};
-use crate::{Server, going_live, mail, operator_texts, trust};
+use crate::{Server, mail, operator_texts, trust};
 
 /// They are never shown. Left empty, they stay as they are.
 const SECRETS: [&str; 5] = ["password", "dkim_key", "secret_key", "webhook_secret", "secret_access_key"];
@@ -78,10 +79,7 @@ impl Installation {
             {
                 // Otherwise a session would be enough to have it sent to another server.
                 if is_moved && secret != "webhook_secret" {
-                    return Err(Rejection {
-                        field: Some(secret.to_owned()),
-                        why: "The address has changed, so enter this again".to_owned(),
-                    });
+                    return Err(rejection(Reason::AddressChanged, Some(secret), ""));
                 }
                 typed.clone_from(known);
             }
@@ -94,7 +92,7 @@ impl Installation {
         let settings = self.file.with_stored(&stored).map_err(whole)?;
         match settings::errors_in(&settings, name).into_iter().next() {
             Some((key, message)) => {
-                Err(Rejection { field: Some(key), why: format!("This {}", message.replace('`', "")) })
+                Err(rejection(Reason::Invalid, Some(key.as_str()), &message.replace('`', "")))
             }
             None => Ok((values, settings)),
         }
@@ -108,40 +106,36 @@ impl Installation {
         Ok(sealed.get(DKIM_KEY).await?.1)
     }
 
-    /// Returns the result in a sentence.
-    async fn try_out(&self, table: Table, settings: &Settings, recipient: &str) -> Result<String, Rejection> {
+    async fn try_out(&self, table: Table, settings: &Settings, recipient: &str) -> Result<Passed, Rejection> {
         match table {
-            Table::Mail if settings.mail.is_in_files() => {
-                Ok("Emails stay on this server, in the inbox.".to_owned())
-            }
+            Table::Mail if settings.mail.is_in_files() => Ok(Passed::MailInFiles),
             Table::Mail => {
-                let to = mail::address(recipient).map_err(|_| Rejection {
-                    field: Some("recipient".to_owned()),
-                    why: "Enter your email address".to_owned(),
-                })?;
-                mail::send_test(settings, self.data(), to)
-                    .await
-                    .map_err(|error| whole(error.context("The mail server did not take the test email")))?;
-                Ok(format!("The mail server has accepted a test email to {recipient}."))
+                let to = mail::address(recipient)
+                    .map_err(|_| rejection(Reason::Invalid, Some("recipient"), ""))?;
+                let sent = mail::send_test(settings, self.data(), to).await;
+                sent.map_err(|error| rejection(Reason::MailRefused, None, &format!("{error:#}")))?;
+                Ok(Passed::MailSent)
             }
             Table::Payments => {
                 let mode = self.mode_of(settings)?;
                 if matches!(mode, BankMode::None | BankMode::Sandbox) {
-                    return Ok(if mode == BankMode::None {
-                        "Guests pay at the hotel."
-                    } else {
-                        "The sandbox needs no keys."
-                    }
-                    .to_owned());
+                    return Ok(Passed::Bank(mode));
                 }
                 let PaymentSettings { bank, publishable_key, .. } =
                     PaymentSettings::of_settings(settings, Bank::Stripe).map_err(whole)?;
                 let bank = payments::Bank::new(bank)
-                    .map_err(|why| Rejection { field: Some("base_url".to_owned()), why })?;
-                bank.try_keys(&publishable_key)
-                    .await
-                    .map_err(|(key, why)| Rejection { field: key.map(str::to_owned), why })?;
-                Ok(format!("{} work.", going_live::name(mode)))
+                    .map_err(|why| rejection(Reason::Invalid, Some("base_url"), &why))?;
+                match bank.try_keys(&publishable_key).await {
+                    Ok(()) => Ok(Passed::Bank(mode)),
+                    Err(KeyRejection::Unreachable(why)) => {
+                        Err(rejection(Reason::BankUnreachable, None, &why))
+                    }
+                    Err(KeyRejection::Refused { key, permission, status, message }) => Err(rejection(
+                        Reason::BankRefused,
+                        key,
+                        &format!("{status} {message} ({permission})"),
+                    )),
+                }
             }
             Table::Backups => {
                 let probed = async {
@@ -149,12 +143,9 @@ impl Installation {
                         &settings.backups.or_folder_in(self.data()),
                         &self.reload.sealed.data.key,
                     )?;
-                    target
-                        .probe()
-                        .await
-                        .map(|()| format!("A test file was written to {}, read and deleted.", target.address))
+                    target.probe().await.map(|()| Passed::Target(target.address.clone()))
                 };
-                probed.await.map_err(|error| whole(error.context("The target did not take a test file")))
+                probed.await.map_err(|error| rejection(Reason::TargetFailed, None, &format!("{error:#}")))
             }
             Table::Site => {
                 let is_wrong = |text: &str| {
@@ -163,11 +154,12 @@ impl Installation {
                         && !operator_texts::is_address(text)
                 };
                 match settings.site.written.iter().find(|(_, text)| is_wrong(text)) {
-                    Some((key, _)) => Err(Rejection {
-                        field: Some(key.clone()),
-                        why: "An address must begin with https://".to_owned(),
-                    }),
-                    None => Ok("The texts are valid.".to_owned()),
+                    Some((key, _)) => Err(rejection(
+                        Reason::Invalid,
+                        Some(key.as_str()),
+                        "must begin with https://, if it is an address",
+                    )),
+                    None => Ok(Passed::Texts),
                 }
             }
         }
@@ -180,17 +172,12 @@ impl Installation {
                 Bank::Sandbox => BankMode::Sandbox,
                 kind => PaymentSettings::of_settings(settings, kind).map_err(whole)?.bank.mode(),
             };
-        let why = match mode {
-            _ if mode == self.bank => return Ok(mode),
-            _ if self.bank == BankMode::Live => {
-                "This site takes real payments, which only live keys can refund"
-            }
-            BankMode::Sandbox if !self.has_sandbox => {
-                "The nodes of a cluster get a sandbox from their settings file"
-            }
-            _ => return Ok(mode),
-        };
-        Err(Rejection { field: None, why: why.to_owned() })
+        match mode {
+            _ if mode == self.bank => Ok(mode),
+            _ if self.bank == BankMode::Live => Err(rejection(Reason::BankIsLive, None, "")),
+            BankMode::Sandbox if !self.has_sandbox => Err(rejection(Reason::NoSandbox, None, "")),
+            _ => Ok(mode),
+        }
     }
 
     async fn record(&self, kind: SecurityKind, by: &Principal) -> Result<(), String> {
@@ -198,8 +185,12 @@ impl Installation {
     }
 }
 
+fn rejection(reason: Reason, field: Option<&str>, detail: &str) -> Rejection {
+    Rejection { reason, field: field.map(str::to_owned), detail: detail.to_owned() }
+}
+
 fn whole(error: anyhow::Error) -> Rejection {
-    Rejection { field: None, why: format!("{error:#}") }
+    rejection(Reason::Failed, None, &format!("{error:#}"))
 }
 
 #[async_trait]
@@ -242,7 +233,7 @@ impl ui::installation::Installation for Installation {
         read.await.map_err(|error| format!("{error:#}"))
     }
 
-    async fn test(&self, table: Table, values: Values, recipient: &str) -> Result<String, Rejection> {
+    async fn test(&self, table: Table, values: Values, recipient: &str) -> Result<Passed, Rejection> {
         self.try_out(table, &self.candidate(table, values).await?.1, recipient).await
     }
 
@@ -257,14 +248,11 @@ impl ui::installation::Installation for Installation {
         table: Table,
         values: Values,
         recipient: &str,
-    ) -> Result<String, Rejection> {
+    ) -> Result<Passed, Rejection> {
         let (name, (mut values, settings)) = (table.as_str(), self.candidate(table, values).await?);
         let result = self.try_out(table, &settings, recipient).await?;
         let (version, mut stored) = self.stored().await.map_err(whole)?;
-        let busy = || Rejection {
-            field: None,
-            why: "Other settings are being applied. Save again in a few seconds".to_owned(),
-        };
+        let busy = || rejection(Reason::Busy, None, "");
         if table == Table::Payments {
             // The bank of this process may not be the store's any more.
             if version != self.reload.version {
@@ -281,7 +269,7 @@ impl ui::installation::Installation for Installation {
         if stored.insert(name.to_owned(), values.clone()).unwrap_or_default() != values {
             self.record(SecurityKind::SettingsChanged, by)
                 .await
-                .map_err(|why| Rejection { field: None, why })?;
+                .map_err(|why| rejection(Reason::Failed, None, &why))?;
             if !self.reload.sealed.put(stored::NAME, version, &stored).await.map_err(whole)? {
                 return Err(busy());
             }

@@ -36,6 +36,11 @@ export async function setUp() {
   const { context, page } = await browser({ ignoreHTTPSErrors: true });
   await page.goto(SET_UP_LINK);
   await shoot(page, "setup-account");
+  await page.getByRole("link", { name: "Deutsch" }).click();
+  await page.getByRole("button", { name: "Konto anlegen" }).waitFor();
+  await shoot(page, "setup-account-de");
+  await page.getByRole("link", { name: "English" }).click();
+  await page.getByText("Step 1 of 11").waitFor();
   await fill(page, { name: "Anna Wirt", email: "anna@inn.example", password: "short" });
   await press(page, "Create the account");
   await fill(page, { password: "a long enough password" });
@@ -52,6 +57,18 @@ export async function setUp() {
   await fill(page, { amount1: "120", amount2: "79.50", vat: "10" });
   await shoot(page, "setup-prices");
   await press(page, "Create the hotel");
+
+  // The results of tests are in the visitor's language too.
+  await page.getByRole("link", { name: "Deutsch" }).click();
+  await page.getByLabel("Nur im Hotel").check();
+  await press(page, "Schlüssel prüfen");
+  await notice(page, "Gäste zahlen im Hotel.");
+  await page.getByLabel("Mit Karte, über Stripe").check();
+  await fill(page, { publishable_key: "pk_test_1", secret_key: "wrong", webhook_secret: "whsec_x" });
+  await press(page, "Schlüssel prüfen");
+  await page.getByText("Dieser Schlüssel muss mit sk_ oder rk_ beginnen").waitFor();
+  await shoot(page, "setup-payments-de");
+  await page.goto(`${SERVER_URL}/setup/payments?lang=en`);
 
   await enterKeys(page, "test", "http://127.0.0.1:9");
   await press(page, "Save and continue");

@@ -43,8 +43,8 @@ mod shards;
 mod state;
 
 pub use bank::{
-    API_VERSION, Bank, BankRequest, BankResponse, BankSettings, BankSignals, Signature, Transport,
-    WEBHOOK_EVENTS, WebhookSecret, read_event,
+    API_VERSION, Bank, BankRequest, BankResponse, BankSettings, BankSignals, KeyRejection, Signature,
+    Transport, WEBHOOK_EVENTS, WebhookSecret, read_event,
 };
 pub use bank_effects::BankEffects;
 pub use effects::PaymentEffects;

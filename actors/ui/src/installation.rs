@@ -59,11 +59,41 @@ pub struct TableState {
     pub api_version: &'static str,
 }
 
-/// Why settings do not work, in English, with the other side's answer.
+/// The result of a test that settings have passed.
+#[derive(Debug, Clone, PartialEq, Eq)]
+pub enum Passed {
+    MailInFiles,
+    MailSent,
+    Bank(BankMode),
+    /// With the address of the target of backups.
+    Target(String),
+    Texts,
+}
+
+/// Why settings do not work.
 #[derive(Debug, Clone, PartialEq, Eq)]
 pub struct Rejection {
+    pub reason: Reason,
     pub field: Option<String>,
-    pub why: String,
+    /// The other side's answer, or the error. It is not translated.
+    pub detail: String,
+}
+
+#[derive(Debug, Clone, Copy, PartialEq, Eq)]
+pub enum Reason {
+    /// The field fails the check of the settings file.
+    Invalid,
+    /// A stored secret is not sent to another server.
+    AddressChanged,
+    MailRefused,
+    BankUnreachable,
+    BankRefused,
+    TargetFailed,
+    BankIsLive,
+    NoSandbox,
+    /// Other settings are being applied.
+    Busy,
+    Failed,
 }
 
 /// A mail that was written to a file.
@@ -89,8 +119,8 @@ pub trait Installation: Send + Sync {
     fn local_demo_hotel(&self) -> Option<HotelId>;
     /// Fails while the store is not available.
     async fn state(&self, table: Table) -> Result<TableState, String>;
-    /// Tries settings out, and returns the result in a sentence.
-    async fn test(&self, table: Table, values: Values, recipient: &str) -> Result<String, Rejection>;
+    /// Tries settings out.
+    async fn test(&self, table: Table, values: Values, recipient: &str) -> Result<Passed, Rejection>;
     /// The bank of these settings, if it would replace another one.
     async fn new_bank(&self, values: Values) -> Result<Option<BankMode>, Rejection>;
     /// Tests settings, and stores them if they work. All processes then start again.
@@ -100,7 +130,7 @@ pub trait Installation: Send + Sync {
         table: Table,
         values: Values,
         recipient: &str,
-    ) -> Result<String, Rejection>;
+    ) -> Result<Passed, Rejection>;
     /// The recovery file, as JSON. Fails unless the security log has recorded it.
     async fn recovery_file(&self, by: &Principal) -> Result<Vec<u8>, String>;
     /// The newest mails, or the one with this name. `None` if mails go to a server. Blocks.

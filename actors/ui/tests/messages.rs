@@ -6,8 +6,9 @@ use std::path::Path;
 use language::{Catalogue, Language};
 
 /// Messages whose names are put together: the rest is a name, such as that of an amenity.
-const FAMILIES: [&str; 10] = [
+const FAMILIES: [&str; 11] = [
     "amenity-",
+    "setup-step-",
     "sort-",
     "permission-",
     "desk-beds-",
@@ -110,8 +111,10 @@ fn uses() -> Vec<Use> {
 #[test]
 fn all_languages_have_the_same_messages_with_the_same_variables() {
     let mut differences = catalogue().differences();
-    // The front desk is in English and German.
-    differences.retain(|one| one.starts_with("de ") || !one.contains(" lacks desk-"));
+    // The front desk and the set-up are in English and German.
+    differences.retain(|one| {
+        one.starts_with("de ") || !(one.contains(" lacks desk-") || one.contains(" lacks setup-"))
+    });
     assert!(differences.is_empty(), "{}", differences.join("\n"));
 }
 

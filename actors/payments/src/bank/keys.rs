@@ -6,8 +6,15 @@ use super::client::Bank;
 use super::objects::ErrorBody;
 use super::transport::BankRequest;
 
-/// The key that the bank refuses, if it refuses one (`secret_key` or `publishable_key`), and the reason.
-type Rejection = (Option<&'static str>, String);
+/// Why keys do not work.
+#[derive(Debug, Clone, PartialEq, Eq, thiserror::Error)]
+pub enum KeyRejection {
+    #[error("the bank cannot be reached: {0}")]
+    Unreachable(String),
+    /// `key` is `secret_key` or `publishable_key`, if the bank refuses one. `message` is in the bank's own words.
+    #[error("cannot {permission}: the bank answered {status}. {message}")]
+    Refused { key: Option<&'static str>, permission: &'static str, status: u16, message: String },
+}
 
 /// The lists that have to succeed, each with the permission of a restricted key that it needs.
 const LISTS: [(&str, &str); 4] = [
@@ -27,16 +34,17 @@ const INVALID: [(&str, bool, &str); 5] = [
 ];
 
 impl Bank {
-    /// Tries both keys, and each permission that the secret key needs. The error has the bank's own words.
+    /// Tries both keys, and each permission that the secret key needs.
     ///
     /// # Errors
-    /// The key that the bank refuses, if it refuses one (`secret_key` or `publishable_key`), and the reason.
-    pub async fn try_keys(&self, publishable_key: &str) -> Result<(), Rejection> {
+    /// When the bank cannot be reached, or refuses a request.
+    pub async fn try_keys(&self, publishable_key: &str) -> Result<(), KeyRejection> {
         if self.mode() == BankMode::None {
             return Ok(());
         }
-        let rejection = |permission: &str, status: u16, answer: String| {
-            (matches!(status, 401 | 403).then_some("secret_key"), format!("cannot {permission}: {answer}"))
+        let rejection = |permission: &'static str, status: u16, message: String| {
+            let key = matches!(status, 401 | 403).then_some("secret_key");
+            KeyRejection::Refused { key, permission, status, message }
         };
         for (permission, path) in LISTS {
             let (status, answer) =
@@ -61,16 +69,17 @@ impl Bank {
         let method = self.request(true, "/v1/payment_methods", vec![("type", "card".to_owned())]);
         let (status, answer) = self.answer_to(BankRequest { api_key: Some(key), ..method }).await?;
         if status == 401 && matches!(self.answer_to(token).await?.0, 401 | 404) {
-            return Err((Some("publishable_key"), answer));
+            let (key, permission) = (Some("publishable_key"), "write Tokens");
+            return Err(KeyRejection::Refused { key, permission, status, message: answer });
         }
         Ok(())
     }
 
-    /// The status of a response, and a sentence with the bank's message.
-    async fn answer_to(&self, request: BankRequest) -> Result<(u16, String), Rejection> {
+    /// The status of a response, and the bank's message.
+    async fn answer_to(&self, request: BankRequest) -> Result<(u16, String), KeyRejection> {
         let response = self.transport.send(request).await;
-        let (status, body) = response.map_err(|why| (None, format!("the bank cannot be reached: {why}")))?;
+        let (status, body) = response.map_err(|why| KeyRejection::Unreachable(why.to_string()))?;
         let message = serde_json::from_slice::<ErrorBody>(&body).ok().and_then(|body| body.error.message);
-        Ok((status, format!("the bank answered {status}. {}", message.unwrap_or_default())))
+        Ok((status, message.unwrap_or_default()))
     }
 }

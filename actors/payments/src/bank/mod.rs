@@ -24,6 +24,7 @@ pub(crate) use booking::Booking;
 pub use client::{Bank, BankSettings};
 pub(crate) use error::BankError;
 pub(crate) use intents::{CardUse, Confirmation, NewIntent};
+pub use keys::KeyRejection;
 pub(crate) use lists::OwnIntent;
 pub use signals::BankSignals;
 pub use transport::{API_VERSION, BankRequest, BankResponse, Transport};

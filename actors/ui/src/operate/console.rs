@@ -5,14 +5,28 @@ use contracts::auth::{IssueSessionToken, Refusal, access_token_id};
 use contracts::scope::{CLUSTER_MANAGE, CLUSTER_READ, HOTEL_MANAGE, PAYMENTS_READ};
 use edge::ApiError;
 use group::Failure;
+use poem::web::Json;
 use poem::{IntoResponse, Response, handler};
-use serde_json::json;
+use serde::Serialize;
 
-use crate::kit::{Fields, PageContext, PageError};
+use crate::kit::{Fields, PageContext, PageError, template};
+
+#[derive(Serialize)]
+struct ConsolePage {
+    here: &'static str,
+}
+template!(ConsolePage, "operate/console.html");
+
+#[derive(Serialize)]
+struct AccessToken {
+    access_token: String,
+    expires_in: i64,
+    scope: String,
+}
 
 #[handler]
 pub(super) async fn show(mut context: PageContext) -> Result<Response, PageError> {
-    context.page("operate/console.html", "Operate", json!({ "frame": super::Frame::Console.view("") }))
+    context.show("Operate", &ConsolePage { here: "" })
 }
 
 /// An access token for the page's script, with the scopes that the page needs. Only signed-in operators get one.
@@ -33,13 +47,9 @@ pub(super) async fn token(mut context: PageContext, fields: Fields) -> Result<Re
     let response = match context.client().call(&call, request).await {
         Ok(issued) if issued.scopes.iter().any(|scope| scope == CLUSTER_READ) => {
             let expires_in = issued.expires_at.seconds() - context.now.seconds();
-            let scope = issued.scopes.join(" ");
-            let body = json!({ "access_token": issued.token.0, "expires_in": expires_in, "scope": scope })
-                .to_string();
-            Response::builder()
-                .content_type("application/json")
-                .header("cache-control", "no-store")
-                .body(body)
+            let token =
+                AccessToken { access_token: issued.token.0, expires_in, scope: issued.scopes.join(" ") };
+            Json(token).with_header("cache-control", "no-store").into_response()
         }
         Ok(_) | Err(Failure::Refused(Refusal::InvalidScope)) => {
             ApiError::forbidden("This account has no role for operating the system.").into_response()

@@ -3,39 +3,61 @@
 use poem::http::header;
 use poem::web::Path;
 use poem::{Response, handler};
-use serde_json::{Value, json};
+use serde::Serialize;
 
-use super::{Frame, Operator};
 use crate::installation::InboxMail;
-use crate::kit::{Fields, PageContext, PageError, format};
+use crate::kit::{Fields, PageContext, PageError, format, template};
 use crate::site::search::escape;
 
 /// A mail has inline styles, and runs in no origin. Its links open in tabs of their own.
 const MAIL_POLICY: &str = "sandbox allow-popups allow-popups-to-escape-sandbox; default-src 'none'; style-src 'unsafe-inline'; img-src * data:; \
                            frame-ancestors 'self'";
 
+#[derive(Serialize)]
+struct InboxPage<'a> {
+    here: &'static str,
+    /// `None` if mails go to a server.
+    mails: Option<Vec<Mail<'a>>>,
+}
+template!(InboxPage<'_>, "operate/inbox.html");
+
+#[derive(Serialize)]
+struct MailPage<'a> {
+    here: &'static str,
+    mail: Mail<'a>,
+}
+template!(MailPage<'_>, "operate/message.html");
+
+#[derive(Serialize)]
+struct Mail<'a> {
+    href: String,
+    to: &'a str,
+    subject: &'a str,
+    at: String,
+    attachments: Vec<&'a str>,
+}
+
 async fn read(context: &mut PageContext, name: Option<String>) -> Result<Option<Vec<InboxMail>>, PageError> {
-    let installation = Operator::of(context).await?.installation;
+    let installation = super::operator(context).await?.installation;
     let read = tokio::task::spawn_blocking(move || installation.inbox(name.as_deref())).await;
     read.map_err(|error| PageError::Internal(error.to_string()))
 }
 
-fn view(context: &PageContext, mail: &InboxMail) -> Value {
-    json!({
-        "href": format!("/operate/inbox/{}", escape(&mail.name)), "to": mail.to, "subject": mail.subject,
-        "at": format::instant(context.locale, mail.at, "UTC"), "attachments": mail.attachments.iter().map(|file| &file.name).collect::<Vec<_>>(),
-    })
+fn view<'a>(context: &PageContext, mail: &'a InboxMail) -> Mail<'a> {
+    Mail {
+        href: format!("/operate/inbox/{}", escape(&mail.name)),
+        to: &mail.to,
+        subject: &mail.subject,
+        at: format::instant(context.locale, mail.at, "UTC"),
+        attachments: mail.attachments.iter().map(|file| file.name.as_str()).collect(),
+    }
 }
 
 #[handler]
 pub(super) async fn list(mut context: PageContext) -> Result<Response, PageError> {
     let mails = read(&mut context, None).await?;
-    let shown: Vec<_> = mails.iter().flatten().map(|mail| view(&context, mail)).collect();
-    context.page(
-        "operate/inbox.html",
-        "Inbox",
-        json!({ "frame": Frame::Console.view("inbox"), "mails": shown, "is_in_files": mails.is_some() }),
-    )
+    let mails = mails.as_ref().map(|mails| mails.iter().map(|mail| view(&context, mail)).collect());
+    context.show("Inbox", &InboxPage { here: "inbox", mails })
 }
 
 /// The page of a mail; with `part`, its `body` or the attachment with that number.
@@ -49,10 +71,7 @@ pub(super) async fn show(
         read(&mut context, Some(name)).await?.and_then(|mut found| found.pop()).ok_or(PageError::NotFound)?;
     let response = Response::builder().header(header::CACHE_CONTROL, "private, no-store");
     match fields.get("part") {
-        "" => {
-            let view = json!({ "frame": Frame::Console.view("inbox"), "mail": view(&context, &mail) });
-            context.page("operate/message.html", &mail.subject, view)
-        }
+        "" => context.show(&mail.subject, &MailPage { here: "inbox", mail: view(&context, &mail) }),
         "body" => Ok(response
             .content_type("text/html; charset=utf-8")
             .header(header::CONTENT_SECURITY_POLICY, MAIL_POLICY)

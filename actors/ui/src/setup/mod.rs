@@ -1,8 +1,67 @@
-//! The guided set-up at `/setup`.
+//! The guided set-up at `/setup`, in English and German.
 
-use poem::Route;
+mod account;
+mod installation;
+
+use edge::get;
+use poem::{Response, Route};
+use serde::Serialize;
+
+use crate::kit::text::DESK_LANGUAGES;
+use crate::kit::{PageContext, PageError, View};
+use crate::parts::operator::Operator;
+
+/// The last part of each step's path, and of its message `setup-step-NAME`.
+const STEPS: [&str; 11] = [
+    "account", "hotel", "rooms", "taxes", "seasons", "terms", "prices", "payments", "mail", "backups", "done",
+];
 
 /// Adds the pages to the routes of the site.
 pub(crate) fn add_to(routes: Route) -> Route {
     routes
+        .at("/setup", get(account::page).post(account::page))
+        .at("/setup/payments", get(installation::settings).post(installation::settings))
+        .at("/setup/mail", get(installation::settings).post(installation::settings))
+        .at("/setup/backups", get(installation::settings).post(installation::settings))
+        .at("/setup/done", get(installation::done))
+}
+
+/// The variable `setup` of every template.
+#[derive(Serialize)]
+struct Frame {
+    steps: &'static [&'static str],
+    /// Of the present step, from 1.
+    number: usize,
+    /// The path of the next step.
+    next: String,
+}
+
+#[derive(Serialize)]
+struct Framed<'a, V> {
+    setup: Frame,
+    #[serde(flatten)]
+    view: &'a V,
+}
+
+fn show<V: View>(
+    context: &mut PageContext,
+    step: &str,
+    title: &str,
+    view: &V,
+) -> Result<Response, PageError> {
+    let number = STEPS.iter().take_while(|other| **other != step).count() + 1;
+    let setup = Frame { steps: &STEPS, number, next: step_after(step) };
+    context.form_page(V::TEMPLATE, title, Framed { setup, view })
+}
+
+/// The path of the next step.
+fn step_after(step: &str) -> String {
+    let next = STEPS.into_iter().skip_while(|other| *other != step).nth(1);
+    format!("/setup/{}", next.unwrap_or("done"))
+}
+
+/// Also limits the page to the languages of the set-up.
+async fn operator(context: &mut PageContext) -> Result<Operator, PageError> {
+    context.locale = context.locale.among(&DESK_LANGUAGES);
+    Operator::of(context).await
 }

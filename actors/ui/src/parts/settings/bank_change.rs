@@ -1,0 +1,60 @@
+//! The confirmation before another bank replaces the present one.
+
+use contracts::payments::BankMode;
+use contracts::reservations::{GetRehearsal, TEST_BOOKINGS_SHOWN};
+use group::Call;
+use serde::Serialize;
+
+use crate::kit::{PageContext, PageError, format};
+
+/// The test bookings and the demo hotels that a change of the bank ends.
+#[derive(Serialize)]
+pub(crate) struct BankChange {
+    pub is_live: bool,
+    is_test: bool,
+    open: u64,
+    ended: u64,
+    demo_hotels: u64,
+    shown: Vec<TestBooking>,
+}
+
+#[derive(Serialize)]
+struct TestBooking {
+    guest: String,
+    href: String,
+    from: String,
+    to: String,
+}
+
+impl BankChange {
+    /// `None` if the change ends nothing, and can be undone.
+    pub(super) async fn to(
+        mode: BankMode,
+        context: &PageContext,
+        call: &Call,
+    ) -> Result<Option<Self>, PageError> {
+        let shards = context.client().call_every_shard(call, GetRehearsal).await?;
+        let [open, ended, demo_hotels] = shards.iter().fold([0; 3], |[open, ended, demo], shard| {
+            [open + shard.open, ended + shard.ended, demo + shard.demo_hotels]
+        });
+        let (is_live, is_test) = (mode == BankMode::Live, mode.is_test());
+        let demo_hotels = if is_test { 0 } else { demo_hotels };
+        let shown = shards.iter().flat_map(|shard| &shard.shown).take(TEST_BOOKINGS_SHOWN);
+        let shown = shown.map(|booking| TestBooking {
+            guest: booking.guest_name.clone(),
+            href: format!("/desk/{}/bookings/{}", booking.hotel, booking.id),
+            from: format::day(context.locale, booking.stay.check_in()),
+            to: format::day(context.locale, booking.stay.check_out()),
+        });
+        let is_harmless =
+            context.site.dependencies.bank.mode.is_test() && !is_live && open + demo_hotels == 0;
+        Ok((!is_harmless).then(|| Self {
+            is_live,
+            is_test,
+            open,
+            ended,
+            demo_hotels,
+            shown: shown.collect(),
+        }))
+    }
+}

@@ -1,0 +1,126 @@
+//! The set-up link, which makes the first administrator.
+
+use contracts::reservations::{GetHotel, ListManagedHotels};
+use contracts::users::{
+    self, CreateAdministrator, GetGrants, HasHadAdministrator, NAME_CHARS_MAX, PASSWORD_CHARS_MAX,
+    PASSWORD_CHARS_MIN,
+};
+use domain::input::Email;
+use input::{Input, Secret, Text};
+use poem::http::StatusCode;
+use poem::{Request, Response, handler};
+use serde::Serialize;
+
+use super::show;
+use crate::kit::text::{DESK_LANGUAGES, invalid};
+use crate::kit::{Fields, Form, FormView, PageContext, PageError, template, text};
+use crate::site::{sign_in, sign_up};
+
+/// The most hotels that are read from a shard at a time.
+const HOTELS_PAGE: u32 = 100;
+/// No mail reaches this domain (RFC 2606), so nobody can take the account over by resetting its password.
+const DEMO_EMAIL: &str = "admin@auberge.invalid";
+
+#[derive(Clone, Input)]
+struct Account {
+    #[input(Text<1, NAME_CHARS_MAX>)]
+    name: String,
+    #[input(Email)]
+    email: String,
+    #[input(Secret<PASSWORD_CHARS_MIN, PASSWORD_CHARS_MAX>)]
+    password: String,
+}
+
+#[derive(Serialize)]
+struct AccountStep<'a> {
+    form: FormView,
+    key: &'a str,
+    password_min: usize,
+}
+template!(AccountStep<'_>, "setup/account.html");
+
+#[derive(Serialize)]
+struct InvalidLinkPage {
+    is_used: bool,
+}
+template!(InvalidLinkPage, "setup/link.html");
+
+#[handler]
+pub(super) async fn page(
+    request: &Request,
+    mut context: PageContext,
+    fields: Fields,
+) -> Result<Response, PageError> {
+    context.locale = context.locale.among(&DESK_LANGUAGES);
+    let (locale, key, client) = (context.locale, fields.get("key"), context.client().clone());
+    let installation = context.site.installation.clone().ok_or(PageError::NotFound)?;
+    let is_used = client.call(&context.as_ui().await?, HasHadAdministrator).await?;
+    if is_used || !installation.is_set_up_key(key) {
+        let title = text!(locale, if is_used { "setup-link-used" } else { "setup-link-invalid" });
+        let mut response = show(&mut context, "account", &title, &InvalidLinkPage { is_used })?;
+        response.set_status(if is_used { StatusCode::GONE } else { StatusCode::FORBIDDEN });
+        return Ok(response);
+    }
+    if !context.is_posted()
+        && let Some(hotel) = installation.local_demo_hotel()
+        && client.call(&context.anonymous(), GetHotel { hotel }).await.is_ok()
+    {
+        let password = token::random_secret("");
+        let message = text!(locale, "setup-demo-account", email = DEMO_EMAIL, password = password.as_str());
+        let account = Account { name: "Administrator".to_owned(), email: DEMO_EMAIL.to_owned(), password };
+        if sign_in_as_new(&mut context, request, account).await? {
+            context.flash("", message);
+            return Ok(context.redirect(&format!("/desk/{hotel}")));
+        }
+    }
+    let mut form = Form::<Account>::new(&context);
+    if let Some(account) = form.submitted(&context, &fields)? {
+        let checks = [
+            ("/name", users::check_name(&account.name)),
+            ("/email", users::check_email(&account.email)),
+            ("/password", users::check_password(&account.password, &account.email)),
+        ];
+        for (path, why) in checks.into_iter().filter_map(|(path, checked)| Some((path, checked.err()?))) {
+            form.reject(path, invalid(locale, why));
+        }
+        if form.is_valid() {
+            if sign_in_as_new(&mut context, request, account).await? {
+                let has_hotel = has_own_hotel(&mut context).await?;
+                return Ok(context.redirect(if has_hotel { "/setup/payments" } else { "/setup/hotel" }));
+            }
+            form.reject("/email", text!(locale, "setup-email-taken"));
+        }
+    }
+    let view = AccountStep { form: form.view(), key, password_min: PASSWORD_CHARS_MIN };
+    show(&mut context, "account", &text!(locale, "setup-welcome"), &view)
+}
+
+/// Whether there is a hotel that is not one of the demo.
+async fn has_own_hotel(context: &mut PageContext) -> Result<bool, PageError> {
+    let call = context.as_user().await?.ok_or(PageError::SignInRequired(String::new()))?;
+    let mut after = None;
+    loop {
+        let request = ListManagedHotels { after, limit: HOTELS_PAGE };
+        let pages = context.client().call_every_shard(&call, request).await?;
+        let is_found = pages.iter().flatten().any(|managed| !managed.hotel.demo);
+        let full = pages.iter().filter(|hotels| hotels.len() == HOTELS_PAGE as usize);
+        after = full.filter_map(|hotels| hotels.last()).map(|last| last.hotel.id).min();
+        if is_found || after.is_none() {
+            return Ok(is_found);
+        }
+    }
+}
+
+/// Returns `false` if the account was not created.
+async fn sign_in_as_new(
+    context: &mut PageContext,
+    request: &Request,
+    Account { name, email, password }: Account,
+) -> Result<bool, PageError> {
+    let password_hash = sign_up::hash(context, &password).await?;
+    let (client, ours) = (context.client().clone(), context.as_ui().await?);
+    let new = CreateAdministrator { email, name, password_hash };
+    let Some(account) = client.call(&ours, new).await? else { return Ok(false) };
+    let grants = client.call(&ours, GetGrants { user: account.id }).await?;
+    sign_in::start(context, request, grants, false).await.map(|()| true)
+}

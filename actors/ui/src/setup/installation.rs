@@ -1,0 +1,55 @@
+//! The steps for payments, mail and backups, and the last one, which hands out the recovery file.
+
+use poem::{Response, handler};
+use serde::Serialize;
+
+use super::{operator, show, step_after};
+use crate::installation::Table;
+use crate::kit::{Fields, PageContext, PageError, template, text};
+use crate::parts::operator::unavailable;
+use crate::parts::settings::{Outcome, Settings, SettingsRequest};
+
+#[derive(Serialize)]
+struct SettingsStep<'a> {
+    settings: &'a Settings,
+}
+template!(SettingsStep<'_>, "setup/installation.html");
+
+#[derive(Serialize)]
+struct DoneStep {
+    has_target: bool,
+    sends_mail: bool,
+    dns_records: Vec<(String, String)>,
+}
+template!(DoneStep, "setup/done.html");
+
+#[handler]
+pub(super) async fn settings(mut context: PageContext, fields: Fields) -> Result<Response, PageError> {
+    let table = Table::ALL.into_iter().find(|table| context.path().ends_with(table.as_str()));
+    let table = table.ok_or(PageError::NotFound)?;
+    let operator = &operator(&mut context).await?;
+    let defaults = &[("transport", "smtp"), ("bank", "stripe")];
+    match (SettingsRequest { context: &context, operator, table, defaults }).answer(fields).await? {
+        Outcome::Shown(shown) => {
+            show(&mut context, table.as_str(), &shown.title, &SettingsStep { settings: &shown })
+        }
+        Outcome::Saved(message) => {
+            context.flash("", message);
+            Ok(context.redirect(&step_after(table.as_str())))
+        }
+    }
+}
+
+#[handler]
+pub(super) async fn done(mut context: PageContext) -> Result<Response, PageError> {
+    let installation = operator(&mut context).await?.installation;
+    let states = futures::try_join!(installation.state(Table::Mail), installation.state(Table::Backups));
+    let (mail, backups) = states.map_err(unavailable)?;
+    let view = DoneStep {
+        has_target: backups.values.contains_key("target"),
+        sends_mail: mail.values.get("transport").is_some_and(|transport| transport == "smtp"),
+        dns_records: mail.dns_records,
+    };
+    let title = text!(context.locale, "setup-done-title");
+    show(&mut context, "done", &title, &view)
+}
