@@ -46,7 +46,7 @@ impl Edge {
         // That of `serve --nodes` has the directories of the nodes.
         let nodes = (1..).map(|number| folder.join(format!("n{number}"))).take_while(|node| node.is_dir());
         let mut address: SocketAddr = [folder.to_owned()].into_iter().chain(nodes).find_map(|data| {
-            let address = server::data_dir::read(&data).ok()??.address?;
+            let address = local_files::NodeContact::read(&data).ok()?.address?;
             (data.join("pid").exists() && store::lock(&data).is_err()).then_some(address)
         })?;
         if address.ip().is_unspecified() {

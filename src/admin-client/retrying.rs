@@ -5,6 +5,7 @@ use std::time::{Duration, Instant};
 
 use anyhow::Context;
 use clap::Args;
+use local_files::{NodeContact, SINGLE_NODE_NAME};
 use protocol::Timestamp;
 use reqwest::{Method, StatusCode};
 use serde::Serialize;
@@ -13,7 +14,6 @@ use token::ClusterKey;
 
 use super::api_client::{self, ApiClient};
 use super::target::{self, Target, quoted};
-use server::data_dir;
 
 /// Maximum time of retries.
 const RETRY_MAX: Duration = Duration::from_secs(60);
@@ -215,12 +215,9 @@ impl OperatorAccess {
 
 /// A client of the node whose data directory is given, with the node's credential, which is valid for a minute.
 fn with_node_credential(data: &Path, url: Option<String>) -> anyhow::Result<ApiClient> {
-    let metadata = data_dir::read(data)?;
-    let metadata =
-        metadata.with_context(|| format!("{} is not the data directory of a node", data.display()))?;
-    let (name, own_url) = match metadata.node {
+    let (name, own_url) = match NodeContact::read(data)?.node {
         Some(node) => (node.name, Some(node.url)),
-        None => (data_dir::SINGLE_NODE_NAME.to_owned(), target::url_of(&data.join("admin.json"))),
+        None => (SINGLE_NODE_NAME.to_owned(), target::url_of(&data.join("admin.json"))),
     };
     let url = url.or(own_url).context("specify the server's address with --url")?;
     let key = ClusterKey::load(&data.join("cluster.key")).context("the cluster key")?;

@@ -7,14 +7,13 @@ use std::time::Duration;
 use anyhow::{Context, bail};
 use clap::Args;
 use cluster_model::OperatorSignIn;
+use local_files::{AdminFile, write_private};
 use serde::Deserialize;
 
 use super::api_client::{ApiClient, TIMEOUT};
 use super::edges;
 use super::sign_in::{self, SignInStore, StoredSignIn, Token};
 use super::waiting::reported;
-use server::files::write_private;
-use server::trust::AdminFile;
 
 /// The administrator's file by default.
 const DEFAULT_FILE: &str = "./auberge-data/admin.json";

@@ -6,6 +6,7 @@ use std::path::{Path, PathBuf};
 use anyhow::{Context, bail};
 use clap::{Args, Subcommand};
 use contracts::{ALL_HOTELS, scope};
+use local_files::{AdminFile, write_private};
 use protocol::Timestamp;
 use reqwest::Method;
 use serde_json::{Value, json};
@@ -15,8 +16,6 @@ use crate::commands::cluster::init;
 use crate::commands::output;
 use admin_client::ApiClient;
 use server::data_dir;
-use server::files::write_private;
-use server::trust::AdminFile;
 
 /// The default address of `auberge serve`.
 const DEFAULT_URL: &str = "http://127.0.0.1:8080";

@@ -4,13 +4,13 @@ use std::path::{Path, PathBuf};
 
 use anyhow::Context;
 use clap::Subcommand;
+use local_files::copy_private;
 use mesh::CertificateInfo;
 use mesh::certificates::{CertificateAuthority, NODE_DAYS};
 use token::ClusterKey;
 
 use super::output;
 use server::backups::recovery_file::RecoveryFile;
-use server::files::copy_private;
 
 /// Commands for certificates. They need no running server.
 #[derive(Debug, Subcommand)]

@@ -117,7 +117,7 @@ fn dkim(file: &std::path::Path, config: Option<&std::path::Path>) -> anyhow::Res
         "the key is for the sender's domain: set `from` in [mail], and name the file with --config"
     );
     if !file.exists() {
-        server::files::write_private(&std::path::absolute(file)?, server::mail::new_dkim_key()?.as_bytes())?;
+        local_files::write_private(&std::path::absolute(file)?, server::mail::new_dkim_key()?.as_bytes())?;
     }
     settings.mail.dkim_key = Some(edge::text_file::read(file)?);
     server::mail::dkim(&settings)?;

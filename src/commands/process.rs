@@ -56,7 +56,7 @@ const SOCKET_ON_STDIN: &str = "AUBERGE_RESTARTED";
 /// Replaces this process by the same command, which reads its settings again. It keeps its id, so a supervisor notices nothing.
 /// Connections wait in `socket` meanwhile. Returns only after a failure.
 pub fn restart(socket: Option<TcpListener>) -> anyhow::Error {
-    let mut command = Command::new(server::files::own_program());
+    let mut command = Command::new(local_files::own_program());
     // That was an order for the first start.
     command.args(std::env::args_os().skip(1).filter(|argument| argument != "--take-over"));
     if let Some(socket) = socket {

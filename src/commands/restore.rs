@@ -110,7 +110,7 @@ pub async fn run(arguments: Arguments) -> anyhow::Result<()> {
     };
     let serve = serve_arguments(&arguments, recovery.as_ref(), config.as_deref());
     if arguments.serve {
-        return Err(std::process::Command::new(server::files::own_program()).args(serve).exec())
+        return Err(std::process::Command::new(local_files::own_program()).args(serve).exec())
             .context("starting the server");
     }
     let serve: Vec<_> = serve.iter().map(|word| admin_client::quoted(word)).collect();
@@ -216,7 +216,7 @@ fn recovered_settings(arguments: &Arguments, recovery: &RecoveryFile) -> anyhow:
     let (Some(text), file) = (&recovery.settings, arguments.data.join("recovered.toml")) else {
         return Ok(None);
     };
-    server::files::write_private(&file, text.as_bytes())?;
+    local_files::write_private(&file, text.as_bytes())?;
     let obstacle = if recovery.nodes > 0 || arguments.nodes || !arguments.shards.is_empty() {
         Some("their nodes, addresses and shards may differ now".to_owned())
     } else {

@@ -13,11 +13,11 @@ use instant_acme::{
     Account, AccountBuilder, AuthorizationStatus, ChallengeType, Identifier, NewAccount, NewOrder,
     OrderStatus, RetryPolicy,
 };
+use local_files::write_private;
 use protocol::Timestamp;
 use replica::{HealthCheck, Node};
 use serde::{Deserialize, Serialize};
 
-use crate::files::write_private;
 use crate::sealed::{self, SealedValues};
 use crate::settings::Acme;
 

@@ -7,12 +7,12 @@ use std::path::{Path, PathBuf};
 use std::time::Duration;
 
 use anyhow::{Context, bail};
+use local_files::write_private;
 use protocol::{Timestamp, clock};
 use replica::Node;
 use tokio::task::JoinHandle;
 use tokio::time::Instant;
 
-use crate::files::write_private;
 use crate::settings::Settings;
 
 const FILE: &str = "clock";

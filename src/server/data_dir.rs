@@ -30,17 +30,15 @@ use std::time::Duration;
 
 use anyhow::{Context, bail};
 use contracts::payments::BankMode;
+use local_files::write_private;
+pub use local_files::{ClusterNodeMetadata, NODE_FILE, SINGLE_NODE_NAME};
 use protocol::Timestamp;
 use serde::{Deserialize, Serialize};
 use store::DirLock;
 use token::ClusterKey;
 
-use crate::files::write_private;
 use crate::instance::InstanceMetadata;
 use crate::settings::Settings;
-
-/// The node name of a single node.
-pub const SINGLE_NODE_NAME: &str = "n1";
 
 /// A data directory that belongs to this process.
 pub struct DataDir {
@@ -98,22 +96,8 @@ pub struct NodeMetadata {
     pub address: Option<SocketAddr>,
 }
 
-/// The metadata of a cluster's node.
-#[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize)]
-pub struct ClusterNodeMetadata {
-    pub cluster: String,
-    pub name: String,
-    /// The node id of its certificate.
-    pub id: u64,
-    /// The address of the node's edge from this machine. Written at each start, for commands that read this directory.
-    pub url: String,
-    /// Whether the node has joined an initialised cluster: epoch, shards and bank are then the cluster's.
-    pub joined: bool,
-}
-
 /// The format of directories that this program reads and writes.
 const FORMAT: u16 = 1;
-pub(crate) const NODE_FILE: &str = "node.json";
 pub(crate) const SCRATCH: &str = "scratch";
 /// The settings file in the directory of `auberge serve --nodes`.
 pub const LOCAL_CLUSTER_FILE: &str = "nodes.toml";

@@ -27,7 +27,6 @@ pub mod data_dir;
 pub mod demo;
 pub mod doctor;
 pub mod edge;
-pub mod files;
 pub mod first_start;
 pub mod going_live;
 pub mod health;

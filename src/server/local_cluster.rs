@@ -15,12 +15,11 @@ use std::net::{SocketAddr, TcpListener};
 use std::path::{Path, PathBuf};
 
 use anyhow::{Context, bail};
+use local_files::{copy_private, write_private};
 use mesh::certificates::{CertificateAuthority, read_certificate};
 use token::ClusterKey;
 
 use crate::data_dir::LOCAL_CLUSTER_FILE;
-use crate::files::copy_private;
-use crate::files::write_private;
 use crate::settings::{self, Settings};
 
 const HEAD: &str = "# Written by `auberge serve --nodes` at each start: changes to it are lost. It holds secrets of the sandbox bank.\n\n";

@@ -7,9 +7,8 @@ use std::path::Path;
 use std::sync::Arc;
 
 use anyhow::Context;
+use local_files::write_private;
 use token::{ClusterKey, Operator, Verifier};
-
-use crate::files::write_private;
 
 const FILE: &str = "operators";
 const PURPOSE: &str = "operators";

@@ -14,12 +14,12 @@ use std::path::{Path, PathBuf};
 
 use anyhow::{Context, bail};
 use indicatif::ProgressBar;
+use local_files::write_private;
 use protocol::Timestamp;
 use token::ClusterKey;
 
 use super::archive::{self, Behind, Head, Source, read_head, read_to_end};
 use super::data_dir::{self, DataDir, EVENTS, NodeMetadata, Rollback, SEARCH};
-use crate::files::write_private;
 use crate::instance::InstanceMetadata;
 use crate::settings::{Settings, stored};
 

@@ -15,13 +15,13 @@ use std::path::{Path, PathBuf};
 use std::sync::Arc;
 
 use anyhow::{Context, anyhow, ensure};
+use local_files::write_private;
 use protocol::Timestamp;
 use store::{NodeLog, Record, State};
 use token::ClusterKey;
 
 use crate::archive::Source;
 use crate::data_dir::{self, DataDir, Rollback, groups_of};
-use crate::files::write_private;
 use crate::restore::{self, open_store, store_of};
 
 /// The folder of the stores that were replaced.

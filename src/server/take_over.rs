@@ -9,12 +9,12 @@ use std::path::Path;
 
 use anyhow::{Context, bail};
 use contracts::payments::BankMode;
+use local_files::write_private;
 use protocol::{Timestamp, codec};
 use replica::Node;
 use store::{Fault, State};
 
 use crate::data_dir::{self, DataDir, NodeMetadata};
-use crate::files::write_private;
 use crate::instance::InstanceMetadata;
 
 /// sled's cache for a store in which one row changes.

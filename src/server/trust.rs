@@ -6,13 +6,12 @@ use std::time::Duration;
 use anyhow::{Context, anyhow};
 use contracts::users::HasHadAdministrator;
 use group::{Call, Client, Credentials, Failure, Unavailable, Why};
+use local_files::{AdminFile, write_private};
 use protocol::Timestamp;
-use serde::{Deserialize, Serialize};
 use token::{ClusterKey, Verifier};
 
 use super::data_dir::DataDir;
 use super::operators;
-use crate::files::write_private;
 
 /// Interval of fetching keys and revocations: half of the permitted staleness.
 const PUBLISH_EVERY: Duration = Duration::from_secs(2);
@@ -26,18 +25,6 @@ const FIRST_START_MAX: Duration = Duration::from_secs(30);
 const SET_UP_LINK: &str = "set-up-link";
 /// The link is in logs, and a server that is operated by `admin.json` alone may never get an administrator.
 const SET_UP_LINK_SECS: i64 = 24 * 3600;
-
-/// The content of `admin.json`.
-#[derive(Clone, Serialize, Deserialize)]
-pub struct AdminFile {
-    /// The only server that the secret is sent to by default.
-    pub url: String,
-    pub client_id: String,
-    pub client_secret: String,
-    /// Addresses (`host:port`) of the edges of all nodes, by which commands reach the cluster while the node at `url` is down.
-    #[serde(default, skip_serializing_if = "Vec::is_empty")]
-    pub edges: Vec<String>,
-}
 
 /// Fetches keys and revocations once.
 ///

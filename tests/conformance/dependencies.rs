@@ -90,6 +90,12 @@ fn no_service_knows_another() {
 }
 
 #[test]
+fn the_client_of_commands_does_not_depend_on_the_server() {
+    let client = crates().into_iter().find(|one| one.name == "admin-client").unwrap();
+    assert!(!client.uses.contains("server"));
+}
+
+#[test]
 fn nodes_know_no_hotel() {
     let crates = crates();
     let folder: BTreeMap<&str, &str> =

@@ -13,10 +13,9 @@ use std::os::unix::fs::DirBuilderExt;
 use std::path::{Path, PathBuf};
 
 use anyhow::{Context, bail};
+use local_files::write_private;
 use protocol::Timestamp;
 use serde::{Deserialize, Serialize};
-
-use server::files::write_private;
 
 const FORMAT: u16 = 1;
 /// An access token that expires within this time is refreshed, in seconds: clocks differ, and requests take time.

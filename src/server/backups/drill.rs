@@ -14,7 +14,7 @@ pub(super) async fn run(recovery: &RecoveryFile, data: &Path) -> anyhow::Result<
     let scratch = data.join("drill");
     let _ = tokio::fs::remove_dir_all(&scratch).await;
     tokio::fs::create_dir(&scratch).await?;
-    let mut command = tokio::process::Command::new(crate::files::own_program());
+    let mut command = tokio::process::Command::new(local_files::own_program());
     command
         .args(["backup", "verify", "--drill", "--recovery", "/dev/stdin"])
         .env("TMPDIR", &scratch)

@@ -3,12 +3,12 @@
 use std::path::{Path, PathBuf};
 
 use anyhow::{Context, bail};
+use local_files::copy_private;
 use mesh::certificates::read_certificate;
 use mesh::{CertificateInfo, Seed, TlsFiles};
 use token::ClusterKey;
 
 use crate::data_dir::{self, ClusterNodeMetadata};
-use crate::files::copy_private;
 use crate::settings::{self, Settings};
 
 pub struct Identity {

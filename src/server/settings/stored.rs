@@ -8,12 +8,12 @@ use anyhow::Context;
 use contracts::auth::SealedValue;
 use figment::Figment;
 use figment::providers::Serialized;
+use local_files::write_private;
 use serde::Serialize;
 use serde::de::DeserializeOwned;
 use token::ClusterKey;
 
 use super::Settings;
-use crate::files::write_private;
 use crate::sealed;
 
 /// The name of the sealed value, and of its copy.

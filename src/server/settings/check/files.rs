@@ -226,10 +226,10 @@ mod tests {
         assert!(other[0].contains("a different cluster key from n1"), "{other:?}");
 
         std::fs::remove_file(&second).unwrap();
-        crate::files::copy_private(&first, &second).unwrap();
+        local_files::copy_private(&first, &second).unwrap();
         assert_eq!(texts(&settings, Place::default()), Vec::<String>::new());
 
-        crate::files::write_private(&second, b"short").unwrap();
+        local_files::write_private(&second, b"short").unwrap();
         let short = texts(&settings, Place::default());
         assert!(short.len() == 1 && short[0].contains("is not a cluster key"), "{short:?}");
         assert_eq!(texts(&settings, Place { node: Some("n1"), data: None }), Vec::<String>::new());
