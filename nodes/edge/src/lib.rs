@@ -14,7 +14,7 @@
 //!     }
 //! }
 //! ```
-//! The caller is the first argument, so that 401 precedes 400. [`tutorial`] shows every kind of operation.
+//! The caller is the first argument, so that 401 precedes 400. `examples/tutorial.rs` shows every kind of operation.
 //!
 //! Invariants:
 //! - every error response is `application/problem+json` and contains no input of the client except names of
@@ -51,7 +51,6 @@ pub mod scope;
 mod server;
 mod string_type;
 pub mod text_file;
-pub mod tutorial;
 mod validate;
 mod versions;
 
