@@ -36,6 +36,8 @@ struct Crate {
     uses: BTreeSet<String>,
     /// Its dev-dependencies.
     tests: BTreeSet<String>,
+    /// Whether it enables the feature `testing` of a dependency outside its tests.
+    has_test_helpers: bool,
 }
 
 fn crates() -> Vec<Crate> {
@@ -50,17 +52,19 @@ fn crates() -> Vec<Crate> {
 fn read(package: &Value, root: &std::path::Path) -> Crate {
     let name = package["name"].as_str().unwrap().to_owned();
     let (mut uses, mut tests) = (BTreeSet::new(), BTreeSet::new());
+    let mut has_test_helpers = false;
     for dependency in package["dependencies"].as_array().unwrap() {
         let other = dependency["name"].as_str().unwrap().to_owned();
         if dependency["kind"] == "dev" {
             tests.insert(other)
         } else {
+            has_test_helpers |= dependency["features"].as_array().unwrap().contains(&"testing".into());
             uses.insert(other)
         };
     }
     let manifest = std::path::Path::new(package["manifest_path"].as_str().unwrap());
     let folder = manifest.parent().unwrap().strip_prefix(root).unwrap().to_string_lossy().into_owned();
-    Crate { name, folder, uses, tests }
+    Crate { name, folder, uses, tests, has_test_helpers }
 }
 
 #[test]
@@ -93,6 +97,13 @@ fn no_service_knows_another() {
 fn the_client_of_commands_does_not_depend_on_the_server() {
     let client = crates().into_iter().find(|one| one.name == "admin-client").unwrap();
     assert!(!client.uses.contains("server"));
+}
+
+#[test]
+fn the_product_has_no_test_helpers() {
+    for one in crates().iter().filter(|one| !one.folder.starts_with("tests")) {
+        assert!(!one.has_test_helpers, "{} enables `testing`: only its dev-dependencies may", one.name);
+    }
 }
 
 #[test]

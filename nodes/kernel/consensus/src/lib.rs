@@ -42,6 +42,7 @@ mod snapshot;
 mod start;
 mod state_machine;
 mod status;
+#[cfg(feature = "testing")]
 pub mod testing;
 mod types;
 mod vacuum;

@@ -21,6 +21,7 @@ mod replica;
 mod row_bytes;
 mod service;
 mod store_limit;
+#[cfg(feature = "testing")]
 pub mod testing;
 mod tree;
 mod turn;
