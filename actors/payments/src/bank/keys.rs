@@ -78,7 +78,7 @@ impl Bank {
     /// The status of a response, and the bank's message.
     async fn answer_to(&self, request: BankRequest) -> Result<(u16, String), KeyRejection> {
         let response = self.transport.send(request).await;
-        let (status, body) = response.map_err(|why| KeyRejection::Unreachable(why.to_string()))?;
+        let (status, body) = response.map_err(KeyRejection::Unreachable)?;
         let message = serde_json::from_slice::<ErrorBody>(&body).ok().and_then(|body| body.error.message);
         Ok((status, message.unwrap_or_default()))
     }
