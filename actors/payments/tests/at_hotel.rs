@@ -108,3 +108,17 @@ fn staff_pays_refunds_at_once_and_those_of_cancellations_later() {
     assert!(bench.effects().is_empty(), "nothing is requested from the bank");
     assert_invariants(&bench);
 }
+
+#[test]
+fn money_taken_with_a_booking_is_recorded_once() {
+    let (bench, payment) = (bench(), domain::PaymentId(reservation(1).0));
+    let paid = PaidAtBooking { payment, taken: record(HotelMethod::Cash), by: "usr_staff".into() };
+    bench.call(&from_reservations(), paid.clone()).unwrap();
+    quote(&bench, payment, 20_000);
+    bench.sent::<Reservations>();
+    bench.call(&from_reservations(), paid).unwrap();
+    assert_eq!(bench.sent::<Reservations>(), []);
+    let found = bench.call(&staff(hotel()), GetPayment { payment }).unwrap();
+    assert_eq!(found.status, PaymentStatus::Succeeded);
+    assert_invariants(&bench);
+}

@@ -77,6 +77,7 @@ fn staff_books_a_closed_night_at_an_agreed_price() {
             agreed_price: Some(25_003),
             override_reason: reason.map(str::to_owned),
             is_day_use: false,
+            room: None,
         };
         bench.call(&clerk, request)
     };

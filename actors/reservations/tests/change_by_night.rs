@@ -170,6 +170,7 @@ fn a_guest_can_at_most_double_a_booking_that_is_not_paid() {
         agreed_price: None,
         override_reason: None,
         is_day_use: false,
+        room: None,
     };
     let booked = bench.call(&desk, request).unwrap();
     let link = guest_session(&booked.link().subject());

@@ -36,6 +36,7 @@ fn book(
         agreed_price: None,
         override_reason: None,
         is_day_use: false,
+        room: None,
     };
     bench.call(&clerk(), request)
 }
@@ -164,6 +165,7 @@ fn only_staff_of_the_hotel_uses_the_desk() {
         agreed_price: None,
         override_reason: None,
         is_day_use: false,
+        room: None,
     };
     assert_eq!(bench.call(&other, request), Err(Refusal::NotYourHotel));
     let find = FindReservations { hotel: hotel().id, text: "Ada".into(), limit: 10, after: None };

@@ -130,6 +130,7 @@ fn staff_books_with_the_language_of_the_guest() {
         agreed_price: None,
         override_reason: None,
         is_day_use: false,
+        room: None,
     };
     let request = booking;
     let booked = bench.call(&staff(hotel().id), request).unwrap();

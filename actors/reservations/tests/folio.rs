@@ -62,6 +62,7 @@ fn unpaid(bench: &ReservationBench, length: i32) -> Reservation {
         agreed_price: None,
         override_reason: None,
         is_day_use: false,
+        room: None,
     };
     bench.call(&staff(hotel().id), request).unwrap()
 }

@@ -339,6 +339,7 @@ fn staff_sell_the_running_night_until_the_hotel_s_day_ends() {
         agreed_price: None,
         override_reason: None,
         is_day_use: false,
+        room: None,
     };
     let booked = bench.call(&desk_clerk(), booking).unwrap();
     assert_eq!(desk(&bench, CheckIn { reservation: booked.id }).unwrap().status(), Status::CheckedIn);

@@ -87,6 +87,7 @@ fn a_day_use_has_no_night_and_frees_its_room_at_check_out() {
             agreed_price: Some(5_000),
             override_reason: None,
             is_day_use: true,
+            room: None,
         };
         bench.call(&clerk(), request)
     };

@@ -49,6 +49,7 @@ fn unpaid(bench: &ReservationBench) -> Reservation {
         agreed_price: None,
         override_reason: None,
         is_day_use: false,
+        room: None,
     };
     with_minibar(bench, &bench.call(&clerk(), request).unwrap())
 }

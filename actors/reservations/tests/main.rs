@@ -4,6 +4,7 @@ mod admission;
 mod admission_api;
 mod api;
 mod bill;
+mod book_for_guest;
 mod cancellation;
 mod card_limit;
 mod change_by_night;

@@ -109,6 +109,7 @@ fn staff_books_for_a_family() {
         agreed_price: None,
         override_reason: None,
         is_day_use: false,
+        room: None,
     };
     let booked = bench.call(&clerk, request).unwrap();
     assert_eq!(party(&read(&bench, &clerk, booked.id).unwrap().as_quote()), (vec![2], 600));

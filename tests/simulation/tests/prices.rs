@@ -172,6 +172,7 @@ fn search_offers_changes_and_documents_agree_to_the_cent() {
                                     agreed_price: None,
                                     override_reason: None,
                                     is_day_use: false,
+                                    room: None,
                                 },
                             )
                             .unwrap()

@@ -1,8 +1,10 @@
 //! Staff chooses the numbered room of a stay, for all its nights or from one of them on.
 
 use contracts::HotelTask;
-use contracts::reservations::{AssignRoom, InvalidField, Refusal, Reservation, Status, TimelineEvent};
-use domain::Date;
+use contracts::reservations::{
+    AssignRoom, InvalidField, Refusal, Reservation, Room, Status, Stay, TimelineEvent,
+};
+use domain::{Date, ReservationId};
 use group::Turn;
 
 use super::{find_expected, find_visible, record, save};
@@ -34,24 +36,13 @@ pub(crate) fn assign_room(
         return Err(Refusal::Invalid(InvalidField::FirstNight));
     }
     if let Some(room) = &room {
-        let others = stays_in(turn, room, from, until)
-            .into_iter()
-            .filter(|((.., other, number), _)| (*other, *number) != (id, request.stay));
-        let out_of_order = (from.0..until.0).map(Date).find(|night| room.outage_on(*night).is_some());
-        if let Some(night) = others.map(|(_, segment)| segment.from.max(from)).chain(out_of_order).min() {
-            return Err(Refusal::RoomTaken { night });
-        }
+        require_free(turn, room, from, until, Some((id, request.stay)))?;
     }
     let left = stay
         .night(today)
         .and_then(|night| night.room)
         .filter(|_| status == Status::CheckedIn && from == today);
-    stay.is_room_locked = room.is_some();
-    for night in stay.nights.iter_mut().filter(|night| night.date >= from) {
-        night.room = request.room.or(night.room.filter(|_| night.upgrade.is_none()));
-        night.upgrade =
-            room.as_ref().map(|room| room.room_type).filter(|room_type| *room_type != night.room_type);
-    }
+    put_into(stay, room.as_ref(), from);
     // A retry, because the first reply was lost.
     if after == before {
         return Ok(before);
@@ -65,4 +56,29 @@ pub(crate) fn assign_room(
     }
     record(&mut after, now, TimelineEvent::RoomAssigned);
     Ok(save(turn, after, now))
+}
+
+/// Refuses a room that is out of order, or has another stay than `own`, on a night from `from` to before `until`.
+pub(super) fn require_free(
+    turn: &Turn<'_, Reservations>,
+    room: &Room,
+    from: Date,
+    until: Date,
+    own: Option<(ReservationId, u16)>,
+) -> Result<(), Refusal> {
+    let others = stays_in(turn, room, from, until)
+        .into_iter()
+        .filter(|((.., id, number), _)| Some((*id, *number)) != own);
+    let out_of_order = (from.0..until.0).map(Date).find(|night| room.outage_on(*night).is_some());
+    let first = others.map(|(_, segment)| segment.from.max(from)).chain(out_of_order).min();
+    first.map_or(Ok(()), |night| Err(Refusal::RoomTaken { night }))
+}
+
+/// Gives a stay a room from a night on. Without one, the room is assigned automatically again.
+pub(super) fn put_into(stay: &mut Stay, room: Option<&Room>, from: Date) {
+    stay.is_room_locked = room.is_some();
+    for night in stay.nights.iter_mut().filter(|night| night.date >= from) {
+        night.room = room.map(|room| room.id).or(night.room.filter(|_| night.upgrade.is_none()));
+        night.upgrade = room.map(|room| room.room_type).filter(|room_type| *room_type != night.room_type);
+    }
 }

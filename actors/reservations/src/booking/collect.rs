@@ -159,7 +159,7 @@ fn charge(turn: &mut Turn<'_, Reservations>, reservation: &mut Reservation, amou
     wait(turn, id);
 }
 
-fn request(
+pub(super) fn request(
     turn: &mut Turn<'_, Reservations>,
     reservation: &mut Reservation,
     amount: i64,

@@ -45,6 +45,8 @@ enum DeskPaymentPlace {
     Card,
     /// At the hotel, now or later: the reservation is confirmed at once.
     AtHotel,
+    /// As `at_hotel`, and the guest is mailed a link to pay the stay. It needs `guest.email`.
+    Link,
 }
 
 /// A reservation that staff makes for a guest.
@@ -79,6 +81,10 @@ struct DeskReservationCreate {
     /// incidental on the folio. The rooms are taken until the guests are checked out, and reports count no night.
     #[oai(default)]
     day_use: bool,
+    /// The numbered room for the first stay of its type, or else for the first stay. If it is not free, nothing is booked: 409
+    /// `room-taken`. A reservation that is held gets it when it is paid, if it is still free.
+    #[oai(validator(max_length = 64))]
+    room_id: Option<String>,
 }
 
 /// A note for colleagues.
@@ -165,6 +171,7 @@ impl Api {
         let language = new.guest.language.clone().unwrap_or_default();
         let details =
             GuestDetails { language, country: new.guest.country.clone(), ..GuestDetails::default() };
+        let room = new.room_id.map(|id| id.parse()).transpose();
         let request = BookForGuest {
             quote: self.0.with_extras(&caller.call(), offer, new.extras).await?,
             guest: checked(new.guest)?,
@@ -173,12 +180,14 @@ impl Api {
             payment: match new.payment {
                 DeskPaymentPlace::Card => DeskPayment::Card,
                 DeskPaymentPlace::AtHotel => DeskPayment::AtHotel,
+                DeskPaymentPlace::Link => DeskPayment::Link,
             },
             details,
             guest_names,
             agreed_price: new.agreed_price,
             override_reason: line(new.override_reason, "/override_reason")?,
             is_day_use: new.day_use,
+            room: room.map_err(|_| ApiError::invalid("/room_id", "not the id of a room"))?,
         };
         let call = caller.call_with(key.0.as_ref(), "bookForGuest", &property_id);
         let booked = self.0.call(&call, request).await?;

@@ -13,7 +13,7 @@ mod reconciliation;
 mod refund;
 mod refusal;
 
-pub use at_hotel::{HotelMethod, RecordPayment};
+pub use at_hotel::{HotelMethod, PaidAtBooking, RecordPayment};
 pub use bank::{
     BankCard, BankEvent, BankEventReply, BankMode, BankReport, BankReported, GetBankMode, IntentSnapshot,
     IntentState, SetBankMode,
@@ -88,6 +88,7 @@ protocol::contract! {
         LeaveMark,
         EnterMark,
         ReportFinding,
+        PaidAtBooking,
     }
 
     /// The replies to commands.

@@ -79,6 +79,7 @@ impl World {
             agreed_price: None,
             override_reason: None,
             is_day_use: false,
+            room: None,
         };
         let Ok(booked) = self.call::<Reservations, _>(&staff, request)? else { return Ok(()) };
         self.known.reservations.push((booked.id, staff));

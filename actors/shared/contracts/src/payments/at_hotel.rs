@@ -62,3 +62,14 @@ pub struct RecordPayment {
     /// The invoice that it settles. `None`: see [`Reservation::open_invoices`](crate::reservations::Reservation::open_invoices).
     pub invoice: Option<InvoiceId>,
 }
+
+/// Staff have taken the money for a reservation as they made it. It is recorded as by [`RecordPayment`]. Repeating it records nothing.
+#[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize, Request)]
+#[request(reply = (), route = Route::Slot(self.taken.reservation.slot()), access = Access::services(&["reservations"]))]
+pub struct PaidAtBooking {
+    /// The id of the new payment.
+    pub payment: PaymentId,
+    pub taken: RecordPayment,
+    /// The user or client that took it.
+    pub by: String,
+}

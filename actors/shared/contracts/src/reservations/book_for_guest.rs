@@ -1,12 +1,15 @@
 //! Bookings that staff make for guests, by phone or at the desk, and payments at the hotel.
 
+use domain::RoomId;
 use protocol::{Access, Request, Route};
 use serde::{Deserialize, Serialize};
 
 use super::{Guest, GuestDetails, Quote, Reservation};
+use crate::payments::{BankMode, HotelMethod};
 use crate::scope;
 
-/// Books for a guest. The reservation belongs to the hotel: its owner is the hotel's id.
+/// Books for a guest, with the numbered room and the payment, or not at all. The reservation belongs to the hotel: its owner is the
+/// hotel's id.
 #[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize, Request)]
 #[request(
     reply = Reservation,
@@ -32,6 +35,9 @@ pub struct BookForGuest {
     pub override_reason: Option<String>,
     /// [`Reservation::is_day_use`]. The quote is for one night, and the guest pays at the hotel.
     pub is_day_use: bool,
+    /// The numbered room for the first stay of its type, or else for the first stay, as with [`super::AssignRoom`]. A reservation
+    /// that is held gets it when it is paid, if it is still free.
+    pub room: Option<RoomId>,
 }
 
 /// How a booking that staff makes is paid. Stored: variants are only appended.
@@ -41,4 +47,8 @@ pub enum DeskPayment {
     Card,
     /// At the hotel, now or later. The reservation is confirmed at once; see [`crate::payments::RecordPayment`].
     AtHotel,
+    /// As [`Self::AtHotel`], and the guest is mailed a link to pay the stay, as with [`super::RequestPayment`].
+    Link,
+    /// As [`Self::AtHotel`], and staff has taken all that is due. The payment follows: see [`crate::payments::PaidAtBooking`].
+    Taken { method: HotelMethod, mode: BankMode },
 }
