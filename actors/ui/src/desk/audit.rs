@@ -7,11 +7,11 @@ use contracts::reservations::{
 use futures::future::try_join_all;
 use poem::web::Path;
 use poem::{Response, handler};
-use serde_json::json;
+use serde::Serialize;
 
 use super::frame::{Desk, Section};
 use super::today;
-use crate::kit::{PageContext, PageError, format, text};
+use crate::kit::{PageContext, PageError, format, template, text};
 
 /// The most reservations that are shown of one kind.
 const SHOWN_MAX: usize = 50;
@@ -27,35 +27,77 @@ const KINDS: [(AuditTask, &str, &str); 7] = [
     (AuditTask::OwedToGuest, "desk-owed-to-guests", "desk-owed-to-guests-hint"),
 ];
 
+#[derive(Serialize)]
+struct AuditPage<'a> {
+    /// The last business day that has ended, in words and for an address.
+    closed: String,
+    yesterday: String,
+    day_end: String,
+    overbookings: Vec<OverbookedNight<'a>>,
+    stale_feeds: Vec<StaleFeed<'a>>,
+    lists: Vec<Tasks>,
+}
+
+template!(AuditPage<'_>, "desk/audit.html");
+
+#[derive(Serialize)]
+struct OverbookedNight<'a> {
+    night: String,
+    room_type: &'a str,
+    rooms: u32,
+    /// The first night of the tape chart that shows it.
+    from: String,
+}
+
+#[derive(Serialize)]
+struct StaleFeed<'a> {
+    id: String,
+    number: Option<&'a str>,
+    channel: &'a str,
+}
+
+#[derive(Serialize)]
+struct Tasks {
+    title: String,
+    hint: String,
+    count: usize,
+    rows: Vec<today::Row>,
+}
+
 #[handler]
 pub(super) async fn show(mut context: PageContext, Path(hotel): Path<String>) -> Result<Response, PageError> {
     let desk = Desk::open(&mut context, &hotel, HotelTask::Bookings).await?;
-    let client = &context.site.dependencies.client;
-    let audit = client.call(&desk.call, GetNightAudit { hotel: desk.hotel.id }).await?;
+    let locale = context.locale;
+    let audit = context.client().call(&desk.call, GetNightAudit { hotel: desk.hotel.id }).await?;
     let mut lists = Vec::new();
     for (kind, title, hint) in KINDS {
         let (found, count) = reservations(&context, &desk, &audit, kind).await?;
-        let rows: Vec<_> = found.iter().map(|one| today::row(&context, &desk, one)).collect();
-        lists.push(json!({ "title": text!(context.locale, title), "hint": text!(context.locale, hint), "count": count, "rows": rows }));
+        if count == 0 {
+            continue;
+        }
+        let rows = found.iter().map(|one| today::Row::of(&context, &desk, one)).collect();
+        lists.push(Tasks { title: text!(locale, title), hint: text!(locale, hint), count, rows });
     }
-    let overbooking = |Overbooking { night, room_type, rooms }: &Overbooking| {
-        json!({
-            "night": format::day(context.locale, *night), "room_type": desk.room_type_name(*room_type), "rooms": text!(context.locale, "rooms", rooms = *rooms),
-            "from": night.plus_days(-3).to_string(),
-        })
+    let overbooking = |&Overbooking { night, room_type, rooms }: &Overbooking| OverbookedNight {
+        night: format::day(locale, night),
+        room_type: desk.room_type_name(room_type),
+        rooms,
+        from: night.plus_days(-3).to_string(),
     };
     let rooms = if audit.stale_feeds.is_empty() { Vec::new() } else { desk.rooms(&context).await? };
     let stale = audit.stale_feeds.iter().map(|(room, channel)| {
-        let number = rooms.iter().find(|status| status.room.id == *room).map(|status| &status.room.number);
-        json!({ "id": room.to_string(), "number": number, "channel": channel })
+        let number = rooms.iter().find(|status| status.room.id == *room).map(|status| &*status.room.number);
+        StaleFeed { id: room.to_string(), number, channel }
     });
-    let view = json!({
-        "stale_feeds": stale.collect::<Vec<_>>(),
-        "closed": format::day(context.locale, audit.today.plus_days(-1)), "yesterday": audit.today.plus_days(-1).to_string(),
-        "day_end": desk.hotel.times.day_end.to_string(), "lists": lists, "is_clear": audit.tasks.is_empty() && audit.overbookings.is_empty() && audit.stale_feeds.is_empty(),
-        "overbookings": audit.overbookings.iter().map(overbooking).collect::<Vec<_>>(),
-    });
-    desk.page(&mut context, "desk/audit.html", Section::Today, "desk-night-audit", view)
+    let page = AuditPage {
+        closed: format::day(locale, audit.today.plus_days(-1)),
+        yesterday: audit.today.plus_days(-1).to_string(),
+        day_end: desk.hotel.times.day_end.to_string(),
+        overbookings: audit.overbookings.iter().map(overbooking).collect(),
+        stale_feeds: stale.collect(),
+        lists,
+    };
+    desk.show(&mut context, Section::Today, &text!(locale, "desk-night-audit"), &page)
 }
 
 /// The first reservations with a task of this kind, and the number of all.

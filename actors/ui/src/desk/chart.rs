@@ -10,14 +10,58 @@ use poem::http::header;
 use poem::web::Path;
 use poem::{Response, handler};
 use serde::Serialize;
-use serde_json::{Value, json};
 
 use super::frame::{Desk, Section, staff};
 use super::words;
-use crate::kit::{Fields, PageContext, PageError, format, text};
+use crate::kit::{Fields, PageContext, PageError, format, template, text};
 
 /// The numbers of nights to choose from.
 const WIDTHS: [i32; 3] = [7, 14, 31];
+
+#[derive(Serialize)]
+struct ChartPage<'a> {
+    from: String,
+    /// The first nights of the charts a week before and after.
+    before: String,
+    after: String,
+    period: String,
+    days: i32,
+    widths: [i32; 3],
+    /// Counted from the first night.
+    today: i32,
+    dates: Vec<Day>,
+    revision: u64,
+    has_rooms: bool,
+    groups: Vec<Group<'a>>,
+}
+
+template!(ChartPage<'_>, "desk/chart.html");
+
+#[derive(Serialize)]
+struct Day {
+    weekday: String,
+    day: i8,
+    text: String,
+    /// A CSS class.
+    kind: &'static str,
+}
+
+/// The rows of a room type.
+#[derive(Serialize)]
+struct Group<'a> {
+    name: &'a str,
+    free: Vec<i64>,
+    rooms: Vec<RoomRow<'a>>,
+    unassigned: Vec<Lane<'a>>,
+}
+
+#[derive(Serialize)]
+struct RoomRow<'a> {
+    id: String,
+    number: &'a str,
+    condition: &'static str,
+    lane: Lane<'a>,
+}
 
 /// A bar or a period out of order, after some empty nights.
 #[derive(Default, Serialize)]
@@ -69,33 +113,43 @@ pub(super) async fn show(
             .map(|(_, night, _)| i64::from(night.rooms.unwrap_or(room_type.rooms)) - i64::from(night.taken));
         group(&context, &chart, room_type, nights, free.collect())
     });
-    let day = |date: Date| {
-        json!({
-            "weekday": format::weekday(context.locale, date), "day": date.civil().day(), "text": format::day(context.locale, date),
-            "kind": if date == desk.today { "today" } else if date.weekday0() >= 5 { "weekend" } else { "" },
-        })
+    let day = |date: Date| Day {
+        weekday: format::weekday(context.locale, date),
+        day: date.civil().day(),
+        text: format::day(context.locale, date),
+        kind: match date.weekday0() {
+            _ if date == desk.today => "today",
+            5.. => "weekend",
+            _ => "",
+        },
     };
-    let mut view = json!({
-        "from": from.to_string(), "days": days, "widths": WIDTHS, "period": words::nights(&context, nights),
-        "before": from.plus_days(-7).to_string(), "after": from.plus_days(7).to_string(), "today": desk.today.0 - from.0,
-        "dates": nights.each().map(day).collect::<Vec<_>>(),
-        "revision": chart.revision, "has_rooms": !chart.rooms.is_empty(),
-    });
-    // `json!` would copy thousands of cells.
-    view["groups"] = groups.collect();
-    desk.page(&mut context, "desk/chart.html", Section::Chart, "desk-tape-chart", view)
+    let page = ChartPage {
+        from: from.to_string(),
+        before: from.plus_days(-7).to_string(),
+        after: from.plus_days(7).to_string(),
+        period: words::nights(&context, nights),
+        days,
+        widths: WIDTHS,
+        today: desk.today.0 - from.0,
+        dates: nights.each().map(day).collect(),
+        revision: chart.revision,
+        has_rooms: !chart.rooms.is_empty(),
+        groups: groups.collect(),
+    };
+    let title = text!(context.locale, "desk-tape-chart");
+    desk.show(&mut context, Section::Chart, &title, &page)
 }
 
-/// The rows of a room type; `None` if it is off sale and has nothing to show.
-fn group(
+/// `None` if the room type is off sale and has nothing to show.
+fn group<'a>(
     context: &PageContext,
-    chart: &TapeChart,
-    room_type: &RoomType,
+    chart: &'a TapeChart,
+    room_type: &'a RoomType,
     nights: Nights,
     free: Vec<i64>,
-) -> Option<Value> {
+) -> Option<Group<'a>> {
     let bars: Vec<_> = chart.bars.iter().filter(|bar| bar.room_type == room_type.id).collect();
-    let room = |RoomStatus { room, condition, .. }: &RoomStatus| {
+    let room = |RoomStatus { room, condition, .. }: &'a RoomStatus| {
         let stays =
             bars.iter().filter(|bar| bar.room == Some(room.id)).map(|bar| (bar.nights, stay(context, bar)));
         let outages = room
@@ -104,7 +158,12 @@ fn group(
             .filter(|outage| outage.nights.to >= nights.from && outage.nights.from <= nights.to);
         let cells =
             stays.chain(outages.map(|outage| (outage.nights, out_of_order(context, outage)))).collect();
-        json!({ "id": room.id.to_string(), "number": room.number, "condition": condition.as_str(), "lane": lane(cells, nights) })
+        RoomRow {
+            id: room.id.to_string(),
+            number: &room.number,
+            condition: condition.as_str(),
+            lane: lane(cells, nights),
+        }
     };
     let rooms: Vec<_> =
         chart.rooms.iter().filter(|status| status.room.room_type == room_type.id).map(room).collect();
@@ -119,9 +178,7 @@ fn group(
     }
     let unassigned: Vec<_> = unassigned.into_iter().map(|cells| lane(cells, nights)).collect();
     let is_shown = room_type.active || !rooms.is_empty() || !unassigned.is_empty();
-    let mut group = json!({ "name": room_type.name, "free": free, "unassigned": unassigned });
-    group["rooms"] = rooms.into();
-    is_shown.then_some(group)
+    is_shown.then_some(Group { name: &room_type.name, free, rooms, unassigned })
 }
 
 fn stay<'a>(context: &PageContext, bar: &'a Bar) -> Cell<'a> {

@@ -5,16 +5,41 @@ use contracts::reservations::{FindReservations, GetReservation, Position, Reserv
 use domain::ReservationId;
 use poem::web::Path;
 use poem::{Response, handler};
-use serde_json::{Value, json};
+use serde::Serialize;
 
 use super::frame::{Desk, Section};
 use super::words;
-use crate::kit::{Fields, PageContext, PageError, format, text};
+use crate::kit::{Fields, PageContext, PageError, format, template, text};
 
 /// The most bookings on the page.
 const FOUND_MAX: u32 = 60;
 /// The longest text, in characters.
 const TEXT_MAX: usize = 120;
+
+#[derive(Serialize)]
+struct FindPage {
+    q: String,
+    /// Where the search goes on.
+    more: Option<String>,
+    now: Vec<Found>,
+    past: Vec<Found>,
+}
+
+template!(FindPage, "desk/find.html");
+
+/// A booking in a list.
+#[derive(Serialize)]
+struct Found {
+    id: String,
+    name: String,
+    contact: String,
+    room: String,
+    from: String,
+    nights: u32,
+    due: Option<String>,
+    word: String,
+    pill: &'static str,
+}
 
 #[handler]
 pub(super) async fn find(
@@ -46,21 +71,23 @@ pub(super) async fn find(
             && one.departure() >= desk.today
     });
     now.reverse();
-    let rows = |list: &[Reservation]| list.iter().map(|one| row(&context, &desk, one)).collect::<Vec<_>>();
-    let view = json!({
-        "q": text, "more": more,
-        "lists": [{ "title": text!(context.locale, "desk-in-house-and-expected"), "rows": rows(&now) }, { "title": text!(context.locale, "desk-earlier-and-cancelled"), "rows": rows(&past) }],
-    });
-    desk.page(&mut context, "desk/find.html", Section::Other, "desk-search", view)
+    let rows = |list: Vec<_>| list.into_iter().map(|one| row(&context, one)).collect();
+    let page = FindPage { q: text, more, now: rows(now), past: rows(past) };
+    let title = text!(context.locale, "desk-search");
+    desk.show(&mut context, Section::Other, &title, &page)
 }
 
-fn row(context: &PageContext, desk: &Desk, one: &Reservation) -> Value {
+fn row(context: &PageContext, one: Reservation) -> Found {
     let (word, pill) = words::status(context.locale, one.status());
-    let stay = one.dates();
-    json!({
-        "href": desk.href(&format!("/bookings/{}", one.id)), "name": one.guest.name, "room": words::rooms(one),
-        "contact": one.guest.phone.as_ref().unwrap_or(&one.guest.email),
-        "from": format::day(context.locale, stay.check_in()), "nights": text!(context.locale, "nights", nights = stay.length()),
-        "word": word, "pill": pill, "due": words::due(context, one),
-    })
+    Found {
+        id: one.id.to_string(),
+        room: words::rooms(&one),
+        from: format::day(context.locale, one.dates().check_in()),
+        nights: one.dates().length(),
+        due: words::due(context, &one),
+        name: one.guest.name,
+        contact: one.guest.phone.unwrap_or(one.guest.email),
+        word,
+        pill,
+    }
 }

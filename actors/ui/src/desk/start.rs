@@ -4,24 +4,39 @@ use contracts::reservations::{ListManagedHotels, ManagedHotel};
 use domain::HotelId;
 use group::{Call, Failure};
 use poem::{Response, handler};
-use serde_json::json;
+use serde::Serialize;
 
 use super::create;
 use super::frame::{by_name, name, staff};
 use super::reviews;
-use crate::kit::{Fields, PageContext, PageError, text};
+use crate::kit::{Fields, PageContext, PageError, template, text};
 
 /// The most hotels on the page.
 const SHOWN_MAX: usize = 60;
 /// The most hotels in one reply of a shard.
 const REPLY_MAX: u32 = 101;
 
+#[derive(Serialize)]
+struct StartPage {
+    /// The id and the name of each.
+    hotels: Vec<(String, String)>,
+    more: bool,
+    incomplete: bool,
+    q: String,
+    creates: bool,
+    reviews: Option<String>,
+    /// The layout has no hotel.
+    desk: Option<bool>,
+}
+
+template!(StartPage, "desk/start.html");
+
 #[handler]
 pub(super) async fn start(mut context: PageContext, fields: Fields) -> Result<Response, PageError> {
     let call = staff(&mut context).await?;
     let wanted = fields.get("q").to_owned();
     let missing = group::Missing::default();
-    let mut hotels = match hotels(&context, &call, &wanted, &missing).await {
+    let hotels = match hotels(&context, &call, &wanted, &missing).await {
         Ok(hotels) => hotels,
         // The scope is missing: the account has no role, or not yet because of two-step verification.
         Err(Failure::Forbidden(_)) => Vec::new(),
@@ -37,15 +52,10 @@ pub(super) async fn start(mut context: PageContext, fields: Fields) -> Result<Re
         return Ok(context.redirect(&format!("/desk/{only}")));
     }
     let more = hotels.len() > SHOWN_MAX;
-    hotels.truncate(SHOWN_MAX);
-    let hotels: Vec<_> =
-        hotels.iter().map(|(id, name)| json!({ "name": name, "href": format!("/desk/{id}") })).collect();
+    let hotels = hotels.into_iter().take(SHOWN_MAX).map(|(id, name)| (id.to_string(), name)).collect();
     let reviews = reviews::waiting(&context, &call).await;
-    context.form_page(
-        "desk/start.html",
-        &text!(context.locale, "desk-front-desk"),
-        json!({ "hotels": hotels, "more": more, "incomplete": incomplete, "q": wanted, "creates": creates, "desk": null, "reviews": reviews }),
-    )
+    let page = StartPage { hotels, more, incomplete, q: wanted, creates, reviews, desk: None };
+    context.show_form(&text!(context.locale, "desk-front-desk"), &page)
 }
 
 /// The hotels that the user manages and whose name contains `wanted`, by name; one more than are shown.

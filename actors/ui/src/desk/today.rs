@@ -146,7 +146,6 @@ fn was_done_today(desk: &Desk, reservation: &Reservation, event: TimelineEvent) 
 
 /// A reservation in a list, with its available actions.
 pub(super) fn row(context: &PageContext, desk: &Desk, one: &Reservation) -> Value {
-    let (word, pill) = words::status(context.locale, one.status());
     let path = desk.href(&format!("/bookings/{}", one.id));
     let action = |name: &str, label: &str, kind: &str| json!({ "href": format!("{path}/{name}"), "label": text!(context.locale, label), "kind": kind });
     let (stay, today) = (one.dates(), desk.today);
@@ -161,22 +160,55 @@ pub(super) fn row(context: &PageContext, desk: &Desk, one: &Reservation) -> Valu
         Status::CheckedIn if today >= one.last_day() => vec![action("check-out", "desk-check-out", "")],
         _ => Vec::new(),
     };
-    let (undo, last_day) = (undo(desk, one), format::day_month(context.locale, one.last_day()));
-    let until = if one.is_day_use {
-        text!(context.locale, "desk-day-use-on-arrive", arrive = &last_day)
-    } else {
-        text!(
-            context.locale,
-            "desk-nights-until-last-day",
-            nights = text!(context.locale, "nights", nights = stay.length()),
-            last_day = &last_day
-        )
-    };
-    json!({
-        "href": path, "name": one.guest.name, "room": words::rooms(one), "people": text!(context.locale, "guests", guests = one.guests()),
-        "until": until, "owed": words::owed(context, one), "overstay": words::overstay(context.locale, one, today),
-        "word": word, "pill": pill, "due": words::due(context, one), "requests": one.requests, "actions": actions, "undo": undo,
-    })
+    let mut row = json!(Row::of(context, desk, one));
+    (row["actions"], row["undo"]) = (actions.into(), undo(desk, one).into());
+    row
+}
+
+/// A reservation in a list, without its actions.
+#[derive(serde::Serialize)]
+pub(super) struct Row {
+    href: String,
+    name: String,
+    room: String,
+    people: String,
+    until: String,
+    due: Option<String>,
+    owed: Option<String>,
+    overstay: Option<String>,
+    requests: Option<String>,
+    word: String,
+    pill: &'static str,
+}
+
+impl Row {
+    pub fn of(context: &PageContext, desk: &Desk, one: &Reservation) -> Self {
+        let (word, pill) = words::status(context.locale, one.status());
+        let (stay, last_day) = (one.dates(), format::day_month(context.locale, one.last_day()));
+        let until = if one.is_day_use {
+            text!(context.locale, "desk-day-use-on-arrive", arrive = &last_day)
+        } else {
+            text!(
+                context.locale,
+                "desk-nights-until-last-day",
+                nights = text!(context.locale, "nights", nights = stay.length()),
+                last_day = &last_day
+            )
+        };
+        Self {
+            href: desk.href(&format!("/bookings/{}", one.id)),
+            name: one.guest.name.clone(),
+            room: words::rooms(one),
+            people: text!(context.locale, "guests", guests = one.guests()),
+            until,
+            due: words::due(context, one),
+            owed: words::owed(context, one),
+            overstay: words::overstay(context.locale, one, desk.today),
+            requests: one.requests.clone(),
+            word,
+            pill,
+        }
+    }
 }
 
 /// The form that undoes today's action.
