@@ -2,6 +2,7 @@
 import { readFileSync } from "node:fs";
 import assert from "node:assert/strict";
 import { arrive, browser, notice, shoot } from "./browser.mjs";
+import { newBooking } from "./new-booking.mjs";
 import { inDays, mailed } from "./steps.mjs";
 
 const { ADMIN, SERVER_URL } = process.env;
@@ -37,11 +38,12 @@ export async function desk() {
   await page.getByRole("button", { name: "Sign in", exact: true }).click();
   await arrive(page, new RegExp(`^/desk/${hotel.id}$`));
 
+  await newBooking(page, `${SERVER_URL}/desk/${hotel.id}`, api);
+
   // A guest without an email address, by keyboard, who pays in cash.
   await page.getByRole("link", { name: "New booking" }).click();
   await arrive(page, /\/new$/);
-  await page.locator("#check_in").press("Enter");
-  await page.waitForURL(/\/new\?/);
+  await page.locator("#f-check_in").press("Enter");
   await page.keyboard.type("Wanda Walk-in");
   await page.getByText("Now, in cash").click();
   await check("new");

@@ -29,9 +29,22 @@
       if (next) { event.preventDefault(); next.focus(); }
     });
   }
-  // A new booking begins with the dates, and goes on with the name once they are chosen.
-  const stay = document.querySelector("[data-stay]");
-  if (stay && !document.querySelector("[role=alert]")) (location.search ? document.getElementById("f-name") : stay.elements.check_in)?.focus();
+  // A new booking begins with the dates. Enter goes on from the stay to the name, and from there on it books.
+  const booking = document.getElementById("new-booking");
+  if (booking) {
+    const [priced, arrival, name, book] = ["priced", "f-check_in", "f-name", "book"].map((id) => document.getElementById(id));
+    (booking.querySelector("[aria-invalid]") ?? document.querySelector("[role=alert][tabindex]") ?? (location.search ? name : arrival)).focus();
+    booking.addEventListener("keydown", (event) => {
+      if (event.key !== "Enter" || event.isComposing || !event.target.matches("input, select")) return;
+      event.preventDefault();
+      if (priced.contains(event.target)) name.focus(); else if (!event.repeat) book.click();
+    });
+    // An answer to earlier values would undo what was chosen since. Another one follows.
+    let isStale = false;
+    priced.addEventListener("input", ({ target }) => { isStale ||= target.id !== "f-promo_code"; target.removeAttribute("aria-invalid"); });
+    priced.addEventListener("htmx:beforeRequest", () => { isStale = false; });
+    priced.addEventListener("htmx:beforeSwap", ({ detail }) => { if (isStale) detail.shouldSwap = false; });
+  }
   // Nights of the calendar are chosen with the pointer: the first one, then the last one.
   const rates = document.querySelector("[data-rates]");
   if (rates) {

@@ -13,9 +13,9 @@ pub(super) mod moves;
 mod rooms;
 pub(super) mod stay;
 
-pub(super) use changes::{add_note, cancel, change_guest, read_guest, send_mail};
+pub(super) use changes::{add_note, cancel, change_guest, send_mail};
 pub(super) use collection::{charge_again, send_link, waive};
-pub(super) use money::{give_refund, record, settle, take_payment};
+pub(super) use money::{give_refund, settle, take_payment};
 pub(super) use rooms::{cancel_room, name_guest};
 
 use contracts::HotelTask;

@@ -50,7 +50,7 @@ pub(crate) fn add_to(routes: Route) -> Route {
         .at("/desk/:hotel/audit", get(audit::show))
         .at("/desk/:hotel/reports", get(reports::show))
         .at("/desk/:hotel/import", get(import::show).post(import::upload))
-        .at("/desk/:hotel/new", get(new::show).post(new::book))
+        .at("/desk/:hotel/new", get(new::show).post(new::show))
         .at("/desk/:hotel/rates", get(rates::show).post(rates::save))
         .at("/desk/:hotel/rates/undo", post(rates::undo))
         .at("/desk/:hotel/hotel", get(settings::show).post(settings::save))

@@ -71,7 +71,7 @@ pub(super) fn guest_tag(reservation: &Reservation) -> String {
 }
 
 /// Reads and checks the guest's details. Only the name is required.
-pub(in crate::desk) fn read_guest(locale: Locale, fields: &Fields) -> (Form, Guest, Option<String>) {
+fn read_guest(locale: Locale, fields: &Fields) -> (Form, Guest, Option<String>) {
     let mut form = Form::typed(&GUEST_FIELDS, fields);
     let (name, email, phone) = (fields.get("name"), fields.get("email"), fields.get("phone"));
     if let Err(why) = check_name(name) {

@@ -167,7 +167,7 @@ pub(super) fn typed_amount(
 
 /// Records a payment, and waits until it has a receipt. The error says why there is none. A form that is sent twice
 /// records one payment.
-pub(in crate::desk) async fn record(
+async fn record(
     context: &PageContext,
     call: &Call,
     reservation: &Reservation,

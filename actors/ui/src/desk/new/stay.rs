@@ -1,0 +1,119 @@
+//! The fields of a new booking on which its price depends.
+
+use contracts::reservations::{ExtraChoice, GetOffers, PARTS_MAX, REASON_CHARS_MAX, ROOMS_MAX, RoomChoice};
+use domain::{Date, Extra, Hotel, RatePlan, RatePlanId, RoomType, StayDates};
+use input::{Input, Int, List, Text};
+
+use crate::desk::frame::Desk;
+use crate::desk::words::read_ages;
+use crate::kit::form::Choice;
+use crate::kit::{Fields, Form, Locale, PageContext, text};
+
+type Rooms = Int<1, { ROOMS_MAX as i64 }>;
+type Guests = Int<1, 100>;
+/// `4, 9`
+type Ages = Text<0, 60>;
+
+#[derive(Clone, Input)]
+pub(super) struct Stay {
+    check_in: Date,
+    check_out: Date,
+    #[input(Guests)]
+    guests: u32,
+    #[input(Ages, default)]
+    children: String,
+    #[input(Rooms)]
+    rooms: u32,
+    #[input(Option<Text<0, 30>>)]
+    promo_code: Option<String>,
+    #[input(Option<Text<0, REASON_CHARS_MAX>>)]
+    pub override_reason: Option<String>,
+    /// Different rooms, in place of the guests and rooms above.
+    #[input(List<Line, 0, PARTS_MAX>, default)]
+    lines: Vec<Line>,
+}
+
+#[derive(Clone, PartialEq, Input)]
+struct Line {
+    rate: Option<RatePlanId>,
+    #[input(Rooms, default = 1)]
+    rooms: u32,
+    #[input(Guests, default = 2)]
+    guests: u32,
+    #[input(Ages, default)]
+    children: String,
+}
+
+/// Completes the address of a link, which can have `nights` in place of `check_out`. Without dates it is for tonight.
+pub(super) fn add_defaults(fields: &mut Fields, today: Date) {
+    let check_in = fields.get("check_in").parse().unwrap_or(today);
+    let nights = fields.get("nights").parse().unwrap_or(1).clamp(1, StayDates::NIGHTS_MAX);
+    let guests = fields.get("rooms").parse().unwrap_or(1).max(2);
+    let defaults =
+        [check_in.to_string(), check_in.plus_days(nights).to_string(), guests.to_string(), "1".to_owned()];
+    fields.0.extend(["check_in", "check_out", "guests", "rooms"].map(String::from).into_iter().zip(defaults));
+}
+
+/// The form, and the request for its offers if it is valid.
+pub(super) fn read(context: &PageContext, desk: &Desk, fields: &Fields) -> (Form<Stay>, Option<GetOffers>) {
+    let mut form = Form::<Stay>::new(context);
+    let choice =
+        |(room, plan): (&RoomType, &RatePlan)| Choice::new(plan.id, format!("{}: {}", room.name, plan.name));
+    let none = Choice::new("", text!(context.locale, "desk-none"));
+    form.offer("/lines/rate", [none].into_iter().chain(rates(&desk.hotel).map(choice)));
+    let request = form.read(fields).and_then(|stay| {
+        let request = stay.request(context.locale, desk, fields);
+        request.map_err(|why| form.fail(text!(context.locale, "desk-check-stay"), why)).ok()
+    });
+    (form, request)
+}
+
+fn rates(hotel: &Hotel) -> impl Iterator<Item = (&RoomType, &RatePlan)> {
+    let rooms = hotel.room_types.iter().filter(|room| room.active);
+    rooms.flat_map(|room| room.rate_plans.iter().filter(|plan| plan.active).map(move |plan| (room, plan)))
+}
+
+/// The text in the field of an extra, which is named by its id.
+pub(super) fn quantity<'a>(fields: &'a Fields, extra: &Extra) -> &'a str {
+    Some(fields.get(&extra.id.to_string())).filter(|typed| !typed.is_empty()).unwrap_or("0")
+}
+
+impl Stay {
+    /// `reservations` checks the party.
+    fn request(self, locale: Locale, desk: &Desk, fields: &Fields) -> Result<GetOffers, String> {
+        let stay = StayDates::new(self.check_in, self.check_out)
+            .map_err(|_| text!(locale, "desk-departure-after-arrival", max = StayDates::NIGHTS_MAX))?;
+        if self.check_in < desk.today {
+            return Err(text!(locale, "desk-arrival-in-past"));
+        }
+        let choice = |line: &Line| {
+            let found = rates(&desk.hotel).find(|(_, plan)| Some(plan.id) == line.rate);
+            let (room, plan) = found.ok_or_else(|| text!(locale, "desk-choose-room-and-rate"))?;
+            let (rooms, guests, children) = (line.rooms, line.guests, read_ages(&line.children));
+            Ok(RoomChoice { room_type: room.id, rate_plan: plan.id, stay, rooms, guests, children })
+        };
+        let lines = self.lines.iter().filter(|line| line.rate.is_some());
+        let chosen_rooms: Vec<_> = lines.map(choice).collect::<Result<_, String>>()?;
+        let guests =
+            chosen_rooms.iter().map(|line| line.guests).reduce(u32::saturating_add).unwrap_or(self.guests);
+        let extra = |extra: &Extra| match (quantity(fields, extra).parse(), extra.most_for(guests)) {
+            (Ok(quantity), max) if quantity <= max => {
+                Ok(ExtraChoice { extra: extra.id, quantity: Some(quantity) })
+            }
+            (_, max) => Err(text!(locale, "desk-extra-quantity", extra = &extra.name, max = max)),
+        };
+        Ok(GetOffers {
+            hotel: desk.hotel.id,
+            stay,
+            guests: self.guests,
+            rooms: self.rooms,
+            children: Some(read_ages(&self.children)),
+            change_of: None,
+            promo_code: self.promo_code,
+            extras: Some(desk.hotel.extras.iter().map(extra).collect::<Result<_, _>>()?),
+            chosen_rooms,
+            changed_room: None,
+            overrides_restrictions: self.override_reason.is_some(),
+        })
+    }
+}
