@@ -1,6 +1,7 @@
 //! Operations on the calendar: rates, inventory and restrictions of single nights.
 
-use contracts::reservations::{self, CalendarEdit, GetCalendar, Nights, SetCalendar};
+use api_types::Bounded;
+use contracts::reservations::{self, CALENDAR_ROOMS_MAX, CalendarEdit, GetCalendar, Nights, SetCalendar};
 use domain::{Days, HotelId, RatePlanId, RoomTypeId};
 use edge::{ApiError, Json, MergePatch, NoContent, Page, SignedIn};
 use poem_openapi::param::{Path, Query as Parameter};
@@ -34,16 +35,15 @@ struct CalendarUpdate {
     #[oai(validator(min_items = 1, max_items = 7))]
     weekdays: Option<Vec<Weekday>>,
     /// The number of rooms; null: the room type's own number again.
-    #[oai(nullable, validator(minimum(value = "0"), maximum(value = "100000")))]
-    rooms: MaybeUndefined<u32>,
+    #[oai(nullable)]
+    rooms: MaybeUndefined<Bounded<u32, 0, { CALENDAR_ROOMS_MAX as usize }>>,
     /// Prices of rate plans.
     #[oai(validator(max_items = 20))]
     prices: Option<Vec<NightPriceUpdate>>,
     /// Whether the nights are closed for sale.
     stop_sell: Option<bool>,
     /// The minimum stay of guests who arrive on these days, in nights.
-    #[oai(validator(minimum(value = "0"), maximum(value = "60")))]
-    min_stay: Option<u8>,
+    min_stay: Option<Bounded<u8, 0, { domain::StayDates::NIGHTS_MAX as usize }>>,
     /// Whether these days are closed to arrival.
     closed_to_arrival: Option<bool>,
     /// Whether these days are closed to departure.
@@ -235,13 +235,13 @@ impl CalendarUpdate {
         let rooms = match self.rooms {
             MaybeUndefined::Undefined => None,
             MaybeUndefined::Null => Some(None),
-            MaybeUndefined::Value(rooms) => Some(Some(rooms)),
+            MaybeUndefined::Value(rooms) => Some(Some(rooms.0)),
         };
         let change = reservations::CalendarChange {
             rooms,
             prices,
             stop_sell: self.stop_sell,
-            min_stay: self.min_stay,
+            min_stay: self.min_stay.map(|nights| nights.0),
             closed_to_arrival: self.closed_to_arrival,
             closed_to_departure: self.closed_to_departure,
         };

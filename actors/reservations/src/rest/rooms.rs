@@ -1,8 +1,9 @@
 //! Operations on numbered rooms: the list, housekeeping, and periods out of order.
 
+use api_types::Bounded;
 use contracts::reservations::{
-    self, AddOutage, AddRooms, Condition, EndOutage, ListRooms, Nights, Refusal, RemoveRoom, RoomStatus,
-    SetCondition, UpdateRoom,
+    self, AddOutage, AddRooms, Condition, EndOutage, ListRooms, Nights, REASON_CHARS_MAX,
+    ROOM_NUMBER_CHARS_MAX, Refusal, RemoveRoom, RoomStatus, SetCondition, UpdateRoom,
 };
 use domain::{HotelId, RoomId};
 use edge::{
@@ -20,8 +21,7 @@ pub(super) struct Api(pub Shared);
 #[derive(Debug, Object)]
 struct RoomCreate {
     /// As on the door. Unique in the property.
-    #[oai(validator(min_length = 1, max_length = 20))]
-    number: String,
+    number: Bounded<String, 1, ROOM_NUMBER_CHARS_MAX>,
     /// The room type.
     #[oai(validator(max_length = 40))]
     room_type_id: String,
@@ -31,8 +31,7 @@ struct RoomCreate {
 #[derive(Debug, Object)]
 struct RoomUpdate {
     /// As on the door.
-    #[oai(validator(min_length = 1, max_length = 20))]
-    number: Option<String>,
+    number: Option<Bounded<String, 1, ROOM_NUMBER_CHARS_MAX>>,
     /// Another room type. The room's stays get other rooms, and its periods out of order end.
     #[oai(validator(max_length = 40))]
     room_type_id: Option<String>,
@@ -62,8 +61,7 @@ struct RoomOutageCreate {
     /// The last night, included.
     to: edge::Date,
     /// Why, for colleagues.
-    #[oai(validator(min_length = 1, max_length = 200))]
-    reason: String,
+    reason: Bounded<String, 1, REASON_CHARS_MAX>,
 }
 
 /// A period in which a room is out of order.
@@ -167,7 +165,7 @@ impl Api {
     ) -> Result<Created<Room>, ApiError> {
         let hotel = api_types::id_in_path(&property_id)?;
         let room_type = api_types::id_in_body(&new.0.room_type_id, "/room_type_id")?;
-        let rooms = vec![(line(Some(new.0.number), "/number")?.unwrap_or_default(), room_type)];
+        let rooms = vec![(line(Some(new.0.number.0), "/number")?.unwrap_or_default(), room_type)];
         let call = caller.call_with(key.0.as_ref(), "createRoom", &property_id);
         let room = self.0.call(&call, AddRooms { hotel, rooms }).await?.remove(0);
         let read = self.read(&caller, hotel, room.id).await?;
@@ -205,7 +203,10 @@ impl Api {
         let (hotel, room) = (api_types::id_in_path(&property_id)?, api_types::id_in_path(&room_id)?);
         let room_type =
             change.0.room_type_id.map(|id| api_types::id_in_body(&id, "/room_type_id")).transpose()?;
-        let (expect, number) = (expected_version(if_match.0.as_ref())?, line(change.0.number, "/number")?);
+        let (expect, number) = (
+            expected_version(if_match.0.as_ref())?,
+            line(change.0.number.map(|number| number.0), "/number")?,
+        );
         self.0.call(&caller.call(), UpdateRoom { hotel, room, expect, number, room_type }).await?;
         self.read(&caller, hotel, room).await
     }
@@ -275,7 +276,7 @@ impl Api {
         let (hotel, room) = (api_types::id_in_path(&property_id)?, api_types::id_in_path(&room_id)?);
         let nights =
             Nights { from: api_types::contract_date(new.0.from), to: api_types::contract_date(new.0.to) };
-        let reason = line(Some(new.0.reason), "/reason")?.unwrap_or_default();
+        let reason = line(Some(new.0.reason.0), "/reason")?.unwrap_or_default();
         self.0.call(&caller.call(), AddOutage { hotel, room, nights, reason }).await?;
         self.read(&caller, hotel, room).await
     }

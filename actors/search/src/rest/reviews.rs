@@ -1,9 +1,11 @@
 //! Reviews of hotels: their list, the decisions of operators, and the answers of hotels. `reservations` has the operation with
 //! which guests write them.
 
+use api_types::Bounded;
 use api_types::Review;
 use contracts::search::{
-    AnswerReview, ListPendingReviews, ListReviews, ModerateReview, ReviewPage, ReviewPosition,
+    AnswerReview, ListPendingReviews, ListReviews, ModerateReview, REVIEW_ANSWER_CHARS_MAX, ReviewPage,
+    ReviewPosition,
 };
 use domain::{HotelId, ReviewId};
 use edge::{ApiError, Caller, Cursor, Json, Limit, Page, SignedIn};
@@ -20,8 +22,7 @@ pub(super) struct Api(pub Shared);
 #[oai(deny_unknown_fields)]
 struct ReviewReject {
     /// The reason, which the guest can read.
-    #[oai(validator(min_length = 1, max_length = 2000))]
-    reason: String,
+    reason: Bounded<String, 1, REVIEW_ANSWER_CHARS_MAX>,
 }
 
 /// A hotel's answer to a review.
@@ -29,8 +30,7 @@ struct ReviewReject {
 #[oai(deny_unknown_fields)]
 struct ReviewAnswerUpdate {
     /// The text.
-    #[oai(validator(min_length = 1, max_length = 2000))]
-    text: String,
+    text: Bounded<String, 1, REVIEW_ANSWER_CHARS_MAX>,
 }
 
 #[OpenApi(prefix_path = "/v1", tag = "Tag::Reviews")]
@@ -99,7 +99,7 @@ impl Api {
         body: Json<ReviewReject>,
     ) -> Result<Json<Review>, ApiError> {
         let review: ReviewId = api_types::id_in_path(&review_id)?;
-        let request = ModerateReview { review, rejected_because: Some(body.0.reason.trim().to_owned()) };
+        let request = ModerateReview { review, rejected_because: Some(body.0.reason.0.trim().to_owned()) };
         Ok(Json(Review::from(self.0.call_as(&caller, request).await?)))
     }
 
@@ -115,7 +115,7 @@ impl Api {
         body: Json<ReviewAnswerUpdate>,
     ) -> Result<Json<Review>, ApiError> {
         let review: ReviewId = api_types::id_in_path(&review_id)?;
-        let request = AnswerReview { review, text: Some(body.0.text.trim().to_owned()) };
+        let request = AnswerReview { review, text: Some(body.0.text.0.trim().to_owned()) };
         Ok(Json(Review::from(self.0.call_as(&caller, request).await?)))
     }
 

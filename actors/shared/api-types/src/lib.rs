@@ -9,6 +9,7 @@
 //!
 //! Deliberately absent: types of a single API; business rules.
 
+mod bounded;
 mod buyer;
 pub mod details;
 mod extra;
@@ -29,6 +30,7 @@ mod terms;
 mod timeline;
 mod translation;
 
+pub use bounded::Bounded;
 pub use buyer::Buyer;
 pub use extra::{BookedExtra, Extra, ExtraChoice, ExtraTax, ExtraUnit};
 pub use guest::Guest;

@@ -11,7 +11,7 @@ use crate::scope;
 pub const ALL_HOTELS: &str = "*";
 
 /// The role of a member of staff at a hotel. Stored: variants are only appended.
-#[derive(Debug, Clone, Copy, PartialEq, Eq, Serialize, Deserialize)]
+#[derive(Debug, Clone, Copy, PartialEq, Eq, Serialize, Deserialize, input::Input)]
 pub enum HotelRole {
     /// Everything, also the hotel's description and its staff.
     Manager,

@@ -59,8 +59,8 @@ pub use applied::AwaitPaymentApplied;
 pub use bill::{DESCRIPTION_CHARS_MAX, NewLine, PostLine, ReverseLine};
 pub use book_for_guest::{BookForGuest, DeskPayment};
 pub use calendar::{
-    CALENDAR_EDITS_MAX, CALENDAR_NIGHTS_MAX, CalendarChange, CalendarEdit, CalendarNight, GetCalendar,
-    Nights, SetCalendar,
+    CALENDAR_EDITS_MAX, CALENDAR_NIGHTS_MAX, CALENDAR_ROOMS_MAX, CalendarChange, CalendarEdit, CalendarNight,
+    GetCalendar, Nights, SetCalendar,
 };
 pub use calendar_history::{CALENDAR_CHANGES_KEPT, ListCalendarChanges, RecordedChange, UndoCalendarChange};
 pub use change::{

@@ -11,6 +11,8 @@ use crate::search::Night;
 pub const CALENDAR_EDITS_MAX: usize = 5_000;
 /// The most nights of a room type in one [`SetCalendar`] or [`GetCalendar`], from the first to the last.
 pub const CALENDAR_NIGHTS_MAX: i32 = 732;
+/// The most rooms that a room type can be given for a night.
+pub const CALENDAR_ROOMS_MAX: u32 = 100_000;
 
 /// A range of nights, both ends included.
 #[derive(Debug, Clone, Copy, PartialEq, Eq, Serialize, Deserialize)]

@@ -35,7 +35,7 @@ pub struct Room {
 }
 
 /// The housekeeping state of a room. Stored: variants are only appended.
-#[derive(Debug, Clone, Copy, PartialEq, Eq, Serialize, Deserialize)]
+#[derive(Debug, Clone, Copy, PartialEq, Eq, Serialize, Deserialize, input::Input)]
 pub enum Condition {
     Dirty,
     Clean,
