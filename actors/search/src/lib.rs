@@ -17,7 +17,6 @@
 mod apply;
 mod index;
 mod invariants;
-mod photo;
 mod places;
 mod query;
 pub mod rest;

@@ -1,8 +1,10 @@
 //! Operations on the photos of properties, for their staff.
 
+use api_types::Bounded;
 use contracts::reservations::{self, GetManagedHotel};
 use contracts::search::{
-    AddPhoto, CheckUpload, ListPhotos, Photo, PhotoSubject, Refusal, RemovePhoto, Search, UpdatePhoto,
+    CheckUpload, ListPhotos, PHOTO_TEXT_CHARS_MAX, Photo, PhotoSubject, Refusal, RemovePhoto, Search,
+    UpdatePhoto,
 };
 use domain::HotelId;
 use edge::{
@@ -12,18 +14,14 @@ use poem_openapi::param::{Header, Path};
 use poem_openapi::types::MaybeUndefined;
 use poem_openapi::{Object, OpenApi};
 use protocol::Variant;
-use tokio::sync::Semaphore;
+use use_cases::photos::{self, FILE_BYTES_MAX, Upload};
 
 use super::{Tag, problem};
-use crate::photo::{self, FILE_BYTES_MAX};
 
 /// The path of uploads, whose bodies may be larger than others.
 pub const UPLOAD_PATH: &str = "/v1/properties/:property_id/photos";
 /// The largest body of an upload, in bytes: the file in base 64, and the description.
 pub const UPLOAD_BYTES_MAX: usize = FILE_BYTES_MAX / 3 * 4 + 4096;
-
-/// One photo is prepared at a time: it takes a processor, and up to 300 MB.
-static PREPARING: Semaphore = Semaphore::const_new(1);
 
 /// The operations.
 #[derive(Debug)]
@@ -59,8 +57,8 @@ pub(super) struct PropertyPhotoCreate {
     #[oai(validator(min_length = 4, max_length = 13981016))]
     pub image: String,
     /// A description of the photo, for guests who cannot see it, such as `Terrace with a view of the lake`.
-    #[oai(default, validator(max_length = 200))]
-    pub alt_text: String,
+    #[oai(default)]
+    pub alt_text: Bounded<String, 0, PHOTO_TEXT_CHARS_MAX>,
     /// The room type that it shows. Without it, it shows the property as a whole.
     #[oai(validator(max_length = 30))]
     pub room_type_id: Option<String>,
@@ -73,8 +71,7 @@ pub(super) struct PropertyPhotoCreate {
 #[derive(Debug, Clone, Object)]
 pub(super) struct PropertyPhotoUpdate {
     /// A description of the photo, for guests who cannot see it.
-    #[oai(validator(max_length = 200))]
-    pub alt_text: Option<String>,
+    pub alt_text: Option<Bounded<String, 0, PHOTO_TEXT_CHARS_MAX>>,
     /// The place among the photos of the property, from 1. Lists show the first photo.
     #[oai(validator(minimum(value = "1"), maximum(value = "61")))]
     pub position: Option<u8>,
@@ -118,21 +115,6 @@ impl PhotosApi {
         };
         managed.map(drop).map_err(|failure| edge::api_error(failure, refused))
     }
-}
-
-/// Prepares a photo on a thread of its own, when no other one is being prepared.
-async fn in_turn<T: Send + 'static>(prepare: impl FnOnce() -> T + Send + 'static) -> Result<T, ApiError> {
-    // Closed only if the process ends.
-    let place = PREPARING.acquire().await.map_err(|_| ApiError::unavailable(1))?;
-    let preparing = tokio::task::spawn_blocking(move || {
-        // The work goes on if the client disconnects, so its place stays taken.
-        let _place = place;
-        prepare()
-    });
-    preparing.await.map_err(|error| {
-        tracing::error!(%error, "preparing a photo failed");
-        ApiError::invalid("/image", "cannot be read: save it as JPEG and try again")
-    })
 }
 
 /// The subject of a photo with this `room_type_id`.
@@ -184,23 +166,21 @@ impl PhotosApi {
         let hotel: HotelId = api_types::id_in_path(&property_id)?;
         self.authorize(&caller, hotel).await?;
         self.call(&caller.call(), CheckUpload { hotel }).await?;
-        let PropertyPhotoCreate { image, alt_text, room_type_id, logo } = new.read().await?;
+        let PropertyPhotoCreate { image, alt_text: Bounded(alt_text), room_type_id, logo } =
+            new.read().await?;
         if logo && room_type_id.is_some() {
             return Err(ApiError::unprocessable("/room_type_id", "must be absent for a logo"));
         }
         let subject = if logo { PhotoSubject::Logo } else { subject(room_type_id)? };
-        let prepare = if logo { photo::prepare_logo } else { photo::prepare };
         let file = data_encoding::BASE64
             .decode(image.as_bytes())
             .map_err(|_| ApiError::invalid("/image", "must be a base64-encoded file"))?;
-        let prepared = in_turn(move || prepare(hotel, &file, alt_text)).await?;
-        let (photo, files) =
-            prepared.map_err(|error| ApiError::unprocessable("/image", error.to_string()))?;
-        let (id, photo) = (photo.id, Photo { subject, ..photo });
         let call = caller.call_with(key.0.as_ref(), "createPropertyPhoto", &property_id);
-        let photos = self.call(&call, AddPhoto { hotel, photo, files }).await?;
-        let photo = found(photos, id)?;
-        let location = format!("/v1/properties/{hotel}/photos/{id}");
+        let added = photos::add(&self.client, &call, Upload { hotel, file, alt_text, subject }).await;
+        let photo = added.map_err(|failure| edge::api_error(failure, problem))?.map_err(|error| {
+            ApiError::unprocessable("/image", wording::words(language::Locale::DEFAULT, &error.code()))
+        })?;
+        let location = format!("/v1/properties/{hotel}/photos/{}", photo.id);
         Ok(Created::new(location, photo.version.into(), photo.into()))
     }
 
@@ -228,6 +208,7 @@ impl PhotosApi {
         let expect = expect.map(|version| u32::try_from(version).unwrap_or(u32::MAX));
         let PropertyPhotoUpdate { alt_text, position, room_type_id } = change.0;
         let subject = (!room_type_id.is_undefined()).then(|| subject(room_type_id.take())).transpose()?;
+        let alt_text = alt_text.map(|text| text.0);
         let request = UpdatePhoto { hotel, photo, alt_text, position, expect, subject };
         let changed = found(self.call(&caller.call(), request).await?, photo)?;
         Ok(WithETag::new(changed.version.into(), changed.into()))
@@ -253,27 +234,5 @@ impl PhotosApi {
         let photo = api_types::id_in_path(&photo_id)?;
         self.call(&caller.call(), RemovePhoto { hotel, photo }).await?;
         Ok(NoContent)
-    }
-}
-
-#[cfg(test)]
-mod tests {
-    use tokio::sync::oneshot;
-
-    use super::*;
-
-    #[tokio::test]
-    async fn a_disconnect_does_not_let_a_second_photo_be_decoded() {
-        let ((begin, begun), (end, ended)) = (oneshot::channel(), oneshot::channel::<()>());
-        let upload = tokio::spawn(in_turn(move || {
-            begin.send(()).unwrap();
-            ended.blocking_recv().is_ok()
-        }));
-        begun.await.unwrap();
-        upload.abort();
-        assert!(upload.await.is_err());
-        assert_eq!(PREPARING.available_permits(), 0, "another photo can be decoded beside the first");
-        drop(end);
-        assert!(in_turn(|| ()).await.is_ok());
     }
 }

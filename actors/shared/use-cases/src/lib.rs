@@ -4,3 +4,4 @@
 //! Deliberately absent: HTTP, words, and rules that a turn can check.
 
 pub mod hotels;
+pub mod photos;

@@ -1,5 +1,13 @@
 # Only staff and developers see these.
 
+photo-file-too-large = must be at most { $max } MB
+photo-file-format = must be a JPEG, PNG or WebP file
+photo-file-damaged = is damaged or incomplete: save it again as JPEG
+photo-too-few-pixels = must be at least { $min } pixels wide and high
+photo-too-many-pixels = must have at most { $max } megapixels
+photo-ratio = must be at most { $max } times as wide as high, or as high as wide
+photo-too-detailed = is too detailed to store: use a smaller one
+
 not-a-text = must be a string
 not-a-boolean = must be a boolean
 not-a-list = must be an array

@@ -8,6 +8,7 @@ use domain::{HotelId, PhotoId};
 use image::codecs::jpeg::JpegEncoder;
 use image::imageops::{self, FilterType};
 use image::{DynamicImage, ImageDecoder as _, ImageFormat, ImageReader, Limits, RgbImage, Rgba, RgbaImage};
+use input::Code;
 use moxcms::{ColorProfile, DataColorSpace, Layout, TransformOptions};
 use zune_jpeg::zune_core::bytestream::ZCursor;
 use zune_jpeg::zune_core::colorspace::ColorSpace;
@@ -37,28 +38,36 @@ const QUALITIES: [u8; 6] = [82, 74, 64, 52, 38, 22];
 const FILE_BYTES: [usize; 3] = [45_000, 135_000, 320_000];
 
 /// Why a file cannot be a photo.
-#[derive(Debug, Clone, Copy, PartialEq, Eq, thiserror::Error)]
-pub(crate) enum PhotoError {
-    #[error("must be at most {} MB", FILE_BYTES_MAX >> 20)]
+#[derive(Debug, Clone, Copy, PartialEq, Eq)]
+pub enum PhotoError {
     FileTooLarge,
-    #[error("must be a JPEG, PNG or WebP file")]
     Format,
-    #[error("is damaged or incomplete: save it again as JPEG")]
     Damaged,
-    #[error("must be at least {SIDE_MIN} pixels wide and high")]
     TooSmall,
-    #[error("must be at least {LOGO_SIDE_MIN} pixels wide and high")]
     LogoTooSmall,
-    #[error("must have at most {} megapixels", PIXELS_MAX / 1_000_000)]
     TooManyPixels,
-    #[error("must be at most {RATIO_MAX} times as wide as high, or as high as wide")]
     Ratio,
-    #[error("is too detailed to store: use a smaller one")]
     TooManyDetails,
 }
 
+impl PhotoError {
+    /// Its words follow the name of the file.
+    pub fn code(self) -> Code {
+        match self {
+            Self::FileTooLarge => Code::new("photo-file-too-large").with("max", FILE_BYTES_MAX >> 20),
+            Self::Format => Code::new("photo-file-format"),
+            Self::Damaged => Code::new("photo-file-damaged"),
+            Self::TooSmall => Code::new("photo-too-few-pixels").with("min", SIDE_MIN),
+            Self::LogoTooSmall => Code::new("photo-too-few-pixels").with("min", LOGO_SIDE_MIN),
+            Self::TooManyPixels => Code::new("photo-too-many-pixels").with("max", PIXELS_MAX / 1_000_000),
+            Self::Ratio => Code::new("photo-ratio").with("max", RATIO_MAX),
+            Self::TooManyDetails => Code::new("photo-too-detailed"),
+        }
+    }
+}
+
 /// The photo of a file with all its files to store. It takes up to some seconds.
-pub(crate) fn prepare(
+pub(super) fn prepare(
     hotel: HotelId,
     file: &[u8],
     alt_text: String,
@@ -85,7 +94,7 @@ pub(crate) fn prepare(
 }
 
 /// Like [`prepare`], for a logo: it can be small and of any shape, and has one file. Transparent parts become white.
-pub(crate) fn prepare_logo(
+pub(super) fn prepare_logo(
     hotel: HotelId,
     file: &[u8],
     alt_text: String,

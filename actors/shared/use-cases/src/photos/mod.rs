@@ -1,0 +1,78 @@
+//! Adds an uploaded photo or logo to a hotel.
+
+mod prepare;
+
+use contracts::search::{AddPhoto, Photo, PhotoSubject, Refusal};
+use domain::HotelId;
+use group::{Call, Client, Failure};
+use tokio::sync::Semaphore;
+use tokio::time::Instant;
+
+pub use self::prepare::{FILE_BYTES_MAX, PhotoError};
+
+/// One photo is prepared at a time: it takes a processor, and up to 300 MB.
+static PREPARING: Semaphore = Semaphore::const_new(1);
+
+/// A file and its description.
+#[allow(missing_debug_implementations, reason = "a file is not for logs")]
+pub struct Upload {
+    pub hotel: HotelId,
+    pub file: Vec<u8>,
+    pub alt_text: String,
+    pub subject: PhotoSubject,
+}
+
+/// Prepares and stores a photo, or returns why the file cannot be one. Preparing takes some seconds, which are added to the call's
+/// deadline. So check that the caller manages the hotel before the file is received.
+///
+/// # Errors
+/// As [`AddPhoto`].
+pub async fn add(
+    client: &Client,
+    call: &Call,
+    upload: Upload,
+) -> Result<Result<Photo, PhotoError>, Failure<Refusal>> {
+    let (Upload { hotel, file, alt_text, subject }, start) = (upload, Instant::now());
+    let prepare = if subject == PhotoSubject::Logo { prepare::prepare_logo } else { prepare::prepare };
+    let (photo, files) = match in_turn(move || prepare(hotel, &file, alt_text)).await {
+        Some(Ok(prepared)) => prepared,
+        Some(Err(error)) => return Ok(Err(error)),
+        None => return Ok(Err(PhotoError::Damaged)),
+    };
+    let (id, call) = (photo.id, Call { deadline: call.deadline + start.elapsed(), ..call.clone() });
+    let photos = client.call(&call, AddPhoto { hotel, photo: Photo { subject, ..photo }, files }).await?;
+    photos.into_iter().find(|photo| photo.id == id).map(Ok).ok_or(Failure::Refused(Refusal::NoSuchPhoto))
+}
+
+/// Prepares a photo on a thread of its own, when no other one is being prepared. `None` after a panic.
+async fn in_turn<T: Send + 'static>(prepare: impl FnOnce() -> T + Send + 'static) -> Option<T> {
+    let place = PREPARING.acquire().await.ok()?;
+    let preparing = tokio::task::spawn_blocking(move || {
+        // The work goes on if the client disconnects, so its place stays taken.
+        let _place = place;
+        prepare()
+    });
+    preparing.await.inspect_err(|error| tracing::error!(%error, "preparing a photo failed")).ok()
+}
+
+#[cfg(test)]
+mod tests {
+    use tokio::sync::oneshot;
+
+    use super::*;
+
+    #[tokio::test]
+    async fn a_disconnect_does_not_let_a_second_photo_be_decoded() {
+        let ((begin, begun), (end, ended)) = (oneshot::channel(), oneshot::channel::<()>());
+        let upload = tokio::spawn(in_turn(move || {
+            begin.send(()).unwrap();
+            ended.blocking_recv().is_ok()
+        }));
+        begun.await.unwrap();
+        upload.abort();
+        assert!(upload.await.is_err());
+        assert_eq!(PREPARING.available_permits(), 0, "another photo can be decoded beside the first");
+        drop(end);
+        assert!(in_turn(|| ()).await.is_some());
+    }
+}
