@@ -110,3 +110,36 @@ impl<T> std::ops::DerefMut for Form<T> {
         &mut self.state
     }
 }
+
+impl<T: Record + Clone> Form<T> {
+    /// The values of a posted form in which nothing is typed, such as a button with the id of an item.
+    ///
+    /// # Errors
+    /// As [`Self::submitted`], and [`PageError::BadRequest`] for an invalid value.
+    pub fn of_button(context: &PageContext, fields: &Fields) -> Result<T, PageError> {
+        Self::new(context).submitted(context, fields)?.ok_or(PageError::BadRequest)
+    }
+
+    /// As [`FormState::outcome`], with a refusal beside the field at `path`.
+    pub fn outcome_beside<V, R: Worded + std::fmt::Debug>(
+        &mut self,
+        path: &str,
+        result: Result<V, Failure<R>>,
+    ) -> Result<Option<V>, PageError> {
+        match result {
+            Err(Failure::Refused(refusal)) if !refusal.is_conflict() => {
+                let why = refusal.words(self.state.units.locale);
+                self.reject(path, why);
+                Ok(None)
+            }
+            result => self.outcome(result),
+        }
+    }
+
+    /// The view for one item of a page that has this form for each: the ids of its fields end with that of the item.
+    pub fn view_for(&self, item: impl std::fmt::Display) -> FormView {
+        let mut view = self.view();
+        view.fields.values_mut().for_each(|field| field.id = format!("{}-{item}", field.id));
+        view
+    }
+}
