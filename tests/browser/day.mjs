@@ -195,8 +195,8 @@ export async function day() {
   while (new Date(friday).getUTCDay() !== 5) friday = plusDays(friday, 1);
   const sunday = plusDays(friday, 2);
   await hanna.page.getByRole("link", { name: "Rates" }).click();
-  await hanna.page.locator("#e-first").fill(friday);
-  await hanna.page.locator("#e-last").fill(plusDays(friday, 1));
+  await hanna.page.locator("#f-first").fill(friday);
+  await hanna.page.locator("#f-last").fill(plusDays(friday, 1));
   await hanna.page.getByLabel("Price, Flexible").first().fill("199");
   await hanna.page.getByRole("button", { name: "Preview" }).click();
   await hanna.notice("2 nights would change.");

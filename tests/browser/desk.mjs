@@ -84,6 +84,22 @@ export async function desk() {
   await notice(page, "The calendar has been updated.");
   await page.getByRole("button", { name: /^Undo/ }).first().click();
   await notice(page, "Undone.");
+  // An error keeps the other fields, and Save takes the values that the form has, not those of the preview.
+  const minimumStay = page.getByLabel("Minimum stay");
+  await minimumStay.fill("2");
+  await page.getByLabel(/^Price, /).first().fill("cheap");
+  await page.getByRole("button", { name: "Preview" }).click();
+  await page.locator(".field .wrong", { hasText: "Please enter an amount" }).waitFor();
+  assert.equal(await minimumStay.inputValue(), "2");
+  await page.getByLabel(/^Price, /).first().fill("");
+  await page.getByRole("button", { name: "Preview" }).click();
+  await notice(page, "1 night would change.");
+  await minimumStay.fill("3");
+  await page.getByRole("button", { name: "Save the change" }).click();
+  await page.getByText("3+", { exact: true }).waitFor();
+  await notice(page, "The calendar has been updated.");
+  await page.getByRole("button", { name: /^Undo/ }).first().click();
+  await notice(page, "Undone.");
 
   await page.getByRole("link", { name: "Hotel", exact: true }).click();
   await page.getByLabel("Name of tax 1").fill("");

@@ -35,7 +35,7 @@
   // Nights of the calendar are chosen with the pointer: the first one, then the last one.
   const rates = document.querySelector("[data-rates]");
   if (rates) {
-    const [first, last] = ["e-first", "e-last"].map((id) => document.getElementById(id));
+    const [first, last] = ["f-first", "f-last"].map((id) => document.getElementById(id));
     const days = [...rates.querySelectorAll("[data-day]")].map((day) => day.dataset.day);
     const cells = [...rates.querySelectorAll(".edited td")];
     const mark = () => cells.forEach((cell) => { const day = days[cell.cellIndex - 1]; cell.classList.toggle("chosen", day >= first.value && day <= last.value); });

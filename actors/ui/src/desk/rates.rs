@@ -5,25 +5,106 @@ mod log;
 
 use contracts::HotelTask;
 use contracts::reservations::{
-    CalendarNight, GetCalendar, ListCalendarChanges, Nights, RecordedChange, SetCalendar, UndoCalendarChange,
+    CalendarEdit, CalendarNight, GetCalendar, ListCalendarChanges, Nights, SetCalendar, UndoCalendarChange,
 };
-use domain::{Date, RoomType};
+use domain::{Date, RoomType, RoomTypeId};
 use futures::future::join_all;
-use group::Failure;
+use input::{Input, Int};
 use poem::web::Path;
 use poem::{Response, handler};
-use serde_json::{Value, json};
+use serde::Serialize;
 
-use self::edit::Edit;
+use self::edit::{Edit, RangeChange};
+use self::log::LoggedChange;
 use super::frame::{Desk, Section};
-use super::words;
-use crate::kit::{Fields, PageContext, PageError, format, text};
+use super::outcome;
+use crate::kit::{Fields, Form, FormView, PageContext, PageError, format, template, text};
 
 /// The nights on the page.
 const NIGHTS: i32 = 14;
 /// The changes on the page.
 const CHANGES: u32 = 8;
 
+/// The first night on the page, and the room type that its form changes.
+#[derive(Clone, Default, Input)]
+struct Selection {
+    from: Option<Date>,
+    room: Option<RoomTypeId>,
+}
+
+#[derive(Clone, Input)]
+struct Undo {
+    from: Date,
+    #[input(Int<0, { u32::MAX as i64 }>)]
+    number: u32,
+}
+
+#[derive(Serialize)]
+struct RatesPage<'a> {
+    from: String,
+    before: String,
+    after: String,
+    currency: String,
+    days: Vec<RateDay>,
+    rooms: Vec<RoomRates<'a>>,
+    form: FormView,
+    preview: Option<RatePreview>,
+    changes: Vec<LoggedChange>,
+}
+template!(RatesPage<'_>, "desk/rates.html");
+
+#[derive(Serialize)]
+struct RateDay {
+    iso: String,
+    /// The month where one begins, and otherwise the weekday.
+    label: String,
+    day: i8,
+    weekend: bool,
+    today: bool,
+}
+
+#[derive(Serialize)]
+struct RoomRates<'a> {
+    id: String,
+    name: &'a str,
+    edited: bool,
+    has_rules: bool,
+    nights: Vec<RateNight>,
+    plans: Vec<PlanPrices<'a>>,
+}
+
+#[derive(Serialize)]
+struct RateNight {
+    left: u32,
+    rooms: u32,
+    closed: bool,
+    new_rooms: bool,
+    min_stay: u8,
+    no_arrival: bool,
+    no_departure: bool,
+    new_rules: bool,
+}
+
+#[derive(Serialize)]
+struct PlanPrices<'a> {
+    name: &'a str,
+    prices: Vec<PlanPrice>,
+}
+
+#[derive(Serialize)]
+struct PlanPrice {
+    amount: String,
+    new: bool,
+}
+
+/// How many nights of how many room types change.
+#[derive(Default, Serialize)]
+struct RatePreview {
+    nights: usize,
+    rooms: usize,
+}
+
+/// A GET previews the change in the form, and a POST of the same form saves it.
 #[handler]
 pub(super) async fn show(
     mut context: PageContext,
@@ -31,191 +112,123 @@ pub(super) async fn show(
     fields: Fields,
 ) -> Result<Response, PageError> {
     let desk = Desk::open(&mut context, &hotel, HotelTask::Rates).await?;
-    let edit = Edit::read(&context, &desk, &fields);
-    page(&mut context, &desk, &fields, edit).await
-}
-
-async fn page(
-    context: &mut PageContext,
-    desk: &Desk,
-    fields: &Fields,
-    edit: Edit,
-) -> Result<Response, PageError> {
-    let from: Date = fields.get("from").parse().unwrap_or(desk.today);
-    let nights = Nights { from, to: from.plus_days(NIGHTS - 1) };
-    let client = &context.site.dependencies.client;
+    let (hotel, client, locale) = (desk.hotel.id, context.client().clone(), context.locale);
+    let Selection { from, room } = Form::new(&context).read(&fields).unwrap_or_default();
+    let from = from.unwrap_or(desk.today);
     let on_sale: Vec<_> = desk.hotel.room_types.iter().filter(|room| room.active).collect();
-    let read = on_sale.iter().map(|room| {
-        client.call(&desk.call, GetCalendar { hotel: desk.hotel.id, room_type: room.id, nights })
-    });
-    let request = ListCalendarChanges { hotel: desk.hotel.id, limit: CHANGES };
-    let (calendars, changes) = futures::join!(join_all(read), client.call(&desk.call, request));
-    let mut rooms = Vec::new();
-    for (room, calendar) in on_sale.iter().zip(calendars) {
-        rooms.push(room_view(context, desk, room, &calendar?, &edit));
+    let room = on_sale.iter().find(|one| Some(one.id) == room).or(on_sale.first()).copied();
+    let (mut form, mut edit) = edit::read(&context, &desk, (from, room), fields)?;
+    let planned = plan(&context, &desk, &mut form, edit.as_ref()).await?;
+    edit = edit.filter(|_| planned.is_some());
+    let (preview, edits) = planned.unzip();
+    let changes = client.call(&desk.call, ListCalendarChanges { hotel, limit: CHANGES }).await?;
+    if let (true, Some(edit), Some(edits)) = (context.is_posted(), &edit, edits) {
+        // A percentage would be applied again if the form is sent twice, and to prices that a colleague has set since the preview.
+        let mut unseen =
+            changes.iter().filter(|change| form.value.seen.is_some_and(|seen| change.number > seen));
+        if unseen.any(|change| change.nights.from <= edit.nights.to && edit.nights.from <= change.nights.to) {
+            context.flash("heed", text!(locale, "desk-nothing-saved-because-nights"));
+        } else if form.send(&context, &desk.call, SetCalendar { hotel, edits }).await?.is_some() {
+            context.flash("", text!(locale, "desk-calendar-updated-you-can"));
+            return Ok(context.redirect(&desk.href(&format!("/rates?from={from}"))));
+        }
     }
-    let preview = match edit.is_complete() {
-        true => Some(preview(context, desk, &edit).await?),
-        false => None,
+    form.fill("/seen", changes.first().map_or(0, |latest| latest.number).to_string());
+    let nights = Nights { from, to: from.plus_days(NIGHTS - 1) };
+    let read =
+        on_sale.iter().map(|room| client.call(&desk.call, GetCalendar { hotel, room_type: room.id, nights }));
+    let mut rooms = Vec::new();
+    for (one, calendar) in on_sale.iter().zip(join_all(read).await) {
+        let edited = room.is_some_and(|room| room.id == one.id);
+        rooms.push(RoomRates { edited, ..room_rates(&context, &desk, one, &calendar?, edit.as_ref()) });
+    }
+    let days = (0..NIGHTS).map(|day| from.plus_days(day)).map(|day| RateDay {
+        iso: day.to_string(),
+        label: if day == from || day.civil().day() == 1 {
+            format::month(locale, day)
+        } else {
+            format::weekday(locale, day)
+        },
+        day: day.civil().day(),
+        weekend: day.weekday0() >= 5,
+        today: day == desk.today,
+    });
+    let page = RatesPage {
+        from: from.to_string(),
+        before: from.plus_days(-NIGHTS).to_string(),
+        after: from.plus_days(NIGHTS).to_string(),
+        currency: desk.hotel.currency.to_string(),
+        days: days.collect(),
+        rooms,
+        form: form.view(),
+        preview,
+        changes: changes.iter().map(|change| log::view(&context, &desk, change)).collect(),
     };
-    let days = (0..NIGHTS).map(|day| {
-        let day = from.plus_days(day);
-        let month = (day == from || day.civil().day() == 1).then(|| format::month(context.locale, day));
-        json!({ "iso": day.to_string(), "weekday": format::weekday(context.locale, day), "day": day.civil().day(),
-            "month": month, "weekend": day.weekday0() >= 5, "today": day == desk.today })
-    });
-    let changes = changes.unwrap_or_default();
-    let link = |from: Date| desk.href(&format!("/rates?from={from}"));
-    let view = json!({
-        "from": from.to_string(), "days": days.collect::<Vec<_>>(), "rooms": rooms, "edit": edit.view(context, desk),
-        "preview": preview, "before": link(from.plus_days(-NIGHTS)), "after": link(from.plus_days(NIGHTS)),
-        "currency": desk.hotel.currency.to_string(),
-        "seen": changes.first().map_or(0, |latest| latest.number),
-        "changes": changes.iter().map(|change| log::view(context, desk, change)).collect::<Vec<_>>(),
-    });
-    desk.page(context, "desk/rates.html", Section::Rates, "desk-rates", view)
+    desk.show(&mut context, Section::Rates, &text!(locale, "desk-rates"), &page)
 }
 
-/// A cell: its text, a longer text for it, and CSS classes.
-fn cell(text: String, title: &str, classes: &[(&str, bool)]) -> Value {
-    let classes: Vec<_> = classes.iter().filter(|(_, on)| *on).map(|(class, _)| *class).collect();
-    json!({ "text": text, "title": title, "class": classes.join(" ") })
+/// The effect of an edit, and the calendar's edits that have it. `None` without an edit, and if the service refuses its nights.
+async fn plan(
+    context: &PageContext,
+    desk: &Desk,
+    form: &mut Form<RangeChange>,
+    edit: Option<&Edit>,
+) -> Result<Option<(RatePreview, Vec<CalendarEdit>)>, PageError> {
+    let Some(edit) = edit else { return Ok(None) };
+    let (mut preview, mut edits) = (RatePreview::default(), Vec::new());
+    for room in desk.hotel.room_types.iter().filter(|room| edit.concerns(room)) {
+        let request = GetCalendar { hotel: desk.hotel.id, room_type: room.id, nights: edit.nights };
+        let calendar = context.client().call(&desk.call, request).await;
+        let Some(calendar) = form.outcome_beside("/last", calendar)? else { return Ok(None) };
+        let changed = calendar.iter().filter(|night| edit.applied(desk, room, night) != **night).count();
+        preview.nights += changed;
+        preview.rooms += usize::from(changed > 0);
+        edits.extend(edit.edits(desk, room, &calendar));
+    }
+    Ok(Some((preview, edits)))
 }
 
 /// The rows of a room type. Nights that the edit changes show the new values.
-fn room_view(
+fn room_rates<'a>(
     context: &PageContext,
     desk: &Desk,
-    room: &RoomType,
+    room: &'a RoomType,
     calendar: &[CalendarNight],
-    edit: &Edit,
-) -> Value {
-    let changed: Vec<_> = calendar.iter().map(|night| edit.applied(desk, room, night)).collect();
-    let pairs = || calendar.iter().zip(&changed);
-    let free = pairs().map(|((_, old, _), (_, new, _))| {
-        let rooms = new.rooms.unwrap_or(room.rooms);
-        let left = rooms.saturating_sub(new.taken);
-        let is_new = old.rooms != new.rooms || old.stop_sell != new.stop_sell;
-        let text =
-            if new.stop_sell { text!(context.locale, "desk-closed") } else { format!("{left}/{rooms}") };
-        let title = if new.stop_sell { "desk-closed-for-sale" } else { "desk-available-total-rooms" };
-        cell(
-            text,
-            &text!(context.locale, title),
-            &[("new", is_new), ("closed", new.stop_sell), ("none", left == 0 && !new.stop_sell)],
-        )
+    edit: Option<&Edit>,
+) -> RoomRates<'a> {
+    let applied =
+        |night: &CalendarNight| edit.map_or_else(|| night.clone(), |edit| edit.applied(desk, room, night));
+    let pairs: Vec<_> = calendar.iter().map(|night| (night, applied(night))).collect();
+    let nights = pairs.iter().map(|((_, old, _), (_, new, _))| RateNight {
+        left: new.rooms.unwrap_or(room.rooms).saturating_sub(new.taken),
+        rooms: new.rooms.unwrap_or(room.rooms),
+        closed: new.stop_sell,
+        new_rooms: old.rooms != new.rooms || old.stop_sell != new.stop_sell,
+        min_stay: new.min_stay,
+        no_arrival: new.closed_to_arrival,
+        no_departure: new.closed_to_departure,
+        new_rules: (old.min_stay, old.closed_to_arrival, old.closed_to_departure)
+            != (new.min_stay, new.closed_to_arrival, new.closed_to_departure),
     });
     let plans = room.rate_plans.iter().enumerate().filter(|(_, plan)| plan.active).map(|(index, plan)| {
-        let prices = pairs().map(|((.., old), (.., new))| {
-            let (old, new) = (old[index].1, new[index].1);
-            cell(format::amount_short(context.locale, new, desk.hotel.currency), "", &[("new", old != new)])
+        let prices = pairs.iter().map(|((.., old), (.., new))| PlanPrice {
+            amount: format::amount_short(context.locale, new[index].1, desk.hotel.currency),
+            new: old[index] != new[index],
         });
-        json!({ "name": plan.name, "cells": prices.collect::<Vec<_>>() })
+        PlanPrices { name: &plan.name, prices: prices.collect() }
     });
-    let rules = pairs().map(|((_, old, _), (_, new, _))| {
-        let mut rules = Vec::new();
-        if new.min_stay > 1 {
-            rules.push((
-                format!("{}+", new.min_stay),
-                text!(
-                    context.locale,
-                    "desk-at-least-nights",
-                    nights = text!(context.locale, "nights", nights = new.min_stay)
-                ),
-            ));
-        }
-        if new.closed_to_arrival {
-            rules.push((text!(context.locale, "desk-no-arr"), text!(context.locale, "desk-no-arrivals")));
-        }
-        if new.closed_to_departure {
-            rules.push((text!(context.locale, "desk-no-dep"), text!(context.locale, "desk-no-departures")));
-        }
-        let is_new = (old.min_stay, old.closed_to_arrival, old.closed_to_departure)
-            != (new.min_stay, new.closed_to_arrival, new.closed_to_departure);
-        let (short, long): (Vec<_>, Vec<_>) = rules.into_iter().unzip();
-        cell(short.join(" "), &long.join(", "), &[("new", is_new)])
-    });
-    let rules: Vec<_> = rules.collect();
-    let has_rules = rules.iter().any(|cell| cell["text"] != "" || cell["class"] != "");
-    json!({
-        "id": room.id.to_string(), "name": room.name, "free": free.collect::<Vec<_>>(), "plans": plans.collect::<Vec<_>>(),
-        "rules": has_rules.then_some(rules), "edited": edit.is_for(room.id),
-    })
-}
-
-/// How many nights of how many room types change, and how many are as wanted already.
-async fn preview(context: &PageContext, desk: &Desk, edit: &Edit) -> Result<Value, PageError> {
-    let client = &context.site.dependencies.client;
-    let (mut nights, mut rooms) = (0u32, 0u32);
-    for room in desk.hotel.room_types.iter().filter(|room| edit.concerns(room)) {
-        let request = GetCalendar { hotel: desk.hotel.id, room_type: room.id, nights: edit.nights };
-        let calendar = match client.call(&desk.call, request).await {
-            Ok(calendar) => calendar,
-            Err(Failure::Refused(refusal)) => {
-                return Ok(json!({ "problem": words::refusal(context, &refusal) }));
-            }
-            Err(failure) => return Err(failure.into()),
-        };
-        let changed = calendar.iter().filter(|night| edit.applied(desk, room, night) != **night).count();
-        nights += changed as u32;
-        rooms += u32::from(changed > 0);
+    let nights: Vec<_> = nights.collect();
+    let has_rules = nights
+        .iter()
+        .any(|night| night.min_stay > 1 || night.no_arrival || night.no_departure || night.new_rules);
+    RoomRates {
+        id: room.id.to_string(),
+        name: &room.name,
+        edited: false,
+        has_rules,
+        nights,
+        plans: plans.collect(),
     }
-    let text = match (nights, rooms) {
-        (0, _) => text!(context.locale, "desk-nights-already-values"),
-        (_, 1) => text!(
-            context.locale,
-            "desk-nights-would-change",
-            nights = text!(context.locale, "nights", nights = nights)
-        ),
-        (_, _) => text!(
-            context.locale,
-            "desk-nights-of-rooms-room",
-            nights = text!(context.locale, "nights", nights = nights),
-            rooms = rooms
-        ),
-    };
-    Ok(json!({ "problem": null, "text": text, "any": nights > 0 }))
-}
-
-#[handler]
-pub(super) async fn save(
-    mut context: PageContext,
-    Path(hotel): Path<String>,
-    fields: Fields,
-) -> Result<Response, PageError> {
-    context.check_form(&fields)?;
-    let desk = Desk::open(&mut context, &hotel, HotelTask::Rates).await?;
-    let edit = Edit::read(&context, &desk, &fields);
-    if !edit.is_complete() {
-        return page(&mut context, &desk, &fields, edit).await;
-    }
-    let client = context.client().clone();
-    let (hotel, mut edits) = (desk.hotel.id, Vec::new());
-    for room in desk.hotel.room_types.iter().filter(|room| edit.concerns(room)) {
-        let calendar =
-            client.call(&desk.call, GetCalendar { hotel, room_type: room.id, nights: edit.nights }).await;
-        edits.extend(edit.edits(&desk, room, &calendar.map_err(|_| PageError::BadRequest)?));
-    }
-    // A percentage would be applied again if the form is sent twice, and to prices that a colleague has set since the preview.
-    let latest = client.call(&desk.call, ListCalendarChanges { hotel, limit: 1 }).await?.pop();
-    let is_unseen =
-        |latest: &RecordedChange| fields.get("seen").parse().is_ok_and(|seen: u32| latest.number > seen);
-    if latest
-        .filter(is_unseen)
-        .is_some_and(|latest| latest.nights.from <= edit.nights.to && edit.nights.from <= latest.nights.to)
-    {
-        context.flash("heed", text!(context.locale, "desk-nothing-saved-because-nights"));
-        return page(&mut context, &desk, &fields, edit).await;
-    }
-    match client.call(&desk.call, SetCalendar { hotel, edits }).await {
-        Ok(()) => context.flash("", text!(context.locale, "desk-calendar-updated-you-can")),
-        Err(Failure::Refused(refusal)) => {
-            let why = words::refusal(&context, &refusal);
-            context.flash("failed", text!(context.locale, "desk-why-nothing-changed", why = &why));
-        }
-        Err(failure) => return Err(failure.into()),
-    }
-    Ok(context.redirect(&back(&desk, &fields)))
 }
 
 #[handler]
@@ -224,22 +237,9 @@ pub(super) async fn undo(
     Path(hotel): Path<String>,
     fields: Fields,
 ) -> Result<Response, PageError> {
-    context.check_form(&fields)?;
+    let Undo { from, number } = Form::of_button(&context, &fields)?;
     let desk = Desk::open(&mut context, &hotel, HotelTask::Rates).await?;
-    let number = fields.get("number").parse().map_err(|_| PageError::BadRequest)?;
-    let request = UndoCalendarChange { hotel: desk.hotel.id, number };
-    match context.client().call(&desk.call, request).await {
-        Ok(()) => context.flash("", text!(context.locale, "desk-undone-previous-values-restored")),
-        Err(Failure::Refused(refusal)) => {
-            let why = words::refusal(&context, &refusal);
-            context.flash("failed", why);
-        }
-        Err(failure) => return Err(failure.into()),
-    }
-    Ok(context.redirect(&back(&desk, &fields)))
-}
-
-fn back(desk: &Desk, fields: &Fields) -> String {
-    let from: Date = fields.get("from").parse().unwrap_or(desk.today);
-    desk.href(&format!("/rates?from={from}"))
+    let undone = context.client().call(&desk.call, UndoCalendarChange { hotel: desk.hotel.id, number }).await;
+    let done = undone.map(|()| text!(context.locale, "desk-undone-previous-values-restored"));
+    outcome::redirect(&mut context, done, &desk.href(&format!("/rates?from={from}")))
 }

@@ -1,13 +1,14 @@
 //! A change of a range of nights, as it is typed.
 
-use contracts::reservations::{CalendarChange, CalendarEdit, CalendarNight, Nights};
-use domain::{Date, Days, Percent, PriceChange, RatePlanId, Rates, RoomType, RoomTypeId};
-use serde_json::{Value, json};
+use contracts::reservations::{CALENDAR_ROOMS_MAX, CalendarChange, CalendarEdit, CalendarNight, Nights};
+use domain::{Date, Days, Percent, PriceChange, RatePlanId, Rates, RoomType, RoomTypeId, StayDates};
+use input::{Input, Int, List, Text};
 
 use crate::desk::frame::Desk;
 use crate::desk::words::MONDAY;
+use crate::kit::form::Choice;
 use crate::kit::format::{self, parse_amount};
-use crate::kit::{Fields, PageContext, text};
+use crate::kit::{Fields, Form, PageContext, PageError, text};
 
 /// The input that resets a price to the standard one.
 const STANDARD: &str = "standard";
@@ -21,9 +22,46 @@ enum Price {
     By(PriceChange),
 }
 
+/// The form. Empty fields change nothing.
+#[derive(Clone, Input)]
+pub(super) struct RangeChange {
+    first: Date,
+    last: Date,
+    #[input(List<PriceRow, 0, 100>, default)]
+    prices: Vec<PriceRow>,
+    #[input(Option<Int<0, { CALENDAR_ROOMS_MAX as i64 }>>)]
+    rooms: Option<u32>,
+    #[input(Option<Int<0, { StayDates::NIGHTS_MAX as i64 }>>)]
+    min_stay: Option<u8>,
+    sale: Option<Access>,
+    arrival: Option<Access>,
+    departure: Option<Access>,
+    #[input(List<Int<0, 6>, 0, 7>, default)]
+    weekday: Vec<u8>,
+    #[input(List<RoomTypeId, 0, 100>, default)]
+    also: Vec<RoomTypeId>,
+    /// The number of the latest change that the page showed.
+    #[input(Option<Int<0, { u32::MAX as i64 }>>)]
+    pub seen: Option<u32>,
+}
+
+#[derive(Clone, Input)]
+struct PriceRow {
+    plan: RatePlanId,
+    /// See [`read_price`].
+    #[input(Option<Text<1, 20>>)]
+    price: Option<String>,
+}
+
+#[derive(Clone, Copy, PartialEq, Input)]
+enum Access {
+    Open,
+    Closed,
+}
+
 /// A change of the nights of a room type, and of others with it.
 pub(super) struct Edit {
-    room: Option<RoomTypeId>,
+    room: RoomTypeId,
     others: Vec<RoomTypeId>,
     pub nights: Nights,
     /// As [`Days::weekdays`].
@@ -32,87 +70,70 @@ pub(super) struct Edit {
     prices: Vec<(String, Price)>,
     /// Without prices.
     change: CalendarChange,
-    /// The fields that are invalid, with the reasons.
-    errors: Vec<(String, String)>,
-    typed: Vec<(String, String)>,
+}
+
+/// The form for a room type on a page that begins with `from`, and its edit if it is valid and changes something.
+pub(super) fn read(
+    context: &PageContext,
+    desk: &Desk,
+    (from, room): (Date, Option<&RoomType>),
+    mut fields: Fields,
+) -> Result<(Form<RangeChange>, Option<Edit>), PageError> {
+    let (locale, mut form) = (context.locale, Form::<RangeChange>::new(context));
+    let Some(room) = room else { return Ok((form, None)) };
+    let plans = || room.rate_plans.iter().filter(|plan| plan.active);
+    // A link has only some of the fields. Of two with the same name, the first counts.
+    fields.0.push(("first".into(), from.to_string()));
+    fields.0.push(("last".into(), fields.get("first").to_owned()));
+    fields
+        .0
+        .extend(plans().enumerate().map(|(row, plan)| (format!("prices.{row}.plan"), plan.id.to_string())));
+    if !fields.has("weekday") {
+        fields.0.extend((0..7).map(|day| ("weekday".into(), day.to_string())));
+    }
+    if context.is_posted() {
+        context.check_form(&fields)?;
+    }
+    form.read(&fields);
+    form.offer("/prices/plan", plans().map(|plan| Choice::new(plan.id, &plan.name)));
+    form.offer(
+        "/weekday",
+        (0..7).map(|day| Choice::new(day, format::weekday(locale, MONDAY.plus_days(day)))),
+    );
+    let others = desk.hotel.room_types.iter().filter(|other| other.active && other.id != room.id);
+    form.offer("/also", others.map(|other| Choice::new(other.id, &other.name)));
+    let (typed, mut prices) = (form.value.clone(), Vec::new());
+    for (row, PriceRow { plan, price }) in typed.prices.iter().enumerate() {
+        let (Some(plan), Some(price)) = (room.rate_plan(*plan), price) else { continue };
+        match read_price(context, desk, price) {
+            Some(price) => prices.push((plan.name.clone(), price)),
+            None => {
+                form.reject(&format!("/prices/{row}/price"), text!(locale, "desk-enter-amount-such-as-120"))
+            }
+        }
+    }
+    let is_closed = |access: Option<Access>| access.map(|access| access == Access::Closed);
+    let change = CalendarChange {
+        rooms: typed.rooms.map(Some),
+        min_stay: typed.min_stay,
+        stop_sell: is_closed(typed.sale),
+        closed_to_arrival: is_closed(typed.arrival),
+        closed_to_departure: is_closed(typed.departure),
+        prices: Vec::new(),
+    };
+    let is_complete = form.is_valid() && (change != CalendarChange::default() || !prices.is_empty());
+    let weekdays = typed.weekday.iter().fold(0, |all, day| all | 1 << day);
+    let nights = Nights { from: typed.first, to: typed.last };
+    Ok((
+        form,
+        is_complete.then_some(Edit { room: room.id, others: typed.also, nights, weekdays, prices, change }),
+    ))
 }
 
 impl Edit {
-    pub fn read(context: &PageContext, desk: &Desk, fields: &Fields) -> Self {
-        let on_sale = || desk.hotel.room_types.iter().filter(|room| room.active);
-        let wanted: Option<RoomTypeId> = fields.get("room").parse().ok();
-        let room = on_sale().find(|room| Some(room.id) == wanted).or_else(|| on_sale().next());
-        let date = |name: &str| fields.get(name).parse::<Date>().ok();
-        let first = date("first").or_else(|| date("from")).unwrap_or(desk.today);
-        let nights = Nights { from: first, to: date("last").unwrap_or(first) };
-        let mut errors = Vec::new();
-        let mut error = |field: &str, why: &str| errors.push((field.to_owned(), why.to_owned()));
-        if nights.to < nights.from {
-            error("last", &text!(context.locale, "desk-last-night-before-first"));
-        } else if nights.to.0 - nights.from.0 >= contracts::reservations::CALENDAR_NIGHTS_MAX {
-            error("last", &text!(context.locale, "desk-choose-at-most-two"));
-        }
-        let mut change = CalendarChange::default();
-        let mut prices = Vec::new();
-        for plan in room.iter().flat_map(|room| &room.rate_plans) {
-            let name = format!("price-{}", plan.id);
-            match read_price(context, desk, fields.get(&name)) {
-                Some(price) => prices.push((plan.name.clone(), price)),
-                None if fields.get(&name).is_empty() => {}
-                None => {
-                    error(&name, &text!(context.locale, "desk-enter-amount-such-as-120"));
-                }
-            }
-        }
-        let weekdays = fields
-            .all("weekday")
-            .filter_map(|day| 1u8.checked_shl(day.parse().ok()?))
-            .fold(0, |all, day| all | day);
-        let mut number = |name: &str, max: u32| match fields.get(name) {
-            "" => None,
-            text => match text.parse::<u32>() {
-                Ok(number) if number <= max => Some(number),
-                _ => {
-                    error(name, &text!(context.locale, "desk-enter-number-from-0-to-max", max = max));
-                    None
-                }
-            },
-        };
-        change.rooms = number("rooms", 100_000).map(Some);
-        change.min_stay = number("min_stay", 60).and_then(|nights| u8::try_from(nights).ok());
-        let closed = |name: &str| match fields.get(name) {
-            "open" => Some(false),
-            "closed" => Some(true),
-            _ => None,
-        };
-        change.stop_sell = closed("sale");
-        change.closed_to_arrival = closed("arrival");
-        change.closed_to_departure = closed("departure");
-        Self {
-            room: room.map(|room| room.id),
-            others: fields.all("also").filter_map(|id| id.parse().ok()).collect(),
-            nights,
-            weekdays: if weekdays == 0 { Days::ALL.weekdays } else { weekdays },
-            prices,
-            change,
-            errors,
-            typed: fields.0.clone(),
-        }
-    }
-
-    /// Whether something is to be changed, and nothing is invalid.
-    pub fn is_complete(&self) -> bool {
-        self.errors.is_empty() && (self.change != CalendarChange::default() || !self.prices.is_empty())
-    }
-
-    /// Whether the form is about this room type.
-    pub fn is_for(&self, room: RoomTypeId) -> bool {
-        self.room == Some(room)
-    }
-
     /// Whether this room type changes.
     pub fn concerns(&self, room: &RoomType) -> bool {
-        room.active && (self.is_for(room.id) || self.others.contains(&room.id))
+        room.active && (self.room == room.id || self.others.contains(&room.id))
     }
 
     /// The change of a night with these prices. The number of rooms is that of one room type only.
@@ -128,7 +149,7 @@ impl Edit {
                 Price::By(change) => (*plan, Some(change.apply(*amount, 0, desk.hotel.currency).max(0))),
             })
         };
-        let rooms = self.change.rooms.filter(|_| self.is_for(room.id));
+        let rooms = self.change.rooms.filter(|_| self.room == room.id);
         CalendarChange { prices: present.iter().filter_map(price).collect(), rooms, ..self.change.clone() }
     }
 
@@ -153,7 +174,7 @@ impl Edit {
     /// The night as it would be.
     pub fn applied(&self, desk: &Desk, room: &RoomType, night: &CalendarNight) -> CalendarNight {
         let (date, mut new, prices) = night.clone();
-        if !self.is_complete() || !self.concerns(room) || !self.includes(date) {
+        if !self.concerns(room) || !self.includes(date) {
             return (date, new, prices);
         }
         let change = self.change_of(desk, room, &prices);
@@ -170,39 +191,6 @@ impl Edit {
         let rates = Rates { room_type: room, currency: desk.hotel.currency, calendar };
         let prices = room.rate_plans.iter().map(|plan| (plan.id, rates.standard(plan, date))).collect();
         (date, new, prices)
-    }
-
-    /// The form.
-    pub fn view(&self, context: &PageContext, desk: &Desk) -> Value {
-        let typed = |name: &str| {
-            let found = self.typed.iter().find(|(key, _)| key == name);
-            found.map(|(_, value)| value.as_str()).unwrap_or_default()
-        };
-        let wrong = |name: &str| self.errors.iter().find(|(field, _)| field == name).map(|(_, why)| why);
-        let field = |name: &str| json!({ "value": typed(name), "wrong": wrong(name) });
-        let room = desk.hotel.room_types.iter().find(|room| self.is_for(room.id));
-        let price = |id: RatePlanId, label: &str, amount| {
-            let name = format!("price-{id}");
-            let standard = format::amount_short(context.locale, amount, desk.hotel.currency);
-            json!({ "name": name, "label": label, "standard": standard, "value": typed(&name), "wrong": wrong(&name) })
-        };
-        let plans = room.iter().flat_map(|room| &room.rate_plans).filter(|plan| plan.active);
-        let rooms = desk.hotel.room_types.iter().filter(|room| room.active && !self.is_for(room.id));
-        let weekday = |day: i32| {
-            (format::weekday(context.locale, MONDAY.plus_days(day)), self.weekdays >> day & 1 == 1)
-        };
-        json!({
-            "room": room.map(|room| json!({ "id": room.id.to_string(), "name": room.name, "rooms": room.rooms })),
-            "rooms": rooms.map(|room| json!({ "id": room.id.to_string(), "name": room.name, "checked": self.others.contains(&room.id) })).collect::<Vec<_>>(),
-            "weekdays": (0..7).map(weekday).collect::<Vec<_>>(),
-            "first": self.nights.from.to_string(), "last": self.nights.to.to_string(), "last_wrong": wrong("last"),
-            "prices": plans.map(|plan| price(plan.id, &plan.name, plan.amount)).collect::<Vec<_>>(),
-            "count": field("rooms"), "min_stay": field("min_stay"), "sale": typed("sale"), "arrival": typed("arrival"),
-            "departure": typed("departure"),
-            // The same fields again, to save the previewed change.
-            "typed": self.typed.iter().filter(|(name, value)| name != "csrf" && name != "seen" && !value.is_empty())
-                .map(|(name, value)| json!({ "name": name, "value": value })).collect::<Vec<_>>(),
-        })
     }
 }
 

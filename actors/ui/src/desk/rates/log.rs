@@ -2,7 +2,7 @@
 
 use contracts::reservations::{CalendarChange, RecordedChange};
 use domain::{Currency, Days};
-use serde_json::{Value, json};
+use serde::Serialize;
 
 use crate::desk::frame::Desk;
 use crate::desk::words;
@@ -10,7 +10,18 @@ use crate::desk::words::MONDAY;
 use crate::kit::format::{self, amount};
 use crate::kit::{PageContext, text};
 
-pub(super) fn view(context: &PageContext, desk: &Desk, recorded: &RecordedChange) -> Value {
+#[derive(Serialize)]
+pub(super) struct LoggedChange {
+    number: u32,
+    room: String,
+    nights: String,
+    what: String,
+    at: String,
+    undone: bool,
+    own: bool,
+}
+
+pub(super) fn view(context: &PageContext, desk: &Desk, recorded: &RecordedChange) -> LoggedChange {
     let rooms: Vec<_> = recorded.room_types.iter().map(|id| desk.room_type_name(*id)).collect();
     let mut nights = words::nights(context, recorded.nights);
     if let Some(edit) = recorded.edits.first().filter(|edit| edit.weekdays != Days::ALL.weekdays) {
@@ -24,11 +35,16 @@ pub(super) fn view(context: &PageContext, desk: &Desk, recorded: &RecordedChange
         |edit| text(context, desk.hotel.currency, &edit.change),
     );
     let own = context.session.user.as_ref().is_some_and(|user| user.user == recorded.by);
-    json!({
-        "number": recorded.number, "room": rooms.join(", "), "nights": nights,
-        "what": what, "undone": recorded.undone, "own": own,
-        "at": format::deadline(context.locale, recorded.at, &desk.hotel.time_zone, context.hotel_now),
-    })
+    let at = format::deadline(context.locale, recorded.at, &desk.hotel.time_zone, context.hotel_now);
+    LoggedChange {
+        number: recorded.number,
+        room: rooms.join(", "),
+        nights,
+        what,
+        at,
+        undone: recorded.undone,
+        own,
+    }
 }
 
 fn text(context: &PageContext, currency: Currency, change: &CalendarChange) -> String {
