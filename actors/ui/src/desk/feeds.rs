@@ -6,33 +6,53 @@ use edge::InProcess;
 use group::Failure;
 use poem::web::Path;
 use poem::{Request, Response, handler};
+use serde::Serialize;
 use serde_json::{Value, json};
 
 use super::frame::Desk;
 use super::words;
 use crate::kit::{Fields, PageContext, PageError, format, text};
 
+#[derive(Serialize)]
+pub(super) struct Feeds {
+    url: String,
+    incoming: Vec<IncomingFeed>,
+}
+
+#[derive(Serialize)]
+struct IncomingFeed {
+    id: String,
+    channel: String,
+    is_stale: bool,
+    bookings: usize,
+    fetched_at: Option<String>,
+    error: Option<String>,
+}
+
 /// `None` for staff other than managers: the addresses are secret.
 pub(super) async fn view(
     context: &PageContext,
     desk: &Desk,
     room: &Room,
-) -> Result<Option<Value>, PageError> {
+) -> Result<Option<Feeds>, PageError> {
     if !desk.role.may(HotelTask::Hotel) {
         return Ok(None);
     }
     let (dependencies, hotel) = (&context.site.dependencies, desk.hotel.id);
     let key = dependencies.client.call(&desk.call, GetFeedKey { hotel, room: room.id }).await?;
     let feeds = dependencies.client.call(&desk.call, ListFeeds { hotel }).await?;
-    let feed = |feed: &Feed| {
-        json!({
-            "id": feed.id.to_string(), "channel": feed.channel, "is_stale": feed.is_stale(context.now), "bookings": feed.events.len(),
-            "fetched_at": feed.fetched_at.map(|at| format::deadline(context.locale, at, &desk.hotel.time_zone, context.now)),
-            "error": feed.error.map(|error| words::sentence(&error.to_string())),
-        })
+    let feed = |feed: &Feed| IncomingFeed {
+        id: feed.id.to_string(),
+        channel: feed.channel.clone(),
+        is_stale: feed.is_stale(context.now),
+        bookings: feed.events.len(),
+        fetched_at: feed
+            .fetched_at
+            .map(|at| format::deadline(context.locale, at, &desk.hotel.time_zone, context.now)),
+        error: feed.error.map(|error| words::sentence(&error.to_string())),
     };
     let incoming: Vec<_> = feeds.iter().filter(|feed| feed.room == room.id).map(feed).collect();
-    Ok(Some(json!({ "url": format!("{}{}", dependencies.public_url, key.path), "incoming": incoming })))
+    Ok(Some(Feeds { url: format!("{}{}", dependencies.public_url, key.path), incoming }))
 }
 
 #[handler]

@@ -2,54 +2,92 @@
 
 use contracts::HotelTask;
 use contracts::reservations::{
-    AddOutage, AddRooms, EndOutage, NUMBERED_ROOMS_MAX, Nights, Outage, Refusal, RemoveRoom, Room,
-    RoomStatus, UpdateRoom,
+    AddOutage, AddRooms, EndOutage, NUMBERED_ROOMS_MAX, Nights, REASON_CHARS_MAX, ROOM_NUMBER_CHARS_MAX,
+    Refusal, RemoveRoom, RoomStatus, UpdateRoom,
 };
+use domain::{Date, RoomTypeId};
 use group::Failure;
+use input::{Input, Record, Text};
 use poem::web::Path;
 use poem::{Response, handler};
-use serde_json::json;
+use serde::Serialize;
 
+use super::feeds::{self, Feeds};
 use super::frame::{Desk, Section};
-use super::words;
-use crate::kit::{Fields, PageContext, PageError, format, text};
+use super::{outcome, words};
+use crate::kit::form::Choice;
+use crate::kit::{Fields, Form, FormView, PageContext, PageError, format, template, text};
 
-#[handler]
-pub(super) async fn list(mut context: PageContext, Path(hotel): Path<String>) -> Result<Response, PageError> {
-    let desk = Desk::open(&mut context, &hotel, HotelTask::Bookings).await?;
-    let rooms = desk.rooms(&context).await?;
-    let door = |RoomStatus { room, .. }: &RoomStatus| {
-        let next = room.outages.iter().find(|outage| outage.nights.to >= desk.today);
-        json!({ "id": room.id.to_string(), "number": room.number, "outage": next.map(|outage| words::nights(&context, outage.nights)) })
-    };
-    let groups = desk.hotel.room_types.iter().filter_map(|room_type| {
-        let doors: Vec<_> = rooms.iter().filter(|status| status.room.room_type == room_type.id).map(door).collect();
-        (room_type.active || !doors.is_empty()).then(|| json!({ "id": room_type.id.to_string(), "name": room_type.name, "inventory": room_type.rooms, "rooms": doors }))
-    });
-    let view = json!({ "groups": groups.collect::<Vec<_>>() });
-    desk.page(&mut context, "desk/rooms.html", Section::Chart, "desk-rooms", view)
+#[derive(Clone, Input)]
+struct NewRooms {
+    room_type: RoomTypeId,
+    #[input(Text<1, 2_000>)]
+    numbers: String,
+}
+
+#[derive(Serialize)]
+struct RoomsPage<'a> {
+    groups: Vec<RoomGroup<'a>>,
+}
+template!(RoomsPage<'_>, "desk/rooms.html");
+
+#[derive(Serialize)]
+struct RoomGroup<'a> {
+    id: String,
+    name: &'a str,
+    inventory: u32,
+    rooms: Vec<Door>,
+    form: FormView,
+}
+
+#[derive(Serialize)]
+struct Door {
+    id: String,
+    number: String,
+    outage: Option<String>,
 }
 
 #[handler]
-pub(super) async fn add(
+pub(super) async fn list(
     mut context: PageContext,
     Path(hotel): Path<String>,
     fields: Fields,
 ) -> Result<Response, PageError> {
-    context.check_form(&fields)?;
-    let desk = Desk::open(&mut context, &hotel, HotelTask::Hotel).await?;
-    let room_type = fields.get("room_type").parse().map_err(|_| PageError::BadRequest)?;
-    let rooms: Vec<_> =
-        numbers(fields.get("numbers")).into_iter().map(|number| (number, room_type)).collect();
-    let added = context.client().call(&desk.call, AddRooms { hotel: desk.hotel.id, rooms }).await;
-    let result = added.map(|added| {
-        text!(
-            context.locale,
-            "desk-count-added",
-            count = text!(context.locale, "rooms", rooms = added.len() as i64)
-        )
+    let task = if context.is_posted() { HotelTask::Hotel } else { HotelTask::Bookings };
+    let desk = Desk::open(&mut context, &hotel, task).await?;
+    let (locale, mut form, empty) = (context.locale, Form::<NewRooms>::new(&context), Form::new(&context));
+    if let Some(new) = form.submitted(&context, &fields)? {
+        let rooms = numbers(&new.numbers).into_iter().map(|number| (number, new.room_type)).collect();
+        let call = form.keyed(&context, &desk.call);
+        let added = context.client().call(&call, AddRooms { hotel: desk.hotel.id, rooms }).await;
+        if let Some(added) = form.outcome_beside("/numbers", added)? {
+            let count = text!(locale, "rooms", rooms = added.len() as i64);
+            context.flash("", text!(locale, "desk-count-added", count = count));
+            return Ok(context.redirect(&desk.href("/rooms")));
+        }
+    }
+    let all = desk.rooms(&context).await?;
+    let door = |RoomStatus { room, .. }: &RoomStatus| {
+        let next = room.outages.iter().find(|outage| outage.nights.to >= desk.today);
+        let outage = next.map(|outage| words::nights(&context, outage.nights));
+        Door { id: room.id.to_string(), number: room.number.clone(), outage }
+    };
+    let groups = desk.hotel.room_types.iter().filter_map(|one| {
+        let rooms: Vec<_> = all.iter().filter(|status| status.room.room_type == one.id).map(door).collect();
+        let (id, form) = (
+            one.id.to_string(),
+            if form.value.room_type == one.id { &form } else { &empty }.view_for(one.id),
+        );
+        (one.active || !rooms.is_empty()).then_some(RoomGroup {
+            id,
+            name: &one.name,
+            inventory: one.rooms,
+            rooms,
+            form,
+        })
     });
-    show_result(context, result, &desk.href("/rooms"))
+    let page = RoomsPage { groups: groups.collect() };
+    desk.show(&mut context, Section::Chart, &text!(locale, "desk-rooms"), &page)
 }
 
 /// Reads `1-3, 12a, Garden`.
@@ -71,123 +109,132 @@ pub(crate) fn numbers(typed: &str) -> Vec<String> {
         .collect()
 }
 
-async fn open(
-    context: &mut PageContext,
-    Path((hotel, room)): Path<(String, String)>,
-) -> Result<(Desk, Room), PageError> {
-    let desk = Desk::open(context, &hotel, HotelTask::Bookings).await?;
-    let found = desk.rooms(context).await?.into_iter().find(|status| room.parse() == Ok(status.room.id));
-    Ok((desk, found.ok_or(PageError::NotFound)?.room))
+#[derive(Clone, Input)]
+struct RoomDetails {
+    #[input(Text<1, ROOM_NUMBER_CHARS_MAX>)]
+    number: String,
+    room_type: RoomTypeId,
 }
 
+#[derive(Clone, Input)]
+struct NewOutage {
+    from: Date,
+    to: Date,
+    #[input(Text<1, REASON_CHARS_MAX>)]
+    reason: String,
+}
+
+#[derive(Clone, Input)]
+struct OutageToEnd {
+    from: Date,
+}
+
+#[derive(Serialize)]
+struct RoomPage<'a> {
+    href: String,
+    room_type: &'a str,
+    details: FormView,
+    new_outage: FormView,
+    outages: Vec<OutageEntry<'a>>,
+    feeds: Option<Feeds>,
+}
+template!(RoomPage<'_>, "desk/room.html");
+
+#[derive(Serialize)]
+struct OutageEntry<'a> {
+    nights: String,
+    reason: &'a str,
+    entered: String,
+    /// The first night, unless the period is over.
+    open_from: Option<String>,
+}
+
+/// A room. The name of the button selects the form that was posted.
 #[handler]
 pub(super) async fn show(
     mut context: PageContext,
-    path: Path<(String, String)>,
-) -> Result<Response, PageError> {
-    let (desk, room) = open(&mut context, path).await?;
-    let outage = |outage: &Outage| {
-        json!({
-            "nights": words::nights(&context, outage.nights), "reason": outage.reason, "from": outage.nights.from.to_string(),
-            "is_open": outage.nights.to >= desk.today, "entered": format::day(context.locale, outage.signature.date),
-        })
-    };
-    let types =
-        desk.hotel.room_types.iter().map(|one| (one.id.to_string(), &one.name, one.id == room.room_type));
-    let view = json!({
-        "href": desk.href(&format!("/rooms/{}", room.id)), "number": room.number, "version": room.version, "today": desk.today.to_string(),
-        "room_type": desk.room_type_name(room.room_type), "types": types.collect::<Vec<_>>(),
-        "feeds": super::feeds::view(&context, &desk, &room).await?,
-        "outages": room.outages.iter().rev().map(outage).collect::<Vec<_>>(),
-    });
-    let title = text!(context.locale, "desk-room-number", number = &room.number);
-    desk.titled_page(&mut context, "desk/room.html", Section::Chart, &title, view)
-}
-
-#[handler]
-pub(super) async fn change(
-    mut context: PageContext,
-    path: Path<(String, String)>,
+    Path((hotel, room)): Path<(String, String)>,
     fields: Fields,
 ) -> Result<Response, PageError> {
-    context.check_form(&fields)?;
-    let (desk, stored) = open(&mut context, path).await?;
-    let (hotel, room, client) = (desk.hotel.id, stored.id, context.client().clone());
-    let date = |name| fields.get(name).parse().map_err(|_| PageError::BadRequest);
-    let mut back = desk.href(&format!("/rooms/{room}"));
-    let result = match fields.get("action") {
-        "close" => {
-            let request = AddOutage {
-                hotel,
-                room,
-                nights: Nights { from: date("from")?, to: date("to")? },
-                reason: fields.get("reason").to_owned(),
-            };
-            client.call(&desk.call, request).await.map(|_| "desk-room-out-of-order")
+    let desk = Desk::open(&mut context, &hotel, HotelTask::Bookings).await?;
+    let found = desk.rooms(&context).await?.into_iter().find(|status| room.parse() == Ok(status.room.id));
+    let stored = found.ok_or(PageError::NotFound)?.room;
+    let (hotel, room, client, locale) = (desk.hotel.id, stored.id, context.client().clone(), context.locale);
+    let href = desk.href(&format!("/rooms/{room}"));
+    let mut outage =
+        Form::showing(&context, NewOutage { from: desk.today, to: desk.today, reason: String::new() });
+    let mut details =
+        Form::showing(&context, RoomDetails { number: stored.number.clone(), room_type: stored.room_type });
+    details.set_version(stored.version);
+    details.offer("/room_type", desk.hotel.room_types.iter().map(|one| Choice::new(one.id, &one.name)));
+    let mut done = None;
+    if fields.has("reopen") {
+        let OutageToEnd { from } = Form::of_button(&context, &fields)?;
+        let ended = client.call(&desk.call, EndOutage { hotel, room, from }).await;
+        return outcome::redirect(
+            &mut context,
+            ended.map(|_| text!(locale, "desk-room-back-in-service")),
+            &href,
+        );
+    } else if fields.has("close") {
+        if let Some(NewOutage { from, to, reason }) = outage.submitted(&context, &fields)? {
+            let request = AddOutage { hotel, room, nights: Nights { from, to }, reason };
+            let added = client.call(&outage.keyed(&context, &desk.call), request).await;
+            done = is_done(&context, &mut outage, "/to", added)?
+                .then(|| ("desk-room-out-of-order", href.clone()));
         }
-        "open" => client
-            .call(&desk.call, EndOutage { hotel, room, from: date("from")? })
-            .await
-            .map(|_| "desk-room-back-in-service"),
-        "remove" => client.call(&desk.call, RemoveRoom { hotel, room }).await.map(|()| {
-            back = desk.href("/rooms");
-            "desk-room-removed"
-        }),
-        _ => {
-            let (number, room_type) =
-                (fields.get("number"), fields.get("room_type").parse().map_err(|_| PageError::BadRequest)?);
-            let request = UpdateRoom {
-                hotel,
-                room,
-                expect: fields.get("version").parse().ok(),
-                number: Some(number.to_owned()),
-                room_type: Some(room_type),
-            };
-            let updated = client.call(&desk.call, request).await;
-            if let Err(Failure::Refused(Refusal::Changed)) = updated {
-                let [theirs, yours] = [stored.room_type, room_type].map(|id| desk.room_type_name(id));
-                context.flash(
-                    "failed",
-                    text!(
-                        context.locale,
-                        "desk-someone-else-changed-room",
-                        number = &stored.number,
-                        theirs = theirs,
-                        other_number = number,
-                        yours = yours
-                    ),
-                );
-                return Ok(context.redirect(&back));
-            }
-            updated.map(|_| "desk-saved")
-        }
+    } else if let Some(RoomDetails { number, room_type }) = details.submitted(&context, &fields)? {
+        let (call, expect) = (details.keyed(&context, &desk.call), details.opened_with());
+        let (result, success) = if fields.has("remove") {
+            (client.call(&call, RemoveRoom { hotel, room }).await, ("desk-room-removed", desk.href("/rooms")))
+        } else {
+            let request =
+                UpdateRoom { hotel, room, expect, number: Some(number), room_type: Some(room_type) };
+            (client.call(&call, request).await.map(drop), ("desk-saved", href.clone()))
+        };
+        done = is_done(&context, &mut details, "/number", result)?.then_some(success);
+    }
+    if let Some((done, next)) = done {
+        context.flash("", text!(locale, done));
+        return Ok(context.redirect(&next));
+    }
+    let outages = stored.outages.iter().rev().map(|outage| OutageEntry {
+        nights: words::nights(&context, outage.nights),
+        reason: &outage.reason,
+        entered: format::day(locale, outage.signature.date),
+        open_from: (outage.nights.to >= desk.today).then(|| outage.nights.from.to_string()),
+    });
+    let page = RoomPage {
+        href,
+        room_type: desk.room_type_name(stored.room_type),
+        details: details.view(),
+        new_outage: outage.view(),
+        outages: outages.collect(),
+        feeds: feeds::view(&context, &desk, &stored).await?,
     };
-    let result = result.map(|done| text!(context.locale, done));
-    show_result(context, result, &back)
+    desk.show(
+        &mut context,
+        Section::Chart,
+        &text!(locale, "desk-room-number", number = &stored.number),
+        &page,
+    )
 }
 
-fn show_result(
-    mut context: PageContext,
-    result: Result<String, Failure<Refusal>>,
-    back: &str,
-) -> Result<Response, PageError> {
-    let day = |night| format::day(context.locale, night);
-    let (tone, text) = match result {
-        Ok(done) => ("", done),
-        Err(Failure::Refused(Refusal::SoldOut { night })) => {
-            ("failed", text!(context.locale, "desk-all-rooms-of-type-needed", date = day(night)))
-        }
-        Err(Failure::Refused(Refusal::RoomTaken { night })) => {
-            ("failed", text!(context.locale, "desk-on-night-of-date", date = day(night)))
-        }
-        Err(Failure::Refused(refusal)) => (
-            "failed",
-            text!(context.locale, "desk-nothing-saved-why", why = words::refusal(&context, &refusal)),
-        ),
-        Err(failure) => return Err(failure.into()),
+/// Whether a command succeeded. If stays prevent it, the reason is above the form, and any other reason is beside `field`.
+fn is_done<T: Record + Clone, V>(
+    context: &PageContext,
+    form: &mut Form<T>,
+    field: &str,
+    result: Result<V, Failure<Refusal>>,
+) -> Result<bool, PageError> {
+    let (key, night) = match result {
+        Err(Failure::Refused(Refusal::SoldOut { night })) => ("desk-all-rooms-of-type-needed", night),
+        Err(Failure::Refused(Refusal::RoomTaken { night })) => ("desk-on-night-of-date", night),
+        result => return Ok(form.outcome_beside(field, result)?.is_some()),
     };
-    context.flash(tone, text);
-    Ok(context.redirect(back))
+    let locale = context.locale;
+    form.fail(text!(locale, "form-failed"), text!(locale, key, date = format::day(locale, night)));
+    Ok(false)
 }
 
 #[cfg(test)]
