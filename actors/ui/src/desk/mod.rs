@@ -16,6 +16,7 @@ mod import;
 mod invoices;
 pub(crate) mod location;
 mod new;
+mod outcome;
 mod photos;
 mod privacy;
 mod rates;
@@ -36,14 +37,14 @@ pub(crate) fn add_to(routes: Route) -> Route {
     routes
         .at("/desk", get(start::start))
         .at("/desk/create", get(create::show).post(create::create))
-        .at("/desk/join", get(staff::show_invitation).post(staff::join))
-        .at("/desk/reviews", get(reviews::pending).post(reviews::decide))
+        .at("/desk/join", get(staff::join).post(staff::join))
+        .at("/desk/reviews", get(reviews::pending).post(reviews::pending))
         .at("/desk/:hotel", get(today::show))
         .at("/desk/:hotel/find", get(find::find))
         .at("/desk/:hotel/chart", get(chart::show))
         .at("/desk/:hotel/chart/revision", get(chart::revision))
-        .at("/desk/:hotel/rooms", get(rooms::list).post(rooms::add))
-        .at("/desk/:hotel/rooms/:room", get(rooms::show).post(rooms::change))
+        .at("/desk/:hotel/rooms", get(rooms::list).post(rooms::list))
+        .at("/desk/:hotel/rooms/:room", get(rooms::show).post(rooms::show))
         .at("/desk/:hotel/rooms/:room/feeds", post(feeds::change))
         .at("/desk/:hotel/invoices", get(invoices::list))
         .at("/desk/:hotel/housekeeping", get(housekeeping::show).post(housekeeping::set_condition))
@@ -51,7 +52,7 @@ pub(crate) fn add_to(routes: Route) -> Route {
         .at("/desk/:hotel/reports", get(reports::show))
         .at("/desk/:hotel/import", get(import::show).post(import::upload))
         .at("/desk/:hotel/new", get(new::show).post(new::book))
-        .at("/desk/:hotel/rates", get(rates::show).post(rates::save))
+        .at("/desk/:hotel/rates", get(rates::show).post(rates::show))
         .at("/desk/:hotel/rates/undo", post(rates::undo))
         .at("/desk/:hotel/hotel", get(settings::show).post(settings::save))
         .at("/desk/:hotel/hotel/extras", get(settings::selling::extras).post(settings::selling::extras))
@@ -63,11 +64,11 @@ pub(crate) fn add_to(routes: Route) -> Route {
         )
         .at("/desk/:hotel/hotel/rates/:plan", get(settings::selling::rules).post(settings::selling::rules))
         .at("/desk/:hotel/hotel/rates/:plan/terms", get(settings::terms::show).post(settings::terms::show))
-        .at("/desk/:hotel/reviews", get(reviews::show).post(reviews::answer))
+        .at("/desk/:hotel/reviews", get(reviews::show).post(reviews::show))
         .at("/desk/:hotel/photos", get(photos::show).post(photos::add))
-        .at("/desk/:hotel/photos/change", post(photos::change))
-        .at("/desk/:hotel/privacy", get(privacy::show).post(privacy::act))
-        .at("/desk/:hotel/staff", get(staff::show).post(staff::invite))
+        .at("/desk/:hotel/photos/change", get(photos::show).post(photos::show))
+        .at("/desk/:hotel/privacy", get(privacy::show).post(privacy::show))
+        .at("/desk/:hotel/staff", get(staff::show).post(staff::show))
         .at("/desk/:hotel/staff/remove", post(staff::remove))
         .at("/desk/:hotel/staff/role", post(staff::change_role))
         .at("/desk/:hotel/bookings/:reservation", get(booking::show))

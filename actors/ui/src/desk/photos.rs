@@ -1,68 +1,165 @@
-//! The photos of the hotel: upload, order, descriptions and removal. Uploads go through the operation of the REST API, which
-//! prepares them.
+//! The photos of the hotel: upload, order, descriptions and removal. The page of the website posts its logo here too.
 
 use contracts::HotelTask;
-use contracts::search::{ListPhotos, PHOTOS_MAX, Photo, PhotoSubject, Refusal, RemovePhoto, UpdatePhoto};
-use data_encoding::BASE64;
+use contracts::search::{
+    ListPhotos, PHOTO_TEXT_CHARS_MAX, PHOTOS_MAX, PhotoSubject, Refusal, RemovePhoto, UpdatePhoto,
+};
 use domain::PhotoId;
-use edge::{InProcess, Problem};
 use group::Failure;
+use input::{Input, Int, Text};
 use poem::web::{Multipart, Path};
-use poem::{Request, Response, handler};
-use serde_json::{Value, json};
+use poem::{Response, handler};
+use serde::Serialize;
+use use_cases::photos::{self, Upload};
+use wording::Worded;
 
-use super::frame::{Desk, Section};
-use crate::kit::{Fields, PageContext, PageError, text};
+use super::frame::{Desk, Section, staff};
+use crate::kit::form::Choice;
+use crate::kit::{Fields, Form, FormView, PageContext, PageError, template, text};
 
 /// The page with the logo.
 const WEBSITE: &str = "/hotel/website";
 
-#[handler]
-pub(super) async fn show(mut context: PageContext, Path(hotel): Path<String>) -> Result<Response, PageError> {
-    let desk = Desk::open(&mut context, &hotel, HotelTask::Hotel).await?;
-    page(&mut context, &desk, Vec::new()).await
+/// The form with files.
+#[derive(Clone, Input)]
+struct Subject {
+    /// `logo`, the id of a room type, or empty for the hotel.
+    #[input(Text<0, 64>, default)]
+    subject: String,
 }
 
-/// The page; `refused` are the reasons why photos were not added.
-async fn page(context: &mut PageContext, desk: &Desk, refused: Vec<String>) -> Result<Response, PageError> {
-    let client = context.client().clone();
-    let all = client.call(&desk.call, ListPhotos { hotel: desk.hotel.id }).await?;
-    // Positions count the logo too.
-    let photos: Vec<_> = (1..).zip(&all).filter(|(_, photo)| photo.subject != PhotoSubject::Logo).collect();
-    let (last, main) = (photos.len(), all.iter().find(|photo| photo.subject == PhotoSubject::Hotel));
-    let position = |index: Option<usize>| -> Option<usize> { Some(photos.get(index?)?.0) };
-    let rooms =
-        desk.hotel.room_types.iter().map(|room| json!({ "id": room.id.to_string(), "name": room.name }));
-    let photo = |(index, (_, photo)): (usize, &(usize, &Photo))| {
-        let room =
-            if let PhotoSubject::RoomType(id) = photo.subject { id.to_string() } else { String::new() };
-        json!({
-            "id": photo.id.to_string(), "src": photo.path(480), "large": photo.path(photo.width()),
-            "alt_text": photo.alt_text, "size": format!("{} × {}", photo.width(), photo.height),
-            "position": index + 1, "is_main": main == Some(*photo), "room": room,
-            "earlier": position(index.checked_sub(1)), "later": position(Some(index + 1)),
-        })
-    };
-    let view = json!({
-        "photos": photos.iter().enumerate().map(photo).collect::<Vec<_>>(), "refused": refused, "max": PHOTOS_MAX,
-        "left": PHOTOS_MAX.saturating_sub(last), "links": desk.hotel.photos.len(), "rooms": rooms.collect::<Vec<_>>(),
+impl Subject {
+    fn get(&self) -> PhotoSubject {
+        match &*self.subject {
+            "logo" => PhotoSubject::Logo,
+            id => id.parse().map_or(PhotoSubject::Hotel, PhotoSubject::RoomType),
+        }
+    }
+}
+
+/// The form of one photo. The buttons that move it save its description too.
+#[derive(Clone, Input)]
+struct PhotoChange {
+    photo: PhotoId,
+    #[input(Text<0, PHOTO_TEXT_CHARS_MAX>, default)]
+    alt_text: String,
+    #[input(flatten)]
+    subject: Subject,
+    #[input(Option<Int<1, 255>>)]
+    position: Option<u8>,
+    #[input(name = "do")]
+    action: Option<Action>,
+}
+
+#[derive(Clone, Copy, Input)]
+enum Action {
+    Remove,
+}
+
+#[derive(Serialize)]
+struct PhotosPage {
+    upload: FormView,
+    /// Why files were not added.
+    refused: Vec<String>,
+    photos: Vec<PhotoEntry>,
+    max: usize,
+    has_links: bool,
+}
+template!(PhotosPage, "desk/photos.html");
+
+#[derive(Serialize)]
+struct PhotoEntry {
+    id: String,
+    width: u16,
+    height: u16,
+    /// Positions count the logo too.
+    position: usize,
+    is_main: bool,
+    form: FormView,
+}
+
+/// The photos, and the forms that describe, move and remove them.
+#[handler]
+pub(super) async fn show(
+    mut context: PageContext,
+    Path(hotel): Path<String>,
+    fields: Fields,
+) -> Result<Response, PageError> {
+    let desk = Desk::open(&mut context, &hotel, HotelTask::Hotel).await?;
+    let (hotel, mut form) = (desk.hotel.id, Form::new(&context));
+    if let Some(PhotoChange { photo, alt_text, subject, position, action }) =
+        form.submitted(&context, &fields)?
+    {
+        let (client, call, expect) = (context.client(), form.keyed(&context, &desk.call), form.opened_with());
+        let (alt_text, subject) = (Some(alt_text), Some(subject.get()));
+        let changed = match action {
+            Some(Action::Remove) => client.call(&call, RemovePhoto { hotel, photo }).await,
+            None => {
+                client.call(&call, UpdatePhoto { hotel, photo, alt_text, position, expect, subject }).await
+            }
+        };
+        let notice = match changed {
+            Err(Failure::Refused(Refusal::NoSuchPhoto)) => Some(("heed", "desk-someone-else-removed-photo")),
+            changed => form.outcome(changed)?.map(|_| ("", "desk-saved-guests-see-change")),
+        };
+        if let Some((tone, notice)) = notice {
+            context.flash(tone, text!(context.locale, notice));
+            let back = if subject == Some(PhotoSubject::Logo) { WEBSITE } else { "/photos" };
+            return Ok(context.redirect(&desk.href(back)));
+        }
+    }
+    let upload = Form::new(&context);
+    page(&mut context, &desk, (upload, Vec::new()), Some(form)).await
+}
+
+/// `changed` replaces the form of its photo.
+async fn page(
+    context: &mut PageContext,
+    desk: &Desk,
+    (mut upload, refused): (Form<Subject>, Vec<String>),
+    mut changed: Option<Form<PhotoChange>>,
+) -> Result<Response, PageError> {
+    let all = context.client().call(&desk.call, ListPhotos { hotel: desk.hotel.id }).await?;
+    let mut subjects = vec![Choice::new("", text!(context.locale, "desk-the-hotel"))];
+    subjects.extend(desk.hotel.room_types.iter().map(|room| Choice::new(room.id, &room.name)));
+    let main = all.iter().find(|photo| photo.subject == PhotoSubject::Hotel);
+    let photos = (1..).zip(&all).filter_map(|(position, photo)| {
+        let subject = match photo.subject {
+            PhotoSubject::Logo => return None,
+            PhotoSubject::Hotel => Subject { subject: String::new() },
+            PhotoSubject::RoomType(id) => Subject { subject: id.to_string() },
+        };
+        let stored = PhotoChange {
+            photo: photo.id,
+            alt_text: photo.alt_text.clone(),
+            subject,
+            position: None,
+            action: None,
+        };
+        let own = changed.take_if(|form| form.value.photo == photo.id);
+        let mut form = own.unwrap_or_else(|| Form::showing(context, stored));
+        form.set_version(photo.version);
+        form.offer("/subject", subjects.clone());
+        let (id, is_main, form) = (photo.id.to_string(), main == Some(photo), form.view_for(photo.id));
+        Some(PhotoEntry { id, width: photo.width(), height: photo.height, position, is_main, form })
     });
-    desk.page(context, "desk/photos.html", Section::Hotel, "desk-photos", view)
+    let (photos, has_links) = (photos.collect(), !desk.hotel.photos.is_empty());
+    upload.offer("/subject", subjects);
+    let page = PhotosPage { upload: upload.view(), refused, photos, max: PHOTOS_MAX, has_links };
+    desk.show(context, Section::Hotel, &text!(context.locale, "desk-photos"), &page)
 }
 
 /// Adds the photos of a form with files.
 #[handler]
 pub(super) async fn add(
-    request: &Request,
     mut context: PageContext,
     Path(hotel): Path<String>,
-    mut form: Multipart,
+    mut parts: Multipart,
 ) -> Result<Response, PageError> {
     // Before the body is read.
-    Desk::open(&mut context, &hotel, HotelTask::Hotel).await?;
-    let mut fields = Fields::default();
-    let mut files = Vec::new();
-    while let Some(field) = form.next_field().await.map_err(|_| PageError::BadRequest)? {
+    let mut desk = Desk::open(&mut context, &hotel, HotelTask::Hotel).await?;
+    let (mut fields, mut files) = (Fields::default(), Vec::new());
+    while let Some(field) = parts.next_field().await.map_err(|_| PageError::BadRequest)? {
         let name = field.name().unwrap_or_default().to_owned();
         let file_name = field.file_name().map(str::to_owned);
         let bytes = field.bytes().await.map_err(|_| PageError::BadRequest)?;
@@ -73,90 +170,33 @@ pub(super) async fn add(
             None => fields.0.push((name, String::from_utf8_lossy(&bytes).into_owned())),
         }
     }
-    context.check_form(&fields)?;
-    let desk = Desk::open(&mut context, &hotel, HotelTask::Hotel).await?;
-    let api = InProcess::of(request).ok_or_else(|| PageError::Internal("no operations".into()))?;
-    let api = api.with_token(desk.call.token.as_deref().unwrap_or_default());
-    let id = desk.hotel.id.to_string();
-    let mut refused = Vec::new();
-    let subject = fields.get("subject");
-    let is_logo = subject == "logo";
-    let count = files.len();
-    for (name, bytes) in files {
-        let mut body = json!({ "image": BASE64.encode(&bytes), "logo": is_logo });
-        if !is_logo && !subject.is_empty() {
-            body["room_type_id"] = subject.into();
-        }
-        let added: Result<Value, Problem> = api.post(&["v1", "properties", &id, "photos"], &body).await;
-        if let Err(problem) = added {
-            let why = problem.errors().first().map(|error| error.detail.clone());
-            let why = why.or_else(|| problem.detail_text().map(str::to_owned));
-            refused.push(format!("{name}: {}", why.unwrap_or_else(|| problem.kind().title.to_owned())));
-        }
+    let (locale, count, mut form) = (context.locale, files.len(), Form::<Subject>::new(&context));
+    let subject = form.submitted(&context, &fields)?.ok_or(PageError::BadRequest)?.get();
+    let mut refused = Vec::from_iter(files.is_empty().then(|| text!(locale, "desk-choose-file-first")));
+    for (name, file) in files {
+        // Receiving and preparing files outlasts the deadline of a call.
+        let call = staff(&mut context).await?;
+        let upload = Upload { hotel: desk.hotel.id, file, alt_text: String::new(), subject };
+        let why = match photos::add(context.client(), &call, upload).await {
+            Ok(Ok(_)) => continue,
+            Ok(Err(error)) => wording::words(locale, &error.code()),
+            Err(Failure::Refused(refusal)) => refusal.words(locale),
+            Err(failure) => return Err(failure.into()),
+        };
+        refused.push(format!("{name}: {why}"));
     }
-    if count == 0 {
-        refused.push(text!(context.locale, "desk-choose-file-first"));
-    }
-    if is_logo {
-        match refused.first() {
-            Some(why) => context.flash("failed", text!(context.locale, "desk-nothing-saved-why", why = why)),
-            None => context.flash("", text!(context.locale, "desk-logo-saved-guests-see")),
+    let (tone, notice, back) = match (subject, refused.first()) {
+        (PhotoSubject::Logo, Some(why)) => {
+            ("failed", text!(locale, "desk-nothing-saved-why", why = why), WEBSITE)
         }
-        return Ok(context.redirect(&desk.href(WEBSITE)));
-    }
-    if !refused.is_empty() {
-        return page(&mut context, &desk, refused).await;
-    }
-    context
-        .flash("", text!(context.locale, if count == 1 { "desk-photo-added" } else { "desk-photos-added" }));
-    Ok(context.redirect(&desk.href("/photos")))
-}
-
-/// Changes the description or the place of a photo, or removes it.
-#[handler]
-pub(super) async fn change(
-    mut context: PageContext,
-    Path(hotel): Path<String>,
-    fields: Fields,
-) -> Result<Response, PageError> {
-    context.check_form(&fields)?;
-    let desk = Desk::open(&mut context, &hotel, HotelTask::Hotel).await?;
-    let hotel = desk.hotel.id;
-    let photo: PhotoId = fields.get("photo").parse().map_err(|_| PageError::BadRequest)?;
-    let client = context.client().clone();
-    let changed = match fields.get("do") {
-        "remove" => client.call(&desk.call, RemovePhoto { hotel, photo }).await,
-        "move" => {
-            let position = Some(fields.get("position").parse().map_err(|_| PageError::BadRequest)?);
-            client
-                .call(
-                    &desk.call,
-                    UpdatePhoto { hotel, photo, alt_text: None, position, expect: None, subject: None },
-                )
-                .await
-        }
-        _ => {
-            let alt_text = Some(fields.get("alt_text").to_owned());
-            let subject =
-                Some(fields.get("subject").parse().map_or(PhotoSubject::Hotel, PhotoSubject::RoomType));
-            client
-                .call(
-                    &desk.call,
-                    UpdatePhoto { hotel, photo, alt_text, position: None, expect: None, subject },
-                )
-                .await
+        (PhotoSubject::Logo, None) => ("", text!(locale, "desk-logo-saved-guests-see"), WEBSITE),
+        (_, None) if count == 1 => ("", text!(locale, "desk-photo-added"), "/photos"),
+        (_, None) => ("", text!(locale, "desk-photos-added"), "/photos"),
+        (_, Some(_)) => {
+            desk.call = staff(&mut context).await?;
+            return page(&mut context, &desk, (form, refused), None).await;
         }
     };
-    match changed {
-        Ok(_) => context.flash("", text!(context.locale, "desk-saved-guests-see-change")),
-        Err(Failure::Refused(Refusal::NoSuchPhoto)) => {
-            context.flash("heed", text!(context.locale, "desk-someone-else-removed-photo"));
-        }
-        Err(Failure::Refused(refusal)) => context.flash(
-            "heed",
-            text!(context.locale, "desk-nothing-saved-refusal", refusal = refusal.to_string()),
-        ),
-        Err(failure) => return Err(failure.into()),
-    }
-    Ok(context.redirect(&desk.href(if fields.get("subject") == "logo" { WEBSITE } else { "/photos" })))
+    context.flash(tone, notice);
+    Ok(context.redirect(&desk.href(back)))
 }

@@ -2,25 +2,83 @@
 
 use contracts::HotelTask;
 use contracts::search::{
-    AnswerReview, ListPendingReviews, ListReviews, ModerateReview, Refusal, Review, ReviewPage,
-    ReviewPosition, Search,
+    AnswerReview, ListPendingReviews, ListReviews, ModerateReview, REVIEW_ANSWER_CHARS_MAX, Refusal, Review,
+    ReviewPage, ReviewPosition,
 };
-use domain::{HotelId, ReviewId};
+use domain::ReviewId;
 use group::{Call, Failure};
+use input::{Code, Faults, Input, Lines, Record, Text};
 use poem::web::Path;
 use poem::{Response, handler};
-use protocol::Variant;
-use serde_json::{Value, json};
+use serde::Serialize;
+use wording::Worded;
 
 use super::frame::{Desk, Section, staff};
-use super::words;
-use crate::kit::{Fields, Locale, PageContext, PageError, format, text};
-use crate::site::paragraphs;
+use crate::kit::{Fields, Form, FormView, PageContext, PageError, format, template, text};
 
 /// Reviews on a page.
 const PAGE: u8 = 20;
 
-/// The reviews of a hotel, with its answers.
+#[derive(Clone, Input)]
+struct Answer {
+    review: ReviewId,
+    /// Without one, the answer is removed.
+    #[input(Option<Lines<1, REVIEW_ANSWER_CHARS_MAX>>)]
+    text: Option<String>,
+}
+
+#[derive(Clone, Input)]
+#[input(check = Self::check_reason)]
+struct Decision {
+    review: ReviewId,
+    #[input(default)]
+    publish: bool,
+    #[input(Option<Text<1, REVIEW_ANSWER_CHARS_MAX>>)]
+    reason: Option<String>,
+}
+
+impl Decision {
+    fn check_reason(&self, faults: &mut Faults) {
+        faults.require("reason", self.publish || self.reason.is_some(), Code::new("missing"));
+    }
+}
+
+#[derive(Serialize)]
+struct ReviewsPage<'a> {
+    list: ReviewList<'a>,
+}
+template!(ReviewsPage<'_>, "desk/reviews.html");
+
+#[derive(Serialize)]
+struct PendingReviewsPage<'a> {
+    desk: Option<String>,
+    list: ReviewList<'a>,
+}
+template!(PendingReviewsPage<'_>, "desk/pending-reviews.html");
+
+#[derive(Serialize)]
+struct ReviewList<'a> {
+    reviews: Vec<ReviewEntry<'a>>,
+    count: u32,
+    /// Of this page, which a form with an error shows again.
+    cursor: &'a str,
+    next_cursor: Option<String>,
+}
+
+#[derive(Serialize)]
+struct ReviewEntry<'a> {
+    id: String,
+    hotel_id: String,
+    hotel: &'a str,
+    rating: u8,
+    title: &'a str,
+    paragraphs: Vec<&'a str>,
+    author: &'a str,
+    stayed: String,
+    form: FormView,
+}
+
+/// The reviews of a hotel, and the forms that write, change or remove its answers.
 #[handler]
 pub(super) async fn show(
     mut context: PageContext,
@@ -28,61 +86,48 @@ pub(super) async fn show(
     fields: Fields,
 ) -> Result<Response, PageError> {
     let desk = Desk::open(&mut context, &hotel, HotelTask::Hotel).await?;
-    let after = position(&context, &fields);
-    let request = ListReviews { hotel: desk.hotel.id, after, limit: PAGE };
+    let (cursor, mut form) = (fields.get("cursor"), Form::new(&context));
+    if let Some(Answer { review, text }) = form.submitted(&context, &fields)? {
+        let done = if text.is_some() { "desk-reply-on-hotel-page" } else { "desk-reply-removed" };
+        let result = context.client().call(&desk.call, AnswerReview { review, text }).await;
+        if is_settled(&mut context, &mut form, "/text", result, done)? {
+            return Ok(context.redirect(&desk.href("/reviews")));
+        }
+    }
+    let request = ListReviews { hotel: desk.hotel.id, after: position(&context, cursor), limit: PAGE };
     let page = context.client().call(&desk.call, request).await?;
-    let view = json!({
-        "reviews": items(&context, &page), "count": page.count,
-        "next_href": next_href(&context, &desk.href("/reviews"), &page),
+    let list = list(&context, &page, cursor, |review| {
+        let text = review.answer.as_ref().map(|answer| answer.text.clone());
+        let stored = Form::showing(&context, Answer { review: review.id, text });
+        if form.value.review == review.id { &form } else { &stored }.view_for(review.id)
     });
-    desk.page(&mut context, "desk/reviews.html", Section::Reviews, "desk-reviews", view)
+    let title = text!(context.locale, "desk-reviews");
+    desk.show(&mut context, Section::Reviews, &title, &ReviewsPage { list })
 }
 
-/// Writes, changes or removes an answer.
-#[handler]
-pub(super) async fn answer(
-    mut context: PageContext,
-    Path(hotel): Path<String>,
-    fields: Fields,
-) -> Result<Response, PageError> {
-    context.check_form(&fields)?;
-    let desk = Desk::open(&mut context, &hotel, HotelTask::Hotel).await?;
-    let review = id(&fields)?;
-    let text = Some(fields.get("text").to_owned()).filter(|text| !text.is_empty());
-    let done = if text.is_some() { "desk-reply-on-hotel-page" } else { "desk-reply-removed" };
-    send(&mut context, &desk.call, AnswerReview { review, text }, done).await?;
-    Ok(context.redirect(&desk.href("/reviews")))
-}
-
-/// The reviews of all hotels that wait for a decision.
+/// The reviews of all hotels that wait for a decision, and the forms that publish or reject them.
 #[handler]
 pub(super) async fn pending(mut context: PageContext, fields: Fields) -> Result<Response, PageError> {
     let call = staff(&mut context).await?;
-    let request = ListPendingReviews { after: position(&context, &fields), limit: PAGE };
+    let (cursor, mut form, empty) = (fields.get("cursor"), Form::new(&context), Form::new(&context));
+    if let Some(Decision { review, publish, reason }) = form.submitted(&context, &fields)? {
+        let done = if publish { "desk-review-published" } else { "desk-review-rejected-guest-sees" };
+        let request = ModerateReview { review, rejected_because: reason.filter(|_| !publish) };
+        let result = context.client().call(&call, request).await;
+        if is_settled(&mut context, &mut form, "/reason", result, done)? {
+            return Ok(context.redirect("/desk/reviews"));
+        }
+    }
+    let request = ListPendingReviews { after: position(&context, cursor), limit: PAGE };
     let page = match context.client().call(&call, request).await {
-        Ok(page) => page,
-        Err(Failure::Refused(_) | Failure::Forbidden(_)) => return Err(PageError::NotFound),
-        Err(failure) => return Err(failure.into()),
+        Err(Failure::Refused(_)) => return Err(PageError::NotFound),
+        page => page?,
     };
-    let view = json!({
-        "desk": null, "reviews": items(&context, &page), "count": page.count,
-        "next_href": next_href(&context, "/desk/reviews", &page),
+    let list = list(&context, &page, cursor, |review| {
+        if form.value.review == review.id { &form } else { &empty }.view_for(review.id)
     });
-    context.form_page("desk/pending-reviews.html", &text!(context.locale, "desk-reviews-to-check"), view)
-}
-
-/// Publishes or rejects a review.
-#[handler]
-pub(super) async fn decide(mut context: PageContext, fields: Fields) -> Result<Response, PageError> {
-    context.check_form(&fields)?;
-    let call = staff(&mut context).await?;
-    let review = id(&fields)?;
-    let (rejected_because, done) = match fields.get("do") {
-        "publish" => (None, "desk-review-published"),
-        _ => (Some(fields.get("reason").trim().to_owned()), "desk-review-rejected-guest-sees"),
-    };
-    send(&mut context, &call, ModerateReview { review, rejected_because }, done).await?;
-    Ok(context.redirect("/desk/reviews"))
+    context
+        .show_form(&text!(context.locale, "desk-reviews-to-check"), &PendingReviewsPage { desk: None, list })
 }
 
 /// How many reviews wait for a decision of this user. `None` for users who do not moderate.
@@ -92,51 +137,47 @@ pub(super) async fn waiting(context: &PageContext, call: &Call) -> Option<String
     Some(text!(context.locale, "desk-count-reviews", reviews = page.count))
 }
 
-async fn send<M>(context: &mut PageContext, call: &Call, request: M, done: &str) -> Result<(), PageError>
-where
-    M: Variant<Contract = Search, Reply = Review>,
-{
-    match context.client().call(call, request).await {
-        Ok(_) => context.flash("", text!(context.locale, done)),
-        Err(Failure::Refused(refusal)) => context.flash("failed", explain(context.locale, &refusal)),
-        Err(failure) => return Err(failure.into()),
-    }
-    Ok(())
-}
-
-fn explain(locale: Locale, refusal: &Refusal) -> String {
-    match refusal {
-        Refusal::InvalidReview(why) => {
-            words::sentence(&text!(locale, "desk-enter-why", why = why.to_string()))
+/// Whether the result is a notice for the next page. Otherwise the text was refused, and its `field` has the reason.
+fn is_settled<T: Record + Clone>(
+    context: &mut PageContext,
+    form: &mut Form<T>,
+    field: &str,
+    result: Result<Review, Failure<Refusal>>,
+    done: &str,
+) -> Result<bool, PageError> {
+    let (tone, notice) = match result {
+        Ok(_) => ("", text!(context.locale, done)),
+        Err(Failure::Refused(Refusal::InvalidReview(_))) => {
+            return Ok(form.outcome_beside(field, result)?.is_some());
         }
-        Refusal::NoSuchReview => text!(locale, "desk-review-no-longer-published"),
-        refusal => words::sentence(&refusal.to_string()),
-    }
-}
-
-fn id(fields: &Fields) -> Result<ReviewId, PageError> {
-    fields.get("review").parse().map_err(|_| PageError::BadRequest)
-}
-
-fn position(context: &PageContext, fields: &Fields) -> Option<ReviewPosition> {
-    context.site.dependencies.sessions.open(fields.get("cursor"), context.now).ok()
-}
-
-fn next_href(context: &PageContext, path: &str, page: &ReviewPage) -> Option<String> {
-    let next = page.next?;
-    Some(format!("{path}?cursor={}", context.site.dependencies.sessions.seal(&next, None)))
-}
-
-fn items(context: &PageContext, page: &ReviewPage) -> Vec<Value> {
-    let href = |hotel: HotelId| format!("/hotels/{hotel}#reviews");
-    let item = |review: &Review| {
-        let content = &review.content;
-        json!({
-            "id": review.id.to_string(), "hotel": review.hotel_name, "hotel_href": href(review.hotel),
-            "rating": content.rating, "title": content.title, "paragraphs": paragraphs(&content.text),
-            "author": content.author, "stayed": format::day(context.locale, review.stayed_until),
-            "answer": review.answer.as_ref().map(|given| &given.text),
-        })
+        Err(Failure::Refused(refusal)) => ("failed", refusal.words(context.locale)),
+        Err(failure) => return Err(failure.into()),
     };
-    page.reviews.iter().map(item).collect()
+    context.flash(tone, notice);
+    Ok(true)
+}
+
+fn position(context: &PageContext, cursor: &str) -> Option<ReviewPosition> {
+    context.site.dependencies.sessions.open(cursor, context.now).ok()
+}
+
+fn list<'a>(
+    context: &PageContext,
+    page: &'a ReviewPage,
+    cursor: &'a str,
+    form: impl Fn(&Review) -> FormView,
+) -> ReviewList<'a> {
+    let reviews = page.reviews.iter().map(|review| ReviewEntry {
+        id: review.id.to_string(),
+        hotel_id: review.hotel.to_string(),
+        hotel: &review.hotel_name,
+        rating: review.content.rating,
+        title: &review.content.title,
+        paragraphs: review.content.text.lines().filter(|line| !line.trim().is_empty()).collect(),
+        author: &review.content.author,
+        stayed: format::day(context.locale, review.stayed_until),
+        form: form(review),
+    });
+    let next_cursor = page.next.map(|next| context.site.dependencies.sessions.seal(&next, None));
+    ReviewList { reviews: reviews.collect(), count: page.count, cursor, next_cursor }
 }

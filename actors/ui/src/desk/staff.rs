@@ -4,80 +4,117 @@ use contracts::users::{
     AcceptInvitations, InviteStaff, ListStaff, Refusal, RemoveStaff, RevokeInvitation, SetStaffRole,
 };
 use contracts::{HotelRole, HotelTask};
+use domain::UserId;
+use domain::input::Email;
 use group::Failure;
+use input::{Input, Text};
 use poem::web::Path;
 use poem::{Response, handler};
-use serde_json::{Value, json};
+use serde::Serialize;
+use wording::Worded;
 
 use super::frame::{Desk, Section, staff};
-use super::words;
-use crate::kit::{Fields, Locale, PageContext, PageError, format, text};
-use crate::parts::view::Form;
+use super::outcome;
+use crate::kit::form::Choice;
+use crate::kit::{Fields, Form, FormView, Locale, PageContext, PageError, format, template, text};
 
-const FIELDS: [&str; 2] = ["email", "role"];
-
-/// The roles, with their permissions.
-const ROLES: [(HotelRole, &str, &str); 4] = [
-    (HotelRole::Manager, "desk-manager", "desk-everything-including-hotel-details"),
-    (HotelRole::Receptionist, "desk-receptionist", "desk-guests-bookings-and-payments"),
-    (HotelRole::RevenueManager, "desk-revenue-manager", "desk-prices-rooms-on-sale"),
-    (HotelRole::Housekeeper, "desk-housekeeper", "desk-cleaning-list-without-guests"),
-];
-
-fn roles(locale: Locale, chosen: HotelRole) -> Vec<Value> {
-    let view = |(role, label, hint): (HotelRole, &str, &str)| json!({ "name": role.as_str(), "label": text!(locale, label), "hint": text!(locale, hint), "chosen": role == chosen });
-    ROLES.map(view).into()
+#[derive(Clone, Input)]
+struct NewInvitation {
+    #[input(Email)]
+    email: String,
+    #[input(default = HotelRole::Receptionist)]
+    role: HotelRole,
 }
 
+#[derive(Clone, Input)]
+struct NewRole {
+    user: UserId,
+    role: HotelRole,
+}
+
+/// A member, or else the address of an invitation.
+#[derive(Clone, Input)]
+struct Removal {
+    user: Option<UserId>,
+    #[input(Text<0, 254>, default)]
+    email: String,
+}
+
+#[derive(Serialize)]
+struct StaffPage<'a> {
+    form: FormView,
+    members: Vec<Colleague<'a>>,
+    invitations: Vec<Invited<'a>>,
+}
+template!(StaffPage<'_>, "desk/staff.html");
+
+#[derive(Serialize)]
+struct Colleague<'a> {
+    user: String,
+    name: &'a str,
+    email: &'a str,
+    role: &'static str,
+    two_step: bool,
+    own: bool,
+}
+
+#[derive(Serialize)]
+struct Invited<'a> {
+    email: &'a str,
+    role: String,
+    until: String,
+}
+
+#[derive(Serialize)]
+struct JoinPage {
+    desk: Option<String>,
+}
+template!(JoinPage, "desk/join.html");
+
+fn label(locale: Locale, role: HotelRole) -> String {
+    match role {
+        HotelRole::Manager => text!(locale, "desk-manager"),
+        HotelRole::Receptionist => text!(locale, "desk-receptionist"),
+        HotelRole::RevenueManager => text!(locale, "desk-revenue-manager"),
+        HotelRole::Housekeeper => text!(locale, "desk-housekeeper"),
+    }
+}
+
+/// The staff, and the form that invites a colleague.
 #[handler]
-pub(super) async fn show(mut context: PageContext, Path(hotel): Path<String>) -> Result<Response, PageError> {
-    let desk = Desk::open(&mut context, &hotel, HotelTask::Hotel).await?;
-    page(&mut context, &desk, Form::of(&FIELDS)).await
-}
-
-async fn page(context: &mut PageContext, desk: &Desk, form: Form) -> Result<Response, PageError> {
-    let request = ListStaff { hotel: desk.hotel.id };
-    let found = context.client().call(&desk.call, request).await?;
-    let own = context.session.user.as_ref().map(|user| user.user.clone()).unwrap_or_default();
-    let members = found.members.iter().map(|member| {
-        let user = member.user.to_string();
-        json!({ "name": member.name, "email": member.email, "two_step": member.two_step, "own": user == own, "user": user, "roles": roles(context.locale, member.role) })
-    });
-    let zone = &desk.hotel.time_zone;
-    let invitations = found.invitations.iter().map(|invitation| {
-        let until = format::deadline(context.locale, invitation.expires_at, zone, context.now);
-        json!({ "email": invitation.email, "until": until, "role": text!(context.locale, label(invitation.role)) })
-    });
-    let view = json!({
-        "roles": roles(context.locale, HotelRole::named(&form.values["role"]).unwrap_or(HotelRole::Receptionist)),
-        "form": form, "members": members.collect::<Vec<_>>(), "invitations": invitations.collect::<Vec<_>>(),
-    });
-    desk.page(context, "desk/staff.html", Section::Staff, "desk-staff", view)
-}
-
-#[handler]
-pub(super) async fn invite(
+pub(super) async fn show(
     mut context: PageContext,
     Path(hotel): Path<String>,
     fields: Fields,
 ) -> Result<Response, PageError> {
-    context.check_form(&fields)?;
     let desk = Desk::open(&mut context, &hotel, HotelTask::Hotel).await?;
-    let email = fields.get("email").to_owned();
-    let role = HotelRole::named(fields.get("role")).ok_or(PageError::BadRequest)?;
-    let request = InviteStaff { hotel: desk.hotel.id, email: email.clone(), role };
-    match context.client().call(&desk.call, request).await {
-        Ok(()) => {
-            context.flash("", text!(context.locale, "desk-we-sent-invitation", email = &email));
-            Ok(context.redirect(&desk.href("/staff")))
+    let (hotel, locale, mut form) = (desk.hotel.id, context.locale, Form::new(&context));
+    if let Some(NewInvitation { email, role }) = form.submitted(&context, &fields)? {
+        let request = InviteStaff { hotel, email: email.clone(), role };
+        let sent = context.client().call(&form.keyed(&context, &desk.call), request).await;
+        if form.outcome_beside("/email", sent)?.is_some() {
+            context.flash("", text!(locale, "desk-we-sent-invitation", email = &email));
+            return Ok(context.redirect(&desk.href("/staff")));
         }
-        Err(Failure::Refused(refusal)) => {
-            let mut form = Form::typed(&FIELDS, &fields);
-            form.field_error("email", explain(context.locale, &refusal));
-            page(&mut context, &desk, form).await
-        }
-        Err(failure) => Err(failure.into()),
     }
+    form.offer("/role", HotelRole::ALL.map(|role| Choice::new(role.as_str(), label(locale, role))));
+    let found = context.client().call(&desk.call, ListStaff { hotel }).await?;
+    let members = found.members.iter().map(|member| Colleague {
+        user: member.user.to_string(),
+        name: &member.name,
+        email: &member.email,
+        role: member.role.as_str(),
+        two_step: member.two_step,
+        own: context.session.user.as_ref().is_some_and(|own| own.user == member.user.to_string()),
+    });
+    let invitations = found.invitations.iter().map(|invitation| Invited {
+        email: &invitation.email,
+        role: label(locale, invitation.role),
+        until: format::deadline(locale, invitation.expires_at, &desk.hotel.time_zone, context.now),
+    });
+    let page =
+        StaffPage { form: form.view(), members: members.collect(), invitations: invitations.collect() };
+    desk.show(&mut context, Section::Staff, &text!(locale, "desk-staff"), &page)
 }
 
 /// Gives a member of staff another role.
@@ -87,28 +124,11 @@ pub(super) async fn change_role(
     Path(hotel): Path<String>,
     fields: Fields,
 ) -> Result<Response, PageError> {
-    context.check_form(&fields)?;
+    let NewRole { user, role } = Form::of_button(&context, &fields)?;
     let desk = Desk::open(&mut context, &hotel, HotelTask::Hotel).await?;
-    let role = HotelRole::named(fields.get("role")).ok_or(PageError::BadRequest)?;
-    let user = fields.get("user").parse().map_err(|_| PageError::BadRequest)?;
-    let request = SetStaffRole { hotel: desk.hotel.id, user, role };
-    match context.client().call(&desk.call, request).await {
-        Ok(()) => {
-            let text = text!(
-                context.locale,
-                "desk-new-role-label-takes",
-                label = text!(context.locale, label(role))
-            );
-            context.flash("", text);
-        }
-        Err(Failure::Refused(refusal)) => context.flash("failed", explain(context.locale, &refusal)),
-        Err(failure) => return Err(failure.into()),
-    }
-    Ok(context.redirect(&desk.href("/staff")))
-}
-
-fn label(role: HotelRole) -> &'static str {
-    ROLES.iter().find(|(known, ..)| *known == role).map_or("", |(_, label, _)| *label)
+    let set = context.client().call(&desk.call, SetStaffRole { hotel: desk.hotel.id, user, role }).await;
+    let done = text!(context.locale, "desk-new-role-label-takes", label = label(context.locale, role));
+    outcome::redirect(&mut context, set.map(|()| done), &desk.href("/staff"))
 }
 
 /// Takes the role away from a member, or takes back an invitation.
@@ -118,72 +138,40 @@ pub(super) async fn remove(
     Path(hotel): Path<String>,
     fields: Fields,
 ) -> Result<Response, PageError> {
-    context.check_form(&fields)?;
+    let Removal { user, email } = Form::of_button(&context, &fields)?;
     let desk = Desk::open(&mut context, &hotel, HotelTask::Hotel).await?;
-    let (client, hotel) = (context.client().clone(), desk.hotel.id);
-    let removed = match fields.get("user") {
-        "" => {
-            client.call(&desk.call, RevokeInvitation { hotel, email: fields.get("email").to_owned() }).await
-        }
-        user => {
-            let user = user.parse().map_err(|_| PageError::BadRequest)?;
-            client.call(&desk.call, RemoveStaff { hotel, user }).await
+    let (client, call, hotel) = (context.client(), &desk.call, desk.hotel.id);
+    let (removed, done) = match user {
+        Some(user) => (client.call(call, RemoveStaff { hotel, user }).await, "desk-removed-person-can-no"),
+        None => {
+            (client.call(call, RevokeInvitation { hotel, email }).await, "desk-invitation-no-longer-valid")
         }
     };
-    match removed {
-        Ok(()) if fields.get("user").is_empty() => {
-            context.flash("", text!(context.locale, "desk-invitation-no-longer-valid"));
-        }
-        Ok(()) => {
-            context.flash("", text!(context.locale, "desk-removed-person-can-no"));
-        }
-        Err(Failure::Refused(refusal)) => context.flash("failed", explain(context.locale, &refusal)),
-        Err(failure) => return Err(failure.into()),
-    }
-    Ok(context.redirect(&desk.href("/staff")))
+    let done = removed.map(|()| text!(context.locale, done));
+    outcome::redirect(&mut context, done, &desk.href("/staff"))
 }
 
-/// The page to which the mail of an invitation leads.
-#[handler]
-pub(super) async fn show_invitation(mut context: PageContext) -> Result<Response, PageError> {
-    staff(&mut context).await?;
-    context.form_page("desk/join.html", &text!(context.locale, "desk-invitation"), json!({ "desk": null }))
-}
-
-/// Accepts the invitations to the user's address. The role is in new tokens only, so the user signs in again.
+/// The page to which the mail of an invitation leads. It accepts the invitations to the user's address. The role is in new tokens
+/// only, so the user signs in again.
 #[handler]
 pub(super) async fn join(mut context: PageContext, fields: Fields) -> Result<Response, PageError> {
-    context.check_form(&fields)?;
     let call = staff(&mut context).await?;
-    match context.client().call(&call, AcceptInvitations).await {
+    let locale = context.locale;
+    if !context.is_posted() {
+        return context.show_form(&text!(locale, "desk-invitation"), &JoinPage { desk: None });
+    }
+    context.check_form(&fields)?;
+    let why = match context.client().call(&call, AcceptInvitations).await {
         Ok(()) => {
             context.end_visit().await;
-            context.flash("", text!(context.locale, "desk-you-now-work"));
+            context.flash("", text!(locale, "desk-you-now-work"));
             return Ok(context.redirect("/sign-in?next=/desk"));
         }
-        Err(Failure::Refused(Refusal::Unverified)) => {
-            context.flash("heed", text!(context.locale, "desk-confirm-your-email-address"));
-        }
-        Err(Failure::Refused(Refusal::NotInvited)) => {
-            context.flash("heed", text!(context.locale, "desk-there-no-invitation"));
-        }
-        Err(Failure::Refused(refusal)) => context.flash("failed", explain(context.locale, &refusal)),
+        Err(Failure::Refused(Refusal::Unverified)) => text!(locale, "desk-confirm-your-email-address"),
+        Err(Failure::Refused(Refusal::NotInvited)) => text!(locale, "desk-there-no-invitation"),
+        Err(Failure::Refused(refusal)) => refusal.words(locale),
         Err(failure) => return Err(failure.into()),
-    }
+    };
+    context.flash("heed", why);
     Ok(context.redirect("/desk/join"))
-}
-
-fn explain(locale: Locale, refusal: &Refusal) -> String {
-    match refusal {
-        Refusal::Invalid(why) => crate::kit::text::invalid(locale, *why),
-        Refusal::TooManyMails(secs) => {
-            text!(
-                locale,
-                "desk-address-invited-moment-ago",
-                minutes = text!(locale, "minutes", minutes = secs.div_ceil(60))
-            )
-        }
-        Refusal::OwnRole => text!(locale, "desk-you-cannot-revoke-your"),
-        refusal => words::sentence(&refusal.to_string()),
-    }
 }

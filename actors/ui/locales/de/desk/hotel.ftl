@@ -53,7 +53,6 @@ desk-new-hotel = Neues Hotel
 desk-no-longer-used = Nicht mehr verwendet
 desk-not-all-photos-added = Nicht alle Fotos wurden hinzugefügt
 desk-nothing-imported = Es wurde nichts importiert
-desk-nothing-saved-refusal = Es wurde nichts gespeichert: { $refusal }.
 desk-optional-inline = optional
 desk-originals-changed-or-off = Die Originale wurden geändert oder sind nicht mehr im Verkauf. Nur frühere Buchungen zeigen diese Übersetzungen. Leeren Sie eine, um sie zu entfernen.
 desk-paste-code-where-widget = Fügen Sie den Code dort ein, wo das Widget erscheinen soll. Es verwendet die Sprache des Besuchers; mit ?lang=fr an der Adresse legen Sie eine fest. Es setzt keine Cookies. So sieht es aus:

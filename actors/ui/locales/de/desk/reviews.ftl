@@ -1,7 +1,6 @@
 # Reviews.
 
 desk-earlier-reviews = Ältere Bewertungen
-desk-enter-why = bitte prüfen Sie die Eingabe ({ $why })
 desk-hotel-reply = Antwort des Hotels
 desk-later-reviews = Neuere Bewertungen
 desk-no-reviews-to-check = Keine Bewertungen zu prüfen.
@@ -10,7 +9,6 @@ desk-publish-any-review-describes = Veröffentlichen Sie jede Bewertung, die ein
 desk-reject = Ablehnen
 desk-reply-on-hotel-page = Die Antwort steht auf der Seite des Hotels.
 desk-reply-removed = Die Antwort wurde entfernt.
-desk-review-no-longer-published = Diese Bewertung ist nicht mehr veröffentlicht.
 desk-review-published = Die Bewertung wurde veröffentlicht.
 desk-review-rejected-guest-sees = Die Bewertung wurde abgelehnt. Der Gast sieht die Begründung.
 desk-reviews-to-check = Zu prüfende Bewertungen

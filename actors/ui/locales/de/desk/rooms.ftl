@@ -59,7 +59,6 @@ desk-rooms-by-night = Zimmer nach Nächten
 desk-rooms-no-numbers-yet = Die Zimmer haben noch keine Nummern.
 desk-saved = Gespeichert.
 desk-since-since = seit { $since }
-desk-someone-else-changed-room = Jemand anderes hat dieses Zimmer in { $number }, { $theirs } geändert. Ihre Änderung wurde nicht gespeichert: { $other_number }, { $yours }.
 desk-stale = Veraltet
 desk-stayover = Bleiber
 desk-stop-reading = Nicht mehr lesen

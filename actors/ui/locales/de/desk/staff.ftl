@@ -1,7 +1,6 @@
 # Staff, invitations and privacy requests.
 
 desk-accept-invitation = Einladung annehmen
-desk-address-invited-moment-ago = Diese Adresse wurde gerade erst eingeladen. Wartezeit bis zur nächsten Einladung: { $minutes }.
 desk-administrators-and-staff = Administratoren und das Team aller Hotels haben ebenfalls Zugriff. Sie sind hier nicht aufgeführt.
 desk-an-account = Ein Konto
 desk-ask-hotel-manager = Bitten Sie die Hotelleitung um eine Einladung. Haben Sie schon eine angenommen, müssen Sie eventuell die Bestätigung in zwei Schritten einschalten und sich neu anmelden.
@@ -60,7 +59,13 @@ desk-we-sent-invitation = Wir haben eine Einladung an { $email } gesendet.
 desk-without-two-step-verification = ohne Bestätigung in zwei Schritten
 desk-work-at-front-desk = An der Rezeption mitarbeiten
 desk-you = (Sie)
-desk-you-cannot-revoke-your = Ihre eigene Rolle können Sie nicht entziehen. Bitte wenden Sie sich an jemand anderen aus der Hotelleitung.
 desk-you-now-work = Sie gehören jetzt zum Team. Bitte melden Sie sich erneut an, um zu beginnen.
 desk-you-will-signed-out = Sie werden abgemeldet und melden sich dann mit Ihrer neuen Rolle wieder an.
 desk-your-account-no-access = Ihr Konto hat noch keinen Zugriff auf ein Hotel.
+desk-obstacle-role = Das Konto hat eine Rolle im Team oder in der Verwaltung. Bitte entziehen Sie sie zuerst.
+desk-obstacle-stay = Der Aufenthalt zur Buchung { $number } dauert bis { $date }. Stornieren Sie ihn, oder warten Sie sein Ende ab.
+desk-obstacle-payment = Zur Buchung { $number } läuft eine Zahlung. Bitte versuchen Sie es in einer halben Stunde erneut.
+desk-obstacle-refund = Zur Buchung { $number } muss zuerst eine Erstattung oder Abbuchung erledigt werden.
+desk-kept-invoices = Die Rechnungen, Belege und Gutschriften zur Buchung { $number }, mit dem Namen des Gastes und der Rechnungsanschrift, wie es das Steuerrecht verlangt
+desk-kept-amounts = Reisedaten, Zimmer, Beträge und Belegnummern, ohne den Gast
+desk-kept-backups = Kopien in früheren Sicherungen, bis diese gelöscht werden

@@ -53,7 +53,6 @@ desk-new-hotel = New hotel
 desk-no-longer-used = No longer used
 desk-not-all-photos-added = Not all photos were added
 desk-nothing-imported = Nothing was imported
-desk-nothing-saved-refusal = Nothing was saved: { $refusal }.
 desk-optional-inline = optional
 desk-originals-changed-or-off = The originals have changed or are off sale. Only earlier bookings show these translations. Clear one to remove it.
 desk-paste-code-where-widget = Paste the code where the widget is to appear. It uses the visitor’s language; add ?lang=fr to its address for a fixed one. It sets no cookies. This is how it looks:

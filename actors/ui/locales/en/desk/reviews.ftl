@@ -1,7 +1,6 @@
 # Reviews.
 
 desk-earlier-reviews = Earlier reviews
-desk-enter-why = please enter { $why }
 desk-hotel-reply = Hotel’s reply
 desk-later-reviews = Later reviews
 desk-no-reviews-to-check = No reviews to check.
@@ -10,7 +9,6 @@ desk-publish-any-review-describes = Publish any review that describes a stay, go
 desk-reject = Reject
 desk-reply-on-hotel-page = The reply is on the hotel’s page.
 desk-reply-removed = The reply has been removed.
-desk-review-no-longer-published = This review is no longer published.
 desk-review-published = The review has been published.
 desk-review-rejected-guest-sees = The review has been rejected. The guest sees the reason.
 desk-reviews-to-check = Reviews to check

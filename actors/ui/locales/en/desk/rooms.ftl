@@ -59,7 +59,6 @@ desk-rooms-by-night = Rooms by night
 desk-rooms-no-numbers-yet = The rooms have no numbers yet.
 desk-saved = Saved.
 desk-since-since = since { $since }
-desk-someone-else-changed-room = Someone else has changed this room to { $number }, { $theirs }. Yours was not saved: { $other_number }, { $yours }.
 desk-stale = Stale
 desk-stayover = Stayover
 desk-stop-reading = Stop reading

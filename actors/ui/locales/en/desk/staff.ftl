@@ -1,7 +1,6 @@
 # Staff, invitations and privacy requests.
 
 desk-accept-invitation = Accept the invitation
-desk-address-invited-moment-ago = This address was invited a moment ago. You can invite it again in { $minutes }.
 desk-administrators-and-staff = Administrators and the staff of all hotels also have access. They are not listed here.
 desk-an-account = An account
 desk-ask-hotel-manager = Ask the hotel’s manager to invite you. If you have accepted an invitation, you may have to turn on two-step verification and sign in again.
@@ -60,7 +59,13 @@ desk-we-sent-invitation = We have sent an invitation to { $email }.
 desk-without-two-step-verification = without two-step verification
 desk-work-at-front-desk = Work at the front desk
 desk-you = (you)
-desk-you-cannot-revoke-your = You cannot revoke your own role. Please ask another manager.
 desk-you-now-work = You now work at the front desk. Please sign in again to begin.
 desk-you-will-signed-out = You will be signed out, and then sign in again with your new role.
 desk-your-account-no-access = Your account has no access to a hotel yet.
+desk-obstacle-role = The account has a staff or administrator role. Revoke it first.
+desk-obstacle-stay = Booking { $number } has a stay until { $date }. Cancel it, or wait until it is over.
+desk-obstacle-payment = Booking { $number } has a payment in progress. Try again in half an hour.
+desk-obstacle-refund = Booking { $number } has a refund or a charge that staff must settle first.
+desk-kept-invoices = The invoices, receipts and credit notes of booking { $number }, with the guest’s name and the buyer’s address, as tax law requires
+desk-kept-amounts = Dates, rooms, amounts and document numbers, without the guest
+desk-kept-backups = Copies in earlier backups, until these are deleted
