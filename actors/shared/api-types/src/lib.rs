@@ -9,6 +9,7 @@
 //!
 //! Deliberately absent: types of a single API; business rules.
 
+mod bounded;
 mod buyer;
 pub mod details;
 mod extra;
@@ -27,6 +28,7 @@ mod stay;
 mod terms;
 mod timeline;
 
+pub use bounded::Bounded;
 pub use buyer::Buyer;
 pub use extra::{BookedExtra, ExtraChoice};
 pub use guest::Guest;

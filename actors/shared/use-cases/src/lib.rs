@@ -11,3 +11,4 @@ pub mod congestion;
 pub mod find_booking;
 pub mod hotels;
 pub mod payments;
+pub mod photos;
