@@ -1,9 +1,10 @@
 //! The catalogues are complete, and all texts of the pages come from them.
 
 use std::collections::{BTreeMap, BTreeSet};
-use std::path::Path;
 
 use language::{Catalogue, Language};
+
+use crate::files;
 
 /// Messages whose names are put together: the rest is a name, such as that of an amenity.
 const FAMILIES: [&str; 10] = [
@@ -24,24 +25,6 @@ const NAMES: [&str; 3] = ["Auberge", "GeoNames", ", CC BY 4.0"];
 
 /// The page for operators, which is in English.
 const ENGLISH: &str = "operate";
-
-/// The files of a folder and its subfolders with this extension, as pairs of path and content.
-fn files(folder: &str, extension: &str) -> Vec<(String, String)> {
-    let root = Path::new(env!("CARGO_MANIFEST_DIR")).join(folder);
-    let (mut open, mut found) = (vec![root.clone()], Vec::new());
-    while let Some(folder) = open.pop() {
-        for path in std::fs::read_dir(&folder).unwrap().map(|entry| entry.unwrap().path()) {
-            if path.is_dir() {
-                open.push(path);
-            } else if path.extension().is_some_and(|end| end == extension) {
-                let name = path.strip_prefix(&root).unwrap().to_string_lossy().into_owned();
-                found.push((name, std::fs::read_to_string(&path).unwrap()));
-            }
-        }
-    }
-    assert!(!found.is_empty(), "no files in {folder}");
-    found
-}
 
 fn catalogue() -> Catalogue {
     let read = |(path, source): (String, String)| {
