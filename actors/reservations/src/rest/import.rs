@@ -77,6 +77,8 @@ pub struct ImportProblem {
 pub struct ImportFault {
     /// A JSON pointer into the item.
     pub pointer: String,
+    /// The name of the fault, for programs: `missing`, `too-long`.
+    pub code: String,
     /// Why the value is invalid.
     pub detail: String,
 }
@@ -85,6 +87,7 @@ impl From<Problem> for ImportProblem {
     fn from(problem: Problem) -> Self {
         let fault = |error: &edge::FieldError| ImportFault {
             pointer: error.pointer.clone(),
+            code: error.code.to_owned(),
             detail: error.detail.clone(),
         };
         Self {

@@ -2,7 +2,7 @@
 
 use contracts::HotelTask;
 use contracts::reservations::{
-    AddOutage, AddRooms, EndOutage, NUMBERED_ROOMS_MAX, Nights, REASON_CHARS_MAX, ROOM_NUMBER_CHARS_MAX,
+    AddOutage, AddRooms, EndOutage, Nights, REASON_CHARS_MAX, ROOM_NUMBER_CHARS_MAX,
     Refusal, RemoveRoom, RoomStatus, UpdateRoom,
 };
 use domain::{Date, RoomTypeId};
@@ -15,6 +15,7 @@ use serde::Serialize;
 use super::feeds::{self, Feeds};
 use super::frame::{Desk, Section};
 use super::{outcome, words};
+use crate::parts::hotel::rooms::numbers;
 use crate::kit::form::Choice;
 use crate::kit::{Fields, Form, FormView, PageContext, PageError, format, template, text};
 
@@ -88,25 +89,6 @@ pub(super) async fn list(
     });
     let page = RoomsPage { groups: groups.collect() };
     desk.show(&mut context, Section::Chart, &text!(locale, "desk-rooms"), &page)
-}
-
-/// Reads `1-3, 12a, Garden`.
-pub(crate) fn numbers(typed: &str) -> Vec<String> {
-    let range = |part: &str| {
-        let (first, last) = part.split_once(['-', '–']).map(|(first, last)| (first.trim(), last.trim()))?;
-        let (numbers, width) = (first.parse::<u32>().ok()?..=last.parse().ok()?, first.len());
-        (!numbers.is_empty())
-            .then(|| numbers.take(NUMBERED_ROOMS_MAX + 1).map(|number| format!("{number:0width$}")).collect())
-    };
-    let parts = typed
-        .split([',', ';', '\n'])
-        .map(str::trim)
-        .filter(|part| !part.is_empty())
-        .take(NUMBERED_ROOMS_MAX + 1);
-    parts
-        .flat_map(|part| range(part).unwrap_or_else(|| vec![part.replace(char::is_control, " ")]))
-        .take(NUMBERED_ROOMS_MAX + 1)
-        .collect()
 }
 
 #[derive(Clone, Input)]
@@ -235,15 +217,4 @@ fn is_done<T: Record + Clone, V>(
     let locale = context.locale;
     form.fail(text!(locale, "form-failed"), text!(locale, key, date = format::day(locale, night)));
     Ok(false)
-}
-
-#[cfg(test)]
-mod tests {
-    #[test]
-    fn ranges_of_numbers_are_expanded() {
-        assert_eq!(
-            super::numbers("08 - 10, 12a;Garden-view, 3-1,"),
-            ["08", "09", "10", "12a", "Garden-view", "3-1"]
-        );
-    }
 }

@@ -14,7 +14,7 @@ use serde::Serialize;
 use super::show;
 use crate::kit::text::{DESK_LANGUAGES, invalid};
 use crate::kit::{Fields, Form, FormView, PageContext, PageError, template, text};
-use crate::site::{sign_in, sign_up};
+use crate::parts::sign_in;
 
 /// The most hotels that are read from a shard at a time.
 const HOTELS_PAGE: u32 = 100;
@@ -117,7 +117,7 @@ async fn sign_in_as_new(
     request: &Request,
     Account { name, email, password }: Account,
 ) -> Result<bool, PageError> {
-    let password_hash = sign_up::hash(context, &password).await?;
+    let password_hash = sign_in::hash(context, &password).await?;
     let (client, ours) = (context.client().clone(), context.as_ui().await?);
     let new = CreateAdministrator { email, name, password_hash };
     let Some(account) = client.call(&ours, new).await? else { return Ok(false) };

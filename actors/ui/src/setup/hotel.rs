@@ -24,7 +24,7 @@ struct StepPage {
 template!(StepPage, "setup/hotel.html");
 
 #[handler]
-pub(super) async fn step(mut context: PageContext, fields: Fields) -> Result<Response, PageError> {
+pub(super) async fn page(mut context: PageContext, fields: Fields) -> Result<Response, PageError> {
     let call = super::operator(&mut context).await?.call;
     let at = STEPS.iter().position(|step| context.path().ends_with(step)).ok_or(PageError::NotFound)?;
     let stored = match fields.get("hotel").parse() {

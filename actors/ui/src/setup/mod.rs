@@ -1,6 +1,7 @@
 //! The guided set-up at `/setup`, in English and German.
 
 mod account;
+mod hotel;
 mod installation;
 
 use edge::get;
@@ -18,7 +19,10 @@ const STEPS: [&str; 11] = [
 
 /// Adds the pages to the routes of the site.
 pub(crate) fn add_to(routes: Route) -> Route {
-    routes
+    let of_hotel = ["hotel", "rooms", "taxes", "seasons", "terms", "prices"];
+    of_hotel
+        .iter()
+        .fold(routes, |routes, step| routes.at(format!("/setup/{step}"), get(hotel::page).post(hotel::page)))
         .at("/setup", get(account::page).post(account::page))
         .at("/setup/payments", get(installation::settings).post(installation::settings))
         .at("/setup/mail", get(installation::settings).post(installation::settings))

@@ -11,6 +11,7 @@ use serde::Serialize;
 use super::destinations::{self, Link};
 use super::search::SearchForm;
 use super::{hotel_map, places};
+use crate::parts::amenities::AMENITIES;
 use crate::kit::format::{self, Bounds, money, parse_amount};
 use crate::kit::{Fields, Locale, PageContext, PageError, escape, template, text};
 use crate::map::Drawing;
@@ -26,34 +27,6 @@ const SORTS: [(Sort, &str); 4] = [
     (Sort::Price, "price"),
     (Sort::Rating, "rating"),
     (Sort::Distance, "distance"),
-];
-
-/// Known amenities with their icons. The label is the message `amenity-NAME`. The most popular come first.
-pub(super) const AMENITIES: [(&str, &str); 24] = [
-    ("wifi", "wifi"),
-    ("breakfast", "breakfast"),
-    ("pool", "pool"),
-    ("spa", "spa"),
-    ("restaurant", "restaurant"),
-    ("parking", "parking"),
-    ("air-conditioning", "air"),
-    ("family", "people"),
-    ("accessible", "accessible"),
-    ("pets", "pets"),
-    ("garden", "garden"),
-    ("bar", "bar"),
-    ("gym", "gym"),
-    ("airport-shuttle", "bus"),
-    ("ev-charging", "bolt"),
-    ("bicycles", "bike"),
-    ("laundry", "laundry"),
-    ("concierge", "bell"),
-    ("lift", "lift"),
-    ("balcony", "dot"),
-    ("bath", "dot"),
-    ("kitchenette", "dot"),
-    ("desk", "dot"),
-    ("tv", "dot"),
 ];
 
 /// The number of amenities that are offered as filters.

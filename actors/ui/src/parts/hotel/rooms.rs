@@ -163,6 +163,11 @@ mod tests {
     use super::*;
 
     #[test]
+    fn ranges_of_numbers_are_expanded() {
+        assert_eq!(numbers("08 - 10, 12a;Garden-view, 3-1,"), ["08", "09", "10", "12a", "Garden-view", "3-1"]);
+    }
+
+    #[test]
     fn numbers_are_shown_as_they_are_typed() {
         for typed in ["1-12, 14, 15, Loft", "08-11, 101-103", ""] {
             assert_eq!(ranges(&numbers(typed)), typed);
