@@ -3,10 +3,12 @@
 use contracts::reservations::{Command, Refusal, Reply};
 use group::Turn;
 
-use crate::booking::{
-    admission, assign_room, bill, book_for_guest, cancel, change, check_out, collect, confirm_unpaid, erase,
-    external, front_desk, hold, links, modify, notes, payment, reconciliation, register, review_stay, undo,
-};
+use crate::booking::bank::{payment, reconciliation};
+use crate::booking::dues::{collect, postings};
+use crate::booking::guest::{erase, links, notes, register};
+use crate::booking::sale::{admission, book_for_guest, confirm_unpaid, hold};
+use crate::booking::stay::{accept_review, arrival, assign_room, departure, undo};
+use crate::booking::{cancel, change, external, modify};
 use crate::hotel::{put, reindex};
 use crate::inventory::{calendar_history, set_calendar};
 use crate::invoices::issue;
@@ -26,9 +28,9 @@ pub(crate) fn dispatch(turn: &mut Turn<'_, Reservations>, command: Command) -> R
         Command::Cancel(request) => cancel::cancel(turn, request)?.into(),
         Command::PutHotel(request) => put::put(turn, request)?.into(),
         Command::SetCalendar(request) => set_calendar::set_calendar(turn, request)?.into(),
-        Command::CheckIn(request) => front_desk::check_in(turn, request)?.into(),
-        Command::CheckOut(request) => check_out::check_out(turn, &request)?.into(),
-        Command::NoShow(request) => front_desk::no_show(turn, request)?.into(),
+        Command::CheckIn(request) => arrival::check_in(turn, request)?.into(),
+        Command::CheckOut(request) => departure::check_out(turn, &request)?.into(),
+        Command::NoShow(request) => arrival::no_show(turn, request)?.into(),
         Command::AdmitHold(request) => admission::admit_hold(turn, &request)?.into(),
         Command::AdmitRooms(request) => admission::admit_rooms(turn, &request.hold).into(),
         Command::EndRoomsAdmission(request) => admission::end_rooms_admission(turn, &request).into(),
@@ -55,7 +57,7 @@ pub(crate) fn dispatch(turn: &mut Turn<'_, Reservations>, command: Command) -> R
         Command::MarkReconciled(request) => reconciliation::mark_reconciled(turn, request).into(),
         Command::ChangeStay(request) => change::change_stay(turn, request)?.into(),
         Command::MailLink(request) => links::mail_link(turn, request).into(),
-        Command::ReviewStay(request) => review_stay::review_stay(turn, request)?.into(),
+        Command::ReviewStay(request) => accept_review::review_stay(turn, request)?.into(),
         Command::EraseGuest(request) => erase::erase_guest(turn, &request).into(),
         Command::Confirm(request) => confirm_unpaid::confirm_hold(turn, &request)?.into(),
         Command::CardSaved(request) => confirm_unpaid::card_saved(turn, request).into(),
@@ -70,8 +72,8 @@ pub(crate) fn dispatch(turn: &mut Turn<'_, Reservations>, command: Command) -> R
         Command::AddOutage(request) => outages::add(turn, request)?.into(),
         Command::EndOutage(request) => outages::end(turn, &request)?.into(),
         Command::AssignRoom(request) => assign_room::assign_room(turn, &request)?.into(),
-        Command::PostLine(request) => bill::post_line(turn, request)?.into(),
-        Command::ReverseLine(request) => bill::reverse_line(turn, &request)?.into(),
+        Command::PostLine(request) => postings::post_line(turn, request)?.into(),
+        Command::ReverseLine(request) => postings::reverse_line(turn, &request)?.into(),
         Command::RecordReservations(request) => external::record_reservations(turn, request)?.into(),
         Command::IssueInvoice(request) => issue::issue_invoice(turn, request)?.into(),
         Command::IssueCreditNote(request) => issue::issue_credit_note(turn, &request)?.into(),

@@ -8,8 +8,10 @@ use contracts::reservations::{
 use domain::{Date, HotelId, RoomTypeId};
 use group::View;
 
-use crate::booking::collect::has_open_balance;
-use crate::booking::{audit_indices, day_list, external, promotions};
+use crate::booking::dues::collect::has_open_balance;
+use crate::booking::external;
+use crate::booking::lists::{audit_indices, day_list};
+use crate::booking::sale::promotions;
 use crate::inventory::chunk::night_at;
 use crate::inventory::taken;
 use crate::invoices::invariants as invoices;

@@ -158,28 +158,28 @@ impl Service for Reservations {
     fn fire(&self, turn: &mut Turn<'_, Self>, timer: Timer) {
         match timer {
             Timer::ExpireHold(reservation) => booking::expire::expire(turn, reservation),
-            Timer::ForgetAdmission(key) => booking::admission::forget_admission(turn, key),
-            Timer::ForgetRefusals(key) => booking::admission::forget_refusals(turn, key),
-            Timer::SendRefund(reservation) => booking::front_desk::send_refund(turn, reservation),
-            Timer::Collect(reservation) => booking::collect::wake(turn, reservation),
-            Timer::InviteToRegister(reservation) => booking::register::invite(turn, reservation),
+            Timer::ForgetAdmission(key) => booking::sale::admission::forget_admission(turn, key),
+            Timer::ForgetRefusals(key) => booking::sale::admission::forget_refusals(turn, key),
+            Timer::SendRefund(reservation) => booking::stay::arrival::send_refund(turn, reservation),
+            Timer::Collect(reservation) => booking::dues::collect::wake(turn, reservation),
+            Timer::InviteToRegister(reservation) => booking::guest::register::invite(turn, reservation),
             Timer::FetchFeed(hotel, feed) => feeds::wake(turn, hotel, feed),
             Timer::CancelTestBookings(first) => going_live::cancel_test_bookings(turn, first),
             Timer::CloseDemoHotels(first) => going_live::close_demo_hotels(turn, first),
             Timer::Reindex(after) => hotel::reindex::send_next(turn, after),
             Timer::TestClock(hotel) => test_clock::wake(turn, hotel),
             Timer::InviteToReview(reservation) => {
-                booking::invite_to_review::invite_to_review(turn, reservation);
+                booking::stay::invite_to_review::invite_to_review(turn, reservation);
             }
         }
     }
 
     fn timer_secs_max(&self, turn: &Turn<'_, Self>, timer: &Timer) -> Option<i64> {
-        booking::admission::timer_secs_max(turn, timer)
+        booking::sale::admission::timer_secs_max(turn, timer)
     }
 
     fn redact(&self, turn: &Turn<'_, Self>, reply: &mut Reply) {
-        booking::erase::redact(turn, reply);
+        booking::guest::erase::redact(turn, reply);
     }
 
     fn query(&self, view: &View<'_>, caller: &Principal, query: Query) -> Result<Answer, Refusal> {

@@ -4,9 +4,11 @@ use contracts::reservations::{Answer, PreviewCheckOut, Query, Refusal};
 use group::View;
 use protocol::Principal;
 
-use crate::booking::{
-    check_out, day_list, erase, external, list, lookup, offers, profile, queries, reconciliation, sign_in,
-};
+use crate::booking::bank::reconciliation;
+use crate::booking::guest::erase;
+use crate::booking::lists::{day_list, lookup, pages, profile};
+use crate::booking::stay::departure;
+use crate::booking::{external, offers, queries, sign_in};
 use crate::inventory::calendar_queries;
 use crate::state::RECONCILED;
 use crate::{Reservations, clock, feeds, hotel, invoices, reports, rooms, test_clock};
@@ -29,7 +31,7 @@ pub(crate) fn dispatch(
         Query::GetReservationByLink(request) => {
             queries::get_reservation_by_link(service, view, &request)?.into()
         }
-        Query::ListReservations(request) => list::list_reservations(view, caller, &request)?.into(),
+        Query::ListReservations(request) => pages::list_reservations(view, caller, &request)?.into(),
         Query::GetPayable(request) => queries::get_payable(view, caller, &request)?.into(),
         Query::GetCalendar(request) => calendar_queries::get_calendar(view, caller, &request)?.into(),
         Query::GetDayList(request) => day_list::get_day_list(view, caller, &request)?.into(),
@@ -48,7 +50,7 @@ pub(crate) fn dispatch(
         Query::GetHotelTime(request) => clock::now_in(view, request.hotel).into(),
         Query::PreviewChange(request) => queries::preview_change(view, caller, request)?.into(),
         Query::PreviewCheckOut(PreviewCheckOut { check_out: request }) => {
-            check_out::preview(view, caller, queries::visible(view, caller, request.reservation)?, &request)?
+            departure::preview(view, caller, queries::visible(view, caller, request.reservation)?, &request)?
                 .into()
         }
         Query::PreviewCancelRoom(request) => {

@@ -10,7 +10,8 @@ use domain::Money;
 use group::Turn;
 use protocol::{Principal, Timestamp};
 
-use super::{cancel_open_payment, collect, find_expected, mail, record, release_rooms, save, set_state};
+use super::dues::collect;
+use super::{cancel_open_payment, find_expected, mail, record, release_rooms, save, set_state};
 use crate::folio::Posting;
 use crate::folio::refund::refund_overpayment;
 use crate::{Occasion, Reservations, clock, zone};
@@ -105,7 +106,7 @@ fn cancellable_until(turn: &Turn<'_, Reservations>, reservation: &Reservation, b
         CancelledBy::Guest | CancelledBy::Partner => reservation.policy().guest_until,
         CancelledBy::Hotel => {
             let time_zone = zone::in_turn(turn, &reservation.time_zone);
-            let time = crate::booking::front_desk::times(turn, reservation).check_out;
+            let time = crate::booking::stay::arrival::times(turn, reservation).check_out;
             time.on(reservation.dates().check_out(), &time_zone)
         }
     }

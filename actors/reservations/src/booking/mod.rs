@@ -1,40 +1,19 @@
 //! Reservations from the offer to check-out. Each transition has a file; this one has the steps that they share.
 
-pub(crate) mod admission;
-mod agreed_price;
-pub(crate) mod assign_room;
-pub(crate) mod audit_indices;
-pub(crate) mod bill;
-pub(crate) mod book_for_guest;
+pub(crate) mod bank;
 pub(crate) mod cancel;
 pub(crate) mod change;
-pub(crate) mod check_out;
-pub(crate) mod collect;
-pub(crate) mod confirm_unpaid;
-pub(crate) mod day_list;
-pub(crate) mod erase;
+pub(crate) mod dues;
 pub(crate) mod expire;
 pub(crate) mod external;
-pub(crate) mod front_desk;
-pub(crate) mod hold;
-pub(crate) mod invite_to_review;
-pub(crate) mod links;
-pub(crate) mod list;
-pub(crate) mod lookup;
-mod mandate;
+pub(crate) mod guest;
+pub(crate) mod lists;
 pub(crate) mod modify;
-pub(crate) mod notes;
 pub(crate) mod offers;
-pub(crate) mod payment;
-pub(crate) mod profile;
-pub(crate) mod promotions;
 pub(crate) mod queries;
-pub(crate) mod reconciliation;
-pub(crate) mod register;
-pub(crate) mod review_stay;
+pub(crate) mod sale;
 pub(crate) mod sign_in;
-pub(crate) mod undo;
-mod unpaid;
+pub(crate) mod stay;
 
 use contracts::payments;
 use contracts::reservations::{
@@ -144,10 +123,10 @@ pub(crate) fn save(
     reservation.version += 1;
     reservation.updated_at = updated_at;
     let before = find(turn, reservation.id);
-    collect::update_request(turn, before.as_ref(), &mut reservation);
-    collect::update_balance(turn, before.as_ref(), &reservation);
-    reconciliation::leave_mark(turn, before.as_ref(), &mut reservation);
-    unpaid::update(turn, before.as_ref(), &reservation);
+    dues::collect::update_request(turn, before.as_ref(), &mut reservation);
+    dues::collect::update_balance(turn, before.as_ref(), &reservation);
+    bank::reconciliation::leave_mark(turn, before.as_ref(), &mut reservation);
+    sale::unpaid::update(turn, before.as_ref(), &reservation);
     let known = before.as_ref().map_or(0, |before| before.timeline.len());
     for entry in reservation.timeline.iter_mut().skip(known) {
         entry.by = entry.by.take().or_else(|| author(turn));
@@ -164,10 +143,10 @@ fn write(
     after: Reservation,
     now: Timestamp,
 ) -> Reservation {
-    profile::update_index(turn, before, &after);
-    day_list::update_index(turn, before, &after);
-    promotions::count(turn, before, &after);
-    audit_indices::update(turn, before, &after);
+    lists::profile::update_index(turn, before, &after);
+    lists::day_list::update_index(turn, before, &after);
+    sale::promotions::count(turn, before, &after);
+    lists::audit_indices::update(turn, before, &after);
     assignment::write(turn, before, after, |turn, after| Posting::at(turn, after, now).today)
 }
 
@@ -181,7 +160,7 @@ fn author(turn: &Turn<'_, Reservations>) -> Option<String> {
 fn set_state(turn: &mut Turn<'_, Reservations>, reservation: &mut Reservation, state: State) {
     if let State::Held { admission: Some(admission), .. } = reservation.state {
         // An unpaid booking counts for the visitor's address like a hold that is released.
-        let is_paid = state == State::Confirmed && !unpaid::is_unpaid(reservation);
+        let is_paid = state == State::Confirmed && !sale::unpaid::is_unpaid(reservation);
         let end = if is_paid { AdmissionEnd::Paid } else { AdmissionEnd::Released };
         end_admission(turn, reservation.id, reservation.owner.subject().into_owned(), admission, end);
     }
@@ -202,17 +181,17 @@ fn end_admission(
 fn confirm(
     turn: &mut Turn<'_, Reservations>,
     reservation: &mut Reservation,
-    _: unpaid::WithinLimits,
+    _: sale::unpaid::WithinLimits,
     now: Timestamp,
 ) {
     set_state(turn, reservation, State::Confirmed);
     reservation.email_check.code = None;
     Posting::at(turn, reservation, now).open(reservation);
-    collect::schedule(turn, reservation, reservation.created_at.plus_secs(-OFFER_SECS));
+    dues::collect::schedule(turn, reservation, reservation.created_at.plus_secs(-OFFER_SECS));
     record(reservation, now, TimelineEvent::Confirmed);
     list_for_staff(turn, reservation);
-    invite_to_review::schedule(turn, reservation);
-    register::schedule(turn, reservation);
+    stay::invite_to_review::schedule(turn, reservation);
+    guest::register::schedule(turn, reservation);
     mail(turn, reservation.id, Occasion::Confirmed);
 }
 

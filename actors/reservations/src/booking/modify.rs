@@ -6,9 +6,9 @@ use contracts::reservations::{
 };
 use group::Turn;
 
-use super::erase::require_guest;
-use super::hold::check_guest_name;
-use super::links::replace_link;
+use super::guest::erase::require_guest;
+use super::guest::links::replace_link;
+use super::sale::hold::check_guest_name;
 use super::{find_expected, mail_guest, record, save};
 use crate::{Occasion, Reservations, clock};
 
@@ -59,7 +59,7 @@ pub(crate) fn modify(turn: &mut Turn<'_, Reservations>, request: Modify) -> Resu
         record(&mut reservation, now, TimelineEvent::Changed);
         if moves {
             replace_link(&mut reservation, now);
-            super::mandate::address_changed(turn, &mut reservation);
+            super::dues::mandate::address_changed(turn, &mut reservation);
             (reservation.email_check.is_confirmed, reservation.email_check.code) = (false, None);
             // A hold has had no mail yet. Its confirmation goes to the new address.
             if reservation.was_confirmed() {

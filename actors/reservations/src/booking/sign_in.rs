@@ -7,7 +7,8 @@ use group::View;
 use protocol::Principal;
 
 use super::cancel::{Caller, cancelled_by};
-use super::{check_out, queries};
+use super::queries;
+use super::stay::departure;
 
 pub(crate) fn check_sign_in(view: &View<'_>, caller: &Principal, request: CheckSignIn) -> SignInStatus {
     // The command reports any refusal.
@@ -37,7 +38,7 @@ fn hotel_refunds(view: &View<'_>, caller: &Principal, request: CheckSignIn) -> R
         // A departure at the policy's fee is routine work, and can be undone until its refund is sent.
         RefundingAction::CheckOut(departure) => {
             let refund = |departure: &CheckOut| {
-                check_out::preview(view, caller, found.clone(), departure)
+                departure::preview(view, caller, found.clone(), departure)
                     .map(|left| left.totals().refundable)
             };
             refund(&departure)? > refund(&CheckOut { penalty: None, keep_price: false, ..departure })?

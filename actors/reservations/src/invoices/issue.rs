@@ -11,7 +11,9 @@ use domain::{DocumentNumber, Hotel, InvoiceId};
 use group::Turn;
 
 use super::{chain, lines, status};
-use crate::booking::{collect, erase, find, find_visible, save};
+use crate::booking::dues::collect;
+use crate::booking::guest::erase;
+use crate::booking::{find, find_visible, save};
 use crate::state::{HOTELS, INVOICES, LETTERHEADS};
 use crate::{Reservations, access, clock, zone};
 

@@ -10,7 +10,7 @@ use domain::{Currency, Date, Hotel, PaymentId, TaxAmount};
 use group::View;
 use protocol::Timestamp;
 
-use crate::booking::collect::has_open_balance;
+use crate::booking::dues::collect::has_open_balance;
 use crate::inventory::calendar::Calendar;
 use crate::state::ROOMS;
 

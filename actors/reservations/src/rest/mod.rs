@@ -1,45 +1,21 @@
 //! The REST API: offers and reservations for guests and partners, hotels for staff.
 
-mod admission;
-mod bill;
-mod bookings;
-mod calendar;
-mod change;
-mod collection;
-mod confirm;
-mod desk;
-mod export;
-mod external;
-mod fast_path;
-mod feeds;
-mod find_booking;
-mod folio;
 mod front_desk;
-mod guests;
-mod hotels;
-mod import;
-mod import_items;
-mod invoices;
+mod money;
 mod offers;
-mod record;
+mod properties;
 mod reports;
-mod response;
-mod review;
+mod reservation;
 mod rooms;
-mod stays;
-mod tape_chart;
-mod terms;
 mod test_clocks;
-mod warnings;
+mod transfer;
 
 use std::collections::{BTreeMap, BTreeSet};
 use std::sync::Arc;
 use std::time::Duration;
 
 use contracts::payments::NotPayable;
-use contracts::reservations::{
-    GetManagedHotel, RefundingAction, Refusal, Reservation, Restriction, Status,
-};
+use contracts::reservations::{GetManagedHotel, RefundingAction, Refusal, Reservation, Restriction, Status};
 use domain::{Hotel, HotelId, ReservationId};
 use edge::{ApiError, Cursors, IfMatch, Problem, problem_types};
 use futures::future::join_all;
@@ -50,11 +26,11 @@ use protocol::{Timestamp, Variant};
 use token::{MacKey, Seal};
 use visitor::attempts::AttemptLimits;
 
-use self::response::ReservationResponse;
+use self::reservation::response::ReservationResponse;
 use crate::documents::booking_links::BookingLinks;
 use crate::documents::hotel_time;
 
-pub use fast_path::{LIST_OFFERS, fast_path};
+pub use offers::fast_path::{LIST_OFFERS, fast_path};
 pub use problems::ALL as PROBLEMS;
 
 mod problems {
@@ -160,20 +136,32 @@ pub fn api(
 ) -> impl OpenApi + 'static {
     let shared = Shared { client, credentials, offers, links, cursors, addresses, attempts, feeds };
     (
-        offers::Api(shared.clone()),
-        bookings::Api(shared.clone()),
-        change::Api(shared.clone()),
-        confirm::Api(shared.clone()),
-        find_booking::Api(shared.clone()),
-        review::Api(shared.clone()),
-        hotels::Api(shared.clone()),
-        calendar::Api(shared.clone()),
-        front_desk::Api(shared.clone()),
-        desk::Api(shared.clone()),
-        collection::Api(shared.clone()),
-        (bill::Api(shared.clone()), invoices::Api(shared.clone()), guests::Api(shared.clone())),
-        (external::Api(shared.clone()), feeds::Api(shared.clone()), export::Api(shared.clone())),
-        (rooms::Api(shared.clone()), tape_chart::Api(shared.clone()), reports::Api(shared.clone())),
+        offers::operations::Api(shared.clone()),
+        reservation::operations::Api(shared.clone()),
+        reservation::change::Api(shared.clone()),
+        reservation::confirm::Api(shared.clone()),
+        reservation::find::Api(shared.clone()),
+        reservation::review::Api(shared.clone()),
+        properties::operations::Api(shared.clone()),
+        properties::calendar::Api(shared.clone()),
+        front_desk::check_in_out::Api(shared.clone()),
+        front_desk::staff_bookings::Api(shared.clone()),
+        money::collection::Api(shared.clone()),
+        (
+            money::postings::Api(shared.clone()),
+            money::invoices::Api(shared.clone()),
+            front_desk::guests::Api(shared.clone()),
+        ),
+        (
+            transfer::external::Api(shared.clone()),
+            rooms::feeds::Api(shared.clone()),
+            transfer::export::Api(shared.clone()),
+        ),
+        (
+            rooms::operations::Api(shared.clone()),
+            rooms::tape_chart::Api(shared.clone()),
+            reports::Api(shared.clone()),
+        ),
         test_clocks::Api(shared),
     )
 }

@@ -11,10 +11,13 @@ use domain::{HotelId, ReservationId};
 use group::Turn;
 use protocol::Timestamp;
 
-use crate::booking::admission::hold_secs_max;
+use crate::booking::dues::collect;
 use crate::booking::expire::expire;
-use crate::booking::front_desk::send_refund;
-use crate::booking::{collect, find, invite_to_review, register};
+use crate::booking::find;
+use crate::booking::guest::register;
+use crate::booking::sale::admission::hold_secs_max;
+use crate::booking::stay::arrival::send_refund;
+use crate::booking::stay::invite_to_review;
 use crate::clock::{HotelClock, plus_millis};
 use crate::state::{
     BY_HOTEL, HOTEL_TIMERS, HOTELS, RESERVATIONS, SETTINGS, TEST_CLOCKS, TestClockRow, Timer,

@@ -2,8 +2,8 @@
 
 use contracts::HotelTask;
 use contracts::reservations::{
-    AddOutage, AddRooms, EndOutage, Nights, REASON_CHARS_MAX, ROOM_NUMBER_CHARS_MAX,
-    Refusal, RemoveRoom, RoomStatus, UpdateRoom,
+    AddOutage, AddRooms, EndOutage, Nights, REASON_CHARS_MAX, ROOM_NUMBER_CHARS_MAX, Refusal, RemoveRoom,
+    RoomStatus, UpdateRoom,
 };
 use domain::{Date, RoomTypeId};
 use group::Failure;
@@ -15,9 +15,9 @@ use serde::Serialize;
 use super::feeds::{self, Feeds};
 use super::frame::{Desk, Section};
 use super::{outcome, words};
-use crate::parts::hotel::rooms::numbers;
 use crate::kit::form::Choice;
 use crate::kit::{Fields, Form, FormView, PageContext, PageError, format, template, text};
+use crate::parts::hotel::rooms::numbers;
 
 #[derive(Clone, Input)]
 struct NewRooms {

@@ -28,7 +28,9 @@ pub(super) async fn page(mut context: PageContext, fields: Fields) -> Result<Res
     let call = super::operator(&mut context).await?.call;
     let at = STEPS.iter().position(|step| context.path().ends_with(step)).ok_or(PageError::NotFound)?;
     let stored = match fields.get("hotel").parse() {
-        Ok(hotel) => Some(context.client().call(&call, GetManagedHotel { hotel }).await.map_err(|_| PageError::NotFound)?),
+        Ok(hotel) => Some(
+            context.client().call(&call, GetManagedHotel { hotel }).await.map_err(|_| PageError::NotFound)?,
+        ),
         Err(_) if at == 0 => None,
         Err(_) => return Ok(context.redirect("/setup/hotel")),
     };
@@ -44,10 +46,13 @@ pub(super) async fn page(mut context: PageContext, fields: Fields) -> Result<Res
         subject => subjects::edit(editor, subject).await?,
     };
     match outcome {
-        Outcome::Saved(saved) => Ok(context.redirect(&format!("{}?hotel={}", super::step_after(STEPS[at]), saved.hotel.id))),
+        Outcome::Saved(saved) => {
+            Ok(context.redirect(&format!("{}?hotel={}", super::step_after(STEPS[at]), saved.hotel.id)))
+        }
         Outcome::Shown(sheet) => {
             let title = text!(context.locale, &format!("settings-{}", sheet.subject));
-            let (hotel, back) = (stored.map(|stored| stored.hotel.id.to_string()), at.checked_sub(1).map(|at| STEPS[at]));
+            let (hotel, back) =
+                (stored.map(|stored| stored.hotel.id.to_string()), at.checked_sub(1).map(|at| STEPS[at]));
             super::show(&mut context, STEPS[at], &title, &StepPage { sheet, hotel, back })
         }
     }
@@ -57,15 +62,24 @@ pub(super) async fn page(mut context: PageContext, fields: Fields) -> Result<Res
 fn suggest(input: &mut HotelInput, step: &str, locale: Locale) {
     let hotel = &mut input.hotel;
     match step {
-        "taxes" if hotel.taxes.is_empty() => hotel.taxes.push(TaxRule::new(&text!(locale, "settings-vat"), Default::default(), true)),
+        "taxes" if hotel.taxes.is_empty() => {
+            hotel.taxes.push(TaxRule::new(&text!(locale, "settings-vat"), Default::default(), true))
+        }
         "seasons" if hotel.seasons.is_empty() => {
             // The nights from Friday and from Saturday.
-            hotel.seasons.push(Season { name: text!(locale, "settings-weekend"), nights: Days { weekdays: 0b011_0000, ..Days::ALL } });
+            hotel.seasons.push(Season {
+                name: text!(locale, "settings-weekend"),
+                nights: Days { weekdays: 0b011_0000, ..Days::ALL },
+            });
         }
         "terms" if hotel.cancellation_policies.is_empty() => {
-            let (name, cancellation) = (text!(locale, "settings-first-policy"), Cancellation::new(Some(24), 100));
+            let (name, cancellation) =
+                (text!(locale, "settings-first-policy"), Cancellation::new(Some(24), 100));
             hotel.cancellation_policies.push(CancellationPolicy { name, cancellation });
-            hotel.payment_terms.push(NamedPaymentTerms { name: text!(locale, "settings-first-policy"), payment: Default::default() });
+            hotel.payment_terms.push(NamedPaymentTerms {
+                name: text!(locale, "settings-first-policy"),
+                payment: Default::default(),
+            });
         }
         "prices" => hotel.active = true,
         _ => {}

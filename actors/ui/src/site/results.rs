@@ -11,10 +11,10 @@ use serde::Serialize;
 use super::destinations::{self, Link};
 use super::search::SearchForm;
 use super::{hotel_map, places};
-use crate::parts::amenities::AMENITIES;
 use crate::kit::format::{self, Bounds, money, parse_amount};
 use crate::kit::{Fields, Locale, PageContext, PageError, escape, template, text};
 use crate::map::Drawing;
+use crate::parts::amenities::AMENITIES;
 use crate::parts::party::taxes_at_hotel;
 use crate::parts::picture::{self, Picture, PictureSource};
 

@@ -10,7 +10,8 @@ use group::Turn;
 
 use super::{change_hold, kept_nights, pending, take_effect, terms};
 use crate::booking::cancel::{Caller, cancelled_by, checked_fee};
-use crate::booking::{find_expected, find_visible, save, unpaid};
+use crate::booking::sale::unpaid;
+use crate::booking::{find_expected, find_visible, save};
 use crate::folio::{LINES_MAX, Posting, split};
 use crate::inventory::taken;
 use crate::state::HOTELS;

@@ -18,10 +18,10 @@ use group::Turn;
 use protocol::Timestamp;
 
 use super::cancel::Caller;
-use super::{
-    cancel_open_payment, collect, end_admission, find_expected, find_visible, invite_to_review, mail, record,
-    save, unpaid,
-};
+use super::dues::collect;
+use super::sale::unpaid;
+use super::stay::invite_to_review;
+use super::{cancel_open_payment, end_admission, find_expected, find_visible, mail, record, save};
 use crate::clock::HotelClock;
 use crate::folio::refund::refund_overpayment;
 use crate::folio::{LINES_MAX, Posting, split};
@@ -87,7 +87,7 @@ pub(crate) fn change_stay(
     }
     taken::check(turn, &before, &after, today)?;
     unpaid::check_change(turn, &reservation, &change, Posting { now, today })?;
-    super::promotions::require_uses(turn, &change.quote, Some(&reservation))?;
+    super::sale::promotions::require_uses(turn, &change.quote, Some(&reservation))?;
     // No writes above this line, no refusals below it.
     taken::exchange(turn, reservation.hotel, &before, &after, now);
     if is_held {
@@ -186,10 +186,10 @@ fn change_hold(
     cancel_open_payment(turn, reservation);
     reservation.open_payment = None;
     reservation.accept(quote);
-    super::mandate::stay_changed(turn, reservation);
+    super::dues::mandate::stay_changed(turn, reservation);
     unpaid::limit_hold(turn, reservation, now);
     record(reservation, now, TimelineEvent::StayChanged);
-    super::confirm_unpaid::confirm_if_free(turn, reservation, now);
+    super::sale::confirm_unpaid::confirm_if_free(turn, reservation, now);
 }
 
 /// Gives a reservation that is not a hold its new stay, with the payment of the change if it has one. The rooms are exchanged by the
@@ -210,9 +210,9 @@ fn take_effect(
         posting.payment(reservation, payment, change.payable);
     }
     let refund = refund_overpayment(turn, reservation, since);
-    super::mandate::stay_changed(turn, reservation);
+    super::dues::mandate::stay_changed(turn, reservation);
     turn.put(&BY_HOTEL, &place(reservation), &());
-    super::register::schedule(turn, reservation);
+    super::guest::register::schedule(turn, reservation);
     if ends_earlier {
         invite_to_review::schedule(turn, reservation);
     }

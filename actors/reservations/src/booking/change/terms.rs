@@ -15,7 +15,7 @@ use protocol::Timestamp;
 use super::dates::contains;
 use super::{fees, kept_nights};
 use crate::booking::cancel::{Caller, cancelled_by, checked_fee};
-use crate::booking::hold::check_quote;
+use crate::booking::sale::hold::check_quote;
 use crate::folio::Posting;
 
 /// The factor by which a guest's changes can raise the total of a booking that staff has made for payment at the hotel.

@@ -7,7 +7,7 @@ use contracts::reservations::{
 };
 use domain::{BookedExtra, Date, Hotel, InvoiceId, RoomTypeId};
 
-use crate::booking::register;
+use crate::booking::guest::register;
 use crate::folio::{LINES_MAX, Posting};
 use crate::hotel::limits::{AMOUNT_MAX, QUANTITY_MAX};
 

@@ -18,7 +18,9 @@ use protocol::{Principal, codec};
 
 use self::quote::Priced;
 use super::change::{pending, terms};
-use super::{author, collect, find, list_for_owner, list_for_staff, record, review_stay, save};
+use super::dues::collect;
+use super::stay::accept_review;
+use super::{author, find, list_for_owner, list_for_staff, record, save};
 use crate::folio::refund::refund_overpayment;
 use crate::folio::{LINES_MAX, Posting};
 use crate::inventory::taken::{self, Taken};
@@ -268,7 +270,7 @@ impl Recorder<'_> {
             posting.charge(&mut reservation.folio, payment.clone(), None);
         }
         if let Some(ExternalReview { content, written_at }) = details.review.clone() {
-            review_stay::send(turn, &mut reservation, content, written_at.min(now));
+            accept_review::send(turn, &mut reservation, content, written_at.min(now));
         }
         reservation
     }

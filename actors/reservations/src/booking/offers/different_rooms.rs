@@ -9,7 +9,7 @@ use domain::{StayDates, combination};
 
 use super::sale::{Own, Sale, Shop};
 use crate::booking::change::kept_nights;
-use crate::booking::hold::rooms_needed;
+use crate::booking::sale::hold::rooms_needed;
 use crate::inventory::taken;
 
 /// The cheapest combination, unless equal rooms for the total `equal` are as cheap.

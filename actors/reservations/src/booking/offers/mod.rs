@@ -42,7 +42,7 @@ pub(crate) fn get_offers(
         staff_may(caller, hotel.id, HotelTask::Bookings),
     );
     let today = hotel.times.business_date(&time_zone, now);
-    super::promotions::require_valid(
+    super::sale::promotions::require_valid(
         view,
         hotel,
         &request.promo_code.as_deref().unwrap_or_default().trim().to_uppercase(),

@@ -164,7 +164,10 @@ mod tests {
 
     #[test]
     fn ranges_of_numbers_are_expanded() {
-        assert_eq!(numbers("08 - 10, 12a;Garden-view, 3-1,"), ["08", "09", "10", "12a", "Garden-view", "3-1"]);
+        assert_eq!(
+            numbers("08 - 10, 12a;Garden-view, 3-1,"),
+            ["08", "09", "10", "12a", "Garden-view", "3-1"]
+        );
     }
 
     #[test]

@@ -1,0 +1,226 @@
+//! The reports of payments. A payment that succeeds confirms a hold, makes a change take effect, or pays a part of the folio. One that
+//! does none of these is refunded in full, unless its reservation was lost: then staff decides.
+
+use contracts::payments::{NotPayable, Payable, PaymentUnmatched, Quoted, RefundStatus};
+use contracts::reservations::{
+    FolioItem, OpenPayment, PaymentAccepted, PaymentFailed, PaymentSucceeded, RefundChanged, Reservation,
+    Status, TimelineEvent, UnpaidLimit,
+};
+use domain::{Money, PaymentId};
+use group::Turn;
+use protocol::Timestamp;
+
+use crate::booking::change::pending;
+use crate::booking::dues::{collect, mandate};
+use crate::booking::sale::unpaid;
+use crate::booking::{confirm, extend_hold, find, record, save};
+use crate::folio::{Posting, receipt, refund};
+use crate::inventory::taken::{self, Taken};
+use crate::state::HOTELS;
+use crate::{Reservations, clock};
+
+/// A payment was started: sends the amount that it is for. A hold is not extended before the bank has accepted the card.
+pub(crate) fn open(turn: &mut Turn<'_, Reservations>, request: OpenPayment) {
+    let answer = quote(turn, &request);
+    turn.emit(request.reservation.0, Quoted { payment: request.payment, answer });
+}
+
+fn quote(turn: &mut Turn<'_, Reservations>, request: &OpenPayment) -> Result<Payable, NotPayable> {
+    let OpenPayment { reservation: id, payment, amount, at_hotel } = *request;
+    let mut reservation = find(turn, id).ok_or(NotPayable::NoSuchReservation)?;
+    let hotel = turn.get(&HOTELS, &reservation.hotel).expect("a reservation's hotel is never removed").hotel;
+    // The guest has begun a change since the charge was ordered. That has a payment of its own.
+    if collect::is_charge(&reservation, payment) && reservation.pending_change().is_some() {
+        return Err(NotPayable::PaymentOpen);
+    }
+    let payable = receipt::payable(&reservation, &hotel, amount, at_hotel)?;
+    let now = clock::now(turn, reservation.hotel);
+    // Other bookings may have been confirmed since the hold was made. The guest is told so before any money moves.
+    if reservation.status() == Status::Held
+        && reservation.open_payment.is_none()
+        && payable.amount.amount > 0
+        && let Err(limit) = unpaid::check(turn, &reservation, payable.amount.amount, now)
+        && (limit == UnpaidLimit::OfGuest || !payable.saves_card)
+    {
+        reservation.unpaid_limit = Some(limit);
+        let due = Money::new(reservation.due_now(), reservation.currency);
+        save(turn, reservation, now);
+        return Err(NotPayable::WrongAmount { due, in_full: true });
+    }
+    match reservation.open_payment {
+        Some(open) if open == payment => return Ok(payable),
+        Some(_) if reservation.status() == Status::Held => return Err(NotPayable::PaymentOpen),
+        // Payments opens one at a time. If it has lost the other one, the folio must not stay unpayable.
+        Some(_) | None => reservation.open_payment = Some(payment),
+    }
+    if receipt::change_to_pay(&reservation, at_hotel).is_some()
+        && let Some(pending) = &mut reservation.changes.pending
+    {
+        pending.change.payment = Some(payment);
+        reservation.changes.payment = Some(payment);
+    }
+    record(&mut reservation, now, TimelineEvent::PaymentStarted);
+    save(turn, reservation, now);
+    Ok(payable)
+}
+
+/// The bank accepted the card of an open payment, which takes longer: extends the hold or the change that waits for it, once.
+pub(crate) fn accepted(turn: &mut Turn<'_, Reservations>, request: PaymentAccepted) {
+    let found = find(turn, request.reservation).filter(|found| found.open_payment == Some(request.payment));
+    let Some(before) = found else { return };
+    let for_change = before.pending_change().is_some_and(|change| change.payment == Some(request.payment));
+    let mut reservation = before.clone();
+    extend_hold(turn, &mut reservation, for_change);
+    if reservation != before {
+        save(turn, reservation, clock::now(turn, before.hotel));
+    }
+}
+
+/// A payment failed: another attempt is allowed.
+pub(crate) fn failed(turn: &mut Turn<'_, Reservations>, request: PaymentFailed) {
+    let Some(mut reservation) = find(turn, request.reservation) else { return };
+    let was_open = reservation.open_payment.take_if(|open| *open == request.payment).is_some();
+    let was_charge = collect::is_charge(&reservation, request.payment);
+    if !was_open && !was_charge {
+        return;
+    }
+    if let Some(pending) = reservation.changes.pending.as_mut().filter(|_| was_open) {
+        pending.change.payment = None;
+    }
+    let now = clock::now(turn, reservation.hotel);
+    record(&mut reservation, now, TimelineEvent::PaymentFailed);
+    mandate::settle(&mut reservation, request.payment, 0);
+    if was_charge {
+        collect::failed(turn, &mut reservation, &request, now);
+    }
+    save(turn, reservation, now);
+}
+
+pub(crate) fn succeeded(turn: &mut Turn<'_, Reservations>, request: PaymentSucceeded) {
+    let PaymentSucceeded { reservation: id, payment, amount, method, by, invoice } = request;
+    let Some(mut reservation) = find(turn, id) else {
+        return turn.emit(id.0, PaymentUnmatched { payment });
+    };
+    // A repeated event.
+    if reservation.payments.iter().any(|known| known.id == payment) {
+        return;
+    }
+    let now = clock::now(turn, reservation.hotel);
+    let since = reservation.timeline.len();
+    if !receive(turn, &mut reservation, payment, amount, now) {
+        refund::reject(turn, &mut reservation, payment, amount);
+        record(&mut reservation, now, TimelineEvent::PaidTooLate);
+        // It was for more than is due by now.
+        if collect::is_charge(&reservation, payment) {
+            reservation.collection = None;
+            collect::collect(turn, &mut reservation, now);
+        }
+    }
+    if let Some(received) = reservation.payments.iter_mut().find(|received| received.id == payment) {
+        (received.method, received.invoice) = (method, invoice);
+    }
+    reservation.timeline[since..].iter_mut().for_each(|entry| entry.by.clone_from(&by));
+    if let Some(line) =
+        reservation.folio.lines.iter_mut().rfind(|line| line.item == FolioItem::Payment(payment))
+    {
+        line.by = by;
+    }
+    save(turn, reservation, now);
+}
+
+/// Accepts a payment if it is due, and returns whether it was. The caller saves the reservation.
+pub(super) fn receive(
+    turn: &mut Turn<'_, Reservations>,
+    reservation: &mut Reservation,
+    payment: PaymentId,
+    amount: Money,
+    now: Timestamp,
+) -> bool {
+    reservation.open_payment.take_if(|open| *open == payment);
+    if let Some(change) = reservation.pending_change().filter(|change| change.payment == Some(payment))
+        && unpaid::check_change(turn, reservation, change, Posting::at(turn, reservation, now)).is_err()
+    {
+        pending::end(turn, reservation, now);
+    }
+    if pending::pay(turn, reservation, payment, amount, now) {
+        return true;
+    }
+    match reservation.status() {
+        Status::Held | Status::Expired => {
+            if !confirm_paid(turn, reservation, amount, now) {
+                return false;
+            }
+        }
+        Status::Confirmed | Status::CheckedIn | Status::CheckedOut | Status::Cancelled | Status::NoShow => {
+            let is_due = amount.currency == reservation.currency
+                && amount.amount <= reservation.totals().due
+                && reservation.changes.payment != Some(payment);
+            if !is_due {
+                return false;
+            }
+            record(reservation, now, TimelineEvent::PaidLater);
+        }
+    }
+    Posting::at(turn, reservation, now).payment(reservation, payment, amount.amount);
+    collect::paid(reservation, payment, amount.amount);
+    mandate::settle(reservation, payment, amount.amount);
+    true
+}
+
+/// Confirms a hold, even an expired one, if a payment of `amount` suffices, and returns whether it does.
+fn confirm_paid(
+    turn: &mut Turn<'_, Reservations>,
+    hold: &mut Reservation,
+    amount: Money,
+    now: Timestamp,
+) -> bool {
+    if amount != hold.total() && amount != Money::new(hold.due_now(), hold.currency) {
+        return false;
+    }
+    let checked = match unpaid::check(turn, hold, amount.amount, now) {
+        Ok(checked) => checked,
+        Err(limit) => {
+            hold.unpaid_limit = Some(limit);
+            return false;
+        }
+    };
+    if hold.status() == Status::Expired {
+        let has_uses = crate::booking::sale::promotions::require_uses(turn, &hold.as_quote(), None).is_ok();
+        if hold.erased_at.is_some() || !has_uses || !take_rooms_again(turn, hold) {
+            return false;
+        }
+        record(hold, now, TimelineEvent::RoomsTakenAgain);
+    }
+    confirm(turn, hold, checked, now);
+    true
+}
+
+/// Takes the rooms of an expired hold again, for all nights or for none. Restrictions do not count: the hotel had promised the
+/// stay when it was held. The stay must not have begun before the business date.
+fn take_rooms_again(turn: &mut Turn<'_, Reservations>, reservation: &Reservation) -> bool {
+    let now = clock::now(turn, reservation.hotel);
+    let (today, rooms) = (Posting::at(turn, reservation, now).today, taken::of_nights(reservation.nights()));
+    let is_free =
+        reservation.dates().check_in() >= today && taken::check(turn, &Taken::new(), &rooms, today).is_ok();
+    if is_free {
+        taken::exchange(turn, reservation.hotel, &Taken::new(), &rooms, now);
+    }
+    is_free
+}
+
+/// A refund was started, succeeded or failed.
+pub(crate) fn refund_changed(turn: &mut Turn<'_, Reservations>, request: RefundChanged) {
+    let Some(mut reservation) = find(turn, request.reservation) else { return };
+    let (now, before) = (clock::now(turn, reservation.hotel), reservation.clone());
+    Posting::at(turn, &reservation, now).refunds(&mut reservation, request.payment, request.sums);
+    match request.status {
+        _ if request.amount.amount == 0 => {}
+        RefundStatus::Pending => {}
+        RefundStatus::Succeeded => record(&mut reservation, now, TimelineEvent::Refunded),
+        RefundStatus::Failed if request.sums.at_hotel > 0 => {}
+        RefundStatus::Failed => record(&mut reservation, now, TimelineEvent::RefundFailed),
+    }
+    if reservation != before {
+        save(turn, reservation, now);
+    }
+}

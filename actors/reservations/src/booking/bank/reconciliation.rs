@@ -1,0 +1,257 @@
+//! A reservation differs from its payments or from its marks at the bank, because one of the groups has lost entries. Only facts are
+//! entered again. No fee is inferred from the money that is left: staff decides.
+
+use contracts::payments::{
+    CapturedPayment, FindingKind, FindingOutcome, LeaveMark, Mark, MarkKind, PAGE_MAX, PaymentReconciled,
+    PaymentUnmatched, RefundReason, ReportFinding,
+};
+use contracts::reservations::{
+    BeginPass, BookingState, CompareCaptured, Compared, FeeKind, FolioItem, GetBookingStates, ListPaid,
+    MarkReconciled, PaidReservation, ReconcilePayment, Reservation, ResumeCharges, State, Status,
+    TimelineEvent,
+};
+use domain::{Money, PaymentId, ReservationId};
+use group::{Turn, View};
+use protocol::Timestamp;
+
+use super::payment::receive;
+use crate::booking::dues::collect;
+use crate::booking::{cancel_open_payment, find, record, release_rooms, save, set_state};
+use crate::folio::agreement::{Difference, difference};
+use crate::folio::{Posting, refund};
+use crate::state::{PAID, RECONCILED, RESERVATIONS};
+use crate::{Reservations, clock};
+
+pub(crate) fn compare_captured(view: &View<'_>, request: &CompareCaptured) -> Compared {
+    let mut compared = Compared::default();
+    for payment in request.payments.iter().take(PAGE_MAX as usize) {
+        let found = view.get(&RESERVATIONS, &payment.reservation);
+        if difference(found.as_ref(), payment).is_none() {
+            continue;
+        }
+        // A reservation of a hotel whose test clock is ahead may have changed in the future.
+        let just_now =
+            |found: Reservation| found.updated_at > request.until && found.updated_at <= view.now();
+        if found.is_some_and(just_now) {
+            compared.in_progress = true;
+        } else {
+            compared.differing.push(payment.payment);
+        }
+    }
+    compared
+}
+
+/// One page of the paid reservations that changed in a period.
+pub(crate) fn list_paid(view: &View<'_>, request: &ListPaid) -> Vec<PaidReservation> {
+    let after = request.after.unwrap_or((request.from, ReservationId(0)));
+    let rows = view.scan_after(&PAID, &(), &after, false).take_while(|((at, _), ())| *at <= request.until);
+    let paid = rows.filter_map(|((changed_at, id), ())| {
+        let found = view.get(&RESERVATIONS, &id)?;
+        let payments = found.accepted_payments().map(|payment| payment.id).collect();
+        Some(PaidReservation { reservation: id, hotel: found.hotel, payments, changed_at })
+    });
+    paid.take(PAGE_MAX as usize).collect()
+}
+
+pub(crate) fn booking_states(view: &View<'_>, request: &GetBookingStates) -> Vec<Option<BookingState>> {
+    let ids = request.reservations.iter().take(PAGE_MAX as usize);
+    ids.map(|id| view.get(&RESERVATIONS, id).as_ref().map(booking_state)).collect()
+}
+
+fn booking_state(found: &Reservation) -> BookingState {
+    BookingState {
+        status: found.status(),
+        was_confirmed: found.was_confirmed(),
+        was_cancelled: found.has_event(TimelineEvent::Cancelled) || found.lost_change == u16::MAX,
+        has_card: found.card.is_some(),
+        change: found.marked_changes.max(found.lost_change),
+        updated_at: found.updated_at,
+    }
+}
+
+/// Has the bank record that a reservation which is written was cancelled, or that its saved card owes another amount.
+pub(in crate::booking) fn leave_mark(
+    turn: &mut Turn<'_, Reservations>,
+    before: Option<&Reservation>,
+    after: &mut Reservation,
+) {
+    let Some(before) = before.filter(|before| before.was_confirmed()) else { return };
+    let card = after.card.as_ref().map(|card| card.payment);
+    let by_card = || after.accepted_payments().find(|paid| paid.method.is_none()).map(|paid| paid.id);
+    let Some(payment) = card.or_else(by_card) else { return };
+    let kind = match after.state {
+        State::Cancelled { by: Some(_), .. } if before.status() != Status::Cancelled => {
+            MarkKind::Cancelled { fee: (fees(after) - after.folio.discount()).max(0) }
+        }
+        State::Cancelled { .. } => return,
+        _ if card.is_some() && is_hidden_from_bank(before, after) => {
+            after.marked_changes = after.marked_changes.saturating_add(1).min(u16::MAX - 1);
+            MarkKind::Changed { number: after.marked_changes }
+        }
+        _ => return,
+    };
+    turn.emit(after.id.0, LeaveMark { mark: Mark { reservation: after.id, payment, kind } });
+}
+
+/// Whether a restored `before` would charge its card wrongly, and no charge at the bank shows why.
+fn is_hidden_from_bank(before: &Reservation, after: &Reservation) -> bool {
+    let terms = |reservation: &Reservation| (reservation.dates(), reservation.booked_total());
+    let by_card = |of: &Reservation| of.accepted_payments().filter(|paid| paid.method.is_none()).count();
+    let is_active = matches!(after.status(), Status::Confirmed | Status::CheckedIn);
+    let is_settled_at_desk =
+        after.due_from_guest() < before.due_from_guest() && by_card(before) == by_card(after);
+    is_settled_at_desk || is_active && (terms(before) != terms(after) || before.status() == Status::NoShow)
+}
+
+fn fees(reservation: &Reservation) -> i64 {
+    reservation.folio.sum(|item| matches!(item, FolioItem::Fee(_)))
+}
+
+/// A booking that was lost as a whole has a finding of its own.
+pub(crate) fn reconcile_mark(turn: &mut Turn<'_, Reservations>, mark: Mark) {
+    let lacks = |found: &Reservation| found.was_confirmed() && booking_state(found).lacks(mark.kind);
+    let Some(mut reservation) = find(turn, mark.reservation).filter(lacks) else { return };
+    let now = clock::now(turn, reservation.hotel);
+    let (kind, is_settled) = match mark.kind {
+        MarkKind::Cancelled { fee } if reservation.status() == Status::Confirmed => {
+            // The bank's dashboard can edit a mark.
+            let fee =
+                fee.saturating_sub(fees(&reservation)).clamp(0, *reservation.currency.charge_limits().end());
+            let since = reservation.folio.lines.len();
+            cancel_again(turn, &mut reservation, fee, now);
+            // The orders are for totals, so the refunds that the bank has made count.
+            let refund = refund::refund_overpayment(turn, &mut reservation, since);
+            let earlier: i64 = reservation.accepted_payments().map(|paid| paid.refunds.sent()).sum();
+            reservation.state = State::Cancelled { by: None, refund: refund + earlier };
+            (FindingKind::CancellationLost, reservation.totals().due == 0)
+        }
+        // The desk has recorded an arrival or a no-show since.
+        MarkKind::Cancelled { .. } => {
+            reservation.lost_change = u16::MAX;
+            (FindingKind::CancellationLost, false)
+        }
+        MarkKind::Changed { number } => {
+            reservation.lost_change = number;
+            (FindingKind::ChangeLost, false)
+        }
+    };
+    collect::restart(turn, &mut reservation);
+    report(turn, &reservation, mark.payment, kind, is_settled.then_some(FindingOutcome::Cancelled));
+    save(turn, reservation, now);
+}
+
+fn report(
+    turn: &mut Turn<'_, Reservations>,
+    of: &Reservation,
+    payment: PaymentId,
+    kind: FindingKind,
+    outcome: Option<FindingOutcome>,
+) {
+    turn.emit(of.id.0, ReportFinding { payment, reservation: of.id, hotel: of.hotel, kind, outcome });
+}
+
+pub(crate) fn reconcile_payment(turn: &mut Turn<'_, Reservations>, request: ReconcilePayment) {
+    let (key, payment) = (request.payment.reservation.0, request.payment.payment);
+    match resolve(turn, &request.payment) {
+        Some(outcome) => turn.emit(key, PaymentReconciled { payment, outcome }),
+        None => turn.emit(key, PaymentUnmatched { payment }),
+    }
+}
+
+pub(crate) fn begin_pass(turn: &mut Turn<'_, Reservations>, request: BeginPass) {
+    let mut compared = turn.get(&RECONCILED, &0).unwrap_or_default();
+    compared.begin(request.from, request.until, turn.now(), turn.generation());
+    turn.put(&RECONCILED, &0, &compared);
+}
+
+pub(crate) fn resume_charges(turn: &mut Turn<'_, Reservations>, request: ResumeCharges) {
+    let mut compared = turn.get(&RECONCILED, &0).unwrap_or_default();
+    compared.catch_up(request.until);
+    turn.put(&RECONCILED, &0, &compared);
+    collect::resume(turn);
+}
+
+pub(crate) fn mark_reconciled(turn: &mut Turn<'_, Reservations>, request: MarkReconciled) {
+    let mut compared = turn.get(&RECONCILED, &0).unwrap_or_default();
+    compared.complete(request.until);
+    turn.put(&RECONCILED, &0, &compared);
+}
+
+/// `None` if the payment pays for nothing. The guest may have a confirmation, so it is not refunded without staff.
+fn resolve(turn: &mut Turn<'_, Reservations>, payment: &CapturedPayment) -> Option<FindingOutcome> {
+    let (id, captured) = (payment.reservation, payment.captured);
+    let found = find(turn, id);
+    let Some(difference) = difference(found.as_ref(), payment) else { return Some(FindingOutcome::Agreed) };
+    let mut reservation = found?;
+    let now = clock::now(turn, reservation.hotel);
+    let outcome = match difference {
+        Difference::RefundDue(due) => {
+            let reason = match reservation.status() {
+                _ if reservation.accepted_payments().all(|known| known.id != payment.payment) => {
+                    RefundReason::TooLate
+                }
+                status if status.takes_rooms() => RefundReason::Changed,
+                _ => RefundReason::Cancelled,
+            };
+            refund::order(turn, id, payment.payment, Money::new(due, captured.currency), reason);
+            return Some(FindingOutcome::Refunded);
+        }
+        // As the event that was lost would have.
+        Difference::Receive if receive(turn, &mut reservation, payment.payment, captured, now) => {
+            FindingOutcome::Confirmed
+        }
+        Difference::Receive => {
+            // The payment is no longer open.
+            save(turn, reservation, now);
+            return None;
+        }
+        Difference::CancelAgain => {
+            cancel_by_refund(turn, &mut reservation, payment, now);
+            FindingOutcome::Cancelled
+        }
+        Difference::Update => FindingOutcome::Updated,
+    };
+    Posting::at(turn, &reservation, now).refunds(&mut reservation, payment.payment, payment.refunds);
+    if difference == Difference::CancelAgain && reservation.totals().refundable > 0 {
+        report(turn, &reservation, payment.payment, FindingKind::CancellationLost, None);
+    }
+    save(turn, reservation, now);
+    Some(outcome)
+}
+
+/// A refund shows that the reservation was cancelled, and there is no mark with the fee. The money that is left may be a fee, or a
+/// refund that never reached the bank, so it stays on the folio as owed to the guest.
+fn cancel_by_refund(
+    turn: &mut Turn<'_, Reservations>,
+    reservation: &mut Reservation,
+    payment: &CapturedPayment,
+    now: Timestamp,
+) {
+    reservation.open_payment.take_if(|open| *open == payment.payment);
+    if !reservation.was_paid() {
+        Posting::at(turn, reservation, now).payment(reservation, payment.payment, payment.captured.amount);
+    }
+    let (by, refund) = (reservation.cancelled_by(), payment.captured.amount - payment.left());
+    for known in &mut reservation.payments {
+        known.for_due_at_hotel = 0;
+        if known.id == payment.payment {
+            known.promised = refund;
+        }
+    }
+    cancel_again(turn, reservation, 0, now);
+    collect::restart(turn, reservation);
+    reservation.state = State::Cancelled { by, refund };
+}
+
+/// Enters a cancellation that was lost. The guest was already notified.
+fn cancel_again(turn: &mut Turn<'_, Reservations>, reservation: &mut Reservation, fee: i64, now: Timestamp) {
+    if reservation.status().takes_rooms() {
+        release_rooms(turn, reservation, now);
+    }
+    cancel_open_payment(turn, reservation);
+    if reservation.status() != Status::Cancelled {
+        record(reservation, now, TimelineEvent::Cancelled);
+    }
+    set_state(turn, reservation, State::Cancelled { by: None, refund: 0 });
+    Posting::at(turn, reservation, now).void_stay(reservation, FeeKind::Cancellation, fee);
+}

@@ -1,0 +1,353 @@
+//! Collects the rest of a stay, or a fee, when it is due. The saved card is charged once. If that fails or there is no card, the guest is
+//! mailed a payment link, and staff sees the reservation until it is paid.
+//!
+//! A state that was restored or recovered collects nothing until the reconciliation has read the bank: the guest may have paid or
+//! cancelled in the period that was lost.
+
+use contracts::HotelTask;
+use contracts::payments::{ChargeSavedCard, NotPayable};
+use contracts::reservations::{
+    ChargePostponed, Collection, InvalidField, PaymentFailed, PaymentRequest, Refusal, RequestPayment,
+    RequestReason, Reservation, RetryCharge, State, Status, TimelineEvent, WaiveFees,
+};
+use domain::{Money, PaymentId, ReservationId};
+use group::Turn;
+use protocol::Timestamp;
+
+use super::mandate;
+use crate::booking::{cancel_open_payment, find, find_visible, mail, mail_guest, record, save};
+use crate::clock::{self, HotelClock};
+use crate::folio::{Posting, receipt};
+use crate::state::{HOTELS, OPEN_BALANCES, PAYMENT_REQUESTED, POSTPONED, RECONCILED, Timer};
+use crate::{Occasion, Reservations, access};
+
+/// How long a collection waits for another payment to end, and for `payments` to take up its charge, in seconds.
+const WAIT_SECS: i64 = 15 * 60;
+
+/// The least time between two payment links, in seconds.
+const LINK_INTERVAL_SECS: i64 = 60;
+
+/// Sets the timers for the collections of a reservation that are due after an instant.
+pub(crate) fn schedule(turn: &mut Turn<'_, Reservations>, reservation: &Reservation, after: Timestamp) {
+    let times: std::collections::BTreeSet<_> = match reservation.state {
+        State::Confirmed | State::CheckedIn => {
+            reservation.groups.iter().filter_map(|group| group.payment.charge_at).collect()
+        }
+        // Until then it can be undone.
+        State::NoShow { final_at, .. } if reservation.is_on_credit() && reservation.unpaid_fees() > 0 => {
+            [final_at].into()
+        }
+        _ => return,
+    };
+    for at in times.into_iter().filter(|at| *at > after) {
+        HotelClock::of(turn, reservation.hotel).schedule(
+            turn,
+            at,
+            reservation.id,
+            Timer::Collect(reservation.id),
+        );
+    }
+}
+
+/// Since the timer was set, the amount may have been paid or the stay moved.
+pub(crate) fn wake(turn: &mut Turn<'_, Reservations>, id: ReservationId) {
+    if turn.has(&POSTPONED, &id) {
+        turn.remove(&POSTPONED, &id);
+    }
+    let Some(before) = find(turn, id) else { return };
+    let (mut reservation, now) = (before.clone(), clock::now(turn, before.hotel));
+    collect(turn, &mut reservation, now);
+    if reservation != before {
+        save(turn, reservation, now);
+    }
+}
+
+/// Collects the amount that is overdue, if any is. The caller saves the reservation.
+pub(in crate::booking) fn collect(
+    turn: &mut Turn<'_, Reservations>,
+    reservation: &mut Reservation,
+    now: Timestamp,
+) {
+    // Whoever has checked out has settled with the desk.
+    if !reservation.is_on_credit()
+        || can_be_undone(reservation, now)
+        || reservation.status() == Status::CheckedOut
+        || reservation.erased_at.is_some()
+        || is_left_to_staff(reservation)
+    {
+        return;
+    }
+    let (min, max) = reservation.currency.charge_limits().into_inner();
+    let amount = reservation.overdue_at(now).min(max);
+    match reservation.collection {
+        _ if amount < min => {}
+        _ if is_set_back(turn) => turn.put(&POSTPONED, &reservation.id, &()),
+        Some(Collection::Requested(request))
+            if request.reason != RequestReason::Staff && request.amount >= amount => {}
+        Some(Collection::Charging { since, .. }) if turn.now() < since.plus_secs(WAIT_SECS) => {}
+        _ if reservation.open_payment.is_some() || reservation.pending_change().is_some() => {
+            wait(turn, reservation.id);
+        }
+        // `payments` has lost the charge.
+        Some(Collection::Charging { .. }) => {
+            request(turn, reservation, amount, RequestReason::ChargeFailed, now);
+        }
+        _ if reservation.card.is_some() => match amount.min(reservation.chargeable_for_stay()) {
+            // The timer of this charge asks the guest for any rest.
+            agreed if agreed >= min => charge(turn, reservation, agreed),
+            _ => request(turn, reservation, amount, RequestReason::NotAgreed, now),
+        },
+        _ => request(turn, reservation, amount, RequestReason::NoCard, now),
+    }
+}
+
+fn is_set_back(turn: &Turn<'_, Reservations>) -> bool {
+    turn.get(&RECONCILED, &0).unwrap_or_default().is_set_back(turn.generation())
+}
+
+/// After a lost change, the amount that is due is unknown. After a lost cancellation, its fee may have been waived or paid in cash.
+fn is_left_to_staff(reservation: &Reservation) -> bool {
+    reservation.marked_changes < reservation.lost_change
+        || matches!(reservation.state, State::Cancelled { by: None, .. })
+}
+
+/// Continues the collections that have waited for the reconciliation, each in a turn of its own.
+pub(in crate::booking) fn resume(turn: &mut Turn<'_, Reservations>) {
+    for (id, ()) in turn.first(&POSTPONED, usize::MAX) {
+        turn.schedule(turn.now(), Timer::Collect(id));
+    }
+}
+
+/// `payments` has not made a charge, because data was lost.
+pub(crate) fn postponed(turn: &mut Turn<'_, Reservations>, request: ChargePostponed) {
+    let Some(before) = find(turn, request.reservation) else { return };
+    let mut reservation = before.clone();
+    reservation.open_payment.take_if(|open| *open == request.payment);
+    if is_charge(&reservation, request.payment) {
+        reservation.collection = None;
+        mandate::settle(&mut reservation, request.payment, 0);
+        turn.put(&POSTPONED, &reservation.id, &());
+        // The reconciliation may have caught up meanwhile.
+        wait(turn, reservation.id);
+    }
+    if reservation != before {
+        save(turn, reservation, clock::now(turn, before.hotel));
+    }
+}
+
+fn can_be_undone(reservation: &Reservation, now: Timestamp) -> bool {
+    matches!(reservation.state, State::NoShow { final_at, .. } if now < final_at)
+}
+
+/// Begins anew after the charges have changed. A charge for the old ones is cancelled.
+pub(in crate::booking) fn restart(turn: &mut Turn<'_, Reservations>, reservation: &mut Reservation) {
+    if let Some(Collection::Charging { payment, .. }) = reservation.collection.take()
+        && reservation.open_payment != Some(payment)
+    {
+        turn.emit(reservation.id.0, contracts::payments::CancelPayment { payment });
+    }
+}
+
+/// Collects again later, by the server's time, like the payment that it may wait for.
+pub(crate) fn wait(turn: &mut Turn<'_, Reservations>, id: ReservationId) {
+    turn.schedule(turn.now().plus_secs(WAIT_SECS), Timer::Collect(id));
+}
+
+fn charge(turn: &mut Turn<'_, Reservations>, reservation: &mut Reservation, amount: i64) {
+    let Some(card) = reservation.card.as_ref().map(|card| card.payment) else { return };
+    let (id, payment) = (reservation.id, PaymentId(turn.fresh_id(reservation.id.slot())));
+    reservation.collection = Some(Collection::Charging { payment, amount, since: turn.now() });
+    let key = reservation.payments.iter().filter(|received| received.method.is_none()).count() as u32;
+    let money = Money::new(amount, reservation.currency);
+    turn.emit(id.0, ChargeSavedCard { reservation: id, payment, card, amount: money, key });
+    mandate::ordered(turn, reservation, payment, amount);
+    wait(turn, id);
+}
+
+pub(in crate::booking) fn request(
+    turn: &mut Turn<'_, Reservations>,
+    reservation: &mut Reservation,
+    amount: i64,
+    reason: RequestReason,
+    now: Timestamp,
+) {
+    reservation.collection = Some(Collection::Requested(PaymentRequest { amount, at: now, reason }));
+    record(reservation, now, TimelineEvent::PaymentRequested);
+    let send = if reason == RequestReason::Staff { mail_guest } else { mail };
+    send(turn, reservation.id, Occasion::PaymentRequested { at: now });
+}
+
+/// Whether a payment is the charge of the saved card.
+pub(in crate::booking) fn is_charge(reservation: &Reservation, id: PaymentId) -> bool {
+    matches!(reservation.collection, Some(Collection::Charging { payment, .. }) if payment == id)
+}
+
+/// The charge of the saved card has failed.
+pub(in crate::booking) fn failed(
+    turn: &mut Turn<'_, Reservations>,
+    reservation: &mut Reservation,
+    failure: &PaymentFailed,
+    now: Timestamp,
+) {
+    reservation.collection = None;
+    // The same charge may have succeeded in the period that was lost.
+    if is_set_back(turn) {
+        return turn.put(&POSTPONED, &reservation.id, &());
+    }
+    let amount = reservation.overdue_at(now);
+    if amount >= *reservation.currency.charge_limits().start() {
+        let reason = if failure.needs_authentication {
+            RequestReason::AuthenticationRequired
+        } else {
+            RequestReason::ChargeFailed
+        };
+        request(turn, reservation, amount, reason, now);
+    }
+}
+
+/// A payment of `amount` was accepted.
+pub(in crate::booking) fn paid(reservation: &mut Reservation, payment: PaymentId, amount: i64) {
+    if is_charge(reservation, payment) {
+        reservation.collection = None;
+    } else if let Some(Collection::Requested(request)) = &mut reservation.collection {
+        request.amount -= amount;
+    }
+}
+
+/// Limits the request of a reservation that is written to the amount due, and keeps [`PAYMENT_REQUESTED`] in step.
+pub(in crate::booking) fn update_request(
+    turn: &mut Turn<'_, Reservations>,
+    before: Option<&Reservation>,
+    after: &mut Reservation,
+) {
+    if let Some(request) = after.payment_request() {
+        let amount = request.amount.min(after.due_from_guest());
+        after.collection =
+            (amount > 0).then_some(Collection::Requested(PaymentRequest { amount, ..request }));
+    }
+    match (before.and_then(Reservation::payment_request), after.payment_request()) {
+        (None, Some(_)) => turn.put(&PAYMENT_REQUESTED, &(after.hotel, after.id), &()),
+        (Some(_), None) => turn.remove(&PAYMENT_REQUESTED, &(after.hotel, after.id)),
+        (None, None) | (Some(_), Some(_)) => {}
+    }
+}
+
+pub(crate) fn request_payment(
+    turn: &mut Turn<'_, Reservations>,
+    command: &RequestPayment,
+) -> Result<Reservation, Refusal> {
+    let (mut reservation, now) = find_idle(turn, command.reservation)?;
+    if reservation.guest.email.is_empty() {
+        return Err(Refusal::Invalid(InvalidField::NoEmail));
+    }
+    let hotel = turn.get(&HOTELS, &reservation.hotel).ok_or(Refusal::NoSuchHotel)?.hotel;
+    let amount =
+        receipt::payable(&reservation, &hotel, command.amount, false).map_err(Refusal::NotPayable)?.amount;
+    let last = reservation.payment_request().filter(|request| request.reason == RequestReason::Staff);
+    let wait_secs = last.map_or(0, |last| last.at.seconds() + LINK_INTERVAL_SECS - now.seconds());
+    if wait_secs > 0 {
+        return Err(Refusal::LinkJustSent { wait_secs: wait_secs.min(LINK_INTERVAL_SECS) as u32 });
+    }
+    // No writes above this line, no refusals below it.
+    request(turn, &mut reservation, amount.amount, RequestReason::Staff, now);
+    Ok(save(turn, reservation, now))
+}
+
+pub(crate) fn retry_charge(
+    turn: &mut Turn<'_, Reservations>,
+    command: &RetryCharge,
+) -> Result<Reservation, Refusal> {
+    let (mut reservation, now) = find_idle(turn, command.reservation)?;
+    let amount = match command.amount {
+        Some(_) => {
+            let hotel = turn.get(&HOTELS, &reservation.hotel).ok_or(Refusal::NoSuchHotel)?.hotel;
+            receipt::payable(&reservation, &hotel, command.amount, false)
+                .map_err(Refusal::NotPayable)?
+                .amount
+                .amount
+        }
+        None => reservation.overdue_at(now),
+    };
+    let (min, max) = reservation.currency.charge_limits().into_inner();
+    match reservation.card {
+        None => return Err(Refusal::NoSavedCard),
+        Some(_) if is_set_back(turn) => return Err(Refusal::ChargesPaused),
+        Some(_) if can_be_undone(&reservation, now) => {
+            return Err(Refusal::WrongStatus { status: Status::NoShow });
+        }
+        Some(_) if amount == 0 => return Err(Refusal::NotPayable(NotPayable::Paid)),
+        Some(_) if amount < min => {
+            let amount = Money::new(amount, reservation.currency);
+            return Err(Refusal::NotPayable(NotPayable::BeyondBankLimits { amount }));
+        }
+        Some(_) => {}
+    }
+    let chargeable = mandate::chargeable(turn, &reservation);
+    if chargeable < command.amount.map_or(min, |_| amount) {
+        return Err(Refusal::NotAgreed { chargeable: Money::new(chargeable, reservation.currency) });
+    }
+    // No writes above this line, no refusals below it.
+    charge(turn, &mut reservation, amount.min(chargeable).min(max));
+    Ok(save(turn, reservation, now))
+}
+
+pub(crate) fn waive_fees(
+    turn: &mut Turn<'_, Reservations>,
+    command: &WaiveFees,
+) -> Result<Reservation, Refusal> {
+    let mut reservation = find_visible(turn, command.reservation)?;
+    access::require(turn.caller(), reservation.hotel, HotelTask::Bookings)?;
+    let (fees, now) = (reservation.unpaid_fees(), clock::now(turn, reservation.hotel));
+    // A retry, because the first reply was lost.
+    if fees == 0 {
+        return Ok(reservation);
+    }
+    // No writes above this line, no refusals below it.
+    cancel_open_payment(turn, &reservation);
+    restart(turn, &mut reservation);
+    Posting::at(turn, &reservation, now).waive(&mut reservation.folio, fees);
+    record(&mut reservation, now, TimelineEvent::FeesWaived);
+    collect(turn, &mut reservation, now);
+    Ok(save(turn, reservation, now))
+}
+
+/// For staff: a reservation with a folio, of which no payment is in progress, and the time at its hotel.
+fn find_idle(turn: &Turn<'_, Reservations>, id: ReservationId) -> Result<(Reservation, Timestamp), Refusal> {
+    let reservation = find_visible(turn, id)?;
+    access::require(turn.caller(), reservation.hotel, HotelTask::Bookings)?;
+    crate::booking::guest::erase::require_guest(&reservation)?;
+    if !reservation.was_confirmed() {
+        return Err(Refusal::WrongStatus { status: reservation.status() });
+    }
+    require_idle(&reservation)?;
+    let now = clock::now(turn, reservation.hotel);
+    Ok((reservation, now))
+}
+
+/// Refuses a reservation of which a payment is in progress or awaited.
+pub(super) fn require_idle(reservation: &Reservation) -> Result<(), Refusal> {
+    let is_charging = matches!(reservation.collection, Some(Collection::Charging { .. }));
+    if is_charging || reservation.open_payment.is_some() || reservation.pending_change().is_some() {
+        return Err(Refusal::NotPayable(NotPayable::PaymentOpen));
+    }
+    Ok(())
+}
+
+/// Whether a reservation belongs into [`OPEN_BALANCES`].
+pub(crate) fn has_open_balance(reservation: &Reservation) -> bool {
+    matches!(reservation.status(), Status::CheckedOut | Status::Cancelled | Status::NoShow)
+        && reservation.totals().due > 0
+}
+
+/// Keeps [`OPEN_BALANCES`] in step with a reservation that is written.
+pub(in crate::booking) fn update_balance(
+    turn: &mut Turn<'_, Reservations>,
+    before: Option<&Reservation>,
+    after: &Reservation,
+) {
+    match (before.is_some_and(has_open_balance), has_open_balance(after)) {
+        (false, true) => turn.put(&OPEN_BALANCES, &(after.hotel, after.id), &()),
+        (true, false) => turn.remove(&OPEN_BALANCES, &(after.hotel, after.id)),
+        (false, false) | (true, true) => {}
+    }
+}

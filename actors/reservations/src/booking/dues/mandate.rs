@@ -1,0 +1,93 @@
+//! Keeps the [`Mandate`] of a saved card, and logs each charge.
+
+use contracts::HotelTask;
+use contracts::events::{LoggedCharge, RecordSecurityEntry, SecurityKind};
+use contracts::reservations::{FolioItem, Mandate, Reservation};
+use domain::{Money, PaymentId};
+use group::Turn;
+use protocol::Principal;
+
+use crate::Reservations;
+use crate::state::HOTELS;
+
+/// The guest agrees to the reservation as it is now.
+pub(in crate::booking) fn agree(reservation: &mut Reservation) {
+    let (total, former) = (reservation.booked_total(), reservation.mandate.take().unwrap_or_default());
+    let unpaid = if reservation.was_confirmed() {
+        reservation.due_without_incidentals()
+    } else {
+        let at_hotel = reservation.groups.iter().flat_map(|group| &group.taxes_at_hotel);
+        total + at_hotel.map(|tax| tax.amount).sum::<i64>()
+    };
+    reservation.mandate = Some(Box::new(Mandate {
+        unpaid,
+        fees: reservation.folio.sum(|item| matches!(item, FolioItem::Fee(_))),
+        fee_steps: reservation.as_quote().fee_steps(),
+        night_price: total / i64::from(reservation.dates().length()),
+        ..*former
+    }));
+}
+
+/// The stay has changed. The guest has agreed to that, unless staff has made the change. Only a guest's change waits for a payment.
+pub(in crate::booking) fn stay_changed(turn: &Turn<'_, Reservations>, reservation: &mut Reservation) {
+    let Some(mandate) = &reservation.mandate else { return };
+    if is_by_owner(turn, reservation) || !(is_by_staff(turn, reservation) || mandate.is_link_redirected) {
+        agree(reservation);
+    }
+}
+
+/// The secret link goes to another address.
+pub(in crate::booking) fn address_changed(turn: &Turn<'_, Reservations>, reservation: &mut Reservation) {
+    let is_redirected = !is_by_owner(turn, reservation);
+    if let Some(mandate) = &mut reservation.mandate {
+        mandate.is_link_redirected = is_redirected;
+    }
+}
+
+/// [`Reservation::chargeable`].
+pub(super) fn chargeable(turn: &Turn<'_, Reservations>, reservation: &Reservation) -> i64 {
+    turn.get(&HOTELS, &reservation.hotel).map_or(0, |row| reservation.chargeable(&row.hotel))
+}
+
+/// The card is charged an amount of at most [`chargeable`].
+pub(in crate::booking) fn ordered(
+    turn: &mut Turn<'_, Reservations>,
+    reservation: &mut Reservation,
+    payment: PaymentId,
+    amount: i64,
+) {
+    let incidentals = (amount - reservation.chargeable_for_stay()).max(0);
+    if let Some(mandate) = &mut reservation.mandate {
+        mandate.ordered.push((payment, incidentals));
+    }
+    let service = Principal::service("reservations");
+    let actor = if is_by_staff(turn, reservation) { turn.caller() } else { &service };
+    let amount = Money::new(amount, reservation.currency);
+    let entry = RecordSecurityEntry {
+        hotel: Some(reservation.hotel),
+        charge: Some(LoggedCharge { reservation: reservation.id, payment, amount }),
+        ..RecordSecurityEntry::new(SecurityKind::CardCharged, actor, turn.now())
+    };
+    turn.emit(entry.key(), entry);
+}
+
+/// A payment has ended, and `amount` of it is on the folio. An amount that was paid in any way cannot be charged again.
+pub(in crate::booking) fn settle(reservation: &mut Reservation, payment: PaymentId, amount: i64) {
+    let due = (amount > 0).then(|| reservation.due_without_incidentals());
+    let Some(mandate) = &mut reservation.mandate else { return };
+    if let Some((_, incidentals)) = mandate.ordered.iter().rfind(|(id, _)| *id == payment) {
+        let incidentals = amount.min(*incidentals);
+        mandate.incidentals += incidentals;
+        mandate.unpaid = (mandate.unpaid - (amount - incidentals)).max(0);
+    }
+    mandate.ordered.retain(|(id, _)| *id != payment);
+    mandate.unpaid = due.map_or(mandate.unpaid, |due| due.min(mandate.unpaid));
+}
+
+fn is_by_owner(turn: &Turn<'_, Reservations>, reservation: &Reservation) -> bool {
+    reservation.owner.is(turn.caller().effective_subject())
+}
+
+fn is_by_staff(turn: &Turn<'_, Reservations>, reservation: &Reservation) -> bool {
+    contracts::staff_may(turn.caller(), reservation.hotel, HotelTask::Bookings)
+}

@@ -1,0 +1,5 @@
+//! What a guest owes after the booking, and how it is collected.
+
+pub(crate) mod collect;
+pub(super) mod mandate;
+pub(crate) mod postings;

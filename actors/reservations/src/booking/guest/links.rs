@@ -1,0 +1,70 @@
+//! Replaces the secret link to a reservation: when its guest or the hotel asks for it, and when the guest's mail address
+//! changes.
+
+use contracts::reservations::{MailLink, Refusal, Reservation, RevokeLinks, SendLink, TimelineEvent};
+use group::Turn;
+use protocol::Timestamp;
+
+use crate::booking::{find, find_expected, mail_guest, record, save};
+use crate::{Occasion, Reservations, clock};
+
+/// The shortest time between two mails with a new link, in seconds.
+const SEND_INTERVAL_SECS: i64 = 60;
+
+pub(crate) fn send_link(
+    turn: &mut Turn<'_, Reservations>,
+    request: SendLink,
+) -> Result<Reservation, Refusal> {
+    let mut reservation = find_expected(turn, request.reservation, request.expect)?;
+    // Before the confirmation the guest has had no mail, and nobody has shown that the address is the guest's.
+    if !reservation.was_confirmed() {
+        return Err(Refusal::WrongStatus { status: reservation.status() });
+    }
+    // Mails are limited by the server's time, whatever time it is at the hotel.
+    let server_now = turn.now();
+    if let Some(sent_at) = reservation.link_sent_at {
+        let wait = sent_at.plus_secs(SEND_INTERVAL_SECS).millis() - server_now.millis();
+        if wait > 0 {
+            let wait_secs = u32::try_from((wait + 999) / 1_000).unwrap_or(u32::MAX);
+            return Err(Refusal::LinkJustSent { wait_secs });
+        }
+    }
+    // No writes above this line, no refusals below it.
+    let now = clock::now(turn, reservation.hotel);
+    reservation.link_sent_at = Some(server_now);
+    replace_link(&mut reservation, now);
+    mail_guest(turn, reservation.id, Occasion::LinkReplaced { number: reservation.link });
+    Ok(save(turn, reservation, now))
+}
+
+/// Mails the valid link once more. Whoever knows a booking number and the address must not be able to make the guest's link
+/// invalid, and nothing tells them whether a mail was sent.
+pub(crate) fn mail_link(turn: &mut Turn<'_, Reservations>, request: MailLink) {
+    let Some(mut reservation) = find(turn, request.reservation) else { return };
+    let server_now = turn.now();
+    let is_too_early =
+        reservation.link_sent_at.is_some_and(|sent_at| sent_at.plus_secs(SEND_INTERVAL_SECS) > server_now);
+    if is_too_early || !reservation.was_confirmed() {
+        return;
+    }
+    reservation.link_sent_at = Some(server_now);
+    mail_guest(turn, reservation.id, Occasion::LinkRequested { at: server_now });
+    let now = clock::now(turn, reservation.hotel);
+    save(turn, reservation, now);
+}
+
+pub(crate) fn revoke_links(
+    turn: &mut Turn<'_, Reservations>,
+    request: RevokeLinks,
+) -> Result<Reservation, Refusal> {
+    let mut reservation = find_expected(turn, request.reservation, request.expect)?;
+    let now = clock::now(turn, reservation.hotel);
+    replace_link(&mut reservation, now);
+    Ok(save(turn, reservation, now))
+}
+
+/// Makes the current link invalid.
+pub(crate) fn replace_link(reservation: &mut Reservation, now: Timestamp) {
+    reservation.link = reservation.link.saturating_add(1);
+    record(reservation, now, TimelineEvent::LinkReplaced);
+}

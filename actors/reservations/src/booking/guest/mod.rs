@@ -1,0 +1,6 @@
+//! The personal data in a reservation, and the secret link to it.
+
+pub(crate) mod erase;
+pub(crate) mod links;
+pub(crate) mod notes;
+pub(crate) mod register;

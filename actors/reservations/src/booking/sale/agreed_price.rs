@@ -1,0 +1,89 @@
+//! Prices that were agreed as a total: at the desk, on a portal or in another system. Nights and taxes follow from it.
+
+use contracts::reservations::{ExternalCharge, FolioItem, InvalidField, Quote};
+use domain::Hotel;
+use domain::pricing::{PriceBreakdown, allocate, price_stay};
+
+use crate::hotel::limits::AMOUNT_MAX;
+
+/// The quote with this price for its rooms, which its parts share in proportion to their own. Its extras are added.
+pub(super) fn of_booking(mut quote: Quote, price: i64, hotel: &Hotel) -> Result<Quote, InvalidField> {
+    let extras = quote.extras.clone();
+    quote = quote.with_extras(Vec::new());
+    let weights: Vec<_> = quote.parts().iter().map(|part| part.total.max(0)).collect();
+    if !(0..=AMOUNT_MAX).contains(&price) {
+        return Err(InvalidField::Total);
+    }
+    let prices = allocate(price, &weights, quote.currency.rounding_increment());
+    for (part, price) in quote.parts_mut().iter_mut().zip(prices) {
+        set_total(part, price, &[], hotel)?;
+    }
+    Ok(quote.added_up()?.with_extras(extras))
+}
+
+/// Takes the price off the night of a quote without extras, and returns the charge for the day. Nobody sleeps there, so no tourist tax is due.
+pub(in crate::booking) fn of_day_use(
+    quote: &mut Quote,
+    price: i64,
+    hotel: &Hotel,
+) -> Result<ExternalCharge, InvalidField> {
+    let mut hotel = hotel.clone();
+    hotel.taxes.retain(|tax| !tax.is_tourist_tax);
+    for part in quote.parts_mut() {
+        (part.taxes, part.taxes_at_hotel) = (Vec::new(), Vec::new());
+    }
+    let taxes = of_booking(quote.clone(), price, &hotel)?.taxes;
+    *quote = of_booking(quote.clone(), 0, &hotel)?;
+    let item = FolioItem::Incidental { name: "Day use".to_owned(), quantity: 1 };
+    Ok(ExternalCharge { date: quote.stay.check_in(), item, amount: price, taxes })
+}
+
+/// Gives equal rooms without extras a total with all taxes. The nights share it in proportion to their `weights`, or without any, equally.
+/// Taxes for each person stay as they are.
+pub(in crate::booking) fn set_total(
+    quote: &mut Quote,
+    total: i64,
+    weights: &[i64],
+    hotel: &Hotel,
+) -> Result<(), InvalidField> {
+    let (currency, increment) = (quote.currency, quote.currency.rounding_increment());
+    quote.taxes.retain(|tax| tax.rate.is_none());
+    let fixed = quote.taxes.iter().map(|tax| tax.amount).fold(0, i64::saturating_add);
+    if !(0..=AMOUNT_MAX).contains(&total) || total % increment != 0 || (1..fixed).contains(&total) {
+        return Err(InvalidField::Total);
+    }
+    // A complimentary stay has no tax either.
+    let rest = if total == 0 {
+        quote.taxes.clear();
+        0
+    } else {
+        total - fixed
+    };
+    let equal = vec![1; quote.stay.length() as usize];
+    let price = |steps: i64| {
+        let nightly =
+            allocate(steps * increment, if weights.is_empty() { &equal } else { weights }, increment);
+        price_stay(quote.stay.nights().zip(nightly), 1, quote.meals(), &hotel.taxes, currency)
+    };
+    // The highest price of the nights that leaves room for the taxes which are added.
+    let (mut low, mut high) = (0, rest / increment);
+    if hotel.taxes.iter().all(|tax| tax.included) {
+        low = high;
+    }
+    while low < high {
+        let middle = high - (high - low) / 2;
+        (low, high) = if price(middle).total <= rest { (middle, high) } else { (low, middle - 1) };
+    }
+    let PriceBreakdown { nightly, mut taxes, total: reached } = price(low);
+    // Rounded taxes skip some totals.
+    match taxes.iter_mut().rfind(|tax| !tax.included) {
+        Some(tax) => tax.amount += rest - reached,
+        None if reached == rest => {}
+        None => return Err(InvalidField::Total),
+    }
+    quote.nightly = nightly.into_iter().map(|(_, price)| price).collect();
+    quote.taxes.splice(0..0, taxes);
+    (quote.total, quote.savings, quote.promo_code) = (total, 0, None);
+    quote.room_prices.clear();
+    Ok(())
+}

@@ -1,0 +1,171 @@
+//! Staff book for a guest. Such a booking belongs to the hotel, so that it does not depend on who made it. If the guest pays
+//! at the hotel, it is confirmed at once.
+
+use contracts::HotelTask;
+use contracts::payments::{NotPayable, PaidAtBooking, RecordPayment};
+use contracts::reservations::{
+    BookForGuest, DeskPayment, Guest, Hold, InvalidField, Note, Owner, PaymentSchedule, Quote, Refusal,
+    RequestReason, Reservation, Room, Status, Stay, TimelineEvent,
+};
+use domain::{Money, PaymentId, RoomId};
+use group::Turn;
+use protocol::Timestamp;
+
+use super::hold::Restrictions;
+use super::{agreed_price, hold, unpaid};
+use crate::booking::dues::collect;
+use crate::booking::stay::assign_room;
+use crate::booking::{author, confirm, record, save};
+use crate::folio::Posting;
+use crate::inventory::taken::{self, Taken};
+use crate::rooms::outages::check_reason;
+use crate::state::{HOTELS, RESERVATIONS, ROOMS};
+use crate::{Reservations, access, clock};
+
+pub(crate) fn book_for_guest(
+    turn: &mut Turn<'_, Reservations>,
+    request: BookForGuest,
+) -> Result<Reservation, Refusal> {
+    let BookForGuest {
+        mut quote,
+        guest,
+        requests,
+        reference,
+        payment,
+        details,
+        guest_names,
+        agreed_price,
+        override_reason,
+        is_day_use,
+        room,
+    } = request;
+    if payment != DeskPayment::Card {
+        quote.payment = PaymentSchedule::AT_HOTEL;
+        quote.parts_mut().iter_mut().for_each(|part| part.payment = PaymentSchedule::AT_HOTEL);
+    }
+    access::require(turn.caller(), quote.hotel, HotelTask::Bookings)?;
+    override_reason.as_deref().map_or(Ok(()), check_reason)?;
+    if is_day_use && (quote.stay.length() > 1 || !quote.extras.is_empty() || payment == DeskPayment::Card) {
+        return Err(Refusal::Invalid(InvalidField::DayUse));
+    }
+    let mut day_charge = None;
+    if let Some(price) = agreed_price.or(is_day_use.then_some(quote.total)) {
+        hold::check_quote(&quote, 0)?;
+        let hotel = turn.get(&HOTELS, &quote.hotel).ok_or(Refusal::NoSuchHotel)?.hotel;
+        if is_day_use {
+            day_charge = Some(agreed_price::of_day_use(&mut quote, price, &hotel).map_err(Refusal::Invalid)?);
+        } else {
+            quote = agreed_price::of_booking(quote, price, &hotel).map_err(Refusal::Invalid)?;
+        }
+    }
+    if payment == DeskPayment::Link {
+        check_link(&quote, &guest)?;
+    }
+    let room = room.map(|room| free_room(turn, &quote, room)).transpose()?;
+    let owner = Owner::Hotel(quote.hotel);
+    let request = Hold {
+        quote,
+        guest,
+        requests,
+        reference,
+        admission: None,
+        details,
+        guest_names,
+        has_verified_account: false,
+    };
+    let restrictions = if override_reason.is_some() { Restrictions::Overridden } else { Restrictions::Apply };
+    let mut reservation = hold::hold_for(turn, request, owner, restrictions)?;
+    // No writes above the hold, no refusals below it.
+    let now = clock::now(turn, reservation.hotel);
+    if let Some(text) = override_reason {
+        let by = turn.caller().effective_subject().to_owned();
+        reservation.notes.push(Note { at: now, by, text, is_override: true, is_about_guest: false });
+        turn.put(&RESERVATIONS, &reservation.id, &reservation);
+    }
+    let held = reservation.clone();
+    if let Some(room) = &room {
+        put_into(&mut reservation.stays, room);
+        taken::exchange(
+            turn,
+            held.hotel,
+            &taken::of_reservation(&held),
+            &taken::of_reservation(&reservation),
+            now,
+        );
+        record(&mut reservation, now, TimelineEvent::RoomAssigned);
+    }
+    // A stay with a total of 0 is confirmed already.
+    if let Some(charge) = day_charge {
+        reservation.is_day_use = true;
+        Posting::at(turn, &reservation, now).charge(&mut reservation.folio, charge, author(turn));
+    } else if payment != DeskPayment::Card && reservation.status() == Status::Held {
+        let checked =
+            unpaid::check(turn, &reservation, 0, now).expect("the hotel's own bookings have no limit");
+        record(&mut reservation, now, TimelineEvent::PayAtHotel);
+        confirm(turn, &mut reservation, checked, now);
+    }
+    begin_payment(turn, &mut reservation, payment, now);
+    Ok(if reservation == held { held } else { save(turn, reservation, now) })
+}
+
+fn check_link(quote: &Quote, guest: &Guest) -> Result<(), Refusal> {
+    if guest.email.is_empty() {
+        return Err(Refusal::Invalid(InvalidField::NoEmail));
+    }
+    if quote.total != 0 && !quote.currency.charge_limits().contains(&quote.total) {
+        let amount = Money::new(quote.total, quote.currency);
+        return Err(Refusal::NotPayable(NotPayable::BeyondBankLimits { amount }));
+    }
+    Ok(())
+}
+
+/// The room, if the quote's stay can have it. A room of another type also has to be free for sale.
+fn free_room(turn: &Turn<'_, Reservations>, quote: &Quote, id: RoomId) -> Result<Room, Refusal> {
+    hold::check_quote(quote, 0)?;
+    let room = turn.get(&ROOMS, &(quote.hotel, id)).ok_or(Refusal::NoSuchRoom)?;
+    let mut stays = quote.stays(&[], &[]);
+    let stay = put_into(&mut stays, &room).ok_or(Refusal::NoSuchStay)?;
+    assign_room::require_free(turn, &room, stay.check_in(), stay.check_out(), None)?;
+    let wanted = taken::of_nights(stays.iter().flat_map(|stay| &stay.nights));
+    taken::check(turn, &Taken::new(), &wanted, quote.stay.check_in())?;
+    Ok(room)
+}
+
+/// Gives the room to the first stay of its type, or else to the first stay, and returns that stay.
+fn put_into<'a>(stays: &'a mut [Stay], room: &Room) -> Option<&'a Stay> {
+    let of_type =
+        stays.iter().position(|stay| stay.nights.iter().all(|night| night.room_type == room.room_type));
+    let stay = stays.get_mut(of_type.unwrap_or(0))?;
+    assign_room::put_into(stay, Some(room), stay.check_in());
+    Some(stay)
+}
+
+/// Mails the payment link, or tells `payments` of the money that staff has taken.
+fn begin_payment(
+    turn: &mut Turn<'_, Reservations>,
+    reservation: &mut Reservation,
+    payment: DeskPayment,
+    now: Timestamp,
+) {
+    let (id, totals) = (reservation.id, reservation.totals());
+    match payment {
+        DeskPayment::Link if totals.due_for_stay > 0 => {
+            collect::request(turn, reservation, totals.due_for_stay, RequestReason::Staff, now);
+        }
+        DeskPayment::Taken { method, mode } if totals.due > 0 => {
+            let amount = Some(Money::new(totals.due, reservation.currency));
+            let taken = RecordPayment {
+                hotel: reservation.hotel,
+                reservation: id,
+                method,
+                amount,
+                mode,
+                invoice: None,
+            };
+            let (payment, by) =
+                (PaymentId(turn.fresh_id(id.slot())), turn.caller().effective_subject().to_owned());
+            turn.emit(id.0, PaidAtBooking { payment, taken, by });
+        }
+        DeskPayment::Card | DeskPayment::AtHotel | DeskPayment::Link | DeskPayment::Taken { .. } => {}
+    }
+}

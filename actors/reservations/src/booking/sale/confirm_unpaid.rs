@@ -1,0 +1,117 @@
+//! Confirms a hold for which nothing is due now. It may need a saved card. A visitor then proves the email address with a code, and
+//! has to be within the [limits of unpaid bookings](super::unpaid).
+
+use contracts::HotelTask;
+use contracts::reservations::{
+    Awaited, CardSaved, Confirm, EmailCheck, EmailCode, Refusal, Reservation, Status, TimelineEvent,
+};
+use group::Turn;
+use protocol::Timestamp;
+
+use super::unpaid;
+use crate::booking::{
+    cancel_open_payment, confirm, extend_hold, find, find_visible, mail_guest, record, save,
+};
+use crate::{Occasion, Reservations, clock};
+
+/// The least time between two mails with the same code, in seconds.
+const MAIL_INTERVAL_SECS: i64 = 60;
+
+pub(crate) fn confirm_hold(
+    turn: &mut Turn<'_, Reservations>,
+    request: &Confirm,
+) -> Result<Reservation, Refusal> {
+    let before = find_visible(turn, request.reservation)?;
+    match before.status() {
+        Status::Held => {}
+        // A retry, because the first reply was lost.
+        Status::Confirmed => return Ok(before),
+        status => return Err(Refusal::WrongStatus { status }),
+    }
+    let (mut reservation, now) = (before.clone(), clock::now(turn, before.hotel));
+    let check = &mut reservation.email_check;
+    let is_right = request.code.is_some() && request.code == check.code && !check.is_used_up();
+    if is_right || request.has_verified_account {
+        (check.is_confirmed, check.code) = (true, None);
+    }
+    if check.is_confirmed {
+        unpaid::require_possible(turn, &reservation, now)?;
+    }
+    // No writes above this line, no refusals below it.
+    let check = &mut reservation.email_check;
+    if request.code.is_some() && check.code.is_some() {
+        check.failures = (check.failures + 1).min(EmailCheck::FAILURES_MAX);
+    } else {
+        advance(turn, &mut reservation, now);
+    }
+    Ok(if reservation == before { before } else { save(turn, reservation, now) })
+}
+
+pub(crate) fn card_saved(turn: &mut Turn<'_, Reservations>, request: CardSaved) {
+    let CardSaved { reservation: id, card, ends_payment } = request;
+    let Some(before) = find(turn, id) else { return };
+    let (mut reservation, now) = (before.clone(), clock::now(turn, before.hotel));
+    reservation.open_payment.take_if(|open| ends_payment && *open == card.payment);
+    // The deposit that follows may still take the rooms of an expired hold again.
+    let is_wanted =
+        reservation.status() == Status::Held || (reservation.status() == Status::Expired && !ends_payment);
+    if is_wanted && reservation.erased_at.is_none() && reservation.card.as_ref() != Some(&card) {
+        reservation.card = Some(card);
+        crate::booking::dues::mandate::agree(&mut reservation);
+        record(&mut reservation, now, TimelineEvent::CardSaved);
+        if ends_payment {
+            advance(turn, &mut reservation, now);
+        }
+    }
+    if reservation != before {
+        save(turn, reservation, now);
+    }
+}
+
+/// Confirms a new or changed hold with a total of 0, unless a visitor has to prove an address first. The caller saves it.
+pub(in crate::booking) fn confirm_if_free(
+    turn: &mut Turn<'_, Reservations>,
+    hold: &mut Reservation,
+    now: Timestamp,
+) {
+    if hold.booked_total() == 0 && !needs_code(turn, hold) {
+        advance(turn, hold, now);
+    }
+}
+
+fn needs_code(turn: &Turn<'_, Reservations>, hold: &Reservation) -> bool {
+    hold.owner.is_guest()
+        && !hold.email_check.is_confirmed
+        && !contracts::staff_may(turn.caller(), hold.hotel, HotelTask::Bookings)
+}
+
+/// Takes the next step of a hold that waits for neither a payment nor a card.
+fn advance(turn: &mut Turn<'_, Reservations>, reservation: &mut Reservation, now: Timestamp) {
+    if !matches!(reservation.awaited(), Some(Awaited::EmailCode | Awaited::Confirmation)) {
+        return;
+    }
+    if needs_code(turn, reservation) {
+        return mail_code(turn, reservation, now);
+    }
+    // Only now, because a limit tells that an address has other bookings.
+    match unpaid::check(turn, reservation, 0, now) {
+        Ok(checked) => {
+            cancel_open_payment(turn, reservation);
+            confirm(turn, reservation, checked, now);
+        }
+        Err(limit) => reservation.unpaid_limit = Some(limit),
+    }
+}
+
+fn mail_code(turn: &mut Turn<'_, Reservations>, reservation: &mut Reservation, now: Timestamp) {
+    let check = &mut reservation.email_check;
+    let is_recent =
+        check.code.is_some() && check.mailed_at.is_some_and(|at| now < at.plus_secs(MAIL_INTERVAL_SECS));
+    if is_recent || check.is_used_up() || check.mails >= EmailCheck::MAILS_MAX {
+        return;
+    }
+    check.code = check.code.or_else(|| Some(EmailCode((turn.fresh_random() % 1_000_000) as u32)));
+    (check.mails, check.mailed_at) = (check.mails + 1, Some(now));
+    mail_guest(turn, reservation.id, Occasion::EmailCode { number: reservation.email_check.mails });
+    extend_hold(turn, reservation, false);
+}

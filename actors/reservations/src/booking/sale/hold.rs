@@ -1,0 +1,185 @@
+//! Holds rooms for every night of a stay, or for none. A stay with a total of 0 is confirmed, unless a visitor has to prove an address first.
+
+use contracts::HotelTask;
+use contracts::reservations::{
+    Hold, InvalidField, Owner, PartyError, Quote, ROOMS_MAX, Refusal, Reservation, RoomPrices, Status,
+    TimelineEntry, TimelineEvent, check_children,
+};
+use domain::{BookedExtra, Date, RoomTypeId};
+use group::Turn;
+
+use super::confirm_unpaid::confirm_if_free;
+use super::unpaid;
+use crate::booking::{author, list_for_owner, write};
+use crate::clock::HotelClock;
+use crate::hotel::limits::{AMOUNT_MAX, QUANTITY_MAX};
+use crate::inventory::booking_window::BookingWindow;
+use crate::inventory::calendar::Calendar;
+use crate::state::{BANK, ROOM_TYPES, SETTINGS, Timer};
+use crate::{Reservations, publish, zone};
+
+pub(crate) fn hold(turn: &mut Turn<'_, Reservations>, request: Hold) -> Result<Reservation, Refusal> {
+    let owner = Owner::of_subject(turn.caller().effective_subject());
+    hold_for(turn, request, owner.ok_or(Refusal::Invalid(InvalidField::NoOwner))?, Restrictions::Apply)
+}
+
+/// Whether the restrictions and closed nights of the calendar can refuse a hold.
+#[derive(Debug, Clone, Copy, PartialEq, Eq)]
+pub(crate) enum Restrictions {
+    Apply,
+    Overridden,
+}
+
+/// Holds rooms for an owner, who is not the caller if staff books.
+pub(crate) fn hold_for(
+    turn: &mut Turn<'_, Reservations>,
+    mut request: Hold,
+    owner: Owner,
+    restrictions: Restrictions,
+) -> Result<Reservation, Refusal> {
+    let Hold { quote, admission, details, guest_names, .. } = &request;
+    let total = quote.total;
+    let clock = HotelClock::of(turn, quote.hotel);
+    let now = clock.now;
+    let settings = turn.get(&SETTINGS, &0).unwrap_or_default();
+    check_quote(quote, 0)?;
+    if quote.parts().iter().any(|part| part.is_kept) {
+        return Err(Refusal::Invalid(InvalidField::OfferPrices));
+    }
+    for (room, name) in (0..).zip(guest_names) {
+        check_guest_name(name.as_deref(), room < quote.rooms)?;
+    }
+    details.check().map_err(Refusal::Invalid)?;
+    let is_staff = contracts::staff_may(turn.caller(), quote.hotel, HotelTask::Bookings);
+    // Callers who manage the hotel could close its nights anyway.
+    if admission.is_none() && !is_staff {
+        return Err(Refusal::NotAdmitted);
+    }
+    super::promotions::require_uses(turn, quote, None)?;
+    let mut inventory = Vec::new();
+    for part in quote.parts() {
+        let facts = turn.get(&ROOM_TYPES, &part.room_type).filter(|facts| facts.hotel == quote.hotel);
+        let facts = facts.ok_or(Refusal::NoSuchRoomType)?;
+        if now > quote.expires_at || quote.currency != facts.currency {
+            return Err(Refusal::OfferExpired);
+        }
+        if !facts.sells(part.rate_plan) {
+            return Err(Refusal::Inactive);
+        }
+        let (stay, zone) = (part.stay, zone::in_turn(turn, &facts.time_zone));
+        BookingWindow::new(&zone, facts.times, now, settings.horizon_days, is_staff).check(stay)?;
+        // An offer promises the price, not that the hotel still sells these nights.
+        let calendar = Calendar::of_turn(turn, part.room_type, stay.check_in(), stay.check_out());
+        if restrictions == Restrictions::Apply {
+            calendar.check_restrictions(stay)?;
+        }
+        let is_short =
+            |night: &Date| calendar.free(*night, facts.rooms) < rooms_needed(quote, part.room_type, *night);
+        if let Some(night) = stay.nights().find(is_short) {
+            return Err(Refusal::SoldOut { night });
+        }
+        inventory.push((part.room_type, stay, part.rooms, facts.rooms));
+    }
+    let id = domain::ReservationId(turn.fresh_id(quote.hotel.slot()));
+    let expires_at = now.plus_secs(i64::from(settings.hold_secs));
+    // Holds are frequent, and their owner is recorded anyway.
+    let by = if owner.is(turn.caller().effective_subject()) { None } else { author(turn) };
+    // No payment ends the admission of a stay for 0: it counts until the longest lifetime of a hold is over.
+    request.admission.take_if(|_| total == 0);
+    let entry = TimelineEntry { at: now, event: TimelineEvent::Held, by };
+    let mut reservation = Reservation::held(id, owner, request, entry, expires_at);
+    reservation.test_bank = turn.get(&BANK, &0).filter(|bank| bank.is_test());
+    unpaid::require_possible(turn, &reservation, now)?;
+    // No writes above this line, no refusals below it.
+    let mut availability = Vec::new();
+    for (room_type, stay, rooms, inventory) in inventory {
+        let mut calendar = Calendar::of_turn(turn, room_type, stay.check_in(), stay.check_out());
+        calendar.take(stay, i64::from(rooms));
+        calendar.write(turn);
+        calendar.notify_search(turn, reservation.hotel, stay);
+        availability.push(calendar.availability(reservation.hotel, stay.nights(), inventory));
+    }
+    list_for_owner(turn, &reservation);
+    unpaid::limit_hold(turn, &mut reservation, now);
+    // One message for all events, because holds are frequent.
+    let mut changes = vec![publish::of_reservation(None, &reservation)];
+    changes.append(&mut availability);
+    confirm_if_free(turn, &mut reservation, now);
+    if reservation.status() == Status::Confirmed {
+        changes.push(publish::of_reservation(Some(Status::Held), &reservation));
+    } else {
+        clock.schedule(turn, expires_at, id, Timer::ExpireHold(id));
+    }
+    publish::publish(turn, reservation.hotel, now, changes);
+    Ok(write(turn, None, reservation, now))
+}
+
+/// Refuses quotes that [`crate::booking::offers`] cannot have made. A bug in an API must not damage the state.
+pub(crate) fn check_quote(quote: &Quote, nights_over_max: u32) -> Result<(), Refusal> {
+    check_amounts(quote, nights_over_max)?;
+    // A room of children is a part of a booking with adults.
+    if !quote.is_kept {
+        check_children(quote.guests, &quote.children).map_err(|error| Refusal::Invalid(error.into()))?;
+    }
+    for (index, part) in quote.combined.iter().enumerate() {
+        check_amounts(part, nights_over_max)?;
+        let is_distinct = quote.combined[..index].iter().all(|earlier| earlier.group != part.group);
+        if !is_distinct
+            || !part.combined.is_empty()
+            || !part.extras.is_empty()
+            || part.children.len() > part.guests as usize
+        {
+            return Err(Refusal::Invalid(InvalidField::OfferPrices));
+        }
+    }
+    if !quote.combined.is_empty() && quote.clone().added_up().map_err(Refusal::Invalid)? != *quote {
+        return Err(Refusal::Invalid(InvalidField::OfferPrices));
+    }
+    Ok(())
+}
+
+/// The rooms of a type that a quote takes in a night.
+pub(in crate::booking) fn rooms_needed(quote: &Quote, room_type: RoomTypeId, night: Date) -> u32 {
+    let takes = |part: &&Quote| {
+        part.room_type == room_type && (part.stay.check_in()..part.stay.check_out()).contains(&night)
+    };
+    quote.changed_parts().filter(takes).map(|part| part.rooms).sum()
+}
+
+/// Refuses a name that cannot be stored, or is for no room.
+pub(in crate::booking) fn check_guest_name(name: Option<&str>, has_room: bool) -> Result<(), Refusal> {
+    let chars_max = 120;
+    let is_name =
+        name.is_none_or(|name| !domain::text::is_blank(name) && name.chars().count() <= chars_max as usize);
+    if is_name && has_room { Ok(()) } else { Err(Refusal::Invalid(InvalidField::GuestName { chars_max })) }
+}
+
+fn check_amounts(quote: &Quote, nights_over_max: u32) -> Result<(), Refusal> {
+    let invalid = |why| Err(Refusal::Invalid(why));
+    if quote.rooms == 0 || quote.rooms > ROOMS_MAX {
+        return invalid(PartyError::Rooms.into());
+    }
+    let nightly: i128 = quote.nightly.iter().copied().map(i128::from).sum();
+    let added: i128 = quote.taxes.iter().filter(|tax| !tax.included).map(|tax| i128::from(tax.amount)).sum();
+    let has_all_nights = quote.nightly.len() == quote.stay.length() as usize;
+    let is_of_stay = |prices: &RoomPrices| prices.nightly.len() == quote.nightly.len();
+    let priced_rooms: u64 = quote.room_prices.iter().map(|prices| u64::from(prices.rooms)).sum();
+    let has_all_rooms = quote.room_prices.is_empty()
+        || (priced_rooms == u64::from(quote.rooms) && quote.room_prices.iter().all(is_of_stay));
+    if !has_all_nights
+        || !has_all_rooms
+        || !quote.extras.iter().all(|booked| is_extra_of(quote, booked))
+        || u32::from(quote.nights_over) > nights_over_max
+        || nightly + added + i128::from(quote.extras_total()) != i128::from(quote.total)
+    {
+        return invalid(InvalidField::OfferPrices);
+    }
+    Ok(())
+}
+
+fn is_extra_of(quote: &Quote, booked: &BookedExtra) -> bool {
+    (0..=AMOUNT_MAX).contains(&booked.extra.amount)
+        && (1..=QUANTITY_MAX).contains(&booked.quantity)
+        && (quote.stay.check_in()..booked.end()).contains(&booked.from)
+        && booked.end() <= quote.stay.check_out()
+}

@@ -1,0 +1,81 @@
+//! Counts the uses of promotion codes, and refuses those beyond a code's limit.
+
+use std::collections::BTreeSet;
+
+use contracts::reservations::{InvalidField, Quote, Refusal, Reservation, Status};
+use domain::{Date, Hotel, Promotion};
+use group::{Turn, View};
+
+use crate::Reservations;
+use crate::state::{HOTELS, PROMOTION_USES};
+
+/// The codes that a reservation uses, with those of a change that waits for its payment.
+pub(crate) fn used_by(reservation: &Reservation) -> BTreeSet<&str> {
+    if matches!(reservation.status(), Status::Expired | Status::Cancelled) {
+        return BTreeSet::new();
+    }
+    let booked = reservation.groups.iter().filter_map(|group| group.promo_code.as_deref());
+    booked
+        .chain(reservation.pending_change().into_iter().flat_map(|change| of_quote(&change.quote)))
+        .collect()
+}
+
+fn of_quote(quote: &Quote) -> impl Iterator<Item = &str> {
+    quote.parts().iter().filter_map(|part| part.promo_code.as_deref())
+}
+
+/// Keeps [`PROMOTION_USES`] in step with a reservation that is written.
+pub(in crate::booking) fn count(
+    turn: &mut Turn<'_, Reservations>,
+    before: Option<&Reservation>,
+    after: &Reservation,
+) {
+    let (old, new) = (before.map(used_by).unwrap_or_default(), used_by(after));
+    for code in old.symmetric_difference(&new) {
+        let key = (after.hotel, (*code).to_owned());
+        let more = if new.contains(code) { 1 } else { -1 };
+        match turn.get(&PROMOTION_USES, &key).unwrap_or(0).saturating_add_signed(more) {
+            0 => turn.remove(&PROMOTION_USES, &key),
+            uses => turn.put(&PROMOTION_USES, &key, &uses),
+        }
+    }
+}
+
+/// Refuses an offer whose code was used up since it was made. `own` is the reservation that it is for.
+pub(in crate::booking) fn require_uses(
+    turn: &Turn<'_, Reservations>,
+    quote: &Quote,
+    own: Option<&Reservation>,
+) -> Result<(), Refusal> {
+    let is_counted = |code: &&str| own.is_some_and(|own| used_by(own).contains(code));
+    for code in of_quote(quote).filter(|code| !is_counted(code)) {
+        let hotel = turn.get(&HOTELS, &quote.hotel).ok_or(Refusal::NoSuchHotel)?.hotel;
+        let uses = turn.get(&PROMOTION_USES, &(hotel.id, code.to_owned()));
+        if hotel.promotions.iter().any(|promotion| promotion.code == code && is_used_up(promotion, uses)) {
+            return Err(Refusal::OfferExpired);
+        }
+    }
+    Ok(())
+}
+
+/// Refuses a typed code that is not valid on the hotel's date `today`, unless the reservation `own` has it. The limit of guesses relies
+/// on this: offers are made only for a caller who knows the code.
+pub(in crate::booking) fn require_valid(
+    view: &View<'_>,
+    hotel: &Hotel,
+    code: &str,
+    own: Option<&Reservation>,
+    today: Date,
+) -> Result<(), Refusal> {
+    if code.is_empty() || own.is_some_and(|own| used_by(own).contains(code)) {
+        return Ok(());
+    }
+    let found = Promotion::find(&hotel.promotions, code, today);
+    let found =
+        found.filter(|found| !is_used_up(found, view.get(&PROMOTION_USES, &(hotel.id, found.code.clone()))));
+    found.map(drop).ok_or(Refusal::Invalid(InvalidField::UnknownPromoCode))
+}
+
+fn is_used_up(promotion: &Promotion, uses: Option<u32>) -> bool {
+    promotion.uses_max.is_some_and(|max| uses.unwrap_or(0) >= max)
+}

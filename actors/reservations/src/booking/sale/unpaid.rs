@@ -1,0 +1,219 @@
+//! The limits of bookings for which visitors pay nothing in advance, so that nobody can book a hotel full for free.
+//!
+//! A guest has a limited number of unpaid rooms and room nights at a hotel. Addresses cost nothing, so all bookings without a card also
+//! share a part of the hotel's rooms. Partners and staff answer for their own bookings.
+
+use std::collections::BTreeMap;
+
+use contracts::HotelTask;
+use contracts::payments::BankMode;
+use contracts::reservations::{Refusal, Reservation, Status, Stay, StayChange, UnpaidLimit};
+use domain::{Date, HotelId, PaymentDue, ReservationId, StayDates};
+use group::Turn;
+use protocol::Timestamp;
+
+use crate::Reservations;
+use crate::folio::Posting;
+use crate::state::{BANK, HOTELS, SETTINGS, UNPAID, UnpaidRow, short_hash};
+
+/// The result of [`check`], without which no hold can be confirmed.
+pub(in crate::booking) struct WithinLimits(());
+
+/// Checks a hold that is about to be confirmed with a payment of `paid` minor units.
+pub(in crate::booking) fn check(
+    turn: &Turn<'_, Reservations>,
+    hold: &Reservation,
+    paid: i64,
+    now: Timestamp,
+) -> Result<WithinLimits, UnpaidLimit> {
+    if !is_unpaid(hold) || is_by_staff(turn, hold) {
+        return Ok(WithinLimits(()));
+    }
+    let today = Posting::at(turn, hold, now).today;
+    exceeded_after(turn, hold, paid, today).map_or(Ok(WithinLimits(())), Err)
+}
+
+/// Refuses a hold that neither a card nor a payment can bring within the limits: its rooms are free, or there is no bank.
+pub(super) fn require_possible(
+    turn: &Turn<'_, Reservations>,
+    hold: &Reservation,
+    now: Timestamp,
+) -> Result<(), Refusal> {
+    if !is_unpaid(hold) {
+        return Ok(());
+    }
+    let payable = if turn.get(&BANK, &0) == Some(BankMode::None) { 0 } else { hold.booked_total() };
+    check(turn, hold, payable, now).map(drop).map_err(|_| Refusal::UnpaidLimitReached)
+}
+
+/// Tells a new or changed hold early that its payment would not confirm it. Other holds learn their limit when they are confirmed.
+pub(in crate::booking) fn limit_hold(turn: &Turn<'_, Reservations>, hold: &mut Reservation, now: Timestamp) {
+    hold.unpaid_limit = None;
+    if is_unpaid(hold) && hold.due_now() > 0 {
+        hold.unpaid_limit = check(turn, hold, hold.due_now(), now).err();
+    }
+}
+
+/// Refuses a change of a confirmed reservation that adds unpaid rooms to some night beyond a limit.
+pub(in crate::booking) fn check_change(
+    turn: &Turn<'_, Reservations>,
+    reservation: &Reservation,
+    change: &StayChange,
+    posting: Posting,
+) -> Result<(), Refusal> {
+    if !reservation.owner.is_guest() || !reservation.was_confirmed() || is_by_staff(turn, reservation) {
+        return Ok(());
+    }
+    let mut changed = reservation.clone();
+    posting.change(&mut changed, change);
+    let before = rooms_by_night(reservation, 0);
+    let grows =
+        rooms_by_night(&changed, change.payable).iter().any(|(night, rooms)| before.get(night) < Some(rooms));
+    if grows && exceeded_after(turn, &changed, change.payable, posting.today).is_some() {
+        return Err(Refusal::TooManyUnpaidRooms);
+    }
+    Ok(())
+}
+
+/// Whether the limits count some of its rooms.
+pub(in crate::booking) fn is_unpaid(reservation: &Reservation) -> bool {
+    unpaid_stays(reservation, 0).next().is_some()
+}
+
+fn is_by_staff(turn: &Turn<'_, Reservations>, reservation: &Reservation) -> bool {
+    contracts::staff_may(turn.caller(), reservation.hotel, HotelTask::Bookings)
+}
+
+/// Whether a room costs less than a card can be charged, as with a code of 100%.
+fn is_free(reservation: &Reservation, stay: &Stay) -> bool {
+    stay.nights.iter().map(|night| night.price).sum::<i64>() < *reservation.currency.charge_limits().start()
+}
+
+/// A visitor's rooms that are free, and those whose terms ask for no payment in advance, unless a further payment of `paid` leaves nothing due.
+fn unpaid_stays(reservation: &Reservation, paid: i64) -> impl Iterator<Item = &Stay> {
+    let due = || {
+        if reservation.was_confirmed() {
+            reservation.totals().due_for_stay
+        } else {
+            reservation.booked_total()
+        }
+    };
+    let pays_later = |stay: &Stay| {
+        let terms = reservation.group(stay.group).map(|group| group.payment.due);
+        matches!(terms, Some(PaymentDue::Guarantee | PaymentDue::AtHotel))
+    };
+    let stays = if reservation.owner.is_guest() { reservation.stays.as_slice() } else { &[] };
+    let is_due = stays.iter().any(pays_later) && due() > paid;
+    stays.iter().filter(move |stay| is_free(reservation, stay) || (is_due && pays_later(stay)))
+}
+
+fn rooms_by_night(reservation: &Reservation, paid: i64) -> BTreeMap<Date, u32> {
+    let mut rooms = BTreeMap::new();
+    for night in unpaid_stays(reservation, paid).flat_map(|stay| &stay.nights) {
+        *rooms.entry(night.date).or_default() += 1;
+    }
+    rooms
+}
+
+/// Its key and row in [`UNPAID`], if it has [`unpaid_stays`].
+fn row(reservation: &Reservation, paid: i64) -> Option<((HotelId, Date, ReservationId), UnpaidRow)> {
+    let stays = || unpaid_stays(reservation, paid);
+    let (check_in, check_out) = (stays().map(Stay::check_in).min()?, stays().map(Stay::check_out).max()?);
+    // The address that was confirmed.
+    let email = reservation.former_emails.first().unwrap_or(&reservation.guest.email);
+    let mailbox = (!email.is_empty()).then(|| short_hash(&mailbox(email)));
+    let card = reservation.card.as_ref();
+    let guest =
+        [mailbox, Some(short_hash(&reservation.owner.subject())), card.and_then(|card| card.fingerprint)];
+    let row = UnpaidRow {
+        check_in,
+        rooms: stays().count() as u32,
+        // A card is charged nothing for a free room.
+        unguaranteed_rooms: stays().filter(|stay| card.is_none() || is_free(reservation, stay)).count()
+            as u32,
+        guest: guest.into_iter().flatten().collect(),
+        room_nights: stays().map(|stay| stay.nights.len() as u32).sum(),
+    };
+    Some(((reservation.hotel, check_out, reservation.id), row))
+}
+
+/// The address without its subaddress (RFC 5233): `ann+2@example.com` reaches `ann@example.com`.
+fn mailbox(email: &str) -> String {
+    let key = domain::email::key(email);
+    match (key.split_once('+'), key.rsplit_once('@')) {
+        (Some((user, _)), Some((_, domain))) => format!("{user}@{domain}"),
+        _ => key,
+    }
+}
+
+/// Keeps [`UNPAID`] in step with a reservation that is written.
+pub(in crate::booking) fn update(
+    turn: &mut Turn<'_, Reservations>,
+    before: Option<&Reservation>,
+    after: &Reservation,
+) {
+    let counted = |reservation: &Reservation| {
+        (reservation.status() == Status::Confirmed).then(|| row(reservation, 0))?
+    };
+    if let Some((key, _)) = before.and_then(counted) {
+        turn.remove(&UNPAID, &key);
+    }
+    if let Some((key, row)) = counted(after) {
+        turn.put(&UNPAID, &key, &row);
+    }
+}
+
+/// The limit that a reservation exceeds together with the others that are not over on the business date `today`.
+pub(in crate::booking) fn exceeded(
+    turn: &Turn<'_, Reservations>,
+    reservation: &Reservation,
+    today: Date,
+) -> Option<UnpaidLimit> {
+    exceeded_after(turn, reservation, 0, today)
+}
+
+/// [`exceeded`], after a further payment of `paid` minor units.
+fn exceeded_after(
+    turn: &Turn<'_, Reservations>,
+    reservation: &Reservation,
+    paid: i64,
+    today: Date,
+) -> Option<UnpaidLimit> {
+    let ((hotel, check_out, id), mut own) = row(reservation, paid)?;
+    // A limit must not tell a stranger that an address has other bookings.
+    if !reservation.email_check.is_confirmed {
+        let address =
+            short_hash(&mailbox(reservation.former_emails.first().unwrap_or(&reservation.guest.email)));
+        own.guest.retain(|hash| *hash != address);
+    }
+    let settings = turn.get(&SETTINGS, &0).unwrap_or_default();
+    let mut others =
+        turn.scan_after(&UNPAID, &(hotel,), &(hotel, today, ReservationId(u128::MAX)), usize::MAX);
+    others.retain(|((.., other), _)| *other != id);
+    let of_guest = |count: fn(&UnpaidRow) -> u32| {
+        let rows = others.iter().map(|(_, row)| row);
+        let rows = rows.filter(|other| other.guest.iter().any(|hash| own.guest.contains(hash)));
+        rows.map(count).fold(count(&own), u32::saturating_add)
+    };
+    if of_guest(|row| row.rooms) > settings.guest_unpaid_rooms_max
+        || of_guest(|row| row.room_nights) > settings.guest_unpaid_room_nights_max
+    {
+        return Some(UnpaidLimit::OfGuest);
+    }
+    let room_types = turn.get(&HOTELS, &hotel)?.hotel.room_types;
+    let all: u64 = room_types
+        .iter()
+        .filter(|room_type| room_type.active)
+        .map(|room_type| u64::from(room_type.rooms))
+        .sum();
+    let percent = u64::from(settings.unguaranteed_rooms_percent);
+    let most = (all * percent / 100).max(percent.min(1));
+    let is_full = |night| {
+        let rows = others.iter().filter(|((_, end, _), other)| (other.check_in..*end).contains(&night));
+        rows.map(|(_, other)| other).chain([&own]).map(|row| u64::from(row.unguaranteed_rooms)).sum::<u64>()
+            > most
+    };
+    let is_limited = own.unguaranteed_rooms > 0 && percent < 100;
+    (is_limited && StayDates::new(own.check_in, check_out).ok()?.nights().any(is_full))
+        .then_some(UnpaidLimit::OfHotel)
+}

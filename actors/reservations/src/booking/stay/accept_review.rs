@@ -1,0 +1,56 @@
+//! Accepts the guest's review of a stay, and sends it to search.
+
+use contracts::reservations::{Refusal, Reservation, ReviewStay};
+use contracts::search::{AddReview, ReviewText};
+use group::Turn;
+use protocol::{Timestamp, codec};
+
+use crate::booking::find_visible;
+use crate::booking::guest::erase::require_guest;
+use crate::state::{RESERVATIONS, ROOM_TYPES};
+use crate::{Reservations, access, clock, zone};
+
+pub(crate) fn review_stay(turn: &mut Turn<'_, Reservations>, request: ReviewStay) -> Result<(), Refusal> {
+    let ReviewStay { reservation: id, content } = request;
+    let mut reservation = find_visible(turn, id)?;
+    // The hotel does not review itself.
+    if !access::has_guest_rights(turn.caller(), &reservation) {
+        return Err(Refusal::NotTheGuest);
+    }
+    require_guest(&reservation)?;
+    content.check().map_err(Refusal::InvalidReview)?;
+    let hash = hash(&content);
+    match reservation.review {
+        // A retry, because the first reply was lost.
+        Some(known) if known == hash => return Ok(()),
+        Some(_) => return Err(Refusal::AlreadyReviewed),
+        None => {}
+    }
+    let now = clock::now(turn, reservation.hotel);
+    let time_zone = turn.get(&ROOM_TYPES, &reservation.room_type()).map(|facts| facts.time_zone);
+    let today = zone::today(&zone::in_turn(turn, &time_zone.unwrap_or_default()), now);
+    if !reservation.is_stay_over(today) {
+        return Err(Refusal::StayNotOver { from: reservation.dates().check_out() });
+    }
+    // No writes above this line, no refusals below it.
+    // Not a new version: no response shows it.
+    send(turn, &mut reservation, content, turn.now());
+    turn.put(&RESERVATIONS, &id, &reservation);
+    Ok(())
+}
+
+/// Sends a review to search, and notes it on the reservation.
+pub(in crate::booking) fn send(
+    turn: &mut Turn<'_, Reservations>,
+    reservation: &mut Reservation,
+    content: ReviewText,
+    at: Timestamp,
+) {
+    reservation.review = Some(hash(&content));
+    let (id, hotel, stayed_until) = (reservation.id, reservation.hotel, reservation.departure());
+    turn.emit(id.0, AddReview { reservation: id, hotel, stayed_until, content, at });
+}
+
+fn hash(content: &ReviewText) -> u128 {
+    codec::hash128(&[&codec::encode(content)])
+}

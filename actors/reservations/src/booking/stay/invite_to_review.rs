@@ -1,0 +1,46 @@
+//! Invites the guest to review a stay, a day after departure. Each stay has at most one invitation. The timer is set when the
+//! reservation is confirmed, and again when the stay ends earlier.
+
+use contracts::reservations::{Reservation, Status};
+use domain::ReservationId;
+use group::Turn;
+use protocol::Timestamp;
+
+use super::arrival;
+use crate::booking::{find, mail_guest};
+use crate::clock::HotelClock;
+use crate::state::{RESERVATIONS, Timer};
+use crate::{Occasion, Reservations, zone};
+
+pub(crate) fn schedule(turn: &mut Turn<'_, Reservations>, reservation: &Reservation) {
+    let due_at = due_at(turn, reservation);
+    let clock = HotelClock::of(turn, reservation.hotel);
+    clock.schedule(turn, due_at, reservation.id, Timer::InviteToReview(reservation.id));
+}
+
+/// The hotel's time of check-out, on the day after departure.
+pub(crate) fn due_at(turn: &Turn<'_, Reservations>, reservation: &Reservation) -> Timestamp {
+    let time_zone = zone::in_turn(turn, &reservation.time_zone);
+    let time = arrival::times(turn, reservation).check_out;
+    time.on(reservation.departure().plus_days(1), &time_zone)
+}
+
+pub(crate) fn invite_to_review(turn: &mut Turn<'_, Reservations>, id: ReservationId) {
+    let Some(mut reservation) = find(turn, id) else { return };
+    let has_stayed = match reservation.status() {
+        // Not every hotel records check-in and check-out.
+        Status::Confirmed | Status::CheckedIn | Status::CheckedOut => true,
+        Status::Held | Status::Expired | Status::Cancelled | Status::NoShow => false,
+    };
+    if !has_stayed || reservation.review.is_some() || reservation.invited_to_review {
+        return;
+    }
+    // The stay was made longer, or moved.
+    if HotelClock::of(turn, reservation.hotel).now < due_at(turn, &reservation) {
+        return schedule(turn, &reservation);
+    }
+    // Not a new version: no response shows it.
+    reservation.invited_to_review = true;
+    turn.put(&RESERVATIONS, &id, &reservation);
+    mail_guest(turn, id, Occasion::ReviewInvited);
+}

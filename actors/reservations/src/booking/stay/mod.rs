@@ -1,0 +1,8 @@
+//! From the arrival to the review.
+
+pub(crate) mod accept_review;
+pub(crate) mod arrival;
+pub(crate) mod assign_room;
+pub(crate) mod departure;
+pub(crate) mod invite_to_review;
+pub(crate) mod undo;

@@ -1,0 +1,314 @@
+//! Operations on invoices and credit notes.
+
+use api_types::{Buyer, Money};
+use contracts::reservations::{
+    self, GetInvoice, GetReservation, InvoiceDocument, InvoiceStatus, IssueCreditNote, IssueInvoice,
+    ListInvoices, ListReservationInvoices,
+};
+use domain::Percent;
+use edge::{ApiError, Created, Cursor, IdempotencyKey, Json, Limit, Page, Pdf, SignedIn, Xml};
+use poem_openapi::param::{Header, Path, Query as Parameter};
+use poem_openapi::{Enum, Object, OpenApi};
+
+use crate::invoices::document::{description, invoice_file_name, invoice_pdf};
+use crate::invoices::xml;
+use crate::rest::{Shared, Tag};
+
+pub(in crate::rest) struct Api(pub Shared);
+
+/// An invoice to issue.
+#[derive(Object)]
+struct InvoiceCreate {
+    /// The company or person that it is addressed to.
+    buyer: Buyer,
+    /// The numbers of charges on the folio; by default all that are on no valid invoice.
+    #[oai(validator(min_items = 1, max_items = 4000))]
+    lines: Option<Vec<u32>>,
+    /// The part of its total that is paid already, in minor units. By default its nights are paid as far as the stay is.
+    #[oai(validator(minimum(value = "0"), maximum(value = "1000000000000")))]
+    paid: Option<i64>,
+    /// The days until the rest is due; by default 0, or the property's `payment_days` for a buyer with a `vat_id`. With 0, it
+    /// stays the guest's balance: the saved card is charged on schedule, and check-out warns of it.
+    #[oai(validator(minimum(value = "0"), maximum(value = "180")))]
+    payment_days: Option<u8>,
+    /// The language of the document, a tag of BCP 47; by default the guest's.
+    #[oai(validator(min_length = 2, max_length = 35, pattern = "^[A-Za-z]{2,8}(-[A-Za-z0-9]{1,8})*$"))]
+    language: Option<String>,
+}
+
+/// The kind of a document.
+#[derive(Debug, Clone, Copy, Enum)]
+#[oai(rename_all = "snake_case")]
+enum InvoiceKind {
+    Invoice,
+    CreditNote,
+}
+
+/// An invoice, or the credit note that cancels one. Only `open` and `credit_note_id` ever change.
+#[derive(Object)]
+#[oai(skip_serializing_if_is_none)]
+struct Invoice {
+    /// `inv_…`
+    id: String,
+    /// Consecutive for each property, with its prefix. After a restore, a new series begins.
+    number: String,
+    /// A `credit_note` has the amounts of the invoice that it cancels, with the same sign.
+    kind: InvoiceKind,
+    /// The reservation.
+    reservation_id: String,
+    /// The local date of its issue.
+    issued_on: edge::Date,
+    /// The date by which it is to be paid.
+    due_on: edge::Date,
+    /// The user or client that issued it.
+    by: String,
+    /// Absent once its retention period is over.
+    buyer: Option<Buyer>,
+    /// Equal charges share a line.
+    lines: Vec<InvoiceLine>,
+    /// The numbers of its charges on the folio.
+    folio_lines: Vec<u32>,
+    /// One for each rate.
+    vat: Vec<InvoiceVat>,
+    /// The difference between `total` and the net amounts with their VAT, in minor units.
+    rounding: i64,
+    /// The sum of its charges on the folio.
+    total: Money,
+    /// The part that was paid when it was issued.
+    paid: Money,
+    /// The part that is still to be paid.
+    open: Money,
+    /// Of a credit note: the invoice that it cancels.
+    cancels_id: Option<String>,
+    /// Of an invoice: the credit note that has cancelled it.
+    credit_note_id: Option<String>,
+    /// SHA-256 of its content with `previous_hash`, in hexadecimal.
+    hash: String,
+    /// The `hash` of the property's previous document; zeros for the first.
+    previous_hash: String,
+}
+
+/// Equal charges at one rate of VAT.
+#[derive(Debug, Object)]
+#[oai(skip_serializing_if_is_none)]
+struct InvoiceLine {
+    /// As on the document.
+    description: String,
+    /// The date of the first charge.
+    from: edge::Date,
+    /// The date of the last charge.
+    to: edge::Date,
+    /// The number of nights or items.
+    quantity: u32,
+    /// In minor units; negative for a discount or a reversal.
+    net_amount: i64,
+    /// The rate of VAT; absent if it is not subject to VAT.
+    percent: Option<f64>,
+}
+
+/// The VAT at one rate.
+#[derive(Debug, Object)]
+#[oai(skip_serializing_if_is_none)]
+struct InvoiceVat {
+    /// The rate; absent for amounts that are not subject to VAT.
+    percent: Option<f64>,
+    /// The sum of the lines, in minor units.
+    net_amount: i64,
+    /// The tax, in minor units.
+    amount: i64,
+}
+
+impl From<InvoiceStatus> for Invoice {
+    fn from(InvoiceStatus { invoice, folio_lines, open, credit_note }: InvoiceStatus) -> Self {
+        let (content, locale) = (&invoice.content, guest_texts::locale(&invoice.content.language));
+        let line = |line: &reservations::InvoiceLine| InvoiceLine {
+            description: description(locale, line),
+            from: api_types::date(line.dates.0),
+            to: api_types::date(line.dates.1),
+            quantity: line.quantity,
+            net_amount: line.net,
+            percent: line.rate.map(Percent::to_f64),
+        };
+        let vat = |vat: &reservations::VatAmount| InvoiceVat {
+            percent: vat.rate.map(Percent::to_f64),
+            net_amount: vat.net,
+            amount: vat.amount,
+        };
+        let hexadecimal = |hash: [u8; 32]| hash.map(|byte| format!("{byte:02x}")).concat();
+        Self {
+            id: content.id.to_string(),
+            number: content.number.clone(),
+            kind: if content.cancels.is_some() { InvoiceKind::CreditNote } else { InvoiceKind::Invoice },
+            reservation_id: content.reservation.to_string(),
+            issued_on: api_types::date(content.issued_on),
+            due_on: api_types::date(content.due_on),
+            by: content.by.clone(),
+            lines: content.lines.iter().map(line).collect(),
+            folio_lines,
+            vat: content.vat.iter().map(vat).collect(),
+            rounding: content.rounding(),
+            total: Money::new(content.total, content.currency),
+            paid: Money::new(content.paid, content.currency),
+            open: Money::new(open, content.currency),
+            cancels_id: content.cancels.as_ref().map(|invoice| invoice.id.to_string()),
+            credit_note_id: credit_note.map(|note| note.id.to_string()),
+            hash: hexadecimal(invoice.hash),
+            previous_hash: hexadecimal(content.previous_hash),
+            buyer: invoice.recipient.map(|recipient| recipient.buyer.into()),
+        }
+    }
+}
+
+#[OpenApi(prefix_path = "/v1", tag = "Tag::Invoices")]
+impl Api {
+    /// Issue an invoice
+    ///
+    /// To split a bill, name the `lines` that a company pays. An open amount is then neither asked of the guest nor charged to the saved
+    /// card; record its `bank_transfer` with `POST /v1/payments`. The property needs a `vat_id`.
+    #[oai(path = "/reservations/:reservation_id/invoices", method = "post", operation_id = "createInvoice")]
+    async fn create(
+        &self,
+        #[oai(scope = "api_types::scope::HOTEL_MANAGE")] caller: SignedIn,
+        #[oai(name = "Idempotency-Key")] key: Header<Option<IdempotencyKey>>,
+        /// The reservation
+        reservation_id: Path<String>,
+        new: Json<InvoiceCreate>,
+    ) -> Result<Created<Invoice>, ApiError> {
+        let (reservation, InvoiceCreate { buyer, lines, paid, payment_days, language }) =
+            (api_types::id_in_path(&reservation_id)?, new.0);
+        let buyer = buyer.into_contract()?;
+        let hotel = self.0.call(&caller.call(), GetReservation { reservation }).await?.hotel;
+        let letterhead = guest_texts::brand(&self.0.client, &caller.call(), hotel).await.to_string();
+        let request = IssueInvoice {
+            reservation,
+            buyer,
+            lines,
+            paid,
+            payment_days,
+            language,
+            is_test: self.0.links.sandbox,
+            letterhead,
+        };
+        Ok(created(
+            self.0.call(&caller.call_with(key.0.as_ref(), "createInvoice", &reservation_id), request).await?,
+        ))
+    }
+
+    /// List the invoices of a reservation
+    ///
+    /// With their credit notes, in the order of their issue. There is one page.
+    #[oai(
+        path = "/reservations/:reservation_id/invoices",
+        method = "get",
+        operation_id = "listReservationInvoices"
+    )]
+    async fn of_reservation(
+        &self,
+        #[oai(scope = "api_types::scope::RESERVATIONS_READ")] caller: SignedIn,
+        /// The reservation
+        reservation_id: Path<String>,
+    ) -> Result<Json<Page<Invoice>>, ApiError> {
+        let request = ListReservationInvoices { reservation: api_types::id_in_path(&reservation_id)? };
+        Ok(Json(Page::single(self.0.call(&caller.call(), request).await?).map(Invoice::from)))
+    }
+
+    /// List the invoices of a property
+    ///
+    /// With their credit notes, the newest first.
+    #[oai(path = "/properties/:property_id/invoices", method = "get", operation_id = "listInvoices")]
+    async fn list(
+        &self,
+        #[oai(scope = "api_types::scope::HOTEL_MANAGE")] caller: SignedIn,
+        /// The property
+        property_id: Path<String>,
+        /// Only those with an open amount
+        #[oai(default)]
+        only_open: Parameter<bool>,
+        limit: Parameter<Limit>,
+        cursor: Parameter<Option<Cursor>>,
+    ) -> Result<Json<Page<Invoice>>, ApiError> {
+        let (hotel, only_open) = (api_types::id_in_path(&property_id)?, only_open.0);
+        let (cursors, list) = (self.0.cursors.of(&caller), ("listInvoices", hotel, only_open));
+        let request = ListInvoices {
+            hotel,
+            before: cursors.decode(&list, cursor.0)?,
+            only_open,
+            limit: limit.0.get() as u32 + 1,
+        };
+        let found = self.0.call(&caller.call(), request).await?;
+        Ok(Json(
+            cursors.page(found, limit.0, &list, |status| status.invoice.content.sequence).map(Invoice::from),
+        ))
+    }
+
+    /// Get an invoice or a credit note
+    #[oai(path = "/invoices/:invoice_id", method = "get", operation_id = "getInvoice")]
+    async fn get(
+        &self,
+        #[oai(scope = "api_types::scope::RESERVATIONS_READ")] caller: SignedIn,
+        /// The invoice or credit note
+        invoice_id: Path<String>,
+    ) -> Result<Json<Invoice>, ApiError> {
+        Ok(Json(self.read(&caller, &invoice_id).await?.status.into()))
+    }
+
+    /// Get an invoice as PDF
+    ///
+    /// A PDF/A-3 with the XML inside (Factur-X, ZUGFeRD; profile EN 16931).
+    #[oai(path = "/invoices/:invoice_id/invoice.pdf", method = "get", operation_id = "getInvoiceDocument")]
+    async fn document(
+        &self,
+        #[oai(scope = "api_types::scope::RESERVATIONS_READ")] caller: SignedIn,
+        /// The invoice or credit note
+        invoice_id: Path<String>,
+    ) -> Result<Pdf, ApiError> {
+        let document = self.read(&caller, &invoice_id).await?;
+        let rendered = invoice_pdf(&self.0.client, &self.0.service_call().await?, &document).await;
+        let bytes = rendered.map_err(|failure| {
+            edge::api_error(failure, |_| edge::Problem::new(&edge::problem_types::INTERNAL))
+        })?;
+        Ok(Pdf { name: invoice_file_name(&document.status.invoice) + ".pdf", bytes })
+    }
+
+    /// Get an invoice as XML
+    ///
+    /// EN 16931, in the syntax UN/CEFACT Cross Industry Invoice.
+    #[oai(path = "/invoices/:invoice_id/invoice.xml", method = "get", operation_id = "getInvoiceXml")]
+    async fn xml(
+        &self,
+        #[oai(scope = "api_types::scope::RESERVATIONS_READ")] caller: SignedIn,
+        /// The invoice or credit note
+        invoice_id: Path<String>,
+    ) -> Result<Xml, ApiError> {
+        let invoice = self.read(&caller, &invoice_id).await?.status.invoice;
+        Ok(Xml { name: invoice_file_name(&invoice) + ".xml", bytes: xml::of(&invoice).into_bytes() })
+    }
+
+    /// Cancel an invoice with a credit note
+    ///
+    /// Its charges can then be invoiced again, for example with another address. No money is refunded, and the folio does not change.
+    /// Repeating it returns the same credit note.
+    #[oai(path = "/invoices/:invoice_id/credit-note", method = "post", operation_id = "cancelInvoice")]
+    async fn cancel(
+        &self,
+        #[oai(scope = "api_types::scope::HOTEL_MANAGE")] caller: SignedIn,
+        /// The invoice or credit note
+        invoice_id: Path<String>,
+    ) -> Result<Created<Invoice>, ApiError> {
+        Ok(created(
+            self.0
+                .call(&caller.call(), IssueCreditNote { invoice: api_types::id_in_path(&invoice_id)? })
+                .await?,
+        ))
+    }
+}
+
+impl Api {
+    async fn read(&self, caller: &SignedIn, id: &str) -> Result<InvoiceDocument, ApiError> {
+        self.0.call(&caller.call(), GetInvoice { invoice: api_types::id_in_path(id)? }).await
+    }
+}
+
+fn created(status: InvoiceStatus) -> Created<Invoice> {
+    Created::new(format!("/v1/invoices/{}", status.invoice.content.id), 1, status.into())
+}

@@ -1,0 +1,5 @@
+//! What staff posts to a folio, collects and invoices.
+
+pub(super) mod collection;
+pub(super) mod invoices;
+pub(super) mod postings;

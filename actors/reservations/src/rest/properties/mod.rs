@@ -1,0 +1,7 @@
+//! Hotels with their room types and calendars, for staff. The API calls them properties.
+
+pub(super) mod calendar;
+pub(super) mod import;
+pub(super) mod import_items;
+pub(super) mod operations;
+pub(super) mod warnings;

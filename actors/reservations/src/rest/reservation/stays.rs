@@ -1,0 +1,199 @@
+//! The rooms of a reservation or an offer, one by one.
+
+use api_types::Money;
+use contracts::reservations::{Night, Quote, Reservation, Status, Stay};
+use edge::ApiError;
+use poem_openapi::Object;
+use serde::Serialize;
+
+use super::operations::line;
+use crate::rest::{ReservationStatus, Shared, now};
+
+/// One room of a reservation.
+#[derive(Debug, Clone, Object)]
+pub struct ReservationStay {
+    /// Unique within the reservation. A change keeps the ids of the rooms that it keeps.
+    pub id: String,
+    /// That of the reservation; `checked_out` for a room that was given up during the stay, and `cancelled` for one that was
+    /// cancelled alone.
+    pub status: ReservationStatus,
+    /// The date of its first night.
+    pub check_in: edge::Date,
+    /// The day after its last night.
+    pub check_out: edge::Date,
+    /// The number of adults. The guests of an offer are spread evenly over its rooms.
+    pub adults: u32,
+    /// The age of each child.
+    pub children: Vec<u8>,
+    /// The name of the room type at the time of booking.
+    pub room_type_name: String,
+    /// The name of the rate plan at the time of booking.
+    pub rate_plan_name: String,
+    /// Who sleeps there, if that is not the guest who has booked.
+    #[oai(skip_serializing_if_is_none)]
+    pub guest_name: Option<String>,
+    /// Its nights; after an early departure, the nights stayed. A room that was cancelled alone has none.
+    pub nights: Vec<StayNight>,
+}
+
+/// A night in one room.
+#[derive(Debug, Clone, Object)]
+pub struct StayNight {
+    /// The date on which it begins.
+    pub date: edge::Date,
+    /// The room type.
+    pub room_type_id: String,
+    /// The rate plan.
+    pub rate_plan_id: String,
+    /// The price of the room, in minor units, without the taxes that are added.
+    pub amount: i64,
+    /// The numbered room, once staff has chosen it or the guest has arrived.
+    #[oai(skip_serializing_if_is_none)]
+    pub room_id: Option<String>,
+}
+
+pub(in crate::rest) fn stays(reservation: &Reservation) -> Vec<ReservationStay> {
+    let departure = reservation.departure();
+    let is_current = |stay: &Stay| reservation.current_stays().any(|current| current.number == stay.number);
+    let has_arrived = matches!(reservation.status(), Status::CheckedIn | Status::CheckedOut);
+    let night = |stay: &Stay, night: &Night| StayNight {
+        date: api_types::date(night.date),
+        room_type_id: night.room_type.to_string(),
+        rate_plan_id: night.rate_plan.to_string(),
+        amount: night.price,
+        room_id: night.room.filter(|_| has_arrived || stay.is_room_locked).map(|room| room.to_string()),
+    };
+    let stay = |stay: &Stay| ReservationStay {
+        id: stay.number.to_string(),
+        status: if is_current(stay) { reservation.status() } else { Status::CheckedOut }.into(),
+        check_in: api_types::date(stay.check_in()),
+        // A guest who leaves on the day of arrival has a room, and no night.
+        check_out: api_types::date(departure.clamp(stay.check_in(), stay.check_out())),
+        adults: stay.adults,
+        children: stay.children.clone(),
+        room_type_name: stay.room_name.clone(),
+        rate_plan_name: stay.plan_name.clone(),
+        guest_name: stay.guest_name.clone(),
+        nights: stay
+            .nights
+            .iter()
+            .filter(|night| night.date < departure)
+            .map(|one| night(stay, one))
+            .collect(),
+    };
+    let cancelled = |cancelled: &Stay| ReservationStay {
+        status: ReservationStatus::Cancelled,
+        check_out: api_types::date(cancelled.check_out()),
+        nights: Vec::new(),
+        ..stay(cancelled)
+    };
+    reservation.stays.iter().map(stay).chain(reservation.cancelled_stays.iter().map(cancelled)).collect()
+}
+
+/// Equal rooms in a combination.
+#[derive(Debug, Clone, Object, Serialize)]
+pub struct OfferPart {
+    /// The room type.
+    pub room_type_id: String,
+    /// The rate plan.
+    pub rate_plan_id: String,
+    /// The name of the room type.
+    pub room_type_name: String,
+    /// The name of the rate plan.
+    pub rate_plan_name: String,
+    /// The number of rooms.
+    pub rooms: u32,
+    /// The number of guests, with the children.
+    pub guests: u32,
+    /// The age of each child.
+    pub children: Vec<u8>,
+    /// The price of these rooms with their taxes, without extras.
+    pub total: Money,
+}
+
+impl From<&Quote> for OfferPart {
+    fn from(part: &Quote) -> Self {
+        Self {
+            room_type_id: part.room_type.to_string(),
+            rate_plan_id: part.rate_plan.to_string(),
+            room_type_name: part.room_name.clone(),
+            rate_plan_name: part.plan_name.clone(),
+            rooms: part.rooms,
+            guests: part.guests,
+            children: part.children.clone(),
+            total: Money::new(part.total, part.currency),
+        }
+    }
+}
+
+/// An offer to book together with others.
+#[derive(Debug, Object)]
+pub(in crate::rest) struct StayCreate {
+    /// The sealed offer.
+    #[oai(validator(min_length = 10, max_length = 20000))]
+    offer: String,
+    /// Who sleeps in its room, or in the first of its rooms.
+    #[oai(validator(min_length = 1, max_length = 120))]
+    guest_name: Option<String>,
+}
+
+/// A change to one room.
+#[derive(Debug, Object)]
+pub(in crate::rest) struct StayUpdate {
+    /// The id of the stay.
+    #[oai(validator(min_length = 1, max_length = 5))]
+    id: String,
+    /// Who sleeps there. Without it, the name is removed.
+    #[oai(validator(min_length = 1, max_length = 120))]
+    guest_name: Option<String>,
+}
+
+/// Reads the id of a stay.
+pub(in crate::rest) fn number(id: &str, pointer: &str) -> Result<u16, ApiError> {
+    id.parse().map_err(|_| ApiError::invalid(pointer, "not the id of a stay"))
+}
+
+/// [`Modify::guest_names`](contracts::reservations::Modify::guest_names).
+pub(in crate::rest) fn guest_names(stays: Vec<StayUpdate>) -> Result<Vec<(u16, Option<String>)>, ApiError> {
+    let read = |(nth, stay): (usize, StayUpdate)| {
+        Ok((
+            number(&stay.id, &format!("/stays/{nth}/id"))?,
+            line(stay.guest_name, &format!("/stays/{nth}/guest_name"))?,
+        ))
+    };
+    stays.into_iter().enumerate().map(read).collect()
+}
+
+impl Shared {
+    /// Opens the members `offer` and `stays` of a new reservation. Returns one quote, and the name for each of its rooms.
+    pub(in crate::rest) fn open_offers(
+        &self,
+        offer: Option<String>,
+        stays: Option<Vec<StayCreate>>,
+    ) -> Result<(Quote, Vec<Option<String>>), ApiError> {
+        // The seal itself does not expire. The turn decides whether the quote is still valid.
+        let open = |offer: &str, pointer: &str| {
+            self.offers
+                .open::<Quote>(offer, now())
+                .map_err(|_| ApiError::invalid(pointer, "not a valid offer"))
+        };
+        let stays = match (offer, stays) {
+            (Some(offer), None) => return Ok((open(&offer, "/offer")?, Vec::new())),
+            (None, Some(stays)) => stays,
+            (None, None) => return Err(ApiError::invalid("/offer", "required without `stays`")),
+            (Some(_), Some(_)) => return Err(ApiError::invalid("/stays", "not together with `offer`")),
+        };
+        let (mut quotes, mut names) = (Vec::new(), Vec::new());
+        for (nth, stay) in stays.into_iter().enumerate() {
+            let quote = open(&stay.offer, &format!("/stays/{nth}/offer"))?;
+            names.push(line(stay.guest_name, &format!("/stays/{nth}/guest_name"))?);
+            names.extend((1..quote.rooms).map(|_| None));
+            quotes.push(quote);
+        }
+        let refused = |why: contracts::reservations::InvalidField| {
+            edge::Problem::new(&edge::problem_types::UNPROCESSABLE)
+                .fields([api_types::refused_field("/stays", &why)])
+        };
+        Ok((Quote::combine(quotes).map_err(refused)?, names))
+    }
+}

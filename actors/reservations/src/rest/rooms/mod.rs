@@ -1,0 +1,5 @@
+//! Numbered rooms, the stays in them, and their calendar feeds.
+
+pub(super) mod feeds;
+pub(super) mod operations;
+pub(super) mod tape_chart;

@@ -1,0 +1,324 @@
+//! Operations on numbered rooms: the list, housekeeping, and periods out of order.
+
+use api_types::Bounded;
+use contracts::reservations::{
+    self, AddOutage, AddRooms, Condition, EndOutage, ListRooms, Nights, REASON_CHARS_MAX,
+    ROOM_NUMBER_CHARS_MAX, Refusal, RemoveRoom, RoomStatus, SetCondition, UpdateRoom,
+};
+use domain::{HotelId, RoomId};
+use edge::{
+    ApiError, Created, IdempotencyKey, IfMatch, Json, MergePatch, NoContent, Page, SignedIn, WithETag,
+};
+use poem_openapi::param::{Header, Path};
+use poem_openapi::{Enum, Object, OpenApi};
+
+use crate::rest::reservation::operations::line;
+use crate::rest::{Shared, Tag, expected_version, problem};
+
+pub(in crate::rest) struct Api(pub Shared);
+
+/// A room to add.
+#[derive(Debug, Object)]
+struct RoomCreate {
+    /// As on the door. Unique in the property.
+    number: Bounded<String, 1, ROOM_NUMBER_CHARS_MAX>,
+    /// The room type.
+    #[oai(validator(max_length = 40))]
+    room_type_id: String,
+}
+
+/// Changes to a room. Absent fields are unchanged.
+#[derive(Debug, Object)]
+struct RoomUpdate {
+    /// As on the door.
+    number: Option<Bounded<String, 1, ROOM_NUMBER_CHARS_MAX>>,
+    /// Another room type. The room's stays get other rooms, and its periods out of order end.
+    #[oai(validator(max_length = 40))]
+    room_type_id: Option<String>,
+}
+
+/// The housekeeping state of a room.
+#[derive(Debug, Clone, Copy, Enum)]
+#[oai(rename_all = "snake_case")]
+enum RoomCondition {
+    Dirty,
+    Clean,
+    Inspected,
+}
+
+/// A room's new condition.
+#[derive(Debug, Object)]
+struct RoomConditionUpdate {
+    /// The condition.
+    condition: RoomCondition,
+}
+
+/// A period in which a room is out of order.
+#[derive(Debug, Object)]
+struct RoomOutageCreate {
+    /// The first night.
+    from: edge::Date,
+    /// The last night, included.
+    to: edge::Date,
+    /// Why, for colleagues.
+    reason: Bounded<String, 1, REASON_CHARS_MAX>,
+}
+
+/// A period in which a room is out of order.
+#[derive(Debug, Object)]
+struct RoomOutage {
+    /// The first night.
+    from: edge::Date,
+    /// The last night, included.
+    to: edge::Date,
+    /// Why, for colleagues.
+    reason: String,
+    /// The user or client that entered it.
+    by: String,
+}
+
+/// A numbered room on the property's business date.
+#[derive(Debug, Object)]
+pub(in crate::rest) struct Room {
+    /// `rom_…`
+    id: String,
+    /// As on the door.
+    number: String,
+    /// The room type.
+    room_type_id: String,
+    /// A check-out and each night in the room make it `dirty`.
+    condition: RoomCondition,
+    /// When the condition was last set.
+    condition_set_at: edge::Instant,
+    /// The user or client that last set it.
+    condition_set_by: String,
+    /// Whether guests are checked in to it.
+    occupied: bool,
+    /// Whether last night's guests leave it today, or have left it.
+    departure: bool,
+    /// Whether last night's guests stay tonight too.
+    stayover: bool,
+    /// Whether new guests have it tonight.
+    arrival: bool,
+    /// Its periods out of order, past ones included.
+    outages: Vec<RoomOutage>,
+}
+
+impl From<RoomStatus> for Room {
+    fn from(status: RoomStatus) -> Self {
+        let reservations::Room { id, number, room_type, condition_set, outages, .. } = status.room;
+        let outage = |outage: reservations::Outage| RoomOutage {
+            from: api_types::date(outage.nights.from),
+            to: api_types::date(outage.nights.to),
+            reason: outage.reason,
+            by: outage.signature.by,
+        };
+        Self {
+            id: id.to_string(),
+            number,
+            room_type_id: room_type.to_string(),
+            condition: match status.condition {
+                Condition::Dirty => RoomCondition::Dirty,
+                Condition::Clean => RoomCondition::Clean,
+                Condition::Inspected => RoomCondition::Inspected,
+            },
+            condition_set_at: condition_set.at.into(),
+            condition_set_by: condition_set.by,
+            occupied: status.is_occupied,
+            departure: status.has_departure,
+            stayover: status.has_stayover,
+            arrival: status.has_arrival,
+            outages: outages.into_iter().map(outage).collect(),
+        }
+    }
+}
+
+#[OpenApi(prefix_path = "/v1", tag = "Tag::Rooms")]
+impl Api {
+    /// List the rooms
+    ///
+    /// By number, with their condition and today's arrivals and departures: the cleaning list. It has no data about guests, and all
+    /// staff can read it. There is one page.
+    #[oai(path = "/properties/:property_id/rooms", method = "get", operation_id = "listRooms")]
+    async fn list(
+        &self,
+        #[oai(scope = "api_types::scope::HOTEL_MANAGE")] caller: SignedIn,
+        /// The property
+        property_id: Path<String>,
+    ) -> Result<Json<Page<Room>>, ApiError> {
+        let hotel = api_types::id_in_path(&property_id)?;
+        let rooms = self.0.call(&caller.call(), ListRooms { hotel }).await?;
+        Ok(Json(Page::single(rooms.into_iter().map(Room::from).collect())))
+    }
+
+    /// Add a room
+    ///
+    /// Confirmed stays get rooms automatically. The inventory stays that of the room type, however many rooms have a number.
+    #[oai(path = "/properties/:property_id/rooms", method = "post", operation_id = "createRoom")]
+    async fn create(
+        &self,
+        #[oai(scope = "api_types::scope::HOTEL_MANAGE")] caller: SignedIn,
+        #[oai(name = "Idempotency-Key")] key: Header<Option<IdempotencyKey>>,
+        /// The property
+        property_id: Path<String>,
+        new: Json<RoomCreate>,
+    ) -> Result<Created<Room>, ApiError> {
+        let hotel = api_types::id_in_path(&property_id)?;
+        let room_type = api_types::id_in_body(&new.0.room_type_id, "/room_type_id")?;
+        let rooms = vec![(line(Some(new.0.number.0), "/number")?.unwrap_or_default(), room_type)];
+        let call = caller.call_with(key.0.as_ref(), "createRoom", &property_id);
+        let room = self.0.call(&call, AddRooms { hotel, rooms }).await?.remove(0);
+        let read = self.read(&caller, hotel, room.id).await?;
+        Ok(Created::new(format!("/v1/properties/{hotel}/rooms/{}", room.id), room.version.into(), read.value))
+    }
+
+    /// Get a room
+    #[oai(path = "/properties/:property_id/rooms/:room_id", method = "get", operation_id = "getRoom")]
+    async fn get(
+        &self,
+        #[oai(scope = "api_types::scope::HOTEL_MANAGE")] caller: SignedIn,
+        /// The property
+        property_id: Path<String>,
+        /// The room
+        room_id: Path<String>,
+    ) -> Result<WithETag<Room>, ApiError> {
+        let (hotel, room) = (api_types::id_in_path(&property_id)?, api_types::id_in_path(&room_id)?);
+        self.read(&caller, hotel, room).await
+    }
+
+    /// Change a room
+    ///
+    /// Its type can change under the same conditions under which it can be removed.
+    #[oai(path = "/properties/:property_id/rooms/:room_id", method = "patch", operation_id = "updateRoom")]
+    async fn update(
+        &self,
+        #[oai(scope = "api_types::scope::HOTEL_MANAGE")] caller: SignedIn,
+        #[oai(name = "If-Match")] if_match: Header<Option<IfMatch>>,
+        /// The property
+        property_id: Path<String>,
+        /// The room
+        room_id: Path<String>,
+        change: MergePatch<RoomUpdate>,
+    ) -> Result<WithETag<Room>, ApiError> {
+        let (hotel, room) = (api_types::id_in_path(&property_id)?, api_types::id_in_path(&room_id)?);
+        let room_type =
+            change.0.room_type_id.map(|id| api_types::id_in_body(&id, "/room_type_id")).transpose()?;
+        let (expect, number) = (
+            expected_version(if_match.0.as_ref())?,
+            line(change.0.number.map(|number| number.0), "/number")?,
+        );
+        self.0.call(&caller.call(), UpdateRoom { hotel, room, expect, number, room_type }).await?;
+        self.read(&caller, hotel, room).await
+    }
+
+    /// Remove a room
+    ///
+    /// Its stays get other rooms. 409 `room-taken` while guests are in it, or staff has chosen it for a stay.
+    #[oai(path = "/properties/:property_id/rooms/:room_id", method = "delete", operation_id = "deleteRoom")]
+    async fn remove(
+        &self,
+        #[oai(scope = "api_types::scope::HOTEL_MANAGE")] caller: SignedIn,
+        /// The property
+        property_id: Path<String>,
+        /// The room
+        room_id: Path<String>,
+    ) -> Result<NoContent, ApiError> {
+        let (hotel, room) = (api_types::id_in_path(&property_id)?, api_types::id_in_path(&room_id)?);
+        self.0.call(&caller.call(), RemoveRoom { hotel, room }).await?;
+        Ok(NoContent)
+    }
+
+    /// Set the condition of a room
+    ///
+    /// For housekeepers, receptionists and managers.
+    #[oai(
+        path = "/properties/:property_id/rooms/:room_id/condition",
+        method = "put",
+        operation_id = "setRoomCondition"
+    )]
+    async fn set_condition(
+        &self,
+        #[oai(scope = "api_types::scope::HOTEL_MANAGE")] caller: SignedIn,
+        /// The property
+        property_id: Path<String>,
+        /// The room
+        room_id: Path<String>,
+        change: Json<RoomConditionUpdate>,
+    ) -> Result<WithETag<Room>, ApiError> {
+        let (hotel, room) = (api_types::id_in_path(&property_id)?, api_types::id_in_path(&room_id)?);
+        let condition = match change.0.condition {
+            RoomCondition::Dirty => Condition::Dirty,
+            RoomCondition::Clean => Condition::Clean,
+            RoomCondition::Inspected => Condition::Inspected,
+        };
+        self.0.call(&caller.call(), SetCondition { hotel, room, condition }).await?;
+        self.read(&caller, hotel, room).await
+    }
+
+    /// Take a room out of order
+    ///
+    /// Each night takes one room of the inventory, and the room's stays get other rooms. 409 `sold-out` if a night has no room left;
+    /// 409 `room-taken` if guests are in it, or staff has chosen it for a stay.
+    #[oai(
+        path = "/properties/:property_id/rooms/:room_id/outages",
+        method = "post",
+        operation_id = "createRoomOutage"
+    )]
+    async fn add_outage(
+        &self,
+        #[oai(scope = "api_types::scope::HOTEL_MANAGE")] caller: SignedIn,
+        /// The property
+        property_id: Path<String>,
+        /// The room
+        room_id: Path<String>,
+        new: Json<RoomOutageCreate>,
+    ) -> Result<WithETag<Room>, ApiError> {
+        let (hotel, room) = (api_types::id_in_path(&property_id)?, api_types::id_in_path(&room_id)?);
+        let nights =
+            Nights { from: api_types::contract_date(new.0.from), to: api_types::contract_date(new.0.to) };
+        let reason = line(Some(new.0.reason.0), "/reason")?.unwrap_or_default();
+        self.0.call(&caller.call(), AddOutage { hotel, room, nights, reason }).await?;
+        self.read(&caller, hotel, room).await
+    }
+
+    /// Return a room to service
+    ///
+    /// Nights that are over stay out of order. Repeating it changes nothing.
+    #[oai(
+        path = "/properties/:property_id/rooms/:room_id/outages/:first_night",
+        method = "delete",
+        operation_id = "endRoomOutage"
+    )]
+    async fn end_outage(
+        &self,
+        #[oai(scope = "api_types::scope::HOTEL_MANAGE")] caller: SignedIn,
+        /// The property
+        property_id: Path<String>,
+        /// The room
+        room_id: Path<String>,
+        /// The first night of the period
+        first_night: Path<edge::Date>,
+    ) -> Result<WithETag<Room>, ApiError> {
+        let (hotel, room) = (api_types::id_in_path(&property_id)?, api_types::id_in_path(&room_id)?);
+        self.0
+            .call(&caller.call(), EndOutage { hotel, room, from: api_types::contract_date(first_night.0) })
+            .await?;
+        self.read(&caller, hotel, room).await
+    }
+}
+
+impl Api {
+    async fn read(
+        &self,
+        caller: &SignedIn,
+        hotel: HotelId,
+        room: RoomId,
+    ) -> Result<WithETag<Room>, ApiError> {
+        let rooms = self.0.call(&caller.call(), ListRooms { hotel }).await?;
+        let found = rooms
+            .into_iter()
+            .find(|status| status.room.id == room)
+            .ok_or_else(|| problem(Refusal::NoSuchRoom))?;
+        Ok(WithETag::new(found.room.version.into(), found.into()))
+    }
+}
