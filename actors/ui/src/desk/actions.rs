@@ -119,8 +119,8 @@ async fn warn(
     context.flash(
         "heed",
         match status {
-            Status::Confirmed => text!(context.locale, "desk-name-not-checked", name = &found.guest.name),
-            _ => text!(context.locale, "desk-name-not-checked-out", name = &found.guest.name),
+            Status::Confirmed => text!(context.locale, "desk-check-in-not-done", name = &found.guest.name),
+            _ => text!(context.locale, "desk-check-out-not-done", name = &found.guest.name),
         },
     );
     Ok(Some(context.redirect(&desk.href(&format!("/bookings/{reservation}")))))

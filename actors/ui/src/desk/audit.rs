@@ -19,11 +19,11 @@ const SHOWN_MAX: usize = 50;
 /// The kinds of tasks, with their titles and the decisions to take.
 const KINDS: [(AuditTask, &str, &str); 7] = [
     (AuditTask::CancelledAtPortal, "desk-cancelled-at-portal", "desk-cancelled-at-portal-hint"),
-    (AuditTask::OverdueArrival, "desk-overdue-arrivals", "desk-check-guests"),
-    (AuditTask::OverdueDeparture, "desk-overdue-departures", "desk-check-guests-out"),
-    (AuditTask::NoRoom, "desk-without-room", "desk-no-single-room-free"),
-    (AuditTask::PaymentRequested, "desk-waiting-for-payment", "desk-guests-asked-to-pay"),
-    (AuditTask::OpenBalance, "desk-open-balances", "desk-bookings-ended-record-their"),
+    (AuditTask::OverdueArrival, "desk-overdue-arrivals", "desk-audit-arrivals-hint"),
+    (AuditTask::OverdueDeparture, "desk-overdue-departures", "desk-audit-departures-hint"),
+    (AuditTask::NoRoom, "desk-without-room", "desk-without-room-hint"),
+    (AuditTask::PaymentRequested, "desk-waiting-for-payment", "desk-payment-requests-hint"),
+    (AuditTask::OpenBalance, "desk-open-balances", "desk-open-balances-hint"),
     (AuditTask::OwedToGuest, "desk-owed-to-guests", "desk-owed-to-guests-hint"),
 ];
 

@@ -232,17 +232,15 @@ fn rare_action(
 
 /// Guest details other than special requests, one per line.
 fn guest_details(locale: format::Locale, details: &GuestDetails) -> Vec<String> {
-    let arrival = details
-        .arrival
-        .map(|time| text!(locale, "desk-arrives-at-about-time", time = format::time(locale, time)));
+    let arrival =
+        details.arrival.map(|time| text!(locale, "desk-arrival-time", time = format::time(locale, time)));
     let name = language::Language::of_tag(&details.language).map(|known| words::language(locale, known));
     let language = Some(name.unwrap_or(&details.language)).filter(|language| !language.is_empty());
-    let language =
-        language.map(|language| text!(locale, "desk-gets-emails-in-language", language = language));
+    let language = language.map(|language| text!(locale, "desk-guest-language", language = language));
     let invoice = details
         .invoice
         .as_ref()
-        .map(|invoice| text!(locale, "desk-invoice-to-invoice-text", invoice_text = invoice_text(invoice)));
+        .map(|invoice| text!(locale, "desk-invoice-recipient", invoice_text = invoice_text(invoice)));
     [arrival, invoice, language].into_iter().flatten().collect()
 }
 
@@ -251,12 +249,12 @@ fn booked(context: &PageContext, reservation: &Reservation) -> String {
     let at = format::instant(context.locale, reservation.created_at, &reservation.time_zone);
     match &reservation.source {
         Source::FrontDesk => text!(context.locale, "desk-booked-at-front-desk", at = &at),
-        Source::Website => text!(context.locale, "desk-booked-online-on-at", at = &at),
+        Source::Website => text!(context.locale, "desk-booked-online", at = &at),
         Source::Partner => text!(context.locale, "desk-booked-through-partner", at = &at),
-        Source::Import { .. } => text!(context.locale, "desk-imported-on-at", at = &at),
+        Source::Import { .. } => text!(context.locale, "desk-imported-on", at = &at),
         Source::Channel { name, commission, .. } => {
             let commission = format::amount(context.locale, *commission, reservation.currency);
-            text!(context.locale, "desk-booked-through-name", name = name, at = &at, commission = &commission)
+            text!(context.locale, "desk-booked-at-portal", name = name, at = &at, commission = &commission)
         }
     }
 }

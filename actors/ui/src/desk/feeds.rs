@@ -71,15 +71,15 @@ pub(super) async fn change(
         "remove" => client
             .call(&desk.call, RemoveFeed { hotel, feed: feed()? })
             .await
-            .map(|()| "desk-calendar-no-longer-read"),
+            .map(|()| "desk-calendar-removed"),
         "refresh" => client
             .call(&desk.call, RefreshFeed { hotel, feed: feed()? })
             .await
-            .map(|()| "desk-calendar-being-read-reload"),
+            .map(|()| "desk-calendar-reading"),
         "replace" => client
             .call(&desk.call, ReplaceFeedKey { hotel, room })
             .await
-            .map(|_| "desk-old-address-no-longer"),
+            .map(|_| "desk-calendar-address-replaced"),
         // The operation of the REST API checks the address.
         _ => {
             let api = InProcess::of(request).ok_or_else(|| PageError::Internal("no operations".into()))?;
@@ -89,10 +89,10 @@ pub(super) async fn change(
                 api.post::<Value>(&["v1", "properties", &hotel.to_string(), "feeds"], &body).await
             {
                 let why = problem.errors().first().map_or(problem.kind().title, |error| &error.detail);
-                context.flash("failed", text!(context.locale, "desk-calendar-not-added-why", why = why));
+                context.flash("failed", text!(context.locale, "desk-calendar-refused", why = why));
                 return Ok(context.redirect(&desk.href(&format!("/rooms/{room}"))));
             }
-            Ok("desk-calendar-being-read-reload")
+            Ok("desk-calendar-reading")
         }
     };
     match result {

@@ -83,6 +83,6 @@ pub(super) async fn set_condition(
     let set = context.client().call(&desk.call, SetCondition { hotel: desk.hotel.id, room, condition }).await;
     let name = text!(context.locale, &format!("desk-condition-{}", condition.as_str()));
     let done =
-        set.map(|room| text!(context.locale, "desk-room-number-text", number = &room.number, text = name));
+        set.map(|room| text!(context.locale, "desk-room-condition-set", number = &room.number, text = name));
     outcome::redirect(&mut context, done, &desk.href("/housekeeping"))
 }

@@ -74,13 +74,13 @@ pub(super) async fn upload(
         let warning = if overbooked.is_empty() {
             String::new()
         } else {
-            format!(" {}", text!(context.locale, "desk-some-nights-overbooked-see"))
+            format!(" {}", text!(context.locale, "desk-import-overbooked"))
         };
         context.flash(
             if overbooked.is_empty() { "" } else { "heed" },
             text!(
                 context.locale,
-                "desk-reservations-imported-warning",
+                "desk-import-done",
                 reservations = text!(context.locale, "desk-count-reservations", reservations = created),
                 warning = &warning
             ),

@@ -163,7 +163,7 @@ pub(super) async fn show(
         } else if current.is_some() {
             form.fail(text!(locale, "desk-price-changed"), text!(locale, "desk-check-new-price"));
         } else {
-            form.fail(text!(locale, "desk-room-not-booked"), text!(locale, "desk-choose-room-and-rate"));
+            form.fail(text!(locale, "desk-room-not-booked"), text!(locale, "desk-rate-required"));
         }
     }
 
@@ -304,16 +304,12 @@ async fn book(
     if booked.status() == Status::Held {
         return Ok(Some(context.redirect(&format!("{href}/card"))));
     }
-    let confirmed = text!(locale, "desk-booking-for-name-confirmed", name = &booked.guest.name);
+    let confirmed = text!(locale, "desk-booking-made", name = &booked.guest.name);
     let is_taken = matches!(payment, DeskPayment::Taken { .. }) && booked.totals().due > 0;
     let (tone, more) = match is_taken {
-        true if has_payment(context, desk, &booked).await => {
-            ("", text!(locale, "desk-paid-and-receipt-below"))
-        }
-        true => ("heed", text!(locale, "desk-taking-longer-than-usual")),
-        false if booked.payment_request().is_some() => {
-            ("", text!(locale, "desk-the-payment-link-is-on-its-way"))
-        }
+        true if has_payment(context, desk, &booked).await => ("", text!(locale, "desk-booking-paid")),
+        true => ("heed", text!(locale, "desk-slow-answer")),
+        false if booked.payment_request().is_some() => ("", text!(locale, "desk-payment-link-sent")),
         false => ("", String::new()),
     };
     context.flash(tone, format!("{confirmed} {more}").trim_end());

@@ -99,8 +99,8 @@ pub(super) async fn show(
             }
         };
         let notice = match changed {
-            Err(Failure::Refused(Refusal::NoSuchPhoto)) => Some(("heed", "desk-someone-else-removed-photo")),
-            changed => form.outcome(changed)?.map(|_| ("", "desk-saved-guests-see-change")),
+            Err(Failure::Refused(Refusal::NoSuchPhoto)) => Some(("heed", "desk-photo-conflict")),
+            changed => form.outcome(changed)?.map(|_| ("", "desk-saved-and-published")),
         };
         if let Some((tone, notice)) = notice {
             context.flash(tone, text!(context.locale, notice));
@@ -172,7 +172,7 @@ pub(super) async fn add(
     }
     let (locale, count, mut form) = (context.locale, files.len(), Form::<Subject>::new(&context));
     let subject = form.submitted(&context, &fields)?.ok_or(PageError::BadRequest)?.get();
-    let mut refused = Vec::from_iter(files.is_empty().then(|| text!(locale, "desk-choose-file-first")));
+    let mut refused = Vec::from_iter(files.is_empty().then(|| text!(locale, "desk-file-required")));
     for (name, file) in files {
         // Receiving and preparing files outlasts the deadline of a call.
         let call = staff(&mut context).await?;
@@ -189,7 +189,7 @@ pub(super) async fn add(
         (PhotoSubject::Logo, Some(why)) => {
             ("failed", text!(locale, "desk-nothing-saved-why", why = why), WEBSITE)
         }
-        (PhotoSubject::Logo, None) => ("", text!(locale, "desk-logo-saved-guests-see"), WEBSITE),
+        (PhotoSubject::Logo, None) => ("", text!(locale, "desk-logo-saved"), WEBSITE),
         (_, None) if count == 1 => ("", text!(locale, "desk-photo-added"), "/photos"),
         (_, None) => ("", text!(locale, "desk-photos-added"), "/photos"),
         (_, Some(_)) => {

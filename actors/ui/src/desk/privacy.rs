@@ -85,7 +85,7 @@ pub(super) async fn show(
         match action {
             Some(Action::Export) => return Ok(export_file(&data.export(&desk.call, records).await?)),
             Some(Action::Erase) if confirmed => erased = data.erase(&desk.call, &records).await?.ok(),
-            Some(Action::Erase) => form.reject("/confirmed", text!(locale, "desk-nothing-erased-tick-box")),
+            Some(Action::Erase) => form.reject("/confirmed", text!(locale, "desk-erasure-unconfirmed")),
             None => {}
         }
         found = erased.is_none().then(|| FoundData {

@@ -127,9 +127,9 @@ pub(super) async fn show(
         let mut unseen =
             changes.iter().filter(|change| form.value.seen.is_some_and(|seen| change.number > seen));
         if unseen.any(|change| change.nights.from <= edit.nights.to && edit.nights.from <= change.nights.to) {
-            context.flash("heed", text!(locale, "desk-nothing-saved-because-nights"));
+            context.flash("heed", text!(locale, "desk-calendar-conflict"));
         } else if form.send(&context, &desk.call, SetCalendar { hotel, edits }).await?.is_some() {
-            context.flash("", text!(locale, "desk-calendar-updated-you-can"));
+            context.flash("", text!(locale, "desk-calendar-updated"));
             return Ok(context.redirect(&desk.href(&format!("/rates?from={from}"))));
         }
     }
@@ -240,6 +240,6 @@ pub(super) async fn undo(
     let Undo { from, number } = Form::of_button(&context, &fields)?;
     let desk = Desk::open(&mut context, &hotel, HotelTask::Rates).await?;
     let undone = context.client().call(&desk.call, UndoCalendarChange { hotel: desk.hotel.id, number }).await;
-    let done = undone.map(|()| text!(context.locale, "desk-undone-previous-values-restored"));
+    let done = undone.map(|()| text!(context.locale, "desk-calendar-change-undone"));
     outcome::redirect(&mut context, done, &desk.href(&format!("/rates?from={from}")))
 }

@@ -88,7 +88,7 @@ pub(super) async fn show(
     let desk = Desk::open(&mut context, &hotel, HotelTask::Hotel).await?;
     let (cursor, mut form) = (fields.get("cursor"), Form::new(&context));
     if let Some(Answer { review, text }) = form.submitted(&context, &fields)? {
-        let done = if text.is_some() { "desk-reply-on-hotel-page" } else { "desk-reply-removed" };
+        let done = if text.is_some() { "desk-reply-published" } else { "desk-reply-removed" };
         let result = context.client().call(&desk.call, AnswerReview { review, text }).await;
         if is_settled(&mut context, &mut form, "/text", result, done)? {
             return Ok(context.redirect(&desk.href("/reviews")));
@@ -111,7 +111,7 @@ pub(super) async fn pending(mut context: PageContext, fields: Fields) -> Result<
     let call = staff(&mut context).await?;
     let (cursor, mut form, empty) = (fields.get("cursor"), Form::new(&context), Form::new(&context));
     if let Some(Decision { review, publish, reason }) = form.submitted(&context, &fields)? {
-        let done = if publish { "desk-review-published" } else { "desk-review-rejected-guest-sees" };
+        let done = if publish { "desk-review-published" } else { "desk-review-rejected" };
         let request = ModerateReview { review, rejected_because: reason.filter(|_| !publish) };
         let result = context.client().call(&call, request).await;
         if is_settled(&mut context, &mut form, "/reason", result, done)? {

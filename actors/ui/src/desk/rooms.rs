@@ -210,8 +210,8 @@ fn is_done<T: Record + Clone, V>(
     result: Result<V, Failure<Refusal>>,
 ) -> Result<bool, PageError> {
     let (key, night) = match result {
-        Err(Failure::Refused(Refusal::SoldOut { night })) => ("desk-all-rooms-of-type-needed", night),
-        Err(Failure::Refused(Refusal::RoomTaken { night })) => ("desk-on-night-of-date", night),
+        Err(Failure::Refused(Refusal::SoldOut { night })) => ("desk-outage-overbooks", night),
+        Err(Failure::Refused(Refusal::RoomTaken { night })) => ("desk-outage-blocked", night),
         result => return Ok(form.outcome_beside(field, result)?.is_some()),
     };
     let locale = context.locale;

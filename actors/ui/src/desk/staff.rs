@@ -93,7 +93,7 @@ pub(super) async fn show(
         let request = InviteStaff { hotel, email: email.clone(), role };
         let sent = context.client().call(&form.keyed(&context, &desk.call), request).await;
         if form.outcome_beside("/email", sent)?.is_some() {
-            context.flash("", text!(locale, "desk-we-sent-invitation", email = &email));
+            context.flash("", text!(locale, "desk-invitation-sent", email = &email));
             return Ok(context.redirect(&desk.href("/staff")));
         }
     }
@@ -127,7 +127,7 @@ pub(super) async fn change_role(
     let NewRole { user, role } = Form::of_button(&context, &fields)?;
     let desk = Desk::open(&mut context, &hotel, HotelTask::Hotel).await?;
     let set = context.client().call(&desk.call, SetStaffRole { hotel: desk.hotel.id, user, role }).await;
-    let done = text!(context.locale, "desk-new-role-label-takes", label = label(context.locale, role));
+    let done = text!(context.locale, "desk-role-changed", label = label(context.locale, role));
     outcome::redirect(&mut context, set.map(|()| done), &desk.href("/staff"))
 }
 
@@ -142,10 +142,8 @@ pub(super) async fn remove(
     let desk = Desk::open(&mut context, &hotel, HotelTask::Hotel).await?;
     let (client, call, hotel) = (context.client(), &desk.call, desk.hotel.id);
     let (removed, done) = match user {
-        Some(user) => (client.call(call, RemoveStaff { hotel, user }).await, "desk-removed-person-can-no"),
-        None => {
-            (client.call(call, RevokeInvitation { hotel, email }).await, "desk-invitation-no-longer-valid")
-        }
+        Some(user) => (client.call(call, RemoveStaff { hotel, user }).await, "desk-role-revoked"),
+        None => (client.call(call, RevokeInvitation { hotel, email }).await, "desk-invitation-revoked"),
     };
     let done = removed.map(|()| text!(context.locale, done));
     outcome::redirect(&mut context, done, &desk.href("/staff"))
@@ -164,11 +162,11 @@ pub(super) async fn join(mut context: PageContext, fields: Fields) -> Result<Res
     let why = match context.client().call(&call, AcceptInvitations).await {
         Ok(()) => {
             context.end_visit().await;
-            context.flash("", text!(locale, "desk-you-now-work"));
+            context.flash("", text!(locale, "desk-invitation-accepted"));
             return Ok(context.redirect("/sign-in?next=/desk"));
         }
-        Err(Failure::Refused(Refusal::Unverified)) => text!(locale, "desk-confirm-your-email-address"),
-        Err(Failure::Refused(Refusal::NotInvited)) => text!(locale, "desk-there-no-invitation"),
+        Err(Failure::Refused(Refusal::Unverified)) => text!(locale, "desk-email-unconfirmed"),
+        Err(Failure::Refused(Refusal::NotInvited)) => text!(locale, "desk-no-invitation"),
         Err(Failure::Refused(refusal)) => refusal.words(locale),
         Err(failure) => return Err(failure.into()),
     };

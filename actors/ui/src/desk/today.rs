@@ -66,13 +66,13 @@ pub(super) async fn show(
         ],
         "lists": [
             { "id": "payment-requested", "title": text!(context.locale, "desk-waiting-for-payment"), "rows": rows(&lists.payment_requested), "empty": null,
-              "hint": text!(context.locale, "desk-guests-asked-to-pay") },
+              "hint": text!(context.locale, "desk-payment-requests-hint") },
             { "id": "overdue", "title": text!(context.locale, "desk-overdue-arrivals"), "rows": rows(&lists.overdue), "empty": null,
-              "hint": text!(context.locale, "desk-check-guests-in-or-record") },
+              "hint": text!(context.locale, "desk-overdue-arrivals-hint") },
             { "id": "arrivals", "title": text!(context.locale, "desk-arrivals"), "rows": rows(&lists.arrivals), "empty": text!(context.locale, "desk-no-arrivals-on-day"), "hint": null },
-            { "id": "overstayed", "title": text!(context.locale, "desk-overdue-departures"), "rows": rows(&lists.overstayed), "empty": null, "hint": text!(context.locale, "desk-guests-not-checked-out") },
+            { "id": "overstayed", "title": text!(context.locale, "desk-overdue-departures"), "rows": rows(&lists.overstayed), "empty": null, "hint": text!(context.locale, "desk-overdue-departures-hint") },
             { "id": "departures", "title": text!(context.locale, "desk-departures"), "rows": rows(&lists.departures), "empty": text!(context.locale, "desk-no-departures-on-day"), "hint": null },
-            { "id": "in-house", "title": text!(context.locale, "desk-staying-on"), "rows": rows(&lists.in_house), "empty": text!(context.locale, "desk-no-other-guests-staying"), "hint": null },
+            { "id": "in-house", "title": text!(context.locale, "desk-staying-on"), "rows": rows(&lists.in_house), "empty": text!(context.locale, "desk-no-stayovers"), "hint": null },
             { "id": "owed", "title": text!(context.locale, "desk-owed-to-guests"), "rows": rows(&owed), "count": owed_count, "empty": null,
               "hint": text!(context.locale, "desk-owed-to-guests-hint") },
             { "id": "no-shows", "title": text!(context.locale, "desk-no-shows-recorded-today"), "rows": rows(&lists.no_shows), "empty": null, "hint": null },
@@ -186,11 +186,11 @@ impl Row {
         let (word, pill) = words::status(context.locale, one.status());
         let (stay, last_day) = (one.dates(), format::day_month(context.locale, one.last_day()));
         let until = if one.is_day_use {
-            text!(context.locale, "desk-day-use-on-arrive", arrive = &last_day)
+            text!(context.locale, "desk-day-use-date", arrive = &last_day)
         } else {
             text!(
                 context.locale,
-                "desk-nights-until-last-day",
+                "desk-nights-until",
                 nights = text!(context.locale, "nights", nights = stay.length()),
                 last_day = &last_day
             )
@@ -231,16 +231,16 @@ pub(super) async fn done(context: &PageContext, desk: &Desk, id: &str) -> Option
     let name = &one.guest.name;
     let latest = one.events().rfind(|event| *event != TimelineEvent::DepartedEarly)?;
     let text = match latest {
-        TimelineEvent::CheckedIn => text!(context.locale, "desk-name-checked-in", name = name),
+        TimelineEvent::CheckedIn => text!(context.locale, "desk-check-in-done", name = name),
         TimelineEvent::CheckedOut if !one.is_day_use && one.departure() < one.dates().check_out() => {
-            text!(context.locale, "desk-name-checked-out-early", name = name)
+            text!(context.locale, "desk-early-check-out-done", name = name)
         }
-        TimelineEvent::CheckedOut => text!(context.locale, "desk-name-checked-out", name = name),
-        TimelineEvent::NoShow => text!(context.locale, "desk-name-recorded-as-no", name = name),
+        TimelineEvent::CheckedOut => text!(context.locale, "desk-check-out-done", name = name),
+        TimelineEvent::NoShow => text!(context.locale, "desk-no-show-done", name = name),
         TimelineEvent::CheckInUndone | TimelineEvent::CheckOutUndone | TimelineEvent::NoShowUndone => {
             text!(
                 context.locale,
-                "desk-undone-name-status-status",
+                "desk-status-restored",
                 name = name,
                 status = words::status(context.locale, one.status()).0
             )

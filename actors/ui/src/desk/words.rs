@@ -47,7 +47,7 @@ pub(super) fn nights(context: &PageContext, Nights { from, to }: Nights) -> Stri
     if from == to {
         day(from)
     } else {
-        text!(context.locale, "desk-from-to-to", from = day(from), to = day(to))
+        text!(context.locale, "desk-date-range", from = day(from), to = day(to))
     }
 }
 
@@ -60,14 +60,14 @@ pub(super) fn warnings(
     let warning = |warning| match warning {
         RoomWarning::NoRoom => text!(context.locale, "desk-no-room-assigned"),
         RoomWarning::Occupied(number) => {
-            text!(context.locale, "desk-room-number-still-occupied", number = number)
+            text!(context.locale, "desk-room-occupied", number = number)
         }
-        RoomWarning::Dirty(number) => text!(context.locale, "desk-room-number-dirty", number = number),
+        RoomWarning::Dirty(number) => text!(context.locale, "desk-room-dirty", number = number),
     };
     match reservation.status() {
         Status::Confirmed => reservation.room_warnings(rooms).into_iter().map(warning).collect(),
         Status::CheckedIn => due(context, reservation)
-            .map(|due| text!(context.locale, "desk-due-still-to-pay", due = &due))
+            .map(|due| text!(context.locale, "desk-still-to-pay", due = &due))
             .into_iter()
             .collect(),
         Status::Held | Status::CheckedOut | Status::Expired | Status::Cancelled | Status::NoShow => {

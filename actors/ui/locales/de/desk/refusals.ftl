@@ -1,9 +1,9 @@
 # Statuses and warnings.
 
-desk-due-still-to-pay = { $due } sind noch offen.
+desk-still-to-pay = { $due } sind noch offen.
 desk-expired = Verfallen
 desk-held = Option
 desk-charge-not-agreed = Die hinterlegte Karte kann mit höchstens { $amount } belastet werden. Senden Sie für mehr einen Zahlungslink.
 desk-no-room-assigned = Es ist kein Zimmer zugewiesen.
-desk-room-number-dirty = Zimmer { $number } ist nicht gereinigt.
-desk-room-number-still-occupied = Zimmer { $number } ist noch belegt.
+desk-room-dirty = Zimmer { $number } ist nicht gereinigt.
+desk-room-occupied = Zimmer { $number } ist noch belegt.

@@ -66,7 +66,7 @@ pub(in crate::desk) async fn post_line(
         Err(why) => {
             context.flash(
                 "failed",
-                text!(context.locale, "desk-nothing-posted-enter-why", why = text!(context.locale, why)),
+                text!(context.locale, "desk-line-invalid", why = text!(context.locale, why)),
             );
             return Ok(context.redirect(&opened.href()));
         }
@@ -75,7 +75,7 @@ pub(in crate::desk) async fn post_line(
     let call = opened.desk.call.with_key("desk line", &reservation.to_string(), fields.get("once"));
     let posted = context.client().call(&call, PostLine { reservation, line }).await;
     if let Err(Failure::KeyReused) = posted {
-        context.flash("failed", text!(context.locale, "desk-form-sent-before-check"));
+        context.flash("failed", text!(context.locale, "desk-line-repeated"));
         return Ok(context.redirect(&opened.href()));
     }
     let result = posted.map(|_| text!(context.locale, "desk-posted-to-folio"));
@@ -85,14 +85,13 @@ pub(in crate::desk) async fn post_line(
 /// # Errors
 /// The value that is missing.
 fn read(context: &PageContext, fields: &Fields, reservation: &Reservation) -> Result<NewLine, &'static str> {
-    let amount = || {
-        typed_amount(context, fields, reservation).map(|money| money.amount).ok_or("desk-amount-as-number")
-    };
+    let amount =
+        || typed_amount(context, fields, reservation).map(|money| money.amount).ok_or("desk-expected-amount");
     Ok(match fields.get("kind") {
         "discount" => NewLine::Discount { amount: amount()? },
         "extra" => NewLine::Extra {
             extra: fields.get("extra").parse().map_err(|_| "desk-an-extra")?,
-            quantity: fields.get("quantity").parse().map_err(|_| "desk-quantity-as-number")?,
+            quantity: fields.get("quantity").parse().map_err(|_| "desk-expected-quantity")?,
         },
         _ => NewLine::Charge {
             description: fields.get("description").replace(char::is_control, " "),
@@ -103,7 +102,7 @@ fn read(context: &PageContext, fields: &Fields, reservation: &Reservation) -> Re
                 .parse()
                 .ok()
                 .and_then(Percent::from_f64)
-                .ok_or("desk-tax-rate-as-number")?,
+                .ok_or("desk-expected-tax-rate")?,
         },
     })
 }

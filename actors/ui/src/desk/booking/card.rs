@@ -64,7 +64,7 @@ async fn charge(
 ) -> Result<Result<String, String>, PageError> {
     let (locale, call, reservation) = (context.locale, &opened.desk.call, opened.reservation.id);
     if fields.get("expected") != amount.amount.to_string() {
-        return Ok(Err(text!(context.locale, "desk-amount-changed-in-meantime")));
+        return Ok(Err(text!(context.locale, "desk-amount-conflict")));
     }
     let token = match card::token(locale, fields.get("payment_method")) {
         Ok(token) => token,
@@ -73,9 +73,9 @@ async fn charge(
     match card::start(context, call, Due { reservation, amount }, token, fields.get("once")).await? {
         Attempt::Started => {}
         Attempt::BadCard => return Ok(Err(text!(locale, "pay-bad-card"))),
-        Attempt::TooLate => return Ok(Err(text!(context.locale, "desk-there-nothing-to-pay"))),
+        Attempt::TooLate => return Ok(Err(text!(context.locale, "desk-nothing-due"))),
         Attempt::TooManyCards(_) => {
-            return Ok(Err(text!(context.locale, "desk-too-many-cards-tried")));
+            return Ok(Err(text!(context.locale, "desk-too-many-cards")));
         }
     }
     let is_processing = |payment: &contracts::payments::Payment| {
@@ -87,12 +87,12 @@ async fn charge(
         (_, Some(failure)) => Err(text!(locale, card::failure_text(&failure.code).0)),
         (PaymentStatus::RequiresAction, _) => {
             card::abandon(context, call, reservation).await?;
-            Err(text!(context.locale, "desk-card-needs-3-d"))
+            Err(text!(context.locale, "desk-card-needs-authentication"))
         }
-        (PaymentStatus::Processing, _) => Ok(text!(context.locale, "desk-taking-longer-than-usual")),
+        (PaymentStatus::Processing, _) => Ok(text!(context.locale, "desk-slow-answer")),
         _ => {
             await_report(context, call, &opened.reservation, payment.id).await?;
-            Ok(text!(context.locale, "desk-amount-recorded-as-paid", amount = money(locale, amount)))
+            Ok(text!(context.locale, "desk-payment-recorded", amount = money(locale, amount)))
         }
     })
 }

@@ -40,8 +40,8 @@ pub(in crate::desk) async fn change_guest(
             .collect::<Vec<_>>()
             .join(" · ");
         form.fail(
-            &text!(context.locale, "desk-someone-else-changed-details"),
-            &text!(context.locale, "desk-they-now-theirs-yours", theirs = &theirs),
+            &text!(context.locale, "desk-details-conflict"),
+            &text!(context.locale, "desk-details-conflict-text", theirs = &theirs),
         );
     }
     if !form.is_valid() {
@@ -51,7 +51,7 @@ pub(in crate::desk) async fn change_guest(
     let typed = fields.get("country");
     let country = gazetteer::Cities::new().country_named(typed).map(|country| country.code.to_owned());
     if country.is_none() && !typed.is_empty() {
-        context.flash("failed", text!(context.locale, "desk-nothing-saved-type-name"));
+        context.flash("failed", text!(context.locale, "desk-country-invalid"));
         return Ok(context.redirect(&opened.href()));
     }
     let details = DetailsChange { country: Some(country), ..DetailsChange::default() };
@@ -81,11 +81,11 @@ fn read_guest(locale: Locale, fields: &Fields) -> (Form, Guest, Option<String>) 
     }
     let number = domain::phone::parse(phone);
     if !phone.is_empty() && number.is_none() {
-        form.field_error("phone", text!(locale, "desk-not-phone-number"));
+        form.field_error("phone", text!(locale, "desk-phone-invalid"));
     }
     let requests = fields.get("requests").to_owned();
     if requests.chars().count() > REQUESTS_MAX {
-        form.field_error("requests", text!(locale, "desk-use-at-most-max", max = REQUESTS_MAX));
+        form.field_error("requests", text!(locale, "desk-text-too-long", max = REQUESTS_MAX));
     }
     let guest = Guest { name: name.to_owned(), email: domain::email::readable(email), phone: number };
     (form, guest, Some(requests).filter(|requests| !requests.is_empty()))
@@ -114,8 +114,7 @@ pub(in crate::desk) async fn send_mail(
     let opened = Opened::of_form(&mut context, path, &fields).await?;
     let request = SendLink { reservation: opened.reservation.id, expect: None };
     let sent = context.client().call(&opened.desk.call, request).await;
-    let text =
-        |sent: Reservation| text!(context.locale, "desk-confirmation-on-way", email = &sent.guest.email);
+    let text = |sent: Reservation| text!(context.locale, "desk-confirmation-sent", email = &sent.guest.email);
     let result = sent.map(text);
     opened.show_result(context, result, "")
 }
@@ -151,7 +150,7 @@ pub(in crate::desk) async fn cancel(
         "other" => match parse_amount(context.locale, fields.get("amount"), format::minor_digits(currency)) {
             Some(bounds) if bounds.at_least == bounds.at_most => bounds.at_most,
             _ => {
-                context.flash("failed", text!(context.locale, "desk-booking-not-cancelled-yet"));
+                context.flash("failed", text!(context.locale, "desk-cancel-fee-invalid"));
                 return Ok(context.redirect(&format!("{}#cancel", opened.href())));
             }
         },
@@ -170,7 +169,7 @@ pub(in crate::desk) async fn cancel(
             0 => text!(context.locale, "desk-booking-cancelled"),
             back => {
                 let back = money(locale, Money::new(back, currency));
-                text!(context.locale, "desk-booking-cancelled-back-will", back = &back)
+                text!(context.locale, "desk-booking-cancelled-with-refund", back = &back)
             }
         }
     };

@@ -22,10 +22,10 @@ pub(super) fn view(context: &PageContext, hotel: &Hotel, reservation: &Reservati
     let request = |request: PaymentRequest| {
         let title = match request.reason {
             RequestReason::Staff => "desk-payment-requested",
-            RequestReason::NoCard => "desk-payment-due-and-no",
-            RequestReason::ChargeFailed => "desk-card-could-not-charged",
-            RequestReason::AuthenticationRequired => "desk-guest-bank-requires-3",
-            RequestReason::NotAgreed => "desk-payment-due-not-agreed",
+            RequestReason::NoCard => "desk-due-without-card",
+            RequestReason::ChargeFailed => "desk-charge-failed",
+            RequestReason::AuthenticationRequired => "desk-authentication-required",
+            RequestReason::NotAgreed => "desk-due-beyond-mandate",
         };
         json!({ "title": text!(context.locale, title), "amount": price(request.amount), "at": time(request.at) })
     };
@@ -51,7 +51,7 @@ pub(super) fn view(context: &PageContext, hotel: &Hotel, reservation: &Reservati
 fn terms(locale: Locale, group: &RoomGroup) -> String {
     match group.payment.due {
         PaymentDue::Now => text!(locale, "desk-payment-when-booking"),
-        PaymentDue::Deposit => text!(locale, "desk-deposit-of-percent", percent = group.payment.percent),
+        PaymentDue::Deposit => text!(locale, "desk-deposit-percent", percent = group.payment.percent),
         PaymentDue::Guarantee => text!(locale, "desk-card-guarantee"),
         PaymentDue::AtHotel => text!(locale, "desk-payment-at-hotel"),
     }
@@ -66,13 +66,13 @@ pub(in crate::desk) async fn send_link(
     let opened = Opened::of_form(&mut context, path, &fields).await?;
     let amount = typed_amount(&context, &fields, &opened.reservation);
     if amount.is_none() && !fields.get("amount").is_empty() {
-        context.flash("failed", text!(context.locale, "desk-no-link-sent-enter"));
+        context.flash("failed", text!(context.locale, "desk-link-amount-invalid"));
         return Ok(context.redirect(&opened.href()));
     }
     let request = RequestPayment { reservation: opened.reservation.id, amount };
     let sent = context.client().call(&opened.desk.call, request).await;
     let text =
-        |sent: Reservation| text!(context.locale, "desk-payment-link-on-way", email = &sent.guest.email);
+        |sent: Reservation| text!(context.locale, "desk-payment-link-sent-to", email = &sent.guest.email);
     let result = sent.map(text);
     opened.show_result(context, result, "")
 }
@@ -86,7 +86,7 @@ pub(in crate::desk) async fn charge_again(
     let opened = Opened::of_form(&mut context, path, &fields).await?;
     let amount = typed_amount(&context, &fields, &opened.reservation);
     if amount.is_none() && !fields.get("amount").is_empty() {
-        context.flash("failed", text!(context.locale, "desk-nothing-charged-enter-amount"));
+        context.flash("failed", text!(context.locale, "desk-charge-amount-invalid"));
         return Ok(context.redirect(&opened.href()));
     }
     let request = RetryCharge { reservation: opened.reservation.id, amount };
@@ -95,7 +95,7 @@ pub(in crate::desk) async fn charge_again(
         once => opened.desk.call.with_key("desk charge", &opened.href(), once),
     };
     let started = context.client().call(&call, request).await;
-    let text = text!(context.locale, "desk-card-being-charged-reload");
+    let text = text!(context.locale, "desk-charge-pending");
     opened.show_result(context, started.map(|_| text), "")
 }
 

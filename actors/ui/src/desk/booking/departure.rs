@@ -33,19 +33,19 @@ pub(super) async fn view(context: &PageContext, desk: &Desk, reservation: &Reser
         let after = context.client().call(&desk.call, PreviewCheckOut { check_out }).await.ok()?.totals();
         let terms = match fee {
             0 => text!(context.locale, "desk-no-fee"),
-            _ if fee == whole => text!(context.locale, "desk-charge-them-in-full"),
-            _ => text!(context.locale, "desk-rate-fee-of-amount", amount = price(fee)),
+            _ if fee == whole => text!(context.locale, "desk-charge-remaining-nights"),
+            _ => text!(context.locale, "desk-rate-fee", amount = price(fee)),
         };
         let outcome = match (after.refundable, after.due) {
-            (0, 0) => text!(context.locale, "desk-nothing-to-pay"),
+            (0, 0) => text!(context.locale, "desk-balance-settled"),
             (0, due) => text!(context.locale, "desk-amount-to-pay", amount = price(due)),
-            (refund, _) => text!(context.locale, "desk-amount-refunded-when-day", amount = price(refund)),
+            (refund, _) => text!(context.locale, "desk-refund-at-day-end", amount = price(refund)),
         };
         choices.push(json!({ "fee": format!("{fee} {currency}"), "text": format!("{terms}: {outcome}") }));
     }
     let left = text!(
         context.locale,
-        "desk-remaining-nights-from-date",
+        "desk-remaining-nights-cost",
         date = format::day(context.locale, today),
         amount = price(whole)
     );

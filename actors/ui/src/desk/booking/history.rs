@@ -69,30 +69,30 @@ pub(super) fn timeline(
 fn message(event: TimelineEvent, reservation: &Reservation) -> &'static str {
     match event {
         TimelineEvent::Held => "desk-booked",
-        TimelineEvent::HoldExtended => "desk-card-accepted-room-held",
+        TimelineEvent::HoldExtended => "desk-hold-extended",
         TimelineEvent::PaymentStarted => "desk-payment-started",
         TimelineEvent::PaymentFailed => "desk-payment-failed",
         TimelineEvent::Confirmed => "desk-confirmed",
-        TimelineEvent::Expired => "desk-not-paid-in-time",
+        TimelineEvent::Expired => "desk-hold-expired",
         TimelineEvent::Cancelled if reservation.cancelled_by() == Some(CancelledBy::Hotel) => {
             "desk-cancelled-by-hotel"
         }
         TimelineEvent::Cancelled => "desk-cancelled",
-        TimelineEvent::PaidTooLate => "desk-paid-too-late-refund",
+        TimelineEvent::PaidTooLate => "desk-paid-too-late",
         TimelineEvent::Refunded => "desk-refunded",
         TimelineEvent::RefundFailed => "desk-refund-failed-at-bank",
         TimelineEvent::Changed => "desk-guest-details-changed",
         TimelineEvent::CheckedIn => "desk-checked-in",
         TimelineEvent::CheckedOut => "desk-checked-out",
         TimelineEvent::NoShow => "desk-no-show-recorded",
-        TimelineEvent::DepartedEarly => "desk-departed-early-remaining-nights",
+        TimelineEvent::DepartedEarly => "desk-history-departed-early",
         TimelineEvent::CheckInUndone => "desk-check-in-undone",
         TimelineEvent::CheckOutUndone => "desk-check-out-undone",
         TimelineEvent::NoShowUndone => "desk-no-show-undone",
-        TimelineEvent::RoomsTakenAgain => "desk-paid-late-room-still",
+        TimelineEvent::RoomsTakenAgain => "desk-rooms-taken-again",
         TimelineEvent::LinkReplaced => "desk-new-link-to-booking",
-        TimelineEvent::ChangeHeld => "desk-change-requested-waiting",
-        TimelineEvent::ChangeEnded => "desk-change-not-paid-booking",
+        TimelineEvent::ChangeHeld => "desk-change-held",
+        TimelineEvent::ChangeEnded => "desk-change-expired",
         TimelineEvent::StayChanged => "desk-stay-changed",
         TimelineEvent::RoomAssigned => "desk-room-changed",
         TimelineEvent::RevisionNotApplied => "desk-revision-not-applied",
@@ -100,12 +100,12 @@ fn message(event: TimelineEvent, reservation: &Reservation) -> &'static str {
         TimelineEvent::PayAtHotel if reservation.source.external_id().is_some() => {
             "desk-recorded-from-another-system"
         }
-        TimelineEvent::PayAtHotel => "desk-to-paid-at-hotel",
+        TimelineEvent::PayAtHotel => "desk-due-at-hotel",
         TimelineEvent::PaidLater => "desk-paid",
         TimelineEvent::CardSaved => "desk-card-saved",
         TimelineEvent::PaymentRequested => "desk-payment-requested-from-guest",
         TimelineEvent::RoomCancelled => "desk-one-room-cancelled",
-        TimelineEvent::FeesWaived => "desk-fee-waived-booking",
+        TimelineEvent::FeesWaived => "desk-history-fee-waived",
     }
 }
 
@@ -137,7 +137,7 @@ pub(super) fn mails(context: &PageContext, reservation: &Reservation, payments: 
     }
     for payment in payments {
         if let (Some(when), Some(number)) = (payment.succeeded_at, &payment.receipt_number) {
-            mails.push((when, text!(context.locale, "desk-receipt-receipt", receipt = number)));
+            mails.push((when, text!(context.locale, "desk-receipt-name", receipt = number)));
         }
         let refunded = payment.refunds.iter().filter(|refund| refund.status == RefundStatus::Succeeded);
         let by_bank = refunded.filter(|refund| refund.settled_otherwise.is_none());

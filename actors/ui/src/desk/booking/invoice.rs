@@ -137,18 +137,18 @@ pub(in crate::desk) async fn issue(
     let (mut form, currency) = (Form::typed(&FIELDS, &fields), opened.reservation.currency);
     let lines: Vec<u32> = fields.all("line").filter_map(|number| number.parse().ok()).collect();
     for name in ["name", "street", "city", "country"].into_iter().filter(|name| fields.get(name).is_empty()) {
-        form.field_error(name, text!(context.locale, "desk-invoice-needs"));
+        form.field_error(name, text!(context.locale, "desk-required-for-invoice"));
     }
     let [name, street, postcode, city, country, vat_id, reference, paid, days, language] =
         FIELDS.map(|name| fields.get(name).to_owned());
     let typed = parse_amount(context.locale, &paid, format::minor_digits(currency))
         .filter(|typed| typed.at_least == typed.at_most);
     if typed.is_none() && !paid.is_empty() {
-        form.field_error("paid", text!(context.locale, "desk-enter-amount-as-number"));
+        form.field_error("paid", text!(context.locale, "desk-optional-amount-invalid"));
     }
     let payment_days = days.parse().ok().filter(|days| *days <= 180);
     if payment_days.is_none() && !days.is_empty() {
-        form.field_error("days", text!(context.locale, "desk-enter-number-from-0"));
+        form.field_error("days", text!(context.locale, "desk-days-to-pay-invalid"));
     }
     if !form.is_valid() {
         return page(&mut context, &opened, form, Some(&lines));
@@ -175,15 +175,12 @@ pub(in crate::desk) async fn issue(
     match dependencies.client.call(&opened.desk.call, request).await {
         Err(Failure::Refused(Refusal::Invalid(InvalidField::InvoicePaid { min, max }))) => {
             let [min, max] = [min, max].map(|minor| amount(context.locale, minor, currency));
-            form.field_error(
-                "paid",
-                text!(context.locale, "desk-with-payments-so-far", min = &min, max = &max),
-            );
+            form.field_error("paid", text!(context.locale, "desk-amount-range", min = &min, max = &max));
         }
         Err(Failure::Refused(Refusal::Invalid(InvalidField::InvoiceLine { .. }))) => {
             form.fail(
                 &text!(context.locale, "desk-no-invoice-issued"),
-                &text!(context.locale, "desk-some-of-charges-invoiced"),
+                &text!(context.locale, "desk-charges-conflict"),
             );
         }
         Err(Failure::Refused(refusal)) => {
@@ -191,7 +188,7 @@ pub(in crate::desk) async fn issue(
         }
         issued => {
             let done = issued.map(|status| {
-                text!(context.locale, "desk-invoice-number-issued", number = &status.invoice.content.number)
+                text!(context.locale, "desk-invoice-issued", number = &status.invoice.content.number)
             });
             return opened.show_result(context, done, "");
         }
@@ -210,7 +207,7 @@ pub(in crate::desk) async fn cancel(
         IssueCreditNote { invoice: fields.get("action").parse().map_err(|_| PageError::BadRequest)? };
     let issued = context.client().call(&opened.desk.call, request).await;
     let text = |note: InvoiceStatus| {
-        text!(context.locale, "desk-credit-note-number-issued", number = &note.invoice.content.number)
+        text!(context.locale, "desk-credit-note-issued", number = &note.invoice.content.number)
     };
     let result = issued.map(text);
     opened.show_result(context, result, "")

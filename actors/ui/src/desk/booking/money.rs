@@ -114,9 +114,9 @@ fn payment_view(context: &PageContext, desk: &Desk, payment: &Payment) -> Value 
 fn refund_view(context: &PageContext, payment: &Payment, refund: &Refund) -> Value {
     let is_open = refund.status == RefundStatus::Failed && refund.retried_as.is_none();
     let word = match refund.status {
-        RefundStatus::Pending => "desk-on-way",
+        RefundStatus::Pending => "desk-refund-pending",
         RefundStatus::Succeeded => "desk-refund-done",
-        RefundStatus::Failed if is_open => "desk-to-paid-out",
+        RefundStatus::Failed if is_open => "desk-payout-due",
         RefundStatus::Failed => "desk-replaced-by-another-refund",
     };
     json!({
@@ -135,19 +135,19 @@ pub(in crate::desk) async fn take_payment(
     let method = HotelMethod::named(fields.get("method")).ok_or(PageError::BadRequest)?;
     let opened = Opened::of_form(&mut context, path, &fields).await?;
     let Some(paid) = typed_amount(&context, &fields, &opened.reservation) else {
-        context.flash("failed", text!(context.locale, "desk-nothing-recorded-enter-amount"));
+        context.flash("failed", text!(context.locale, "desk-payment-amount-invalid"));
         return Ok(context.redirect(&opened.href()));
     };
     let step = Money::new(paid.currency.rounding_increment(), paid.currency);
     if paid.amount % step.amount != 0 && paid.amount != opened.reservation.totals().due {
         let step = money(context.locale, step);
-        context.flash("failed", text!(context.locale, "desk-nothing-recorded-amounts", step = &step));
+        context.flash("failed", text!(context.locale, "desk-amount-step-invalid", step = &step));
         return Ok(context.redirect(&opened.href()));
     }
     match record(&context, &opened.desk.call, &opened.reservation, method, paid, &fields).await? {
         Ok(()) => {
             let paid = money(context.locale, paid);
-            context.flash("", text!(context.locale, "desk-amount-recorded-as-paid", amount = &paid));
+            context.flash("", text!(context.locale, "desk-payment-recorded", amount = &paid));
         }
         Err(why) => context.flash("failed", why),
     }
@@ -190,7 +190,7 @@ async fn record(
         Ok(payment) => payment,
         Err(Failure::Refused(refusal)) => return Ok(Err(wording::for_staff(context.locale, &refusal))),
         Err(Failure::KeyReused) => {
-            return Ok(Err(text!(context.locale, "desk-payment-sent-before-check")));
+            return Ok(Err(text!(context.locale, "desk-payment-repeated")));
         }
         Err(failure) => return Err(failure.into()),
     };
@@ -198,8 +198,8 @@ async fn record(
     let call = Call { deadline, ..call.clone() };
     let recorded = client.call(&call, AwaitPayment { payment, refund: None }).await?;
     Ok(match recorded.status {
-        PaymentStatus::Failed => Err(text!(context.locale, "desk-payment-not-recorded-amount")),
-        PaymentStatus::Processing => Err(text!(context.locale, "desk-taking-longer-than-usual")),
+        PaymentStatus::Failed => Err(text!(context.locale, "desk-amount-not-due")),
+        PaymentStatus::Processing => Err(text!(context.locale, "desk-slow-answer")),
         _ => {
             await_report(context, &call, reservation, payment).await?;
             Ok(())
@@ -234,7 +234,7 @@ pub(in crate::desk) async fn give_refund(
 ) -> Result<Response, PageError> {
     let opened = Opened::of_form(&mut context, path, &fields).await?;
     let Some(amount) = typed_amount(&context, &fields, &opened.reservation) else {
-        context.flash("failed", text!(context.locale, "desk-nothing-refunded-enter-amount"));
+        context.flash("failed", text!(context.locale, "desk-refund-amount-invalid"));
         return Ok(context.redirect(&opened.href()));
     };
     let call = opened.desk.call.with_key("desk refund", fields.get("payment"), fields.get("once"));
@@ -243,7 +243,7 @@ pub(in crate::desk) async fn give_refund(
     let request = RequestRefund { payment, amount: Some(amount.amount), reason, is_correction };
     let refunded = context.client().call(&call, request).await;
     if let Err(Failure::KeyReused) = refunded {
-        context.flash("failed", text!(context.locale, "desk-refund-sent-before"));
+        context.flash("failed", text!(context.locale, "desk-refund-repeated"));
         return Ok(context.redirect(&opened.href()));
     }
     let text = text!(context.locale, "desk-amount-refunded", amount = money(context.locale, amount));
@@ -264,6 +264,6 @@ pub(in crate::desk) async fn settle(
         note: fields.get("note").to_owned(),
     };
     let settled = context.client().call(&opened.desk.call, request).await;
-    let result = settled.map(|()| text!(context.locale, "desk-refund-recorded-as-paid"));
+    let result = settled.map(|()| text!(context.locale, "desk-payout-recorded"));
     opened.show_result(context, result, "")
 }

@@ -81,7 +81,7 @@ async fn page(
     let view = json!({
         "failure": failure, "href": opened.href(), "way_back": opened.way_back(fields), "back": fields.get("back"), "version": reservation.version,
         "stay": stay.number, "booked": stay.room_name, "numbers": words::room_numbers([stay], &chart.rooms),
-        "dates": text!(context.locale, "desk-from-to-to", from = format::day(context.locale, stay.check_in()), to = format::day(context.locale, stay.check_out())),
+        "dates": text!(context.locale, "desk-date-range", from = format::day(context.locale, stay.check_in()), to = format::day(context.locale, stay.check_out())),
         "groups": groups.collect::<Vec<_>>(), "from": from.to_string(), "first": first.to_string(), "last": last.to_string(),
         "can_unlock": stay.is_room_locked && reservation.status() == Status::Confirmed,
     });
@@ -115,13 +115,10 @@ pub(in crate::desk) async fn assign(
     let failure = match context.client().call(&opened.desk.call, request).await {
         Ok(moved) => {
             let text = match numbers(&moved) {
-                numbers if numbers.is_empty() => text!(context.locale, "desk-stay-gets-room"),
-                numbers => text!(
-                    context.locale,
-                    "desk-name-room-numbers",
-                    name = &moved.guest.name,
-                    numbers = &numbers
-                ),
+                numbers if numbers.is_empty() => text!(context.locale, "desk-stay-awaits-room"),
+                numbers => {
+                    text!(context.locale, "desk-room-assigned", name = &moved.guest.name, numbers = &numbers)
+                }
             };
             context.flash("", text);
             return Ok(context.redirect(&opened.way_back(&fields)));
@@ -133,13 +130,13 @@ pub(in crate::desk) async fn assign(
                 .map_or("automatic", |status| &status.room.number);
             text!(
                 context.locale,
-                "desk-someone-else-changed-booking",
+                "desk-assignment-conflict",
                 numbers = numbers(&opened.reservation),
                 chosen = chosen
             )
         }
         Err(Failure::Refused(Refusal::SoldOut { night })) => {
-            text!(context.locale, "desk-all-rooms-of-type", date = format::day(context.locale, night))
+            text!(context.locale, "desk-room-type-full", date = format::day(context.locale, night))
         }
         Err(Failure::Refused(refusal)) => words::refusal(&context, &refusal),
         Err(failure) => return Err(failure.into()),

@@ -24,7 +24,7 @@ pub(super) async fn view(context: &PageContext, desk: &Desk, reservation: &Reser
         json!({
             "number": stay.number, "name": stay.room_name, "plan": stay.plan_name, "guest": stay.guest_name,
             "people": text!(context.locale, "guests", guests = stay.guests()), "ages": party::ages(locale, &stay.children),
-            "dates": text!(context.locale, "desk-from-to-to", from = format::day_month(locale, stay.check_in()), to = format::day_month(locale, stay.check_out())),
+            "dates": text!(context.locale, "desk-date-range", from = format::day_month(locale, stay.check_in()), to = format::day_month(locale, stay.check_out())),
             "price": amount(locale, price(stay), reservation.currency), "is_cancelled": is_cancelled, "cancel": cancel,
         })
     };
@@ -86,7 +86,7 @@ pub(in crate::desk) async fn cancel_room(
         _ if fields.get("fee").is_empty() => 0,
         Some(bounds) if bounds.at_least == bounds.at_most => bounds.at_most,
         _ => {
-            context.flash("failed", text!(context.locale, "desk-room-not-cancelled-yet"));
+            context.flash("failed", text!(context.locale, "desk-room-fee-invalid"));
             return Ok(context.redirect(&opened.href()));
         }
     };
@@ -101,7 +101,7 @@ pub(in crate::desk) async fn cancel_room(
         0 => text!(context.locale, "desk-room-cancelled"),
         refund => {
             let refund = amount(locale, refund, currency);
-            text!(context.locale, "desk-room-cancelled-refund-will", refund = &refund)
+            text!(context.locale, "desk-room-cancelled-with-refund", refund = &refund)
         }
     };
     let result = cancelled.map(text);

@@ -100,7 +100,7 @@ async fn page(
         context,
         "desk/change.html",
         Section::Other,
-        &text!(context.locale, "desk-change-stay-of-name", name = &reservation.guest.name),
+        &text!(context.locale, "desk-change-stay-title", name = &reservation.guest.name),
         view,
     )
 }
@@ -111,7 +111,7 @@ fn summary(context: &PageContext, quote: &Quote) -> String {
         [quote.stay.check_in(), quote.stay.check_out()].map(|date| format::day(context.locale, date));
     text!(
         context.locale,
-        "desk-rooms-text",
+        "desk-booking-summary",
         rooms_text = quote.rooms_text(),
         from = &from,
         to = &to,
@@ -153,7 +153,7 @@ pub(in crate::desk) async fn submit(
     let Some(ChangeOffer { new_stay: quote, .. }) =
         sealed.ok().filter(|offer| offer.change_of == reservation)
     else {
-        let why = text!(context.locale, "desk-choose-room-and-rate");
+        let why = text!(context.locale, "desk-rate-required");
         return page(&mut context, &opened, &fields, Some(why)).await;
     };
     let (keep_price, yours) = (!fields.get("keep_price").is_empty(), summary(&context, &quote));
@@ -179,10 +179,10 @@ pub(in crate::desk) async fn submit(
         .await
     {
         Ok(_) => None,
-        Err(Failure::KeyReused) => Some(text!(context.locale, "desk-form-sent-before-check-booking")),
+        Err(Failure::KeyReused) => Some(text!(context.locale, "desk-form-repeated")),
         Err(Failure::Refused(Refusal::Changed)) => Some(text!(
             context.locale,
-            "desk-someone-else-changed-booking-now",
+            "desk-stay-conflict",
             summary = summary(&context, &opened.reservation.as_quote()),
             yours = &yours
         )),
@@ -192,7 +192,7 @@ pub(in crate::desk) async fn submit(
     if failure.is_some() {
         return page(&mut context, &opened, &fields, failure).await;
     }
-    context.flash("", text!(context.locale, "desk-the-stay-has-been-changed"));
+    context.flash("", text!(context.locale, "desk-stay-change-done"));
     // The bar was dragged to other dates and to another room at once.
     if let Ok(room) = fields.get("room").parse() {
         match client
@@ -202,7 +202,7 @@ pub(in crate::desk) async fn submit(
             Ok(_) => {}
             Err(Failure::Refused(refusal)) => {
                 let why = words::refusal(&context, &refusal);
-                context.flash("heed", text!(context.locale, "desk-stay-changed-but-not", why = &why));
+                context.flash("heed", text!(context.locale, "desk-stay-changed-unmoved", why = &why));
             }
             Err(failure) => return Err(failure.into()),
         }

@@ -88,7 +88,7 @@ impl Stay {
         }
         let choice = |line: &Line| {
             let found = rates(&desk.hotel).find(|(_, plan)| Some(plan.id) == line.rate);
-            let (room, plan) = found.ok_or_else(|| text!(locale, "desk-choose-room-and-rate"))?;
+            let (room, plan) = found.ok_or_else(|| text!(locale, "desk-rate-required"))?;
             let (rooms, guests, children) = (line.rooms, line.guests, read_ages(&line.children));
             Ok(RoomChoice { room_type: room.id, rate_plan: plan.id, stay, rooms, guests, children })
         };

@@ -107,9 +107,7 @@ pub(super) fn read(
         let (Some(plan), Some(price)) = (room.rate_plan(*plan), price) else { continue };
         match read_price(context, desk, price) {
             Some(price) => prices.push((plan.name.clone(), price)),
-            None => {
-                form.reject(&format!("/prices/{row}/price"), text!(locale, "desk-enter-amount-such-as-120"))
-            }
+            None => form.reject(&format!("/prices/{row}/price"), text!(locale, "desk-price-change-invalid")),
         }
     }
     let is_closed = |access: Option<Access>| access.map(|access| access == Access::Closed);
