@@ -8,17 +8,17 @@ use crate::files;
 
 /// Messages whose names are put together: the rest is a name, such as that of an amenity.
 const FAMILIES: [&str; 11] = [
+    "cell-",
+    "settings-",
     "amenity-",
     "setup-step-",
     "sort-",
     "permission-",
-    "desk-beds-",
     "desk-column-",
     "desk-condition-",
     "desk-method-",
     "desk-month-",
     "desk-undo-",
-    "desk-weekday-",
 ];
 
 /// Names that are the same in all languages.
@@ -95,9 +95,8 @@ fn uses() -> Vec<Use> {
 fn all_languages_have_the_same_messages_with_the_same_variables() {
     let mut differences = catalogue().differences();
     // The front desk and the set-up are in English and German.
-    differences.retain(|one| {
-        one.starts_with("de ") || !(one.contains(" lacks desk-") || one.contains(" lacks setup-"))
-    });
+    let of_staff = ["desk-", "setup-", "settings-", "cell-"].map(|family| format!(" lacks {family}"));
+    differences.retain(|one| one.starts_with("de ") || !of_staff.iter().any(|lacks| one.contains(lacks)));
     assert!(differences.is_empty(), "{}", differences.join("\n"));
 }
 
@@ -144,6 +143,8 @@ fn templates_contain_no_text_of_their_own() {
                 texts.entry(name.clone()).or_default().push(rest.trim().to_owned());
             }
         };
+        // Attributes that are put together for several tags.
+        let source = without(&source, "{% set common %}", "{% endset %}");
         let html = without(&without(&without(&source, "{#", "#}"), "{%", "%}"), "{{", "}}");
         for attribute in ["aria-label=\"", "alt=\"", "placeholder=\"", "title=\""] {
             html.split(attribute).skip(1).for_each(|rest| add(rest.split('"').next().unwrap()));
