@@ -1,6 +1,6 @@
 //! Passes each command to its transition.
 
-use contracts::reservations::{Command, Refusal, Reply};
+use contracts::reservations::{AddRooms, Command, PutHotel, Refusal, Reply};
 use group::Turn;
 
 use crate::booking::bank::{payment, reconciliation};
@@ -26,7 +26,14 @@ pub(crate) fn dispatch(turn: &mut Turn<'_, Reservations>, command: Command) -> R
         Command::Hold(request) => hold::hold(turn, request)?.into(),
         Command::Modify(request) => modify::modify(turn, request)?.into(),
         Command::Cancel(request) => cancel::cancel(turn, request)?.into(),
-        Command::PutHotel(request) => put::put(turn, request)?.into(),
+        Command::PutHotel(PutHotel { hotel, expect, rooms }) => {
+            let stored = put::put(turn, hotel, expect)?;
+            if !rooms.is_empty() {
+                // The rooms need their room types. If they are refused, the turn leaves nothing.
+                edit::add(turn, AddRooms { hotel: stored.hotel.id, rooms })?;
+            }
+            stored.into()
+        }
         Command::SetCalendar(request) => set_calendar::set_calendar(turn, request)?.into(),
         Command::CheckIn(request) => arrival::check_in(turn, request)?.into(),
         Command::CheckOut(request) => departure::check_out(turn, &request)?.into(),

@@ -4,8 +4,7 @@ use std::collections::BTreeSet;
 
 use contracts::HotelTask;
 use contracts::reservations::{
-    AddRoomType, AddRooms, IMPORT_MAX, ImportHotels, Imported, InvalidField, ManagedHotel, Precondition,
-    PutHotel, Refusal,
+    AddRoomType, IMPORT_MAX, ImportHotels, Imported, InvalidField, ManagedHotel, Precondition, Refusal,
 };
 use contracts::search::UpdateHotel;
 use domain::identity::{self, Ids};
@@ -40,8 +39,11 @@ pub(crate) fn import(turn: &mut Turn<'_, Reservations>, request: ImportHotels) -
     Ok(imported)
 }
 
-pub(crate) fn put(turn: &mut Turn<'_, Reservations>, request: PutHotel) -> Result<ManagedHotel, Refusal> {
-    let PutHotel { hotel, expect, rooms } = request;
+pub(crate) fn put(
+    turn: &mut Turn<'_, Reservations>,
+    hotel: Hotel,
+    expect: Precondition,
+) -> Result<ManagedHotel, Refusal> {
     access::require(turn.caller(), hotel.id, HotelTask::Hotel)?;
     let found = turn.get(&HOTELS, &hotel.id);
     match (expect, &found) {
@@ -52,12 +54,7 @@ pub(crate) fn put(turn: &mut Turn<'_, Reservations>, request: PutHotel) -> Resul
         }
         (Precondition::Absent, None) | (Precondition::Version(_), Some(_)) | (Precondition::None, _) => {}
     }
-    let (row, _) = upsert(turn, hotel)?;
-    if !rooms.is_empty() {
-        // The rooms need their room types. If they are refused, the turn leaves nothing.
-        crate::rooms::edit::add(turn, AddRooms { hotel: row.hotel.id, rooms })?;
-    }
-    Ok(row.into())
+    Ok(upsert(turn, hotel)?.0.into())
 }
 
 pub(crate) fn add_room_type(
