@@ -1,6 +1,7 @@
 // A hotel's first day, played by the people who are part of it, each in a browser of their own.
 import assert from "node:assert/strict";
 import { arrive, browser, notice, shoot } from "./browser.mjs";
+import { save } from "./forms.mjs";
 import { card, mailed, operate } from "./steps.mjs";
 
 const { PROFILE, SERVER_URL } = process.env;
@@ -59,28 +60,22 @@ export async function day() {
   step(`she creates a hotel in ${city}, with two room types, and puts it on sale`);
   await signIn(hanna.page, "hanna@inn.example", "/desk");
   await hanna.page.getByRole("link", { name: "Create a hotel" }).click();
-  const form = async (fields) => {
-    for (const [label, value] of Object.entries(fields)) await hanna.page.getByLabel(label, { exact: true }).fill(value);
-  };
-  await form({ Name: "Inn by the Water", City: "Nowhere at all", "Price per night": "120", "Number of rooms": "4" });
-  await hanna.page.getByRole("button", { name: "Create the hotel" }).click();
-  await hanna.page.getByText("Please type the coordinates").waitFor();
+  await save(hanna.page, { name: "Inn by the Water", contact: "desk@inn.example", city: "Nowhere at all" });
+  await hanna.page.getByText("This place is not in our list").waitFor();
   await check(hanna.page, "create");
-  await form({ City: city });
-  await hanna.page.getByRole("button", { name: "Create the hotel" }).click();
-  await hanna.notice("The hotel has been created.");
-  const desk = hanna.page.url().replace(/\/hotel$/, "");
-  await hanna.page.locator("summary", { hasText: "Add a room type" }).click();
-  const added = hanna.page.locator("details", { hasText: "Add a room type" });
-  await added.getByLabel("Name", { exact: true }).fill("Suite");
-  await added.getByLabel("Name of rate 1").fill("Flexible");
-  await added.getByLabel("Price of rate 1").fill("250");
-  await added.getByLabel("Cancellation fee of rate 1, in percent").fill("100");
-  await added.getByRole("button", { name: "Add" }).click();
-  await hanna.notice("Saved.");
-  await hanna.page.getByLabel("On sale: guests can find and book the hotel").check();
-  await hanna.page.locator("form", { has: hanna.page.getByLabel("Email for bookings") }).getByRole("button", { name: "Save" }).click();
-  await hanna.notice("Saved.");
+  await save(hanna.page, { city });
+  await hanna.notice("The hotel was created.");
+  const desk = hanna.page.url().replace(/\/hotel\/room-types$/, "");
+  const edit = async (subject, fields) => {
+    await hanna.page.goto(`${desk}/hotel${subject}`);
+    await save(hanna.page, fields);
+    await hanna.notice("Saved.");
+  };
+  await edit("/room-types", { "room_types.0.name": "Double room", "room_types.0.rooms": "4", "room_types.1.name": "Suite", "room_types.1.rooms": "1" });
+  const policy = "cancellation_policies.0";
+  await edit("/terms", { [`${policy}.name`]: "Flexible", [`${policy}.cancellation.free_until_hours`]: "1", [`${policy}.cancellation.penalty_percent`]: "100" });
+  await edit("/rate-plans/new", { "prices.0.amount": "120", "prices.1.amount": "250" });
+  await edit("", { active: true });
   assert.equal(await hanna.page.getByText("is off sale").count(), 0);
 
   step("she invites Rico, who accepts the invitation and works as a receptionist");

@@ -4,7 +4,8 @@ import { readdirSync, readFileSync } from "node:fs";
 import { join } from "node:path";
 import assert from "node:assert/strict";
 import { arrive, browser, notice, shoot } from "./browser.mjs";
-import { administrator, manager, save } from "./selling.mjs";
+import { save } from "./forms.mjs";
+import { administrator, manager } from "./selling.mjs";
 import { card, confirmed, download, inDays, mailed, who } from "./steps.mjs";
 
 const { OUTBOX, PROFILE, SERVER_URL } = process.env;
@@ -24,15 +25,16 @@ const follow = (page, name) => Promise.all([page.waitForEvent("load"), page.getB
 const amounts = (page, selector) => page.locator(`${selector} dd`).allInnerTexts();
 
 async function setTerms(page, hotel) {
-  await page.goto(`${SERVER_URL}/desk/${hotel}/hotel`);
-  await page.locator(".room-type > summary", { hasText: "Double" }).click();
-  await follow(page, "Payment and cancellation of Flexible");
+  await page.goto(`${SERVER_URL}/desk/${hotel}/hotel/terms`);
+  // The hotel spelled its terms out in each rate plan. The first ones are those of the flexible double room.
   await save(page, {
-    "payment-0-due": "deposit", "payment-0-charge_days_before": "7", "cancellation-0-penalty_percent": "", "cancellation-0-penalty_nights": "1",
-    "steps-0-hours_before": "24", "steps-0-penalty_percent": "100",
+    "payment_terms.0.payment.due": "deposit", "payment_terms.0.payment.charge_days_before": "7",
+    "cancellation_policies.0.cancellation.penalty_percent": "", "cancellation_policies.0.cancellation.penalty_nights": "1",
+    "cancellation_policies.0.cancellation.steps.0.hours_before": "24", "cancellation_policies.0.cancellation.steps.0.hours_before.unit": "hours",
+    "cancellation_policies.0.cancellation.steps.0.penalty_percent": "100",
   });
-  await notice(page, "Deposit in %");
-  await save(page, { "payment-0-percent": "30" });
+  await page.locator("#f-payment_terms .wrong").waitFor();
+  await save(page, { "payment_terms.0.payment.percent": "30" });
   await notice(page, "Saved.");
   await shoot(page, "desk-terms");
 }

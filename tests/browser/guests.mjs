@@ -13,9 +13,9 @@ export async function guests(page, { desk, day, press, advance }) {
     return page.url();
   };
   await page.goto(`${desk}/hotel/invoicing`);
-  await fill(page, { "VAT ID": "FR12345678901", "Prefix of numbers": "F-", IBAN: "FR14 2004 1010 0505 0001 3M02 607" });
+  await fill(page, { "VAT ID": "FR12345678901", "Start of each number": "F-", IBAN: "FR14 2004 1010 0505 0001 3M02 607" });
   await press(page, "Save");
-  await notice(page, "an IBAN with valid check digits");
+  await page.locator(".wrong", { hasText: "IBAN" }).waitFor();
   await fill(page, { IBAN: "FR14 2004 1010 0505 0001 3M02 606" });
   await shoot(page, "desk-invoicing");
   await press(page, "Save");

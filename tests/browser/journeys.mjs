@@ -11,6 +11,7 @@ import { day } from "./day.mjs";
 import { desk } from "./desk.mjs";
 import { family } from "./family.mjs";
 import { goldens } from "./goldens.mjs";
+import { inn } from "./inn.mjs";
 import { oneForm } from "./one-form.mjs";
 import { phone } from "./phone.mjs";
 import { reference } from "./reference.mjs";
@@ -20,7 +21,7 @@ import { tour } from "./tour.mjs";
 import { week } from "./week.mjs";
 
 const { SCREENSHOTS } = process.env;
-const journeys = { ...account, ...booking, ...history, ...live, ...operator, day, desk, family, goldens, oneForm, phone, reference, selling, site, tour, week };
+const journeys = { ...account, ...booking, ...history, ...live, ...operator, day, desk, family, goldens, inn, oneForm, phone, reference, selling, site, tour, week };
 
 const [, , name] = process.argv;
 try {

@@ -3,6 +3,7 @@ import { mkdirSync, writeFileSync } from "node:fs";
 import { join } from "node:path";
 import assert from "node:assert/strict";
 import { arrive, browser, expectComplaints, notice, shoot } from "./browser.mjs";
+import { save } from "./forms.mjs";
 import { bankField, card, checkout, confirmed, inDays, search, who } from "./steps.mjs";
 
 const { BANK_URL, DOWNLOADS, S3_ENDPOINT, S3_KEY_ID, S3_SECRET, S3_TARGET, SERVER_URL, SET_UP_LINK, SMTP_PORT } = process.env;
@@ -45,18 +46,18 @@ export async function setUp() {
   await press(page, "Create the account");
   await fill(page, { password: "a long enough password" });
   await press(page, "Create the account");
-  await fill(page, { name: "Gasthof Sonne", address: "Dorfstraße 1", postcode: "6020", city: "Innsbruck", email: "desk@inn.example" });
-  await shoot(page, "setup-hotel");
-  await press(page, "Continue");
-  await fill(page, { numbers1: "1-4", room2: "Single room", sleeps2: "1", numbers2: "4, 5" });
-  await press(page, "Continue");
+  await save(page, { name: "Gasthof Sonne", address: "Dorfstraße 1", postcode: "6020", city: "Innsbruck", contact: "desk@inn.example" });
+  await save(page, {
+    "room_types.0.name": "Double room", "room_types.0.numbers": "1-4",
+    "room_types.1.name": "Single room", "room_types.1.sleeps": "1", "room_types.1.numbers": "4, 5",
+  });
   await page.getByText("Room 4 is listed twice").waitFor();
-  await shoot(page, "setup-rooms");
-  await fill(page, { numbers2: "5, 6" });
-  await press(page, "Continue");
-  await fill(page, { amount1: "120", amount2: "79.50", vat: "10" });
-  await shoot(page, "setup-prices");
-  await press(page, "Create the hotel");
+  await save(page, { "room_types.1.numbers": "5, 6" });
+  await save(page, { "taxes.0.percent": "10" });
+  // The suggested seasons and terms.
+  await save(page);
+  await save(page);
+  await save(page, { "prices.0.amount": "120", "prices.1.amount": "79.50" });
 
   // The results of tests are in the visitor's language too.
   await page.getByRole("link", { name: "Deutsch" }).click();

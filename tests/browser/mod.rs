@@ -150,6 +150,11 @@ async fn an_inn_moves_in_and_works_with_its_rooms_bills_and_reports() {
 }
 
 #[tokio::test(flavor = "multi_thread", worker_threads = 2)]
+async fn an_inn_is_set_up_in_german_with_few_saves() {
+    play_in(TestServer::plan().hotels(vec![]), "inn", "").await;
+}
+
+#[tokio::test(flavor = "multi_thread", worker_threads = 2)]
 async fn a_hotel_has_its_own_site_and_a_widget_for_others() {
     play_in(TestServer::plan().hotels(vec![]), "site", "").await;
 }

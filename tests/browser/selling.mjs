@@ -2,6 +2,7 @@
 import { readFileSync } from "node:fs";
 import assert from "node:assert/strict";
 import { arrive, browser, notice, shoot } from "./browser.mjs";
+import { save } from "./forms.mjs";
 import { card, confirmed, download, inDays, mailed, who } from "./steps.mjs";
 
 const { ADMIN, PROFILE, SERVER_URL } = process.env;
@@ -39,60 +40,47 @@ export async function manager(page, more = {}) {
   return id;
 }
 
-// Fills in the fields of a form at the desk, by their names, and saves it.
-export async function save(page, fields) {
-  for (const [name, value] of Object.entries(fields)) {
-    const field = page.locator(`[name="${name}"]:visible`).first();
-    if (value === true) await field.check();
-    else if (await field.evaluate((element) => element.tagName === "SELECT")) await field.selectOption(value);
-    else await field.fill(value);
-  }
-  const saved = page.waitForEvent("load");
-  await page.locator(`form:has([name="${Object.keys(fields)[0]}"]:visible)`).getByRole("button", { name: "Save" }).click();
-  await saved;
-}
-
 async function setUp(page, hotel) {
-  const fill = (fields) => save(page, fields);
-  const roomType = async () => {
-    await page.goto(`${SERVER_URL}/desk/${hotel}/hotel`);
-    await page.locator(".room-type > summary", { hasText: "Triple" }).click();
+  const settings = `${SERVER_URL}/desk/${hotel}/hotel`;
+  const ratePlan = async (name) => {
+    await page.goto(`${settings}/rate-plans`);
+    await page.getByRole("link", { name }).click();
+    await arrive(page, /\/rate-plans\/rpl_/);
   };
-  const rules = async (rate) => {
-    await roomType();
-    await page.getByRole("link", { name: `Price rules and restrictions of ${rate}` }).click();
-    await arrive(page, /\/rates\/rpl_/);
-  };
-  await rules("Flexible");
-  await fill({
-    "adult_amounts-0-adults": "1", "adult_amounts-0-amount": "80", "adult_amounts-1-adults": "3", "adult_amounts-1-amount": "130",
-    "child_amounts-0-below_age": "12", "child_amounts-0-amount": "20", "child_amounts-1-below_age": "2", "child_amounts-1-amount": "0",
-    "restrictions-0-weekdays": true, "restrictions-0-max_stay": "14",
+  await ratePlan("Flexible");
+  await save(page, {
+    "prices.0.adults.0.amount": "80", "prices.0.adults.2.amount": "130", "restrictions.0.max_stay": "14",
+    "child_amounts.0.below_age": "12", "child_amounts.0.amount": "20", "child_amounts.1.below_age": "2", "child_amounts.1.amount": "0",
   });
-  await notice(page, "Prices for children, row 2, Under the age of: the ages overlap");
-  await fill({ "child_amounts-0-below_age": "2", "child_amounts-0-amount": "0", "child_amounts-1-below_age": "12", "child_amounts-1-amount": "20" });
-  await notice(page, "Saved.");
+  await page.locator("#f-child_amounts .wrong").waitFor();
   await shoot(page, "desk-rules");
-  await rules("Early bird");
-  await fill({ "derived_from-0-rate_plan": "Flexible", "derived_from-0-percent": "-10", "availability-0-min_advance_days": "14" });
+  await save(page, { "child_amounts.0.below_age": "2", "child_amounts.0.amount": "0", "child_amounts.1.below_age": "12", "child_amounts.1.amount": "20" });
+  await notice(page, "Saved.");
+  await ratePlan("Early bird");
+  await save(page, { "derived_from.rate_plan": "Flexible", "derived_from.percent": "-10", min_advance_days: "14" });
   await notice(page, "Saved.");
 
-  // The rules stay with a rate that gets another name.
-  await roomType();
-  await fill({ "plan-0": "Best rate", cots: "1" });
+  // The rules stay with a rate that gets another name, and so does the rate that is derived from it.
+  await ratePlan("Flexible");
+  await save(page, { name: "Best rate" });
   await notice(page, "Saved.");
-  await page.getByRole("link", { name: "Edit extras and codes" }).click();
-  await arrive(page, /\/extras$/);
-  await fill({
-    "extras-0-name": "Breakfast", "extras-0-amount": "12.50", "extras-0-per": "person_night",
-    "extras-0-tax-name": "VAT", "extras-0-tax-percent": "5.5", "extras-0-tax-included": true,
-    "extras-1-name": "Dog", "extras-1-amount": "30", "extras-1-per": "stay",
-    "promotions-0-code": "lake", "promotions-0-percent": "20",
+  await shoot(page, "desk-rate-plans");
+  await page.goto(`${settings}/extras`);
+  await save(page, {
+    "extras.0.name": "Breakfast", "extras.0.amount": "12.50", "extras.0.per": "person_night",
+    "extras.0.tax.name": "VAT", "extras.0.tax.percent": "5.5", "extras.0.tax.included": true,
+    "extras.1.name": "Dog", "extras.1.amount": "30", "extras.1.per": "stay",
   });
   await notice(page, "Saved.");
   await shoot(page, "desk-extras");
-  await roomType();
-  await shoot(page, "desk-room-type");
+  await page.goto(`${settings}/promotions`);
+  await save(page, { "promotions.0.code": "lake", "promotions.0.percent": "20" });
+  await notice(page, "Saved.");
+  await page.goto(`${settings}/room-types`);
+  await page.getByRole("link", { name: "Triple" }).click();
+  await save(page, { cots: "1" });
+  await notice(page, "Saved.");
+  await shoot(page, "desk-room-types");
 }
 
 export async function selling() {

@@ -25,17 +25,17 @@ async function picture(page, word, width, height, background) {
 async function setUp(page, hotel) {
   const desk = `${SERVER_URL}/desk/${hotel}`;
   const press = (name, within = page) => Promise.all([page.waitForEvent("load"), within.getByRole("button", { name, exact: true }).click()]);
-  await page.goto(`${desk}/hotel`);
-  const room = page.locator(".room-type", { hasText: "Triple" }).first();
-  await room.locator("summary").first().click();
-  for (const [label, value] of [["Description", "Under the roof, facing the lake."], ["Size in m²", "24"], ["Room amenities", "balcony, TV"], ["King beds", "1"], ["Single beds", "two"]]) {
-    await room.getByLabel(label).fill(value);
+  await page.goto(`${desk}/hotel/room-types`);
+  await page.getByRole("link", { name: "Triple" }).click();
+  for (const [label, value] of [["Description", "Under the roof, facing the lake."], ["Size in m²", "24"], ["King", "1"], ["Single", "20"]]) {
+    await page.getByLabel(label, { exact: true }).fill(value);
   }
-  await press("Save", room);
-  await notice(page, "Beds");
-  await room.getByLabel("Single beds").fill("2");
+  for (const amenity of ["Balcony", "TV"]) await page.getByLabel(amenity).check();
+  await press("Save");
+  await page.locator(".cells .wrong").waitFor();
+  await page.getByLabel("Single").fill("2");
   await shoot(page, "site-desk-room");
-  await press("Save", room);
+  await press("Save");
   await notice(page, "Saved.");
 
   await page.goto(`${desk}/photos`);
@@ -59,6 +59,7 @@ async function setUp(page, hotel) {
   await press("Upload");
   await notice(page, "The logo was saved.");
   // Too light for text: axe checks the shades that the pages use.
+  await page.getByLabel("Use our own colour").check();
   await page.getByLabel("Colour of buttons").fill("#ff5c8a");
   await press("Save");
   await page.getByRole("button", { name: "Show prices" }).waitFor();

@@ -94,14 +94,8 @@ async fn a_saved_card_is_charged_up_to_the_manager_s_limit_and_the_charge_is_log
     };
     assert_eq!(charge(5_000_000).await.problem(409, "not-payable")["chargeable"]["amount"], 20_000);
 
-    let (mut cookie, settings) = (sign_in(server).await, format!("/desk/{}/hotel", inn.id));
-    let version = inn.staff.get(&format!("/v1/properties/{}", inn.id)).await.header("etag").replace('"', "");
+    let (mut cookie, settings) = (sign_in(server).await, format!("/desk/{}/hotel/front-desk", inn.id));
     let details = [
-        ("form", "details"),
-        ("version", &version),
-        ("name", "Inn"),
-        ("stars", "3"),
-        ("active", "1"),
         ("check_in_time", "15:00"),
         ("check_out_time", "11:00"),
         ("day_end_time", "05:00"),

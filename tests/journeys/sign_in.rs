@@ -109,7 +109,9 @@ pub async fn submit(
     let page = server.anyone().get(page).header("cookie", cookie).await.expect(200);
     keep(cookie, &page);
     let csrf = field(&page.text(), "csrf");
-    let form = [fields, &[("csrf", csrf.as_str())]].concat();
+    let version = page.text().contains("name=\"version\"").then(|| field(&page.text(), "version"));
+    let mut form = [fields, &[("csrf", csrf.as_str())]].concat();
+    form.extend(version.as_deref().map(|version| ("version", version)));
     let sent = server.anyone().form(action, &form).header("origin", &server.url).header("cookie", cookie);
     let sent = sent.await.expect(303);
     keep(cookie, &sent);

@@ -46,6 +46,7 @@ class Terms:
 FLEXIBLE = Terms("Flexible", 100, deposit_percent=0, rest_days_before=None, free_days_before=2, fee_percent=None)
 DEPOSIT = Terms("Deposit", 95, deposit_percent=30, rest_days_before=2, free_days_before=1, fee_percent=50)
 SAVER = Terms("Saver", 88, deposit_percent=100, rest_days_before=None, free_days_before=None, fee_percent=100)
+RATE_PLANS = (FLEXIBLE, DEPOSIT, SAVER)
 
 
 @dataclass(frozen=True)
@@ -127,6 +128,11 @@ def settings(rooms: Mapping[str, int]) -> PropertyCreate:
                     "tax": {"name": "VAT", "percent": 23, "included": True},
                 }
             ],
+            "seasons": [{"name": "Weekend", "weekdays": ["friday", "saturday"]}],
+            "cancellation_policies": [
+                {"name": terms.name, "cancellation": _cancellation(terms)} for terms in RATE_PLANS
+            ],
+            "payment_terms": [{"name": terms.name, "payment": _payment(terms)} for terms in RATE_PLANS],
             "room_types": [
                 {"name": room_type_name(code), "rooms": count, "sleeps": GUESTS_MAX, "rate_plans": _rate_plans(code)}
                 for code, count in rooms.items()
@@ -145,16 +151,21 @@ def _rate_plans(room_type: str) -> list[dict[str, Any]]:
         "amount": base,
         "adult_amounts": {str(adults): base + ADULT_SUPPLEMENT * (adults - 1) for adults in range(1, GUESTS_MAX + 1)},
         "child_amounts": [{"below_age": 2, "amount": 0}, {"below_age": 13, "amount": CHILD_PRICE}],
-        "seasonal_amounts": [{"weekdays": ["friday", "saturday"], "amount": base + WEEKEND_SUPPLEMENT}],
+        "seasonal_amounts": [{"season": "Weekend", "amount": base + WEEKEND_SUPPLEMENT}],
     }
     plans = []
-    for terms in (FLEXIBLE, DEPOSIT, SAVER):
+    for terms in RATE_PLANS:
         derived = {"derived_from": {"rate_plan": FLEXIBLE.name, "percent": terms.price_percent - 100}}
-        cancellation = {"penalty_nights": 1} if terms.fee_percent is None else {"penalty_percent": terms.fee_percent}
-        if terms.free_days_before is not None:
-            cancellation["free_until_hours"] = 24 * terms.free_days_before
-        deposit = {"due": "deposit", "percent": terms.deposit_percent, "charge_days_before": terms.rest_days_before}
-        payment = {0: {"due": "guarantee"}, 100: {"due": "now"}}.get(terms.deposit_percent, deposit)
-        plan = {"name": terms.name, "cancellation": cancellation, "payment": payment}
+        plan = {"name": terms.name, "cancellation_policy": terms.name, "payment_terms": terms.name}
         plans.append(plan | (prices if terms is FLEXIBLE else derived))
     return plans
+
+
+def _cancellation(terms: Terms) -> dict[str, Any]:
+    fee = {"penalty_nights": 1} if terms.fee_percent is None else {"penalty_percent": terms.fee_percent}
+    return fee if terms.free_days_before is None else fee | {"free_until_hours": 24 * terms.free_days_before}
+
+
+def _payment(terms: Terms) -> dict[str, Any]:
+    deposit = {"due": "deposit", "percent": terms.deposit_percent, "charge_days_before": terms.rest_days_before}
+    return {0: {"due": "guarantee"}, 100: {"due": "now"}}.get(terms.deposit_percent, deposit)
