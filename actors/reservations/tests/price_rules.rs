@@ -26,7 +26,7 @@ pub fn line(plans: Value) -> Value {
 }
 
 pub fn of_line(line: &Value) -> Hotel {
-    imported(line).unwrap()
+    imported(line.clone()).unwrap()
 }
 
 fn request(from: &str, length: i32, adults: u32, children: &[u8]) -> GetOffers {

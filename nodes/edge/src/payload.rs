@@ -162,9 +162,9 @@ impl<'a, T: ParseFromJSON, const IS_PATCH: bool> ApiExtractor<'a> for Unchecked<
         _options: ExtractParamOptions<()>,
     ) -> poem::Result<Self> {
         if IS_PATCH {
-            check_patch_type(request)?
+            check_patch_type(request)?;
         } else {
-            check_content_type(request)?
+            check_content_type(request)?;
         }
         let bytes = <Vec<u8> as FromRequest>::from_request(request, body).await?;
         let (value, repeated) = parse_json(&bytes).map_err(malformed)?;

@@ -174,7 +174,7 @@ fn record(doc: &'static str, members: &[Member], usage: u8, registry: &mut Regis
             // The stored hotel also has the room types and rate plans that are off sale.
             (MetaSchemaRef::Inline(list), _, READ | FLAT) => (list.min_items, list.max_items) = (None, None),
             (MetaSchemaRef::Inline(_), Presence::Default(value), CREATE) if !member.is_kept => {
-                about.default = Some(value.clone())
+                about.default = Some(value.clone());
             }
             _ => {}
         }

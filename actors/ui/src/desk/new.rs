@@ -290,10 +290,10 @@ async fn book(
         match refusal {
             Refusal::RoomTaken { .. } => form.reject("/room", why),
             Refusal::Invalid(InvalidField::NoEmail) => {
-                form.reject("/email", text!(locale, "desk-payment-link-needs-email"))
+                form.reject("/email", text!(locale, "desk-payment-link-needs-email"));
             }
             Refusal::Invalid(InvalidField::GuestName { .. }) => {
-                form.reject("/guest_names", text!(locale, "desk-one-name-a-room"))
+                form.reject("/guest_names", text!(locale, "desk-one-name-a-room"));
             }
             _ => form.fail(text!(locale, "desk-room-not-booked"), why),
         }

@@ -63,7 +63,7 @@ fn suggest(input: &mut HotelInput, step: &str, locale: Locale) {
     let hotel = &mut input.hotel;
     match step {
         "taxes" if hotel.taxes.is_empty() => {
-            hotel.taxes.push(TaxRule::new(&text!(locale, "settings-vat"), Default::default(), true))
+            hotel.taxes.push(TaxRule::new(&text!(locale, "settings-vat"), Default::default(), true));
         }
         "seasons" if hotel.seasons.is_empty() => {
             // The nights from Friday and from Saturday.

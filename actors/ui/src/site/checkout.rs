@@ -196,7 +196,7 @@ pub(super) async fn book(mut context: PageContext, fields: Fields) -> Result<Res
         }
         // The same page was submitted before with other content. If that made a booking, the checkout shows it.
         Err(NotHeld::Failed(Failure::KeyReused)) => {
-            form.fail(text!(locale, "checkout-again"), text!(locale, "checkout-again-text"))
+            form.fail(text!(locale, "checkout-again"), text!(locale, "checkout-again-text"));
         }
         Err(NotHeld::Failed(Failure::Refused(refusal @ Refusal::Invalid(_)))) => form.refuse(&refusal),
         Err(NotHeld::Failed(Failure::Refused(refusal))) => {

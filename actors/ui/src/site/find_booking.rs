@@ -40,7 +40,7 @@ pub(super) async fn page(mut context: PageContext, fields: Fields) -> Result<Res
             return Ok(context.redirect("/check-email/booking"));
         }
         (_, Err(_)) if context.is_posted() => {
-            form.reject("/number", text!(locale, "find-number-wrong", example = EXAMPLE))
+            form.reject("/number", text!(locale, "find-number-wrong", example = EXAMPLE));
         }
         _ => {}
     }

@@ -557,12 +557,12 @@ mod tests {
         assert_eq!(distance(english, 849, "Bern"), "800 m from the centre of Bern");
         assert_eq!(distance(english, 1_250, "Bern"), "1.2 km from the centre of Bern");
         assert_eq!(distance(english, 31_900, "Bern"), "31 km from the centre of Bern");
-        assert_eq!(rating(english, 0), None);
-        assert_eq!(rating(english, 84).unwrap()["value"], "8.4");
-        assert_eq!(rating(Locale::accepted("de"), 84).unwrap()["value"], "8,4");
-        assert_eq!(amenity(english, "pool")["label"], "Pool");
-        assert_eq!(amenity(english, "roof_terrace")["label"], "Roof terrace");
-        assert_eq!(amenity(english, "été")["label"], "été");
+        assert!(rating(english, 0).is_none());
+        assert_eq!(rating(english, 84).unwrap().value, "8.4");
+        assert_eq!(rating(Locale::accepted("de"), 84).unwrap().value, "8,4");
+        assert_eq!(amenity(english, "pool").label, "Pool");
+        assert_eq!(amenity(english, "roof_terrace").label, "Roof terrace");
+        assert_eq!(amenity(english, "été").label, "été");
         assert_eq!(per_night(1_000, 3), 333);
         assert_eq!(per_night(500, 3), 167);
     }

@@ -47,7 +47,7 @@ pub fn text(shape: &Shape, value: &Value, faults: &mut Faults) -> String {
         length if length < min => faults.add(Code::new("too-short").with("min", min)),
         length if length > max => faults.add(Code::new("too-long").with("max", max)),
         _ if kind != TextKind::Secret && text.contains(is_control) => {
-            faults.add(Code::new("control-characters"))
+            faults.add(Code::new("control-characters"));
         }
         _ => {}
     }

@@ -202,7 +202,7 @@ impl FormState {
             Ok(reply) => return Ok(Some(reply)),
             Err(Failure::Refused(refusal)) => self.refuse(&refusal),
             Err(Failure::KeyReused) => {
-                self.fail(text!(locale, "form-sent-before"), text!(locale, "form-sent-before-text"))
+                self.fail(text!(locale, "form-sent-before"), text!(locale, "form-sent-before-text"));
             }
             Err(failure) => return Err(failure.into()),
         }

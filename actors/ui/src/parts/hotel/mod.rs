@@ -24,6 +24,7 @@ pub(crate) struct Sheet {
 }
 
 /// The result of a request for a form.
+#[expect(clippy::large_enum_variant, reason = "there is one for each request")]
 pub(crate) enum Outcome {
     Saved(Box<ManagedHotel>),
     Shown(Sheet),
@@ -62,7 +63,7 @@ impl Editor<'_> {
                 match hotels::save(self.context.client(), self.call, self.stored, edit).await {
                     Ok(saved) => return Ok(Outcome::Saved(Box::new(saved))),
                     Err(Rejected::Invalid(faults)) => {
-                        rate_plans::report(&mut form, self.context.locale, &faults, &names)
+                        rate_plans::report(&mut form, self.context.locale, &faults, &names);
                     }
                     Err(Rejected::Failed(failure)) => drop(form.outcome::<(), _>(Err(failure))?),
                 }
