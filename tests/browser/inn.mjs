@@ -75,6 +75,7 @@ export async function inn() {
   assert(saves <= 12, `${saves} saves`);
 
   await page.goto(`${SERVER_URL}/desk`);
+  await page.getByRole("link", { name: "Gasthof Sonne" }).last().click();
   await arrive(page, /^\/desk\/htl_/);
   const [desk, hotel] = page.url().match(/.*\/(htl_\w+)/);
   const shown = async (from, to, party) => {
@@ -82,7 +83,7 @@ export async function inn() {
     return (await page.locator(".rooms").innerText()).replaceAll("\u00a0", " ");
   };
   const weekend = await shown(0, 2, "adults=2");
-  for (const text of ["235,50 €", "320,00 €", "30 %"]) assert(weekend.includes(text), weekend);
+  for (const text of ["235,50 €", "320,00 €", "70,65 €", "117,75 €", "211,95 €"]) assert(weekend.includes(text), weekend);
   assert.match(await shown(11, 13, "adults=2&children=4,9"), /450,00 €/);
   assert.match(await shown(102, 103, "adults=1"), /75,00 €/);
 

@@ -116,7 +116,7 @@ settings-field-charge-days-before = Rest abbuchen, Tage vor Anreise
 
 ## Rate plans
 
-settings-rate-plans = Raten
+settings-rate-plans = Ratenpläne
 settings-rate-plans-intro = Eine Rate verbindet Ihre Preise mit Bedingungen. Einzelne Nächte ändern Sie im Preiskalender.
 settings-add-rate-plan = Rate hinzufügen
 settings-room-types-first = Legen Sie zuerst eine Zimmerkategorie an

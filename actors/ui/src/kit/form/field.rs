@@ -58,6 +58,8 @@ pub(crate) struct Field {
     pub order: Vec<&'static str>,
     /// The rows of a list, and then an empty one if there is room; or its cells.
     pub rows: Vec<Field>,
+    /// Of a list: its button for another row was pressed.
+    pub is_growing: bool,
     /// Of a row: its position in the stored list, and whether it is the empty one.
     pub origin: String,
     pub is_spare: bool,
@@ -239,6 +241,7 @@ impl Builder<'_> {
         }
         field.name = path[1..].replace('/', ".");
         field.id = format!("f{}", path.replace('/', "-"));
+        field.is_growing = self.form.refresh == field.id;
         Field { label: self.message("field", path, ""), hint: self.message("field", path, "-hint"), ..field }
     }
 

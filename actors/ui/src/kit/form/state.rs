@@ -27,6 +27,8 @@ pub(crate) struct FormState {
     pub(super) choices: BTreeMap<String, Vec<Choice>>,
     /// The start of the keys of its labels.
     pub(super) scope: String,
+    /// The value of the button `refresh`. That of a list has its id.
+    pub(super) refresh: String,
     /// The idempotency key with which the form was posted.
     once: String,
     /// The version of the stored value, and the one that the form was opened with.
@@ -57,6 +59,7 @@ impl FormState {
             shown,
             choices: BTreeMap::new(),
             scope: String::new(),
+            refresh: String::new(),
             once: String::new(),
             version: String::new(),
             opened_with: None,
@@ -71,7 +74,7 @@ impl FormState {
     pub(super) fn read(&mut self, fields: &Fields) -> Map<String, Value> {
         self.shown =
             Shown { draft: draft::typed_members(&self.members, "", fields, self.units), ..Shown::default() };
-        self.once = fields.get("once").to_owned();
+        (self.refresh, self.once) = (fields.get("refresh").to_owned(), fields.get("once").to_owned());
         self.opened_with = Some(fields.get("version").to_owned()).filter(|version| !version.is_empty());
         draft::json_of_members(&self.members, &self.shown.draft, self.units)
     }
