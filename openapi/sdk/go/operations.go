@@ -1887,7 +1887,7 @@ func (group *Properties) UndoCalendarChange(ctx context.Context, propertyID stri
 
 // Update: Change a property.
 //
-// Its location and its reference cannot be changed.
+// Its reference and its currency cannot be changed. Rate plans follow the seasons and terms that they name.
 //
 // Scope: `hotel:manage`.
 func (group *Properties) Update(ctx context.Context, propertyID string, body *PropertyUpdate, options ...Option) (*Property, error) {

@@ -215,9 +215,9 @@ type CalendarUpdate struct {
 type CancellationRule struct {
 	// Cancellation is free until this many hours before check-in begins on the day of arrival; absent: never free.
 	FreeUntilHours *int32 `json:"free_until_hours,omitempty"`
-	// The fee after that, as the price of so many first nights.
+	// The fee as the price of so many first nights.
 	PenaltyNights *int32 `json:"penalty_nights,omitempty"`
-	// The fee after that, in percent of the price. Required without `penalty_nights`, and 0 or absent with it.
+	// The fee in percent of the price. Required without `penalty_nights`, and 0 or absent with it.
 	PenaltyPercent *int32 `json:"penalty_percent,omitempty"`
 	// Higher fees that begin later, the earliest first. The highest fee that has begun applies.
 	Steps []CancellationRuleStep `json:"steps,omitempty"`
@@ -229,7 +229,7 @@ type CancellationRuleStep struct {
 	HoursBefore int32 `json:"hours_before"`
 	// The fee as the price of so many first nights.
 	PenaltyNights *int32 `json:"penalty_nights,omitempty"`
-	// The fee in percent of the price. Required without `penalty_nights`.
+	// The fee in percent of the price. Required without `penalty_nights`, and 0 or absent with it.
 	PenaltyPercent *int32 `json:"penalty_percent,omitempty"`
 }
 
@@ -480,6 +480,7 @@ type DeskPaymentPlace string
 const (
 	DeskPaymentPlaceCard    DeskPaymentPlace = "card"
 	DeskPaymentPlaceAtHotel DeskPaymentPlace = "at_hotel"
+	DeskPaymentPlaceLink    DeskPaymentPlace = "link"
 )
 
 // A reservation that staff makes for a guest.
@@ -504,6 +505,9 @@ type DeskReservationCreate struct {
 	Reference string `json:"reference,omitempty"`
 	// Special requests of the guest.
 	Requests string `json:"requests,omitempty"`
+	// The numbered room for the first stay of its type, or else for the first stay. If it is not free, nothing is
+	// booked: 409 `room-taken`. A reservation that is held gets it when it is paid, if it is still free.
+	RoomID string `json:"room_id,omitempty"`
 	// In place of `offer`: several offers of one hotel, whose dates leave no night out. All are held, or none.
 	Stays []StayCreate `json:"stays,omitempty"`
 }
@@ -805,13 +809,13 @@ type ExportedStay struct {
 
 // A service that guests can add to a stay, such as breakfast or parking.
 type Extra struct {
-	// The price of one unit, in minor units.
+	// The price of one, in minor units.
 	Amount int64 `json:"amount"`
 	// Its id. It changes with the name.
 	ID string `json:"id"`
 	// The most items or persons in one reservation. Absent: 9 items, or all guests.
 	MaxQuantity *int32 `json:"max_quantity,omitempty"`
-	// The name.
+	// The name that guests see; unique within the property.
 	Name string `json:"name"`
 	// The unit.
 	Per ExtraUnit `json:"per"`
@@ -829,7 +833,7 @@ type ExtraChoice struct {
 
 // A service that guests can add to a stay, such as breakfast or parking.
 type ExtraCreate struct {
-	// The price of one unit, in minor units.
+	// The price of one, in minor units.
 	Amount int64 `json:"amount"`
 	// The most items or persons in one reservation. Absent: 9 items, or all guests.
 	MaxQuantity *int32 `json:"max_quantity,omitempty"`
@@ -837,7 +841,7 @@ type ExtraCreate struct {
 	Name string `json:"name"`
 	// The unit.
 	Per ExtraUnit `json:"per"`
-	// Its tax. The property's taxes on rooms do not apply.
+	// Its tax. The hotel's taxes on rooms do not apply.
 	Tax *ExtraTax `json:"tax,omitempty"`
 }
 
@@ -863,6 +867,8 @@ const (
 
 // An invalid field.
 type FieldProblem struct {
+	// The name of the fault, such as `missing` or `too-long`, or else `invalid`. More names may be added.
+	Code string `json:"code"`
 	// Why the field is invalid.
 	Detail string `json:"detail"`
 	// A JSON pointer into the body, or `/NAME` of a parameter.
@@ -1258,6 +1264,9 @@ type HotelList struct {
 	City *City `json:"city,omitempty"`
 	// The number of hotels on all pages. Omitted if the request has no `count=true`.
 	Count *int32 `json:"count,omitempty"`
+	// `true` if the region or the radius has more hotels than one search considers: search a smaller area. Otherwise
+	// omitted.
+	Incomplete *bool `json:"incomplete,omitempty"`
 	// The hotels of this page.
 	Items []HotelItem `json:"items"`
 	// If the city or the radius has no hotels at all: the nearest ones that match, up to 500 km away. Otherwise
@@ -1305,6 +1314,8 @@ const (
 
 // An invalid field.
 type ImportFault struct {
+	// The name of the fault, for programs: `missing`, `too-long`.
+	Code string `json:"code"`
 	// Why the value is invalid.
 	Detail string `json:"detail"`
 	// A JSON pointer into the item.
@@ -1522,7 +1533,7 @@ type InvoiceVat struct {
 	Percent *float64 `json:"percent,omitempty"`
 }
 
-// The seller's details and terms on invoices. The address and the `vat_id` are the property's.
+// The seller's details and terms on invoices. The address and the VAT id are the hotel's.
 type Invoicing struct {
 	// The bank of that account.
 	Bic string `json:"bic,omitempty"`
@@ -1532,7 +1543,7 @@ type Invoicing struct {
 	Footer string `json:"footer,omitempty"`
 	// The account for bank transfers.
 	Iban string `json:"iban,omitempty"`
-	// The company or person that runs the property; by default its name.
+	// The company or person that runs the hotel; by default the hotel's name.
 	LegalName string `json:"legal_name,omitempty"`
 	// The days to pay of a buyer with a VAT ID, unless the invoice names others; 0 by default.
 	PaymentDays *int32 `json:"payment_days,omitempty"`
@@ -1558,6 +1569,22 @@ type Money struct {
 	Amount int64 `json:"amount"`
 	// The currency code (ISO 4217), such as `EUR`.
 	Currency string `json:"currency"`
+}
+
+// A cancellation policy that rate plans choose by its name.
+type NamedCancellationRule struct {
+	// The terms.
+	Cancellation CancellationRule `json:"cancellation"`
+	// Unique within the property. Guests do not see it.
+	Name string `json:"name"`
+}
+
+// Payment terms that rate plans choose by their name.
+type NamedPaymentRule struct {
+	// Unique within the property. Guests do not see it.
+	Name string `json:"name"`
+	// The terms.
+	Payment PaymentRule `json:"payment"`
 }
 
 // The action that the guest has to take.
@@ -2132,83 +2159,90 @@ type Promotion struct {
 	MinStay *int32 `json:"min_stay,omitempty"`
 	// The discount in percent.
 	Percent *float64 `json:"percent,omitempty"`
-	// The first night that is discounted.
+	// The first day or night.
 	ValidFrom string `json:"valid_from,omitempty"`
-	// The last night that is discounted.
+	// The last day or night.
 	ValidUntil string `json:"valid_until,omitempty"`
-	// Only the nights that begin on these days. Absent: all.
+	// Only these days of the week, or the nights that begin on them. Absent: all.
 	Weekdays []Weekday `json:"weekdays,omitempty"`
 }
 
 // A property.
 type Property struct {
-	// Whether it can be booked.
+	// Whether the hotel can be booked.
 	Active bool `json:"active"`
-	// The street and number, if known.
+	// Street and number, as far as known.
 	Address string `json:"address"`
-	// Short names, such as `wifi`.
+	// Identifiers such as `wifi` and `pool`, sorted.
 	Amenities []string `json:"amenities"`
+	// The cancellation policies that rate plans can choose by name.
+	CancellationPolicies []NamedCancellationRule `json:"cancellation_policies"`
 	// The most incidentals of a stay that its saved card is charged, in minor units. Absent: the price of one of its
 	// nights.
 	CardIncidentalsMax *int64 `json:"card_incidentals_max,omitempty"`
-	// When check-in begins, in local time.
+	// When check-in begins, in local time. Cancellation deadlines are counted back from it, and no-shows are
+	// recorded from it on.
 	CheckInTime string `json:"check_in_time"`
 	// When check-out ends, in local time.
 	CheckOutTime string `json:"check_out_time"`
-	// The name of the city, town or village.
+	// The name of the city, town or village. Any place is accepted.
 	City string `json:"city"`
 	// The colour of its pages, mails and documents.
 	Colour string `json:"colour,omitempty"`
-	// The country code (ISO 3166-1 alpha-2), such as `PL`.
+	// ISO 3166-1 alpha-2.
 	Country string `json:"country"`
-	// ISO 4217.
+	// The currency of all its prices (ISO 4217).
 	Currency string `json:"currency"`
-	// When the business day ends, in local time. Until then staff can sell the running night, and undo the day's
-	// actions.
+	// When the business day ends, in local time, before noon. Until then staff can sell the running night, and undo
+	// the day's actions.
 	DayEndTime string `json:"day_end_time"`
 	// Plain text.
 	Description string `json:"description"`
-	// The mail address of the hotel.
+	// The address for mails to the hotel.
 	Email string `json:"email,omitempty"`
 	// The services that guests can add to a stay.
 	Extras []Extra `json:"extras"`
-	// Its id.
+	// Its id, which follows from the reference.
 	ID string `json:"id"`
-	// The settings for invoices.
+	// The settings for invoices. Issued invoices do not change with them.
 	Invoicing Invoicing `json:"invoicing"`
-	// The language of its own texts (ISO 639-1).
+	// The language of its own texts (ISO 639-1), if it is known.
 	Language string `json:"language,omitempty"`
-	// The latitude, in degrees north.
+	// Degrees north.
 	Latitude float64 `json:"latitude"`
-	// The longitude, in degrees east.
+	// Degrees east.
 	Longitude float64 `json:"longitude"`
 	// The name that guests see.
 	Name string `json:"name"`
-	// The phone number for guests.
+	// The payment terms that rate plans can choose by name.
+	PaymentTerms []NamedPaymentRule `json:"payment_terms"`
+	// The phone number for guests, with country code.
 	Phone string `json:"phone,omitempty"`
-	// HTTPS URLs of photos.
+	// HTTPS URLs of photos. Without photos, pages show a generated picture.
 	Photos []string `json:"photos"`
-	// The postcode.
+	// The postcode. An import with another city does not keep it.
 	Postcode string `json:"postcode,omitempty"`
-	// The promotion codes. Empty unless the caller is a manager or a revenue manager.
+	// The promotion codes. Only managers and revenue managers can read them.
 	Promotions []Promotion `json:"promotions"`
-	// The rating by guests, 0 to 10.
+	// The rating by guests, 0 to 10; 0 without a rating.
 	Rating float64 `json:"rating"`
-	// Your own reference.
+	// Your own reference of the property.
 	Reference string `json:"reference"`
-	// The region or island.
+	// The region or island, by which guests can search. An import with another city does not keep it.
 	Region string `json:"region,omitempty"`
 	// The room types.
 	RoomTypes []PropertyRoomType `json:"room_types"`
+	// The seasons for which rate plans can have prices. Entries with the same name are periods of one season.
+	Seasons []Season `json:"seasons"`
 	// 0 (none) to 5.
 	Stars int32 `json:"stars"`
 	// Mandatory taxes and fees.
 	Taxes []TaxRule `json:"taxes"`
-	// IANA name.
+	// IANA name. All local dates and deadlines of the hotel are in this time zone.
 	TimeZone string `json:"time_zone"`
 	// Taxes with an amount for each person and night.
 	TouristTaxes []TouristTax `json:"tourist_taxes"`
-	// Its texts in other languages.
+	// Its texts in other languages, with at most 100,000 characters together.
 	Translations []Translation `json:"translations"`
 	// When it was last changed.
 	UpdatedAt time.Time `json:"updated_at"`
@@ -2224,41 +2258,45 @@ type PropertyCalendarUpdate struct {
 	RoomTypes []RoomTypeCalendarUpdate `json:"room_types"`
 }
 
-// A property to create: the fields of an import line.
+// A property, with the members of an import line.
 type PropertyCreate struct {
-	// Whether it can be booked.
+	// Whether the hotel can be booked.
 	Active *bool `json:"active,omitempty"`
-	// Street and number.
+	// Street and number, as far as known.
 	Address string `json:"address,omitempty"`
-	// Short names, such as `wifi`.
+	// Identifiers such as `wifi` and `pool`, sorted.
 	Amenities []string `json:"amenities,omitempty"`
-	// The most incidentals of a stay that its saved card is charged, in minor units. By default the price of one of
-	// its nights. An import keeps the stored value if it is absent.
+	// The cancellation policies that rate plans can choose by name. An import that lacks it keeps the stored value.
+	CancellationPolicies []NamedCancellationRule `json:"cancellation_policies,omitempty"`
+	// The most incidentals of a stay that its saved card is charged, in minor units. Absent: the price of one of its
+	// nights. An import that lacks it keeps the stored value.
 	CardIncidentalsMax *int64 `json:"card_incidentals_max,omitempty"`
-	// When check-in begins, in local time. Without it, `15:00`; an import keeps the stored value.
+	// When check-in begins, in local time. Cancellation deadlines are counted back from it, and no-shows are
+	// recorded from it on. An import that lacks it keeps the stored value.
 	CheckInTime string `json:"check_in_time,omitempty"`
-	// When check-out ends, in local time. Without it, `11:00`; an import keeps the stored value.
+	// When check-out ends, in local time. An import that lacks it keeps the stored value.
 	CheckOutTime string `json:"check_out_time,omitempty"`
 	// The name of the city, town or village. Any place is accepted.
 	City string `json:"city"`
-	// The colour of its pages, mails and documents. An import keeps the stored value if it is absent.
+	// The colour of its pages, mails and documents. An import that lacks it keeps the stored value.
 	Colour string `json:"colour,omitempty"`
 	// ISO 3166-1 alpha-2.
 	Country string `json:"country"`
-	// ISO 4217.
+	// The currency of all its prices (ISO 4217).
 	Currency string `json:"currency"`
 	// When the business day ends, in local time, before noon. Until then staff can sell the running night, and undo
-	// the day's check-ins, check-outs and no-shows. Without it, `05:00`; an import keeps the stored value.
+	// the day's actions. An import that lacks it keeps the stored value.
 	DayEndTime string `json:"day_end_time,omitempty"`
 	// Plain text.
 	Description string `json:"description,omitempty"`
-	// The mail address of the hotel.
+	// The address for mails to the hotel.
 	Email string `json:"email,omitempty"`
-	// The services that guests can add to a stay. If absent, an import keeps the stored ones.
+	// The services that guests can add to a stay. An import that lacks it keeps the stored value.
 	Extras []ExtraCreate `json:"extras,omitempty"`
-	// The settings for invoices. An import keeps the stored ones if they are absent.
+	// The settings for invoices. Issued invoices do not change with them. An import that lacks it keeps the stored
+	// value.
 	Invoicing *Invoicing `json:"invoicing,omitempty"`
-	// The language of the property's own texts (ISO 639-1). An import keeps the stored value if it is absent.
+	// The language of its own texts (ISO 639-1), if it is known. An import that lacks it keeps the stored value.
 	Language string `json:"language,omitempty"`
 	// Degrees north.
 	Latitude float64 `json:"latitude"`
@@ -2266,36 +2304,39 @@ type PropertyCreate struct {
 	Longitude float64 `json:"longitude"`
 	// The name that guests see.
 	Name string `json:"name"`
-	// The phone number for guests, with country code. An import keeps the stored value if it is absent, and removes
-	// it if it is empty.
+	// The payment terms that rate plans can choose by name. An import that lacks it keeps the stored value.
+	PaymentTerms []NamedPaymentRule `json:"payment_terms,omitempty"`
+	// The phone number for guests, with country code. An import that lacks it keeps the stored value.
 	Phone string `json:"phone,omitempty"`
-	// HTTPS URLs of photos.
+	// HTTPS URLs of photos. Without photos, pages show a generated picture.
 	Photos []string `json:"photos,omitempty"`
-	// The postcode. An import keeps the stored value if it is absent and the city is the same, and removes it if it
-	// is empty.
+	// The postcode. An import with another city does not keep it. An import that lacks it keeps the stored value.
 	Postcode string `json:"postcode,omitempty"`
-	// The promotion codes. If absent, an import keeps the stored ones.
+	// The promotion codes. Only managers and revenue managers can read them. An import that lacks it keeps the
+	// stored value.
 	Promotions []Promotion `json:"promotions,omitempty"`
-	// Your own reference of the property. It cannot be changed.
+	// Your own reference of the property.
 	Reference string `json:"reference"`
-	// The region or island, by which guests can search. An import keeps the stored value if it is absent and the
-	// city is the same, and removes it if it is empty.
+	// The region or island, by which guests can search. An import with another city does not keep it. An import that
+	// lacks it keeps the stored value.
 	Region string `json:"region,omitempty"`
 	// The room types.
 	RoomTypes []PropertyRoomTypeCreate `json:"room_types"`
+	// The seasons for which rate plans can have prices. Entries with the same name are periods of one season. An
+	// import that lacks it keeps the stored value.
+	Seasons []Season `json:"seasons,omitempty"`
 	// 0 (none) to 5.
 	Stars *int32 `json:"stars,omitempty"`
 	// Mandatory taxes and fees.
 	Taxes []TaxRule `json:"taxes,omitempty"`
-	// IANA name.
+	// IANA name. All local dates and deadlines of the hotel are in this time zone.
 	TimeZone string `json:"time_zone"`
-	// Per-person, per-night taxes. If absent, an import keeps the stored taxes.
+	// Taxes with an amount for each person and night. An import that lacks it keeps the stored value.
 	TouristTaxes []TouristTax `json:"tourist_taxes,omitempty"`
-	// Its texts in other languages, with at most 100,000 characters together. If absent, an import keeps the stored
-	// ones.
+	// Its texts in other languages, with at most 100,000 characters together. An import that lacks it keeps the
+	// stored value.
 	Translations []Translation `json:"translations,omitempty"`
-	// The VAT id, or another tax number, for receipts. An import keeps the stored value if it is absent, and removes
-	// it if it is empty.
+	// The VAT id, or another tax number, for receipts. An import that lacks it keeps the stored value.
 	VatID string `json:"vat_id,omitempty"`
 }
 
@@ -2364,214 +2405,239 @@ type PropertyPhotoUpdate struct {
 	RoomTypeID *Nullable[string] `json:"room_type_id,omitempty"`
 }
 
-// A rate plan.
+// A rate plan. In a request, it updates the one with its reference, else with its name.
 type PropertyRatePlan struct {
-	// Whether it is on sale.
+	// Whether it is sold.
 	Active bool `json:"active"`
 	// The price of a room for a night by the number of adults, in minor units: `{"1": 8000, "3": 13000}`. Other
 	// numbers pay `amount`, but never less than fewer adults.
 	AdultAmounts map[string]int64 `json:"adult_amounts,omitempty"`
-	// The price of a room for a night, in minor units. That of a derived rate plan follows from its base.
+	// The price of a room for a night, in minor units. Required without `derived_from`; with it, it follows from the
+	// base.
 	Amount int64 `json:"amount"`
-	// The cancellation terms.
+	// The cancellation terms. Required without `cancellation_policy`; with it, they can only repeat its terms.
 	Cancellation CancellationRule `json:"cancellation"`
+	// The name of one of the property's `cancellation_policies`. The rate plan's `cancellation` follows it.
+	CancellationPolicy string `json:"cancellation_policy,omitempty"`
 	// The prices of children, the youngest first. Older children pay as adults. Children under 2 are free unless one
 	// applies.
 	ChildAmounts []ChildAmount `json:"child_amounts,omitempty"`
-	// Another rate plan from which this one takes all its prices, in place of `amount` and the three members above.
+	// Another rate plan from which this one takes all its prices, in place of `amount` and its adult, child and
+	// seasonal prices.
 	DerivedFrom *Derivation `json:"derived_from,omitempty"`
 	// Whether promotion codes do not lower its prices. Absent: they do.
 	ExcludesPromotions *bool `json:"excludes_promotions,omitempty"`
-	// Its id.
+	// Its id. It is derived at creation from the reference or the name, and does not change with them.
 	ID string `json:"id"`
-	// It is sold from so many days before arrival on.
-	MaxAdvanceDays *int32 `json:"max_advance_days,omitempty"`
-	// The part of a night's price that is for the meals of each guest, in minor units. Absent: 0.
-	MealAmount *int64 `json:"meal_amount,omitempty"`
-	// The meals in the price, if the hotel states them.
-	MealPlan MealPlan `json:"meal_plan,omitempty"`
-	// It is sold until so many days before arrival.
-	MinAdvanceDays *int32 `json:"min_advance_days,omitempty"`
-	// The name that guests see.
-	Name string `json:"name"`
-	// The payment terms.
-	Payment PaymentRule `json:"payment"`
-	// Your own reference.
-	Reference string `json:"reference,omitempty"`
-	// All of them apply, in addition to those of the calendar.
-	Restrictions []StayRestriction `json:"restrictions,omitempty"`
-	// Prices for seasons and weekdays. The last one that contains a night applies.
-	SeasonalAmounts []SeasonalAmount `json:"seasonal_amounts,omitempty"`
-	// Discounts for the length of the stay. That of the longest minimum which a stay reaches applies.
-	StayDiscounts []StayDiscount `json:"stay_discounts,omitempty"`
-}
-
-// A rate plan to create, or to update by its reference, else by its name.
-type PropertyRatePlanCreate struct {
-	// Whether it is on sale.
-	Active *bool `json:"active,omitempty"`
-	// The price of a room for a night by the number of adults, in minor units: `{"1": 8000, "3": 13000}`. Other
-	// numbers pay `amount`, but never less than fewer adults.
-	AdultAmounts map[string]int64 `json:"adult_amounts,omitempty"`
-	// The price of a room for a night, in minor units. Required without `derived_from`, and ignored with it.
-	Amount *int64 `json:"amount,omitempty"`
-	// The cancellation terms.
-	Cancellation CancellationRule `json:"cancellation"`
-	// The prices of children, the youngest first. Older children pay as adults. Children under 2 are free unless one
-	// applies.
-	ChildAmounts []ChildAmount `json:"child_amounts,omitempty"`
-	// Another rate plan from which this one takes all its prices, in place of `amount` and the three members above.
-	DerivedFrom *Derivation `json:"derived_from,omitempty"`
-	// Whether promotion codes do not lower its prices. Absent: they do.
-	ExcludesPromotions *bool `json:"excludes_promotions,omitempty"`
-	// It is sold from so many days before arrival on.
+	// The most days from booking to arrival.
 	MaxAdvanceDays *int32 `json:"max_advance_days,omitempty"`
 	// The part of a night's price that is for the meals of each guest, in minor units. Only taxes depend on it.
-	// Absent: 0.
 	MealAmount *int64 `json:"meal_amount,omitempty"`
-	// The meals in the price. If it is absent, the stored value is kept.
+	// The meals in the price, if the hotel states them. If a request lacks it, the stored value is kept.
 	MealPlan MealPlan `json:"meal_plan,omitempty"`
-	// It is sold until so many days before arrival.
+	// The fewest days from booking to arrival.
 	MinAdvanceDays *int32 `json:"min_advance_days,omitempty"`
 	// The name that guests see; unique within the room type.
 	Name string `json:"name"`
-	// The payment terms. Without them, the total is paid at once; an import keeps the stored ones.
-	Payment *PaymentRule `json:"payment,omitempty"`
-	// Your own reference, unique within the room type. With it, the rate plan can be renamed.
+	// The payment terms. Without them and `payment_terms`, the total is paid at once; with those, they can only
+	// repeat them.
+	Payment PaymentRule `json:"payment"`
+	// The name of one of the property's `payment_terms`. The rate plan's `payment` follows it.
+	PaymentTerms string `json:"payment_terms,omitempty"`
+	// Your own reference, unique within the room type. Imports find the rate plan by it, else by its name.
 	Reference string `json:"reference,omitempty"`
 	// All of them apply, in addition to those of the calendar.
 	Restrictions []StayRestriction `json:"restrictions,omitempty"`
-	// Prices for seasons and weekdays. The last one that contains a night applies.
+	// Prices for seasons and weekdays. Of the named seasons that contain a night, that with the shortest period
+	// applies, and then that with the fewest weekdays. Without one, the last price whose own dates contain the night
+	// applies.
 	SeasonalAmounts []SeasonalAmount `json:"seasonal_amounts,omitempty"`
 	// Discounts for the length of the stay. That of the longest minimum which a stay reaches applies.
 	StayDiscounts []StayDiscount `json:"stay_discounts,omitempty"`
 }
 
-// A room type.
+// A rate plan. In a request, it updates the one with its reference, else with its name.
+type PropertyRatePlanCreate struct {
+	// Whether it is sold.
+	Active *bool `json:"active,omitempty"`
+	// The price of a room for a night by the number of adults, in minor units: `{"1": 8000, "3": 13000}`. Other
+	// numbers pay `amount`, but never less than fewer adults. An import that lacks it keeps the stored value.
+	AdultAmounts map[string]int64 `json:"adult_amounts,omitempty"`
+	// The price of a room for a night, in minor units. Required without `derived_from`; with it, it follows from the
+	// base.
+	Amount *int64 `json:"amount,omitempty"`
+	// The cancellation terms. Required without `cancellation_policy`; with it, they can only repeat its terms.
+	Cancellation *CancellationRule `json:"cancellation,omitempty"`
+	// The name of one of the property's `cancellation_policies`. The rate plan's `cancellation` follows it.
+	CancellationPolicy string `json:"cancellation_policy,omitempty"`
+	// The prices of children, the youngest first. Older children pay as adults. Children under 2 are free unless one
+	// applies. An import that lacks it keeps the stored value.
+	ChildAmounts []ChildAmount `json:"child_amounts,omitempty"`
+	// Another rate plan from which this one takes all its prices, in place of `amount` and its adult, child and
+	// seasonal prices.
+	DerivedFrom *Derivation `json:"derived_from,omitempty"`
+	// Whether promotion codes do not lower its prices. Absent: they do. An import that lacks it keeps the stored
+	// value.
+	ExcludesPromotions *bool `json:"excludes_promotions,omitempty"`
+	// The most days from booking to arrival. An import that lacks it keeps the stored value.
+	MaxAdvanceDays *int32 `json:"max_advance_days,omitempty"`
+	// The part of a night's price that is for the meals of each guest, in minor units. Only taxes depend on it.
+	MealAmount *int64 `json:"meal_amount,omitempty"`
+	// The meals in the price, if the hotel states them. If a request lacks it, the stored value is kept.
+	MealPlan MealPlan `json:"meal_plan,omitempty"`
+	// The fewest days from booking to arrival. An import that lacks it keeps the stored value.
+	MinAdvanceDays *int32 `json:"min_advance_days,omitempty"`
+	// The name that guests see; unique within the room type.
+	Name string `json:"name"`
+	// The payment terms. Without them and `payment_terms`, the total is paid at once; with those, they can only
+	// repeat them. An import that lacks it keeps the stored value.
+	Payment *PaymentRule `json:"payment,omitempty"`
+	// The name of one of the property's `payment_terms`. The rate plan's `payment` follows it. An import that lacks
+	// it keeps the stored value.
+	PaymentTerms string `json:"payment_terms,omitempty"`
+	// Your own reference, unique within the room type. Imports find the rate plan by it, else by its name.
+	Reference string `json:"reference,omitempty"`
+	// All of them apply, in addition to those of the calendar. An import that lacks it keeps the stored value.
+	Restrictions []StayRestriction `json:"restrictions,omitempty"`
+	// Prices for seasons and weekdays. Of the named seasons that contain a night, that with the shortest period
+	// applies, and then that with the fewest weekdays. Without one, the last price whose own dates contain the night
+	// applies. An import that lacks it keeps the stored value.
+	SeasonalAmounts []SeasonalAmount `json:"seasonal_amounts,omitempty"`
+	// Discounts for the length of the stay. That of the longest minimum which a stay reaches applies. An import that
+	// lacks it keeps the stored value.
+	StayDiscounts []StayDiscount `json:"stay_discounts,omitempty"`
+}
+
+// A room type. In an import, it updates the one with its reference, else with its name.
 type PropertyRoomType struct {
-	// Whether it is on sale.
+	// Whether it is sold.
 	Active bool `json:"active"`
-	// Short names, such as `balcony`.
+	// Identifiers such as `balcony`, sorted.
 	Amenities []string `json:"amenities,omitempty"`
-	// One entry for each bed in a room.
+	// One entry for each bed, sorted.
 	Beds []Bed `json:"beds,omitempty"`
 	// So many children under 2 in a room do not count towards `sleeps`.
 	Cots int32 `json:"cots"`
 	// Plain text.
 	Description string `json:"description,omitempty"`
-	// Its id.
+	// Its id. It is derived at creation from the reference or the name, and does not change with them.
 	ID string `json:"id"`
-	// The name that guests see.
-	Name string `json:"name"`
-	// HTTPS URLs of photos. Guests also get the paths of uploaded photos, which come first.
-	Photos []string `json:"photos,omitempty"`
-	// The rate plans.
-	RatePlans []PropertyRatePlan `json:"rate_plans"`
-	// Your own reference.
-	Reference string `json:"reference,omitempty"`
-	// The number of rooms.
-	Rooms int32 `json:"rooms"`
-	// Seasonal price factors.
-	Season SeasonFactors `json:"season"`
-	// The floor area in square metres. In a request, 0 removes it.
-	SizeM2 *int32 `json:"size_m2,omitempty"`
-	// The most guests in one room.
-	Sleeps int32 `json:"sleeps"`
-}
-
-// A room type to create, or for an import, to update by its reference, else by its name.
-type PropertyRoomTypeCreate struct {
-	// Whether it is on sale.
-	Active *bool `json:"active,omitempty"`
-	// Short names, such as `balcony`.
-	Amenities []string `json:"amenities,omitempty"`
-	// One entry for each bed in a room.
-	Beds []Bed `json:"beds,omitempty"`
-	// So many children under 2 in a room do not count towards `sleeps`. Without it, 0; an import keeps the stored
-	// value.
-	Cots *int32 `json:"cots,omitempty"`
-	// Plain text.
-	Description string `json:"description,omitempty"`
 	// The name that guests see; unique within the property.
 	Name string `json:"name"`
 	// HTTPS URLs of photos. Guests also get the paths of uploaded photos, which come first.
 	Photos []string `json:"photos,omitempty"`
-	// The rate plans.
-	RatePlans []PropertyRatePlanCreate `json:"rate_plans"`
-	// Your own reference, unique within the property. With it, imports can rename the room type.
+	// The rate plans. Stored ones that a request lacks go off sale.
+	RatePlans []PropertyRatePlan `json:"rate_plans"`
+	// Your own reference, unique within the property. Imports find the room type by it, else by its name.
 	Reference string `json:"reference,omitempty"`
-	// The number of rooms.
+	// The number of rooms on nights without a calendar entry.
 	Rooms int32 `json:"rooms"`
-	// Seasonal price factors. Without them there are none; an import keeps the stored ones.
-	Season *SeasonFactors `json:"season,omitempty"`
+	// Price factors by month and weekday.
+	Season SeasonFactors `json:"season"`
 	// The floor area in square metres. In a request, 0 removes it.
 	SizeM2 *int32 `json:"size_m2,omitempty"`
-	// The most guests in one room.
+	// The maximum number of guests in one room.
 	Sleeps int32 `json:"sleeps"`
 }
 
-// Changes to a room type. Absent fields are unchanged.
-type PropertyRoomTypeUpdate struct {
-	// Whether it is on sale.
+// A room type. In an import, it updates the one with its reference, else with its name.
+type PropertyRoomTypeCreate struct {
+	// Whether it is sold.
 	Active *bool `json:"active,omitempty"`
-	// Short names, such as `balcony`.
+	// Identifiers such as `balcony`, sorted. An import that lacks it keeps the stored value.
+	Amenities []string `json:"amenities,omitempty"`
+	// One entry for each bed, sorted. An import that lacks it keeps the stored value.
+	Beds []Bed `json:"beds,omitempty"`
+	// So many children under 2 in a room do not count towards `sleeps`. An import that lacks it keeps the stored
+	// value.
+	Cots *int32 `json:"cots,omitempty"`
+	// Plain text. An import that lacks it keeps the stored value.
+	Description string `json:"description,omitempty"`
+	// The name that guests see; unique within the property.
+	Name string `json:"name"`
+	// HTTPS URLs of photos. Guests also get the paths of uploaded photos, which come first. An import that lacks it
+	// keeps the stored value.
+	Photos []string `json:"photos,omitempty"`
+	// The rate plans. Stored ones that a request lacks go off sale.
+	RatePlans []PropertyRatePlanCreate `json:"rate_plans"`
+	// Your own reference, unique within the property. Imports find the room type by it, else by its name.
+	Reference string `json:"reference,omitempty"`
+	// The number of rooms on nights without a calendar entry.
+	Rooms int32 `json:"rooms"`
+	// Price factors by month and weekday. An import that lacks it keeps the stored value.
+	Season *SeasonFactors `json:"season,omitempty"`
+	// The floor area in square metres. In a request, 0 removes it. An import that lacks it keeps the stored value.
+	SizeM2 *int32 `json:"size_m2,omitempty"`
+	// The maximum number of guests in one room.
+	Sleeps int32 `json:"sleeps"`
+}
+
+// Changes. Absent members are unchanged.
+type PropertyRoomTypeUpdate struct {
+	// Whether it is sold.
+	Active *bool `json:"active,omitempty"`
+	// Identifiers such as `balcony`, sorted.
 	Amenities *[]string `json:"amenities,omitempty"`
-	// One entry for each bed in a room.
+	// One entry for each bed, sorted.
 	Beds *[]Bed `json:"beds,omitempty"`
 	// So many children under 2 in a room do not count towards `sleeps`.
 	Cots *int32 `json:"cots,omitempty"`
 	// Plain text.
 	Description *string `json:"description,omitempty"`
-	// The name that guests see.
+	// The name that guests see; unique within the property.
 	Name *string `json:"name,omitempty"`
 	// HTTPS URLs of photos. Guests also get the paths of uploaded photos, which come first.
 	Photos *[]string `json:"photos,omitempty"`
-	// All rate plans on sale, by reference, else by name; any that are missing go off sale.
+	// The rate plans. Stored ones that a request lacks go off sale.
 	RatePlans *[]PropertyRatePlanCreate `json:"rate_plans,omitempty"`
-	// Your own reference, unique within the property. Imports find the room type by it. Null removes it.
+	// Your own reference, unique within the property. Imports find the room type by it, else by its name.
 	Reference *Nullable[string] `json:"reference,omitempty"`
-	// The number of rooms.
+	// The number of rooms on nights without a calendar entry.
 	Rooms *int32 `json:"rooms,omitempty"`
-	// Seasonal price factors; null removes them.
+	// Price factors by month and weekday.
 	Season *Nullable[SeasonFactors] `json:"season,omitempty"`
 	// The floor area in square metres. In a request, 0 removes it.
-	SizeM2 *int32 `json:"size_m2,omitempty"`
-	// The most guests in one room.
+	SizeM2 *Nullable[int32] `json:"size_m2,omitempty"`
+	// The maximum number of guests in one room.
 	Sleeps *int32 `json:"sleeps,omitempty"`
 }
 
-// Changes to a property. Absent fields are unchanged.
+// Changes. Absent members are unchanged.
 type PropertyUpdate struct {
-	// Whether it can be booked.
+	// Whether the hotel can be booked.
 	Active *bool `json:"active,omitempty"`
-	// Street and number.
+	// Street and number, as far as known.
 	Address *string `json:"address,omitempty"`
-	// Short names, such as `wifi`.
+	// Identifiers such as `wifi` and `pool`, sorted.
 	Amenities *[]string `json:"amenities,omitempty"`
-	// The most incidentals of a stay that its saved card is charged, in minor units. Null: the price of one of its
+	// The cancellation policies that rate plans can choose by name.
+	CancellationPolicies *[]NamedCancellationRule `json:"cancellation_policies,omitempty"`
+	// The most incidentals of a stay that its saved card is charged, in minor units. Absent: the price of one of its
 	// nights.
 	CardIncidentalsMax *Nullable[int64] `json:"card_incidentals_max,omitempty"`
-	// When check-in begins, in local time, such as `15:00`.
+	// When check-in begins, in local time. Cancellation deadlines are counted back from it, and no-shows are
+	// recorded from it on.
 	CheckInTime *string `json:"check_in_time,omitempty"`
-	// When check-out ends, in local time, such as `11:00`.
+	// When check-out ends, in local time.
 	CheckOutTime *string `json:"check_out_time,omitempty"`
-	// The name of the city, town or village.
+	// The name of the city, town or village. Any place is accepted.
 	City *string `json:"city,omitempty"`
-	// The colour of its pages, mails and documents; null removes it.
+	// The colour of its pages, mails and documents.
 	Colour *Nullable[string] `json:"colour,omitempty"`
 	// ISO 3166-1 alpha-2.
 	Country *string `json:"country,omitempty"`
-	// When the business day ends, in local time, before noon, such as `05:00`.
+	// When the business day ends, in local time, before noon. Until then staff can sell the running night, and undo
+	// the day's actions.
 	DayEndTime *string `json:"day_end_time,omitempty"`
 	// Plain text.
 	Description *string `json:"description,omitempty"`
-	// The mail address of the hotel; null removes it.
+	// The address for mails to the hotel.
 	Email *Nullable[string] `json:"email,omitempty"`
-	// All services that guests can add to a stay. Reservations keep those that they have.
+	// The services that guests can add to a stay.
 	Extras *[]ExtraCreate `json:"extras,omitempty"`
-	// All settings for invoices. Issued invoices do not change.
-	Invoicing *Invoicing `json:"invoicing,omitempty"`
-	// The language of the property's own texts (ISO 639-1); null removes it.
+	// The settings for invoices. Issued invoices do not change with them.
+	Invoicing *Nullable[Invoicing] `json:"invoicing,omitempty"`
+	// The language of its own texts (ISO 639-1), if it is known.
 	Language *Nullable[string] `json:"language,omitempty"`
 	// Degrees north.
 	Latitude *float64 `json:"latitude,omitempty"`
@@ -2579,27 +2645,31 @@ type PropertyUpdate struct {
 	Longitude *float64 `json:"longitude,omitempty"`
 	// The name that guests see.
 	Name *string `json:"name,omitempty"`
-	// The phone number for guests, with country code; null removes it.
+	// The payment terms that rate plans can choose by name.
+	PaymentTerms *[]NamedPaymentRule `json:"payment_terms,omitempty"`
+	// The phone number for guests, with country code.
 	Phone *Nullable[string] `json:"phone,omitempty"`
-	// HTTPS URLs of photos.
+	// HTTPS URLs of photos. Without photos, pages show a generated picture.
 	Photos *[]string `json:"photos,omitempty"`
-	// The postcode; null removes it.
+	// The postcode. An import with another city does not keep it.
 	Postcode *Nullable[string] `json:"postcode,omitempty"`
-	// All promotion codes.
+	// The promotion codes. Only managers and revenue managers can read them.
 	Promotions *[]Promotion `json:"promotions,omitempty"`
-	// The region or island; null removes it.
+	// The region or island, by which guests can search. An import with another city does not keep it.
 	Region *Nullable[string] `json:"region,omitempty"`
+	// The seasons for which rate plans can have prices. Entries with the same name are periods of one season.
+	Seasons *[]Season `json:"seasons,omitempty"`
 	// 0 (none) to 5.
 	Stars *int32 `json:"stars,omitempty"`
 	// Mandatory taxes and fees.
 	Taxes *[]TaxRule `json:"taxes,omitempty"`
-	// IANA name. Existing reservations keep their cancellation deadlines.
+	// IANA name. All local dates and deadlines of the hotel are in this time zone.
 	TimeZone *string `json:"time_zone,omitempty"`
-	// All taxes with an amount for each person and night.
+	// Taxes with an amount for each person and night.
 	TouristTaxes *[]TouristTax `json:"tourist_taxes,omitempty"`
-	// All its texts in other languages, with at most 100,000 characters together.
+	// Its texts in other languages, with at most 100,000 characters together.
 	Translations *[]Translation `json:"translations,omitempty"`
-	// The VAT id, or another tax number, for receipts; null removes it.
+	// The VAT id, or another tax number, for receipts.
 	VatID *Nullable[string] `json:"vat_id,omitempty"`
 }
 
@@ -3506,9 +3576,9 @@ type RoomPage struct {
 
 // A room type: rooms that are sold as equal.
 type RoomType struct {
-	// Short names, such as `balcony`.
+	// Identifiers such as `balcony`, sorted.
 	Amenities []string `json:"amenities,omitempty"`
-	// One entry for each bed in a room.
+	// One entry for each bed, sorted.
 	Beds []Bed `json:"beds,omitempty"`
 	// So many children under 2 in a room do not count towards `sleeps`.
 	Cots int32 `json:"cots"`
@@ -3577,23 +3647,38 @@ type ScheduledCharge struct {
 	At time.Time `json:"at"`
 }
 
-// Seasonal price factors, in thousandths of the rate plan's amount.
+// A period of a season, for which rate plans can have prices.
+type Season struct {
+	// Guests do not see it.
+	Name string `json:"name"`
+	// The first day or night.
+	ValidFrom string `json:"valid_from,omitempty"`
+	// The last day or night.
+	ValidUntil string `json:"valid_until,omitempty"`
+	// Only these days of the week, or the nights that begin on them. Absent: all.
+	Weekdays []Weekday `json:"weekdays,omitempty"`
+}
+
+// Price factors in thousandths, by month and by weekday. The price of a night is the product of both with the
+// rate plan's amount, rounded half up to a minor unit. Prices in the calendar override it.
 type SeasonFactors struct {
-	// Twelve, January first.
+	// From January.
 	Months []int32 `json:"months"`
-	// Seven, Monday first.
+	// From Monday.
 	Weekdays []int32 `json:"weekdays"`
 }
 
-// The price of some nights, in place of the rate plan's `amount` and the room type's `season`.
+// A price that replaces a rate plan's `amount` and the room type's season factors on some nights.
 type SeasonalAmount struct {
 	// The price of a room for a night, in minor units.
 	Amount int64 `json:"amount"`
-	// The first night.
+	// The name of one of the property's `seasons`, in place of dates and weekdays.
+	Season string `json:"season,omitempty"`
+	// The first day or night.
 	ValidFrom string `json:"valid_from,omitempty"`
-	// The last night.
+	// The last day or night.
 	ValidUntil string `json:"valid_until,omitempty"`
-	// Only the nights that begin on these days. Absent: all.
+	// Only these days of the week, or the nights that begin on them. Absent: all.
 	Weekdays []Weekday `json:"weekdays,omitempty"`
 }
 
@@ -3757,11 +3842,11 @@ type StayRestriction struct {
 	MaxStay *int32 `json:"max_stay,omitempty"`
 	// The fewest nights.
 	MinStay *int32 `json:"min_stay,omitempty"`
-	// The first day.
+	// The first day or night.
 	ValidFrom string `json:"valid_from,omitempty"`
-	// The last day.
+	// The last day or night.
 	ValidUntil string `json:"valid_until,omitempty"`
-	// Only these days of the week. Absent: all.
+	// Only these days of the week, or the nights that begin on them. Absent: all.
 	Weekdays []Weekday `json:"weekdays,omitempty"`
 }
 
@@ -3840,7 +3925,7 @@ type TaxRule struct {
 	AppliesTo PricePart `json:"applies_to,omitempty"`
 	// The amount on which it is due. Absent: `price`.
 	Base TaxBase `json:"base,omitempty"`
-	// Whether prices include it.
+	// Whether prices already include it.
 	Included *bool `json:"included,omitempty"`
 	// The name on receipts. Taxes of the same name must be for different nights, or for different parts of the
 	// price.
@@ -3941,21 +4026,21 @@ type TimelineEntry struct {
 	What string `json:"what"`
 }
 
-// A tax with an amount for each person and night, such as a city tax or a Kurtaxe.
+// A tax with an amount for each person and night.
 type TouristTax struct {
-	// The amount for one person and night, in minor units of the hotel's currency.
+	// For one person and night, in minor units of the hotel's currency.
 	Amount int64 `json:"amount"`
 	// When it is paid.
 	Due TouristTaxDue `json:"due"`
-	// Children below this age are exempt. Absent: nobody is.
+	// Children below this age are exempt.
 	ExemptBelowAge *int32 `json:"exempt_below_age,omitempty"`
-	// The tax is due for this number of nights of a stay at most. Absent: for all.
+	// The tax is due for this number of nights of a stay at most.
 	MaxNights *int32 `json:"max_nights,omitempty"`
 	// The name, as shown to guests.
 	Name string `json:"name"`
 }
 
-// When a tourist tax is paid.
+// When a tax is paid.
 type TouristTaxDue string
 
 const (

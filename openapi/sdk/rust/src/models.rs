@@ -299,10 +299,10 @@ pub struct CancellationRule {
     /// Cancellation is free until this many hours before check-in begins on the day of arrival; absent: never free.
     #[serde(rename = "free_until_hours", skip_serializing_if = "Option::is_none")]
     pub free_until_hours: Option<i32>,
-    /// The fee after that, as the price of so many first nights.
+    /// The fee as the price of so many first nights.
     #[serde(rename = "penalty_nights", skip_serializing_if = "Option::is_none")]
     pub penalty_nights: Option<i32>,
-    /// The fee after that, in percent of the price. Required without `penalty_nights`, and 0 or absent with it.
+    /// The fee in percent of the price. Required without `penalty_nights`, and 0 or absent with it.
     #[serde(rename = "penalty_percent", skip_serializing_if = "Option::is_none")]
     pub penalty_percent: Option<i32>,
     /// Higher fees that begin later, the earliest first. The highest fee that has begun applies.
@@ -319,7 +319,7 @@ pub struct CancellationRuleStep {
     /// The fee as the price of so many first nights.
     #[serde(rename = "penalty_nights", skip_serializing_if = "Option::is_none")]
     pub penalty_nights: Option<i32>,
-    /// The fee in percent of the price. Required without `penalty_nights`.
+    /// The fee in percent of the price. Required without `penalty_nights`, and 0 or absent with it.
     #[serde(rename = "penalty_percent", skip_serializing_if = "Option::is_none")]
     pub penalty_percent: Option<i32>,
 }
@@ -659,6 +659,7 @@ crate::values::open_enum! {
     DeskPaymentPlace {
         Card = "card",
         AtHotel = "at_hotel",
+        Link = "link",
     }
 }
 
@@ -694,6 +695,10 @@ pub struct DeskReservationCreate {
     /// Special requests of the guest.
     #[serde(rename = "requests", skip_serializing_if = "Option::is_none")]
     pub requests: Option<String>,
+    /// The numbered room for the first stay of its type, or else for the first stay. If it is not free, nothing is
+    /// booked: 409 `room-taken`. A reservation that is held gets it when it is paid, if it is still free.
+    #[serde(rename = "room_id", skip_serializing_if = "Option::is_none")]
+    pub room_id: Option<String>,
     /// In place of `offer`: several offers of one hotel, whose dates leave no night out. All are held, or none.
     #[serde(rename = "stays", skip_serializing_if = "Option::is_none")]
     pub stays: Option<Vec<models::StayCreate>>,
@@ -1153,7 +1158,7 @@ pub struct ExportedStay {
 /// A service that guests can add to a stay, such as breakfast or parking.
 #[derive(Debug, Clone, Default, PartialEq, Serialize, Deserialize)]
 pub struct Extra {
-    /// The price of one unit, in minor units.
+    /// The price of one, in minor units.
     #[serde(rename = "amount")]
     pub amount: i64,
     /// Its id. It changes with the name.
@@ -1162,7 +1167,7 @@ pub struct Extra {
     /// The most items or persons in one reservation. Absent: 9 items, or all guests.
     #[serde(rename = "max_quantity", skip_serializing_if = "Option::is_none")]
     pub max_quantity: Option<i32>,
-    /// The name.
+    /// The name that guests see; unique within the property.
     #[serde(rename = "name")]
     pub name: String,
     /// The unit.
@@ -1187,7 +1192,7 @@ pub struct ExtraChoice {
 /// A service that guests can add to a stay, such as breakfast or parking.
 #[derive(Debug, Clone, Default, PartialEq, Serialize, Deserialize)]
 pub struct ExtraCreate {
-    /// The price of one unit, in minor units.
+    /// The price of one, in minor units.
     #[serde(rename = "amount")]
     pub amount: i64,
     /// The most items or persons in one reservation. Absent: 9 items, or all guests.
@@ -1199,7 +1204,7 @@ pub struct ExtraCreate {
     /// The unit.
     #[serde(rename = "per")]
     pub per: models::ExtraUnit,
-    /// Its tax. The property's taxes on rooms do not apply.
+    /// Its tax. The hotel's taxes on rooms do not apply.
     #[serde(rename = "tax", skip_serializing_if = "Option::is_none")]
     pub tax: Option<models::ExtraTax>,
 }
@@ -1231,6 +1236,9 @@ crate::values::open_enum! {
 /// An invalid field.
 #[derive(Debug, Clone, Default, PartialEq, Serialize, Deserialize)]
 pub struct FieldProblem {
+    /// The name of the fault, such as `missing` or `too-long`, or else `invalid`. More names may be added.
+    #[serde(rename = "code")]
+    pub code: String,
     /// Why the field is invalid.
     #[serde(rename = "detail")]
     pub detail: String,
@@ -1841,6 +1849,10 @@ pub struct HotelList {
     /// The number of hotels on all pages. Omitted if the request has no `count=true`.
     #[serde(rename = "count", skip_serializing_if = "Option::is_none")]
     pub count: Option<i32>,
+    /// `true` if the region or the radius has more hotels than one search considers: search a smaller area. Otherwise
+    /// omitted.
+    #[serde(rename = "incomplete", skip_serializing_if = "Option::is_none")]
+    pub incomplete: Option<bool>,
     /// The hotels of this page.
     #[serde(rename = "items")]
     pub items: Vec<models::HotelItem>,
@@ -1902,6 +1914,9 @@ crate::values::open_enum! {
 /// An invalid field.
 #[derive(Debug, Clone, Default, PartialEq, Serialize, Deserialize)]
 pub struct ImportFault {
+    /// The name of the fault, for programs: `missing`, `too-long`.
+    #[serde(rename = "code")]
+    pub code: String,
     /// Why the value is invalid.
     #[serde(rename = "detail")]
     pub detail: String,
@@ -2201,7 +2216,7 @@ pub struct InvoiceVat {
     pub percent: Option<f64>,
 }
 
-/// The seller's details and terms on invoices. The address and the `vat_id` are the property's.
+/// The seller's details and terms on invoices. The address and the VAT id are the hotel's.
 #[derive(Debug, Clone, Default, PartialEq, Serialize, Deserialize)]
 pub struct Invoicing {
     /// The bank of that account.
@@ -2216,7 +2231,7 @@ pub struct Invoicing {
     /// The account for bank transfers.
     #[serde(rename = "iban", skip_serializing_if = "Option::is_none")]
     pub iban: Option<String>,
-    /// The company or person that runs the property; by default its name.
+    /// The company or person that runs the hotel; by default the hotel's name.
     #[serde(rename = "legal_name", skip_serializing_if = "Option::is_none")]
     pub legal_name: Option<String>,
     /// The days to pay of a buyer with a VAT ID, unless the invoice names others; 0 by default.
@@ -2630,6 +2645,28 @@ pub struct Money {
     /// The currency code (ISO 4217), such as `EUR`.
     #[serde(rename = "currency")]
     pub currency: String,
+}
+
+/// A cancellation policy that rate plans choose by its name.
+#[derive(Debug, Clone, Default, PartialEq, Serialize, Deserialize)]
+pub struct NamedCancellationRule {
+    /// The terms.
+    #[serde(rename = "cancellation")]
+    pub cancellation: models::CancellationRule,
+    /// Unique within the property. Guests do not see it.
+    #[serde(rename = "name")]
+    pub name: String,
+}
+
+/// Payment terms that rate plans choose by their name.
+#[derive(Debug, Clone, Default, PartialEq, Serialize, Deserialize)]
+pub struct NamedPaymentRule {
+    /// Unique within the property. Guests do not see it.
+    #[serde(rename = "name")]
+    pub name: String,
+    /// The terms.
+    #[serde(rename = "payment")]
+    pub payment: models::PaymentRule,
 }
 
 /// The action that the guest has to take.
@@ -3369,13 +3406,13 @@ pub struct Promotion {
     /// The discount in percent.
     #[serde(rename = "percent", skip_serializing_if = "Option::is_none")]
     pub percent: Option<f64>,
-    /// The first night that is discounted.
+    /// The first day or night.
     #[serde(rename = "valid_from", skip_serializing_if = "Option::is_none")]
     pub valid_from: Option<String>,
-    /// The last night that is discounted.
+    /// The last day or night.
     #[serde(rename = "valid_until", skip_serializing_if = "Option::is_none")]
     pub valid_until: Option<String>,
-    /// Only the nights that begin on these days. Absent: all.
+    /// Only these days of the week, or the nights that begin on them. Absent: all.
     #[serde(rename = "weekdays", skip_serializing_if = "Option::is_none")]
     pub weekdays: Option<Vec<models::Weekday>>,
 }
@@ -3383,105 +3420,115 @@ pub struct Promotion {
 /// A property.
 #[derive(Debug, Clone, Default, PartialEq, Serialize, Deserialize)]
 pub struct Property {
-    /// Whether it can be booked.
+    /// Whether the hotel can be booked.
     #[serde(rename = "active")]
     pub active: bool,
-    /// The street and number, if known.
+    /// Street and number, as far as known.
     #[serde(rename = "address")]
     pub address: String,
-    /// Short names, such as `wifi`.
+    /// Identifiers such as `wifi` and `pool`, sorted.
     #[serde(rename = "amenities")]
     pub amenities: Vec<String>,
+    /// The cancellation policies that rate plans can choose by name.
+    #[serde(rename = "cancellation_policies")]
+    pub cancellation_policies: Vec<models::NamedCancellationRule>,
     /// The most incidentals of a stay that its saved card is charged, in minor units. Absent: the price of one of its
     /// nights.
     #[serde(rename = "card_incidentals_max", skip_serializing_if = "Option::is_none")]
     pub card_incidentals_max: Option<i64>,
-    /// When check-in begins, in local time.
+    /// When check-in begins, in local time. Cancellation deadlines are counted back from it, and no-shows are
+    /// recorded from it on.
     #[serde(rename = "check_in_time")]
     pub check_in_time: String,
     /// When check-out ends, in local time.
     #[serde(rename = "check_out_time")]
     pub check_out_time: String,
-    /// The name of the city, town or village.
+    /// The name of the city, town or village. Any place is accepted.
     #[serde(rename = "city")]
     pub city: String,
     /// The colour of its pages, mails and documents.
     #[serde(rename = "colour", skip_serializing_if = "Option::is_none")]
     pub colour: Option<String>,
-    /// The country code (ISO 3166-1 alpha-2), such as `PL`.
+    /// ISO 3166-1 alpha-2.
     #[serde(rename = "country")]
     pub country: String,
-    /// ISO 4217.
+    /// The currency of all its prices (ISO 4217).
     #[serde(rename = "currency")]
     pub currency: String,
-    /// When the business day ends, in local time. Until then staff can sell the running night, and undo the day's
-    /// actions.
+    /// When the business day ends, in local time, before noon. Until then staff can sell the running night, and undo
+    /// the day's actions.
     #[serde(rename = "day_end_time")]
     pub day_end_time: String,
     /// Plain text.
     #[serde(rename = "description")]
     pub description: String,
-    /// The mail address of the hotel.
+    /// The address for mails to the hotel.
     #[serde(rename = "email", skip_serializing_if = "Option::is_none")]
     pub email: Option<String>,
     /// The services that guests can add to a stay.
     #[serde(rename = "extras")]
     pub extras: Vec<models::Extra>,
-    /// Its id.
+    /// Its id, which follows from the reference.
     #[serde(rename = "id")]
     pub id: String,
-    /// The settings for invoices.
+    /// The settings for invoices. Issued invoices do not change with them.
     #[serde(rename = "invoicing")]
     pub invoicing: models::Invoicing,
-    /// The language of its own texts (ISO 639-1).
+    /// The language of its own texts (ISO 639-1), if it is known.
     #[serde(rename = "language", skip_serializing_if = "Option::is_none")]
     pub language: Option<String>,
-    /// The latitude, in degrees north.
+    /// Degrees north.
     #[serde(rename = "latitude")]
     pub latitude: f64,
-    /// The longitude, in degrees east.
+    /// Degrees east.
     #[serde(rename = "longitude")]
     pub longitude: f64,
     /// The name that guests see.
     #[serde(rename = "name")]
     pub name: String,
-    /// The phone number for guests.
+    /// The payment terms that rate plans can choose by name.
+    #[serde(rename = "payment_terms")]
+    pub payment_terms: Vec<models::NamedPaymentRule>,
+    /// The phone number for guests, with country code.
     #[serde(rename = "phone", skip_serializing_if = "Option::is_none")]
     pub phone: Option<String>,
-    /// HTTPS URLs of photos.
+    /// HTTPS URLs of photos. Without photos, pages show a generated picture.
     #[serde(rename = "photos")]
     pub photos: Vec<String>,
-    /// The postcode.
+    /// The postcode. An import with another city does not keep it.
     #[serde(rename = "postcode", skip_serializing_if = "Option::is_none")]
     pub postcode: Option<String>,
-    /// The promotion codes. Empty unless the caller is a manager or a revenue manager.
+    /// The promotion codes. Only managers and revenue managers can read them.
     #[serde(rename = "promotions")]
     pub promotions: Vec<models::Promotion>,
-    /// The rating by guests, 0 to 10.
+    /// The rating by guests, 0 to 10; 0 without a rating.
     #[serde(rename = "rating")]
     pub rating: f64,
-    /// Your own reference.
+    /// Your own reference of the property.
     #[serde(rename = "reference")]
     pub reference: String,
-    /// The region or island.
+    /// The region or island, by which guests can search. An import with another city does not keep it.
     #[serde(rename = "region", skip_serializing_if = "Option::is_none")]
     pub region: Option<String>,
     /// The room types.
     #[serde(rename = "room_types")]
     pub room_types: Vec<models::PropertyRoomType>,
+    /// The seasons for which rate plans can have prices. Entries with the same name are periods of one season.
+    #[serde(rename = "seasons")]
+    pub seasons: Vec<models::Season>,
     /// 0 (none) to 5.
     #[serde(rename = "stars")]
     pub stars: i32,
     /// Mandatory taxes and fees.
     #[serde(rename = "taxes")]
     pub taxes: Vec<models::TaxRule>,
-    /// IANA name.
+    /// IANA name. All local dates and deadlines of the hotel are in this time zone.
     #[serde(rename = "time_zone")]
     pub time_zone: String,
     /// Taxes with an amount for each person and night.
     #[serde(rename = "tourist_taxes")]
     pub tourist_taxes: Vec<models::TouristTax>,
-    /// Its texts in other languages.
+    /// Its texts in other languages, with at most 100,000 characters together.
     #[serde(rename = "translations")]
     pub translations: Vec<models::Translation>,
     /// When it was last changed.
@@ -3503,57 +3550,62 @@ pub struct PropertyCalendarUpdate {
     pub room_types: Vec<models::RoomTypeCalendarUpdate>,
 }
 
-/// A property to create: the fields of an import line.
+/// A property, with the members of an import line.
 #[derive(Debug, Clone, Default, PartialEq, Serialize, Deserialize)]
 pub struct PropertyCreate {
-    /// Whether it can be booked.
+    /// Whether the hotel can be booked.
     #[serde(rename = "active", skip_serializing_if = "Option::is_none")]
     pub active: Option<bool>,
-    /// Street and number.
+    /// Street and number, as far as known.
     #[serde(rename = "address", skip_serializing_if = "Option::is_none")]
     pub address: Option<String>,
-    /// Short names, such as `wifi`.
+    /// Identifiers such as `wifi` and `pool`, sorted.
     #[serde(rename = "amenities", skip_serializing_if = "Option::is_none")]
     pub amenities: Option<Vec<String>>,
-    /// The most incidentals of a stay that its saved card is charged, in minor units. By default the price of one of
-    /// its nights. An import keeps the stored value if it is absent.
+    /// The cancellation policies that rate plans can choose by name. An import that lacks it keeps the stored value.
+    #[serde(rename = "cancellation_policies", skip_serializing_if = "Option::is_none")]
+    pub cancellation_policies: Option<Vec<models::NamedCancellationRule>>,
+    /// The most incidentals of a stay that its saved card is charged, in minor units. Absent: the price of one of its
+    /// nights. An import that lacks it keeps the stored value.
     #[serde(rename = "card_incidentals_max", skip_serializing_if = "Option::is_none")]
     pub card_incidentals_max: Option<i64>,
-    /// When check-in begins, in local time. Without it, `15:00`; an import keeps the stored value.
+    /// When check-in begins, in local time. Cancellation deadlines are counted back from it, and no-shows are
+    /// recorded from it on. An import that lacks it keeps the stored value.
     #[serde(rename = "check_in_time", skip_serializing_if = "Option::is_none")]
     pub check_in_time: Option<String>,
-    /// When check-out ends, in local time. Without it, `11:00`; an import keeps the stored value.
+    /// When check-out ends, in local time. An import that lacks it keeps the stored value.
     #[serde(rename = "check_out_time", skip_serializing_if = "Option::is_none")]
     pub check_out_time: Option<String>,
     /// The name of the city, town or village. Any place is accepted.
     #[serde(rename = "city")]
     pub city: String,
-    /// The colour of its pages, mails and documents. An import keeps the stored value if it is absent.
+    /// The colour of its pages, mails and documents. An import that lacks it keeps the stored value.
     #[serde(rename = "colour", skip_serializing_if = "Option::is_none")]
     pub colour: Option<String>,
     /// ISO 3166-1 alpha-2.
     #[serde(rename = "country")]
     pub country: String,
-    /// ISO 4217.
+    /// The currency of all its prices (ISO 4217).
     #[serde(rename = "currency")]
     pub currency: String,
     /// When the business day ends, in local time, before noon. Until then staff can sell the running night, and undo
-    /// the day's check-ins, check-outs and no-shows. Without it, `05:00`; an import keeps the stored value.
+    /// the day's actions. An import that lacks it keeps the stored value.
     #[serde(rename = "day_end_time", skip_serializing_if = "Option::is_none")]
     pub day_end_time: Option<String>,
     /// Plain text.
     #[serde(rename = "description", skip_serializing_if = "Option::is_none")]
     pub description: Option<String>,
-    /// The mail address of the hotel.
+    /// The address for mails to the hotel.
     #[serde(rename = "email", skip_serializing_if = "Option::is_none")]
     pub email: Option<String>,
-    /// The services that guests can add to a stay. If absent, an import keeps the stored ones.
+    /// The services that guests can add to a stay. An import that lacks it keeps the stored value.
     #[serde(rename = "extras", skip_serializing_if = "Option::is_none")]
     pub extras: Option<Vec<models::ExtraCreate>>,
-    /// The settings for invoices. An import keeps the stored ones if they are absent.
+    /// The settings for invoices. Issued invoices do not change with them. An import that lacks it keeps the stored
+    /// value.
     #[serde(rename = "invoicing", skip_serializing_if = "Option::is_none")]
     pub invoicing: Option<models::Invoicing>,
-    /// The language of the property's own texts (ISO 639-1). An import keeps the stored value if it is absent.
+    /// The language of its own texts (ISO 639-1), if it is known. An import that lacks it keeps the stored value.
     #[serde(rename = "language", skip_serializing_if = "Option::is_none")]
     pub language: Option<String>,
     /// Degrees north.
@@ -3565,48 +3617,53 @@ pub struct PropertyCreate {
     /// The name that guests see.
     #[serde(rename = "name")]
     pub name: String,
-    /// The phone number for guests, with country code. An import keeps the stored value if it is absent, and removes
-    /// it if it is empty.
+    /// The payment terms that rate plans can choose by name. An import that lacks it keeps the stored value.
+    #[serde(rename = "payment_terms", skip_serializing_if = "Option::is_none")]
+    pub payment_terms: Option<Vec<models::NamedPaymentRule>>,
+    /// The phone number for guests, with country code. An import that lacks it keeps the stored value.
     #[serde(rename = "phone", skip_serializing_if = "Option::is_none")]
     pub phone: Option<String>,
-    /// HTTPS URLs of photos.
+    /// HTTPS URLs of photos. Without photos, pages show a generated picture.
     #[serde(rename = "photos", skip_serializing_if = "Option::is_none")]
     pub photos: Option<Vec<String>>,
-    /// The postcode. An import keeps the stored value if it is absent and the city is the same, and removes it if it
-    /// is empty.
+    /// The postcode. An import with another city does not keep it. An import that lacks it keeps the stored value.
     #[serde(rename = "postcode", skip_serializing_if = "Option::is_none")]
     pub postcode: Option<String>,
-    /// The promotion codes. If absent, an import keeps the stored ones.
+    /// The promotion codes. Only managers and revenue managers can read them. An import that lacks it keeps the
+    /// stored value.
     #[serde(rename = "promotions", skip_serializing_if = "Option::is_none")]
     pub promotions: Option<Vec<models::Promotion>>,
-    /// Your own reference of the property. It cannot be changed.
+    /// Your own reference of the property.
     #[serde(rename = "reference")]
     pub reference: String,
-    /// The region or island, by which guests can search. An import keeps the stored value if it is absent and the
-    /// city is the same, and removes it if it is empty.
+    /// The region or island, by which guests can search. An import with another city does not keep it. An import that
+    /// lacks it keeps the stored value.
     #[serde(rename = "region", skip_serializing_if = "Option::is_none")]
     pub region: Option<String>,
     /// The room types.
     #[serde(rename = "room_types")]
     pub room_types: Vec<models::PropertyRoomTypeCreate>,
+    /// The seasons for which rate plans can have prices. Entries with the same name are periods of one season. An
+    /// import that lacks it keeps the stored value.
+    #[serde(rename = "seasons", skip_serializing_if = "Option::is_none")]
+    pub seasons: Option<Vec<models::Season>>,
     /// 0 (none) to 5.
     #[serde(rename = "stars", skip_serializing_if = "Option::is_none")]
     pub stars: Option<i32>,
     /// Mandatory taxes and fees.
     #[serde(rename = "taxes", skip_serializing_if = "Option::is_none")]
     pub taxes: Option<Vec<models::TaxRule>>,
-    /// IANA name.
+    /// IANA name. All local dates and deadlines of the hotel are in this time zone.
     #[serde(rename = "time_zone")]
     pub time_zone: String,
-    /// Per-person, per-night taxes. If absent, an import keeps the stored taxes.
+    /// Taxes with an amount for each person and night. An import that lacks it keeps the stored value.
     #[serde(rename = "tourist_taxes", skip_serializing_if = "Option::is_none")]
     pub tourist_taxes: Option<Vec<models::TouristTax>>,
-    /// Its texts in other languages, with at most 100,000 characters together. If absent, an import keeps the stored
-    /// ones.
+    /// Its texts in other languages, with at most 100,000 characters together. An import that lacks it keeps the
+    /// stored value.
     #[serde(rename = "translations", skip_serializing_if = "Option::is_none")]
     pub translations: Option<Vec<models::Translation>>,
-    /// The VAT id, or another tax number, for receipts. An import keeps the stored value if it is absent, and removes
-    /// it if it is empty.
+    /// The VAT id, or another tax number, for receipts. An import that lacks it keeps the stored value.
     #[serde(rename = "vat_id", skip_serializing_if = "Option::is_none")]
     pub vat_id: Option<String>,
 }
@@ -3701,119 +3758,71 @@ pub struct PropertyPhotoUpdate {
     pub room_type_id: Option<Option<String>>,
 }
 
-/// A rate plan.
+/// A rate plan. In a request, it updates the one with its reference, else with its name.
 #[derive(Debug, Clone, Default, PartialEq, Serialize, Deserialize)]
 pub struct PropertyRatePlan {
-    /// Whether it is on sale.
+    /// Whether it is sold.
     #[serde(rename = "active")]
     pub active: bool,
     /// The price of a room for a night by the number of adults, in minor units: `{"1": 8000, "3": 13000}`. Other
     /// numbers pay `amount`, but never less than fewer adults.
     #[serde(rename = "adult_amounts", skip_serializing_if = "Option::is_none")]
     pub adult_amounts: Option<std::collections::HashMap<String, i64>>,
-    /// The price of a room for a night, in minor units. That of a derived rate plan follows from its base.
+    /// The price of a room for a night, in minor units. Required without `derived_from`; with it, it follows from the
+    /// base.
     #[serde(rename = "amount")]
     pub amount: i64,
-    /// The cancellation terms.
+    /// The cancellation terms. Required without `cancellation_policy`; with it, they can only repeat its terms.
     #[serde(rename = "cancellation")]
     pub cancellation: models::CancellationRule,
+    /// The name of one of the property's `cancellation_policies`. The rate plan's `cancellation` follows it.
+    #[serde(rename = "cancellation_policy", skip_serializing_if = "Option::is_none")]
+    pub cancellation_policy: Option<String>,
     /// The prices of children, the youngest first. Older children pay as adults. Children under 2 are free unless one
     /// applies.
     #[serde(rename = "child_amounts", skip_serializing_if = "Option::is_none")]
     pub child_amounts: Option<Vec<models::ChildAmount>>,
-    /// Another rate plan from which this one takes all its prices, in place of `amount` and the three members above.
+    /// Another rate plan from which this one takes all its prices, in place of `amount` and its adult, child and
+    /// seasonal prices.
     #[serde(rename = "derived_from", skip_serializing_if = "Option::is_none")]
     pub derived_from: Option<models::Derivation>,
     /// Whether promotion codes do not lower its prices. Absent: they do.
     #[serde(rename = "excludes_promotions", skip_serializing_if = "Option::is_none")]
     pub excludes_promotions: Option<bool>,
-    /// Its id.
+    /// Its id. It is derived at creation from the reference or the name, and does not change with them.
     #[serde(rename = "id")]
     pub id: String,
-    /// It is sold from so many days before arrival on.
-    #[serde(rename = "max_advance_days", skip_serializing_if = "Option::is_none")]
-    pub max_advance_days: Option<i32>,
-    /// The part of a night's price that is for the meals of each guest, in minor units. Absent: 0.
-    #[serde(rename = "meal_amount", skip_serializing_if = "Option::is_none")]
-    pub meal_amount: Option<i64>,
-    /// The meals in the price, if the hotel states them.
-    #[serde(rename = "meal_plan", skip_serializing_if = "Option::is_none")]
-    pub meal_plan: Option<models::MealPlan>,
-    /// It is sold until so many days before arrival.
-    #[serde(rename = "min_advance_days", skip_serializing_if = "Option::is_none")]
-    pub min_advance_days: Option<i32>,
-    /// The name that guests see.
-    #[serde(rename = "name")]
-    pub name: String,
-    /// The payment terms.
-    #[serde(rename = "payment")]
-    pub payment: models::PaymentRule,
-    /// Your own reference.
-    #[serde(rename = "reference", skip_serializing_if = "Option::is_none")]
-    pub reference: Option<String>,
-    /// All of them apply, in addition to those of the calendar.
-    #[serde(rename = "restrictions", skip_serializing_if = "Option::is_none")]
-    pub restrictions: Option<Vec<models::StayRestriction>>,
-    /// Prices for seasons and weekdays. The last one that contains a night applies.
-    #[serde(rename = "seasonal_amounts", skip_serializing_if = "Option::is_none")]
-    pub seasonal_amounts: Option<Vec<models::SeasonalAmount>>,
-    /// Discounts for the length of the stay. That of the longest minimum which a stay reaches applies.
-    #[serde(rename = "stay_discounts", skip_serializing_if = "Option::is_none")]
-    pub stay_discounts: Option<Vec<models::StayDiscount>>,
-}
-
-/// A rate plan to create, or to update by its reference, else by its name.
-#[derive(Debug, Clone, Default, PartialEq, Serialize, Deserialize)]
-pub struct PropertyRatePlanCreate {
-    /// Whether it is on sale.
-    #[serde(rename = "active", skip_serializing_if = "Option::is_none")]
-    pub active: Option<bool>,
-    /// The price of a room for a night by the number of adults, in minor units: `{"1": 8000, "3": 13000}`. Other
-    /// numbers pay `amount`, but never less than fewer adults.
-    #[serde(rename = "adult_amounts", skip_serializing_if = "Option::is_none")]
-    pub adult_amounts: Option<std::collections::HashMap<String, i64>>,
-    /// The price of a room for a night, in minor units. Required without `derived_from`, and ignored with it.
-    #[serde(rename = "amount", skip_serializing_if = "Option::is_none")]
-    pub amount: Option<i64>,
-    /// The cancellation terms.
-    #[serde(rename = "cancellation")]
-    pub cancellation: models::CancellationRule,
-    /// The prices of children, the youngest first. Older children pay as adults. Children under 2 are free unless one
-    /// applies.
-    #[serde(rename = "child_amounts", skip_serializing_if = "Option::is_none")]
-    pub child_amounts: Option<Vec<models::ChildAmount>>,
-    /// Another rate plan from which this one takes all its prices, in place of `amount` and the three members above.
-    #[serde(rename = "derived_from", skip_serializing_if = "Option::is_none")]
-    pub derived_from: Option<models::Derivation>,
-    /// Whether promotion codes do not lower its prices. Absent: they do.
-    #[serde(rename = "excludes_promotions", skip_serializing_if = "Option::is_none")]
-    pub excludes_promotions: Option<bool>,
-    /// It is sold from so many days before arrival on.
+    /// The most days from booking to arrival.
     #[serde(rename = "max_advance_days", skip_serializing_if = "Option::is_none")]
     pub max_advance_days: Option<i32>,
     /// The part of a night's price that is for the meals of each guest, in minor units. Only taxes depend on it.
-    /// Absent: 0.
     #[serde(rename = "meal_amount", skip_serializing_if = "Option::is_none")]
     pub meal_amount: Option<i64>,
-    /// The meals in the price. If it is absent, the stored value is kept.
+    /// The meals in the price, if the hotel states them. If a request lacks it, the stored value is kept.
     #[serde(rename = "meal_plan", skip_serializing_if = "Option::is_none")]
     pub meal_plan: Option<models::MealPlan>,
-    /// It is sold until so many days before arrival.
+    /// The fewest days from booking to arrival.
     #[serde(rename = "min_advance_days", skip_serializing_if = "Option::is_none")]
     pub min_advance_days: Option<i32>,
     /// The name that guests see; unique within the room type.
     #[serde(rename = "name")]
     pub name: String,
-    /// The payment terms. Without them, the total is paid at once; an import keeps the stored ones.
-    #[serde(rename = "payment", skip_serializing_if = "Option::is_none")]
-    pub payment: Option<models::PaymentRule>,
-    /// Your own reference, unique within the room type. With it, the rate plan can be renamed.
+    /// The payment terms. Without them and `payment_terms`, the total is paid at once; with those, they can only
+    /// repeat them.
+    #[serde(rename = "payment")]
+    pub payment: models::PaymentRule,
+    /// The name of one of the property's `payment_terms`. The rate plan's `payment` follows it.
+    #[serde(rename = "payment_terms", skip_serializing_if = "Option::is_none")]
+    pub payment_terms: Option<String>,
+    /// Your own reference, unique within the room type. Imports find the rate plan by it, else by its name.
     #[serde(rename = "reference", skip_serializing_if = "Option::is_none")]
     pub reference: Option<String>,
     /// All of them apply, in addition to those of the calendar.
     #[serde(rename = "restrictions", skip_serializing_if = "Option::is_none")]
     pub restrictions: Option<Vec<models::StayRestriction>>,
-    /// Prices for seasons and weekdays. The last one that contains a night applies.
+    /// Prices for seasons and weekdays. Of the named seasons that contain a night, that with the shortest period
+    /// applies, and then that with the fewest weekdays. Without one, the last price whose own dates contain the night
+    /// applies.
     #[serde(rename = "seasonal_amounts", skip_serializing_if = "Option::is_none")]
     pub seasonal_amounts: Option<Vec<models::SeasonalAmount>>,
     /// Discounts for the length of the stay. That of the longest minimum which a stay reaches applies.
@@ -3821,16 +3830,88 @@ pub struct PropertyRatePlanCreate {
     pub stay_discounts: Option<Vec<models::StayDiscount>>,
 }
 
-/// A room type.
+/// A rate plan. In a request, it updates the one with its reference, else with its name.
+#[derive(Debug, Clone, Default, PartialEq, Serialize, Deserialize)]
+pub struct PropertyRatePlanCreate {
+    /// Whether it is sold.
+    #[serde(rename = "active", skip_serializing_if = "Option::is_none")]
+    pub active: Option<bool>,
+    /// The price of a room for a night by the number of adults, in minor units: `{"1": 8000, "3": 13000}`. Other
+    /// numbers pay `amount`, but never less than fewer adults. An import that lacks it keeps the stored value.
+    #[serde(rename = "adult_amounts", skip_serializing_if = "Option::is_none")]
+    pub adult_amounts: Option<std::collections::HashMap<String, i64>>,
+    /// The price of a room for a night, in minor units. Required without `derived_from`; with it, it follows from the
+    /// base.
+    #[serde(rename = "amount", skip_serializing_if = "Option::is_none")]
+    pub amount: Option<i64>,
+    /// The cancellation terms. Required without `cancellation_policy`; with it, they can only repeat its terms.
+    #[serde(rename = "cancellation", skip_serializing_if = "Option::is_none")]
+    pub cancellation: Option<models::CancellationRule>,
+    /// The name of one of the property's `cancellation_policies`. The rate plan's `cancellation` follows it.
+    #[serde(rename = "cancellation_policy", skip_serializing_if = "Option::is_none")]
+    pub cancellation_policy: Option<String>,
+    /// The prices of children, the youngest first. Older children pay as adults. Children under 2 are free unless one
+    /// applies. An import that lacks it keeps the stored value.
+    #[serde(rename = "child_amounts", skip_serializing_if = "Option::is_none")]
+    pub child_amounts: Option<Vec<models::ChildAmount>>,
+    /// Another rate plan from which this one takes all its prices, in place of `amount` and its adult, child and
+    /// seasonal prices.
+    #[serde(rename = "derived_from", skip_serializing_if = "Option::is_none")]
+    pub derived_from: Option<models::Derivation>,
+    /// Whether promotion codes do not lower its prices. Absent: they do. An import that lacks it keeps the stored
+    /// value.
+    #[serde(rename = "excludes_promotions", skip_serializing_if = "Option::is_none")]
+    pub excludes_promotions: Option<bool>,
+    /// The most days from booking to arrival. An import that lacks it keeps the stored value.
+    #[serde(rename = "max_advance_days", skip_serializing_if = "Option::is_none")]
+    pub max_advance_days: Option<i32>,
+    /// The part of a night's price that is for the meals of each guest, in minor units. Only taxes depend on it.
+    #[serde(rename = "meal_amount", skip_serializing_if = "Option::is_none")]
+    pub meal_amount: Option<i64>,
+    /// The meals in the price, if the hotel states them. If a request lacks it, the stored value is kept.
+    #[serde(rename = "meal_plan", skip_serializing_if = "Option::is_none")]
+    pub meal_plan: Option<models::MealPlan>,
+    /// The fewest days from booking to arrival. An import that lacks it keeps the stored value.
+    #[serde(rename = "min_advance_days", skip_serializing_if = "Option::is_none")]
+    pub min_advance_days: Option<i32>,
+    /// The name that guests see; unique within the room type.
+    #[serde(rename = "name")]
+    pub name: String,
+    /// The payment terms. Without them and `payment_terms`, the total is paid at once; with those, they can only
+    /// repeat them. An import that lacks it keeps the stored value.
+    #[serde(rename = "payment", skip_serializing_if = "Option::is_none")]
+    pub payment: Option<models::PaymentRule>,
+    /// The name of one of the property's `payment_terms`. The rate plan's `payment` follows it. An import that lacks
+    /// it keeps the stored value.
+    #[serde(rename = "payment_terms", skip_serializing_if = "Option::is_none")]
+    pub payment_terms: Option<String>,
+    /// Your own reference, unique within the room type. Imports find the rate plan by it, else by its name.
+    #[serde(rename = "reference", skip_serializing_if = "Option::is_none")]
+    pub reference: Option<String>,
+    /// All of them apply, in addition to those of the calendar. An import that lacks it keeps the stored value.
+    #[serde(rename = "restrictions", skip_serializing_if = "Option::is_none")]
+    pub restrictions: Option<Vec<models::StayRestriction>>,
+    /// Prices for seasons and weekdays. Of the named seasons that contain a night, that with the shortest period
+    /// applies, and then that with the fewest weekdays. Without one, the last price whose own dates contain the night
+    /// applies. An import that lacks it keeps the stored value.
+    #[serde(rename = "seasonal_amounts", skip_serializing_if = "Option::is_none")]
+    pub seasonal_amounts: Option<Vec<models::SeasonalAmount>>,
+    /// Discounts for the length of the stay. That of the longest minimum which a stay reaches applies. An import that
+    /// lacks it keeps the stored value.
+    #[serde(rename = "stay_discounts", skip_serializing_if = "Option::is_none")]
+    pub stay_discounts: Option<Vec<models::StayDiscount>>,
+}
+
+/// A room type. In an import, it updates the one with its reference, else with its name.
 #[derive(Debug, Clone, Default, PartialEq, Serialize, Deserialize)]
 pub struct PropertyRoomType {
-    /// Whether it is on sale.
+    /// Whether it is sold.
     #[serde(rename = "active")]
     pub active: bool,
-    /// Short names, such as `balcony`.
+    /// Identifiers such as `balcony`, sorted.
     #[serde(rename = "amenities", skip_serializing_if = "Option::is_none")]
     pub amenities: Option<Vec<String>>,
-    /// One entry for each bed in a room.
+    /// One entry for each bed, sorted.
     #[serde(rename = "beds", skip_serializing_if = "Option::is_none")]
     pub beds: Option<Vec<models::Bed>>,
     /// So many children under 2 in a room do not count towards `sleeps`.
@@ -3839,90 +3920,91 @@ pub struct PropertyRoomType {
     /// Plain text.
     #[serde(rename = "description", skip_serializing_if = "Option::is_none")]
     pub description: Option<String>,
-    /// Its id.
+    /// Its id. It is derived at creation from the reference or the name, and does not change with them.
     #[serde(rename = "id")]
     pub id: String,
-    /// The name that guests see.
-    #[serde(rename = "name")]
-    pub name: String,
-    /// HTTPS URLs of photos. Guests also get the paths of uploaded photos, which come first.
-    #[serde(rename = "photos", skip_serializing_if = "Option::is_none")]
-    pub photos: Option<Vec<String>>,
-    /// The rate plans.
-    #[serde(rename = "rate_plans")]
-    pub rate_plans: Vec<models::PropertyRatePlan>,
-    /// Your own reference.
-    #[serde(rename = "reference", skip_serializing_if = "Option::is_none")]
-    pub reference: Option<String>,
-    /// The number of rooms.
-    #[serde(rename = "rooms")]
-    pub rooms: i32,
-    /// Seasonal price factors.
-    #[serde(rename = "season")]
-    pub season: models::SeasonFactors,
-    /// The floor area in square metres. In a request, 0 removes it.
-    #[serde(rename = "size_m2", skip_serializing_if = "Option::is_none")]
-    pub size_m2: Option<i32>,
-    /// The most guests in one room.
-    #[serde(rename = "sleeps")]
-    pub sleeps: i32,
-}
-
-/// A room type to create, or for an import, to update by its reference, else by its name.
-#[derive(Debug, Clone, Default, PartialEq, Serialize, Deserialize)]
-pub struct PropertyRoomTypeCreate {
-    /// Whether it is on sale.
-    #[serde(rename = "active", skip_serializing_if = "Option::is_none")]
-    pub active: Option<bool>,
-    /// Short names, such as `balcony`.
-    #[serde(rename = "amenities", skip_serializing_if = "Option::is_none")]
-    pub amenities: Option<Vec<String>>,
-    /// One entry for each bed in a room.
-    #[serde(rename = "beds", skip_serializing_if = "Option::is_none")]
-    pub beds: Option<Vec<models::Bed>>,
-    /// So many children under 2 in a room do not count towards `sleeps`. Without it, 0; an import keeps the stored
-    /// value.
-    #[serde(rename = "cots", skip_serializing_if = "Option::is_none")]
-    pub cots: Option<i32>,
-    /// Plain text.
-    #[serde(rename = "description", skip_serializing_if = "Option::is_none")]
-    pub description: Option<String>,
     /// The name that guests see; unique within the property.
     #[serde(rename = "name")]
     pub name: String,
     /// HTTPS URLs of photos. Guests also get the paths of uploaded photos, which come first.
     #[serde(rename = "photos", skip_serializing_if = "Option::is_none")]
     pub photos: Option<Vec<String>>,
-    /// The rate plans.
+    /// The rate plans. Stored ones that a request lacks go off sale.
     #[serde(rename = "rate_plans")]
-    pub rate_plans: Vec<models::PropertyRatePlanCreate>,
-    /// Your own reference, unique within the property. With it, imports can rename the room type.
+    pub rate_plans: Vec<models::PropertyRatePlan>,
+    /// Your own reference, unique within the property. Imports find the room type by it, else by its name.
     #[serde(rename = "reference", skip_serializing_if = "Option::is_none")]
     pub reference: Option<String>,
-    /// The number of rooms.
+    /// The number of rooms on nights without a calendar entry.
     #[serde(rename = "rooms")]
     pub rooms: i32,
-    /// Seasonal price factors. Without them there are none; an import keeps the stored ones.
-    #[serde(rename = "season", skip_serializing_if = "Option::is_none")]
-    pub season: Option<models::SeasonFactors>,
+    /// Price factors by month and weekday.
+    #[serde(rename = "season")]
+    pub season: models::SeasonFactors,
     /// The floor area in square metres. In a request, 0 removes it.
     #[serde(rename = "size_m2", skip_serializing_if = "Option::is_none")]
     pub size_m2: Option<i32>,
-    /// The most guests in one room.
+    /// The maximum number of guests in one room.
     #[serde(rename = "sleeps")]
     pub sleeps: i32,
 }
 
-/// Changes to a room type. Absent fields are unchanged.
+/// A room type. In an import, it updates the one with its reference, else with its name.
 #[derive(Debug, Clone, Default, PartialEq, Serialize, Deserialize)]
-pub struct PropertyRoomTypeUpdate {
-    /// Whether it is on sale.
+pub struct PropertyRoomTypeCreate {
+    /// Whether it is sold.
     #[serde(rename = "active", skip_serializing_if = "Option::is_none")]
     pub active: Option<bool>,
-    /// Short names, such as `balcony`.
+    /// Identifiers such as `balcony`, sorted. An import that lacks it keeps the stored value.
     #[serde(rename = "amenities", skip_serializing_if = "Option::is_none")]
     pub amenities: Option<Vec<String>>,
-    /// One entry for each bed in a room.
+    /// One entry for each bed, sorted. An import that lacks it keeps the stored value.
+    #[serde(rename = "beds", skip_serializing_if = "Option::is_none")]
+    pub beds: Option<Vec<models::Bed>>,
+    /// So many children under 2 in a room do not count towards `sleeps`. An import that lacks it keeps the stored
+    /// value.
+    #[serde(rename = "cots", skip_serializing_if = "Option::is_none")]
+    pub cots: Option<i32>,
+    /// Plain text. An import that lacks it keeps the stored value.
+    #[serde(rename = "description", skip_serializing_if = "Option::is_none")]
+    pub description: Option<String>,
+    /// The name that guests see; unique within the property.
+    #[serde(rename = "name")]
+    pub name: String,
+    /// HTTPS URLs of photos. Guests also get the paths of uploaded photos, which come first. An import that lacks it
+    /// keeps the stored value.
+    #[serde(rename = "photos", skip_serializing_if = "Option::is_none")]
+    pub photos: Option<Vec<String>>,
+    /// The rate plans. Stored ones that a request lacks go off sale.
+    #[serde(rename = "rate_plans")]
+    pub rate_plans: Vec<models::PropertyRatePlanCreate>,
+    /// Your own reference, unique within the property. Imports find the room type by it, else by its name.
+    #[serde(rename = "reference", skip_serializing_if = "Option::is_none")]
+    pub reference: Option<String>,
+    /// The number of rooms on nights without a calendar entry.
+    #[serde(rename = "rooms")]
+    pub rooms: i32,
+    /// Price factors by month and weekday. An import that lacks it keeps the stored value.
+    #[serde(rename = "season", skip_serializing_if = "Option::is_none")]
+    pub season: Option<models::SeasonFactors>,
+    /// The floor area in square metres. In a request, 0 removes it. An import that lacks it keeps the stored value.
+    #[serde(rename = "size_m2", skip_serializing_if = "Option::is_none")]
+    pub size_m2: Option<i32>,
+    /// The maximum number of guests in one room.
+    #[serde(rename = "sleeps")]
+    pub sleeps: i32,
+}
+
+/// Changes. Absent members are unchanged.
+#[derive(Debug, Clone, Default, PartialEq, Serialize, Deserialize)]
+pub struct PropertyRoomTypeUpdate {
+    /// Whether it is sold.
+    #[serde(rename = "active", skip_serializing_if = "Option::is_none")]
+    pub active: Option<bool>,
+    /// Identifiers such as `balcony`, sorted.
+    #[serde(rename = "amenities", skip_serializing_if = "Option::is_none")]
+    pub amenities: Option<Vec<String>>,
+    /// One entry for each bed, sorted.
     #[serde(rename = "beds", skip_serializing_if = "Option::is_none")]
     pub beds: Option<Vec<models::Bed>>,
     /// So many children under 2 in a room do not count towards `sleeps`.
@@ -3931,79 +4013,84 @@ pub struct PropertyRoomTypeUpdate {
     /// Plain text.
     #[serde(rename = "description", skip_serializing_if = "Option::is_none")]
     pub description: Option<String>,
-    /// The name that guests see.
+    /// The name that guests see; unique within the property.
     #[serde(rename = "name", skip_serializing_if = "Option::is_none")]
     pub name: Option<String>,
     /// HTTPS URLs of photos. Guests also get the paths of uploaded photos, which come first.
     #[serde(rename = "photos", skip_serializing_if = "Option::is_none")]
     pub photos: Option<Vec<String>>,
-    /// All rate plans on sale, by reference, else by name; any that are missing go off sale.
+    /// The rate plans. Stored ones that a request lacks go off sale.
     #[serde(rename = "rate_plans", skip_serializing_if = "Option::is_none")]
     pub rate_plans: Option<Vec<models::PropertyRatePlanCreate>>,
-    /// Your own reference, unique within the property. Imports find the room type by it. Null removes it.
+    /// Your own reference, unique within the property. Imports find the room type by it, else by its name.
     #[serde(rename = "reference", skip_serializing_if = "Option::is_none")]
     pub reference: Option<Option<String>>,
-    /// The number of rooms.
+    /// The number of rooms on nights without a calendar entry.
     #[serde(rename = "rooms", skip_serializing_if = "Option::is_none")]
     pub rooms: Option<i32>,
-    /// Seasonal price factors; null removes them.
+    /// Price factors by month and weekday.
     #[serde(rename = "season", skip_serializing_if = "Option::is_none")]
     pub season: Option<Option<models::SeasonFactors>>,
     /// The floor area in square metres. In a request, 0 removes it.
     #[serde(rename = "size_m2", skip_serializing_if = "Option::is_none")]
-    pub size_m2: Option<i32>,
-    /// The most guests in one room.
+    pub size_m2: Option<Option<i32>>,
+    /// The maximum number of guests in one room.
     #[serde(rename = "sleeps", skip_serializing_if = "Option::is_none")]
     pub sleeps: Option<i32>,
 }
 
-/// Changes to a property. Absent fields are unchanged.
+/// Changes. Absent members are unchanged.
 #[derive(Debug, Clone, Default, PartialEq, Serialize, Deserialize)]
 pub struct PropertyUpdate {
-    /// Whether it can be booked.
+    /// Whether the hotel can be booked.
     #[serde(rename = "active", skip_serializing_if = "Option::is_none")]
     pub active: Option<bool>,
-    /// Street and number.
+    /// Street and number, as far as known.
     #[serde(rename = "address", skip_serializing_if = "Option::is_none")]
     pub address: Option<String>,
-    /// Short names, such as `wifi`.
+    /// Identifiers such as `wifi` and `pool`, sorted.
     #[serde(rename = "amenities", skip_serializing_if = "Option::is_none")]
     pub amenities: Option<Vec<String>>,
-    /// The most incidentals of a stay that its saved card is charged, in minor units. Null: the price of one of its
+    /// The cancellation policies that rate plans can choose by name.
+    #[serde(rename = "cancellation_policies", skip_serializing_if = "Option::is_none")]
+    pub cancellation_policies: Option<Vec<models::NamedCancellationRule>>,
+    /// The most incidentals of a stay that its saved card is charged, in minor units. Absent: the price of one of its
     /// nights.
     #[serde(rename = "card_incidentals_max", skip_serializing_if = "Option::is_none")]
     pub card_incidentals_max: Option<Option<i64>>,
-    /// When check-in begins, in local time, such as `15:00`.
+    /// When check-in begins, in local time. Cancellation deadlines are counted back from it, and no-shows are
+    /// recorded from it on.
     #[serde(rename = "check_in_time", skip_serializing_if = "Option::is_none")]
     pub check_in_time: Option<String>,
-    /// When check-out ends, in local time, such as `11:00`.
+    /// When check-out ends, in local time.
     #[serde(rename = "check_out_time", skip_serializing_if = "Option::is_none")]
     pub check_out_time: Option<String>,
-    /// The name of the city, town or village.
+    /// The name of the city, town or village. Any place is accepted.
     #[serde(rename = "city", skip_serializing_if = "Option::is_none")]
     pub city: Option<String>,
-    /// The colour of its pages, mails and documents; null removes it.
+    /// The colour of its pages, mails and documents.
     #[serde(rename = "colour", skip_serializing_if = "Option::is_none")]
     pub colour: Option<Option<String>>,
     /// ISO 3166-1 alpha-2.
     #[serde(rename = "country", skip_serializing_if = "Option::is_none")]
     pub country: Option<String>,
-    /// When the business day ends, in local time, before noon, such as `05:00`.
+    /// When the business day ends, in local time, before noon. Until then staff can sell the running night, and undo
+    /// the day's actions.
     #[serde(rename = "day_end_time", skip_serializing_if = "Option::is_none")]
     pub day_end_time: Option<String>,
     /// Plain text.
     #[serde(rename = "description", skip_serializing_if = "Option::is_none")]
     pub description: Option<String>,
-    /// The mail address of the hotel; null removes it.
+    /// The address for mails to the hotel.
     #[serde(rename = "email", skip_serializing_if = "Option::is_none")]
     pub email: Option<Option<String>>,
-    /// All services that guests can add to a stay. Reservations keep those that they have.
+    /// The services that guests can add to a stay.
     #[serde(rename = "extras", skip_serializing_if = "Option::is_none")]
     pub extras: Option<Vec<models::ExtraCreate>>,
-    /// All settings for invoices. Issued invoices do not change.
+    /// The settings for invoices. Issued invoices do not change with them.
     #[serde(rename = "invoicing", skip_serializing_if = "Option::is_none")]
-    pub invoicing: Option<models::Invoicing>,
-    /// The language of the property's own texts (ISO 639-1); null removes it.
+    pub invoicing: Option<Option<models::Invoicing>>,
+    /// The language of its own texts (ISO 639-1), if it is known.
     #[serde(rename = "language", skip_serializing_if = "Option::is_none")]
     pub language: Option<Option<String>>,
     /// Degrees north.
@@ -4015,37 +4102,43 @@ pub struct PropertyUpdate {
     /// The name that guests see.
     #[serde(rename = "name", skip_serializing_if = "Option::is_none")]
     pub name: Option<String>,
-    /// The phone number for guests, with country code; null removes it.
+    /// The payment terms that rate plans can choose by name.
+    #[serde(rename = "payment_terms", skip_serializing_if = "Option::is_none")]
+    pub payment_terms: Option<Vec<models::NamedPaymentRule>>,
+    /// The phone number for guests, with country code.
     #[serde(rename = "phone", skip_serializing_if = "Option::is_none")]
     pub phone: Option<Option<String>>,
-    /// HTTPS URLs of photos.
+    /// HTTPS URLs of photos. Without photos, pages show a generated picture.
     #[serde(rename = "photos", skip_serializing_if = "Option::is_none")]
     pub photos: Option<Vec<String>>,
-    /// The postcode; null removes it.
+    /// The postcode. An import with another city does not keep it.
     #[serde(rename = "postcode", skip_serializing_if = "Option::is_none")]
     pub postcode: Option<Option<String>>,
-    /// All promotion codes.
+    /// The promotion codes. Only managers and revenue managers can read them.
     #[serde(rename = "promotions", skip_serializing_if = "Option::is_none")]
     pub promotions: Option<Vec<models::Promotion>>,
-    /// The region or island; null removes it.
+    /// The region or island, by which guests can search. An import with another city does not keep it.
     #[serde(rename = "region", skip_serializing_if = "Option::is_none")]
     pub region: Option<Option<String>>,
+    /// The seasons for which rate plans can have prices. Entries with the same name are periods of one season.
+    #[serde(rename = "seasons", skip_serializing_if = "Option::is_none")]
+    pub seasons: Option<Vec<models::Season>>,
     /// 0 (none) to 5.
     #[serde(rename = "stars", skip_serializing_if = "Option::is_none")]
     pub stars: Option<i32>,
     /// Mandatory taxes and fees.
     #[serde(rename = "taxes", skip_serializing_if = "Option::is_none")]
     pub taxes: Option<Vec<models::TaxRule>>,
-    /// IANA name. Existing reservations keep their cancellation deadlines.
+    /// IANA name. All local dates and deadlines of the hotel are in this time zone.
     #[serde(rename = "time_zone", skip_serializing_if = "Option::is_none")]
     pub time_zone: Option<String>,
-    /// All taxes with an amount for each person and night.
+    /// Taxes with an amount for each person and night.
     #[serde(rename = "tourist_taxes", skip_serializing_if = "Option::is_none")]
     pub tourist_taxes: Option<Vec<models::TouristTax>>,
-    /// All its texts in other languages, with at most 100,000 characters together.
+    /// Its texts in other languages, with at most 100,000 characters together.
     #[serde(rename = "translations", skip_serializing_if = "Option::is_none")]
     pub translations: Option<Vec<models::Translation>>,
-    /// The VAT id, or another tax number, for receipts; null removes it.
+    /// The VAT id, or another tax number, for receipts.
     #[serde(rename = "vat_id", skip_serializing_if = "Option::is_none")]
     pub vat_id: Option<Option<String>>,
 }
@@ -5304,10 +5397,10 @@ pub struct RoomPage {
 /// A room type: rooms that are sold as equal.
 #[derive(Debug, Clone, Default, PartialEq, Serialize, Deserialize)]
 pub struct RoomType {
-    /// Short names, such as `balcony`.
+    /// Identifiers such as `balcony`, sorted.
     #[serde(rename = "amenities", skip_serializing_if = "Option::is_none")]
     pub amenities: Option<Vec<String>>,
-    /// One entry for each bed in a room.
+    /// One entry for each bed, sorted.
     #[serde(rename = "beds", skip_serializing_if = "Option::is_none")]
     pub beds: Option<Vec<models::Bed>>,
     /// So many children under 2 in a room do not count towards `sleeps`.
@@ -5403,30 +5496,51 @@ pub struct ScheduledCharge {
     pub at: String,
 }
 
-/// Seasonal price factors, in thousandths of the rate plan's amount.
+/// A period of a season, for which rate plans can have prices.
+#[derive(Debug, Clone, Default, PartialEq, Serialize, Deserialize)]
+pub struct Season {
+    /// Guests do not see it.
+    #[serde(rename = "name")]
+    pub name: String,
+    /// The first day or night.
+    #[serde(rename = "valid_from", skip_serializing_if = "Option::is_none")]
+    pub valid_from: Option<String>,
+    /// The last day or night.
+    #[serde(rename = "valid_until", skip_serializing_if = "Option::is_none")]
+    pub valid_until: Option<String>,
+    /// Only these days of the week, or the nights that begin on them. Absent: all.
+    #[serde(rename = "weekdays", skip_serializing_if = "Option::is_none")]
+    pub weekdays: Option<Vec<models::Weekday>>,
+}
+
+/// Price factors in thousandths, by month and by weekday. The price of a night is the product of both with the
+/// rate plan's amount, rounded half up to a minor unit. Prices in the calendar override it.
 #[derive(Debug, Clone, Default, PartialEq, Serialize, Deserialize)]
 pub struct SeasonFactors {
-    /// Twelve, January first.
+    /// From January.
     #[serde(rename = "months")]
     pub months: Vec<i32>,
-    /// Seven, Monday first.
+    /// From Monday.
     #[serde(rename = "weekdays")]
     pub weekdays: Vec<i32>,
 }
 
-/// The price of some nights, in place of the rate plan's `amount` and the room type's `season`.
+/// A price that replaces a rate plan's `amount` and the room type's season factors on some nights.
 #[derive(Debug, Clone, Default, PartialEq, Serialize, Deserialize)]
 pub struct SeasonalAmount {
     /// The price of a room for a night, in minor units.
     #[serde(rename = "amount")]
     pub amount: i64,
-    /// The first night.
+    /// The name of one of the property's `seasons`, in place of dates and weekdays.
+    #[serde(rename = "season", skip_serializing_if = "Option::is_none")]
+    pub season: Option<String>,
+    /// The first day or night.
     #[serde(rename = "valid_from", skip_serializing_if = "Option::is_none")]
     pub valid_from: Option<String>,
-    /// The last night.
+    /// The last day or night.
     #[serde(rename = "valid_until", skip_serializing_if = "Option::is_none")]
     pub valid_until: Option<String>,
-    /// Only the nights that begin on these days. Absent: all.
+    /// Only these days of the week, or the nights that begin on them. Absent: all.
     #[serde(rename = "weekdays", skip_serializing_if = "Option::is_none")]
     pub weekdays: Option<Vec<models::Weekday>>,
 }
@@ -5650,13 +5764,13 @@ pub struct StayRestriction {
     /// The fewest nights.
     #[serde(rename = "min_stay", skip_serializing_if = "Option::is_none")]
     pub min_stay: Option<i32>,
-    /// The first day.
+    /// The first day or night.
     #[serde(rename = "valid_from", skip_serializing_if = "Option::is_none")]
     pub valid_from: Option<String>,
-    /// The last day.
+    /// The last day or night.
     #[serde(rename = "valid_until", skip_serializing_if = "Option::is_none")]
     pub valid_until: Option<String>,
-    /// Only these days of the week. Absent: all.
+    /// Only these days of the week, or the nights that begin on them. Absent: all.
     #[serde(rename = "weekdays", skip_serializing_if = "Option::is_none")]
     pub weekdays: Option<Vec<models::Weekday>>,
 }
@@ -5764,7 +5878,7 @@ pub struct TaxRule {
     /// The amount on which it is due. Absent: `price`.
     #[serde(rename = "base", skip_serializing_if = "Option::is_none")]
     pub base: Option<models::TaxBase>,
-    /// Whether prices include it.
+    /// Whether prices already include it.
     #[serde(rename = "included", skip_serializing_if = "Option::is_none")]
     pub included: Option<bool>,
     /// The name on receipts. Taxes of the same name must be for different nights, or for different parts of the
@@ -5904,19 +6018,19 @@ pub struct TimelineEntry {
     pub what: String,
 }
 
-/// A tax with an amount for each person and night, such as a city tax or a Kurtaxe.
+/// A tax with an amount for each person and night.
 #[derive(Debug, Clone, Default, PartialEq, Serialize, Deserialize)]
 pub struct TouristTax {
-    /// The amount for one person and night, in minor units of the hotel's currency.
+    /// For one person and night, in minor units of the hotel's currency.
     #[serde(rename = "amount")]
     pub amount: i64,
     /// When it is paid.
     #[serde(rename = "due")]
     pub due: models::TouristTaxDue,
-    /// Children below this age are exempt. Absent: nobody is.
+    /// Children below this age are exempt.
     #[serde(rename = "exempt_below_age", skip_serializing_if = "Option::is_none")]
     pub exempt_below_age: Option<i32>,
-    /// The tax is due for this number of nights of a stay at most. Absent: for all.
+    /// The tax is due for this number of nights of a stay at most.
     #[serde(rename = "max_nights", skip_serializing_if = "Option::is_none")]
     pub max_nights: Option<i32>,
     /// The name, as shown to guests.
@@ -5925,7 +6039,7 @@ pub struct TouristTax {
 }
 
 crate::values::open_enum! {
-    /// When a tourist tax is paid.
+    /// When a tax is paid.
     TouristTaxDue {
         Online = "online",
         AtHotel = "at_hotel",

@@ -1410,7 +1410,7 @@ impl Properties<'_> {
 
     /// Change a property.
     ///
-    /// Its location and its reference cannot be changed.
+    /// Its reference and its currency cannot be changed. Rate plans follow the seasons and terms that they name.
     ///
     /// Scope: `hotel:manage`.
     pub fn update(&self, property_id: &str, body: &PropertyUpdate) -> Request<models::Property> {

@@ -654,7 +654,7 @@ class AsyncProperties(_Resource):
     ) -> models.Property:
         """Change a property.
 
-        Its location and its reference cannot be changed.
+        Its reference and its currency cannot be changed. Rate plans follow the seasons and terms that they name.
 
         Scope: `hotel:manage`.
         """

@@ -648,7 +648,7 @@ class Properties(_Resource):
     def update(self, property_id: str, body: models.PropertyUpdate, *, if_match: str | None = None) -> models.Property:
         """Change a property.
 
-        Its location and its reference cannot be changed.
+        Its reference and its currency cannot be changed. Rate plans follow the seasons and terms that they name.
 
         Scope: `hotel:manage`.
         """

@@ -287,7 +287,7 @@ class CancellationRuleStep(Model):
     """
     penalty_percent: int | None = None
     """
-    The fee in percent of the price. Required without `penalty_nights`.
+    The fee in percent of the price. Required without `penalty_nights`, and 0 or absent with it.
     """
 
 
@@ -588,6 +588,10 @@ class FieldProblem(Model):
     An invalid field.
     """
 
+    code: str
+    """
+    The name of the fault, such as `missing` or `too-long`, or else `invalid`. More names may be added.
+    """
     detail: str
     """
     Why the field is invalid.
@@ -798,6 +802,10 @@ class ImportFault(Model):
     An invalid field.
     """
 
+    code: str
+    """
+    The name of the fault, for programs: `missing`, `too-long`.
+    """
     detail: str
     """
     Why the value is invalid.
@@ -1003,7 +1011,7 @@ class InvoiceVat(Model):
 
 class Invoicing(Model):
     """
-    The seller's details and terms on invoices. The address and the `vat_id` are the property's.
+    The seller's details and terms on invoices. The address and the VAT id are the hotel's.
     """
 
     bic: str | None = None
@@ -1024,7 +1032,42 @@ class Invoicing(Model):
     """
     legal_name: str | None = None
     """
-    The company or person that runs the property; by default its name.
+    The company or person that runs the hotel; by default the hotel's name.
+    """
+    payment_days: int | None = None
+    """
+    The days to pay of a buyer with a VAT ID, unless the invoice names others; 0 by default.
+    """
+    prefix: str | None = None
+    """
+    The start of each number; `INV-` by default. Numbers go on when it changes.
+    """
+
+
+class InvoicingOrNull(Model):
+    """
+    The seller's details and terms on invoices. The address and the VAT id are the hotel's.
+    """
+
+    bic: str | None = None
+    """
+    The bank of that account.
+    """
+    first_number: int | None = None
+    """
+    The number of the first invoice, to continue the series of an earlier system; 1 by default.
+    """
+    footer: str | None = None
+    """
+    Legal notices, such as the entry in the trade register.
+    """
+    iban: str | None = None
+    """
+    The account for bank transfers.
+    """
+    legal_name: str | None = None
+    """
+    The company or person that runs the hotel; by default the hotel's name.
     """
     payment_days: int | None = None
     """
@@ -2409,31 +2452,33 @@ class ScheduledCharge(Model):
 
 class SeasonFactors(Model):
     """
-    Seasonal price factors, in thousandths of the rate plan's amount.
+    Price factors in thousandths, by month and by weekday. The price of a night is the product of both with the rate plan's
+    amount, rounded half up to a minor unit. Prices in the calendar override it.
     """
 
     months: list[int]
     """
-    Twelve, January first.
+    From January.
     """
     weekdays: list[int]
     """
-    Seven, Monday first.
+    From Monday.
     """
 
 
 class SeasonFactorsOrNull(Model):
     """
-    Seasonal price factors, in thousandths of the rate plan's amount.
+    Price factors in thousandths, by month and by weekday. The price of a night is the product of both with the rate plan's
+    amount, rounded half up to a minor unit. Prices in the calendar override it.
     """
 
     months: list[int]
     """
-    Twelve, January first.
+    From January.
     """
     weekdays: list[int]
     """
-    Seven, Monday first.
+    From Monday.
     """
 
 
@@ -2692,7 +2737,7 @@ class TaxRule(Model):
     """
     included: bool = False
     """
-    Whether prices include it.
+    Whether prices already include it.
     """
     name: str
     """
@@ -3225,11 +3270,11 @@ class CancellationRule(Model):
     """
     penalty_nights: int | None = None
     """
-    The fee after that, as the price of so many first nights.
+    The fee as the price of so many first nights.
     """
     penalty_percent: int | None = None
     """
-    The fee after that, in percent of the price. Required without `penalty_nights`, and 0 or absent with it.
+    The fee in percent of the price. Required without `penalty_nights`, and 0 or absent with it.
     """
     steps: list[CancellationRuleStep] | None = None
     """
@@ -3519,7 +3564,7 @@ class DeskReservationCreate(Model):
     """
     Why restrictions and closed nights do not apply. Such offers are listed with `override_restrictions`.
     """
-    payment: Literal["card", "at_hotel"] | str
+    payment: Literal["card", "at_hotel", "link"] | str
     """
     How a guest for whom staff books pays.
     """
@@ -3530,6 +3575,11 @@ class DeskReservationCreate(Model):
     requests: str | None = None
     """
     Special requests of the guest.
+    """
+    room_id: str | None = None
+    """
+    The numbered room for the first stay of its type, or else for the first stay. If it is not free, nothing is booked: 409
+    `room-taken`. A reservation that is held gets it when it is paid, if it is still free.
     """
     stays: list[StayCreate] | None = None
     """
@@ -3896,7 +3946,7 @@ class Extra(Model):
 
     amount: int
     """
-    The price of one unit, in minor units.
+    The price of one, in minor units.
     """
     id: str
     """
@@ -3908,7 +3958,7 @@ class Extra(Model):
     """
     name: str
     """
-    The name.
+    The name that guests see; unique within the property.
     """
     per: Literal["stay", "night", "person", "person_night"] | str
     """
@@ -3922,7 +3972,7 @@ class ExtraCreate(Model):
     A service that guests can add to a stay, such as breakfast or parking.
 
     - `per`: The unit.
-    - `tax`: Its tax. The property's taxes on rooms do not apply.
+    - `tax`: Its tax. The hotel's taxes on rooms do not apply.
     """
 
     model_config = ConfigDict(
@@ -3930,7 +3980,7 @@ class ExtraCreate(Model):
     )
     amount: int
     """
-    The price of one unit, in minor units.
+    The price of one, in minor units.
     """
     max_quantity: int | None = None
     """
@@ -4237,6 +4287,10 @@ class HotelList(Model):
     """
     The number of hotels on all pages. Omitted if the request has no `count=true`.
     """
+    incomplete: bool | None = None
+    """
+    `true` if the region or the radius has more hotels than one search considers: search a smaller area. Otherwise omitted.
+    """
     items: list[HotelItem]
     """
     The hotels of this page.
@@ -4489,6 +4543,34 @@ class InvoicePage(Model):
     """
 
 
+class NamedCancellationRule(Model):
+    """
+    A cancellation policy that rate plans choose by its name.
+
+    - `cancellation`: The terms.
+    """
+
+    cancellation: CancellationRule
+    name: str
+    """
+    Unique within the property. Guests do not see it.
+    """
+
+
+class NamedPaymentRule(Model):
+    """
+    Payment terms that rate plans choose by their name.
+
+    - `payment`: The terms.
+    """
+
+    name: str
+    """
+    Unique within the property. Guests do not see it.
+    """
+    payment: PaymentRule
+
+
 class NightAuditTask(Model):
     """
     A reservation that needs a decision.
@@ -4614,17 +4696,17 @@ class Promotion(Model):
     """
     valid_from: date_aliased | None = None
     """
-    The first night that is discounted.
+    The first day or night.
     """
     valid_until: date_aliased | None = None
     """
-    The last night that is discounted.
+    The last day or night.
     """
     weekdays: (
         list[Literal["monday", "tuesday", "wednesday", "thursday", "friday", "saturday", "sunday"] | str] | None
     ) = None
     """
-    Only the nights that begin on these days. Absent: all.
+    Only these days of the week, or the nights that begin on them. Absent: all.
     """
 
 
@@ -5206,11 +5288,11 @@ class RoomType(Model):
 
     amenities: list[str] | None = None
     """
-    Short names, such as `balcony`.
+    Identifiers such as `balcony`, sorted.
     """
     beds: list[Literal["king", "queen", "double", "single", "bunk", "sofa"] | str] | None = None
     """
-    One entry for each bed in a room.
+    One entry for each bed, sorted.
     """
     cots: int
     """
@@ -5298,28 +5380,57 @@ class RoomTypeCalendarUpdate(Model):
     """
 
 
+class Season(Model):
+    """
+    A period of a season, for which rate plans can have prices.
+    """
+
+    name: str
+    """
+    Guests do not see it.
+    """
+    valid_from: date_aliased | None = None
+    """
+    The first day or night.
+    """
+    valid_until: date_aliased | None = None
+    """
+    The last day or night.
+    """
+    weekdays: (
+        list[Literal["monday", "tuesday", "wednesday", "thursday", "friday", "saturday", "sunday"] | str] | None
+    ) = None
+    """
+    Only these days of the week, or the nights that begin on them. Absent: all.
+    """
+
+
 class SeasonalAmount(Model):
     """
-    The price of some nights, in place of the rate plan's `amount` and the room type's `season`.
+    A price that replaces a rate plan's `amount` and the room type's season factors on some nights.
     """
 
     amount: int
     """
     The price of a room for a night, in minor units.
     """
+    season: str | None = None
+    """
+    The name of one of the property's `seasons`, in place of dates and weekdays.
+    """
     valid_from: date_aliased | None = None
     """
-    The first night.
+    The first day or night.
     """
     valid_until: date_aliased | None = None
     """
-    The last night.
+    The last day or night.
     """
     weekdays: (
         list[Literal["monday", "tuesday", "wednesday", "thursday", "friday", "saturday", "sunday"] | str] | None
     ) = None
     """
-    Only the nights that begin on these days. Absent: all.
+    Only these days of the week, or the nights that begin on them. Absent: all.
     """
 
 
@@ -5444,17 +5555,17 @@ class StayRestriction(Model):
     """
     valid_from: date_aliased | None = None
     """
-    The first day.
+    The first day or night.
     """
     valid_until: date_aliased | None = None
     """
-    The last day.
+    The last day or night.
     """
     weekdays: (
         list[Literal["monday", "tuesday", "wednesday", "thursday", "friday", "saturday", "sunday"] | str] | None
     ) = None
     """
-    Only these days of the week. Absent: all.
+    Only these days of the week, or the nights that begin on them. Absent: all.
     """
 
 
@@ -5475,26 +5586,26 @@ class TapeChart(Model):
 
 class TouristTax(Model):
     """
-    A tax with an amount for each person and night, such as a city tax or a Kurtaxe.
+    A tax with an amount for each person and night.
 
     - `due`: When it is paid.
     """
 
     amount: int
     """
-    The amount for one person and night, in minor units of the hotel's currency.
+    For one person and night, in minor units of the hotel's currency.
     """
     due: Literal["online", "at_hotel"] | str
     """
-    When a tourist tax is paid.
+    When a tax is paid.
     """
     exempt_below_age: int | None = None
     """
-    Children below this age are exempt. Absent: nobody is.
+    Children below this age are exempt.
     """
     max_nights: int | None = None
     """
-    The tax is due for this number of nights of a stay at most. Absent: for all.
+    The tax is due for this number of nights of a stay at most.
     """
     name: str
     """
@@ -6128,28 +6239,32 @@ class PropertyCalendarUpdate(Model):
 
 class PropertyRatePlan(Model):
     """
-    A rate plan.
+    A rate plan. In a request, it updates the one with its reference, else with its name.
 
-    - `cancellation`: The cancellation terms.
-    - `derived_from`: Another rate plan from which this one takes all its prices, in place of `amount` and the three members above.
-    - `meal_plan`: The meals in the price, if the hotel states them.
-    - `payment`: The payment terms.
+    - `cancellation`: The cancellation terms. Required without `cancellation_policy`; with it, they can only repeat its terms.
+    - `derived_from`: Another rate plan from which this one takes all its prices, in place of `amount` and its adult, child and seasonal prices.
+    - `meal_plan`: The meals in the price, if the hotel states them. If a request lacks it, the stored value is kept.
+    - `payment`: The payment terms. Without them and `payment_terms`, the total is paid at once; with those, they can only repeat them.
     """
 
     active: bool
     """
-    Whether it is on sale.
+    Whether it is sold.
     """
     adult_amounts: dict[str, int] | None = Field(None, max_length=20)
     """
-    The price of a room for a night by the number of adults, in minor units: `{"1": 8000, "3": 13000}`. Other numbers pay
-    `amount`, but never less than fewer adults.
+    The price of a room for a night by the number of adults, in minor units: `{"1": 8000, "3": 13000}`. Other numbers pay `amount`,
+    but never less than fewer adults.
     """
     amount: int
     """
-    The price of a room for a night, in minor units. That of a derived rate plan follows from its base.
+    The price of a room for a night, in minor units. Required without `derived_from`; with it, it follows from the base.
     """
     cancellation: CancellationRule
+    cancellation_policy: str | None = None
+    """
+    The name of one of the property's `cancellation_policies`. The rate plan's `cancellation` follows it.
+    """
     child_amounts: list[ChildAmount] | None = None
     """
     The prices of children, the youngest first. Older children pay as adults. Children under 2 are free unless one applies.
@@ -6161,15 +6276,15 @@ class PropertyRatePlan(Model):
     """
     id: str
     """
-    Its id.
+    Its id. It is derived at creation from the reference or the name, and does not change with them.
     """
     max_advance_days: int | None = None
     """
-    It is sold from so many days before arrival on.
+    The most days from booking to arrival.
     """
     meal_amount: int | None = None
     """
-    The part of a night's price that is for the meals of each guest, in minor units. Absent: 0.
+    The part of a night's price that is for the meals of each guest, in minor units. Only taxes depend on it.
     """
     meal_plan: Literal["room_only", "breakfast", "half_board", "full_board", "all_inclusive"] | str | None = None
     """
@@ -6177,16 +6292,20 @@ class PropertyRatePlan(Model):
     """
     min_advance_days: int | None = None
     """
-    It is sold until so many days before arrival.
+    The fewest days from booking to arrival.
     """
     name: str
     """
-    The name that guests see.
+    The name that guests see; unique within the room type.
     """
     payment: PaymentRule
+    payment_terms: str | None = None
+    """
+    The name of one of the property's `payment_terms`. The rate plan's `payment` follows it.
+    """
     reference: str | None = None
     """
-    Your own reference.
+    Your own reference, unique within the room type. Imports find the rate plan by it, else by its name.
     """
     restrictions: list[StayRestriction] | None = None
     """
@@ -6194,7 +6313,8 @@ class PropertyRatePlan(Model):
     """
     seasonal_amounts: list[SeasonalAmount] | None = None
     """
-    Prices for seasons and weekdays. The last one that contains a night applies.
+    Prices for seasons and weekdays. Of the named seasons that contain a night, that with the shortest period applies, and then
+    that with the fewest weekdays. Without one, the last price whose own dates contain the night applies.
     """
     stay_discounts: list[StayDiscount] | None = None
     """
@@ -6204,12 +6324,12 @@ class PropertyRatePlan(Model):
 
 class PropertyRatePlanCreate(Model):
     """
-    A rate plan to create, or to update by its reference, else by its name.
+    A rate plan. In a request, it updates the one with its reference, else with its name.
 
-    - `cancellation`: The cancellation terms.
-    - `derived_from`: Another rate plan from which this one takes all its prices, in place of `amount` and the three members above.
-    - `meal_plan`: The meals in the price. If it is absent, the stored value is kept.
-    - `payment`: The payment terms. Without them, the total is paid at once; an import keeps the stored ones.
+    - `cancellation`: The cancellation terms. Required without `cancellation_policy`; with it, they can only repeat its terms.
+    - `derived_from`: Another rate plan from which this one takes all its prices, in place of `amount` and its adult, child and seasonal prices.
+    - `meal_plan`: The meals in the price, if the hotel states them. If a request lacks it, the stored value is kept.
+    - `payment`: The payment terms. Without them and `payment_terms`, the total is paid at once; with those, they can only repeat them. An import that lacks it keeps the stored value.
     """
 
     model_config = ConfigDict(
@@ -6217,34 +6337,38 @@ class PropertyRatePlanCreate(Model):
     )
     active: bool = True
     """
-    Whether it is on sale.
+    Whether it is sold.
     """
     adult_amounts: dict[str, int] | None = Field(None, max_length=20)
     """
-    The price of a room for a night by the number of adults, in minor units: `{"1": 8000, "3": 13000}`. Other numbers pay
-    `amount`, but never less than fewer adults.
+    The price of a room for a night by the number of adults, in minor units: `{"1": 8000, "3": 13000}`. Other numbers pay `amount`,
+    but never less than fewer adults. An import that lacks it keeps the stored value.
     """
     amount: int | None = None
     """
-    The price of a room for a night, in minor units. Required without `derived_from`, and ignored with it.
+    The price of a room for a night, in minor units. Required without `derived_from`; with it, it follows from the base.
     """
-    cancellation: CancellationRule
+    cancellation: CancellationRule | None = None
+    cancellation_policy: str | None = None
+    """
+    The name of one of the property's `cancellation_policies`. The rate plan's `cancellation` follows it.
+    """
     child_amounts: list[ChildAmount] | None = None
     """
-    The prices of children, the youngest first. Older children pay as adults. Children under 2 are free unless one applies.
+    The prices of children, the youngest first. Older children pay as adults. Children under 2 are free unless one applies. An import that lacks it keeps the stored value.
     """
     derived_from: Derivation | None = None
     excludes_promotions: bool | None = None
     """
-    Whether promotion codes do not lower its prices. Absent: they do.
+    Whether promotion codes do not lower its prices. Absent: they do. An import that lacks it keeps the stored value.
     """
     max_advance_days: int | None = None
     """
-    It is sold from so many days before arrival on.
+    The most days from booking to arrival. An import that lacks it keeps the stored value.
     """
     meal_amount: int | None = None
     """
-    The part of a night's price that is for the meals of each guest, in minor units. Only taxes depend on it. Absent: 0.
+    The part of a night's price that is for the meals of each guest, in minor units. Only taxes depend on it.
     """
     meal_plan: Literal["room_only", "breakfast", "half_board", "full_board", "all_inclusive"] | str | None = None
     """
@@ -6252,49 +6376,54 @@ class PropertyRatePlanCreate(Model):
     """
     min_advance_days: int | None = None
     """
-    It is sold until so many days before arrival.
+    The fewest days from booking to arrival. An import that lacks it keeps the stored value.
     """
     name: str
     """
     The name that guests see; unique within the room type.
     """
     payment: PaymentRule | None = None
+    payment_terms: str | None = None
+    """
+    The name of one of the property's `payment_terms`. The rate plan's `payment` follows it. An import that lacks it keeps the stored value.
+    """
     reference: str | None = None
     """
-    Your own reference, unique within the room type. With it, the rate plan can be renamed.
+    Your own reference, unique within the room type. Imports find the rate plan by it, else by its name.
     """
     restrictions: list[StayRestriction] | None = None
     """
-    All of them apply, in addition to those of the calendar.
+    All of them apply, in addition to those of the calendar. An import that lacks it keeps the stored value.
     """
     seasonal_amounts: list[SeasonalAmount] | None = None
     """
-    Prices for seasons and weekdays. The last one that contains a night applies.
+    Prices for seasons and weekdays. Of the named seasons that contain a night, that with the shortest period applies, and then
+    that with the fewest weekdays. Without one, the last price whose own dates contain the night applies. An import that lacks it keeps the stored value.
     """
     stay_discounts: list[StayDiscount] | None = None
     """
-    Discounts for the length of the stay. That of the longest minimum which a stay reaches applies.
+    Discounts for the length of the stay. That of the longest minimum which a stay reaches applies. An import that lacks it keeps the stored value.
     """
 
 
 class PropertyRoomType(Model):
     """
-    A room type.
+    A room type. In an import, it updates the one with its reference, else with its name.
 
-    - `season`: Seasonal price factors.
+    - `season`: Price factors by month and weekday.
     """
 
     active: bool
     """
-    Whether it is on sale.
+    Whether it is sold.
     """
     amenities: list[str] | None = None
     """
-    Short names, such as `balcony`.
+    Identifiers such as `balcony`, sorted.
     """
     beds: list[Literal["king", "queen", "double", "single", "bunk", "sofa"] | str] | None = None
     """
-    One entry for each bed in a room.
+    One entry for each bed, sorted.
     """
     cots: int
     """
@@ -6306,68 +6435,7 @@ class PropertyRoomType(Model):
     """
     id: str
     """
-    Its id.
-    """
-    name: str
-    """
-    The name that guests see.
-    """
-    photos: list[str] | None = None
-    """
-    HTTPS URLs of photos. Guests also get the paths of uploaded photos, which come first.
-    """
-    rate_plans: list[PropertyRatePlan]
-    """
-    The rate plans.
-    """
-    reference: str | None = None
-    """
-    Your own reference.
-    """
-    rooms: int
-    """
-    The number of rooms.
-    """
-    season: SeasonFactors
-    size_m2: int | None = None
-    """
-    The floor area in square metres. In a request, 0 removes it.
-    """
-    sleeps: int
-    """
-    The most guests in one room.
-    """
-
-
-class PropertyRoomTypeCreate(Model):
-    """
-    A room type to create, or for an import, to update by its reference, else by its name.
-
-    - `season`: Seasonal price factors. Without them there are none; an import keeps the stored ones.
-    """
-
-    model_config = ConfigDict(
-        extra="forbid",
-    )
-    active: bool = True
-    """
-    Whether it is on sale.
-    """
-    amenities: list[str] | None = None
-    """
-    Short names, such as `balcony`.
-    """
-    beds: list[Literal["king", "queen", "double", "single", "bunk", "sofa"] | str] | None = None
-    """
-    One entry for each bed in a room.
-    """
-    cots: int | None = None
-    """
-    So many children under 2 in a room do not count towards `sleeps`. Without it, 0; an import keeps the stored value.
-    """
-    description: str | None = None
-    """
-    Plain text.
+    Its id. It is derived at creation from the reference or the name, and does not change with them.
     """
     name: str
     """
@@ -6377,34 +6445,95 @@ class PropertyRoomTypeCreate(Model):
     """
     HTTPS URLs of photos. Guests also get the paths of uploaded photos, which come first.
     """
-    rate_plans: list[PropertyRatePlanCreate]
+    rate_plans: list[PropertyRatePlan]
     """
-    The rate plans.
+    The rate plans. Stored ones that a request lacks go off sale.
     """
     reference: str | None = None
     """
-    Your own reference, unique within the property. With it, imports can rename the room type.
+    Your own reference, unique within the property. Imports find the room type by it, else by its name.
     """
     rooms: int
     """
-    The number of rooms.
+    The number of rooms on nights without a calendar entry.
     """
-    season: SeasonFactors | None = None
+    season: SeasonFactors
     size_m2: int | None = None
     """
     The floor area in square metres. In a request, 0 removes it.
     """
     sleeps: int
     """
-    The most guests in one room.
+    The maximum number of guests in one room.
+    """
+
+
+class PropertyRoomTypeCreate(Model):
+    """
+    A room type. In an import, it updates the one with its reference, else with its name.
+
+    - `season`: Price factors by month and weekday. An import that lacks it keeps the stored value.
+    """
+
+    model_config = ConfigDict(
+        extra="forbid",
+    )
+    active: bool = True
+    """
+    Whether it is sold.
+    """
+    amenities: list[str] | None = None
+    """
+    Identifiers such as `balcony`, sorted. An import that lacks it keeps the stored value.
+    """
+    beds: list[Literal["king", "queen", "double", "single", "bunk", "sofa"] | str] | None = None
+    """
+    One entry for each bed, sorted. An import that lacks it keeps the stored value.
+    """
+    cots: int | None = None
+    """
+    So many children under 2 in a room do not count towards `sleeps`. An import that lacks it keeps the stored value.
+    """
+    description: str | None = None
+    """
+    Plain text. An import that lacks it keeps the stored value.
+    """
+    name: str
+    """
+    The name that guests see; unique within the property.
+    """
+    photos: list[str] | None = None
+    """
+    HTTPS URLs of photos. Guests also get the paths of uploaded photos, which come first. An import that lacks it keeps the stored value.
+    """
+    rate_plans: list[PropertyRatePlanCreate]
+    """
+    The rate plans. Stored ones that a request lacks go off sale.
+    """
+    reference: str | None = None
+    """
+    Your own reference, unique within the property. Imports find the room type by it, else by its name.
+    """
+    rooms: int
+    """
+    The number of rooms on nights without a calendar entry.
+    """
+    season: SeasonFactors | None = None
+    size_m2: int | None = None
+    """
+    The floor area in square metres. In a request, 0 removes it. An import that lacks it keeps the stored value.
+    """
+    sleeps: int
+    """
+    The maximum number of guests in one room.
     """
 
 
 class PropertyRoomTypeUpdate(Model):
     """
-    Changes to a room type. Absent fields are unchanged.
+    Changes. Absent members are unchanged.
 
-    - `season`: Seasonal price factors; null removes them.
+    - `season`: Price factors by month and weekday.
     """
 
     model_config = ConfigDict(
@@ -6412,15 +6541,15 @@ class PropertyRoomTypeUpdate(Model):
     )
     active: bool | None = None
     """
-    Whether it is on sale.
+    Whether it is sold.
     """
     amenities: list[str] | None = None
     """
-    Short names, such as `balcony`.
+    Identifiers such as `balcony`, sorted.
     """
     beds: list[Literal["king", "queen", "double", "single", "bunk", "sofa"] | str] | None = None
     """
-    One entry for each bed in a room.
+    One entry for each bed, sorted.
     """
     cots: int | None = None
     """
@@ -6432,7 +6561,7 @@ class PropertyRoomTypeUpdate(Model):
     """
     name: str | None = None
     """
-    The name that guests see.
+    The name that guests see; unique within the property.
     """
     photos: list[str] | None = None
     """
@@ -6440,15 +6569,15 @@ class PropertyRoomTypeUpdate(Model):
     """
     rate_plans: list[PropertyRatePlanCreate] | None = None
     """
-    All rate plans on sale, by reference, else by name; any that are missing go off sale.
+    The rate plans. Stored ones that a request lacks go off sale.
     """
     reference: str | None = None
     """
-    Your own reference, unique within the property. Imports find the room type by it. Null removes it.
+    Your own reference, unique within the property. Imports find the room type by it, else by its name.
     """
     rooms: int | None = None
     """
-    The number of rooms.
+    The number of rooms on nights without a calendar entry.
     """
     season: SeasonFactorsOrNull | None = None
     size_m2: int | None = None
@@ -6457,15 +6586,15 @@ class PropertyRoomTypeUpdate(Model):
     """
     sleeps: int | None = None
     """
-    The most guests in one room.
+    The maximum number of guests in one room.
     """
 
 
 class PropertyUpdate(Model):
     """
-    Changes to a property. Absent fields are unchanged.
+    Changes. Absent members are unchanged.
 
-    - `invoicing`: All settings for invoices. Issued invoices do not change.
+    - `invoicing`: The settings for invoices. Issued invoices do not change with them.
     """
 
     model_config = ConfigDict(
@@ -6473,35 +6602,39 @@ class PropertyUpdate(Model):
     )
     active: bool | None = None
     """
-    Whether it can be booked.
+    Whether the hotel can be booked.
     """
     address: str | None = None
     """
-    Street and number.
+    Street and number, as far as known.
     """
     amenities: list[str] | None = None
     """
-    Short names, such as `wifi`.
+    Identifiers such as `wifi` and `pool`, sorted.
+    """
+    cancellation_policies: list[NamedCancellationRule] | None = None
+    """
+    The cancellation policies that rate plans can choose by name.
     """
     card_incidentals_max: int | None = None
     """
-    The most incidentals of a stay that its saved card is charged, in minor units. Null: the price of one of its nights.
+    The most incidentals of a stay that its saved card is charged, in minor units. Absent: the price of one of its nights.
     """
     check_in_time: str | None = None
     """
-    When check-in begins, in local time, such as `15:00`.
+    When check-in begins, in local time. Cancellation deadlines are counted back from it, and no-shows are recorded from it on.
     """
     check_out_time: str | None = None
     """
-    When check-out ends, in local time, such as `11:00`.
+    When check-out ends, in local time.
     """
     city: str | None = None
     """
-    The name of the city, town or village.
+    The name of the city, town or village. Any place is accepted.
     """
     colour: str | None = None
     """
-    The colour of its pages, mails and documents; null removes it.
+    The colour of its pages, mails and documents.
     """
     country: str | None = None
     """
@@ -6509,7 +6642,7 @@ class PropertyUpdate(Model):
     """
     day_end_time: str | None = None
     """
-    When the business day ends, in local time, before noon, such as `05:00`.
+    When the business day ends, in local time, before noon. Until then staff can sell the running night, and undo the day's actions.
     """
     description: str | None = None
     """
@@ -6517,16 +6650,16 @@ class PropertyUpdate(Model):
     """
     email: str | None = None
     """
-    The mail address of the hotel; null removes it.
+    The address for mails to the hotel.
     """
     extras: list[ExtraCreate] | None = None
     """
-    All services that guests can add to a stay. Reservations keep those that they have.
+    The services that guests can add to a stay.
     """
-    invoicing: Invoicing | None = None
+    invoicing: InvoicingOrNull | None = None
     language: str | None = None
     """
-    The language of the property's own texts (ISO 639-1); null removes it.
+    The language of its own texts (ISO 639-1), if it is known.
     """
     latitude: float | None = None
     """
@@ -6540,25 +6673,33 @@ class PropertyUpdate(Model):
     """
     The name that guests see.
     """
+    payment_terms: list[NamedPaymentRule] | None = None
+    """
+    The payment terms that rate plans can choose by name.
+    """
     phone: str | None = None
     """
-    The phone number for guests, with country code; null removes it.
+    The phone number for guests, with country code.
     """
     photos: list[str] | None = None
     """
-    HTTPS URLs of photos.
+    HTTPS URLs of photos. Without photos, pages show a generated picture.
     """
     postcode: str | None = None
     """
-    The postcode; null removes it.
+    The postcode. An import with another city does not keep it.
     """
     promotions: list[Promotion] | None = None
     """
-    All promotion codes.
+    The promotion codes. Only managers and revenue managers can read them.
     """
     region: str | None = None
     """
-    The region or island; null removes it.
+    The region or island, by which guests can search. An import with another city does not keep it.
+    """
+    seasons: list[Season] | None = None
+    """
+    The seasons for which rate plans can have prices. Entries with the same name are periods of one season.
     """
     stars: int | None = None
     """
@@ -6570,19 +6711,19 @@ class PropertyUpdate(Model):
     """
     time_zone: str | None = None
     """
-    IANA name. Existing reservations keep their cancellation deadlines.
+    IANA name. All local dates and deadlines of the hotel are in this time zone.
     """
     tourist_taxes: list[TouristTax] | None = None
     """
-    All taxes with an amount for each person and night.
+    Taxes with an amount for each person and night.
     """
     translations: list[Translation] | None = None
     """
-    All its texts in other languages, with at most 100,000 characters together.
+    Its texts in other languages, with at most 100,000 characters together.
     """
     vat_id: str | None = None
     """
-    The VAT id, or another tax number, for receipts; null removes it.
+    The VAT id, or another tax number, for receipts.
     """
 
 
@@ -6845,20 +6986,24 @@ class Property(Model):
     """
     A property.
 
-    - `invoicing`: The settings for invoices.
+    - `invoicing`: The settings for invoices. Issued invoices do not change with them.
     """
 
     active: bool
     """
-    Whether it can be booked.
+    Whether the hotel can be booked.
     """
     address: str
     """
-    The street and number, if known.
+    Street and number, as far as known.
     """
     amenities: list[str]
     """
-    Short names, such as `wifi`.
+    Identifiers such as `wifi` and `pool`, sorted.
+    """
+    cancellation_policies: list[NamedCancellationRule]
+    """
+    The cancellation policies that rate plans can choose by name.
     """
     card_incidentals_max: int | None = None
     """
@@ -6866,7 +7011,7 @@ class Property(Model):
     """
     check_in_time: str
     """
-    When check-in begins, in local time.
+    When check-in begins, in local time. Cancellation deadlines are counted back from it, and no-shows are recorded from it on.
     """
     check_out_time: str
     """
@@ -6874,7 +7019,7 @@ class Property(Model):
     """
     city: str
     """
-    The name of the city, town or village.
+    The name of the city, town or village. Any place is accepted.
     """
     colour: str | None = None
     """
@@ -6882,15 +7027,15 @@ class Property(Model):
     """
     country: str
     """
-    The country code (ISO 3166-1 alpha-2), such as `PL`.
+    ISO 3166-1 alpha-2.
     """
     currency: str
     """
-    ISO 4217.
+    The currency of all its prices (ISO 4217).
     """
     day_end_time: str
     """
-    When the business day ends, in local time. Until then staff can sell the running night, and undo the day's actions.
+    When the business day ends, in local time, before noon. Until then staff can sell the running night, and undo the day's actions.
     """
     description: str
     """
@@ -6898,7 +7043,7 @@ class Property(Model):
     """
     email: str | None = None
     """
-    The mail address of the hotel.
+    The address for mails to the hotel.
     """
     extras: list[Extra]
     """
@@ -6906,56 +7051,64 @@ class Property(Model):
     """
     id: str
     """
-    Its id.
+    Its id, which follows from the reference.
     """
     invoicing: Invoicing
     language: str | None = None
     """
-    The language of its own texts (ISO 639-1).
+    The language of its own texts (ISO 639-1), if it is known.
     """
     latitude: float
     """
-    The latitude, in degrees north.
+    Degrees north.
     """
     longitude: float
     """
-    The longitude, in degrees east.
+    Degrees east.
     """
     name: str
     """
     The name that guests see.
     """
+    payment_terms: list[NamedPaymentRule]
+    """
+    The payment terms that rate plans can choose by name.
+    """
     phone: str | None = None
     """
-    The phone number for guests.
+    The phone number for guests, with country code.
     """
     photos: list[str]
     """
-    HTTPS URLs of photos.
+    HTTPS URLs of photos. Without photos, pages show a generated picture.
     """
     postcode: str | None = None
     """
-    The postcode.
+    The postcode. An import with another city does not keep it.
     """
     promotions: list[Promotion]
     """
-    The promotion codes. Empty unless the caller is a manager or a revenue manager.
+    The promotion codes. Only managers and revenue managers can read them.
     """
     rating: float
     """
-    The rating by guests, 0 to 10.
+    The rating by guests, 0 to 10; 0 without a rating.
     """
     reference: str
     """
-    Your own reference.
+    Your own reference of the property.
     """
     region: str | None = None
     """
-    The region or island.
+    The region or island, by which guests can search. An import with another city does not keep it.
     """
     room_types: list[PropertyRoomType]
     """
     The room types.
+    """
+    seasons: list[Season]
+    """
+    The seasons for which rate plans can have prices. Entries with the same name are periods of one season.
     """
     stars: int
     """
@@ -6967,7 +7120,7 @@ class Property(Model):
     """
     time_zone: str
     """
-    IANA name.
+    IANA name. All local dates and deadlines of the hotel are in this time zone.
     """
     tourist_taxes: list[TouristTax]
     """
@@ -6975,7 +7128,7 @@ class Property(Model):
     """
     translations: list[Translation]
     """
-    Its texts in other languages.
+    Its texts in other languages, with at most 100,000 characters together.
     """
     updated_at: datetime
     """
@@ -6993,9 +7146,9 @@ class Property(Model):
 
 class PropertyCreate(Model):
     """
-    A property to create: the fields of an import line.
+    A property, with the members of an import line.
 
-    - `invoicing`: The settings for invoices. An import keeps the stored ones if they are absent.
+    - `invoicing`: The settings for invoices. Issued invoices do not change with them. An import that lacks it keeps the stored value.
     """
 
     model_config = ConfigDict(
@@ -7003,28 +7156,31 @@ class PropertyCreate(Model):
     )
     active: bool = True
     """
-    Whether it can be booked.
+    Whether the hotel can be booked.
     """
     address: str = ""
     """
-    Street and number.
+    Street and number, as far as known.
     """
     amenities: list[str] = []
     """
-    Short names, such as `wifi`.
+    Identifiers such as `wifi` and `pool`, sorted.
+    """
+    cancellation_policies: list[NamedCancellationRule] | None = None
+    """
+    The cancellation policies that rate plans can choose by name. An import that lacks it keeps the stored value.
     """
     card_incidentals_max: int | None = None
     """
-    The most incidentals of a stay that its saved card is charged, in minor units. By default the price of one of its nights. An
-    import keeps the stored value if it is absent.
+    The most incidentals of a stay that its saved card is charged, in minor units. Absent: the price of one of its nights. An import that lacks it keeps the stored value.
     """
     check_in_time: str | None = None
     """
-    When check-in begins, in local time. Without it, `15:00`; an import keeps the stored value.
+    When check-in begins, in local time. Cancellation deadlines are counted back from it, and no-shows are recorded from it on. An import that lacks it keeps the stored value.
     """
     check_out_time: str | None = None
     """
-    When check-out ends, in local time. Without it, `11:00`; an import keeps the stored value.
+    When check-out ends, in local time. An import that lacks it keeps the stored value.
     """
     city: str
     """
@@ -7032,7 +7188,7 @@ class PropertyCreate(Model):
     """
     colour: str | None = None
     """
-    The colour of its pages, mails and documents. An import keeps the stored value if it is absent.
+    The colour of its pages, mails and documents. An import that lacks it keeps the stored value.
     """
     country: str
     """
@@ -7040,12 +7196,11 @@ class PropertyCreate(Model):
     """
     currency: str
     """
-    ISO 4217.
+    The currency of all its prices (ISO 4217).
     """
     day_end_time: str | None = None
     """
-    When the business day ends, in local time, before noon. Until then staff can sell the running night, and undo the day's
-    check-ins, check-outs and no-shows. Without it, `05:00`; an import keeps the stored value.
+    When the business day ends, in local time, before noon. Until then staff can sell the running night, and undo the day's actions. An import that lacks it keeps the stored value.
     """
     description: str = ""
     """
@@ -7053,16 +7208,16 @@ class PropertyCreate(Model):
     """
     email: str | None = None
     """
-    The mail address of the hotel.
+    The address for mails to the hotel.
     """
     extras: list[ExtraCreate] | None = None
     """
-    The services that guests can add to a stay. If absent, an import keeps the stored ones.
+    The services that guests can add to a stay. An import that lacks it keeps the stored value.
     """
     invoicing: Invoicing | None = None
     language: str | None = None
     """
-    The language of the property's own texts (ISO 639-1). An import keeps the stored value if it is absent.
+    The language of its own texts (ISO 639-1), if it is known. An import that lacks it keeps the stored value.
     """
     latitude: float
     """
@@ -7076,35 +7231,41 @@ class PropertyCreate(Model):
     """
     The name that guests see.
     """
+    payment_terms: list[NamedPaymentRule] | None = None
+    """
+    The payment terms that rate plans can choose by name. An import that lacks it keeps the stored value.
+    """
     phone: str | None = None
     """
-    The phone number for guests, with country code. An import keeps the stored value if it is absent, and removes it if it is
-    empty.
+    The phone number for guests, with country code. An import that lacks it keeps the stored value.
     """
     photos: list[str] = []
     """
-    HTTPS URLs of photos.
+    HTTPS URLs of photos. Without photos, pages show a generated picture.
     """
     postcode: str | None = None
     """
-    The postcode. An import keeps the stored value if it is absent and the city is the same, and removes it if it is empty.
+    The postcode. An import with another city does not keep it. An import that lacks it keeps the stored value.
     """
     promotions: list[Promotion] | None = None
     """
-    The promotion codes. If absent, an import keeps the stored ones.
+    The promotion codes. Only managers and revenue managers can read them. An import that lacks it keeps the stored value.
     """
     reference: str
     """
-    Your own reference of the property. It cannot be changed.
+    Your own reference of the property.
     """
     region: str | None = None
     """
-    The region or island, by which guests can search. An import keeps the stored value if it is absent and the city is the
-    same, and removes it if it is empty.
+    The region or island, by which guests can search. An import with another city does not keep it. An import that lacks it keeps the stored value.
     """
     room_types: list[PropertyRoomTypeCreate]
     """
     The room types.
+    """
+    seasons: list[Season] | None = None
+    """
+    The seasons for which rate plans can have prices. Entries with the same name are periods of one season. An import that lacks it keeps the stored value.
     """
     stars: int = 0
     """
@@ -7116,20 +7277,19 @@ class PropertyCreate(Model):
     """
     time_zone: str
     """
-    IANA name.
+    IANA name. All local dates and deadlines of the hotel are in this time zone.
     """
     tourist_taxes: list[TouristTax] | None = None
     """
-    Per-person, per-night taxes. If absent, an import keeps the stored taxes.
+    Taxes with an amount for each person and night. An import that lacks it keeps the stored value.
     """
     translations: list[Translation] | None = None
     """
-    Its texts in other languages, with at most 100,000 characters together. If absent, an import keeps the stored ones.
+    Its texts in other languages, with at most 100,000 characters together. An import that lacks it keeps the stored value.
     """
     vat_id: str | None = None
     """
-    The VAT id, or another tax number, for receipts. An import keeps the stored value if it is absent, and removes it if it is
-    empty.
+    The VAT id, or another tax number, for receipts. An import that lacks it keeps the stored value.
     """
 
 

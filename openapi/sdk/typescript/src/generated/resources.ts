@@ -565,7 +565,7 @@ export class PropertiesResource extends Resource {
   /**
    * Change a property.
    *
-   * Its location and its reference cannot be changed.
+   * Its reference and its currency cannot be changed. Rate plans follow the seasons and terms that they name.
    *
    * Scope: `hotel:manage`.
    */

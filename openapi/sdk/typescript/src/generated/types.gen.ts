@@ -372,11 +372,11 @@ export type CancellationRule = {
      */
     free_until_hours?: number;
     /**
-     * The fee after that, as the price of so many first nights.
+     * The fee as the price of so many first nights.
      */
     penalty_nights?: number;
     /**
-     * The fee after that, in percent of the price. Required without `penalty_nights`, and 0 or absent with it.
+     * The fee in percent of the price. Required without `penalty_nights`, and 0 or absent with it.
      */
     penalty_percent?: number;
     /**
@@ -398,7 +398,7 @@ export type CancellationRuleStep = {
      */
     penalty_nights?: number;
     /**
-     * The fee in percent of the price. Required without `penalty_nights`.
+     * The fee in percent of the price. Required without `penalty_nights`, and 0 or absent with it.
      */
     penalty_percent?: number;
 };
@@ -792,7 +792,7 @@ export type DeskGuest = {
 /**
  * How a guest for whom staff books pays.
  */
-export type DeskPaymentPlace = 'card' | 'at_hotel';
+export type DeskPaymentPlace = 'card' | 'at_hotel' | 'link';
 
 /**
  * A reservation that staff makes for a guest.
@@ -831,6 +831,11 @@ export type DeskReservationCreate = {
      * Special requests of the guest.
      */
     requests?: string;
+    /**
+     * The numbered room for the first stay of its type, or else for the first stay. If it is not free, nothing is booked: 409
+     * `room-taken`. A reservation that is held gets it when it is paid, if it is still free.
+     */
+    room_id?: string;
     /**
      * In place of `offer`: several offers of one hotel, whose dates leave no night out. All are held, or none.
      */
@@ -1360,7 +1365,7 @@ export type ExportedStay = {
  */
 export type Extra = {
     /**
-     * The price of one unit, in minor units.
+     * The price of one, in minor units.
      */
     amount: number;
     /**
@@ -1372,7 +1377,7 @@ export type Extra = {
      */
     max_quantity?: number;
     /**
-     * The name.
+     * The name that guests see; unique within the property.
      */
     name: string;
     per: ExtraUnit;
@@ -1397,11 +1402,11 @@ export type ExtraChoice = {
  * A service that guests can add to a stay, such as breakfast or parking.
  *
  * - `per`: The unit.
- * - `tax`: Its tax. The property's taxes on rooms do not apply.
+ * - `tax`: Its tax. The hotel's taxes on rooms do not apply.
  */
 export type ExtraCreate = {
     /**
-     * The price of one unit, in minor units.
+     * The price of one, in minor units.
      */
     amount: number;
     /**
@@ -1443,6 +1448,10 @@ export type ExtraUnit = 'stay' | 'night' | 'person' | 'person_night';
  * An invalid field.
  */
 export type FieldProblem = {
+    /**
+     * The name of the fault, such as `missing` or `too-long`, or else `invalid`. More names may be added.
+     */
+    code: string;
     /**
      * Why the field is invalid.
      */
@@ -2079,6 +2088,10 @@ export type HotelList = {
      */
     count?: number;
     /**
+     * `true` if the region or the radius has more hotels than one search considers: search a smaller area. Otherwise omitted.
+     */
+    incomplete?: boolean;
+    /**
      * The hotels of this page.
      */
     items: Array<HotelItem>;
@@ -2142,6 +2155,10 @@ export type HotelSort = 'recommended' | 'price' | 'rating' | 'distance';
  * An invalid field.
  */
 export type ImportFault = {
+    /**
+     * The name of the fault, for programs: `missing`, `too-long`.
+     */
+    code: string;
     /**
      * Why the value is invalid.
      */
@@ -2515,7 +2532,7 @@ export type InvoiceVat = {
 };
 
 /**
- * The seller's details and terms on invoices. The address and the `vat_id` are the property's.
+ * The seller's details and terms on invoices. The address and the VAT id are the hotel's.
  */
 export type Invoicing = {
     /**
@@ -2535,7 +2552,7 @@ export type Invoicing = {
      */
     iban?: string;
     /**
-     * The company or person that runs the property; by default its name.
+     * The company or person that runs the hotel; by default the hotel's name.
      */
     legal_name?: string;
     /**
@@ -2547,6 +2564,40 @@ export type Invoicing = {
      */
     prefix?: string;
 };
+
+/**
+ * The seller's details and terms on invoices. The address and the VAT id are the hotel's.
+ */
+export type InvoicingOrNull = {
+    /**
+     * The bank of that account.
+     */
+    bic?: string;
+    /**
+     * The number of the first invoice, to continue the series of an earlier system; 1 by default.
+     */
+    first_number?: number;
+    /**
+     * Legal notices, such as the entry in the trade register.
+     */
+    footer?: string;
+    /**
+     * The account for bank transfers.
+     */
+    iban?: string;
+    /**
+     * The company or person that runs the hotel; by default the hotel's name.
+     */
+    legal_name?: string;
+    /**
+     * The days to pay of a buyer with a VAT ID, unless the invoice names others; 0 by default.
+     */
+    payment_days?: number;
+    /**
+     * The start of each number; `INV-` by default. Numbers go on when it changes.
+     */
+    prefix?: string;
+} | null;
 
 /**
  * The meals that a rate plan includes: none, breakfast, breakfast and dinner, all three, or also snacks and drinks.
@@ -2565,6 +2616,32 @@ export type Money = {
      * The currency code (ISO 4217), such as `EUR`.
      */
     currency: string;
+};
+
+/**
+ * A cancellation policy that rate plans choose by its name.
+ *
+ * - `cancellation`: The terms.
+ */
+export type NamedCancellationRule = {
+    cancellation: CancellationRule;
+    /**
+     * Unique within the property. Guests do not see it.
+     */
+    name: string;
+};
+
+/**
+ * Payment terms that rate plans choose by their name.
+ *
+ * - `payment`: The terms.
+ */
+export type NamedPaymentRule = {
+    /**
+     * Unique within the property. Guests do not see it.
+     */
+    name: string;
+    payment: PaymentRule;
 };
 
 /**
@@ -3316,15 +3393,15 @@ export type Promotion = {
      */
     percent?: number;
     /**
-     * The first night that is discounted.
+     * The first day or night.
      */
     valid_from?: string;
     /**
-     * The last night that is discounted.
+     * The last day or night.
      */
     valid_until?: string;
     /**
-     * Only the nights that begin on these days. Absent: all.
+     * Only these days of the week, or the nights that begin on them. Absent: all.
      */
     weekdays?: Array<Weekday>;
 };
@@ -3332,27 +3409,31 @@ export type Promotion = {
 /**
  * A property.
  *
- * - `invoicing`: The settings for invoices.
+ * - `invoicing`: The settings for invoices. Issued invoices do not change with them.
  */
 export type Property = {
     /**
-     * Whether it can be booked.
+     * Whether the hotel can be booked.
      */
     active: boolean;
     /**
-     * The street and number, if known.
+     * Street and number, as far as known.
      */
     address: string;
     /**
-     * Short names, such as `wifi`.
+     * Identifiers such as `wifi` and `pool`, sorted.
      */
     amenities: Array<string>;
+    /**
+     * The cancellation policies that rate plans can choose by name.
+     */
+    cancellation_policies: Array<NamedCancellationRule>;
     /**
      * The most incidentals of a stay that its saved card is charged, in minor units. Absent: the price of one of its nights.
      */
     card_incidentals_max?: number;
     /**
-     * When check-in begins, in local time.
+     * When check-in begins, in local time. Cancellation deadlines are counted back from it, and no-shows are recorded from it on.
      */
     check_in_time: string;
     /**
@@ -3360,7 +3441,7 @@ export type Property = {
      */
     check_out_time: string;
     /**
-     * The name of the city, town or village.
+     * The name of the city, town or village. Any place is accepted.
      */
     city: string;
     /**
@@ -3368,15 +3449,15 @@ export type Property = {
      */
     colour?: string;
     /**
-     * The country code (ISO 3166-1 alpha-2), such as `PL`.
+     * ISO 3166-1 alpha-2.
      */
     country: string;
     /**
-     * ISO 4217.
+     * The currency of all its prices (ISO 4217).
      */
     currency: string;
     /**
-     * When the business day ends, in local time. Until then staff can sell the running night, and undo the day's actions.
+     * When the business day ends, in local time, before noon. Until then staff can sell the running night, and undo the day's actions.
      */
     day_end_time: string;
     /**
@@ -3384,7 +3465,7 @@ export type Property = {
      */
     description: string;
     /**
-     * The mail address of the hotel.
+     * The address for mails to the hotel.
      */
     email?: string;
     /**
@@ -3392,20 +3473,20 @@ export type Property = {
      */
     extras: Array<Extra>;
     /**
-     * Its id.
+     * Its id, which follows from the reference.
      */
     id: string;
     invoicing: Invoicing;
     /**
-     * The language of its own texts (ISO 639-1).
+     * The language of its own texts (ISO 639-1), if it is known.
      */
     language?: string;
     /**
-     * The latitude, in degrees north.
+     * Degrees north.
      */
     latitude: number;
     /**
-     * The longitude, in degrees east.
+     * Degrees east.
      */
     longitude: number;
     /**
@@ -3413,37 +3494,45 @@ export type Property = {
      */
     name: string;
     /**
-     * The phone number for guests.
+     * The payment terms that rate plans can choose by name.
+     */
+    payment_terms: Array<NamedPaymentRule>;
+    /**
+     * The phone number for guests, with country code.
      */
     phone?: string;
     /**
-     * HTTPS URLs of photos.
+     * HTTPS URLs of photos. Without photos, pages show a generated picture.
      */
     photos: Array<string>;
     /**
-     * The postcode.
+     * The postcode. An import with another city does not keep it.
      */
     postcode?: string;
     /**
-     * The promotion codes. Empty unless the caller is a manager or a revenue manager.
+     * The promotion codes. Only managers and revenue managers can read them.
      */
     promotions: Array<Promotion>;
     /**
-     * The rating by guests, 0 to 10.
+     * The rating by guests, 0 to 10; 0 without a rating.
      */
     rating: number;
     /**
-     * Your own reference.
+     * Your own reference of the property.
      */
     reference: string;
     /**
-     * The region or island.
+     * The region or island, by which guests can search. An import with another city does not keep it.
      */
     region?: string;
     /**
      * The room types.
      */
     room_types: Array<PropertyRoomType>;
+    /**
+     * The seasons for which rate plans can have prices. Entries with the same name are periods of one season.
+     */
+    seasons: Array<Season>;
     /**
      * 0 (none) to 5.
      */
@@ -3453,7 +3542,7 @@ export type Property = {
      */
     taxes: Array<TaxRule>;
     /**
-     * IANA name.
+     * IANA name. All local dates and deadlines of the hotel are in this time zone.
      */
     time_zone: string;
     /**
@@ -3461,7 +3550,7 @@ export type Property = {
      */
     tourist_taxes: Array<TouristTax>;
     /**
-     * Its texts in other languages.
+     * Its texts in other languages, with at most 100,000 characters together.
      */
     translations: Array<Translation>;
     /**
@@ -3489,34 +3578,37 @@ export type PropertyCalendarUpdate = {
 };
 
 /**
- * A property to create: the fields of an import line.
+ * A property, with the members of an import line.
  *
- * - `invoicing`: The settings for invoices. An import keeps the stored ones if they are absent.
+ * - `invoicing`: The settings for invoices. Issued invoices do not change with them. An import that lacks it keeps the stored value.
  */
 export type PropertyCreate = {
     /**
-     * Whether it can be booked.
+     * Whether the hotel can be booked.
      */
     active?: boolean;
     /**
-     * Street and number.
+     * Street and number, as far as known.
      */
     address?: string;
     /**
-     * Short names, such as `wifi`.
+     * Identifiers such as `wifi` and `pool`, sorted.
      */
     amenities?: Array<string>;
     /**
-     * The most incidentals of a stay that its saved card is charged, in minor units. By default the price of one of its nights. An
-     * import keeps the stored value if it is absent.
+     * The cancellation policies that rate plans can choose by name. An import that lacks it keeps the stored value.
+     */
+    cancellation_policies?: Array<NamedCancellationRule>;
+    /**
+     * The most incidentals of a stay that its saved card is charged, in minor units. Absent: the price of one of its nights. An import that lacks it keeps the stored value.
      */
     card_incidentals_max?: number;
     /**
-     * When check-in begins, in local time. Without it, `15:00`; an import keeps the stored value.
+     * When check-in begins, in local time. Cancellation deadlines are counted back from it, and no-shows are recorded from it on. An import that lacks it keeps the stored value.
      */
     check_in_time?: string;
     /**
-     * When check-out ends, in local time. Without it, `11:00`; an import keeps the stored value.
+     * When check-out ends, in local time. An import that lacks it keeps the stored value.
      */
     check_out_time?: string;
     /**
@@ -3524,7 +3616,7 @@ export type PropertyCreate = {
      */
     city: string;
     /**
-     * The colour of its pages, mails and documents. An import keeps the stored value if it is absent.
+     * The colour of its pages, mails and documents. An import that lacks it keeps the stored value.
      */
     colour?: string;
     /**
@@ -3532,12 +3624,11 @@ export type PropertyCreate = {
      */
     country: string;
     /**
-     * ISO 4217.
+     * The currency of all its prices (ISO 4217).
      */
     currency: string;
     /**
-     * When the business day ends, in local time, before noon. Until then staff can sell the running night, and undo the day's
-     * check-ins, check-outs and no-shows. Without it, `05:00`; an import keeps the stored value.
+     * When the business day ends, in local time, before noon. Until then staff can sell the running night, and undo the day's actions. An import that lacks it keeps the stored value.
      */
     day_end_time?: string;
     /**
@@ -3545,16 +3636,16 @@ export type PropertyCreate = {
      */
     description?: string;
     /**
-     * The mail address of the hotel.
+     * The address for mails to the hotel.
      */
     email?: string;
     /**
-     * The services that guests can add to a stay. If absent, an import keeps the stored ones.
+     * The services that guests can add to a stay. An import that lacks it keeps the stored value.
      */
     extras?: Array<ExtraCreate>;
     invoicing?: Invoicing;
     /**
-     * The language of the property's own texts (ISO 639-1). An import keeps the stored value if it is absent.
+     * The language of its own texts (ISO 639-1), if it is known. An import that lacks it keeps the stored value.
      */
     language?: string;
     /**
@@ -3570,35 +3661,41 @@ export type PropertyCreate = {
      */
     name: string;
     /**
-     * The phone number for guests, with country code. An import keeps the stored value if it is absent, and removes it if it is
-     * empty.
+     * The payment terms that rate plans can choose by name. An import that lacks it keeps the stored value.
+     */
+    payment_terms?: Array<NamedPaymentRule>;
+    /**
+     * The phone number for guests, with country code. An import that lacks it keeps the stored value.
      */
     phone?: string;
     /**
-     * HTTPS URLs of photos.
+     * HTTPS URLs of photos. Without photos, pages show a generated picture.
      */
     photos?: Array<string>;
     /**
-     * The postcode. An import keeps the stored value if it is absent and the city is the same, and removes it if it is empty.
+     * The postcode. An import with another city does not keep it. An import that lacks it keeps the stored value.
      */
     postcode?: string;
     /**
-     * The promotion codes. If absent, an import keeps the stored ones.
+     * The promotion codes. Only managers and revenue managers can read them. An import that lacks it keeps the stored value.
      */
     promotions?: Array<Promotion>;
     /**
-     * Your own reference of the property. It cannot be changed.
+     * Your own reference of the property.
      */
     reference: string;
     /**
-     * The region or island, by which guests can search. An import keeps the stored value if it is absent and the city is the
-     * same, and removes it if it is empty.
+     * The region or island, by which guests can search. An import with another city does not keep it. An import that lacks it keeps the stored value.
      */
     region?: string;
     /**
      * The room types.
      */
     room_types: Array<PropertyRoomTypeCreate>;
+    /**
+     * The seasons for which rate plans can have prices. Entries with the same name are periods of one season. An import that lacks it keeps the stored value.
+     */
+    seasons?: Array<Season>;
     /**
      * 0 (none) to 5.
      */
@@ -3608,20 +3705,19 @@ export type PropertyCreate = {
      */
     taxes?: Array<TaxRule>;
     /**
-     * IANA name.
+     * IANA name. All local dates and deadlines of the hotel are in this time zone.
      */
     time_zone: string;
     /**
-     * Per-person, per-night taxes. If absent, an import keeps the stored taxes.
+     * Taxes with an amount for each person and night. An import that lacks it keeps the stored value.
      */
     tourist_taxes?: Array<TouristTax>;
     /**
-     * Its texts in other languages, with at most 100,000 characters together. If absent, an import keeps the stored ones.
+     * Its texts in other languages, with at most 100,000 characters together. An import that lacks it keeps the stored value.
      */
     translations?: Array<Translation>;
     /**
-     * The VAT id, or another tax number, for receipts. An import keeps the stored value if it is absent, and removes it if it is
-     * empty.
+     * The VAT id, or another tax number, for receipts. An import that lacks it keeps the stored value.
      */
     vat_id?: string;
 };
@@ -3738,30 +3834,34 @@ export type PropertyPhotoUpdate = {
 };
 
 /**
- * A rate plan.
+ * A rate plan. In a request, it updates the one with its reference, else with its name.
  *
- * - `cancellation`: The cancellation terms.
- * - `derived_from`: Another rate plan from which this one takes all its prices, in place of `amount` and the three members above.
- * - `meal_plan`: The meals in the price, if the hotel states them.
- * - `payment`: The payment terms.
+ * - `cancellation`: The cancellation terms. Required without `cancellation_policy`; with it, they can only repeat its terms.
+ * - `derived_from`: Another rate plan from which this one takes all its prices, in place of `amount` and its adult, child and seasonal prices.
+ * - `meal_plan`: The meals in the price, if the hotel states them. If a request lacks it, the stored value is kept.
+ * - `payment`: The payment terms. Without them and `payment_terms`, the total is paid at once; with those, they can only repeat them.
  */
 export type PropertyRatePlan = {
     /**
-     * Whether it is on sale.
+     * Whether it is sold.
      */
     active: boolean;
     /**
-     * The price of a room for a night by the number of adults, in minor units: `{"1": 8000, "3": 13000}`. Other numbers pay
-     * `amount`, but never less than fewer adults.
+     * The price of a room for a night by the number of adults, in minor units: `{"1": 8000, "3": 13000}`. Other numbers pay `amount`,
+     * but never less than fewer adults.
      */
     adult_amounts?: {
         [key: string]: number;
     };
     /**
-     * The price of a room for a night, in minor units. That of a derived rate plan follows from its base.
+     * The price of a room for a night, in minor units. Required without `derived_from`; with it, it follows from the base.
      */
     amount: number;
     cancellation: CancellationRule;
+    /**
+     * The name of one of the property's `cancellation_policies`. The rate plan's `cancellation` follows it.
+     */
+    cancellation_policy?: string;
     /**
      * The prices of children, the youngest first. Older children pay as adults. Children under 2 are free unless one applies.
      */
@@ -3772,29 +3872,33 @@ export type PropertyRatePlan = {
      */
     excludes_promotions?: boolean;
     /**
-     * Its id.
+     * Its id. It is derived at creation from the reference or the name, and does not change with them.
      */
     id: string;
     /**
-     * It is sold from so many days before arrival on.
+     * The most days from booking to arrival.
      */
     max_advance_days?: number;
     /**
-     * The part of a night's price that is for the meals of each guest, in minor units. Absent: 0.
+     * The part of a night's price that is for the meals of each guest, in minor units. Only taxes depend on it.
      */
     meal_amount?: number;
     meal_plan?: MealPlan;
     /**
-     * It is sold until so many days before arrival.
+     * The fewest days from booking to arrival.
      */
     min_advance_days?: number;
     /**
-     * The name that guests see.
+     * The name that guests see; unique within the room type.
      */
     name: string;
     payment: PaymentRule;
     /**
-     * Your own reference.
+     * The name of one of the property's `payment_terms`. The rate plan's `payment` follows it.
+     */
+    payment_terms?: string;
+    /**
+     * Your own reference, unique within the room type. Imports find the rate plan by it, else by its name.
      */
     reference?: string;
     /**
@@ -3802,7 +3906,8 @@ export type PropertyRatePlan = {
      */
     restrictions?: Array<StayRestriction>;
     /**
-     * Prices for seasons and weekdays. The last one that contains a night applies.
+     * Prices for seasons and weekdays. Of the named seasons that contain a night, that with the shortest period applies, and then
+     * that with the fewest weekdays. Without one, the last price whose own dates contain the night applies.
      */
     seasonal_amounts?: Array<SeasonalAmount>;
     /**
@@ -3812,50 +3917,54 @@ export type PropertyRatePlan = {
 };
 
 /**
- * A rate plan to create, or to update by its reference, else by its name.
+ * A rate plan. In a request, it updates the one with its reference, else with its name.
  *
- * - `cancellation`: The cancellation terms.
- * - `derived_from`: Another rate plan from which this one takes all its prices, in place of `amount` and the three members above.
- * - `meal_plan`: The meals in the price. If it is absent, the stored value is kept.
- * - `payment`: The payment terms. Without them, the total is paid at once; an import keeps the stored ones.
+ * - `cancellation`: The cancellation terms. Required without `cancellation_policy`; with it, they can only repeat its terms.
+ * - `derived_from`: Another rate plan from which this one takes all its prices, in place of `amount` and its adult, child and seasonal prices.
+ * - `meal_plan`: The meals in the price, if the hotel states them. If a request lacks it, the stored value is kept.
+ * - `payment`: The payment terms. Without them and `payment_terms`, the total is paid at once; with those, they can only repeat them. An import that lacks it keeps the stored value.
  */
 export type PropertyRatePlanCreate = {
     /**
-     * Whether it is on sale.
+     * Whether it is sold.
      */
     active?: boolean;
     /**
-     * The price of a room for a night by the number of adults, in minor units: `{"1": 8000, "3": 13000}`. Other numbers pay
-     * `amount`, but never less than fewer adults.
+     * The price of a room for a night by the number of adults, in minor units: `{"1": 8000, "3": 13000}`. Other numbers pay `amount`,
+     * but never less than fewer adults. An import that lacks it keeps the stored value.
      */
     adult_amounts?: {
         [key: string]: number;
     };
     /**
-     * The price of a room for a night, in minor units. Required without `derived_from`, and ignored with it.
+     * The price of a room for a night, in minor units. Required without `derived_from`; with it, it follows from the base.
      */
     amount?: number;
-    cancellation: CancellationRule;
+    cancellation?: CancellationRule;
     /**
-     * The prices of children, the youngest first. Older children pay as adults. Children under 2 are free unless one applies.
+     * The name of one of the property's `cancellation_policies`. The rate plan's `cancellation` follows it.
+     */
+    cancellation_policy?: string;
+    /**
+     * The prices of children, the youngest first. Older children pay as adults. Children under 2 are free unless one applies. An import that lacks it keeps the stored value.
      */
     child_amounts?: Array<ChildAmount>;
     derived_from?: Derivation;
     /**
-     * Whether promotion codes do not lower its prices. Absent: they do.
+     * Whether promotion codes do not lower its prices. Absent: they do. An import that lacks it keeps the stored value.
      */
     excludes_promotions?: boolean;
     /**
-     * It is sold from so many days before arrival on.
+     * The most days from booking to arrival. An import that lacks it keeps the stored value.
      */
     max_advance_days?: number;
     /**
-     * The part of a night's price that is for the meals of each guest, in minor units. Only taxes depend on it. Absent: 0.
+     * The part of a night's price that is for the meals of each guest, in minor units. Only taxes depend on it.
      */
     meal_amount?: number;
     meal_plan?: MealPlan;
     /**
-     * It is sold until so many days before arrival.
+     * The fewest days from booking to arrival. An import that lacks it keeps the stored value.
      */
     min_advance_days?: number;
     /**
@@ -3864,39 +3973,44 @@ export type PropertyRatePlanCreate = {
     name: string;
     payment?: PaymentRule;
     /**
-     * Your own reference, unique within the room type. With it, the rate plan can be renamed.
+     * The name of one of the property's `payment_terms`. The rate plan's `payment` follows it. An import that lacks it keeps the stored value.
+     */
+    payment_terms?: string;
+    /**
+     * Your own reference, unique within the room type. Imports find the rate plan by it, else by its name.
      */
     reference?: string;
     /**
-     * All of them apply, in addition to those of the calendar.
+     * All of them apply, in addition to those of the calendar. An import that lacks it keeps the stored value.
      */
     restrictions?: Array<StayRestriction>;
     /**
-     * Prices for seasons and weekdays. The last one that contains a night applies.
+     * Prices for seasons and weekdays. Of the named seasons that contain a night, that with the shortest period applies, and then
+     * that with the fewest weekdays. Without one, the last price whose own dates contain the night applies. An import that lacks it keeps the stored value.
      */
     seasonal_amounts?: Array<SeasonalAmount>;
     /**
-     * Discounts for the length of the stay. That of the longest minimum which a stay reaches applies.
+     * Discounts for the length of the stay. That of the longest minimum which a stay reaches applies. An import that lacks it keeps the stored value.
      */
     stay_discounts?: Array<StayDiscount>;
 };
 
 /**
- * A room type.
+ * A room type. In an import, it updates the one with its reference, else with its name.
  *
- * - `season`: Seasonal price factors.
+ * - `season`: Price factors by month and weekday.
  */
 export type PropertyRoomType = {
     /**
-     * Whether it is on sale.
+     * Whether it is sold.
      */
     active: boolean;
     /**
-     * Short names, such as `balcony`.
+     * Identifiers such as `balcony`, sorted.
      */
     amenities?: Array<string>;
     /**
-     * One entry for each bed in a room.
+     * One entry for each bed, sorted.
      */
     beds?: Array<Bed>;
     /**
@@ -3908,66 +4022,9 @@ export type PropertyRoomType = {
      */
     description?: string;
     /**
-     * Its id.
+     * Its id. It is derived at creation from the reference or the name, and does not change with them.
      */
     id: string;
-    /**
-     * The name that guests see.
-     */
-    name: string;
-    /**
-     * HTTPS URLs of photos. Guests also get the paths of uploaded photos, which come first.
-     */
-    photos?: Array<string>;
-    /**
-     * The rate plans.
-     */
-    rate_plans: Array<PropertyRatePlan>;
-    /**
-     * Your own reference.
-     */
-    reference?: string;
-    /**
-     * The number of rooms.
-     */
-    rooms: number;
-    season: SeasonFactors;
-    /**
-     * The floor area in square metres. In a request, 0 removes it.
-     */
-    size_m2?: number;
-    /**
-     * The most guests in one room.
-     */
-    sleeps: number;
-};
-
-/**
- * A room type to create, or for an import, to update by its reference, else by its name.
- *
- * - `season`: Seasonal price factors. Without them there are none; an import keeps the stored ones.
- */
-export type PropertyRoomTypeCreate = {
-    /**
-     * Whether it is on sale.
-     */
-    active?: boolean;
-    /**
-     * Short names, such as `balcony`.
-     */
-    amenities?: Array<string>;
-    /**
-     * One entry for each bed in a room.
-     */
-    beds?: Array<Bed>;
-    /**
-     * So many children under 2 in a room do not count towards `sleeps`. Without it, 0; an import keeps the stored value.
-     */
-    cots?: number;
-    /**
-     * Plain text.
-     */
-    description?: string;
     /**
      * The name that guests see; unique within the property.
      */
@@ -3977,44 +4034,101 @@ export type PropertyRoomTypeCreate = {
      */
     photos?: Array<string>;
     /**
-     * The rate plans.
+     * The rate plans. Stored ones that a request lacks go off sale.
      */
-    rate_plans: Array<PropertyRatePlanCreate>;
+    rate_plans: Array<PropertyRatePlan>;
     /**
-     * Your own reference, unique within the property. With it, imports can rename the room type.
+     * Your own reference, unique within the property. Imports find the room type by it, else by its name.
      */
     reference?: string;
     /**
-     * The number of rooms.
+     * The number of rooms on nights without a calendar entry.
      */
     rooms: number;
-    season?: SeasonFactors;
+    season: SeasonFactors;
     /**
      * The floor area in square metres. In a request, 0 removes it.
      */
     size_m2?: number;
     /**
-     * The most guests in one room.
+     * The maximum number of guests in one room.
      */
     sleeps: number;
 };
 
 /**
- * Changes to a room type. Absent fields are unchanged.
+ * A room type. In an import, it updates the one with its reference, else with its name.
  *
- * - `season`: Seasonal price factors; null removes them.
+ * - `season`: Price factors by month and weekday. An import that lacks it keeps the stored value.
  */
-export type PropertyRoomTypeUpdate = {
+export type PropertyRoomTypeCreate = {
     /**
-     * Whether it is on sale.
+     * Whether it is sold.
      */
     active?: boolean;
     /**
-     * Short names, such as `balcony`.
+     * Identifiers such as `balcony`, sorted. An import that lacks it keeps the stored value.
      */
     amenities?: Array<string>;
     /**
-     * One entry for each bed in a room.
+     * One entry for each bed, sorted. An import that lacks it keeps the stored value.
+     */
+    beds?: Array<Bed>;
+    /**
+     * So many children under 2 in a room do not count towards `sleeps`. An import that lacks it keeps the stored value.
+     */
+    cots?: number;
+    /**
+     * Plain text. An import that lacks it keeps the stored value.
+     */
+    description?: string;
+    /**
+     * The name that guests see; unique within the property.
+     */
+    name: string;
+    /**
+     * HTTPS URLs of photos. Guests also get the paths of uploaded photos, which come first. An import that lacks it keeps the stored value.
+     */
+    photos?: Array<string>;
+    /**
+     * The rate plans. Stored ones that a request lacks go off sale.
+     */
+    rate_plans: Array<PropertyRatePlanCreate>;
+    /**
+     * Your own reference, unique within the property. Imports find the room type by it, else by its name.
+     */
+    reference?: string;
+    /**
+     * The number of rooms on nights without a calendar entry.
+     */
+    rooms: number;
+    season?: SeasonFactors;
+    /**
+     * The floor area in square metres. In a request, 0 removes it. An import that lacks it keeps the stored value.
+     */
+    size_m2?: number;
+    /**
+     * The maximum number of guests in one room.
+     */
+    sleeps: number;
+};
+
+/**
+ * Changes. Absent members are unchanged.
+ *
+ * - `season`: Price factors by month and weekday.
+ */
+export type PropertyRoomTypeUpdate = {
+    /**
+     * Whether it is sold.
+     */
+    active?: boolean;
+    /**
+     * Identifiers such as `balcony`, sorted.
+     */
+    amenities?: Array<string>;
+    /**
+     * One entry for each bed, sorted.
      */
     beds?: Array<Bed>;
     /**
@@ -4026,7 +4140,7 @@ export type PropertyRoomTypeUpdate = {
      */
     description?: string;
     /**
-     * The name that guests see.
+     * The name that guests see; unique within the property.
      */
     name?: string;
     /**
@@ -4034,64 +4148,68 @@ export type PropertyRoomTypeUpdate = {
      */
     photos?: Array<string>;
     /**
-     * All rate plans on sale, by reference, else by name; any that are missing go off sale.
+     * The rate plans. Stored ones that a request lacks go off sale.
      */
     rate_plans?: Array<PropertyRatePlanCreate>;
     /**
-     * Your own reference, unique within the property. Imports find the room type by it. Null removes it.
+     * Your own reference, unique within the property. Imports find the room type by it, else by its name.
      */
     reference?: string | null;
     /**
-     * The number of rooms.
+     * The number of rooms on nights without a calendar entry.
      */
     rooms?: number;
     season?: SeasonFactorsOrNull;
     /**
      * The floor area in square metres. In a request, 0 removes it.
      */
-    size_m2?: number;
+    size_m2?: number | null;
     /**
-     * The most guests in one room.
+     * The maximum number of guests in one room.
      */
     sleeps?: number;
 };
 
 /**
- * Changes to a property. Absent fields are unchanged.
+ * Changes. Absent members are unchanged.
  *
- * - `invoicing`: All settings for invoices. Issued invoices do not change.
+ * - `invoicing`: The settings for invoices. Issued invoices do not change with them.
  */
 export type PropertyUpdate = {
     /**
-     * Whether it can be booked.
+     * Whether the hotel can be booked.
      */
     active?: boolean;
     /**
-     * Street and number.
+     * Street and number, as far as known.
      */
     address?: string;
     /**
-     * Short names, such as `wifi`.
+     * Identifiers such as `wifi` and `pool`, sorted.
      */
     amenities?: Array<string>;
     /**
-     * The most incidentals of a stay that its saved card is charged, in minor units. Null: the price of one of its nights.
+     * The cancellation policies that rate plans can choose by name.
+     */
+    cancellation_policies?: Array<NamedCancellationRule>;
+    /**
+     * The most incidentals of a stay that its saved card is charged, in minor units. Absent: the price of one of its nights.
      */
     card_incidentals_max?: number | null;
     /**
-     * When check-in begins, in local time, such as `15:00`.
+     * When check-in begins, in local time. Cancellation deadlines are counted back from it, and no-shows are recorded from it on.
      */
     check_in_time?: string;
     /**
-     * When check-out ends, in local time, such as `11:00`.
+     * When check-out ends, in local time.
      */
     check_out_time?: string;
     /**
-     * The name of the city, town or village.
+     * The name of the city, town or village. Any place is accepted.
      */
     city?: string;
     /**
-     * The colour of its pages, mails and documents; null removes it.
+     * The colour of its pages, mails and documents.
      */
     colour?: string | null;
     /**
@@ -4099,7 +4217,7 @@ export type PropertyUpdate = {
      */
     country?: string;
     /**
-     * When the business day ends, in local time, before noon, such as `05:00`.
+     * When the business day ends, in local time, before noon. Until then staff can sell the running night, and undo the day's actions.
      */
     day_end_time?: string;
     /**
@@ -4107,16 +4225,16 @@ export type PropertyUpdate = {
      */
     description?: string;
     /**
-     * The mail address of the hotel; null removes it.
+     * The address for mails to the hotel.
      */
     email?: string | null;
     /**
-     * All services that guests can add to a stay. Reservations keep those that they have.
+     * The services that guests can add to a stay.
      */
     extras?: Array<ExtraCreate>;
-    invoicing?: Invoicing;
+    invoicing?: InvoicingOrNull;
     /**
-     * The language of the property's own texts (ISO 639-1); null removes it.
+     * The language of its own texts (ISO 639-1), if it is known.
      */
     language?: string | null;
     /**
@@ -4132,25 +4250,33 @@ export type PropertyUpdate = {
      */
     name?: string;
     /**
-     * The phone number for guests, with country code; null removes it.
+     * The payment terms that rate plans can choose by name.
+     */
+    payment_terms?: Array<NamedPaymentRule>;
+    /**
+     * The phone number for guests, with country code.
      */
     phone?: string | null;
     /**
-     * HTTPS URLs of photos.
+     * HTTPS URLs of photos. Without photos, pages show a generated picture.
      */
     photos?: Array<string>;
     /**
-     * The postcode; null removes it.
+     * The postcode. An import with another city does not keep it.
      */
     postcode?: string | null;
     /**
-     * All promotion codes.
+     * The promotion codes. Only managers and revenue managers can read them.
      */
     promotions?: Array<Promotion>;
     /**
-     * The region or island; null removes it.
+     * The region or island, by which guests can search. An import with another city does not keep it.
      */
     region?: string | null;
+    /**
+     * The seasons for which rate plans can have prices. Entries with the same name are periods of one season.
+     */
+    seasons?: Array<Season>;
     /**
      * 0 (none) to 5.
      */
@@ -4160,19 +4286,19 @@ export type PropertyUpdate = {
      */
     taxes?: Array<TaxRule>;
     /**
-     * IANA name. Existing reservations keep their cancellation deadlines.
+     * IANA name. All local dates and deadlines of the hotel are in this time zone.
      */
     time_zone?: string;
     /**
-     * All taxes with an amount for each person and night.
+     * Taxes with an amount for each person and night.
      */
     tourist_taxes?: Array<TouristTax>;
     /**
-     * All its texts in other languages, with at most 100,000 characters together.
+     * Its texts in other languages, with at most 100,000 characters together.
      */
     translations?: Array<Translation>;
     /**
-     * The VAT id, or another tax number, for receipts; null removes it.
+     * The VAT id, or another tax number, for receipts.
      */
     vat_id?: string | null;
 };
@@ -5656,11 +5782,11 @@ export type RoomPage = {
  */
 export type RoomType = {
     /**
-     * Short names, such as `balcony`.
+     * Identifiers such as `balcony`, sorted.
      */
     amenities?: Array<string>;
     /**
-     * One entry for each bed in a room.
+     * One entry for each bed, sorted.
      */
     beds?: Array<Bed>;
     /**
@@ -5778,35 +5904,59 @@ export type ScheduledCharge = {
 };
 
 /**
- * Seasonal price factors, in thousandths of the rate plan's amount.
+ * A period of a season, for which rate plans can have prices.
+ */
+export type Season = {
+    /**
+     * Guests do not see it.
+     */
+    name: string;
+    /**
+     * The first day or night.
+     */
+    valid_from?: string;
+    /**
+     * The last day or night.
+     */
+    valid_until?: string;
+    /**
+     * Only these days of the week, or the nights that begin on them. Absent: all.
+     */
+    weekdays?: Array<Weekday>;
+};
+
+/**
+ * Price factors in thousandths, by month and by weekday. The price of a night is the product of both with the rate plan's
+ * amount, rounded half up to a minor unit. Prices in the calendar override it.
  */
 export type SeasonFactors = {
     /**
-     * Twelve, January first.
+     * From January.
      */
     months: Array<number>;
     /**
-     * Seven, Monday first.
+     * From Monday.
      */
     weekdays: Array<number>;
 };
 
 /**
- * Seasonal price factors, in thousandths of the rate plan's amount.
+ * Price factors in thousandths, by month and by weekday. The price of a night is the product of both with the rate plan's
+ * amount, rounded half up to a minor unit. Prices in the calendar override it.
  */
 export type SeasonFactorsOrNull = {
     /**
-     * Twelve, January first.
+     * From January.
      */
     months: Array<number>;
     /**
-     * Seven, Monday first.
+     * From Monday.
      */
     weekdays: Array<number>;
 } | null;
 
 /**
- * The price of some nights, in place of the rate plan's `amount` and the room type's `season`.
+ * A price that replaces a rate plan's `amount` and the room type's season factors on some nights.
  */
 export type SeasonalAmount = {
     /**
@@ -5814,15 +5964,19 @@ export type SeasonalAmount = {
      */
     amount: number;
     /**
-     * The first night.
+     * The name of one of the property's `seasons`, in place of dates and weekdays.
+     */
+    season?: string;
+    /**
+     * The first day or night.
      */
     valid_from?: string;
     /**
-     * The last night.
+     * The last day or night.
      */
     valid_until?: string;
     /**
-     * Only the nights that begin on these days. Absent: all.
+     * Only these days of the week, or the nights that begin on them. Absent: all.
      */
     weekdays?: Array<Weekday>;
 };
@@ -6075,15 +6229,15 @@ export type StayRestriction = {
      */
     min_stay?: number;
     /**
-     * The first day.
+     * The first day or night.
      */
     valid_from?: string;
     /**
-     * The last day.
+     * The last day or night.
      */
     valid_until?: string;
     /**
-     * Only these days of the week. Absent: all.
+     * Only these days of the week, or the nights that begin on them. Absent: all.
      */
     weekdays?: Array<Weekday>;
 };
@@ -6212,7 +6366,7 @@ export type TaxRule = {
     applies_to?: PricePart;
     base?: TaxBase;
     /**
-     * Whether prices include it.
+     * Whether prices already include it.
      */
     included?: boolean;
     /**
@@ -6388,22 +6542,22 @@ export type TimelineEntry = {
 };
 
 /**
- * A tax with an amount for each person and night, such as a city tax or a Kurtaxe.
+ * A tax with an amount for each person and night.
  *
  * - `due`: When it is paid.
  */
 export type TouristTax = {
     /**
-     * The amount for one person and night, in minor units of the hotel's currency.
+     * For one person and night, in minor units of the hotel's currency.
      */
     amount: number;
     due: TouristTaxDue;
     /**
-     * Children below this age are exempt. Absent: nobody is.
+     * Children below this age are exempt.
      */
     exempt_below_age?: number;
     /**
-     * The tax is due for this number of nights of a stay at most. Absent: for all.
+     * The tax is due for this number of nights of a stay at most.
      */
     max_nights?: number;
     /**
@@ -6413,7 +6567,7 @@ export type TouristTax = {
 };
 
 /**
- * When a tourist tax is paid.
+ * When a tax is paid.
  */
 export type TouristTaxDue = 'online' | 'at_hotel';
 

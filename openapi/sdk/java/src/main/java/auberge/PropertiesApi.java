@@ -971,7 +971,7 @@ public final class PropertiesApi {
     /**
      * Change a property.
      *
-     * Its location and its reference cannot be changed.
+     * Its reference and its currency cannot be changed. Rate plans follow the seasons and terms that they name.
      *
      * Scope: {@code hotel:manage}.
      */

@@ -31,7 +31,7 @@ public final class CancellationRule {
     }
 
     /**
-     * The fee after that, as the price of so many first nights.
+     * The fee as the price of so many first nights.
      */
     public Integer penaltyNights() {
         return penaltyNights;
@@ -44,7 +44,7 @@ public final class CancellationRule {
     }
 
     /**
-     * The fee after that, in percent of the price. Required without {@code penalty_nights}, and 0 or absent with it.
+     * The fee in percent of the price. Required without {@code penalty_nights}, and 0 or absent with it.
      */
     public Integer penaltyPercent() {
         return penaltyPercent;

@@ -40,7 +40,7 @@ public final class CancellationRuleStep {
     }
 
     /**
-     * The fee in percent of the price. Required without {@code penalty_nights}.
+     * The fee in percent of the price. Required without {@code penalty_nights}, and 0 or absent with it.
      */
     public Integer penaltyPercent() {
         return penaltyPercent;

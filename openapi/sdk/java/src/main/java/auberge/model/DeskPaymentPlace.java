@@ -10,6 +10,7 @@ import com.fasterxml.jackson.annotation.JsonValue;
 public enum DeskPaymentPlace {
     CARD("card"),
     AT_HOTEL("at_hotel"),
+    LINK("link"),
     /** A value that this version of the package does not know. */
     @JsonEnumDefaultValue UNKNOWN("unknown");
 

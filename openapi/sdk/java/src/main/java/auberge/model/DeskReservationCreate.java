@@ -26,6 +26,8 @@ public final class DeskReservationCreate {
 
     @JsonProperty("requests") private String requests;
 
+    @JsonProperty("room_id") private String roomId;
+
     @JsonProperty("stays") private List<StayCreate> stays;
 
     /**
@@ -144,6 +146,20 @@ public final class DeskReservationCreate {
     /** Sets {@link #requests()}. */
     public DeskReservationCreate requests(String requests) {
         this.requests = requests;
+        return this;
+    }
+
+    /**
+     * The numbered room for the first stay of its type, or else for the first stay. If it is not free, nothing is
+     * booked: 409 {@code room-taken}. A reservation that is held gets it when it is paid, if it is still free.
+     */
+    public String roomId() {
+        return roomId;
+    }
+
+    /** Sets {@link #roomId()}. */
+    public DeskReservationCreate roomId(String roomId) {
+        this.roomId = roomId;
         return this;
     }
 

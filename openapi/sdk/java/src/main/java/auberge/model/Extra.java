@@ -20,7 +20,7 @@ public final class Extra {
     @JsonProperty("tax") private ExtraTax tax;
 
     /**
-     * The price of one unit, in minor units.
+     * The price of one, in minor units.
      */
     public long amount() {
         return amount;
@@ -59,7 +59,7 @@ public final class Extra {
     }
 
     /**
-     * The name.
+     * The name that guests see; unique within the property.
      */
     public String name() {
         return name;

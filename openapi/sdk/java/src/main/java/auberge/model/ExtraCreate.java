@@ -18,7 +18,7 @@ public final class ExtraCreate {
     @JsonProperty("tax") private ExtraTax tax;
 
     /**
-     * The price of one unit, in minor units.
+     * The price of one, in minor units.
      */
     public long amount() {
         return amount;
@@ -70,7 +70,7 @@ public final class ExtraCreate {
     }
 
     /**
-     * Its tax. The property's taxes on rooms do not apply.
+     * Its tax. The hotel's taxes on rooms do not apply.
      */
     public ExtraTax tax() {
         return tax;

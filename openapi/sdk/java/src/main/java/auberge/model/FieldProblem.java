@@ -7,9 +7,24 @@ import com.fasterxml.jackson.annotation.JsonProperty;
  * An invalid field.
  */
 public final class FieldProblem {
+    @JsonProperty("code") private String code;
+
     @JsonProperty("detail") private String detail;
 
     @JsonProperty("pointer") private String pointer;
+
+    /**
+     * The name of the fault, such as {@code missing} or {@code too-long}, or else {@code invalid}. More names may be added.
+     */
+    public String code() {
+        return code;
+    }
+
+    /** Sets {@link #code()}. */
+    public FieldProblem code(String code) {
+        this.code = code;
+        return this;
+    }
 
     /**
      * Why the field is invalid.

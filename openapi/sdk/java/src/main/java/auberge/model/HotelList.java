@@ -15,6 +15,8 @@ public final class HotelList {
 
     @JsonProperty("count") private Integer count;
 
+    @JsonProperty("incomplete") private Boolean incomplete;
+
     @JsonProperty("items") private List<HotelItem> items;
 
     @JsonProperty("nearby") private List<HotelItem> nearby;
@@ -59,6 +61,20 @@ public final class HotelList {
     /** Sets {@link #count()}. */
     public HotelList count(int count) {
         this.count = count;
+        return this;
+    }
+
+    /**
+     * {@code true} if the region or the radius has more hotels than one search considers: search a smaller area. Otherwise
+     * omitted.
+     */
+    public Boolean incomplete() {
+        return incomplete;
+    }
+
+    /** Sets {@link #incomplete()}. */
+    public HotelList incomplete(boolean incomplete) {
+        this.incomplete = incomplete;
         return this;
     }
 

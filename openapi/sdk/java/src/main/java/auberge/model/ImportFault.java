@@ -7,9 +7,24 @@ import com.fasterxml.jackson.annotation.JsonProperty;
  * An invalid field.
  */
 public final class ImportFault {
+    @JsonProperty("code") private String code;
+
     @JsonProperty("detail") private String detail;
 
     @JsonProperty("pointer") private String pointer;
+
+    /**
+     * The name of the fault, for programs: {@code missing}, {@code too-long}.
+     */
+    public String code() {
+        return code;
+    }
+
+    /** Sets {@link #code()}. */
+    public ImportFault code(String code) {
+        this.code = code;
+        return this;
+    }
 
     /**
      * Why the value is invalid.

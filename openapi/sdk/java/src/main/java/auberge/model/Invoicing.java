@@ -4,7 +4,7 @@ package auberge.model;
 import com.fasterxml.jackson.annotation.JsonProperty;
 
 /**
- * The seller's details and terms on invoices. The address and the {@code vat_id} are the property's.
+ * The seller's details and terms on invoices. The address and the VAT id are the hotel's.
  */
 public final class Invoicing {
     @JsonProperty("bic") private String bic;
@@ -74,7 +74,7 @@ public final class Invoicing {
     }
 
     /**
-     * The company or person that runs the property; by default its name.
+     * The company or person that runs the hotel; by default the hotel's name.
      */
     public String legalName() {
         return legalName;

@@ -107,7 +107,7 @@ public final class Promotion {
     }
 
     /**
-     * The first night that is discounted.
+     * The first day or night.
      */
     public LocalDate validFrom() {
         return validFrom;
@@ -120,7 +120,7 @@ public final class Promotion {
     }
 
     /**
-     * The last night that is discounted.
+     * The last day or night.
      */
     public LocalDate validUntil() {
         return validUntil;
@@ -133,7 +133,7 @@ public final class Promotion {
     }
 
     /**
-     * Only the nights that begin on these days. Absent: all.
+     * Only these days of the week, or the nights that begin on them. Absent: all.
      */
     public List<Weekday> weekdays() {
         return weekdays;

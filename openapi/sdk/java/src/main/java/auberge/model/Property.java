@@ -15,6 +15,8 @@ public final class Property {
 
     @JsonProperty("amenities") private List<String> amenities;
 
+    @JsonProperty("cancellation_policies") private List<NamedCancellationRule> cancellationPolicies;
+
     @JsonProperty("card_incidentals_max") private Long cardIncidentalsMax;
 
     @JsonProperty("check_in_time") private String checkInTime;
@@ -49,6 +51,8 @@ public final class Property {
 
     @JsonProperty("name") private String name;
 
+    @JsonProperty("payment_terms") private List<NamedPaymentRule> paymentTerms;
+
     @JsonProperty("phone") private String phone;
 
     @JsonProperty("photos") private List<String> photos;
@@ -64,6 +68,8 @@ public final class Property {
     @JsonProperty("region") private String region;
 
     @JsonProperty("room_types") private List<PropertyRoomType> roomTypes;
+
+    @JsonProperty("seasons") private List<Season> seasons;
 
     @JsonProperty("stars") private int stars;
 
@@ -82,7 +88,7 @@ public final class Property {
     @JsonProperty("warnings") private List<PropertyWarning> warnings;
 
     /**
-     * Whether it can be booked.
+     * Whether the hotel can be booked.
      */
     public boolean active() {
         return active;
@@ -95,7 +101,7 @@ public final class Property {
     }
 
     /**
-     * The street and number, if known.
+     * Street and number, as far as known.
      */
     public String address() {
         return address;
@@ -108,7 +114,7 @@ public final class Property {
     }
 
     /**
-     * Short names, such as {@code wifi}.
+     * Identifiers such as {@code wifi} and {@code pool}, sorted.
      */
     public List<String> amenities() {
         return amenities;
@@ -117,6 +123,19 @@ public final class Property {
     /** Sets {@link #amenities()}. */
     public Property amenities(List<String> amenities) {
         this.amenities = amenities;
+        return this;
+    }
+
+    /**
+     * The cancellation policies that rate plans can choose by name.
+     */
+    public List<NamedCancellationRule> cancellationPolicies() {
+        return cancellationPolicies;
+    }
+
+    /** Sets {@link #cancellationPolicies()}. */
+    public Property cancellationPolicies(List<NamedCancellationRule> cancellationPolicies) {
+        this.cancellationPolicies = cancellationPolicies;
         return this;
     }
 
@@ -135,7 +154,8 @@ public final class Property {
     }
 
     /**
-     * When check-in begins, in local time.
+     * When check-in begins, in local time. Cancellation deadlines are counted back from it, and no-shows are
+     * recorded from it on.
      */
     public String checkInTime() {
         return checkInTime;
@@ -161,7 +181,7 @@ public final class Property {
     }
 
     /**
-     * The name of the city, town or village.
+     * The name of the city, town or village. Any place is accepted.
      */
     public String city() {
         return city;
@@ -187,7 +207,7 @@ public final class Property {
     }
 
     /**
-     * The country code (ISO 3166-1 alpha-2), such as {@code PL}.
+     * ISO 3166-1 alpha-2.
      */
     public String country() {
         return country;
@@ -200,7 +220,7 @@ public final class Property {
     }
 
     /**
-     * ISO 4217.
+     * The currency of all its prices (ISO 4217).
      */
     public String currency() {
         return currency;
@@ -213,8 +233,8 @@ public final class Property {
     }
 
     /**
-     * When the business day ends, in local time. Until then staff can sell the running night, and undo the day's
-     * actions.
+     * When the business day ends, in local time, before noon. Until then staff can sell the running night, and undo
+     * the day's actions.
      */
     public String dayEndTime() {
         return dayEndTime;
@@ -240,7 +260,7 @@ public final class Property {
     }
 
     /**
-     * The mail address of the hotel.
+     * The address for mails to the hotel.
      */
     public String email() {
         return email;
@@ -266,7 +286,7 @@ public final class Property {
     }
 
     /**
-     * Its id.
+     * Its id, which follows from the reference.
      */
     public String id() {
         return id;
@@ -279,7 +299,7 @@ public final class Property {
     }
 
     /**
-     * The settings for invoices.
+     * The settings for invoices. Issued invoices do not change with them.
      */
     public Invoicing invoicing() {
         return invoicing;
@@ -292,7 +312,7 @@ public final class Property {
     }
 
     /**
-     * The language of its own texts (ISO 639-1).
+     * The language of its own texts (ISO 639-1), if it is known.
      */
     public String language() {
         return language;
@@ -305,7 +325,7 @@ public final class Property {
     }
 
     /**
-     * The latitude, in degrees north.
+     * Degrees north.
      */
     public double latitude() {
         return latitude;
@@ -318,7 +338,7 @@ public final class Property {
     }
 
     /**
-     * The longitude, in degrees east.
+     * Degrees east.
      */
     public double longitude() {
         return longitude;
@@ -344,7 +364,20 @@ public final class Property {
     }
 
     /**
-     * The phone number for guests.
+     * The payment terms that rate plans can choose by name.
+     */
+    public List<NamedPaymentRule> paymentTerms() {
+        return paymentTerms;
+    }
+
+    /** Sets {@link #paymentTerms()}. */
+    public Property paymentTerms(List<NamedPaymentRule> paymentTerms) {
+        this.paymentTerms = paymentTerms;
+        return this;
+    }
+
+    /**
+     * The phone number for guests, with country code.
      */
     public String phone() {
         return phone;
@@ -357,7 +390,7 @@ public final class Property {
     }
 
     /**
-     * HTTPS URLs of photos.
+     * HTTPS URLs of photos. Without photos, pages show a generated picture.
      */
     public List<String> photos() {
         return photos;
@@ -370,7 +403,7 @@ public final class Property {
     }
 
     /**
-     * The postcode.
+     * The postcode. An import with another city does not keep it.
      */
     public String postcode() {
         return postcode;
@@ -383,7 +416,7 @@ public final class Property {
     }
 
     /**
-     * The promotion codes. Empty unless the caller is a manager or a revenue manager.
+     * The promotion codes. Only managers and revenue managers can read them.
      */
     public List<Promotion> promotions() {
         return promotions;
@@ -396,7 +429,7 @@ public final class Property {
     }
 
     /**
-     * The rating by guests, 0 to 10.
+     * The rating by guests, 0 to 10; 0 without a rating.
      */
     public double rating() {
         return rating;
@@ -409,7 +442,7 @@ public final class Property {
     }
 
     /**
-     * Your own reference.
+     * Your own reference of the property.
      */
     public String reference() {
         return reference;
@@ -422,7 +455,7 @@ public final class Property {
     }
 
     /**
-     * The region or island.
+     * The region or island, by which guests can search. An import with another city does not keep it.
      */
     public String region() {
         return region;
@@ -444,6 +477,19 @@ public final class Property {
     /** Sets {@link #roomTypes()}. */
     public Property roomTypes(List<PropertyRoomType> roomTypes) {
         this.roomTypes = roomTypes;
+        return this;
+    }
+
+    /**
+     * The seasons for which rate plans can have prices. Entries with the same name are periods of one season.
+     */
+    public List<Season> seasons() {
+        return seasons;
+    }
+
+    /** Sets {@link #seasons()}. */
+    public Property seasons(List<Season> seasons) {
+        this.seasons = seasons;
         return this;
     }
 
@@ -474,7 +520,7 @@ public final class Property {
     }
 
     /**
-     * IANA name.
+     * IANA name. All local dates and deadlines of the hotel are in this time zone.
      */
     public String timeZone() {
         return timeZone;
@@ -500,7 +546,7 @@ public final class Property {
     }
 
     /**
-     * Its texts in other languages.
+     * Its texts in other languages, with at most 100,000 characters together.
      */
     public List<Translation> translations() {
         return translations;

@@ -5,7 +5,7 @@ import com.fasterxml.jackson.annotation.JsonProperty;
 import java.util.List;
 
 /**
- * A property to create: the fields of an import line.
+ * A property, with the members of an import line.
  */
 public final class PropertyCreate {
     @JsonProperty("active") private Boolean active;
@@ -13,6 +13,8 @@ public final class PropertyCreate {
     @JsonProperty("address") private String address;
 
     @JsonProperty("amenities") private List<String> amenities;
+
+    @JsonProperty("cancellation_policies") private List<NamedCancellationRule> cancellationPolicies;
 
     @JsonProperty("card_incidentals_max") private Long cardIncidentalsMax;
 
@@ -46,6 +48,8 @@ public final class PropertyCreate {
 
     @JsonProperty("name") private String name;
 
+    @JsonProperty("payment_terms") private List<NamedPaymentRule> paymentTerms;
+
     @JsonProperty("phone") private String phone;
 
     @JsonProperty("photos") private List<String> photos;
@@ -60,6 +64,8 @@ public final class PropertyCreate {
 
     @JsonProperty("room_types") private List<PropertyRoomTypeCreate> roomTypes;
 
+    @JsonProperty("seasons") private List<Season> seasons;
+
     @JsonProperty("stars") private Integer stars;
 
     @JsonProperty("taxes") private List<TaxRule> taxes;
@@ -73,7 +79,7 @@ public final class PropertyCreate {
     @JsonProperty("vat_id") private String vatId;
 
     /**
-     * Whether it can be booked.
+     * Whether the hotel can be booked.
      */
     public Boolean active() {
         return active;
@@ -86,7 +92,7 @@ public final class PropertyCreate {
     }
 
     /**
-     * Street and number.
+     * Street and number, as far as known.
      */
     public String address() {
         return address;
@@ -99,7 +105,7 @@ public final class PropertyCreate {
     }
 
     /**
-     * Short names, such as {@code wifi}.
+     * Identifiers such as {@code wifi} and {@code pool}, sorted.
      */
     public List<String> amenities() {
         return amenities;
@@ -112,8 +118,21 @@ public final class PropertyCreate {
     }
 
     /**
-     * The most incidentals of a stay that its saved card is charged, in minor units. By default the price of one of
-     * its nights. An import keeps the stored value if it is absent.
+     * The cancellation policies that rate plans can choose by name. An import that lacks it keeps the stored value.
+     */
+    public List<NamedCancellationRule> cancellationPolicies() {
+        return cancellationPolicies;
+    }
+
+    /** Sets {@link #cancellationPolicies()}. */
+    public PropertyCreate cancellationPolicies(List<NamedCancellationRule> cancellationPolicies) {
+        this.cancellationPolicies = cancellationPolicies;
+        return this;
+    }
+
+    /**
+     * The most incidentals of a stay that its saved card is charged, in minor units. Absent: the price of one of its
+     * nights. An import that lacks it keeps the stored value.
      */
     public Long cardIncidentalsMax() {
         return cardIncidentalsMax;
@@ -126,7 +145,8 @@ public final class PropertyCreate {
     }
 
     /**
-     * When check-in begins, in local time. Without it, {@code 15:00}; an import keeps the stored value.
+     * When check-in begins, in local time. Cancellation deadlines are counted back from it, and no-shows are
+     * recorded from it on. An import that lacks it keeps the stored value.
      */
     public String checkInTime() {
         return checkInTime;
@@ -139,7 +159,7 @@ public final class PropertyCreate {
     }
 
     /**
-     * When check-out ends, in local time. Without it, {@code 11:00}; an import keeps the stored value.
+     * When check-out ends, in local time. An import that lacks it keeps the stored value.
      */
     public String checkOutTime() {
         return checkOutTime;
@@ -165,7 +185,7 @@ public final class PropertyCreate {
     }
 
     /**
-     * The colour of its pages, mails and documents. An import keeps the stored value if it is absent.
+     * The colour of its pages, mails and documents. An import that lacks it keeps the stored value.
      */
     public String colour() {
         return colour;
@@ -191,7 +211,7 @@ public final class PropertyCreate {
     }
 
     /**
-     * ISO 4217.
+     * The currency of all its prices (ISO 4217).
      */
     public String currency() {
         return currency;
@@ -205,7 +225,7 @@ public final class PropertyCreate {
 
     /**
      * When the business day ends, in local time, before noon. Until then staff can sell the running night, and undo
-     * the day's check-ins, check-outs and no-shows. Without it, {@code 05:00}; an import keeps the stored value.
+     * the day's actions. An import that lacks it keeps the stored value.
      */
     public String dayEndTime() {
         return dayEndTime;
@@ -231,7 +251,7 @@ public final class PropertyCreate {
     }
 
     /**
-     * The mail address of the hotel.
+     * The address for mails to the hotel.
      */
     public String email() {
         return email;
@@ -244,7 +264,7 @@ public final class PropertyCreate {
     }
 
     /**
-     * The services that guests can add to a stay. If absent, an import keeps the stored ones.
+     * The services that guests can add to a stay. An import that lacks it keeps the stored value.
      */
     public List<ExtraCreate> extras() {
         return extras;
@@ -257,7 +277,8 @@ public final class PropertyCreate {
     }
 
     /**
-     * The settings for invoices. An import keeps the stored ones if they are absent.
+     * The settings for invoices. Issued invoices do not change with them. An import that lacks it keeps the stored
+     * value.
      */
     public Invoicing invoicing() {
         return invoicing;
@@ -270,7 +291,7 @@ public final class PropertyCreate {
     }
 
     /**
-     * The language of the property's own texts (ISO 639-1). An import keeps the stored value if it is absent.
+     * The language of its own texts (ISO 639-1), if it is known. An import that lacks it keeps the stored value.
      */
     public String language() {
         return language;
@@ -322,8 +343,20 @@ public final class PropertyCreate {
     }
 
     /**
-     * The phone number for guests, with country code. An import keeps the stored value if it is absent, and removes
-     * it if it is empty.
+     * The payment terms that rate plans can choose by name. An import that lacks it keeps the stored value.
+     */
+    public List<NamedPaymentRule> paymentTerms() {
+        return paymentTerms;
+    }
+
+    /** Sets {@link #paymentTerms()}. */
+    public PropertyCreate paymentTerms(List<NamedPaymentRule> paymentTerms) {
+        this.paymentTerms = paymentTerms;
+        return this;
+    }
+
+    /**
+     * The phone number for guests, with country code. An import that lacks it keeps the stored value.
      */
     public String phone() {
         return phone;
@@ -336,7 +369,7 @@ public final class PropertyCreate {
     }
 
     /**
-     * HTTPS URLs of photos.
+     * HTTPS URLs of photos. Without photos, pages show a generated picture.
      */
     public List<String> photos() {
         return photos;
@@ -349,8 +382,7 @@ public final class PropertyCreate {
     }
 
     /**
-     * The postcode. An import keeps the stored value if it is absent and the city is the same, and removes it if it
-     * is empty.
+     * The postcode. An import with another city does not keep it. An import that lacks it keeps the stored value.
      */
     public String postcode() {
         return postcode;
@@ -363,7 +395,8 @@ public final class PropertyCreate {
     }
 
     /**
-     * The promotion codes. If absent, an import keeps the stored ones.
+     * The promotion codes. Only managers and revenue managers can read them. An import that lacks it keeps the
+     * stored value.
      */
     public List<Promotion> promotions() {
         return promotions;
@@ -376,7 +409,7 @@ public final class PropertyCreate {
     }
 
     /**
-     * Your own reference of the property. It cannot be changed.
+     * Your own reference of the property.
      */
     public String reference() {
         return reference;
@@ -389,8 +422,8 @@ public final class PropertyCreate {
     }
 
     /**
-     * The region or island, by which guests can search. An import keeps the stored value if it is absent and the
-     * city is the same, and removes it if it is empty.
+     * The region or island, by which guests can search. An import with another city does not keep it. An import that
+     * lacks it keeps the stored value.
      */
     public String region() {
         return region;
@@ -412,6 +445,20 @@ public final class PropertyCreate {
     /** Sets {@link #roomTypes()}. */
     public PropertyCreate roomTypes(List<PropertyRoomTypeCreate> roomTypes) {
         this.roomTypes = roomTypes;
+        return this;
+    }
+
+    /**
+     * The seasons for which rate plans can have prices. Entries with the same name are periods of one season. An
+     * import that lacks it keeps the stored value.
+     */
+    public List<Season> seasons() {
+        return seasons;
+    }
+
+    /** Sets {@link #seasons()}. */
+    public PropertyCreate seasons(List<Season> seasons) {
+        this.seasons = seasons;
         return this;
     }
 
@@ -442,7 +489,7 @@ public final class PropertyCreate {
     }
 
     /**
-     * IANA name.
+     * IANA name. All local dates and deadlines of the hotel are in this time zone.
      */
     public String timeZone() {
         return timeZone;
@@ -455,7 +502,7 @@ public final class PropertyCreate {
     }
 
     /**
-     * Per-person, per-night taxes. If absent, an import keeps the stored taxes.
+     * Taxes with an amount for each person and night. An import that lacks it keeps the stored value.
      */
     public List<TouristTax> touristTaxes() {
         return touristTaxes;
@@ -468,8 +515,8 @@ public final class PropertyCreate {
     }
 
     /**
-     * Its texts in other languages, with at most 100,000 characters together. If absent, an import keeps the stored
-     * ones.
+     * Its texts in other languages, with at most 100,000 characters together. An import that lacks it keeps the
+     * stored value.
      */
     public List<Translation> translations() {
         return translations;
@@ -482,8 +529,7 @@ public final class PropertyCreate {
     }
 
     /**
-     * The VAT id, or another tax number, for receipts. An import keeps the stored value if it is absent, and removes
-     * it if it is empty.
+     * The VAT id, or another tax number, for receipts. An import that lacks it keeps the stored value.
      */
     public String vatId() {
         return vatId;

@@ -6,7 +6,7 @@ import java.util.List;
 import java.util.Map;
 
 /**
- * A rate plan.
+ * A rate plan. In a request, it updates the one with its reference, else with its name.
  */
 public final class PropertyRatePlan {
     @JsonProperty("active") private boolean active;
@@ -16,6 +16,8 @@ public final class PropertyRatePlan {
     @JsonProperty("amount") private long amount;
 
     @JsonProperty("cancellation") private CancellationRule cancellation;
+
+    @JsonProperty("cancellation_policy") private String cancellationPolicy;
 
     @JsonProperty("child_amounts") private List<ChildAmount> childAmounts;
 
@@ -37,6 +39,8 @@ public final class PropertyRatePlan {
 
     @JsonProperty("payment") private PaymentRule payment;
 
+    @JsonProperty("payment_terms") private String paymentTerms;
+
     @JsonProperty("reference") private String reference;
 
     @JsonProperty("restrictions") private List<StayRestriction> restrictions;
@@ -46,7 +50,7 @@ public final class PropertyRatePlan {
     @JsonProperty("stay_discounts") private List<StayDiscount> stayDiscounts;
 
     /**
-     * Whether it is on sale.
+     * Whether it is sold.
      */
     public boolean active() {
         return active;
@@ -73,7 +77,8 @@ public final class PropertyRatePlan {
     }
 
     /**
-     * The price of a room for a night, in minor units. That of a derived rate plan follows from its base.
+     * The price of a room for a night, in minor units. Required without {@code derived_from}; with it, it follows from the
+     * base.
      */
     public long amount() {
         return amount;
@@ -86,7 +91,7 @@ public final class PropertyRatePlan {
     }
 
     /**
-     * The cancellation terms.
+     * The cancellation terms. Required without {@code cancellation_policy}; with it, they can only repeat its terms.
      */
     public CancellationRule cancellation() {
         return cancellation;
@@ -95,6 +100,19 @@ public final class PropertyRatePlan {
     /** Sets {@link #cancellation()}. */
     public PropertyRatePlan cancellation(CancellationRule cancellation) {
         this.cancellation = cancellation;
+        return this;
+    }
+
+    /**
+     * The name of one of the property's {@code cancellation_policies}. The rate plan's {@code cancellation} follows it.
+     */
+    public String cancellationPolicy() {
+        return cancellationPolicy;
+    }
+
+    /** Sets {@link #cancellationPolicy()}. */
+    public PropertyRatePlan cancellationPolicy(String cancellationPolicy) {
+        this.cancellationPolicy = cancellationPolicy;
         return this;
     }
 
@@ -113,7 +131,8 @@ public final class PropertyRatePlan {
     }
 
     /**
-     * Another rate plan from which this one takes all its prices, in place of {@code amount} and the three members above.
+     * Another rate plan from which this one takes all its prices, in place of {@code amount} and its adult, child and
+     * seasonal prices.
      */
     public Derivation derivedFrom() {
         return derivedFrom;
@@ -139,7 +158,7 @@ public final class PropertyRatePlan {
     }
 
     /**
-     * Its id.
+     * Its id. It is derived at creation from the reference or the name, and does not change with them.
      */
     public String id() {
         return id;
@@ -152,7 +171,7 @@ public final class PropertyRatePlan {
     }
 
     /**
-     * It is sold from so many days before arrival on.
+     * The most days from booking to arrival.
      */
     public Integer maxAdvanceDays() {
         return maxAdvanceDays;
@@ -165,7 +184,7 @@ public final class PropertyRatePlan {
     }
 
     /**
-     * The part of a night's price that is for the meals of each guest, in minor units. Absent: 0.
+     * The part of a night's price that is for the meals of each guest, in minor units. Only taxes depend on it.
      */
     public Long mealAmount() {
         return mealAmount;
@@ -178,7 +197,7 @@ public final class PropertyRatePlan {
     }
 
     /**
-     * The meals in the price, if the hotel states them.
+     * The meals in the price, if the hotel states them. If a request lacks it, the stored value is kept.
      */
     public MealPlan mealPlan() {
         return mealPlan;
@@ -191,7 +210,7 @@ public final class PropertyRatePlan {
     }
 
     /**
-     * It is sold until so many days before arrival.
+     * The fewest days from booking to arrival.
      */
     public Integer minAdvanceDays() {
         return minAdvanceDays;
@@ -204,7 +223,7 @@ public final class PropertyRatePlan {
     }
 
     /**
-     * The name that guests see.
+     * The name that guests see; unique within the room type.
      */
     public String name() {
         return name;
@@ -217,7 +236,8 @@ public final class PropertyRatePlan {
     }
 
     /**
-     * The payment terms.
+     * The payment terms. Without them and {@code payment_terms}, the total is paid at once; with those, they can only
+     * repeat them.
      */
     public PaymentRule payment() {
         return payment;
@@ -230,7 +250,20 @@ public final class PropertyRatePlan {
     }
 
     /**
-     * Your own reference.
+     * The name of one of the property's {@code payment_terms}. The rate plan's {@code payment} follows it.
+     */
+    public String paymentTerms() {
+        return paymentTerms;
+    }
+
+    /** Sets {@link #paymentTerms()}. */
+    public PropertyRatePlan paymentTerms(String paymentTerms) {
+        this.paymentTerms = paymentTerms;
+        return this;
+    }
+
+    /**
+     * Your own reference, unique within the room type. Imports find the rate plan by it, else by its name.
      */
     public String reference() {
         return reference;
@@ -256,7 +289,9 @@ public final class PropertyRatePlan {
     }
 
     /**
-     * Prices for seasons and weekdays. The last one that contains a night applies.
+     * Prices for seasons and weekdays. Of the named seasons that contain a night, that with the shortest period
+     * applies, and then that with the fewest weekdays. Without one, the last price whose own dates contain the night
+     * applies.
      */
     public List<SeasonalAmount> seasonalAmounts() {
         return seasonalAmounts;

@@ -6,7 +6,7 @@ import java.util.List;
 import java.util.Map;
 
 /**
- * A rate plan to create, or to update by its reference, else by its name.
+ * A rate plan. In a request, it updates the one with its reference, else with its name.
  */
 public final class PropertyRatePlanCreate {
     @JsonProperty("active") private Boolean active;
@@ -16,6 +16,8 @@ public final class PropertyRatePlanCreate {
     @JsonProperty("amount") private Long amount;
 
     @JsonProperty("cancellation") private CancellationRule cancellation;
+
+    @JsonProperty("cancellation_policy") private String cancellationPolicy;
 
     @JsonProperty("child_amounts") private List<ChildAmount> childAmounts;
 
@@ -35,6 +37,8 @@ public final class PropertyRatePlanCreate {
 
     @JsonProperty("payment") private PaymentRule payment;
 
+    @JsonProperty("payment_terms") private String paymentTerms;
+
     @JsonProperty("reference") private String reference;
 
     @JsonProperty("restrictions") private List<StayRestriction> restrictions;
@@ -44,7 +48,7 @@ public final class PropertyRatePlanCreate {
     @JsonProperty("stay_discounts") private List<StayDiscount> stayDiscounts;
 
     /**
-     * Whether it is on sale.
+     * Whether it is sold.
      */
     public Boolean active() {
         return active;
@@ -58,7 +62,7 @@ public final class PropertyRatePlanCreate {
 
     /**
      * The price of a room for a night by the number of adults, in minor units: `{"1": 8000, "3": 13000}{@code . Other
-     * numbers pay }amount`, but never less than fewer adults.
+     * numbers pay }amount`, but never less than fewer adults. An import that lacks it keeps the stored value.
      */
     public Map<String, Long> adultAmounts() {
         return adultAmounts;
@@ -71,7 +75,8 @@ public final class PropertyRatePlanCreate {
     }
 
     /**
-     * The price of a room for a night, in minor units. Required without {@code derived_from}, and ignored with it.
+     * The price of a room for a night, in minor units. Required without {@code derived_from}; with it, it follows from the
+     * base.
      */
     public Long amount() {
         return amount;
@@ -84,7 +89,7 @@ public final class PropertyRatePlanCreate {
     }
 
     /**
-     * The cancellation terms.
+     * The cancellation terms. Required without {@code cancellation_policy}; with it, they can only repeat its terms.
      */
     public CancellationRule cancellation() {
         return cancellation;
@@ -97,8 +102,21 @@ public final class PropertyRatePlanCreate {
     }
 
     /**
+     * The name of one of the property's {@code cancellation_policies}. The rate plan's {@code cancellation} follows it.
+     */
+    public String cancellationPolicy() {
+        return cancellationPolicy;
+    }
+
+    /** Sets {@link #cancellationPolicy()}. */
+    public PropertyRatePlanCreate cancellationPolicy(String cancellationPolicy) {
+        this.cancellationPolicy = cancellationPolicy;
+        return this;
+    }
+
+    /**
      * The prices of children, the youngest first. Older children pay as adults. Children under 2 are free unless one
-     * applies.
+     * applies. An import that lacks it keeps the stored value.
      */
     public List<ChildAmount> childAmounts() {
         return childAmounts;
@@ -111,7 +129,8 @@ public final class PropertyRatePlanCreate {
     }
 
     /**
-     * Another rate plan from which this one takes all its prices, in place of {@code amount} and the three members above.
+     * Another rate plan from which this one takes all its prices, in place of {@code amount} and its adult, child and
+     * seasonal prices.
      */
     public Derivation derivedFrom() {
         return derivedFrom;
@@ -124,7 +143,8 @@ public final class PropertyRatePlanCreate {
     }
 
     /**
-     * Whether promotion codes do not lower its prices. Absent: they do.
+     * Whether promotion codes do not lower its prices. Absent: they do. An import that lacks it keeps the stored
+     * value.
      */
     public Boolean excludesPromotions() {
         return excludesPromotions;
@@ -137,7 +157,7 @@ public final class PropertyRatePlanCreate {
     }
 
     /**
-     * It is sold from so many days before arrival on.
+     * The most days from booking to arrival. An import that lacks it keeps the stored value.
      */
     public Integer maxAdvanceDays() {
         return maxAdvanceDays;
@@ -151,7 +171,6 @@ public final class PropertyRatePlanCreate {
 
     /**
      * The part of a night's price that is for the meals of each guest, in minor units. Only taxes depend on it.
-     * Absent: 0.
      */
     public Long mealAmount() {
         return mealAmount;
@@ -164,7 +183,7 @@ public final class PropertyRatePlanCreate {
     }
 
     /**
-     * The meals in the price. If it is absent, the stored value is kept.
+     * The meals in the price, if the hotel states them. If a request lacks it, the stored value is kept.
      */
     public MealPlan mealPlan() {
         return mealPlan;
@@ -177,7 +196,7 @@ public final class PropertyRatePlanCreate {
     }
 
     /**
-     * It is sold until so many days before arrival.
+     * The fewest days from booking to arrival. An import that lacks it keeps the stored value.
      */
     public Integer minAdvanceDays() {
         return minAdvanceDays;
@@ -203,7 +222,8 @@ public final class PropertyRatePlanCreate {
     }
 
     /**
-     * The payment terms. Without them, the total is paid at once; an import keeps the stored ones.
+     * The payment terms. Without them and {@code payment_terms}, the total is paid at once; with those, they can only
+     * repeat them. An import that lacks it keeps the stored value.
      */
     public PaymentRule payment() {
         return payment;
@@ -216,7 +236,21 @@ public final class PropertyRatePlanCreate {
     }
 
     /**
-     * Your own reference, unique within the room type. With it, the rate plan can be renamed.
+     * The name of one of the property's {@code payment_terms}. The rate plan's {@code payment} follows it. An import that lacks
+     * it keeps the stored value.
+     */
+    public String paymentTerms() {
+        return paymentTerms;
+    }
+
+    /** Sets {@link #paymentTerms()}. */
+    public PropertyRatePlanCreate paymentTerms(String paymentTerms) {
+        this.paymentTerms = paymentTerms;
+        return this;
+    }
+
+    /**
+     * Your own reference, unique within the room type. Imports find the rate plan by it, else by its name.
      */
     public String reference() {
         return reference;
@@ -229,7 +263,7 @@ public final class PropertyRatePlanCreate {
     }
 
     /**
-     * All of them apply, in addition to those of the calendar.
+     * All of them apply, in addition to those of the calendar. An import that lacks it keeps the stored value.
      */
     public List<StayRestriction> restrictions() {
         return restrictions;
@@ -242,7 +276,9 @@ public final class PropertyRatePlanCreate {
     }
 
     /**
-     * Prices for seasons and weekdays. The last one that contains a night applies.
+     * Prices for seasons and weekdays. Of the named seasons that contain a night, that with the shortest period
+     * applies, and then that with the fewest weekdays. Without one, the last price whose own dates contain the night
+     * applies. An import that lacks it keeps the stored value.
      */
     public List<SeasonalAmount> seasonalAmounts() {
         return seasonalAmounts;
@@ -255,7 +291,8 @@ public final class PropertyRatePlanCreate {
     }
 
     /**
-     * Discounts for the length of the stay. That of the longest minimum which a stay reaches applies.
+     * Discounts for the length of the stay. That of the longest minimum which a stay reaches applies. An import that
+     * lacks it keeps the stored value.
      */
     public List<StayDiscount> stayDiscounts() {
         return stayDiscounts;

@@ -5,7 +5,7 @@ import com.fasterxml.jackson.annotation.JsonProperty;
 import java.util.List;
 
 /**
- * A room type.
+ * A room type. In an import, it updates the one with its reference, else with its name.
  */
 public final class PropertyRoomType {
     @JsonProperty("active") private boolean active;
@@ -37,7 +37,7 @@ public final class PropertyRoomType {
     @JsonProperty("sleeps") private int sleeps;
 
     /**
-     * Whether it is on sale.
+     * Whether it is sold.
      */
     public boolean active() {
         return active;
@@ -50,7 +50,7 @@ public final class PropertyRoomType {
     }
 
     /**
-     * Short names, such as {@code balcony}.
+     * Identifiers such as {@code balcony}, sorted.
      */
     public List<String> amenities() {
         return amenities;
@@ -63,7 +63,7 @@ public final class PropertyRoomType {
     }
 
     /**
-     * One entry for each bed in a room.
+     * One entry for each bed, sorted.
      */
     public List<Bed> beds() {
         return beds;
@@ -102,7 +102,7 @@ public final class PropertyRoomType {
     }
 
     /**
-     * Its id.
+     * Its id. It is derived at creation from the reference or the name, and does not change with them.
      */
     public String id() {
         return id;
@@ -115,7 +115,7 @@ public final class PropertyRoomType {
     }
 
     /**
-     * The name that guests see.
+     * The name that guests see; unique within the property.
      */
     public String name() {
         return name;
@@ -141,7 +141,7 @@ public final class PropertyRoomType {
     }
 
     /**
-     * The rate plans.
+     * The rate plans. Stored ones that a request lacks go off sale.
      */
     public List<PropertyRatePlan> ratePlans() {
         return ratePlans;
@@ -154,7 +154,7 @@ public final class PropertyRoomType {
     }
 
     /**
-     * Your own reference.
+     * Your own reference, unique within the property. Imports find the room type by it, else by its name.
      */
     public String reference() {
         return reference;
@@ -167,7 +167,7 @@ public final class PropertyRoomType {
     }
 
     /**
-     * The number of rooms.
+     * The number of rooms on nights without a calendar entry.
      */
     public int rooms() {
         return rooms;
@@ -180,7 +180,7 @@ public final class PropertyRoomType {
     }
 
     /**
-     * Seasonal price factors.
+     * Price factors by month and weekday.
      */
     public SeasonFactors season() {
         return season;
@@ -206,7 +206,7 @@ public final class PropertyRoomType {
     }
 
     /**
-     * The most guests in one room.
+     * The maximum number of guests in one room.
      */
     public int sleeps() {
         return sleeps;

@@ -5,7 +5,7 @@ import com.fasterxml.jackson.annotation.JsonProperty;
 import java.util.List;
 
 /**
- * A room type to create, or for an import, to update by its reference, else by its name.
+ * A room type. In an import, it updates the one with its reference, else with its name.
  */
 public final class PropertyRoomTypeCreate {
     @JsonProperty("active") private Boolean active;
@@ -35,7 +35,7 @@ public final class PropertyRoomTypeCreate {
     @JsonProperty("sleeps") private int sleeps;
 
     /**
-     * Whether it is on sale.
+     * Whether it is sold.
      */
     public Boolean active() {
         return active;
@@ -48,7 +48,7 @@ public final class PropertyRoomTypeCreate {
     }
 
     /**
-     * Short names, such as {@code balcony}.
+     * Identifiers such as {@code balcony}, sorted. An import that lacks it keeps the stored value.
      */
     public List<String> amenities() {
         return amenities;
@@ -61,7 +61,7 @@ public final class PropertyRoomTypeCreate {
     }
 
     /**
-     * One entry for each bed in a room.
+     * One entry for each bed, sorted. An import that lacks it keeps the stored value.
      */
     public List<Bed> beds() {
         return beds;
@@ -74,7 +74,7 @@ public final class PropertyRoomTypeCreate {
     }
 
     /**
-     * So many children under 2 in a room do not count towards {@code sleeps}. Without it, 0; an import keeps the stored
+     * So many children under 2 in a room do not count towards {@code sleeps}. An import that lacks it keeps the stored
      * value.
      */
     public Integer cots() {
@@ -88,7 +88,7 @@ public final class PropertyRoomTypeCreate {
     }
 
     /**
-     * Plain text.
+     * Plain text. An import that lacks it keeps the stored value.
      */
     public String description() {
         return description;
@@ -114,7 +114,8 @@ public final class PropertyRoomTypeCreate {
     }
 
     /**
-     * HTTPS URLs of photos. Guests also get the paths of uploaded photos, which come first.
+     * HTTPS URLs of photos. Guests also get the paths of uploaded photos, which come first. An import that lacks it
+     * keeps the stored value.
      */
     public List<String> photos() {
         return photos;
@@ -127,7 +128,7 @@ public final class PropertyRoomTypeCreate {
     }
 
     /**
-     * The rate plans.
+     * The rate plans. Stored ones that a request lacks go off sale.
      */
     public List<PropertyRatePlanCreate> ratePlans() {
         return ratePlans;
@@ -140,7 +141,7 @@ public final class PropertyRoomTypeCreate {
     }
 
     /**
-     * Your own reference, unique within the property. With it, imports can rename the room type.
+     * Your own reference, unique within the property. Imports find the room type by it, else by its name.
      */
     public String reference() {
         return reference;
@@ -153,7 +154,7 @@ public final class PropertyRoomTypeCreate {
     }
 
     /**
-     * The number of rooms.
+     * The number of rooms on nights without a calendar entry.
      */
     public int rooms() {
         return rooms;
@@ -166,7 +167,7 @@ public final class PropertyRoomTypeCreate {
     }
 
     /**
-     * Seasonal price factors. Without them there are none; an import keeps the stored ones.
+     * Price factors by month and weekday. An import that lacks it keeps the stored value.
      */
     public SeasonFactors season() {
         return season;
@@ -179,7 +180,7 @@ public final class PropertyRoomTypeCreate {
     }
 
     /**
-     * The floor area in square metres. In a request, 0 removes it.
+     * The floor area in square metres. In a request, 0 removes it. An import that lacks it keeps the stored value.
      */
     public Integer sizeM2() {
         return sizeM2;
@@ -192,7 +193,7 @@ public final class PropertyRoomTypeCreate {
     }
 
     /**
-     * The most guests in one room.
+     * The maximum number of guests in one room.
      */
     public int sleeps() {
         return sleeps;

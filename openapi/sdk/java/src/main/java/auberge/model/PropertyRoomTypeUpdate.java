@@ -6,7 +6,7 @@ import java.util.List;
 import java.util.Optional;
 
 /**
- * Changes to a room type. Absent fields are unchanged.
+ * Changes. Absent members are unchanged.
  */
 public final class PropertyRoomTypeUpdate {
     @JsonProperty("active") private Boolean active;
@@ -31,12 +31,12 @@ public final class PropertyRoomTypeUpdate {
 
     @JsonProperty("season") private Optional<SeasonFactors> season;
 
-    @JsonProperty("size_m2") private Integer sizeM2;
+    @JsonProperty("size_m2") private Optional<Integer> sizeM2;
 
     @JsonProperty("sleeps") private Integer sleeps;
 
     /**
-     * Whether it is on sale.
+     * Whether it is sold.
      */
     public PropertyRoomTypeUpdate active(boolean active) {
         this.active = active;
@@ -44,7 +44,7 @@ public final class PropertyRoomTypeUpdate {
     }
 
     /**
-     * Short names, such as {@code balcony}.
+     * Identifiers such as {@code balcony}, sorted.
      */
     public PropertyRoomTypeUpdate amenities(List<String> amenities) {
         this.amenities = amenities;
@@ -52,7 +52,7 @@ public final class PropertyRoomTypeUpdate {
     }
 
     /**
-     * One entry for each bed in a room.
+     * One entry for each bed, sorted.
      */
     public PropertyRoomTypeUpdate beds(List<Bed> beds) {
         this.beds = beds;
@@ -76,7 +76,7 @@ public final class PropertyRoomTypeUpdate {
     }
 
     /**
-     * The name that guests see.
+     * The name that guests see; unique within the property.
      */
     public PropertyRoomTypeUpdate name(String name) {
         this.name = name;
@@ -92,7 +92,7 @@ public final class PropertyRoomTypeUpdate {
     }
 
     /**
-     * All rate plans on sale, by reference, else by name; any that are missing go off sale.
+     * The rate plans. Stored ones that a request lacks go off sale.
      */
     public PropertyRoomTypeUpdate ratePlans(List<PropertyRatePlanCreate> ratePlans) {
         this.ratePlans = ratePlans;
@@ -100,7 +100,7 @@ public final class PropertyRoomTypeUpdate {
     }
 
     /**
-     * Your own reference, unique within the property. Imports find the room type by it. Null removes it.
+     * Your own reference, unique within the property. Imports find the room type by it, else by its name.
      */
     public PropertyRoomTypeUpdate reference(String reference) {
         this.reference = Optional.ofNullable(reference);
@@ -108,7 +108,7 @@ public final class PropertyRoomTypeUpdate {
     }
 
     /**
-     * The number of rooms.
+     * The number of rooms on nights without a calendar entry.
      */
     public PropertyRoomTypeUpdate rooms(int rooms) {
         this.rooms = rooms;
@@ -116,7 +116,7 @@ public final class PropertyRoomTypeUpdate {
     }
 
     /**
-     * Seasonal price factors; null removes them.
+     * Price factors by month and weekday.
      */
     public PropertyRoomTypeUpdate season(SeasonFactors season) {
         this.season = Optional.ofNullable(season);
@@ -126,13 +126,13 @@ public final class PropertyRoomTypeUpdate {
     /**
      * The floor area in square metres. In a request, 0 removes it.
      */
-    public PropertyRoomTypeUpdate sizeM2(int sizeM2) {
-        this.sizeM2 = sizeM2;
+    public PropertyRoomTypeUpdate sizeM2(Integer sizeM2) {
+        this.sizeM2 = Optional.ofNullable(sizeM2);
         return this;
     }
 
     /**
-     * The most guests in one room.
+     * The maximum number of guests in one room.
      */
     public PropertyRoomTypeUpdate sleeps(int sleeps) {
         this.sleeps = sleeps;

@@ -6,7 +6,7 @@ import java.util.List;
 import java.util.Optional;
 
 /**
- * Changes to a property. Absent fields are unchanged.
+ * Changes. Absent members are unchanged.
  */
 public final class PropertyUpdate {
     @JsonProperty("active") private Boolean active;
@@ -14,6 +14,8 @@ public final class PropertyUpdate {
     @JsonProperty("address") private String address;
 
     @JsonProperty("amenities") private List<String> amenities;
+
+    @JsonProperty("cancellation_policies") private List<NamedCancellationRule> cancellationPolicies;
 
     @JsonProperty("card_incidentals_max") private Optional<Long> cardIncidentalsMax;
 
@@ -35,7 +37,7 @@ public final class PropertyUpdate {
 
     @JsonProperty("extras") private List<ExtraCreate> extras;
 
-    @JsonProperty("invoicing") private Invoicing invoicing;
+    @JsonProperty("invoicing") private Optional<Invoicing> invoicing;
 
     @JsonProperty("language") private Optional<String> language;
 
@@ -44,6 +46,8 @@ public final class PropertyUpdate {
     @JsonProperty("longitude") private Double longitude;
 
     @JsonProperty("name") private String name;
+
+    @JsonProperty("payment_terms") private List<NamedPaymentRule> paymentTerms;
 
     @JsonProperty("phone") private Optional<String> phone;
 
@@ -54,6 +58,8 @@ public final class PropertyUpdate {
     @JsonProperty("promotions") private List<Promotion> promotions;
 
     @JsonProperty("region") private Optional<String> region;
+
+    @JsonProperty("seasons") private List<Season> seasons;
 
     @JsonProperty("stars") private Integer stars;
 
@@ -68,7 +74,7 @@ public final class PropertyUpdate {
     @JsonProperty("vat_id") private Optional<String> vatId;
 
     /**
-     * Whether it can be booked.
+     * Whether the hotel can be booked.
      */
     public PropertyUpdate active(boolean active) {
         this.active = active;
@@ -76,7 +82,7 @@ public final class PropertyUpdate {
     }
 
     /**
-     * Street and number.
+     * Street and number, as far as known.
      */
     public PropertyUpdate address(String address) {
         this.address = address;
@@ -84,7 +90,7 @@ public final class PropertyUpdate {
     }
 
     /**
-     * Short names, such as {@code wifi}.
+     * Identifiers such as {@code wifi} and {@code pool}, sorted.
      */
     public PropertyUpdate amenities(List<String> amenities) {
         this.amenities = amenities;
@@ -92,7 +98,15 @@ public final class PropertyUpdate {
     }
 
     /**
-     * The most incidentals of a stay that its saved card is charged, in minor units. Null: the price of one of its
+     * The cancellation policies that rate plans can choose by name.
+     */
+    public PropertyUpdate cancellationPolicies(List<NamedCancellationRule> cancellationPolicies) {
+        this.cancellationPolicies = cancellationPolicies;
+        return this;
+    }
+
+    /**
+     * The most incidentals of a stay that its saved card is charged, in minor units. Absent: the price of one of its
      * nights.
      */
     public PropertyUpdate cardIncidentalsMax(Long cardIncidentalsMax) {
@@ -101,7 +115,8 @@ public final class PropertyUpdate {
     }
 
     /**
-     * When check-in begins, in local time, such as {@code 15:00}.
+     * When check-in begins, in local time. Cancellation deadlines are counted back from it, and no-shows are
+     * recorded from it on.
      */
     public PropertyUpdate checkInTime(String checkInTime) {
         this.checkInTime = checkInTime;
@@ -109,7 +124,7 @@ public final class PropertyUpdate {
     }
 
     /**
-     * When check-out ends, in local time, such as {@code 11:00}.
+     * When check-out ends, in local time.
      */
     public PropertyUpdate checkOutTime(String checkOutTime) {
         this.checkOutTime = checkOutTime;
@@ -117,7 +132,7 @@ public final class PropertyUpdate {
     }
 
     /**
-     * The name of the city, town or village.
+     * The name of the city, town or village. Any place is accepted.
      */
     public PropertyUpdate city(String city) {
         this.city = city;
@@ -125,7 +140,7 @@ public final class PropertyUpdate {
     }
 
     /**
-     * The colour of its pages, mails and documents; null removes it.
+     * The colour of its pages, mails and documents.
      */
     public PropertyUpdate colour(String colour) {
         this.colour = Optional.ofNullable(colour);
@@ -141,7 +156,8 @@ public final class PropertyUpdate {
     }
 
     /**
-     * When the business day ends, in local time, before noon, such as {@code 05:00}.
+     * When the business day ends, in local time, before noon. Until then staff can sell the running night, and undo
+     * the day's actions.
      */
     public PropertyUpdate dayEndTime(String dayEndTime) {
         this.dayEndTime = dayEndTime;
@@ -157,7 +173,7 @@ public final class PropertyUpdate {
     }
 
     /**
-     * The mail address of the hotel; null removes it.
+     * The address for mails to the hotel.
      */
     public PropertyUpdate email(String email) {
         this.email = Optional.ofNullable(email);
@@ -165,7 +181,7 @@ public final class PropertyUpdate {
     }
 
     /**
-     * All services that guests can add to a stay. Reservations keep those that they have.
+     * The services that guests can add to a stay.
      */
     public PropertyUpdate extras(List<ExtraCreate> extras) {
         this.extras = extras;
@@ -173,15 +189,15 @@ public final class PropertyUpdate {
     }
 
     /**
-     * All settings for invoices. Issued invoices do not change.
+     * The settings for invoices. Issued invoices do not change with them.
      */
     public PropertyUpdate invoicing(Invoicing invoicing) {
-        this.invoicing = invoicing;
+        this.invoicing = Optional.ofNullable(invoicing);
         return this;
     }
 
     /**
-     * The language of the property's own texts (ISO 639-1); null removes it.
+     * The language of its own texts (ISO 639-1), if it is known.
      */
     public PropertyUpdate language(String language) {
         this.language = Optional.ofNullable(language);
@@ -213,7 +229,15 @@ public final class PropertyUpdate {
     }
 
     /**
-     * The phone number for guests, with country code; null removes it.
+     * The payment terms that rate plans can choose by name.
+     */
+    public PropertyUpdate paymentTerms(List<NamedPaymentRule> paymentTerms) {
+        this.paymentTerms = paymentTerms;
+        return this;
+    }
+
+    /**
+     * The phone number for guests, with country code.
      */
     public PropertyUpdate phone(String phone) {
         this.phone = Optional.ofNullable(phone);
@@ -221,7 +245,7 @@ public final class PropertyUpdate {
     }
 
     /**
-     * HTTPS URLs of photos.
+     * HTTPS URLs of photos. Without photos, pages show a generated picture.
      */
     public PropertyUpdate photos(List<String> photos) {
         this.photos = photos;
@@ -229,7 +253,7 @@ public final class PropertyUpdate {
     }
 
     /**
-     * The postcode; null removes it.
+     * The postcode. An import with another city does not keep it.
      */
     public PropertyUpdate postcode(String postcode) {
         this.postcode = Optional.ofNullable(postcode);
@@ -237,7 +261,7 @@ public final class PropertyUpdate {
     }
 
     /**
-     * All promotion codes.
+     * The promotion codes. Only managers and revenue managers can read them.
      */
     public PropertyUpdate promotions(List<Promotion> promotions) {
         this.promotions = promotions;
@@ -245,10 +269,18 @@ public final class PropertyUpdate {
     }
 
     /**
-     * The region or island; null removes it.
+     * The region or island, by which guests can search. An import with another city does not keep it.
      */
     public PropertyUpdate region(String region) {
         this.region = Optional.ofNullable(region);
+        return this;
+    }
+
+    /**
+     * The seasons for which rate plans can have prices. Entries with the same name are periods of one season.
+     */
+    public PropertyUpdate seasons(List<Season> seasons) {
+        this.seasons = seasons;
         return this;
     }
 
@@ -269,7 +301,7 @@ public final class PropertyUpdate {
     }
 
     /**
-     * IANA name. Existing reservations keep their cancellation deadlines.
+     * IANA name. All local dates and deadlines of the hotel are in this time zone.
      */
     public PropertyUpdate timeZone(String timeZone) {
         this.timeZone = timeZone;
@@ -277,7 +309,7 @@ public final class PropertyUpdate {
     }
 
     /**
-     * All taxes with an amount for each person and night.
+     * Taxes with an amount for each person and night.
      */
     public PropertyUpdate touristTaxes(List<TouristTax> touristTaxes) {
         this.touristTaxes = touristTaxes;
@@ -285,7 +317,7 @@ public final class PropertyUpdate {
     }
 
     /**
-     * All its texts in other languages, with at most 100,000 characters together.
+     * Its texts in other languages, with at most 100,000 characters together.
      */
     public PropertyUpdate translations(List<Translation> translations) {
         this.translations = translations;
@@ -293,7 +325,7 @@ public final class PropertyUpdate {
     }
 
     /**
-     * The VAT id, or another tax number, for receipts; null removes it.
+     * The VAT id, or another tax number, for receipts.
      */
     public PropertyUpdate vatId(String vatId) {
         this.vatId = Optional.ofNullable(vatId);

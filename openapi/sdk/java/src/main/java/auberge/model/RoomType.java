@@ -29,7 +29,7 @@ public final class RoomType {
     @JsonProperty("sleeps") private int sleeps;
 
     /**
-     * Short names, such as {@code balcony}.
+     * Identifiers such as {@code balcony}, sorted.
      */
     public List<String> amenities() {
         return amenities;
@@ -42,7 +42,7 @@ public final class RoomType {
     }
 
     /**
-     * One entry for each bed in a room.
+     * One entry for each bed, sorted.
      */
     public List<Bed> beds() {
         return beds;

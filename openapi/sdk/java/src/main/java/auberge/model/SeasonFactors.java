@@ -5,7 +5,8 @@ import com.fasterxml.jackson.annotation.JsonProperty;
 import java.util.List;
 
 /**
- * Seasonal price factors, in thousandths of the rate plan's amount.
+ * Price factors in thousandths, by month and by weekday. The price of a night is the product of both with the
+ * rate plan's amount, rounded half up to a minor unit. Prices in the calendar override it.
  */
 public final class SeasonFactors {
     @JsonProperty("months") private List<Integer> months;
@@ -13,7 +14,7 @@ public final class SeasonFactors {
     @JsonProperty("weekdays") private List<Integer> weekdays;
 
     /**
-     * Twelve, January first.
+     * From January.
      */
     public List<Integer> months() {
         return months;
@@ -26,7 +27,7 @@ public final class SeasonFactors {
     }
 
     /**
-     * Seven, Monday first.
+     * From Monday.
      */
     public List<Integer> weekdays() {
         return weekdays;

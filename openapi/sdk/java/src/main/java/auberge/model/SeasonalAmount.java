@@ -6,10 +6,12 @@ import java.time.LocalDate;
 import java.util.List;
 
 /**
- * The price of some nights, in place of the rate plan's {@code amount} and the room type's {@code season}.
+ * A price that replaces a rate plan's {@code amount} and the room type's season factors on some nights.
  */
 public final class SeasonalAmount {
     @JsonProperty("amount") private long amount;
+
+    @JsonProperty("season") private String season;
 
     @JsonProperty("valid_from") private LocalDate validFrom;
 
@@ -31,7 +33,20 @@ public final class SeasonalAmount {
     }
 
     /**
-     * The first night.
+     * The name of one of the property's {@code seasons}, in place of dates and weekdays.
+     */
+    public String season() {
+        return season;
+    }
+
+    /** Sets {@link #season()}. */
+    public SeasonalAmount season(String season) {
+        this.season = season;
+        return this;
+    }
+
+    /**
+     * The first day or night.
      */
     public LocalDate validFrom() {
         return validFrom;
@@ -44,7 +59,7 @@ public final class SeasonalAmount {
     }
 
     /**
-     * The last night.
+     * The last day or night.
      */
     public LocalDate validUntil() {
         return validUntil;
@@ -57,7 +72,7 @@ public final class SeasonalAmount {
     }
 
     /**
-     * Only the nights that begin on these days. Absent: all.
+     * Only these days of the week, or the nights that begin on them. Absent: all.
      */
     public List<Weekday> weekdays() {
         return weekdays;

@@ -76,7 +76,7 @@ public final class StayRestriction {
     }
 
     /**
-     * The first day.
+     * The first day or night.
      */
     public LocalDate validFrom() {
         return validFrom;
@@ -89,7 +89,7 @@ public final class StayRestriction {
     }
 
     /**
-     * The last day.
+     * The last day or night.
      */
     public LocalDate validUntil() {
         return validUntil;
@@ -102,7 +102,7 @@ public final class StayRestriction {
     }
 
     /**
-     * Only these days of the week. Absent: all.
+     * Only these days of the week, or the nights that begin on them. Absent: all.
      */
     public List<Weekday> weekdays() {
         return weekdays;

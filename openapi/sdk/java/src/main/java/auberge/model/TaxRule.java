@@ -51,7 +51,7 @@ public final class TaxRule {
     }
 
     /**
-     * Whether prices include it.
+     * Whether prices already include it.
      */
     public Boolean included() {
         return included;

@@ -4,7 +4,7 @@ package auberge.model;
 import com.fasterxml.jackson.annotation.JsonProperty;
 
 /**
- * A tax with an amount for each person and night, such as a city tax or a Kurtaxe.
+ * A tax with an amount for each person and night.
  */
 public final class TouristTax {
     @JsonProperty("amount") private long amount;
@@ -18,7 +18,7 @@ public final class TouristTax {
     @JsonProperty("name") private String name;
 
     /**
-     * The amount for one person and night, in minor units of the hotel's currency.
+     * For one person and night, in minor units of the hotel's currency.
      */
     public long amount() {
         return amount;
@@ -44,7 +44,7 @@ public final class TouristTax {
     }
 
     /**
-     * Children below this age are exempt. Absent: nobody is.
+     * Children below this age are exempt.
      */
     public Integer exemptBelowAge() {
         return exemptBelowAge;
@@ -57,7 +57,7 @@ public final class TouristTax {
     }
 
     /**
-     * The tax is due for this number of nights of a stay at most. Absent: for all.
+     * The tax is due for this number of nights of a stay at most.
      */
     public Integer maxNights() {
         return maxNights;

@@ -5,7 +5,7 @@ import com.fasterxml.jackson.annotation.JsonEnumDefaultValue;
 import com.fasterxml.jackson.annotation.JsonValue;
 
 /**
- * When a tourist tax is paid.
+ * When a tax is paid.
  */
 public enum TouristTaxDue {
     ONLINE("online"),
