@@ -47,7 +47,9 @@ fn assert_declared(parent: &Path, folder: &Path) {
 fn the_program_and_the_tests_use_the_same_features() {
     let features = |selection: &str| -> BTreeSet<String> {
         let tree = cargo(&format!("tree --prefix none --format {{p}}:{{f}} {selection}"));
-        tree.lines().map(|line| line.trim_end_matches(" (*)").to_owned()).collect()
+        // The kernel's test benches are not in the program.
+        let own = |line: &str| line.trim_end_matches(" (*)").replace("):testing", "):");
+        tree.lines().map(own).collect()
     };
     let program = features("--edges normal,no-proc-macro");
     let tests = features("--edges normal,dev,no-proc-macro --workspace");

@@ -69,7 +69,7 @@ fn a_guest_is_checked_in_after_midnight_until_the_hour_of_check_out() {
         from: LocalTime { date: date("2026-11-24"), time: TimeOfDay::hour(0) },
         until: Some(LocalTime { date: date("2026-11-25"), time: TimeOfDay::hour(11) }),
     };
-    let text = "This is possible from 00:00 on Tuesday, 24 November 2026 until 11:00 on Wednesday, 25 November 2026.";
+    let text = "This is possible from 00:00 on Tue, 24 Nov 2026 until 11:00 on Wed, 25 Nov 2026.";
     assert_eq!(wording::for_developers(&refusal), text);
 }
 

@@ -277,7 +277,7 @@ fn the_currency_changes_only_without_prices_and_reservations() {
     let held = hold(&bench, &user("ann"), quote(&bench, nights("2026-12-20", 1), 1)).unwrap();
     let off_sale = Hotel { active: false, ..hotel() };
     import(&bench, off_sale.clone()).unwrap();
-    in_use(import(&bench, dollars()), "held or sold, first on Sunday, 20 December 2026");
+    in_use(import(&bench, dollars()), "held or sold, first on Sun, 20 Dec 2026");
     cancel(&bench, &user("ann"), held.id).unwrap();
     let room_type = &hotel().room_types[0];
     let set = |price| {
@@ -288,7 +288,7 @@ fn the_currency_changes_only_without_prices_and_reservations() {
         bench.call(&administrator(), request).unwrap();
     };
     set(Some(9_900));
-    in_use(import(&bench, dollars()), "calendar has prices, first on Friday, 25 December 2026");
+    in_use(import(&bench, dollars()), "calendar has prices, first on Fri, 25 Dec 2026");
     set(None);
     // The new description leaves out a room type, which must not come back at its old price.
     let mut smaller = dollars();

@@ -30,9 +30,9 @@ mod setup;
 mod site;
 mod state;
 
+pub use kit::dependencies::MapTiles;
 pub use kit::dependencies::{Bank, Dependencies, Documents, File, Site};
 pub use kit::operator_texts::{Article, OperatorText, OperatorTexts};
-pub use map::MapTiles;
 pub use service::{Effect, ForgetBooking, Ui, opened_bookings_are_bounded};
 pub use site::error_page;
 

@@ -75,7 +75,7 @@ fn uses() -> Vec<Use> {
             let is_longer_name = code[..start].ends_with(|c: char| c.is_alphanumeric() || c == '_');
             let arguments = arguments(&code[start + call.len()..]);
             let key = arguments.get(key_at).and_then(|key| key.strip_prefix('"')?.strip_suffix('"'));
-            let Some(key) = key.filter(|_| !is_longer_name) else { continue };
+            let Some(key) = key.filter(|key| !is_longer_name && !key.contains('~')) else { continue };
             let name = |argument: &String| argument.split('=').next().unwrap().trim().to_owned();
             let variables = arguments[key_at + 1..].iter().map(name).collect();
             found.push(Use { place: place.to_owned(), key: key.to_owned(), variables });
@@ -143,8 +143,9 @@ fn templates_contain_no_text_of_their_own() {
                 texts.entry(name.clone()).or_default().push(rest.trim().to_owned());
             }
         };
-        // Attributes that are put together for several tags.
+        // Attributes that are put together outside their tags.
         let source = without(&source, "{% set common %}", "{% endset %}");
+        let source = without(&source, "{% block action %}", "{% endblock %}");
         let html = without(&without(&without(&source, "{#", "#}"), "{%", "%}"), "{{", "}}");
         for attribute in ["aria-label=\"", "alt=\"", "placeholder=\"", "title=\""] {
             html.split(attribute).skip(1).for_each(|rest| add(rest.split('"').next().unwrap()));

@@ -18,7 +18,17 @@ use visitor::sign_in::SignIns;
 use crate::kit::assets::{AssetUrls, assets, templates};
 use crate::kit::operator_texts::OperatorTexts;
 use crate::kit::text::messages;
-use crate::map::MapTiles;
+
+/// A server of map tiles.
+#[derive(Debug, Clone, PartialEq, Eq, serde::Serialize)]
+pub struct MapTiles {
+    /// The address of a tile, with `{z}`, `{x}` and `{y}`.
+    pub url: String,
+    /// Whose data it is.
+    pub attribution: String,
+    /// The page that the attribution links to.
+    pub attribution_url: Option<String>,
+}
 
 /// Dependencies of the pages.
 pub struct Dependencies {

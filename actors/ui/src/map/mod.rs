@@ -10,10 +10,10 @@ mod tiles;
 use gazetteer::Cities;
 use serde::Serialize;
 
+use crate::kit::dependencies::MapTiles;
 use crate::kit::{Locale, text};
 use labels::{Area, Labels, text_width};
 use projection::{Point, Projection};
-pub use tiles::MapTiles;
 use tiles::Tile;
 
 /// A hotel on a map.

@@ -7,17 +7,7 @@ use std::f64::consts::{PI, TAU};
 use serde::Serialize;
 
 use super::projection::{Point, Projection};
-
-/// A server of map tiles.
-#[derive(Debug, Clone, PartialEq, Eq, Serialize)]
-pub struct MapTiles {
-    /// The address of a tile, with `{z}`, `{x}` and `{y}`.
-    pub url: String,
-    /// Whose data it is.
-    pub attribution: String,
-    /// The page that the attribution links to.
-    pub attribution_url: Option<String>,
-}
+use crate::kit::dependencies::MapTiles;
 
 /// A tile on the map, with its position and size in pixels.
 #[derive(Debug, Clone, PartialEq, Eq, Serialize)]

@@ -8,7 +8,7 @@ use edge::{
     ApiError, Created, Cursor, IdempotencyKey, IfMatch, Json, Limit, Page, SignedIn, Unchecked, WithETag,
 };
 use group::Call;
-use input::{Faults, Input};
+use input::{Code, Faults, Input};
 use poem_openapi::param::{Header, Path, Query as Parameter};
 use poem_openapi::{Object, OpenApi};
 use protocol::Timestamp;
@@ -217,7 +217,17 @@ impl Api {
         let at =
             found.hotel.room_types.iter().position(|room_type| room_type.id == id).ok_or_else(missing)?;
         let (mut edit, path) = (Edit::from(HotelInput::of(&found.hotel)), format!("/room_types/{at}"));
-        edit.faults.at(&path[1..], |faults| input::patch(&mut edit.input.room_types[at], &change.0, faults));
+        edit.faults.at(&path[1..], |faults| {
+            input::patch(&mut edit.input.room_types[at], &change.0, faults);
+            // A repetition is reported at this room type, also if the other one comes later.
+            let own = &edit.input.room_types[at].room_type;
+            for other in found.hotel.room_types.iter().filter(|other| other.id != id) {
+                let is_namesake = own.active && other.active && own.name == other.name;
+                faults.require("name", !is_namesake, Code::new("repeated"));
+                let is_taken = own.reference.is_some() && own.reference == other.reference;
+                faults.require("reference", !is_taken, Code::new("repeated"));
+            }
+        });
         self.save(&call, found, expected, edit, &path).await
     }
 }
