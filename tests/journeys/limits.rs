@@ -113,6 +113,13 @@ async fn a_saved_card_is_charged_up_to_the_manager_s_limit_and_the_charge_is_log
     charge(14_050).await.expect(200);
     inn.once(&booked, "/paid/amount", json!(14_050)).await;
 
+    // The rest is asked for by a link.
+    assert!(page(&booking).await.contains("Send payment link"));
+    let refused = inn.staff.post(&path(&booked, "charge"), &json!({})).await;
+    assert!(!refused.text().contains("nothing to pay"), "{}", refused.text());
+    let linked = inn.staff.post(&path(&booked, "payment-link"), &json!({})).await.expect(200).json();
+    assert_eq!(linked["payment"]["request"]["amount"]["amount"], 5_000_000 + 10_000 - 14_050);
+
     server.wait_until_outboxes_empty().await;
     let log = server.admin().await.get("/v1/security-log?kind=card.charged").await.expect(200).json();
     let [entry] = log["items"].as_array().unwrap().as_slice() else { panic!("{log}") };

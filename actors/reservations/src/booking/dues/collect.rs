@@ -232,6 +232,13 @@ pub(in crate::booking) fn update_request(
     }
 }
 
+/// The amount that a guest who has arrived still has to pay, with incidentals and the taxes that are paid at the hotel.
+fn bill(reservation: &Reservation) -> Option<Money> {
+    let has_arrived = matches!(reservation.status(), Status::CheckedIn | Status::CheckedOut);
+    let due = reservation.due_from_guest();
+    (has_arrived && due > 0).then(|| Money::new(due, reservation.currency))
+}
+
 pub(crate) fn request_payment(
     turn: &mut Turn<'_, Reservations>,
     command: &RequestPayment,
@@ -241,8 +248,10 @@ pub(crate) fn request_payment(
         return Err(Refusal::Invalid(InvalidField::NoEmail));
     }
     let hotel = turn.get(&HOTELS, &reservation.hotel).ok_or(Refusal::NoSuchHotel)?.hotel;
-    let amount =
-        receipt::payable(&reservation, &hotel, command.amount, false).map_err(Refusal::NotPayable)?.amount;
+    // Once the stay is paid, a link is for the rest of the bill.
+    let is_paid = reservation.totals().due_for_stay == 0 && reservation.payment_request().is_none();
+    let amount = command.amount.or(bill(&reservation).filter(|_| is_paid));
+    let amount = receipt::payable(&reservation, &hotel, amount, false).map_err(Refusal::NotPayable)?.amount;
     let last = reservation.payment_request().filter(|request| request.reason == RequestReason::Staff);
     let wait_secs = last.map_or(0, |last| last.at.seconds() + LINK_INTERVAL_SECS - now.seconds());
     if wait_secs > 0 {
@@ -275,7 +284,11 @@ pub(crate) fn retry_charge(
         Some(_) if can_be_undone(&reservation, now) => {
             return Err(Refusal::WrongStatus { status: Status::NoShow });
         }
-        Some(_) if amount == 0 => return Err(Refusal::NotPayable(NotPayable::Paid)),
+        // Staff names the amount of a charge that the terms do not ask for.
+        Some(_) if amount == 0 => {
+            let wrong = |due| NotPayable::WrongAmount { due, in_full: false };
+            return Err(Refusal::NotPayable(bill(&reservation).map_or(NotPayable::Paid, wrong)));
+        }
         Some(_) if amount < min => {
             let amount = Money::new(amount, reservation.currency);
             return Err(Refusal::NotPayable(NotPayable::BeyondBankLimits { amount }));

@@ -1,7 +1,8 @@
 //! Money that is collected after the booking: payment terms, the saved card, payment links and unpaid fees.
 
 use contracts::reservations::{
-    Collection, PaymentRequest, RequestPayment, RequestReason, Reservation, RetryCharge, RoomGroup, WaiveFees,
+    Collection, PaymentRequest, RequestPayment, RequestReason, Reservation, RetryCharge, RoomGroup, Status,
+    WaiveFees,
 };
 use domain::{Hotel, PaymentDue};
 use poem::web::Path;
@@ -39,11 +40,13 @@ pub(super) fn view(context: &PageContext, hotel: &Hotel, reservation: &Reservati
     let (overdue, fees) = (reservation.overdue_at(now).min(chargeable), reservation.unpaid_fees());
     let is_limited = is_idle && reservation.card.is_some() && chargeable < reservation.totals().due;
     let can_charge = is_idle && reservation.card.is_some() && reservation.payment_request().is_some();
+    let has_arrived = matches!(reservation.status(), Status::CheckedIn | Status::CheckedOut);
+    let is_owed = reservation.totals().due_for_stay > 0 || (has_arrived && reservation.due_from_guest() > 0);
     json!({
         "terms": terms, "card": reservation.card.as_ref().map(|card| &card.label), "charging": charging,
         "next": next.map(|charge| json!({ "amount": price(charge.amount), "at": time(charge.at) })),
         "can_charge": is_idle && chargeable > 0, "chargeable": is_limited.then(|| price(chargeable)), "request": reservation.payment_request().map(request),
-        "can_link": is_idle && reservation.totals().due_for_stay > 0 && !reservation.guest.email.is_empty(),
+        "can_link": is_idle && is_owed && !reservation.guest.email.is_empty(),
         "overdue": (can_charge && overdue > 0).then(|| price(overdue)), "fees": (fees > 0).then(|| price(fees)),
     })
 }
