@@ -43,6 +43,10 @@ export async function inn() {
   await step("hotel", { name: "Gasthof Sonne", contact: "empfang@gasthof.example", address: "Dorfstraße 1", postcode: "82488", city: "Ettal", in_country: "DE" });
   await page.locator("#f-near[aria-invalid]").waitFor();
   await step("hotel", { near: "Garmisch-Partenkirchen" });
+  // Back shows the hotel, and does not begin another.
+  await page.goto(`${SERVER_URL}/setup/hotel`);
+  assert.equal(await page.locator("#f-name").inputValue(), "Gasthof Sonne");
+  await page.goBack();
   await step("rooms", {
     "room_types.0.name": "Einzelzimmer", "room_types.0.sleeps": "1", "room_types.0.numbers": "1-2",
     "room_types.1.name": "Doppelzimmer", "room_types.1.numbers": "3-8",
@@ -87,8 +91,10 @@ export async function inn() {
   assert.match(await shown(11, 13, "adults=2&children=4,9"), /450,00 €/);
   assert.match(await shown(102, 103, "adults=1"), /75,00 €/);
 
-  // A season keeps its prices under another name.
+  // A season keeps its prices under another name, so it cannot take that of a season with other prices.
   await page.goto(`${desk}/hotel/seasons`);
+  await save(page, { "seasons.1.name": "Winter" });
+  await page.locator(".wrong", { hasText: "verschiedene Preise" }).waitFor();
   await save(page, { "seasons.1.name": "Hochsaison" });
   await notice(page, "Gespeichert.");
   assert.match(await shown(11, 13, "adults=2"), /280,00 €/);

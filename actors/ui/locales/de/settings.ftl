@@ -89,7 +89,8 @@ settings-field-season-weekdays-hint = Diese Faktoren ändern den Standardpreis a
 ## Seasons and terms
 
 settings-seasons = Saisons
-settings-seasons-intro = Benennen Sie jede Saison einmal, und geben Sie ihr in den Raten einen Preis. Ohne Daten gilt sie jede Woche in den angehakten Nächten. Für einen weiteren Zeitraum oder ein weiteres Jahr verwenden Sie denselben Namen. Bei Überschneidungen gilt die kürzere Saison.
+settings-seasons-intro = Benennen Sie jede Saison einmal, und geben Sie ihr in den Raten einen Preis. Ohne Daten gilt sie jede Woche in den angehakten Nächten. Für einen weiteren Zeitraum oder ein weiteres Jahr verwenden Sie denselben Namen. Eine Saison mit Daten geht einer ohne vor, und die kürzere der längeren: Für Wochenenden im Sommer legen Sie eine Saison mit den Daten des Sommers und diesen Nächten an. Mit einer Saison entfernen Sie auch ihre Preise.
+settings-seasons-differ = Zwei Saisons bekämen diesen Namen, haben aber in der Rate { $plan } verschiedene Preise. Löschen Sie zuerst einen der Preise.
 settings-weekend = Wochenende
 settings-field-seasons = Zeiträume
 settings-field-valid-from = Erste Nacht

@@ -89,7 +89,8 @@ settings-field-season-weekdays-hint = These factors change the standard price of
 ## Seasons and terms
 
 settings-seasons = Seasons
-settings-seasons-intro = Name each season once, and give it a price in your rate plans. Without dates, it is every week on the ticked nights. For another period or year, use the same name again. Where seasons overlap, the shorter one applies.
+settings-seasons-intro = Name each season once, and give it a price in your rate plans. Without dates, it is every week on the ticked nights. For another period or year, use the same name again. A season with dates comes before one without, and a shorter one before a longer one: for weekends in summer, add a season with the summer’s dates and those nights. Removing a season removes its prices.
+settings-seasons-differ = Two seasons would get this name, but they have different prices in the rate plan { $plan }. Clear one of the prices first.
 settings-weekend = Weekend
 settings-field-seasons = Periods
 settings-field-valid-from = First night

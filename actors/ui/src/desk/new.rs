@@ -79,6 +79,8 @@ struct NewBookingPage<'a> {
     offers: Vec<OfferRow<'a>>,
     /// While there are no offers, the one that was chosen last.
     last_offer: &'a str,
+    /// That one is not offered for this stay, so another is chosen.
+    is_replaced: bool,
     total: Option<Total>,
 }
 
@@ -145,6 +147,7 @@ pub(super) async fn show(
     let quotes = || offers.iter().map(|offer| &offer.quote);
     let current =
         quotes().find(|quote| shown.as_ref().is_some_and(|(shown, _)| plans(shown) == plans(quote)));
+    let was_chosen = shown.is_some();
 
     if is_submitted && let Some(request) = &request {
         let quote = match shown {
@@ -188,6 +191,7 @@ pub(super) async fn show(
         room: room.map(|room| (room.id.to_string(), &*room.number)),
         offers: rows.map(|(request, offer)| row(&context, request, offer, chosen)).collect(),
         last_offer: fields.get("offer"),
+        is_replaced: was_chosen && current.is_none() && chosen.is_some(),
         total: chosen.map(|quote| Total {
             amount: amount(locale, price(quote, agreed), currency),
             room: quote.rooms_text(),

@@ -5,6 +5,7 @@ use contracts::users::{
     self, CreateAdministrator, GetGrants, HasHadAdministrator, NAME_CHARS_MAX, PASSWORD_CHARS_MAX,
     PASSWORD_CHARS_MIN,
 };
+use domain::HotelId;
 use domain::input::Email;
 use input::{Input, Secret, Text};
 use poem::http::StatusCode;
@@ -85,7 +86,7 @@ pub(super) async fn page(
         }
         if form.is_valid() {
             if sign_in_as_new(&mut context, request, account).await? {
-                let has_hotel = has_own_hotel(&mut context).await?;
+                let has_hotel = own_hotel(&mut context).await?.is_some();
                 return Ok(context.redirect(if has_hotel { "/setup/payments" } else { "/setup/hotel" }));
             }
             form.reject("/email", text!(locale, "setup-email-taken"));
@@ -95,18 +96,18 @@ pub(super) async fn page(
     show(&mut context, "account", &text!(locale, "setup-welcome"), &view)
 }
 
-/// Whether there is a hotel that is not one of the demo.
-async fn has_own_hotel(context: &mut PageContext) -> Result<bool, PageError> {
+/// A hotel that is not one of the demo.
+pub(super) async fn own_hotel(context: &mut PageContext) -> Result<Option<HotelId>, PageError> {
     let call = context.as_user().await?.ok_or(PageError::SignInRequired(String::new()))?;
     let mut after = None;
     loop {
         let request = ListManagedHotels { after, limit: HOTELS_PAGE };
         let pages = context.client().call_every_shard(&call, request).await?;
-        let is_found = pages.iter().flatten().any(|managed| !managed.hotel.demo);
+        let found = pages.iter().flatten().find(|managed| !managed.hotel.demo);
         let full = pages.iter().filter(|hotels| hotels.len() == HOTELS_PAGE as usize);
         after = full.filter_map(|hotels| hotels.last()).map(|last| last.hotel.id).min();
-        if is_found || after.is_none() {
-            return Ok(is_found);
+        if found.is_some() || after.is_none() {
+            return Ok(found.map(|managed| managed.hotel.id));
         }
     }
 }

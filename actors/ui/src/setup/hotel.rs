@@ -27,12 +27,17 @@ template!(StepPage, "setup/hotel.html");
 pub(super) async fn page(mut context: PageContext, fields: Fields) -> Result<Response, PageError> {
     let call = super::operator(&mut context).await?.call;
     let at = STEPS.iter().position(|step| context.path().ends_with(step)).ok_or(PageError::NotFound)?;
-    let stored = match fields.get("hotel").parse() {
-        Ok(hotel) => Some(
+    // After Back, the first step has no id in its address, and must not make a second hotel.
+    let hotel = match fields.get("hotel").parse() {
+        Ok(hotel) => Some(hotel),
+        Err(_) => super::account::own_hotel(&mut context).await?,
+    };
+    let stored = match hotel {
+        Some(hotel) => Some(
             context.client().call(&call, GetManagedHotel { hotel }).await.map_err(|_| PageError::NotFound)?,
         ),
-        Err(_) if at == 0 => None,
-        Err(_) => return Ok(context.redirect("/setup/hotel")),
+        None if at == 0 => None,
+        None => return Ok(context.redirect("/setup/hotel")),
     };
     let mut input = stored.as_ref().map_or_else(HotelInput::blank, |stored| HotelInput::of(&stored.hotel));
     context.currency = input.hotel.currency;

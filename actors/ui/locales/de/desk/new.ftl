@@ -46,3 +46,4 @@ desk-pay-at-hotel-hint = Die Buchung wird sofort bestätigt.
 desk-payment-link-sent = Der Zahlungslink ist unterwegs.
 desk-too-many-codes = Es wurden zu viele falsche Aktionscodes versucht. Entfernen Sie den Code oder warten Sie einige Minuten.
 desk-with-receipt = Mit Quittung.
+desk-offer-replaced = Das zuvor gewählte Zimmer gibt es für diesen Aufenthalt nicht. Ein anderes ist ausgewählt: Bitte prüfen Sie es.

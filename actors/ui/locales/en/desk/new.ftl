@@ -46,3 +46,4 @@ desk-pay-at-hotel-hint = The booking is confirmed now.
 desk-payment-link-sent = The payment link is on its way.
 desk-too-many-codes = Too many wrong promotion codes were tried. Remove the code, or wait a few minutes.
 desk-with-receipt = With a receipt.
+desk-offer-replaced = The room that was chosen is not available for this stay. Another one is selected: please check it.

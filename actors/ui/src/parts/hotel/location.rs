@@ -60,12 +60,15 @@ async fn submit(editor: Editor<'_>, subject: &'static str, members: &[&str]) -> 
             (Some(hotel.country.clone()), Some(hotel.time_zone.clone()));
     }
     let mut form = Form::showing_only(editor.context, Place { hotel, ..place }, members);
-    let named = |code| Choice::new(code, language::country(locale, code).unwrap_or(code));
-    let mut countries: Vec<_> = gazetteer::countries().iter().map(|country| named(country.code)).collect();
+    // Countries that no longer exist have no name.
+    let named = |code| Some(Choice::new(code, language::country(locale, code)?));
+    let mut countries: Vec<_> =
+        gazetteer::countries().iter().filter_map(|country| named(country.code)).collect();
     countries.sort_by_cached_key(|country| language::folded(&country.label));
     form.offer("/in_country", countries);
     let saved = editor.submit(subject, form, |place, form, edit| match place.locate(is_new) {
         Ok(hotel) => edit.input.hotel = hotel,
+        Err(("/near", _)) if form.typed("/city").is_empty() => {}
         Err((field, why)) => form.reject(field, text!(locale, why)),
     });
     saved.await

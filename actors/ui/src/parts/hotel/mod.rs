@@ -53,11 +53,11 @@ impl Editor<'_> {
     ) -> Result<Outcome, PageError> {
         form.set_scope("settings");
         let unread = form.snapshot();
-        if let Some(value) = form.submitted(self.context, self.fields)?
-            && form.is_based_on(&unread)
-        {
+        let is_read = form.submitted(self.context, self.fields)?.is_some();
+        if (is_read || !form.is_valid()) && form.is_based_on(&unread) {
+            // Also with invalid fields, so that all errors are shown together.
             let mut edit = Edit::from(self.input);
-            apply(value, &mut form, &mut edit);
+            apply(form.value.clone(), &mut form, &mut edit);
             let names: Vec<_> = edit.input.room_types.iter().map(rate_plans::names).collect();
             if form.is_valid() {
                 match hotels::save(self.context.client(), self.call, self.stored, edit).await {

@@ -1,5 +1,7 @@
 //! The forms that are some members of the hotel.
 
+use std::collections::BTreeMap;
+
 use domain::input::HotelInput;
 use domain::{CancellationPolicy, Hotel, NamedPaymentTerms};
 
@@ -37,7 +39,7 @@ pub(crate) async fn edit(mut editor: Editor<'_>, subject: &str) -> Result<Outcom
     form.offer("/stars", [Choice::new(0, text!(locale, "settings-no-stars"))].into_iter().chain(stars));
     let saved = editor.submit(subject, form, |hotel, form, edit| {
         let old = std::mem::replace(&mut edit.input.hotel, hotel);
-        follow_names(&mut edit.input, &old, form);
+        follow_names(&mut edit.input, &old, form, locale);
     });
     saved.await
 }
@@ -80,7 +82,7 @@ pub(super) fn name_terms(input: &mut HotelInput, locale: Locale) {
 }
 
 /// Rate plans keep their seasons and terms under new names, and lose the prices of seasons that were removed.
-fn follow_names(input: &mut HotelInput, old: &Hotel, form: &Form<Hotel>) {
+fn follow_names(input: &mut HotelInput, old: &Hotel, form: &mut Form<Hotel>, locale: Locale) {
     let names = |hotel: &Hotel| -> [Vec<String>; 3] {
         [
             hotel.seasons.iter().map(|one| one.name.clone()).collect(),
@@ -101,9 +103,18 @@ fn follow_names(input: &mut HotelInput, old: &Hotel, form: &Form<Hotel>) {
     for input in input.rate_plans() {
         follow(1, &mut input.plan.cancellation_policy);
         follow(2, &mut input.plan.payment_terms);
+        let mut amounts = BTreeMap::new();
         input.plan.rules.seasonal_amounts.retain_mut(|price| {
             follow(0, &mut price.season);
-            price.season.as_ref().is_none_or(|name| new[0].contains(name))
+            let Some(name) = &price.season else { return true };
+            let Some(row) = new[0].iter().rposition(|season| season == name) else { return false };
+            // Two seasons that get one name become one, which has one price.
+            let other = amounts.insert(name.clone(), price.amount);
+            if other.is_some_and(|other| other != price.amount) {
+                let why = text!(locale, "settings-seasons-differ", plan = &input.plan.name);
+                form.reject(&format!("/seasons/{row}/name"), why);
+            }
+            other.is_none()
         });
     }
 }
