@@ -105,9 +105,11 @@ async fn an_operator_confirms_the_clock_of_a_server_that_was_off_for_long_and_ta
     let confirmed: serde_json::Value = serde_json::from_str(&confirmed).unwrap();
     let groups = confirmed["groups"].as_array().unwrap();
     let back = |name: &str| {
-        groups.iter().any(|group| group["group"] == name && group["ahead_secs"].as_u64() > Some(199 * 86_400))
+        let mut own = groups.iter().filter(|group| group["group"].as_str().unwrap().starts_with(name));
+        own.any(|group| group["ahead_secs"].as_u64() > Some(199 * 86_400))
     };
-    assert!(back("auth/0") && back("reservations/0"), "{confirmed}");
+    // Only the shard of the hotel has had a command.
+    assert!(back("auth/") && back("reservations/"), "{confirmed}");
     let partner = server.booker().await;
     book(&server, &partner, 20).await;
     let released =

@@ -23,10 +23,18 @@ pub fn outage(groups: &[GroupResponse], is_up: impl Fn(&str) -> bool) -> Option<
         lost.iter().all(|group| group.voters_up + 1 >= needed(group) && away(group).contains(*node))
     };
     let services: BTreeSet<&str> = groups.iter().map(|group| group.service.as_str()).collect();
-    let (not_working, working) = services
-        .into_iter()
-        .map(str::to_owned)
-        .partition(|service| lost.iter().any(|group| group.service == *service));
+    let (mut working, mut not_working) = (Vec::new(), Vec::new());
+    for service in services {
+        let own = lost.iter().filter(|group| group.service == service);
+        match own.clone().count() {
+            0 => working.push(service.to_owned()),
+            all if all == groups.iter().filter(|group| group.service == service).count() => {
+                not_working.push(service.to_owned());
+            }
+            // The hotels of its other shards are served.
+            _ => not_working.extend(own.map(|group| group.group.clone())),
+        }
+    }
     Some(OutageResponse {
         groups: lost.iter().map(|group| lost_group(group)).collect(),
         any_of: missing.iter().filter(suffices).cloned().collect(),

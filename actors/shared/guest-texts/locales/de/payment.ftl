@@ -8,7 +8,7 @@ loss-title = Wichtig: Ihre Buchung bei { $hotel }
 loss-booking-text = Es tut uns leid: Nach einer technischen Störung ist Ihre Buchung oder deren letzte Änderung nicht mehr in unserem System.
 loss-card-text = Ihre Karte wurde für diese Buchung hinterlegt. Bitte wenden Sie sich an das Hotel: Es bucht Ihren Aufenthalt neu.
 loss-next-text = Ihre Zahlung haben wir erhalten. Bitte wenden Sie sich an das Hotel: Es bucht Ihren Aufenthalt neu oder erstattet Ihnen den Betrag.
-loss-payment-text = Es tut uns leid: Eine technische Störung hat unsere Daten zu Ihrer Zahlung betroffen. An Ihrer Buchung ändert sich nichts, und Sie müssen nicht noch einmal bezahlen. Falls Sie für diese Zahlung einen zweiten Beleg erhalten, ersetzt er den ersten.
+loss-payment-text = Es tut uns leid: Eine technische Störung hat unsere Daten zu Ihrer Zahlung betroffen. Sie müssen nicht noch einmal bezahlen. Falls Sie für diese Zahlung einen zweiten Beleg erhalten, ersetzt er den ersten.
 
 paid = Bezahlt
 reason = Grund

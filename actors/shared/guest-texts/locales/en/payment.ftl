@@ -10,7 +10,7 @@ loss-title = Important: your booking at { $hotel }
 loss-booking-text = We are sorry: after a technical failure, your booking, or your last change to it, is no longer in our system.
 loss-card-text = Your card was saved for this booking. Please contact the hotel, which will book your stay again.
 loss-next-text = We have received your payment. Please contact the hotel, which will book your stay again or refund you.
-loss-payment-text = We are sorry: a technical failure affected our record of your payment. Your booking has not changed, and you do not need to pay again. If you receive a second receipt for this payment, it replaces the first.
+loss-payment-text = We are sorry: a technical failure affected our record of your payment. You do not need to pay again. If you receive a second receipt for this payment, it replaces the first.
 
 paid = Paid
 reason = Reason

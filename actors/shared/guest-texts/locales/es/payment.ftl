@@ -8,7 +8,7 @@ loss-title = Importante: su reserva en { $hotel }
 loss-booking-text = Lo sentimos: tras un fallo técnico, su reserva, o su última modificación, ya no figura en nuestro sistema.
 loss-card-text = Su tarjeta se guardó para esta reserva. Póngase en contacto con el hotel, que volverá a reservar su estancia.
 loss-next-text = Hemos recibido su pago. Póngase en contacto con el hotel, que volverá a reservar su estancia o le devolverá el importe.
-loss-payment-text = Lo sentimos: un fallo técnico ha afectado al registro de su pago. Su reserva no ha cambiado y no tiene que volver a pagar. Si recibe un segundo recibo de este pago, sustituye al primero.
+loss-payment-text = Lo sentimos: un fallo técnico ha afectado al registro de su pago. No tiene que volver a pagar. Si recibe un segundo recibo de este pago, sustituye al primero.
 
 paid = Pagado
 reason = Motivo

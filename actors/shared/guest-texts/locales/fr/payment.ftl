@@ -8,7 +8,7 @@ loss-title = Important : votre réservation, { $hotel }
 loss-booking-text = Nous sommes désolés : à la suite d’un incident technique, votre réservation, ou sa dernière modification, ne figure plus dans notre système.
 loss-card-text = Votre carte a été enregistrée pour cette réservation. Veuillez contacter l’hôtel, qui réservera de nouveau votre séjour.
 loss-next-text = Nous avons bien reçu votre paiement. Veuillez contacter l’hôtel, qui réservera de nouveau votre séjour ou vous remboursera.
-loss-payment-text = Nous sommes désolés : un incident technique a touché l’enregistrement de votre paiement. Votre réservation reste inchangée et vous n’avez pas à payer de nouveau. Si vous recevez un second reçu pour ce paiement, il remplace le premier.
+loss-payment-text = Nous sommes désolés : un incident technique a touché l’enregistrement de votre paiement. Vous n’avez pas à payer de nouveau. Si vous recevez un second reçu pour ce paiement, il remplace le premier.
 
 paid = Payé
 reason = Motif

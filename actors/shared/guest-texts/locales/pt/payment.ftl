@@ -8,7 +8,7 @@ loss-title = Importante: sua reserva em { $hotel }
 loss-booking-text = Lamentamos: após uma falha técnica, sua reserva, ou a última alteração dela, não consta mais em nosso sistema.
 loss-card-text = O seu cartão foi salvo para esta reserva. Entre em contato com o hotel, que fará a reserva novamente.
 loss-next-text = Recebemos o seu pagamento. Entre em contato com o hotel, que fará a reserva novamente ou devolverá o valor.
-loss-payment-text = Lamentamos: uma falha técnica afetou o registro do seu pagamento. Sua reserva não mudou, e você não precisa pagar de novo. Se receber um segundo recibo deste pagamento, ele substitui o primeiro.
+loss-payment-text = Lamentamos: uma falha técnica afetou o registro do seu pagamento. Você não precisa pagar de novo. Se receber um segundo recibo deste pagamento, ele substitui o primeiro.
 
 paid = Pago
 reason = Motivo
