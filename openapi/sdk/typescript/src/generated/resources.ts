@@ -1266,7 +1266,7 @@ export class ReservationsResource extends Resource {
   /**
    * Charge the saved card.
    *
-   * After a charge has failed, or to settle the bill. The bank answers later: read the
+   * After a charge has failed, or with an `amount` to settle the bill. The bank answers later: read the
    * reservation or its payments. 409 `not-payable` without a card, if nothing is due, or while a payment is open.
    *
    * The card is charged at most the stay and the fees that the guest has agreed to, and from check-in on, incidentals up to the

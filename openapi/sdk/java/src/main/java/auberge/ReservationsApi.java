@@ -136,8 +136,8 @@ public final class ReservationsApi {
     /**
      * Charge the saved card.
      *
-     * After a charge has failed, or to settle the bill. The bank answers later: read the reservation or its
-     * payments. 409 {@code not-payable} without a card, if nothing is due, or while a payment is open.
+     * After a charge has failed, or with an {@code amount} to settle the bill. The bank answers later: read the
+     * reservation or its payments. 409 {@code not-payable} without a card, if nothing is due, or while a payment is open.
      *
      * The card is charged at most the stay and the fees that the guest has agreed to, and from check-in on,
      * incidentals up to the property's {@code card_incidentals_max}. More is refused with 409 {@code not-payable}, which names
