@@ -10,7 +10,7 @@ from channels import CHANNELS, Desk
 from hotel import euros
 from installation import Installation
 from ledger import Account, Entry
-from waiting import Failure, attempts
+from waiting import Failure, attempts, wait_for
 
 BUYER = {"address": "Avenida da Liberdade 10", "postcode": "1250-144", "city": "Lisbon", "country": "PT"}
 
@@ -57,9 +57,20 @@ def send(site: Installation, entry: Entry) -> None:
             with _refused(ProblemCode.NOT_PAYABLE, "the saved card was charged more than the guest has agreed to"):
                 desk.charge_saved_card(id_, models.SavedCardCharge(amount=euros(after.balance)))
         case steps.Pay("saved_card") if payment.amount:
-            desk.charge_saved_card(id_, models.SavedCardCharge(amount=payment))
+            wait_for("the end of the reconciliation", lambda: _charge(site, id_, payment))
         case steps.Pay(method) if payment.amount:
             site.staff.payments.create(models.PaymentCreate(reservation_id=id_, payment_method=method, amount=payment))
+
+
+def _charge(site: Installation, id_: str, amount: models.Money) -> bool:
+    """After a restore, staff is told to try again when the payments have been compared with the bank."""
+    try:
+        site.staff.reservations.charge_saved_card(id_, models.SavedCardCharge(amount=amount))
+    except ProblemError as error:
+        if "compared with the bank" not in str(error):
+            raise
+        return False
+    return True
 
 
 def wait_for_bank(site: Installation, entry: Entry, patience: float) -> None:
