@@ -34,7 +34,9 @@ export async function browser(options = {}, profile = PROFILE) {
   pages.push(page);
   // Every blocked script, missing image or exception is an error of the page.
   page.on("pageerror", (error) => complaints.push(`${page.url()}: ${error}`));
-  page.on("console", (message) => message.type() === "error" && complaints.push(`${page.url()}: ${message.text()}`));
+  // htmx also logs a request that a newer one replaces. One that fails has a further message.
+  const isError = (message) => message.type() === "error" && !/^htmx:(sendAbort|afterRequest)/.test(message.text());
+  page.on("console", (message) => isError(message) && complaints.push(`${page.url()}: ${message.text()}`));
   page.on("response", (answer) => {
     const own = answer.url().startsWith(SERVER_URL) && answer.status() >= 400;
     if (own) complaints.push(`${answer.status()} ${answer.url()}`);

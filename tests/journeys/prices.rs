@@ -48,7 +48,7 @@ async fn an_amount_with_three_decimals_is_the_same_in_search_offer_payment_and_r
     let staff = server.sign_in(&client, &secret).await;
     let refunds = format!("/v1/payments/{}/refunds", text(&payment["id"]));
     let refused = staff.post(&refunds, &json!({"amount": {"amount": 5, "currency": "KWD"}})).await;
-    assert!(refused.text().contains("multiple of 10 minor units"), "{} {}", refused.status, refused.text());
+    assert!(refused.text().contains("multiple of KWD\u{a0}0.010"), "{} {}", refused.status, refused.text());
     let refund =
         staff.post(&refunds, &json!({"amount": {"amount": 10, "currency": "KWD"}})).await.expect(201);
     assert_eq!(refund.json()["status"], "succeeded", "{}", refund.text());

@@ -79,9 +79,8 @@ async fn only_the_printed_link_makes_the_first_administrator_and_only_once() {
     for wrong in ["/setup", &link[..link.len() - 1], &later] {
         anyone.get(wrong).await.expect(403);
     }
-    assert!(
-        server.anyone().get("/setup?lang=de").await.expect(403).text().contains("Diese Adresse ist ungültig")
-    );
+    let german = server.anyone().get("/setup?lang=de").header("accept", "text/html").await.expect(403).text();
+    assert!(german.contains("Diese Adresse ist ungültig"), "{german}");
     for page in ["/operate/settings/mail", "/operate/inbox", "/setup/hotel", "/setup/done"] {
         assert!(anyone.get(page).await.expect(303).header("location").starts_with("/sign-in"), "{page}");
     }

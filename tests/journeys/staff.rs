@@ -86,7 +86,8 @@ async fn an_import_can_be_repeated_and_reports_invalid_lines() {
     }
     std::fs::write(&file, format!("{}\n", test_support::hotel("three", "Three", 1))).unwrap();
     let ran = server.operate(&["import", "hotels", &path]);
-    assert!(ran.code == Some(1) && ran.err.contains(&day(20)), "{}{}", ran.out, ran.err);
+    let night = day(20).parse::<jiff::civil::Date>().unwrap().strftime("night of %a, %-d ").to_string();
+    assert!(ran.code == Some(1) && ran.err.contains(&night), "{}{}", ran.out, ran.err);
     server.assert_invariants().await;
 }
 

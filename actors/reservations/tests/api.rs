@@ -588,9 +588,9 @@ async fn room_types_keep_their_identity_over_patches_and_imports() {
     assert_eq!(stored["rate_plans"][0]["id"], double["rate_plans"][0]["id"], "found by its name");
     assert_eq!(stored["rate_plans"][1]["active"], json!(false), "not named any more");
     let clash = api.send(&clerk, "PATCH", &two, Some(json!({"reference": "suite"}).to_string()), &[]).await;
-    assert_eq!((clash.status, &clash.json["errors"][0]["pointer"]), (422, &json!("/reference")));
+    assert_eq!((clash.status, &clash.json["errors"][0]["pointer"]), (400, &json!("/reference")));
     let clash = api.send(&clerk, "PATCH", &two, Some(json!({"name": "Junior suite"}).to_string()), &[]).await;
-    assert_eq!((clash.status, &clash.json["errors"][0]["pointer"]), (422, &json!("/name")), "{}", clash.text);
+    assert_eq!((clash.status, &clash.json["errors"][0]["pointer"]), (400, &json!("/name")), "{}", clash.text);
     let mut import = line();
     let mut royal = suite.clone();
     royal["name"] = json!("Royal suite");
