@@ -42,6 +42,7 @@ export async function setUp() {
   await shoot(page, "setup-account-de");
   await page.getByRole("link", { name: "English" }).click();
   await page.getByText("Step 1 of 11").waitFor();
+  await page.waitForLoadState();
   await fill(page, { name: "Anna Wirt", email: "anna@inn.example", password: "short" });
   await press(page, "Create the account");
   await fill(page, { password: "a long enough password" });

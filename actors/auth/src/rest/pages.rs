@@ -54,7 +54,10 @@ impl Pages {
         let text =
             |name: header::HeaderName| request.headers().get(name).and_then(|value| value.to_str().ok());
         let asked_for = asked_for(&Parameters::of_query(request));
-        let (cookies, accepted) = (text(header::COOKIE), text(header::ACCEPT_LANGUAGE));
+        // HTTP/2 sends each cookie in a header of its own.
+        let cookies = request.headers().get_all(header::COOKIE).iter().filter_map(|one| one.to_str().ok());
+        let cookies = cookies.collect::<Vec<_>>().join("; ");
+        let (cookies, accepted) = (Some(&*cookies), text(header::ACCEPT_LANGUAGE));
         let locale = visitor::language_choice::locale(asked_for, cookies, accepted);
         LocalPages { renderer: &self.0[locale.language as usize], locale, asked_for }
     }

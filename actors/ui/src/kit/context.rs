@@ -97,9 +97,11 @@ impl PageContext {
         let now = Timestamp::wall_clock();
         let text =
             |name: header::HeaderName| request.headers().get(name).and_then(|value| value.to_str().ok());
-        let session = text(header::COOKIE)
-            .and_then(|cookies| Session::of_header(&site.dependencies.sessions, cookies, now));
-        let choice = Choice::of(request.uri(), text(header::COOKIE), text(header::ACCEPT_LANGUAGE));
+        // HTTP/2 sends each cookie in a header of its own (RFC 9113, 8.2.3).
+        let cookies = request.headers().get_all(header::COOKIE).iter().filter_map(|one| one.to_str().ok());
+        let cookies = cookies.collect::<Vec<_>>().join("; ");
+        let session = Session::of_header(&site.dependencies.sessions, &cookies, now);
+        let choice = Choice::of(request.uri(), Some(&cookies), text(header::ACCEPT_LANGUAGE));
         let mut languages = text(header::ACCEPT_LANGUAGE).map(edge::accepted_languages).unwrap_or_default();
         let own = choice.locale.language.code();
         languages.retain(|language| language != own);
