@@ -2,6 +2,7 @@
 import { readFileSync } from "node:fs";
 import assert from "node:assert/strict";
 import { arrive, browser, notice, shoot } from "./browser.mjs";
+import { save } from "./forms.mjs";
 import { newBooking } from "./new-booking.mjs";
 import { inDays, mailed } from "./steps.mjs";
 
@@ -104,21 +105,18 @@ export async function desk() {
   await notice(page, "Undone.");
 
   await page.getByRole("link", { name: "Hotel", exact: true }).click();
-  await page.getByLabel("Name of tax 1").fill("");
-  await page.locator("form", { has: page.getByLabel("Name of tax 1") }).getByRole("button").click();
-  await notice(page, "Nothing was saved");
-  await page.getByLabel("Name of tax 1").fill("VAT");
-  await page.getByLabel("Percent of tax 1").fill("9,975");
-  await page.getByText("Base and dates of tax 1").click();
-  await page.getByLabel("Due on").first().selectOption("compound");
-  await page.getByLabel("Last night").first().fill(inDays(90));
-  await page.locator("form", { has: page.getByLabel("Name of tax 1") }).getByRole("button").click();
+  await arrive(page, /\/hotel$/);
+  await save(page, { email: "desk@inn.example" });
+  await notice(page, "Saved.");
+  await page.getByRole("link", { name: "Taxes" }).click();
+  await arrive(page, /\/taxes$/);
+  await save(page, { "taxes.0.name": "" });
+  await page.locator("#f-taxes-0-name[aria-invalid]").waitFor();
+  const lastNight = inDays(90);
+  await save(page, { "taxes.0.name": "VAT", "taxes.0.percent": "9,975", "taxes.0.base": "compound", "taxes.0.valid_until": lastNight });
   await notice(page, "Saved.");
   const { taxes: [vat] } = await api("GET", `/v1/properties/${hotel.id}`);
-  assert.deepEqual([vat.percent, vat.base, vat.valid_until], [9.975, "compound", await page.getByLabel("Last night").first().inputValue()]);
-  await page.getByLabel("Email for bookings").fill("desk@inn.example");
-  await page.locator("form", { has: page.getByLabel("Email for bookings") }).getByRole("button").click();
-  await notice(page, "Saved.");
+  assert.deepEqual([vat.percent, vat.base, vat.valid_until], [9.975, "compound", lastNight]);
   await check("hotel");
 
   await page.getByRole("link", { name: "Staff" }).click();

@@ -5,8 +5,8 @@ export async function fill(page, fields) {
   await page.waitForLoadState();
   for (const [name, value] of Object.entries(fields)) {
     const field = page.locator(`[name="${name}"]`).first();
-    if (!(await field.count())) {
-      const list = name.match(/^(.*)\.\d+\./)[1];
+    const list = name.match(/^(.*)\.\d+\./)?.[1];
+    if (list && !(await field.count())) {
       await page.locator(`#f-${list.replaceAll(".", "-")}-add`).click();
     }
     const closed = page.locator("details:not([open])", { has: field });

@@ -1,6 +1,6 @@
 // A hotel's page is one form: prices follow its fields, and a button acts on the values that are shown.
 import assert from "node:assert/strict";
-import { arrive, browser, notice, shoot } from "./browser.mjs";
+import { arrive, browser, notice } from "./browser.mjs";
 import { manager } from "./selling.mjs";
 import { inDays } from "./steps.mjs";
 
@@ -43,7 +43,6 @@ export async function oneForm() {
   await book(plain.page);
   await notice(plain.page, "Please choose your room again.");
   await price(plain.page, "€400.00");
-  await shoot(plain.page, "hotel-prices-updated");
   await plain.page.locator("#adults").fill("1");
   await plain.page.getByText("Compare prices by date").click();
   await plain.page.locator("#calendar .pages button").last().click();
