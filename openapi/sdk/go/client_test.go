@@ -135,7 +135,7 @@ func TestADeadlineEndsTheWait(t *testing.T) {
 func TestProblemsHaveTheirMembers(t *testing.T) {
 	_, client := start(t, func(writer http.ResponseWriter, _ *http.Request) {
 		answer(writer, 410, `{"type":"/problems/offer-expired","title":"The offer has expired","status":410,"detail":"Use the new one.",
-			"errors":[{"pointer":"/offer","detail":"expired"}],"offer":{"offer":"v4.local.new"}}`)
+			"errors":[{"pointer":"/offer","code":"invalid","detail":"expired"}],"offer":{"offer":"v4.local.new"}}`)
 	})
 	_, err := client.Reservations.Create(ctx, &ReservationCreate{})
 	want := "auberge: The offer has expired (410 offer-expired): Use the new one.; /offer: expired [request request-1]"

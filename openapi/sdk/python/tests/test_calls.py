@@ -55,7 +55,7 @@ def test_parameters_have_the_forms_of_the_api(server: Server, auberge: Auberge) 
 
 
 def test_a_problem_has_its_code_fields_and_request_id(server: Server, auberge: Auberge) -> None:
-    errors = [{"pointer": "/guest/email", "detail": "not a valid email address"}]
+    errors = [{"pointer": "/guest/email", "code": "invalid", "detail": "not a valid email address"}]
     server.next(problem(400, "invalid-request", detail="Check the guest.", errors=errors, limit=3))
     with pytest.raises(ProblemError) as raised:
         auberge.reservations.create(ReservationCreate(offer="x", guest=Guest(name="Ann", email="ann")))

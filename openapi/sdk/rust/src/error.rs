@@ -128,7 +128,7 @@ impl fmt::Display for Problem {
         if !self.detail.is_empty() {
             write!(f, ": {}", self.detail)?;
         }
-        for FieldProblem { pointer, detail } in &self.errors {
+        for FieldProblem { pointer, detail, .. } in &self.errors {
             write!(f, "; {pointer}: {detail}")?;
         }
         match &self.request_id {

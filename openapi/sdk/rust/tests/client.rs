@@ -120,7 +120,7 @@ async fn a_try_ends_with_its_timeout() {
 #[tokio::test]
 async fn problems_have_their_members() {
     let body = r#"{"type":"/problems/offer-expired","title":"The offer has expired","status":410,"detail":"Use the new one.",
-        "errors":[{"pointer":"/offer","detail":"expired"}],"limit":3}"#;
+        "errors":[{"pointer":"/offer","code":"invalid","detail":"expired"}],"limit":3}"#;
     let server = Server::start([Step::Answer(410, body)]).await;
     let error = server.client().reservations().create(&order()).await.expect_err("expired");
     assert_eq!(

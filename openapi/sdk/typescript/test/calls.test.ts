@@ -25,7 +25,7 @@ test("a list is read page by page, as far as it is used", async (context) => {
 
 test("a problem has its code, fields and request id", async (context) => {
   const { server, auberge } = await Server.start(context);
-  const errors = [{ pointer: "/guest/email", detail: "not a valid email address" }];
+  const errors = [{ pointer: "/guest/email", code: "invalid", detail: "not a valid email address" }];
   server.next(problem(400, "invalid-request", { detail: "Check the guest.", errors, limit: 3 }));
   const failed = auberge.reservations.create({ offer: "x", guest: { name: "Ann", email: "ann" } });
   await assert.rejects(failed, (error: unknown) => {

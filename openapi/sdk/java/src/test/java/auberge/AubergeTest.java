@@ -142,7 +142,7 @@ class AubergeTest {
     void problemsHaveTheirMembers() {
         String body =
                 "{\"type\":\"/problems/offer-expired\",\"title\":\"The offer has expired\",\"status\":410,\"detail\":\"Use the new one.\","
-                + "\"errors\":[{\"pointer\":\"/offer\",\"detail\":\"expired\"}],\"offer\":{\"offer\":\"v4.local.new\"}}";
+                + "\"errors\":[{\"pointer\":\"/offer\",\"code\":\"invalid\",\"detail\":\"expired\"}],\"offer\":{\"offer\":\"v4.local.new\"}}";
         try (Server server = new Server(exchange -> Server.answer(exchange, 410, body))) {
             Problem problem = assertThrows(Problem.class, () -> server.client().reservations().create(new ReservationCreate()));
             assertEquals("The offer has expired (410 offer-expired): Use the new one.; /offer: expired [request request-1]",
