@@ -29,8 +29,8 @@ mod view;
 
 pub use client::{
     Attempt, Call, Client, Credentials, Delivery, EffectContext, EncodedCommand, Failure, GroupHandle, Inbox,
-    Missing, OpenSpan, Partial, Placement, Replayed, Span, SpanKind, SpanRecorder, StateReader, Target,
-    TraceContext, Transport, TransportError, Unavailable, Why, check_access, record_spans, wire,
+    KeyedRequest, Missing, OpenSpan, Partial, Placement, Replayed, Span, SpanKind, SpanRecorder, StateReader,
+    Target, TraceContext, Transport, TransportError, Unavailable, Why, check_access, record_spans, wire,
 };
 pub use description::{EffectDescription, EffectKind};
 pub use distribution::Distribution;

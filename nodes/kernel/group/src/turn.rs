@@ -71,11 +71,19 @@ pub(crate) struct TurnOutput<S: Service> {
     pub notes: Vec<S::Note>,
     /// The ids from [`Turn::fresh_id`].
     pub created: Vec<u128>,
+    /// See [`Turn::audit`].
+    pub is_sensitive: bool,
 }
 
 impl<S: Service> Default for TurnOutput<S> {
     fn default() -> Self {
-        Self { outgoing: Vec::new(), timers: Vec::new(), notes: Vec::new(), created: Vec::new() }
+        Self {
+            outgoing: Vec::new(),
+            timers: Vec::new(),
+            notes: Vec::new(),
+            created: Vec::new(),
+            is_sensitive: false,
+        }
     }
 }
 
@@ -263,6 +271,13 @@ impl<'a, S: Service> Turn<'a, S> {
             RequestMessage::Command(command) => self.send::<M::Contract>(key, &command),
             RequestMessage::Query(_) => panic!("an outbox carries commands, not queries"),
         }
+    }
+
+    /// Emits the security log's entry about a [sensitive](protocol::Access::sensitive) effect of this turn. If the caller's
+    /// sign-in is not recent, the turn leaves nothing, and the call fails with [`Failure::StaleSignIn`](crate::Failure::StaleSignIn).
+    pub fn audit<M: Variant>(&mut self, key: u128, entry: M) {
+        self.output.is_sensitive = true;
+        self.emit(key, entry);
     }
 
     /// Has the leader perform an effect after this turn is committed. Effects with one `key` are performed in order.

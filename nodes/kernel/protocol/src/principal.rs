@@ -15,8 +15,8 @@ pub struct Principal {
     pub on_behalf_of: Option<String>,
     /// Ids of the resources that the token names. Services decide which scopes need them, and what `*` means.
     pub resources: Vec<String>,
-    /// Whether it is a person whose sign-in is not recent. Checked before a command is proposed, so the log does not contain it.
-    #[serde(skip)]
+    /// Whether it is a person whose sign-in is not recent.
+    #[serde(default)]
     pub is_stale: bool,
 }
 
@@ -76,13 +76,13 @@ pub struct Access {
     pub scopes: &'static [&'static str],
     /// These services may send it, whatever their scopes.
     pub services: &'static [&'static str],
-    /// People must have signed in recently. Clients in their own name have no sign-in.
-    pub needs_recent_sign_in: bool,
+    /// See [`Self::sensitive`].
+    pub is_sensitive: bool,
 }
 
 impl Access {
     /// Everybody, without an access token.
-    pub const ANYONE: Self = Self { anyone: true, scopes: &[], services: &[], needs_recent_sign_in: false };
+    pub const ANYONE: Self = Self { anyone: true, scopes: &[], services: &[], is_sensitive: false };
 
     /// Callers with any of these scopes.
     pub const fn scopes(scopes: &'static [&'static str]) -> Self {
@@ -99,9 +99,11 @@ impl Access {
         Self { services, ..self }
     }
 
-    /// See [`Self::needs_recent_sign_in`].
-    pub const fn with_recent_sign_in(self) -> Self {
-        Self { needs_recent_sign_in: true, ..self }
+    /// The request leads to money going out, personal data in bulk, new rights, bank details, secrets or other people's mail.
+    /// People must have signed in recently (clients in their own name have no sign-in), and its turn writes an entry to the
+    /// security log with `Turn::audit`. A request that has such an effect only in some states calls just that, at the effect.
+    pub const fn sensitive(self) -> Self {
+        Self { is_sensitive: true, ..self }
     }
 
     /// Whether `caller` may send the message.

@@ -111,6 +111,12 @@ pub fn unverified_subject(token: &str) -> Option<String> {
     unverified(token).map(|holder| holder.subject)
 }
 
+/// The principal that an access token claims. As with [`unverified_holder`], nothing is verified: use it only to refuse a request
+/// early, or to choose a call that verifies the same token.
+pub fn unverified_principal(token: &str) -> Option<protocol::Principal> {
+    payload::<crate::Claims>(token).map(|claims| claims.principal())
+}
+
 struct Holder {
     subject: String,
     client: String,
@@ -124,12 +130,16 @@ fn unverified(token: &str) -> Option<Holder> {
         #[serde(default)]
         obo: Option<String>,
     }
+    let Claims { sub, client_id, obo } = payload(token)?;
+    Some(Holder { subject: obo.unwrap_or(sub), client: client_id })
+}
+
+fn payload<T: serde::de::DeserializeOwned>(token: &str) -> Option<T> {
     if token.len() > TOKEN_BYTES_MAX {
         return None;
     }
     let untrusted = UntrustedToken::<Public, V4>::try_from(token).ok()?;
-    let Claims { sub, client_id, obo } = serde_json::from_slice(untrusted.untrusted_payload()).ok()?;
-    Some(Holder { subject: obo.unwrap_or(sub), client: client_id })
+    serde_json::from_slice(untrusted.untrusted_payload()).ok()
 }
 
 /// Trusted keys, by id.

@@ -41,7 +41,9 @@ pub use claims::{AUDIENCE, Claims, RECENT_SIGN_IN_SECS};
 pub use cluster::{ClusterKey, NODE_CREDENTIAL_SECS};
 pub use id_token::{IdTokenKey, IdTokenPublicKey};
 pub use key_file::KeyFileError;
-pub use keys::{PublicKey, PublicKeys, SigningKey, unverified_holder, unverified_subject};
+pub use keys::{
+    PublicKey, PublicKeys, SigningKey, unverified_holder, unverified_principal, unverified_subject,
+};
 pub use mac::MacKey;
 pub use operators::{OPERATOR_CREDENTIAL_SECS, Operator, OperatorCredential, OperatorSecret};
 pub use passkey::{PasskeyPublicKey, PasskeyResponse, RelyingParty};

@@ -1,13 +1,14 @@
 //! The context of a call: its caller, its deadline, and the ids that make repeated attempts one command.
 
-use std::sync::Arc;
 use std::sync::atomic::{AtomicBool, AtomicU64, Ordering};
+use std::sync::{Arc, Mutex, PoisonError};
 use std::time::Duration;
 
-use protocol::{Timestamp, codec};
+use protocol::{Slot, Timestamp, codec};
 use tokio::time::Instant;
 
 use super::TraceContext;
+use super::command::EncodedCommand;
 
 /// The caller, the deadline and the idempotency key of a call.
 #[derive(Debug, Clone)]
@@ -18,12 +19,32 @@ pub struct Call {
     pub deadline: Instant,
     /// The client's idempotency key, hashed together with its scope; without a key each call is a new command.
     pub key: Option<u128>,
+    /// Present if `key` is that of a client's whole request, which may consist of several commands.
+    pub keyed: Option<KeyedRequest>,
     /// For logs.
     pub request_id: Arc<str>,
     /// The trace that the call belongs to, if it belongs to one.
     pub trace: Option<TraceContext>,
     /// Tells the caller whether it got the stored reply of an earlier call; `None` if it does not ask.
     pub replayed: Option<Replayed>,
+}
+
+/// A client's request under an idempotency key. Each of its commands gets a key of its own, by its name, its slot and its position
+/// among equal ones. A retry is recognised by the request and not by the commands, so these may contain salts, ids and versions
+/// that were read.
+#[derive(Debug, Clone)]
+pub struct KeyedRequest {
+    /// Identifies the content of the request.
+    pub digest: u64,
+    /// The commands that were sent so far. Clones share the list.
+    sent: Arc<Mutex<Vec<(&'static str, Slot)>>>,
+}
+
+impl KeyedRequest {
+    /// A request of which no command was sent yet.
+    pub fn new(digest: u64) -> Self {
+        Self { digest, sent: Arc::default() }
+    }
 }
 
 /// Whether a call under an idempotency key got the stored reply of an earlier one. Clones share the value.
@@ -46,7 +67,15 @@ impl Call {
     /// An anonymous call.
     pub fn anonymous(timeout: Duration) -> Self {
         let deadline = Instant::now() + timeout;
-        Self { token: None, deadline, key: None, request_id: "-".into(), trace: None, replayed: None }
+        Self {
+            token: None,
+            deadline,
+            key: None,
+            keyed: None,
+            request_id: "-".into(),
+            trace: None,
+            replayed: None,
+        }
     }
 
     /// A call with an access token.
@@ -59,14 +88,37 @@ impl Call {
     #[must_use]
     pub fn with_key(&self, operation: &str, owner: &str, key: &str) -> Self {
         let key = codec::hash128(&[operation.as_bytes(), owner.as_bytes(), key.as_bytes()]);
-        Self { key: Some(key), ..self.clone() }
+        Self { key: Some(key), keyed: None, ..self.clone() }
+    }
+
+    /// The call for one part of a [`KeyedRequest`], such as a line of an import. Parts may be sent in any order.
+    #[must_use]
+    pub fn part(&self, name: &str) -> Self {
+        let key = self.key.map(|key| codec::hash128(&[&key.to_be_bytes(), name.as_bytes()]));
+        Self { key, keyed: self.keyed.as_ref().map(|keyed| KeyedRequest::new(keyed.digest)), ..self.clone() }
+    }
+
+    /// The call with the key of the next command, if it is that of a [`KeyedRequest`].
+    pub(super) fn of_command(&self, name: &'static str, slot: Slot) -> Option<Self> {
+        let (key, keyed) = self.key.zip(self.keyed.as_ref())?;
+        let mut sent = keyed.sent.lock().unwrap_or_else(PoisonError::into_inner);
+        let earlier = sent.iter().filter(|command| **command == (name, slot)).count() as u64;
+        sent.push((name, slot));
+        let parts: [&[u8]; 4] =
+            [&key.to_be_bytes(), name.as_bytes(), &slot.number().to_be_bytes(), &earlier.to_be_bytes()];
+        Some(Self { key: Some(codec::hash128(&parts)), ..self.clone() })
+    }
+
+    /// Identifies the content of a command among all that come under this call's key. Stored.
+    pub fn digest<C: protocol::Contract>(&self, command: &EncodedCommand<C>) -> u64 {
+        self.keyed.as_ref().map_or_else(|| codec::hash128(&[command.bytes()]) as u64, |keyed| keyed.digest)
     }
 
     /// For a request that comes before the one of this call: without the key, and with half of the time that is left.
     #[must_use]
     pub fn preliminary(&self) -> Self {
         let half = self.deadline.saturating_duration_since(Instant::now()) / 2;
-        Self { key: None, replayed: None, deadline: self.deadline - half, ..self.clone() }
+        Self { key: None, keyed: None, replayed: None, deadline: self.deadline - half, ..self.clone() }
     }
 
     /// Records that the reply to this call was stored before, if the caller asks and has sent a key.

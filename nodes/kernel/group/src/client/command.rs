@@ -1,6 +1,6 @@
 //! A command that is encoded once.
 
-use protocol::{Contract, codec};
+use protocol::Contract;
 
 /// A command with its encoded bytes. The same bytes are hashed for the idempotency key, written to the log, and sent to
 /// other nodes.
@@ -29,10 +29,5 @@ impl<C: Contract> EncodedCommand<C> {
     /// The encoded command, with its format version.
     pub fn bytes(&self) -> &[u8] {
         &self.bytes
-    }
-
-    /// Identifies the content of the command among all that come under one idempotency key. Stored.
-    pub fn digest(&self) -> u64 {
-        codec::hash128(&[&self.bytes]) as u64
     }
 }

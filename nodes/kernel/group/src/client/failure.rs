@@ -126,7 +126,7 @@ impl<R> From<Unavailable> for Failure<R> {
 /// [`Failure::Unauthenticated`] for an anonymous caller, [`Failure::Forbidden`] for any other, or [`Failure::StaleSignIn`].
 pub fn check_access<R>(principal: &Principal, access: Access) -> Result<(), Failure<R>> {
     if access.allows(principal) {
-        if access.needs_recent_sign_in && principal.is_stale { Err(Failure::StaleSignIn) } else { Ok(()) }
+        if access.is_sensitive && principal.is_stale { Err(Failure::StaleSignIn) } else { Ok(()) }
     } else if principal.is_anonymous() {
         Err(Failure::Unauthenticated("a bearer token is needed".to_owned()))
     } else {

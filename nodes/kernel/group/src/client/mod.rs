@@ -19,7 +19,7 @@ use protocol::codec::Codec;
 use protocol::{Contract, Route, Slot, codec};
 use tokio::time::Instant;
 
-pub use call::{Attempt, Call, Replayed};
+pub use call::{Attempt, Call, KeyedRequest, Replayed};
 pub use command::EncodedCommand;
 pub use context::{Credentials, EffectContext, StateReader};
 pub use failure::{Failure, Unavailable, Why, check_access};
@@ -70,6 +70,9 @@ impl Client {
         let route = C::route_command(command.command());
         let Route::Slot(slot) = route else { panic!("a command goes to one shard") };
         let shard = slot.shard(self.shards::<C>()?);
+        // Boxed, because it would enlarge the future of every command.
+        let of_command = call.of_command(C::command_name(command.command()), slot).map(Box::new);
+        let call = of_command.as_deref().unwrap_or(call);
         let mut attempt = Attempt::first();
         let mut retry = RetryPolicy::for_write(&*self.placement, C::SERVICE, shard, call.deadline);
         loop {

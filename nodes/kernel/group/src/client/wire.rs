@@ -10,7 +10,7 @@ use protocol::codec::{self, Codec, DecodeError};
 use serde::{Deserialize, Serialize};
 use tokio::time::Instant;
 
-use super::call::{Attempt, Call, Replayed};
+use super::call::{Attempt, Call, KeyedRequest, Replayed};
 use super::command::EncodedCommand;
 use super::failure::Failure;
 use super::trace::TraceContext;
@@ -39,6 +39,9 @@ struct Header<T> {
     kind: CallKind,
     /// `traceparent` and `tracestate`, if the call belongs to a trace.
     trace: Option<(T, Option<T>)>,
+    /// [`KeyedRequest::digest`].
+    #[serde(default)]
+    digest: Option<u64>,
 }
 
 /// A call from another node.
@@ -56,7 +59,8 @@ pub struct Request {
 pub fn encode(call: &Call, kind: CallKind, payload: &[u8]) -> Vec<u8> {
     let parent = call.trace.as_ref().map(TraceContext::parent);
     let trace = parent.as_deref().zip(call.trace.as_ref().map(TraceContext::state));
-    let header = Header { token: call.token.as_deref(), request_id: &*call.request_id, kind, trace };
+    let digest = call.keyed.as_ref().map(|keyed| keyed.digest);
+    let header = Header { token: call.token.as_deref(), request_id: &*call.request_id, kind, trace, digest };
     let mut bytes = codec::encode(&header);
     // The call has a format version of its own.
     bytes.extend_from_slice(payload.get(1..).unwrap_or_default());
@@ -73,14 +77,16 @@ pub fn decode(bytes: Vec<u8>, deadline: Instant) -> Result<Request, DecodeError>
         Some((&codec::FORMAT, rest)) => rest,
         Some((&version, _)) => return Err(DecodeError::NewerVersion(version)),
     };
-    let (Header { token, request_id, kind, trace }, length) = codec::decode_prefix::<Header<Arc<str>>>(rest)?;
+    let (Header { token, request_id, kind, trace, digest }, length) =
+        codec::decode_prefix::<Header<Arc<str>>>(rest)?;
     let key = match kind {
         CallKind::Command { key, .. } => key,
         CallKind::Query | CallKind::Deliver => None,
     };
     let trace = trace.and_then(|(parent, state)| TraceContext::parse(&parent, state.as_deref()));
     let replayed = key.map(|_| Replayed::default());
-    let call = Call { token, deadline, key, request_id, trace, replayed };
+    let call =
+        Call { token, deadline, key, keyed: digest.map(KeyedRequest::new), request_id, trace, replayed };
     Ok(Request { call, kind, payload_at: length + 1, bytes })
 }
 

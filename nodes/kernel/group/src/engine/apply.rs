@@ -199,13 +199,17 @@ impl<S: Service> Engine<S> {
         if !batch.turns.begin(self.skipped()) {
             return Err(Dropped::Skipped);
         }
-        let now = batch.meta.clock.max(stamp.now);
+        let (now, is_stale) = (batch.meta.clock.max(stamp.now), caller.is_stale);
         let context = self.context(batch, caller, now, stamp.entropy);
         let mut turn = Turn::new(&**self.state(), &batch.overlay, context);
         let result = run(&mut turn, self.service());
         let Turn { writes, output, .. } = turn;
         batch.turns.end();
         if result.is_ok() {
+            // Dropped rather than refused: the same idempotency key must work after the next sign-in.
+            if output.is_sensitive && is_stale {
+                return Err(Dropped::StaleSignIn);
+            }
             let rows = writes.iter().map(|(key, value)| (key.len(), value.as_ref().map_or(0, Vec::len)));
             let outgoing = output.outgoing.iter().map(|outgoing| (0, outgoing.content().len()));
             StoreLimit::check(rows.chain(outgoing)).map_err(Dropped::TooLarge)?;

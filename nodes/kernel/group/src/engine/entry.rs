@@ -145,12 +145,15 @@ pub enum Dropped {
     TooLarge(StoreLimit),
     #[error("its turn panicked, and an operator skipped it")]
     Skipped,
+    #[error("it has a sensitive effect, and the caller's sign-in is not recent")]
+    StaleSignIn,
 }
 
 impl<R> From<Dropped> for Failure<R> {
     fn from(dropped: Dropped) -> Self {
         match dropped {
             Dropped::TooLarge(limit) => Self::TooLarge(limit),
+            Dropped::StaleSignIn => Self::StaleSignIn,
             Dropped::Skipped => Unavailable::new(Why::Quarantined).into(),
         }
     }

@@ -260,7 +260,7 @@ impl<S: Service, E: Effects<S>> GroupHandle<S::Contract> for Group<S, E> {
             let id = call.key.map_or(stamp.entropy, |key| {
                 codec::hash128(&[caller.effective_subject().as_bytes(), &key.to_be_bytes()])
             });
-            match self.apply(&Entry::command(id, command.digest(), &caller, stamp, command.bytes())) {
+            match self.apply(&Entry::command(id, call.digest(command), &caller, stamp, command.bytes())) {
                 EntryResult::Reply(reply) => Ok(reply),
                 EntryResult::Refused(refusal) => Err(Failure::Refused(refusal)),
                 EntryResult::Repeated(result) => {

@@ -233,7 +233,7 @@ impl World {
             Some(key) => codec::hash128(&[caller.effective_subject().as_bytes(), &key.to_be_bytes()]),
             None => attempt.scoped_id(caller.effective_subject()),
         };
-        let entry = Entry::command(id, command.digest(), &caller, STAMP, command.bytes());
+        let entry = Entry::command(id, call.digest(command), &caller, STAMP, command.bytes());
         let answer = match self.apply(&entry) {
             EntryResult::Reply(total) => Ok(total),
             EntryResult::Refused(refusal) => Err(Failure::Refused(refusal)),

@@ -292,7 +292,7 @@ impl<S: Service> GroupHandle<S::Contract> for TypedEndpoint<S> {
                 return Err(Unavailable::new(Why::NoLeader).into());
             }
             let (id, digest) = match call.key {
-                Some(key) => (self.scoped_key(&caller, key, attempt.repeat)?, command.digest()),
+                Some(key) => (self.scoped_key(&caller, key, attempt.repeat)?, call.digest(command)),
                 // The id was generated for this command, and no other caller can use it.
                 None => (attempt.scoped_id(caller.effective_subject()), 0),
             };
