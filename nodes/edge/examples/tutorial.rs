@@ -10,7 +10,7 @@
 //! - 400 (`ApiError::invalid`): a field is invalid, whatever the state. 422 (`ApiError::unprocessable`): the fields are
 //!   invalid in combination. 409: the request conflicts with the state.
 //! - Every parameter has a doc comment, unless its type describes it
-//!   (`Limit`, `Cursor`, `IdempotencyKey`,
+//!   (`Limit`, `Cursor`,
 //!   `IfMatch`). The `operation_id` is unique over all services.
 //! - All methods of one path are in one `#[OpenApi] impl`.
 //! - A list that is not the same for everybody uses `self.cursors.of(&caller)`.
@@ -19,8 +19,8 @@
 //! - Every field of a request has a bound: `#[oai(validator(min_length = 1, max_length = 120))]`.
 
 use edge::{
-    ApiError, Created, Cursor, Cursors, IdempotencyKey, IfMatch, Json, Limit, MergePatch, Page, Problem,
-    WithETag, problem_types,
+    ApiError, Created, Cursor, Cursors, IfMatch, Json, Limit, MergePatch, Page, Problem, WithETag,
+    problem_types,
 };
 use poem_openapi::param::{Header, Path, Query};
 use poem_openapi::types::MaybeUndefined;
@@ -122,10 +122,9 @@ impl Api {
     async fn create(
         &self,
         #[oai(scope = "PROFILE")] caller: edge::SignedIn,
-        #[oai(name = "Idempotency-Key")] key: Header<Option<IdempotencyKey>>,
         note: Json<NoteCreate>,
     ) -> Result<Created<Note>, ApiError> {
-        let call = caller.call_with(key.0.as_ref(), "createNote", "me");
+        let call = caller.call();
         // self.client.call(&call, CreateNote { … }).await
         let created = self.send(&call, &note.0.title).await;
         let (version, note) = created.map_err(|failure| edge::api_error(failure, problem))?;

@@ -1,4 +1,4 @@
-//! The caller of a request. The edge forwards the bearer token without reading it.
+//! The caller of a request. The edge forwards the bearer token without verifying it.
 
 use std::sync::Arc;
 use std::time::Duration;
@@ -10,7 +10,7 @@ use poem_openapi::registry::{MetaOAuthFlow, MetaOAuthFlows, MetaSecurityScheme, 
 use poem_openapi::{ApiExtractor, ApiExtractorType, ExtractParamOptions};
 
 use crate::error::ApiError;
-use crate::idempotency::IdempotencyKey;
+use crate::idempotency::RequestKey;
 use crate::problem::{Problem, problem_types};
 use crate::versions::ApiVersion;
 
@@ -44,6 +44,7 @@ pub struct Caller {
     request_id: Arc<str>,
     deadline: tokio::time::Instant,
     trace: Option<TraceContext>,
+    key: Option<RequestKey>,
     replayed: Option<Replayed>,
     version: ApiVersion,
 }
@@ -78,7 +79,7 @@ impl Caller {
             Some(value) => Some(bearer(value.as_bytes())?.into()),
         };
         let RequestContext { trace, version, replayed } = context;
-        Some(Self { token, request_id, deadline, trace: Some(trace), replayed, version })
+        Some(Self { token, request_id, deadline, trace: Some(trace), key: None, replayed, version })
     }
 
     fn without_token(request: &Request) -> Self {
@@ -91,6 +92,7 @@ impl Caller {
             request_id,
             deadline,
             trace: context.map(|context| context.trace.clone()),
+            key: request.data().cloned(),
             replayed: context.and_then(|context| context.replayed.clone()),
             version: context.map_or(ApiVersion::LATEST, |context| context.version),
         }
@@ -111,6 +113,11 @@ impl Caller {
         self.token.as_deref().and_then(token::unverified_subject)
     }
 
+    /// The principal that the token names, unverified. Use it only to choose a call that verifies the same token.
+    pub fn unverified_principal(&self) -> Option<protocol::Principal> {
+        self.token.as_deref().and_then(token::unverified_principal)
+    }
+
     /// The request's id.
     pub fn request_id(&self) -> &Arc<str> {
         &self.request_id
@@ -121,24 +128,16 @@ impl Caller {
         self.version
     }
 
-    /// A call to a service on behalf of this caller.
+    /// A call to a service on behalf of this caller, under the request's idempotency key if it has one.
     pub fn call(&self) -> Call {
         Call {
             token: self.token.clone(),
             deadline: self.deadline,
-            key: None,
+            key: self.key.as_ref().map(|key| key.key),
+            keyed: self.key.as_ref().map(|key| key.request.clone()),
             request_id: Arc::clone(&self.request_id),
             trace: self.trace.clone(),
             replayed: self.replayed.clone(),
-        }
-    }
-
-    /// [`Caller::call`] with the client's idempotency key, if it sent one. Keys are distinguished by `operation` and
-    /// `owner`, the resource or user that owns the operation's target.
-    pub fn call_with(&self, key: Option<&IdempotencyKey>, operation: &str, owner: &str) -> Call {
-        match key {
-            Some(key) => self.call().with_key(operation, owner, key.as_str()),
-            None => self.call(),
         }
     }
 }

@@ -117,15 +117,7 @@ pub fn api_error<R>(failure: Failure<R>, refused: impl FnOnce(R) -> Problem) -> 
         Failure::Unauthenticated(_) => Problem::new(&problem_types::UNAUTHENTICATED)
             .detail("The access token is missing, expired or revoked.")
             .into(),
-        Failure::Forbidden(scopes) => {
-            let problem = Problem::new(&problem_types::INSUFFICIENT_SCOPE);
-            match scopes.as_slice() {
-                [] => problem.detail("This caller may not do this.").into(),
-                scopes => {
-                    problem.detail(format!("One of these scopes is required: {}.", scopes.join(", "))).into()
-                }
-            }
-        }
+        Failure::Forbidden(scopes) => Problem::insufficient_scope(&scopes).into(),
         Failure::TooLarge(limit) => Problem::new(&problem_types::UNPROCESSABLE)
             .detail(format!("Nothing was changed: {limit}."))
             .into(),

@@ -1,71 +1,119 @@
-//! Idempotency keys.
+//! Idempotency keys. Every POST honours `Idempotency-Key` without doing anything for it: the key is read here, and is part of
+//! each [`Caller::call`](crate::Caller::call). Only operations whose reply is a secret refuse it, because replies are stored.
 
-use std::fmt;
-use std::str::FromStr;
+use group::KeyedRequest;
+use poem::Request;
+use poem::http::{HeaderName, Method};
+use poem_openapi::registry::MetaOperation;
+use protocol::codec;
+use serde_json::Value;
 
-use poem_openapi::registry::MetaSchema;
+use crate::error::ApiError;
+use crate::problem::{FieldError, Problem, problem_types};
+use crate::response::SECRET;
 
-/// `Idempotency-Key`: 1–255 visible ASCII characters. As an argument:
-/// `#[oai(name = "Idempotency-Key")] key: Header<Option<edge::IdempotencyKey>>`.
-#[derive(Clone, PartialEq, Eq)]
-pub struct IdempotencyKey(String);
+pub(crate) const HEADER: HeaderName = HeaderName::from_static("idempotency-key");
+pub(crate) const NAME: &str = "Idempotency-Key";
+/// The maximum length of a key, in characters.
+pub(crate) const CHARS_MAX: usize = 255;
 
-impl IdempotencyKey {
-    /// The maximum length, in characters.
-    pub const CHARS_MAX: usize = 255;
+/// How an operation treats the header.
+#[derive(Debug, Clone, Copy, PartialEq, Eq, Default)]
+pub(crate) enum Idempotency {
+    /// The method is idempotent by itself.
+    #[default]
+    Needless,
+    Honoured,
+    /// The reply is a secret.
+    Refused,
+}
 
-    pub fn as_str(&self) -> &str {
-        &self.0
+/// A request's key and content, in its data.
+#[derive(Debug, Clone)]
+pub(crate) struct RequestKey {
+    /// The client's key, hashed with the path.
+    pub key: u128,
+    pub request: KeyedRequest,
+}
+
+impl Idempotency {
+    pub(crate) fn of(path: &str, operation: &MetaOperation) -> Self {
+        let descriptions = operation.responses.responses.iter().map(|response| response.description);
+        Self::new(path, operation.method == Method::POST, descriptions)
+    }
+
+    /// `responses` are the descriptions of the operation's responses.
+    pub(crate) fn new<'a>(path: &str, is_post: bool, mut responses: impl Iterator<Item = &'a str>) -> Self {
+        if !is_post {
+            Self::Needless
+        // The endpoints of OAuth reply with tokens and codes, or with facts about them.
+        } else if path.starts_with("/oauth/") || responses.any(|description| description == SECRET) {
+            Self::Refused
+        } else {
+            Self::Honoured
+        }
+    }
+
+    /// Puts the [`RequestKey`] into the data of a request that has one.
+    ///
+    /// # Errors
+    /// 400 for a key that is malformed, repeated or refused, and for a body that is incomplete.
+    pub(crate) async fn read(self, request: &mut Request) -> Result<(), ApiError> {
+        let mut values = request.headers().get_all(HEADER).iter();
+        let Some(key) = values.next().filter(|_| self != Self::Needless) else { return Ok(()) };
+        let invalid = |code, detail| {
+            Err(Problem::new(&problem_types::INVALID)
+                .fields([FieldError::named("", NAME, code, detail)])
+                .into())
+        };
+        if self == Self::Refused {
+            return invalid("unknown-member", "not possible: the reply is a secret, which is never stored");
+        }
+        if values.next().is_some() {
+            return invalid("repeated", "given more than once");
+        }
+        if !(1..=CHARS_MAX).contains(&key.len()) || !key.as_bytes().iter().all(u8::is_ascii_graphic) {
+            return invalid("invalid", "must be 1–255 visible ASCII characters");
+        }
+        let key = codec::hash128(&[request.uri().path().as_bytes(), key.as_bytes()]);
+        let body = request.take_body().into_bytes().await;
+        let body = body.map_err(|_| ApiError::bad_request("The body is incomplete."))?;
+        let digest = digest(request.uri().query().unwrap_or_default(), &body);
+        request.set_body(body);
+        request.set_data(RequestKey { key, request: KeyedRequest::new(digest) });
+        Ok(())
     }
 }
 
-impl FromStr for IdempotencyKey {
-    type Err = &'static str;
-
-    fn from_str(text: &str) -> Result<Self, Self::Err> {
-        let sound =
-            (1..=Self::CHARS_MAX).contains(&text.len()) && text.bytes().all(|byte| byte.is_ascii_graphic());
-        if sound { Ok(Self(text.to_owned())) } else { Err("must be 1–255 visible ASCII characters") }
-    }
+/// Identifies the content of a request. The layout of JSON and the order of its members do not count.
+fn digest(query: &str, body: &[u8]) -> u64 {
+    let canonical = crate::json::parse_json(body).ok().map(|(mut value, _)| {
+        if let Value::Object(members) = &mut value {
+            // The digest is stored, and a password could be guessed from it.
+            members.retain(|name, _| !name.ends_with("password"));
+        }
+        value.sort_all_objects();
+        value.to_string()
+    });
+    let body = match canonical.as_deref() {
+        // Optional bodies may be sent empty.
+        Some("{}") => &[],
+        canonical => canonical.map_or(body, str::as_bytes),
+    };
+    // 0 is the digest of commands without a key.
+    (codec::hash128(&[query.as_bytes(), body]) as u64).max(1)
 }
-
-impl fmt::Display for IdempotencyKey {
-    fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
-        f.write_str(&self.0)
-    }
-}
-
-impl fmt::Debug for IdempotencyKey {
-    fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
-        f.write_str("IdempotencyKey(…)")
-    }
-}
-
-crate::__string_type!(
-    IdempotencyKey,
-    "idempotency_key",
-    MetaSchema {
-        description: Some(
-            "A unique key for this request. For 24 hours, a request with the same key and body gets the same response."
-        ),
-        min_length: Some(1),
-        max_length: Some(Self::CHARS_MAX),
-        pattern: Some("^[!-~]+$".to_owned()),
-        ..MetaSchema::new("string")
-    }
-);
 
 #[cfg(test)]
 mod tests {
     use super::*;
 
     #[test]
-    fn only_1_to_255_visible_ascii_characters_are_accepted() {
-        for good in ["k", "a-b_c:1", &"x".repeat(255)] {
-            assert!(good.parse::<IdempotencyKey>().is_ok(), "{good}");
-        }
-        for bad in ["", " ", "a b", "ü", "a\n", &"x".repeat(256)] {
-            assert!(bad.parse::<IdempotencyKey>().is_err(), "{bad}");
-        }
+    fn a_request_is_identified_by_its_values_without_passwords() {
+        let first = digest("", br#"{"a":1,"b":{"c":2,"d":3},"password":"one"}"#);
+        assert_eq!(first, digest("", br#"{ "b": {"d": 3, "c": 2}, "a": 1, "password": "two" }"#));
+        assert_ne!(first, digest("", br#"{"a":1,"b":{"c":2,"d":4}}"#));
+        assert_ne!(digest("dry_run=true", b""), digest("", b""));
+        assert_eq!(digest("", b"{}"), digest("", b""));
     }
 }

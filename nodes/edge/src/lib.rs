@@ -21,9 +21,11 @@
 //!   parameters, members and headers;
 //! - every response has an `X-Request-Id`, which is also the `instance` of a problem;
 //! - access tokens are forwarded: the group that receives the call verifies them. Here they are read only to tell clients apart,
-//!   for limits of requests and for cursors.
+//!   for limits of requests and for cursors, and to refuse those without a scope that the operation documents;
+//! - every POST honours `Idempotency-Key`, unless its reply is a [`Secret`];
+//! - a write that does not declare `If-Match` refuses it.
 //!
-//! Deliberately absent: everything about hotels; sessions of pages; authorization.
+//! Deliberately absent: everything about hotels; sessions of pages; the rights on single resources.
 
 pub mod assets;
 mod caller;
@@ -62,19 +64,18 @@ pub use error::{ApiError, api_error};
 pub use etag::{ETag, IfMatch, expected_version};
 pub use form::{Form, FormError, Parameters};
 pub use hyper::body::Bytes;
-pub use idempotency::IdempotencyKey;
 pub use instant::{Date, Instant};
 pub use json::parse_json;
 pub use languages::accepted_languages;
 pub use methods::{Methods, get, post};
 pub use metrics::{count, install as install_metrics, recorded as recorded_metrics};
-pub use openapi::{DataDictionary, OpenApiDocuments, Scopes, lint_document};
+pub use openapi::{DataDictionary, OpenApiDocuments, lint_document};
 pub use optional_json::OptionalJson;
 pub use payload::{Json, MergePatch, Unchecked, Unread, WrittenJson, json_bytes};
 pub use preference::{Prefer, PreferenceApplied};
 pub use problem::{FieldError, Problem, ProblemJson, ProblemType, problem_table, problem_types};
 pub use response::{
-    Accepted, Calendar, Created, Csv, JsonLines, JsonOrCsv, NoContent, NoStore, Pdf, WithETag, Xml,
+    Accepted, Calendar, Created, Csv, JsonLines, JsonOrCsv, NoContent, NoStore, Pdf, Secret, WithETag, Xml,
 };
 pub use scope::Scope;
 pub use server::{

@@ -121,6 +121,18 @@ pub struct Problem {
 }
 
 impl Problem {
+    /// 403: the access token needs one of these scopes, of which the first is the narrowest.
+    pub fn insufficient_scope(scopes: &[impl AsRef<str>]) -> Self {
+        let scopes: Vec<String> = scopes.iter().map(|scope| scope.as_ref().to_owned()).collect();
+        let problem = Self::new(&problem_types::INSUFFICIENT_SCOPE);
+        match scopes.as_slice() {
+            [] => problem.detail("This caller may not do this."),
+            _ => problem
+                .detail(format!("One of these scopes is required: {}.", scopes.join(", ")))
+                .with("scopes", &scopes),
+        }
+    }
+
     /// A problem of this type without details.
     pub fn new(kind: &'static ProblemType) -> Self {
         let (detail, instance, errors, more) = (None, None, Vec::new(), Map::new());

@@ -160,6 +160,29 @@ impl<T: ToJSON> ApiResponse for NoStore<T> {
     }
 }
 
+/// The description of a [`Secret`], by which its operation is recognised.
+pub(crate) const SECRET: &str = "A secret (must not be cached)";
+
+/// Like [`NoStore`], for a secret that the server does not keep. The operation refuses `Idempotency-Key`.
+#[derive(Debug, Clone)]
+pub struct Secret<T>(pub T);
+
+impl<T: ToJSON> IntoResponse for Secret<T> {
+    fn into_response(self) -> Response {
+        NoStore(self.0).into_response()
+    }
+}
+
+impl<T: ToJSON> ApiResponse for Secret<T> {
+    fn meta() -> MetaResponses {
+        response_meta(SECRET, 200, JSON, T::schema_ref())
+    }
+
+    fn register(registry: &mut Registry) {
+        T::register(registry);
+    }
+}
+
 /// 204: success without a body.
 #[derive(Debug, Clone, Copy)]
 pub struct NoContent;

@@ -3,10 +3,11 @@
 use poem_openapi::OAuthScopes;
 use poem_openapi::registry::MetaOAuthScope;
 
-/// The scope that an operation requires, by name: `#[oai(scope = "edge::scope::CLUSTER_READ")] caller: edge::SignedIn`.
+/// The scope that an operation requires, by name: `#[oai(scope = "edge::scope::CLUSTER_READ")] caller: edge::SignedIn`. Several are
+/// alternatives.
 ///
-/// It only documents the operation. The group that receives the call checks the caller's scopes, by its contract. What
-/// each scope allows is given to [`crate::OpenApiDocuments::new`].
+/// The document lists it with the wider scopes of [`Settings::scopes`](crate::Settings::scopes), and the server refuses tokens that
+/// have none of these. The group that receives the call verifies the token, and checks it again by its contract.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
 pub struct Scope(pub &'static str);
 

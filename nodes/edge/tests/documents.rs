@@ -2,11 +2,12 @@
 
 use crate::support::{Api, ask, server};
 use edge::{OpenApiDocuments, lint_document};
+use protocol::scope::{Definition, Table};
 use serde_json::json;
 
 #[test]
 fn the_document_of_an_api_has_no_lint_errors() {
-    let documents = OpenApiDocuments::new(None, &[]).with::<Api>("notes", "Notes");
+    let documents = OpenApiDocuments::new(None, Table::default()).with::<Api>("notes", "Notes");
     let document = documents.of("notes").unwrap();
     assert_eq!(lint_document(&document), Vec::<String>::new());
     let operation = &document["paths"]["/v1/notes"]["post"];
@@ -103,9 +104,12 @@ mod other {
 
 #[test]
 fn conflicting_schemas_are_renamed_in_the_combined_document() {
-    let documents = OpenApiDocuments::new(Some("https://inn.example/"), &[("profile", "See your profile")])
-        .with::<Api>("notes", "Notes")
-        .with::<other::Api>("others", "Others");
+    let documents = OpenApiDocuments::new(
+        Some("https://inn.example/"),
+        Table(&[Definition { name: "profile", description: "See your profile", includes: &[] }]),
+    )
+    .with::<Api>("notes", "Notes")
+    .with::<other::Api>("others", "Others");
     let all = documents.combined();
     assert_eq!(lint_document(&all), Vec::<String>::new());
     let answer = &all["paths"]["/v1/others"]["get"]["responses"]["200"]["content"]["application/json"]["schema"]
@@ -214,7 +218,7 @@ fn types_are_written_as_generators_understand_them() {
         },
         "examples": { "updateRoom": { "last_guest": "Ann" }, "RoomUpdate": { "beds": true } },
     }));
-    let documents = OpenApiDocuments::new(Some("https://inn.example"), &[])
+    let documents = OpenApiDocuments::new(Some("https://inn.example"), Table::default())
         .dictionary(dictionary)
         .with::<described::Api>("rooms", "Rooms");
     let document = documents.of("rooms").unwrap();

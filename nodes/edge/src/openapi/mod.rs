@@ -19,6 +19,7 @@ use poem::endpoint::BoxEndpoint;
 use poem::http::Method;
 use poem_openapi::registry::{MetaApi, Registry};
 use poem_openapi::{OpenApi, OpenApiService};
+use protocol::scope::Table;
 use serde_json::{Map, Value, json};
 
 pub use self::dictionary::DataDictionary;
@@ -30,14 +31,11 @@ use crate::problem::{ProblemType, problem_types};
 const VERSION: &str = "1.0.0";
 const SCHEMAS: &str = "#/components/schemas/";
 
-/// OAuth scopes, with their descriptions.
-pub type Scopes = &'static [(&'static str, &'static str)];
-
 /// The OpenAPI documents of a server's services. They are made anew each time: most processes are never asked for them.
 #[derive(Debug, Clone, Default)]
 pub struct OpenApiDocuments {
     public_url: Option<String>,
-    scopes: Scopes,
+    scopes: Table,
     dictionary: DataDictionary,
     /// The names of the problem types that any service may return.
     problems: BTreeSet<&'static str>,
@@ -55,7 +53,7 @@ struct ServiceDocument {
 impl OpenApiDocuments {
     /// No documents yet. `public_url` becomes the server of each document; without one, URLs are relative. `scopes` are
     /// listed as those that the authorization server issues.
-    pub fn new(public_url: Option<&str>, scopes: Scopes) -> Self {
+    pub fn new(public_url: Option<&str>, scopes: Table) -> Self {
         let public_url = public_url.map(|url| url.trim_end_matches('/').to_owned());
         let problems = problem_types::ALL.iter().map(|kind| kind.slug).collect();
         Self { public_url, scopes, dictionary: DataDictionary::default(), problems, services: Vec::new() }
@@ -136,7 +134,6 @@ impl OpenApiDocuments {
         // For everybody who can reach the server.
         document["servers"] = json!([{ "url": url.unwrap_or("/"), "x-internal": false }]);
         self.dictionary.describe(&mut document["info"], url);
-        self.list_scopes(&mut document);
         schemas::correct(&mut document, &self.dictionary);
         let mut components = document["components"].take();
         let has_problems = components["schemas"]["Problem"].is_object();
@@ -146,8 +143,10 @@ impl OpenApiDocuments {
             components["schemas"]["Problem"]["properties"]["type"]["x-extensible-enum"] = json!(types);
         }
         let mut shared = Map::new();
-        for methods in document["paths"].as_object_mut().into_iter().flatten().map(|(_, methods)| methods) {
-            for operation in methods.as_object_mut().into_iter().flatten().map(|(_, operation)| operation) {
+        for (path, methods) in document["paths"].as_object_mut().into_iter().flatten() {
+            for (method, operation) in methods.as_object_mut().into_iter().flatten() {
+                operations::list_wider_scopes(operation, self.scopes);
+                operations::add_idempotency(operation, path, method);
                 operations::correct(operation, &self.dictionary);
                 responses::add_errors(operation, has_problems);
                 examples::add(operation, &components["schemas"], &self.dictionary);
@@ -156,6 +155,7 @@ impl OpenApiDocuments {
         }
         components["responses"] = shared.into();
         document["components"] = components;
+        self.list_scopes(&mut document);
         document["components"]["headers"] = headers::components(&document.to_string());
         document
     }
@@ -175,9 +175,8 @@ impl OpenApiDocuments {
                     flow[name] = json!(format!("{base}{path}"));
                 }
             }
-            let scopes = self.scopes.iter().filter(|(name, _)| required.contains(*name));
-            flow["scopes"] =
-                scopes.map(|(name, description)| ((*name).to_owned(), json!(description))).collect();
+            let scopes = self.scopes.0.iter().filter(|scope| required.contains(scope.name));
+            flow["scopes"] = scopes.map(|scope| (scope.name.to_owned(), json!(scope.description))).collect();
         }
     }
 }

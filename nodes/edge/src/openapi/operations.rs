@@ -1,9 +1,53 @@
 //! Corrections of operations: their access rules, inputs and errors.
 
+use protocol::scope::Table;
 use serde_json::{Value, json};
 
 use super::dictionary::DataDictionary;
 use super::schemas;
+use crate::idempotency::{self, Idempotency};
+
+/// Lists each scope that authorizes the operation as a way of its own, the narrowest first. Several scopes in one way would all
+/// be required.
+pub(super) fn list_wider_scopes(operation: &mut Value, table: Table) {
+    let Some(ways) = operation.get_mut("security").and_then(Value::as_array_mut) else { return };
+    let Some(at) = ways.iter().position(|way| way["oauth2"][0].is_string()) else { return };
+    let mut scopes: Vec<Value> = ways[at]["oauth2"].as_array().cloned().unwrap_or_default();
+    for row in table.0 {
+        let is_wider = scopes.iter().filter_map(Value::as_str).any(|scope| table.covers(row.name, scope));
+        if is_wider && !scopes.contains(&json!(row.name)) {
+            scopes.push(json!(row.name));
+        }
+    }
+    ways.splice(at..=at, scopes.into_iter().map(|scope| json!({ "oauth2": [scope] })));
+}
+
+/// Documents how the server treats `Idempotency-Key`.
+pub(super) fn add_idempotency(operation: &mut Value, path: &str, method: &str) {
+    let responses = operation["responses"].as_object().into_iter().flatten();
+    let responses = responses.filter_map(|(_, response)| response["description"].as_str());
+    match Idempotency::new(path, method == "post", responses) {
+        Idempotency::Needless => {}
+        Idempotency::Refused => {
+            let description = operation["description"].as_str().unwrap_or_default();
+            let description =
+                format!("{description}\n\nThe reply is a secret, so `Idempotency-Key` is refused.");
+            operation["description"] = json!(description.trim_start());
+            operation["x-secret-reply"] = json!(true);
+        }
+        Idempotency::Honoured => {
+            let mut parameters = vec![json!({
+                "name": idempotency::NAME,
+                "in": "header",
+                "required": false,
+                "description": "A unique key for this request. For 24 hours, a request with the same key and body gets the same response.",
+                "schema": { "type": "string", "minLength": 1, "maxLength": idempotency::CHARS_MAX, "pattern": "^[!-~]+$" },
+            })];
+            parameters.extend(operation["parameters"].as_array().into_iter().flatten().cloned());
+            operation["parameters"] = parameters.into();
+        }
+    }
+}
 
 /// Corrects an operation.
 pub(super) fn correct(operation: &mut Value, dictionary: &DataDictionary) {

@@ -1,4 +1,4 @@
-//! The query parameters and headers that an operation accepts, from its documentation. Unknown query parameters are rejected,
+//! The scopes, query parameters and headers that an operation accepts, from its documentation. Unknown query parameters are rejected,
 //! because a misspelt filter would return everything. Poem reads the first of several values, and treats a header that is not
 //! ASCII as absent; here, both are refused.
 
@@ -8,8 +8,11 @@ use poem::Request;
 use poem::http::{HeaderName, Method, header};
 use poem_openapi::OpenApi;
 use poem_openapi::registry::{MetaOperation, MetaParamIn, MetaSchemaRef};
+use protocol::scope::Table;
 
 use super::weights::accepts;
+use crate::caller::bearer_of;
+use crate::idempotency::Idempotency;
 use crate::problem::{FieldError, Problem, problem_types};
 
 /// Headers whose values are lists, so that they may be repeated.
@@ -23,6 +26,11 @@ const ERRORS_MAX: usize = 20;
 pub(crate) struct Inputs {
     pub operation_id: &'static str,
     pub is_deprecated: bool,
+    pub idempotency: Idempotency,
+    /// A token needs one of them; none if the operation can be used without a token.
+    scopes: Vec<&'static str>,
+    /// Whether it is a write to something without a version.
+    refuses_if_match: bool,
     query: Vec<QueryParameter>,
     headers: Vec<(HeaderName, String)>,
     /// Whether a request without a token is answered with 401 in any case.
@@ -40,14 +48,16 @@ struct QueryParameter {
 }
 
 /// The inputs of all operations of an API, by path (as in its document) and method.
-pub(crate) fn of_api<F: OpenApi>() -> HashMap<(String, Method), Inputs> {
+pub(crate) fn of_api<F: OpenApi>(scopes: Table) -> HashMap<(String, Method), Inputs> {
     let paths = F::meta().into_iter().flat_map(|api| api.paths);
     let operations = paths.flat_map(|path| {
         let template = path.path;
         path.operations.into_iter().map(move |operation| (template.clone(), operation))
     });
     operations
-        .map(|(path, operation)| ((path.clone(), operation.method.clone()), Inputs::of(&path, &operation)))
+        .map(|(path, operation)| {
+            ((path.clone(), operation.method.clone()), Inputs::of(&path, &operation, scopes))
+        })
         .collect()
 }
 
@@ -59,8 +69,11 @@ fn produced(operation: &MetaOperation) -> Vec<&'static str> {
 }
 
 impl Inputs {
-    fn of(path: &str, operation: &MetaOperation) -> Self {
+    fn of(path: &str, operation: &MetaOperation, scopes: Table) -> Self {
+        let takes_if_match = operation.params.iter().any(|parameter| parameter.name == "If-Match");
         let mut inputs = Self {
+            idempotency: Idempotency::of(path, operation),
+            refuses_if_match: !operation.method.is_safe() && !takes_if_match,
             needs_token: !operation.security.is_empty() && !operation.security.iter().any(HashMap::is_empty),
             ignores_unknown: path.starts_with("/oauth/"),
             produces: produced(operation),
@@ -68,6 +81,12 @@ impl Inputs {
             is_deprecated: operation.deprecated,
             ..Self::default()
         };
+        if let Some(named) =
+            operation.security.iter().find_map(|way| way.get("oauth2")).filter(|_| inputs.needs_token)
+        {
+            let (granting, count) = scopes.granting(named);
+            inputs.scopes = granting[..count].to_vec();
+        }
         for parameter in &operation.params {
             match parameter.in_type {
                 MetaParamIn::Query => {
@@ -88,13 +107,14 @@ impl Inputs {
     /// Checks a request against the documentation. `query` are the decoded parameters.
     ///
     /// # Errors
-    /// 406 when the client accepts no successful response; 400 with every unknown or repeated parameter, and every header that
-    /// cannot be read.
+    /// 403 when the token has none of the scopes; 406 when the client accepts no successful response; 400 with every unknown or
+    /// repeated parameter, and every header that cannot be read; 412 for a version of something that has none.
     pub(crate) fn check(&self, request: &Request, query: &[(String, String)]) -> Result<(), Problem> {
         // 401 has precedence. The operation returns it.
-        if self.needs_token && !request.headers().contains_key(header::AUTHORIZATION) {
+        if self.lacks_token(request) {
             return Ok(());
         }
+        self.check_scopes(request)?;
         self.check_accept(request)?;
         let mut errors = Vec::new();
         if !self.ignores_unknown {
@@ -115,7 +135,30 @@ impl Inputs {
                 errors.push(FieldError::named("", name, "repeated", "given more than once"));
             }
         }
-        if errors.is_empty() { Ok(()) } else { Err(Problem::new(&problem_types::INVALID).fields(errors)) }
+        if !errors.is_empty() {
+            return Err(Problem::new(&problem_types::INVALID).fields(errors));
+        }
+        if self.refuses_if_match && request.headers().get_all(header::IF_MATCH).iter().any(|tag| tag != "*") {
+            let detail = "This operation changes nothing that has a version. Send it without If-Match.";
+            return Err(Problem::new(&problem_types::PRECONDITION_FAILED).detail(detail));
+        }
+        Ok(())
+    }
+
+    /// Whether the operation will answer with 401.
+    pub(crate) fn lacks_token(&self, request: &Request) -> bool {
+        self.needs_token && !request.headers().contains_key(header::AUTHORIZATION)
+    }
+
+    /// A token that claims a scope falsely is refused by the group that verifies it.
+    fn check_scopes(&self, request: &Request) -> Result<(), Problem> {
+        let token = bearer_of(request).filter(|_| !self.scopes.is_empty());
+        match token.and_then(token::unverified_principal) {
+            Some(caller) if !self.scopes.iter().any(|scope| caller.has_scope(scope)) => {
+                Err(Problem::insufficient_scope(&self.scopes))
+            }
+            _ => Ok(()),
+        }
     }
 
     /// Checks that the client accepts a successful response.

@@ -31,7 +31,6 @@ use crate::problem::{Problem, ProblemJson, problem_types};
 use crate::versions::ApiVersion;
 
 const REQUEST_ID: HeaderName = HeaderName::from_static("x-request-id");
-const IDEMPOTENCY_KEY: HeaderName = HeaderName::from_static("idempotency-key");
 const REPLAYED: HeaderName = HeaderName::from_static("idempotency-replayed");
 /// The response header of the W3C's draft "Trace Context Level 2".
 const TRACE_RESPONSE: HeaderName = HeaderName::from_static("traceresponse");
@@ -260,7 +259,7 @@ impl<E: Endpoint<Output = Response>> Endpoint for Middleware<E> {
         let error_format = ErrorFormat::of(&request, api);
         let trace = trace_of(request.headers());
         let recorded = OpenSpan::begin(&trace, SpanKind::Server);
-        let replayed = request.headers().contains_key(IDEMPOTENCY_KEY).then(Replayed::default);
+        let replayed = request.headers().contains_key(crate::idempotency::HEADER).then(Replayed::default);
         let version = if versioned { ApiVersion::of(request.headers()) } else { Ok(ApiVersion::LATEST) };
 
         let (response, quota) = match (self.cors.preflight(&request, origin.as_ref()), &version) {

@@ -51,7 +51,7 @@ use token::Verifier;
 
 use crate::caller::Caller;
 use crate::metrics::{Metrics, Snapshot};
-use crate::openapi::{DataDictionary, OpenApiDocuments, Scopes};
+use crate::openapi::{DataDictionary, OpenApiDocuments};
 use crate::problem::{Problem, ProblemType, problem_types};
 use crate::rate_limit::Rate;
 use crate::versions::{Deprecation, Deprecations};
@@ -67,8 +67,8 @@ pub struct Settings {
     pub behind_proxy: bool,
     /// The certificate, if the server terminates TLS.
     pub tls: Option<Tls>,
-    /// The OAuth scopes that the documents list.
-    pub scopes: Scopes,
+    /// The OAuth scopes that operations may require.
+    pub scopes: protocol::scope::Table,
     /// The documentation of members, in addition to their types.
     pub dictionary: DataDictionary,
     /// Origins whose scripts may call the API: `https://app.example`.
@@ -109,7 +109,7 @@ impl Default for Settings {
             public_url: "http://127.0.0.1:8080".to_owned(),
             behind_proxy: false,
             tls: None,
-            scopes: &[],
+            scopes: protocol::scope::Table::default(),
             dictionary: DataDictionary::default(),
             cors_origins: Vec::new(),
             metrics_listen: None,
@@ -209,7 +209,7 @@ impl Server {
     pub fn service<F: OpenApi + 'static>(mut self, name: &str, title: &str, api: F) -> Self {
         self.documents.add::<F>(name, title);
         self.path_templates.extend(routes::path_templates::<F>());
-        self.inputs.extend(inputs::of_api::<F>());
+        self.inputs.extend(inputs::of_api::<F>(self.settings.scopes));
         let mut routes = Operations::new();
         api.add_routes(&mut routes);
         for (path, methods) in routes {

@@ -89,6 +89,12 @@ impl PathItem {
         if let Err(problem) = operation.inputs.check(&request, &query) {
             return ApiError::from(problem).into_response();
         }
+        // 401 has precedence, and a body is not read for an anonymous caller that will get it.
+        if !operation.inputs.lacks_token(&request)
+            && let Err(error) = operation.inputs.idempotency.read(&mut request).await
+        {
+            return error.into_response();
+        }
         request.extensions_mut().insert(UrlQuery(query));
         let sent = request.uri().clone();
         let mut response = match operation.endpoint.call(request).await {

@@ -4,8 +4,8 @@
 use std::time::Duration;
 
 use edge::{
-    ApiError, Created, Cursor, Cursors, IdempotencyKey, IfMatch, Json, Limit, MergePatch, Page, Problem,
-    WithETag, problem_types,
+    ApiError, Created, Cursor, Cursors, IfMatch, Json, Limit, MergePatch, Page, Problem, WithETag,
+    problem_types,
 };
 use poem::http::{Method, StatusCode};
 use poem::{Endpoint, Request, Response};
@@ -147,10 +147,9 @@ impl Api {
     async fn create(
         &self,
         #[oai(scope = "PROFILE")] caller: edge::SignedIn,
-        #[oai(name = "Idempotency-Key")] key: Header<Option<IdempotencyKey>>,
         new: Json<NoteCreate>,
     ) -> Result<Created<Note>, ApiError> {
-        let call = caller.call_with(key.0.as_ref(), "createNote", "me");
+        let call = caller.call();
         if new.0.title == "again" {
             // As a group does for the stored reply of an earlier call.
             call.mark_replayed();
