@@ -60,7 +60,7 @@ pub async fn bootstrap(
         kind: ClientKind::Public,
         secret_hash: None,
         redirect_uris: Vec::new(),
-        scopes: scope::ALL.map(str::to_owned).into(),
+        scopes: scope::of_administrators(),
         grant_types: vec![GrantType::DeviceCode, GrantType::RefreshToken],
         hotels: vec![ALL_HOTELS.to_owned()],
     };
@@ -76,7 +76,7 @@ pub fn administrator_client(id: &str, secret: &str) -> CreateClient {
         kind: ClientKind::Confidential,
         secret_hash: Some(client_secret_hash(secret)),
         redirect_uris: Vec::new(),
-        scopes: scope::ALL.map(str::to_owned).into(),
+        scopes: scope::of_administrators(),
         grant_types: vec![GrantType::ClientCredentials],
         hotels: vec![ALL_HOTELS.to_owned()],
     }

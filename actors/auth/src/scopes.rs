@@ -18,20 +18,8 @@ const SERVICES: [(&str, &[&str]); 11] = [
     ("search", &[]),
     ("setup", &scope::ALL),
     // Acts on behalf of guests, with the scopes of a guest.
-    ("ui", &USER),
+    ("ui", &scope::OF_GUESTS),
     ("users", &[scope::DOCUMENTS]),
-];
-
-/// Scopes that every user has.
-pub(crate) const USER: [&str; 8] = [
-    scope::OPENID,
-    scope::EMAIL,
-    scope::RESERVATIONS_READ,
-    scope::RESERVATIONS_WRITE,
-    scope::PAYMENTS_READ,
-    scope::PAYMENTS_WRITE,
-    scope::PROFILE,
-    scope::DOCUMENTS,
 ];
 
 /// The scopes of a service's tokens, or `None` for an unknown service.
@@ -48,14 +36,10 @@ pub(crate) fn sorted(scopes: impl IntoIterator<Item = String>) -> Vec<String> {
     scopes
 }
 
-/// The requested scopes that all of `limits` contain. An empty request means all scopes (RFC 6749 §3.3).
+/// The requested scopes that all of `limits` grant. An empty request means all scopes (RFC 6749 §3.3).
 pub(crate) fn granted(requested: &[String], limits: &[&[String]]) -> Vec<String> {
-    let requested = match (requested, limits) {
-        ([], [first, ..]) => first,
-        (requested, _) => requested,
-    };
-    let allowed = |scope: &&String| limits.iter().all(|limit| limit.contains(scope));
-    sorted(requested.iter().filter(allowed).cloned())
+    let requested = if requested.is_empty() { limits.concat() } else { requested.to_vec() };
+    sorted(requested.into_iter().filter(|wanted| limits.iter().all(|limit| scope::grants(limit, wanted))))
 }
 
 #[cfg(test)]

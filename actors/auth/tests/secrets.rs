@@ -102,7 +102,14 @@ fn all_hotels_are_named_explicitly() {
         let claims = fixture.claims(&token_of(fixture.ask(query).unwrap()), fixture.bench.now()).unwrap();
         assert_eq!(claims.resources, list(hotels));
         let caller = claims.principal();
-        assert_eq!(contracts::manages_all_hotels(&caller), id == "all");
-        assert_eq!(contracts::manages_hotel(&caller, domain::HotelId::of_reference("inn")), id != "none");
+        assert_eq!(contracts::may_at_all_hotels(&caller, contracts::scope::HOTEL_WRITE), id == "all");
+        assert_eq!(
+            contracts::staff_may(
+                &caller,
+                domain::HotelId::of_reference("inn"),
+                contracts::scope::HOTEL_WRITE
+            ),
+            id != "none"
+        );
     }
 }

@@ -2,7 +2,7 @@
 
 use contracts::privacy::{AddressHash, Scanned};
 use contracts::users::{DataSubject, FindDataSubject, ListUnverified, Refusal, Reply, check_email};
-use contracts::{managed_hotels, manages_all_hotels, scope};
+use contracts::{hotels_of, may_at_all_hotels, scope};
 use domain::UserId;
 use group::{Turn, View};
 use protocol::Principal;
@@ -27,7 +27,13 @@ pub(crate) fn find_subject(
         let account = query::own_account(view, caller)?;
         return Ok(subject(view, Some(&*account.email).filter(|_| account.verified), Some(user)));
     };
-    let hotels = (!manages_all_hotels(caller)).then(|| managed_hotels(caller));
+    // Managers have both scopes, so that only a client's token decides between them.
+    let scope = if scope::grants(&caller.scopes, scope::EXPORTS_READ) {
+        scope::EXPORTS_READ
+    } else {
+        scope::PRIVACY_WRITE
+    };
+    let hotels = (!may_at_all_hotels(caller, scope)).then(|| hotels_of(caller, scope));
     if hotels.as_ref().is_some_and(Vec::is_empty) {
         return Err(Refusal::NotYourHotel);
     }

@@ -14,18 +14,6 @@ use crate::state::{
     ACCOUNTS, ADDRESSES, AccountRecord, PASSKEYS, USER_PASSKEYS, address_key, passkey_key, user_of,
 };
 
-/// Scopes of every user.
-const GUEST: [&str; 8] = [
-    scope::OPENID,
-    scope::EMAIL,
-    scope::RESERVATIONS_READ,
-    scope::RESERVATIONS_WRITE,
-    scope::PAYMENTS_READ,
-    scope::PAYMENTS_WRITE,
-    scope::PROFILE,
-    scope::DOCUMENTS,
-];
-
 /// The grants of the account, if the password is correct. Takes the same time if there is no account.
 pub(crate) fn verify_password(view: &View<'_>, request: &VerifyPassword) -> Option<Grants> {
     let VerifyPassword { email, password } = request;
@@ -114,11 +102,12 @@ fn open_account(view: &View<'_>, user: UserId) -> Result<AccountRecord, Refusal>
 }
 
 fn grants_of(user: UserId, account: &AccountRecord) -> Grants {
-    let mut scopes: Vec<_> = GUEST.iter().map(|scope| (*scope).to_owned()).collect();
+    let mut scopes: Vec<_> = scope::OF_GUESTS.map(str::to_owned).into();
     if account.roles.administrator {
-        scopes = scope::ALL.iter().map(|scope| (*scope).to_owned()).collect();
+        scopes = scope::of_administrators();
     } else if account.roles.all_hotels || !account.roles.hotels.is_empty() {
-        scopes.push(scope::HOTEL_MANAGE.to_owned());
+        // The roles narrow them at each hotel.
+        scopes.extend(scope::OF_HOTEL.map(str::to_owned));
     }
     scopes.sort_unstable();
     let hotels = match account.roles.administrator || account.roles.all_hotels {

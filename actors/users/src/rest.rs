@@ -7,7 +7,7 @@ mod staff;
 use std::collections::BTreeMap;
 use std::sync::Arc;
 
-use api_types::invalid;
+use api_types::{invalid, scope};
 use contracts::privacy::Retention;
 use contracts::users::{
     Account, AccountEmail, GetOwnAccount, ListAccounts, MailLink, NewPassword, PersonName, Refusal,
@@ -389,7 +389,7 @@ impl Api {
     #[oai(path = "/users/me", method = "get", operation_id = "getMe")]
     async fn me(
         &self,
-        #[oai(scope = "api_types::scope::PROFILE")] caller: SignedIn,
+        #[oai(scope = "scope::PROFILE")] caller: SignedIn,
     ) -> Result<WithETag<User>, ApiError> {
         let call = caller.call();
         let account = self.account(&call).await?;
@@ -404,7 +404,7 @@ impl Api {
     async fn update(
         &self,
         request: &Request,
-        #[oai(scope = "api_types::scope::PROFILE")] caller: SignedIn,
+        #[oai(scope = "scope::PROFILE")] caller: SignedIn,
         #[oai(name = "If-Match")] if_match: Header<Option<IfMatch>>,
         change: MergePatch<UserUpdate>,
     ) -> Result<WithETag<User>, ApiError> {
@@ -455,7 +455,7 @@ impl Api {
     async fn close(
         &self,
         request: &Request,
-        #[oai(scope = "api_types::scope::PROFILE")] caller: SignedIn,
+        #[oai(scope = "scope::PROFILE")] caller: SignedIn,
         #[oai(name = "If-Match")] if_match: Header<Option<IfMatch>>,
         closure: Json<UserClose>,
     ) -> Result<NoContent, ApiError> {
@@ -474,10 +474,7 @@ impl Api {
     ///
     /// Does nothing if the address is verified, or if a mail was sent recently.
     #[oai(path = "/users/me/verification", method = "post", operation_id = "resendVerification")]
-    async fn resend(
-        &self,
-        #[oai(scope = "api_types::scope::PROFILE")] caller: SignedIn,
-    ) -> Result<NoContent, ApiError> {
+    async fn resend(&self, #[oai(scope = "scope::PROFILE")] caller: SignedIn) -> Result<NoContent, ApiError> {
         self.client.call(&caller.call(), ResendVerification).await.map_err(failed)?;
         Ok(NoContent)
     }
@@ -488,7 +485,7 @@ impl Api {
     #[oai(path = "/users", method = "get", operation_id = "listUsers")]
     async fn list(
         &self,
-        #[oai(scope = "api_types::scope::CLUSTER_READ")] caller: SignedIn,
+        #[oai(scope = "scope::CLUSTER_READ")] caller: SignedIn,
         /// Only if changed at or after this instant. A page may then have few items, or none, and still have a next page.
         updated_since: Parameter<Option<edge::Instant>>,
         limit: Parameter<Limit>,
@@ -520,7 +517,7 @@ impl Api {
     #[oai(path = "/users/roles", method = "put", operation_id = "setUserRoles")]
     async fn set_roles(
         &self,
-        #[oai(scope = "api_types::scope::CLUSTER_MANAGE")] caller: SignedIn,
+        #[oai(scope = "scope::CLUSTER_MANAGE")] caller: SignedIn,
         grant: Json<UserRolesUpdate>,
     ) -> Result<WithETag<User>, ApiError> {
         let UserRolesUpdate { email, administrator, hotels, role } = grant.0;
@@ -550,7 +547,7 @@ impl Api {
     #[oai(path = "/users/second-factor-reset", method = "post", operation_id = "resetSecondFactor")]
     async fn reset_second_factor(
         &self,
-        #[oai(scope = "api_types::scope::CLUSTER_MANAGE")] caller: SignedIn,
+        #[oai(scope = "scope::CLUSTER_MANAGE")] caller: SignedIn,
         reset: Json<FactorReset>,
     ) -> Result<NoContent, ApiError> {
         let request = ResetSecondFactor { email: reset.0.email };

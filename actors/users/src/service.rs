@@ -1,7 +1,7 @@
 //! The state machine.
 
 use contracts::users::{Answer, Command, Query, Refusal, Reply};
-use contracts::{manages_hotel, role_at};
+use contracts::{role_at, scope, staff_may};
 use domain::UserId;
 use group::{Cost, Service, Turn, View};
 use protocol::{Principal, Timestamp};
@@ -173,7 +173,7 @@ impl Service for Users {
             Command::WithdrawInvitations(request) => {
                 let inviter = &request.inviter;
                 apply::staff::withdraw_invitations(turn, &inviter.subject, |hotel| {
-                    manages_hotel(inviter, hotel)
+                    staff_may(inviter, hotel, scope::STAFF_WRITE)
                 });
                 Ok(Reply::Done(()))
             }

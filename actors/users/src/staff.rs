@@ -1,7 +1,7 @@
 //! Queries about the staff of a hotel.
 
 use contracts::users::{GetStaffNames, ListStaff, NAMES_MAX, Refusal, Staff, StaffMember};
-use contracts::{HotelTask, manages_hotel, staff_may};
+use contracts::{role_at, scope, staff_may};
 use domain::{HotelId, UserId};
 use group::View;
 use protocol::Principal;
@@ -28,7 +28,7 @@ pub(crate) fn names(
     caller: &Principal,
     request: &GetStaffNames,
 ) -> Result<Vec<(UserId, String)>, Refusal> {
-    if !staff_may(caller, request.hotel, HotelTask::Read) {
+    if role_at(caller, request.hotel).is_none() {
         return Err(Refusal::NotYourHotel);
     }
     let found = request.users.iter().take(NAMES_MAX).filter_map(|user| {
@@ -41,5 +41,5 @@ pub(crate) fn names(
 }
 
 fn require_manager(caller: &Principal, hotel: HotelId) -> Result<(), Refusal> {
-    if manages_hotel(caller, hotel) { Ok(()) } else { Err(Refusal::NotYourHotel) }
+    if staff_may(caller, hotel, scope::STAFF_READ) { Ok(()) } else { Err(Refusal::NotYourHotel) }
 }

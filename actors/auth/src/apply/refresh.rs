@@ -44,7 +44,7 @@ pub(crate) fn refresh(
     }
     let scopes = match requested {
         None => session.scopes.clone(),
-        Some(requested) if requested.iter().all(|scope| session.scopes.contains(scope)) => {
+        Some(requested) if requested.iter().all(|scope| contracts::scope::grants(&session.scopes, scope)) => {
             scopes::granted(&requested, &[&session.scopes])
         }
         Some(_) => return Err(Refusal::InvalidScope),

@@ -49,7 +49,7 @@ pub(crate) fn update_client(
     if client.operates_cluster() && !changed.operates_cluster() && is_last_operator(turn, &id) {
         return Err(Refusal::LastOperator);
     }
-    let keeps_scopes = client.scopes.iter().all(|scope| changed.scopes.contains(scope));
+    let keeps_scopes = client.scopes.iter().all(|scope| contracts::scope::grants(&changed.scopes, scope));
     if !keeps_scopes || contracts::common_hotels(client.hotels.clone(), &changed.hotels) != client.hotels {
         changed.epoch += 1;
         withdraw_rights(turn, &id, &changed);

@@ -80,11 +80,15 @@ pub(super) fn session_token(
     if session.client_id != UI_CLIENT {
         let client = view.get(&CLIENTS, &session.client_id).filter(|client| client.revoked_at.is_none());
         let client = client.ok_or(Refusal::NoSuchSession)?;
-        scopes.retain(|scope| client.scopes.contains(scope));
+        scopes.retain(|scope| contracts::scope::grants(&client.scopes, scope));
         (hotels, client_epoch) = (contracts::common_hotels(hotels, &client.hotels), client.epoch);
     }
     if scopes.is_empty() {
         return Err(Refusal::InvalidScope);
+    }
+    // A guest's scopes alone are for the user's own bookings, also if the user works for a hotel.
+    if !scopes.iter().any(|scope| contracts::scope::is_of_staff(scope)) {
+        hotels.clear();
     }
     let identity = Identity {
         subject: session.user.to_string(),

@@ -62,7 +62,7 @@ impl Context {
         let sessions = available(self.client.call(&call, ListOwnSessions { token: None }).await)?;
         let apps = AuthorizedApp::of_sessions(&sessions.unwrap_or_default());
         let app = apps.into_iter().find(|app| app.client_id == client_id);
-        Ok(app.is_some_and(|app| scopes.iter().all(|scope| app.scopes.contains(scope))))
+        Ok(app.is_some_and(|app| scopes.iter().all(|scope| contracts::scope::grants(&app.scopes, scope))))
     }
 
     async fn on_behalf_of(&self, call: &Call, user: UserId) -> Result<Call, Unavailable> {

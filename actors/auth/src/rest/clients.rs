@@ -1,13 +1,14 @@
 //! Management of OAuth clients, for operators and `auberge client`.
 
 use ::token::random_secret;
+use api_types::scope;
 use contracts::auth::{
     ClientKind, ClientProfile, CreateClient, GetClient, GrantType, ListClients, Refusal, RevokeClient,
     RotateClientSecret, UpdateClient, client_secret_hash,
 };
 use edge::{
-    ApiError, Cursor, Cursors, IfMatch, Instant, Json, Limit, MergePatch, NoContent, NoStore, OptionalJson,
-    Page, Problem, ProblemType, WithETag, problem_types,
+    ApiError, Cursor, Cursors, IfMatch, Instant, Json, Limit, MergePatch, NoContent, OptionalJson, Page,
+    Problem, ProblemType, Secret, WithETag, problem_types,
 };
 use group::Client;
 use poem_openapi::{Enum, Object, OpenApi, param};
@@ -170,9 +171,9 @@ impl Clients {
     #[oai(path = "/clients", method = "post", operation_id = "createClient")]
     async fn create(
         &self,
-        #[oai(scope = "api_types::scope::CLUSTER_MANAGE")] caller: edge::SignedIn,
+        #[oai(scope = "scope::CLUSTER_MANAGE")] caller: edge::SignedIn,
         body: Json<NewClientBody>,
-    ) -> Result<NoStore<MadeClient>, ApiError> {
+    ) -> Result<Secret<MadeClient>, ApiError> {
         let body = body.0;
         let kind = body.kind.unwrap_or(Kind::Confidential);
         let secret = (kind == Kind::Confidential).then(|| random_secret("sec_"));
@@ -196,7 +197,7 @@ impl Clients {
         };
         let created = self.client.call(&caller.call(), request).await;
         let client = ClientBody::from(created.map_err(|failure| edge::api_error(failure, problem))?);
-        Ok(NoStore(MadeClient { client_id: client.client_id.clone(), client_secret: secret, client }))
+        Ok(Secret(MadeClient { client_id: client.client_id.clone(), client_secret: secret, client }))
     }
 
     /// List clients
@@ -205,7 +206,7 @@ impl Clients {
     #[oai(path = "/clients", method = "get", operation_id = "listClients")]
     async fn list(
         &self,
-        #[oai(scope = "api_types::scope::CLUSTER_READ")] caller: edge::SignedIn,
+        #[oai(scope = "scope::CLUSTER_READ")] caller: edge::SignedIn,
         /// Only if created or revoked at or after this instant
         updated_since: param::Query<Option<Instant>>,
         limit: param::Query<Limit>,
@@ -236,7 +237,7 @@ impl Clients {
     #[oai(path = "/clients/:client_id", method = "get", operation_id = "getClient")]
     async fn get(
         &self,
-        #[oai(scope = "api_types::scope::CLUSTER_READ")] caller: edge::SignedIn,
+        #[oai(scope = "scope::CLUSTER_READ")] caller: edge::SignedIn,
         /// The client's id
         client_id: param::Path<String>,
     ) -> Result<WithETag<ClientBody>, ApiError> {
@@ -251,7 +252,7 @@ impl Clients {
     #[oai(path = "/clients/:client_id", method = "patch", operation_id = "updateClient")]
     async fn update(
         &self,
-        #[oai(scope = "api_types::scope::CLUSTER_MANAGE")] caller: edge::SignedIn,
+        #[oai(scope = "scope::CLUSTER_MANAGE")] caller: edge::SignedIn,
         #[oai(name = "If-Match")] if_match: param::Header<Option<IfMatch>>,
         /// The client's id
         client_id: param::Path<String>,
@@ -279,11 +280,11 @@ impl Clients {
     #[oai(path = "/clients/:client_id/secret", method = "post", operation_id = "rotateClientSecret")]
     async fn rotate(
         &self,
-        #[oai(scope = "api_types::scope::CLUSTER_MANAGE")] caller: edge::SignedIn,
+        #[oai(scope = "scope::CLUSTER_MANAGE")] caller: edge::SignedIn,
         /// The client's id
         client_id: param::Path<String>,
         body: OptionalJson<SecretRotation>,
-    ) -> Result<NoStore<MadeClient>, ApiError> {
+    ) -> Result<Secret<MadeClient>, ApiError> {
         let secret = random_secret("sec_");
         let request = RotateClientSecret {
             client_id: client_id.0,
@@ -292,7 +293,7 @@ impl Clients {
         };
         let rotated = self.client.call(&caller.call(), request).await;
         let client = ClientBody::from(rotated.map_err(|failure| edge::api_error(failure, problem))?);
-        Ok(NoStore(MadeClient { client_id: client.client_id.clone(), client_secret: Some(secret), client }))
+        Ok(Secret(MadeClient { client_id: client.client_id.clone(), client_secret: Some(secret), client }))
     }
 
     /// Revoke a client
@@ -302,7 +303,7 @@ impl Clients {
     #[oai(path = "/clients/:client_id", method = "delete", operation_id = "revokeClient")]
     async fn revoke(
         &self,
-        #[oai(scope = "api_types::scope::CLUSTER_MANAGE")] caller: edge::SignedIn,
+        #[oai(scope = "scope::CLUSTER_MANAGE")] caller: edge::SignedIn,
         /// The client's id
         client_id: param::Path<String>,
     ) -> Result<NoContent, ApiError> {

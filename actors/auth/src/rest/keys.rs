@@ -2,6 +2,7 @@
 
 use std::time::Duration;
 
+use api_types::scope;
 use contracts::auth::{ListIdTokenKeys, ListKeys, PublishedKey, RotateKeys, WithdrawKey};
 use edge::{ApiError, Instant, Json, NoContent, SignedIn};
 use group::{Call, Client};
@@ -75,7 +76,7 @@ impl Keys {
     #[oai(path = "/keys", method = "get", operation_id = "listSigningKeys")]
     async fn list(
         &self,
-        #[oai(scope = "api_types::scope::CLUSTER_READ")] caller: SignedIn,
+        #[oai(scope = "scope::CLUSTER_READ")] caller: SignedIn,
     ) -> Result<Json<SigningKeys>, ApiError> {
         // The list of public keys needs no token, so the scope is checked with a list that needs it.
         let authorized = contracts::auth::ListClients { after: None, limit: 1 };
@@ -94,7 +95,7 @@ impl Keys {
     #[oai(path = "/keys", method = "post", operation_id = "rotateSigningKeys")]
     async fn rotate(
         &self,
-        #[oai(scope = "api_types::scope::CLUSTER_MANAGE")] caller: SignedIn,
+        #[oai(scope = "scope::CLUSTER_MANAGE")] caller: SignedIn,
     ) -> Result<Json<SigningKeys>, ApiError> {
         let call = caller.call();
         self.client.call(&call, RotateKeys).await.map_err(|failure| edge::api_error(failure, problem))?;
@@ -121,7 +122,7 @@ impl Keys {
     #[oai(path = "/keys/:key_id", method = "delete", operation_id = "withdrawSigningKey")]
     async fn withdraw(
         &self,
-        #[oai(scope = "api_types::scope::CLUSTER_MANAGE")] caller: SignedIn,
+        #[oai(scope = "scope::CLUSTER_MANAGE")] caller: SignedIn,
         /// The key's id
         key_id: param::Path<String>,
     ) -> Result<NoContent, ApiError> {

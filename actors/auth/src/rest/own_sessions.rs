@@ -1,5 +1,6 @@
 //! The sessions of the signed-in user, and the apps that have access to the account.
 
+use api_types::scope;
 use contracts::auth::{
     AuthorizedApp, BearerToken, EndOwnSessions, ListOwnSessions, OwnSession, OwnSessions, Refusal,
 };
@@ -81,7 +82,7 @@ impl Sessions {
     #[oai(path = "/sessions", method = "get", operation_id = "listSessions")]
     async fn list(
         &self,
-        #[oai(scope = "api_types::scope::PROFILE")] caller: SignedIn,
+        #[oai(scope = "scope::PROFILE")] caller: SignedIn,
     ) -> Result<Json<SessionsBody>, ApiError> {
         let items = self.sessions(&caller).await?.into_iter().map(SessionBody::from).collect();
         Ok(Json(SessionsBody { items }))
@@ -93,7 +94,7 @@ impl Sessions {
     #[oai(path = "/sessions", method = "delete", operation_id = "endSessions")]
     async fn end_all(
         &self,
-        #[oai(scope = "api_types::scope::PROFILE")] caller: SignedIn,
+        #[oai(scope = "scope::PROFILE")] caller: SignedIn,
         /// Whether the session of the request's access token stays
         keep_current: param::Query<Option<bool>>,
     ) -> Result<NoContent, ApiError> {
@@ -110,7 +111,7 @@ impl Sessions {
     #[oai(path = "/sessions/:session_id", method = "delete", operation_id = "endSession")]
     async fn end_one(
         &self,
-        #[oai(scope = "api_types::scope::PROFILE")] caller: SignedIn,
+        #[oai(scope = "scope::PROFILE")] caller: SignedIn,
         /// The session's id
         session_id: param::Path<String>,
     ) -> Result<NoContent, ApiError> {
@@ -123,7 +124,7 @@ impl Sessions {
     #[oai(path = "/authorized-apps", method = "get", operation_id = "listAuthorizedApps")]
     async fn apps(
         &self,
-        #[oai(scope = "api_types::scope::PROFILE")] caller: SignedIn,
+        #[oai(scope = "scope::PROFILE")] caller: SignedIn,
     ) -> Result<Json<AppsBody>, ApiError> {
         let apps = AuthorizedApp::of_sessions(&self.sessions(&caller).await?);
         Ok(Json(AppsBody { items: apps.into_iter().map(AppBody::from).collect() }))
@@ -135,7 +136,7 @@ impl Sessions {
     #[oai(path = "/authorized-apps/:client_id", method = "delete", operation_id = "revokeAuthorizedApp")]
     async fn revoke_app(
         &self,
-        #[oai(scope = "api_types::scope::PROFILE")] caller: SignedIn,
+        #[oai(scope = "scope::PROFILE")] caller: SignedIn,
         /// The client's id
         client_id: param::Path<String>,
     ) -> Result<NoContent, ApiError> {

@@ -1,5 +1,6 @@
 //! `/oauth/userinfo`: the user's claims that an app may read (OpenID Connect Core §5.3).
 
+use api_types::scope;
 use contracts::users::{GetUserInfo, Refusal, UserInfo};
 use edge::{ApiError, NoStore, Problem, SignedIn, problem_types};
 use group::Client;
@@ -36,7 +37,7 @@ impl UserInfoEndpoint {
     #[oai(path = "/userinfo", method = "get", operation_id = "getUserInfo")]
     async fn get(
         &self,
-        #[oai(scope = "api_types::scope::OPENID")] caller: SignedIn,
+        #[oai(scope = "scope::OPENID")] caller: SignedIn,
     ) -> Result<NoStore<UserInfoBody>, ApiError> {
         self.read(&caller).await
     }
@@ -47,7 +48,7 @@ impl UserInfoEndpoint {
     #[oai(path = "/userinfo", method = "post", operation_id = "postUserInfo")]
     async fn post(
         &self,
-        #[oai(scope = "api_types::scope::OPENID")] caller: SignedIn,
+        #[oai(scope = "scope::OPENID")] caller: SignedIn,
     ) -> Result<NoStore<UserInfoBody>, ApiError> {
         self.read(&caller).await
     }

@@ -31,16 +31,17 @@ pub use security::{
 };
 pub use viewer::{Viewer, audiences};
 
-use crate::scope;
-
 /// Callers who may read events, as far as these are theirs: see [`Viewer`].
-const READERS: Access = Access::scopes(&[
-    scope::RESERVATIONS_READ,
-    scope::PAYMENTS_READ,
-    scope::PROFILE,
-    scope::HOTEL_MANAGE,
-    scope::CLUSTER_MANAGE,
-]);
+const READERS: Access = crate::any_of!(
+    RESERVATIONS_READ,
+    PAYMENTS_READ,
+    PROFILE,
+    HOTEL_READ,
+    RATES_READ,
+    ROOMS_READ,
+    INVOICES_READ,
+    CLUSTER_MANAGE
+);
 
 /// The service itself: its effects, and the streams of the edges.
 const SELF: Access = Access::services(&["events"]);

@@ -19,7 +19,4 @@ pub mod search;
 pub mod ui;
 pub mod users;
 
-pub use managed::{
-    ALL_HOTELS, HotelRole, HotelTask, common_hotels, hotels_of, managed_hotels, manages_all_hotels,
-    manages_hotel, role_at, staff_may,
-};
+pub use managed::{ALL_HOTELS, HotelRole, common_hotels, hotels_of, may_at_all_hotels, role_at, staff_may};

@@ -1,5 +1,5 @@
-//! Which hotels a caller works for, and the permissions of that role. The scope `hotel:manage` alone applies to no hotel: the
-//! token names each hotel with the role there, or [`ALL_HOTELS`].
+//! Which hotels a caller works for, and the scopes of that role. A hotel's scope alone applies to no hotel: the token names each
+//! hotel with the role there, or [`ALL_HOTELS`]. A client has the role of a manager, so its own scopes decide.
 
 use domain::HotelId;
 use protocol::Principal;
@@ -23,23 +23,6 @@ pub enum HotelRole {
     Housekeeper,
 }
 
-/// The tasks of hotel staff.
-#[derive(Debug, Clone, Copy, PartialEq, Eq)]
-pub enum HotelTask {
-    /// Guests, bookings and payments.
-    Bookings,
-    /// The calendar: prices, rooms on sale and restrictions.
-    Rates,
-    /// The hotel's description, room types and staff.
-    Hotel,
-    /// Reading data that all staff may see: the hotel's description and its calendar.
-    Read,
-    /// The condition of rooms.
-    Housekeeping,
-    /// Occupancy and revenue. They contain no data about guests.
-    Reports,
-}
-
 impl HotelRole {
     pub const ALL: [Self; 4] = [Self::Manager, Self::Receptionist, Self::RevenueManager, Self::Housekeeper];
 
@@ -58,15 +41,22 @@ impl HotelRole {
         Self::ALL.into_iter().find(|role| role.as_str() == name)
     }
 
-    pub const fn may(self, task: HotelTask) -> bool {
+    /// The scopes that the role consists of.
+    pub const fn scopes(self) -> &'static [&'static str] {
+        use scope::*;
         match self {
-            Self::Manager => true,
+            Self::Manager => &OF_HOTEL,
             Self::Receptionist => {
-                matches!(task, HotelTask::Bookings | HotelTask::Housekeeping | HotelTask::Read)
+                &[HOTEL_READ, RATES_READ, ROOMS_WRITE, DESK_WRITE, BILLING_WRITE, REFUNDS_WRITE]
             }
-            Self::RevenueManager => matches!(task, HotelTask::Rates | HotelTask::Reports | HotelTask::Read),
-            Self::Housekeeper => matches!(task, HotelTask::Housekeeping | HotelTask::Read),
+            Self::RevenueManager => &[HOTEL_READ, RATES_WRITE, PROMOTIONS_READ, ROOMS_READ, REPORTS_READ],
+            Self::Housekeeper => &[HOTEL_READ, ROOMS_WRITE],
         }
+    }
+
+    /// Whether the role has a scope.
+    pub fn may(self, scope: &str) -> bool {
+        scope::grants(self.scopes(), scope)
     }
 
     /// The role at a hotel in a token. That of a manager is the hotel's id.
@@ -91,42 +81,31 @@ impl HotelRole {
     }
 }
 
-/// Whether the caller manages all hotels: its token names all of them, or it operates the cluster.
-pub fn manages_all_hotels(caller: &Principal) -> bool {
-    caller.has_scope(scope::CLUSTER_MANAGE)
-        || (caller.has_scope(scope::HOTEL_MANAGE) && caller.resources.iter().any(|bound| bound == ALL_HOTELS))
-}
-
-/// Whether the caller manages this hotel.
-pub fn manages_hotel(caller: &Principal, hotel: HotelId) -> bool {
-    role_at(caller, hotel) == Some(HotelRole::Manager)
+/// Whether the caller has a scope at all hotels: its token names all of them, or it operates the cluster.
+pub fn may_at_all_hotels(caller: &Principal, scope: &str) -> bool {
+    names_all_hotels(caller) && token_grants(caller, scope)
 }
 
 /// The caller's role at this hotel.
 pub fn role_at(caller: &Principal, hotel: HotelId) -> Option<HotelRole> {
-    if manages_all_hotels(caller) {
+    if names_all_hotels(caller) {
         return Some(HotelRole::Manager);
     }
     staff_roles(caller).find(|(of, _)| *of == hotel).map(|(_, role)| role)
 }
 
-/// Whether the caller's role at this hotel allows the task.
-pub fn staff_may(caller: &Principal, hotel: HotelId, task: HotelTask) -> bool {
-    role_at(caller, hotel).is_some_and(|role| role.may(task))
+/// Whether the caller has a scope at this hotel: both its token and its role there grant it.
+pub fn staff_may(caller: &Principal, hotel: HotelId, scope: &str) -> bool {
+    role_at(caller, hotel).is_some_and(|role| role.may(scope)) && token_grants(caller, scope)
 }
 
-/// The hotels that the token names where the caller's role allows the task, sorted. Empty for a token that names all hotels.
-pub fn hotels_of(caller: &Principal, task: HotelTask) -> Vec<HotelId> {
-    let allowed = staff_roles(caller).filter(|(_, role)| role.may(task));
+/// The hotels that the token names where the caller has a scope, sorted. Empty for a token that names all hotels.
+pub fn hotels_of(caller: &Principal, scope: &str) -> Vec<HotelId> {
+    let allowed = staff_roles(caller).filter(|(_, role)| role.may(scope) && token_grants(caller, scope));
     let mut hotels: Vec<HotelId> = allowed.map(|(hotel, _)| hotel).collect();
     hotels.sort_unstable();
     hotels.dedup();
     hotels
-}
-
-/// The hotels that the caller manages, like [`hotels_of`].
-pub fn managed_hotels(caller: &Principal) -> Vec<HotelId> {
-    hotels_of(caller, HotelTask::Hotel)
 }
 
 /// The roles of a user, as in a token, at the hotels that are among those of a client.
@@ -142,64 +121,77 @@ pub fn common_hotels(mut of_user: Vec<String>, of_client: &[String]) -> Vec<Stri
     of_user
 }
 
+fn names_all_hotels(caller: &Principal) -> bool {
+    caller.has_scope(scope::CLUSTER_MANAGE) || caller.resources.iter().any(|bound| bound == ALL_HOTELS)
+}
+
+/// Operators count as managers in the requests whose access rules name them.
+fn token_grants(caller: &Principal, scope: &str) -> bool {
+    scope::grants(&caller.scopes, scope)
+        || (caller.has_scope(scope::CLUSTER_MANAGE) && scope::grants(&[scope::HOTEL_MANAGE], scope))
+}
+
 fn staff_roles(caller: &Principal) -> impl Iterator<Item = (HotelId, HotelRole)> + '_ {
-    let bound = if caller.has_scope(scope::HOTEL_MANAGE) { caller.resources.as_slice() } else { &[] };
-    bound.iter().filter_map(|text| HotelRole::of_token(text))
+    caller.resources.iter().filter_map(|text| HotelRole::of_token(text))
 }
 
 #[cfg(test)]
 mod tests {
     use super::*;
+    use crate::scope::*;
 
-    fn caller(scope: &str, resources: &[&str]) -> Principal {
+    fn caller(scopes: &[&str], resources: &[&str]) -> Principal {
+        let owned = |texts: &[&str]| texts.iter().map(|text| (*text).to_owned()).collect();
         Principal {
             subject: "cli_1".into(),
-            scopes: vec![scope.to_owned()],
-            resources: resources.iter().map(|bound| (*bound).to_owned()).collect(),
+            scopes: owned(scopes),
+            resources: owned(resources),
             ..Principal::default()
         }
     }
 
     #[test]
-    fn the_scope_without_hotels_is_valid_for_none() {
+    fn a_scope_is_valid_at_the_hotels_that_the_token_names() {
         let hotel = HotelId::of_reference("inn");
         let id = hotel.to_string();
-        let table: [(&str, &[&str], bool, bool); 6] = [
-            (scope::HOTEL_MANAGE, &[], false, false),
-            (scope::HOTEL_MANAGE, &[&id], false, true),
-            (scope::HOTEL_MANAGE, &[ALL_HOTELS], true, true),
-            (scope::PROFILE, &[ALL_HOTELS], false, false),
-            (scope::PROFILE, &[&id], false, false),
-            (scope::CLUSTER_MANAGE, &[], true, true),
+        let table: [(&str, &[&str], bool, bool); 8] = [
+            (HOTEL_MANAGE, &[], false, false),
+            (HOTEL_MANAGE, &[&id], false, true),
+            (HOTEL_MANAGE, &[ALL_HOTELS], true, true),
+            (PAYMENTS_READ, &[&id], false, true),
+            (BOOKS_READ, &[&id], false, true),
+            (FOLIO_WRITE, &[ALL_HOTELS], false, false),
+            (PAYMENTS_WRITE, &[&id], false, false),
+            (CLUSTER_MANAGE, &[], true, true),
         ];
         for (scope, resources, all, this) in table {
-            let caller = caller(scope, resources);
-            assert_eq!(manages_all_hotels(&caller), all, "{scope} {resources:?}");
-            assert_eq!(manages_hotel(&caller, hotel), this, "{scope} {resources:?}");
+            let caller = caller(&[scope], resources);
+            assert_eq!(may_at_all_hotels(&caller, PAYMENTS_READ), all, "{scope} {resources:?}");
+            assert_eq!(staff_may(&caller, hotel, PAYMENTS_READ), this, "{scope} {resources:?}");
+            assert!(
+                !staff_may(&caller, hotel, STAFF_WRITE) && !staff_may(&caller, hotel, BANK_DETAILS_WRITE)
+            );
         }
     }
 
     #[test]
-    fn a_role_allows_its_own_tasks_at_its_own_hotel() {
+    fn a_role_has_its_own_scopes_at_its_own_hotel() {
         let (inn, other) = (HotelId::of_reference("inn"), HotelId::of_reference("other"));
-        // Bookings, rates, the hotel, reading.
+        let scopes = [RESERVATIONS_READ, RATES_WRITE, EXPORTS_READ, STAFF_WRITE, HOTEL_READ];
         let table = [
-            (HotelRole::Manager, [true, true, true, true]),
-            (HotelRole::Receptionist, [true, false, false, true]),
-            (HotelRole::RevenueManager, [false, true, false, true]),
-            (HotelRole::Housekeeper, [false, false, false, true]),
+            (HotelRole::Manager, [true, true, true, true, true]),
+            (HotelRole::Receptionist, [true, false, false, false, true]),
+            (HotelRole::RevenueManager, [false, true, false, false, true]),
+            (HotelRole::Housekeeper, [false, false, false, false, true]),
         ];
         for (role, allowed) in table {
-            let caller = caller(scope::HOTEL_MANAGE, &[&role.in_token(inn)]);
-            let tasks = [HotelTask::Bookings, HotelTask::Rates, HotelTask::Hotel, HotelTask::Read];
-            assert_eq!(tasks.map(|task| staff_may(&caller, inn, task)), allowed, "{role:?}");
-            assert_eq!(tasks.map(|task| staff_may(&caller, other, task)), [false; 4], "{role:?}");
+            let caller = caller(&OF_HOTEL, &[&role.in_token(inn)]);
+            assert_eq!(scopes.map(|scope| staff_may(&caller, inn, scope)), allowed, "{role:?}");
+            assert_eq!(scopes.map(|scope| staff_may(&caller, other, scope)), [false; 5], "{role:?}");
+            assert_eq!(scopes.map(|scope| hotels_of(&caller, scope) == [inn]), allowed, "{role:?}");
             assert_eq!(role_at(&caller, inn), Some(role));
             assert_eq!(HotelRole::named(role.as_str()), Some(role));
-            assert!(!manages_all_hotels(&caller));
-            assert_eq!(managed_hotels(&caller).is_empty(), role != HotelRole::Manager);
         }
-        let unknown = caller(scope::HOTEL_MANAGE, &[&format!("{inn}:cook")]);
-        assert_eq!(role_at(&unknown, inn), None);
+        assert_eq!(role_at(&caller(&OF_HOTEL, &[&format!("{inn}:cook")]), inn), None);
     }
 }

@@ -42,7 +42,6 @@ mod review;
 mod room;
 mod schedule;
 mod settings;
-mod sign_in;
 mod state;
 mod stay;
 mod tape_chart;
@@ -140,7 +139,6 @@ pub use room::{
 };
 pub use schedule::{PaymentSchedule, ScheduledCharge};
 pub use settings::{Configure, Reindex, Settings};
-pub use sign_in::{CheckSignIn, RefundingAction, SignInStatus};
 pub use state::{CancelledBy, Settlement, State, Status};
 pub use stay::{Night, Stay, continued_stays};
 pub use tape_chart::{
@@ -292,7 +290,6 @@ protocol::contract! {
         AwaitPaymentApplied,
         FindGuestReservations,
         ListPastRetention,
-        CheckSignIn,
         PreviewCancelRoom,
         ListRooms,
         GetTapeChart,
@@ -338,7 +335,6 @@ protocol::contract! {
         PaymentApplied(bool),
         GuestReservations(Scanned<GuestReservation>),
         PastRetention(Scanned<ReservationId>),
-        SignIn(SignInStatus),
         Rooms(Vec<RoomStatus>),
         TapeChart(TapeChart),
         ChartRevision(u64),

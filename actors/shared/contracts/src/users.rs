@@ -208,7 +208,7 @@ pub struct ChangeEmail {
 /// Sets all roles of an account. An account whose address is not verified can have none, because anyone can register an
 /// address.
 #[derive(Debug, Clone, PartialEq, Serialize, Deserialize, Request)]
-#[request(reply = Account, route = Route::SINGLE, access = Access::scopes(&[scope::CLUSTER_MANAGE]).with_recent_sign_in())]
+#[request(reply = Account, route = Route::SINGLE, access = Access::scopes(&[scope::CLUSTER_MANAGE]).sensitive())]
 pub struct SetRoles {
     pub email: String,
     pub roles: Roles,

@@ -4,7 +4,7 @@ use contracts::events::{EventType, RecordSecurityEntry, SecurityKind};
 use contracts::privacy::{AddressHash, Retention};
 use contracts::reservations::{EraseGuest, ErasureCause, RequestVacuum};
 use contracts::users::{ApplyRetention, Erase, Erasure, RecordExport, Refusal};
-use contracts::{manages_hotel, scope};
+use contracts::{scope, staff_may};
 use domain::UserId;
 use group::Turn;
 use protocol::Slot;
@@ -30,7 +30,9 @@ pub(crate) fn erase(turn: &mut Turn<'_, Users>, request: Erase) -> Result<(), Re
     let is_everywhere = is_own || caller.has_scope(scope::CLUSTER_MANAGE);
     let mut hotels =
         reservations.iter().map(|(hotel, _)| *hotel).chain(payments.iter().map(|payment| payment.hotel));
-    if !is_everywhere && (account.is_some() || !hotels.all(|hotel| manages_hotel(caller, hotel))) {
+    if !is_everywhere
+        && (account.is_some() || !hotels.all(|hotel| staff_may(caller, hotel, scope::PRIVACY_WRITE)))
+    {
         return Err(Refusal::NotYourHotel);
     }
     let entry = match account.filter(|_| is_own) {

@@ -2,7 +2,8 @@
 //! account.
 
 use contracts::events::{LoggedRole, SecurityKind};
-use contracts::manages_hotel;
+use contracts::scope;
+use contracts::staff_may;
 use contracts::users::{
     INVITATION_DAYS, INVITATIONS_MAX, Invitation, InviteStaff, Refusal, RemoveStaff, RevokeInvitation,
     SetRoles, SetStaffRole, check_email,
@@ -140,5 +141,5 @@ fn revoke(turn: &mut Turn<'_, Users>, key: &(String, HotelId), invitation: &Invi
 }
 
 fn require_manager(turn: &Turn<'_, Users>, hotel: HotelId) -> Result<(), Refusal> {
-    if manages_hotel(turn.caller(), hotel) { Ok(()) } else { Err(Refusal::NotYourHotel) }
+    if staff_may(turn.caller(), hotel, scope::STAFF_WRITE) { Ok(()) } else { Err(Refusal::NotYourHotel) }
 }

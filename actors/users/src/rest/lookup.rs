@@ -1,5 +1,6 @@
 //! `GET /v1/users/{user_id}`.
 
+use api_types::scope;
 use contracts::users::GetAccount;
 use edge::{ApiError, Json, SignedIn};
 use group::Client;
@@ -21,7 +22,7 @@ impl LookupApi {
     #[oai(path = "/users/:user_id", method = "get", operation_id = "getUser")]
     async fn get(
         &self,
-        #[oai(scope = "api_types::scope::CLUSTER_READ")] caller: SignedIn,
+        #[oai(scope = "scope::CLUSTER_READ")] caller: SignedIn,
         /// The account's id
         user_id: Path<String>,
     ) -> Result<Json<User>, ApiError> {

@@ -1,5 +1,6 @@
 //! Export and erasure of personal data.
 
+use api_types::scope;
 use edge::{ApiError, Json, NoStore, Problem, SignedIn};
 use personal_data::{Erased, Export, PersonalData};
 use poem_openapi::{Object, OpenApi};
@@ -29,7 +30,7 @@ impl PrivacyApi {
     #[oai(path = "/users/me/export", method = "get", operation_id = "exportMe")]
     async fn export_own(
         &self,
-        #[oai(scope = "api_types::scope::PROFILE")] caller: SignedIn,
+        #[oai(scope = "scope::PROFILE")] caller: SignedIn,
     ) -> Result<NoStore<Export>, ApiError> {
         self.export_of(&caller, None).await
     }
@@ -41,7 +42,7 @@ impl PrivacyApi {
     #[oai(path = "/privacy/exports", method = "post", operation_id = "exportPersonalData")]
     async fn export(
         &self,
-        #[oai(scope = "api_types::scope::HOTEL_MANAGE")] caller: SignedIn,
+        #[oai(scope = "scope::EXPORTS_READ", scope = "scope::CLUSTER_MANAGE")] caller: SignedIn,
         request: Json<PrivacyRequest>,
     ) -> Result<NoStore<Export>, ApiError> {
         self.export_of(&caller, Some(request.0.email)).await
@@ -55,7 +56,7 @@ impl PrivacyApi {
     #[oai(path = "/privacy/erasures", method = "post", operation_id = "erasePersonalData")]
     async fn erase(
         &self,
-        #[oai(scope = "api_types::scope::HOTEL_MANAGE")] caller: SignedIn,
+        #[oai(scope = "scope::PRIVACY_WRITE", scope = "scope::CLUSTER_MANAGE")] caller: SignedIn,
         request: Json<PrivacyRequest>,
     ) -> Result<Json<Erased>, ApiError> {
         let call = caller.call();

@@ -1,5 +1,6 @@
 //! Operations on the staff of a hotel.
 
+use api_types::scope;
 use contracts::HotelRole;
 use contracts::users::{
     AcceptInvitations, InviteStaff, ListStaff, RemoveStaff, RevokeInvitation, SetStaffRole, check_email,
@@ -110,14 +111,14 @@ impl StaffApi {
     /// Get the staff of a property
     ///
     /// For managers of the property and administrators.
-    #[oai(path = "/properties/:property_id/staff", method = "get", operation_id = "getStaff")]
+    #[oai(path = "/properties/:hotel_id/staff", method = "get", operation_id = "getStaff")]
     async fn list(
         &self,
-        #[oai(scope = "api_types::scope::HOTEL_MANAGE")] caller: SignedIn,
+        #[oai(scope = "scope::STAFF_READ")] caller: SignedIn,
         /// The property
-        property_id: Path<String>,
+        hotel_id: Path<String>,
     ) -> Result<Json<Staff>, ApiError> {
-        let hotel = api_types::id_in_path::<HotelId>(&property_id)?;
+        let hotel = api_types::id_in_path::<HotelId>(&hotel_id)?;
         let staff = self.client.call(&caller.call(), ListStaff { hotel }).await.map_err(failed)?;
         let member = |member: contracts::users::StaffMember| StaffMember {
             user_id: member.user.to_string(),
@@ -140,15 +141,15 @@ impl StaffApi {
     /// Invite somebody to the staff of a property
     ///
     /// By mail. The invitation is valid for 14 days; whoever accepts it gets the role.
-    #[oai(path = "/properties/:property_id/invitations", method = "post", operation_id = "inviteStaff")]
+    #[oai(path = "/properties/:hotel_id/invitations", method = "post", operation_id = "inviteStaff")]
     async fn invite(
         &self,
-        #[oai(scope = "api_types::scope::HOTEL_MANAGE")] caller: SignedIn,
+        #[oai(scope = "scope::STAFF_WRITE")] caller: SignedIn,
         /// The property
-        property_id: Path<String>,
+        hotel_id: Path<String>,
         new: Json<InvitationCreate>,
     ) -> Result<NoContent, ApiError> {
-        let hotel = api_types::id_in_path::<HotelId>(&property_id)?;
+        let hotel = api_types::id_in_path::<HotelId>(&hotel_id)?;
         let InvitationCreate { email, role } = new.0;
         let request = InviteStaff { hotel, email: email.trim().to_owned(), role: role.into() };
         self.client.call(&caller.call(), request).await.map_err(failed)?;
@@ -160,10 +161,7 @@ impl StaffApi {
     /// For a user with a verified address: accepts all invitations to it. Ends the user's sessions, so that new access tokens have
     /// the new role.
     #[oai(path = "/users/me/invitations/accept", method = "post", operation_id = "acceptInvitations")]
-    async fn accept(
-        &self,
-        #[oai(scope = "api_types::scope::PROFILE")] caller: SignedIn,
-    ) -> Result<NoContent, ApiError> {
+    async fn accept(&self, #[oai(scope = "scope::PROFILE")] caller: SignedIn) -> Result<NoContent, ApiError> {
         self.client.call(&caller.call(), AcceptInvitations).await.map_err(failed)?;
         Ok(NoContent)
     }
@@ -172,20 +170,19 @@ impl StaffApi {
     ///
     /// The user is signed out. Nobody can remove themselves: 409 `own-role`.
     #[oai(
-        path = "/properties/:property_id/staff/:user_id",
+        path = "/properties/:hotel_id/staff/:user_id",
         method = "delete",
         operation_id = "removeStaffMember"
     )]
     async fn remove(
         &self,
-        #[oai(scope = "api_types::scope::HOTEL_MANAGE")] caller: SignedIn,
+        #[oai(scope = "scope::STAFF_WRITE")] caller: SignedIn,
         /// The property
-        property_id: Path<String>,
+        hotel_id: Path<String>,
         /// The user
         user_id: Path<String>,
     ) -> Result<NoContent, ApiError> {
-        let (hotel, user) =
-            (api_types::id_in_path::<HotelId>(&property_id)?, api_types::id_in_path(&user_id)?);
+        let (hotel, user) = (api_types::id_in_path::<HotelId>(&hotel_id)?, api_types::id_in_path(&user_id)?);
         self.client.call(&caller.call(), RemoveStaff { hotel, user }).await.map_err(failed)?;
         Ok(NoContent)
     }
@@ -194,21 +191,20 @@ impl StaffApi {
     ///
     /// The user is signed out, so that new access tokens have the new role. Nobody can change their own: 409 `own-role`.
     #[oai(
-        path = "/properties/:property_id/staff/:user_id",
+        path = "/properties/:hotel_id/staff/:user_id",
         method = "patch",
         operation_id = "updateStaffMember"
     )]
     async fn update(
         &self,
-        #[oai(scope = "api_types::scope::HOTEL_MANAGE")] caller: SignedIn,
+        #[oai(scope = "scope::STAFF_WRITE")] caller: SignedIn,
         /// The property
-        property_id: Path<String>,
+        hotel_id: Path<String>,
         /// The user
         user_id: Path<String>,
         change: MergePatch<StaffMemberUpdate>,
     ) -> Result<NoContent, ApiError> {
-        let (hotel, user) =
-            (api_types::id_in_path::<HotelId>(&property_id)?, api_types::id_in_path(&user_id)?);
+        let (hotel, user) = (api_types::id_in_path::<HotelId>(&hotel_id)?, api_types::id_in_path(&user_id)?);
         let request = SetStaffRole { hotel, user, role: change.0.role.into() };
         self.client.call(&caller.call(), request).await.map_err(failed)?;
         Ok(NoContent)
@@ -218,20 +214,20 @@ impl StaffApi {
     ///
     /// Without effect if there is none.
     #[oai(
-        path = "/properties/:property_id/invitations/:email",
+        path = "/properties/:hotel_id/invitations/:email",
         method = "delete",
         operation_id = "revokeInvitation"
     )]
     async fn revoke(
         &self,
-        #[oai(scope = "api_types::scope::HOTEL_MANAGE")] caller: SignedIn,
+        #[oai(scope = "scope::STAFF_WRITE")] caller: SignedIn,
         /// The property
-        property_id: Path<String>,
+        hotel_id: Path<String>,
         /// The email address that was invited
         #[oai(validator(max_length = 254))]
         email: Path<String>,
     ) -> Result<NoContent, ApiError> {
-        let hotel = api_types::id_in_path::<HotelId>(&property_id)?;
+        let hotel = api_types::id_in_path::<HotelId>(&hotel_id)?;
         if check_email(&email).is_err() {
             return Err(ApiError::not_found("This is not an email address."));
         }

@@ -76,7 +76,7 @@ impl ClientAuthentication {
 #[request(
     reply = ClientProfile,
     route = Route::SINGLE,
-    access = Access::scopes(&[scope::CLUSTER_MANAGE]).with_recent_sign_in().or_services(&["auth", "node"]),
+    access = Access::scopes(&[scope::CLUSTER_MANAGE]).sensitive().or_services(&["auth", "node"]),
 )]
 pub struct CreateClient {
     /// A fixed id for clients that are created during bootstrap, otherwise `None`. A repeated creation with the same id
@@ -100,7 +100,7 @@ pub struct CreateClient {
 /// Changes the registration of a client. Absent properties stay as they are. Sessions of the client lose scopes that it no
 /// longer has. If it loses scopes or hotels, its access tokens are revoked.
 #[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize, Request)]
-#[request(reply = ClientProfile, route = Route::SINGLE, access = Access::scopes(&[scope::CLUSTER_MANAGE]).with_recent_sign_in())]
+#[request(reply = ClientProfile, route = Route::SINGLE, access = Access::scopes(&[scope::CLUSTER_MANAGE]).sensitive())]
 pub struct UpdateClient {
     pub client_id: String,
     pub name: Option<String>,
@@ -120,7 +120,7 @@ pub struct UpdateClient {
 #[request(
     reply = ClientProfile,
     route = Route::SINGLE,
-    access = Access::scopes(&[scope::CLUSTER_MANAGE]).with_recent_sign_in().or_services(&["node"]),
+    access = Access::scopes(&[scope::CLUSTER_MANAGE]).sensitive().or_services(&["node"]),
 )]
 pub struct RotateClientSecret {
     pub client_id: String,

@@ -66,6 +66,9 @@ kinds! {
     RecoveryFileDownloaded = "recovery_file.downloaded",
     /// A charge of a saved card was ordered. Its payment has the outcome.
     CardCharged = "card.charged",
+    /// Staff has lowered the charges of a booking below its payments: by a cancellation, a change, a discount or a reversal.
+    CreditGranted = "credit.granted",
+    BankDetailsChanged = "bank_details.changed",
 }
 
 /// The role in an entry about a role or an invitation.
@@ -101,6 +104,9 @@ pub struct RecordSecurityEntry {
     /// The id of a backup that a node keeps.
     pub backup: Option<String>,
     pub charge: Option<LoggedCharge>,
+    /// The amount that the guest of a reservation gets back.
+    #[serde(default)]
+    pub credit: Option<(ReservationId, Money)>,
 }
 
 /// The charge in an entry about a saved card.
@@ -126,6 +132,7 @@ impl RecordSecurityEntry {
             refund: None,
             backup: None,
             charge: None,
+            credit: None,
         }
     }
 

@@ -5,7 +5,6 @@ use protocol::{Access, Request, Route};
 use serde::{Deserialize, Serialize};
 
 use super::BankMode;
-use crate::scope;
 
 /// How a guest paid at the hotel. Stored: variants are only appended.
 #[derive(Debug, Clone, Copy, PartialEq, Eq, PartialOrd, Ord, Serialize, Deserialize)]
@@ -48,7 +47,7 @@ impl HotelMethod {
 #[request(
     reply = PaymentId,
     route = Route::Slot(self.reservation.slot()),
-    access = Access::scopes(&[scope::HOTEL_MANAGE]),
+    access = crate::any_of!(BILLING_WRITE),
 )]
 pub struct RecordPayment {
     /// The hotel of the reservation.

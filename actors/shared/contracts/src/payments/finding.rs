@@ -5,10 +5,6 @@ use protocol::{Access, Request, Route, Timestamp};
 use serde::{Deserialize, Serialize};
 
 use super::{Payable, PaymentCursor};
-use crate::scope;
-
-/// Staff sees the findings of its hotels, administrators all of them.
-const STAFF: Access = Access::scopes(&[scope::HOTEL_MANAGE, scope::CLUSTER_MANAGE]);
 
 /// A difference between the bank, `payments` and `reservations`. There is at most one of each payment.
 #[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize)]
@@ -103,7 +99,7 @@ pub struct ReportFinding {
 
 /// Reads the differences that were found, newest first. Every shard returns one page; the caller merges them.
 #[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize, Request)]
-#[request(reply = Vec<Finding>, route = Route::AllShards, access = STAFF)]
+#[request(reply = Vec<Finding>, route = Route::AllShards, access = crate::any_of!(PAYMENTS_READ, CLUSTER_MANAGE))]
 pub struct ListFindings {
     /// Unresolved ones only.
     pub open: bool,
@@ -115,7 +111,7 @@ pub struct ListFindings {
 
 /// Staff has resolved a difference that could not be mended.
 #[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize, Request)]
-#[request(reply = Finding, route = Route::Slot(self.payment.slot()), access = STAFF)]
+#[request(reply = Finding, route = Route::Slot(self.payment.slot()), access = crate::any_of!(BILLING_WRITE, CLUSTER_MANAGE))]
 pub struct ResolveFinding {
     pub payment: PaymentId,
     /// The action taken.
@@ -124,7 +120,7 @@ pub struct ResolveFinding {
 
 /// Reads the finding of a payment.
 #[derive(Debug, Clone, Copy, PartialEq, Eq, Serialize, Deserialize, Request)]
-#[request(reply = FindingDetails, route = Route::Slot(self.payment.slot()), access = STAFF.or_services(&["payments"]))]
+#[request(reply = FindingDetails, route = Route::Slot(self.payment.slot()), access = crate::any_of!(PAYMENTS_READ, CLUSTER_MANAGE).or_services(&["payments"]))]
 pub struct GetFinding {
     pub payment: PaymentId,
 }
@@ -145,7 +141,7 @@ pub struct FindingDetails {
 
 /// Mails a guest that their booking or payment was lost, unless that was done before.
 #[derive(Debug, Clone, Copy, PartialEq, Eq, Serialize, Deserialize, Request)]
-#[request(reply = Finding, route = Route::Slot(self.payment.slot()), access = STAFF)]
+#[request(reply = Finding, route = Route::Slot(self.payment.slot()), access = crate::any_of!(BILLING_WRITE, CLUSTER_MANAGE))]
 pub struct MailAffectedGuest {
     pub payment: PaymentId,
 }

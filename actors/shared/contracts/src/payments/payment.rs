@@ -8,13 +8,8 @@ use super::{CreditNote, Refund, RefundStatus};
 use crate::scope;
 
 /// Callers who may read payments, as far as the state shows that these are theirs.
-pub(super) const READERS: Access = Access::scopes(&[
-    scope::PAYMENTS_READ,
-    scope::PAYMENTS_WRITE,
-    scope::HOTEL_MANAGE,
-    scope::CLUSTER_MANAGE,
-])
-.or_services(&["ui", "payments", "reservations"]);
+pub(super) const READERS: Access = crate::any_of!(PAYMENTS_READ, PAYMENTS_WRITE, CLUSTER_MANAGE)
+    .or_services(&["ui", "payments", "reservations"]);
 
 /// The status of a payment.
 #[derive(Debug, Clone, Copy, PartialEq, Eq, Serialize, Deserialize)]

@@ -4,8 +4,6 @@ use domain::{Money, PaymentId, RefundId, ReservationId, TaxAmount};
 use protocol::{Access, Request, Route, Timestamp};
 use serde::{Deserialize, Serialize};
 
-use crate::scope;
-
 /// Why a payment is refunded.
 #[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize)]
 pub enum RefundReason {
@@ -98,7 +96,7 @@ pub struct RefundPayment {
 #[request(
     reply = RefundId,
     route = Route::Slot(self.payment.slot()),
-    access = Access::scopes(&[scope::HOTEL_MANAGE, scope::CLUSTER_MANAGE]).with_recent_sign_in(),
+    access = crate::any_of!(REFUNDS_WRITE, CLUSTER_MANAGE).sensitive(),
 )]
 pub struct RequestRefund {
     pub payment: PaymentId,
@@ -116,7 +114,7 @@ pub struct RequestRefund {
 #[request(
     reply = RefundId,
     route = Route::Slot(self.payment.slot()),
-    access = Access::scopes(&[scope::HOTEL_MANAGE, scope::CLUSTER_MANAGE]),
+    access = crate::any_of!(REFUNDS_WRITE, CLUSTER_MANAGE),
 )]
 pub struct RetryRefund {
     pub payment: PaymentId,
@@ -129,7 +127,7 @@ pub struct RetryRefund {
 #[request(
     reply = (),
     route = Route::Slot(self.payment.slot()),
-    access = Access::scopes(&[scope::HOTEL_MANAGE, scope::CLUSTER_MANAGE]).with_recent_sign_in(),
+    access = crate::any_of!(REFUNDS_WRITE, CLUSTER_MANAGE).sensitive(),
 )]
 pub struct SettleRefund {
     pub payment: PaymentId,

@@ -38,4 +38,6 @@ pub enum Refusal {
     NoSuchFinding,
     /// The finding does not affect the guest, is still being mended, or was resolved by staff.
     NothingToMail,
+    /// The caller's token does not name the hotel.
+    NotYourHotel,
 }

@@ -5,14 +5,13 @@ use protocol::{Request, Route};
 use serde::{Deserialize, Serialize};
 
 use super::Reservation;
-use super::list::STAFF;
 
 /// The longest description of an incidental, in characters.
 pub const DESCRIPTION_CHARS_MAX: usize = 100;
 
 /// Appends a line to the folio of a reservation that was confirmed.
 #[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize, Request)]
-#[request(reply = Reservation, route = Route::Slot(self.reservation.slot()), access = STAFF)]
+#[request(reply = Reservation, route = Route::Slot(self.reservation.slot()), access = crate::any_of!(FOLIO_WRITE))]
 pub struct PostLine {
     pub reservation: ReservationId,
     pub line: NewLine,
@@ -31,7 +30,7 @@ pub enum NewLine {
 
 /// Reverses an incidental or a discount. Repeating it changes nothing.
 #[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize, Request)]
-#[request(reply = Reservation, route = Route::Slot(self.reservation.slot()), access = STAFF)]
+#[request(reply = Reservation, route = Route::Slot(self.reservation.slot()), access = crate::any_of!(FOLIO_WRITE))]
 pub struct ReverseLine {
     pub reservation: ReservationId,
     /// The number of the line.

@@ -1,12 +1,11 @@
 //! Bookings that staff make for guests, by phone or at the desk, and payments at the hotel.
 
 use domain::RoomId;
-use protocol::{Access, Request, Route};
+use protocol::{Request, Route};
 use serde::{Deserialize, Serialize};
 
 use super::{Guest, GuestDetails, Quote, Reservation};
 use crate::payments::{BankMode, HotelMethod};
-use crate::scope;
 
 /// Books for a guest, with the numbered room and the payment, or not at all. The reservation belongs to the hotel: its owner is the
 /// hotel's id.
@@ -14,7 +13,7 @@ use crate::scope;
 #[request(
     reply = Reservation,
     route = Route::Slot(self.quote.hotel.slot()),
-    access = Access::scopes(&[scope::HOTEL_MANAGE]),
+    access = crate::any_of!(DESK_WRITE),
 )]
 pub struct BookForGuest {
     /// Price and conditions, from an opened offer.

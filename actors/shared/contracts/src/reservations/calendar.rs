@@ -1,10 +1,9 @@
 //! Rates, inventory and restrictions of single nights.
 
 use domain::{Date, Days, HotelId, RatePlanId, RoomTypeId};
-use protocol::{Access, Request, Route};
+use protocol::{Request, Route};
 use serde::{Deserialize, Serialize};
 
-use crate::scope;
 use crate::search::Night;
 
 /// The most edits of one [`SetCalendar`].
@@ -44,7 +43,7 @@ impl Nights {
 #[request(
     reply = (),
     route = Route::Slot(self.hotel.slot()),
-    access = Access::scopes(&[scope::HOTEL_MANAGE]),
+    access = crate::any_of!(RATES_WRITE),
 )]
 pub struct SetCalendar {
     pub hotel: HotelId,
@@ -99,7 +98,7 @@ pub struct CalendarChange {
 #[request(
     reply = Vec<CalendarNight>,
     route = Route::Slot(self.hotel.slot()),
-    access = Access::scopes(&[scope::HOTEL_MANAGE]),
+    access = crate::any_of!(RATES_READ),
 )]
 pub struct GetCalendar {
     pub hotel: HotelId,

@@ -1,11 +1,10 @@
 //! The changes of a hotel's calendar: who made them, and undoing them.
 
 use domain::{HotelId, RoomTypeId};
-use protocol::{Access, Request, Route, Timestamp};
+use protocol::{Request, Route, Timestamp};
 use serde::{Deserialize, Serialize};
 
 use super::{CalendarEdit, Nights};
-use crate::scope;
 
 /// The number of changes that are kept for each hotel.
 pub const CALENDAR_CHANGES_KEPT: u32 = 200;
@@ -15,7 +14,7 @@ pub const CALENDAR_CHANGES_KEPT: u32 = 200;
 #[request(
     reply = Vec<RecordedChange>,
     route = Route::Slot(self.hotel.slot()),
-    access = Access::scopes(&[scope::HOTEL_MANAGE]),
+    access = crate::any_of!(RATES_READ),
 )]
 pub struct ListCalendarChanges {
     pub hotel: HotelId,
@@ -46,7 +45,7 @@ pub struct RecordedChange {
 #[request(
     reply = (),
     route = Route::Slot(self.hotel.slot()),
-    access = Access::scopes(&[scope::HOTEL_MANAGE]),
+    access = crate::any_of!(RATES_WRITE),
 )]
 pub struct UndoCalendarChange {
     pub hotel: HotelId,

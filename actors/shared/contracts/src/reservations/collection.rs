@@ -5,7 +5,6 @@ use protocol::{Access, Request, Route, Timestamp};
 use serde::{Deserialize, Serialize};
 
 use super::Reservation;
-use crate::scope;
 
 /// A card that the bank keeps for later charges.
 #[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize)]
@@ -81,7 +80,7 @@ impl RequestReason {
 
 /// Staff mails the guest a payment link, at most once a minute.
 #[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize, Request)]
-#[request(reply = Reservation, route = Route::Slot(self.reservation.slot()), access = Access::scopes(&[scope::HOTEL_MANAGE]))]
+#[request(reply = Reservation, route = Route::Slot(self.reservation.slot()), access = crate::any_of!(BILLING_WRITE))]
 pub struct RequestPayment {
     pub reservation: ReservationId,
     /// `None`: the amount that was requested before, or else all that is due without the taxes that are paid at the hotel.
@@ -90,7 +89,7 @@ pub struct RequestPayment {
 
 /// Staff charges the saved card, at most [`Reservation::chargeable`].
 #[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize, Request)]
-#[request(reply = Reservation, route = Route::Slot(self.reservation.slot()), access = Access::scopes(&[scope::HOTEL_MANAGE]))]
+#[request(reply = Reservation, route = Route::Slot(self.reservation.slot()), access = crate::any_of!(BILLING_WRITE))]
 pub struct RetryCharge {
     pub reservation: ReservationId,
     /// A part of the balance. `None`: as much of [`Reservation::overdue_at`] as can be charged.
@@ -99,7 +98,7 @@ pub struct RetryCharge {
 
 /// Staff waives [`Reservation::unpaid_fees`], with a negative fee on the folio.
 #[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize, Request)]
-#[request(reply = Reservation, route = Route::Slot(self.reservation.slot()), access = Access::scopes(&[scope::HOTEL_MANAGE]))]
+#[request(reply = Reservation, route = Route::Slot(self.reservation.slot()), access = crate::any_of!(REFUNDS_WRITE))]
 pub struct WaiveFees {
     pub reservation: ReservationId,
 }

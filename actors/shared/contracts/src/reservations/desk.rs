@@ -1,18 +1,17 @@
 //! The front desk: check-in, check-out, no-show, and undoing them.
 
 use domain::{Money, ReservationId};
-use protocol::{Access, Request, Route};
+use protocol::{Request, Route};
 use serde::{Deserialize, Serialize};
 
 use super::Reservation;
-use crate::scope;
 
 /// Front desk: the guest arrived.
 #[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize, Request)]
 #[request(
     reply = Reservation,
     route = Route::Slot(self.reservation.slot()),
-    access = Access::scopes(&[scope::HOTEL_MANAGE]),
+    access = crate::any_of!(DESK_WRITE),
 )]
 pub struct CheckIn {
     pub reservation: ReservationId,
@@ -23,7 +22,7 @@ pub struct CheckIn {
 #[request(
     reply = Reservation,
     route = Route::Slot(self.reservation.slot()),
-    access = Access::scopes(&[scope::HOTEL_MANAGE]),
+    access = crate::any_of!(DESK_WRITE),
 )]
 pub struct CheckOut {
     pub reservation: ReservationId,
@@ -39,7 +38,7 @@ pub struct CheckOut {
 #[request(
     reply = Reservation,
     route = Route::Slot(self.check_out.reservation.slot()),
-    access = Access::scopes(&[scope::HOTEL_MANAGE]),
+    access = crate::any_of!(DESK_WRITE),
 )]
 pub struct PreviewCheckOut {
     pub check_out: CheckOut,
@@ -50,7 +49,7 @@ pub struct PreviewCheckOut {
 #[request(
     reply = Reservation,
     route = Route::Slot(self.reservation.slot()),
-    access = Access::scopes(&[scope::HOTEL_MANAGE]),
+    access = crate::any_of!(DESK_WRITE),
 )]
 pub struct NoShow {
     pub reservation: ReservationId,
@@ -70,7 +69,7 @@ pub enum DeskAction {
 #[request(
     reply = Reservation,
     route = Route::Slot(self.reservation.slot()),
-    access = Access::scopes(&[scope::HOTEL_MANAGE]),
+    access = crate::any_of!(DESK_WRITE),
 )]
 pub struct Undo {
     pub reservation: ReservationId,

@@ -6,7 +6,6 @@ use domain::{
 use protocol::{Request, Route, Timestamp};
 use serde::{Deserialize, Serialize};
 
-use super::list::STAFF;
 use super::{FolioItem, Guest, InvalidField, Note, Owner, Registration};
 use crate::search::ReviewText;
 
@@ -187,7 +186,7 @@ pub struct ExternalStay {
 ///
 /// A known reservation changes only with a higher revision, so an import never changes one.
 #[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize, Request)]
-#[request(reply = Vec<Recorded>, route = Route::Slot(self.hotel.slot()), access = STAFF)]
+#[request(reply = Vec<Recorded>, route = Route::Slot(self.hotel.slot()), access = crate::any_of!(CHANNEL_WRITE, IMPORTS_WRITE))]
 pub struct RecordReservations {
     pub hotel: HotelId,
     /// At most [`RECORDED_MAX`].
@@ -196,7 +195,7 @@ pub struct RecordReservations {
 
 /// Checks each reservation of a [`RecordReservations`], and changes nothing.
 #[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize, Request)]
-#[request(reply = Vec<Result<RecordOutcome, InvalidField>>, route = Route::Slot(self.record.hotel.slot()), access = STAFF)]
+#[request(reply = Vec<Result<RecordOutcome, InvalidField>>, route = Route::Slot(self.record.hotel.slot()), access = crate::any_of!(CHANNEL_WRITE, IMPORTS_WRITE))]
 pub struct PreviewRecording {
     pub record: RecordReservations,
 }

@@ -5,7 +5,6 @@ use protocol::{Access, Request, Route, Timestamp};
 use serde::{Deserialize, Serialize};
 
 use super::Room;
-use super::list::STAFF;
 
 /// The most feeds that a hotel reads.
 pub const FEEDS_MAX: usize = 200;
@@ -79,7 +78,7 @@ pub enum FeedError {
 
 /// Adds a feed, and fetches it at once. Adding the same address to the same room again returns that feed.
 #[derive(Clone, PartialEq, Eq, Serialize, Deserialize, Request)]
-#[request(reply = Feed, route = Route::Slot(self.hotel.slot()), access = STAFF)]
+#[request(reply = Feed, route = Route::Slot(self.hotel.slot()), access = crate::any_of!(FEEDS_WRITE))]
 pub struct AddFeed {
     pub hotel: HotelId,
     pub room: RoomId,
@@ -96,7 +95,7 @@ impl std::fmt::Debug for AddFeed {
 
 /// Stops reading a feed. Its reservations stay.
 #[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize, Request)]
-#[request(reply = (), route = Route::Slot(self.hotel.slot()), access = STAFF)]
+#[request(reply = (), route = Route::Slot(self.hotel.slot()), access = crate::any_of!(FEEDS_WRITE))]
 pub struct RemoveFeed {
     pub hotel: HotelId,
     pub feed: FeedId,
@@ -104,7 +103,7 @@ pub struct RemoveFeed {
 
 /// Fetches a feed now.
 #[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize, Request)]
-#[request(reply = (), route = Route::Slot(self.hotel.slot()), access = STAFF)]
+#[request(reply = (), route = Route::Slot(self.hotel.slot()), access = crate::any_of!(FEEDS_WRITE))]
 pub struct RefreshFeed {
     pub hotel: HotelId,
     pub feed: FeedId,
@@ -121,14 +120,14 @@ pub struct FeedFetched {
 
 /// Reads the feeds of a hotel, for its managers.
 #[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize, Request)]
-#[request(reply = Vec<Feed>, route = Route::Slot(self.hotel.slot()), access = STAFF)]
+#[request(reply = Vec<Feed>, route = Route::Slot(self.hotel.slot()), access = crate::any_of!(FEEDS_READ))]
 pub struct ListFeeds {
     pub hotel: HotelId,
 }
 
 /// Gives a room's own feed a new secret address.
 #[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize, Request)]
-#[request(reply = Room, route = Route::Slot(self.hotel.slot()), access = STAFF)]
+#[request(reply = Room, route = Route::Slot(self.hotel.slot()), access = crate::any_of!(FEEDS_WRITE))]
 pub struct ReplaceFeedKey {
     pub hotel: HotelId,
     pub room: RoomId,
@@ -136,7 +135,7 @@ pub struct ReplaceFeedKey {
 
 /// Reads the secret in the address of a room's own feed, for managers.
 #[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize, Request)]
-#[request(reply = FeedKey, route = Route::Slot(self.hotel.slot()), access = STAFF)]
+#[request(reply = FeedKey, route = Route::Slot(self.hotel.slot()), access = crate::any_of!(FEEDS_READ))]
 pub struct GetFeedKey {
     pub hotel: HotelId,
     pub room: RoomId,

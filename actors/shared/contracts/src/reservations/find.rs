@@ -1,11 +1,10 @@
 //! Reservation search for staff, and their notes.
 
 use domain::{HotelId, ReservationId};
-use protocol::{Access, Request, Route, Timestamp};
+use protocol::{Request, Route, Timestamp};
 use serde::{Deserialize, Serialize};
 
 use super::ReservationPage;
-use crate::scope;
 
 /// The longest note, in characters.
 pub const NOTE_CHARS_MAX: usize = 1_000;
@@ -18,7 +17,7 @@ pub const NOTES_MAX: usize = 100;
 #[request(
     reply = ReservationPage,
     route = Route::Slot(self.hotel.slot()),
-    access = Access::scopes(&[scope::HOTEL_MANAGE]),
+    access = crate::any_of!(RESERVATIONS_READ),
 )]
 pub struct FindReservations {
     pub hotel: HotelId,
@@ -41,7 +40,7 @@ impl std::fmt::Debug for FindReservations {
 #[request(
     reply = (),
     route = Route::Slot(self.reservation.slot()),
-    access = Access::scopes(&[scope::HOTEL_MANAGE]),
+    access = crate::any_of!(DESK_WRITE),
 )]
 pub struct AddNote {
     pub reservation: ReservationId,
@@ -53,7 +52,7 @@ pub struct AddNote {
 
 /// Removes the notes about the guest that were written at this time. Other notes are history, and stay.
 #[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize, Request)]
-#[request(reply = (), route = Route::Slot(self.reservation.slot()), access = Access::scopes(&[scope::HOTEL_MANAGE]))]
+#[request(reply = (), route = Route::Slot(self.reservation.slot()), access = crate::any_of!(DESK_WRITE))]
 pub struct RemoveNote {
     pub reservation: ReservationId,
     pub at: Timestamp,
@@ -64,7 +63,7 @@ pub struct RemoveNote {
 #[request(
     reply = Vec<Note>,
     route = Route::Slot(self.reservation.slot()),
-    access = Access::scopes(&[scope::HOTEL_MANAGE]),
+    access = crate::any_of!(RESERVATIONS_READ),
 )]
 pub struct ListNotes {
     pub reservation: ReservationId,

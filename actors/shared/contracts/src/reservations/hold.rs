@@ -96,8 +96,7 @@ pub struct PreviewCancelRoom {
 }
 
 /// Callers who may change a reservation, if the state shows that it is theirs.
-pub(super) const OWNER_OR_STAFF: Access =
-    Access::scopes(&[scope::RESERVATIONS_WRITE, scope::HOTEL_MANAGE]).or_services(&["ui"]);
+pub(super) const OWNER_OR_STAFF: Access = crate::any_of!(RESERVATIONS_WRITE, DESK_WRITE).or_services(&["ui"]);
 
 /// Reads one reservation, for callers who may see it: its owner, the bearer of its secret link, staff of its hotel,
 /// administrators; `payments` and `reservations` in their own name.

@@ -4,8 +4,6 @@ use domain::{Hotel, HotelId, RoomType};
 use protocol::{Access, Request, Route, Timestamp};
 use serde::{Deserialize, Serialize};
 
-use crate::scope;
-
 /// The most hotels in one [`ImportHotels`].
 pub const IMPORT_MAX: usize = 200;
 
@@ -16,7 +14,7 @@ pub const IMPORT_MAX: usize = 200;
 #[request(
     reply = Imported,
     route = self.hotels.first().map_or(Route::SINGLE, |hotel| Route::Slot(hotel.id.slot())),
-    access = Access::scopes(&[scope::HOTEL_MANAGE]),
+    access = crate::any_of!(HOTEL_WRITE),
 )]
 pub struct ImportHotels {
     /// At most [`IMPORT_MAX`].
@@ -36,7 +34,7 @@ pub struct Imported {
 #[request(
     reply = ManagedHotel,
     route = Route::Slot(self.hotel.id.slot()),
-    access = Access::scopes(&[scope::HOTEL_MANAGE]),
+    access = crate::any_of!(HOTEL_WRITE),
 )]
 pub struct PutHotel {
     pub hotel: Hotel,
@@ -50,7 +48,7 @@ pub struct PutHotel {
 #[request(
     reply = ManagedHotel,
     route = Route::Slot(self.hotel.slot()),
-    access = Access::scopes(&[scope::HOTEL_MANAGE]),
+    access = crate::any_of!(HOTEL_WRITE),
 )]
 pub struct AddRoomType {
     pub hotel: HotelId,
@@ -83,7 +81,7 @@ pub struct GetHotel {
 #[request(
     reply = ManagedHotel,
     route = Route::Slot(self.hotel.slot()),
-    access = Access::scopes(&[scope::HOTEL_MANAGE]).or_services(&["reservations"]),
+    access = crate::scope::ANY_OF_HOTEL.or_services(&["reservations"]),
 )]
 pub struct GetManagedHotel {
     pub hotel: HotelId,
@@ -94,7 +92,7 @@ pub struct GetManagedHotel {
 #[request(
     reply = Vec<ManagedHotel>,
     route = Route::AllShards,
-    access = Access::scopes(&[scope::HOTEL_MANAGE]),
+    access = crate::any_of!(HOTEL_READ),
 )]
 pub struct ListManagedHotels {
     /// Only hotels with an id after this one.

@@ -4,9 +4,7 @@ use domain::{Currency, Date, DocumentNumber, HotelId, InvoiceId, Invoicing, Perc
 use protocol::{Access, Request, Route, Timestamp};
 use serde::{Deserialize, Serialize};
 
-use super::list::STAFF;
 use super::{FolioItem, PostalAddress};
-use crate::scope;
 
 /// The most lines of an invoice. Equal charges share a line.
 pub const INVOICE_LINES_MAX: usize = 150;
@@ -14,7 +12,7 @@ pub const INVOICE_LINES_MAX: usize = 150;
 pub const INVOICES_MAX: usize = 100;
 
 /// Staff, and whoever has the guest's rights.
-const READERS: Access = Access::scopes(&[scope::HOTEL_MANAGE, scope::RESERVATIONS_READ]).or_services(&["ui"]);
+const READERS: Access = crate::any_of!(INVOICES_READ, RESERVATIONS_READ).or_services(&["ui"]);
 
 /// An issued document. Only its recipient is ever removed, when the retention period is over.
 #[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize)]
@@ -181,7 +179,7 @@ pub struct InvoiceStatus {
 
 /// Issues an invoice for charges that are on no valid one.
 #[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize, Request)]
-#[request(reply = InvoiceStatus, route = Route::Slot(self.reservation.slot()), access = STAFF)]
+#[request(reply = InvoiceStatus, route = Route::Slot(self.reservation.slot()), access = crate::any_of!(BILLING_WRITE))]
 pub struct IssueInvoice {
     pub reservation: ReservationId,
     pub buyer: Buyer,
@@ -201,7 +199,7 @@ pub struct IssueInvoice {
 /// Cancels an invoice in full, so that its charges can be invoiced again. The folio does not change. Repeating it returns the same
 /// credit note.
 #[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize, Request)]
-#[request(reply = InvoiceStatus, route = Route::Slot(self.invoice.slot()), access = STAFF)]
+#[request(reply = InvoiceStatus, route = Route::Slot(self.invoice.slot()), access = crate::any_of!(BILLING_WRITE))]
 pub struct IssueCreditNote {
     pub invoice: InvoiceId,
 }
@@ -217,7 +215,7 @@ pub struct InvoiceOriginal {
 /// Continues a hotel's chain with documents that another server has issued, all or none. Their reservations must have been imported.
 /// Documents that are here already are skipped.
 #[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize, Request)]
-#[request(reply = (), route = Route::Slot(self.hotel.slot()), access = STAFF)]
+#[request(reply = (), route = Route::Slot(self.hotel.slot()), access = crate::any_of!(IMPORTS_WRITE))]
 pub struct ImportInvoices {
     pub hotel: HotelId,
     /// In the order of their issue.
@@ -248,7 +246,7 @@ pub struct ListReservationInvoices {
 
 /// Reads the invoices and credit notes of a hotel, the newest first.
 #[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize, Request)]
-#[request(reply = Vec<InvoiceStatus>, route = Route::Slot(self.hotel.slot()), access = STAFF)]
+#[request(reply = Vec<InvoiceStatus>, route = Route::Slot(self.hotel.slot()), access = crate::any_of!(INVOICES_READ))]
 pub struct ListInvoices {
     pub hotel: HotelId,
     /// Only those before this [`InvoiceContent::sequence`].

@@ -7,15 +7,11 @@ use protocol::{Access, Request, Route, Timestamp};
 use serde::{Deserialize, Serialize};
 
 use super::{Reservation, Status};
-use crate::scope;
 
 /// Callers who may read reservations, as far as the state shows that these are theirs. `reservations` reads them for its own
 /// mails.
-pub(super) const READERS: Access = Access::scopes(&[scope::RESERVATIONS_READ, scope::HOTEL_MANAGE])
-    .or_services(&["ui", "payments", "reservations"]);
-
-/// Callers who may work for some hotel. The service checks their role there.
-pub(super) const STAFF: Access = Access::scopes(&[scope::HOTEL_MANAGE]);
+pub(super) const READERS: Access =
+    crate::any_of!(RESERVATIONS_READ).or_services(&["ui", "payments", "reservations"]);
 
 /// The index that a list of reservations is read from.
 #[derive(Debug, Clone, Copy, PartialEq, Eq, Serialize, Deserialize)]
@@ -91,7 +87,7 @@ pub fn merge_pages(pages: Vec<ReservationPage>, limit: usize) -> (Vec<Reservatio
 #[request(
     reply = ReservationPage,
     route = Route::Slot(self.hotel.slot()),
-    access = Access::scopes(&[scope::HOTEL_MANAGE]),
+    access = crate::any_of!(RESERVATIONS_READ),
 )]
 pub struct GetDayList {
     pub hotel: HotelId,

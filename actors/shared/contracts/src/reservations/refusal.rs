@@ -125,6 +125,8 @@ pub enum Refusal {
     UnpaidLimitReached,
     /// A check-out after the business day of the booked `departure`. `today` is the business date.
     Overstayed { departure: Date, today: Date },
+    /// The caller works for the hotel, but its token or its role there lacks the scope.
+    MissingScope { scope: String },
 }
 
 /// Why a currency is in use.

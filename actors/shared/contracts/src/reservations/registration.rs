@@ -4,7 +4,6 @@ use domain::{Date, ReservationId, TimeOfDay};
 use protocol::{Request, Route, Timestamp};
 use serde::{Deserialize, Serialize};
 
-use super::list::STAFF;
 use super::{InvalidField, Note, Reservation, TextField};
 
 /// The most stays in a [`GuestProfile`].
@@ -92,7 +91,7 @@ pub struct Register {
 
 /// Reads the profile of a reservation's guest.
 #[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize, Request)]
-#[request(reply = GuestProfile, route = Route::Slot(self.reservation.slot()), access = STAFF)]
+#[request(reply = GuestProfile, route = Route::Slot(self.reservation.slot()), access = crate::any_of!(RESERVATIONS_READ))]
 pub struct GetGuestProfile {
     pub reservation: ReservationId,
 }

@@ -5,7 +5,6 @@ use protocol::{Request, Route};
 use serde::{Deserialize, Serialize};
 
 use super::Nights;
-use super::list::STAFF;
 use crate::payments::HotelMethod;
 
 /// The days over which [`Performance::pick_up`] is counted.
@@ -13,7 +12,7 @@ pub const PICK_UP_DAYS: i64 = 7;
 
 /// Reads the figures of a period, and those of the same dates a year before.
 #[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize, Request)]
-#[request(reply = Comparison, route = Route::Slot(self.hotel.slot()), access = STAFF)]
+#[request(reply = Comparison, route = Route::Slot(self.hotel.slot()), access = crate::any_of!(REPORTS_READ))]
 pub struct GetReport {
     pub hotel: HotelId,
     /// At most [`CALENDAR_NIGHTS_MAX`](super::CALENDAR_NIGHTS_MAX).
@@ -157,7 +156,7 @@ impl PaymentKind {
 
 /// Reads the decisions that the past business days have left to staff. A day ends by itself, at the time that the hotel has set.
 #[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize, Request)]
-#[request(reply = NightAudit, route = Route::Slot(self.hotel.slot()), access = STAFF)]
+#[request(reply = NightAudit, route = Route::Slot(self.hotel.slot()), access = crate::any_of!(RESERVATIONS_READ))]
 pub struct GetNightAudit {
     pub hotel: HotelId,
 }

@@ -5,7 +5,6 @@ use protocol::{Request, Route, Timestamp};
 use serde::{Deserialize, Serialize};
 
 use super::Nights;
-use super::list::STAFF;
 
 /// The longest room number, in characters.
 pub const ROOM_NUMBER_CHARS_MAX: usize = 20;
@@ -108,14 +107,14 @@ pub struct RoomStatus {
 
 /// Reads the numbered rooms of a hotel, by number.
 #[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize, Request)]
-#[request(reply = Vec<RoomStatus>, route = Route::Slot(self.hotel.slot()), access = STAFF)]
+#[request(reply = Vec<RoomStatus>, route = Route::Slot(self.hotel.slot()), access = crate::any_of!(ROOMS_READ, FEEDS_READ, IMPORTS_WRITE))]
 pub struct ListRooms {
     pub hotel: HotelId,
 }
 
 /// Adds rooms, all or none, and gives them to the stays that have none.
 #[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize, Request)]
-#[request(reply = Vec<Room>, route = Route::Slot(self.hotel.slot()), access = STAFF)]
+#[request(reply = Vec<Room>, route = Route::Slot(self.hotel.slot()), access = crate::any_of!(HOTEL_WRITE))]
 pub struct AddRooms {
     pub hotel: HotelId,
     /// The number and the type of each.
@@ -124,7 +123,7 @@ pub struct AddRooms {
 
 /// Renames a room or corrects its type. A room changes its type like one that is [removed](RemoveRoom) and added.
 #[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize, Request)]
-#[request(reply = Room, route = Route::Slot(self.hotel.slot()), access = STAFF)]
+#[request(reply = Room, route = Route::Slot(self.hotel.slot()), access = crate::any_of!(HOTEL_WRITE))]
 pub struct UpdateRoom {
     pub hotel: HotelId,
     pub room: RoomId,
@@ -136,7 +135,7 @@ pub struct UpdateRoom {
 
 /// Removes a room. Its stays get other rooms. Refused if guests are in it, or staff has chosen it for a stay that is not over.
 #[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize, Request)]
-#[request(reply = (), route = Route::Slot(self.hotel.slot()), access = STAFF)]
+#[request(reply = (), route = Route::Slot(self.hotel.slot()), access = crate::any_of!(HOTEL_WRITE))]
 pub struct RemoveRoom {
     pub hotel: HotelId,
     pub room: RoomId,
@@ -144,7 +143,7 @@ pub struct RemoveRoom {
 
 /// Housekeeping: marks a room as dirty, clean or inspected.
 #[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize, Request)]
-#[request(reply = Room, route = Route::Slot(self.hotel.slot()), access = STAFF)]
+#[request(reply = Room, route = Route::Slot(self.hotel.slot()), access = crate::any_of!(ROOMS_WRITE))]
 pub struct SetCondition {
     pub hotel: HotelId,
     pub room: RoomId,
@@ -154,7 +153,7 @@ pub struct SetCondition {
 /// Takes a room out of order. Its stays get other rooms. Refused if that oversells a night, if guests are in it, or if staff has
 /// chosen it for a stay.
 #[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize, Request)]
-#[request(reply = Room, route = Route::Slot(self.hotel.slot()), access = STAFF)]
+#[request(reply = Room, route = Route::Slot(self.hotel.slot()), access = crate::any_of!(DESK_WRITE))]
 pub struct AddOutage {
     pub hotel: HotelId,
     pub room: RoomId,
@@ -164,7 +163,7 @@ pub struct AddOutage {
 
 /// Returns a room to service. Nights that are over stay out of order.
 #[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize, Request)]
-#[request(reply = Room, route = Route::Slot(self.hotel.slot()), access = STAFF)]
+#[request(reply = Room, route = Route::Slot(self.hotel.slot()), access = crate::any_of!(DESK_WRITE))]
 pub struct EndOutage {
     pub hotel: HotelId,
     pub room: RoomId,

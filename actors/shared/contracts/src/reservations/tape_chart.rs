@@ -4,7 +4,6 @@ use domain::{Date, HotelId, ReservationId, RoomId, RoomTypeId};
 use protocol::{Request, Route};
 use serde::{Deserialize, Serialize};
 
-use super::list::STAFF;
 use super::{Condition, Nights, Reservation, RoomStatus, Status};
 
 /// The most nights of a tape chart.
@@ -12,7 +11,7 @@ pub const CHART_NIGHTS_MAX: i32 = 62;
 
 /// Reads the rooms of a hotel with their stays.
 #[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize, Request)]
-#[request(reply = TapeChart, route = Route::Slot(self.hotel.slot()), access = STAFF)]
+#[request(reply = TapeChart, route = Route::Slot(self.hotel.slot()), access = crate::any_of!(RESERVATIONS_READ))]
 pub struct GetTapeChart {
     pub hotel: HotelId,
     pub nights: Nights,
@@ -59,14 +58,14 @@ impl std::fmt::Debug for Bar {
 
 /// Reads a number that grows whenever the tape chart of a hotel changes. It is 0 until the hotel has a numbered room.
 #[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize, Request)]
-#[request(reply = u64, route = Route::Slot(self.hotel.slot()), access = STAFF)]
+#[request(reply = u64, route = Route::Slot(self.hotel.slot()), access = crate::any_of!(ROOMS_READ))]
 pub struct GetChartRevision {
     pub hotel: HotelId,
 }
 
 /// Puts a stay into a room, and locks it there. A room of another type is an upgrade at the same price.
 #[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize, Request)]
-#[request(reply = Reservation, route = Route::Slot(self.reservation.slot()), access = STAFF)]
+#[request(reply = Reservation, route = Route::Slot(self.reservation.slot()), access = crate::any_of!(DESK_WRITE))]
 pub struct AssignRoom {
     pub reservation: ReservationId,
     /// The version that the reservation must have.

@@ -4,14 +4,12 @@ use domain::HotelId;
 use protocol::{Access, Request, Route, Timestamp};
 use serde::{Deserialize, Serialize};
 
-use crate::scope;
-
 /// How many days a hotel can be ahead of the server.
 pub const TEST_CLOCK_DAYS_MAX: u32 = 730;
 
 /// Gives a hotel a test clock. It shows the server's time, and goes on with it, until it is advanced.
 #[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize, Request)]
-#[request(reply = TestClock, route = Route::Slot(self.hotel.slot()), access = STAFF)]
+#[request(reply = TestClock, route = Route::Slot(self.hotel.slot()), access = crate::any_of!(HOTEL_WRITE))]
 pub struct CreateTestClock {
     pub hotel: HotelId,
     /// Advances it at once, as [`AdvanceTestClock`] does.
@@ -21,7 +19,7 @@ pub struct CreateTestClock {
 /// Sets a test clock forward, and ends the holds and sends the refunds that are due until then, in order, each at its time.
 /// One turn does this for a limited number: then the clock is at the time of the last one, and the request has to be repeated.
 #[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize, Request)]
-#[request(reply = TestClock, route = Route::Slot(self.hotel.slot()), access = STAFF)]
+#[request(reply = TestClock, route = Route::Slot(self.hotel.slot()), access = crate::any_of!(HOTEL_WRITE))]
 pub struct AdvanceTestClock {
     pub hotel: HotelId,
     pub to: Timestamp,
@@ -31,21 +29,21 @@ pub struct AdvanceTestClock {
 /// their times may be far in the future. If they are too many for one turn, the reply is `false`, and the request has to be
 /// repeated.
 #[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize, Request)]
-#[request(reply = bool, route = Route::Slot(self.hotel.slot()), access = STAFF)]
+#[request(reply = bool, route = Route::Slot(self.hotel.slot()), access = crate::any_of!(HOTEL_WRITE))]
 pub struct DeleteTestClock {
     pub hotel: HotelId,
 }
 
 /// Reads the test clock of a hotel.
 #[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize, Request)]
-#[request(reply = TestClock, route = Route::Slot(self.hotel.slot()), access = STAFF)]
+#[request(reply = TestClock, route = Route::Slot(self.hotel.slot()), access = crate::any_of!(HOTEL_READ))]
 pub struct GetTestClock {
     pub hotel: HotelId,
 }
 
 /// Reads the test clocks of the hotels that the caller manages, in the order of the hotels' ids. Sent to every shard.
 #[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize, Request)]
-#[request(reply = Vec<TestClock>, route = Route::AllShards, access = STAFF)]
+#[request(reply = Vec<TestClock>, route = Route::AllShards, access = crate::any_of!(HOTEL_READ))]
 pub struct ListTestClocks {
     /// Only of hotels with an id after this one.
     pub after: Option<HotelId>,
@@ -69,7 +67,5 @@ pub struct TestClock {
     /// The server's time at its creation.
     pub created_at: Timestamp,
 }
-
-const STAFF: Access = Access::scopes(&[scope::HOTEL_MANAGE]);
 
 // Offers disclose it, too.

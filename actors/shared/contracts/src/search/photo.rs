@@ -4,8 +4,6 @@ use domain::{HotelId, PhotoId, RoomTypeId};
 use protocol::{Access, ReadConsistency, Request, Route};
 use serde::{Deserialize, Serialize};
 
-use crate::scope;
-
 /// The most photos of a hotel and its room types together.
 pub const PHOTOS_MAX: usize = 60;
 /// The widths in pixels in which photos are stored. A smaller photo has its own width in place of those above it.
@@ -68,7 +66,7 @@ impl std::fmt::Debug for PhotoFile {
 
 /// Adds a photo after the others. Does nothing if the hotel has it. A logo replaces the earlier one. Returns all photos.
 #[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize, Request)]
-#[request(reply = Vec<Photo>, route = Route::SINGLE, access = STAFF)]
+#[request(reply = Vec<Photo>, route = Route::SINGLE, access = crate::any_of!(HOTEL_WRITE))]
 pub struct AddPhoto {
     pub hotel: HotelId,
     pub photo: Photo,
@@ -78,7 +76,7 @@ pub struct AddPhoto {
 
 /// Changes the description of a photo, its subject, or its place among the photos of the hotel. Returns all photos.
 #[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize, Request)]
-#[request(reply = Vec<Photo>, route = Route::SINGLE, access = STAFF)]
+#[request(reply = Vec<Photo>, route = Route::SINGLE, access = crate::any_of!(HOTEL_WRITE))]
 pub struct UpdatePhoto {
     pub hotel: HotelId,
     pub photo: PhotoId,
@@ -93,7 +91,7 @@ pub struct UpdatePhoto {
 
 /// Removes a photo and its files. Does nothing if the hotel has no such photo. Returns all photos.
 #[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize, Request)]
-#[request(reply = Vec<Photo>, route = Route::SINGLE, access = STAFF)]
+#[request(reply = Vec<Photo>, route = Route::SINGLE, access = crate::any_of!(HOTEL_WRITE))]
 pub struct RemovePhoto {
     pub hotel: HotelId,
     pub photo: PhotoId,
@@ -101,7 +99,7 @@ pub struct RemovePhoto {
 
 /// Checks that the caller may add photos to a hotel, before a file is received. The reply are its photos.
 #[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize, Request)]
-#[request(reply = Vec<Photo>, route = Route::SINGLE, access = Access::scopes(&[scope::HOTEL_MANAGE, scope::CLUSTER_MANAGE]))]
+#[request(reply = Vec<Photo>, route = Route::SINGLE, access = crate::any_of!(HOTEL_READ, CLUSTER_MANAGE))]
 pub struct CheckUpload {
     pub hotel: HotelId,
 }
@@ -126,5 +124,3 @@ pub struct GetPhotoFile {
     /// In pixels.
     pub width: u16,
 }
-
-const STAFF: Access = Access::scopes(&[scope::HOTEL_MANAGE]);

@@ -8,8 +8,6 @@ use domain::{Date, HotelId, ReservationId, ReviewId};
 use protocol::{Access, ReadConsistency, Request, Route, Timestamp};
 use serde::{Deserialize, Serialize};
 
-use crate::scope;
-
 /// The number of published reviews from which on they determine the rating of a hotel.
 pub const RATED_FROM: u32 = 3;
 
@@ -150,7 +148,7 @@ pub struct EraseReview {
 #[request(
     reply = Review,
     route = Route::SINGLE,
-    access = Access::scopes(&[scope::HOTEL_MANAGE, scope::CLUSTER_MANAGE]),
+    access = crate::any_of!(HOTEL_WRITE, CLUSTER_MANAGE),
 )]
 pub struct ModerateReview {
     pub review: ReviewId,
@@ -163,7 +161,7 @@ pub struct ModerateReview {
 #[request(
     reply = Review,
     route = Route::SINGLE,
-    access = Access::scopes(&[scope::HOTEL_MANAGE, scope::CLUSTER_MANAGE]),
+    access = crate::any_of!(HOTEL_WRITE, CLUSTER_MANAGE),
 )]
 pub struct AnswerReview {
     pub review: ReviewId,
@@ -176,7 +174,7 @@ pub struct AnswerReview {
 #[request(
     reply = ReviewPage,
     route = Route::SINGLE,
-    access = Access::scopes(&[scope::HOTEL_MANAGE, scope::CLUSTER_MANAGE]),
+    access = crate::any_of!(HOTEL_READ, CLUSTER_MANAGE),
 )]
 pub struct ListPendingReviews {
     pub after: Option<ReviewPosition>,

@@ -1,20 +1,17 @@
 //! Export, erasure and retention of personal data. `users` decides who may ask, and makes an erasure durable.
 
 use domain::{HotelId, ReservationId, UserId};
-use protocol::{Access, Request, Route, Slot, Timestamp};
+use protocol::{Request, Route, Slot, Timestamp};
 use serde::{Deserialize, Serialize};
 
 use super::{Account, Invitation};
 use crate::payments::ErasePayer;
 use crate::privacy::{AddressHash, COLLECTORS, Retention, Scanned};
-use crate::scope;
-
-const REQUESTERS: Access = Access::scopes(&[scope::PROFILE, scope::HOTEL_MANAGE, scope::CLUSTER_MANAGE]);
 
 /// Determines whose data a request concerns, and how much of it the caller may see. Managers reach the bookings of their hotels, and
 /// administrators everything.
 #[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize, Request)]
-#[request(reply = Box<DataSubject>, route = Route::SINGLE, access = REQUESTERS)]
+#[request(reply = Box<DataSubject>, route = Route::SINGLE, access = crate::any_of!(PROFILE, EXPORTS_READ, PRIVACY_WRITE, CLUSTER_MANAGE))]
 pub struct FindDataSubject {
     /// `None`: the caller.
     pub email: Option<String>,
@@ -38,7 +35,7 @@ pub struct DataSubject {
 
 /// Writes an export to the security log, before its data is read.
 #[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize, Request)]
-#[request(reply = (), route = Route::SINGLE, access = REQUESTERS.with_recent_sign_in())]
+#[request(reply = (), route = Route::SINGLE, access = crate::any_of!(PROFILE, EXPORTS_READ, CLUSTER_MANAGE).sensitive())]
 pub struct RecordExport {
     pub account: Option<UserId>,
 }
@@ -49,7 +46,7 @@ pub struct RecordExport {
 #[request(
     reply = (),
     route = Route::SINGLE,
-    access = Access::scopes(&[scope::HOTEL_MANAGE, scope::CLUSTER_MANAGE]).or_services(&["ui"]).with_recent_sign_in(),
+    access = crate::any_of!(PRIVACY_WRITE, CLUSTER_MANAGE).or_services(&["ui"]).sensitive(),
 )]
 pub struct Erase {
     pub address: Option<AddressHash>,

@@ -40,7 +40,7 @@ pub struct DisableSecondFactor {
 
 /// Turns two-step verification off for a user who has lost the authenticator app and the recovery codes.
 #[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize, Request)]
-#[request(reply = (), route = Route::SINGLE, access = Access::scopes(&[scope::CLUSTER_MANAGE]).with_recent_sign_in())]
+#[request(reply = (), route = Route::SINGLE, access = Access::scopes(&[scope::CLUSTER_MANAGE]).sensitive())]
 pub struct ResetSecondFactor {
     pub email: String,
 }

@@ -16,7 +16,7 @@ pub const NAMES_MAX: usize = 200;
 /// Invites somebody to the staff of a hotel, by mail. The reply does not reveal whether the address has an account. Another
 /// invitation to the same address replaces the role.
 #[derive(Debug, Clone, PartialEq, Serialize, Deserialize, Request)]
-#[request(reply = (), route = Route::SINGLE, access = Access::scopes(&[scope::HOTEL_MANAGE]).with_recent_sign_in())]
+#[request(reply = (), route = Route::SINGLE, access = crate::any_of!(STAFF_WRITE).sensitive())]
 pub struct InviteStaff {
     pub hotel: HotelId,
     /// Checked by [`super::check_email`].
@@ -32,7 +32,7 @@ pub struct AcceptInvitations;
 
 /// Takes the role away from a member of staff, and signs this user out.
 #[derive(Debug, Clone, PartialEq, Serialize, Deserialize, Request)]
-#[request(reply = (), route = Route::SINGLE, access = Access::scopes(&[scope::HOTEL_MANAGE]).with_recent_sign_in())]
+#[request(reply = (), route = Route::SINGLE, access = crate::any_of!(STAFF_WRITE).sensitive())]
 pub struct RemoveStaff {
     pub hotel: HotelId,
     pub user: UserId,
@@ -40,7 +40,7 @@ pub struct RemoveStaff {
 
 /// Gives a member of staff another role, and signs this user out.
 #[derive(Debug, Clone, PartialEq, Serialize, Deserialize, Request)]
-#[request(reply = (), route = Route::SINGLE, access = Access::scopes(&[scope::HOTEL_MANAGE]).with_recent_sign_in())]
+#[request(reply = (), route = Route::SINGLE, access = crate::any_of!(STAFF_WRITE).sensitive())]
 pub struct SetStaffRole {
     pub hotel: HotelId,
     pub user: UserId,
@@ -49,14 +49,14 @@ pub struct SetStaffRole {
 
 /// Reads the caller's own role at a hotel. `None` if it has none.
 #[derive(Debug, Clone, PartialEq, Serialize, Deserialize, Request)]
-#[request(reply = Option<HotelRole>, route = Route::SINGLE, access = Access::scopes(&[scope::HOTEL_MANAGE]))]
+#[request(reply = Option<HotelRole>, route = Route::SINGLE, access = crate::scope::ANY_OF_HOTEL)]
 pub struct GetOwnRole {
     pub hotel: HotelId,
 }
 
 /// Takes back an invitation. Without effect if there is none.
 #[derive(Debug, Clone, PartialEq, Serialize, Deserialize, Request)]
-#[request(reply = (), route = Route::SINGLE, access = Access::scopes(&[scope::HOTEL_MANAGE]))]
+#[request(reply = (), route = Route::SINGLE, access = crate::any_of!(STAFF_WRITE))]
 pub struct RevokeInvitation {
     pub hotel: HotelId,
     pub email: String,
@@ -72,7 +72,7 @@ pub struct WithdrawInvitations {
 
 /// Reads the staff of a hotel and its invitations.
 #[derive(Debug, Clone, PartialEq, Serialize, Deserialize, Request)]
-#[request(reply = Staff, route = Route::SINGLE, access = Access::scopes(&[scope::HOTEL_MANAGE]))]
+#[request(reply = Staff, route = Route::SINGLE, access = crate::any_of!(STAFF_READ))]
 pub struct ListStaff {
     pub hotel: HotelId,
 }
@@ -82,7 +82,7 @@ pub struct ListStaff {
 #[request(
     reply = Vec<(UserId, String)>,
     route = Route::SINGLE,
-    access = Access::scopes(&[scope::HOTEL_MANAGE]),
+    access = crate::any_of!(RESERVATIONS_READ, HOTEL_READ),
 )]
 pub struct GetStaffNames {
     pub hotel: HotelId,
