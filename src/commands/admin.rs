@@ -119,7 +119,7 @@ async fn recover(server: &ApiClient) -> anyhow::Result<Value> {
         return Err(admin_client::problem(status, &bytes));
     }
     let body = json!({
-        "name": "Administrator", "scope": scope::ALL.join(" "), "grant_types": ["client_credentials"],
+        "name": "Administrator", "scope": scope::of_administrators().join(" "), "grant_types": ["client_credentials"],
         "hotels": [ALL_HOTELS],
     });
     server.post("/v1/clients", &body).await

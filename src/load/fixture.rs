@@ -58,7 +58,7 @@ struct Results {
 
 #[derive(Deserialize)]
 struct LineResult {
-    property_id: Option<String>,
+    hotel_id: Option<String>,
     problem: Option<Value>,
 }
 
@@ -135,7 +135,7 @@ pub(super) async fn hotels(server: &ApiClient, on_sale: bool) -> anyhow::Result<
             admin_client::problem(reqwest::StatusCode::UNPROCESSABLE_ENTITY, problem.to_string().as_bytes());
         return Err(why.context("importing the load hotels"));
     }
-    Ok(results.items.into_iter().filter_map(|result| result.property_id).collect())
+    Ok(results.items.into_iter().filter_map(|result| result.hotel_id).collect())
 }
 
 fn line(number: usize, on_sale: bool) -> Value {

@@ -172,7 +172,7 @@ fn settings(settings: &Settings, public_url: &str, data: &std::path::Path) -> ed
         public_url: public_url.to_owned(),
         behind_proxy: settings.http.behind_proxy,
         tls: tls(settings, data),
-        scopes: contracts::scope::DESCRIBED,
+        scopes: contracts::scope::TABLE,
         dictionary: super::openapi::dictionary(),
         cors_origins: settings.http.cors_origins.clone(),
         metrics_listen: settings.http.metrics_listen,

@@ -50,7 +50,7 @@ pub fn documents() -> edge::OpenApiDocuments {
     let apis = ApiDependencies::for_documents();
     let server = edge::Server::new(edge::Settings {
         public_url: "http://127.0.0.1:8080".to_owned(),
-        scopes: contracts::scope::DESCRIBED,
+        scopes: contracts::scope::TABLE,
         dictionary: dictionary(),
         ..edge::Settings::default()
     });

@@ -130,7 +130,7 @@ export async function family() {
   await confirmed(page);
   assert.deepEqual(await amounts(page, "[aria-labelledby=balance-title]"), ["€50.00", "€70.00"]);
 
-  await api("POST", "/v1/test-clocks", { property_id: hotel, now: `${inDays(24)}T12:00:00Z` });
+  await api("POST", "/v1/test-clocks", { hotel_id: hotel, now: `${inDays(24)}T12:00:00Z` });
   for (let tries = 0; (await api("GET", booking.replace("bookings", "v1/reservations"))).balance.amount !== 0; tries++) {
     assert(tries < 600, "the rest was not charged");
     await new Promise((resolve) => setTimeout(resolve, 100));

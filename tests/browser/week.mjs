@@ -19,7 +19,7 @@ export async function week() {
   // The days of this journey count from the test clock's noon, whenever it runs.
   const start = Date.parse(inDays(2));
   const day = (days) => new Date(start + days * 86_400_000).toISOString().slice(0, 10);
-  await api("POST", "/v1/test-clocks", { property_id: hotel, now: `${day(0)}T12:00:00Z` });
+  await api("POST", "/v1/test-clocks", { hotel_id: hotel, now: `${day(0)}T12:00:00Z` });
 
   await page.goto(`${desk}/rooms`);
   for (const [name, numbers] of [["Double", "1-13"], ["Suite", "20"]]) {

@@ -141,7 +141,7 @@ fn read(document: &Value, path: &str, method: &str, operation: &Value) -> Operat
 /// Replaces the parameters of a path with well-formed ids.
 fn filled(path: &str) -> String {
     let parts = path.split('/').map(|part| match part {
-        "{property_id}" | "{hotel_id}" => HOTEL.to_owned(),
+        "{hotel_id}" => HOTEL.to_owned(),
         "{room_type_id}" => "rmt_00000000000000000000000000".to_owned(),
         "{room_id}" => "rom_00000000000000000000000000".to_owned(),
         "{invoice_id}" => "inv_00000000000000000000000000".to_owned(),
@@ -220,7 +220,7 @@ fn overridden(name: &str, mut body: Value) -> Value {
             body["stays"][0]["room_type_id"] = json!("rmt_00000000000000000000000000");
             body["stays"][0]["check_out"] = json!("2027-06-02");
         }
-        "createTestClock" => body = json!({"property_id": HOTEL}),
+        "createTestClock" => body = json!({"hotel_id": HOTEL}),
         "createRoomType" => body = test_support::hotel("new", "New", 1)["room_types"][0].clone(),
         _ => {}
     }

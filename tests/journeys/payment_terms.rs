@@ -33,7 +33,7 @@ impl Inn {
         let (client, secret) =
             server.new_client("hotel:manage reservations:read payments:read", &[&id]).await;
         let (partner, staff) = (server.booker().await, server.sign_in(&client, &secret).await);
-        staff.post("/v1/test-clocks", &json!({"property_id": id})).await.expect(201);
+        staff.post("/v1/test-clocks", &json!({"hotel_id": id})).await.expect(201);
         Self { server, id, partner, staff }
     }
 

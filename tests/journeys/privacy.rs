@@ -67,7 +67,7 @@ pub fn path(reservation: &Value, rest: &str) -> String {
 }
 
 pub async fn advance(admin: &Caller, hotel: &str, days: i64) {
-    let now = json!({"property_id": hotel, "now": format!("{}T12:00:00Z", day(days))});
+    let now = json!({"hotel_id": hotel, "now": format!("{}T12:00:00Z", day(days))});
     admin.post("/v1/test-clocks", &now).await.expect(201);
 }
 

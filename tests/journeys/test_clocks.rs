@@ -27,10 +27,10 @@ async fn a_stay_of_weeks_is_tested_in_seconds() {
     let server = TestServer::open().await;
     let (river, attic) = (server.hotel_id("river").await, server.hotel_id("attic").await);
     let (staff, partner) = people(&server, &river).await;
-    let new = json!({"property_id": river});
+    let new = json!({"hotel_id": river});
     let clock = staff.post("/v1/test-clocks", &new).key("clock-1").await.expect(201);
     assert_eq!(clock.header("location"), format!("/v1/test-clocks/{river}"));
-    assert_eq!(clock.json()["property_id"], river.as_str());
+    assert_eq!(clock.json()["hotel_id"], river.as_str());
 
     // A hold that nobody pays for expires, and its offer, too.
     let stay = Stay::from_day(30, 2);
@@ -104,30 +104,27 @@ async fn clocks_belong_to_the_staff_of_their_properties() {
     let mut ids = Vec::new();
     for reference in ["h0", "h1", "h2"] {
         let id = server.hotel_id(reference).await;
-        admin.post("/v1/test-clocks", &json!({"property_id": id, "now": at(10, 12)})).await.expect(201);
+        admin.post("/v1/test-clocks", &json!({"hotel_id": id, "now": at(10, 12)})).await.expect(201);
         ids.push(id);
     }
     let (staff, partner) = people(&server, &ids[1]).await;
     let own = staff.get("/v1/test-clocks").await.expect(200).json();
-    assert_eq!(
-        (own["items"].as_array().unwrap().len(), &own["items"][0]["property_id"]),
-        (1, &json!(ids[1]))
-    );
+    assert_eq!((own["items"].as_array().unwrap().len(), &own["items"][0]["hotel_id"]), (1, &json!(ids[1])));
     assert!(text(&own["items"][0]["now"]).starts_with(&format!("{}T12:0", day(10))), "{own}");
     ids.sort();
     let (mut seen, mut path) = (Vec::new(), "/v1/test-clocks?limit=2".to_owned());
     loop {
         let page = admin.get(&path).await.expect(200).json();
-        seen.extend(page["items"].as_array().unwrap().iter().map(|one| text(&one["property_id"]).to_owned()));
+        seen.extend(page["items"].as_array().unwrap().iter().map(|one| text(&one["hotel_id"]).to_owned()));
         let Some(next) = page["next_cursor"].as_str() else { break };
         path = format!("/v1/test-clocks?limit=2&cursor={next}");
     }
     assert_eq!(seen, ids);
 
-    let new = json!({"property_id": ids[0]});
+    let new = json!({"hotel_id": ids[0]});
     admin.post("/v1/test-clocks", &new).await.problem(409, "test-clock-exists");
     partner.post("/v1/test-clocks", &new).await.problem(403, "insufficient-scope");
-    let path = format!("/v1/test-clocks/{}/advance", text(&own["items"][0]["property_id"]));
+    let path = format!("/v1/test-clocks/{}/advance", text(&own["items"][0]["hotel_id"]));
     let back = staff.post(&path, &json!({"now": at(9, 12)})).await;
     back.complains_of(422, "unprocessable", "/now");
     staff.post(&path, &json!({"now": at(1000, 12)})).await.complains_of(422, "unprocessable", "/now");
@@ -139,7 +136,7 @@ async fn the_website_takes_dates_by_the_clock_of_the_hotel() {
     let server = TestServer::open().await;
     let river = server.hotel_id("river").await;
     let (staff, _) = people(&server, &river).await;
-    staff.post("/v1/test-clocks", &json!({"property_id": river})).await.expect(201);
+    staff.post("/v1/test-clocks", &json!({"hotel_id": river})).await.expect(201);
     advance(&staff, &river, &at(300, 12)).await;
     let has_offers = async |first_day| {
         let path = format!("/hotels/{river}?{}", Stay::from_day(first_day, 2).query());

@@ -59,7 +59,7 @@ class Installation:
             for number in range(count)
         ]
         list(self.pool.map(lambda door: self.staff.properties.create_room(self.id, door), doors))
-        self.staff.test_clocks.create(TestClockCreate(property_id=self.id))
+        self.staff.test_clocks.create(TestClockCreate(hotel_id=self.id))
 
     def browser(self) -> Browser:
         """At an address of its own, because the server limits the unpaid bookings of each."""

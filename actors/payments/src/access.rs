@@ -1,10 +1,21 @@
-//! Permissions of hotel staff on payments.
+//! The scopes of hotel staff on payments.
 
-use contracts::{HotelTask, manages_all_hotels, staff_may};
+use contracts::{hotels_of, may_at_all_hotels, scope, staff_may};
 use domain::HotelId;
 use protocol::Principal;
 
-/// Whether the caller handles the payments of a hotel; without one, those of all hotels.
-pub(crate) fn may(caller: &Principal, hotel: Option<HotelId>) -> bool {
-    manages_all_hotels(caller) || hotel.is_some_and(|hotel| staff_may(caller, hotel, HotelTask::Bookings))
+/// Whether the caller has a scope at a hotel; without one, at all hotels.
+pub(crate) fn may(caller: &Principal, hotel: Option<HotelId>, scope: &str) -> bool {
+    hotel.map_or_else(|| may_at_all_hotels(caller, scope), |hotel| staff_may(caller, hotel, scope))
+}
+
+/// Whether the caller reads the payments of any hotel.
+pub(crate) fn reads_a_hotel(caller: &Principal) -> bool {
+    may(caller, None, scope::PAYMENTS_READ) || !hotels_of(caller, scope::PAYMENTS_READ).is_empty()
+}
+
+/// Whether the caller asks for another hotel than those that its token names, and cannot have payments of its own there.
+pub(crate) fn is_other_hotel(caller: &Principal, hotel: HotelId) -> bool {
+    let books = caller.has_scope(scope::PAYMENTS_WRITE) || caller.has_scope(scope::RESERVATIONS_WRITE);
+    !books && !caller.resources.is_empty() && !may(caller, Some(hotel), scope::PAYMENTS_READ)
 }

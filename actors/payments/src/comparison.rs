@@ -4,6 +4,7 @@ use contracts::payments::{
     AreRecorded, CapturedPayment, Finding, FindingDetails, FindingKind, GetFinding, ListCaptured,
     ListFindings, PAGE_MAX, Recorded, RefundStatus, Refusal,
 };
+use contracts::scope;
 use domain::PaymentId;
 use group::View;
 use protocol::{Principal, Timestamp};
@@ -62,7 +63,7 @@ pub(crate) fn list_findings(view: &View<'_>, caller: &Principal, request: &ListF
     let after = request
         .after
         .map_or((Timestamp(i64::MAX), PaymentId(u128::MAX)), |after| (after.created_at, after.payment));
-    let may = |finding: &Finding| access::may(caller, finding.hotel);
+    let may = |finding: &Finding| access::may(caller, finding.hotel, scope::PAYMENTS_READ);
     let rows = view.scan_after(tree, &(), &after, true);
     let findings = rows.filter_map(|((_, payment), ())| view.get(&FINDINGS, &payment)).filter(may);
     findings.take(request.limit.min(PAGE_MAX + 1) as usize).collect()
@@ -74,8 +75,9 @@ pub(crate) fn get_finding(
     caller: &Principal,
     request: GetFinding,
 ) -> Result<FindingDetails, Refusal> {
-    let may =
-        |finding: &Finding| caller.as_service() == Some("payments") || access::may(caller, finding.hotel);
+    let may = |finding: &Finding| {
+        caller.as_service() == Some("payments") || access::may(caller, finding.hotel, scope::PAYMENTS_READ)
+    };
     let finding = view.get(&FINDINGS, &request.payment).filter(may).ok_or(Refusal::NoSuchFinding)?;
     let record = view.get(&PAYMENTS, &request.payment);
     let captured = record.as_ref().and_then(Record::captured_amount);

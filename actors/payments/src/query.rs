@@ -6,7 +6,7 @@ use contracts::payments::{
     PaymentCursor, PaymentPage, Query, Receipt, Refusal,
 };
 use contracts::privacy::Scanned;
-use contracts::{HotelTask, hotels_of, manages_all_hotels};
+use contracts::{hotels_of, scope};
 use domain::{HotelId, PaymentId};
 use group::{Tree, View};
 use protocol::{Principal, Timestamp};
@@ -28,9 +28,9 @@ pub(crate) fn dispatch(view: &View<'_>, caller: &Principal, query: Query) -> Res
     Ok(match query {
         Query::GetPayment(request) => get_payment(view, caller, &request)?.into(),
         Query::ListReservationPayments(request) => list_reservation_payments(view, caller, &request).into(),
-        Query::ListPayments(request) => list_payments(view, caller, &request, None).items.into(),
+        Query::ListPayments(request) => list_payments(view, caller, &request, None)?.items.into(),
         Query::ListChangedPayments(request) => {
-            list_payments(view, caller, &request.list, Some(request.updated_since)).into()
+            list_payments(view, caller, &request.list, Some(request.updated_since))?.into()
         }
         Query::GetReceipt(request) => get_receipt(view, caller, &request)?.into(),
         Query::FindGuestPayments(request) => {
@@ -56,6 +56,7 @@ pub(crate) fn dispatch(view: &View<'_>, caller: &Principal, query: Query) -> Res
         }
         Query::AreRecorded(request) => comparison::are_recorded(view, &request).into(),
         Query::ListCaptured(request) => comparison::list_captured(view, &request).into(),
+        Query::ListFindings(_) if !access::reads_a_hotel(caller) => return Err(Refusal::NotYourHotel),
         Query::ListFindings(request) => comparison::list_findings(view, caller, &request).into(),
         Query::GetFinding(request) => comparison::get_finding(view, caller, request)?.into(),
         Query::GetEpoch(_) => view.get(&EPOCH, &0).into(),
@@ -116,8 +117,11 @@ fn list_payments(
     caller: &Principal,
     request: &ListPayments,
     updated_since: Option<Timestamp>,
-) -> PaymentPage {
+) -> Result<PaymentPage, Refusal> {
     let ListPayments { hotel, status, after, limit, needs_attention } = *request;
+    if hotel.is_some_and(|hotel| access::is_other_hotel(caller, hotel)) {
+        return Err(Refusal::NotYourHotel);
+    }
     let after = after.map(|after| (after.created_at, after.payment));
     let limit = limit.min(PAGE_MAX) as usize;
     let matching = |row: &Row| {
@@ -146,17 +150,17 @@ fn list_payments(
     if needs_attention {
         // These are few, whoever asks.
         of_tree(view, &ATTENTION, after, &mut take);
-        return page(found, stopped);
+        return Ok(page(found, stopped));
     }
     match hotel {
-        Some(hotel) if access::may(caller, Some(hotel)) => {
+        Some(hotel) if access::may(caller, Some(hotel), scope::PAYMENTS_READ) => {
             of_hotel(view, hotel, after, &mut take);
         }
-        None if manages_all_hotels(caller) => of_tree(view, &BY_TIME, after, &mut take),
+        None if access::may(caller, None, scope::PAYMENTS_READ) => of_tree(view, &BY_TIME, after, &mut take),
         Some(_) => of_owner(view, caller.effective_subject(), after, &mut take),
         None => {
             of_owner(view, caller.effective_subject(), after, &mut take);
-            for hotel in hotels_of(caller, HotelTask::Bookings) {
+            for hotel in hotels_of(caller, scope::PAYMENTS_READ) {
                 of_hotel(view, hotel, after, &mut take);
             }
         }
@@ -164,7 +168,7 @@ fn list_payments(
     found.sort_by_key(|(row, _)| std::cmp::Reverse(*row));
     found.dedup_by_key(|(row, _)| *row);
     found.truncate(limit);
-    page(found, stopped)
+    Ok(page(found, stopped))
 }
 
 fn page(found: Vec<(Row, Record)>, stopped: Option<Row>) -> PaymentPage {

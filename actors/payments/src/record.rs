@@ -5,6 +5,7 @@ use contracts::payments::{
     RefundReason, RefundStatus, RefundSums,
 };
 use contracts::reservations::BookingLink;
+use contracts::scope;
 use domain::{Currency, HotelId, Money, PaymentId, RefundId, ReservationId};
 use protocol::{Principal, Timestamp};
 
@@ -241,7 +242,8 @@ impl Record {
     /// pages have shown that the link is valid), staff of the hotel, administrators, and `payments` and `reservations` in
     /// their own name, which have verified access themselves.
     pub fn is_visible_to(&self, caller: &Principal) -> bool {
-        self.is_visible_by(caller, self.reservation) || access::may(caller, self.place())
+        self.is_visible_by(caller, self.reservation)
+            || access::may(caller, self.place(), scope::PAYMENTS_READ)
     }
 
     fn is_visible_by(&self, caller: &Principal, linked: ReservationId) -> bool {

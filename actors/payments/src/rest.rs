@@ -9,6 +9,7 @@ mod types;
 use std::sync::Arc;
 use std::time::Duration;
 
+use api_types::scope;
 use contracts::payments::{
     self, BankEventReply, CancelPayment, GetCreditNote, GetPayment, GetReceipt, HotelMethod,
     ListChangedPayments, ListPayments, ListReservationPayments, PaymentCursor, PaymentPage, RecordPayment,
@@ -18,8 +19,8 @@ use contracts::pdf::{self, RenderDocument};
 use contracts::reservations::{GetGuestContact, GetPayable};
 use domain::{PaymentId, ReservationId};
 use edge::{
-    ApiError, Caller, Created, Cursor, Cursors, IdempotencyKey, Json, Limit, Page, Prefer, PreferenceApplied,
-    Problem, SignedIn, WithETag,
+    ApiError, Caller, Created, Cursor, Cursors, Json, Limit, Page, Prefer, PreferenceApplied, Problem,
+    SignedIn, WithETag,
 };
 use group::{Call, Client, Credentials, Failure};
 use poem_openapi::param::{Header, Path, Query};
@@ -94,7 +95,12 @@ impl Api {
     #[allow(clippy::too_many_arguments)] // One argument for each query parameter.
     async fn list(
         &self,
-        #[oai(scope = "api_types::scope::PAYMENTS_READ")] caller: SignedIn,
+        #[oai(
+            scope = "scope::PAYMENTS_READ",
+            scope = "scope::PAYMENTS_WRITE",
+            scope = "scope::CLUSTER_MANAGE"
+        )]
+        caller: SignedIn,
         /// Only payments of this reservation
         #[oai(validator(max_length = 64))]
         reservation_id: Query<Option<String>>,
@@ -173,8 +179,7 @@ impl Api {
     #[oai(path = "/payments", method = "post", operation_id = "createPayment")]
     async fn create(
         &self,
-        #[oai(scope = "api_types::scope::PAYMENTS_WRITE")] caller: SignedIn,
-        #[oai(name = "Idempotency-Key")] key: Header<Option<IdempotencyKey>>,
+        #[oai(scope = "scope::PAYMENTS_WRITE")] caller: SignedIn,
         #[oai(name = "Prefer")] prefer: Header<Prefer>,
         request_head: &poem::Request,
         new: Json<PaymentCreate>,
@@ -187,8 +192,7 @@ impl Api {
             invoice_id,
         } = new.0;
         let reservation: ReservationId = api_types::id_in_body(&reservation_id, "/reservation_id")?;
-        let (unkeyed, call) =
-            (caller.call(), caller.call_with(key.0.as_ref(), "createPayment", &reservation_id));
+        let (unkeyed, call) = (caller.call(), caller.call().part(&reservation_id));
         let method = HotelMethod::named(&payment_method);
         let mut amount = self.amount(&unkeyed, reservation, amount).await?;
         let invoice = invoice_id.map(|id| api_types::id_in_body(&id, "/invoice_id")).transpose()?;
@@ -202,7 +206,7 @@ impl Api {
             // Not its open amount, which would be another one when the request is repeated.
             amount = amount.or(Some(domain::Money::new(one.due, found.currency)));
         }
-        let (client, has_key) = (&self.client, key.0.is_some());
+        let (client, has_key) = (&self.client, call.key.is_some());
         let not_due = |failure| edge::api_error(failure, problems::reservation_problem);
         let wait = prefer.0.wait.filter(|_| method.is_none()).map(|wait| wait.min(flow::WAIT_MAX));
         let (payment, not_payable) = if let Some(method) = method {
@@ -244,7 +248,12 @@ impl Api {
     #[oai(path = "/payments/:payment_id", method = "get", operation_id = "getPayment")]
     async fn get(
         &self,
-        #[oai(scope = "api_types::scope::PAYMENTS_READ")] caller: SignedIn,
+        #[oai(
+            scope = "scope::PAYMENTS_READ",
+            scope = "scope::PAYMENTS_WRITE",
+            scope = "scope::CLUSTER_MANAGE"
+        )]
+        caller: SignedIn,
         /// The payment
         payment_id: Path<String>,
     ) -> Result<WithETag<Payment>, ApiError> {
@@ -263,7 +272,7 @@ impl Api {
     #[oai(path = "/payments/:payment_id/cancel", method = "post", operation_id = "cancelPayment")]
     async fn cancel(
         &self,
-        #[oai(scope = "api_types::scope::PAYMENTS_WRITE")] caller: SignedIn,
+        #[oai(scope = "scope::PAYMENTS_WRITE")] caller: SignedIn,
         /// The payment
         payment_id: Path<String>,
     ) -> Result<WithETag<Payment>, ApiError> {
@@ -280,8 +289,7 @@ impl Api {
     #[oai(path = "/payments/:payment_id/refunds", method = "post", operation_id = "createRefund")]
     async fn refund(
         &self,
-        #[oai(scope = "api_types::scope::HOTEL_MANAGE")] caller: SignedIn,
-        #[oai(name = "Idempotency-Key")] key: Header<Option<IdempotencyKey>>,
+        #[oai(scope = "scope::REFUNDS_WRITE", scope = "scope::CLUSTER_MANAGE")] caller: SignedIn,
         /// The payment
         payment_id: Path<String>,
         new: Json<RefundCreate>,
@@ -293,7 +301,7 @@ impl Api {
                 return Err(ApiError::unprocessable("/amount/currency", "not the currency of the payment"));
             }
         }
-        let call = caller.call_with(key.0.as_ref(), "createRefund", &payment_id);
+        let call = caller.call();
         let (amount, reason) = (new.0.amount.map(|amount| amount.amount), new.0.reason.unwrap_or_default());
         let request = RequestRefund { payment, amount, reason, is_correction: new.0.correction };
         let refunded = flow::refund_and_wait(&self.client, &call, request).await;
@@ -312,7 +320,7 @@ impl Api {
     )]
     async fn retry_refund(
         &self,
-        #[oai(scope = "api_types::scope::HOTEL_MANAGE")] caller: SignedIn,
+        #[oai(scope = "scope::REFUNDS_WRITE", scope = "scope::CLUSTER_MANAGE")] caller: SignedIn,
         /// The payment
         payment_id: Path<String>,
         /// The refund that failed
@@ -336,7 +344,7 @@ impl Api {
     )]
     async fn settle_refund(
         &self,
-        #[oai(scope = "api_types::scope::HOTEL_MANAGE")] caller: SignedIn,
+        #[oai(scope = "scope::REFUNDS_WRITE", scope = "scope::CLUSTER_MANAGE")] caller: SignedIn,
         /// The payment
         payment_id: Path<String>,
         /// The refund that failed
@@ -356,7 +364,12 @@ impl Api {
     #[oai(path = "/payments/:payment_id/receipt.pdf", method = "get", operation_id = "getReceipt")]
     async fn receipt(
         &self,
-        #[oai(scope = "api_types::scope::PAYMENTS_READ")] caller: SignedIn,
+        #[oai(
+            scope = "scope::PAYMENTS_READ",
+            scope = "scope::PAYMENTS_WRITE",
+            scope = "scope::CLUSTER_MANAGE"
+        )]
+        caller: SignedIn,
         /// The payment
         payment_id: Path<String>,
     ) -> Result<edge::Pdf, ApiError> {
@@ -374,7 +387,12 @@ impl Api {
     #[oai(path = "/payments/:payment_id/credit-notes", method = "get", operation_id = "listCreditNotes")]
     async fn credit_notes(
         &self,
-        #[oai(scope = "api_types::scope::PAYMENTS_READ")] caller: SignedIn,
+        #[oai(
+            scope = "scope::PAYMENTS_READ",
+            scope = "scope::PAYMENTS_WRITE",
+            scope = "scope::CLUSTER_MANAGE"
+        )]
+        caller: SignedIn,
         /// The payment
         payment_id: Path<String>,
     ) -> Result<Json<Page<CreditNote>>, ApiError> {
@@ -393,7 +411,12 @@ impl Api {
     )]
     async fn credit_note(
         &self,
-        #[oai(scope = "api_types::scope::PAYMENTS_READ")] caller: SignedIn,
+        #[oai(
+            scope = "scope::PAYMENTS_READ",
+            scope = "scope::PAYMENTS_WRITE",
+            scope = "scope::CLUSTER_MANAGE"
+        )]
+        caller: SignedIn,
         /// The payment
         payment_id: Path<String>,
         /// The number of the credit note: `CN-000123`

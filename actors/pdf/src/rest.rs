@@ -2,6 +2,7 @@
 
 use std::collections::BTreeMap;
 
+use api_types::scope;
 use contracts::pdf::{
     CheckTemplate, DeleteTemplate, GetTemplate, ListTemplates, Pdf, PutTemplate, Refusal, RenderDocument,
     Summary,
@@ -98,7 +99,7 @@ impl Api {
     #[oai(path = "/templates", method = "get", operation_id = "listTemplates")]
     async fn list(
         &self,
-        #[oai(scope = "api_types::scope::TEMPLATES_MANAGE")] caller: SignedIn,
+        #[oai(scope = "scope::TEMPLATES_MANAGE")] caller: SignedIn,
         /// Only if changed at or after this instant, which excludes built-in templates that were never changed
         updated_since: Query<Option<Instant>>,
         limit: Query<Limit>,
@@ -128,7 +129,7 @@ impl Api {
     #[oai(path = "/templates/:name", method = "get", operation_id = "getTemplate")]
     async fn get(
         &self,
-        #[oai(scope = "api_types::scope::TEMPLATES_MANAGE")] caller: SignedIn,
+        #[oai(scope = "scope::TEMPLATES_MANAGE")] caller: SignedIn,
         /// The template's name
         #[oai(validator(max_length = 64))]
         name: Path<String>,
@@ -145,7 +146,7 @@ impl Api {
     #[oai(path = "/templates/:name", method = "put", operation_id = "putTemplate")]
     async fn put(
         &self,
-        #[oai(scope = "api_types::scope::TEMPLATES_MANAGE")] caller: SignedIn,
+        #[oai(scope = "scope::TEMPLATES_MANAGE")] caller: SignedIn,
         #[oai(name = "If-Match")] if_match: Header<Option<IfMatch>>,
         /// The template's name: lower-case letters, digits, `-` and `_`
         #[oai(validator(max_length = 64))]
@@ -177,7 +178,7 @@ impl Api {
     #[oai(path = "/templates/:name", method = "delete", operation_id = "deleteTemplate")]
     async fn delete(
         &self,
-        #[oai(scope = "api_types::scope::TEMPLATES_MANAGE")] caller: SignedIn,
+        #[oai(scope = "scope::TEMPLATES_MANAGE")] caller: SignedIn,
         #[oai(name = "If-Match")] if_match: Header<Option<IfMatch>>,
         /// The template's name
         #[oai(validator(max_length = 64))]
@@ -196,7 +197,7 @@ impl Api {
     #[oai(path = "/documents", method = "post", operation_id = "createDocument")]
     async fn document(
         &self,
-        #[oai(scope = "api_types::scope::DOCUMENTS")] caller: SignedIn,
+        #[oai(scope = "scope::DOCUMENTS")] caller: SignedIn,
         document: Json<DocumentCreate>,
     ) -> Result<edge::Pdf, ApiError> {
         let DocumentCreate { template, data } = document.0;

@@ -1,21 +1,35 @@
-//! Ownership of reservations, and the permissions of hotel staff. Scopes are already checked by the contract.
+//! Ownership of reservations, and the scopes of hotel staff at their hotels. The contract has checked the token's scopes.
 
 use contracts::reservations::{BookingLink, Refusal, Reservation};
-use contracts::{HotelTask, staff_may};
+use contracts::{role_at, scope, staff_may};
 use domain::HotelId;
 use protocol::Principal;
 
-/// Refuses callers whose role at this hotel does not allow the task.
-pub(crate) fn require(caller: &Principal, hotel: HotelId, task: HotelTask) -> Result<(), Refusal> {
-    if staff_may(caller, hotel, task) { Ok(()) } else { Err(Refusal::NotYourHotel) }
+/// Refuses callers who lack the scope at this hotel.
+pub(crate) fn require(caller: &Principal, hotel: HotelId, scope: &str) -> Result<(), Refusal> {
+    match role_at(caller, hotel) {
+        None => Err(Refusal::NotYourHotel),
+        Some(_) if staff_may(caller, hotel, scope) => Ok(()),
+        Some(_) => Err(Refusal::MissingScope { scope: scope.to_owned() }),
+    }
 }
 
-/// Whether the caller may see a reservation, and with the scope for it, change it: whoever has the guest's rights, staff of its hotel, administrators, and services that
-/// mail the guest.
-pub(crate) fn may_see(caller: &Principal, reservation: &Reservation) -> bool {
+/// Refuses callers whose token does not name this hotel.
+pub(crate) fn require_staff(caller: &Principal, hotel: HotelId) -> Result<(), Refusal> {
+    role_at(caller, hotel).map(drop).ok_or(Refusal::NotYourHotel)
+}
+
+/// Whether the caller handles the hotel's bookings, and is not bound by the rules for guests.
+pub(crate) fn is_desk(caller: &Principal, hotel: HotelId) -> bool {
+    staff_may(caller, hotel, scope::DESK_WRITE)
+}
+
+/// Whether the reservation exists for the caller: whoever has the guest's rights, services that mail the guest, and staff of its
+/// hotel with the scope.
+pub(crate) fn may_reach(caller: &Principal, reservation: &Reservation, scope: &str) -> bool {
     has_guest_rights(caller, reservation)
         || mails_guests(caller)
-        || staff_may(caller, reservation.hotel, HotelTask::Bookings)
+        || staff_may(caller, reservation.hotel, scope)
 }
 
 /// Whether the caller has the guest's rights: the owner, and the bearer of the valid secret link.

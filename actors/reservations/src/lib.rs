@@ -225,7 +225,6 @@ impl Service for Reservations {
             | Query::ListNotes(_)
             | Query::ListCalendarChanges(_)
             | Query::AwaitPaymentApplied(_)
-            | Query::CheckSignIn(_)
             | Query::GetChartRevision(_)
             | Query::GetInvoice(_)
             | Query::ListReservationInvoices(_)

@@ -8,7 +8,7 @@ use crate::booking::bank::reconciliation;
 use crate::booking::guest::erase;
 use crate::booking::lists::{day_list, lookup, pages, profile};
 use crate::booking::stay::departure;
-use crate::booking::{external, offers, queries, sign_in};
+use crate::booking::{external, offers, queries};
 use crate::inventory::calendar_queries;
 use crate::state::RECONCILED;
 use crate::{Reservations, clock, feeds, hotel, invoices, reports, rooms, test_clock};
@@ -56,7 +56,6 @@ pub(crate) fn dispatch(
         Query::PreviewCancelRoom(request) => {
             queries::preview_cancel_room(view, caller, &request.cancel)?.into()
         }
-        Query::CheckSignIn(request) => sign_in::check_sign_in(view, caller, request).into(),
         Query::AwaitPaymentApplied(request) => queries::is_applied(view, request).into(),
         Query::FindBooking(request) => queries::find_booking(view, &request).into(),
         Query::FindReservations(request) => lookup::find_reservations(view, caller, &request)?.into(),

@@ -50,7 +50,7 @@ pub fn change_to(
     quote: Quote,
     penalty: Option<i64>,
 ) -> Result<ChangedReservation, Refusal> {
-    let is_staff = contracts::manages_hotel(caller, of.hotel);
+    let is_staff = contracts::staff_may(caller, of.hotel, contracts::scope::HOTEL_WRITE);
     let admission = if is_staff { None } else { admit(bench, caller, &quote, HERE)? };
     let penalty = penalty.map(|fee| Money::new(fee, quote.currency));
     bench.call(

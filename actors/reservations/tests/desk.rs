@@ -8,7 +8,7 @@ use contracts::reservations::{
     ListCalendarChanges, ListManagedHotels, ListNotes, Nights, NoShow, Precondition, PutHotel, Refusal,
     Reservation, SetCalendar, Status, TimelineEvent, UndoCalendarChange,
 };
-use contracts::{HotelRole, HotelTask};
+use contracts::{HotelRole, scope};
 use domain::{HotelId, Money, RatePlanId};
 use protocol::Principal;
 use reservations::{Effect, Occasion, Recipient};
@@ -299,7 +299,7 @@ fn each_role_does_its_own_work() {
     let change = CalendarChange { min_stay: Some(2), ..CalendarChange::default() };
     for role in HotelRole::ALL {
         let caller = with(role);
-        let (bookings, rates) = (role.may(HotelTask::Bookings), role.may(HotelTask::Rates));
+        let (bookings, rates) = (role.may(scope::DESK_WRITE), role.may(scope::RATES_WRITE));
         let find = FindReservations { hotel: own, text: "Ada".into(), limit: 10, after: None };
         assert_eq!(bench.call(&caller, find).is_ok(), bookings, "{role:?}");
         let note = AddNote { reservation, text: "x".into(), is_about_guest: false };

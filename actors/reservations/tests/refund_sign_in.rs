@@ -1,43 +1,40 @@
-//! The actions for which staff needs a recent sign-in.
+//! Staff needs a recent sign-in for whatever gives money back, and it is logged.
 
-use contracts::reservations::{CheckIn, CheckOut, CheckSignIn, PreviewChange, RefundingAction, SignInStatus};
+use contracts::events::{self, SecurityKind};
+use contracts::reservations::{Cancel, CheckIn, CheckOut, NewLine, PostLine};
 use domain::Money;
-use protocol::Principal;
 
-use crate::change_stay::offer;
 use crate::common::*;
 
 #[test]
-fn only_refunds_that_the_hotel_decides_need_a_recent_sign_in() {
+fn whatever_gives_money_back_needs_a_recent_sign_in() {
     let bench = open();
-    let stale = |caller| Principal { is_stale: true, ..caller };
-    let (clerk, ann) = (stale(staff(hotel().id)), stale(user("ann")));
+    let (clerk, ann) = (staff(hotel().id), user("ann"));
     let booked = confirmed(&bench, &ann, nights("2026-11-24", 3));
     let reservation = booked.id;
-    let is_needed = |caller: &Principal, action| {
-        bench.call(caller, CheckSignIn { reservation, action }) == Ok(SignInStatus::Stale)
-    };
-    let cancel = |penalty| RefundingAction::Cancel { penalty };
-    assert!(is_needed(&clerk, cancel(None)));
-    assert!(!is_needed(&clerk, cancel(Some(booked.total()))), "nothing is refunded");
-    assert!(!is_needed(&staff(hotel().id), cancel(None)) && !is_needed(&ann, cancel(None)));
-
-    let change = |count| {
-        let quote = offer(&bench, &clerk, &booked, nights("2026-11-24", count), 1, 0).unwrap();
-        RefundingAction::ChangeStay(Box::new(PreviewChange {
-            reservation,
-            quote,
-            penalty: None,
-            keep_price: false,
-        }))
-    };
-    assert!(is_needed(&clerk, change(2)));
-    assert!(!is_needed(&clerk, change(4)) && !is_needed(&ann, change(2)));
+    let cancel = |penalty| Cancel { reservation, expect: None, penalty };
+    let discount = PostLine { reservation, line: NewLine::Discount { amount: 1000 } };
+    assert!(bench.needs_recent_sign_in(&clerk, cancel(None)));
+    assert!(bench.needs_recent_sign_in(&clerk, discount.clone()));
 
     bench.set_now(at("2026-11-24T18:00:00Z"));
-    bench.call(&clerk, CheckIn { reservation }).unwrap();
+    assert!(!bench.needs_recent_sign_in(&clerk, CheckIn { reservation }));
     bench.set_now(at("2026-11-25T09:00:00Z"));
-    let depart = |penalty| RefundingAction::CheckOut(CheckOut { reservation, penalty, keep_price: false });
-    assert!(is_needed(&clerk, depart(Some(Money::zero(booked.currency)))));
-    assert!(!is_needed(&clerk, depart(None)));
+    let penalty = Some(Money::zero(booked.currency));
+    assert!(bench.needs_recent_sign_in(&clerk, CheckOut { reservation, penalty, keep_price: false }));
+
+    bench.call(&clerk, discount).unwrap();
+    let logged = bench.sent::<events::Events>().into_iter().filter_map(|command| match command {
+        events::Command::RecordSecurityEntry(entry) => Some((entry.kind, entry.credit)),
+        _ => None,
+    });
+    let credit = Some((reservation, Money::new(1000, booked.currency)));
+    assert_eq!(logged.collect::<Vec<_>>(), [(SecurityKind::CreditGranted, credit)]);
+}
+
+#[test]
+fn a_guest_cancels_with_any_sign_in() {
+    let (bench, ann) = (open(), user("ann"));
+    let reservation = confirmed(&bench, &ann, nights("2026-11-24", 3)).id;
+    assert!(!bench.needs_recent_sign_in(&ann, Cancel { reservation, expect: None, penalty: None }));
 }

@@ -48,7 +48,7 @@ pub async fn run(arguments: Arguments) -> anyhow::Result<()> {
     let mut server = RetryingClient::sign_in(&target).await?;
     let imported: Value = server.post_idempotent("/v1/properties/import", &hotel).await?;
     let Some(id) =
-        imported["items"][0]["property_id"].as_str().filter(|_| imported["items"][0]["problem"].is_null())
+        imported["items"][0]["hotel_id"].as_str().filter(|_| imported["items"][0]["problem"].is_null())
     else {
         bail!("hotel.jsonl was refused: {}", imported["items"][0]["problem"]);
     };
@@ -76,7 +76,7 @@ pub async fn run(arguments: Arguments) -> anyhow::Result<()> {
     }
     let unchanged = records.len() as u64 - created;
     if json {
-        println!("{}", json!({ "property_id": id, "created": created, "unchanged": unchanged }));
+        println!("{}", json!({ "hotel_id": id, "created": created, "unchanged": unchanged }));
     } else {
         println!("{id}: {created} reservations created, {unchanged} unchanged");
     }

@@ -35,7 +35,7 @@ struct LineResult {
     #[serde(skip_serializing_if = "Option::is_none")]
     reference: Option<String>,
     #[serde(skip_serializing_if = "Option::is_none")]
-    property_id: Option<String>,
+    hotel_id: Option<String>,
     status: String,
     #[serde(skip_serializing_if = "Option::is_none")]
     problem: Option<serde_json::Value>,

@@ -1,13 +1,14 @@
 //! Webhook endpoints and their deliveries.
 
+use api_types::scope;
 use contracts::events::{
     self, CreateEndpoint, DeleteEndpoint, Endpoint, EndpointChange, GetEndpoint, ListDeliveries,
     ListEndpoints, RotateSecret, SendTest, UpdateEndpoint,
 };
 use domain::{EndpointId, EventId};
 use edge::{
-    Accepted, ApiError, Created, Cursor, IdempotencyKey, IfMatch, Json, Limit, MergePatch, NoContent,
-    NoStore, Page, SignedIn, WithETag,
+    Accepted, ApiError, Created, Cursor, IfMatch, Json, Limit, MergePatch, NoContent, NoStore, Page,
+    SignedIn, WithETag,
 };
 use poem_openapi::OpenApi;
 use poem_openapi::param::{Header, Path, Query};
@@ -40,8 +41,17 @@ impl Api {
     #[oai(path = "/webhook-endpoints", method = "post", operation_id = "createWebhookEndpoint")]
     async fn create(
         &self,
-        #[oai(scope = "api_types::scope::RESERVATIONS_READ")] caller: SignedIn,
-        #[oai(name = "Idempotency-Key")] key: Header<Option<IdempotencyKey>>,
+        #[oai(
+            scope = "scope::RESERVATIONS_READ",
+            scope = "scope::PAYMENTS_READ",
+            scope = "scope::INVOICES_READ",
+            scope = "scope::HOTEL_READ",
+            scope = "scope::RATES_READ",
+            scope = "scope::ROOMS_READ",
+            scope = "scope::PROFILE",
+            scope = "scope::CLUSTER_MANAGE"
+        )]
+        caller: SignedIn,
         endpoint: Json<WebhookEndpointCreate>,
     ) -> Result<Created<WebhookEndpoint>, ApiError> {
         let new = endpoint.0;
@@ -55,7 +65,7 @@ impl Api {
             },
             key_generation: self.keys.generation(),
         };
-        let call = caller.call_with(key.0.as_ref(), "createWebhookEndpoint", "me");
+        let call = caller.call();
         let created = self.shared.call(&call, request).await?;
         let location = format!("/v1/webhook-endpoints/{}", created.id);
         Ok(Created::new(location, created.version.into(), self.with_secret(*created)))
@@ -67,7 +77,17 @@ impl Api {
     #[oai(path = "/webhook-endpoints", method = "get", operation_id = "listWebhookEndpoints")]
     async fn list(
         &self,
-        #[oai(scope = "api_types::scope::RESERVATIONS_READ")] caller: SignedIn,
+        #[oai(
+            scope = "scope::RESERVATIONS_READ",
+            scope = "scope::PAYMENTS_READ",
+            scope = "scope::INVOICES_READ",
+            scope = "scope::HOTEL_READ",
+            scope = "scope::RATES_READ",
+            scope = "scope::ROOMS_READ",
+            scope = "scope::PROFILE",
+            scope = "scope::CLUSTER_MANAGE"
+        )]
+        caller: SignedIn,
         limit: Query<Limit>,
         cursor: Query<Option<Cursor>>,
     ) -> Result<Json<Page<WebhookEndpoint>>, ApiError> {
@@ -85,7 +105,17 @@ impl Api {
     #[oai(path = "/webhook-endpoints/:endpoint_id", method = "get", operation_id = "getWebhookEndpoint")]
     async fn get(
         &self,
-        #[oai(scope = "api_types::scope::RESERVATIONS_READ")] caller: SignedIn,
+        #[oai(
+            scope = "scope::RESERVATIONS_READ",
+            scope = "scope::PAYMENTS_READ",
+            scope = "scope::INVOICES_READ",
+            scope = "scope::HOTEL_READ",
+            scope = "scope::RATES_READ",
+            scope = "scope::ROOMS_READ",
+            scope = "scope::PROFILE",
+            scope = "scope::CLUSTER_MANAGE"
+        )]
+        caller: SignedIn,
         /// The endpoint's id
         #[oai(validator(max_length = 64))]
         endpoint_id: Path<String>,
@@ -101,7 +131,17 @@ impl Api {
     #[oai(path = "/webhook-endpoints/:endpoint_id", method = "patch", operation_id = "updateWebhookEndpoint")]
     async fn update(
         &self,
-        #[oai(scope = "api_types::scope::RESERVATIONS_READ")] caller: SignedIn,
+        #[oai(
+            scope = "scope::RESERVATIONS_READ",
+            scope = "scope::PAYMENTS_READ",
+            scope = "scope::INVOICES_READ",
+            scope = "scope::HOTEL_READ",
+            scope = "scope::RATES_READ",
+            scope = "scope::ROOMS_READ",
+            scope = "scope::PROFILE",
+            scope = "scope::CLUSTER_MANAGE"
+        )]
+        caller: SignedIn,
         #[oai(name = "If-Match")] if_match: Header<Option<IfMatch>>,
         /// The endpoint's id
         #[oai(validator(max_length = 64))]
@@ -135,7 +175,17 @@ impl Api {
     )]
     async fn delete(
         &self,
-        #[oai(scope = "api_types::scope::RESERVATIONS_READ")] caller: SignedIn,
+        #[oai(
+            scope = "scope::RESERVATIONS_READ",
+            scope = "scope::PAYMENTS_READ",
+            scope = "scope::INVOICES_READ",
+            scope = "scope::HOTEL_READ",
+            scope = "scope::RATES_READ",
+            scope = "scope::ROOMS_READ",
+            scope = "scope::PROFILE",
+            scope = "scope::CLUSTER_MANAGE"
+        )]
+        caller: SignedIn,
         #[oai(name = "If-Match")] if_match: Header<Option<IfMatch>>,
         /// The endpoint's id
         #[oai(validator(max_length = 64))]
@@ -158,14 +208,23 @@ impl Api {
     )]
     async fn rotate_secret(
         &self,
-        #[oai(scope = "api_types::scope::RESERVATIONS_READ")] caller: SignedIn,
-        #[oai(name = "Idempotency-Key")] key: Header<Option<IdempotencyKey>>,
+        #[oai(
+            scope = "scope::RESERVATIONS_READ",
+            scope = "scope::PAYMENTS_READ",
+            scope = "scope::INVOICES_READ",
+            scope = "scope::HOTEL_READ",
+            scope = "scope::RATES_READ",
+            scope = "scope::ROOMS_READ",
+            scope = "scope::PROFILE",
+            scope = "scope::CLUSTER_MANAGE"
+        )]
+        caller: SignedIn,
         /// The endpoint's id
         #[oai(validator(max_length = 64))]
         endpoint_id: Path<String>,
     ) -> Result<NoStore<WebhookEndpoint>, ApiError> {
         let endpoint = api_types::id_in_path(&endpoint_id.0)?;
-        let call = caller.call_with(key.0.as_ref(), "rotateWebhookEndpointSecret", &endpoint_id.0);
+        let call = caller.call();
         let rotated = self
             .shared
             .call(&call, RotateSecret { endpoint, key_generation: self.keys.generation() })
@@ -184,14 +243,23 @@ impl Api {
     )]
     async fn test(
         &self,
-        #[oai(scope = "api_types::scope::RESERVATIONS_READ")] caller: SignedIn,
-        #[oai(name = "Idempotency-Key")] key: Header<Option<IdempotencyKey>>,
+        #[oai(
+            scope = "scope::RESERVATIONS_READ",
+            scope = "scope::PAYMENTS_READ",
+            scope = "scope::INVOICES_READ",
+            scope = "scope::HOTEL_READ",
+            scope = "scope::RATES_READ",
+            scope = "scope::ROOMS_READ",
+            scope = "scope::PROFILE",
+            scope = "scope::CLUSTER_MANAGE"
+        )]
+        caller: SignedIn,
         /// The endpoint's id
         #[oai(validator(max_length = 64))]
         endpoint_id: Path<String>,
     ) -> Result<Accepted<WebhookDelivery>, ApiError> {
         let endpoint: EndpointId = api_types::id_in_path(&endpoint_id.0)?;
-        let call = caller.call_with(key.0.as_ref(), "testWebhookEndpoint", &endpoint_id.0);
+        let call = caller.call();
         let delivery = self.shared.call(&call, SendTest { endpoint }).await?;
         Ok(accepted(endpoint, delivery))
     }
@@ -206,7 +274,17 @@ impl Api {
     )]
     async fn deliveries(
         &self,
-        #[oai(scope = "api_types::scope::RESERVATIONS_READ")] caller: SignedIn,
+        #[oai(
+            scope = "scope::RESERVATIONS_READ",
+            scope = "scope::PAYMENTS_READ",
+            scope = "scope::INVOICES_READ",
+            scope = "scope::HOTEL_READ",
+            scope = "scope::RATES_READ",
+            scope = "scope::ROOMS_READ",
+            scope = "scope::PROFILE",
+            scope = "scope::CLUSTER_MANAGE"
+        )]
+        caller: SignedIn,
         /// The endpoint's id
         #[oai(validator(max_length = 64))]
         endpoint_id: Path<String>,
@@ -236,8 +314,17 @@ impl Api {
     )]
     async fn replay(
         &self,
-        #[oai(scope = "api_types::scope::RESERVATIONS_READ")] caller: SignedIn,
-        #[oai(name = "Idempotency-Key")] key: Header<Option<IdempotencyKey>>,
+        #[oai(
+            scope = "scope::RESERVATIONS_READ",
+            scope = "scope::PAYMENTS_READ",
+            scope = "scope::INVOICES_READ",
+            scope = "scope::HOTEL_READ",
+            scope = "scope::RATES_READ",
+            scope = "scope::ROOMS_READ",
+            scope = "scope::PROFILE",
+            scope = "scope::CLUSTER_MANAGE"
+        )]
+        caller: SignedIn,
         /// The endpoint's id
         #[oai(validator(max_length = 64))]
         endpoint_id: Path<String>,
@@ -246,7 +333,7 @@ impl Api {
         event_id: Path<String>,
     ) -> Result<Accepted<WebhookDelivery>, ApiError> {
         let (endpoint, event) = (api_types::id_in_path(&endpoint_id.0)?, api_types::id_in_path(&event_id.0)?);
-        let call = caller.call_with(key.0.as_ref(), "replayWebhookDelivery", &endpoint_id.0);
+        let call = caller.call();
         let delivery = self.shared.call(&call, events::Redeliver { endpoint, event }).await?;
         Ok(accepted(endpoint, delivery))
     }

@@ -3,6 +3,7 @@
 use std::collections::BTreeSet;
 use std::sync::Arc;
 
+use api_types::scope;
 use contracts::events::{EventType, Filter, ListEvents};
 use domain::EventId;
 use edge::{ApiError, Cursor, Limit, ShutdownSignal, SignedIn};
@@ -69,7 +70,17 @@ impl Api {
     #[allow(clippy::too_many_arguments)] // One argument for each parameter.
     async fn list(
         &self,
-        #[oai(scope = "api_types::scope::RESERVATIONS_READ")] caller: SignedIn,
+        #[oai(
+            scope = "scope::RESERVATIONS_READ",
+            scope = "scope::PAYMENTS_READ",
+            scope = "scope::INVOICES_READ",
+            scope = "scope::HOTEL_READ",
+            scope = "scope::RATES_READ",
+            scope = "scope::ROOMS_READ",
+            scope = "scope::PROFILE",
+            scope = "scope::CLUSTER_MANAGE"
+        )]
+        caller: SignedIn,
         /// Only events of these types, separated by commas, such as `reservation.confirmed,reservation.cancelled`
         #[oai(validator(max_length = 600))]
         types: Query<Option<String>>,

@@ -1,5 +1,6 @@
 //! `GET /v1/security-log`.
 
+use api_types::scope;
 use contracts::events::{self as contract, ListSecurityEntries, LoggedRole, SecurityFilter, SecurityKind};
 use edge::{ApiError, Cursor, Instant, Json, Limit, Page, SignedIn};
 use poem_openapi::param::Query;
@@ -30,7 +31,7 @@ struct SecurityEntry {
     user_id: Option<String>,
     /// The OAuth client that it concerns; for a sign-in, the app or the website
     client_id: Option<String>,
-    /// The hotel of a role, an invitation, a refund or a charge
+    /// The hotel of a role, an invitation, bank details, or money
     hotel_id: Option<String>,
     /// The role that was granted, revoked or offered
     role: Option<String>,
@@ -40,9 +41,9 @@ struct SecurityEntry {
     refund_id: Option<String>,
     /// The backup, if a node keeps it
     backup_id: Option<String>,
-    /// The reservation whose saved card was charged
+    /// The reservation of a charge or a credit
     reservation_id: Option<String>,
-    /// The amount of the charge
+    /// The amount of the charge or the credit
     amount: Option<api_types::Money>,
 }
 
@@ -54,6 +55,7 @@ impl From<contract::SecurityEntry> for SecurityEntry {
             LoggedRole::Staff(role) => role.as_str(),
         });
         let charge = action.charge;
+        let money = charge.map(|charge| (charge.reservation, charge.amount)).or(action.credit);
         let payment = action.refund.map(|(payment, _)| payment).or(charge.map(|charge| charge.payment));
         Self {
             id: id.to_string(),
@@ -68,8 +70,8 @@ impl From<contract::SecurityEntry> for SecurityEntry {
             payment_id: payment.map(|payment| payment.to_string()),
             refund_id: action.refund.map(|(_, refund)| refund.to_string()),
             backup_id: action.backup,
-            reservation_id: charge.map(|charge| charge.reservation.to_string()),
-            amount: charge.map(|charge| api_types::Money::new(charge.amount.amount, charge.amount.currency)),
+            reservation_id: money.map(|(reservation, _)| reservation.to_string()),
+            amount: money.map(|(_, money)| api_types::Money::new(money.amount, money.currency)),
         }
     }
 }
@@ -84,7 +86,7 @@ impl Api {
     #[oai(path = "/security-log", method = "get", operation_id = "listSecurityEntries")]
     async fn list(
         &self,
-        #[oai(scope = "api_types::scope::CLUSTER_MANAGE")] caller: SignedIn,
+        #[oai(scope = "scope::CLUSTER_MANAGE")] caller: SignedIn,
         /// Only entries of this kind
         #[oai(validator(max_length = 64))]
         kind: Query<Option<String>>,

@@ -1,6 +1,7 @@
 //! Payments that a hotel takes itself. The bank is not involved in them or their refunds.
 
 use contracts::payments::{PaidAtBooking, RecordPayment, RefundReason, RefundStatus, Refusal};
+use contracts::scope;
 use domain::{Money, PaymentId, RefundId, TaxAmount};
 
 use super::{T, bank_mode, credit_note, refund, save, start};
@@ -9,7 +10,7 @@ use crate::state::{PAYMENTS, Record, RefundRow, TimelineEvent};
 
 /// The amount comes from reservations, as that of a payment by card does. The payment belongs to the hotel.
 pub(super) fn record_payment(turn: &mut T<'_>, request: RecordPayment) -> Result<PaymentId, Refusal> {
-    if !access::may(turn.caller(), Some(request.hotel)) {
+    if !access::may(turn.caller(), Some(request.hotel), scope::BILLING_WRITE) {
         return Err(Refusal::NoSuchPayment);
     }
     start::check_no_other(turn, request.reservation)?;

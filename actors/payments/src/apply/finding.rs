@@ -6,6 +6,7 @@ use contracts::payments::{
     PaymentReconciled, Refusal, ReportFinding, ResolveFinding,
 };
 use contracts::reservations::ReconcilePayment;
+use contracts::scope;
 use domain::{HotelId, PaymentId, ReservationId};
 
 use super::refund::check_note;
@@ -75,7 +76,7 @@ pub(super) fn payment_reconciled(turn: &mut T<'_>, request: PaymentReconciled) {
 /// From staff.
 pub(super) fn resolve_finding(turn: &mut T<'_>, request: ResolveFinding) -> Result<Finding, Refusal> {
     let ResolveFinding { payment, note } = request;
-    let may = |finding: &Finding| access::may(turn.caller(), finding.hotel);
+    let may = |finding: &Finding| access::may(turn.caller(), finding.hotel, scope::BILLING_WRITE);
     let finding = turn.get(&FINDINGS, &payment).filter(|finding| finding.kind.needs_staff() && may(finding));
     let finding = finding.ok_or(Refusal::NoSuchFinding)?;
     check_note(&note)?;
@@ -89,7 +90,9 @@ pub(super) fn resolve_finding(turn: &mut T<'_>, request: ResolveFinding) -> Resu
 /// From staff.
 pub(super) fn mail_affected_guest(turn: &mut T<'_>, request: MailAffectedGuest) -> Result<Finding, Refusal> {
     let payment = request.payment;
-    let finding = turn.get(&FINDINGS, &payment).filter(|finding| access::may(turn.caller(), finding.hotel));
+    let finding = turn
+        .get(&FINDINGS, &payment)
+        .filter(|finding| access::may(turn.caller(), finding.hotel, scope::BILLING_WRITE));
     let mut finding = finding.ok_or(Refusal::NoSuchFinding)?;
     if finding.mailed_at.is_some() {
         return Ok(finding);

@@ -5,6 +5,7 @@ use contracts::payments::{
     SettleRefund,
 };
 use contracts::reservations::RefundChanged;
+use contracts::scope;
 use domain::text::is_blank;
 use domain::{Money, PaymentId, RefundId, TaxAmount};
 
@@ -212,7 +213,9 @@ pub(super) fn changed(
 
 fn find_for_staff(turn: &T<'_>, payment: PaymentId) -> Result<Record, Refusal> {
     let record = turn.get(&PAYMENTS, &payment).ok_or(Refusal::NoSuchPayment)?;
-    access::may(turn.caller(), record.hotel()).then_some(record).ok_or(Refusal::NoSuchPayment)
+    access::may(turn.caller(), record.hotel(), scope::REFUNDS_WRITE)
+        .then_some(record)
+        .ok_or(Refusal::NoSuchPayment)
 }
 
 fn find_refund(record: &Record, id: RefundId) -> Result<&RefundRow, Refusal> {

@@ -2,7 +2,7 @@
 
 use std::time::Duration;
 
-use api_types::Money;
+use api_types::{Money, scope};
 use contracts::payments::{
     self, FindingDetails, GetFinding, ListFindings, MailAffectedGuest, PAGE_MAX, PaymentCursor,
     ResolveFinding,
@@ -150,7 +150,7 @@ impl FindingsApi {
     #[oai(path = "/findings", method = "get", operation_id = "listFindings")]
     async fn list(
         &self,
-        #[oai(scope = "api_types::scope::HOTEL_MANAGE")] caller: SignedIn,
+        #[oai(scope = "scope::PAYMENTS_READ", scope = "scope::CLUSTER_MANAGE")] caller: SignedIn,
         /// Only findings that have not ended
         open: Query<Option<bool>>,
         /// Only findings of guests whose paid booking or payment was lost
@@ -200,7 +200,7 @@ impl FindingsApi {
     #[oai(path = "/findings/:payment_id", method = "get", operation_id = "getFinding")]
     async fn get(
         &self,
-        #[oai(scope = "api_types::scope::HOTEL_MANAGE")] caller: SignedIn,
+        #[oai(scope = "scope::PAYMENTS_READ", scope = "scope::CLUSTER_MANAGE")] caller: SignedIn,
         /// The payment of the finding
         payment_id: Path<String>,
     ) -> Result<Json<Finding>, ApiError> {
@@ -214,7 +214,7 @@ impl FindingsApi {
     #[oai(path = "/findings/:payment_id/mail", method = "post", operation_id = "mailFindingGuest")]
     async fn mail(
         &self,
-        #[oai(scope = "api_types::scope::HOTEL_MANAGE")] caller: SignedIn,
+        #[oai(scope = "scope::BILLING_WRITE", scope = "scope::CLUSTER_MANAGE")] caller: SignedIn,
         /// The payment of the finding
         payment_id: Path<String>,
     ) -> Result<Json<Finding>, ApiError> {
@@ -236,7 +236,7 @@ impl FindingsApi {
     #[oai(path = "/findings/:payment_id/resolve", method = "post", operation_id = "resolveFinding")]
     async fn resolve(
         &self,
-        #[oai(scope = "api_types::scope::HOTEL_MANAGE")] caller: SignedIn,
+        #[oai(scope = "scope::BILLING_WRITE", scope = "scope::CLUSTER_MANAGE")] caller: SignedIn,
         /// The payment of the finding
         payment_id: Path<String>,
         resolution: Json<FindingResolve>,

@@ -38,6 +38,7 @@ pub(super) fn payment_problem(refusal: Refusal) -> Problem {
         Refusal::PaymentOpen(payment) => of(&PAYMENT_OPEN).with("payment_id", &payment.to_string()),
         Refusal::AlreadyPaid(payment) => of(&ALREADY_PAID).with("payment_id", &payment.to_string()),
         Refusal::Invalid(_) => of(&problem_types::INVALID),
+        Refusal::NotYourHotel => of(&problem_types::FORBIDDEN),
         Refusal::NotRefundable => of(&NOT_REFUNDABLE),
         Refusal::MoreThanLeft { .. } => of(&REFUND_TOO_LARGE),
         Refusal::NoReceipt => of(&NO_RECEIPT),

@@ -5,7 +5,6 @@
 use contracts::reservations::{
     Cancel, CancelledBy, FeeKind, InvalidField, Refusal, Reservation, State, Status, TimelineEvent,
 };
-use contracts::{HotelTask, staff_may};
 use domain::Money;
 use group::Turn;
 use protocol::{Principal, Timestamp};
@@ -14,12 +13,12 @@ use super::dues::collect;
 use super::{cancel_open_payment, find_expected, mail, record, release_rooms, save, set_state};
 use crate::folio::Posting;
 use crate::folio::refund::refund_overpayment;
-use crate::{Occasion, Reservations, clock, zone};
+use crate::{Occasion, Reservations, access, clock, zone};
 
 pub(crate) fn cancel(turn: &mut Turn<'_, Reservations>, request: Cancel) -> Result<Reservation, Refusal> {
     let reservation = find_expected(turn, request.reservation, request.expect)?;
     let now = clock::now(turn, reservation.hotel);
-    let is_staff = contracts::staff_may(turn.caller(), reservation.hotel, HotelTask::Bookings);
+    let is_staff = access::is_desk(turn.caller(), reservation.hotel);
     let by = cancelled_by(Caller { principal: turn.caller(), is_staff }, &reservation, request.penalty)?;
     let penalty = match reservation.status() {
         Status::Held => held_penalty(request.penalty)?,
@@ -75,7 +74,7 @@ pub(crate) struct Caller<'a> {
 impl<'a> Caller<'a> {
     /// For queries.
     pub fn of(principal: &'a Principal, reservation: &Reservation) -> Self {
-        let is_staff = staff_may(principal, reservation.hotel, HotelTask::Bookings);
+        let is_staff = access::is_desk(principal, reservation.hotel);
         Self { principal, is_staff }
     }
 }

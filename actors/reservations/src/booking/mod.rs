@@ -12,14 +12,13 @@ pub(crate) mod modify;
 pub(crate) mod offers;
 pub(crate) mod queries;
 pub(crate) mod sale;
-pub(crate) mod sign_in;
 pub(crate) mod stay;
 
-use contracts::payments;
 use contracts::reservations::{
     AdmissionEnd, AdmissionId, BookingNumber, EndAdmission, OFFER_SECS, Refusal, Reservation, State, Status,
     TimelineEntry, TimelineEvent,
 };
+use contracts::{payments, scope};
 use domain::{Date, ReservationId};
 use group::Turn;
 use protocol::Timestamp;
@@ -41,10 +40,23 @@ pub(crate) fn find(turn: &Turn<'_, Reservations>, id: ReservationId) -> Option<R
     turn.get(&RESERVATIONS, &id)
 }
 
-/// The reservation, if the caller may see and change it.
+/// The reservation, if the caller may change it: as the guest, or at the desk.
 pub(crate) fn find_visible(turn: &Turn<'_, Reservations>, id: ReservationId) -> Result<Reservation, Refusal> {
-    let found = find(turn, id).filter(|reservation| access::may_see(turn.caller(), reservation));
+    let found = find(turn, id).filter(|found| access::may_reach(turn.caller(), found, scope::DESK_WRITE));
     found.ok_or(Refusal::NoSuchReservation)
+}
+
+/// The reservation, for staff with a scope at its hotel. It does not exist for those who could not read it either.
+pub(crate) fn find_with_scope(
+    turn: &Turn<'_, Reservations>,
+    id: ReservationId,
+    scope: &str,
+) -> Result<Reservation, Refusal> {
+    let is_reached = |found: &Reservation| {
+        [scope, scope::RESERVATIONS_READ].iter().any(|scope| access::may_reach(turn.caller(), found, scope))
+    };
+    let found = find(turn, id).filter(is_reached).ok_or(Refusal::NoSuchReservation)?;
+    access::require(turn.caller(), found.hotel, scope).map(|()| found)
 }
 
 /// Like [`find_visible`], if the reservation has the version that the caller expects.
@@ -123,6 +135,7 @@ pub(crate) fn save(
     reservation.version += 1;
     reservation.updated_at = updated_at;
     let before = find(turn, reservation.id);
+    dues::credit::audit(turn, before.as_ref(), &reservation);
     dues::collect::update_request(turn, before.as_ref(), &mut reservation);
     dues::collect::update_balance(turn, before.as_ref(), &reservation);
     bank::reconciliation::leave_mark(turn, before.as_ref(), &mut reservation);

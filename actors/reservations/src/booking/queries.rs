@@ -1,12 +1,12 @@
 //! Reads one reservation, and what it would cost to pay or change it.
 
-use contracts::HotelTask;
 use contracts::payments::{NotPayable, Payable};
 use contracts::reservations::{
     AwaitPaymentApplied, BookingLink, CancelRoom, FindBooking, GetGuestContact, GetPayable,
     GetReceiptDetails, GetReservationByLink, GuestContact, ListNotes, Note, PreviewChange, Refusal,
     Reservation, StayChange,
 };
+use contracts::scope;
 use domain::ReservationId;
 use group::View;
 use protocol::Principal;
@@ -60,7 +60,7 @@ pub(crate) fn list_notes(
     request: &ListNotes,
 ) -> Result<Vec<Note>, Refusal> {
     let found = visible(view, caller, request.reservation)?;
-    access::require(caller, found.hotel, HotelTask::Bookings)?;
+    access::require(caller, found.hotel, scope::RESERVATIONS_READ)?;
     Ok(found.notes)
 }
 
@@ -140,5 +140,7 @@ pub(crate) fn visible(
     caller: &Principal,
     id: ReservationId,
 ) -> Result<Reservation, Refusal> {
-    reservation(view, id).filter(|found| access::may_see(caller, found)).ok_or(Refusal::NoSuchReservation)
+    reservation(view, id)
+        .filter(|found| access::may_reach(caller, found, scope::RESERVATIONS_READ))
+        .ok_or(Refusal::NoSuchReservation)
 }

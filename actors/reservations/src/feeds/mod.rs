@@ -6,11 +6,11 @@ pub(crate) mod fetch;
 pub(crate) mod incoming;
 pub(crate) mod outgoing;
 
-use contracts::HotelTask;
 use contracts::reservations::{
     AddFeed, EXTERNAL_ID_CHARS_MAX, FEED_INTERVAL_SECS, FEED_URL_BYTES_MAX, FEEDS_MAX, Feed, InvalidField,
     ListFeeds, RefreshFeed, Refusal, RemoveFeed, TextField,
 };
+use contracts::scope;
 use domain::{FeedId, HotelId};
 use group::{Turn, View};
 use protocol::Principal;
@@ -20,7 +20,7 @@ use crate::{Effect, Reservations, access};
 
 pub(crate) fn add(turn: &mut Turn<'_, Reservations>, request: AddFeed) -> Result<Feed, Refusal> {
     let AddFeed { hotel, room, channel, url } = request;
-    access::require(turn.caller(), hotel, HotelTask::Hotel)?;
+    access::require(turn.caller(), hotel, scope::FEEDS_WRITE)?;
     let numbered = turn.get(&ROOMS, &(hotel, room)).ok_or(Refusal::NoSuchRoom)?;
     TextField::Channel.check(&channel, EXTERNAL_ID_CHARS_MAX).map_err(Refusal::Invalid)?;
     TextField::Url.check(&url, FEED_URL_BYTES_MAX).map_err(Refusal::Invalid)?;
@@ -52,7 +52,7 @@ pub(crate) fn add(turn: &mut Turn<'_, Reservations>, request: AddFeed) -> Result
 }
 
 pub(crate) fn remove(turn: &mut Turn<'_, Reservations>, request: &RemoveFeed) -> Result<(), Refusal> {
-    access::require(turn.caller(), request.hotel, HotelTask::Hotel)?;
+    access::require(turn.caller(), request.hotel, scope::FEEDS_WRITE)?;
     turn.get(&FEEDS, &(request.hotel, request.feed)).ok_or(Refusal::NoSuchFeed)?;
     turn.remove(&FEEDS, &(request.hotel, request.feed));
     Ok(())
@@ -60,7 +60,7 @@ pub(crate) fn remove(turn: &mut Turn<'_, Reservations>, request: &RemoveFeed) ->
 
 pub(crate) fn refresh(turn: &mut Turn<'_, Reservations>, request: &RefreshFeed) -> Result<(), Refusal> {
     let RefreshFeed { hotel, feed } = *request;
-    access::require(turn.caller(), hotel, HotelTask::Hotel)?;
+    access::require(turn.caller(), hotel, scope::FEEDS_WRITE)?;
     turn.get(&FEEDS, &(hotel, feed)).ok_or(Refusal::NoSuchFeed)?;
     turn.effect(feed.0, &Effect::FetchFeed { hotel, feed });
     Ok(())
@@ -75,6 +75,6 @@ pub(crate) fn wake(turn: &mut Turn<'_, Reservations>, hotel: HotelId, feed: Feed
 }
 
 pub(crate) fn list(view: &View<'_>, caller: &Principal, request: &ListFeeds) -> Result<Vec<Feed>, Refusal> {
-    access::require(caller, request.hotel, HotelTask::Hotel)?;
+    access::require(caller, request.hotel, scope::FEEDS_READ)?;
     Ok(view.scan(&FEEDS, &(request.hotel,)).map(|(_, feed)| feed).collect())
 }

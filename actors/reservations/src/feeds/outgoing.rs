@@ -1,9 +1,9 @@
 //! A room's own feed: the nights on which portals must not sell it. It has no data about guests.
 
-use contracts::HotelTask;
 use contracts::reservations::{
     BusyPeriod, CALENDAR_NIGHTS_MAX, FeedKey, GetFeedKey, ListBusyPeriods, Nights, Refusal, Room,
 };
+use contracts::scope;
 use domain::RoomId;
 use group::View;
 use icalendar::{Component as _, Event, Property};
@@ -22,7 +22,7 @@ pub(crate) fn get_key(
     caller: &Principal,
     request: &GetFeedKey,
 ) -> Result<FeedKey, Refusal> {
-    access::require(caller, request.hotel, HotelTask::Hotel)?;
+    access::require(caller, request.hotel, scope::FEEDS_READ)?;
     let room = view.get(&ROOMS, &(request.hotel, request.room)).ok_or(Refusal::NoSuchRoom)?;
     let key = service.links.tag(&key_parts(&room).each_ref().map(String::as_str));
     Ok(FeedKey { path: format!("/v1/properties/{}/rooms/{}/calendar.ics?key={key}", room.hotel, room.id) })

@@ -2,10 +2,11 @@
 
 use std::collections::BTreeSet;
 
-use contracts::HotelTask;
+use contracts::events::{RecordSecurityEntry, SecurityKind};
 use contracts::reservations::{
     AddRoomType, IMPORT_MAX, ImportHotels, Imported, InvalidField, ManagedHotel, Precondition, Refusal,
 };
+use contracts::scope;
 use contracts::search::UpdateHotel;
 use domain::identity::{self, Ids};
 use domain::tourist_tax::TOURIST_TAXES_MAX;
@@ -25,7 +26,7 @@ pub(crate) fn import(turn: &mut Turn<'_, Reservations>, request: ImportHotels) -
     }
     let mut imported = Imported { created: 0, updated: 0, unchanged: 0 };
     for mut hotel in request.hotels {
-        access::require(turn.caller(), hotel.id, HotelTask::Hotel)?;
+        access::require(turn.caller(), hotel.id, scope::HOTEL_WRITE)?;
         check_ids(turn, &hotel)?;
         if let Some(row) = turn.get(&HOTELS, &hotel.id) {
             identity::adopt_room_types(hotel.id, &mut hotel.room_types, &row.hotel.room_types, Ids::Derived);
@@ -44,7 +45,7 @@ pub(crate) fn put(
     hotel: Hotel,
     expect: Precondition,
 ) -> Result<ManagedHotel, Refusal> {
-    access::require(turn.caller(), hotel.id, HotelTask::Hotel)?;
+    access::require(turn.caller(), hotel.id, scope::HOTEL_WRITE)?;
     let found = turn.get(&HOTELS, &hotel.id);
     match (expect, &found) {
         (Precondition::Absent, Some(_)) => return Err(Refusal::ReferenceTaken),
@@ -62,7 +63,7 @@ pub(crate) fn add_room_type(
     request: AddRoomType,
 ) -> Result<ManagedHotel, Refusal> {
     let AddRoomType { hotel, mut room_type, expect } = request;
-    access::require(turn.caller(), hotel, HotelTask::Hotel)?;
+    access::require(turn.caller(), hotel, scope::HOTEL_WRITE)?;
     let row = turn.get(&HOTELS, &hotel).ok_or(Refusal::NoSuchHotel)?;
     if expect.is_some_and(|version| version != row.version) {
         return Err(Refusal::Changed);
@@ -91,6 +92,16 @@ fn check_unique(room_type: &RoomType, hotel: &Hotel) -> Result<(), Refusal> {
     Ok(())
 }
 
+/// Guests pay invoices to this account, so changing it has a scope of its own, and is logged.
+fn check_bank_details(turn: &mut Turn<'_, Reservations>, old: &Hotel, new: &Hotel) -> Result<(), Refusal> {
+    if (&old.invoicing.iban, &old.invoicing.bic) != (&new.invoicing.iban, &new.invoicing.bic) {
+        access::require(turn.caller(), new.id, scope::BANK_DETAILS_WRITE)?;
+        let entry = RecordSecurityEntry::new(SecurityKind::BankDetailsChanged, turn.caller(), turn.now());
+        turn.audit(new.id.0, RecordSecurityEntry { hotel: Some(new.id), ..entry });
+    }
+    Ok(())
+}
+
 enum Upserted {
     Created,
     Updated,
@@ -98,7 +109,7 @@ enum Upserted {
 }
 
 fn upsert(turn: &mut Turn<'_, Reservations>, mut hotel: Hotel) -> Result<(HotelRow, Upserted), Refusal> {
-    access::require(turn.caller(), hotel.id, HotelTask::Hotel)?;
+    access::require(turn.caller(), hotel.id, scope::HOTEL_WRITE)?;
     check_ids(turn, &hotel)?;
     let found = turn.get(&HOTELS, &hotel.id);
     let mut removed = Removed::default();
@@ -109,6 +120,7 @@ fn upsert(turn: &mut Turn<'_, Reservations>, mut hotel: Hotel) -> Result<(HotelR
             return Ok((row.clone(), Upserted::Unchanged));
         }
         currency::check_change(turn, &row.hotel, &hotel)?;
+        check_bank_details(turn, &row.hotel, &hotel)?;
     }
     check_on_sale(&hotel)?;
     check_tourist_taxes(&hotel)?;

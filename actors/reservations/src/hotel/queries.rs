@@ -1,7 +1,7 @@
 //! Reads hotels.
 
 use contracts::reservations::{GetHotel, GetManagedHotel, ListManagedHotels, ManagedHotel, Refusal};
-use contracts::{HotelTask, hotels_of, manages_all_hotels, staff_may};
+use contracts::{hotels_of, may_at_all_hotels, scope, staff_may};
 use domain::{Date, Hotel, HotelId};
 use group::View;
 use protocol::Principal;
@@ -29,13 +29,13 @@ pub(crate) fn get_managed_hotel(
 ) -> Result<ManagedHotel, Refusal> {
     let row = hotel(view, request.hotel)?;
     if caller.as_service() != Some("reservations") {
-        access::require(caller, request.hotel, HotelTask::Read)?;
+        access::require_staff(caller, request.hotel)?;
     }
     Ok(shown_to(caller, row))
 }
 
 fn shown_to(caller: &Principal, mut row: HotelRow) -> ManagedHotel {
-    if !staff_may(caller, row.hotel.id, HotelTask::Rates) {
+    if !staff_may(caller, row.hotel.id, scope::PROMOTIONS_READ) {
         row.hotel.promotions.clear();
     }
     row.into()
@@ -48,13 +48,13 @@ pub(crate) fn list_managed_hotels(
     request: &ListManagedHotels,
 ) -> Vec<ManagedHotel> {
     let limit = request.limit.clamp(1, 101) as usize;
-    if manages_all_hotels(caller) {
+    if may_at_all_hotels(caller, scope::HOTEL_READ) {
         let after = request.after.unwrap_or(HotelId(0));
         // The empty tuple is a prefix of every key.
         let rows = view.scan_after(&HOTELS, &(), &after, false).take(limit);
-        return rows.map(|(_, row)| row.into()).collect();
+        return rows.map(|(_, row)| shown_to(caller, row)).collect();
     }
-    let own = hotels_of(caller, HotelTask::Read).into_iter();
+    let own = hotels_of(caller, scope::HOTEL_READ).into_iter();
     let rest = own.filter(|hotel| request.after.is_none_or(|after| *hotel > after));
     rest.filter_map(|hotel| view.get(&HOTELS, &hotel)).take(limit).map(|row| shown_to(caller, row)).collect()
 }

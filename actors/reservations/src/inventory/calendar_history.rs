@@ -2,11 +2,11 @@
 
 use std::collections::{BTreeMap, BTreeSet};
 
-use contracts::HotelTask;
 use contracts::reservations::{
     CALENDAR_CHANGES_KEPT, CalendarChange, CalendarEdit, Nights, RecordedChange, Refusal, SetCalendar,
     UndoCalendarChange,
 };
+use contracts::scope;
 use domain::{Date, Days, HotelId};
 use group::Turn;
 
@@ -72,7 +72,7 @@ pub(super) fn record(turn: &mut Turn<'_, Reservations>, request: SetCalendar, re
 
 pub(crate) fn undo(turn: &mut Turn<'_, Reservations>, request: &UndoCalendarChange) -> Result<(), Refusal> {
     let UndoCalendarChange { hotel, number } = *request;
-    access::require(turn.caller(), hotel, HotelTask::Rates)?;
+    access::require(turn.caller(), hotel, scope::RATES_WRITE)?;
     let CalendarChangeRow { change, replaced } =
         turn.get(&CALENDAR_CHANGES, &(hotel, number)).ok_or(Refusal::NoSuchChange)?;
     if change.undone {

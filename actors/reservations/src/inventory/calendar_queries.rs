@@ -1,9 +1,9 @@
 //! The nights of a room type for staff: inventory, restrictions and prices.
 
-use contracts::HotelTask;
 use contracts::reservations::{
     CALENDAR_CHANGES_KEPT, CalendarNight, GetCalendar, ListCalendarChanges, RecordedChange, Refusal,
 };
+use contracts::scope;
 use group::View;
 use protocol::Principal;
 
@@ -17,7 +17,7 @@ pub(crate) fn get_calendar(
     request: &GetCalendar,
 ) -> Result<Vec<CalendarNight>, Refusal> {
     let GetCalendar { hotel, room_type, nights } = *request;
-    access::require(caller, hotel, HotelTask::Read)?;
+    access::require(caller, hotel, scope::RATES_READ)?;
     check_bounds(nights)?;
     let hotel = view.get(&HOTELS, &hotel).ok_or(Refusal::NoSuchHotel)?.hotel;
     let room_type =
@@ -36,7 +36,7 @@ pub(crate) fn list_changes(
     caller: &Principal,
     request: &ListCalendarChanges,
 ) -> Result<Vec<RecordedChange>, Refusal> {
-    access::require(caller, request.hotel, HotelTask::Read)?;
+    access::require(caller, request.hotel, scope::RATES_READ)?;
     let prefix = (request.hotel,);
     let rows = view.scan_back(&CALENDAR_CHANGES, &prefix).map(|(_, row)| row.change);
     Ok(rows.take(request.limit.min(CALENDAR_CHANGES_KEPT) as usize).collect())

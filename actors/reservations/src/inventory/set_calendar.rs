@@ -2,10 +2,10 @@
 
 use std::collections::BTreeMap;
 
-use contracts::HotelTask;
 use contracts::reservations::{
     CALENDAR_EDITS_MAX, CalendarChange, CalendarEdit, InvalidField, Nights, Refusal, SetCalendar,
 };
+use contracts::scope;
 use contracts::search::UpdateNights;
 use domain::{Date, Hotel, RoomType, RoomTypeId};
 use group::Turn;
@@ -16,7 +16,7 @@ use crate::state::HOTELS;
 use crate::{Reservations, access, clock, publish};
 
 pub(crate) fn set_calendar(turn: &mut Turn<'_, Reservations>, request: SetCalendar) -> Result<(), Refusal> {
-    access::require(turn.caller(), request.hotel, HotelTask::Rates)?;
+    access::require(turn.caller(), request.hotel, scope::RATES_WRITE)?;
     if !(1..=CALENDAR_EDITS_MAX).contains(&request.edits.len()) {
         return Err(Refusal::Invalid(InvalidField::CalendarEdits { max: CALENDAR_EDITS_MAX as u32 }));
     }

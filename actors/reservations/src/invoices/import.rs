@@ -2,11 +2,11 @@
 
 use std::collections::{BTreeMap, BTreeSet};
 
-use contracts::HotelTask;
 use contracts::reservations::{
     INVOICE_LINES_MAX, INVOICES_MAX, ImportInvoices, InvalidField, Invoice, InvoiceContent, InvoiceOriginal,
     Invoiced, Refusal, Reservation,
 };
+use contracts::scope;
 use group::Turn;
 
 use super::chain;
@@ -20,7 +20,7 @@ pub(crate) fn import_invoices(
     request: ImportInvoices,
 ) -> Result<(), Refusal> {
     let ImportInvoices { hotel, originals } = request;
-    access::require(turn.caller(), hotel, HotelTask::Hotel)?;
+    access::require(turn.caller(), hotel, scope::IMPORTS_WRITE)?;
     let mut last = turn.get(&LAST_INVOICE, &hotel).map(|last| (last.sequence, last.position, last.hash));
     let (mut new, mut letterheads, mut reservations) = (Vec::new(), BTreeMap::new(), BTreeMap::new());
     let mut ids = BTreeSet::new();

@@ -1,11 +1,11 @@
 //! Issues invoices and credit notes.
 
-use contracts::HotelTask;
 use contracts::reservations::{
     Buyer, FolioLine, INVOICE_LINES_MAX, INVOICE_NAME_CHARS_MAX, INVOICES_MAX, InvalidField, InvoiceContent,
     InvoiceStatus, Invoiced, IssueCreditNote, IssueInvoice, PostalAddress, Recipient, Refusal, Reservation,
     Seller, TextField, VAT_ID_CHARS_MAX,
 };
+use contracts::scope;
 use domain::text::is_language_tag;
 use domain::{DocumentNumber, Hotel, InvoiceId};
 use group::Turn;
@@ -13,16 +13,15 @@ use group::Turn;
 use super::{chain, lines, status};
 use crate::booking::dues::collect;
 use crate::booking::guest::erase;
-use crate::booking::{find, find_visible, save};
+use crate::booking::{find_with_scope, save};
 use crate::state::{HOTELS, INVOICES, LETTERHEADS};
-use crate::{Reservations, access, clock, zone};
+use crate::{Reservations, clock, zone};
 
 pub(crate) fn issue_invoice(
     turn: &mut Turn<'_, Reservations>,
     request: IssueInvoice,
 ) -> Result<InvoiceStatus, Refusal> {
-    let mut reservation = find_visible(turn, request.reservation)?;
-    access::require(turn.caller(), reservation.hotel, HotelTask::Bookings)?;
+    let mut reservation = find_with_scope(turn, request.reservation, scope::BILLING_WRITE)?;
     erase::require_guest(&reservation)?;
     let hotel = turn.get(&HOTELS, &reservation.hotel).ok_or(Refusal::NoSuchHotel)?.hotel;
     check(&request, &reservation).map_err(Refusal::Invalid)?;
@@ -101,9 +100,10 @@ pub(crate) fn issue_credit_note(
     request: &IssueCreditNote,
 ) -> Result<InvoiceStatus, Refusal> {
     let invoice = turn.get(&INVOICES, &request.invoice).ok_or(Refusal::NoSuchInvoice)?;
-    let found = find(turn, invoice.content.reservation).filter(|found| access::may_see(turn.caller(), found));
-    let mut reservation = found.ok_or(Refusal::NoSuchInvoice)?;
-    access::require(turn.caller(), reservation.hotel, HotelTask::Bookings)?;
+    let mut reservation = match find_with_scope(turn, invoice.content.reservation, scope::BILLING_WRITE) {
+        Err(Refusal::NoSuchReservation) => return Err(Refusal::NoSuchInvoice),
+        found => found?,
+    };
     let index = reservation.invoices.iter().position(|invoiced| invoiced.invoice.id == request.invoice);
     let index = index.ok_or(Refusal::IsCreditNote)?;
     // A retry, because the first reply was lost.

@@ -1,16 +1,15 @@
 //! Reads invoices.
 
-use contracts::HotelTask;
 use contracts::reservations::{
     GetInvoice, InvoiceDocument, InvoiceStatus, ListInvoices, ListReservationInvoices, Refusal,
 };
+use contracts::scope;
 use domain::InvoiceId;
 use group::View;
 use protocol::Principal;
 
 use super::status;
 use crate::access;
-use crate::booking::queries::visible;
 use crate::state::{INVOICE_SEQUENCE, INVOICES, LETTERHEADS, RESERVATIONS};
 
 pub(crate) fn get_invoice(
@@ -20,7 +19,7 @@ pub(crate) fn get_invoice(
 ) -> Result<InvoiceDocument, Refusal> {
     let invoice = view.get(&INVOICES, &request.invoice).ok_or(Refusal::NoSuchInvoice)?;
     let reservation =
-        visible(view, caller, invoice.content.reservation).map_err(|_| Refusal::NoSuchInvoice)?;
+        invoiced(view, caller, invoice.content.reservation).map_err(|_| Refusal::NoSuchInvoice)?;
     let letterhead =
         view.get(&LETTERHEADS, &(reservation.hotel, invoice.content.letterhead)).unwrap_or_default();
     Ok(InvoiceDocument { status: status(invoice, &reservation), letterhead })
@@ -31,7 +30,7 @@ pub(crate) fn list_of_reservation(
     caller: &Principal,
     request: &ListReservationInvoices,
 ) -> Result<Vec<InvoiceStatus>, Refusal> {
-    let reservation = visible(view, caller, request.reservation)?;
+    let reservation = invoiced(view, caller, request.reservation)?;
     let documents =
         reservation.invoices.iter().flat_map(|one| std::iter::once(&one.invoice).chain(&one.credit_note));
     let mut found: Vec<_> = documents.filter_map(|document| view.get(&INVOICES, &document.id)).collect();
@@ -44,7 +43,7 @@ pub(crate) fn list_of_hotel(
     caller: &Principal,
     request: &ListInvoices,
 ) -> Result<Vec<InvoiceStatus>, Refusal> {
-    access::require(caller, request.hotel, HotelTask::Bookings)?;
+    access::require(caller, request.hotel, scope::INVOICES_READ)?;
     let read = |id: InvoiceId| {
         let invoice = view
             .get(&INVOICES, &id)
@@ -55,4 +54,18 @@ pub(crate) fn list_of_hotel(
     let (prefix, before) = ((request.hotel,), (request.hotel, request.before.unwrap_or(u64::MAX)));
     let rows = view.scan_after(&INVOICE_SEQUENCE, &prefix, &before, true);
     Ok(rows.filter_map(|(_, id)| read(id)).take(request.limit.clamp(1, 101) as usize).collect())
+}
+
+/// The reservation, if the caller may see its invoices.
+fn invoiced(
+    view: &View<'_>,
+    caller: &Principal,
+    id: domain::ReservationId,
+) -> Result<contracts::reservations::Reservation, Refusal> {
+    let may_see = |found: &_| {
+        [scope::RESERVATIONS_READ, scope::INVOICES_READ]
+            .iter()
+            .any(|scope| access::may_reach(caller, found, scope))
+    };
+    view.get(&crate::state::RESERVATIONS, &id).filter(may_see).ok_or(Refusal::NoSuchReservation)
 }

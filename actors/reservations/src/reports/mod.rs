@@ -3,8 +3,8 @@
 pub(crate) mod night_audit;
 mod tally;
 
-use contracts::HotelTask;
 use contracts::reservations::{Comparison, GetReport, Nights, Refusal};
+use contracts::scope;
 use domain::{Date, ReservationId, StayDates};
 use group::View;
 use protocol::Principal;
@@ -19,7 +19,7 @@ pub(crate) fn get_report(
     caller: &Principal,
     request: &GetReport,
 ) -> Result<Comparison, Refusal> {
-    access::require(caller, request.hotel, HotelTask::Reports)?;
+    access::require(caller, request.hotel, scope::REPORTS_READ)?;
     check_bounds(request.nights)?;
     let (hotel, now) =
         (hotel::queries::hotel(view, request.hotel)?.hotel, clock::now_in(view, request.hotel));

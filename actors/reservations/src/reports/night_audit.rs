@@ -2,11 +2,11 @@
 
 use std::collections::BTreeSet;
 
-use contracts::HotelTask;
 use contracts::reservations::{
     AuditTask, CALENDAR_NIGHTS_MAX, GetNightAudit, NightAudit, Nights, Overbooking, Refusal, Status,
     TimelineEvent,
 };
+use contracts::scope;
 use domain::{ReservationId, StayDates};
 use group::View;
 use protocol::Principal;
@@ -23,7 +23,7 @@ pub(crate) fn get_night_audit(
     caller: &Principal,
     request: &GetNightAudit,
 ) -> Result<NightAudit, Refusal> {
-    access::require(caller, request.hotel, HotelTask::Bookings)?;
+    access::require(caller, request.hotel, scope::RESERVATIONS_READ)?;
     let hotel = hotel(view, request.hotel)?.hotel;
     let (today, prefix) = (business_date(view, &hotel), (hotel.id,));
     let numbered: BTreeSet<_> = view.scan(&ROOMS, &prefix).map(|(_, room)| room.room_type).collect();

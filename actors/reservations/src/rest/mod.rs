@@ -15,8 +15,8 @@ use std::sync::Arc;
 use std::time::Duration;
 
 use contracts::payments::NotPayable;
-use contracts::reservations::{GetManagedHotel, RefundingAction, Refusal, Reservation, Restriction, Status};
-use domain::{Hotel, HotelId, ReservationId};
+use contracts::reservations::{GetManagedHotel, Refusal, Reservation, Restriction, Status};
+use domain::{Hotel, HotelId};
 use edge::{ApiError, Cursors, IfMatch, Problem, problem_types};
 use futures::future::join_all;
 use group::{Call, Client, Credentials};
@@ -188,17 +188,6 @@ impl Shared {
             .map_err(|failure| edge::api_error(failure, problem))
     }
 
-    /// Refuses an action that refunds money if the sign-in of staff is not recent.
-    async fn check_sign_in(
-        &self,
-        call: &Call,
-        reservation: ReservationId,
-        action: RefundingAction,
-    ) -> Result<(), ApiError> {
-        let checked = use_cases::changes::check_sign_in(&self.client, call, reservation, action).await;
-        checked.map_err(|failure| edge::api_error(failure, problem))
-    }
-
     /// A call in the name of this service, for data that a guest's token cannot access: documents, and a hotel's mail address.
     async fn service_call(&self) -> Result<Call, ApiError> {
         let token = self.credentials.service_token("reservations", None).await;
@@ -302,6 +291,9 @@ pub(crate) fn problem(refusal: Refusal) -> Problem {
         Refusal::NotAgreed { chargeable } => of(&problems::NOT_PAYABLE)
             .with("chargeable", &api_types::Money::new(chargeable.amount, chargeable.currency)),
         Refusal::NotYourHotel | Refusal::NotTheGuest => of(&problem_types::FORBIDDEN),
+        Refusal::MissingScope { ref scope } => {
+            of(&problem_types::INSUFFICIENT_SCOPE).with("scopes", &vec![scope.clone()])
+        }
         Refusal::LinkReplaced => of(&problems::LINK_REPLACED),
         Refusal::LinkJustSent { wait_secs } => of(&problem_types::RATE_LIMITED).retry_after(wait_secs),
         Refusal::TooLateToChange { .. }

@@ -1,6 +1,6 @@
 //! Reports, and the night audit.
 
-use api_types::Balance;
+use api_types::{Balance, scope};
 use contracts::pdf::{self, RenderDocument};
 use contracts::reservations::{
     self, AuditTask, Comparison, GetNightAudit, GetReport, Nights, Performance, Report,
@@ -262,22 +262,22 @@ impl Api {
     ///
     /// At most 732 days, past or future, on one page. With `Accept: text/csv`, amounts have decimals.
     #[oai(
-        path = "/properties/:property_id/reports/performance",
+        path = "/properties/:hotel_id/reports/performance",
         method = "get",
         operation_id = "getPerformanceReport"
     )]
     async fn performance(
         &self,
-        #[oai(scope = "api_types::scope::HOTEL_MANAGE")] caller: SignedIn,
+        #[oai(scope = "scope::REPORTS_READ")] caller: SignedIn,
         request: &poem::Request,
         /// The property
-        property_id: Path<String>,
+        hotel_id: Path<String>,
         /// The first night
         from: Parameter<edge::Date>,
         /// The last night, included
         to: Parameter<edge::Date>,
     ) -> Result<JsonOrCsv<Page<PerformanceDay>>, ApiError> {
-        let (hotel, comparison) = self.read(&caller, &property_id, from.0, to.0).await?;
+        let (hotel, comparison) = self.read(&caller, &hotel_id, from.0, to.0).await?;
         let days = &comparison.period.days;
         let json = || {
             Page::single(
@@ -295,23 +295,19 @@ impl Api {
     ///
     /// Revenue by source and tax rate, payments by method, tourist tax and guests by country, against last year. A night counts on its
     /// date. Any other line of a folio counts on the business date of its posting, or on the check-out date if it was posted later.
-    #[oai(
-        path = "/properties/:property_id/reports/summary",
-        method = "get",
-        operation_id = "getSummaryReport"
-    )]
+    #[oai(path = "/properties/:hotel_id/reports/summary", method = "get", operation_id = "getSummaryReport")]
     async fn summary(
         &self,
-        #[oai(scope = "api_types::scope::HOTEL_MANAGE")] caller: SignedIn,
+        #[oai(scope = "scope::REPORTS_READ")] caller: SignedIn,
         request: &poem::Request,
         /// The property
-        property_id: Path<String>,
+        hotel_id: Path<String>,
         /// The first night
         from: Parameter<edge::Date>,
         /// The last night, included
         to: Parameter<edge::Date>,
     ) -> Result<JsonOrCsv<ReportSummary>, ApiError> {
-        let (hotel, comparison) = self.read(&caller, &property_id, from.0, to.0).await?;
+        let (hotel, comparison) = self.read(&caller, &hotel_id, from.0, to.0).await?;
         let json = || ReportSummary {
             currency: hotel.currency.to_string(),
             period: comparison.period.clone().into(),
@@ -326,21 +322,21 @@ impl Api {
 
     /// Get the report of a period as PDF
     #[oai(
-        path = "/properties/:property_id/reports/summary.pdf",
+        path = "/properties/:hotel_id/reports/summary.pdf",
         method = "get",
         operation_id = "getReportDocument"
     )]
     async fn document(
         &self,
-        #[oai(scope = "api_types::scope::HOTEL_MANAGE")] caller: SignedIn,
+        #[oai(scope = "scope::REPORTS_READ")] caller: SignedIn,
         /// The property
-        property_id: Path<String>,
+        hotel_id: Path<String>,
         /// The first night
         from: Parameter<edge::Date>,
         /// The last night, included
         to: Parameter<edge::Date>,
     ) -> Result<Pdf, ApiError> {
-        let (hotel, comparison) = self.read(&caller, &property_id, from.0, to.0).await?;
+        let (hotel, comparison) = self.read(&caller, &hotel_id, from.0, to.0).await?;
         let request = RenderDocument {
             template: pdf::REPORT.to_owned(),
             data_json: report::document(language::Locale::DEFAULT, &comparison, &hotel, now()).to_string(),
@@ -356,14 +352,14 @@ impl Api {
     ///
     /// A business day ends by itself, at the property's `day_end_time`. This lists the decisions that are left: guests who have neither
     /// arrived nor left, stays without a room, unpaid amounts and overbooked nights.
-    #[oai(path = "/properties/:property_id/night-audit", method = "get", operation_id = "getNightAudit")]
+    #[oai(path = "/properties/:hotel_id/night-audit", method = "get", operation_id = "getNightAudit")]
     async fn night_audit(
         &self,
-        #[oai(scope = "api_types::scope::HOTEL_MANAGE")] caller: SignedIn,
+        #[oai(scope = "scope::RESERVATIONS_READ")] caller: SignedIn,
         /// The property
-        property_id: Path<String>,
+        hotel_id: Path<String>,
     ) -> Result<Json<NightAudit>, ApiError> {
-        let hotel = api_types::id_in_path(&property_id)?;
+        let hotel = api_types::id_in_path(&hotel_id)?;
         Ok(Json(self.0.call(&caller.call(), GetNightAudit { hotel }).await?.into()))
     }
 }

@@ -1,12 +1,13 @@
 //! Operations on test clocks, for staff of stores with the sandbox bank. A property has at most one, so its id is the property's.
 
+use api_types::scope;
 use contracts::reservations::{
     AdvanceTestClock, CreateTestClock, DeleteTestClock, GetTestClock, ListTestClocks, Refusal,
 };
 use domain::HotelId;
-use edge::{ApiError, Created, Cursor, IdempotencyKey, Json, Limit, NoContent, Page, Problem, SignedIn};
+use edge::{ApiError, Created, Cursor, Json, Limit, NoContent, Page, Problem, SignedIn};
 use group::{Call, Failure};
-use poem_openapi::param::{Header, Path, Query as Parameter};
+use poem_openapi::param::{Path, Query as Parameter};
 use poem_openapi::{Object, OpenApi};
 use protocol::Timestamp;
 
@@ -18,7 +19,7 @@ pub(super) struct Api(pub Shared);
 #[derive(Debug, Clone, Object)]
 struct TestClock {
     /// The property.
-    property_id: String,
+    hotel_id: String,
     /// The time at the property.
     now: edge::Instant,
     /// When it was created, by the server's time.
@@ -28,7 +29,7 @@ struct TestClock {
 impl From<contracts::reservations::TestClock> for TestClock {
     fn from(clock: contracts::reservations::TestClock) -> Self {
         let contracts::reservations::TestClock { hotel, now, created_at } = clock;
-        Self { property_id: hotel.to_string(), now: now.into(), created_at: created_at.into() }
+        Self { hotel_id: hotel.to_string(), now: now.into(), created_at: created_at.into() }
     }
 }
 
@@ -37,7 +38,7 @@ impl From<contracts::reservations::TestClock> for TestClock {
 struct TestClockCreate {
     /// The property.
     #[oai(validator(max_length = 64))]
-    property_id: String,
+    hotel_id: String,
     /// Advances the clock to this time at once. If omitted, it shows the server's time.
     now: Option<edge::Instant>,
 }
@@ -59,11 +60,10 @@ impl Api {
     #[oai(path = "/test-clocks", method = "post", operation_id = "createTestClock")]
     async fn create(
         &self,
-        #[oai(scope = "api_types::scope::HOTEL_MANAGE")] caller: SignedIn,
-        #[oai(name = "Idempotency-Key")] key: Header<Option<IdempotencyKey>>,
+        #[oai(scope = "scope::HOTEL_WRITE")] caller: SignedIn,
         new: Json<TestClockCreate>,
     ) -> Result<Created<TestClock>, ApiError> {
-        let hotel = api_types::id_in_body::<HotelId>(&new.0.property_id, "/property_id")?;
+        let hotel = api_types::id_in_body::<HotelId>(&new.0.hotel_id, "/hotel_id")?;
         if !self.0.links.sandbox {
             return Err(Problem::new(&problems::SANDBOX_ONLY)
                 .detail(
@@ -73,7 +73,7 @@ impl Api {
                 .into());
         }
         let to = new.0.now.map(Timestamp::from);
-        let call = caller.call_with(key.0.as_ref(), "createTestClock", &hotel.to_string());
+        let call = caller.call().part(&hotel.to_string());
         let clock = self.0.call(&call, CreateTestClock { hotel, to }).await?;
         let clock = self.reach(&caller.call(), clock, to).await?;
         Ok(Created::new(format!("/v1/test-clocks/{hotel}"), 1, clock.into()))
@@ -85,7 +85,7 @@ impl Api {
     #[oai(path = "/test-clocks", method = "get", operation_id = "listTestClocks")]
     async fn list(
         &self,
-        #[oai(scope = "api_types::scope::HOTEL_MANAGE")] caller: SignedIn,
+        #[oai(scope = "scope::HOTEL_READ")] caller: SignedIn,
         limit: Parameter<Limit>,
         cursor: Parameter<Option<Cursor>>,
     ) -> Result<Json<Page<TestClock>>, ApiError> {
@@ -103,14 +103,14 @@ impl Api {
     /// Get the test clock of a property
     ///
     /// Returns the present time at the property.
-    #[oai(path = "/test-clocks/:property_id", method = "get", operation_id = "getTestClock")]
+    #[oai(path = "/test-clocks/:hotel_id", method = "get", operation_id = "getTestClock")]
     async fn get(
         &self,
-        #[oai(scope = "api_types::scope::HOTEL_MANAGE")] caller: SignedIn,
+        #[oai(scope = "scope::HOTEL_READ")] caller: SignedIn,
         /// The property
-        property_id: Path<String>,
+        hotel_id: Path<String>,
     ) -> Result<Json<TestClock>, ApiError> {
-        let hotel = api_types::id_in_path::<HotelId>(&property_id)?;
+        let hotel = api_types::id_in_path::<HotelId>(&hotel_id)?;
         Ok(Json(self.0.call(&caller.call(), GetTestClock { hotel }).await?.into()))
     }
 
@@ -118,14 +118,14 @@ impl Api {
     ///
     /// The property is back at the server's time. Its open holds expire, and refunds that are due later are sent now. Other
     /// reservations stay, with times that may be in the future.
-    #[oai(path = "/test-clocks/:property_id", method = "delete", operation_id = "deleteTestClock")]
+    #[oai(path = "/test-clocks/:hotel_id", method = "delete", operation_id = "deleteTestClock")]
     async fn delete(
         &self,
-        #[oai(scope = "api_types::scope::HOTEL_MANAGE")] caller: SignedIn,
+        #[oai(scope = "scope::HOTEL_WRITE")] caller: SignedIn,
         /// The property
-        property_id: Path<String>,
+        hotel_id: Path<String>,
     ) -> Result<NoContent, ApiError> {
-        let hotel = api_types::id_in_path::<HotelId>(&property_id)?;
+        let hotel = api_types::id_in_path::<HotelId>(&hotel_id)?;
         let call = caller.call();
         while !self.0.call(&call, DeleteTestClock { hotel }).await? {}
         Ok(NoContent)
@@ -135,18 +135,17 @@ impl Api {
     ///
     /// Everything due by then happens in order, each at its time: holds expire, and refunds of no-shows are sent. The response
     /// follows when this is done.
-    #[oai(path = "/test-clocks/:property_id/advance", method = "post", operation_id = "advanceTestClock")]
+    #[oai(path = "/test-clocks/:hotel_id/advance", method = "post", operation_id = "advanceTestClock")]
     async fn advance(
         &self,
-        #[oai(scope = "api_types::scope::HOTEL_MANAGE")] caller: SignedIn,
-        #[oai(name = "Idempotency-Key")] key: Header<Option<IdempotencyKey>>,
+        #[oai(scope = "scope::HOTEL_WRITE")] caller: SignedIn,
         /// The property
-        property_id: Path<String>,
+        hotel_id: Path<String>,
         advance: Json<TestClockAdvance>,
     ) -> Result<Json<TestClock>, ApiError> {
-        let hotel = api_types::id_in_path::<HotelId>(&property_id)?;
+        let hotel = api_types::id_in_path::<HotelId>(&hotel_id)?;
         let to = Timestamp::from(advance.0.now);
-        let call = caller.call_with(key.0.as_ref(), "advanceTestClock", &hotel.to_string());
+        let call = caller.call();
         let clock = self.0.call(&call, AdvanceTestClock { hotel, to }).await?;
         Ok(Json(self.reach(&caller.call(), clock, Some(to)).await?.into()))
     }

@@ -2,11 +2,11 @@
 
 use std::collections::BTreeSet;
 
-use contracts::HotelTask;
 use contracts::reservations::{
     AddRooms, Condition, FEEDS_MAX, InvalidField, NUMBERED_ROOMS_MAX, ROOM_NUMBER_CHARS_MAX, Refusal,
     RemoveRoom, ReplaceFeedKey, Room, SetCondition, UpdateRoom,
 };
+use contracts::scope;
 use domain::text::{is_blank, lower_case};
 use domain::{Date, HotelId, RoomId, RoomTypeId};
 use group::Turn;
@@ -19,7 +19,7 @@ use crate::{Reservations, access};
 
 pub(crate) fn add(turn: &mut Turn<'_, Reservations>, request: AddRooms) -> Result<Vec<Room>, Refusal> {
     let AddRooms { hotel, rooms } = request;
-    access::require(turn.caller(), hotel, HotelTask::Hotel)?;
+    access::require(turn.caller(), hotel, scope::HOTEL_WRITE)?;
     let condition_set = signature(turn, hotel)?;
     let mut numbers = numbers(turn, hotel, None);
     if numbers.len() + rooms.len() > NUMBERED_ROOMS_MAX {
@@ -54,7 +54,7 @@ pub(crate) fn add(turn: &mut Turn<'_, Reservations>, request: AddRooms) -> Resul
 
 pub(crate) fn update(turn: &mut Turn<'_, Reservations>, request: UpdateRoom) -> Result<Room, Refusal> {
     let UpdateRoom { hotel, room, expect, number, room_type } = request;
-    let mut room = find(turn, hotel, room, HotelTask::Hotel)?;
+    let mut room = find(turn, hotel, room, scope::HOTEL_WRITE)?;
     if expect.is_some_and(|version| version != room.version) {
         return Err(Refusal::Changed);
     }
@@ -76,7 +76,7 @@ pub(crate) fn update(turn: &mut Turn<'_, Reservations>, request: UpdateRoom) -> 
 }
 
 pub(crate) fn remove(turn: &mut Turn<'_, Reservations>, request: &RemoveRoom) -> Result<(), Refusal> {
-    let mut room = find(turn, request.hotel, request.room, HotelTask::Hotel)?;
+    let mut room = find(turn, request.hotel, request.room, scope::HOTEL_WRITE)?;
     let today = signature(turn, room.hotel)?.date;
     let stays = future_stays(turn, &room, today)?;
     // No writes above this line, no refusals below it.
@@ -96,7 +96,7 @@ pub(crate) fn set_condition(
     turn: &mut Turn<'_, Reservations>,
     request: &SetCondition,
 ) -> Result<Room, Refusal> {
-    let room = find(turn, request.hotel, request.room, HotelTask::Housekeeping)?;
+    let room = find(turn, request.hotel, request.room, scope::ROOMS_WRITE)?;
     let room = Room { condition: request.condition, condition_set: signature(turn, room.hotel)?, ..room };
     save(turn, &room);
     Ok(room)
@@ -106,7 +106,7 @@ pub(crate) fn replace_feed_key(
     turn: &mut Turn<'_, Reservations>,
     request: &ReplaceFeedKey,
 ) -> Result<Room, Refusal> {
-    let mut room = find(turn, request.hotel, request.room, HotelTask::Hotel)?;
+    let mut room = find(turn, request.hotel, request.room, scope::FEEDS_WRITE)?;
     room.feed_keys_replaced += 1;
     save(turn, &room);
     Ok(room)

@@ -9,7 +9,6 @@ pub(crate) mod outages;
 pub(crate) mod queries;
 pub(crate) mod segments;
 
-use contracts::HotelTask;
 use contracts::reservations::{Condition, Refusal, Room, Signature};
 use domain::{HotelId, RoomId};
 use group::Turn;
@@ -17,14 +16,9 @@ use group::Turn;
 use crate::state::{CHART_REVISIONS, HOTELS, ROOMS};
 use crate::{Reservations, access, clock, zone};
 
-/// The room, if the caller's role allows the task.
-fn find(
-    turn: &Turn<'_, Reservations>,
-    hotel: HotelId,
-    room: RoomId,
-    task: HotelTask,
-) -> Result<Room, Refusal> {
-    access::require(turn.caller(), hotel, task)?;
+/// The room, if the caller has the scope at its hotel.
+fn find(turn: &Turn<'_, Reservations>, hotel: HotelId, room: RoomId, scope: &str) -> Result<Room, Refusal> {
+    access::require(turn.caller(), hotel, scope)?;
     turn.get(&ROOMS, &(hotel, room)).ok_or(Refusal::NoSuchRoom)
 }
 

@@ -1,9 +1,9 @@
 //! Takes rooms out of order, and returns them to service.
 
-use contracts::HotelTask;
 use contracts::reservations::{
     AddOutage, EndOutage, InvalidField, Nights, Outage, REASON_CHARS_MAX, Refusal, Room,
 };
+use contracts::scope;
 use domain::text::is_blank;
 use group::Turn;
 
@@ -18,7 +18,7 @@ const OUTAGES_MAX: usize = 100;
 
 pub(crate) fn add(turn: &mut Turn<'_, Reservations>, request: AddOutage) -> Result<Room, Refusal> {
     let AddOutage { hotel, room, nights, reason } = request;
-    let mut room = find(turn, hotel, room, HotelTask::Bookings)?;
+    let mut room = find(turn, hotel, room, scope::DESK_WRITE)?;
     let signature = signature(turn, hotel)?;
     let (now, today) = (signature.at, signature.date);
     check_bounds(nights)?;
@@ -56,7 +56,7 @@ pub(crate) fn add(turn: &mut Turn<'_, Reservations>, request: AddOutage) -> Resu
 }
 
 pub(crate) fn end(turn: &mut Turn<'_, Reservations>, request: &EndOutage) -> Result<Room, Refusal> {
-    let mut room = find(turn, request.hotel, request.room, HotelTask::Bookings)?;
+    let mut room = find(turn, request.hotel, request.room, scope::DESK_WRITE)?;
     let today = signature(turn, room.hotel)?.date;
     let is_open = |outage: &Outage| outage.nights.from == request.from && outage.nights.to >= today;
     // It has ended already.

@@ -2,11 +2,11 @@
 
 use std::collections::BTreeMap;
 
-use contracts::HotelTask;
 use contracts::reservations::{
     Bar, CHART_NIGHTS_MAX, Condition, GetChartRevision, GetTapeChart, InvalidField, ListRooms, Nights,
     Refusal, Room, RoomStatus, Status, TapeChart,
 };
+use contracts::scope;
 use domain::{Date, Hotel};
 use group::View;
 use protocol::Principal;
@@ -25,7 +25,7 @@ pub(crate) fn list_rooms(
     caller: &Principal,
     request: &ListRooms,
 ) -> Result<Vec<RoomStatus>, Refusal> {
-    access::require(caller, request.hotel, HotelTask::Read)?;
+    access::require_staff(caller, request.hotel)?;
     Ok(statuses(view, &hotel(view, request.hotel)?.hotel))
 }
 
@@ -34,7 +34,7 @@ pub(crate) fn get_revision(
     caller: &Principal,
     request: &GetChartRevision,
 ) -> Result<u64, Refusal> {
-    access::require(caller, request.hotel, HotelTask::Read)?;
+    access::require(caller, request.hotel, scope::ROOMS_READ)?;
     Ok(view.get(&CHART_REVISIONS, &request.hotel).unwrap_or(0))
 }
 
@@ -44,7 +44,7 @@ pub(crate) fn get_tape_chart(
     request: &GetTapeChart,
 ) -> Result<TapeChart, Refusal> {
     let nights = request.nights;
-    access::require(caller, request.hotel, HotelTask::Bookings)?;
+    access::require(caller, request.hotel, scope::RESERVATIONS_READ)?;
     check_bounds(nights)?;
     if nights.to.0 - nights.from.0 >= CHART_NIGHTS_MAX {
         return Err(Refusal::Invalid(InvalidField::TooManyNights { max: CHART_NIGHTS_MAX.unsigned_abs() }));

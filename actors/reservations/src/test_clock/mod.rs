@@ -2,11 +2,11 @@
 
 pub(crate) mod queries;
 
-use contracts::HotelTask;
 use contracts::reservations::{
     AdvanceTestClock, CreateTestClock, DeleteTestClock, InvalidField, Refusal, Status, TEST_CLOCK_DAYS_MAX,
     TestClock,
 };
+use contracts::scope;
 use domain::{HotelId, ReservationId};
 use group::Turn;
 use protocol::Timestamp;
@@ -36,7 +36,7 @@ pub(crate) fn create(
     request: CreateTestClock,
 ) -> Result<TestClock, Refusal> {
     let CreateTestClock { hotel, to } = request;
-    access::require(turn.caller(), hotel, HotelTask::Hotel)?;
+    access::require(turn.caller(), hotel, scope::HOTEL_WRITE)?;
     if !turn.has(&HOTELS, &hotel) {
         return Err(Refusal::NoSuchHotel);
     }
@@ -90,7 +90,7 @@ pub(crate) fn wake(turn: &mut Turn<'_, Reservations>, hotel: HotelId) {
 }
 
 fn check_exists(turn: &Turn<'_, Reservations>, hotel: HotelId) -> Result<(), Refusal> {
-    access::require(turn.caller(), hotel, HotelTask::Hotel)?;
+    access::require(turn.caller(), hotel, scope::HOTEL_WRITE)?;
     if turn.has(&TEST_CLOCKS, &hotel) { Ok(()) } else { Err(Refusal::NoSuchTestClock) }
 }
 

@@ -1,7 +1,7 @@
 //! Reads test clocks, for staff.
 
 use contracts::reservations::{GetTestClock, ListTestClocks, Refusal, TestClock};
-use contracts::{HotelTask, manages_hotel};
+use contracts::{scope, staff_may};
 use domain::HotelId;
 use group::View;
 use protocol::Principal;
@@ -14,7 +14,7 @@ pub(crate) fn get_test_clock(
     caller: &Principal,
     request: &GetTestClock,
 ) -> Result<TestClock, Refusal> {
-    access::require(caller, request.hotel, HotelTask::Hotel)?;
+    access::require(caller, request.hotel, scope::HOTEL_READ)?;
     let row = view.get(&TEST_CLOCKS, &request.hotel).ok_or(Refusal::NoSuchTestClock)?;
     Ok(test_clock(view, request.hotel, row))
 }
@@ -27,7 +27,7 @@ pub(crate) fn list_test_clocks(
     // The empty tuple is a prefix of every key.
     let after = request.after.unwrap_or(HotelId(0));
     let rows = view.scan_after(&TEST_CLOCKS, &(), &after, false);
-    let own = rows.filter(|(hotel, _)| manages_hotel(caller, *hotel));
+    let own = rows.filter(|(hotel, _)| staff_may(caller, *hotel, scope::HOTEL_READ));
     own.take(request.limit.clamp(1, 101) as usize).map(|(hotel, row)| test_clock(view, hotel, row)).collect()
 }
 

@@ -4,7 +4,7 @@ use contracts::search::{
     AddPhoto, PHOTO_BYTES_MAX, PHOTO_TEXT_CHARS_MAX, PHOTOS_MAX, Photo, PhotoSubject, Refusal, RemovePhoto,
     UpdatePhoto,
 };
-use contracts::{HotelTask, staff_may};
+use contracts::{scope, staff_may};
 use domain::{Hotel, HotelId};
 use group::Turn;
 
@@ -76,7 +76,7 @@ pub(super) fn remove_photo(turn: &mut Turn<'_, Search>, request: RemovePhoto) ->
 
 /// The hotel and its photos, if the caller manages it.
 fn open(turn: &Turn<'_, Search>, hotel: HotelId) -> Result<(Hotel, Vec<Photo>), Refusal> {
-    if !staff_may(turn.caller(), hotel, HotelTask::Hotel) {
+    if !staff_may(turn.caller(), hotel, scope::HOTEL_WRITE) {
         return Err(Refusal::NotYourHotel);
     }
     let profile = turn.get(&HOTELS, &hotel).ok_or(Refusal::NoSuchHotel)?.profile;

@@ -4,7 +4,7 @@ use contracts::search::{
     AddReview, AnswerReview, InvalidReview, ModerateReview, REVIEW_ANSWER_CHARS_MAX, Refusal, Review,
     ReviewAnswer, ReviewStatus,
 };
-use contracts::{HotelTask, manages_all_hotels, staff_may};
+use contracts::{may_at_all_hotels, scope, staff_may};
 use domain::ReviewId;
 use domain::text::is_blank;
 use group::Turn;
@@ -48,7 +48,7 @@ pub(super) fn moderate_review(
     request: ModerateReview,
 ) -> Result<Review, Refusal> {
     let ModerateReview { review: id, rejected_because } = request;
-    if !manages_all_hotels(turn.caller()) {
+    if !may_at_all_hotels(turn.caller(), scope::HOTEL_WRITE) {
         return Err(Refusal::NotYourHotel);
     }
     let mut review = find(turn, id)?;
@@ -94,7 +94,7 @@ fn count(turn: &mut Turn<'_, Search>, id: ReviewId, review: &StoredReview, is_pu
 pub(super) fn answer_review(turn: &mut Turn<'_, Search>, request: AnswerReview) -> Result<Review, Refusal> {
     let AnswerReview { review: id, text } = request;
     let mut review = find(turn, id)?;
-    if !staff_may(turn.caller(), review.hotel, HotelTask::Hotel) {
+    if !staff_may(turn.caller(), review.hotel, scope::HOTEL_WRITE) {
         return Err(Refusal::NotYourHotel);
     }
     if review.status != ReviewStatus::Published {

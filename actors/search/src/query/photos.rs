@@ -1,9 +1,10 @@
 //! The photos of a hotel, and their files.
 
-use contracts::manages_hotel;
+use contracts::scope;
 use contracts::search::{
     Brand, CheckUpload, GetBrand, GetPhotoFile, ListPhotos, Photo, PhotoFile, PhotoSubject, Refusal,
 };
+use contracts::staff_may;
 use group::View;
 use protocol::Principal;
 
@@ -48,7 +49,7 @@ pub(super) fn check_upload(
     request: &CheckUpload,
 ) -> Result<Vec<Photo>, Refusal> {
     let hotel = request.hotel;
-    if manages_hotel(caller, hotel) {
+    if staff_may(caller, hotel, scope::HOTEL_READ) {
         Ok(list(view, &ListPhotos { hotel }))
     } else {
         Err(Refusal::NotYourHotel)

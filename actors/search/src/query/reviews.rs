@@ -2,7 +2,8 @@
 
 use std::collections::BTreeMap;
 
-use contracts::manages_all_hotels;
+use contracts::may_at_all_hotels;
+use contracts::scope;
 use contracts::search::{
     GetReviewOfStay, ListPendingReviews, ListReviews, Refusal, Review, ReviewPage, ReviewPosition,
 };
@@ -30,7 +31,7 @@ pub(super) fn pending(
     caller: &Principal,
     request: &ListPendingReviews,
 ) -> Result<ReviewPage, Refusal> {
-    if !manages_all_hotels(caller) {
+    if !may_at_all_hotels(caller, scope::HOTEL_READ) {
         return Err(Refusal::NotYourHotel);
     }
     let after = request.after.unwrap_or((Timestamp(i64::MIN), ReviewId(0)));

@@ -380,7 +380,7 @@ mod tests {
     #[test]
     fn the_openapi_document_passes_the_lint() {
         let documents =
-            edge::OpenApiDocuments::new(None, contracts::scope::DESCRIBED).with::<(
+            edge::OpenApiDocuments::new(None, contracts::scope::TABLE).with::<(
                 Api,
                 prices::Api,
                 reviews::Api,

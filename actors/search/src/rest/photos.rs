@@ -1,15 +1,13 @@
 //! Operations on the photos of properties, for their staff.
 
-use api_types::Bounded;
+use api_types::{Bounded, scope};
 use contracts::reservations::{self, GetManagedHotel};
 use contracts::search::{
     CheckUpload, ListPhotos, PHOTO_TEXT_CHARS_MAX, Photo, PhotoSubject, Refusal, RemovePhoto, Search,
     UpdatePhoto,
 };
 use domain::HotelId;
-use edge::{
-    ApiError, Created, IdempotencyKey, IfMatch, Json, MergePatch, NoContent, Page, SignedIn, Unread, WithETag,
-};
+use edge::{ApiError, Created, IfMatch, Json, MergePatch, NoContent, Page, SignedIn, Unread, WithETag};
 use poem_openapi::param::{Header, Path};
 use poem_openapi::types::MaybeUndefined;
 use poem_openapi::{Object, OpenApi};
@@ -19,7 +17,7 @@ use use_cases::photos::{self, FILE_BYTES_MAX, Upload};
 use super::{Tag, problem};
 
 /// The path of uploads, whose bodies may be larger than others.
-pub const UPLOAD_PATH: &str = "/v1/properties/:property_id/photos";
+pub const UPLOAD_PATH: &str = "/v1/properties/:hotel_id/photos";
 /// The largest body of an upload, in bytes: the file in base 64, and the description.
 pub const UPLOAD_BYTES_MAX: usize = FILE_BYTES_MAX / 3 * 4 + 4096;
 
@@ -137,14 +135,14 @@ impl PhotosApi {
     /// List the photos of a property
     ///
     /// In their order, without those of other servers, which the property names itself. There is only one page.
-    #[oai(path = "/properties/:property_id/photos", method = "get", operation_id = "listPropertyPhotos")]
+    #[oai(path = "/properties/:hotel_id/photos", method = "get", operation_id = "listPropertyPhotos")]
     async fn list(
         &self,
-        #[oai(scope = "api_types::scope::HOTEL_MANAGE")] caller: SignedIn,
+        #[oai(scope = "scope::HOTEL_READ")] caller: SignedIn,
         /// The property
-        property_id: Path<String>,
+        hotel_id: Path<String>,
     ) -> Result<Json<Page<PropertyPhoto>>, ApiError> {
-        let hotel: HotelId = api_types::id_in_path(&property_id)?;
+        let hotel: HotelId = api_types::id_in_path(&hotel_id)?;
         self.authorize(&caller, hotel).await?;
         let photos = self.call(&caller.call(), ListPhotos { hotel }).await?;
         Ok(Json(Page::single(photos.into_iter().map(PropertyPhoto::from).collect())))
@@ -154,16 +152,15 @@ impl PhotosApi {
     ///
     /// It is stored as JPEG, in up to three widths and without metadata such as the place where it was taken. A property has at
     /// most 60 photos, with those of its room types. A file that the property has already is not added again.
-    #[oai(path = "/properties/:property_id/photos", method = "post", operation_id = "createPropertyPhoto")]
+    #[oai(path = "/properties/:hotel_id/photos", method = "post", operation_id = "createPropertyPhoto")]
     async fn create(
         &self,
-        #[oai(scope = "api_types::scope::HOTEL_MANAGE")] caller: SignedIn,
-        #[oai(name = "Idempotency-Key")] key: Header<Option<IdempotencyKey>>,
+        #[oai(scope = "scope::HOTEL_WRITE")] caller: SignedIn,
         /// The property
-        property_id: Path<String>,
+        hotel_id: Path<String>,
         new: Unread<PropertyPhotoCreate>,
     ) -> Result<Created<PropertyPhoto>, ApiError> {
-        let hotel: HotelId = api_types::id_in_path(&property_id)?;
+        let hotel: HotelId = api_types::id_in_path(&hotel_id)?;
         self.authorize(&caller, hotel).await?;
         self.call(&caller.call(), CheckUpload { hotel }).await?;
         let PropertyPhotoCreate { image, alt_text: Bounded(alt_text), room_type_id, logo } =
@@ -175,7 +172,7 @@ impl PhotosApi {
         let file = data_encoding::BASE64
             .decode(image.as_bytes())
             .map_err(|_| ApiError::invalid("/image", "must be a base64-encoded file"))?;
-        let call = caller.call_with(key.0.as_ref(), "createPropertyPhoto", &property_id);
+        let call = caller.call();
         let added = photos::add(&self.client, &call, Upload { hotel, file, alt_text, subject }).await;
         let photo = added.map_err(|failure| edge::api_error(failure, problem))?.map_err(|error| {
             ApiError::unprocessable("/image", wording::words(language::Locale::DEFAULT, &error.code()))
@@ -188,21 +185,21 @@ impl PhotosApi {
     ///
     /// Its description, its room type, or its place among the photos of the property.
     #[oai(
-        path = "/properties/:property_id/photos/:photo_id",
+        path = "/properties/:hotel_id/photos/:photo_id",
         method = "patch",
         operation_id = "updatePropertyPhoto"
     )]
     async fn update(
         &self,
-        #[oai(scope = "api_types::scope::HOTEL_MANAGE")] caller: SignedIn,
+        #[oai(scope = "scope::HOTEL_WRITE")] caller: SignedIn,
         #[oai(name = "If-Match")] if_match: Header<Option<IfMatch>>,
         /// The property
-        property_id: Path<String>,
+        hotel_id: Path<String>,
         /// The photo
         photo_id: Path<String>,
         change: MergePatch<PropertyPhotoUpdate>,
     ) -> Result<WithETag<PropertyPhoto>, ApiError> {
-        let hotel: HotelId = api_types::id_in_path(&property_id)?;
+        let hotel: HotelId = api_types::id_in_path(&hotel_id)?;
         let photo = api_types::id_in_path(&photo_id)?;
         let expect = edge::expected_version(if_match.0.as_ref())?;
         let expect = expect.map(|version| u32::try_from(version).unwrap_or(u32::MAX));
@@ -218,19 +215,19 @@ impl PhotosApi {
     ///
     /// Its files are deleted as well.
     #[oai(
-        path = "/properties/:property_id/photos/:photo_id",
+        path = "/properties/:hotel_id/photos/:photo_id",
         method = "delete",
         operation_id = "deletePropertyPhoto"
     )]
     async fn delete(
         &self,
-        #[oai(scope = "api_types::scope::HOTEL_MANAGE")] caller: SignedIn,
+        #[oai(scope = "scope::HOTEL_WRITE")] caller: SignedIn,
         /// The property
-        property_id: Path<String>,
+        hotel_id: Path<String>,
         /// The photo
         photo_id: Path<String>,
     ) -> Result<NoContent, ApiError> {
-        let hotel: HotelId = api_types::id_in_path(&property_id)?;
+        let hotel: HotelId = api_types::id_in_path(&hotel_id)?;
         let photo = api_types::id_in_path(&photo_id)?;
         self.call(&caller.call(), RemovePhoto { hotel, photo }).await?;
         Ok(NoContent)

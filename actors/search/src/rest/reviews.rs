@@ -1,8 +1,8 @@
 //! Reviews of hotels: their list, the decisions of operators, and the answers of hotels. `reservations` has the operation with
 //! which guests write them.
 
-use api_types::Bounded;
 use api_types::Review;
+use api_types::{Bounded, scope};
 use contracts::search::{
     AnswerReview, ListPendingReviews, ListReviews, ModerateReview, REVIEW_ANSWER_CHARS_MAX, ReviewPage,
     ReviewPosition,
@@ -62,7 +62,7 @@ impl Api {
     #[oai(path = "/reviews/pending", method = "get", operation_id = "listPendingReviews")]
     async fn pending(
         &self,
-        #[oai(scope = "api_types::scope::HOTEL_MANAGE")] caller: SignedIn,
+        #[oai(scope = "scope::HOTEL_READ", scope = "scope::CLUSTER_MANAGE")] caller: SignedIn,
         limit: Query<Limit>,
         cursor: Query<Option<Cursor>>,
     ) -> Result<Json<Page<Review>>, ApiError> {
@@ -78,7 +78,7 @@ impl Api {
     #[oai(path = "/reviews/:review_id/publish", method = "post", operation_id = "publishReview")]
     async fn publish(
         &self,
-        #[oai(scope = "api_types::scope::HOTEL_MANAGE")] caller: SignedIn,
+        #[oai(scope = "scope::HOTEL_WRITE", scope = "scope::CLUSTER_MANAGE")] caller: SignedIn,
         /// The review
         review_id: Path<String>,
     ) -> Result<Json<Review>, ApiError> {
@@ -93,7 +93,7 @@ impl Api {
     #[oai(path = "/reviews/:review_id/reject", method = "post", operation_id = "rejectReview")]
     async fn reject(
         &self,
-        #[oai(scope = "api_types::scope::HOTEL_MANAGE")] caller: SignedIn,
+        #[oai(scope = "scope::HOTEL_WRITE", scope = "scope::CLUSTER_MANAGE")] caller: SignedIn,
         /// The review
         review_id: Path<String>,
         body: Json<ReviewReject>,
@@ -109,7 +109,7 @@ impl Api {
     #[oai(path = "/reviews/:review_id/answer", method = "put", operation_id = "answerReview")]
     async fn answer(
         &self,
-        #[oai(scope = "api_types::scope::HOTEL_MANAGE")] caller: SignedIn,
+        #[oai(scope = "scope::HOTEL_WRITE", scope = "scope::CLUSTER_MANAGE")] caller: SignedIn,
         /// The review
         review_id: Path<String>,
         body: Json<ReviewAnswerUpdate>,
@@ -125,7 +125,7 @@ impl Api {
     #[oai(path = "/reviews/:review_id/answer", method = "delete", operation_id = "removeReviewAnswer")]
     async fn remove_answer(
         &self,
-        #[oai(scope = "api_types::scope::HOTEL_MANAGE")] caller: SignedIn,
+        #[oai(scope = "scope::HOTEL_WRITE", scope = "scope::CLUSTER_MANAGE")] caller: SignedIn,
         /// The review
         review_id: Path<String>,
     ) -> Result<Json<Review>, ApiError> {

@@ -49,6 +49,7 @@ impl Coded for Refusal {
             Self::NotPayable(NotPayable::BeyondBankLimits { amount }) => {
                 code!(locale, "refused-beyond-bank-limits", amount)
             }
+            Self::MissingScope { scope } => Code::new("refused-missing-scope").with("scope", scope.clone()),
             Self::NotYourHotel => Code::new("refused-not-your-hotel"),
             Self::ReferenceTaken => Code::new("refused-reference-taken"),
             Self::InventoryBelowTaken { room_type, night: date, taken, rooms } => {

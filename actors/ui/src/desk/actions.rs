@@ -1,10 +1,9 @@
 //! Check-in, check-out, no-show, and undoing them. Each leads back to the page it came from, which offers to undo it.
 
-use contracts::HotelTask;
 use contracts::reservations::{
-    CheckIn, CheckOut, DeskAction, GetReservation, NoShow, RefundingAction, Refusal, Reservation,
-    Reservations, Status, Undo,
+    CheckIn, CheckOut, DeskAction, GetReservation, NoShow, Refusal, Reservation, Reservations, Status, Undo,
 };
+use contracts::scope;
 use domain::{Money, ReservationId};
 use group::Failure;
 use poem::web::Path;
@@ -46,18 +45,9 @@ pub(super) async fn check_out(
     let penalty = penalty.map(|penalty| penalty.ok_or(PageError::BadRequest)).transpose()?;
     let keep_price = fields.get("action") == KEEP_PRICE;
     let departure = |reservation| CheckOut { reservation, penalty, keep_price };
-    if penalty.is_some() {
-        context.check_form(&fields)?;
-        let id = path.1.parse().map_err(|_| PageError::NotFound)?;
-        let call = staff(&mut context).await?;
-        use_cases::changes::check_sign_in(
-            context.client(),
-            &call,
-            id,
-            RefundingAction::CheckOut(departure(id)),
-        )
-        .await?;
-    } else if let Some(warning) = warn(&mut context, &path, &fields, Status::CheckedIn).await? {
+    if penalty.is_none()
+        && let Some(warning) = warn(&mut context, &path, &fields, Status::CheckedIn).await?
+    {
         return Ok(warning);
     }
     act(context, path, fields, departure).await
@@ -108,7 +98,7 @@ async fn warn(
     if [ANYWAY, KEEP_PRICE].contains(&fields.get("action")) {
         return Ok(None);
     }
-    let desk = Desk::open(context, hotel, HotelTask::Bookings).await?;
+    let desk = Desk::open(context, hotel, scope::DESK_WRITE).await?;
     let reservation = id.parse().map_err(|_| PageError::NotFound)?;
     let Ok(found) = context.client().call(&desk.call, GetReservation { reservation }).await else {
         return Ok(None);
@@ -145,7 +135,7 @@ where
         Ok(_) => Ok(context.redirect(&format!("{back}?done={id}"))),
         Err(Failure::Refused(refusal)) => {
             // For the time at the hotel.
-            Desk::open(&mut context, &hotel, HotelTask::Bookings).await?;
+            Desk::open(&mut context, &hotel, scope::DESK_WRITE).await?;
             let why = words::refusal(&context, &refusal);
             context.flash("failed", why);
             // The booking offers the ways to go on.

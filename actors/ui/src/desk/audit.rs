@@ -1,9 +1,9 @@
 //! The night audit: the decisions that the past business days have left.
 
-use contracts::HotelTask;
 use contracts::reservations::{
     AuditTask, GetNightAudit, GetReservation, NightAudit, Overbooking, Reservation,
 };
+use contracts::scope;
 use futures::future::try_join_all;
 use poem::web::Path;
 use poem::{Response, handler};
@@ -66,7 +66,7 @@ struct Tasks {
 
 #[handler]
 pub(super) async fn show(mut context: PageContext, Path(hotel): Path<String>) -> Result<Response, PageError> {
-    let desk = Desk::open(&mut context, &hotel, HotelTask::Bookings).await?;
+    let desk = Desk::open(&mut context, &hotel, scope::DESK_WRITE).await?;
     let locale = context.locale;
     let audit = context.client().call(&desk.call, GetNightAudit { hotel: desk.hotel.id }).await?;
     let mut lists = Vec::new();

@@ -18,9 +18,9 @@ pub(super) use collection::{charge_again, send_link, waive};
 pub(super) use money::{give_refund, settle, take_payment};
 pub(super) use rooms::{cancel_room, name_guest};
 
-use contracts::HotelTask;
 use contracts::payments::ListReservationPayments;
 use contracts::reservations::{BookingNumber, GetReservation, GuestDetails, Reservation, Source, Status};
+use contracts::scope;
 use domain::ReservationId;
 use group::Failure;
 use poem::web::Path;
@@ -57,7 +57,7 @@ struct Opened {
 
 impl Opened {
     async fn read(context: &mut PageContext, hotel: &str, reservation: &str) -> Result<Self, PageError> {
-        let desk = Desk::open(context, hotel, HotelTask::Bookings).await?;
+        let desk = Desk::open(context, hotel, scope::DESK_WRITE).await?;
         let id: ReservationId = reservation.parse().map_err(|_| PageError::NotFound)?;
         let client = &context.site.dependencies.client;
         match client.call(&desk.call, GetReservation { reservation: id }).await {

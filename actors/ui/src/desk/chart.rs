@@ -1,9 +1,9 @@
 //! The tape chart: rooms down, nights across, a bar for each stay.
 
-use contracts::HotelTask;
 use contracts::reservations::{
     Bar, GetCalendar, GetChartRevision, GetTapeChart, Nights, Outage, RoomStatus, Status, TapeChart,
 };
+use contracts::scope;
 use domain::{Date, RoomType};
 use futures::future::try_join_all;
 use poem::http::header;
@@ -94,7 +94,7 @@ pub(super) async fn show(
     Path(hotel): Path<String>,
     fields: Fields,
 ) -> Result<Response, PageError> {
-    let desk = Desk::open(&mut context, &hotel, HotelTask::Bookings).await?;
+    let desk = Desk::open(&mut context, &hotel, scope::DESK_WRITE).await?;
     let days = WIDTHS.into_iter().find(|days| fields.get("days").parse() == Ok(*days)).unwrap_or(WIDTHS[1]);
     let is_near = |from: &Date| from.0.abs_diff(desk.today.0) < 20 * 366;
     let from = fields.get("from").parse().ok().filter(is_near).unwrap_or(desk.today.plus_days(-1));

@@ -1,7 +1,7 @@
 //! The calendar feeds on the page of a room: its own, and those that it reads from portals.
 
-use contracts::HotelTask;
 use contracts::reservations::{Feed, GetFeedKey, ListFeeds, RefreshFeed, RemoveFeed, ReplaceFeedKey, Room};
+use contracts::scope;
 use edge::InProcess;
 use group::Failure;
 use poem::web::Path;
@@ -35,7 +35,7 @@ pub(super) async fn view(
     desk: &Desk,
     room: &Room,
 ) -> Result<Option<Feeds>, PageError> {
-    if !desk.role.may(HotelTask::Hotel) {
+    if !desk.role.may(scope::FEEDS_READ) {
         return Ok(None);
     }
     let (dependencies, hotel) = (&context.site.dependencies, desk.hotel.id);
@@ -63,7 +63,7 @@ pub(super) async fn change(
     fields: Fields,
 ) -> Result<Response, PageError> {
     context.check_form(&fields)?;
-    let desk = Desk::open(&mut context, &hotel, HotelTask::Hotel).await?;
+    let desk = Desk::open(&mut context, &hotel, scope::FEEDS_WRITE).await?;
     let (hotel, room, client) =
         (desk.hotel.id, room.parse().map_err(|_| PageError::NotFound)?, &context.site.dependencies.client);
     let feed = || fields.get("feed").parse().map_err(|_| PageError::BadRequest);

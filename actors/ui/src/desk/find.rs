@@ -1,7 +1,7 @@
 //! Finding a booking by the guest's details: a name, a phone number, an email address or a number.
 
-use contracts::HotelTask;
 use contracts::reservations::{FindReservations, GetReservation, Position, Reservation, Status};
+use contracts::scope;
 use domain::ReservationId;
 use poem::web::Path;
 use poem::{Response, handler};
@@ -47,7 +47,7 @@ pub(super) async fn find(
     Path(hotel): Path<String>,
     fields: Fields,
 ) -> Result<Response, PageError> {
-    let desk = Desk::open(&mut context, &hotel, HotelTask::Bookings).await?;
+    let desk = Desk::open(&mut context, &hotel, scope::DESK_WRITE).await?;
     let text: String = fields.get("q").chars().take(TEXT_MAX).collect();
     let client = context.client().clone();
     // A number opens the booking, also one that was never confirmed.

@@ -4,7 +4,7 @@ use std::cmp::Ordering;
 
 use contracts::reservations::{GetManagedHotel, ListManagedHotels, ListRooms, ManagedHotel, RoomStatus};
 use contracts::users::GetOwnRole;
-use contracts::{HotelRole, HotelTask};
+use contracts::{HotelRole, scope};
 use domain::{Date, Hotel, HotelId, RoomTypeId};
 use group::{Call, Failure};
 use poem::Response;
@@ -63,12 +63,12 @@ pub(super) async fn staff(context: &mut PageContext) -> Result<Call, PageError> 
 }
 
 impl Desk {
-    /// Opens the hotel in a URL for a task of the signed-in user, and sets the page's time to that of the hotel.
+    /// Opens the hotel in a URL for the signed-in user, and sets the page's time to that of the hotel.
     ///
     /// # Errors
     /// [`PageError::NotFound`] if the user does not work for a hotel with this id; [`PageError::OtherRole`] if the role does not
-    /// include the task.
-    pub async fn open(context: &mut PageContext, id: &str, task: HotelTask) -> Result<Self, PageError> {
+    /// have the scope.
+    pub async fn open(context: &mut PageContext, id: &str, scope: &str) -> Result<Self, PageError> {
         let id: HotelId = id.parse().map_err(|_| PageError::NotFound)?;
         let call = staff(context).await?;
         let client = context.client().clone();
@@ -84,7 +84,7 @@ impl Desk {
         };
         // The services check the role in any case. Without an answer, the page is shown as for managers.
         let role = role.ok().flatten().unwrap_or(HotelRole::Manager);
-        if !role.may(task) {
+        if !role.may(scope) {
             let start = format!("/desk/{id}");
             let own = match role {
                 HotelRole::Manager | HotelRole::Receptionist => "",
@@ -157,7 +157,7 @@ impl Desk {
         title: &str,
         view: impl Serialize,
     ) -> Result<Response, PageError> {
-        let may = |task| self.role.may(task);
+        let may = |scope| self.role.may(scope);
         let others = self.others.iter().map(|(id, name)| OtherHotel { name, href: format!("/desk/{id}") });
         let desk = DeskFrame {
             name: &self.hotel.name,
@@ -165,11 +165,11 @@ impl Desk {
             section,
             others: others.collect(),
             active: self.hotel.active,
-            bookings: may(HotelTask::Bookings),
-            rates: may(HotelTask::Rates),
-            housekeeping: may(HotelTask::Housekeeping),
-            reports: may(HotelTask::Reports),
-            manager: may(HotelTask::Hotel),
+            bookings: may(scope::DESK_WRITE),
+            rates: may(scope::RATES_WRITE),
+            housekeeping: may(scope::ROOMS_WRITE),
+            reports: may(scope::REPORTS_READ),
+            manager: may(scope::HOTEL_WRITE),
         };
         context.form_page(template, title, Framed { desk, view })
     }

@@ -1,7 +1,7 @@
 //! Today's cleaning list. It shows no data about guests.
 
-use contracts::HotelTask;
 use contracts::reservations::{Condition, RoomStatus, SetCondition};
+use contracts::scope;
 use domain::RoomId;
 use input::Input;
 use poem::web::Path;
@@ -39,7 +39,7 @@ struct NewCondition {
 
 #[handler]
 pub(super) async fn show(mut context: PageContext, Path(hotel): Path<String>) -> Result<Response, PageError> {
-    let desk = Desk::open(&mut context, &hotel, HotelTask::Housekeeping).await?;
+    let desk = Desk::open(&mut context, &hotel, scope::ROOMS_WRITE).await?;
     let mut rooms = desk.rooms(&context).await?;
     // Rooms that guests wait for come first, and then those that are empty.
     rooms.sort_by_key(|status| (status.is_out_of_order, !status.has_arrival, status.is_occupied));
@@ -79,7 +79,7 @@ pub(super) async fn set_condition(
     fields: Fields,
 ) -> Result<Response, PageError> {
     let NewCondition { room, condition } = Form::of_button(&context, &fields)?;
-    let desk = Desk::open(&mut context, &hotel, HotelTask::Housekeeping).await?;
+    let desk = Desk::open(&mut context, &hotel, scope::ROOMS_WRITE).await?;
     let set = context.client().call(&desk.call, SetCondition { hotel: desk.hotel.id, room, condition }).await;
     let name = text!(context.locale, &format!("desk-condition-{}", condition.as_str()));
     let done =

@@ -2,7 +2,7 @@
 
 use std::time::Duration;
 
-use contracts::HotelTask;
+use contracts::scope;
 use group::Call;
 use poem::web::{Multipart, Path};
 use poem::{Response, handler};
@@ -21,7 +21,7 @@ const ERRORS_SHOWN: usize = 50;
 
 #[handler]
 pub(super) async fn show(mut context: PageContext, Path(hotel): Path<String>) -> Result<Response, PageError> {
-    let desk = Desk::open(&mut context, &hotel, HotelTask::Hotel).await?;
+    let desk = Desk::open(&mut context, &hotel, scope::IMPORTS_WRITE).await?;
     page(&mut context, &desk, &[], Value::Null)
 }
 
@@ -45,7 +45,7 @@ pub(super) async fn upload(
     Path(hotel): Path<String>,
     mut form: Multipart,
 ) -> Result<Response, PageError> {
-    let desk = Desk::open(&mut context, &hotel, HotelTask::Hotel).await?;
+    let desk = Desk::open(&mut context, &hotel, scope::IMPORTS_WRITE).await?;
     let (mut fields, mut file) = (Fields::default(), Vec::new());
     while let Some(field) = form.next_field().await.map_err(|_| PageError::BadRequest)? {
         let name = field.name().unwrap_or_default().to_owned();

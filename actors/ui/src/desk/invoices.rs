@@ -1,7 +1,7 @@
 //! The invoices of the hotel.
 
-use contracts::HotelTask;
 use contracts::reservations::{InvoiceStatus, ListInvoices};
+use contracts::scope;
 use poem::web::Path;
 use poem::{Response, handler};
 use serde_json::{Value, json};
@@ -19,7 +19,7 @@ pub(super) async fn list(
     Path(hotel): Path<String>,
     fields: Fields,
 ) -> Result<Response, PageError> {
-    let desk = Desk::open(&mut context, &hotel, HotelTask::Bookings).await?;
+    let desk = Desk::open(&mut context, &hotel, scope::INVOICES_READ).await?;
     let only_open = !fields.get("open").is_empty();
     let request = ListInvoices {
         hotel: desk.hotel.id,

@@ -7,12 +7,12 @@ mod stay;
 
 use std::time::Duration;
 
-use contracts::HotelTask;
 use contracts::payments::HotelMethod;
 use contracts::reservations::{
     BookForGuest, DeskPayment, GetOffers, GetReservation, Guest, GuestDetails, InvalidField, Offer, Quote,
     Refusal, Reservation, Status,
 };
+use contracts::scope;
 use contracts::users::NAME_CHARS_MAX;
 use domain::RoomId;
 use domain::input::{Amount, Email, Phone};
@@ -127,7 +127,7 @@ pub(super) async fn show(
     Path(hotel): Path<String>,
     mut fields: Fields,
 ) -> Result<Response, PageError> {
-    let desk = Desk::open(&mut context, &hotel, HotelTask::Bookings).await?;
+    let desk = Desk::open(&mut context, &hotel, scope::DESK_WRITE).await?;
     let locale = context.locale;
     let mut form = Form::<Booking>::new(&context);
     form.offer("/language", Language::ALL.map(|one| Choice::new(one.code(), words::language(locale, one))));

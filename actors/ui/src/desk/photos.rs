@@ -1,6 +1,6 @@
 //! The photos of the hotel: upload, order, descriptions and removal. The page of the website posts its logo here too.
 
-use contracts::HotelTask;
+use contracts::scope;
 use contracts::search::{
     ListPhotos, PHOTO_TEXT_CHARS_MAX, PHOTOS_MAX, PhotoSubject, Refusal, RemovePhoto, UpdatePhoto,
 };
@@ -85,7 +85,7 @@ pub(super) async fn show(
     Path(hotel): Path<String>,
     fields: Fields,
 ) -> Result<Response, PageError> {
-    let desk = Desk::open(&mut context, &hotel, HotelTask::Hotel).await?;
+    let desk = Desk::open(&mut context, &hotel, scope::HOTEL_WRITE).await?;
     let (hotel, mut form) = (desk.hotel.id, Form::new(&context));
     if let Some(PhotoChange { photo, alt_text, subject, position, action }) =
         form.submitted(&context, &fields)?
@@ -157,7 +157,7 @@ pub(super) async fn add(
     mut parts: Multipart,
 ) -> Result<Response, PageError> {
     // Before the body is read.
-    let mut desk = Desk::open(&mut context, &hotel, HotelTask::Hotel).await?;
+    let mut desk = Desk::open(&mut context, &hotel, scope::HOTEL_WRITE).await?;
     let (mut fields, mut files) = (Fields::default(), Vec::new());
     while let Some(field) = parts.next_field().await.map_err(|_| PageError::BadRequest)? {
         let name = field.name().unwrap_or_default().to_owned();

@@ -1,7 +1,7 @@
 //! Managers answer a guest's request for a copy of their data, or for its erasure.
 
-use contracts::HotelTask;
 use contracts::reservations::{BookingNumber, ErasureObstacle, GuestReservation};
+use contracts::scope;
 use domain::ReservationId;
 use domain::input::Email;
 use input::Input;
@@ -76,7 +76,7 @@ pub(super) async fn show(
     Path(hotel): Path<String>,
     fields: Fields,
 ) -> Result<Response, PageError> {
-    let desk = Desk::open(&mut context, &hotel, HotelTask::Hotel).await?;
+    let desk = Desk::open(&mut context, &hotel, scope::PRIVACY_WRITE).await?;
     let (data, locale, mut form) = (context.personal_data(), context.locale, Form::new(&context));
     let (mut found, mut erased) = (None, None);
     if let Some(PrivacyRequest { email, action, confirmed }) = form.submitted(&context, &fields)?

@@ -3,10 +3,10 @@
 mod edit;
 mod log;
 
-use contracts::HotelTask;
 use contracts::reservations::{
     CalendarEdit, CalendarNight, GetCalendar, ListCalendarChanges, Nights, SetCalendar, UndoCalendarChange,
 };
+use contracts::scope;
 use domain::{Date, RoomType, RoomTypeId};
 use futures::future::join_all;
 use input::{Input, Int};
@@ -111,7 +111,7 @@ pub(super) async fn show(
     Path(hotel): Path<String>,
     fields: Fields,
 ) -> Result<Response, PageError> {
-    let desk = Desk::open(&mut context, &hotel, HotelTask::Rates).await?;
+    let desk = Desk::open(&mut context, &hotel, scope::RATES_WRITE).await?;
     let (hotel, client, locale) = (desk.hotel.id, context.client().clone(), context.locale);
     let Selection { from, room } = Form::new(&context).read(&fields).unwrap_or_default();
     let from = from.unwrap_or(desk.today);
@@ -238,7 +238,7 @@ pub(super) async fn undo(
     fields: Fields,
 ) -> Result<Response, PageError> {
     let Undo { from, number } = Form::of_button(&context, &fields)?;
-    let desk = Desk::open(&mut context, &hotel, HotelTask::Rates).await?;
+    let desk = Desk::open(&mut context, &hotel, scope::RATES_WRITE).await?;
     let undone = context.client().call(&desk.call, UndoCalendarChange { hotel: desk.hotel.id, number }).await;
     let done = undone.map(|()| text!(context.locale, "desk-calendar-change-undone"));
     outcome::redirect(&mut context, done, &desk.href(&format!("/rates?from={from}")))

@@ -1,8 +1,8 @@
 //! Reports of a period against last year: as a page with charts, as CSV and as PDF.
 
-use contracts::HotelTask;
 use contracts::pdf::{self, RenderDocument};
 use contracts::reservations::{Comparison, GetReport, Nights, Performance};
+use contracts::scope;
 use domain::{Currency, Date};
 use edge::{Csv, Pdf};
 use group::Failure;
@@ -24,7 +24,7 @@ pub(super) async fn show(
     Path(hotel): Path<String>,
     fields: Fields,
 ) -> Result<Response, PageError> {
-    let desk = Desk::open(&mut context, &hotel, HotelTask::Reports).await?;
+    let desk = Desk::open(&mut context, &hotel, scope::REPORTS_READ).await?;
     let (periods, hotel) = (periods(desk.today), &desk.hotel);
     let date = |name, otherwise| fields.get(name).parse().unwrap_or(otherwise);
     let nights = Nights { from: date("from", periods[0].1.from), to: date("to", periods[0].1.to) };

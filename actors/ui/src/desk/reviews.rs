@@ -1,6 +1,6 @@
 //! Reviews at the front desk: the answers of a hotel, and moderation by group-wide staff.
 
-use contracts::HotelTask;
+use contracts::scope;
 use contracts::search::{
     AnswerReview, ListPendingReviews, ListReviews, ModerateReview, REVIEW_ANSWER_CHARS_MAX, Refusal, Review,
     ReviewPage, ReviewPosition,
@@ -85,7 +85,7 @@ pub(super) async fn show(
     Path(hotel): Path<String>,
     fields: Fields,
 ) -> Result<Response, PageError> {
-    let desk = Desk::open(&mut context, &hotel, HotelTask::Hotel).await?;
+    let desk = Desk::open(&mut context, &hotel, scope::HOTEL_WRITE).await?;
     let (cursor, mut form) = (fields.get("cursor"), Form::new(&context));
     if let Some(Answer { review, text }) = form.submitted(&context, &fields)? {
         let done = if text.is_some() { "desk-reply-published" } else { "desk-reply-removed" };

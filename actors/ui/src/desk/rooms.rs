@@ -1,10 +1,10 @@
 //! The numbered rooms of the hotel, and their periods out of order.
 
-use contracts::HotelTask;
 use contracts::reservations::{
     AddOutage, AddRooms, EndOutage, Nights, REASON_CHARS_MAX, ROOM_NUMBER_CHARS_MAX, Refusal, RemoveRoom,
     RoomStatus, UpdateRoom,
 };
+use contracts::scope;
 use domain::{Date, RoomTypeId};
 use group::Failure;
 use input::{Input, Record, Text};
@@ -54,8 +54,8 @@ pub(super) async fn list(
     Path(hotel): Path<String>,
     fields: Fields,
 ) -> Result<Response, PageError> {
-    let task = if context.is_posted() { HotelTask::Hotel } else { HotelTask::Bookings };
-    let desk = Desk::open(&mut context, &hotel, task).await?;
+    let needed = if context.is_posted() { scope::HOTEL_WRITE } else { scope::DESK_WRITE };
+    let desk = Desk::open(&mut context, &hotel, needed).await?;
     let (locale, mut form, empty) = (context.locale, Form::<NewRooms>::new(&context), Form::new(&context));
     if let Some(new) = form.submitted(&context, &fields)? {
         let rooms = numbers(&new.numbers).into_iter().map(|number| (number, new.room_type)).collect();
@@ -138,7 +138,7 @@ pub(super) async fn show(
     Path((hotel, room)): Path<(String, String)>,
     fields: Fields,
 ) -> Result<Response, PageError> {
-    let desk = Desk::open(&mut context, &hotel, HotelTask::Bookings).await?;
+    let desk = Desk::open(&mut context, &hotel, scope::DESK_WRITE).await?;
     let found = desk.rooms(&context).await?.into_iter().find(|status| room.parse() == Ok(status.room.id));
     let stored = found.ok_or(PageError::NotFound)?.room;
     let (hotel, room, client, locale) = (desk.hotel.id, stored.id, context.client().clone(), context.locale);

@@ -1,7 +1,7 @@
 //! The hotel's settings: a side menu, and one subject on a page.
 
-use contracts::HotelTask;
 use contracts::reservations::ManagedHotel;
+use contracts::scope;
 use contracts::search::{ListPhotos, PhotoSubject};
 use domain::input::{HotelInput, Language};
 use domain::{Colour, Hotel, Translation};
@@ -40,7 +40,7 @@ struct Settings {
 
 impl Settings {
     async fn open(mut context: PageContext, hotel: &str, fields: Fields) -> Result<Self, PageError> {
-        let desk = Desk::open(&mut context, hotel, HotelTask::Hotel).await?;
+        let desk = Desk::open(&mut context, hotel, scope::HOTEL_WRITE).await?;
         let stored =
             ManagedHotel { hotel: desk.hotel.clone(), version: desk.version, updated_at: context.now };
         Ok(Self { context, desk, stored, fields })

@@ -3,7 +3,7 @@
 use contracts::users::{
     AcceptInvitations, InviteStaff, ListStaff, Refusal, RemoveStaff, RevokeInvitation, SetStaffRole,
 };
-use contracts::{HotelRole, HotelTask};
+use contracts::{HotelRole, scope};
 use domain::UserId;
 use domain::input::Email;
 use group::Failure;
@@ -87,7 +87,7 @@ pub(super) async fn show(
     Path(hotel): Path<String>,
     fields: Fields,
 ) -> Result<Response, PageError> {
-    let desk = Desk::open(&mut context, &hotel, HotelTask::Hotel).await?;
+    let desk = Desk::open(&mut context, &hotel, scope::STAFF_WRITE).await?;
     let (hotel, locale, mut form) = (desk.hotel.id, context.locale, Form::new(&context));
     if let Some(NewInvitation { email, role }) = form.submitted(&context, &fields)? {
         let request = InviteStaff { hotel, email: email.clone(), role };
@@ -125,7 +125,7 @@ pub(super) async fn change_role(
     fields: Fields,
 ) -> Result<Response, PageError> {
     let NewRole { user, role } = Form::of_button(&context, &fields)?;
-    let desk = Desk::open(&mut context, &hotel, HotelTask::Hotel).await?;
+    let desk = Desk::open(&mut context, &hotel, scope::STAFF_WRITE).await?;
     let set = context.client().call(&desk.call, SetStaffRole { hotel: desk.hotel.id, user, role }).await;
     let done = text!(context.locale, "desk-role-changed", label = label(context.locale, role));
     outcome::redirect(&mut context, set.map(|()| done), &desk.href("/staff"))
@@ -139,7 +139,7 @@ pub(super) async fn remove(
     fields: Fields,
 ) -> Result<Response, PageError> {
     let Removal { user, email } = Form::of_button(&context, &fields)?;
-    let desk = Desk::open(&mut context, &hotel, HotelTask::Hotel).await?;
+    let desk = Desk::open(&mut context, &hotel, scope::STAFF_WRITE).await?;
     let (client, call, hotel) = (context.client(), &desk.call, desk.hotel.id);
     let (removed, done) = match user {
         Some(user) => (client.call(call, RemoveStaff { hotel, user }).await, "desk-role-revoked"),

@@ -1,10 +1,10 @@
 //! The day at the hotel: arrivals, departures, in-house guests and available rooms.
 
-use contracts::HotelTask;
 use contracts::reservations::{
     AuditTask, CalendarNight, DayList, GetCalendar, GetDayList, GetNightAudit, GetReservation, Nights,
     Reservation, ReservationPage, Status, TimelineEvent,
 };
+use contracts::scope;
 use domain::{Date, ReservationId, RoomType};
 use futures::future::{join_all, try_join_all};
 use poem::web::Path;
@@ -25,7 +25,7 @@ pub(super) async fn show(
     Path(hotel): Path<String>,
     fields: Fields,
 ) -> Result<Response, PageError> {
-    let desk = Desk::open(&mut context, &hotel, HotelTask::Bookings).await?;
+    let desk = Desk::open(&mut context, &hotel, scope::DESK_WRITE).await?;
     let date = fields.get("date").parse().unwrap_or(desk.today);
     let is_today = date == desk.today;
     let (rooms, audit, lists, free, done) = futures::join!(

@@ -59,7 +59,7 @@ pub(super) async fn page(
             return Ok(expected::retry(&mut context, title, "cancel-refund-changed-text"));
         }
         let cancel = Cancel { reservation: booking.id, expect: Some(booking.version), penalty: None };
-        match use_cases::changes::cancel(context.client(), &opened.call, cancel).await {
+        match context.client().call(&opened.call, cancel).await {
             Ok(_) => {}
             Err(Failure::Refused(Refusal::Changed)) => context.flash("heed", text!(locale, "cancel-changed")),
             Err(Failure::Refused(refusal)) => context.flash("failed", refusal_text(&context, &refusal)),

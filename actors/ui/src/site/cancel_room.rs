@@ -53,8 +53,7 @@ pub(super) async fn page(
         format!("{}_{}_{}_{}", change.quote.total, change.penalty, change.refund, change.due_at_hotel);
     if let Some(form) = posted {
         let cancelled = if form.expected == expected {
-            use_cases::changes::cancel_room(context.client(), &opened.call, request(Some(booking.version)))
-                .await
+            context.client().call(&opened.call, request(Some(booking.version))).await
         } else {
             Err(Failure::Refused(Refusal::Changed))
         };

@@ -25,7 +25,7 @@ const BUFFER_BYTES: usize = 256 << 10;
 #[handler]
 pub async fn stream(request: &poem::Request, context: poem::web::Data<&Context>) -> poem::Result<Response> {
     let caller = edge::Caller::of(request)?;
-    let by = allows(&context.verifier, caller.token(), MANAGE.with_recent_sign_in())?;
+    let by = allows(&context.verifier, caller.token(), MANAGE.sensitive())?;
     let (snapshot, omitted) = context.snapshot_for_export(&by, Export::Downloaded, None).await?;
     tracing::warn!(by = by.subject, "audit: backup started");
     let local = Arc::clone(&context.local);

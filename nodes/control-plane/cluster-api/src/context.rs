@@ -207,11 +207,7 @@ pub fn allows(
         if rejected == Rejected::NoKeys { ApiError::unavailable(1) } else { ApiError::unauthenticated() }
     })?;
     if access.allows(&caller) {
-        if access.needs_recent_sign_in && caller.is_stale {
-            Err(ApiError::stale_sign_in())
-        } else {
-            Ok(caller)
-        }
+        if access.is_sensitive && caller.is_stale { Err(ApiError::stale_sign_in()) } else { Ok(caller) }
     } else {
         Err(ApiError::forbidden(format!("Requires one of these scopes: {}.", access.scopes.join(", "))))
     }

@@ -3,9 +3,9 @@
 use cluster_model::{MoveCreate, MoveResponse};
 use directory::contract::PAGE_MAX;
 use directory::{CancelMove, CreateMove, GetMove, ListMoves, MoveId, MovePage, MoveRecord};
-use edge::{Accepted, ApiError, Cursor, IdempotencyKey, Instant, Json, Limit, Page, SignedIn};
+use edge::{Accepted, ApiError, Cursor, Instant, Json, Limit, Page, SignedIn};
 use poem_openapi::OpenApi;
-use poem_openapi::param::{Header, Path, Query as Param};
+use poem_openapi::param::{Path, Query as Param};
 use protocol::Timestamp;
 
 use crate::{Guard, MANAGE, READ, Tag, problems};
@@ -63,12 +63,11 @@ impl MovesApi {
     async fn create(
         &self,
         #[oai(scope = "edge::scope::CLUSTER_MANAGE")] caller: SignedIn,
-        #[oai(name = "Idempotency-Key")] key: Header<Option<IdempotencyKey>>,
         new: Json<MoveCreate>,
     ) -> Result<Accepted<MoveResponse>, ApiError> {
         let (context, _) = self.0.authorize(&caller, MANAGE)?;
         let MoveCreate { group, to, from, leader_only } = new.0;
-        let call = caller.call_with(key.0.as_ref(), "createMove", "cluster");
+        let call = caller.call();
         context.call(&call, CreateMove { group, from, to, leader_only }).await.map(|record| accepted(&record))
     }
 

@@ -5,7 +5,7 @@ use std::sync::Arc;
 
 use cluster_model::{OperatorSignIn, OperatorToken};
 use edge::rate_limit::RequestLimiter;
-use edge::{ApiError, ClientAddress, Json, NoStore};
+use edge::{ApiError, ClientAddress, Json, Secret};
 use poem::Request;
 use poem_openapi::OpenApi;
 use protocol::Timestamp;
@@ -41,7 +41,7 @@ impl TokensApi {
         &self,
         request: &Request,
         sign_in: Json<OperatorSignIn>,
-    ) -> Result<NoStore<OperatorToken>, ApiError> {
+    ) -> Result<Secret<OperatorToken>, ApiError> {
         let context = self.0.context.as_ref().ok_or_else(|| ApiError::unavailable(10))?;
         let OperatorSignIn { client_id, client_secret } = sign_in.0;
         let hash = (context.secret_hash)(&client_secret);
@@ -52,7 +52,7 @@ impl TokensApi {
             self.1.0.take(address)?;
             return Err(ApiError::unauthenticated());
         };
-        Ok(NoStore(OperatorToken {
+        Ok(Secret(OperatorToken {
             access_token: issued.token,
             token_type: "Bearer".to_owned(),
             expires_in: OPERATOR_CREDENTIAL_SECS as u32,

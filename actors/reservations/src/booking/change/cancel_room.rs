@@ -1,6 +1,5 @@
 //! Cancels one of several rooms: a change that leaves the others as they are, for the fee that this room's policy sets.
 
-use contracts::HotelTask;
 use contracts::reservations::{
     CancelRoom, CancelledBy, ChangeStatus, ChangedReservation, InvalidField, OFFER_SECS, Quote, Refusal,
     Reservation, Status, StayChange, check_children,
@@ -15,7 +14,7 @@ use crate::booking::{find_expected, find_visible, save};
 use crate::folio::{LINES_MAX, Posting, split};
 use crate::inventory::taken;
 use crate::state::HOTELS;
-use crate::{Reservations, clock};
+use crate::{Reservations, access, clock};
 
 pub(crate) fn cancel_room(
     turn: &mut Turn<'_, Reservations>,
@@ -32,10 +31,7 @@ pub(crate) fn cancel_room(
     let mut reservation =
         split::for_change(find_expected(turn, found.id, request.expect)?, Some(request.stay), &hotel)?;
     let now = clock::now(turn, hotel.id);
-    let caller = Caller {
-        principal: turn.caller(),
-        is_staff: contracts::staff_may(turn.caller(), hotel.id, HotelTask::Bookings),
-    };
+    let caller = Caller { principal: turn.caller(), is_staff: access::is_desk(turn.caller(), hotel.id) };
     let mut change = terms(caller, &reservation, &hotel, request, Posting::at(turn, &reservation, now))?;
     if reservation.folio.lines.len() >= LINES_MAX {
         return Err(Refusal::TooManyChanges { limit: super::CHANGES_MAX });

@@ -9,7 +9,6 @@ pub(crate) mod terms;
 
 use std::borrow::Cow;
 
-use contracts::HotelTask;
 use contracts::reservations::{
     AdmissionEnd, ChangeStatus, ChangeStay, ChangedReservation, Collection, PaymentRequest, PreviewChange,
     Quote, Refusal, RequestReason, Reservation, State, Status, StayChange, TimelineEvent, WithdrawChange,
@@ -29,7 +28,7 @@ use crate::inventory::booking_window::BookingWindow;
 use crate::inventory::calendar::Calendar;
 use crate::inventory::taken::{self, Taken};
 use crate::state::{BY_HOTEL, HOTELS, ROOM_TYPES, SETTINGS};
-use crate::{Occasion, Reservations, zone};
+use crate::{Occasion, Reservations, access, zone};
 
 /// The most changes of a confirmed reservation.
 const CHANGES_MAX: u8 = 63;
@@ -50,7 +49,7 @@ pub(crate) fn change_stay(
         split::for_change(found, quote.changed_room, &hotel).map_err(|_| Refusal::OfferExpired)?;
     let clock = HotelClock::of(turn, reservation.hotel);
     let now = clock.now;
-    let by_staff = contracts::staff_may(turn.caller(), reservation.hotel, HotelTask::Bookings);
+    let by_staff = access::is_desk(turn.caller(), reservation.hotel);
     let caller = Caller { principal: turn.caller(), is_staff: by_staff };
     let mut change = terms::terms(
         caller,
@@ -163,7 +162,7 @@ fn check_sold(
     }
     let horizon_days = turn.get(&SETTINGS, &0).unwrap_or_default().horizon_days;
     let (stay, time_zone) = (quote.stay, zone::in_turn(turn, &facts.time_zone));
-    let is_staff = contracts::staff_may(turn.caller(), quote.hotel, HotelTask::Bookings);
+    let is_staff = access::is_desk(turn.caller(), quote.hotel);
     let today = facts.times.business_date(&time_zone, now);
     dates::check(
         reservation,

@@ -4,22 +4,22 @@
 //! A state that was restored or recovered collects nothing until the reconciliation has read the bank: the guest may have paid or
 //! cancelled in the period that was lost.
 
-use contracts::HotelTask;
 use contracts::payments::{ChargeSavedCard, NotPayable};
 use contracts::reservations::{
     ChargePostponed, Collection, InvalidField, PaymentFailed, PaymentRequest, Refusal, RequestPayment,
     RequestReason, Reservation, RetryCharge, State, Status, TimelineEvent, WaiveFees,
 };
+use contracts::scope;
 use domain::{Money, PaymentId, ReservationId};
 use group::Turn;
 use protocol::Timestamp;
 
 use super::mandate;
-use crate::booking::{cancel_open_payment, find, find_visible, mail, mail_guest, record, save};
+use crate::booking::{cancel_open_payment, find, find_with_scope, mail, mail_guest, record, save};
 use crate::clock::{self, HotelClock};
 use crate::folio::{Posting, receipt};
 use crate::state::{HOTELS, OPEN_BALANCES, PAYMENT_REQUESTED, POSTPONED, RECONCILED, Timer};
-use crate::{Occasion, Reservations, access};
+use crate::{Occasion, Reservations};
 
 /// How long a collection waits for another payment to end, and for `payments` to take up its charge, in seconds.
 const WAIT_SECS: i64 = 15 * 60;
@@ -308,8 +308,7 @@ pub(crate) fn waive_fees(
     turn: &mut Turn<'_, Reservations>,
     command: &WaiveFees,
 ) -> Result<Reservation, Refusal> {
-    let mut reservation = find_visible(turn, command.reservation)?;
-    access::require(turn.caller(), reservation.hotel, HotelTask::Bookings)?;
+    let mut reservation = find_with_scope(turn, command.reservation, scope::REFUNDS_WRITE)?;
     let (fees, now) = (reservation.unpaid_fees(), clock::now(turn, reservation.hotel));
     // A retry, because the first reply was lost.
     if fees == 0 {
@@ -326,8 +325,7 @@ pub(crate) fn waive_fees(
 
 /// For staff: a reservation with a folio, of which no payment is in progress, and the time at its hotel.
 fn find_idle(turn: &Turn<'_, Reservations>, id: ReservationId) -> Result<(Reservation, Timestamp), Refusal> {
-    let reservation = find_visible(turn, id)?;
-    access::require(turn.caller(), reservation.hotel, HotelTask::Bookings)?;
+    let reservation = find_with_scope(turn, id, scope::BILLING_WRITE)?;
     crate::booking::guest::erase::require_guest(&reservation)?;
     if !reservation.was_confirmed() {
         return Err(Refusal::WrongStatus { status: reservation.status() });

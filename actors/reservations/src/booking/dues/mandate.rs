@@ -1,8 +1,8 @@
 //! Keeps the [`Mandate`] of a saved card, and logs each charge.
 
-use contracts::HotelTask;
 use contracts::events::{LoggedCharge, RecordSecurityEntry, SecurityKind};
 use contracts::reservations::{FolioItem, Mandate, Reservation};
+use contracts::scope;
 use domain::{Money, PaymentId};
 use group::Turn;
 use protocol::Principal;
@@ -89,5 +89,5 @@ fn is_by_owner(turn: &Turn<'_, Reservations>, reservation: &Reservation) -> bool
 }
 
 fn is_by_staff(turn: &Turn<'_, Reservations>, reservation: &Reservation) -> bool {
-    contracts::staff_may(turn.caller(), reservation.hotel, HotelTask::Bookings)
+    contracts::staff_may(turn.caller(), reservation.hotel, scope::BILLING_WRITE)
 }

@@ -1,16 +1,16 @@
 //! Staff posts incidentals and discounts to a folio, and reverses them.
 
-use contracts::HotelTask;
 use contracts::reservations::{
     DESCRIPTION_CHARS_MAX, FolioItem, InvalidField, NewLine, PostLine, Refusal, Reservation, ReverseLine,
 };
+use contracts::scope;
 use domain::text::is_blank;
 use domain::{BookedExtra, Date, Extra, ExtraId, ExtraTax, ExtraUnit, Hotel, Percent, ReservationId};
 use group::Turn;
 
 use super::collect::require_idle;
 use crate::booking::guest::erase;
-use crate::booking::{author, find_visible, save};
+use crate::booking::{author, find_with_scope, save};
 use crate::folio::{LINES_MAX, Posting};
 use crate::hotel::limits::{AMOUNT_MAX, QUANTITY_MAX};
 use crate::state::HOTELS;
@@ -63,6 +63,7 @@ pub(crate) fn post_line(
             posting.incidental(&mut reservation, &once(extra, quantity, posting.today));
         }
         NewLine::Discount { amount } => {
+            access::require(turn.caller(), reservation.hotel, scope::REFUNDS_WRITE)?;
             require_idle(&reservation)?;
             let max = reservation.folio.sum(|item| item.is_in_total() || item.is_discount());
             posting.discount(&mut reservation.folio, check_amount(amount, max)?);
@@ -79,12 +80,16 @@ pub(crate) fn reverse_line(
     let (folio, since) = (&reservation.folio, reservation.folio.lines.len());
     let line =
         (1..).zip(&folio.lines).find(|(number, _)| *number == request.line).ok_or(Refusal::NoSuchLine)?.1;
-    let is_own = line.reverses.is_none() && line.by.is_some() && line.item.is_charge();
+    // A till corrects its own charges only.
+    if line.by != author(turn) {
+        access::require(turn.caller(), reservation.hotel, scope::DESK_WRITE)?;
+    }
+    let is_posted = line.reverses.is_none() && line.by.is_some() && line.item.is_charge();
     // A retry, because the first reply was lost.
-    if is_own && folio.lines.iter().any(|other| other.reverses == Some(request.line)) {
+    if is_posted && folio.lines.iter().any(|other| other.reverses == Some(request.line)) {
         return Ok(reservation);
     }
-    if !is_own || (line.item == FolioItem::Discount && folio.discount() < -line.amount) {
+    if !is_posted || (line.item == FolioItem::Discount && folio.discount() < -line.amount) {
         return Err(Refusal::NotReversible);
     }
     require_idle(&reservation)?;
@@ -94,8 +99,7 @@ pub(crate) fn reverse_line(
 
 /// For staff: a reservation whose folio takes further lines.
 fn find_open(turn: &Turn<'_, Reservations>, id: ReservationId) -> Result<(Reservation, Posting), Refusal> {
-    let reservation = find_visible(turn, id)?;
-    access::require(turn.caller(), reservation.hotel, HotelTask::Bookings)?;
+    let reservation = find_with_scope(turn, id, scope::FOLIO_WRITE)?;
     erase::require_guest(&reservation)?;
     if !reservation.was_confirmed() {
         return Err(Refusal::WrongStatus { status: reservation.status() });

@@ -4,13 +4,13 @@
 mod details;
 mod quote;
 
-use contracts::HotelTask;
 use contracts::reservations::{
     BookingNumber, CancelledBy, ExternalReservation, ExternalReview, ExternalStatus, FeeKind, FolioItem,
     Hold, InvalidField, NUMBERED_ROOMS_MAX, Owner, Quote, RECORDED_MAX, RecordOutcome, RecordReservations,
     Recorded, Refusal, Reservation, Room, Settlement, Source, State, Status, StayChange, TimelineEntry,
     TimelineEvent,
 };
+use contracts::scope;
 use domain::text::lower_case;
 use domain::{Date, Hotel, HotelId, InvoiceId, ReservationId};
 use group::{Turn, View};
@@ -93,7 +93,11 @@ pub(crate) fn preview(
 fn check(caller: &Principal, request: &RecordReservations) -> Result<(), Refusal> {
     let is_import =
         request.reservations.iter().any(|external| matches!(external.source, Source::Import { .. }));
-    access::require(caller, request.hotel, if is_import { HotelTask::Hotel } else { HotelTask::Bookings })?;
+    access::require(
+        caller,
+        request.hotel,
+        if is_import { scope::IMPORTS_WRITE } else { scope::CHANNEL_WRITE },
+    )?;
     if request.reservations.len() > RECORDED_MAX {
         return Err(Refusal::Invalid(InvalidField::TooManyReservations { max: RECORDED_MAX as u32 }));
     }

@@ -1,7 +1,7 @@
 //! Notes of staff about a reservation or its guest.
 
-use contracts::HotelTask;
 use contracts::reservations::{AddNote, InvalidField, NOTE_CHARS_MAX, NOTES_MAX, Note, Refusal, RemoveNote};
+use contracts::scope;
 use domain::text::is_blank;
 use group::Turn;
 
@@ -14,7 +14,7 @@ pub(crate) fn add_note(turn: &mut Turn<'_, Reservations>, request: AddNote) -> R
     let AddNote { reservation: id, text, is_about_guest } = request;
     let mut reservation = find_visible(turn, id)?;
     let hotel = reservation.hotel;
-    access::require(turn.caller(), hotel, HotelTask::Bookings)?;
+    access::require(turn.caller(), hotel, scope::DESK_WRITE)?;
     require_guest(&reservation)?;
     if is_blank(&text) || text.chars().count() > NOTE_CHARS_MAX {
         return Err(Refusal::Invalid(InvalidField::Note { chars_max: NOTE_CHARS_MAX as u32 }));
@@ -44,7 +44,7 @@ pub(crate) fn add_note(turn: &mut Turn<'_, Reservations>, request: AddNote) -> R
 
 pub(crate) fn remove_note(turn: &mut Turn<'_, Reservations>, request: &RemoveNote) -> Result<(), Refusal> {
     let mut reservation = find_visible(turn, request.reservation)?;
-    access::require(turn.caller(), reservation.hotel, HotelTask::Bookings)?;
+    access::require(turn.caller(), reservation.hotel, scope::DESK_WRITE)?;
     reservation.notes.retain(|note| !note.is_about_guest || note.at != request.at);
     turn.put(&RESERVATIONS, &reservation.id, &reservation);
     Ok(())

@@ -2,10 +2,10 @@
 
 use std::collections::BTreeSet;
 
-use contracts::HotelTask;
 use contracts::reservations::{
     DayList, GetDayList, Refusal, Reservation, ReservationPage, Status, TimelineEvent,
 };
+use contracts::scope;
 use domain::{Date, Hotel, HotelId, ReservationId, StayDates};
 use group::{Tree, Turn, View};
 use protocol::{Principal, Timestamp};
@@ -21,7 +21,7 @@ pub(crate) fn get_day_list(
     request: &GetDayList,
 ) -> Result<ReservationPage, Refusal> {
     let GetDayList { hotel, date, list } = *request;
-    access::require(caller, hotel, HotelTask::Bookings)?;
+    access::require(caller, hotel, scope::RESERVATIONS_READ)?;
     let ids = candidates(view, &crate::hotel::queries::hotel(view, hotel)?.hotel, date, list);
     let found = ids.into_iter().filter_map(|id| reservation(view, id));
     let positioned = |found: Reservation| (position_by_check_in(found.dates().check_in(), found.id), found);

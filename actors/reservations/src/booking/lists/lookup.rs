@@ -1,7 +1,7 @@
 //! Finds reservations by the details that a guest gives at the desk.
 
-use contracts::HotelTask;
 use contracts::reservations::{BookingNumber, FindReservations, Refusal, Reservation, ReservationPage};
+use contracts::scope;
 use domain::{Date, ReservationId};
 use group::View;
 use language::folded;
@@ -22,7 +22,7 @@ pub(crate) fn find_reservations(
     caller: &Principal,
     request: &FindReservations,
 ) -> Result<ReservationPage, Refusal> {
-    access::require(caller, request.hotel, HotelTask::Bookings)?;
+    access::require(caller, request.hotel, scope::RESERVATIONS_READ)?;
     let wanted = Wanted::of(&request.text);
     if wanted.words.is_empty() {
         return Ok(ReservationPage { items: Vec::new(), scanned_to: None });

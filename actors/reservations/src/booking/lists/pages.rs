@@ -1,7 +1,7 @@
 //! Lists of reservations: one shard's part of a page. `contracts::reservations::merge_pages` joins the parts.
 
-use contracts::HotelTask;
 use contracts::reservations::{ListBy, ListReservations, Position, Refusal, Reservation, ReservationPage};
+use contracts::scope;
 use domain::{Date, HotelId, ReservationId};
 use group::View;
 use protocol::Principal;
@@ -22,7 +22,7 @@ pub(crate) fn list_reservations(
     match request.by {
         ListBy::Owner => Ok(by_owner(view, caller, request)),
         ListBy::Hotel(hotel) => {
-            access::require(caller, hotel, HotelTask::Bookings)?;
+            access::require(caller, hotel, scope::RESERVATIONS_READ)?;
             Ok(by_hotel(view, hotel, request))
         }
     }

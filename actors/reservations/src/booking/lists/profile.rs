@@ -1,8 +1,8 @@
 //! Guests' profiles: the index of a hotel's reservations by guest.
 
-use contracts::HotelTask;
 use contracts::privacy::AddressHash;
 use contracts::reservations::{GetGuestProfile, GuestProfile, PROFILE_STAYS_MAX, Refusal, Reservation};
+use contracts::scope;
 use domain::text::lower_case;
 use domain::{Date, HotelId, ReservationId};
 use group::{Turn, View};
@@ -43,7 +43,7 @@ pub(crate) fn get_guest_profile(
     request: &GetGuestProfile,
 ) -> Result<GuestProfile, Refusal> {
     let found = visible(view, caller, request.reservation)?;
-    access::require(caller, found.hotel, HotelTask::Bookings)?;
+    access::require(caller, found.hotel, scope::RESERVATIONS_READ)?;
     let Some((hotel, guest, ..)) = key(&found) else {
         return Ok(GuestProfile { reservations: vec![found], has_more: false });
     };

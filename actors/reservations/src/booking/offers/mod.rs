@@ -8,7 +8,6 @@ mod sale;
 use contracts::reservations::{
     GetOffers, Offer, Offers, Quote, Refusal, Reservation, check_children, check_party, kept_children,
 };
-use contracts::{HotelTask, staff_may};
 use group::View;
 use protocol::Principal;
 
@@ -16,7 +15,7 @@ use self::sale::{Own, Sale, Shop};
 use crate::folio::split;
 use crate::inventory::booking_window::BookingWindow;
 use crate::state::{BANK, SETTINGS};
-use crate::{clock, zone};
+use crate::{access, clock, zone};
 
 pub(crate) fn get_offers(
     view: &View<'_>,
@@ -34,13 +33,8 @@ pub(crate) fn get_offers(
     }
     let (now, time_zone) = (clock::now_in(view, hotel.id), zone::named(&hotel.time_zone));
     let horizon_days = view.get(&SETTINGS, &0).unwrap_or_default().horizon_days;
-    let window = BookingWindow::new(
-        &time_zone,
-        hotel.times,
-        now,
-        horizon_days,
-        staff_may(caller, hotel.id, HotelTask::Bookings),
-    );
+    let window =
+        BookingWindow::new(&time_zone, hotel.times, now, horizon_days, access::is_desk(caller, hotel.id));
     let today = hotel.times.business_date(&time_zone, now);
     super::sale::promotions::require_valid(
         view,
@@ -59,9 +53,7 @@ pub(crate) fn get_offers(
         window,
         promo_code: request.promo_code.as_deref(),
         has_bank: view.get(&BANK, &0) != Some(contracts::payments::BankMode::None),
-        is_overridden: request.overrides_restrictions
-            && found.is_none()
-            && staff_may(caller, hotel.id, HotelTask::Bookings),
+        is_overridden: request.overrides_restrictions && found.is_none() && access::is_desk(caller, hotel.id),
     };
     let found = found.map(|found| split::for_change(found, request.changed_room, hotel)).transpose()?;
     let mut offers = match &found {

@@ -5,7 +5,6 @@
 //! long after each refusal. Those with an account are counted apart from those without, so that nobody without an account can
 //! use up their limit.
 
-use contracts::HotelTask;
 use contracts::reservations::{
     Admission, AdmissionEnd, AdmissionId, AdmitHold, EndAdmission, EndRoomsAdmission, PartyError, ROOMS_MAX,
     Refusal, Settings, VisitorAddress,
@@ -14,8 +13,8 @@ use domain::HotelId;
 use group::Turn;
 use protocol::{Principal, Slot, Timestamp, codec};
 
-use crate::Reservations;
 use crate::state::{ADMISSIONS, AdmissionRow, COUNTERS, CounterRow, SETTINGS, Timer};
+use crate::{Reservations, access};
 
 /// How many times the limit of an address all addresses of its IPv6 /48 have together. A /48 is one site, or some customers of
 /// a small provider.
@@ -66,7 +65,7 @@ pub(crate) fn admit_hold(
     request: &AdmitHold,
 ) -> Result<Admission, Refusal> {
     let AdmitHold { admission, hotel, rooms, address } = *request;
-    if contracts::staff_may(turn.caller(), hotel, HotelTask::Bookings) {
+    if access::is_desk(turn.caller(), hotel) {
         return Ok(Admission::Exempt);
     }
     if rooms == 0 || rooms > ROOMS_MAX {

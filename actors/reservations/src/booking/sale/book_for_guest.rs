@@ -1,12 +1,12 @@
 //! Staff book for a guest. Such a booking belongs to the hotel, so that it does not depend on who made it. If the guest pays
 //! at the hotel, it is confirmed at once.
 
-use contracts::HotelTask;
 use contracts::payments::{NotPayable, PaidAtBooking, RecordPayment};
 use contracts::reservations::{
     BookForGuest, DeskPayment, Guest, Hold, InvalidField, Note, Owner, PaymentSchedule, Quote, Refusal,
     RequestReason, Reservation, Room, Status, Stay, TimelineEvent,
 };
+use contracts::scope;
 use domain::{Money, PaymentId, RoomId};
 use group::Turn;
 use protocol::Timestamp;
@@ -43,7 +43,7 @@ pub(crate) fn book_for_guest(
         quote.payment = PaymentSchedule::AT_HOTEL;
         quote.parts_mut().iter_mut().for_each(|part| part.payment = PaymentSchedule::AT_HOTEL);
     }
-    access::require(turn.caller(), quote.hotel, HotelTask::Bookings)?;
+    access::require(turn.caller(), quote.hotel, scope::DESK_WRITE)?;
     override_reason.as_deref().map_or(Ok(()), check_reason)?;
     if is_day_use && (quote.stay.length() > 1 || !quote.extras.is_empty() || payment == DeskPayment::Card) {
         return Err(Refusal::Invalid(InvalidField::DayUse));

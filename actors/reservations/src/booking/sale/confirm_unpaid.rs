@@ -1,7 +1,6 @@
 //! Confirms a hold for which nothing is due now. It may need a saved card. A visitor then proves the email address with a code, and
 //! has to be within the [limits of unpaid bookings](super::unpaid).
 
-use contracts::HotelTask;
 use contracts::reservations::{
     Awaited, CardSaved, Confirm, EmailCheck, EmailCode, Refusal, Reservation, Status, TimelineEvent,
 };
@@ -12,7 +11,7 @@ use super::unpaid;
 use crate::booking::{
     cancel_open_payment, confirm, extend_hold, find, find_visible, mail_guest, record, save,
 };
-use crate::{Occasion, Reservations, clock};
+use crate::{Occasion, Reservations, access, clock};
 
 /// The least time between two mails with the same code, in seconds.
 const MAIL_INTERVAL_SECS: i64 = 60;
@@ -80,9 +79,7 @@ pub(in crate::booking) fn confirm_if_free(
 }
 
 fn needs_code(turn: &Turn<'_, Reservations>, hold: &Reservation) -> bool {
-    hold.owner.is_guest()
-        && !hold.email_check.is_confirmed
-        && !contracts::staff_may(turn.caller(), hold.hotel, HotelTask::Bookings)
+    hold.owner.is_guest() && !hold.email_check.is_confirmed && !access::is_desk(turn.caller(), hold.hotel)
 }
 
 /// Takes the next step of a hold that waits for neither a payment nor a card.

@@ -1,6 +1,5 @@
 //! Holds rooms for every night of a stay, or for none. A stay with a total of 0 is confirmed, unless a visitor has to prove an address first.
 
-use contracts::HotelTask;
 use contracts::reservations::{
     Hold, InvalidField, Owner, PartyError, Quote, ROOMS_MAX, Refusal, Reservation, RoomPrices, Status,
     TimelineEntry, TimelineEvent, check_children,
@@ -16,7 +15,7 @@ use crate::hotel::limits::{AMOUNT_MAX, QUANTITY_MAX};
 use crate::inventory::booking_window::BookingWindow;
 use crate::inventory::calendar::Calendar;
 use crate::state::{BANK, ROOM_TYPES, SETTINGS, Timer};
-use crate::{Reservations, publish, zone};
+use crate::{Reservations, access, publish, zone};
 
 pub(crate) fn hold(turn: &mut Turn<'_, Reservations>, request: Hold) -> Result<Reservation, Refusal> {
     let owner = Owner::of_subject(turn.caller().effective_subject());
@@ -50,7 +49,7 @@ pub(crate) fn hold_for(
         check_guest_name(name.as_deref(), room < quote.rooms)?;
     }
     details.check().map_err(Refusal::Invalid)?;
-    let is_staff = contracts::staff_may(turn.caller(), quote.hotel, HotelTask::Bookings);
+    let is_staff = access::is_desk(turn.caller(), quote.hotel);
     // Callers who manage the hotel could close its nights anyway.
     if admission.is_none() && !is_staff {
         return Err(Refusal::NotAdmitted);

@@ -5,16 +5,15 @@
 
 use std::collections::BTreeMap;
 
-use contracts::HotelTask;
 use contracts::payments::BankMode;
 use contracts::reservations::{Refusal, Reservation, Status, Stay, StayChange, UnpaidLimit};
 use domain::{Date, HotelId, PaymentDue, ReservationId, StayDates};
 use group::Turn;
 use protocol::Timestamp;
 
-use crate::Reservations;
 use crate::folio::Posting;
 use crate::state::{BANK, HOTELS, SETTINGS, UNPAID, UnpaidRow, short_hash};
+use crate::{Reservations, access};
 
 /// The result of [`check`], without which no hold can be confirmed.
 pub(in crate::booking) struct WithinLimits(());
@@ -81,7 +80,7 @@ pub(in crate::booking) fn is_unpaid(reservation: &Reservation) -> bool {
 }
 
 fn is_by_staff(turn: &Turn<'_, Reservations>, reservation: &Reservation) -> bool {
-    contracts::staff_may(turn.caller(), reservation.hotel, HotelTask::Bookings)
+    access::is_desk(turn.caller(), reservation.hotel)
 }
 
 /// Whether a room costs less than a card can be charged, as with a code of 100%.

@@ -1,9 +1,9 @@
 //! The front desk: check-in and no-show.
 
-use contracts::HotelTask;
 use contracts::reservations::{
     CheckIn, FeeKind, LocalTime, NoShow, Refusal, Reservation, Settlement, State, Status, TimelineEvent,
 };
+use contracts::scope;
 use domain::{HotelTimes, ReservationId, TimeOfDay};
 use group::Turn;
 use jiff::tz::TimeZone;
@@ -106,7 +106,7 @@ pub(crate) fn find_for_staff(
     required: Status,
 ) -> Result<(Reservation, TimeZone, Timestamp), Refusal> {
     let reservation = find_visible(turn, id)?;
-    access::require(turn.caller(), reservation.hotel, HotelTask::Bookings)?;
+    access::require(turn.caller(), reservation.hotel, scope::DESK_WRITE)?;
     if reservation.status() != required {
         return Err(Refusal::WrongStatus { status: reservation.status() });
     }

@@ -1,9 +1,9 @@
 //! Staff chooses the numbered room of a stay, for all its nights or from one of them on.
 
-use contracts::HotelTask;
 use contracts::reservations::{
     AssignRoom, InvalidField, Refusal, Reservation, Room, Status, Stay, TimelineEvent,
 };
+use contracts::scope;
 use domain::{Date, ReservationId};
 use group::Turn;
 
@@ -18,7 +18,7 @@ pub(crate) fn assign_room(
     turn: &mut Turn<'_, Reservations>,
     request: &AssignRoom,
 ) -> Result<Reservation, Refusal> {
-    access::require(turn.caller(), find_visible(turn, request.reservation)?.hotel, HotelTask::Bookings)?;
+    access::require(turn.caller(), find_visible(turn, request.reservation)?.hotel, scope::DESK_WRITE)?;
     let before = find_expected(turn, request.reservation, request.expect)?;
     let (id, hotel, status) = (before.id, before.hotel, before.status());
     if status != Status::Confirmed && (status != Status::CheckedIn || request.room.is_none()) {

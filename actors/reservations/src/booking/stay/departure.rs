@@ -2,10 +2,10 @@
 //! the folio. The rest is refunded when the hotel's day ends, because until then the check-out can be undone.
 //! After the booked departure, staff first extends the stay, or states that the nights since cost nothing.
 
-use contracts::HotelTask;
 use contracts::reservations::{
     CheckOut, InvalidField, Refusal, Reservation, Settlement, State, Status, TimelineEvent,
 };
+use contracts::scope;
 use domain::HotelTimes;
 use group::{Turn, View};
 use jiff::tz::TimeZone;
@@ -62,7 +62,7 @@ fn checked_out(
     zone: &TimeZone,
     now: Timestamp,
 ) -> Result<Reservation, Refusal> {
-    access::require(caller, reservation.hotel, HotelTask::Bookings)?;
+    access::require(caller, reservation.hotel, scope::DESK_WRITE)?;
     let (stay, today) = (reservation.dates(), times.business_date(zone, now));
     if reservation.nights_overstayed(today) > 0 && !request.keep_price {
         return Err(Refusal::Overstayed { departure: reservation.last_day(), today });

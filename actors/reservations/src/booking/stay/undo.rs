@@ -1,7 +1,7 @@
 //! Undoes a check-in, a check-out or a no-show on the same business day.
 
-use contracts::HotelTask;
 use contracts::reservations::{DeskAction, Refusal, Reservation, State, Status, TimelineEvent, Undo};
+use contracts::scope;
 use group::Turn;
 
 use crate::booking::guest::erase::require_guest;
@@ -18,7 +18,7 @@ use crate::{Reservations, access, clock, zone};
 const TIMELINE_MAX: usize = 200;
 
 pub(crate) fn undo(turn: &mut Turn<'_, Reservations>, request: &Undo) -> Result<Reservation, Refusal> {
-    access::require(turn.caller(), find_visible(turn, request.reservation)?.hotel, HotelTask::Bookings)?;
+    access::require(turn.caller(), find_visible(turn, request.reservation)?.hotel, scope::DESK_WRITE)?;
     let mut reservation = find_expected(turn, request.reservation, request.expect)?;
     require_guest(&reservation)?;
     let (done, undone, required, before) = match request.action {

@@ -1,8 +1,9 @@
 //! Operations of the front desk: the lists of a day, check-in, check-out, no-show, and undoing them.
 
+use api_types::scope;
 use contracts::reservations::{
     CheckIn, CheckOut, DayList, DeskAction, GetDayList, GetReservation, ListRooms, NoShow, PreviewCheckOut,
-    RefundingAction, Reservation, Reservations, RoomWarning, Status, Undo,
+    Reservation, Reservations, RoomWarning, Status, Undo,
 };
 use domain::{HotelId, ReservationId};
 use edge::{ApiError, IfMatch, Json, OptionalJson, Page, SignedIn, WithETag};
@@ -35,46 +36,46 @@ impl Api {
     /// List the arrivals of a date
     ///
     /// Reservations with this check-in date that are held, confirmed, or checked in already. There is one page.
-    #[oai(path = "/properties/:property_id/arrivals", method = "get", operation_id = "listArrivals")]
+    #[oai(path = "/properties/:hotel_id/arrivals", method = "get", operation_id = "listArrivals")]
     async fn arrivals(
         &self,
-        #[oai(scope = "api_types::scope::HOTEL_MANAGE")] caller: SignedIn,
+        #[oai(scope = "scope::RESERVATIONS_READ")] caller: SignedIn,
         /// The property
-        property_id: Path<String>,
+        hotel_id: Path<String>,
         /// The hotel's local date
         date: Parameter<edge::Date>,
     ) -> Result<Json<Page<ReservationResponse>>, ApiError> {
-        self.day_list(&caller, &property_id, date.0, DayList::Arrivals).await
+        self.day_list(&caller, &hotel_id, date.0, DayList::Arrivals).await
     }
 
     /// List the departures of a date
     ///
     /// Reservations with this date of departure, early departures included. There is one page.
-    #[oai(path = "/properties/:property_id/departures", method = "get", operation_id = "listDepartures")]
+    #[oai(path = "/properties/:hotel_id/departures", method = "get", operation_id = "listDepartures")]
     async fn departures(
         &self,
-        #[oai(scope = "api_types::scope::HOTEL_MANAGE")] caller: SignedIn,
+        #[oai(scope = "scope::RESERVATIONS_READ")] caller: SignedIn,
         /// The property
-        property_id: Path<String>,
+        hotel_id: Path<String>,
         /// The hotel's local date
         date: Parameter<edge::Date>,
     ) -> Result<Json<Page<ReservationResponse>>, ApiError> {
-        self.day_list(&caller, &property_id, date.0, DayList::Departures).await
+        self.day_list(&caller, &hotel_id, date.0, DayList::Departures).await
     }
 
     /// List the in-house guests of a date
     ///
     /// Reservations whose stay includes the night of this date. There is one page.
-    #[oai(path = "/properties/:property_id/in-house", method = "get", operation_id = "listInHouse")]
+    #[oai(path = "/properties/:hotel_id/in-house", method = "get", operation_id = "listInHouse")]
     async fn in_house(
         &self,
-        #[oai(scope = "api_types::scope::HOTEL_MANAGE")] caller: SignedIn,
+        #[oai(scope = "scope::RESERVATIONS_READ")] caller: SignedIn,
         /// The property
-        property_id: Path<String>,
+        hotel_id: Path<String>,
         /// The hotel's local date
         date: Parameter<edge::Date>,
     ) -> Result<Json<Page<ReservationResponse>>, ApiError> {
-        self.day_list(&caller, &property_id, date.0, DayList::InHouse).await
+        self.day_list(&caller, &hotel_id, date.0, DayList::InHouse).await
     }
 
     /// List overdue arrivals
@@ -83,19 +84,19 @@ impl Api {
     /// checked in nor marked as no-shows. They stay confirmed until staff checks them in or, after the stay, out, marks them as
     /// no-shows, or cancels them.
     #[oai(
-        path = "/properties/:property_id/overdue-arrivals",
+        path = "/properties/:hotel_id/overdue-arrivals",
         method = "get",
         operation_id = "listOverdueArrivals"
     )]
     async fn overdue_arrivals(
         &self,
-        #[oai(scope = "api_types::scope::HOTEL_MANAGE")] caller: SignedIn,
+        #[oai(scope = "scope::RESERVATIONS_READ")] caller: SignedIn,
         /// The property
-        property_id: Path<String>,
+        hotel_id: Path<String>,
         /// The hotel's local date
         date: Parameter<edge::Date>,
     ) -> Result<Json<Page<ReservationResponse>>, ApiError> {
-        self.day_list(&caller, &property_id, date.0, DayList::Overdue).await
+        self.day_list(&caller, &hotel_id, date.0, DayList::Overdue).await
     }
 
     /// List unpaid payment links
@@ -103,19 +104,18 @@ impl Api {
     /// Reservations with a `payment.request`, by check-in date: a charge has failed or needs the guest, or staff has sent a link.
     /// There is one page.
     #[oai(
-        path = "/properties/:property_id/payment-requests",
+        path = "/properties/:hotel_id/payment-requests",
         method = "get",
         operation_id = "listPaymentRequests"
     )]
     async fn payment_requests(
         &self,
-        #[oai(scope = "api_types::scope::HOTEL_MANAGE")] caller: SignedIn,
+        #[oai(scope = "scope::RESERVATIONS_READ")] caller: SignedIn,
         /// The property
-        property_id: Path<String>,
+        hotel_id: Path<String>,
     ) -> Result<Json<Page<ReservationResponse>>, ApiError> {
         // This list is the same on every date.
-        self.day_list(&caller, &property_id, api_types::date(domain::Date(0)), DayList::PaymentRequested)
-            .await
+        self.day_list(&caller, &hotel_id, api_types::date(domain::Date(0)), DayList::PaymentRequested).await
     }
 
     /// Check a guest in
@@ -125,7 +125,7 @@ impl Api {
     #[oai(path = "/reservations/:reservation_id/check-in", method = "post", operation_id = "checkIn")]
     async fn check_in(
         &self,
-        #[oai(scope = "api_types::scope::HOTEL_MANAGE")] caller: SignedIn,
+        #[oai(scope = "scope::DESK_WRITE")] caller: SignedIn,
         /// The reservation
         reservation_id: Path<String>,
     ) -> Result<WithETag<ReservationResponse>, ApiError> {
@@ -151,7 +151,7 @@ impl Api {
     #[oai(path = "/reservations/:reservation_id/check-out", method = "post", operation_id = "checkOut")]
     async fn check_out(
         &self,
-        #[oai(scope = "api_types::scope::HOTEL_MANAGE")] caller: SignedIn,
+        #[oai(scope = "scope::DESK_WRITE")] caller: SignedIn,
         /// The reservation
         reservation_id: Path<String>,
         departure: OptionalJson<ReservationCheckOut>,
@@ -164,10 +164,6 @@ impl Api {
                 .set_status(&caller, &reservation_id, |id| PreviewCheckOut { check_out: check_out(id) })
                 .await;
         }
-        if penalty.is_some() {
-            let id = api_types::id_in_path::<ReservationId>(&reservation_id)?;
-            self.0.check_sign_in(&caller.call(), id, RefundingAction::CheckOut(check_out(id))).await?;
-        }
         self.set_status(&caller, &reservation_id, check_out).await
     }
 
@@ -178,7 +174,7 @@ impl Api {
     #[oai(path = "/reservations/:reservation_id/no-show", method = "post", operation_id = "noShow")]
     async fn no_show(
         &self,
-        #[oai(scope = "api_types::scope::HOTEL_MANAGE")] caller: SignedIn,
+        #[oai(scope = "scope::DESK_WRITE")] caller: SignedIn,
         /// The reservation
         reservation_id: Path<String>,
     ) -> Result<WithETag<ReservationResponse>, ApiError> {
@@ -191,7 +187,7 @@ impl Api {
     #[oai(path = "/reservations/:reservation_id/check-in", method = "delete", operation_id = "undoCheckIn")]
     async fn undo_check_in(
         &self,
-        #[oai(scope = "api_types::scope::HOTEL_MANAGE")] caller: SignedIn,
+        #[oai(scope = "scope::DESK_WRITE")] caller: SignedIn,
         #[oai(name = "If-Match")] if_match: Header<Option<IfMatch>>,
         /// The reservation
         reservation_id: Path<String>,
@@ -206,7 +202,7 @@ impl Api {
     #[oai(path = "/reservations/:reservation_id/check-out", method = "delete", operation_id = "undoCheckOut")]
     async fn undo_check_out(
         &self,
-        #[oai(scope = "api_types::scope::HOTEL_MANAGE")] caller: SignedIn,
+        #[oai(scope = "scope::DESK_WRITE")] caller: SignedIn,
         #[oai(name = "If-Match")] if_match: Header<Option<IfMatch>>,
         /// The reservation
         reservation_id: Path<String>,
@@ -221,7 +217,7 @@ impl Api {
     #[oai(path = "/reservations/:reservation_id/no-show", method = "delete", operation_id = "undoNoShow")]
     async fn undo_no_show(
         &self,
-        #[oai(scope = "api_types::scope::HOTEL_MANAGE")] caller: SignedIn,
+        #[oai(scope = "scope::DESK_WRITE")] caller: SignedIn,
         #[oai(name = "If-Match")] if_match: Header<Option<IfMatch>>,
         /// The reservation
         reservation_id: Path<String>,

@@ -1,6 +1,6 @@
 //! Operations on guests: the registration form, and the profile.
 
-use api_types::Registration;
+use api_types::{Registration, scope};
 use contracts::reservations::{GetGuestProfile, GetReservation, Note, Register, RemoveNote, Reservation};
 use domain::ReservationId;
 use edge::{ApiError, Json, NoContent, Problem, SignedIn, problem_types};
@@ -65,7 +65,7 @@ impl Api {
     )]
     async fn registration(
         &self,
-        #[oai(scope = "api_types::scope::RESERVATIONS_READ")] caller: SignedIn,
+        #[oai(scope = "scope::RESERVATIONS_READ")] caller: SignedIn,
         /// The reservation
         reservation_id: Path<String>,
     ) -> Result<Json<Registration>, ApiError> {
@@ -86,7 +86,7 @@ impl Api {
     )]
     async fn register(
         &self,
-        #[oai(scope = "api_types::scope::RESERVATIONS_WRITE")] caller: SignedIn,
+        #[oai(scope = "scope::RESERVATIONS_WRITE", scope = "scope::DESK_WRITE")] caller: SignedIn,
         /// The reservation
         reservation_id: Path<String>,
         form: Json<Registration>,
@@ -108,7 +108,7 @@ impl Api {
     )]
     async fn profile(
         &self,
-        #[oai(scope = "api_types::scope::HOTEL_MANAGE")] caller: SignedIn,
+        #[oai(scope = "scope::RESERVATIONS_READ")] caller: SignedIn,
         /// The reservation
         reservation_id: Path<String>,
     ) -> Result<Json<GuestProfile>, ApiError> {
@@ -147,7 +147,7 @@ impl Api {
     )]
     async fn remove_note(
         &self,
-        #[oai(scope = "api_types::scope::HOTEL_MANAGE")] caller: SignedIn,
+        #[oai(scope = "scope::DESK_WRITE")] caller: SignedIn,
         /// The reservation
         reservation_id: Path<String>,
         /// From the guest's profile

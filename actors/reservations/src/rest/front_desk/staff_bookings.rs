@@ -1,13 +1,14 @@
 //! Operations of the front desk's pages: bookings that staff make, the history and notes of a reservation, and the changes of a
 //! calendar.
 
+use api_types::scope;
 use contracts::reservations::{
     AddNote, BookForGuest, DeskPayment, GetReservation, Guest, GuestDetails, ListCalendarChanges, ListNotes,
     Note, RecordedChange, Reservation, TimelineEntry, UndoCalendarChange,
 };
 use domain::HotelId;
-use edge::{ApiError, Created, IdempotencyKey, Json, NoContent, Page, SignedIn};
-use poem_openapi::param::{Header, Path};
+use edge::{ApiError, Created, Json, NoContent, Page, SignedIn};
+use poem_openapi::param::Path;
 use poem_openapi::{Enum, Object, OpenApi};
 
 use crate::rest::reservation::operations::{line, prose};
@@ -153,16 +154,15 @@ impl Api {
     /// For staff, by phone or at the desk. The reservation belongs to the hotel. A guest who pays at the hotel is booked at once;
     /// record the payment with `POST /v1/payments` and the payment method `cash`, `card_terminal` or `bank_transfer`. Refused like other
     /// reservations: 409 `sold-out`, `stop-sell`, `stay-restricted` or `inactive`, 410 `offer-expired`.
-    #[oai(path = "/properties/:property_id/reservations", method = "post", operation_id = "bookForGuest")]
+    #[oai(path = "/properties/:hotel_id/reservations", method = "post", operation_id = "bookForGuest")]
     async fn book(
         &self,
-        #[oai(scope = "api_types::scope::HOTEL_MANAGE")] caller: SignedIn,
-        #[oai(name = "Idempotency-Key")] key: Header<Option<IdempotencyKey>>,
+        #[oai(scope = "scope::DESK_WRITE")] caller: SignedIn,
         /// The property
-        property_id: Path<String>,
+        hotel_id: Path<String>,
         new: Json<DeskReservationCreate>,
     ) -> Result<Created<ReservationResponse>, ApiError> {
-        let hotel = api_types::id_in_path::<HotelId>(&property_id)?;
+        let hotel = api_types::id_in_path::<HotelId>(&hotel_id)?;
         let new = new.0;
         let (offer, guest_names) = self.0.open_offers(new.offer, new.stays)?;
         if offer.hotel != hotel {
@@ -189,7 +189,7 @@ impl Api {
             is_day_use: new.day_use,
             room: room.map_err(|_| ApiError::invalid("/room_id", "not the id of a room"))?,
         };
-        let call = caller.call_with(key.0.as_ref(), "bookForGuest", &property_id);
+        let call = caller.call();
         let booked = self.0.call(&call, request).await?;
         let (location, version) = (format!("/v1/reservations/{}", booked.id), booked.version.into());
         Ok(Created::new(location, version, self.0.response(&caller.call(), booked).await))
@@ -205,7 +205,7 @@ impl Api {
     )]
     async fn history(
         &self,
-        #[oai(scope = "api_types::scope::HOTEL_MANAGE")] caller: SignedIn,
+        #[oai(scope = "scope::RESERVATIONS_READ")] caller: SignedIn,
         /// The reservation
         reservation_id: Path<String>,
     ) -> Result<Json<Page<HistoryEntry>>, ApiError> {
@@ -225,7 +225,7 @@ impl Api {
     )]
     async fn add_note(
         &self,
-        #[oai(scope = "api_types::scope::HOTEL_MANAGE")] caller: SignedIn,
+        #[oai(scope = "scope::DESK_WRITE")] caller: SignedIn,
         /// The reservation
         reservation_id: Path<String>,
         new: Json<NoteCreate>,
@@ -241,17 +241,17 @@ impl Api {
     ///
     /// The latest 200 changes of rates, inventory and restrictions of all room types, the newest first. There is one page.
     #[oai(
-        path = "/properties/:property_id/calendar-changes",
+        path = "/properties/:hotel_id/calendar-changes",
         method = "get",
         operation_id = "listCalendarChanges"
     )]
     async fn changes(
         &self,
-        #[oai(scope = "api_types::scope::HOTEL_MANAGE")] caller: SignedIn,
+        #[oai(scope = "scope::RATES_READ")] caller: SignedIn,
         /// The property
-        property_id: Path<String>,
+        hotel_id: Path<String>,
     ) -> Result<Json<Page<CalendarChange>>, ApiError> {
-        let hotel = api_types::id_in_path::<HotelId>(&property_id)?;
+        let hotel = api_types::id_in_path::<HotelId>(&hotel_id)?;
         let limit = contracts::reservations::CALENDAR_CHANGES_KEPT;
         let found = self.0.call(&caller.call(), ListCalendarChanges { hotel, limit }).await?;
         Ok(Json(Page::single(found.into_iter().map(CalendarChange::from).collect())))
@@ -262,19 +262,19 @@ impl Api {
     /// Its nights get the values that they had before. 409 `changed-later` if a later change concerns the same nights: undo that
     /// one first. Repeating it changes nothing.
     #[oai(
-        path = "/properties/:property_id/calendar-changes/:change_number",
+        path = "/properties/:hotel_id/calendar-changes/:change_number",
         method = "delete",
         operation_id = "undoCalendarChange"
     )]
     async fn undo_change(
         &self,
-        #[oai(scope = "api_types::scope::HOTEL_MANAGE")] caller: SignedIn,
+        #[oai(scope = "scope::RATES_WRITE")] caller: SignedIn,
         /// The property
-        property_id: Path<String>,
+        hotel_id: Path<String>,
         /// The number of the change
         change_number: Path<u32>,
     ) -> Result<NoContent, ApiError> {
-        let hotel = api_types::id_in_path::<HotelId>(&property_id)?;
+        let hotel = api_types::id_in_path::<HotelId>(&hotel_id)?;
         self.0.call(&caller.call(), UndoCalendarChange { hotel, number: change_number.0 }).await?;
         Ok(NoContent)
     }

@@ -1,8 +1,9 @@
 //! Staff collects money after the booking: payment links, charges of the saved card, and waived fees.
 
+use api_types::scope;
 use contracts::reservations::{RequestPayment, RetryCharge, WaiveFees};
-use edge::{ApiError, IdempotencyKey, OptionalJson, SignedIn, WithETag};
-use poem_openapi::param::{Header, Path};
+use edge::{ApiError, OptionalJson, SignedIn, WithETag};
+use poem_openapi::param::Path;
 use poem_openapi::{Object, OpenApi};
 
 use crate::rest::reservation::response::ReservationResponse;
@@ -39,8 +40,7 @@ impl Api {
     )]
     async fn send_link(
         &self,
-        #[oai(scope = "api_types::scope::HOTEL_MANAGE")] caller: SignedIn,
-        #[oai(name = "Idempotency-Key")] key: Header<Option<IdempotencyKey>>,
+        #[oai(scope = "scope::BILLING_WRITE")] caller: SignedIn,
         /// The reservation
         reservation_id: Path<String>,
         link: OptionalJson<PaymentLinkCreate>,
@@ -48,7 +48,7 @@ impl Api {
         let reservation = api_types::id_in_path(&reservation_id)?;
         let amount =
             link.0.and_then(|link| link.amount).map(|amount| amount.into_contract("/amount")).transpose()?;
-        let call = caller.call_with(key.0.as_ref(), "sendPaymentLink", &reservation_id);
+        let call = caller.call();
         let found = self.0.call(&call, RequestPayment { reservation, amount }).await?;
         Ok(WithETag::new(found.version.into(), self.0.response(&caller.call(), found).await))
     }
@@ -64,8 +64,7 @@ impl Api {
     #[oai(path = "/reservations/:reservation_id/charge", method = "post", operation_id = "chargeSavedCard")]
     async fn charge(
         &self,
-        #[oai(scope = "api_types::scope::HOTEL_MANAGE")] caller: SignedIn,
-        #[oai(name = "Idempotency-Key")] key: Header<Option<IdempotencyKey>>,
+        #[oai(scope = "scope::BILLING_WRITE")] caller: SignedIn,
         /// The reservation
         reservation_id: Path<String>,
         charge: OptionalJson<SavedCardCharge>,
@@ -76,7 +75,7 @@ impl Api {
             .and_then(|charge| charge.amount)
             .map(|amount| amount.into_contract("/amount"))
             .transpose()?;
-        let call = caller.call_with(key.0.as_ref(), "chargeSavedCard", &reservation_id);
+        let call = caller.call();
         let found = self.0.call(&call, RetryCharge { reservation, amount }).await?;
         Ok(WithETag::new(found.version.into(), self.0.response(&caller.call(), found).await))
     }
@@ -87,7 +86,7 @@ impl Api {
     #[oai(path = "/reservations/:reservation_id/waive-fees", method = "post", operation_id = "waiveFees")]
     async fn waive_fees(
         &self,
-        #[oai(scope = "api_types::scope::HOTEL_MANAGE")] caller: SignedIn,
+        #[oai(scope = "scope::REFUNDS_WRITE")] caller: SignedIn,
         /// The reservation
         reservation_id: Path<String>,
     ) -> Result<WithETag<ReservationResponse>, ApiError> {

@@ -1,13 +1,13 @@
 //! Operations on invoices and credit notes.
 
-use api_types::{Buyer, Money};
+use api_types::{Buyer, Money, scope};
 use contracts::reservations::{
     self, GetInvoice, GetReservation, InvoiceDocument, InvoiceStatus, IssueCreditNote, IssueInvoice,
     ListInvoices, ListReservationInvoices,
 };
 use domain::Percent;
-use edge::{ApiError, Created, Cursor, IdempotencyKey, Json, Limit, Page, Pdf, SignedIn, Xml};
-use poem_openapi::param::{Header, Path, Query as Parameter};
+use edge::{ApiError, Created, Cursor, Json, Limit, Page, Pdf, SignedIn, Xml};
+use poem_openapi::param::{Path, Query as Parameter};
 use poem_openapi::{Enum, Object, OpenApi};
 
 use crate::invoices::document::{description, invoice_file_name, invoice_pdf};
@@ -168,8 +168,7 @@ impl Api {
     #[oai(path = "/reservations/:reservation_id/invoices", method = "post", operation_id = "createInvoice")]
     async fn create(
         &self,
-        #[oai(scope = "api_types::scope::HOTEL_MANAGE")] caller: SignedIn,
-        #[oai(name = "Idempotency-Key")] key: Header<Option<IdempotencyKey>>,
+        #[oai(scope = "scope::BILLING_WRITE")] caller: SignedIn,
         /// The reservation
         reservation_id: Path<String>,
         new: Json<InvoiceCreate>,
@@ -189,9 +188,7 @@ impl Api {
             is_test: self.0.links.sandbox,
             letterhead,
         };
-        Ok(created(
-            self.0.call(&caller.call_with(key.0.as_ref(), "createInvoice", &reservation_id), request).await?,
-        ))
+        Ok(created(self.0.call(&caller.call(), request).await?))
     }
 
     /// List the invoices of a reservation
@@ -204,7 +201,7 @@ impl Api {
     )]
     async fn of_reservation(
         &self,
-        #[oai(scope = "api_types::scope::RESERVATIONS_READ")] caller: SignedIn,
+        #[oai(scope = "scope::INVOICES_READ", scope = "scope::RESERVATIONS_READ")] caller: SignedIn,
         /// The reservation
         reservation_id: Path<String>,
     ) -> Result<Json<Page<Invoice>>, ApiError> {
@@ -215,19 +212,19 @@ impl Api {
     /// List the invoices of a property
     ///
     /// With their credit notes, the newest first.
-    #[oai(path = "/properties/:property_id/invoices", method = "get", operation_id = "listInvoices")]
+    #[oai(path = "/properties/:hotel_id/invoices", method = "get", operation_id = "listInvoices")]
     async fn list(
         &self,
-        #[oai(scope = "api_types::scope::HOTEL_MANAGE")] caller: SignedIn,
+        #[oai(scope = "scope::INVOICES_READ")] caller: SignedIn,
         /// The property
-        property_id: Path<String>,
+        hotel_id: Path<String>,
         /// Only those with an open amount
         #[oai(default)]
         only_open: Parameter<bool>,
         limit: Parameter<Limit>,
         cursor: Parameter<Option<Cursor>>,
     ) -> Result<Json<Page<Invoice>>, ApiError> {
-        let (hotel, only_open) = (api_types::id_in_path(&property_id)?, only_open.0);
+        let (hotel, only_open) = (api_types::id_in_path(&hotel_id)?, only_open.0);
         let (cursors, list) = (self.0.cursors.of(&caller), ("listInvoices", hotel, only_open));
         let request = ListInvoices {
             hotel,
@@ -245,7 +242,7 @@ impl Api {
     #[oai(path = "/invoices/:invoice_id", method = "get", operation_id = "getInvoice")]
     async fn get(
         &self,
-        #[oai(scope = "api_types::scope::RESERVATIONS_READ")] caller: SignedIn,
+        #[oai(scope = "scope::INVOICES_READ", scope = "scope::RESERVATIONS_READ")] caller: SignedIn,
         /// The invoice or credit note
         invoice_id: Path<String>,
     ) -> Result<Json<Invoice>, ApiError> {
@@ -258,7 +255,7 @@ impl Api {
     #[oai(path = "/invoices/:invoice_id/invoice.pdf", method = "get", operation_id = "getInvoiceDocument")]
     async fn document(
         &self,
-        #[oai(scope = "api_types::scope::RESERVATIONS_READ")] caller: SignedIn,
+        #[oai(scope = "scope::INVOICES_READ", scope = "scope::RESERVATIONS_READ")] caller: SignedIn,
         /// The invoice or credit note
         invoice_id: Path<String>,
     ) -> Result<Pdf, ApiError> {
@@ -276,7 +273,7 @@ impl Api {
     #[oai(path = "/invoices/:invoice_id/invoice.xml", method = "get", operation_id = "getInvoiceXml")]
     async fn xml(
         &self,
-        #[oai(scope = "api_types::scope::RESERVATIONS_READ")] caller: SignedIn,
+        #[oai(scope = "scope::INVOICES_READ", scope = "scope::RESERVATIONS_READ")] caller: SignedIn,
         /// The invoice or credit note
         invoice_id: Path<String>,
     ) -> Result<Xml, ApiError> {
@@ -291,7 +288,7 @@ impl Api {
     #[oai(path = "/invoices/:invoice_id/credit-note", method = "post", operation_id = "cancelInvoice")]
     async fn cancel(
         &self,
-        #[oai(scope = "api_types::scope::HOTEL_MANAGE")] caller: SignedIn,
+        #[oai(scope = "scope::BILLING_WRITE")] caller: SignedIn,
         /// The invoice or credit note
         invoice_id: Path<String>,
     ) -> Result<Created<Invoice>, ApiError> {

@@ -1,9 +1,10 @@
 //! Staff posts lines to a folio, and reverses them.
 
+use api_types::scope;
 use contracts::reservations::{NewLine, PostLine, ReverseLine};
 use domain::Percent;
-use edge::{ApiError, Created, IdempotencyKey, Json, SignedIn, WithETag};
-use poem_openapi::param::{Header, Path};
+use edge::{ApiError, Created, Json, SignedIn, WithETag};
+use poem_openapi::param::Path;
 use poem_openapi::{Object, OpenApi};
 
 use crate::rest::reservation::folio::Folio;
@@ -76,14 +77,13 @@ impl Api {
     )]
     async fn post(
         &self,
-        #[oai(scope = "api_types::scope::HOTEL_MANAGE")] caller: SignedIn,
-        #[oai(name = "Idempotency-Key")] key: Header<Option<IdempotencyKey>>,
+        #[oai(scope = "scope::FOLIO_WRITE")] caller: SignedIn,
         /// The reservation
         reservation_id: Path<String>,
         new: Json<FolioLineCreate>,
     ) -> Result<Created<Folio>, ApiError> {
         let reservation = api_types::id_in_path(&reservation_id)?;
-        let call = caller.call_with(key.0.as_ref(), "createFolioLine", &reservation_id);
+        let call = caller.call();
         let found = self.0.call(&call, PostLine { reservation, line: new.0.into_contract()? }).await?;
         Ok(Created::new(format!("/v1/reservations/{reservation}/folio"), found.version.into(), found.into()))
     }
@@ -98,7 +98,7 @@ impl Api {
     )]
     async fn reverse(
         &self,
-        #[oai(scope = "api_types::scope::HOTEL_MANAGE")] caller: SignedIn,
+        #[oai(scope = "scope::FOLIO_WRITE")] caller: SignedIn,
         /// The reservation
         reservation_id: Path<String>,
         /// The `number` of the line

@@ -1,6 +1,6 @@
 //! Operations on the calendar: rates, inventory and restrictions of single nights.
 
-use api_types::Bounded;
+use api_types::{Bounded, scope};
 use contracts::reservations::{self, CALENDAR_ROOMS_MAX, CalendarEdit, GetCalendar, Nights, SetCalendar};
 use domain::{Days, HotelId, RatePlanId, RoomTypeId};
 use edge::{ApiError, Json, MergePatch, NoContent, Page, SignedIn};
@@ -120,15 +120,15 @@ impl Api {
     ///
     /// One item for each night: rates, inventory, restrictions, and the rooms that are held or sold. At most 732 nights.
     #[oai(
-        path = "/properties/:property_id/room-types/:room_type_id/calendar",
+        path = "/properties/:hotel_id/room-types/:room_type_id/calendar",
         method = "get",
         operation_id = "getCalendar"
     )]
     async fn get(
         &self,
-        #[oai(scope = "api_types::scope::HOTEL_MANAGE")] caller: SignedIn,
+        #[oai(scope = "scope::RATES_READ")] caller: SignedIn,
         /// The property
-        property_id: Path<String>,
+        hotel_id: Path<String>,
         /// The room type
         room_type_id: Path<String>,
         /// The first night
@@ -136,7 +136,7 @@ impl Api {
         /// The last night, included
         to: Parameter<edge::Date>,
     ) -> Result<Json<Page<CalendarNight>>, ApiError> {
-        let (hotel, room_type) = ids(&property_id, &room_type_id)?;
+        let (hotel, room_type) = ids(&hotel_id, &room_type_id)?;
         let nights = Nights { from: api_types::contract_date(from.0), to: api_types::contract_date(to.0) };
         let nights = self.0.call(&caller.call(), GetCalendar { hotel, room_type, nights }).await?;
         let room_types = self.0.hotel(&caller.call(), hotel).await?.room_types;
@@ -148,20 +148,20 @@ impl Api {
     ///
     /// Applies to all nights or to none. An inventory below the rooms held and sold is refused; the problem names the night.
     #[oai(
-        path = "/properties/:property_id/room-types/:room_type_id/calendar",
+        path = "/properties/:hotel_id/room-types/:room_type_id/calendar",
         method = "put",
         operation_id = "setCalendar"
     )]
     async fn put(
         &self,
-        #[oai(scope = "api_types::scope::HOTEL_MANAGE")] caller: SignedIn,
+        #[oai(scope = "scope::RATES_WRITE")] caller: SignedIn,
         /// The property
-        property_id: Path<String>,
+        hotel_id: Path<String>,
         /// The room type
         room_type_id: Path<String>,
         change: MergePatch<CalendarUpdate>,
     ) -> Result<NoContent, ApiError> {
-        let (hotel, room_type) = ids(&property_id, &room_type_id)?;
+        let (hotel, room_type) = ids(&hotel_id, &room_type_id)?;
         self.0
             .call(&caller.call(), SetCalendar { hotel, edits: vec![change.0.into_edit(room_type, "")?] })
             .await?;
@@ -171,19 +171,19 @@ impl Api {
     /// Get the calendar of all room types
     ///
     /// Rates, availability and restrictions for at most 732 nights. There is one page.
-    #[oai(path = "/properties/:property_id/calendar", method = "get", operation_id = "getPropertyCalendar")]
+    #[oai(path = "/properties/:hotel_id/calendar", method = "get", operation_id = "getPropertyCalendar")]
     async fn get_all(
         &self,
-        #[oai(scope = "api_types::scope::HOTEL_MANAGE")] caller: SignedIn,
+        #[oai(scope = "scope::RATES_READ")] caller: SignedIn,
         /// The property
-        property_id: Path<String>,
+        hotel_id: Path<String>,
         /// The first night
         from: Parameter<edge::Date>,
         /// The last night, included
         to: Parameter<edge::Date>,
     ) -> Result<Json<Page<RoomTypeCalendar>>, ApiError> {
         let (call, mut items) = (caller.call(), Vec::new());
-        let hotel = self.0.hotel(&call, api_types::id_in_path(&property_id)?).await?;
+        let hotel = self.0.hotel(&call, api_types::id_in_path(&hotel_id)?).await?;
         let nights = Nights { from: api_types::contract_date(from.0), to: api_types::contract_date(to.0) };
         for room_type in &hotel.room_types {
             let found =
@@ -198,15 +198,15 @@ impl Api {
     ///
     /// All updates apply, or none. They are one change, which can be undone. Each room type gets one `rates.updated` event if its
     /// prices or restrictions are set, and one `availability.updated` event if its inventory or its closed nights are.
-    #[oai(path = "/properties/:property_id/calendar", method = "put", operation_id = "setPropertyCalendar")]
+    #[oai(path = "/properties/:hotel_id/calendar", method = "put", operation_id = "setPropertyCalendar")]
     async fn put_all(
         &self,
-        #[oai(scope = "api_types::scope::HOTEL_MANAGE")] caller: SignedIn,
+        #[oai(scope = "scope::RATES_WRITE")] caller: SignedIn,
         /// The property
-        property_id: Path<String>,
+        hotel_id: Path<String>,
         change: MergePatch<PropertyCalendarUpdate>,
     ) -> Result<NoContent, ApiError> {
-        let hotel = api_types::id_in_path(&property_id)?;
+        let hotel = api_types::id_in_path(&hotel_id)?;
         let mut edits = Vec::new();
         for (nth, room) in change.0.room_types.into_iter().enumerate() {
             let room_type =

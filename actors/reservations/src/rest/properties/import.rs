@@ -44,7 +44,7 @@ pub struct ImportResult {
     pub reference: Option<String>,
     /// The property's id, if the item could be read.
     #[oai(skip_serializing_if_is_none)]
-    pub property_id: Option<String>,
+    pub hotel_id: Option<String>,
     /// The outcome.
     pub status: ImportStatus,
     /// Why it failed.
@@ -163,7 +163,7 @@ async fn write(
     read: Result<Box<ImportLine>, ApiError>,
 ) -> ImportResult {
     let hotel = read.as_ref().ok().map(|read| &read.input.hotel);
-    let (reference, property_id) = hotel.map(|hotel| (hotel.reference.clone(), hotel.id.to_string())).unzip();
+    let (reference, hotel_id) = hotel.map(|hotel| (hotel.reference.clone(), hotel.id.to_string())).unzip();
     let warnings = hotel.and_then(warnings::of);
     let imported =
         async { hotels::import(&shared.client, call, &*read?).await.map_err(|why| rejection(why, "")) };
@@ -173,5 +173,5 @@ async fn write(
         Ok(Imported::Unchanged) => (ImportStatus::Unchanged, None),
         Err(error) => (ImportStatus::Failed, Some(Problem::from(error).into())),
     };
-    ImportResult { line, reference, property_id, status, problem, warnings }
+    ImportResult { line, reference, hotel_id, status, problem, warnings }
 }

@@ -1,12 +1,10 @@
 //! Operations on hotels and their room types, for staff. The API calls hotels properties.
 
-use api_types::{Creation, Members, Update};
+use api_types::{Creation, Members, Update, scope};
 use contracts::reservations::{GetManagedHotel, ListManagedHotels, ManagedHotel};
 use domain::input::{HotelInput, RoomTypeInput};
 use domain::{HotelId, RoomTypeId};
-use edge::{
-    ApiError, Created, Cursor, IdempotencyKey, IfMatch, Json, Limit, Page, SignedIn, Unchecked, WithETag,
-};
+use edge::{ApiError, Created, Cursor, IfMatch, Json, Limit, Page, SignedIn, Unchecked, WithETag};
 use group::Call;
 use input::{Code, Faults, Input};
 use poem_openapi::param::{Header, Path, Query as Parameter};
@@ -61,13 +59,12 @@ impl Api {
     #[oai(path = "/properties", method = "post", operation_id = "createProperty")]
     async fn create(
         &self,
-        #[oai(scope = "api_types::scope::HOTEL_MANAGE")] caller: SignedIn,
-        #[oai(name = "Idempotency-Key")] key: Header<Option<IdempotencyKey>>,
+        #[oai(scope = "scope::HOTEL_WRITE")] caller: SignedIn,
         new: Unchecked<Creation<HotelInput>>,
     ) -> Result<Created<HotelResponse>, ApiError> {
         let mut edit = Edit::from(HotelInput::blank());
         edit.input = HotelInput::read(&new.0, &mut edit.faults);
-        let call = caller.call_with(key.0.as_ref(), "createProperty", &edit.input.hotel.id.to_string());
+        let call = caller.call().part(&edit.input.hotel.id.to_string());
         let created =
             hotels::save(&self.0.client, &call, None, edit).await.map_err(|why| rejection(why, ""))?;
         Ok(Created::new(
@@ -83,7 +80,7 @@ impl Api {
     #[oai(path = "/properties", method = "get", operation_id = "listProperties")]
     async fn list(
         &self,
-        #[oai(scope = "api_types::scope::HOTEL_MANAGE")] caller: SignedIn,
+        #[oai(scope = "scope::HOTEL_READ")] caller: SignedIn,
         /// Only if changed at or after this instant. A page may then have few items, or none, and still have a next page.
         updated_since: Parameter<Option<edge::Instant>>,
         limit: Parameter<Limit>,
@@ -125,7 +122,7 @@ impl Api {
     #[oai(path = "/properties/import", method = "post", operation_id = "importProperties")]
     async fn import(
         &self,
-        #[oai(scope = "api_types::scope::HOTEL_MANAGE")] caller: SignedIn,
+        #[oai(scope = "scope::HOTEL_WRITE")] caller: SignedIn,
         items: ImportItems,
     ) -> Result<Json<ImportResults>, ApiError> {
         let call = caller.call();
@@ -137,31 +134,31 @@ impl Api {
     /// Get a property
     ///
     /// With all of its room types and rate plans, including those that are off sale.
-    #[oai(path = "/properties/:property_id", method = "get", operation_id = "getProperty")]
+    #[oai(path = "/properties/:hotel_id", method = "get", operation_id = "getProperty")]
     async fn get(
         &self,
-        #[oai(scope = "api_types::scope::HOTEL_MANAGE")] caller: SignedIn,
+        #[oai(scope = "scope::HOTEL_READ")] caller: SignedIn,
         /// The property
-        property_id: Path<String>,
+        hotel_id: Path<String>,
     ) -> Result<WithETag<HotelResponse>, ApiError> {
-        self.read(&caller.call(), &property_id).await.map(with_etag)
+        self.read(&caller.call(), &hotel_id).await.map(with_etag)
     }
 
     /// Change a property
     ///
     /// Its reference and its currency cannot be changed. Rate plans follow the seasons and terms that they name.
-    #[oai(path = "/properties/:property_id", method = "patch", operation_id = "updateProperty")]
+    #[oai(path = "/properties/:hotel_id", method = "patch", operation_id = "updateProperty")]
     async fn update(
         &self,
-        #[oai(scope = "api_types::scope::HOTEL_MANAGE")] caller: SignedIn,
+        #[oai(scope = "scope::HOTEL_WRITE")] caller: SignedIn,
         #[oai(name = "If-Match")] if_match: Header<Option<IfMatch>>,
         /// The property
-        property_id: Path<String>,
+        hotel_id: Path<String>,
         change: Unchecked<Update<HotelInput>, true>,
     ) -> Result<WithETag<HotelResponse>, ApiError> {
         let expected = expected_version(if_match.0.as_ref())?;
         let call = caller.call();
-        let found = self.read(&call, &property_id).await?;
+        let found = self.read(&call, &hotel_id).await?;
         let mut edit = Edit::from(HotelInput::of(&found.hotel));
         input::patch(&mut edit.input, &change.0, &mut edit.faults);
         self.save(&call, found, expected, edit, "").await
@@ -170,20 +167,19 @@ impl Api {
     /// Add a room type
     ///
     /// Returns the property. `Location` has the path of the room type.
-    #[oai(path = "/properties/:property_id/room-types", method = "post", operation_id = "createRoomType")]
+    #[oai(path = "/properties/:hotel_id/room-types", method = "post", operation_id = "createRoomType")]
     async fn add_room_type(
         &self,
-        #[oai(scope = "api_types::scope::HOTEL_MANAGE")] caller: SignedIn,
-        #[oai(name = "Idempotency-Key")] key: Header<Option<IdempotencyKey>>,
+        #[oai(scope = "scope::HOTEL_WRITE")] caller: SignedIn,
         #[oai(name = "If-Match")] if_match: Header<Option<IfMatch>>,
         /// The property
-        property_id: Path<String>,
+        hotel_id: Path<String>,
         new: Unchecked<Creation<RoomTypeInput>>,
     ) -> Result<Created<HotelResponse>, ApiError> {
         let expect = expected_version(if_match.0.as_ref())?;
-        let (found, mut faults) = (self.read(&caller.call(), &property_id).await?, Faults::default());
+        let (found, mut faults) = (self.read(&caller.call(), &hotel_id).await?, Faults::default());
         let new = faults.at("room_types/0", |faults| RoomTypeInput::read(&new.0, faults));
-        let call = caller.call_with(key.0.as_ref(), "createRoomType", &property_id);
+        let call = caller.call();
         let added = hotels::add_room_type(&self.0.client, &call, &found, (new, faults), expect).await;
         let (stored, id) = added.map_err(|why| rejection(why, "/room_types/0"))?;
         let room_type = id.map(|id| format!("/room-types/{id}")).unwrap_or_default();
@@ -195,16 +191,16 @@ impl Api {
     ///
     /// A number of rooms below the rooms held or sold on a night is refused; the problem names the night.
     #[oai(
-        path = "/properties/:property_id/room-types/:room_type_id",
+        path = "/properties/:hotel_id/room-types/:room_type_id",
         method = "patch",
         operation_id = "updateRoomType"
     )]
     async fn update_room_type(
         &self,
-        #[oai(scope = "api_types::scope::HOTEL_MANAGE")] caller: SignedIn,
+        #[oai(scope = "scope::HOTEL_WRITE")] caller: SignedIn,
         #[oai(name = "If-Match")] if_match: Header<Option<IfMatch>>,
         /// The property
-        property_id: Path<String>,
+        hotel_id: Path<String>,
         /// The room type
         room_type_id: Path<String>,
         change: Unchecked<Update<RoomTypeInput>, true>,
@@ -212,7 +208,7 @@ impl Api {
         let expected = expected_version(if_match.0.as_ref())?;
         let id = api_types::id_in_path::<RoomTypeId>(&room_type_id)?;
         let call = caller.call();
-        let found = self.read(&call, &property_id).await?;
+        let found = self.read(&call, &hotel_id).await?;
         let missing = || ApiError::not_found("There is no such room type.");
         let at =
             found.hotel.room_types.iter().position(|room_type| room_type.id == id).ok_or_else(missing)?;

@@ -1,12 +1,12 @@
 //! Changes of a stay: other dates, rooms, guests or another rate.
 
-use api_types::Money;
+use api_types::{Money, scope};
 use contracts::reservations::{
     self, CancelRoom, ChangeOffer, GetReservation, PreviewCancelRoom, PreviewChange, Quote, StayChange,
     WithdrawChange,
 };
 use domain::ReservationId;
-use edge::{ApiError, ClientAddress, IdempotencyKey, IfMatch, Json, OptionalJson, SignedIn, WithETag};
+use edge::{ApiError, ClientAddress, IfMatch, Json, OptionalJson, SignedIn, WithETag};
 use poem_openapi::param::{Header, Path};
 use poem_openapi::{Object, OpenApi};
 use use_cases::changes::{self, StayChangeOutcome};
@@ -142,9 +142,8 @@ impl Api {
     #[oai(path = "/reservations/:reservation_id/change", method = "post", operation_id = "changeReservation")]
     async fn change(
         &self,
-        #[oai(scope = "api_types::scope::RESERVATIONS_WRITE")] caller: SignedIn,
+        #[oai(scope = "scope::RESERVATIONS_WRITE", scope = "scope::DESK_WRITE")] caller: SignedIn,
         request: &poem::Request,
-        #[oai(name = "Idempotency-Key")] key: Header<Option<IdempotencyKey>>,
         #[oai(name = "If-Match")] if_match: Header<Option<IfMatch>>,
         /// The reservation
         reservation_id: Path<String>,
@@ -162,7 +161,7 @@ impl Api {
             let found = self.0.call(&call, GetReservation { reservation }).await?;
             return Ok(self.response(&caller, found, change).await);
         }
-        let call = caller.call_with(key.0.as_ref(), "changeReservation", &reservation_id);
+        let call = caller.call();
         let address = ClientAddress::of(request).hashed(&self.0.addresses);
         match changes::change_stay(&self.0.client, &call, address, change, expect).await {
             Ok(StayChangeOutcome::Accepted(changed)) => {
@@ -185,7 +184,7 @@ impl Api {
     )]
     async fn cancel_stay(
         &self,
-        #[oai(scope = "api_types::scope::RESERVATIONS_WRITE")] caller: SignedIn,
+        #[oai(scope = "scope::RESERVATIONS_WRITE", scope = "scope::DESK_WRITE")] caller: SignedIn,
         #[oai(name = "If-Match")] if_match: Header<Option<IfMatch>>,
         /// The reservation
         reservation_id: Path<String>,
@@ -204,7 +203,7 @@ impl Api {
             let found = self.0.call(&call, GetReservation { reservation }).await?;
             return Ok(self.response(&caller, found, change).await);
         }
-        let changed = changes::cancel_room(&self.0.client, &call, cancel).await;
+        let changed = self.0.client.call(&call, cancel).await;
         let changed = changed.map_err(|failure| edge::api_error(failure, problem))?;
         Ok(self.response(&caller, changed.reservation, changed.change).await)
     }
@@ -219,7 +218,7 @@ impl Api {
     )]
     async fn withdraw(
         &self,
-        #[oai(scope = "api_types::scope::RESERVATIONS_WRITE")] caller: SignedIn,
+        #[oai(scope = "scope::RESERVATIONS_WRITE", scope = "scope::DESK_WRITE")] caller: SignedIn,
         /// The reservation
         reservation_id: Path<String>,
     ) -> Result<WithETag<ReservationResponse>, ApiError> {

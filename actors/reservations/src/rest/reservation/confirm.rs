@@ -1,5 +1,6 @@
 //! Confirms a hold for which nothing is due now.
 
+use api_types::scope;
 use contracts::reservations::{Awaited, EmailCode, Reservation, UnpaidLimit};
 use edge::{ApiError, OptionalJson, Problem, SignedIn, WithETag, problem_types};
 use poem_openapi::param::Path;
@@ -34,7 +35,7 @@ impl Api {
     )]
     async fn confirm(
         &self,
-        #[oai(scope = "api_types::scope::RESERVATIONS_WRITE")] caller: SignedIn,
+        #[oai(scope = "scope::RESERVATIONS_WRITE", scope = "scope::DESK_WRITE")] caller: SignedIn,
         /// The reservation
         reservation_id: Path<String>,
         proof: OptionalJson<ReservationConfirm>,

@@ -1,7 +1,7 @@
 //! Operations on reservations: create, read, change, cancel, and their documents.
 
-use api_types::Money;
 use api_types::details::{InvoiceAddress, arrival_time};
+use api_types::{Money, scope};
 use contracts::reservations::{
     Cancel, DetailsChange, FindReservations, GetReservation, GetReservationByLink, Guest, GuestDetails,
     ListBy, ListReservations, Modify, Position, Quote, Refusal, Reservation, RevokeLinks, SendLink,
@@ -9,8 +9,8 @@ use contracts::reservations::{
 };
 use domain::{HotelId, ReservationId};
 use edge::{
-    ApiError, Caller, ClientAddress, Created, Cursor, IdempotencyKey, IfMatch, Json, Limit, MergePatch,
-    NoContent, OptionalJson, Page, SignedIn, WithETag,
+    ApiError, Caller, ClientAddress, Created, Cursor, IfMatch, Json, Limit, MergePatch, NoContent,
+    OptionalJson, Page, SignedIn, WithETag,
 };
 use group::{Call, Failure};
 use poem_openapi::param::{Header, Path, Query as Parameter};
@@ -116,9 +116,8 @@ impl Api {
     #[oai(path = "/reservations", method = "post", operation_id = "createReservation")]
     async fn create(
         &self,
-        #[oai(scope = "api_types::scope::RESERVATIONS_WRITE")] caller: SignedIn,
+        #[oai(scope = "scope::RESERVATIONS_WRITE")] caller: SignedIn,
         request: &poem::Request,
-        #[oai(name = "Idempotency-Key")] key: Header<Option<IdempotencyKey>>,
         new: Json<ReservationCreate>,
     ) -> Result<Created<ReservationResponse>, ApiError> {
         let new = new.0;
@@ -134,7 +133,7 @@ impl Api {
         let quote = self.0.with_extras(&caller.call(), quote, new.extras).await?;
         let requests = prose(new.requests, "/requests")?;
         let reference = line(new.reference, "/reference")?;
-        let call = caller.call_with(key.0.as_ref(), "createReservation", &quote.hotel.to_string());
+        let call = caller.call().part(&quote.hotel.to_string());
         let address = ClientAddress::of(request).hashed(&self.0.addresses);
         let booking = NewBooking { quote: &quote, guest, requests, reference, details, guest_names };
         let held = match booking::hold(&self.0.client, &call, Channel::Api, address, booking).await {
@@ -152,12 +151,12 @@ impl Api {
     /// List reservations
     ///
     /// Your own reservations, newest first. With `hotel_id`, for staff of the hotel: its confirmed reservations by check-in
-    /// date. A page can be short, even empty, and still have a next page.
+    /// date. A client that only reads one hotel can omit `hotel_id`. A page can be short, even empty, and still have a next page.
     #[oai(path = "/reservations", method = "get", operation_id = "listReservations")]
     #[allow(clippy::too_many_arguments)]
     async fn list(
         &self,
-        #[oai(scope = "api_types::scope::RESERVATIONS_READ")] caller: SignedIn,
+        #[oai(scope = "scope::RESERVATIONS_READ")] caller: SignedIn,
         /// Only reservations of this hotel, for its staff
         #[oai(validator(max_length = 64))]
         hotel_id: Parameter<Option<String>>,
@@ -179,8 +178,10 @@ impl Api {
         limit: Parameter<Limit>,
         cursor: Parameter<Option<Cursor>>,
     ) -> Result<Json<Page<ReservationResponse>>, ApiError> {
-        let hotel =
-            hotel_id.0.as_deref().map(|id| api_types::id_in_body::<HotelId>(id, "/hotel_id")).transpose()?;
+        let hotel = match hotel_id.0 {
+            Some(id) => Some(api_types::id_in_body::<HotelId>(&id, "/hotel_id")?),
+            None => only_hotel(&caller)?,
+        };
         if hotel.is_some() && matches!(status.0, Some(ReservationStatus::Held | ReservationStatus::Expired)) {
             return Err(ApiError::invalid(
                 "/status",
@@ -233,7 +234,7 @@ impl Api {
     #[oai(path = "/reservations/:reservation_id", method = "get", operation_id = "getReservation")]
     async fn get(
         &self,
-        #[oai(scope = "api_types::scope::RESERVATIONS_READ")] caller: Caller,
+        #[oai(scope = "scope::RESERVATIONS_READ")] caller: Caller,
         /// The reservation
         reservation_id: Path<String>,
         /// The key of the secret link in the guest's mail, for callers without an access token
@@ -251,7 +252,7 @@ impl Api {
     #[oai(path = "/reservations/:reservation_id/folio", method = "get", operation_id = "getFolio")]
     async fn folio(
         &self,
-        #[oai(scope = "api_types::scope::RESERVATIONS_READ")] caller: Caller,
+        #[oai(scope = "scope::RESERVATIONS_READ")] caller: Caller,
         /// The reservation
         reservation_id: Path<String>,
         /// The key of the secret link in the guest's mail, for callers without an access token
@@ -267,7 +268,7 @@ impl Api {
     #[oai(path = "/reservations/:reservation_id", method = "patch", operation_id = "updateReservation")]
     async fn update(
         &self,
-        #[oai(scope = "api_types::scope::RESERVATIONS_WRITE")] caller: SignedIn,
+        #[oai(scope = "scope::RESERVATIONS_WRITE", scope = "scope::DESK_WRITE")] caller: SignedIn,
         #[oai(name = "If-Match")] if_match: Header<Option<IfMatch>>,
         /// The reservation
         reservation_id: Path<String>,
@@ -314,21 +315,18 @@ impl Api {
     #[oai(path = "/reservations/:reservation_id/cancel", method = "post", operation_id = "cancelReservation")]
     async fn cancel(
         &self,
-        #[oai(scope = "api_types::scope::RESERVATIONS_WRITE")] caller: SignedIn,
-        #[oai(name = "Idempotency-Key")] key: Header<Option<IdempotencyKey>>,
+        #[oai(scope = "scope::RESERVATIONS_WRITE", scope = "scope::DESK_WRITE")] caller: SignedIn,
         #[oai(name = "If-Match")] if_match: Header<Option<IfMatch>>,
         /// The reservation
         reservation_id: Path<String>,
         cancellation: OptionalJson<ReservationCancel>,
     ) -> Result<WithETag<ReservationResponse>, ApiError> {
         let reservation = api_types::id_in_path::<ReservationId>(&reservation_id)?;
-        let call = caller.call_with(key.0.as_ref(), "cancelReservation", &reservation_id);
+        let call = caller.call();
         let expect = expected_version(if_match.0.as_ref())?;
         let penalty = cancellation.0.and_then(|cancellation| cancellation.penalty);
         let penalty = penalty.map(|penalty| penalty.into_contract("/penalty")).transpose()?;
-        let cancelled =
-            use_cases::changes::cancel(&self.0.client, &call, Cancel { reservation, expect, penalty }).await;
-        let cancelled = cancelled.map_err(|failure| edge::api_error(failure, crate::rest::problem))?;
+        let cancelled = self.0.call(&call, Cancel { reservation, expect, penalty }).await?;
         Ok(WithETag::new(cancelled.version.into(), self.0.response(&caller.call(), cancelled).await))
     }
 
@@ -343,7 +341,7 @@ impl Api {
     )]
     async fn confirmation(
         &self,
-        #[oai(scope = "api_types::scope::RESERVATIONS_READ")] caller: Caller,
+        #[oai(scope = "scope::RESERVATIONS_READ")] caller: Caller,
         /// The reservation
         reservation_id: Path<String>,
         /// The key of the secret link in the guest's mail, for callers without an access token
@@ -381,7 +379,7 @@ impl Api {
     )]
     async fn calendar(
         &self,
-        #[oai(scope = "api_types::scope::RESERVATIONS_READ")] caller: Caller,
+        #[oai(scope = "scope::RESERVATIONS_READ")] caller: Caller,
         /// The reservation
         reservation_id: Path<String>,
         /// The key of the secret link in the guest's mail, for callers without an access token
@@ -406,14 +404,13 @@ impl Api {
     )]
     async fn send_link(
         &self,
-        #[oai(scope = "api_types::scope::RESERVATIONS_WRITE")] caller: SignedIn,
-        #[oai(name = "Idempotency-Key")] key: Header<Option<IdempotencyKey>>,
+        #[oai(scope = "scope::RESERVATIONS_WRITE", scope = "scope::DESK_WRITE")] caller: SignedIn,
         #[oai(name = "If-Match")] if_match: Header<Option<IfMatch>>,
         /// The reservation
         reservation_id: Path<String>,
     ) -> Result<WithETag<ReservationResponse>, ApiError> {
         let reservation = api_types::id_in_path::<ReservationId>(&reservation_id)?;
-        let call = caller.call_with(key.0.as_ref(), "sendReservationLink", &reservation_id);
+        let call = caller.call();
         let expect = expected_version(if_match.0.as_ref())?;
         let changed = self.0.call(&call, SendLink { reservation, expect }).await?;
         Ok(WithETag::new(changed.version.into(), self.0.response(&caller.call(), changed).await))
@@ -430,7 +427,7 @@ impl Api {
     )]
     async fn revoke_links(
         &self,
-        #[oai(scope = "api_types::scope::RESERVATIONS_WRITE")] caller: SignedIn,
+        #[oai(scope = "scope::RESERVATIONS_WRITE", scope = "scope::DESK_WRITE")] caller: SignedIn,
         #[oai(name = "If-Match")] if_match: Header<Option<IfMatch>>,
         /// The reservation
         reservation_id: Path<String>,
@@ -494,6 +491,20 @@ impl Api {
             Some(fresh) => problem.with("offer", &fresh.offer).with("fresh_offer", fresh).into(),
             None => problem.with("alternatives", &alternatives).into(),
         }
+    }
+}
+
+/// The hotel of a client that reads hotels and cannot book: its own list would always be empty.
+fn only_hotel(caller: &Caller) -> Result<Option<HotelId>, ApiError> {
+    let is_reader = |token: &protocol::Principal| {
+        let books = [scope::RESERVATIONS_WRITE, scope::DESK_WRITE]
+            .map(|scope| contracts::scope::grants(&token.scopes, scope.0));
+        token.subject == token.client_id && !token.resources.is_empty() && !books.contains(&true)
+    };
+    let Some(token) = caller.unverified_principal().filter(is_reader) else { return Ok(None) };
+    match contracts::hotels_of(&token, contracts::scope::RESERVATIONS_READ)[..] {
+        [hotel] => Ok(Some(hotel)),
+        _ => Err(ApiError::invalid("/hotel_id", "required, because the access token names several hotels")),
     }
 }
 

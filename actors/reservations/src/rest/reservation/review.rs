@@ -1,6 +1,6 @@
 //! The guest's review of a stay.
 
-use api_types::Review;
+use api_types::{Review, scope};
 use contracts::reservations::{GetReservation, ReviewStay};
 use contracts::search::{GetReviewOfStay, ReviewText};
 use domain::ReservationId;
@@ -39,7 +39,7 @@ impl Api {
     #[oai(path = "/reservations/:reservation_id/review", method = "put", operation_id = "reviewStay")]
     async fn put(
         &self,
-        #[oai(scope = "api_types::scope::RESERVATIONS_WRITE")] caller: SignedIn,
+        #[oai(scope = "scope::RESERVATIONS_WRITE", scope = "scope::DESK_WRITE")] caller: SignedIn,
         /// The reservation
         reservation_id: Path<String>,
         review: Json<ReviewCreate>,
@@ -63,7 +63,7 @@ impl Api {
     #[oai(path = "/reservations/:reservation_id/review", method = "get", operation_id = "getReviewOfStay")]
     async fn get(
         &self,
-        #[oai(scope = "api_types::scope::RESERVATIONS_READ")] caller: SignedIn,
+        #[oai(scope = "scope::RESERVATIONS_READ")] caller: SignedIn,
         /// The reservation
         reservation_id: Path<String>,
     ) -> Result<Json<Review>, ApiError> {

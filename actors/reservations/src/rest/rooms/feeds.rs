@@ -1,5 +1,6 @@
 //! Operations on the calendar feeds of rooms.
 
+use api_types::scope;
 use contracts::reservations::{
     self, AddFeed, GetFeedKey, ListBusyPeriods, ListFeeds, RefreshFeed, RemoveFeed, ReplaceFeedKey,
 };
@@ -79,15 +80,15 @@ impl Api {
     /// List the portals' calendar feeds
     ///
     /// For managers. There is one page.
-    #[oai(path = "/properties/:property_id/feeds", method = "get", operation_id = "listCalendarFeeds")]
+    #[oai(path = "/properties/:hotel_id/feeds", method = "get", operation_id = "listCalendarFeeds")]
     async fn list(
         &self,
-        #[oai(scope = "api_types::scope::HOTEL_MANAGE")] caller: SignedIn,
+        #[oai(scope = "scope::FEEDS_READ")] caller: SignedIn,
         /// The property
-        property_id: Path<String>,
+        hotel_id: Path<String>,
     ) -> Result<Json<Page<CalendarFeed>>, ApiError> {
         let feeds =
-            self.0.call(&caller.call(), ListFeeds { hotel: api_types::id_in_path(&property_id)? }).await?;
+            self.0.call(&caller.call(), ListFeeds { hotel: api_types::id_in_path(&hotel_id)? }).await?;
         Ok(Json(Page::single(feeds).map(CalendarFeed::from)))
     }
 
@@ -95,16 +96,16 @@ impl Api {
     ///
     /// It is fetched now and every 15 minutes. Its bookings become reservations without a guest or a price, and are cancelled when they
     /// leave the feed. A file that cannot be read changes nothing. Repeating the request returns the same feed.
-    #[oai(path = "/properties/:property_id/feeds", method = "post", operation_id = "addCalendarFeed")]
+    #[oai(path = "/properties/:hotel_id/feeds", method = "post", operation_id = "addCalendarFeed")]
     async fn add(
         &self,
-        #[oai(scope = "api_types::scope::HOTEL_MANAGE")] caller: SignedIn,
+        #[oai(scope = "scope::FEEDS_WRITE")] caller: SignedIn,
         /// The property
-        property_id: Path<String>,
+        hotel_id: Path<String>,
         new: Json<CalendarFeedCreate>,
     ) -> Result<Json<CalendarFeed>, ApiError> {
         let (hotel, room) =
-            (api_types::id_in_path(&property_id)?, api_types::id_in_body(&new.0.room_id, "/room_id")?);
+            (api_types::id_in_path(&hotel_id)?, api_types::id_in_body(&new.0.room_id, "/room_id")?);
         let url = new
             .0
             .url
@@ -122,19 +123,19 @@ impl Api {
     ///
     /// Its reservations stay.
     #[oai(
-        path = "/properties/:property_id/feeds/:feed_id",
+        path = "/properties/:hotel_id/feeds/:feed_id",
         method = "delete",
         operation_id = "deleteCalendarFeed"
     )]
     async fn remove(
         &self,
-        #[oai(scope = "api_types::scope::HOTEL_MANAGE")] caller: SignedIn,
+        #[oai(scope = "scope::FEEDS_WRITE")] caller: SignedIn,
         /// The property
-        property_id: Path<String>,
+        hotel_id: Path<String>,
         /// The feed
         feed_id: Path<String>,
     ) -> Result<NoContent, ApiError> {
-        let (hotel, feed) = (api_types::id_in_path(&property_id)?, api_types::id_in_path(&feed_id)?);
+        let (hotel, feed) = (api_types::id_in_path(&hotel_id)?, api_types::id_in_path(&feed_id)?);
         self.0.call(&caller.call(), RemoveFeed { hotel, feed }).await?;
         Ok(NoContent)
     }
@@ -143,38 +144,38 @@ impl Api {
     ///
     /// The result is in the list of feeds within some seconds.
     #[oai(
-        path = "/properties/:property_id/feeds/:feed_id/refresh",
+        path = "/properties/:hotel_id/feeds/:feed_id/refresh",
         method = "post",
         operation_id = "refreshCalendarFeed"
     )]
     async fn refresh(
         &self,
-        #[oai(scope = "api_types::scope::HOTEL_MANAGE")] caller: SignedIn,
+        #[oai(scope = "scope::FEEDS_WRITE")] caller: SignedIn,
         /// The property
-        property_id: Path<String>,
+        hotel_id: Path<String>,
         /// The feed
         feed_id: Path<String>,
     ) -> Result<NoContent, ApiError> {
-        let (hotel, feed) = (api_types::id_in_path(&property_id)?, api_types::id_in_path(&feed_id)?);
+        let (hotel, feed) = (api_types::id_in_path(&hotel_id)?, api_types::id_in_path(&feed_id)?);
         self.0.call(&caller.call(), RefreshFeed { hotel, feed }).await?;
         Ok(NoContent)
     }
 
     /// Get the address of a room's calendar feed
     #[oai(
-        path = "/properties/:property_id/rooms/:room_id/calendar-link",
+        path = "/properties/:hotel_id/rooms/:room_id/calendar-link",
         method = "get",
         operation_id = "getRoomCalendarLink"
     )]
     async fn link(
         &self,
-        #[oai(scope = "api_types::scope::HOTEL_MANAGE")] caller: SignedIn,
+        #[oai(scope = "scope::FEEDS_READ")] caller: SignedIn,
         /// The property
-        property_id: Path<String>,
+        hotel_id: Path<String>,
         /// The room
         room_id: Path<String>,
     ) -> Result<Json<RoomCalendarLink>, ApiError> {
-        let (hotel, room) = (api_types::id_in_path(&property_id)?, api_types::id_in_path(&room_id)?);
+        let (hotel, room) = (api_types::id_in_path(&hotel_id)?, api_types::id_in_path(&room_id)?);
         let path = self.0.call(&caller.call(), GetFeedKey { hotel, room }).await?.path;
         Ok(Json(RoomCalendarLink { url: format!("{}{path}", self.0.links.root()) }))
     }
@@ -183,21 +184,21 @@ impl Api {
     ///
     /// The earlier address stops working.
     #[oai(
-        path = "/properties/:property_id/rooms/:room_id/calendar-link",
+        path = "/properties/:hotel_id/rooms/:room_id/calendar-link",
         method = "post",
         operation_id = "replaceRoomCalendarLink"
     )]
     async fn replace_link(
         &self,
-        #[oai(scope = "api_types::scope::HOTEL_MANAGE")] caller: SignedIn,
+        #[oai(scope = "scope::FEEDS_WRITE")] caller: SignedIn,
         /// The property
-        property_id: Path<String>,
+        hotel_id: Path<String>,
         /// The room
         room_id: Path<String>,
     ) -> Result<Json<RoomCalendarLink>, ApiError> {
-        let (hotel, room) = (api_types::id_in_path(&property_id)?, api_types::id_in_path(&room_id)?);
+        let (hotel, room) = (api_types::id_in_path(&hotel_id)?, api_types::id_in_path(&room_id)?);
         self.0.call(&caller.call(), ReplaceFeedKey { hotel, room }).await?;
-        self.link(caller, property_id, room_id).await
+        self.link(caller, hotel_id, room_id).await
     }
 
     /// Get a room's calendar feed
@@ -205,7 +206,7 @@ impl Api {
     /// iCalendar (RFC 5545), for portals: the room's stays, and the nights on which it is out of order or its type is closed or sold out.
     /// It has no data about guests.
     #[oai(
-        path = "/properties/:property_id/rooms/:room_id/calendar.ics",
+        path = "/properties/:hotel_id/rooms/:room_id/calendar.ics",
         method = "get",
         operation_id = "getRoomCalendar"
     )]
@@ -213,14 +214,14 @@ impl Api {
         &self,
         caller: Caller,
         /// The property
-        property_id: Path<String>,
+        hotel_id: Path<String>,
         /// The room
         room_id: Path<String>,
         /// The secret in the address of the feed
         #[oai(default, validator(max_length = 64))]
         key: Parameter<String>,
     ) -> Result<edge::Calendar, ApiError> {
-        let (hotel, room) = (api_types::id_in_path(&property_id)?, api_types::id_in_path(&room_id)?);
+        let (hotel, room) = (api_types::id_in_path(&hotel_id)?, api_types::id_in_path(&room_id)?);
         let periods = self.0.call(&caller.call(), ListBusyPeriods { hotel, room, key: key.0 }).await?;
         let bytes = outgoing::file(room, &periods, self.0.links.host(), now()).into_bytes();
         Ok(edge::Calendar { name: format!("{room}.ics"), bytes })

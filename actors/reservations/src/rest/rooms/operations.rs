@@ -1,14 +1,12 @@
 //! Operations on numbered rooms: the list, housekeeping, and periods out of order.
 
-use api_types::Bounded;
+use api_types::{Bounded, scope};
 use contracts::reservations::{
     self, AddOutage, AddRooms, Condition, EndOutage, ListRooms, Nights, REASON_CHARS_MAX,
     ROOM_NUMBER_CHARS_MAX, Refusal, RemoveRoom, RoomStatus, SetCondition, UpdateRoom,
 };
 use domain::{HotelId, RoomId};
-use edge::{
-    ApiError, Created, IdempotencyKey, IfMatch, Json, MergePatch, NoContent, Page, SignedIn, WithETag,
-};
+use edge::{ApiError, Created, IfMatch, Json, MergePatch, NoContent, Page, SignedIn, WithETag};
 use poem_openapi::param::{Header, Path};
 use poem_openapi::{Enum, Object, OpenApi};
 
@@ -139,14 +137,14 @@ impl Api {
     ///
     /// By number, with their condition and today's arrivals and departures: the cleaning list. It has no data about guests, and all
     /// staff can read it. There is one page.
-    #[oai(path = "/properties/:property_id/rooms", method = "get", operation_id = "listRooms")]
+    #[oai(path = "/properties/:hotel_id/rooms", method = "get", operation_id = "listRooms")]
     async fn list(
         &self,
-        #[oai(scope = "api_types::scope::HOTEL_MANAGE")] caller: SignedIn,
+        #[oai(scope = "scope::ROOMS_READ")] caller: SignedIn,
         /// The property
-        property_id: Path<String>,
+        hotel_id: Path<String>,
     ) -> Result<Json<Page<Room>>, ApiError> {
-        let hotel = api_types::id_in_path(&property_id)?;
+        let hotel = api_types::id_in_path(&hotel_id)?;
         let rooms = self.0.call(&caller.call(), ListRooms { hotel }).await?;
         Ok(Json(Page::single(rooms.into_iter().map(Room::from).collect())))
     }
@@ -154,53 +152,52 @@ impl Api {
     /// Add a room
     ///
     /// Confirmed stays get rooms automatically. The inventory stays that of the room type, however many rooms have a number.
-    #[oai(path = "/properties/:property_id/rooms", method = "post", operation_id = "createRoom")]
+    #[oai(path = "/properties/:hotel_id/rooms", method = "post", operation_id = "createRoom")]
     async fn create(
         &self,
-        #[oai(scope = "api_types::scope::HOTEL_MANAGE")] caller: SignedIn,
-        #[oai(name = "Idempotency-Key")] key: Header<Option<IdempotencyKey>>,
+        #[oai(scope = "scope::HOTEL_WRITE")] caller: SignedIn,
         /// The property
-        property_id: Path<String>,
+        hotel_id: Path<String>,
         new: Json<RoomCreate>,
     ) -> Result<Created<Room>, ApiError> {
-        let hotel = api_types::id_in_path(&property_id)?;
+        let hotel = api_types::id_in_path(&hotel_id)?;
         let room_type = api_types::id_in_body(&new.0.room_type_id, "/room_type_id")?;
         let rooms = vec![(line(Some(new.0.number.0), "/number")?.unwrap_or_default(), room_type)];
-        let call = caller.call_with(key.0.as_ref(), "createRoom", &property_id);
+        let call = caller.call();
         let room = self.0.call(&call, AddRooms { hotel, rooms }).await?.remove(0);
         let read = self.read(&caller, hotel, room.id).await?;
         Ok(Created::new(format!("/v1/properties/{hotel}/rooms/{}", room.id), room.version.into(), read.value))
     }
 
     /// Get a room
-    #[oai(path = "/properties/:property_id/rooms/:room_id", method = "get", operation_id = "getRoom")]
+    #[oai(path = "/properties/:hotel_id/rooms/:room_id", method = "get", operation_id = "getRoom")]
     async fn get(
         &self,
-        #[oai(scope = "api_types::scope::HOTEL_MANAGE")] caller: SignedIn,
+        #[oai(scope = "scope::ROOMS_READ")] caller: SignedIn,
         /// The property
-        property_id: Path<String>,
+        hotel_id: Path<String>,
         /// The room
         room_id: Path<String>,
     ) -> Result<WithETag<Room>, ApiError> {
-        let (hotel, room) = (api_types::id_in_path(&property_id)?, api_types::id_in_path(&room_id)?);
+        let (hotel, room) = (api_types::id_in_path(&hotel_id)?, api_types::id_in_path(&room_id)?);
         self.read(&caller, hotel, room).await
     }
 
     /// Change a room
     ///
     /// Its type can change under the same conditions under which it can be removed.
-    #[oai(path = "/properties/:property_id/rooms/:room_id", method = "patch", operation_id = "updateRoom")]
+    #[oai(path = "/properties/:hotel_id/rooms/:room_id", method = "patch", operation_id = "updateRoom")]
     async fn update(
         &self,
-        #[oai(scope = "api_types::scope::HOTEL_MANAGE")] caller: SignedIn,
+        #[oai(scope = "scope::HOTEL_WRITE")] caller: SignedIn,
         #[oai(name = "If-Match")] if_match: Header<Option<IfMatch>>,
         /// The property
-        property_id: Path<String>,
+        hotel_id: Path<String>,
         /// The room
         room_id: Path<String>,
         change: MergePatch<RoomUpdate>,
     ) -> Result<WithETag<Room>, ApiError> {
-        let (hotel, room) = (api_types::id_in_path(&property_id)?, api_types::id_in_path(&room_id)?);
+        let (hotel, room) = (api_types::id_in_path(&hotel_id)?, api_types::id_in_path(&room_id)?);
         let room_type =
             change.0.room_type_id.map(|id| api_types::id_in_body(&id, "/room_type_id")).transpose()?;
         let (expect, number) = (
@@ -214,16 +211,16 @@ impl Api {
     /// Remove a room
     ///
     /// Its stays get other rooms. 409 `room-taken` while guests are in it, or staff has chosen it for a stay.
-    #[oai(path = "/properties/:property_id/rooms/:room_id", method = "delete", operation_id = "deleteRoom")]
+    #[oai(path = "/properties/:hotel_id/rooms/:room_id", method = "delete", operation_id = "deleteRoom")]
     async fn remove(
         &self,
-        #[oai(scope = "api_types::scope::HOTEL_MANAGE")] caller: SignedIn,
+        #[oai(scope = "scope::HOTEL_WRITE")] caller: SignedIn,
         /// The property
-        property_id: Path<String>,
+        hotel_id: Path<String>,
         /// The room
         room_id: Path<String>,
     ) -> Result<NoContent, ApiError> {
-        let (hotel, room) = (api_types::id_in_path(&property_id)?, api_types::id_in_path(&room_id)?);
+        let (hotel, room) = (api_types::id_in_path(&hotel_id)?, api_types::id_in_path(&room_id)?);
         self.0.call(&caller.call(), RemoveRoom { hotel, room }).await?;
         Ok(NoContent)
     }
@@ -232,20 +229,20 @@ impl Api {
     ///
     /// For housekeepers, receptionists and managers.
     #[oai(
-        path = "/properties/:property_id/rooms/:room_id/condition",
+        path = "/properties/:hotel_id/rooms/:room_id/condition",
         method = "put",
         operation_id = "setRoomCondition"
     )]
     async fn set_condition(
         &self,
-        #[oai(scope = "api_types::scope::HOTEL_MANAGE")] caller: SignedIn,
+        #[oai(scope = "scope::ROOMS_WRITE")] caller: SignedIn,
         /// The property
-        property_id: Path<String>,
+        hotel_id: Path<String>,
         /// The room
         room_id: Path<String>,
         change: Json<RoomConditionUpdate>,
     ) -> Result<WithETag<Room>, ApiError> {
-        let (hotel, room) = (api_types::id_in_path(&property_id)?, api_types::id_in_path(&room_id)?);
+        let (hotel, room) = (api_types::id_in_path(&hotel_id)?, api_types::id_in_path(&room_id)?);
         let condition = match change.0.condition {
             RoomCondition::Dirty => Condition::Dirty,
             RoomCondition::Clean => Condition::Clean,
@@ -260,20 +257,20 @@ impl Api {
     /// Each night takes one room of the inventory, and the room's stays get other rooms. 409 `sold-out` if a night has no room left;
     /// 409 `room-taken` if guests are in it, or staff has chosen it for a stay.
     #[oai(
-        path = "/properties/:property_id/rooms/:room_id/outages",
+        path = "/properties/:hotel_id/rooms/:room_id/outages",
         method = "post",
         operation_id = "createRoomOutage"
     )]
     async fn add_outage(
         &self,
-        #[oai(scope = "api_types::scope::HOTEL_MANAGE")] caller: SignedIn,
+        #[oai(scope = "scope::DESK_WRITE")] caller: SignedIn,
         /// The property
-        property_id: Path<String>,
+        hotel_id: Path<String>,
         /// The room
         room_id: Path<String>,
         new: Json<RoomOutageCreate>,
     ) -> Result<WithETag<Room>, ApiError> {
-        let (hotel, room) = (api_types::id_in_path(&property_id)?, api_types::id_in_path(&room_id)?);
+        let (hotel, room) = (api_types::id_in_path(&hotel_id)?, api_types::id_in_path(&room_id)?);
         let nights =
             Nights { from: api_types::contract_date(new.0.from), to: api_types::contract_date(new.0.to) };
         let reason = line(Some(new.0.reason.0), "/reason")?.unwrap_or_default();
@@ -285,21 +282,21 @@ impl Api {
     ///
     /// Nights that are over stay out of order. Repeating it changes nothing.
     #[oai(
-        path = "/properties/:property_id/rooms/:room_id/outages/:first_night",
+        path = "/properties/:hotel_id/rooms/:room_id/outages/:first_night",
         method = "delete",
         operation_id = "endRoomOutage"
     )]
     async fn end_outage(
         &self,
-        #[oai(scope = "api_types::scope::HOTEL_MANAGE")] caller: SignedIn,
+        #[oai(scope = "scope::DESK_WRITE")] caller: SignedIn,
         /// The property
-        property_id: Path<String>,
+        hotel_id: Path<String>,
         /// The room
         room_id: Path<String>,
         /// The first night of the period
         first_night: Path<edge::Date>,
     ) -> Result<WithETag<Room>, ApiError> {
-        let (hotel, room) = (api_types::id_in_path(&property_id)?, api_types::id_in_path(&room_id)?);
+        let (hotel, room) = (api_types::id_in_path(&hotel_id)?, api_types::id_in_path(&room_id)?);
         self.0
             .call(&caller.call(), EndOutage { hotel, room, from: api_types::contract_date(first_night.0) })
             .await?;

@@ -1,5 +1,6 @@
 //! Operations on the stays in numbered rooms.
 
+use api_types::scope;
 use contracts::reservations::{AssignRoom, Bar, GetTapeChart, Nights};
 use edge::{ApiError, IfMatch, Json, SignedIn, WithETag};
 use poem_openapi::param::{Header, Path, Query as Parameter};
@@ -82,18 +83,18 @@ impl Api {
     /// Get the tape chart
     ///
     /// The confirmed stays of at most 62 nights, in their rooms.
-    #[oai(path = "/properties/:property_id/tape-chart", method = "get", operation_id = "getTapeChart")]
+    #[oai(path = "/properties/:hotel_id/tape-chart", method = "get", operation_id = "getTapeChart")]
     async fn get(
         &self,
-        #[oai(scope = "api_types::scope::HOTEL_MANAGE")] caller: SignedIn,
+        #[oai(scope = "scope::RESERVATIONS_READ")] caller: SignedIn,
         /// The property
-        property_id: Path<String>,
+        hotel_id: Path<String>,
         /// The first night
         from: Parameter<edge::Date>,
         /// The last night, included
         to: Parameter<edge::Date>,
     ) -> Result<Json<TapeChart>, ApiError> {
-        let hotel = api_types::id_in_path(&property_id)?;
+        let hotel = api_types::id_in_path(&hotel_id)?;
         let nights = Nights { from: api_types::contract_date(from.0), to: api_types::contract_date(to.0) };
         let chart = self.0.call(&caller.call(), GetTapeChart { hotel, nights }).await?;
         Ok(Json(TapeChart {
@@ -113,7 +114,7 @@ impl Api {
     )]
     async fn assign(
         &self,
-        #[oai(scope = "api_types::scope::HOTEL_MANAGE")] caller: SignedIn,
+        #[oai(scope = "scope::DESK_WRITE")] caller: SignedIn,
         #[oai(name = "If-Match")] if_match: Header<Option<IfMatch>>,
         /// The reservation
         reservation_id: Path<String>,
@@ -141,7 +142,7 @@ impl Api {
     )]
     async fn unlock(
         &self,
-        #[oai(scope = "api_types::scope::HOTEL_MANAGE")] caller: SignedIn,
+        #[oai(scope = "scope::DESK_WRITE")] caller: SignedIn,
         #[oai(name = "If-Match")] if_match: Header<Option<IfMatch>>,
         /// The reservation
         reservation_id: Path<String>,

@@ -1,5 +1,6 @@
 //! Operations that `auberge export` and `auberge import folder` need besides the usual lists.
 
+use api_types::scope;
 use contracts::reservations::{
     GetInvoice, ImportInvoices, InvoiceOriginal, InvoiceStatus, ListBy, ListInvoices, ListReservations,
     ListRooms, PreviewRecording, RecordOutcome, RecordReservations, merge_pages,
@@ -60,18 +61,14 @@ impl Api {
     /// Export a property
     ///
     /// One line for `auberge import hotels`. Its invoices continue after the last number here.
-    #[oai(
-        path = "/properties/:property_id/export/hotel.jsonl",
-        method = "get",
-        operation_id = "exportProperty"
-    )]
+    #[oai(path = "/properties/:hotel_id/export/hotel.jsonl", method = "get", operation_id = "exportProperty")]
     async fn hotel(
         &self,
-        #[oai(scope = "api_types::scope::HOTEL_MANAGE")] caller: SignedIn,
+        #[oai(scope = "scope::EXPORTS_READ")] caller: SignedIn,
         /// The property
-        property_id: Path<String>,
+        hotel_id: Path<String>,
     ) -> Result<JsonLines, ApiError> {
-        let mut hotel = self.0.hotel(&caller.call(), api_types::id_in_path(&property_id)?).await?;
+        let mut hotel = self.0.hotel(&caller.call(), api_types::id_in_path(&hotel_id)?).await?;
         let last = self
             .0
             .call(&caller.call(), ListInvoices { hotel: hotel.id, before: None, only_open: false, limit: 1 })
@@ -88,20 +85,20 @@ impl Api {
     ///
     /// All that were confirmed, by check-in date, with their guests, charges, payments and notes.
     #[oai(
-        path = "/properties/:property_id/export/reservations",
+        path = "/properties/:hotel_id/export/reservations",
         method = "get",
         operation_id = "exportReservations"
     )]
     async fn reservations(
         &self,
-        #[oai(scope = "api_types::scope::HOTEL_MANAGE")] caller: SignedIn,
+        #[oai(scope = "scope::EXPORTS_READ")] caller: SignedIn,
         /// The property
-        property_id: Path<String>,
+        hotel_id: Path<String>,
         limit: Parameter<Limit>,
         cursor: Parameter<Option<Cursor>>,
     ) -> Result<Json<Page<ReservationRecord>>, ApiError> {
         let (call, cursors) = (caller.call(), self.0.cursors.of(&caller));
-        let hotel = self.0.hotel(&call, api_types::id_in_path(&property_id)?).await?;
+        let hotel = self.0.hotel(&call, api_types::id_in_path(&hotel_id)?).await?;
         let list = ("exportReservations", hotel.id);
         let request = ListReservations {
             by: ListBy::Hotel(hotel.id),
@@ -127,19 +124,19 @@ impl Api {
     ///
     /// For managers. No mail is sent and nothing is charged. Repeating it changes nothing.
     #[oai(
-        path = "/properties/:property_id/export/reservations",
+        path = "/properties/:hotel_id/export/reservations",
         method = "post",
         operation_id = "importReservationRecords"
     )]
     async fn import(
         &self,
-        #[oai(scope = "api_types::scope::HOTEL_MANAGE")] caller: SignedIn,
+        #[oai(scope = "scope::IMPORTS_WRITE")] caller: SignedIn,
         /// The property
-        property_id: Path<String>,
+        hotel_id: Path<String>,
         records: Json<ReservationRecords>,
     ) -> Result<Json<ReservationRecordsResult>, ApiError> {
         let (call, ReservationRecords { items, dry_run }) = (caller.call(), records.0);
-        let hotel = self.0.hotel(&call, api_types::id_in_path(&property_id)?).await?;
+        let hotel = self.0.hotel(&call, api_types::id_in_path(&hotel_id)?).await?;
         let reservations = items
             .into_iter()
             .enumerate()
@@ -167,16 +164,16 @@ impl Api {
     /// Export invoices
     ///
     /// With their credit notes, the newest first, in the form that an import takes over unchanged.
-    #[oai(path = "/properties/:property_id/export/invoices", method = "get", operation_id = "exportInvoices")]
+    #[oai(path = "/properties/:hotel_id/export/invoices", method = "get", operation_id = "exportInvoices")]
     async fn invoices(
         &self,
-        #[oai(scope = "api_types::scope::HOTEL_MANAGE")] caller: SignedIn,
+        #[oai(scope = "scope::EXPORTS_READ")] caller: SignedIn,
         /// The property
-        property_id: Path<String>,
+        hotel_id: Path<String>,
         limit: Parameter<Limit>,
         cursor: Parameter<Option<Cursor>>,
     ) -> Result<Json<Page<InvoiceRecord>>, ApiError> {
-        let (hotel, cursors) = (api_types::id_in_path(&property_id)?, self.0.cursors.of(&caller));
+        let (hotel, cursors) = (api_types::id_in_path(&hotel_id)?, self.0.cursors.of(&caller));
         let (list, wanted) = (("exportInvoices", hotel), limit.0.get() as u32 + 1);
         let request =
             ListInvoices { hotel, before: cursors.decode(&list, cursor.0)?, only_open: false, limit: wanted };
@@ -205,18 +202,18 @@ impl Api {
     ///
     /// For managers, after the reservations. Each must be unchanged, and follow the property's last one. Repeating it changes nothing.
     #[oai(
-        path = "/properties/:property_id/export/invoices",
+        path = "/properties/:hotel_id/export/invoices",
         method = "post",
         operation_id = "importInvoiceRecords"
     )]
     async fn import_invoices(
         &self,
-        #[oai(scope = "api_types::scope::HOTEL_MANAGE")] caller: SignedIn,
+        #[oai(scope = "scope::IMPORTS_WRITE")] caller: SignedIn,
         /// The property
-        property_id: Path<String>,
+        hotel_id: Path<String>,
         records: Json<InvoiceRecords>,
     ) -> Result<NoContent, ApiError> {
-        let hotel = api_types::id_in_path(&property_id)?;
+        let hotel = api_types::id_in_path(&hotel_id)?;
         // Only bytes from the hotel's staff are decoded.
         self.0.call(&caller.call(), contracts::reservations::GetManagedHotel { hotel }).await?;
         let read = |(nth, record): (usize, &InvoiceRecord)| {

@@ -2,6 +2,7 @@
 
 use std::collections::BTreeMap;
 
+use api_types::scope;
 use contracts::reservations::{
     ExternalDetails, ExternalReservation, ExternalStatus, ExternalStay, GetReservation, PARTS_MAX,
     PreviewRecording, RecordOutcome, RecordReservations, Refusal, Source, TimelineEvent,
@@ -201,15 +202,15 @@ impl Api {
     ///
     /// More than 60 nights or 10 rooms become several reservations, with the references `ID`, `ID/2` and so on. The response is the first.
     #[oai(
-        path = "/properties/:property_id/channel-reservations/:channel/:external_id",
+        path = "/properties/:hotel_id/channel-reservations/:channel/:external_id",
         method = "put",
         operation_id = "putChannelReservation"
     )]
     async fn put(
         &self,
-        #[oai(scope = "api_types::scope::HOTEL_MANAGE")] caller: SignedIn,
+        #[oai(scope = "scope::CHANNEL_WRITE")] caller: SignedIn,
         /// The property
-        property_id: Path<String>,
+        hotel_id: Path<String>,
         /// The name of the portal, in reports: `booking.com`
         #[oai(validator(min_length = 1, max_length = 100))]
         channel: Path<String>,
@@ -218,7 +219,7 @@ impl Api {
         external_id: Path<String>,
         delivered: Json<ChannelReservation>,
     ) -> Result<WithETag<ReservationResponse>, ApiError> {
-        let (hotel, call) = (api_types::id_in_path(&property_id)?, caller.call());
+        let (hotel, call) = (api_types::id_in_path(&hotel_id)?, caller.call());
         let ChannelReservation { revision, status, guest, stays, paid_at_channel, commission } = delivered.0;
         let name = line(Some(channel.0), "/channel")?.unwrap_or_default();
         let id = line(Some(external_id.0), "/external_id")?.unwrap_or_default();
@@ -274,19 +275,19 @@ impl Api {
     /// `status`, and optionally `children`, `name`, `email`, `phone`, `country`, `paid`, `source` and `room`. No mail is sent and
     /// nothing is charged. A file with an error changes nothing, and neither does a second run.
     #[oai(
-        path = "/properties/:property_id/reservations/import",
+        path = "/properties/:hotel_id/reservations/import",
         method = "post",
         operation_id = "importReservations"
     )]
     async fn import(
         &self,
-        #[oai(scope = "api_types::scope::HOTEL_MANAGE")] caller: SignedIn,
+        #[oai(scope = "scope::IMPORTS_WRITE")] caller: SignedIn,
         /// The property
-        property_id: Path<String>,
+        hotel_id: Path<String>,
         file: Json<ReservationImport>,
     ) -> Result<Json<ReservationImportResult>, ApiError> {
         let (call, ReservationImport { csv, columns, dry_run }) = (caller.call(), file.0);
-        let hotel = self.0.hotel(&call, api_types::id_in_path(&property_id)?).await?;
+        let hotel = self.0.hotel(&call, api_types::id_in_path(&hotel_id)?).await?;
         let mode = if dry_run { Mode::DryRun } else { Mode::Import };
         let Summary { created, unchanged, errors, overbooked } = match Sheet::read(&csv) {
             Ok(sheet) => {

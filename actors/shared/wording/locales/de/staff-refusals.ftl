@@ -21,6 +21,7 @@ refused-already-paid = Für diese Buchung ist nichts zu zahlen.
 refused-part-payment = Der Betrag von { $amount } muss auf einmal bezahlt werden.
 refused-wrong-amount = Dieser Betrag ist nicht möglich: Fällig sind { $amount }.
 refused-beyond-bank-limits = Eine Karte lässt sich nicht mit { $amount } belasten. Dieser Betrag kann im Hotel bezahlt werden.
+refused-missing-scope = Dafür ist in diesem Hotel die Berechtigung { $scope } nötig.
 refused-not-your-hotel = Das ist keines Ihrer Hotels.
 refused-reference-taken = Ein Hotel mit dieser Kennung gibt es bereits.
 refused-inventory-below-taken = { $room_type }: Für die Nacht vom { $date } sind { $taken } gebucht, daher kann es nicht nur { $rooms } geben.

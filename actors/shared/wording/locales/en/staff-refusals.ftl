@@ -23,6 +23,7 @@ refused-already-paid = There is nothing to pay for this booking.
 refused-part-payment = The whole amount of { $amount } must be paid at once.
 refused-wrong-amount = This amount is not possible: { $amount } is due.
 refused-beyond-bank-limits = A card cannot be charged { $amount }. This amount can be paid at the hotel.
+refused-missing-scope = This needs the scope { $scope } at this hotel.
 refused-not-your-hotel = This is not one of your hotels.
 refused-reference-taken = A hotel with this reference already exists.
 refused-inventory-below-taken = { $room_type }: { $taken } booked for the night of { $date }, so there cannot be only { $rooms }.

@@ -161,7 +161,7 @@ pub(in crate::desk) async fn cancel(
         expect: fields.get("version").parse().ok(),
         penalty: Some(Money::new(kept, currency)),
     };
-    let cancelled = use_cases::changes::cancel(context.client(), &opened.desk.call, request).await;
+    let cancelled = context.client().call(&opened.desk.call, request).await;
     let locale = context.locale;
     let text = |cancelled: Reservation| {
         let back = opened.reservation.refund_with(cancelled.penalty());

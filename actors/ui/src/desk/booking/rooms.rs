@@ -96,7 +96,7 @@ pub(in crate::desk) async fn cancel_room(
         stay: fields.get("stay").parse().map_err(|_| PageError::BadRequest)?,
         penalty: Some(Money::new(fee, currency)),
     };
-    let cancelled = use_cases::changes::cancel_room(context.client(), &opened.desk.call, request).await;
+    let cancelled = context.client().call(&opened.desk.call, request).await;
     let text = |cancelled: ChangedReservation| match cancelled.change.refund {
         0 => text!(context.locale, "desk-room-cancelled"),
         refund => {

@@ -1,8 +1,8 @@
 //! Staff changes a stay: dates, guests, rooms, rate and extras. Each offer shows its difference in price first.
 
 use contracts::reservations::{
-    AssignRoom, ChangeOffer, ChangeStay, GetOffers, Offer, PreviewChange, Quote, RefundingAction, Refusal,
-    Reservation, Status, StayChange,
+    AssignRoom, ChangeOffer, ChangeStay, GetOffers, Offer, PreviewChange, Quote, Refusal, Reservation,
+    Status, StayChange,
 };
 use domain::{Date, StayDates, StayError};
 use futures::future::join_all;
@@ -158,14 +158,6 @@ pub(in crate::desk) async fn submit(
     };
     let (keep_price, yours) = (!fields.get("keep_price").is_empty(), summary(&context, &quote));
     let stay = quote.changed_room.unwrap_or(opened.reservation.lead_stay().number);
-    let preview = Box::new(PreviewChange { reservation, quote: quote.clone(), penalty: None, keep_price });
-    use_cases::changes::check_sign_in(
-        context.client(),
-        call,
-        reservation,
-        RefundingAction::ChangeStay(preview),
-    )
-    .await?;
     let request = ChangeStay {
         reservation,
         expect: fields.get("version").parse().ok(),

@@ -61,7 +61,7 @@ impl BackupsApi {
         &self,
         #[oai(scope = "edge::scope::CLUSTER_MANAGE")] caller: SignedIn,
     ) -> Result<Accepted<BackupResponse>, ApiError> {
-        let (context, by) = self.0.authorize(&caller, MANAGE.with_recent_sign_in())?;
+        let (context, by) = self.0.authorize(&caller, MANAGE.sensitive())?;
         context.check_disk(&caller).await?;
         let id = files::new_id(&context.local.name(), Timestamp::wall_clock());
         if !context.backups.begin(&id) {
@@ -98,7 +98,7 @@ impl BackupsApi {
         /// The backup's id
         backup_id: Path<String>,
     ) -> Result<NoContent, ApiError> {
-        let (context, by) = self.0.authorize(&caller, MANAGE.with_recent_sign_in())?;
+        let (context, by) = self.0.authorize(&caller, MANAGE.sensitive())?;
         let found = context.backup(&backup_id.0).await?;
         if found.state == BackupState::Creating {
             let detail = "The backup is being created: delete it when it is complete.";
@@ -150,7 +150,7 @@ impl BackupsApi {
         /// The backup's id
         backup_id: Path<String>,
     ) -> Result<Archive, ApiError> {
-        let (context, by) = self.0.authorize(&caller, MANAGE.with_recent_sign_in())?;
+        let (context, by) = self.0.authorize(&caller, MANAGE.sensitive())?;
         let found = context.complete_backup(&backup_id.0).await?;
         context.record_export(&by, Export::Downloaded, Some(&found.id)).await?;
         tracing::warn!(by = by.subject, id = found.id, "audit: backup downloaded");
