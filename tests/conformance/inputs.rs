@@ -4,9 +4,8 @@
 use serde_json::{Value, json};
 use test_support::{Answer, Caller, RequestBuilder};
 
-use crate::conformance::authorization::{Operation, Scene, operations};
-use crate::conformance::documents::documents;
-use crate::conformance::responses::resolved;
+use crate::conformance::operations::{Operation, operations, resolved};
+use crate::conformance::scene::{Example, Scene};
 
 struct Walk {
     scene: Scene,
@@ -22,17 +21,8 @@ impl Walk {
         Self { scene, admin, wrong: Vec::new(), asked: 0 }
     }
 
-    fn request(&self, operation: &Operation, more_query: &str) -> RequestBuilder {
-        let mut path = self.scene.put(&operation.path);
-        if !more_query.is_empty() {
-            path.push(if path.contains('?') { '&' } else { '?' });
-            path.push_str(more_query);
-        }
-        self.admin.request(operation.method.clone(), &path)
-    }
-
-    fn body(&self, operation: &Operation) -> Option<String> {
-        operation.body.as_ref().map(|body| self.scene.put(&body.to_string()))
+    async fn example(&mut self, operation: &Operation) -> Example {
+        self.scene.example(operation).await.unwrap()
     }
 
     /// Expects 400 with an error at `pointer`.
@@ -70,18 +60,12 @@ const LISTS: [&str; 2] = ["Accept-Language", "Prefer"];
 async fn every_documented_header_is_refused_if_it_cannot_be_read_or_is_repeated() {
     let mut walk = Walk::begin().await;
     for operation in &operations() {
-        for parameter in operation.documented["parameters"].as_array().into_iter().flatten() {
-            if parameter["in"] != "header" {
-                continue;
-            }
-            let name = parameter["name"].as_str().unwrap();
+        // The example of the bank's event has its header already.
+        for parameter in operation.parameters().filter(|one| one["in"] == "header" && one["required"] != true)
+        {
+            let (name, example) = (parameter["name"].as_str().unwrap(), walk.example(operation).await);
             let with = |walk: &Walk, values: &[&str]| {
-                let request = walk.request(operation, "");
-                let request = match walk.body(operation) {
-                    Some(body) => request.bytes("application/json", body),
-                    None => request,
-                };
-                values.iter().fold(request, |request, value| request.header(name, value))
+                values.iter().fold(example.request(&walk.admin), |request, value| request.header(name, value))
             };
             let pointer = format!("/{name}");
             let unreadable = with(&walk, &["rückzahlung-1"]);
@@ -104,25 +88,26 @@ async fn unknown_and_repeated_parameters_and_members_are_refused() {
         if operation.path.starts_with("/oauth/") {
             continue;
         }
-        let request = walk.request(operation, "no_such=1");
+        let example = walk.example(operation).await;
+        let request = example.head(&walk.admin, "no_such=1");
         walk.refused("unknown parameter", operation, request, "/no_such", "not a known parameter").await;
-        for parameter in operation.documented["parameters"].as_array().into_iter().flatten() {
+        for parameter in operation.parameters() {
             if parameter["in"] == "query" {
                 let name = parameter["name"].as_str().unwrap();
-                let request = walk.request(operation, &format!("{name}=1&{name}=2"));
+                let request = example.head(&walk.admin, &format!("{name}=1&{name}=2"));
                 let pointer = format!("/{name}");
                 walk.refused("repeated parameter", operation, request, &pointer, "more than once").await;
             }
         }
-        let Some(body) = walk.body(operation) else { continue };
+        let Some(body) = example.body.as_ref().map(|(_, body)| body.to_string()) else { continue };
         // The items of an array are refused one by one.
         let Some(open) = body.strip_prefix('{') else { continue };
         let comma = if open == "}" { "" } else { "," };
         let unknown =
-            walk.request(operation, "").bytes("application/json", format!("{{\"no_such\":1{comma}{open}"));
+            example.head(&walk.admin, "").bytes("application/json", format!("{{\"no_such\":1{comma}{open}"));
         walk.refused("unknown member", operation, unknown, "/no_such", "not a known field").await;
         let twice = format!("{{\"no_such\":1,\"no_such\":2{comma}{open}");
-        let repeated = walk.request(operation, "").bytes("application/json", twice);
+        let repeated = example.head(&walk.admin, "").bytes("application/json", twice);
         walk.refused("repeated member", operation, repeated, "/no_such", "more than once").await;
     }
     walk.end(150).await;
@@ -130,31 +115,28 @@ async fn unknown_and_repeated_parameters_and_members_are_refused() {
 
 #[tokio::test]
 async fn a_null_in_a_change_is_refused_unless_the_member_is_nullable() {
-    let (_, text) = documents().into_iter().find(|(name, _)| name == "auberge.json").unwrap();
-    let document: Value = serde_json::from_str(&text).unwrap();
     let mut walk = Walk::begin().await;
     let mut nullable = Vec::new();
     let all = operations();
     let changes =
         all.iter().filter(|operation| operation.method == "PATCH" || operation.name == "setCalendar");
     for operation in changes {
+        let example = walk.example(operation).await;
         let schema = &operation.documented["requestBody"]["content"]["application/json"]["schema"];
-        let members = resolved(&document, schema)["properties"].as_object().unwrap();
+        let members = resolved(schema)["properties"].as_object().unwrap();
         for (name, member) in members {
-            if resolved(&document, member)["nullable"] == true {
+            if resolved(member)["nullable"] == true {
                 nullable.push(name.as_str());
                 continue;
             }
             let body = json!({ name: null }).to_string();
-            let request = walk.request(operation, "").bytes("application/json", body);
-            let detail = if resolved(&document, schema)["required"]
-                .as_array()
-                .is_some_and(|all| all.contains(&json!(name)))
-            {
-                "missing"
-            } else {
-                "must not be null"
-            };
+            let request = example.head(&walk.admin, "").bytes("application/json", body);
+            let detail =
+                if resolved(schema)["required"].as_array().is_some_and(|all| all.contains(&json!(name))) {
+                    "missing"
+                } else {
+                    "must not be null"
+                };
             walk.refused("null", operation, request, &format!("/{name}"), detail).await;
         }
     }
@@ -166,20 +148,20 @@ async fn a_null_in_a_change_is_refused_unless_the_member_is_nullable() {
 
 #[tokio::test]
 async fn a_null_clears_what_is_nullable() {
-    let scene = Scene::set().await;
-    let admin = scene.server.admin().await;
-    let property = scene.put("/v1/properties/HOTEL");
-    let room_type = scene.put("/v1/properties/HOTEL/room-types/rmt_00000000000000000000000000");
+    let server = test_support::TestServer::open().await;
+    let (admin, property) =
+        (server.admin().await, format!("/v1/properties/{}", server.hotel_id("river").await));
     let before = admin.get(&property).await.expect(200).json();
+    let room_type = format!("{property}/room-types/{}", before["room_types"][0]["id"].as_str().unwrap());
     assert!(before["email"].is_string(), "{before}");
     let changed = admin.patch(&property, &json!({ "email": null })).await.expect(200).json();
     assert!(changed.get("email").is_none(), "{changed}");
     assert_eq!(changed["name"], before["name"]);
     let season = json!({ "months": vec![1100; 12], "weekdays": vec![1000; 7] });
     let dear = admin.patch(&room_type, &json!({ "season": season })).await.expect(200).json();
-    assert_eq!(dear["room_types"][0]["season"]["months"][0], 1100);
+    assert_eq!(dear["season"]["months"][0], 1100);
     let flat = admin.patch(&room_type, &json!({ "season": null })).await.expect(200).json();
-    assert_eq!(flat["room_types"][0]["season"]["months"][0], 1000);
+    assert_eq!(flat["season"]["months"][0], 1000);
     let line = test_support::hotel("twice", "Twice", 1).to_string().replacen('{', "{\"name\":\"Once\",", 1);
     let imported = admin
         .request(reqwest::Method::POST, "/v1/properties/import")

@@ -34,7 +34,7 @@ mod rights;
 mod security_log;
 mod settings;
 mod several_rooms;
-mod sign_in;
+pub(crate) mod sign_in;
 mod staff;
 mod test_clocks;
 mod time;
@@ -50,7 +50,7 @@ fn text(value: &Value) -> &str {
 }
 
 /// Percent-encodes a value for a URL.
-fn escaped(text: &str) -> String {
+pub(crate) fn escaped(text: &str) -> String {
     let plain = |byte: u8| byte.is_ascii_alphanumeric() || b"-._~".contains(&byte);
     text.bytes()
         .map(|byte| if plain(byte) { char::from(byte).to_string() } else { format!("%{byte:02X}") })

@@ -67,6 +67,33 @@ impl Person {
     }
 }
 
+/// A user's session in an app, which outlives its access tokens.
+pub struct Session {
+    client: String,
+    refresh_token: String,
+}
+
+impl Session {
+    pub async fn begin(server: &TestServer, person: &Person, scope: &str) -> Self {
+        let client = public_client(server, scope).await;
+        let code = person.code(server, &client, scope).await.expect("the password was refused");
+        let issued = exchange(server, &client, &code).await.expect(200).json();
+        Self { client, refresh_token: text(&issued["refresh_token"]).to_owned() }
+    }
+
+    /// A client with a new access token.
+    pub async fn refreshed(&mut self, server: &TestServer) -> Caller {
+        let form = [
+            ("grant_type", "refresh_token"),
+            ("client_id", &self.client),
+            ("refresh_token", &self.refresh_token),
+        ];
+        let issued = server.anyone().form("/oauth/token", &form).await.expect(200).json();
+        text(&issued["refresh_token"]).clone_into(&mut self.refresh_token);
+        server.anyone().with_token(text(&issued["access_token"]))
+    }
+}
+
 fn authorize(client: &str, scope: &str) -> String {
     format!(
         "/oauth/authorize?response_type=code&client_id={client}&redirect_uri={}&scope={}&state=s-1\
@@ -267,9 +294,7 @@ async fn changes_of_roles_backups_and_refunds_need_a_recent_sign_in() {
     server.anyone().post("/v1/users/verify-email", &token).await.expect(204);
     server.operate(&["user", "grant", &person.email, "--administrator"]).done();
     let scope = "cluster:manage hotel:manage reservations:write";
-    let client = public_client(&server, scope).await;
-    let code = person.code(&server, &client, scope).await.unwrap();
-    let issued = exchange(&server, &client, &code).await.expect(200).json();
+    let mut session = Session::begin(&server, &person, scope).await;
     let (partner, river) = (server.booker().await, server.hotel_id("river").await);
     let (paid, _) = privacy::book(&partner, &river, 30, json!({})).await;
     let (unpaid, cancel) =
@@ -281,13 +306,7 @@ async fn changes_of_roles_backups_and_refunds_need_a_recent_sign_in() {
     server.stop();
     clock.shift("+11m");
     server.start().await;
-    let form = [
-        ("grant_type", "refresh_token"),
-        ("client_id", &client),
-        ("refresh_token", text(&issued["refresh_token"])),
-    ];
-    let refreshed = server.anyone().form("/oauth/token", &form).await.expect(200).json();
-    let stale = server.anyone().with_token(text(&refreshed["access_token"]));
+    let stale = session.refreshed(&server).await;
     stale.get("/v1/users").await.expect(200);
     let grant = json!({"email": person.email, "administrator": true});
     for refused in [

@@ -10,9 +10,10 @@ use crate::markdown::{Heading, Text, convert};
 struct Files;
 
 /// The order in which guides are read. Others follow by name.
-const ORDER: [&str; 13] = [
+const ORDER: &[&str] = &[
     "introduction",
     "authentication",
+    "scopes",
     "errors",
     "idempotency",
     "lists",

@@ -307,21 +307,31 @@ impl TestServer {
 
     /// A client with the administrator's token.
     pub async fn admin(&self) -> Caller {
+        self.admin_with_scope("").await
+    }
+
+    /// A client with a token of the administrator that has only these scopes; all if there are none.
+    pub async fn admin_with_scope(&self, scope: &str) -> Caller {
         let file = std::fs::read_to_string(self.data.join("admin.json")).expect("admin.json");
         let admin: Value = serde_json::from_str(&file).expect("admin.json");
-        self.sign_in(&text(&admin["client_id"]), &text(&admin["client_secret"])).await
+        self.with_scope(&(text(&admin["client_id"]), text(&admin["client_secret"])), scope).await
     }
 
     /// Gets a token with client credentials, and returns a client with it.
     pub async fn sign_in(&self, client_id: &str, client_secret: &str) -> Caller {
-        let anyone = self.anyone();
+        self.with_scope(&(client_id.to_owned(), client_secret.to_owned()), "").await
+    }
+
+    /// As [`Self::sign_in`], for some of the client's scopes; all if there are none.
+    pub async fn with_scope(&self, (id, secret): &(String, String), scope: &str) -> Caller {
         let form = [
             ("grant_type", "client_credentials"),
-            ("client_id", client_id),
-            ("client_secret", client_secret),
+            ("client_id", id),
+            ("client_secret", secret),
+            ("scope", scope),
         ];
-        let issued = anyone.form("/oauth/token", &form).await.expect(200).json();
-        anyone.with_token(text(&issued["access_token"]))
+        let issued = self.anyone().form("/oauth/token", &form[..if scope.is_empty() { 3 } else { 4 }]).await;
+        self.anyone().with_token(text(&issued.expect(200).json()["access_token"]))
     }
 
     /// Creates an OAuth client with this scope, and returns a client with its token.

@@ -1,0 +1,337 @@
+//! A server on which the examples of the document succeed. Their ids are replaced by those of new objects, which other examples
+//! create, and their dates are moved into the future. `arrangements.toml` has the state that some operations need beyond that.
+
+use std::collections::BTreeMap;
+use std::sync::LazyLock;
+
+use futures::FutureExt;
+use futures::future::LocalBoxFuture;
+use jiff::civil::{Date, date};
+use regex::{Captures, Regex};
+use serde::Deserialize;
+use serde_json::{Value, json};
+use test_support::{Answer, Caller, RequestBuilder, TestServer, WebhookReceiver};
+
+use crate::conformance::operations::Operation;
+use crate::journeys::sign_in::Person;
+
+/// The password in the examples.
+pub const PASSWORD: &str = "correct horse battery";
+/// The check-in date in the examples. It becomes the 30th day from today.
+const CHECK_IN: Date = date(2027, 6, 1);
+
+static ID: LazyLock<Regex> = LazyLock::new(|| Regex::new("^([a-z]{3})_[0-9A-Za-z_]+$").unwrap());
+static DATE: LazyLock<Regex> = LazyLock::new(|| Regex::new("202[7-9]-[0-9]{2}-[0-9]{2}").unwrap());
+static VARIABLE: LazyLock<Regex> = LazyLock::new(|| Regex::new("<([a-z_]+)>").unwrap());
+static ARRANGEMENTS: LazyLock<Arrangements> = LazyLock::new(|| {
+    let file = test_support::workspace().join("tests/conformance/arrangements.toml");
+    toml::from_str(&std::fs::read_to_string(file).unwrap()).unwrap()
+});
+
+/// See the comments in the file.
+#[derive(Deserialize)]
+#[serde(deny_unknown_fields)]
+struct Arrangements {
+    replaced: BTreeMap<String, String>,
+    made_by: BTreeMap<String, Vec<String>>,
+    steps: BTreeMap<String, Step>,
+}
+
+#[derive(Clone, Default, Deserialize)]
+#[serde(default, deny_unknown_fields)]
+pub struct Step {
+    like: Option<String>,
+    after: Vec<String>,
+    with: BTreeMap<String, Value>,
+    query: Option<String>,
+    keep: BTreeMap<String, String>,
+    mail: Option<String>,
+    pub by: Sender,
+    pub reads: bool,
+    pub impossible: Option<String>,
+}
+
+#[derive(Clone, Copy, Default, PartialEq, Eq, Deserialize)]
+#[serde(rename_all = "snake_case")]
+pub enum Sender {
+    #[default]
+    Staff,
+    Owner,
+    Person,
+    Client,
+}
+
+/// An example with real values.
+pub struct Example {
+    pub operation: Operation,
+    pub step: Step,
+    pub path: String,
+    /// With its media type.
+    pub body: Option<(&'static str, Value)>,
+    headers: Vec<(&'static str, String)>,
+}
+
+impl Example {
+    /// The request without its body. `query` is added to its parameters.
+    pub fn head(&self, caller: &Caller, query: &str) -> RequestBuilder {
+        let separator = if query.is_empty() {
+            ""
+        } else if self.path.contains('?') {
+            "&"
+        } else {
+            "?"
+        };
+        let request =
+            caller.request(self.operation.method.clone(), &format!("{}{separator}{query}", self.path));
+        self.headers.iter().fold(request, |request, (name, value)| request.header(name, value))
+    }
+
+    pub fn request(&self, caller: &Caller) -> RequestBuilder {
+        let request = self.head(caller, "");
+        match &self.body {
+            None => request,
+            Some((media_type, Value::Object(fields))) if media_type.contains("form") => {
+                let fields = fields
+                    .iter()
+                    .map(|(name, value)| format!("{name}={}", crate::journeys::escaped(&plain(value))));
+                request.bytes(media_type, fields.collect::<Vec<_>>().join("&"))
+            }
+            Some((media_type, body)) => request.bytes(media_type, body.to_string()),
+        }
+    }
+}
+
+pub struct Scene {
+    pub server: TestServer,
+    /// The values of `<name>`, and the newest id of each prefix.
+    values: BTreeMap<String, String>,
+    begun: u32,
+    receiver: WebhookReceiver,
+}
+
+impl Scene {
+    pub async fn set() -> Self {
+        Self::on(TestServer::open().await).await
+    }
+
+    pub async fn on(server: TestServer) -> Self {
+        let mut scene =
+            Self { server, values: BTreeMap::new(), begun: 0, receiver: WebhookReceiver::start().await };
+        scene.begin();
+        scene
+    }
+
+    /// Forgets all objects, so that the next examples get a hotel and a guest of their own.
+    pub fn begin(&mut self) {
+        self.begun += 1;
+        let values = [("n", self.begun.to_string()), ("receiver", self.receiver.url.clone())];
+        self.values = values.map(|(name, value)| (name.to_owned(), value)).into();
+    }
+
+    /// The example of an operation, with new objects in the state that it needs.
+    ///
+    /// # Errors
+    /// The step that failed.
+    pub async fn arrange(&mut self, operation: &Operation) -> Result<Example, String> {
+        self.begin();
+        for step in ARRANGEMENTS.steps.get(operation.name).map_or(&[][..], |step| &step.after) {
+            self.run(step).await?;
+        }
+        let example = self.example(operation).await?;
+        // Events between the services change versions.
+        self.server.wait_until_outboxes_empty().await;
+        Ok(example)
+    }
+
+    /// The example of an operation with the objects that exist, in whatever state. Missing ones are created.
+    ///
+    /// # Errors
+    /// The step that failed.
+    pub async fn example(&mut self, operation: &Operation) -> Result<Example, String> {
+        let step = ARRANGEMENTS.steps.get(operation.name).cloned().unwrap_or_default();
+        let is_changed = |value: &Value| !value.as_str().is_some_and(|text| VARIABLE.is_match(text));
+        assert!(!step.with.values().any(is_changed), "{}: correct the example instead", operation.name);
+        self.filled(operation, step).await
+    }
+
+    /// The value of a variable, or the id with a prefix. The steps that make it run if it is missing.
+    ///
+    /// # Errors
+    /// The step that failed.
+    pub async fn value(&mut self, name: &str) -> Result<Option<String>, String> {
+        for step in
+            ARRANGEMENTS.made_by.get(name).filter(|_| !self.values.contains_key(name)).into_iter().flatten()
+        {
+            self.run(step).await?;
+        }
+        Ok(self.values.get(name).cloned())
+    }
+
+    /// Registers a user with a confirmed address, and returns the address.
+    pub async fn user(&mut self) -> String {
+        self.value("verified").await.unwrap();
+        self.text("lukasz@example.org").await.unwrap()
+    }
+
+    /// The caller who creates the objects of a step.
+    pub async fn sender(&mut self, step: &Step) -> Caller {
+        match step.by {
+            Sender::Staff | Sender::Owner => self.server.admin().await,
+            Sender::Client => self.server.anyone(),
+            Sender::Person => {
+                if !self.values.contains_key("access_token") {
+                    let person = Person::new(&self.user().await, PASSWORD);
+                    let caller = person.signed_in(&self.server, &contracts::scope::OF_GUESTS.join(" ")).await;
+                    self.values.insert("access_token".to_owned(), caller.token.unwrap());
+                }
+                self.server.anyone().with_token(&self.values["access_token"])
+            }
+        }
+    }
+
+    fn run<'a>(&'a mut self, name: &'a str) -> LocalBoxFuture<'a, Result<(), String>> {
+        async move {
+            let step = ARRANGEMENTS.steps.get(name).cloned().unwrap_or_default();
+            for earlier in &step.after {
+                self.run(earlier).await?;
+            }
+            let operation = Operation::named(step.like.as_deref().unwrap_or(name));
+            let example = self.filled(&operation, step).await?;
+            if operation.method.is_safe() {
+                self.server.wait_until_outboxes_empty().await;
+            }
+            let answer = example.request(&self.sender(&example.step).await).await;
+            if answer.status >= 300 {
+                return Err(format!("the step {name}: {} {}", answer.status, answer.text()));
+            }
+            self.keep(&example.step, &answer).await.map_err(|why| format!("the step {name}: {why}"))
+        }
+        .boxed_local()
+    }
+
+    async fn keep(&mut self, step: &Step, answer: &Answer) -> Result<(), String> {
+        let (mut text, reply) =
+            (answer.text(), serde_json::from_slice::<Value>(&answer.bytes).unwrap_or_default());
+        if let Some(id) = reply["id"].as_str().and_then(|id| ID.captures(id)) {
+            self.values.insert(id[1].to_owned(), id[0].to_owned());
+        }
+        if let Some((cookie, _)) = answer.header("set-cookie").split_once(';') {
+            self.values.insert("cookie".to_owned(), cookie.to_owned());
+        }
+        if let Some(subject) = &step.mail {
+            let address = self.text("lukasz@example.org").await?;
+            text = self.server.mail(&address, subject).await.text;
+        }
+        for (name, place) in &step.keep {
+            let found = match place.starts_with('/') {
+                true => reply.pointer(place).map(plain),
+                false => Regex::new(place).unwrap().captures(&text).map(|found| found[1].to_owned()),
+            };
+            self.values.insert(name.clone(), found.ok_or_else(|| format!("no {place} in {text}"))?);
+        }
+        Ok(())
+    }
+
+    async fn filled(&mut self, operation: &Operation, step: Step) -> Result<Example, String> {
+        let (mut path, mut query) = (operation.path.to_owned(), Vec::new());
+        let mut headers = Vec::new();
+        for parameter in operation.parameters().filter(|parameter| parameter["required"] == true) {
+            let name = parameter["name"].as_str().unwrap();
+            let given = step.with.get(name).or(parameter["schema"].get("example"));
+            let value = self.text(&plain(given.ok_or_else(|| format!("`{name}` has no example"))?)).await?;
+            match parameter["in"].as_str() {
+                Some("path") => path = path.replace(&format!("{{{name}}}"), &value),
+                Some("query") => query.push(format!("{name}={value}")),
+                _ => headers.push((name, value)),
+            }
+        }
+        if let Some(more) = &step.query {
+            query.push(self.text(more).await?);
+        }
+        if !query.is_empty() {
+            path = format!("{path}?{}", query.join("&"));
+        }
+        let mut body = None;
+        if let Some((media_type, content)) =
+            operation.documented["requestBody"]["content"].as_object().and_then(|all| all.iter().next())
+        {
+            let mut example = content.get("example").ok_or("the body has no example")?.clone();
+            for (pointer, value) in step.with.iter().filter(|(pointer, _)| pointer.starts_with('/')) {
+                let (parent, member) = pointer.rsplit_once('/').unwrap();
+                example.pointer_mut(parent).ok_or_else(|| format!("no {parent} in the example"))?[member] =
+                    value.clone();
+            }
+            body = Some((media_type.as_str(), self.json(example).await?));
+        }
+        if step.by == Sender::Client {
+            let credentials = self.text("<cli>:<client_secret>").await?;
+            headers.push((
+                "authorization",
+                format!("Basic {}", data_encoding::BASE64.encode(credentials.as_bytes())),
+            ));
+        }
+        headers.extend(self.values.get("cookie").map(|cookie| ("cookie", cookie.clone())));
+        Ok(Example { operation: operation.clone(), step, path, body, headers })
+    }
+
+    fn json(&mut self, mut value: Value) -> LocalBoxFuture<'_, Result<Value, String>> {
+        async move {
+            let parts: Vec<&mut Value> = match &mut value {
+                Value::String(text) => return Ok(json!(self.text(text).await?)),
+                Value::Array(items) => items.iter_mut().collect(),
+                Value::Object(members) => members.values_mut().collect(),
+                Value::Null | Value::Bool(_) | Value::Number(_) => Vec::new(),
+            };
+            for part in parts {
+                *part = self.json(part.take()).await?;
+            }
+            Ok(value)
+        }
+        .boxed_local()
+    }
+
+    /// A text of an example with real values. Those that nothing makes stay as they are.
+    async fn text(&mut self, text: &str) -> Result<String, String> {
+        let days = test_support::day(30).parse::<Date>().unwrap() - CHECK_IN;
+        let moved = |found: &Captures<'_>| (found[0].parse::<Date>().unwrap() + days).to_string();
+        let mut text = DATE.replace_all(text, moved).into_owned();
+        for (example, real) in &ARRANGEMENTS.replaced {
+            text = text.replace(example, real);
+        }
+        if let Some(prefix) = ID.captures(&text).map(|id| id[1].to_owned()) {
+            return Ok(self.value(&prefix).await?.unwrap_or(text));
+        }
+        let names: Vec<String> = VARIABLE.captures_iter(&text).map(|found| found[1].to_owned()).collect();
+        for name in names {
+            let value = self.value(&name).await?.unwrap_or_else(|| "1".to_owned());
+            text = text.replace(&format!("<{name}>"), &value);
+        }
+        Ok(text)
+    }
+}
+
+fn plain(value: &Value) -> String {
+    value.as_str().map_or_else(|| value.to_string(), str::to_owned)
+}
+
+/// Failures of a test that goes on after each.
+#[derive(Default)]
+pub struct Findings(Vec<String>);
+
+impl Findings {
+    pub fn add(&mut self, operation: &Operation, what: impl std::fmt::Display) {
+        self.0.push(format!("{}: {what}", operation.name));
+    }
+
+    /// Notes an answer unless it `is_right`, and returns that.
+    pub fn expect(&mut self, operation: &Operation, is_right: bool, what: &str, answer: &Answer) -> bool {
+        if !is_right {
+            self.add(operation, format_args!("{what}: {} {:.400}", answer.status, answer.text()));
+        }
+        is_right
+    }
+
+    pub fn assert_none(self) {
+        assert!(self.0.is_empty(), "{}:\n{}", self.0.len(), self.0.join("\n"));
+    }
+}
