@@ -89,9 +89,9 @@ fn client_authentication_is_verified() {
         Err(Refusal::UnauthorizedClient),
         "a public client cannot use the client credentials grant"
     );
-    fixture.command(&operator(), RevokeClient { client_id: "web".into() }).unwrap();
+    fixture.command(&operator(), RevokeClient { client_id: "web".into(), expect: None }).unwrap();
     assert_eq!(ask(web()), Err(Refusal::InvalidClient));
-    let gone = fixture.command(&operator(), RevokeClient { client_id: "nobody".into() });
+    let gone = fixture.command(&operator(), RevokeClient { client_id: "nobody".into(), expect: None });
     assert_eq!(gone, Err(Refusal::NoSuchClient));
 }
 
@@ -187,7 +187,7 @@ fn a_client_is_changed_by_the_rules_for_new_ones() {
         }
     }
     assert_eq!(update(change("nobody")), Err(Refusal::NoSuchClient));
-    fixture.command(&operator(), RevokeClient { client_id: "spa".into() }).unwrap();
+    fixture.command(&operator(), RevokeClient { client_id: "spa".into(), expect: None }).unwrap();
     assert_eq!(update(change("spa")), Err(Refusal::ClientRevoked));
 }
 

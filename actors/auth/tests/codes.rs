@@ -38,7 +38,7 @@ fn codes_are_issued_only_for_valid_requests() {
         ..web_client()
     });
     fixture.make(CreateClient { id: Some("old".into()), ..web_client() });
-    fixture.command(&operator(), RevokeClient { client_id: "old".into() }).unwrap();
+    fixture.command(&operator(), RevokeClient { client_id: "old".into(), expect: None }).unwrap();
     let user = domain::UserId(7);
     fixture.command(&svc("users"), UserChanged { user, epoch: 3 }).unwrap();
     let base = |code: &str| fixture.new_code(code);

@@ -185,6 +185,7 @@ async fn nodes_learn_which_clients_operate_the_cluster() {
         client_id: "admin".into(),
         secret_hash: client_secret_hash(secret),
         overlap_secs,
+        expect: None,
     };
     node.gate.bench.call(&operator(), rotate("sec_two", 60)).unwrap();
     node.refresh_verifier().await;
@@ -213,7 +214,7 @@ async fn nodes_learn_which_clients_operate_the_cluster() {
         all.into_iter().map(|client| client.id).collect::<Vec<_>>()
     };
     assert_eq!(listed(), ["admin", "second"]);
-    node.gate.bench.call(&operator(), RevokeClient { client_id: "admin".into() }).unwrap();
+    node.gate.bench.call(&operator(), RevokeClient { client_id: "admin".into(), expect: None }).unwrap();
     assert_eq!(listed(), ["second"]);
     node.refresh_verifier().await;
     assert!(sign_in("sec_three").is_none());

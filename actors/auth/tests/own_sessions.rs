@@ -59,7 +59,7 @@ fn users_see_their_own_sessions_and_apps() {
     assert_eq!(marked.iter().map(|one| one.current).collect::<Vec<_>>(), [true, false]);
 
     // Sessions that cannot be refreshed any more are not shown.
-    fixture.command(&operator(), RevokeClient { client_id: "web".into() }).unwrap();
+    fixture.command(&operator(), RevokeClient { client_id: "web".into(), expect: None }).unwrap();
     assert_eq!(sessions(&fixture, 1).iter().map(|one| &one.id).collect::<Vec<_>>(), [&phone]);
     fixture.command(&svc("setup"), EndAllSessions).unwrap();
     assert_eq!(sessions(&fixture, 1), []);

@@ -48,7 +48,7 @@ fn revocations_are_published_until_the_token_would_have_expired() {
     assert_eq!(access(web(), "web", expires_at), Ok(Reply::Done(())));
     assert_eq!(revoked(&fixture).tokens, list(&["tok_9"]));
 
-    fixture.command(&operator(), RevokeClient { client_id: "spa".into() }).unwrap();
+    fixture.command(&operator(), RevokeClient { client_id: "spa".into(), expect: None }).unwrap();
     assert_eq!(revoked(&fixture).clients, list(&["spa"]));
     let user = grants(1, 0).user;
     fixture.command(&svc("users"), UserChanged { user, epoch: 5 }).unwrap();
@@ -106,7 +106,7 @@ fn a_revoked_client_cannot_refresh() {
     let fixture = Fixture::with_clients();
     let grant = fixture.session("rt_0");
     let token = fixture.session_token(&grant).unwrap().token;
-    fixture.command(&operator(), RevokeClient { client_id: "web".into() }).unwrap();
+    fixture.command(&operator(), RevokeClient { client_id: "web".into(), expect: None }).unwrap();
     assert_eq!(fixture.refresh("rt_0", "rt_1"), Err(Refusal::InvalidClient));
     let query = IntrospectAccessToken { client: authentication("spa", None), token };
     assert_eq!(fixture.ask(query), Ok(Answer::Introspection(None)));

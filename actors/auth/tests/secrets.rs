@@ -10,7 +10,12 @@ use protocol::Principal;
 use crate::bench::{Fixture, authentication, list, operator, svc, token_of, web_client};
 
 fn rotate(secret: &str, overlap_secs: u32) -> RotateClientSecret {
-    RotateClientSecret { client_id: "web".into(), secret_hash: client_secret_hash(secret), overlap_secs }
+    RotateClientSecret {
+        client_id: "web".into(),
+        secret_hash: client_secret_hash(secret),
+        overlap_secs,
+        expect: None,
+    }
 }
 
 fn works(fixture: &Fixture, secret: &str) -> bool {
@@ -48,7 +53,7 @@ fn rotations_that_cannot_be_are_refused() {
     assert_eq!(fixture.command(&operator(), named("spa")), Err(Refusal::NoSecret));
     let long = fixture.command(&operator(), rotate("sec_2", 30 * 86_400 + 1));
     assert_eq!(long, Err(Refusal::Invalid(InvalidField::Overlap { secs_max: 30 * 86_400 })));
-    fixture.command(&operator(), RevokeClient { client_id: "web".into() }).unwrap();
+    fixture.command(&operator(), RevokeClient { client_id: "web".into(), expect: None }).unwrap();
     assert_eq!(fixture.command(&operator(), named("web")), Err(Refusal::ClientRevoked));
 }
 
@@ -62,8 +67,9 @@ fn the_last_client_that_operates_the_cluster_stays() {
         ..web_client()
     };
     fixture.command(&svc("node"), operates("admin")).unwrap();
-    let revoke =
-        |caller: &Principal, id: &str| fixture.command(caller, RevokeClient { client_id: id.into() });
+    let revoke = |caller: &Principal, id: &str| {
+        fixture.command(caller, RevokeClient { client_id: id.into(), expect: None })
+    };
     let admin = Principal { client_id: "admin".into(), ..operator() };
     assert_eq!(revoke(&admin, "admin"), Err(Refusal::OwnClient));
     // A user who signed in with another client.

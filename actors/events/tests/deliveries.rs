@@ -85,7 +85,7 @@ fn only_oauth_clients_have_endpoints_and_each_sees_its_own() {
     let id = endpoint.id;
     let unknown = Err(Refusal::NoSuchEndpoint);
     assert_eq!(bench.call(&other, GetEndpoint { endpoint: id }), unknown);
-    assert_eq!(bench.call(&other, RotateSecret { endpoint: id, key_generation: 1 }), unknown);
+    assert_eq!(bench.call(&other, RotateSecret { endpoint: id, key_generation: 1, expect: None }), unknown);
     assert_eq!(
         bench.call(&other, DeleteEndpoint { endpoint: id, expect: None }),
         Err(Refusal::NoSuchEndpoint)
@@ -96,7 +96,8 @@ fn only_oauth_clients_have_endpoints_and_each_sees_its_own() {
     let rest = bench.call(&partner(), ListEndpoints { after: Some(own[2].id), limit: 2 }).unwrap();
     assert_eq!(rest, own[3..5]);
 
-    let rotated = bench.call(&partner(), RotateSecret { endpoint: id, key_generation: 1 }).unwrap();
+    let rotated =
+        bench.call(&partner(), RotateSecret { endpoint: id, key_generation: 1, expect: None }).unwrap();
     assert_eq!((rotated.key_generation, rotated.previous_key_generation), (1, 0));
     assert_eq!((rotated.key, rotated.version), (2, 2));
     assert_eq!(rotated.previous_key_until, Some(bench.now().plus_secs(limits::PREVIOUS_KEY_SECS)));

@@ -19,8 +19,8 @@ use contracts::pdf::{self, RenderDocument};
 use contracts::reservations::{GetGuestContact, GetPayable};
 use domain::{PaymentId, ReservationId};
 use edge::{
-    ApiError, Caller, Created, Cursor, Cursors, Json, Limit, Page, Prefer, PreferenceApplied, Problem,
-    SignedIn, WithETag,
+    ApiError, Caller, Created, Cursor, Cursors, IfMatch, Json, Limit, Page, Prefer, PreferenceApplied,
+    Problem, SignedIn, WithETag,
 };
 use group::{Call, Client, Credentials, Failure};
 use poem_openapi::param::{Header, Path, Query};
@@ -273,10 +273,12 @@ impl Api {
     async fn cancel(
         &self,
         #[oai(scope = "scope::PAYMENTS_WRITE")] caller: SignedIn,
+        #[oai(name = "If-Match")] if_match: Header<Option<IfMatch>>,
         /// The payment
         payment_id: Path<String>,
     ) -> Result<WithETag<Payment>, ApiError> {
-        let request = CancelPayment { payment: api_types::id_in_path(&payment_id)? };
+        let expect = edge::expected_version(if_match.0.as_ref())?;
+        let request = CancelPayment { payment: api_types::id_in_path(&payment_id)?, expect };
         let payment = flow::cancel_and_wait(&self.client, &caller.call(), request).await.map_err(failed)?;
         let payment = self.once_applied(&caller.call(), payment).await;
         Ok(WithETag::new(payment.version, payment.into()))
@@ -290,10 +292,12 @@ impl Api {
     async fn refund(
         &self,
         #[oai(scope = "scope::REFUNDS_WRITE", scope = "scope::CLUSTER_MANAGE")] caller: SignedIn,
+        #[oai(name = "If-Match")] if_match: Header<Option<IfMatch>>,
         /// The payment
         payment_id: Path<String>,
         new: Json<RefundCreate>,
     ) -> Result<Created<Refund>, ApiError> {
+        let expect = edge::expected_version(if_match.0.as_ref())?;
         let payment: PaymentId = api_types::id_in_path(&payment_id)?;
         if let Some(currency) = new.0.amount.as_ref().and_then(|amount| amount.currency.as_ref()) {
             let paid = self.call(&caller.call(), GetPayment { payment }).await?.amount;
@@ -303,7 +307,7 @@ impl Api {
         }
         let call = caller.call();
         let (amount, reason) = (new.0.amount.map(|amount| amount.amount), new.0.reason.unwrap_or_default());
-        let request = RequestRefund { payment, amount, reason, is_correction: new.0.correction };
+        let request = RequestRefund { payment, amount, reason, is_correction: new.0.correction, expect };
         let refunded = flow::refund_and_wait(&self.client, &call, request).await;
         let (paid, refund) = refunded.map_err(failed)?;
         Ok(Created::new(format!("/v1/payments/{payment}"), paid.version, Refund::new(payment, refund)))
@@ -321,13 +325,15 @@ impl Api {
     async fn retry_refund(
         &self,
         #[oai(scope = "scope::REFUNDS_WRITE", scope = "scope::CLUSTER_MANAGE")] caller: SignedIn,
+        #[oai(name = "If-Match")] if_match: Header<Option<IfMatch>>,
         /// The payment
         payment_id: Path<String>,
         /// The refund that failed
         refund_id: Path<String>,
     ) -> Result<Created<Refund>, ApiError> {
+        let expect = edge::expected_version(if_match.0.as_ref())?;
         let payment: PaymentId = api_types::id_in_path(&payment_id)?;
-        let request = RetryRefund { payment, refund: api_types::id_in_path(&refund_id)? };
+        let request = RetryRefund { payment, refund: api_types::id_in_path(&refund_id)?, expect };
         let retried = flow::retry_and_wait(&self.client, &caller.call(), request).await;
         let (paid, refund) = retried.map_err(failed)?;
         Ok(Created::new(format!("/v1/payments/{payment}"), paid.version, Refund::new(payment, refund)))
@@ -345,15 +351,21 @@ impl Api {
     async fn settle_refund(
         &self,
         #[oai(scope = "scope::REFUNDS_WRITE", scope = "scope::CLUSTER_MANAGE")] caller: SignedIn,
+        #[oai(name = "If-Match")] if_match: Header<Option<IfMatch>>,
         /// The payment
         payment_id: Path<String>,
         /// The refund that failed
         refund_id: Path<String>,
         settlement: Json<RefundSettle>,
     ) -> Result<WithETag<Payment>, ApiError> {
+        let expect = edge::expected_version(if_match.0.as_ref())?;
         let payment: PaymentId = api_types::id_in_path(&payment_id)?;
-        let request =
-            SettleRefund { payment, refund: api_types::id_in_path(&refund_id)?, note: settlement.0.note };
+        let request = SettleRefund {
+            payment,
+            refund: api_types::id_in_path(&refund_id)?,
+            note: settlement.0.note,
+            expect,
+        };
         let call = caller.call();
         self.call(&call, request).await?;
         let payment = self.call(&call, GetPayment { payment }).await?;

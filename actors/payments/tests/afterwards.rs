@@ -35,7 +35,7 @@ fn refunds_never_exceed_what_was_captured() {
     let ask = |amount| {
         bench.call(
             &staff(hotel()),
-            RequestRefund { payment, amount, reason: "Noise".into(), is_correction: false },
+            RequestRefund { payment, amount, reason: "Noise".into(), is_correction: false, expect: None },
         )
     };
     assert!(matches!(ask(Some(0)), Err(Refusal::Invalid(InvalidField::NoAmount))));
@@ -83,7 +83,13 @@ fn only_staff_of_the_hotel_and_administrators_refund() {
     let ask = |who: &protocol::Principal| {
         bench.call(
             who,
-            RequestRefund { payment, amount: Some(1), reason: String::new(), is_correction: false },
+            RequestRefund {
+                payment,
+                amount: Some(1),
+                reason: String::new(),
+                is_correction: false,
+                expect: None,
+            },
         )
     };
     assert_eq!(ask(&staff(domain::HotelId::of_reference("other"))), Err(Refusal::NoSuchPayment));
@@ -91,16 +97,34 @@ fn only_staff_of_the_hotel_and_administrators_refund() {
     assert!(ask(&admin()).is_ok());
     use protocol::Contract as _;
     let access = Payments::command_access(
-        &RequestRefund { payment, amount: None, reason: String::new(), is_correction: false }.into(),
+        &RequestRefund { payment, amount: None, reason: String::new(), is_correction: false, expect: None }
+            .into(),
     );
     assert!(!access.allows(&guest()), "the guest who paid may not");
-    let long = RequestRefund { payment, amount: Some(1), reason: "x".repeat(201), is_correction: false };
+    let long = RequestRefund {
+        payment,
+        amount: Some(1),
+        reason: "x".repeat(201),
+        is_correction: false,
+        expect: None,
+    };
     assert!(matches!(bench.call(&admin(), long), Err(Refusal::Invalid(InvalidField::Reason { .. }))));
     let open = confirming(&bench, 2, 100);
-    let early = RequestRefund { payment: open, amount: None, reason: String::new(), is_correction: false };
+    let early = RequestRefund {
+        payment: open,
+        amount: None,
+        reason: String::new(),
+        is_correction: false,
+        expect: None,
+    };
     assert_eq!(bench.call(&admin(), early), Err(Refusal::NotRefundable));
-    let none =
-        RequestRefund { payment: PaymentId(5), amount: None, reason: String::new(), is_correction: false };
+    let none = RequestRefund {
+        payment: PaymentId(5),
+        amount: None,
+        reason: String::new(),
+        is_correction: false,
+        expect: None,
+    };
     assert_eq!(bench.call(&admin(), none), Err(Refusal::NoSuchPayment));
 }
 
@@ -156,7 +180,13 @@ fn a_cancelled_reservation_is_refunded_and_notified() {
         bench
             .call(
                 &admin(),
-                RequestRefund { payment, amount: None, reason: String::new(), is_correction: false }
+                RequestRefund {
+                    payment,
+                    amount: None,
+                    reason: String::new(),
+                    is_correction: false,
+                    expect: None
+                }
             )
             .is_ok()
     );
@@ -336,7 +366,10 @@ fn credit_notes_are_numbered_without_a_gap_and_add_up_to_what_was_refunded() {
     let (one, two) = (succeeded(&bench, 1, 1000), succeeded(&bench, 2, 500));
     let ask = |payment, amount| {
         bench
-            .call(&admin(), RequestRefund { payment, amount, reason: String::new(), is_correction: false })
+            .call(
+                &admin(),
+                RequestRefund { payment, amount, reason: String::new(), is_correction: false, expect: None },
+            )
             .expect("a refund")
     };
     let numbers = |payment| {

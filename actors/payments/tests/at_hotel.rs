@@ -87,8 +87,13 @@ fn only_staff_records_and_only_what_is_due_at_its_hotel() {
 fn staff_pays_refunds_at_once_and_those_of_cancellations_later() {
     let bench = bench();
     let payment = paid(&bench);
-    let request =
-        RequestRefund { payment, amount: Some(5_000), reason: "Noise".into(), is_correction: false };
+    let request = RequestRefund {
+        payment,
+        amount: Some(5_000),
+        reason: "Noise".into(),
+        is_correction: false,
+        expect: None,
+    };
     bench.call(&staff(hotel()), request).unwrap();
     let read = || bench.call(&staff(hotel()), GetPayment { payment }).unwrap();
     assert_eq!((read().status, read().refunded), (PaymentStatus::PartiallyRefunded, 5_000));
@@ -102,7 +107,9 @@ fn staff_pays_refunds_at_once_and_those_of_cancellations_later() {
         "staff has to pay it"
     );
     assert_invariants(&bench);
-    bench.call(&staff(hotel()), SettleRefund { payment, refund, note: "In cash".into() }).unwrap();
+    bench
+        .call(&staff(hotel()), SettleRefund { payment, refund, note: "In cash".into(), expect: None })
+        .unwrap();
     assert_eq!((read().status, read().attention), (PaymentStatus::Refunded, vec![]));
     assert_eq!(read().credit_notes.len(), 2);
     assert!(bench.effects().is_empty(), "nothing is requested from the bank");

@@ -30,13 +30,13 @@ fn a_guest_abandons_three_d_secure_and_uses_another_card() {
     let payment = requires_action(&bench);
     let again = || bench.call(&guest(), start(reservation(1), "pm_card_visa"));
     assert_eq!(again(), Err(Refusal::PaymentOpen(payment)));
-    assert_eq!(bench.call(&stranger(), CancelPayment { payment }), Err(Refusal::NoSuchPayment));
-    assert_eq!(bench.call(&guest(), CancelPayment { payment }), Ok(()));
+    assert_eq!(bench.call(&stranger(), CancelPayment { payment, expect: None }), Err(Refusal::NoSuchPayment));
+    assert_eq!(bench.call(&guest(), CancelPayment { payment, expect: None }), Ok(()));
     assert_eq!(bench.effects(), [cancel_effect(payment)]);
     let found = read(&bench, payment);
     assert_eq!((found.status, found.redirect_url, found.cancelling), (PaymentStatus::Processing, None, true));
     // A repeat requests nothing more; until the bank has answered, the card may have been charged.
-    assert_eq!(bench.call(&guest(), CancelPayment { payment }), Ok(()));
+    assert_eq!(bench.call(&guest(), CancelPayment { payment, expect: None }), Ok(()));
     assert!(bench.effects().is_empty());
     assert_eq!(again(), Err(Refusal::PaymentOpen(payment)));
     report(&bench, payment, BankReport::Intent(seen(IntentState::Canceled, 100)));
@@ -46,7 +46,11 @@ fn a_guest_abandons_three_d_secure_and_uses_another_card() {
         [PaymentFailed { reservation: reservation(1), payment, needs_authentication: false }.into()]
     );
     assert!(again().is_ok());
-    assert_eq!(bench.call(&guest(), CancelPayment { payment }), Ok(()), "it has failed already");
+    assert_eq!(
+        bench.call(&guest(), CancelPayment { payment, expect: None }),
+        Ok(()),
+        "it has failed already"
+    );
     assert_invariants(&bench);
 }
 
@@ -54,7 +58,7 @@ fn a_guest_abandons_three_d_secure_and_uses_another_card() {
 fn a_card_that_was_charged_before_the_cancellation_pays() {
     let bench = bench();
     let payment = requires_action(&bench);
-    bench.call(&guest(), CancelPayment { payment }).expect("accepted");
+    bench.call(&guest(), CancelPayment { payment, expect: None }).expect("accepted");
     report(&bench, payment, BankReport::Intent(seen(IntentState::Succeeded, 100)));
     assert_eq!(read(&bench, payment).status, PaymentStatus::Succeeded);
     let command = PaymentSucceeded {
@@ -67,8 +71,11 @@ fn a_card_that_was_charged_before_the_cancellation_pays() {
     }
     .into();
     assert_eq!(bench.sent::<Reservations>(), [command]);
-    assert_eq!(bench.call(&guest(), CancelPayment { payment }), Err(Refusal::AlreadyPaid(payment)));
-    assert_eq!(bench.call(&from_reservations(), CancelPayment { payment }), Ok(()));
+    assert_eq!(
+        bench.call(&guest(), CancelPayment { payment, expect: None }),
+        Err(Refusal::AlreadyPaid(payment))
+    );
+    assert_eq!(bench.call(&from_reservations(), CancelPayment { payment, expect: None }), Ok(()));
     assert_invariants(&bench);
 }
 
@@ -90,7 +97,7 @@ fn the_payment_of_a_hold_that_has_ended_is_cancelled_at_any_stage() {
             _ => {}
         }
         bench.effects();
-        assert_eq!(bench.call(&from_reservations(), CancelPayment { payment }), Ok(()));
+        assert_eq!(bench.call(&from_reservations(), CancelPayment { payment, expect: None }), Ok(()));
         if stage < 2 {
             // An intent that is reported later is cancelled.
             assert_eq!(failed(&bench, payment).as_deref(), Some("reservation_not_held"), "stage {stage}");
@@ -114,7 +121,7 @@ fn the_payment_of_a_hold_that_has_ended_is_cancelled_at_any_stage() {
 fn a_cancellation_that_the_bank_did_not_answer_is_requested_again() {
     let bench = bench();
     let payment = requires_action(&bench);
-    bench.call(&guest(), CancelPayment { payment }).expect("accepted");
+    bench.call(&guest(), CancelPayment { payment, expect: None }).expect("accepted");
     assert_eq!(bench.effects(), [cancel_effect(payment)]);
     // The bank still reports the old state, for example because it was processing.
     report(&bench, payment, action());

@@ -13,8 +13,13 @@ fn settle(bench: &PaymentBench, payment: PaymentId, refund: RefundId, status: Re
 }
 
 fn goodwill(bench: &PaymentBench, payment: PaymentId, amount: i64) -> RefundId {
-    let request =
-        RequestRefund { payment, amount: Some(amount), reason: "Noise".into(), is_correction: false };
+    let request = RequestRefund {
+        payment,
+        amount: Some(amount),
+        reason: "Noise".into(),
+        is_correction: false,
+        expect: None,
+    };
     bench.call(&staff(hotel()), request).expect("a refund")
 }
 
@@ -44,7 +49,7 @@ fn a_refund_that_fails_later_is_listed_for_staff_and_retried() {
     let refund = cancelled(&bench, payment, 1000).expect("a refund");
     settle(&bench, payment, refund, RefundStatus::Succeeded);
     assert_eq!(sums(&bench), (1000, 0, 0));
-    let retry = || bench.call(&staff(hotel()), RetryRefund { payment, refund });
+    let retry = || bench.call(&staff(hotel()), RetryRefund { payment, refund, expect: None });
     assert_eq!(retry(), Err(Refusal::RefundNotFailed));
     settle(&bench, payment, refund, RefundStatus::Failed);
     assert_eq!(sums(&bench), (0, 0, 1000));
@@ -62,11 +67,14 @@ fn a_refund_that_fails_later_is_listed_for_staff_and_retried() {
     bench.effects();
 
     assert_eq!(
-        bench.call(&staff(domain::HotelId::of_reference("other")), RetryRefund { payment, refund }),
+        bench.call(
+            &staff(domain::HotelId::of_reference("other")),
+            RetryRefund { payment, refund, expect: None }
+        ),
         Err(Refusal::NoSuchPayment)
     );
     assert_eq!(
-        bench.call(&admin(), RetryRefund { payment, refund: RefundId(7) }),
+        bench.call(&admin(), RetryRefund { payment, refund: RefundId(7), expect: None }),
         Err(Refusal::NoSuchRefund)
     );
     let second = retry().expect("a new refund");
@@ -90,7 +98,7 @@ fn staff_settles_a_failed_refund_in_another_way() {
     let payment = succeeded(&bench, 1, 1000);
     let refund = cancelled(&bench, payment, 400).expect("a refund");
     let settle_by = |note: &str| {
-        let request = SettleRefund { payment, refund, note: note.to_owned() };
+        let request = SettleRefund { payment, refund, note: note.to_owned(), expect: None };
         bench.call(&staff(hotel()), request)
     };
     assert_eq!(settle_by("Bank transfer"), Err(Refusal::RefundNotFailed));
@@ -109,7 +117,10 @@ fn staff_settles_a_failed_refund_in_another_way() {
     // The bank's reports about it no longer count.
     settle(&bench, payment, refund, RefundStatus::Failed);
     assert_eq!(read(&bench, payment).refunded, 400);
-    assert_eq!(bench.call(&admin(), RetryRefund { payment, refund }), Err(Refusal::RefundNotFailed));
+    assert_eq!(
+        bench.call(&admin(), RetryRefund { payment, refund, expect: None }),
+        Err(Refusal::RefundNotFailed)
+    );
     assert_invariants(&bench);
 }
 
@@ -154,8 +165,13 @@ fn a_cancellation_and_goodwill_refunds_give_everything_due_in_any_order() {
         let bench = bench();
         let payment = succeeded(&bench, 1, 1000);
         let first = cancelled(&bench, payment, due).expect("a refund");
-        let request =
-            RequestRefund { payment, amount: Some(300), reason: "Noise".into(), is_correction: false };
+        let request = RequestRefund {
+            payment,
+            amount: Some(300),
+            reason: "Noise".into(),
+            is_correction: false,
+            expect: None,
+        };
         let granted = bench.call(&admin(), request);
         let expected = if due == 1000 { Err(Refusal::MoreThanLeft { left: 0 }) } else { Ok(()) };
         assert_eq!(granted.map(|_| ()), expected);
@@ -191,7 +207,8 @@ fn staff_cannot_use_up_the_refunds_that_a_cancellation_needs() {
         let refund = goodwill(&bench, payment, 1);
         settle(&bench, payment, refund, RefundStatus::Succeeded);
     }
-    let one_more = RequestRefund { payment, amount: Some(1), reason: String::new(), is_correction: false };
+    let one_more =
+        RequestRefund { payment, amount: Some(1), reason: String::new(), is_correction: false, expect: None };
     assert!(matches!(
         bench.call(&admin(), one_more),
         Err(Refusal::Invalid(InvalidField::TooManyRefunds { .. }))

@@ -14,7 +14,10 @@ fn refund(
     payment: PaymentId,
     amount: Option<i64>,
 ) -> Result<RefundId, Refusal> {
-    bench.call(who, RequestRefund { payment, amount, reason: String::new(), is_correction: false })
+    bench.call(
+        who,
+        RequestRefund { payment, amount, reason: String::new(), is_correction: false, expect: None },
+    )
 }
 
 /// Each way in which a charge of 100 turns out to pay for no booking.

@@ -295,10 +295,13 @@ fn events_about_lost_payments_are_not_refused() {
     let bench = bench();
     let (answer, amount, reason) = (Err(NotPayable::NotHeld), euros(5), RefundReason::Cancelled);
     assert_eq!(bench.call(&from_reservations(), Quoted { payment: LOST, answer }), Ok(()));
-    assert_eq!(bench.call(&from_reservations(), CancelPayment { payment: LOST }), Ok(()));
+    assert_eq!(bench.call(&from_reservations(), CancelPayment { payment: LOST, expect: None }), Ok(()));
     let refund = RefundPayment { payment: LOST, reservation: reservation(1), amount, reason, credit: None };
     assert_eq!(bench.call(&from_reservations(), refund), Ok(None));
-    assert_eq!(bench.call(&guest(), CancelPayment { payment: LOST }), Err(Refusal::NoSuchPayment));
+    assert_eq!(
+        bench.call(&guest(), CancelPayment { payment: LOST, expect: None }),
+        Err(Refusal::NoSuchPayment)
+    );
 }
 
 #[tokio::test]
@@ -309,8 +312,13 @@ async fn a_state_without_payments_gets_back_what_the_bank_has() {
     let paid = world.pay(kept, "pm_card_visa").await;
     let orphan = world.pay(lost, "pm_card_visa").await;
     let unconfirmed = world.pay(late, "pm_card_visa").await;
-    let refund =
-        RequestRefund { payment: paid.id, amount: Some(50), reason: "Noise".into(), is_correction: false };
+    let refund = RequestRefund {
+        payment: paid.id,
+        amount: Some(50),
+        reason: "Noise".into(),
+        is_correction: false,
+        expect: None,
+    };
     world.services.client().call(&world.call(&admin()), refund).await.expect("a refund");
     world.services.settle().await;
 
@@ -343,8 +351,13 @@ async fn a_state_without_payments_gets_back_what_the_bank_has() {
     for payment in [orphan.id, paid.id, orphan.id] {
         client.call(&staff, MailAffectedGuest { payment }).await.expect("a mail");
     }
-    let refund =
-        RequestRefund { payment: orphan.id, amount: None, reason: String::new(), is_correction: false };
+    let refund = RequestRefund {
+        payment: orphan.id,
+        amount: None,
+        reason: String::new(),
+        is_correction: false,
+        expect: None,
+    };
     client.call(&staff, refund).await.expect("a refund");
     world.services.settle().await;
     assert_eq!(world.payment(orphan.id).await.status, PaymentStatus::Refunded);

@@ -101,19 +101,25 @@ fn step(bench: &PaymentBench, produced: &mut Produced, rng: &mut Rng) {
         6 => {
             if let Some(payment) = rng.pick(&produced.payments) {
                 if rng.roll(3) == 0 {
-                    let _ = bench.call(&guest(), CancelPayment { payment });
+                    let _ = bench.call(&guest(), CancelPayment { payment, expect: None });
                 }
                 if let Some(refund) = rng.pick(&read(bench, payment).refunds) {
                     let refund = refund.id;
-                    let _ = bench.call(&admin(), RetryRefund { payment, refund });
+                    let _ = bench.call(&admin(), RetryRefund { payment, refund, expect: None });
                     if rng.roll(4) == 0 {
-                        let _ = bench.call(&admin(), SettleRefund { payment, refund, note: "Cash".into() });
+                        let _ = bench.call(
+                            &admin(),
+                            SettleRefund { payment, refund, note: "Cash".into(), expect: None },
+                        );
                     }
                 }
                 let (amount, reason) =
                     (Some(1 + i64::try_from(rng.roll(1200)).expect("small")), String::new());
                 // Refused or not: both are fine.
-                let _ = bench.call(&admin(), RequestRefund { payment, amount, reason, is_correction: false });
+                let _ = bench.call(
+                    &admin(),
+                    RequestRefund { payment, amount, reason, is_correction: false, expect: None },
+                );
             }
         }
         7 => {

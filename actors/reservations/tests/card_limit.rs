@@ -29,7 +29,10 @@ fn post(bench: &ReservationBench, to: &Reservation, amount: i64) {
 
 /// The receptionist charges the card, and the bank accepts it.
 fn charge(bench: &ReservationBench, of: &Reservation, amount: i64) -> Result<(), Refusal> {
-    bench.call(&receptionist(), RetryCharge { reservation: of.id, amount: Some(euros(amount)) })?;
+    bench.call(
+        &receptionist(),
+        RetryCharge { reservation: of.id, amount: Some(euros(amount)), expect: None },
+    )?;
     succeed(bench, of, amount);
     Ok(())
 }
@@ -50,7 +53,7 @@ fn requested(bench: &ReservationBench, of: &Reservation) -> Option<(i64, &'stati
 
 fn check_in(bench: &ReservationBench, of: &Reservation) {
     go_to(bench, "2026-12-24T16:00:00Z");
-    bench.call(&receptionist(), CheckIn { reservation: of.id }).unwrap();
+    bench.call(&receptionist(), CheckIn { reservation: of.id, expect: None }).unwrap();
 }
 
 #[test]
@@ -73,7 +76,10 @@ fn incidentals_are_charged_from_check_in_on_up_to_the_price_of_a_night() {
     charge(&bench, &booked, 25_000).unwrap();
     go_to(&bench, "2026-12-26T09:00:00Z");
     bench
-        .call(&receptionist(), CheckOut { reservation: booked.id, penalty: None, keep_price: false })
+        .call(
+            &receptionist(),
+            CheckOut { reservation: booked.id, penalty: None, keep_price: false, expect: None },
+        )
         .unwrap();
     assert_chargeable(&bench, &booked, 6_500);
     charge(&bench, &booked, 6_500).unwrap();

@@ -126,7 +126,7 @@ fn a_hold_takes_the_new_stay_and_total() {
     assert_eq!((reservation.booked_total(), reservation.hold_expires_at()), (63_000, held.hold_expires_at()));
     assert_eq!((made.total_before, made.refund, made.payable), (21_000, 0, 0));
     assert_eq!(taken_on(&bench, DAY, 5), [0, 2, 2, 2, 0]);
-    assert_eq!(bench.sent::<Payments>(), [CancelPayment { payment: PaymentId(7) }.into()]);
+    assert_eq!(bench.sent::<Payments>(), [CancelPayment { payment: PaymentId(7), expect: None }.into()]);
     deliver(&bench);
     check(&bench);
     // The bank had charged the former total: it goes back, and the hold waits for the new one.
@@ -268,7 +268,7 @@ fn a_change_that_is_not_paid_ends_and_the_old_stay_stands() {
     bench.sent::<Payments>();
     bench.advance_secs(2);
     assert_eq!(waiting(&bench, paid.id), None);
-    assert_eq!(bench.sent::<Payments>(), [CancelPayment { payment: PaymentId(70) }.into()]);
+    assert_eq!(bench.sent::<Payments>(), [CancelPayment { payment: PaymentId(70), expect: None }.into()]);
     let stands = read(&bench, &ann, paid.id).unwrap();
     assert_eq!((&stands.as_quote(), &stands.folio), (&paid.as_quote(), &paid.folio));
     assert!(has(&stands, TimelineEvent::ChangeEnded));
@@ -305,13 +305,13 @@ fn a_change_ends_when_it_is_withdrawn_replaced_or_its_reservation_is_cancelled()
         assert_eq!(taken_on(&bench, DAY, 3), [2, 2, 2], "{end}");
         match end {
             "withdrawn" => {
-                bench.call(&ann, WithdrawChange { reservation: paid.id }).unwrap();
+                bench.call(&ann, WithdrawChange { reservation: paid.id, expect: None }).unwrap();
                 assert_eq!(taken_on(&bench, DAY, 3), [1, 0, 0]);
             }
             "replaced" => {
                 change(&bench, &ann, &paid, nights(DAY, 2), 1).unwrap();
                 assert_eq!(taken_on(&bench, DAY, 3), [1, 1, 0]);
-                bench.call(&ann, WithdrawChange { reservation: paid.id }).unwrap();
+                bench.call(&ann, WithdrawChange { reservation: paid.id, expect: None }).unwrap();
             }
             _ => {
                 cancel(&bench, &ann, paid.id).unwrap();
@@ -402,7 +402,7 @@ fn the_hotel_extends_and_shortens_a_stay_while_the_guest_is_there() {
     bench.sent::<Payments>();
     let berlin = zone::named("Europe/Berlin");
     bench.set_now(TimeOfDay::hour(15).on(date(DAY), &berlin));
-    let stays = bench.call(&desk, CheckIn { reservation: paid.id }).unwrap();
+    let stays = bench.call(&desk, CheckIn { reservation: paid.id, expect: None }).unwrap();
     let status = Status::CheckedIn;
     assert_eq!(change(&bench, &ann, &stays, nights(DAY, 3), 1).unwrap_err(), Refusal::WrongStatus { status });
     let longer = change(&bench, &desk, &stays, nights(DAY, 4), 1).unwrap();

@@ -165,7 +165,9 @@ fn a_charge_that_fails_becomes_a_payment_link_that_staff_sees() {
     go_to(&bench, "2026-12-20T14:00:00Z");
     assert_eq!((charges(&bench), bench.effects(), listed(&bench)), (vec![], vec![], 1));
     assert_eq!(requested(&now(&bench, &booked)), Some((14_700, RequestReason::AuthenticationRequired)));
-    bench.call(&staff(hotel().id), RetryCharge { reservation: booked.id, amount: None }).unwrap();
+    bench
+        .call(&staff(hotel().id), RetryCharge { reservation: booked.id, amount: None, expect: None })
+        .unwrap();
     charged(&bench, 14_700);
     // No answer comes.
     bench.advance_secs(3600);
@@ -183,7 +185,7 @@ fn a_guarantee_is_charged_for_a_late_cancellation_only() {
     );
     let (bench, booked) = booked_with(GUARANTEE);
     assert_eq!(
-        bench.call(&staff(hotel().id), RetryCharge { reservation: booked.id, amount: None }),
+        bench.call(&staff(hotel().id), RetryCharge { reservation: booked.id, amount: None, expect: None }),
         Err(Refusal::NotPayable(NotPayable::Paid))
     );
     go_to(&bench, "2026-12-24T08:00:00Z");
@@ -197,12 +199,12 @@ fn a_guarantee_is_charged_for_a_late_cancellation_only() {
 fn the_fee_of_a_no_show_waits_until_it_cannot_be_undone() {
     let ((bench, booked), desk) = (booked_with(GUARANTEE), staff(hotel().id));
     go_to(&bench, "2026-12-24T22:00:00Z");
-    bench.call(&desk, NoShow { reservation: booked.id }).unwrap();
+    bench.call(&desk, NoShow { reservation: booked.id, expect: None }).unwrap();
     bench.call(&desk, Undo { reservation: booked.id, expect: None, action: DeskAction::NoShow }).unwrap();
     go_to(&bench, "2026-12-25T08:00:00Z");
-    bench.call(&desk, NoShow { reservation: booked.id }).unwrap();
+    bench.call(&desk, NoShow { reservation: booked.id, expect: None }).unwrap();
     assert_eq!(
-        bench.call(&desk, RetryCharge { reservation: booked.id, amount: None }),
+        bench.call(&desk, RetryCharge { reservation: booked.id, amount: None, expect: None }),
         Err(Refusal::WrongStatus { status: Status::NoShow })
     );
     go_to(&bench, "2026-12-26T03:59:00Z");
@@ -212,7 +214,7 @@ fn the_fee_of_a_no_show_waits_until_it_cannot_be_undone() {
     bench
         .call(&payments(), PaymentFailed { reservation: booked.id, payment, needs_authentication: false })
         .unwrap();
-    let waived = bench.call(&desk, WaiveFees { reservation: booked.id }).unwrap();
+    let waived = bench.call(&desk, WaiveFees { reservation: booked.id, expect: None }).unwrap();
     assert_eq!(
         (waived.totals().balance, waived.penalty(), waived.folio.taxes(|_| true), listed(&bench)),
         (0, 0, vec![], 0)
@@ -290,7 +292,11 @@ fn staff_asks_for_a_part_by_link() {
     let ask = |amount| {
         bench.call(
             &desk,
-            RequestPayment { reservation: booked.id, amount: Some(Money::new(amount, booked.currency)) },
+            RequestPayment {
+                reservation: booked.id,
+                amount: Some(Money::new(amount, booked.currency)),
+                expect: None,
+            },
         )
     };
     assert!(matches!(ask(21_001), Err(Refusal::NotPayable(NotPayable::WrongAmount { .. }))));

@@ -62,7 +62,7 @@ fn a_guest_who_pays_at_the_hotel_is_booked_at_once_and_pays_later() {
     assert_eq!(bench.violations(), [] as [String; 0]);
 
     bench.set_now(at("2026-11-24T14:00:00Z"));
-    bench.call(&clerk(), CheckIn { reservation: booked.id }).unwrap();
+    bench.call(&clerk(), CheckIn { reservation: booked.id, expect: None }).unwrap();
     assert_eq!(
         bench
             .call(&payments(), GetPayable { reservation: booked.id, amount: None, at_hotel: false })
@@ -133,7 +133,7 @@ fn of_an_unpaid_booking_nothing_can_be_kept() {
     let refused = bench.call(&clerk(), Cancel { reservation: booked.id, expect: None, penalty: fee });
     assert_eq!(refused, Err(Refusal::Invalid(InvalidField::FeeRange { paid: 0 })));
     bench.set_now(at("2026-11-24T15:00:00Z"));
-    let gone = bench.call(&clerk(), NoShow { reservation: booked.id }).unwrap();
+    let gone = bench.call(&clerk(), NoShow { reservation: booked.id, expect: None }).unwrap();
     assert_eq!((gone.status(), gone.penalty(), gone.refund_due_at()), (Status::NoShow, 0, None));
     assert_eq!(bench.violations(), [] as [String; 0]);
 }
@@ -172,7 +172,7 @@ fn only_staff_of_the_hotel_uses_the_desk() {
     assert_eq!(bench.call(&other, find), Err(Refusal::NotYourHotel));
     let reservation = booked.id;
     assert_eq!(
-        bench.call(&other, AddNote { reservation, text: "x".into(), is_about_guest: false }),
+        bench.call(&other, AddNote { reservation, text: "x".into(), is_about_guest: false, expect: None }),
         Err(Refusal::NoSuchReservation)
     );
     assert_eq!(bench.call(&other, ListNotes { reservation }), Err(Refusal::NoSuchReservation));
@@ -212,9 +212,12 @@ fn the_history_names_who_did_what() {
     let bench = open();
     let paid = confirmed(&bench, &user("ann"), nights("2026-11-24", 1));
     bench.set_now(at("2026-11-24T14:00:00Z"));
-    bench.call(&clerk(), CheckIn { reservation: paid.id }).unwrap();
+    bench.call(&clerk(), CheckIn { reservation: paid.id, expect: None }).unwrap();
     let note = |text: &str| {
-        bench.call(&clerk(), AddNote { reservation: paid.id, text: text.into(), is_about_guest: false })
+        bench.call(
+            &clerk(),
+            AddNote { reservation: paid.id, text: text.into(), is_about_guest: false, expect: None },
+        )
     };
     note("Asked for a kettle").unwrap();
     note("Asked for a kettle").unwrap();
@@ -302,7 +305,7 @@ fn each_role_does_its_own_work() {
         let (bookings, rates) = (role.may(scope::DESK_WRITE), role.may(scope::RATES_WRITE));
         let find = FindReservations { hotel: own, text: "Ada".into(), limit: 10, after: None };
         assert_eq!(bench.call(&caller, find).is_ok(), bookings, "{role:?}");
-        let note = AddNote { reservation, text: "x".into(), is_about_guest: false };
+        let note = AddNote { reservation, text: "x".into(), is_about_guest: false, expect: None };
         assert_eq!(bench.call(&caller, note).is_ok(), bookings, "{role:?}");
         assert_eq!(read(&bench, &caller, reservation).is_ok(), bookings, "{role:?}");
         let set = SetCalendar::one(own, room_type, day, change.clone());

@@ -70,7 +70,7 @@ fn unpaid(bench: &ReservationBench, length: i32) -> Reservation {
 fn check_in(bench: &ReservationBench, of: &Reservation) -> Reservation {
     bench.set_now(at("2026-12-24T16:00:00Z"));
     bench.sent::<Payments>();
-    bench.call(&staff(hotel().id), CheckIn { reservation: of.id }).unwrap()
+    bench.call(&staff(hotel().id), CheckIn { reservation: of.id, expect: None }).unwrap()
 }
 
 #[test]
@@ -242,7 +242,7 @@ fn a_cheaper_room_at_the_old_price_is_refunded_like_the_old_room() {
     let (bench, booked) = in_a_single_at_the_old_price();
     check_in(&bench, &booked);
     bench.set_now(at("2026-12-27T09:00:00Z"));
-    let check_out = CheckOut { reservation: booked.id, penalty: None, keep_price: false };
+    let check_out = CheckOut { reservation: booked.id, penalty: None, keep_price: false, expect: None };
     let left = bench.call(&staff(hotel().id), check_out).unwrap();
     assert_eq!((left.penalty(), left.totals().charges), (8_400, 31_500 + 8_400));
     check(&bench);
@@ -284,7 +284,10 @@ fn a_credit_note_charges_the_tourist_tax_that_is_kept_from_its_refund() {
     let stays = check_in(&bench, &confirmed(&bench, &user("ann"), nights(DAY, 4)));
     bench.set_now(at("2026-12-26T09:00:00Z"));
     bench
-        .call(&desk, CheckOut { reservation: stays.id, penalty: Some(money(10_000)), keep_price: false })
+        .call(
+            &desk,
+            CheckOut { reservation: stays.id, penalty: Some(money(10_000)), keep_price: false, expect: None },
+        )
         .unwrap();
     bench.advance_secs(24 * 3600);
     let [payments::Command::RefundPayment(order)] = &bench.sent::<Payments>()[..] else {
@@ -370,7 +373,7 @@ fn nights_that_staff_gave_for_free_incur_no_fee() {
     let (bench, booked) = with_two_free_nights();
     check_in(&bench, &booked);
     bench.set_now(at("2026-12-27T09:00:00Z"));
-    let check_out = CheckOut { reservation: booked.id, penalty: None, keep_price: false };
+    let check_out = CheckOut { reservation: booked.id, penalty: None, keep_price: false, expect: None };
     let left = bench.call(&staff(hotel().id), check_out).unwrap();
     assert_eq!((left.penalty(), left.totals().charges), (8_000, 30_000 + 8_000 + 3 * 300));
     check(&bench);
@@ -407,7 +410,7 @@ fn a_no_show_that_is_refunded_and_undone_has_to_be_paid_again() {
     let (bench, desk) = (open(), staff(hotel().id));
     let paid = confirmed(&bench, &user("ann"), nights(DAY, 2));
     bench.set_now(at("2026-12-24T20:00:00Z"));
-    bench.call(&desk, NoShow { reservation: paid.id }).unwrap();
+    bench.call(&desk, NoShow { reservation: paid.id, expect: None }).unwrap();
     report_refunds(&bench, &paid, paid.id.0, refunded(21_000));
     assert_eq!(now(&bench, &paid).totals().balance, 0);
     let undone =
@@ -428,7 +431,7 @@ fn an_early_departure_costs_a_fee_and_tourist_tax_for_the_nights_slept() {
         let (bench, desk) = (open_with(spa()), staff(hotel().id));
         let stays = check_in(&bench, &confirmed(&bench, &user("ann"), nights(DAY, 3)));
         bench.set_now(at("2026-12-25T09:00:00Z"));
-        let check_out = CheckOut { reservation: stays.id, penalty, keep_price };
+        let check_out = CheckOut { reservation: stays.id, penalty, keep_price, expect: None };
         let preview = bench.call(&desk, PreviewCheckOut { check_out: check_out.clone() }).unwrap();
         assert_eq!(now(&bench, &stays), stays);
         let left = bench.call(&desk, check_out.clone()).unwrap();
@@ -456,8 +459,9 @@ fn a_guest_who_has_not_paid_and_leaves_early_pays_for_the_nights_slept() {
     let (bench, desk) = (open_with(spa()), staff(hotel().id));
     let stays = check_in(&bench, &unpaid(&bench, 3));
     bench.set_now(at("2026-12-25T09:00:00Z"));
-    let check_out =
-        |penalty| bench.call(&desk, CheckOut { reservation: stays.id, penalty, keep_price: false });
+    let check_out = |penalty| {
+        bench.call(&desk, CheckOut { reservation: stays.id, penalty, keep_price: false, expect: None })
+    };
     let too_high = InvalidField::FeeAboveDifference { difference: 20_000 };
     assert_eq!(check_out(Some(money(20_001))), Err(Refusal::Invalid(too_high)));
     assert_eq!(check_out(None).unwrap().totals().due, 10_600);
@@ -472,7 +476,8 @@ fn an_early_departure_keeps_a_part_payment_up_to_the_fee() {
         let stays = check_in(&bench, &unpaid(&bench, 3));
         pay_sum(&bench, &stays, 1, money(paid));
         bench.set_now(at("2026-12-25T09:00:00Z"));
-        let left = bench.call(&desk, CheckOut { reservation: stays.id, penalty: None, keep_price: false });
+        let left = bench
+            .call(&desk, CheckOut { reservation: stays.id, penalty: None, keep_price: false, expect: None });
         assert_eq!(left.unwrap().penalty(), fee, "{paid}");
     }
 }

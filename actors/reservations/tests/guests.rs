@@ -18,7 +18,13 @@ fn register(booked: &Reservation, guests: usize) -> Register {
         city: "Kraków".into(),
         country: "PL".into(),
     };
-    Register { reservation: booked.id, guests: vec![guest; guests], address, arrival: "18:00".parse().ok() }
+    Register {
+        reservation: booked.id,
+        guests: vec![guest; guests],
+        address,
+        arrival: "18:00".parse().ok(),
+        expect: None,
+    }
 }
 
 #[test]
@@ -52,7 +58,12 @@ fn a_profile_has_the_stays_and_notes_of_a_guest_until_they_are_erased() {
     let [first, second] =
         ["2026-12-10", "2026-12-24"].map(|day| confirmed(&bench, &user("ann"), nights(day, 1)));
     for (text, is_about_guest) in [("Likes room 2", true), ("Late today", false)] {
-        bench.call(&clerk(), AddNote { reservation: first.id, text: text.into(), is_about_guest }).unwrap();
+        bench
+            .call(
+                &clerk(),
+                AddNote { reservation: first.id, text: text.into(), is_about_guest, expect: None },
+            )
+            .unwrap();
     }
     bench.call(&clerk(), register(&first, 1)).unwrap();
     let profile = || {
@@ -96,9 +107,10 @@ fn a_day_use_has_no_night_and_frees_its_room_at_check_out() {
     let booked = book(1).unwrap();
     assert_eq!((booked.folio.balance(), taken(&bench, booked.room_type(), day)), (5_000, 1));
     bench.set_now(at("2026-12-24T09:00:00Z"));
-    bench.call(&clerk(), CheckIn { reservation: booked.id }).unwrap();
-    let left =
-        bench.call(&clerk(), CheckOut { reservation: booked.id, penalty: None, keep_price: false }).unwrap();
+    bench.call(&clerk(), CheckIn { reservation: booked.id, expect: None }).unwrap();
+    let left = bench
+        .call(&clerk(), CheckOut { reservation: booked.id, penalty: None, keep_price: false, expect: None })
+        .unwrap();
     assert_eq!((left.folio.balance(), taken(&bench, booked.room_type(), day)), (5_000, 0));
     let report = bench
         .call(&clerk(), GetReport { hotel: booked.hotel, nights: Nights { from: day, to: day } })

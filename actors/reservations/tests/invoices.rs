@@ -92,6 +92,7 @@ fn to_company(booked: &Reservation, lines: Option<&[u32]>) -> IssueInvoice {
         language: None,
         is_test: false,
         letterhead: "{}".into(),
+        expect: None,
     }
 }
 
@@ -182,7 +183,7 @@ fn after_a_credit_note_the_card_pays_what_the_company_was_to_pay() {
     let request = IssueInvoice { payment_days: Some(30), ..to_company(&give_card(&bench, &held), None) };
     let invoice = bench.call(&clerk(), request).unwrap().invoice.content.id;
     bench.advance_secs(at("2026-12-18T14:00:00Z").seconds() - bench.now().seconds());
-    bench.call(&clerk(), IssueCreditNote { invoice }).unwrap();
+    bench.call(&clerk(), IssueCreditNote { invoice, expect: None }).unwrap();
     let collection = || read(&bench, &clerk(), held.id).unwrap().collection;
     assert_eq!(collection(), None);
     bench.advance_secs(15 * 60);
@@ -222,7 +223,7 @@ fn an_address_that_comes_after_the_payment_needs_a_credit_note() {
         "the stay is paid, though the minibar is not"
     );
     let cancel = |invoice: &InvoiceStatus| {
-        bench.call(&clerk(), IssueCreditNote { invoice: invoice.invoice.content.id })
+        bench.call(&clerk(), IssueCreditNote { invoice: invoice.invoice.content.id, expect: None })
     };
     let note = cancel(&first).unwrap();
     assert_eq!((cancel(&first), cancel(&note)), (Ok(note.clone()), Err(Refusal::IsCreditNote)));

@@ -62,7 +62,7 @@ fn a_state_that_was_set_back_charges_no_card_before_the_bank_was_read() {
     let (bench, booked) = restored();
     go_to(&bench, "2026-12-17T16:00:00Z");
     assert_eq!((charges(&bench), now(&bench, &booked).collection), (vec![], None));
-    let by_staff = RetryCharge { reservation: booked.id, amount: None };
+    let by_staff = RetryCharge { reservation: booked.id, amount: None, expect: None };
     assert_eq!(bench.call(&staff(hotel().id), by_staff), Err(Refusal::ChargesPaused));
     catch_up(&bench);
     assert_eq!(charged(&bench, 14_700).key, 1);
@@ -143,7 +143,7 @@ fn a_guest_who_has_cancelled_pays_no_fee_for_a_no_show() {
     let (bench, booked) = booked_with(GUARANTEE);
     bench.begin_generation();
     go_to(&bench, "2026-12-24T22:00:00Z");
-    bench.call(&staff(hotel().id), NoShow { reservation: booked.id }).unwrap();
+    bench.call(&staff(hotel().id), NoShow { reservation: booked.id, expect: None }).unwrap();
     assert_eq!(
         enter(&bench, &booked, MarkKind::Cancelled { fee: 0 }),
         (Some((FindingKind::CancellationLost, None)), 0)
@@ -195,13 +195,13 @@ fn an_undone_no_show_and_a_waived_fee_leave_a_mark_and_a_charge_of_the_card_none
     let ((bench, booked), desk) = (booked_with(GUARANTEE), staff(hotel().id));
     let reservation = booked.id;
     go_to(&bench, "2026-12-24T22:00:00Z");
-    bench.call(&desk, NoShow { reservation }).unwrap();
+    bench.call(&desk, NoShow { reservation, expect: None }).unwrap();
     marks(&bench);
     bench.call(&desk, Undo { reservation, expect: None, action: DeskAction::NoShow }).unwrap();
     assert_eq!(marks(&bench).len(), 1);
-    bench.call(&desk, NoShow { reservation }).unwrap();
+    bench.call(&desk, NoShow { reservation, expect: None }).unwrap();
     marks(&bench);
-    bench.call(&desk, WaiveFees { reservation }).unwrap();
+    bench.call(&desk, WaiveFees { reservation, expect: None }).unwrap();
     assert_eq!(marks(&bench).len(), 1);
 
     let (bench, booked) = booked_with(DEPOSIT);

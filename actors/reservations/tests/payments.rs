@@ -309,7 +309,7 @@ fn a_late_payment_takes_the_rooms_again_if_they_are_free() {
 
 #[test]
 fn a_hold_that_ends_has_its_open_payment_cancelled() {
-    let cancels = |payment| payments::CancelPayment { payment: PaymentId(payment) }.into();
+    let cancels = |payment| payments::CancelPayment { payment: PaymentId(payment), expect: None }.into();
     let bench = open();
     let ann = user("ann");
     let expires = hold(&bench, &ann, quote(&bench, nights(DAY, 1), 1)).unwrap();

@@ -248,7 +248,7 @@ fn staff_changes_one_of_equal_rooms_during_the_stay() {
     let (bench, desk) = (open(), staff(hotel().id));
     let booked = book(&bench, quote(&bench, nights(DAY, 3), 2));
     bench.set_now(at("2026-12-24T16:00:00Z"));
-    bench.call(&desk, CheckIn { reservation: booked.id }).unwrap();
+    bench.call(&desk, CheckIn { reservation: booked.id, expect: None }).unwrap();
     bench.set_now(at("2026-12-25T10:00:00Z"));
     assert_eq!(
         cancel_room(&bench, &desk, &booked, 1),

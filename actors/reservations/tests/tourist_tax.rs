@@ -141,7 +141,7 @@ fn a_change_of_the_stay_computes_the_taxes_anew() {
     let longer = change(3, 4, None);
     assert_eq!(longer.status, ChangeStatus::AwaitingPayment);
     assert_eq!(stored_party(&bench, &held), (vec![9, 10], 1_800));
-    bench.call(&ann, WithdrawChange { reservation: held.id }).unwrap();
+    bench.call(&ann, WithdrawChange { reservation: held.id, expect: None }).unwrap();
     assert_eq!(stored_party(&bench, &held), (vec![9, 10], 1_800));
     let longer = change(3, 4, None);
     open_payment(&bench, held.id, 10);

@@ -19,8 +19,9 @@ pub fn confirm(
     of: &Reservation,
     code: Option<EmailCode>,
 ) -> Reservation {
-    let reply =
-        bench.call(caller, Confirm { reservation: of.id, code, has_verified_account: false }).unwrap();
+    let reply = bench
+        .call(caller, Confirm { reservation: of.id, code, has_verified_account: false, expect: None })
+        .unwrap();
     deliver(bench);
     check(bench);
     reply
@@ -58,7 +59,12 @@ fn partners_and_verified_accounts_confirm_at_once_if_nothing_is_due() {
     assert_eq!(confirm(&bench, &agency, &held, None), booked, "a retry");
     let held = hold(&bench, &ann, quote(&bench, nights(DAY, 2), 1)).unwrap();
     let verified = |held: &Reservation| {
-        bench.call(&ann, Confirm { reservation: held.id, code: None, has_verified_account: true }).unwrap()
+        bench
+            .call(
+                &ann,
+                Confirm { reservation: held.id, code: None, has_verified_account: true, expect: None },
+            )
+            .unwrap()
     };
     assert_eq!(verified(&held).status(), Status::Confirmed);
     let saver =

@@ -49,8 +49,8 @@ fn confirm_verified(
     caller: &Principal,
     of: &Reservation,
 ) -> Result<Reservation, Refusal> {
-    let confirmed =
-        bench.call(caller, Confirm { reservation: of.id, code: None, has_verified_account: true });
+    let confirmed = bench
+        .call(caller, Confirm { reservation: of.id, code: None, has_verified_account: true, expect: None });
     deliver(bench);
     confirmed
 }
@@ -121,7 +121,8 @@ fn a_free_stay_needs_a_proved_address_and_counts_as_unpaid() {
         assert_eq!(held.awaited(), Some(Awaited::Confirmation));
         set_email(&bench, &visitor, &held, "ann@example.org");
         let code = confirm(&bench, &visitor, &held, None).email_check.code;
-        bench.call(&visitor, Confirm { reservation: held.id, code, has_verified_account: false })
+        bench
+            .call(&visitor, Confirm { reservation: held.id, code, has_verified_account: false, expect: None })
     };
     assert_eq!(book("gst_1").unwrap().status(), Status::Confirmed);
     assert_eq!(book("gst_2"), Err(Refusal::UnpaidLimitReached));

@@ -80,9 +80,9 @@ fn photos_are_added_sorted_described_and_removed() {
     assert_eq!(call(&bench, hotel, change(lake, None, None, Some(1))), Err(Refusal::PhotoChanged));
     assert_valid(&bench);
 
-    let photos = call(&bench, hotel, RemovePhoto { hotel, photo: lake }).unwrap();
+    let photos = call(&bench, hotel, RemovePhoto { hotel, photo: lake, expect: None }).unwrap();
     assert_eq!(names(&photos), ["room", "terrace"]);
-    assert_eq!(call(&bench, hotel, RemovePhoto { hotel, photo: lake }), Ok(photos.clone()));
+    assert_eq!(call(&bench, hotel, RemovePhoto { hotel, photo: lake, expect: None }), Ok(photos.clone()));
     assert_eq!(ask(&bench, GetPhotoFile { photo: lake, width: 480 }), Err(Refusal::NoSuchPhoto));
     assert_eq!(ask(&bench, ListPhotos { hotel }), Ok(photos));
     assert_valid(&bench);

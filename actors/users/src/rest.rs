@@ -15,8 +15,8 @@ use contracts::users::{
 };
 use contracts::{ALL_HOTELS, HotelRole};
 use edge::{
-    ApiError, ClientAddress, Created, Cursors, IfMatch, Json, Limit, MergePatch, NoContent, Page, Problem,
-    ProblemType, SignedIn, WithETag, problem_types,
+    ApiError, ClientAddress, CreatedUnversioned, Cursors, IfMatch, Json, Limit, MergePatch, NoContent, Page,
+    Problem, ProblemType, SignedIn, WithETag, problem_types,
 };
 use group::{Client, Credentials, Failure};
 use input::{Faults, Input};
@@ -316,7 +316,7 @@ impl Api {
         request: &Request,
         caller: edge::Caller,
         user: Json<UserCreate>,
-    ) -> Result<Created<Registration>, ApiError> {
+    ) -> Result<CreatedUnversioned<Registration>, ApiError> {
         let UserCreate { email, password, name, language } = user.0;
         let account = serde_json::json!({ "name": name, "email": email, "password": password });
         let account: NewAccount = input::read(&account).map_err(invalid)?;
@@ -326,7 +326,7 @@ impl Api {
             .await
             .map_err(|error| account_failed(error, ""))?;
         let registration = Registration { email, status: "verification_sent".to_owned() };
-        Ok(Created::new("/v1/users/me", 1, registration))
+        Ok(CreatedUnversioned { location: "/v1/users/me".to_owned(), value: registration })
     }
 
     /// Verify an email address
@@ -518,8 +518,10 @@ impl Api {
     async fn set_roles(
         &self,
         #[oai(scope = "scope::CLUSTER_MANAGE")] caller: SignedIn,
+        #[oai(name = "If-Match")] if_match: Header<Option<IfMatch>>,
         grant: Json<UserRolesUpdate>,
     ) -> Result<WithETag<User>, ApiError> {
+        let expect = edge::expected_version(if_match.0.as_ref())?;
         let UserRolesUpdate { email, administrator, hotels, role } = grant.0;
         let all_hotels = hotels == [ALL_HOTELS];
         let parse = |(at, text): (usize, &String)| api_types::id_in_body(text, &format!("/hotels/{at}"));
@@ -535,7 +537,8 @@ impl Api {
             Some(role) => (hotels.into_iter().map(|hotel| (hotel, role)).collect(), Vec::new()),
             None => (BTreeMap::new(), hotels),
         };
-        let request = SetRoles { email, roles: Roles { administrator, hotels, all_hotels }, kept_hotels };
+        let request =
+            SetRoles { email, roles: Roles { administrator, hotels, all_hotels }, kept_hotels, expect };
         let account = self.client.call(&caller.call(), request).await.map_err(failed)?;
         Ok(WithETag::new(account.version, account.into()))
     }

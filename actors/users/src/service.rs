@@ -167,7 +167,7 @@ impl Service for Users {
                 Ok(Reply::Done(()))
             }
             Command::InviteStaff(request) => apply::staff::invite(turn, &request).map(Reply::from),
-            Command::AcceptInvitations(_) => apply::staff::accept(turn).map(Reply::from),
+            Command::AcceptInvitations(request) => apply::staff::accept(turn, &request).map(Reply::from),
             Command::RemoveStaff(request) => apply::staff::remove(turn, &request).map(Reply::from),
             Command::SetStaffRole(request) => apply::staff::set_role(turn, &request).map(Reply::from),
             Command::WithdrawInvitations(request) => {

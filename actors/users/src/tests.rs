@@ -252,7 +252,9 @@ fn roles_determine_scopes() {
         |fixture: &Fixture| fixture.bench.call(&Principal::service("auth"), GetGrants { user: id }).unwrap();
     assert!(!grants(&fixture).scopes.contains(&scope::HOTEL_MANAGE.to_owned()));
     let set = |email: &str, roles| {
-        fixture.bench.call(&admin, SetRoles { email: email.into(), roles, kept_hotels: Vec::new() })
+        fixture
+            .bench
+            .call(&admin, SetRoles { email: email.into(), roles, kept_hotels: Vec::new(), expect: None })
     };
     assert_eq!(set("nobody@inn.example", Roles::default()), Err(Refusal::NoSuchUser));
     set(EMAIL, Roles { hotels: [(hotel, HotelRole::Manager)].into(), ..Roles::default() }).unwrap();
@@ -281,12 +283,16 @@ fn a_grant_changes_the_role_of_somebody_who_works_there() {
     let id = fixture.verified();
     let admin = user(UserId(1), &[scope::CLUSTER_MANAGE]);
     let hotel = HotelId::of_reference("inn");
-    let roles = SetRoles { email: EMAIL.into(), roles: Roles::default(), kept_hotels: vec![hotel] };
+    let roles =
+        SetRoles { email: EMAIL.into(), roles: Roles::default(), kept_hotels: vec![hotel], expect: None };
     assert_eq!(fixture.bench.call(&admin, roles.clone()), Err(Refusal::Invalid(InvalidField::NoRole)));
     let hotels = || fixture.bench.call(&Principal::service("auth"), GetGrants { user: id }).unwrap().hotels;
     let grant = |role| {
         let roles = Roles { hotels: [(hotel, role)].into(), ..Roles::default() };
-        fixture.bench.call(&admin, SetRoles { email: EMAIL.into(), roles, kept_hotels: Vec::new() }).unwrap();
+        fixture
+            .bench
+            .call(&admin, SetRoles { email: EMAIL.into(), roles, kept_hotels: Vec::new(), expect: None })
+            .unwrap();
         (hotels(), fixture.bench.effects().len())
     };
     let at = |role: HotelRole| vec![role.in_token(hotel)];
@@ -321,8 +327,11 @@ fn roles_go_to_verified_accounts_only() {
     let fixture = Fixture::new();
     let id = fixture.registered();
     let admin = user(UserId(1), &[scope::CLUSTER_MANAGE]);
-    let set =
-        |roles| fixture.bench.call(&admin, SetRoles { email: EMAIL.into(), roles, kept_hotels: Vec::new() });
+    let set = |roles| {
+        fixture
+            .bench
+            .call(&admin, SetRoles { email: EMAIL.into(), roles, kept_hotels: Vec::new(), expect: None })
+    };
     for roles in [
         Roles { administrator: true, ..Roles::default() },
         Roles { all_hotels: true, ..Roles::default() },
@@ -344,7 +353,10 @@ fn an_address_changes_when_its_new_mailbox_confirms_it() {
     let roles = Roles { administrator: true, ..Roles::default() };
     fixture
         .bench
-        .call(&admin, SetRoles { email: EMAIL.into(), roles: roles.clone(), kept_hotels: Vec::new() })
+        .call(
+            &admin,
+            SetRoles { email: EMAIL.into(), roles: roles.clone(), kept_hotels: Vec::new(), expect: None },
+        )
         .unwrap();
     fixture.anonymous(RequestPasswordReset { email: EMAIL.into() }).unwrap();
     let reset = fixture.reset_link();
@@ -546,7 +558,10 @@ fn a_new_factor_ends_all_sessions_and_a_reset_removes_passkeys() {
     // Only an operator removes the passkeys of staff.
     let operator = user(UserId(1), &[scope::CLUSTER_MANAGE]);
     let roles = Roles { all_hotels: true, ..Roles::default() };
-    fixture.bench.call(&operator, SetRoles { email: EMAIL.into(), roles, kept_hotels: Vec::new() }).unwrap();
+    fixture
+        .bench
+        .call(&operator, SetRoles { email: EMAIL.into(), roles, kept_hotels: Vec::new(), expect: None })
+        .unwrap();
     add();
     reset_password();
     assert_eq!(passkeys(), 1);
@@ -561,7 +576,10 @@ fn invitations_end_with_the_role_of_their_sender() {
     let (id, hotel) = (fixture.verified(), HotelId::of_reference("inn"));
     let operator = user(UserId(1), &[scope::CLUSTER_MANAGE, scope::HOTEL_MANAGE]);
     let roles = Roles { hotels: [(hotel, HotelRole::Manager)].into(), ..Roles::default() };
-    fixture.bench.call(&operator, SetRoles { email: EMAIL.into(), roles, kept_hotels: Vec::new() }).unwrap();
+    fixture
+        .bench
+        .call(&operator, SetRoles { email: EMAIL.into(), roles, kept_hotels: Vec::new(), expect: None })
+        .unwrap();
     let manager = Principal { resources: vec![hotel.to_string()], ..user(id, &[scope::HOTEL_MANAGE]) };
     for (sender, email) in [(&manager, "friend@inn.example"), (&operator, "colleague@inn.example")] {
         fixture
@@ -634,10 +652,10 @@ fn staff_invites_and_removes_colleagues() {
 
     // The owner of the address accepts.
     let me = user(id, &[scope::PROFILE]);
-    assert_eq!(fixture.bench.call(&me, AcceptInvitations), Err(Refusal::Unverified));
+    assert_eq!(fixture.bench.call(&me, AcceptInvitations { expect: None }), Err(Refusal::Unverified));
     fixture.anonymous(VerifyEmail { link: fixture.verification(id, 60, EMAIL) }).unwrap();
-    fixture.bench.call(&me, AcceptInvitations).unwrap();
-    assert_eq!(fixture.bench.call(&me, AcceptInvitations), Err(Refusal::NotInvited));
+    fixture.bench.call(&me, AcceptInvitations { expect: None }).unwrap();
+    assert_eq!(fixture.bench.call(&me, AcceptInvitations { expect: None }), Err(Refusal::NotInvited));
     let members: Vec<_> = list().members.into_iter().map(|member| (member.user, member.email)).collect();
     assert_eq!((members, list().invitations.len()), (vec![(id, EMAIL.to_owned())], 1));
     let names = |users| fixture.bench.call(&clerk, GetStaffNames { hotel: inn, users }).unwrap();
@@ -655,7 +673,7 @@ fn staff_invites_and_removes_colleagues() {
     invite(inn, EMAIL).unwrap();
     fixture.bench.advance_secs(15 * 24 * 3600);
     assert_eq!(list().invitations, []);
-    assert_eq!(fixture.bench.call(&me, AcceptInvitations), Err(Refusal::NotInvited));
+    assert_eq!(fixture.bench.call(&me, AcceptInvitations { expect: None }), Err(Refusal::NotInvited));
     assert_eq!(fixture.bench.violations(), Vec::<String>::new());
 }
 
@@ -678,7 +696,7 @@ fn staff_has_the_role_of_its_invitation() {
     let role = HotelRole::Receptionist;
     fixture.bench.call(&manager, InviteStaff { hotel: inn, email: EMAIL.into(), role }).unwrap();
     assert_eq!(roles(), (vec![], vec![role]));
-    fixture.bench.call(&me, AcceptInvitations).unwrap();
+    fixture.bench.call(&me, AcceptInvitations { expect: None }).unwrap();
     assert_eq!(roles(), (vec![(id, role)], vec![]));
     assert_eq!(hotels(), [role.in_token(inn)]);
 

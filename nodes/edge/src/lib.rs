@@ -75,7 +75,8 @@ pub use payload::{Json, MergePatch, Unchecked, Unread, WrittenJson, json_bytes};
 pub use preference::{Prefer, PreferenceApplied};
 pub use problem::{FieldError, Problem, ProblemJson, ProblemType, problem_table, problem_types};
 pub use response::{
-    Accepted, Calendar, Created, Csv, JsonLines, JsonOrCsv, NoContent, NoStore, Pdf, Secret, WithETag, Xml,
+    Accepted, Calendar, Created, CreatedUnversioned, Csv, JsonLines, JsonOrCsv, NoContent, NoStore, Pdf,
+    Secret, WithETag, Xml,
 };
 pub use scope::Scope;
 pub use server::{

@@ -84,6 +84,6 @@ impl Gallery {
             hotels: hotels::ids().map(|hotel| (hotel, contracts::HotelRole::Manager)).collect(),
             ..Roles::default()
         };
-        self.as_administrator(SetRoles { email, roles, kept_hotels: Vec::new() }).await;
+        self.as_administrator(SetRoles { email, roles, kept_hotels: Vec::new(), expect: None }).await;
     }
 }

@@ -46,15 +46,21 @@ impl Gallery {
             }
             Status::CheckedIn | Status::CheckedOut => {
                 self.advance_hotel_clock(hotel, arrival).await;
-                self.as_administrator(CheckIn { reservation }).await;
+                self.as_administrator(CheckIn { reservation, expect: None }).await;
                 if status == Status::CheckedOut {
                     self.advance_hotel_clock(hotel, arrival.plus_secs(2 * DAY_SECS + 12 * HOUR_SECS)).await;
-                    self.as_administrator(CheckOut { reservation, penalty: None, keep_price: false }).await;
+                    self.as_administrator(CheckOut {
+                        reservation,
+                        penalty: None,
+                        keep_price: false,
+                        expect: None,
+                    })
+                    .await;
                 }
             }
             Status::NoShow => {
                 self.advance_hotel_clock(hotel, arrival).await;
-                self.as_administrator(NoShow { reservation }).await;
+                self.as_administrator(NoShow { reservation, expect: None }).await;
             }
         }
         assert_eq!(self.reservation(reservation).await.status(), status);

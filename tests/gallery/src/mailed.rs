@@ -104,7 +104,9 @@ impl MailingHotel<'_> {
     /// A guest confirms a room with the mailed code, and pays nothing.
     pub async fn unpaid(&self, language: &str) -> Reservation {
         let reservation = self.hold_double("Pay at the hotel", 40, language).await.id;
-        self.gallery.call(&visitor(), Confirm { reservation, code: None, has_verified_account: false }).await;
+        self.gallery
+            .call(&visitor(), Confirm { reservation, code: None, has_verified_account: false, expect: None })
+            .await;
         self.enter_code(reservation).await
     }
 
@@ -173,7 +175,9 @@ impl MailingHotel<'_> {
 
     async fn enter_code(&self, reservation: domain::ReservationId) -> Reservation {
         let code = self.gallery.reservation(reservation).await.email_check.code;
-        self.gallery.call(&visitor(), Confirm { reservation, code, has_verified_account: false }).await
+        self.gallery
+            .call(&visitor(), Confirm { reservation, code, has_verified_account: false, expect: None })
+            .await
     }
 }
 

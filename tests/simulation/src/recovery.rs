@@ -58,8 +58,13 @@ impl World {
                 _ => continue,
             }
             trace::note(format_args!("staff refunds {payment}, whose booking was lost"));
-            let request =
-                RequestRefund { payment, amount: None, reason: String::new(), is_correction: false };
+            let request = RequestRefund {
+                payment,
+                amount: None,
+                reason: String::new(),
+                is_correction: false,
+                expect: None,
+            };
             let refunded = self.call::<Payments, _>(&administrator(), request)?;
             refunded.map_err(|refused| {
                 format!("{payment} is listed for staff, who cannot refund it: {refused}")
@@ -84,6 +89,7 @@ impl World {
                     amount: Some(amount),
                     reason: String::new(),
                     is_correction: false,
+                    expect: None,
                 };
                 self.call::<Payments, _>(&administrator(), request)?
                     .map_err(|refused| refused.to_string())?;

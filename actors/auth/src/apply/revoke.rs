@@ -49,6 +49,9 @@ pub(crate) fn access_token(turn: &mut Turn<'_, Auth>, request: RevokeAccessToken
 pub(crate) fn client(turn: &mut Turn<'_, Auth>, request: RevokeClient) -> Result<ClientProfile, Refusal> {
     let id = request.client_id;
     let mut client = turn.get(&CLIENTS, &id).ok_or(Refusal::NoSuchClient)?;
+    if request.expect.is_some_and(|version| version != client.profile(&id, turn.now()).version()) {
+        return Err(Refusal::ClientChanged);
+    }
     if client.revoked_at.is_none() {
         if turn.caller().client_id == id {
             return Err(Refusal::OwnClient);

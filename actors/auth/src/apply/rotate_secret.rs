@@ -14,8 +14,11 @@ pub(crate) fn rotate_secret(
     turn: &mut Turn<'_, Auth>,
     request: RotateClientSecret,
 ) -> Result<ClientProfile, Refusal> {
-    let RotateClientSecret { client_id: id, secret_hash, overlap_secs } = request;
+    let RotateClientSecret { client_id: id, secret_hash, overlap_secs, expect } = request;
     let mut client = turn.get(&CLIENTS, &id).ok_or(Refusal::NoSuchClient)?;
+    if expect.is_some_and(|version| version != client.profile(&id, turn.now()).version()) {
+        return Err(Refusal::ClientChanged);
+    }
     if client.revoked_at.is_some() {
         return Err(Refusal::ClientRevoked);
     }

@@ -281,15 +281,18 @@ impl Clients {
     async fn rotate(
         &self,
         #[oai(scope = "scope::CLUSTER_MANAGE")] caller: edge::SignedIn,
+        #[oai(name = "If-Match")] if_match: param::Header<Option<IfMatch>>,
         /// The client's id
         client_id: param::Path<String>,
         body: OptionalJson<SecretRotation>,
     ) -> Result<Secret<MadeClient>, ApiError> {
+        let expect = edge::expected_version(if_match.0.as_ref())?;
         let secret = random_secret("sec_");
         let request = RotateClientSecret {
             client_id: client_id.0,
             secret_hash: client_secret_hash(&secret),
             overlap_secs: body.0.and_then(|body| body.overlap_secs).unwrap_or(OVERLAP_SECS),
+            expect,
         };
         let rotated = self.client.call(&caller.call(), request).await;
         let client = ClientBody::from(rotated.map_err(|failure| edge::api_error(failure, problem))?);
@@ -304,10 +307,12 @@ impl Clients {
     async fn revoke(
         &self,
         #[oai(scope = "scope::CLUSTER_MANAGE")] caller: edge::SignedIn,
+        #[oai(name = "If-Match")] if_match: param::Header<Option<IfMatch>>,
         /// The client's id
         client_id: param::Path<String>,
     ) -> Result<NoContent, ApiError> {
-        let revoked = self.client.call(&caller.call(), RevokeClient { client_id: client_id.0 }).await;
+        let expect = edge::expected_version(if_match.0.as_ref())?;
+        let revoked = self.client.call(&caller.call(), RevokeClient { client_id: client_id.0, expect }).await;
         revoked.map(|_| NoContent).map_err(|failure| edge::api_error(failure, problem))
     }
 }

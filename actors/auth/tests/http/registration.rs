@@ -71,7 +71,11 @@ async fn an_app_registers_itself_and_is_stored_when_a_user_allows_it() {
     // Operators can end it for all users.
     let stored_id = client["client_id"].as_str().unwrap().to_owned();
     let call = web.call_as(&operator);
-    web.services.client().call(&call, RevokeClient { client_id: stored_id.clone() }).await.unwrap();
+    web.services
+        .client()
+        .call(&call, RevokeClient { client_id: stored_id.clone(), expect: None })
+        .await
+        .unwrap();
     assert_eq!(ask(&web, &id, &[]).await.status, StatusCode::BAD_REQUEST);
     assert_eq!(web.services.violations(), Vec::<String>::new());
     let missing = web.services.client().call(&call, GetClient { client_id: id }).await;

@@ -98,7 +98,7 @@ pub(super) fn disable(turn: &mut T<'_>, id: EndpointId, mut reader: Reader) {
 }
 
 pub(super) fn rotate_secret(turn: &mut T<'_>, request: &RotateSecret) -> Result<Box<Endpoint>, Refusal> {
-    let mut row = find_own(turn, request.endpoint)?;
+    let mut row = find_expected(turn, request.endpoint, request.expect)?;
     // No writes above this line, no refusals below it.
     row.endpoint.key += 1;
     row.endpoint.previous_key_generation = row.endpoint.key_generation;

@@ -219,15 +219,17 @@ impl Api {
             scope = "scope::CLUSTER_MANAGE"
         )]
         caller: SignedIn,
+        #[oai(name = "If-Match")] if_match: Header<Option<IfMatch>>,
         /// The endpoint's id
         #[oai(validator(max_length = 64))]
         endpoint_id: Path<String>,
     ) -> Result<NoStore<WebhookEndpoint>, ApiError> {
+        let expect = expected_version(if_match.0.as_ref())?;
         let endpoint = api_types::id_in_path(&endpoint_id.0)?;
         let call = caller.call();
         let rotated = self
             .shared
-            .call(&call, RotateSecret { endpoint, key_generation: self.keys.generation() })
+            .call(&call, RotateSecret { endpoint, key_generation: self.keys.generation(), expect })
             .await?;
         Ok(NoStore(self.with_secret(*rotated)))
     }

@@ -2,7 +2,7 @@
 
 use contracts::payments::{CancelPayment, Refusal};
 
-use super::{T, fail, save};
+use super::{T, fail, require_version, save};
 use crate::Effect;
 use crate::state::{PAYMENTS, Stage, TimelineEvent};
 
@@ -16,6 +16,7 @@ pub(super) fn cancel_payment(turn: &mut T<'_>, request: &CancelPayment) -> Resul
     }
     let record = turn.get(&PAYMENTS, &payment).filter(|record| record.is_visible_to(turn.caller()));
     let mut record = record.ok_or(Refusal::NoSuchPayment)?;
+    require_version(&record, request.expect)?;
     let code = if hold_ended { "reservation_not_held" } else { "cancelled" };
     match record.stage {
         // The event of the success is on its way to reservations, which decides.

@@ -155,3 +155,8 @@ fn within_bounds(reason: &RefundReason) -> bool {
         RefundReason::Requested(words) => words.chars().count() <= crate::limits::REASON_CHARS_MAX,
     }
 }
+
+/// Refuses a request that is based on another version of the payment.
+fn require_version(record: &Record, expect: Option<u64>) -> Result<(), Refusal> {
+    if expect.is_none_or(|version| version == record.version) { Ok(()) } else { Err(Refusal::Changed) }
+}

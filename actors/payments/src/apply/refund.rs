@@ -9,7 +9,7 @@ use contracts::scope;
 use domain::text::is_blank;
 use domain::{Money, PaymentId, RefundId, TaxAmount};
 
-use super::{T, at_hotel, bank_mode, credit_note, refund_key, save, within_bounds};
+use super::{T, at_hotel, bank_mode, credit_note, refund_key, require_version, save, within_bounds};
 use crate::state::{PAYMENTS, Record, RefundRow, Stage, TimelineEvent};
 use crate::{Effect, access, limits};
 
@@ -45,8 +45,8 @@ pub(super) fn refund_payment(turn: &mut T<'_>, request: RefundPayment) -> Result
 
 /// From staff of the hotel or an administrator.
 pub(super) fn request_refund(turn: &mut T<'_>, request: RequestRefund) -> Result<RefundId, Refusal> {
-    let RequestRefund { payment, amount, reason, is_correction } = request;
-    let record = find_for_staff(turn, payment)?;
+    let RequestRefund { payment, amount, reason, is_correction, expect } = request;
+    let record = find_for_staff(turn, payment, expect)?;
     let reason = if is_correction { RefundReason::Correction } else { RefundReason::Requested(reason) };
     if !within_bounds(&reason) {
         return Err(Refusal::Invalid(InvalidField::Reason { chars_max: limits::REASON_CHARS_MAX as u32 }));
@@ -80,8 +80,8 @@ pub(super) fn request_refund(turn: &mut T<'_>, request: RequestRefund) -> Result
 
 /// From staff: a refund that failed is made once more.
 pub(super) fn retry_refund(turn: &mut T<'_>, request: &RetryRefund) -> Result<RefundId, Refusal> {
-    let RetryRefund { payment, refund } = *request;
-    let mut record = find_for_staff(turn, payment)?;
+    let RetryRefund { payment, refund, expect } = *request;
+    let mut record = find_for_staff(turn, payment, expect)?;
     let left = record.left();
     let failed = find_refund(&record, refund)?;
     // A retry, because the first reply was lost, or a cancellation has replaced the refund.
@@ -116,8 +116,8 @@ pub(super) fn check_note(note: &str) -> Result<(), Refusal> {
 
 /// From staff: the guest was paid in another way.
 pub(super) fn settle_refund(turn: &mut T<'_>, request: SettleRefund) -> Result<(), Refusal> {
-    let SettleRefund { payment, refund, note } = request;
-    let mut record = find_for_staff(turn, payment)?;
+    let SettleRefund { payment, refund, note, expect } = request;
+    let mut record = find_for_staff(turn, payment, expect)?;
     let (left, failed) = (record.left(), find_refund(&record, refund)?);
     check_note(&note)?;
     // A retry, because the first reply was lost.
@@ -211,11 +211,12 @@ pub(super) fn changed(
     }
 }
 
-fn find_for_staff(turn: &T<'_>, payment: PaymentId) -> Result<Record, Refusal> {
+fn find_for_staff(turn: &T<'_>, payment: PaymentId, expect: Option<u64>) -> Result<Record, Refusal> {
     let record = turn.get(&PAYMENTS, &payment).ok_or(Refusal::NoSuchPayment)?;
-    access::may(turn.caller(), record.hotel(), scope::REFUNDS_WRITE)
-        .then_some(record)
-        .ok_or(Refusal::NoSuchPayment)
+    if !access::may(turn.caller(), record.hotel(), scope::REFUNDS_WRITE) {
+        return Err(Refusal::NoSuchPayment);
+    }
+    require_version(&record, expect).map(|()| record)
 }
 
 fn find_refund(record: &Record, id: RefundId) -> Result<&RefundRow, Refusal> {

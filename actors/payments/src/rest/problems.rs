@@ -39,6 +39,7 @@ pub(super) fn payment_problem(refusal: Refusal) -> Problem {
         Refusal::AlreadyPaid(payment) => of(&ALREADY_PAID).with("payment_id", &payment.to_string()),
         Refusal::Invalid(_) => of(&problem_types::INVALID),
         Refusal::NotYourHotel => of(&problem_types::FORBIDDEN),
+        Refusal::Changed => of(&problem_types::PRECONDITION_FAILED),
         Refusal::NotRefundable => of(&NOT_REFUNDABLE),
         Refusal::MoreThanLeft { .. } => of(&REFUND_TOO_LARGE),
         Refusal::NoReceipt => of(&NO_RECEIPT),

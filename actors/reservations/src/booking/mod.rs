@@ -66,10 +66,12 @@ fn find_expected(
     expect: Option<u32>,
 ) -> Result<Reservation, Refusal> {
     let reservation = find_visible(turn, id)?;
-    match expect {
-        Some(version) if version != reservation.version => Err(Refusal::Changed),
-        Some(_) | None => Ok(reservation),
-    }
+    require_version(reservation.version, expect).map(|()| reservation)
+}
+
+/// Refuses a request that is based on another version. Call it after the check of rights, and before those of the state.
+pub(crate) fn require_version<V: PartialEq>(version: V, expect: Option<V>) -> Result<(), Refusal> {
+    if expect.is_none_or(|expect| expect == version) { Ok(()) } else { Err(Refusal::Changed) }
 }
 
 /// Appends to the timeline. If the group's clock was ahead and was set back, the times before are in the future: the order stays
@@ -253,7 +255,7 @@ fn release_from(turn: &mut Turn<'_, Reservations>, reservation: &Reservation, fr
 /// The hold has ended: its open payment is cancelled at the bank. If that is too late, payments reports the success.
 fn cancel_open_payment(turn: &mut Turn<'_, Reservations>, reservation: &Reservation) {
     if let Some(payment) = reservation.open_payment {
-        turn.emit(reservation.id.0, payments::CancelPayment { payment });
+        turn.emit(reservation.id.0, payments::CancelPayment { payment, expect: None });
     }
 }
 

@@ -13,7 +13,7 @@ use group::Turn;
 use super::{chain, lines, status};
 use crate::booking::dues::collect;
 use crate::booking::guest::erase;
-use crate::booking::{find_with_scope, save};
+use crate::booking::{find_with_scope, require_version, save};
 use crate::state::{HOTELS, INVOICES, LETTERHEADS};
 use crate::{Reservations, clock, zone};
 
@@ -22,6 +22,7 @@ pub(crate) fn issue_invoice(
     request: IssueInvoice,
 ) -> Result<InvoiceStatus, Refusal> {
     let mut reservation = find_with_scope(turn, request.reservation, scope::BILLING_WRITE)?;
+    require_version(reservation.version, request.expect)?;
     erase::require_guest(&reservation)?;
     let hotel = turn.get(&HOTELS, &reservation.hotel).ok_or(Refusal::NoSuchHotel)?.hotel;
     check(&request, &reservation).map_err(Refusal::Invalid)?;
@@ -104,6 +105,7 @@ pub(crate) fn issue_credit_note(
         Err(Refusal::NoSuchReservation) => return Err(Refusal::NoSuchInvoice),
         found => found?,
     };
+    require_version(status(invoice.clone(), &reservation).version(), request.expect)?;
     let index = reservation.invoices.iter().position(|invoiced| invoiced.invoice.id == request.invoice);
     let index = index.ok_or(Refusal::IsCreditNote)?;
     // A retry, because the first reply was lost.

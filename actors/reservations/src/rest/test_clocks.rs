@@ -5,7 +5,7 @@ use contracts::reservations::{
     AdvanceTestClock, CreateTestClock, DeleteTestClock, GetTestClock, ListTestClocks, Refusal,
 };
 use domain::HotelId;
-use edge::{ApiError, Created, Cursor, Json, Limit, NoContent, Page, Problem, SignedIn};
+use edge::{ApiError, CreatedUnversioned, Cursor, Json, Limit, NoContent, Page, Problem, SignedIn};
 use group::{Call, Failure};
 use poem_openapi::param::{Path, Query as Parameter};
 use poem_openapi::{Object, OpenApi};
@@ -62,7 +62,7 @@ impl Api {
         &self,
         #[oai(scope = "scope::HOTEL_WRITE")] caller: SignedIn,
         new: Json<TestClockCreate>,
-    ) -> Result<Created<TestClock>, ApiError> {
+    ) -> Result<CreatedUnversioned<TestClock>, ApiError> {
         let hotel = api_types::id_in_body::<HotelId>(&new.0.hotel_id, "/hotel_id")?;
         if !self.0.links.sandbox {
             return Err(Problem::new(&problems::SANDBOX_ONLY)
@@ -76,7 +76,7 @@ impl Api {
         let call = caller.call().part(&hotel.to_string());
         let clock = self.0.call(&call, CreateTestClock { hotel, to }).await?;
         let clock = self.reach(&caller.call(), clock, to).await?;
-        Ok(Created::new(format!("/v1/test-clocks/{hotel}"), 1, clock.into()))
+        Ok(CreatedUnversioned { location: format!("/v1/test-clocks/{hotel}"), value: clock.into() })
     }
 
     /// List the test clocks of the properties that you manage

@@ -14,6 +14,7 @@ use group::Turn;
 use super::assignment::{fill_all, move_to, require_movable, stays_in};
 use super::segments::Row;
 use super::{count_change, find, outages, save, signature};
+use crate::booking::require_version;
 use crate::state::{FEEDS, ROOM_TYPES, ROOMS};
 use crate::{Reservations, access};
 
@@ -55,9 +56,7 @@ pub(crate) fn add(turn: &mut Turn<'_, Reservations>, request: AddRooms) -> Resul
 pub(crate) fn update(turn: &mut Turn<'_, Reservations>, request: UpdateRoom) -> Result<Room, Refusal> {
     let UpdateRoom { hotel, room, expect, number, room_type } = request;
     let mut room = find(turn, hotel, room, scope::HOTEL_WRITE)?;
-    if expect.is_some_and(|version| version != room.version) {
-        return Err(Refusal::Changed);
-    }
+    require_version(room.version, expect)?;
     let (number, room_type) =
         (number.unwrap_or_else(|| room.number.clone()), room_type.unwrap_or(room.room_type));
     check(turn, hotel, &number, room_type, &mut numbers(turn, hotel, Some(room.id)))?;
@@ -77,6 +76,7 @@ pub(crate) fn update(turn: &mut Turn<'_, Reservations>, request: UpdateRoom) -> 
 
 pub(crate) fn remove(turn: &mut Turn<'_, Reservations>, request: &RemoveRoom) -> Result<(), Refusal> {
     let mut room = find(turn, request.hotel, request.room, scope::HOTEL_WRITE)?;
+    require_version(room.version, request.expect)?;
     let today = signature(turn, room.hotel)?.date;
     let stays = future_stays(turn, &room, today)?;
     // No writes above this line, no refusals below it.
@@ -97,7 +97,9 @@ pub(crate) fn set_condition(
     request: &SetCondition,
 ) -> Result<Room, Refusal> {
     let room = find(turn, request.hotel, request.room, scope::ROOMS_WRITE)?;
-    let room = Room { condition: request.condition, condition_set: signature(turn, room.hotel)?, ..room };
+    require_version(room.version, request.expect)?;
+    let condition_set = signature(turn, room.hotel)?;
+    let room = Room { version: room.version + 1, condition: request.condition, condition_set, ..room };
     save(turn, &room);
     Ok(room)
 }

@@ -42,6 +42,6 @@ fn count_change(turn: &mut Turn<'_, Reservations>, hotel: HotelId) {
 /// Guests have left a room.
 pub(crate) fn mark_dirty(turn: &mut Turn<'_, Reservations>, hotel: HotelId, room: RoomId) {
     if let (Some(room), Ok(condition_set)) = (turn.get(&ROOMS, &(hotel, room)), signature(turn, hotel)) {
-        save(turn, &Room { condition: Condition::Dirty, condition_set, ..room });
+        save(turn, &Room { version: room.version + 1, condition: Condition::Dirty, condition_set, ..room });
     }
 }

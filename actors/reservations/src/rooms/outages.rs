@@ -9,6 +9,7 @@ use group::Turn;
 
 use super::assignment::{fill_all, fill_around, move_to, require_movable, stays_in};
 use super::{find, save, signature};
+use crate::booking::require_version;
 use crate::inventory::calendar::check_bounds;
 use crate::inventory::taken::{self, Taken};
 use crate::{Reservations, clock};
@@ -17,8 +18,9 @@ use crate::{Reservations, clock};
 const OUTAGES_MAX: usize = 100;
 
 pub(crate) fn add(turn: &mut Turn<'_, Reservations>, request: AddOutage) -> Result<Room, Refusal> {
-    let AddOutage { hotel, room, nights, reason } = request;
+    let AddOutage { hotel, room, nights, reason, expect } = request;
     let mut room = find(turn, hotel, room, scope::DESK_WRITE)?;
+    require_version(room.version, expect)?;
     let signature = signature(turn, hotel)?;
     let (now, today) = (signature.at, signature.date);
     check_bounds(nights)?;
@@ -49,6 +51,7 @@ pub(crate) fn add(turn: &mut Turn<'_, Reservations>, request: AddOutage) -> Resu
     taken::exchange(turn, hotel, &Taken::new(), &rooms, now);
     room.outages.push(Outage { nights, reason, signature });
     room.outages.sort_by_key(|outage| outage.nights.from);
+    room.version += 1;
     save(turn, &room);
     stays.iter().for_each(|row| move_to(turn, *row, None));
     fill_around(turn, hotel, &stays, today);
@@ -57,6 +60,7 @@ pub(crate) fn add(turn: &mut Turn<'_, Reservations>, request: AddOutage) -> Resu
 
 pub(crate) fn end(turn: &mut Turn<'_, Reservations>, request: &EndOutage) -> Result<Room, Refusal> {
     let mut room = find(turn, request.hotel, request.room, scope::DESK_WRITE)?;
+    require_version(room.version, request.expect)?;
     let today = signature(turn, room.hotel)?.date;
     let is_open = |outage: &Outage| outage.nights.from == request.from && outage.nights.to >= today;
     // It has ended already.
@@ -68,6 +72,7 @@ pub(crate) fn end(turn: &mut Turn<'_, Reservations>, request: &EndOutage) -> Res
     } else {
         room.outages.remove(index);
     }
+    room.version += 1;
     save(turn, &room);
     fill_all(turn, room.hotel, room.room_type, today);
     Ok(room)

@@ -68,6 +68,9 @@ pub(super) fn update_photo(turn: &mut Turn<'_, Search>, request: UpdatePhoto) ->
 pub(super) fn remove_photo(turn: &mut Turn<'_, Search>, request: RemovePhoto) -> Result<Vec<Photo>, Refusal> {
     let (profile, mut photos) = open(turn, request.hotel)?;
     if let Some(at) = photos.iter().position(|known| known.id == request.photo) {
+        if request.expect.is_some_and(|version| version != photos[at].version) {
+            return Err(Refusal::PhotoChanged);
+        }
         remove_files(turn, photos.remove(at));
         save(turn, profile, &photos);
     }

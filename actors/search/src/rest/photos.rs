@@ -124,6 +124,11 @@ fn subject(room_type_id: Option<String>) -> Result<PhotoSubject, ApiError> {
     Ok(id.map_or(PhotoSubject::Hotel, PhotoSubject::RoomType))
 }
 
+fn expected_version(if_match: Option<&IfMatch>) -> Result<Option<u32>, ApiError> {
+    // No version is larger than u32::MAX, so a larger number never matches.
+    Ok(edge::expected_version(if_match)?.map(|version| u32::try_from(version).unwrap_or(u32::MAX)))
+}
+
 /// One of the photos, as it is stored now.
 fn found(photos: Vec<Photo>, id: domain::PhotoId) -> Result<Photo, ApiError> {
     let photo = photos.into_iter().find(|photo| photo.id == id);
@@ -181,6 +186,25 @@ impl PhotosApi {
         Ok(Created::new(location, photo.version.into(), photo.into()))
     }
 
+    /// Get a photo
+    ///
+    /// Its description and its size. The file is at `path`.
+    #[oai(path = "/properties/:hotel_id/photos/:photo_id", method = "get", operation_id = "getPropertyPhoto")]
+    async fn get(
+        &self,
+        #[oai(scope = "scope::HOTEL_READ")] caller: SignedIn,
+        /// The property
+        hotel_id: Path<String>,
+        /// The photo
+        photo_id: Path<String>,
+    ) -> Result<WithETag<PropertyPhoto>, ApiError> {
+        let hotel: HotelId = api_types::id_in_path(&hotel_id)?;
+        self.authorize(&caller, hotel).await?;
+        let id = api_types::id_in_path(&photo_id)?;
+        let photo = found(self.call(&caller.call(), ListPhotos { hotel }).await?, id)?;
+        Ok(WithETag::new(photo.version.into(), photo.into()))
+    }
+
     /// Change a photo
     ///
     /// Its description, its room type, or its place among the photos of the property.
@@ -201,8 +225,7 @@ impl PhotosApi {
     ) -> Result<WithETag<PropertyPhoto>, ApiError> {
         let hotel: HotelId = api_types::id_in_path(&hotel_id)?;
         let photo = api_types::id_in_path(&photo_id)?;
-        let expect = edge::expected_version(if_match.0.as_ref())?;
-        let expect = expect.map(|version| u32::try_from(version).unwrap_or(u32::MAX));
+        let expect = expected_version(if_match.0.as_ref())?;
         let PropertyPhotoUpdate { alt_text, position, room_type_id } = change.0;
         let subject = (!room_type_id.is_undefined()).then(|| subject(room_type_id.take())).transpose()?;
         let alt_text = alt_text.map(|text| text.0);
@@ -222,14 +245,16 @@ impl PhotosApi {
     async fn delete(
         &self,
         #[oai(scope = "scope::HOTEL_WRITE")] caller: SignedIn,
+        #[oai(name = "If-Match")] if_match: Header<Option<IfMatch>>,
         /// The property
         hotel_id: Path<String>,
         /// The photo
         photo_id: Path<String>,
     ) -> Result<NoContent, ApiError> {
+        let expect = expected_version(if_match.0.as_ref())?;
         let hotel: HotelId = api_types::id_in_path(&hotel_id)?;
         let photo = api_types::id_in_path(&photo_id)?;
-        self.call(&caller.call(), RemovePhoto { hotel, photo }).await?;
+        self.call(&caller.call(), RemovePhoto { hotel, photo, expect }).await?;
         Ok(NoContent)
     }
 }

@@ -214,6 +214,9 @@ pub struct SetRoles {
     pub roles: Roles,
     /// Further hotels, at which the user keeps the present role. Refused if there is none.
     pub kept_hotels: Vec<HotelId>,
+    /// Refused if the account has another version.
+    #[serde(default)]
+    pub expect: Option<u64>,
 }
 
 /// Creates the account of the first administrator, with a verified address. The reply is `None` if there has ever been an administrator,

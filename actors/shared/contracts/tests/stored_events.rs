@@ -122,7 +122,7 @@ fn commands() -> Vec<Command> {
         .into(),
         UpdateEndpoint { endpoint: ENDPOINT, expect: Some(18), change }.into(),
         DeleteEndpoint { endpoint: ENDPOINT, expect: Some(18) }.into(),
-        RotateSecret { endpoint: ENDPOINT, key_generation: 0 }.into(),
+        RotateSecret { endpoint: ENDPOINT, key_generation: 0, expect: None }.into(),
         SendTest { endpoint: ENDPOINT }.into(),
         Redeliver { endpoint: ENDPOINT, event: EventId(15) }.into(),
         Delivered {

@@ -14,7 +14,8 @@ pub async fn confirm(
     account: &Call,
     reservation: ReservationId,
     code: Option<EmailCode>,
+    expect: Option<u32>,
 ) -> Result<Reservation, Failure<Refusal>> {
     let has_verified_account = crate::booking::has_verified_account(client, account).await;
-    client.call(call, Confirm { reservation, code, has_verified_account }).await
+    client.call(call, Confirm { reservation, code, has_verified_account, expect }).await
 }

@@ -12,6 +12,7 @@ impl Coded for Refusal {
     fn code(&self, locale: Locale) -> Code {
         match self {
             Self::NotYourHotel => Code::new("refused-not-your-hotel"),
+            Self::Changed => Code::new("refused-changed"),
             Self::NoSuchPayment => Code::new("refused-no-such-payment"),
             Self::PaymentOpen(_) => Code::new("refused-card-payment-open"),
             Self::AlreadyPaid(_) => Code::new("refused-already-paid"),

@@ -29,7 +29,7 @@ pub(super) async fn check_in(
     if let Some(warning) = warn(&mut context, &path, &fields, Status::Confirmed).await? {
         return Ok(warning);
     }
-    act(context, path, fields, |reservation| CheckIn { reservation }).await
+    act(context, path, fields, |reservation| CheckIn { reservation, expect: None }).await
 }
 
 #[handler]
@@ -44,7 +44,7 @@ pub(super) async fn check_out(
         fee.map(|(amount, currency)| Some(Money::new(amount.parse().ok()?, currency.parse().ok()?)));
     let penalty = penalty.map(|penalty| penalty.ok_or(PageError::BadRequest)).transpose()?;
     let keep_price = fields.get("action") == KEEP_PRICE;
-    let departure = |reservation| CheckOut { reservation, penalty, keep_price };
+    let departure = |reservation| CheckOut { reservation, penalty, keep_price, expect: None };
     if penalty.is_none()
         && let Some(warning) = warn(&mut context, &path, &fields, Status::CheckedIn).await?
     {
@@ -59,7 +59,7 @@ pub(super) async fn no_show(
     path: Path<(String, String)>,
     fields: Fields,
 ) -> Result<Response, PageError> {
-    act(context, path, fields, |reservation| NoShow { reservation }).await
+    act(context, path, fields, |reservation| NoShow { reservation, expect: None }).await
 }
 
 #[handler]

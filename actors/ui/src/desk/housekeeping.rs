@@ -80,7 +80,10 @@ pub(super) async fn set_condition(
 ) -> Result<Response, PageError> {
     let NewCondition { room, condition } = Form::of_button(&context, &fields)?;
     let desk = Desk::open(&mut context, &hotel, scope::ROOMS_WRITE).await?;
-    let set = context.client().call(&desk.call, SetCondition { hotel: desk.hotel.id, room, condition }).await;
+    let set = context
+        .client()
+        .call(&desk.call, SetCondition { hotel: desk.hotel.id, room, condition, expect: None })
+        .await;
     let name = text!(context.locale, &format!("desk-condition-{}", condition.as_str()));
     let done =
         set.map(|room| text!(context.locale, "desk-room-condition-set", number = &room.number, text = name));

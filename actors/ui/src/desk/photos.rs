@@ -93,7 +93,7 @@ pub(super) async fn show(
         let (client, call, expect) = (context.client(), form.keyed(&context, &desk.call), form.opened_with());
         let (alt_text, subject) = (Some(alt_text), Some(subject.get()));
         let changed = match action {
-            Some(Action::Remove) => client.call(&call, RemovePhoto { hotel, photo }).await,
+            Some(Action::Remove) => client.call(&call, RemovePhoto { hotel, photo, expect: None }).await,
             None => {
                 client.call(&call, UpdatePhoto { hotel, photo, alt_text, position, expect, subject }).await
             }

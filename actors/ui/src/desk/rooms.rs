@@ -152,7 +152,7 @@ pub(super) async fn show(
     let mut done = None;
     if fields.has("reopen") {
         let OutageToEnd { from } = Form::of_button(&context, &fields)?;
-        let ended = client.call(&desk.call, EndOutage { hotel, room, from }).await;
+        let ended = client.call(&desk.call, EndOutage { hotel, room, from, expect: None }).await;
         return outcome::redirect(
             &mut context,
             ended.map(|_| text!(locale, "desk-room-back-in-service")),
@@ -160,7 +160,7 @@ pub(super) async fn show(
         );
     } else if fields.has("close") {
         if let Some(NewOutage { from, to, reason }) = outage.submitted(&context, &fields)? {
-            let request = AddOutage { hotel, room, nights: Nights { from, to }, reason };
+            let request = AddOutage { hotel, room, nights: Nights { from, to }, reason, expect: None };
             let added = client.call(&outage.keyed(&context, &desk.call), request).await;
             done = is_done(&context, &mut outage, "/to", added)?
                 .then(|| ("desk-room-out-of-order", href.clone()));
@@ -168,7 +168,10 @@ pub(super) async fn show(
     } else if let Some(RoomDetails { number, room_type }) = details.submitted(&context, &fields)? {
         let (call, expect) = (details.keyed(&context, &desk.call), details.opened_with());
         let (result, success) = if fields.has("remove") {
-            (client.call(&call, RemoveRoom { hotel, room }).await, ("desk-room-removed", desk.href("/rooms")))
+            (
+                client.call(&call, RemoveRoom { hotel, room, expect: None }).await,
+                ("desk-room-removed", desk.href("/rooms")),
+            )
         } else {
             let request =
                 UpdateRoom { hotel, room, expect, number: Some(number), room_type: Some(room_type) };

@@ -159,7 +159,7 @@ pub(super) async fn join(mut context: PageContext, fields: Fields) -> Result<Res
         return context.show_form(&text!(locale, "desk-invitation"), &JoinPage { desk: None });
     }
     context.check_form(&fields)?;
-    let why = match context.client().call(&call, AcceptInvitations).await {
+    let why = match context.client().call(&call, AcceptInvitations { expect: None }).await {
         Ok(()) => {
             context.end_visit().await;
             context.flash("", text!(locale, "desk-invitation-accepted"));

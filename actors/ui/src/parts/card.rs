@@ -172,7 +172,7 @@ pub(crate) async fn abandon(
     let Some(open) = latest(context, call, reservation).await?.filter(Payment::is_open) else {
         return latest(context, call, reservation).await;
     };
-    match context.client().call(call, CancelPayment { payment: open.id }).await {
+    match context.client().call(call, CancelPayment { payment: open.id, expect: None }).await {
         Ok(()) | Err(Failure::Refused(_)) => {}
         Err(failure) => return Err(failure.into()),
     }

@@ -118,7 +118,7 @@ pub(crate) async fn save(
         return Ok(false);
     }
     let address = PostalAddress { street, postcode, city, country };
-    let request = Register { reservation: reservation.id, guests, address, arrival };
+    let request = Register { reservation: reservation.id, guests, address, arrival, expect: None };
     match context.client().call(call, request).await {
         Err(Failure::Refused(Refusal::Invalid(InvalidField::BirthDate))) => {
             form.fail(text!(locale, "register-wrong"), text!(locale, "register-born-wrong"));

@@ -214,8 +214,10 @@ fn query(fields: &Fields) -> String {
 
 /// Gives up a change that is not paid.
 async fn withdraw(context: &mut PageContext, opened: &OpenedBooking) -> Result<Response, PageError> {
-    let left =
-        context.client().call(&opened.call, WithdrawChange { reservation: opened.reservation.id }).await?;
+    let left = context
+        .client()
+        .call(&opened.call, WithdrawChange { reservation: opened.reservation.id, expect: None })
+        .await?;
     if left.status().takes_rooms() {
         // Another tab may have paid for it.
         context.flash(

@@ -62,7 +62,7 @@ pub(super) async fn send(
     code: Option<EmailCode>,
 ) -> Result<Reservation, PageError> {
     let account = context.as_user().await?.unwrap_or_else(|| context.anonymous());
-    match use_cases::confirmation::confirm(context.client(), call, &account, hold.id, code).await {
+    match use_cases::confirmation::confirm(context.client(), call, &account, hold.id, code, None).await {
         Ok(reservation) => Ok(reservation),
         // Nothing that the guest can do would confirm the hold, so its rooms are released.
         Err(Failure::Refused(refusal @ Refusal::UnpaidLimitReached)) => {

@@ -53,8 +53,11 @@ pub(super) async fn page(
     let opened = lookup::booking(&mut context, &id, fields.get("key")).await?;
     let (booking, href, locale) = (&opened.reservation, opened.href(), context.locale);
     if let Some(ReviewInput { rating, title, text, author }) = posted {
-        let request =
-            ReviewStay { reservation: booking.id, content: ReviewText { rating, title, text, author } };
+        let request = ReviewStay {
+            reservation: booking.id,
+            content: ReviewText { rating, title, text, author },
+            expect: None,
+        };
         match context.client().call(&opened.call, request).await {
             Ok(()) => context.flash("", text!(locale, "review-pending")),
             Err(Failure::Refused(refusal @ Refusal::InvalidReview(_))) => form.refuse(&refusal),

@@ -89,9 +89,10 @@ pub(super) fn empty(turn: &mut Turn<'_, Users>, user: UserId, mut account: Accou
 
 /// Sets the roles and ends the user's sessions, so that new tokens contain the new roles.
 pub(crate) fn set_roles(turn: &mut Turn<'_, Users>, request: SetRoles) -> Result<Account, Refusal> {
-    let SetRoles { email, mut roles, kept_hotels } = request;
+    let SetRoles { email, mut roles, kept_hotels, expect } = request;
     let user = turn.get(&ADDRESSES, &address_key(&email)).ok_or(Refusal::NoSuchUser)?;
     let mut account = open_account(turn, user)?;
+    check_version(&account, expect)?;
     for hotel in kept_hotels {
         let present = account.roles.hotels.get(&hotel).ok_or(Refusal::Invalid(InvalidField::NoRole))?;
         roles.hotels.insert(hotel, *present);

@@ -5,15 +5,15 @@ use contracts::events::{LoggedRole, SecurityKind};
 use contracts::scope;
 use contracts::staff_may;
 use contracts::users::{
-    INVITATION_DAYS, INVITATIONS_MAX, Invitation, InviteStaff, Refusal, RemoveStaff, RevokeInvitation,
-    SetRoles, SetStaffRole, check_email,
+    AcceptInvitations, INVITATION_DAYS, INVITATIONS_MAX, Invitation, InviteStaff, Refusal, RemoveStaff,
+    RevokeInvitation, SetRoles, SetStaffRole, check_email,
 };
 use domain::{HotelId, UserId};
 use group::Turn;
 
 use super::account::roles_changed;
 use super::security_log::record_role;
-use super::{notify, open_account, own_account, set_roles};
+use super::{check_version, notify, open_account, own_account, set_roles};
 use crate::service::{Notice, Users};
 use crate::state::{INVITATIONS, address_key, user_of};
 
@@ -108,8 +108,9 @@ pub(crate) fn withdraw_invitations(
 }
 
 /// The caller's account gets the roles to which its address was invited. Whoever is staff already keeps the role.
-pub(crate) fn accept(turn: &mut Turn<'_, Users>) -> Result<(), Refusal> {
+pub(crate) fn accept(turn: &mut Turn<'_, Users>, request: &AcceptInvitations) -> Result<(), Refusal> {
     let (_, account) = own_account(turn)?;
+    check_version(&account, request.expect)?;
     if !account.verified {
         return Err(Refusal::Unverified);
     }
@@ -123,7 +124,7 @@ pub(crate) fn accept(turn: &mut Turn<'_, Users>) -> Result<(), Refusal> {
     for ((_, hotel), invitation) in valid {
         roles.hotels.entry(*hotel).or_insert(invitation.role);
     }
-    set_roles(turn, SetRoles { email: account.email, roles, kept_hotels: Vec::new() })?;
+    set_roles(turn, SetRoles { email: account.email, roles, kept_hotels: Vec::new(), expect: None })?;
     for ((_, hotel), _) in &found {
         turn.remove(&INVITATIONS, &(key.clone(), *hotel));
     }

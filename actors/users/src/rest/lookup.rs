@@ -2,7 +2,7 @@
 
 use api_types::scope;
 use contracts::users::GetAccount;
-use edge::{ApiError, Json, SignedIn};
+use edge::{ApiError, SignedIn, WithETag};
 use group::Client;
 use poem_openapi::OpenApi;
 use poem_openapi::param::Path;
@@ -25,9 +25,9 @@ impl LookupApi {
         #[oai(scope = "scope::CLUSTER_READ")] caller: SignedIn,
         /// The account's id
         user_id: Path<String>,
-    ) -> Result<Json<User>, ApiError> {
+    ) -> Result<WithETag<User>, ApiError> {
         let user = user_id.0.parse().map_err(|_| ApiError::not_found("There is no account with this id."))?;
         let account = self.client.call(&caller.call(), GetAccount { user }).await.map_err(failed)?;
-        Ok(Json(User::from(account)))
+        Ok(WithETag::new(account.version, account.into()))
     }
 }

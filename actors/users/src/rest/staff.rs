@@ -6,9 +6,9 @@ use contracts::users::{
     AcceptInvitations, InviteStaff, ListStaff, RemoveStaff, RevokeInvitation, SetStaffRole, check_email,
 };
 use domain::HotelId;
-use edge::{ApiError, Json, MergePatch, NoContent, SignedIn};
+use edge::{ApiError, IfMatch, Json, MergePatch, NoContent, SignedIn};
 use group::Client;
-use poem_openapi::param::Path;
+use poem_openapi::param::{Header, Path};
 use poem_openapi::{Enum, Object, OpenApi};
 
 use super::{Tag, failed};
@@ -161,8 +161,13 @@ impl StaffApi {
     /// For a user with a verified address: accepts all invitations to it. Ends the user's sessions, so that new access tokens have
     /// the new role.
     #[oai(path = "/users/me/invitations/accept", method = "post", operation_id = "acceptInvitations")]
-    async fn accept(&self, #[oai(scope = "scope::PROFILE")] caller: SignedIn) -> Result<NoContent, ApiError> {
-        self.client.call(&caller.call(), AcceptInvitations).await.map_err(failed)?;
+    async fn accept(
+        &self,
+        #[oai(scope = "scope::PROFILE")] caller: SignedIn,
+        #[oai(name = "If-Match")] if_match: Header<Option<IfMatch>>,
+    ) -> Result<NoContent, ApiError> {
+        let expect = edge::expected_version(if_match.0.as_ref())?;
+        self.client.call(&caller.call(), AcceptInvitations { expect }).await.map_err(failed)?;
         Ok(NoContent)
     }
 

@@ -107,7 +107,7 @@ impl World {
                     accounts::Roles { administrator: self.rng.chance(20), ..accounts::Roles::default() };
                 let _ = self.send::<users::Users>(
                     &administrator(),
-                    accounts::SetRoles { email, roles, kept_hotels: Vec::new() }.into(),
+                    accounts::SetRoles { email, roles, kept_hotels: Vec::new(), expect: None }.into(),
                 )?;
             }
         }

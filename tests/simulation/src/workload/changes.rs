@@ -19,7 +19,9 @@ impl World {
     pub fn change_stay(&mut self) -> Result<(), Violation> {
         let Some((reservation, guest)) = self.some_reservation() else { return Ok(()) };
         if self.rng.chance(10) {
-            return self.call::<Reservations, _>(&guest, WithdrawChange { reservation }).map(|_| ());
+            return self
+                .call::<Reservations, _>(&guest, WithdrawChange { reservation, expect: None })
+                .map(|_| ());
         }
         let by_hotel = self.rng.chance(30);
         let who = if by_hotel { administrator() } else { guest };

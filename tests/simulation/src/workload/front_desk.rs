@@ -119,7 +119,7 @@ impl World {
         let Some(hotel) = found.hotel else { return Ok(()) };
         let open = found.refunds.iter().find(|refund| is_unpaid(refund));
         let Some(refund) = open.map(|refund| refund.id) else { return Ok(()) };
-        let request = SettleRefund { payment, refund, note: "in cash".to_owned() };
+        let request = SettleRefund { payment, refund, note: "in cash".to_owned(), expect: None };
         self.call::<Payments, _>(&receptionist(hotel), request).map(|_| ())
     }
 
@@ -143,11 +143,11 @@ impl World {
     fn act(&mut self, reservation: ReservationId, action: DeskAction) -> Result<(), Violation> {
         let before = self.reservation(reservation)?;
         let command = match action {
-            DeskAction::CheckIn => CheckIn { reservation }.into(),
+            DeskAction::CheckIn => CheckIn { reservation, expect: None }.into(),
             DeskAction::CheckOut => {
-                CheckOut { reservation, penalty: None, keep_price: self.rng.chance(20) }.into()
+                CheckOut { reservation, penalty: None, keep_price: self.rng.chance(20), expect: None }.into()
             }
-            DeskAction::NoShow => NoShow { reservation }.into(),
+            DeskAction::NoShow => NoShow { reservation, expect: None }.into(),
         };
         if let Ok(reply) = self.send::<Reservations>(&receptionist(before.hotel), command)? {
             self.known.before_actions.remove(&reservation);

@@ -263,11 +263,18 @@ impl World {
             let refunds = self.payment(payment)?.refunds;
             let failed = refunds.into_iter().find(|refund| refund.status == RefundStatus::Failed);
             let Some(refund) = failed.map(|refund| refund.id) else { return Ok(()) };
-            return self.call::<Payments, _>(&administrator(), RetryRefund { payment, refund }).map(|_| ());
+            return self
+                .call::<Payments, _>(&administrator(), RetryRefund { payment, refund, expect: None })
+                .map(|_| ());
         }
         let amount = self.rng.chance(80).then(|| self.rng.between(1, 3_000));
-        let request =
-            RequestRefund { payment, amount, reason: "the noise".into(), is_correction: self.rng.chance(15) };
+        let request = RequestRefund {
+            payment,
+            amount,
+            reason: "the noise".into(),
+            is_correction: self.rng.chance(15),
+            expect: None,
+        };
         self.call::<Payments, _>(&administrator(), request).map(|_| ())
     }
 
@@ -275,7 +282,7 @@ impl World {
     pub fn returned(&mut self) -> Result<(), Violation> {
         let Some((payment, _, who)) = self.rng.pick(&self.known.payments).cloned() else { return Ok(()) };
         if self.rng.chance(50) {
-            return self.call::<Payments, _>(&who, CancelPayment { payment }).map(|_| ());
+            return self.call::<Payments, _>(&who, CancelPayment { payment, expect: None }).map(|_| ());
         }
         self.call::<Payments, _>(&who, GuestReturned { payment }).map(|_| ())
     }

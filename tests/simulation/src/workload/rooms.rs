@@ -38,16 +38,19 @@ impl World {
                 .into()
             }
             (Some(room), 5 | 6) => match room.outages.last() {
-                Some(outage) => EndOutage { hotel, room: room.id, from: outage.nights.from }.into(),
+                Some(outage) => {
+                    EndOutage { hotel, room: room.id, from: outage.nights.from, expect: None }.into()
+                }
                 None => AddOutage {
                     hotel,
                     room: room.id,
                     nights: Nights { from: night, to: night },
                     reason: "Leak".into(),
+                    expect: None,
                 }
                 .into(),
             },
-            (Some(room), 7) => RemoveRoom { hotel, room: room.id }.into(),
+            (Some(room), 7) => RemoveRoom { hotel, room: room.id, expect: None }.into(),
             (Some(room), 10..) => {
                 let feeds = self.call::<Reservations, _>(&manager, ListFeeds { hotel })?.unwrap_or_default();
                 match feeds.first() {
@@ -125,9 +128,10 @@ impl World {
                 language: None,
                 is_test: true,
                 letterhead: String::new(),
+                expect: None,
             }
             .into(),
-            1 => IssueCreditNote { invoice: found.invoices.last()?.invoice.id }.into(),
+            1 => IssueCreditNote { invoice: found.invoices.last()?.invoice.id, expect: None }.into(),
             2 => {
                 let (revision, id) = (self.rng.below(9) as u64, self.rng.below(2).to_string());
                 let stay = ExternalStay {

@@ -18,15 +18,17 @@ impl World {
                 reservation,
                 code: found.email_check.code,
                 has_verified_account: self.rng.chance(60),
+                expect: None,
             };
             return self.call::<Reservations, _>(&guest, request).map(|_| ());
         }
         let command = match self.rng.below(3) {
-            0 => RetryCharge { reservation, amount: None }.into(),
-            1 => WaiveFees { reservation }.into(),
+            0 => RetryCharge { reservation, amount: None, expect: None }.into(),
+            1 => WaiveFees { reservation, expect: None }.into(),
             _ => RequestPayment {
                 reservation,
                 amount: self.some_amount(Money::new(found.totals().due, found.currency), 50),
+                expect: None,
             }
             .into(),
         };

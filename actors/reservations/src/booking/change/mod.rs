@@ -124,7 +124,7 @@ pub(crate) fn withdraw_change(
     turn: &mut Turn<'_, Reservations>,
     request: WithdrawChange,
 ) -> Result<Reservation, Refusal> {
-    let mut reservation = find_visible(turn, request.reservation)?;
+    let mut reservation = find_expected(turn, request.reservation, request.expect)?;
     // Withdrawn before, or ended by itself.
     if reservation.changes.pending.is_none() {
         return Ok(reservation);

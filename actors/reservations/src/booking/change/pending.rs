@@ -43,7 +43,7 @@ pub(crate) fn end(turn: &mut Turn<'_, Reservations>, reservation: &mut Reservati
 pub(super) fn give_up(turn: &mut Turn<'_, Reservations>, reservation: &mut Reservation, now: Timestamp) {
     let Some(pending) = reservation.changes.pending.take() else { return };
     if let Some(payment) = pending.change.payment {
-        turn.emit(reservation.id.0, CancelPayment { payment });
+        turn.emit(reservation.id.0, CancelPayment { payment, expect: None });
     }
     if let Some((owner, admission)) = pending.admission {
         end_admission(turn, reservation.id, owner, admission, AdmissionEnd::Released);

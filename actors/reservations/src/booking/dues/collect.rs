@@ -15,7 +15,9 @@ use group::Turn;
 use protocol::Timestamp;
 
 use super::mandate;
-use crate::booking::{cancel_open_payment, find, find_with_scope, mail, mail_guest, record, save};
+use crate::booking::{
+    cancel_open_payment, find, find_with_scope, mail, mail_guest, record, require_version, save,
+};
 use crate::clock::{self, HotelClock};
 use crate::folio::{Posting, receipt};
 use crate::state::{HOTELS, OPEN_BALANCES, PAYMENT_REQUESTED, POSTPONED, RECONCILED, Timer};
@@ -144,7 +146,7 @@ pub(in crate::booking) fn restart(turn: &mut Turn<'_, Reservations>, reservation
     if let Some(Collection::Charging { payment, .. }) = reservation.collection.take()
         && reservation.open_payment != Some(payment)
     {
-        turn.emit(reservation.id.0, contracts::payments::CancelPayment { payment });
+        turn.emit(reservation.id.0, contracts::payments::CancelPayment { payment, expect: None });
     }
 }
 
@@ -243,7 +245,7 @@ pub(crate) fn request_payment(
     turn: &mut Turn<'_, Reservations>,
     command: &RequestPayment,
 ) -> Result<Reservation, Refusal> {
-    let (mut reservation, now) = find_idle(turn, command.reservation)?;
+    let (mut reservation, now) = find_idle(turn, command.reservation, command.expect)?;
     if reservation.guest.email.is_empty() {
         return Err(Refusal::Invalid(InvalidField::NoEmail));
     }
@@ -266,7 +268,7 @@ pub(crate) fn retry_charge(
     turn: &mut Turn<'_, Reservations>,
     command: &RetryCharge,
 ) -> Result<Reservation, Refusal> {
-    let (mut reservation, now) = find_idle(turn, command.reservation)?;
+    let (mut reservation, now) = find_idle(turn, command.reservation, command.expect)?;
     let amount = match command.amount {
         Some(_) => {
             let hotel = turn.get(&HOTELS, &reservation.hotel).ok_or(Refusal::NoSuchHotel)?.hotel;
@@ -309,6 +311,7 @@ pub(crate) fn waive_fees(
     command: &WaiveFees,
 ) -> Result<Reservation, Refusal> {
     let mut reservation = find_with_scope(turn, command.reservation, scope::REFUNDS_WRITE)?;
+    require_version(reservation.version, command.expect)?;
     let (fees, now) = (reservation.unpaid_fees(), clock::now(turn, reservation.hotel));
     // A retry, because the first reply was lost.
     if fees == 0 {
@@ -324,8 +327,13 @@ pub(crate) fn waive_fees(
 }
 
 /// For staff: a reservation with a folio, of which no payment is in progress, and the time at its hotel.
-fn find_idle(turn: &Turn<'_, Reservations>, id: ReservationId) -> Result<(Reservation, Timestamp), Refusal> {
+fn find_idle(
+    turn: &Turn<'_, Reservations>,
+    id: ReservationId,
+    expect: Option<u32>,
+) -> Result<(Reservation, Timestamp), Refusal> {
     let reservation = find_with_scope(turn, id, scope::BILLING_WRITE)?;
+    require_version(reservation.version, expect)?;
     crate::booking::guest::erase::require_guest(&reservation)?;
     if !reservation.was_confirmed() {
         return Err(Refusal::WrongStatus { status: reservation.status() });

@@ -6,15 +6,16 @@ use domain::text::is_blank;
 use group::Turn;
 
 use super::erase::require_guest;
-use crate::booking::find_visible;
+use crate::booking::{find_visible, require_version};
 use crate::state::RESERVATIONS;
 use crate::{Reservations, access, clock};
 
 pub(crate) fn add_note(turn: &mut Turn<'_, Reservations>, request: AddNote) -> Result<(), Refusal> {
-    let AddNote { reservation: id, text, is_about_guest } = request;
+    let AddNote { reservation: id, text, is_about_guest, expect } = request;
     let mut reservation = find_visible(turn, id)?;
     let hotel = reservation.hotel;
     access::require(turn.caller(), hotel, scope::DESK_WRITE)?;
+    require_version(reservation.version, expect)?;
     require_guest(&reservation)?;
     if is_blank(&text) || text.chars().count() > NOTE_CHARS_MAX {
         return Err(Refusal::Invalid(InvalidField::Note { chars_max: NOTE_CHARS_MAX as u32 }));
@@ -45,6 +46,7 @@ pub(crate) fn add_note(turn: &mut Turn<'_, Reservations>, request: AddNote) -> R
 pub(crate) fn remove_note(turn: &mut Turn<'_, Reservations>, request: &RemoveNote) -> Result<(), Refusal> {
     let mut reservation = find_visible(turn, request.reservation)?;
     access::require(turn.caller(), reservation.hotel, scope::DESK_WRITE)?;
+    require_version(reservation.version, request.expect)?;
     reservation.notes.retain(|note| !note.is_about_guest || note.at != request.at);
     turn.put(&RESERVATIONS, &reservation.id, &reservation);
     Ok(())

@@ -9,7 +9,7 @@ use group::Turn;
 use protocol::Timestamp;
 
 use super::erase::require_guest;
-use crate::booking::{find, find_visible, mail_guest, record, save};
+use crate::booking::{find, find_visible, mail_guest, record, require_version, save};
 use crate::clock::HotelClock;
 use crate::state::{RESERVATIONS, Timer};
 use crate::{Occasion, Reservations, clock, zone};
@@ -19,6 +19,7 @@ const INVITATION_DAYS: i32 = 2;
 
 pub(crate) fn register(turn: &mut Turn<'_, Reservations>, request: Register) -> Result<Reservation, Refusal> {
     let mut reservation = find_visible(turn, request.reservation)?;
+    require_version(reservation.version, request.expect)?;
     require_guest(&reservation)?;
     if !matches!(reservation.status(), Status::Confirmed | Status::CheckedIn) {
         return Err(Refusal::WrongStatus { status: reservation.status() });

@@ -9,7 +9,7 @@ use protocol::Timestamp;
 
 use super::unpaid;
 use crate::booking::{
-    cancel_open_payment, confirm, extend_hold, find, find_visible, mail_guest, record, save,
+    cancel_open_payment, confirm, extend_hold, find, find_visible, mail_guest, record, require_version, save,
 };
 use crate::{Occasion, Reservations, access, clock};
 
@@ -21,6 +21,7 @@ pub(crate) fn confirm_hold(
     request: &Confirm,
 ) -> Result<Reservation, Refusal> {
     let before = find_visible(turn, request.reservation)?;
+    require_version(before.version, request.expect)?;
     match before.status() {
         Status::Held => {}
         // A retry, because the first reply was lost.

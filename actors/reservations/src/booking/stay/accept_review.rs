@@ -5,18 +5,19 @@ use contracts::search::{AddReview, ReviewText};
 use group::Turn;
 use protocol::{Timestamp, codec};
 
-use crate::booking::find_visible;
 use crate::booking::guest::erase::require_guest;
+use crate::booking::{find_visible, require_version};
 use crate::state::{RESERVATIONS, ROOM_TYPES};
 use crate::{Reservations, access, clock, zone};
 
 pub(crate) fn review_stay(turn: &mut Turn<'_, Reservations>, request: ReviewStay) -> Result<(), Refusal> {
-    let ReviewStay { reservation: id, content } = request;
+    let ReviewStay { reservation: id, content, expect } = request;
     let mut reservation = find_visible(turn, id)?;
     // The hotel does not review itself.
     if !access::has_guest_rights(turn.caller(), &reservation) {
         return Err(Refusal::NotTheGuest);
     }
+    require_version(reservation.version, expect)?;
     require_guest(&reservation)?;
     content.check().map_err(Refusal::InvalidReview)?;
     let hash = hash(&content);

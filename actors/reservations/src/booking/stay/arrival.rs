@@ -10,7 +10,7 @@ use jiff::tz::TimeZone;
 use protocol::Timestamp;
 
 use crate::booking::dues::collect;
-use crate::booking::{find, find_visible, record, release_rooms, save};
+use crate::booking::{find, find_visible, record, release_rooms, require_version, save};
 use crate::clock::HotelClock;
 use crate::folio::Posting;
 use crate::folio::refund::refund_overpayment;
@@ -20,7 +20,8 @@ use crate::{Reservations, access, clock, zone};
 /// Allowed from the beginning of the check-in date to the hotel's time of check-out on the check-out date. So the guests of a night
 /// can also be checked in after midnight.
 pub(crate) fn check_in(turn: &mut Turn<'_, Reservations>, request: CheckIn) -> Result<Reservation, Refusal> {
-    let (mut reservation, zone, now) = find_for_staff(turn, request.reservation, Status::Confirmed)?;
+    let (mut reservation, zone, now) =
+        find_for_staff(turn, request.reservation, request.expect, Status::Confirmed)?;
     let stay = reservation.dates();
     let from = LocalTime { date: stay.check_in(), time: TimeOfDay::MIDNIGHT };
     let until = LocalTime { date: stay.check_out(), time: times(turn, &reservation).check_out };
@@ -34,7 +35,8 @@ pub(crate) fn check_in(turn: &mut Turn<'_, Reservations>, request: CheckIn) -> R
 /// Allowed from the hotel's time of check-in on, without an end: a night audit may be late. Incurs the cancellation fee at that
 /// time, and releases the rooms. The rest is refunded, or an unpaid fee collected, when the hotel's day ends, because until then the no-show can be undone.
 pub(crate) fn no_show(turn: &mut Turn<'_, Reservations>, request: NoShow) -> Result<Reservation, Refusal> {
-    let (mut reservation, zone, now) = find_for_staff(turn, request.reservation, Status::Confirmed)?;
+    let (mut reservation, zone, now) =
+        find_for_staff(turn, request.reservation, request.expect, Status::Confirmed)?;
     let from = LocalTime { date: reservation.dates().check_in(), time: times(turn, &reservation).check_in };
     check_time(now, &zone, from, None)?;
     // No writes above this line, no refusals below it.
@@ -103,10 +105,12 @@ pub(crate) fn times(turn: &Turn<'_, Reservations>, reservation: &Reservation) ->
 pub(crate) fn find_for_staff(
     turn: &Turn<'_, Reservations>,
     id: ReservationId,
+    expect: Option<u32>,
     required: Status,
 ) -> Result<(Reservation, TimeZone, Timestamp), Refusal> {
     let reservation = find_visible(turn, id)?;
     access::require(turn.caller(), reservation.hotel, scope::DESK_WRITE)?;
+    require_version(reservation.version, expect)?;
     if reservation.status() != required {
         return Err(Refusal::WrongStatus { status: reservation.status() });
     }

@@ -14,7 +14,7 @@ use protocol::{Principal, Timestamp};
 use super::arrival::refund_at;
 use super::invite_to_review;
 use crate::booking::cancel::checked_fee;
-use crate::booking::{find_visible, record, release_from, save};
+use crate::booking::{find_visible, record, release_from, require_version, save};
 use crate::folio::Posting;
 use crate::state::ROOM_TYPES;
 use crate::{Reservations, access, clock, zone};
@@ -63,6 +63,7 @@ fn checked_out(
     now: Timestamp,
 ) -> Result<Reservation, Refusal> {
     access::require(caller, reservation.hotel, scope::DESK_WRITE)?;
+    require_version(reservation.version, request.expect)?;
     let (stay, today) = (reservation.dates(), times.business_date(zone, now));
     if reservation.nights_overstayed(today) > 0 && !request.keep_price {
         return Err(Refusal::Overstayed { departure: reservation.last_day(), today });

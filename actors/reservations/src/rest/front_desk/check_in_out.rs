@@ -126,9 +126,11 @@ impl Api {
     async fn check_in(
         &self,
         #[oai(scope = "scope::DESK_WRITE")] caller: SignedIn,
+        #[oai(name = "If-Match")] if_match: Header<Option<IfMatch>>,
         /// The reservation
         reservation_id: Path<String>,
     ) -> Result<WithETag<ReservationResponse>, ApiError> {
+        let expect = expected_version(if_match.0.as_ref())?;
         let (reservation, call) = (api_types::id_in_path(&reservation_id)?, caller.call());
         let found = self.0.call(&call, GetReservation { reservation }).await?;
         let rooms = self.0.call(&call, ListRooms { hotel: found.hotel }).await?;
@@ -137,7 +139,8 @@ impl Api {
             RoomWarning::Occupied(_) => Warning::RoomOccupied,
             RoomWarning::Dirty(_) => Warning::RoomDirty,
         });
-        let done = self.set_status(&caller, &reservation_id, |reservation| CheckIn { reservation }).await?;
+        let done =
+            self.set_status(&caller, &reservation_id, |reservation| CheckIn { reservation, expect }).await?;
         Ok(WithETag { value: done.value.with_warnings(warnings), ..done })
     }
 
@@ -152,13 +155,15 @@ impl Api {
     async fn check_out(
         &self,
         #[oai(scope = "scope::DESK_WRITE")] caller: SignedIn,
+        #[oai(name = "If-Match")] if_match: Header<Option<IfMatch>>,
         /// The reservation
         reservation_id: Path<String>,
         departure: OptionalJson<ReservationCheckOut>,
     ) -> Result<WithETag<ReservationResponse>, ApiError> {
+        let expect = expected_version(if_match.0.as_ref())?;
         let ReservationCheckOut { penalty, keep_price, dry_run } = departure.0.unwrap_or_default();
         let penalty = penalty.map(|penalty| penalty.into_contract("/penalty")).transpose()?;
-        let check_out = |reservation| CheckOut { reservation, penalty, keep_price };
+        let check_out = |reservation| CheckOut { reservation, penalty, keep_price, expect };
         if dry_run {
             return self
                 .set_status(&caller, &reservation_id, |id| PreviewCheckOut { check_out: check_out(id) })
@@ -175,10 +180,12 @@ impl Api {
     async fn no_show(
         &self,
         #[oai(scope = "scope::DESK_WRITE")] caller: SignedIn,
+        #[oai(name = "If-Match")] if_match: Header<Option<IfMatch>>,
         /// The reservation
         reservation_id: Path<String>,
     ) -> Result<WithETag<ReservationResponse>, ApiError> {
-        self.set_status(&caller, &reservation_id, |reservation| NoShow { reservation }).await
+        let expect = expected_version(if_match.0.as_ref())?;
+        self.set_status(&caller, &reservation_id, |reservation| NoShow { reservation, expect }).await
     }
 
     /// Undo a check-in

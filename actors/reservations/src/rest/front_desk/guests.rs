@@ -3,12 +3,12 @@
 use api_types::{Registration, scope};
 use contracts::reservations::{GetGuestProfile, GetReservation, Note, Register, RemoveNote, Reservation};
 use domain::ReservationId;
-use edge::{ApiError, Json, NoContent, Problem, SignedIn, problem_types};
-use poem_openapi::param::Path;
+use edge::{ApiError, IfMatch, Json, NoContent, Problem, SignedIn, WithETag, problem_types};
+use poem_openapi::param::{Header, Path};
 use poem_openapi::{Object, OpenApi};
 use protocol::Timestamp;
 
-use crate::rest::{ReservationStatus, Shared, Tag};
+use crate::rest::{ReservationStatus, Shared, Tag, expected_version};
 
 pub(in crate::rest) struct Api(pub Shared);
 
@@ -68,7 +68,7 @@ impl Api {
         #[oai(scope = "scope::RESERVATIONS_READ")] caller: SignedIn,
         /// The reservation
         reservation_id: Path<String>,
-    ) -> Result<Json<Registration>, ApiError> {
+    ) -> Result<WithETag<Registration>, ApiError> {
         registration_of(
             self.0
                 .call(&caller.call(), GetReservation { reservation: api_types::id_in_path(&reservation_id)? })
@@ -87,14 +87,18 @@ impl Api {
     async fn register(
         &self,
         #[oai(scope = "scope::RESERVATIONS_WRITE", scope = "scope::DESK_WRITE")] caller: SignedIn,
+        #[oai(name = "If-Match")] if_match: Header<Option<IfMatch>>,
         /// The reservation
         reservation_id: Path<String>,
         form: Json<Registration>,
-    ) -> Result<Json<Registration>, ApiError> {
+    ) -> Result<WithETag<Registration>, ApiError> {
+        let expect = expected_version(if_match.0.as_ref())?;
         let (reservation, (guests, address)) =
             (api_types::id_in_path(&reservation_id)?, form.0.into_contract("")?);
         registration_of(
-            self.0.call(&caller.call(), Register { reservation, guests, address, arrival: None }).await?,
+            self.0
+                .call(&caller.call(), Register { reservation, guests, address, arrival: None, expect })
+                .await?,
         )
     }
 
@@ -148,21 +152,26 @@ impl Api {
     async fn remove_note(
         &self,
         #[oai(scope = "scope::DESK_WRITE")] caller: SignedIn,
+        #[oai(name = "If-Match")] if_match: Header<Option<IfMatch>>,
         /// The reservation
         reservation_id: Path<String>,
         /// From the guest's profile
         note_id: Path<String>,
     ) -> Result<NoContent, ApiError> {
+        let expect = expected_version(if_match.0.as_ref())?;
         let at = Timestamp(note_id.parse().map_err(|_| Problem::new(&problem_types::NOT_FOUND))?);
         self.0
-            .call(&caller.call(), RemoveNote { reservation: api_types::id_in_path(&reservation_id)?, at })
+            .call(
+                &caller.call(),
+                RemoveNote { reservation: api_types::id_in_path(&reservation_id)?, at, expect },
+            )
             .await?;
         Ok(NoContent)
     }
 }
 
-fn registration_of(reservation: Reservation) -> Result<Json<Registration>, ApiError> {
+fn registration_of(reservation: Reservation) -> Result<WithETag<Registration>, ApiError> {
     let missing =
         || Problem::new(&problem_types::NOT_FOUND).detail("The registration form has not been filled in.");
-    Ok(Json(reservation.registration.ok_or_else(missing)?.into()))
+    Ok(WithETag::new(reservation.version.into(), reservation.registration.ok_or_else(missing)?.into()))
 }

@@ -7,14 +7,14 @@ use contracts::reservations::{
     Note, RecordedChange, Reservation, TimelineEntry, UndoCalendarChange,
 };
 use domain::HotelId;
-use edge::{ApiError, Created, Json, NoContent, Page, SignedIn};
-use poem_openapi::param::Path;
+use edge::{ApiError, Created, IfMatch, Json, NoContent, Page, SignedIn};
+use poem_openapi::param::{Header, Path};
 use poem_openapi::{Enum, Object, OpenApi};
 
 use crate::rest::reservation::operations::{line, prose};
 use crate::rest::reservation::response::ReservationResponse;
 use crate::rest::reservation::stays::StayCreate;
-use crate::rest::{Shared, Tag};
+use crate::rest::{Shared, Tag, expected_version};
 
 pub(in crate::rest) struct Api(pub Shared);
 
@@ -226,14 +226,16 @@ impl Api {
     async fn add_note(
         &self,
         #[oai(scope = "scope::DESK_WRITE")] caller: SignedIn,
+        #[oai(name = "If-Match")] if_match: Header<Option<IfMatch>>,
         /// The reservation
         reservation_id: Path<String>,
         new: Json<NoteCreate>,
     ) -> Result<NoContent, ApiError> {
+        let expect = expected_version(if_match.0.as_ref())?;
         let reservation = api_types::id_in_path(&reservation_id)?;
         let (is_about_guest, text) =
             (new.0.about_guest, prose(Some(new.0.text), "/text")?.unwrap_or_default());
-        self.0.call(&caller.call(), AddNote { reservation, text, is_about_guest }).await?;
+        self.0.call(&caller.call(), AddNote { reservation, text, is_about_guest, expect }).await?;
         Ok(NoContent)
     }
 

@@ -2,12 +2,12 @@
 
 use api_types::scope;
 use contracts::reservations::{RequestPayment, RetryCharge, WaiveFees};
-use edge::{ApiError, OptionalJson, SignedIn, WithETag};
-use poem_openapi::param::Path;
+use edge::{ApiError, IfMatch, OptionalJson, SignedIn, WithETag};
+use poem_openapi::param::{Header, Path};
 use poem_openapi::{Object, OpenApi};
 
 use crate::rest::reservation::response::ReservationResponse;
-use crate::rest::{Shared, Tag};
+use crate::rest::{Shared, Tag, expected_version};
 
 pub(in crate::rest) struct Api(pub Shared);
 
@@ -41,15 +41,17 @@ impl Api {
     async fn send_link(
         &self,
         #[oai(scope = "scope::BILLING_WRITE")] caller: SignedIn,
+        #[oai(name = "If-Match")] if_match: Header<Option<IfMatch>>,
         /// The reservation
         reservation_id: Path<String>,
         link: OptionalJson<PaymentLinkCreate>,
     ) -> Result<WithETag<ReservationResponse>, ApiError> {
+        let expect = expected_version(if_match.0.as_ref())?;
         let reservation = api_types::id_in_path(&reservation_id)?;
         let amount =
             link.0.and_then(|link| link.amount).map(|amount| amount.into_contract("/amount")).transpose()?;
         let call = caller.call();
-        let found = self.0.call(&call, RequestPayment { reservation, amount }).await?;
+        let found = self.0.call(&call, RequestPayment { reservation, amount, expect }).await?;
         Ok(WithETag::new(found.version.into(), self.0.response(&caller.call(), found).await))
     }
 
@@ -65,10 +67,12 @@ impl Api {
     async fn charge(
         &self,
         #[oai(scope = "scope::BILLING_WRITE")] caller: SignedIn,
+        #[oai(name = "If-Match")] if_match: Header<Option<IfMatch>>,
         /// The reservation
         reservation_id: Path<String>,
         charge: OptionalJson<SavedCardCharge>,
     ) -> Result<WithETag<ReservationResponse>, ApiError> {
+        let expect = expected_version(if_match.0.as_ref())?;
         let reservation = api_types::id_in_path(&reservation_id)?;
         let amount = charge
             .0
@@ -76,7 +80,7 @@ impl Api {
             .map(|amount| amount.into_contract("/amount"))
             .transpose()?;
         let call = caller.call();
-        let found = self.0.call(&call, RetryCharge { reservation, amount }).await?;
+        let found = self.0.call(&call, RetryCharge { reservation, amount, expect }).await?;
         Ok(WithETag::new(found.version.into(), self.0.response(&caller.call(), found).await))
     }
 
@@ -87,11 +91,13 @@ impl Api {
     async fn waive_fees(
         &self,
         #[oai(scope = "scope::REFUNDS_WRITE")] caller: SignedIn,
+        #[oai(name = "If-Match")] if_match: Header<Option<IfMatch>>,
         /// The reservation
         reservation_id: Path<String>,
     ) -> Result<WithETag<ReservationResponse>, ApiError> {
+        let expect = expected_version(if_match.0.as_ref())?;
         let reservation = api_types::id_in_path(&reservation_id)?;
-        let found = self.0.call(&caller.call(), WaiveFees { reservation }).await?;
+        let found = self.0.call(&caller.call(), WaiveFees { reservation, expect }).await?;
         Ok(WithETag::new(found.version.into(), self.0.response(&caller.call(), found).await))
     }
 }

@@ -6,13 +6,13 @@ use contracts::reservations::{
     ListInvoices, ListReservationInvoices,
 };
 use domain::Percent;
-use edge::{ApiError, Created, Cursor, Json, Limit, Page, Pdf, SignedIn, Xml};
-use poem_openapi::param::{Path, Query as Parameter};
+use edge::{ApiError, Created, Cursor, IfMatch, Json, Limit, Page, Pdf, SignedIn, WithETag, Xml};
+use poem_openapi::param::{Header, Path, Query as Parameter};
 use poem_openapi::{Enum, Object, OpenApi};
 
 use crate::invoices::document::{description, invoice_file_name, invoice_pdf};
 use crate::invoices::xml;
-use crate::rest::{Shared, Tag};
+use crate::rest::{Shared, Tag, expected_version};
 
 pub(in crate::rest) struct Api(pub Shared);
 
@@ -169,10 +169,12 @@ impl Api {
     async fn create(
         &self,
         #[oai(scope = "scope::BILLING_WRITE")] caller: SignedIn,
+        #[oai(name = "If-Match")] if_match: Header<Option<IfMatch>>,
         /// The reservation
         reservation_id: Path<String>,
         new: Json<InvoiceCreate>,
     ) -> Result<Created<Invoice>, ApiError> {
+        let expect = expected_version(if_match.0.as_ref())?;
         let (reservation, InvoiceCreate { buyer, lines, paid, payment_days, language }) =
             (api_types::id_in_path(&reservation_id)?, new.0);
         let buyer = buyer.into_contract()?;
@@ -187,6 +189,7 @@ impl Api {
             language,
             is_test: self.0.links.sandbox,
             letterhead,
+            expect,
         };
         Ok(created(self.0.call(&caller.call(), request).await?))
     }
@@ -245,8 +248,9 @@ impl Api {
         #[oai(scope = "scope::INVOICES_READ", scope = "scope::RESERVATIONS_READ")] caller: SignedIn,
         /// The invoice or credit note
         invoice_id: Path<String>,
-    ) -> Result<Json<Invoice>, ApiError> {
-        Ok(Json(self.read(&caller, &invoice_id).await?.status.into()))
+    ) -> Result<WithETag<Invoice>, ApiError> {
+        let status = self.read(&caller, &invoice_id).await?.status;
+        Ok(WithETag::new(status.version(), status.into()))
     }
 
     /// Get an invoice as PDF
@@ -289,12 +293,17 @@ impl Api {
     async fn cancel(
         &self,
         #[oai(scope = "scope::BILLING_WRITE")] caller: SignedIn,
+        #[oai(name = "If-Match")] if_match: Header<Option<IfMatch>>,
         /// The invoice or credit note
         invoice_id: Path<String>,
     ) -> Result<Created<Invoice>, ApiError> {
+        let expect = edge::expected_version(if_match.0.as_ref())?;
         Ok(created(
             self.0
-                .call(&caller.call(), IssueCreditNote { invoice: api_types::id_in_path(&invoice_id)? })
+                .call(
+                    &caller.call(),
+                    IssueCreditNote { invoice: api_types::id_in_path(&invoice_id)?, expect },
+                )
                 .await?,
         ))
     }
@@ -307,5 +316,5 @@ impl Api {
 }
 
 fn created(status: InvoiceStatus) -> Created<Invoice> {
-    Created::new(format!("/v1/invoices/{}", status.invoice.content.id), 1, status.into())
+    Created::new(format!("/v1/invoices/{}", status.invoice.content.id), status.version(), status.into())
 }

@@ -159,6 +159,7 @@ impl Api {
             let call = caller.call();
             let change = self.0.call(&call, change).await?;
             let found = self.0.call(&call, GetReservation { reservation }).await?;
+            crate::booking::require_version(found.version, expect).map_err(problem)?;
             return Ok(self.response(&caller, found, change).await);
         }
         let call = caller.call();
@@ -219,11 +220,13 @@ impl Api {
     async fn withdraw(
         &self,
         #[oai(scope = "scope::RESERVATIONS_WRITE", scope = "scope::DESK_WRITE")] caller: SignedIn,
+        #[oai(name = "If-Match")] if_match: Header<Option<IfMatch>>,
         /// The reservation
         reservation_id: Path<String>,
     ) -> Result<WithETag<ReservationResponse>, ApiError> {
+        let expect = expected_version(if_match.0.as_ref())?;
         let reservation = api_types::id_in_path::<ReservationId>(&reservation_id)?;
-        let found = self.0.call(&caller.call(), WithdrawChange { reservation }).await?;
+        let found = self.0.call(&caller.call(), WithdrawChange { reservation, expect }).await?;
         Ok(WithETag::new(found.version.into(), self.0.response(&caller.call(), found).await))
     }
 }

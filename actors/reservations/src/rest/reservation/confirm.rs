@@ -2,12 +2,12 @@
 
 use api_types::scope;
 use contracts::reservations::{Awaited, EmailCode, Reservation, UnpaidLimit};
-use edge::{ApiError, OptionalJson, Problem, SignedIn, WithETag, problem_types};
-use poem_openapi::param::Path;
+use edge::{ApiError, IfMatch, OptionalJson, Problem, SignedIn, WithETag, problem_types};
+use poem_openapi::param::{Header, Path};
 use poem_openapi::{Object, OpenApi};
 
 use super::response::ReservationResponse;
-use crate::rest::{Shared, Tag, problems};
+use crate::rest::{Shared, Tag, expected_version, problems};
 
 pub(in crate::rest) struct Api(pub Shared);
 
@@ -36,16 +36,19 @@ impl Api {
     async fn confirm(
         &self,
         #[oai(scope = "scope::RESERVATIONS_WRITE", scope = "scope::DESK_WRITE")] caller: SignedIn,
+        #[oai(name = "If-Match")] if_match: Header<Option<IfMatch>>,
         /// The reservation
         reservation_id: Path<String>,
         proof: OptionalJson<ReservationConfirm>,
     ) -> Result<WithETag<ReservationResponse>, ApiError> {
+        let expect = expected_version(if_match.0.as_ref())?;
         let reservation = api_types::id_in_path(&reservation_id)?;
         let code =
             proof.0.and_then(|proof| proof.email_code).map(|code| code.parse::<EmailCode>()).transpose();
         let code = code.map_err(|why| ApiError::invalid("/email_code", why.to_string()))?;
         let call = caller.call();
-        let found = use_cases::confirmation::confirm(&self.0.client, &call, &call, reservation, code).await;
+        let found =
+            use_cases::confirmation::confirm(&self.0.client, &call, &call, reservation, code, expect).await;
         let found = found.map_err(|failure| edge::api_error(failure, crate::rest::problem))?;
         match obstacle(&found, code.is_some()) {
             Some(problem) => Err(problem.into()),

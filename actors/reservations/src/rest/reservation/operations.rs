@@ -258,8 +258,9 @@ impl Api {
         /// The key of the secret link in the guest's mail, for callers without an access token
         #[oai(validator(max_length = 64))]
         key: Parameter<Option<String>>,
-    ) -> Result<Json<Folio>, ApiError> {
-        Ok(Json(self.find(&caller, &reservation_id, key.0).await?.into()))
+    ) -> Result<WithETag<Folio>, ApiError> {
+        let found = self.find(&caller, &reservation_id, key.0).await?;
+        Ok(WithETag::new(found.version.into(), found.into()))
     }
 
     /// Change guest details or special requests

@@ -4,11 +4,11 @@ use api_types::{Review, scope};
 use contracts::reservations::{GetReservation, ReviewStay};
 use contracts::search::{GetReviewOfStay, ReviewText};
 use domain::ReservationId;
-use edge::{ApiError, Json, NoContent, SignedIn};
-use poem_openapi::param::Path;
+use edge::{ApiError, IfMatch, Json, NoContent, SignedIn};
+use poem_openapi::param::{Header, Path};
 use poem_openapi::{Object, OpenApi};
 
-use crate::rest::{Shared, Tag};
+use crate::rest::{Shared, Tag, expected_version};
 
 pub(in crate::rest) struct Api(pub Shared);
 
@@ -40,10 +40,12 @@ impl Api {
     async fn put(
         &self,
         #[oai(scope = "scope::RESERVATIONS_WRITE", scope = "scope::DESK_WRITE")] caller: SignedIn,
+        #[oai(name = "If-Match")] if_match: Header<Option<IfMatch>>,
         /// The reservation
         reservation_id: Path<String>,
         review: Json<ReviewCreate>,
     ) -> Result<NoContent, ApiError> {
+        let expect = expected_version(if_match.0.as_ref())?;
         let reservation = api_types::id_in_path::<ReservationId>(&reservation_id)?;
         let ReviewCreate { rating, title, text, author } = review.0;
         let trimmed = |text: String| text.trim().to_owned();
@@ -53,7 +55,7 @@ impl Api {
             text: text.map(trimmed).unwrap_or_default(),
             author: trimmed(author),
         };
-        self.0.call(&caller.call(), ReviewStay { reservation, content }).await?;
+        self.0.call(&caller.call(), ReviewStay { reservation, content, expect }).await?;
         Ok(NoContent)
     }
 

@@ -215,13 +215,15 @@ impl Api {
     async fn remove(
         &self,
         #[oai(scope = "scope::HOTEL_WRITE")] caller: SignedIn,
+        #[oai(name = "If-Match")] if_match: Header<Option<IfMatch>>,
         /// The property
         hotel_id: Path<String>,
         /// The room
         room_id: Path<String>,
     ) -> Result<NoContent, ApiError> {
+        let expect = expected_version(if_match.0.as_ref())?;
         let (hotel, room) = (api_types::id_in_path(&hotel_id)?, api_types::id_in_path(&room_id)?);
-        self.0.call(&caller.call(), RemoveRoom { hotel, room }).await?;
+        self.0.call(&caller.call(), RemoveRoom { hotel, room, expect }).await?;
         Ok(NoContent)
     }
 
@@ -236,19 +238,21 @@ impl Api {
     async fn set_condition(
         &self,
         #[oai(scope = "scope::ROOMS_WRITE")] caller: SignedIn,
+        #[oai(name = "If-Match")] if_match: Header<Option<IfMatch>>,
         /// The property
         hotel_id: Path<String>,
         /// The room
         room_id: Path<String>,
         change: Json<RoomConditionUpdate>,
     ) -> Result<WithETag<Room>, ApiError> {
+        let expect = expected_version(if_match.0.as_ref())?;
         let (hotel, room) = (api_types::id_in_path(&hotel_id)?, api_types::id_in_path(&room_id)?);
         let condition = match change.0.condition {
             RoomCondition::Dirty => Condition::Dirty,
             RoomCondition::Clean => Condition::Clean,
             RoomCondition::Inspected => Condition::Inspected,
         };
-        self.0.call(&caller.call(), SetCondition { hotel, room, condition }).await?;
+        self.0.call(&caller.call(), SetCondition { hotel, room, condition, expect }).await?;
         self.read(&caller, hotel, room).await
     }
 
@@ -264,17 +268,19 @@ impl Api {
     async fn add_outage(
         &self,
         #[oai(scope = "scope::DESK_WRITE")] caller: SignedIn,
+        #[oai(name = "If-Match")] if_match: Header<Option<IfMatch>>,
         /// The property
         hotel_id: Path<String>,
         /// The room
         room_id: Path<String>,
         new: Json<RoomOutageCreate>,
     ) -> Result<WithETag<Room>, ApiError> {
+        let expect = expected_version(if_match.0.as_ref())?;
         let (hotel, room) = (api_types::id_in_path(&hotel_id)?, api_types::id_in_path(&room_id)?);
         let nights =
             Nights { from: api_types::contract_date(new.0.from), to: api_types::contract_date(new.0.to) };
         let reason = line(Some(new.0.reason.0), "/reason")?.unwrap_or_default();
-        self.0.call(&caller.call(), AddOutage { hotel, room, nights, reason }).await?;
+        self.0.call(&caller.call(), AddOutage { hotel, room, nights, reason, expect }).await?;
         self.read(&caller, hotel, room).await
     }
 
@@ -289,6 +295,7 @@ impl Api {
     async fn end_outage(
         &self,
         #[oai(scope = "scope::DESK_WRITE")] caller: SignedIn,
+        #[oai(name = "If-Match")] if_match: Header<Option<IfMatch>>,
         /// The property
         hotel_id: Path<String>,
         /// The room
@@ -296,9 +303,13 @@ impl Api {
         /// The first night of the period
         first_night: Path<edge::Date>,
     ) -> Result<WithETag<Room>, ApiError> {
+        let expect = expected_version(if_match.0.as_ref())?;
         let (hotel, room) = (api_types::id_in_path(&hotel_id)?, api_types::id_in_path(&room_id)?);
         self.0
-            .call(&caller.call(), EndOutage { hotel, room, from: api_types::contract_date(first_night.0) })
+            .call(
+                &caller.call(),
+                EndOutage { hotel, room, from: api_types::contract_date(first_night.0), expect },
+            )
             .await?;
         self.read(&caller, hotel, room).await
     }

@@ -49,10 +49,11 @@ pub struct ClientProfile {
 }
 
 impl ClientProfile {
-    /// A hash of the properties that [`UpdateClient`] changes: it tells whether a client was changed since it was read.
+    /// A hash of the properties that can change: it tells whether a client was changed since it was read.
     pub fn version(&self) -> u64 {
         let properties = (&self.name, &self.redirect_uris, &self.scopes, &self.grant_types, &self.hotels);
-        codec::hash128(&[b"client", &codec::encode(&properties)]) as u64
+        let state = (self.revoked_at, self.overlap_until);
+        codec::hash128(&[b"client", &codec::encode(&properties), &codec::encode(&state)]) as u64
     }
 }
 
@@ -128,6 +129,9 @@ pub struct RotateClientSecret {
     pub secret_hash: [u8; 32],
     /// How long the previous secret stays valid, in seconds; at most 30 days.
     pub overlap_secs: u32,
+    /// Refused if the client has another version.
+    #[serde(default)]
+    pub expect: Option<u64>,
 }
 
 /// Revokes a client and its tokens. Refused for the client of the caller, and for the last one that can operate the cluster.
@@ -135,6 +139,9 @@ pub struct RotateClientSecret {
 #[request(reply = ClientProfile, route = Route::SINGLE, access = Access::scopes(&[scope::CLUSTER_MANAGE]))]
 pub struct RevokeClient {
     pub client_id: String,
+    /// Refused if the client has another version.
+    #[serde(default)]
+    pub expect: Option<u64>,
 }
 
 /// Reads one client.

@@ -116,6 +116,9 @@ pub struct RotateSecret {
     pub endpoint: EndpointId,
     /// See [`Endpoint::key_generation`].
     pub key_generation: u32,
+    /// Refused if the endpoint has another version.
+    #[serde(default)]
+    pub expect: Option<u32>,
 }
 
 /// From `auth`: an OAuth client has lost rights. Its endpoints receive only the events that it may still see.

@@ -205,6 +205,9 @@ pub struct GuestReturned {
 )]
 pub struct CancelPayment {
     pub payment: PaymentId,
+    /// Refused if the payment has another version.
+    #[serde(default)]
+    pub expect: Option<u64>,
 }
 
 /// Reads one payment.

@@ -106,6 +106,9 @@ pub struct RequestRefund {
     pub reason: String,
     /// In place of `reason`: see [`RefundReason::Correction`].
     pub is_correction: bool,
+    /// Refused if the payment has another version.
+    #[serde(default)]
+    pub expect: Option<u64>,
 }
 
 /// Staff of the hotel or an administrator makes a refund that failed once more: a new refund with the same amount and reason.
@@ -119,6 +122,9 @@ pub struct RequestRefund {
 pub struct RetryRefund {
     pub payment: PaymentId,
     pub refund: RefundId,
+    /// Refused if the payment has another version.
+    #[serde(default)]
+    pub expect: Option<u64>,
 }
 
 /// Staff of the hotel or an administrator has paid the guest in another way, for example by bank transfer, because the bank
@@ -134,4 +140,7 @@ pub struct SettleRefund {
     pub refund: RefundId,
     /// How the guest was paid, for staff and for the guest.
     pub note: String,
+    /// Refused if the payment has another version.
+    #[serde(default)]
+    pub expect: Option<u64>,
 }

@@ -40,4 +40,6 @@ pub enum Refusal {
     NothingToMail,
     /// The caller's token does not name the hotel.
     NotYourHotel,
+    /// The payment has another version than the caller expects.
+    Changed,
 }

@@ -51,6 +51,9 @@ pub struct PreviewChange {
 #[request(reply = Reservation, route = Route::Slot(self.reservation.slot()), access = OWNER_OR_STAFF)]
 pub struct WithdrawChange {
     pub reservation: ReservationId,
+    /// Refused if the reservation has another version.
+    #[serde(default)]
+    pub expect: Option<u32>,
 }
 
 /// How far a change is.

@@ -85,6 +85,9 @@ pub struct RequestPayment {
     pub reservation: ReservationId,
     /// `None`: the amount that was requested before, or else all that is due without the taxes that are paid at the hotel.
     pub amount: Option<Money>,
+    /// Refused if the reservation has another version.
+    #[serde(default)]
+    pub expect: Option<u32>,
 }
 
 /// Staff charges the saved card, at most [`Reservation::chargeable`].
@@ -94,6 +97,9 @@ pub struct RetryCharge {
     pub reservation: ReservationId,
     /// A part of the balance. `None`: as much of [`Reservation::overdue_at`] as can be charged.
     pub amount: Option<Money>,
+    /// Refused if the reservation has another version.
+    #[serde(default)]
+    pub expect: Option<u32>,
 }
 
 /// Staff waives [`Reservation::unpaid_fees`], with a negative fee on the folio.
@@ -101,6 +107,9 @@ pub struct RetryCharge {
 #[request(reply = Reservation, route = Route::Slot(self.reservation.slot()), access = crate::any_of!(REFUNDS_WRITE))]
 pub struct WaiveFees {
     pub reservation: ReservationId,
+    /// Refused if the reservation has another version.
+    #[serde(default)]
+    pub expect: Option<u32>,
 }
 
 impl Reservation {

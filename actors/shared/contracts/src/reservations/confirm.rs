@@ -17,6 +17,9 @@ pub struct Confirm {
     pub code: Option<EmailCode>,
     /// See [`super::Hold::has_verified_account`].
     pub has_verified_account: bool,
+    /// Refused if the reservation has another version.
+    #[serde(default)]
+    pub expect: Option<u32>,
 }
 
 /// Six digits that prove access to the guest's mailbox. They are valid for one hold, and open nothing.

@@ -15,6 +15,9 @@ use super::Reservation;
 )]
 pub struct CheckIn {
     pub reservation: ReservationId,
+    /// Refused if the reservation has another version.
+    #[serde(default)]
+    pub expect: Option<u32>,
 }
 
 /// Front desk: the guest departed. Nights that are left are released and taken off the folio, and incur a fee.
@@ -31,6 +34,9 @@ pub struct CheckOut {
     /// In place of `penalty`: the fee is the price of these nights. After the booked departure it charges nothing for the nights
     /// since; without it, that check-out is refused until the stay is extended.
     pub keep_price: bool,
+    /// Refused if the reservation has another version.
+    #[serde(default)]
+    pub expect: Option<u32>,
 }
 
 /// Reads a reservation as it would be after this check-out.
@@ -53,6 +59,9 @@ pub struct PreviewCheckOut {
 )]
 pub struct NoShow {
     pub reservation: ReservationId,
+    /// Refused if the reservation has another version.
+    #[serde(default)]
+    pub expect: Option<u32>,
 }
 
 /// An action of the front desk that can be undone.

@@ -48,6 +48,9 @@ pub struct AddNote {
     pub text: String,
     /// [`Note::is_about_guest`].
     pub is_about_guest: bool,
+    /// Refused if the reservation has another version.
+    #[serde(default)]
+    pub expect: Option<u32>,
 }
 
 /// Removes the notes about the guest that were written at this time. Other notes are history, and stay.
@@ -56,6 +59,9 @@ pub struct AddNote {
 pub struct RemoveNote {
     pub reservation: ReservationId,
     pub at: Timestamp,
+    /// Refused if the reservation has another version.
+    #[serde(default)]
+    pub expect: Option<u32>,
 }
 
 /// Reads the notes of a reservation, the oldest first. For staff.

@@ -1,7 +1,7 @@
 //! Invoices, and the credit notes that cancel them. Amounts are in minor units. The terms are those of EN 16931.
 
 use domain::{Currency, Date, DocumentNumber, HotelId, InvoiceId, Invoicing, Percent, ReservationId};
-use protocol::{Access, Request, Route, Timestamp};
+use protocol::{Access, Request, Route, Timestamp, codec};
 use serde::{Deserialize, Serialize};
 
 use super::{FolioItem, PostalAddress};
@@ -177,6 +177,15 @@ pub struct InvoiceStatus {
     pub credit_note: Option<InvoiceReference>,
 }
 
+impl InvoiceStatus {
+    /// A hash of the parts that change after its issue. The open amount follows from the reservation, so no counter is stored.
+    pub fn version(&self) -> u64 {
+        let credit_note = self.credit_note.as_ref().map(|note| note.id);
+        let parts = (self.invoice.content.id, self.open, credit_note, self.invoice.recipient.is_some());
+        codec::hash128(&[b"invoice", &codec::encode(&parts)]) as u64
+    }
+}
+
 /// Issues an invoice for charges that are on no valid one.
 #[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize, Request)]
 #[request(reply = InvoiceStatus, route = Route::Slot(self.reservation.slot()), access = crate::any_of!(BILLING_WRITE))]
@@ -194,6 +203,9 @@ pub struct IssueInvoice {
     pub is_test: bool,
     /// The member `brand` of the data of documents, as JSON.
     pub letterhead: String,
+    /// Refused if the reservation has another version.
+    #[serde(default)]
+    pub expect: Option<u32>,
 }
 
 /// Cancels an invoice in full, so that its charges can be invoiced again. The folio does not change. Repeating it returns the same
@@ -202,6 +214,9 @@ pub struct IssueInvoice {
 #[request(reply = InvoiceStatus, route = Route::Slot(self.invoice.slot()), access = crate::any_of!(BILLING_WRITE))]
 pub struct IssueCreditNote {
     pub invoice: InvoiceId,
+    /// Refused if the invoice has another version.
+    #[serde(default)]
+    pub expect: Option<u64>,
 }
 
 /// A document as it was issued, with all that its PDF and its hash depend on.

@@ -87,6 +87,9 @@ pub struct Register {
     pub address: PostalAddress,
     /// `None` leaves [the time](super::GuestDetails::arrival) as it is.
     pub arrival: Option<TimeOfDay>,
+    /// Refused if the reservation has another version.
+    #[serde(default)]
+    pub expect: Option<u32>,
 }
 
 /// Reads the profile of a reservation's guest.

@@ -14,6 +14,9 @@ use crate::search::ReviewText;
 pub struct ReviewStay {
     pub reservation: ReservationId,
     pub content: ReviewText,
+    /// Refused if the reservation has another version.
+    #[serde(default)]
+    pub expect: Option<u32>,
 }
 
 impl Reservation {

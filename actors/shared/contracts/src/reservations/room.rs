@@ -139,6 +139,9 @@ pub struct UpdateRoom {
 pub struct RemoveRoom {
     pub hotel: HotelId,
     pub room: RoomId,
+    /// Refused if the room has another version.
+    #[serde(default)]
+    pub expect: Option<u32>,
 }
 
 /// Housekeeping: marks a room as dirty, clean or inspected.
@@ -148,6 +151,9 @@ pub struct SetCondition {
     pub hotel: HotelId,
     pub room: RoomId,
     pub condition: Condition,
+    /// Refused if the room has another version.
+    #[serde(default)]
+    pub expect: Option<u32>,
 }
 
 /// Takes a room out of order. Its stays get other rooms. Refused if that oversells a night, if guests are in it, or if staff has
@@ -159,6 +165,9 @@ pub struct AddOutage {
     pub room: RoomId,
     pub nights: Nights,
     pub reason: String,
+    /// Refused if the room has another version.
+    #[serde(default)]
+    pub expect: Option<u32>,
 }
 
 /// Returns a room to service. Nights that are over stay out of order.
@@ -169,4 +178,7 @@ pub struct EndOutage {
     pub room: RoomId,
     /// The first night of the period.
     pub from: Date,
+    /// Refused if the room has another version.
+    #[serde(default)]
+    pub expect: Option<u32>,
 }

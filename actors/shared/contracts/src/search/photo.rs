@@ -95,6 +95,9 @@ pub struct UpdatePhoto {
 pub struct RemovePhoto {
     pub hotel: HotelId,
     pub photo: PhotoId,
+    /// Refused if the photo has another version.
+    #[serde(default)]
+    pub expect: Option<u32>,
 }
 
 /// Checks that the caller may add photos to a hotel, before a file is received. The reply are its photos.

@@ -28,7 +28,11 @@ pub struct InviteStaff {
 /// the new role.
 #[derive(Debug, Clone, PartialEq, Serialize, Deserialize, Request)]
 #[request(reply = (), route = Route::SINGLE, access = Access::scopes(&[scope::PROFILE]))]
-pub struct AcceptInvitations;
+pub struct AcceptInvitations {
+    /// Refused if the account has another version.
+    #[serde(default)]
+    pub expect: Option<u64>,
+}
 
 /// Takes the role away from a member of staff, and signs this user out.
 #[derive(Debug, Clone, PartialEq, Serialize, Deserialize, Request)]

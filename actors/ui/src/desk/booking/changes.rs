@@ -99,7 +99,7 @@ pub(in crate::desk) async fn add_note(
 ) -> Result<Response, PageError> {
     let opened = Opened::of_form(&mut context, path, &fields).await?;
     let text = fields.get("note").to_owned();
-    let request = AddNote { reservation: opened.reservation.id, text, is_about_guest: false };
+    let request = AddNote { reservation: opened.reservation.id, text, is_about_guest: false, expect: None };
     let added = context.client().call(&opened.desk.call, request).await;
     opened.show_result(context, added.map(|()| String::new()), "#notes")
 }

@@ -72,7 +72,7 @@ pub(in crate::desk) async fn send_link(
         context.flash("failed", text!(context.locale, "desk-link-amount-invalid"));
         return Ok(context.redirect(&opened.href()));
     }
-    let request = RequestPayment { reservation: opened.reservation.id, amount };
+    let request = RequestPayment { reservation: opened.reservation.id, amount, expect: None };
     let sent = context.client().call(&opened.desk.call, request).await;
     let text =
         |sent: Reservation| text!(context.locale, "desk-payment-link-sent-to", email = &sent.guest.email);
@@ -92,7 +92,7 @@ pub(in crate::desk) async fn charge_again(
         context.flash("failed", text!(context.locale, "desk-charge-amount-invalid"));
         return Ok(context.redirect(&opened.href()));
     }
-    let request = RetryCharge { reservation: opened.reservation.id, amount };
+    let request = RetryCharge { reservation: opened.reservation.id, amount, expect: None };
     let call = match fields.get("once") {
         "" => opened.desk.call.clone(),
         once => opened.desk.call.with_key("desk charge", &opened.href(), once),
@@ -109,7 +109,7 @@ pub(in crate::desk) async fn waive(
     fields: Fields,
 ) -> Result<Response, PageError> {
     let opened = Opened::of_form(&mut context, path, &fields).await?;
-    let request = WaiveFees { reservation: opened.reservation.id };
+    let request = WaiveFees { reservation: opened.reservation.id, expect: None };
     let waived = context.client().call(&opened.desk.call, request).await;
     let result = waived.map(|_| text!(context.locale, "desk-fee-waived"));
     opened.show_result(context, result, "")

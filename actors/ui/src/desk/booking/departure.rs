@@ -29,6 +29,7 @@ pub(super) async fn view(context: &PageContext, desk: &Desk, reservation: &Reser
             reservation: reservation.id,
             penalty: Some(Money::new(fee, currency)),
             keep_price: false,
+            expect: None,
         };
         let after = context.client().call(&desk.call, PreviewCheckOut { check_out }).await.ok()?.totals();
         let terms = match fee {

@@ -80,7 +80,7 @@ pub(in crate::desk) async fn change_notes(
         Some((reservation, at)) => {
             let (reservation, at) =
                 reservation.parse().ok().zip(at.parse().ok()).ok_or(PageError::BadRequest)?;
-            client.call(call, RemoveNote { reservation, at: Timestamp(at) }).await
+            client.call(call, RemoveNote { reservation, at: Timestamp(at), expect: None }).await
         }
         None => {
             client
@@ -90,6 +90,7 @@ pub(in crate::desk) async fn change_notes(
                         reservation: opened.reservation.id,
                         text: fields.get("note").to_owned(),
                         is_about_guest: true,
+                        expect: None,
                     },
                 )
                 .await

@@ -171,6 +171,7 @@ pub(in crate::desk) async fn issue(
         letterhead: guest_texts::brand(&dependencies.client, &opened.desk.call, opened.desk.hotel.id)
             .await
             .to_string(),
+        expect: None,
     };
     match dependencies.client.call(&opened.desk.call, request).await {
         Err(Failure::Refused(Refusal::Invalid(InvalidField::InvoicePaid { min, max }))) => {
@@ -203,8 +204,10 @@ pub(in crate::desk) async fn cancel(
     fields: Fields,
 ) -> Result<Response, PageError> {
     let opened = Opened::of_form(&mut context, path, &fields).await?;
-    let request =
-        IssueCreditNote { invoice: fields.get("action").parse().map_err(|_| PageError::BadRequest)? };
+    let request = IssueCreditNote {
+        invoice: fields.get("action").parse().map_err(|_| PageError::BadRequest)?,
+        expect: None,
+    };
     let issued = context.client().call(&opened.desk.call, request).await;
     let text = |note: InvoiceStatus| {
         text!(context.locale, "desk-credit-note-issued", number = &note.invoice.content.number)

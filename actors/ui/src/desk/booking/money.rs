@@ -240,7 +240,7 @@ pub(in crate::desk) async fn give_refund(
     let call = opened.desk.call.with_key("desk refund", fields.get("payment"), fields.get("once"));
     let payment = fields.get("payment").parse().map_err(|_| PageError::BadRequest)?;
     let (reason, is_correction) = (fields.get("reason").to_owned(), !fields.get("correction").is_empty());
-    let request = RequestRefund { payment, amount: Some(amount.amount), reason, is_correction };
+    let request = RequestRefund { payment, amount: Some(amount.amount), reason, is_correction, expect: None };
     let refunded = context.client().call(&call, request).await;
     if let Err(Failure::KeyReused) = refunded {
         context.flash("failed", text!(context.locale, "desk-refund-repeated"));
@@ -262,6 +262,7 @@ pub(in crate::desk) async fn settle(
         payment: fields.get("payment").parse().map_err(|_| PageError::BadRequest)?,
         refund: fields.get("refund").parse().map_err(|_| PageError::BadRequest)?,
         note: fields.get("note").to_owned(),
+        expect: None,
     };
     let settled = context.client().call(&opened.desk.call, request).await;
     let result = settled.map(|()| text!(context.locale, "desk-payout-recorded"));
