@@ -7,7 +7,6 @@ mod problems;
 mod types;
 
 use std::sync::Arc;
-use std::time::Duration;
 
 use api_types::scope;
 use contracts::payments::{
@@ -37,9 +36,6 @@ pub use types::{
     Attention, CreditNote, NextAction, PartAmount, Payment, PaymentCreate, PaymentFailure, PaymentMethod,
     PaymentStatus, Refund, RefundCreate, RefundSettle, RefundStatus,
 };
-
-/// The deadline of calls that no request limits.
-const TIMEOUT: Duration = Duration::from_secs(10);
 
 /// The dependencies of the API, in addition to a client.
 #[derive(Clone)]
@@ -448,7 +444,7 @@ impl Api {
     #[oai(path = "/webhooks/stripe", method = "post", operation_id = "receiveBankEvent")]
     async fn webhook(
         &self,
-        _caller: Caller,
+        caller: Caller,
         /// `t=SECONDS,v1=HEX`
         #[oai(name = "Stripe-Signature", validator(max_length = 2048))]
         signature: Header<String>,
@@ -465,7 +461,7 @@ impl Api {
         let Some(event) = read_event(&body) else {
             return Err(ApiError::bad_request("The body is not an event."));
         };
-        let call = Call::bearer(self.own_token().await?, TIMEOUT);
+        let call = Call { token: Some(self.own_token().await?), ..caller.call() };
         let kind = event.kind.clone();
         let reply = self.call(&call, event).await?;
         tracing::debug!(%kind, parked = reply == BankEventReply::Parked, "bank event");

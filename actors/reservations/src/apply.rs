@@ -92,6 +92,7 @@ pub(crate) fn dispatch(turn: &mut Turn<'_, Reservations>, command: Command) -> R
         Command::RefreshFeed(request) => feeds::refresh(turn, &request)?.into(),
         Command::FeedFetched(request) => feeds::incoming::fetched(turn, request).into(),
         Command::ReplaceFeedKey(request) => edit::replace_feed_key(turn, &request)?.into(),
+        Command::KeepReply(request) => request.json.into(),
         Command::RequestVacuum(_) => turn.request_vacuum().into(),
         Command::WithdrawChange(request) => change::withdraw_change(turn, request)?.into(),
     })

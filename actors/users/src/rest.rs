@@ -26,7 +26,7 @@ use poem::Request;
 use poem_openapi::param::{Header, Query as Parameter};
 use poem_openapi::{Object, OpenApi, Tags};
 use protocol::Timestamp;
-use use_cases::accounts::{AccountError, Accounts, NewAccount};
+use use_cases::accounts::{AccountError, Accounts, NewAccount, call_anonymously};
 use visitor::attempts::AttemptLimits;
 
 edge::problems! {
@@ -89,7 +89,12 @@ impl Api {
         let personal_data =
             PersonalData::new(client.clone(), Arc::clone(&self.credentials), "users", retention);
         let staff = staff::StaffApi { client: client.clone() };
-        (self, staff, lookup::LookupApi { client }, privacy::PrivacyApi { personal_data })
+        (
+            self,
+            staff,
+            lookup::LookupApi { client: client.clone() },
+            privacy::PrivacyApi { client, personal_data },
+        )
     }
 }
 
@@ -339,7 +344,7 @@ impl Api {
         link_token: Json<EmailVerify>,
     ) -> Result<NoContent, ApiError> {
         let request = VerifyEmail { link: link(&self.link_signatures, &link_token.0.token)? };
-        self.client.call(&caller.call(), request).await.map_err(failed)?;
+        call_anonymously(&self.client, &caller.call(), request).await.map_err(failed)?;
         Ok(NoContent)
     }
 

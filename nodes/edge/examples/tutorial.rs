@@ -12,6 +12,12 @@
 //! - Every parameter has a doc comment, unless its type describes it
 //!   (`Limit`, `Cursor`,
 //!   `IfMatch`). The `operation_id` is unique over all services.
+//! - A POST honours `Idempotency-Key` through `caller.call()`: each command gets a key of its own, and a retry gets the stored
+//!   replies. So build the response from replies, and let no read before a command fail because the first attempt has succeeded.
+//!   Commands in any order use `call.part(name)`, and those that only count something `call.preliminary()`. For a result that is
+//!   read from the state, or an operation without a command, see `api_types::first_value`. Return a secret as `Secret`.
+//! - A write to something with a version takes `If-Match`, and its command has the expected version. Other writes refuse the
+//!   header; what they create is `CreatedUnversioned`.
 //! - All methods of one path are in one `#[OpenApi] impl`.
 //! - A list that is not the same for everybody uses `self.cursors.of(&caller)`.
 //! - A change that existing clients could not work with gets a date in `versions.rs`, and the operation compares

@@ -130,11 +130,12 @@ impl Caller {
 
     /// A call to a service on behalf of this caller, under the request's idempotency key if it has one.
     pub fn call(&self) -> Call {
+        let (key, keyed) = self.key.as_ref().and_then(RequestKey::get).unzip();
         Call {
             token: self.token.clone(),
             deadline: self.deadline,
-            key: self.key.as_ref().map(|key| key.key),
-            keyed: self.key.as_ref().map(|key| key.request.clone()),
+            key,
+            keyed,
             request_id: Arc::clone(&self.request_id),
             trace: self.trace.clone(),
             replayed: self.replayed.clone(),

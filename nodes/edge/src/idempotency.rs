@@ -1,6 +1,8 @@
 //! Idempotency keys. Every POST honours `Idempotency-Key` without doing anything for it: the key is read here, and is part of
 //! each [`Caller::call`](crate::Caller::call). Only operations whose reply is a secret refuse it, because replies are stored.
 
+use std::sync::{Arc, OnceLock};
+
 use group::KeyedRequest;
 use poem::Request;
 use poem::http::{HeaderName, Method};
@@ -8,8 +10,10 @@ use poem_openapi::registry::MetaOperation;
 use protocol::codec;
 use serde_json::Value;
 
+use crate::client_address::ClientAddress;
 use crate::error::ApiError;
 use crate::problem::{FieldError, Problem, problem_types};
+use crate::rate_limit::network;
 use crate::response::SECRET;
 
 pub(crate) const HEADER: HeaderName = HeaderName::from_static("idempotency-key");
@@ -32,8 +36,25 @@ pub(crate) enum Idempotency {
 #[derive(Debug, Clone)]
 pub(crate) struct RequestKey {
     /// The client's key, hashed with the path.
-    pub key: u128,
-    pub request: KeyedRequest,
+    key: u128,
+    query: String,
+    /// Set once the body is read. Clones share it.
+    request: Arc<OnceLock<KeyedRequest>>,
+}
+
+/// In the data of a request whose body is left to the operation: see [`Unread`](crate::Unread).
+#[derive(Debug, Clone, Copy)]
+pub(crate) struct BodyUnread;
+
+impl RequestKey {
+    pub(crate) fn set_body(&self, body: &[u8]) {
+        self.request.get_or_init(|| KeyedRequest::new(digest(&self.query, body)));
+    }
+
+    /// The key and the content, once the body is read.
+    pub(crate) fn get(&self) -> Option<(u128, KeyedRequest)> {
+        Some((self.key, self.request.get()?.clone()))
+    }
 }
 
 impl Idempotency {
@@ -54,11 +75,11 @@ impl Idempotency {
         }
     }
 
-    /// Puts the [`RequestKey`] into the data of a request that has one.
+    /// Puts the [`RequestKey`] into the data of a request that has one. `is_public`: the operation needs no token.
     ///
     /// # Errors
     /// 400 for a key that is malformed, repeated or refused, and for a body that is incomplete.
-    pub(crate) async fn read(self, request: &mut Request) -> Result<(), ApiError> {
+    pub(crate) async fn read(self, request: &mut Request, is_public: bool) -> Result<(), ApiError> {
         let mut values = request.headers().get_all(HEADER).iter();
         let Some(key) = values.next().filter(|_| self != Self::Needless) else { return Ok(()) };
         let invalid = |code, detail| {
@@ -75,12 +96,21 @@ impl Idempotency {
         if !(1..=CHARS_MAX).contains(&key.len()) || !key.as_bytes().iter().all(u8::is_ascii_graphic) {
             return invalid("invalid", "must be 1–255 visible ASCII characters");
         }
-        let key = codec::hash128(&[request.uri().path().as_bytes(), key.as_bytes()]);
-        let body = request.take_body().into_bytes().await;
-        let body = body.map_err(|_| ApiError::bad_request("The body is incomplete."))?;
-        let digest = digest(request.uri().query().unwrap_or_default(), &body);
-        request.set_body(body);
-        request.set_data(RequestKey { key, request: KeyedRequest::new(digest) });
+        // Groups keep the keys of callers apart, but all anonymous callers are one there.
+        let address = ClientAddress::of(request).ip.filter(|_| is_public);
+        let client = address.map(|ip| network(ip).to_string()).unwrap_or_default();
+        let key = RequestKey {
+            key: codec::hash128(&[request.uri().path().as_bytes(), key.as_bytes(), client.as_bytes()]),
+            query: request.uri().query().unwrap_or_default().to_owned(),
+            request: Arc::default(),
+        };
+        if request.data::<BodyUnread>().is_none() {
+            let body = request.take_body().into_bytes().await;
+            let body = body.map_err(|_| ApiError::bad_request("The body is incomplete."))?;
+            key.set_body(&body);
+            request.set_body(body);
+        }
+        request.set_data(key);
         Ok(())
     }
 }

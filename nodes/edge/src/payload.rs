@@ -12,6 +12,7 @@ use poem_openapi::types::{ParseFromJSON, ToJSON, Type};
 use poem_openapi::{ApiExtractor, ApiExtractorType, ApiResponse, ExtractParamOptions};
 
 use crate::error::ApiError;
+use crate::idempotency::RequestKey;
 use crate::json::parse_json;
 use crate::problem::{FieldError, Problem, problem_types};
 use crate::validate::{self, Nulls};
@@ -203,9 +204,9 @@ impl<'a, T: ParseFromJSON> ApiExtractor<'a> for Json<T> {
 }
 
 /// A JSON body that is read only when the operation asks for it, after it has authorised the sender. For paths with a
-/// [`Server::body_limit`](crate::Server::body_limit).
+/// [`Server::body_limit`](crate::Server::body_limit). Only calls that are made after [`Unread::read`] have the idempotency key.
 #[derive(Debug)]
-pub struct Unread<T>(poem::Body, PhantomData<fn() -> T>);
+pub struct Unread<T>(poem::Body, Option<RequestKey>, PhantomData<fn() -> T>);
 
 impl<T: ParseFromJSON> Unread<T> {
     /// Reads and parses the body.
@@ -215,6 +216,9 @@ impl<T: ParseFromJSON> Unread<T> {
     pub async fn read(self) -> Result<T, ApiError> {
         let bytes =
             self.0.into_bytes().await.map_err(|_| ApiError::bad_request("The body is incomplete."))?;
+        if let Some(key) = &self.1 {
+            key.set_body(&bytes);
+        }
         parse(&bytes, Nulls::Absent)
     }
 }
@@ -238,7 +242,7 @@ impl<'a, T: ParseFromJSON> ApiExtractor<'a> for Unread<T> {
         _options: ExtractParamOptions<()>,
     ) -> poem::Result<Self> {
         check_content_type(request)?;
-        Ok(Self(body.take()?, PhantomData))
+        Ok(Self(body.take()?, request.data().cloned(), PhantomData))
     }
 }
 

@@ -166,8 +166,7 @@ pub struct MadeClient {
 impl Clients {
     /// Create a client
     ///
-    /// The response contains the secret, which cannot be read again. Therefore this operation has no `Idempotency-Key`:
-    /// a repeated response would have to be stored. If you create a client twice, revoke one of them.
+    /// The response contains the secret, which cannot be read again. If you create a client twice, revoke one of them.
     #[oai(path = "/clients", method = "post", operation_id = "createClient")]
     async fn create(
         &self,

@@ -24,6 +24,7 @@ mod hotel;
 mod invalid;
 mod invoice;
 mod invoiced;
+mod kept_reply;
 mod link;
 mod list;
 mod mandate;
@@ -104,6 +105,7 @@ pub use invoice::{
     IssueInvoice, ListInvoices, ListReservationInvoices, Recipient, Seller, VatAmount,
 };
 pub use invoiced::Invoiced;
+pub use kept_reply::KeepReply;
 pub use link::{BookingLink, GetGuestContact, GuestContact, RevokeLinks, SendLink, booking_path};
 pub use list::{DayList, GetDayList, ListBy, ListReservations, Position, ReservationPage, merge_pages};
 pub use mandate::Mandate;
@@ -239,6 +241,7 @@ protocol::contract! {
         ChargePostponed,
         ReconcileMark,
         Reindex,
+        KeepReply,
     }
 
     /// The replies to commands.
@@ -258,6 +261,7 @@ protocol::contract! {
         Recorded(Vec<Recorded>),
         Invoice(InvoiceStatus),
         Feed(Feed),
+        Kept(String),
     }
 
     /// Queries.

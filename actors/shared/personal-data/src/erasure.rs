@@ -162,7 +162,10 @@ impl PersonalData {
         // Collecting the records may have used up the caller's time.
         let caller = Call { deadline: Call::anonymous(crate::TIMEOUT).deadline, ..caller.clone() };
         self.client.call(&caller, erase.clone()).await?;
-        self.complete(records, erase).await?;
+        // A retry may have found newer records, which the first command did not cover. The outbox completes that one.
+        if !caller.replayed.as_ref().is_some_and(group::Replayed::get) {
+            self.complete(records, erase).await?;
+        }
         Ok(Ok(self.result(records)))
     }
 

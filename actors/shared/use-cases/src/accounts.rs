@@ -3,13 +3,14 @@
 use contracts::users::{
     Account, AccountEmail, ChangeEmail, ChangePassword, CloseAccount, GetSecondFactor, HashPassword,
     ListPasskeys, MailLink, NewPassword, PersonName, Refusal, Register, RequestPasswordReset, ResetPassword,
-    VerifyPassword,
+    Users, VerifyPassword,
 };
 use domain::UserId;
 use edge::ClientAddress;
-use group::{Call, Client, Failure};
+use group::{Call, Client, Failure, Unavailable, Why};
 use input::{Faults, Input};
 use personal_data::{Erased, Export, Obstacle, PersonalData};
+use protocol::Variant;
 use visitor::attempts::{AttemptLimits, AttemptRefused};
 
 /// An account to create.
@@ -70,19 +71,21 @@ impl Accounts {
         let NewAccount { name, email, password } = account;
         self.attempts.mail(self.address).await.map_err(AccountError::Limited)?;
         let password_hash = hash(&self.client, &self.call, password).await?;
-        Ok(self.client.call(&self.anonymous(), Register { email, name, password_hash, language }).await?)
+        Ok(call_anonymously(&self.client, &self.call, Register { email, name, password_hash, language })
+            .await?)
     }
 
     /// Mails a link to set a password, if the address has an account.
     pub async fn request_reset(&self, email: String) -> Result<()> {
         self.attempts.mail(self.address).await.map_err(AccountError::Limited)?;
-        Ok(self.client.call(&self.anonymous(), RequestPasswordReset { email }).await?)
+        Ok(call_anonymously(&self.client, &self.call, RequestPasswordReset { email }).await?)
     }
 
     /// Sets a password with such a link, which ends all sessions. The owner can then sign in from here while others are guessing.
     pub async fn reset_password(&self, link: MailLink, password: String) -> Result<()> {
         let password_hash = hash(&self.client, &self.call, password).await?;
-        let account = self.client.call(&self.anonymous(), ResetPassword { link, password_hash }).await?;
+        let account =
+            call_anonymously(&self.client, &self.call, ResetPassword { link, password_hash }).await?;
         self.attempts.trust(&account.email, self.address).await;
         Ok(())
     }
@@ -153,10 +156,21 @@ impl Accounts {
         self.attempts.succeeded(attempt).await;
         Ok(())
     }
+}
 
-    fn anonymous(&self) -> Call {
-        Call { token: None, ..self.call.clone() }
+/// Sends a command that needs no token. Anonymous callers share one quota of idempotency keys. If it is used up, the command goes
+/// without its key, so that nobody can keep others from registering.
+pub async fn call_anonymously<M: Variant<Contract = Users> + Clone>(
+    client: &Client,
+    call: &Call,
+    request: M,
+) -> Result<M::Reply, Failure<Refusal>> {
+    let call = Call { token: None, ..call.clone() };
+    match client.call(&call, request.clone()).await {
+        Err(Failure::Unavailable(Unavailable { why: Why::TooManyKeys, .. })) => {}
+        result => return result,
     }
+    client.call(&Call { key: None, keyed: None, ..call }, request).await
 }
 
 /// Hashes a password with a query to `users`, so that commands contain the hash only. `call` is that of `ui` or `users`.

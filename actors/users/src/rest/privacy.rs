@@ -10,6 +10,7 @@ use super::{STILL_NEEDED, Tag, failed};
 
 /// The operations.
 pub struct PrivacyApi {
+    pub(super) client: group::Client,
     pub(super) personal_data: PersonalData,
 }
 
@@ -63,10 +64,12 @@ impl PrivacyApi {
         let erased = accounts::erase(&self.personal_data, &call, &call, Some(request.0.email))
             .await
             .map_err(failed)?;
-        erased.map(Json).map_err(|obstacles| {
+        let erased = erased.map_err(|obstacles| {
             let reasons: Vec<_> = obstacles.iter().take(10).map(ToString::to_string).collect();
-            Problem::new(&STILL_NEEDED).detail(reasons.join(" ")).into()
-        })
+            Problem::new(&STILL_NEEDED).detail(reasons.join(" "))
+        })?;
+        // A retry finds nothing to erase.
+        api_types::first_value(&self.client, &call, protocol::Slot::default(), erased).await.map(Json)
     }
 }
 

@@ -16,6 +16,7 @@ use tokio::time::Instant;
 use crate::backups::BackupFiles;
 use crate::history::History;
 use crate::local_view::LocalView;
+use crate::replies::Replies;
 use crate::view::{self, ClusterIdentity};
 use crate::{Dependencies, Guard, LocalNode, SecurityLog, TakeOver, problems};
 
@@ -55,6 +56,8 @@ pub struct Context {
     pub remove_erased_files: crate::RemoveErasedFiles,
     /// Records exports.
     pub security_log: Arc<dyn SecurityLog>,
+    /// For retries of operations that are no command.
+    pub replies: Replies,
 }
 
 impl Context {
@@ -86,6 +89,7 @@ impl Context {
             backups,
             remove_erased_files,
             security_log,
+            replies: Replies::default(),
         }
     }
 

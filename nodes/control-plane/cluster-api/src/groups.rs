@@ -73,6 +73,10 @@ impl GroupsApi {
         release: Json<Release>,
     ) -> Result<NoContent, ApiError> {
         let (context, by) = self.0.authorize(&caller, MANAGE)?;
+        let attempt = context.replies.begin(caller.call(), &by).await?;
+        if let Some(first) = attempt.first_reply() {
+            return Ok(first);
+        }
         let group = format!("{}/{}", service.0, shard.0);
         let parked =
             context.local_view().leader(&group).map(|(_, leader)| leader.parked.clone()).unwrap_or_default();
@@ -85,7 +89,7 @@ impl GroupsApi {
         let again = release.0.action == ReleaseAction::Retry;
         context.release(&group, row.0, again).await?;
         tracing::warn!(group, row = row.0, again, by = by.subject, "audit: parked row released");
-        Ok(NoContent)
+        Ok(attempt.keep(NoContent))
     }
 
     /// Skip a log entry
@@ -109,6 +113,10 @@ impl GroupsApi {
         index: Path<u64>,
     ) -> Result<NoContent, ApiError> {
         let (context, by) = self.0.authorize(&caller, RECOVER)?;
+        let attempt = context.replies.begin(caller.call(), &by).await?;
+        if let Some(first) = attempt.first_reply() {
+            return Ok(first);
+        }
         let (group, index, view) = (format!("{}/{}", service.0, shard.0), index.0, context.local_view());
         let mut stopped_at = view.replicas(&group).filter_map(|(_, replica)| replica.poison);
         let poison = stopped_at.find(|poison| poison.index == index);
@@ -126,7 +134,7 @@ impl GroupsApi {
         })?;
         tracing::warn!(group, index, by = by.subject, "audit: log entry skipped");
         context.record(&caller, &group, Operation::EntrySkipped { index });
-        Ok(NoContent)
+        Ok(attempt.keep(NoContent))
     }
 
     /// Recover a group from one replica
@@ -145,6 +153,10 @@ impl GroupsApi {
         recovery: Json<Recovery>,
     ) -> Result<Json<GroupResponse>, ApiError> {
         let (context, by) = self.0.authorize(&caller, RECOVER)?;
+        let attempt = context.replies.begin(caller.call(), &by).await?;
+        if let Some(first) = attempt.first_reply() {
+            return Ok(first);
+        }
         let Recovery { on, accept_data_loss, force } = recovery.0;
         let name = format!("{}/{}", service.0, shard.0);
         if context.is_single_node() {
@@ -171,7 +183,7 @@ impl GroupsApi {
         };
         let recovered = RecordRecovery { group: name.clone(), node: on, replica };
         record(context, &caller, recovered).await?;
-        group(context, &caller, &name).await.map(Json)
+        Ok(attempt.keep(Json(group(context, &caller, &name).await?)))
     }
 }
 

@@ -32,6 +32,7 @@ mod peers;
 mod problems;
 mod processes;
 mod rebalance;
+mod replies;
 mod settings;
 mod tasks;
 mod tokens;

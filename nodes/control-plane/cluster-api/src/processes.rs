@@ -51,6 +51,10 @@ impl ProcessesApi {
         // Without `auth`, an operator has a token for recovering groups, and starting a node is the better recovery.
         let access = if change == ProcessChange::Start { RECOVER } else { MANAGE };
         let (context, by) = self.0.authorize(caller, access)?;
+        let attempt = context.replies.begin(caller.call(), &by).await?;
+        if let Some(first) = attempt.first_reply() {
+            return Ok(first);
+        }
         if !context.local.has_processes() {
             let detail = "Start and stop the nodes where they run: with systemd, Kubernetes or on their command lines.";
             return Err(Problem::new(&problems::NO_PROCESSES).detail(detail).into());
@@ -70,6 +74,6 @@ impl ProcessesApi {
         if change == ProcessChange::Start {
             context.record(caller, &node, Operation::NodeStarted);
         }
-        Ok(NoContent)
+        Ok(attempt.keep(NoContent))
     }
 }

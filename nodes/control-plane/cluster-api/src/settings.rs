@@ -42,7 +42,11 @@ impl SettingsApi {
         #[oai(scope = "edge::scope::CLUSTER_MANAGE")] caller: SignedIn,
         configure: MergePatch<Configure>,
     ) -> Result<Json<Configured>, ApiError> {
-        let (context, _) = self.0.authorize(&caller, MANAGE)?;
+        let (context, by) = self.0.authorize(&caller, MANAGE)?;
+        let attempt = context.replies.begin(caller.call(), &by).await?;
+        if let Some(first) = attempt.first_reply() {
+            return Ok(first);
+        }
         let configure = configure.0;
         let before = current(context, &caller).await?;
         let after = changed(&before, &configure)?;
@@ -63,7 +67,7 @@ impl SettingsApi {
                 .call(&caller.call(), ConfigureCluster { settings: after, force: configure.force })
                 .await?;
         }
-        Ok(Json(configured))
+        Ok(attempt.keep(Json(configured)))
     }
 }
 

@@ -33,7 +33,11 @@ impl VacuumApi {
         &self,
         #[oai(scope = "edge::scope::CLUSTER_MANAGE")] caller: SignedIn,
     ) -> Result<Json<VacuumProgress>, ApiError> {
-        let (context, _) = self.0.authorize(&caller, MANAGE)?;
+        let (context, by) = self.0.authorize(&caller, MANAGE)?;
+        let attempt = context.replies.begin(caller.call(), &by).await?;
+        if let Some(first) = attempt.first_reply() {
+            return Ok(first);
+        }
         let here = context.local.name();
         let view = Arc::clone(&context.node.cluster_view().borrow());
         let asked = view.nodes.keys().filter(|name| **name != here).map(|name| async {
@@ -45,7 +49,7 @@ impl VacuumApi {
         let own = tokio::task::spawn_blocking(move || vacuum_now(&node, &files));
         let mut nodes = join_all(asked).await;
         nodes.push((here, own.await.map_err(|error| error.to_string())));
-        Ok(Json(progress(&nodes)))
+        Ok(attempt.keep(Json(progress(&nodes))))
     }
 }
 

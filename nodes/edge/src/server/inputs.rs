@@ -34,7 +34,7 @@ pub(crate) struct Inputs {
     query: Vec<QueryParameter>,
     headers: Vec<(HeaderName, String)>,
     /// Whether a request without a token is answered with 401 in any case.
-    needs_token: bool,
+    pub needs_token: bool,
     /// Whether unknown parameters are ignored (RFC 6749, 3.1).
     ignores_unknown: bool,
     /// The media types of successful responses; none if they have no body.

@@ -184,6 +184,9 @@ impl<E: Endpoint<Output = Response>> Middleware<E> {
                 Err(_) => return ApiError::new(&problem_types::TIMED_OUT).into_response(),
             }
         }
+        if own_limit.is_some() {
+            request.set_data(crate::idempotency::BodyUnread);
+        }
         request.set_data(Deadline(tokio::time::Instant::now() + deadline));
         request.set_data(self.shutdown.clone());
         let sent = request.uri().clone();

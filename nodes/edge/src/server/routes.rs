@@ -91,7 +91,8 @@ impl PathItem {
         }
         // 401 has precedence, and a body is not read for an anonymous caller that will get it.
         if !operation.inputs.lacks_token(&request)
-            && let Err(error) = operation.inputs.idempotency.read(&mut request).await
+            && let Err(error) =
+                operation.inputs.idempotency.read(&mut request, !operation.inputs.needs_token).await
         {
             return error.into_response();
         }

@@ -139,6 +139,9 @@ impl Api {
             RoomWarning::Occupied(_) => Warning::RoomOccupied,
             RoomWarning::Dirty(_) => Warning::RoomDirty,
         });
+        // After the check-in, the guests occupy their own rooms.
+        let warnings: Vec<_> = warnings.collect();
+        let warnings = api_types::first_value(&self.0.client, &call, found.hotel.slot(), warnings).await?;
         let done =
             self.set_status(&caller, &reservation_id, |reservation| CheckIn { reservation, expect }).await?;
         Ok(WithETag { value: done.value.with_warnings(warnings), ..done })

@@ -8,6 +8,7 @@ use edge::{ApiError, Problem, problem_types};
 use futures::StreamExt as _;
 use group::Call;
 use poem_openapi::{Enum, Object};
+use protocol::Slot;
 use use_cases::hotels::{self, Imported};
 
 use super::operations::rejection;
@@ -125,10 +126,19 @@ pub(in crate::rest) async fn import(
             .detail("A request takes at most 200 properties.")
             .into());
     }
+    api_types::claim_key(&shared.client, call, Slot::default()).await?;
     let mut seen = BTreeSet::new();
     let read: Vec<_> = items.into_iter().map(|(number, item)| (number, read(&item, &mut seen))).collect();
     let written = futures::stream::iter(read).map(|(line, hotel)| write(shared, call, line, hotel));
-    let items: Vec<ImportResult> = written.buffered(CONCURRENCY).collect().await;
+    let mut items: Vec<ImportResult> = written.buffered(CONCURRENCY).collect().await;
+    // A retry finds its own hotels, and would report them as unchanged. It may also complete items that have failed.
+    let statuses: Vec<_> = items.iter().map(|item| item.status).collect();
+    let statuses = api_types::first_value(&shared.client, call, Slot::default(), statuses).await?;
+    for (item, first) in items.iter_mut().zip(statuses) {
+        if ![item.status, first].contains(&ImportStatus::Failed) {
+            item.status = first;
+        }
+    }
     let count =
         |status| u32::try_from(items.iter().filter(|item| item.status == status).count()).unwrap_or(u32::MAX);
     Ok(ImportResults {
@@ -164,6 +174,7 @@ async fn write(
 ) -> ImportResult {
     let hotel = read.as_ref().ok().map(|read| &read.input.hotel);
     let (reference, hotel_id) = hotel.map(|hotel| (hotel.reference.clone(), hotel.id.to_string())).unzip();
+    let call = &call.part(&line.to_string());
     let warnings = hotel.and_then(warnings::of);
     let imported =
         async { hotels::import(&shared.client, call, &*read?).await.map_err(|why| rejection(why, "")) };

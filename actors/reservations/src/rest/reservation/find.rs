@@ -2,7 +2,9 @@
 
 use contracts::reservations::BookingNumber;
 use edge::{ApiError, Caller, ClientAddress, Json, NoContent};
+use group::Call;
 use poem_openapi::{Object, OpenApi};
+use protocol::Slot;
 
 use crate::rest::{Shared, Tag};
 
@@ -30,7 +32,7 @@ impl Api {
     async fn find(
         &self,
         request: &poem::Request,
-        _caller: Caller,
+        caller: Caller,
         sought: Json<ReservationFind>,
     ) -> Result<NoContent, ApiError> {
         let ReservationFind { booking_number, email } = sought.0;
@@ -39,7 +41,11 @@ impl Api {
         })?;
         self.0.attempts.mail(ClientAddress::of(request)).await?;
         let call = self.0.service_call().await?;
-        use_cases::find_booking::mail_link(self.0.client.clone(), call, number, email);
+        // The key is not on the command that mails the link: a replayed response would show that there is a booking.
+        let keyed = Call { token: call.token.clone(), ..caller.call() };
+        if !api_types::claim_key(&self.0.client, &keyed, Slot::default()).await? {
+            use_cases::find_booking::mail_link(self.0.client.clone(), call, number, email);
+        }
         Ok(NoContent)
     }
 }

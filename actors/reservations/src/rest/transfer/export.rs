@@ -155,6 +155,9 @@ impl Api {
                 RecordOutcome::Unchanged => result.unchanged += 1,
             }
         }
+        if !dry_run {
+            result = api_types::first_value(&self.0.client, &call, hotel.id.slot(), result).await?;
+        }
         if !dry_run && result.created > 0 {
             self.0.call(&call, record).await?;
         }

@@ -289,20 +289,30 @@ impl Api {
         let (call, ReservationImport { csv, columns, dry_run }) = (caller.call(), file.0);
         let hotel = self.0.hotel(&call, api_types::id_in_path(&hotel_id)?).await?;
         let mode = if dry_run { Mode::DryRun } else { Mode::Import };
+        if !dry_run {
+            api_types::claim_key(&self.0.client, &call, hotel.id.slot()).await?;
+        }
+        // The retry of an interrupted import has fewer rows, so its commands are not those of the first attempt. The references
+        // of the rows keep them from being recorded twice.
+        let unkeyed = group::Call { key: None, keyed: None, ..call.clone() };
         let Summary { created, unchanged, errors, overbooked } = match Sheet::read(&csv) {
             Ok(sheet) => {
-                import::run(&self.0.client, &call, &hotel, &sheet, &columns.unwrap_or_default(), mode)
+                import::run(&self.0.client, &unkeyed, &hotel, &sheet, &columns.unwrap_or_default(), mode)
                     .await
                     .map_err(|failure| edge::api_error::<Refusal>(failure, problem))?
             }
             Err(error) => Summary { errors: vec![error], ..Summary::default() },
         };
-        Ok(Json(ReservationImportResult {
+        let result = ReservationImportResult {
             imported: !dry_run && errors.is_empty(),
             created,
             unchanged,
             errors: errors.into_iter().map(Into::into).collect(),
             overbooked_lines: overbooked,
-        }))
+        };
+        if !result.imported {
+            return Ok(Json(result));
+        }
+        api_types::first_value(&self.0.client, &call, hotel.id.slot(), result).await.map(Json)
     }
 }

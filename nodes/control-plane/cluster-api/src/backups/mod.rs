@@ -62,6 +62,10 @@ impl BackupsApi {
         #[oai(scope = "edge::scope::CLUSTER_MANAGE")] caller: SignedIn,
     ) -> Result<Accepted<BackupResponse>, ApiError> {
         let (context, by) = self.0.authorize(&caller, MANAGE.sensitive())?;
+        let attempt = context.replies.begin(caller.call(), &by).await?;
+        if let Some(first) = attempt.first_reply() {
+            return Ok(first);
+        }
         context.check_disk(&caller).await?;
         let id = files::new_id(&context.local.name(), Timestamp::wall_clock());
         if !context.backups.begin(&id) {
@@ -71,7 +75,8 @@ impl BackupsApi {
         tracing::warn!(by = by.subject, id, "audit: backup started");
         context.record(&caller, &id, Operation::BackupCreated);
         tokio::spawn(write(context.clone(), Principal::clone(&by), id.clone()));
-        context.backups.get(&id).map(accepted).ok_or_else(|| ApiError::unavailable(1))
+        let begun = context.backups.get(&id).ok_or_else(|| ApiError::unavailable(1))?;
+        Ok(attempt.keep(accepted(begun)))
     }
 
     /// Get a backup
@@ -128,16 +133,20 @@ impl BackupsApi {
         /// The backup's id
         backup_id: Path<String>,
     ) -> Result<Accepted<BackupResponse>, ApiError> {
-        let (context, _) = self.0.authorize(&caller, MANAGE)?;
+        let (context, by) = self.0.authorize(&caller, MANAGE)?;
+        let attempt = context.replies.begin(caller.call(), &by).await?;
+        if let Some(first) = attempt.first_reply() {
+            return Ok(first);
+        }
         let found = context.complete_backup(&backup_id.0).await?;
         if found.node != context.local.name() {
             let request = PeerRequest::VerifyBackup { id: found.id.clone() };
             if !context.peer::<bool>(&found.node, request).await? {
                 return Err(no_such_backup());
             }
-            return context.backup(&found.id).await.map(accepted);
+            return Ok(attempt.keep(accepted(context.backup(&found.id).await?)));
         }
-        context.backups.verify(&found.id).map(accepted).ok_or_else(no_such_backup)
+        Ok(attempt.keep(accepted(context.backups.verify(&found.id).ok_or_else(no_such_backup)?)))
     }
 
     /// Download a backup
