@@ -13,7 +13,7 @@ use super::waiting::reported;
 pub(super) const TIMEOUT: Duration = Duration::from_secs(120);
 
 /// A page of a list.
-#[derive(Debug, Deserialize)]
+#[derive(Debug, Serialize, Deserialize)]
 pub struct Page<T> {
     pub items: Vec<T>,
     pub next_cursor: Option<String>,

@@ -18,8 +18,8 @@ use contracts::pdf::{self, RenderDocument};
 use contracts::reservations::{GetGuestContact, GetPayable};
 use domain::{PaymentId, ReservationId};
 use edge::{
-    ApiError, Caller, Created, Cursor, Cursors, IfMatch, Json, Limit, Page, Prefer, PreferenceApplied,
-    Problem, SignedIn, WithETag,
+    ApiError, Caller, Created, Cursor, Cursors, IfMatch, Json, Limit, OptionalLimit, Page, Paging, Prefer,
+    PreferenceApplied, Problem, SignedIn, WithETag,
 };
 use group::{Call, Client, Credentials, Failure};
 use poem_openapi::param::{Header, Path, Query};
@@ -403,10 +403,13 @@ impl Api {
         caller: SignedIn,
         /// The payment
         payment_id: Path<String>,
+        limit: Query<OptionalLimit>,
+        #[oai(name = "cursor")] paging: Paging,
     ) -> Result<Json<Page<CreditNote>>, ApiError> {
         let payment =
             self.call(&caller.call(), GetPayment { payment: api_types::id_in_path(&payment_id)? }).await?;
-        Ok(Json(Page::single(payment.credit_notes.into_iter().map(CreditNote::from).collect())))
+        let notes = payment.credit_notes.into_iter().map(CreditNote::from).collect();
+        paging.page(&self.settings.cursors, limit.0, notes, |note: &CreditNote| note.number.clone()).map(Json)
     }
 
     /// Get a credit note as PDF

@@ -89,6 +89,7 @@ fn of_reply(reply: &Reply) -> Option<Slot> {
         Reply::Invoice(status) => Some(status.invoice.content.id.slot()),
         Reply::Feed(feed) => Some(feed.id.slot()),
         Reply::Done(())
+        | Reply::Kept(_)
         | Reply::Imported(_)
         | Reply::Admission(_)
         | Reply::TestClock(_)

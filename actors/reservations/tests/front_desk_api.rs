@@ -152,3 +152,52 @@ async fn a_check_in_at_the_wrong_time_says_when_it_is_possible() {
     assert_eq!(late.json["from"], json!(format!("{first} 00:00")));
     assert_eq!(late.json["until"], json!(format!("{} 11:00", first.plus_days(1))));
 }
+
+/// Adds a room for the doubles, and returns its path.
+async fn add_room(api: &TestApi, number: &str) -> String {
+    let room = json!({"number": number, "room_type_id": offers(api, 5, 1).await[0]["room_type_id"]});
+    api.post(&staff(hotel()), &format!("/v1/properties/{}/rooms", hotel()), room).await.location.unwrap()
+}
+
+#[tokio::test]
+async fn actions_compare_the_version_of_their_resource() {
+    let (api, clerk) = (opened().await, staff(hotel()));
+    let room = add_room(&api, "1").await;
+    let reservation = format!("/v1/reservations/{}", paid(&api, 3).await);
+    for (resource, method, action, body) in [
+        (&room, "PUT", "condition", json!({"condition": "inspected"})),
+        (&reservation, "POST", "check-in", json!({})),
+        (&reservation, "POST", "check-out", json!({})),
+    ] {
+        let (path, before) = (format!("{resource}/{action}"), api.get(&clerk, resource).await.etag.unwrap());
+        // The second attempt is based on the version that the first one has replaced.
+        for (tag, status) in [("\"999999\"", 412), (before.as_str(), 200), (before.as_str(), 412)] {
+            let answer = api.send(&clerk, method, &path, Some(body.to_string()), &[("If-Match", tag)]).await;
+            assert_eq!(answer.status, status, "{action} {tag}: {}", answer.text);
+        }
+    }
+}
+
+#[tokio::test]
+async fn a_retry_does_not_report_the_effects_of_its_first_attempt() {
+    let (api, admin) = (opened().await, administrator());
+    add_room(&api, "1").await;
+    let check_in = format!("/v1/reservations/{}/check-in", paid(&api, 3).await);
+    let file = api.get(&admin, &format!("/v1/properties/{}/export/hotel.jsonl", hotel())).await;
+    let mut line = file.json;
+    line["stars"] = json!(5);
+    let send = async |path: &str, body: &Value| {
+        api.send(&admin, "POST", path, Some(body.to_string()), &[("Idempotency-Key", "once")]).await
+    };
+    for (path, body, member, expected) in [
+        (check_in.as_str(), json!({}), "warnings", Value::Null),
+        ("/v1/properties/import", line.clone(), "updated", json!(1)),
+    ] {
+        for attempt in 1..=2 {
+            let answer = send(path, &body).await;
+            assert_eq!((answer.status, &answer.json[member]), (200, &expected), "{attempt}: {}", answer.text);
+        }
+    }
+    line["reference"] = json!("other");
+    assert_eq!(send("/v1/properties/import", &line).await.json["type"], "/problems/idempotency-key-reused");
+}

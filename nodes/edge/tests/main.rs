@@ -1,5 +1,6 @@
 //! Integration tests of `edge`.
 
+mod conventions;
 mod documents;
 mod fast_path;
 mod in_process;

@@ -20,13 +20,13 @@ mod tables;
 mod watch;
 
 use clap::{Args, Subcommand};
-use cluster_model::{ClusterResponse, ClusterState, Groups, Nodes};
+use cluster_model::{ClusterResponse, ClusterState, GroupResponse, NodeResponse};
 use serde::Serialize;
 use serde::de::DeserializeOwned;
 
 use crate::commands::output;
 use crate::commands::process::Unhealthy;
-use admin_client::OperatorAccess;
+use admin_client::{OperatorAccess, Page};
 
 /// Commands for a cluster.
 #[derive(Debug, Subcommand)]
@@ -93,11 +93,11 @@ pub async fn run(arguments: Arguments) -> anyhow::Result<()> {
             }
         }
         Arguments::Nodes(reading) => {
-            let found: Nodes = reading.get("/v1/cluster/nodes").await?;
+            let found: Page<NodeResponse> = reading.get("/v1/cluster/nodes").await?;
             show(&found, reading.json, |nodes| println!("{}", tables::nodes(&nodes.items)))
         }
         Arguments::Groups(reading) => {
-            let found: Groups = reading.get("/v1/cluster/groups").await?;
+            let found: Page<GroupResponse> = reading.get("/v1/cluster/groups").await?;
             show(&found, reading.json, |groups| println!("{}", tables::groups(&groups.items)))
         }
         Arguments::Watch(reading) => watch::run(&reading.access, reading.json).await,

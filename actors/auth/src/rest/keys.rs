@@ -4,7 +4,7 @@ use std::time::Duration;
 
 use api_types::scope;
 use contracts::auth::{ListIdTokenKeys, ListKeys, PublishedKey, RotateKeys, WithdrawKey};
-use edge::{ApiError, Instant, Json, NoContent, SignedIn};
+use edge::{ApiError, Cursors, Instant, Json, NoContent, OptionalLimit, Page, Paging, SignedIn};
 use group::{Call, Client};
 use poem_openapi::{Enum, Object, OpenApi, param};
 use protocol::Timestamp;
@@ -19,6 +19,7 @@ const POLL_EVERY: Duration = Duration::from_millis(50);
 
 pub(super) struct Keys {
     pub client: Client,
+    pub cursors: Cursors,
 }
 
 /// Where a key is in its life.
@@ -60,31 +61,26 @@ pub struct SigningKeyBody {
     pub retired_at: Option<Instant>,
 }
 
-/// The keys that sign tokens, those of access tokens first, oldest first.
-#[derive(Debug, Clone, Object)]
-#[oai(rename = "SigningKeyList")]
-pub struct SigningKeys {
-    /// All keys whose tokens are accepted.
-    pub items: Vec<SigningKeyBody>,
-}
-
 #[OpenApi(prefix_path = "/v1", tag = "Tag::Keys")]
 impl Keys {
     /// List signing keys
     ///
-    /// Oldest first. The keys themselves are at `GET /oauth/keys`.
+    /// All keys whose tokens are accepted: those of access tokens first, oldest first. The keys themselves are at `GET /oauth/keys`.
     #[oai(path = "/keys", method = "get", operation_id = "listSigningKeys")]
     async fn list(
         &self,
         #[oai(scope = "scope::CLUSTER_READ")] caller: SignedIn,
-    ) -> Result<Json<SigningKeys>, ApiError> {
+        limit: param::Query<OptionalLimit>,
+        #[oai(name = "cursor")] paging: Paging,
+    ) -> Result<Json<Page<SigningKeyBody>>, ApiError> {
         // The list of public keys needs no token, so the scope is checked with a list that needs it.
         let authorized = contracts::auth::ListClients { after: None, limit: 1 };
         self.client
             .call(&caller.call(), authorized)
             .await
             .map_err(|failure| edge::api_error(failure, problem))?;
-        Ok(Json(body(self.keys(&caller.call()).await?)))
+        let keys = body(self.keys(&caller.call()).await?);
+        paging.page(&self.cursors, limit.0, keys, |key| key.id.clone()).map(Json)
     }
 
     /// Rotate signing keys
@@ -96,7 +92,7 @@ impl Keys {
     async fn rotate(
         &self,
         #[oai(scope = "scope::CLUSTER_MANAGE")] caller: SignedIn,
-    ) -> Result<Json<SigningKeys>, ApiError> {
+    ) -> Result<Json<Page<SigningKeyBody>>, ApiError> {
         let call = caller.call();
         self.client.call(&call, RotateKeys).await.map_err(|failure| edge::api_error(failure, problem))?;
         let deadline = tokio::time::Instant::now() + GENERATED_WITHIN;
@@ -109,7 +105,7 @@ impl Keys {
             };
             let all = announced(Purpose::AccessToken) && announced(Purpose::IdToken);
             if all || tokio::time::Instant::now() > deadline {
-                return Ok(Json(body(keys)));
+                return Ok(Json(Page::single(body(keys))));
             }
             tokio::time::sleep(POLL_EVERY).await;
         }
@@ -141,7 +137,7 @@ impl Keys {
     }
 }
 
-fn body(keys: Vec<(Purpose, PublishedKey)>) -> SigningKeys {
+fn body(keys: Vec<(Purpose, PublishedKey)>) -> Vec<SigningKeyBody> {
     let now = Timestamp::wall_clock();
     let items = keys.into_iter().map(|(purpose, key)| SigningKeyBody {
         purpose,
@@ -150,7 +146,7 @@ fn body(keys: Vec<(Purpose, PublishedKey)>) -> SigningKeys {
         active_from: key.active_from.into(),
         retired_at: key.retired_at.map(Into::into),
     });
-    SigningKeys { items: items.collect() }
+    items.collect()
 }
 
 fn state(key: &PublishedKey, now: Timestamp) -> KeyState {

@@ -110,9 +110,9 @@ pub fn api(dependencies: Dependencies) -> impl OpenApi + use<> {
         registration::Register,
         discovery::Discovery { context },
         user_info::UserInfoEndpoint { client: client.clone() },
-        clients::Clients { client: client.clone(), cursors },
-        keys::Keys { client: client.clone() },
-        own_sessions::Sessions { client },
+        clients::Clients { client: client.clone(), cursors: cursors.clone() },
+        keys::Keys { client: client.clone(), cursors: cursors.clone() },
+        own_sessions::Sessions { client, cursors },
     )
 }
 

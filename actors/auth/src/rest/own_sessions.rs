@@ -4,7 +4,10 @@ use api_types::scope;
 use contracts::auth::{
     AuthorizedApp, BearerToken, EndOwnSessions, ListOwnSessions, OwnSession, OwnSessions, Refusal,
 };
-use edge::{ApiError, Instant, Json, NoContent, Problem, SignedIn, problem_types};
+use edge::{
+    ApiError, Cursors, Instant, Json, NoContent, OptionalLimit, Page, Paging, Problem, SignedIn,
+    problem_types,
+};
 use group::{Client, Failure};
 use poem_openapi::{Object, OpenApi, param};
 
@@ -12,6 +15,7 @@ use super::{Tag, clients};
 
 pub(super) struct Sessions {
     pub client: Client,
+    pub cursors: Cursors,
 }
 
 /// A session: a browser that is signed in, or an app that has access.
@@ -40,14 +44,6 @@ pub struct SessionBody {
     pub expires_at: Instant,
 }
 
-/// The sessions of a user.
-#[derive(Debug, Clone, Object)]
-#[oai(rename = "SessionList")]
-pub struct SessionsBody {
-    /// All active sessions, the latest first.
-    pub items: Vec<SessionBody>,
-}
-
 /// An app to which the user has granted access.
 #[derive(Debug, Clone, Object)]
 #[oai(rename = "AuthorizedApp")]
@@ -66,26 +62,24 @@ pub struct AppBody {
     pub refreshed_at: Instant,
 }
 
-/// The apps to which a user has granted access.
-#[derive(Debug, Clone, Object)]
-#[oai(rename = "AuthorizedAppList")]
-pub struct AppsBody {
-    /// All apps, by client id.
-    pub items: Vec<AppBody>,
-}
-
 #[OpenApi(prefix_path = "/v1", tag = "Tag::Sessions")]
 impl Sessions {
     /// List your sessions
     ///
-    /// Browsers that are signed in, and apps that have access. A user has at most 50.
+    /// Browsers that are signed in, and apps that have access, the latest first. A user has at most 50.
     #[oai(path = "/sessions", method = "get", operation_id = "listSessions")]
     async fn list(
         &self,
         #[oai(scope = "scope::PROFILE")] caller: SignedIn,
-    ) -> Result<Json<SessionsBody>, ApiError> {
-        let items = self.sessions(&caller).await?.into_iter().map(SessionBody::from).collect();
-        Ok(Json(SessionsBody { items }))
+        limit: param::Query<OptionalLimit>,
+        #[oai(name = "cursor")] paging: Paging,
+    ) -> Result<Json<Page<SessionBody>>, ApiError> {
+        let sessions = self.sessions(&caller).await?;
+        Ok(Json(
+            paging
+                .page(&self.cursors, limit.0, sessions, |session| session.id.clone())?
+                .map(SessionBody::from),
+        ))
     }
 
     /// Sign out everywhere
@@ -120,14 +114,16 @@ impl Sessions {
 
     /// List authorized apps
     ///
-    /// Apps to which you have granted access to your account.
+    /// Apps to which you have granted access to your account, by client id.
     #[oai(path = "/authorized-apps", method = "get", operation_id = "listAuthorizedApps")]
     async fn apps(
         &self,
         #[oai(scope = "scope::PROFILE")] caller: SignedIn,
-    ) -> Result<Json<AppsBody>, ApiError> {
+        limit: param::Query<OptionalLimit>,
+        #[oai(name = "cursor")] paging: Paging,
+    ) -> Result<Json<Page<AppBody>>, ApiError> {
         let apps = AuthorizedApp::of_sessions(&self.sessions(&caller).await?);
-        Ok(Json(AppsBody { items: apps.into_iter().map(AppBody::from).collect() }))
+        Ok(Json(paging.page(&self.cursors, limit.0, apps, |app| app.client_id.clone())?.map(AppBody::from)))
     }
 
     /// Revoke an app's access

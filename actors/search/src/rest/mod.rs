@@ -87,8 +87,8 @@ struct Api(Shared);
 
 /// The API of search, for `src/services/lib.rs`.
 pub fn api(client: group::Client, cursors: Cursors) -> impl OpenApi + 'static {
-    let shared = Shared { client: client.clone(), cursors };
-    (Api(shared.clone()), prices::Api(shared.clone()), reviews::Api(shared), PhotosApi { client })
+    let shared = Shared { client: client.clone(), cursors: cursors.clone() };
+    (Api(shared.clone()), prices::Api(shared.clone()), reviews::Api(shared), PhotosApi { client, cursors })
 }
 
 /// The problem document for a refusal.
@@ -164,7 +164,7 @@ impl Api {
     /// Returns the cities that a text can mean: whole names and beginnings of names in any language or script, regions, and
     /// codes of airports. Names in English, in the local language, and in the languages of `Accept-Language` come before
     /// names in other languages, and cities with hotels before others. Names with typing errors are found if nothing else
-    /// matches. Smaller towns are listed while a hotel names them. There is only one page.
+    /// matches. Smaller towns are listed while a hotel names them. The list ends after the best `limit` matches.
     #[oai(path = "/cities", method = "get", operation_id = "listCities")]
     async fn cities(
         &self,
@@ -174,10 +174,13 @@ impl Api {
         #[oai(validator(max_length = 120))]
         q: Query<Option<String>>,
         limit: Query<Limit>,
+        cursor: Query<Option<Cursor>>,
         /// The languages of the caller
         #[oai(name = "Accept-Language", validator(max_length = 8192))]
         accept_language: Header<Option<String>>,
     ) -> Result<Json<Page<CityMatch>>, ApiError> {
+        // Suggestions end with their first page, so every cursor is refused.
+        self.0.cursors.decode::<()>(&"listCities", cursor.0)?;
         let limit = limit.0.get() as u8;
         let languages = languages(&accept_language);
         let request = SuggestCities { text: q.0.unwrap_or_default(), limit, languages };
@@ -188,8 +191,8 @@ impl Api {
     /// List destinations
     ///
     /// Returns the cities, regions and hotels that a text can mean, the most likely one first: the suggestions of a search box.
-    /// Case and accents are ignored. The words of a hotel's name may be in any order, and may be followed by its town. There is
-    /// only one page.
+    /// Case and accents are ignored. The words of a hotel's name may be in any order, and may be followed by its town. The list
+    /// ends after the best `limit` matches.
     #[oai(path = "/destinations", method = "get", operation_id = "listDestinations")]
     async fn destinations(
         &self,
@@ -198,10 +201,13 @@ impl Api {
         #[oai(validator(max_length = 250))]
         q: Query<Option<String>>,
         limit: Query<Limit>,
+        cursor: Query<Option<Cursor>>,
         /// The languages of the caller
         #[oai(name = "Accept-Language", validator(max_length = 8192))]
         accept_language: Header<Option<String>>,
     ) -> Result<Json<Page<Destination>>, ApiError> {
+        // Suggestions end with their first page, so every cursor is refused.
+        self.0.cursors.decode::<()>(&"listDestinations", cursor.0)?;
         let (limit, languages) = (limit.0.get() as u8, languages(&accept_language));
         let request = SuggestDestinations { text: q.0.unwrap_or_default(), limit, languages };
         let found = self.0.call(&caller, request).await?;

@@ -7,8 +7,11 @@ use contracts::search::{
     UpdatePhoto,
 };
 use domain::HotelId;
-use edge::{ApiError, Created, IfMatch, Json, MergePatch, NoContent, Page, SignedIn, Unread, WithETag};
-use poem_openapi::param::{Header, Path};
+use edge::{
+    ApiError, Created, IfMatch, Json, MergePatch, NoContent, OptionalLimit, Page, Paging, SignedIn, Unread,
+    WithETag,
+};
+use poem_openapi::param::{Header, Path, Query};
 use poem_openapi::types::MaybeUndefined;
 use poem_openapi::{Object, OpenApi};
 use protocol::Variant;
@@ -25,6 +28,7 @@ pub const UPLOAD_BYTES_MAX: usize = FILE_BYTES_MAX / 3 * 4 + 4096;
 #[derive(Debug)]
 pub struct PhotosApi {
     pub(super) client: group::Client,
+    pub(super) cursors: edge::Cursors,
 }
 
 /// A photo that staff has uploaded.
@@ -139,18 +143,20 @@ fn found(photos: Vec<Photo>, id: domain::PhotoId) -> Result<Photo, ApiError> {
 impl PhotosApi {
     /// List the photos of a property
     ///
-    /// In their order, without those of other servers, which the property names itself. There is only one page.
+    /// In their order, without those of other servers, which the property names itself.
     #[oai(path = "/properties/:hotel_id/photos", method = "get", operation_id = "listPropertyPhotos")]
     async fn list(
         &self,
         #[oai(scope = "scope::HOTEL_READ")] caller: SignedIn,
         /// The property
         hotel_id: Path<String>,
+        limit: Query<OptionalLimit>,
+        #[oai(name = "cursor")] paging: Paging,
     ) -> Result<Json<Page<PropertyPhoto>>, ApiError> {
         let hotel: HotelId = api_types::id_in_path(&hotel_id)?;
         self.authorize(&caller, hotel).await?;
         let photos = self.call(&caller.call(), ListPhotos { hotel }).await?;
-        Ok(Json(Page::single(photos.into_iter().map(PropertyPhoto::from).collect())))
+        Ok(Json(paging.page(&self.cursors, limit.0, photos, |photo| photo.id)?.map(PropertyPhoto::from)))
     }
 
     /// Add a photo to a property

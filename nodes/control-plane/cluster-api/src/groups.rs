@@ -2,11 +2,11 @@
 
 use std::time::{Duration, Instant};
 
-use cluster_model::{GroupResponse, Groups, Recovery, Release, ReleaseAction};
+use cluster_model::{GroupResponse, Recovery, Release, ReleaseAction};
 use directory::{Operation, RecordRecovery, State};
-use edge::{ApiError, Json, NoContent, Problem, SignedIn, problem_types};
+use edge::{ApiError, Json, NoContent, OptionalLimit, Page, Paging, Problem, SignedIn, problem_types};
 use poem_openapi::OpenApi;
-use poem_openapi::param::Path;
+use poem_openapi::param::{Path, Query as Param};
 
 use crate::context::Context;
 use crate::{Guard, MANAGE, READ, RECOVER, Tag, outage, problems};
@@ -27,14 +27,17 @@ pub struct GroupsApi(pub(crate) Guard);
 impl GroupsApi {
     /// List groups
     ///
-    /// All groups with their replicas, sorted by name. There is one page.
+    /// All groups with their replicas, sorted by name.
     #[oai(path = "/cluster/groups", method = "get", operation_id = "listGroups")]
     async fn groups(
         &self,
         #[oai(scope = "edge::scope::CLUSTER_READ")] caller: SignedIn,
-    ) -> Result<Json<Groups>, ApiError> {
+        limit: Param<OptionalLimit>,
+        #[oai(name = "cursor")] paging: Paging,
+    ) -> Result<Json<Page<GroupResponse>>, ApiError> {
         let (context, _) = self.0.authorize(&caller, READ)?;
-        Ok(Json(Groups { items: context.cluster(&caller.call()).await.groups }))
+        let groups = context.cluster(&caller.call()).await.groups;
+        paging.page(&context.cursors, limit.0, groups, |group| group.group.clone()).map(Json)
     }
 
     /// Get a group

@@ -1,14 +1,14 @@
 //! `/v1/cluster` and `/v1/cluster/nodes`: the whole cluster, and each node.
 
 use cluster_model::{
-    ClusterResponse, EmptyNode, GroupAtRiskResponse, MoveResponse, NodeResponse, NodeWork, Nodes,
+    ClusterResponse, EmptyNode, GroupAtRiskResponse, MoveResponse, NodeResponse, NodeWork,
     RemainingReplicaResponse, StepResponse,
 };
 use directory::{
     Contract as Directory, DecommissionNode, DrainNode, GetNode, GetPlan, Intent, Plan, StartedMoves,
     UncordonNode,
 };
-use edge::{Accepted, ApiError, Json, OptionalJson, SignedIn};
+use edge::{Accepted, ApiError, Json, OptionalJson, OptionalLimit, Page, Paging, SignedIn};
 use poem_openapi::OpenApi;
 use poem_openapi::param::{Path, Query as Param};
 use protocol::Variant;
@@ -37,14 +37,17 @@ impl NodesApi {
 
     /// List nodes
     ///
-    /// Sorted by name, without decommissioned nodes. There is one page.
+    /// Sorted by name, without decommissioned nodes.
     #[oai(path = "/cluster/nodes", method = "get", operation_id = "listNodes")]
     async fn nodes(
         &self,
         #[oai(scope = "edge::scope::CLUSTER_READ")] caller: SignedIn,
-    ) -> Result<Json<Nodes>, ApiError> {
+        limit: Param<OptionalLimit>,
+        #[oai(name = "cursor")] paging: Paging,
+    ) -> Result<Json<Page<NodeResponse>>, ApiError> {
         let (context, _) = self.0.authorize(&caller, READ)?;
-        Ok(Json(Nodes { items: context.cluster(&caller.call()).await.nodes }))
+        let nodes = context.cluster(&caller.call()).await.nodes;
+        paging.page(&context.cursors, limit.0, nodes, |node| node.name.clone()).map(Json)
     }
 
     /// Get a node

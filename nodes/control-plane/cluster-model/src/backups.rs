@@ -43,14 +43,6 @@ pub enum BackupState {
     Failed,
 }
 
-/// All backups.
-#[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize, Object)]
-#[oai(rename = "BackupList")]
-pub struct Backups {
-    /// Newest first
-    pub items: Vec<BackupResponse>,
-}
-
 /// The state of scheduled backups.
 #[derive(Debug, Clone, PartialEq, Serialize, Deserialize, Object)]
 #[oai(rename = "BackupStatus")]

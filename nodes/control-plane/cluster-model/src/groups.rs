@@ -109,14 +109,6 @@ pub struct ParkedResponse {
     pub why: String,
 }
 
-/// All groups.
-#[derive(Debug, Clone, PartialEq, Serialize, Deserialize, Object)]
-#[oai(rename = "ClusterGroupList")]
-pub struct Groups {
-    /// Sorted by name
-    pub items: Vec<GroupResponse>,
-}
-
 /// The action to take on a parked row.
 #[derive(Debug, Clone, PartialEq, Serialize, Deserialize, Object)]
 #[oai(rename = "ParkedRowRelease")]

@@ -26,18 +26,17 @@ mod vacuum;
 pub use directory::{MovePhase, NodeState};
 
 pub use audit::AuditResponse;
-pub use backups::{BackupResponse, BackupState, BackupStatusResponse, Backups};
+pub use backups::{BackupResponse, BackupState, BackupStatusResponse};
 pub use check::{CheckResult, LastCheckResponse};
 pub use clock::{ConfirmedClock, ResetGroup};
 pub use cluster::{ClusterResponse, ClusterState, LeaderResponse};
 pub use groups::{
-    GroupResponse, GroupState, Groups, ParkedResponse, Recovery, Release, ReleaseAction, ReplicaResponse,
-    ReplicaRole,
+    GroupResponse, GroupState, ParkedResponse, Recovery, Release, ReleaseAction, ReplicaResponse, ReplicaRole,
 };
 pub use history::{HistoryResponse, NodeHistoryResponse, SampleResponse};
 pub use moves::{MoveCreate, MoveResponse};
 pub use nodes::{
-    EmptyNode, GroupAtRiskResponse, NodeResponse, NodeWork, Nodes, RemainingReplicaResponse, StepResponse,
+    EmptyNode, GroupAtRiskResponse, NodeResponse, NodeWork, RemainingReplicaResponse, StepResponse,
 };
 pub use operator::{OperatorSignIn, OperatorToken};
 pub use outage::{LostGroupResponse, OutageResponse};

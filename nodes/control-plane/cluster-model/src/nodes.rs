@@ -58,14 +58,6 @@ pub struct NodeResponse {
     pub restarts: u64,
 }
 
-/// All nodes.
-#[derive(Debug, Clone, PartialEq, Serialize, Deserialize, Object)]
-#[oai(rename = "ClusterNodeList")]
-pub struct Nodes {
-    /// Sorted by name
-    pub items: Vec<NodeResponse>,
-}
-
 /// Options for draining or decommissioning a node.
 #[derive(Debug, Clone, Default, PartialEq, Eq, Serialize, Deserialize, Object)]
 #[oai(deny_unknown_fields, rename = "NodeDrain")]

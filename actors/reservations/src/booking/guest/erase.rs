@@ -214,6 +214,7 @@ pub(crate) fn redact(turn: &Turn<'_, Reservations>, reply: &mut Reply) {
         }
         Reply::Done(())
         | Reply::Feed(_)
+        | Reply::Kept(_)
         | Reply::Imported(_)
         | Reply::ManagedHotel(_)
         | Reply::Admission(_)

@@ -6,7 +6,7 @@ use contracts::reservations::{
     Reservation, Reservations, RoomWarning, Status, Undo,
 };
 use domain::{HotelId, ReservationId};
-use edge::{ApiError, IfMatch, Json, OptionalJson, Page, SignedIn, WithETag};
+use edge::{ApiError, IfMatch, Json, OptionalJson, OptionalLimit, Page, Paging, SignedIn, WithETag};
 use poem_openapi::param::{Header, Path, Query as Parameter};
 use poem_openapi::{Object, OpenApi};
 use protocol::Variant;
@@ -35,7 +35,7 @@ struct ReservationCheckOut {
 impl Api {
     /// List the arrivals of a date
     ///
-    /// Reservations with this check-in date that are held, confirmed, or checked in already. There is one page.
+    /// Reservations with this check-in date that are held, confirmed, or checked in already.
     #[oai(path = "/properties/:hotel_id/arrivals", method = "get", operation_id = "listArrivals")]
     async fn arrivals(
         &self,
@@ -44,13 +44,15 @@ impl Api {
         hotel_id: Path<String>,
         /// The hotel's local date
         date: Parameter<edge::Date>,
+        limit: Parameter<OptionalLimit>,
+        #[oai(name = "cursor")] paging: Paging,
     ) -> Result<Json<Page<ReservationResponse>>, ApiError> {
-        self.day_list(&caller, &hotel_id, date.0, DayList::Arrivals).await
+        self.day_list(&caller, &hotel_id, date.0, DayList::Arrivals, (limit.0, paging)).await
     }
 
     /// List the departures of a date
     ///
-    /// Reservations with this date of departure, early departures included. There is one page.
+    /// Reservations with this date of departure, early departures included.
     #[oai(path = "/properties/:hotel_id/departures", method = "get", operation_id = "listDepartures")]
     async fn departures(
         &self,
@@ -59,13 +61,15 @@ impl Api {
         hotel_id: Path<String>,
         /// The hotel's local date
         date: Parameter<edge::Date>,
+        limit: Parameter<OptionalLimit>,
+        #[oai(name = "cursor")] paging: Paging,
     ) -> Result<Json<Page<ReservationResponse>>, ApiError> {
-        self.day_list(&caller, &hotel_id, date.0, DayList::Departures).await
+        self.day_list(&caller, &hotel_id, date.0, DayList::Departures, (limit.0, paging)).await
     }
 
     /// List the in-house guests of a date
     ///
-    /// Reservations whose stay includes the night of this date. There is one page.
+    /// Reservations whose stay includes the night of this date.
     #[oai(path = "/properties/:hotel_id/in-house", method = "get", operation_id = "listInHouse")]
     async fn in_house(
         &self,
@@ -74,8 +78,10 @@ impl Api {
         hotel_id: Path<String>,
         /// The hotel's local date
         date: Parameter<edge::Date>,
+        limit: Parameter<OptionalLimit>,
+        #[oai(name = "cursor")] paging: Paging,
     ) -> Result<Json<Page<ReservationResponse>>, ApiError> {
-        self.day_list(&caller, &hotel_id, date.0, DayList::InHouse).await
+        self.day_list(&caller, &hotel_id, date.0, DayList::InHouse, (limit.0, paging)).await
     }
 
     /// List overdue arrivals
@@ -95,14 +101,15 @@ impl Api {
         hotel_id: Path<String>,
         /// The hotel's local date
         date: Parameter<edge::Date>,
+        limit: Parameter<OptionalLimit>,
+        #[oai(name = "cursor")] paging: Paging,
     ) -> Result<Json<Page<ReservationResponse>>, ApiError> {
-        self.day_list(&caller, &hotel_id, date.0, DayList::Overdue).await
+        self.day_list(&caller, &hotel_id, date.0, DayList::Overdue, (limit.0, paging)).await
     }
 
     /// List unpaid payment links
     ///
     /// Reservations with a `payment.request`, by check-in date: a charge has failed or needs the guest, or staff has sent a link.
-    /// There is one page.
     #[oai(
         path = "/properties/:hotel_id/payment-requests",
         method = "get",
@@ -113,9 +120,18 @@ impl Api {
         #[oai(scope = "scope::RESERVATIONS_READ")] caller: SignedIn,
         /// The property
         hotel_id: Path<String>,
+        limit: Parameter<OptionalLimit>,
+        #[oai(name = "cursor")] paging: Paging,
     ) -> Result<Json<Page<ReservationResponse>>, ApiError> {
         // This list is the same on every date.
-        self.day_list(&caller, &hotel_id, api_types::date(domain::Date(0)), DayList::PaymentRequested).await
+        self.day_list(
+            &caller,
+            &hotel_id,
+            api_types::date(domain::Date(0)),
+            DayList::PaymentRequested,
+            (limit.0, paging),
+        )
+        .await
     }
 
     /// Check a guest in
@@ -243,12 +259,14 @@ impl Api {
         property: &str,
         date: edge::Date,
         list: DayList,
+        (limit, paging): (OptionalLimit, Paging),
     ) -> Result<Json<Page<ReservationResponse>>, ApiError> {
         let hotel = api_types::id_in_path::<HotelId>(property)?;
         let request = GetDayList { hotel, date: api_types::contract_date(date), list };
         let page = self.0.call(&caller.call(), request).await?;
         let found = page.items.into_iter().map(|(_, found)| found).collect();
-        Ok(Json(Page::single(self.0.responses(&caller.call(), found).await)))
+        let page = paging.page(&self.0.cursors, limit, found, |found: &Reservation| found.id)?;
+        Ok(Json(Page::new(self.0.responses(&caller.call(), page.items).await, page.next_cursor)))
     }
 
     async fn set_status<M>(

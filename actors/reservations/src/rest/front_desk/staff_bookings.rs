@@ -7,8 +7,8 @@ use contracts::reservations::{
     Note, RecordedChange, Reservation, TimelineEntry, UndoCalendarChange,
 };
 use domain::HotelId;
-use edge::{ApiError, Created, IfMatch, Json, NoContent, Page, SignedIn};
-use poem_openapi::param::{Header, Path};
+use edge::{ApiError, Created, IfMatch, Json, NoContent, OptionalLimit, Page, Paging, SignedIn};
+use poem_openapi::param::{Header, Path, Query as Parameter};
 use poem_openapi::{Enum, Object, OpenApi};
 
 use crate::rest::reservation::operations::{line, prose};
@@ -197,7 +197,7 @@ impl Api {
 
     /// Get the history of a reservation
     ///
-    /// For staff: events, who caused them, and colleagues' notes, in chronological order. There is only one page.
+    /// For staff: events, who caused them, and colleagues' notes, in chronological order.
     #[oai(
         path = "/reservations/:reservation_id/history",
         method = "get",
@@ -208,11 +208,14 @@ impl Api {
         #[oai(scope = "scope::RESERVATIONS_READ")] caller: SignedIn,
         /// The reservation
         reservation_id: Path<String>,
+        limit: Parameter<OptionalLimit>,
+        #[oai(name = "cursor")] paging: Paging,
     ) -> Result<Json<Page<HistoryEntry>>, ApiError> {
         let (reservation, call) = (api_types::id_in_path(&reservation_id)?, caller.call());
         let notes = self.0.call(&call, ListNotes { reservation }).await?;
         let found = self.0.call(&call, GetReservation { reservation }).await?;
-        Ok(Json(Page::single(entries(found, notes))))
+        let key = |entry: &HistoryEntry| (entry.at.0, entry.what.clone());
+        paging.page(&self.0.cursors, limit.0, entries(found, notes), key).map(Json)
     }
 
     /// Add a note to a reservation
@@ -241,7 +244,7 @@ impl Api {
 
     /// List the latest changes of the calendars
     ///
-    /// The latest 200 changes of rates, inventory and restrictions of all room types, the newest first. There is one page.
+    /// The latest 200 changes of rates, inventory and restrictions of all room types, the newest first. Older ones are not kept.
     #[oai(
         path = "/properties/:hotel_id/calendar-changes",
         method = "get",
@@ -252,11 +255,15 @@ impl Api {
         #[oai(scope = "scope::RATES_READ")] caller: SignedIn,
         /// The property
         hotel_id: Path<String>,
+        limit: Parameter<OptionalLimit>,
+        #[oai(name = "cursor")] paging: Paging,
     ) -> Result<Json<Page<CalendarChange>>, ApiError> {
         let hotel = api_types::id_in_path::<HotelId>(&hotel_id)?;
-        let limit = contracts::reservations::CALENDAR_CHANGES_KEPT;
-        let found = self.0.call(&caller.call(), ListCalendarChanges { hotel, limit }).await?;
-        Ok(Json(Page::single(found.into_iter().map(CalendarChange::from).collect())))
+        let request = ListCalendarChanges { hotel, limit: contracts::reservations::CALENDAR_CHANGES_KEPT };
+        let found = self.0.call(&caller.call(), request).await?;
+        Ok(Json(
+            paging.page(&self.0.cursors, limit.0, found, |change| change.number)?.map(CalendarChange::from),
+        ))
     }
 
     /// Undo a change of a calendar

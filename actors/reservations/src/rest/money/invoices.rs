@@ -6,7 +6,10 @@ use contracts::reservations::{
     ListInvoices, ListReservationInvoices,
 };
 use domain::Percent;
-use edge::{ApiError, Created, Cursor, IfMatch, Json, Limit, Page, Pdf, SignedIn, WithETag, Xml};
+use edge::{
+    ApiError, Created, Cursor, IfMatch, Json, Limit, OptionalLimit, Page, Paging, Pdf, SignedIn, WithETag,
+    Xml,
+};
 use poem_openapi::param::{Header, Path, Query as Parameter};
 use poem_openapi::{Enum, Object, OpenApi};
 
@@ -196,7 +199,7 @@ impl Api {
 
     /// List the invoices of a reservation
     ///
-    /// With their credit notes, in the order of their issue. There is one page.
+    /// With their credit notes, in the order of their issue.
     #[oai(
         path = "/reservations/:reservation_id/invoices",
         method = "get",
@@ -207,9 +210,16 @@ impl Api {
         #[oai(scope = "scope::INVOICES_READ", scope = "scope::RESERVATIONS_READ")] caller: SignedIn,
         /// The reservation
         reservation_id: Path<String>,
+        limit: Parameter<OptionalLimit>,
+        #[oai(name = "cursor")] paging: Paging,
     ) -> Result<Json<Page<Invoice>>, ApiError> {
         let request = ListReservationInvoices { reservation: api_types::id_in_path(&reservation_id)? };
-        Ok(Json(Page::single(self.0.call(&caller.call(), request).await?).map(Invoice::from)))
+        let found = self.0.call(&caller.call(), request).await?;
+        Ok(Json(
+            paging
+                .page(&self.0.cursors, limit.0, found, |status| status.invoice.content.id)?
+                .map(Invoice::from),
+        ))
     }
 
     /// List the invoices of a property

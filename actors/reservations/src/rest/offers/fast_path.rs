@@ -1,4 +1,5 @@
-//! The fast path of `listOffers`, for guests without children and without a reservation that changes.
+//! The fast path of `listOffers`, for guests without children and without a reservation that changes. It returns all offers, and leaves
+//! requests with `limit` or `cursor` to the operation.
 
 use contracts::reservations::{GetOffers, default_guests};
 use domain::HotelId;

@@ -2,7 +2,7 @@
 
 use contracts::reservations::{GetHotel, GetOffers, GetReservation, Offers, Quote, Refusal, default_guests};
 use domain::{HotelId, ReservationId};
-use edge::{ApiError, Caller, ClientAddress, Json, Page};
+use edge::{ApiError, Caller, ClientAddress, Json, OptionalLimit, Page, Paging};
 use group::{Call, Failure};
 use poem_openapi::OpenApi;
 use poem_openapi::param::{Path, Query as Parameter};
@@ -65,6 +65,8 @@ impl Api {
         extras: Parameter<Option<String>>,
         /// For staff: also lists rooms that restrictions or closed nights exclude. They are booked with an `override_reason`.
         override_restrictions: Parameter<Option<bool>>,
+        limit: Parameter<OptionalLimit>,
+        #[oai(name = "cursor")] paging: Paging,
     ) -> Result<Json<Page<OfferItem>>, ApiError> {
         let hotel = api_types::id_in_path::<HotelId>(&hotel_id)?;
         let stay = api_types::stay(check_in.0, check_out.0)?;
@@ -95,7 +97,9 @@ impl Api {
         };
         let (Shared { client, attempts, offers: seal, .. }, address) = (&self.0, ClientAddress::of(http));
         let found = visitor::promo_codes::offers(client, &caller.call(), attempts, address, request).await?;
-        page(found, seal, change_of).map(Json)
+        let key =
+            |item: &OfferItem| (item.room_type_id.clone(), item.rate_plan_id.clone(), item.parts.is_some());
+        paging.page(&self.0.cursors, limit.0, page(found, seal, change_of)?.items, key).map(Json)
     }
 }
 

@@ -4,7 +4,7 @@ use api_types::scope;
 use contracts::reservations::{
     self, AddFeed, GetFeedKey, ListBusyPeriods, ListFeeds, RefreshFeed, RemoveFeed, ReplaceFeedKey,
 };
-use edge::{ApiError, Caller, Json, NoContent, Page, SignedIn};
+use edge::{ApiError, Caller, Json, NoContent, OptionalLimit, Page, Paging, SignedIn};
 use poem_openapi::param::{Path, Query as Parameter};
 use poem_openapi::{Object, OpenApi};
 
@@ -79,17 +79,19 @@ struct RoomCalendarLink {
 impl Api {
     /// List the portals' calendar feeds
     ///
-    /// For managers. There is one page.
+    /// For managers.
     #[oai(path = "/properties/:hotel_id/feeds", method = "get", operation_id = "listCalendarFeeds")]
     async fn list(
         &self,
         #[oai(scope = "scope::FEEDS_READ")] caller: SignedIn,
         /// The property
         hotel_id: Path<String>,
+        limit: Parameter<OptionalLimit>,
+        #[oai(name = "cursor")] paging: Paging,
     ) -> Result<Json<Page<CalendarFeed>>, ApiError> {
         let feeds =
             self.0.call(&caller.call(), ListFeeds { hotel: api_types::id_in_path(&hotel_id)? }).await?;
-        Ok(Json(Page::single(feeds).map(CalendarFeed::from)))
+        Ok(Json(paging.page(&self.0.cursors, limit.0, feeds, |feed| feed.id)?.map(CalendarFeed::from)))
     }
 
     /// Read a portal's calendar feed

@@ -6,8 +6,10 @@ use contracts::reservations::{
     ROOM_NUMBER_CHARS_MAX, Refusal, RemoveRoom, RoomStatus, SetCondition, UpdateRoom,
 };
 use domain::{HotelId, RoomId};
-use edge::{ApiError, Created, IfMatch, Json, MergePatch, NoContent, Page, SignedIn, WithETag};
-use poem_openapi::param::{Header, Path};
+use edge::{
+    ApiError, Created, IfMatch, Json, MergePatch, NoContent, OptionalLimit, Page, Paging, SignedIn, WithETag,
+};
+use poem_openapi::param::{Header, Path, Query as Parameter};
 use poem_openapi::{Enum, Object, OpenApi};
 
 use crate::rest::reservation::operations::line;
@@ -136,17 +138,19 @@ impl Api {
     /// List the rooms
     ///
     /// By number, with their condition and today's arrivals and departures: the cleaning list. It has no data about guests, and all
-    /// staff can read it. There is one page.
+    /// staff can read it.
     #[oai(path = "/properties/:hotel_id/rooms", method = "get", operation_id = "listRooms")]
     async fn list(
         &self,
         #[oai(scope = "scope::ROOMS_READ")] caller: SignedIn,
         /// The property
         hotel_id: Path<String>,
+        limit: Parameter<OptionalLimit>,
+        #[oai(name = "cursor")] paging: Paging,
     ) -> Result<Json<Page<Room>>, ApiError> {
         let hotel = api_types::id_in_path(&hotel_id)?;
         let rooms = self.0.call(&caller.call(), ListRooms { hotel }).await?;
-        Ok(Json(Page::single(rooms.into_iter().map(Room::from).collect())))
+        Ok(Json(paging.page(&self.0.cursors, limit.0, rooms, |status| status.room.id)?.map(Room::from)))
     }
 
     /// Add a room

@@ -8,12 +8,14 @@ use std::io;
 use std::sync::Arc;
 use std::time::Duration;
 
-use cluster_model::{BackupResponse, BackupState, Backups};
+use cluster_model::{BackupResponse, BackupState};
 use directory::Operation;
-use edge::{Accepted, ApiError, Json, NoContent, Problem, SignedIn, problem_types};
+use edge::{
+    Accepted, ApiError, Json, NoContent, OptionalLimit, Page, Paging, Problem, SignedIn, problem_types,
+};
 use futures::future::join_all;
 use poem_openapi::OpenApi;
-use poem_openapi::param::Path;
+use poem_openapi::param::{Path, Query as Param};
 use protocol::{Principal, Timestamp, codec};
 use serde::de::DeserializeOwned;
 
@@ -34,12 +36,14 @@ pub struct BackupsApi(pub(crate) Guard);
 impl BackupsApi {
     /// List backups
     ///
-    /// Those of all nodes that can be reached, newest first. There is one page.
+    /// Those of all nodes that can be reached, newest first.
     #[oai(path = "/cluster/backups", method = "get", operation_id = "listBackups")]
     async fn list(
         &self,
         #[oai(scope = "edge::scope::CLUSTER_READ")] caller: SignedIn,
-    ) -> Result<Json<Backups>, ApiError> {
+        limit: Param<OptionalLimit>,
+        #[oai(name = "cursor")] paging: Paging,
+    ) -> Result<Json<Page<BackupResponse>>, ApiError> {
         let (context, _) = self.0.authorize(&caller, READ)?;
         let mut items = context.backups.list();
         let view = context.local_view();
@@ -49,7 +53,7 @@ impl BackupsApi {
             items.extend(from_json::<Vec<BackupResponse>>(&list)?);
         }
         items.sort_by(|one, other| (other.created_at, &other.id).cmp(&(one.created_at, &one.id)));
-        Ok(Json(Backups { items }))
+        paging.page(&context.cursors, limit.0, items, |backup| backup.id.clone()).map(Json)
     }
 
     /// Create a backup
