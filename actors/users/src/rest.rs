@@ -15,8 +15,8 @@ use contracts::users::{
 };
 use contracts::{ALL_HOTELS, HotelRole};
 use edge::{
-    ApiError, ClientAddress, Created, Cursors, IfMatch, Json, Limit, MergePatch, NoContent, Page, Problem,
-    ProblemType, SignedIn, WithETag, problem_types,
+    ApiError, ClientAddress, CreatedUnversioned, Cursors, IfMatch, Json, Limit, MergePatch, NoContent, Page,
+    Problem, ProblemType, SignedIn, WithETag, problem_types,
 };
 use group::{Client, Credentials, Failure};
 use input::{Faults, Input};
@@ -26,7 +26,7 @@ use poem::Request;
 use poem_openapi::param::{Header, Query as Parameter};
 use poem_openapi::{Object, OpenApi, Tags};
 use protocol::Timestamp;
-use use_cases::accounts::{AccountError, Accounts, NewAccount};
+use use_cases::accounts::{AccountError, Accounts, NewAccount, call_anonymously};
 use visitor::attempts::AttemptLimits;
 
 edge::problems! {
@@ -89,7 +89,12 @@ impl Api {
         let personal_data =
             PersonalData::new(client.clone(), Arc::clone(&self.credentials), "users", retention);
         let staff = staff::StaffApi { client: client.clone() };
-        (self, staff, lookup::LookupApi { client }, privacy::PrivacyApi { personal_data })
+        (
+            self,
+            staff,
+            lookup::LookupApi { client: client.clone() },
+            privacy::PrivacyApi { client, personal_data },
+        )
     }
 }
 
@@ -316,7 +321,7 @@ impl Api {
         request: &Request,
         caller: edge::Caller,
         user: Json<UserCreate>,
-    ) -> Result<Created<Registration>, ApiError> {
+    ) -> Result<CreatedUnversioned<Registration>, ApiError> {
         let UserCreate { email, password, name, language } = user.0;
         let account = serde_json::json!({ "name": name, "email": email, "password": password });
         let account: NewAccount = input::read(&account).map_err(invalid)?;
@@ -326,7 +331,7 @@ impl Api {
             .await
             .map_err(|error| account_failed(error, ""))?;
         let registration = Registration { email, status: "verification_sent".to_owned() };
-        Ok(Created::new("/v1/users/me", 1, registration))
+        Ok(CreatedUnversioned { location: "/v1/users/me".to_owned(), value: registration })
     }
 
     /// Verify an email address
@@ -339,7 +344,7 @@ impl Api {
         link_token: Json<EmailVerify>,
     ) -> Result<NoContent, ApiError> {
         let request = VerifyEmail { link: link(&self.link_signatures, &link_token.0.token)? };
-        self.client.call(&caller.call(), request).await.map_err(failed)?;
+        call_anonymously(&self.client, &caller.call(), request).await.map_err(failed)?;
         Ok(NoContent)
     }
 
@@ -518,8 +523,10 @@ impl Api {
     async fn set_roles(
         &self,
         #[oai(scope = "scope::CLUSTER_MANAGE")] caller: SignedIn,
+        #[oai(name = "If-Match")] if_match: Header<Option<IfMatch>>,
         grant: Json<UserRolesUpdate>,
     ) -> Result<WithETag<User>, ApiError> {
+        let expect = edge::expected_version(if_match.0.as_ref())?;
         let UserRolesUpdate { email, administrator, hotels, role } = grant.0;
         let all_hotels = hotels == [ALL_HOTELS];
         let parse = |(at, text): (usize, &String)| api_types::id_in_body(text, &format!("/hotels/{at}"));
@@ -535,7 +542,8 @@ impl Api {
             Some(role) => (hotels.into_iter().map(|hotel| (hotel, role)).collect(), Vec::new()),
             None => (BTreeMap::new(), hotels),
         };
-        let request = SetRoles { email, roles: Roles { administrator, hotels, all_hotels }, kept_hotels };
+        let request =
+            SetRoles { email, roles: Roles { administrator, hotels, all_hotels }, kept_hotels, expect };
         let account = self.client.call(&caller.call(), request).await.map_err(failed)?;
         Ok(WithETag::new(account.version, account.into()))
     }

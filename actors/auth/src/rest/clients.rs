@@ -166,8 +166,7 @@ pub struct MadeClient {
 impl Clients {
     /// Create a client
     ///
-    /// The response contains the secret, which cannot be read again. Therefore this operation has no `Idempotency-Key`:
-    /// a repeated response would have to be stored. If you create a client twice, revoke one of them.
+    /// The response contains the secret, which cannot be read again. If you create a client twice, revoke one of them.
     #[oai(path = "/clients", method = "post", operation_id = "createClient")]
     async fn create(
         &self,
@@ -281,15 +280,18 @@ impl Clients {
     async fn rotate(
         &self,
         #[oai(scope = "scope::CLUSTER_MANAGE")] caller: edge::SignedIn,
+        #[oai(name = "If-Match")] if_match: param::Header<Option<IfMatch>>,
         /// The client's id
         client_id: param::Path<String>,
         body: OptionalJson<SecretRotation>,
     ) -> Result<Secret<MadeClient>, ApiError> {
+        let expect = edge::expected_version(if_match.0.as_ref())?;
         let secret = random_secret("sec_");
         let request = RotateClientSecret {
             client_id: client_id.0,
             secret_hash: client_secret_hash(&secret),
             overlap_secs: body.0.and_then(|body| body.overlap_secs).unwrap_or(OVERLAP_SECS),
+            expect,
         };
         let rotated = self.client.call(&caller.call(), request).await;
         let client = ClientBody::from(rotated.map_err(|failure| edge::api_error(failure, problem))?);
@@ -304,10 +306,12 @@ impl Clients {
     async fn revoke(
         &self,
         #[oai(scope = "scope::CLUSTER_MANAGE")] caller: edge::SignedIn,
+        #[oai(name = "If-Match")] if_match: param::Header<Option<IfMatch>>,
         /// The client's id
         client_id: param::Path<String>,
     ) -> Result<NoContent, ApiError> {
-        let revoked = self.client.call(&caller.call(), RevokeClient { client_id: client_id.0 }).await;
+        let expect = edge::expected_version(if_match.0.as_ref())?;
+        let revoked = self.client.call(&caller.call(), RevokeClient { client_id: client_id.0, expect }).await;
         revoked.map(|_| NoContent).map_err(|failure| edge::api_error(failure, problem))
     }
 }

@@ -2,11 +2,11 @@
 
 use std::time::{Duration, Instant};
 
-use cluster_model::{GroupResponse, Groups, Recovery, Release, ReleaseAction};
+use cluster_model::{GroupResponse, Recovery, Release, ReleaseAction};
 use directory::{Operation, RecordRecovery, State};
-use edge::{ApiError, Json, NoContent, Problem, SignedIn, problem_types};
+use edge::{ApiError, Json, NoContent, OptionalLimit, Page, Paging, Problem, SignedIn, problem_types};
 use poem_openapi::OpenApi;
-use poem_openapi::param::Path;
+use poem_openapi::param::{Path, Query as Param};
 
 use crate::context::Context;
 use crate::{Guard, MANAGE, READ, RECOVER, Tag, outage, problems};
@@ -27,14 +27,17 @@ pub struct GroupsApi(pub(crate) Guard);
 impl GroupsApi {
     /// List groups
     ///
-    /// All groups with their replicas, sorted by name. There is one page.
+    /// All groups with their replicas, sorted by name.
     #[oai(path = "/cluster/groups", method = "get", operation_id = "listGroups")]
     async fn groups(
         &self,
         #[oai(scope = "edge::scope::CLUSTER_READ")] caller: SignedIn,
-    ) -> Result<Json<Groups>, ApiError> {
+        limit: Param<OptionalLimit>,
+        #[oai(name = "cursor")] paging: Paging,
+    ) -> Result<Json<Page<GroupResponse>>, ApiError> {
         let (context, _) = self.0.authorize(&caller, READ)?;
-        Ok(Json(Groups { items: context.cluster(&caller.call()).await.groups }))
+        let groups = context.cluster(&caller.call()).await.groups;
+        paging.page(&context.cursors, limit.0, groups, |group| group.group.clone()).map(Json)
     }
 
     /// Get a group
@@ -73,6 +76,10 @@ impl GroupsApi {
         release: Json<Release>,
     ) -> Result<NoContent, ApiError> {
         let (context, by) = self.0.authorize(&caller, MANAGE)?;
+        let attempt = context.replies.begin(caller.call(), &by).await?;
+        if let Some(first) = attempt.first_reply() {
+            return Ok(first);
+        }
         let group = format!("{}/{}", service.0, shard.0);
         let parked =
             context.local_view().leader(&group).map(|(_, leader)| leader.parked.clone()).unwrap_or_default();
@@ -85,7 +92,7 @@ impl GroupsApi {
         let again = release.0.action == ReleaseAction::Retry;
         context.release(&group, row.0, again).await?;
         tracing::warn!(group, row = row.0, again, by = by.subject, "audit: parked row released");
-        Ok(NoContent)
+        Ok(attempt.keep(NoContent))
     }
 
     /// Skip a log entry
@@ -109,6 +116,10 @@ impl GroupsApi {
         index: Path<u64>,
     ) -> Result<NoContent, ApiError> {
         let (context, by) = self.0.authorize(&caller, RECOVER)?;
+        let attempt = context.replies.begin(caller.call(), &by).await?;
+        if let Some(first) = attempt.first_reply() {
+            return Ok(first);
+        }
         let (group, index, view) = (format!("{}/{}", service.0, shard.0), index.0, context.local_view());
         let mut stopped_at = view.replicas(&group).filter_map(|(_, replica)| replica.poison);
         let poison = stopped_at.find(|poison| poison.index == index);
@@ -126,7 +137,7 @@ impl GroupsApi {
         })?;
         tracing::warn!(group, index, by = by.subject, "audit: log entry skipped");
         context.record(&caller, &group, Operation::EntrySkipped { index });
-        Ok(NoContent)
+        Ok(attempt.keep(NoContent))
     }
 
     /// Recover a group from one replica
@@ -145,6 +156,10 @@ impl GroupsApi {
         recovery: Json<Recovery>,
     ) -> Result<Json<GroupResponse>, ApiError> {
         let (context, by) = self.0.authorize(&caller, RECOVER)?;
+        let attempt = context.replies.begin(caller.call(), &by).await?;
+        if let Some(first) = attempt.first_reply() {
+            return Ok(first);
+        }
         let Recovery { on, accept_data_loss, force } = recovery.0;
         let name = format!("{}/{}", service.0, shard.0);
         if context.is_single_node() {
@@ -171,7 +186,7 @@ impl GroupsApi {
         };
         let recovered = RecordRecovery { group: name.clone(), node: on, replica };
         record(context, &caller, recovered).await?;
-        group(context, &caller, &name).await.map(Json)
+        Ok(attempt.keep(Json(group(context, &caller, &name).await?)))
     }
 }
 

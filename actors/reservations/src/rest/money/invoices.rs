@@ -6,13 +6,16 @@ use contracts::reservations::{
     ListInvoices, ListReservationInvoices,
 };
 use domain::Percent;
-use edge::{ApiError, Created, Cursor, Json, Limit, Page, Pdf, SignedIn, Xml};
-use poem_openapi::param::{Path, Query as Parameter};
+use edge::{
+    ApiError, Created, Cursor, IfMatch, Json, Limit, OptionalLimit, Page, Paging, Pdf, SignedIn, WithETag,
+    Xml,
+};
+use poem_openapi::param::{Header, Path, Query as Parameter};
 use poem_openapi::{Enum, Object, OpenApi};
 
 use crate::invoices::document::{description, invoice_file_name, invoice_pdf};
 use crate::invoices::xml;
-use crate::rest::{Shared, Tag};
+use crate::rest::{Shared, Tag, expected_version};
 
 pub(in crate::rest) struct Api(pub Shared);
 
@@ -169,10 +172,12 @@ impl Api {
     async fn create(
         &self,
         #[oai(scope = "scope::BILLING_WRITE")] caller: SignedIn,
+        #[oai(name = "If-Match")] if_match: Header<Option<IfMatch>>,
         /// The reservation
         reservation_id: Path<String>,
         new: Json<InvoiceCreate>,
     ) -> Result<Created<Invoice>, ApiError> {
+        let expect = expected_version(if_match.0.as_ref())?;
         let (reservation, InvoiceCreate { buyer, lines, paid, payment_days, language }) =
             (api_types::id_in_path(&reservation_id)?, new.0);
         let buyer = buyer.into_contract()?;
@@ -187,13 +192,14 @@ impl Api {
             language,
             is_test: self.0.links.sandbox,
             letterhead,
+            expect,
         };
         Ok(created(self.0.call(&caller.call(), request).await?))
     }
 
     /// List the invoices of a reservation
     ///
-    /// With their credit notes, in the order of their issue. There is one page.
+    /// With their credit notes, in the order of their issue.
     #[oai(
         path = "/reservations/:reservation_id/invoices",
         method = "get",
@@ -204,9 +210,16 @@ impl Api {
         #[oai(scope = "scope::INVOICES_READ", scope = "scope::RESERVATIONS_READ")] caller: SignedIn,
         /// The reservation
         reservation_id: Path<String>,
+        limit: Parameter<OptionalLimit>,
+        #[oai(name = "cursor")] paging: Paging,
     ) -> Result<Json<Page<Invoice>>, ApiError> {
         let request = ListReservationInvoices { reservation: api_types::id_in_path(&reservation_id)? };
-        Ok(Json(Page::single(self.0.call(&caller.call(), request).await?).map(Invoice::from)))
+        let found = self.0.call(&caller.call(), request).await?;
+        Ok(Json(
+            paging
+                .page(&self.0.cursors, limit.0, found, |status| status.invoice.content.id)?
+                .map(Invoice::from),
+        ))
     }
 
     /// List the invoices of a property
@@ -245,8 +258,9 @@ impl Api {
         #[oai(scope = "scope::INVOICES_READ", scope = "scope::RESERVATIONS_READ")] caller: SignedIn,
         /// The invoice or credit note
         invoice_id: Path<String>,
-    ) -> Result<Json<Invoice>, ApiError> {
-        Ok(Json(self.read(&caller, &invoice_id).await?.status.into()))
+    ) -> Result<WithETag<Invoice>, ApiError> {
+        let status = self.read(&caller, &invoice_id).await?.status;
+        Ok(WithETag::new(status.version(), status.into()))
     }
 
     /// Get an invoice as PDF
@@ -289,12 +303,17 @@ impl Api {
     async fn cancel(
         &self,
         #[oai(scope = "scope::BILLING_WRITE")] caller: SignedIn,
+        #[oai(name = "If-Match")] if_match: Header<Option<IfMatch>>,
         /// The invoice or credit note
         invoice_id: Path<String>,
     ) -> Result<Created<Invoice>, ApiError> {
+        let expect = edge::expected_version(if_match.0.as_ref())?;
         Ok(created(
             self.0
-                .call(&caller.call(), IssueCreditNote { invoice: api_types::id_in_path(&invoice_id)? })
+                .call(
+                    &caller.call(),
+                    IssueCreditNote { invoice: api_types::id_in_path(&invoice_id)?, expect },
+                )
                 .await?,
         ))
     }
@@ -307,5 +326,5 @@ impl Api {
 }
 
 fn created(status: InvoiceStatus) -> Created<Invoice> {
-    Created::new(format!("/v1/invoices/{}", status.invoice.content.id), 1, status.into())
+    Created::new(format!("/v1/invoices/{}", status.invoice.content.id), status.version(), status.into())
 }

@@ -6,8 +6,10 @@ use contracts::reservations::{
     ROOM_NUMBER_CHARS_MAX, Refusal, RemoveRoom, RoomStatus, SetCondition, UpdateRoom,
 };
 use domain::{HotelId, RoomId};
-use edge::{ApiError, Created, IfMatch, Json, MergePatch, NoContent, Page, SignedIn, WithETag};
-use poem_openapi::param::{Header, Path};
+use edge::{
+    ApiError, Created, IfMatch, Json, MergePatch, NoContent, OptionalLimit, Page, Paging, SignedIn, WithETag,
+};
+use poem_openapi::param::{Header, Path, Query as Parameter};
 use poem_openapi::{Enum, Object, OpenApi};
 
 use crate::rest::reservation::operations::line;
@@ -136,17 +138,19 @@ impl Api {
     /// List the rooms
     ///
     /// By number, with their condition and today's arrivals and departures: the cleaning list. It has no data about guests, and all
-    /// staff can read it. There is one page.
+    /// staff can read it.
     #[oai(path = "/properties/:hotel_id/rooms", method = "get", operation_id = "listRooms")]
     async fn list(
         &self,
         #[oai(scope = "scope::ROOMS_READ")] caller: SignedIn,
         /// The property
         hotel_id: Path<String>,
+        limit: Parameter<OptionalLimit>,
+        #[oai(name = "cursor")] paging: Paging,
     ) -> Result<Json<Page<Room>>, ApiError> {
         let hotel = api_types::id_in_path(&hotel_id)?;
         let rooms = self.0.call(&caller.call(), ListRooms { hotel }).await?;
-        Ok(Json(Page::single(rooms.into_iter().map(Room::from).collect())))
+        Ok(Json(paging.page(&self.0.cursors, limit.0, rooms, |status| status.room.id)?.map(Room::from)))
     }
 
     /// Add a room
@@ -215,13 +219,15 @@ impl Api {
     async fn remove(
         &self,
         #[oai(scope = "scope::HOTEL_WRITE")] caller: SignedIn,
+        #[oai(name = "If-Match")] if_match: Header<Option<IfMatch>>,
         /// The property
         hotel_id: Path<String>,
         /// The room
         room_id: Path<String>,
     ) -> Result<NoContent, ApiError> {
+        let expect = expected_version(if_match.0.as_ref())?;
         let (hotel, room) = (api_types::id_in_path(&hotel_id)?, api_types::id_in_path(&room_id)?);
-        self.0.call(&caller.call(), RemoveRoom { hotel, room }).await?;
+        self.0.call(&caller.call(), RemoveRoom { hotel, room, expect }).await?;
         Ok(NoContent)
     }
 
@@ -236,19 +242,21 @@ impl Api {
     async fn set_condition(
         &self,
         #[oai(scope = "scope::ROOMS_WRITE")] caller: SignedIn,
+        #[oai(name = "If-Match")] if_match: Header<Option<IfMatch>>,
         /// The property
         hotel_id: Path<String>,
         /// The room
         room_id: Path<String>,
         change: Json<RoomConditionUpdate>,
     ) -> Result<WithETag<Room>, ApiError> {
+        let expect = expected_version(if_match.0.as_ref())?;
         let (hotel, room) = (api_types::id_in_path(&hotel_id)?, api_types::id_in_path(&room_id)?);
         let condition = match change.0.condition {
             RoomCondition::Dirty => Condition::Dirty,
             RoomCondition::Clean => Condition::Clean,
             RoomCondition::Inspected => Condition::Inspected,
         };
-        self.0.call(&caller.call(), SetCondition { hotel, room, condition }).await?;
+        self.0.call(&caller.call(), SetCondition { hotel, room, condition, expect }).await?;
         self.read(&caller, hotel, room).await
     }
 
@@ -264,17 +272,19 @@ impl Api {
     async fn add_outage(
         &self,
         #[oai(scope = "scope::DESK_WRITE")] caller: SignedIn,
+        #[oai(name = "If-Match")] if_match: Header<Option<IfMatch>>,
         /// The property
         hotel_id: Path<String>,
         /// The room
         room_id: Path<String>,
         new: Json<RoomOutageCreate>,
     ) -> Result<WithETag<Room>, ApiError> {
+        let expect = expected_version(if_match.0.as_ref())?;
         let (hotel, room) = (api_types::id_in_path(&hotel_id)?, api_types::id_in_path(&room_id)?);
         let nights =
             Nights { from: api_types::contract_date(new.0.from), to: api_types::contract_date(new.0.to) };
         let reason = line(Some(new.0.reason.0), "/reason")?.unwrap_or_default();
-        self.0.call(&caller.call(), AddOutage { hotel, room, nights, reason }).await?;
+        self.0.call(&caller.call(), AddOutage { hotel, room, nights, reason, expect }).await?;
         self.read(&caller, hotel, room).await
     }
 
@@ -289,6 +299,7 @@ impl Api {
     async fn end_outage(
         &self,
         #[oai(scope = "scope::DESK_WRITE")] caller: SignedIn,
+        #[oai(name = "If-Match")] if_match: Header<Option<IfMatch>>,
         /// The property
         hotel_id: Path<String>,
         /// The room
@@ -296,9 +307,13 @@ impl Api {
         /// The first night of the period
         first_night: Path<edge::Date>,
     ) -> Result<WithETag<Room>, ApiError> {
+        let expect = expected_version(if_match.0.as_ref())?;
         let (hotel, room) = (api_types::id_in_path(&hotel_id)?, api_types::id_in_path(&room_id)?);
         self.0
-            .call(&caller.call(), EndOutage { hotel, room, from: api_types::contract_date(first_night.0) })
+            .call(
+                &caller.call(),
+                EndOutage { hotel, room, from: api_types::contract_date(first_night.0), expect },
+            )
             .await?;
         self.read(&caller, hotel, room).await
     }

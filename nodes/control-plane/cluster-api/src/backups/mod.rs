@@ -8,12 +8,14 @@ use std::io;
 use std::sync::Arc;
 use std::time::Duration;
 
-use cluster_model::{BackupResponse, BackupState, Backups};
+use cluster_model::{BackupResponse, BackupState};
 use directory::Operation;
-use edge::{Accepted, ApiError, Json, NoContent, Problem, SignedIn, problem_types};
+use edge::{
+    Accepted, ApiError, Json, NoContent, OptionalLimit, Page, Paging, Problem, SignedIn, problem_types,
+};
 use futures::future::join_all;
 use poem_openapi::OpenApi;
-use poem_openapi::param::Path;
+use poem_openapi::param::{Path, Query as Param};
 use protocol::{Principal, Timestamp, codec};
 use serde::de::DeserializeOwned;
 
@@ -34,12 +36,14 @@ pub struct BackupsApi(pub(crate) Guard);
 impl BackupsApi {
     /// List backups
     ///
-    /// Those of all nodes that can be reached, newest first. There is one page.
+    /// Those of all nodes that can be reached, newest first.
     #[oai(path = "/cluster/backups", method = "get", operation_id = "listBackups")]
     async fn list(
         &self,
         #[oai(scope = "edge::scope::CLUSTER_READ")] caller: SignedIn,
-    ) -> Result<Json<Backups>, ApiError> {
+        limit: Param<OptionalLimit>,
+        #[oai(name = "cursor")] paging: Paging,
+    ) -> Result<Json<Page<BackupResponse>>, ApiError> {
         let (context, _) = self.0.authorize(&caller, READ)?;
         let mut items = context.backups.list();
         let view = context.local_view();
@@ -49,7 +53,7 @@ impl BackupsApi {
             items.extend(from_json::<Vec<BackupResponse>>(&list)?);
         }
         items.sort_by(|one, other| (other.created_at, &other.id).cmp(&(one.created_at, &one.id)));
-        Ok(Json(Backups { items }))
+        paging.page(&context.cursors, limit.0, items, |backup| backup.id.clone()).map(Json)
     }
 
     /// Create a backup
@@ -62,6 +66,10 @@ impl BackupsApi {
         #[oai(scope = "edge::scope::CLUSTER_MANAGE")] caller: SignedIn,
     ) -> Result<Accepted<BackupResponse>, ApiError> {
         let (context, by) = self.0.authorize(&caller, MANAGE.sensitive())?;
+        let attempt = context.replies.begin(caller.call(), &by).await?;
+        if let Some(first) = attempt.first_reply() {
+            return Ok(first);
+        }
         context.check_disk(&caller).await?;
         let id = files::new_id(&context.local.name(), Timestamp::wall_clock());
         if !context.backups.begin(&id) {
@@ -71,7 +79,8 @@ impl BackupsApi {
         tracing::warn!(by = by.subject, id, "audit: backup started");
         context.record(&caller, &id, Operation::BackupCreated);
         tokio::spawn(write(context.clone(), Principal::clone(&by), id.clone()));
-        context.backups.get(&id).map(accepted).ok_or_else(|| ApiError::unavailable(1))
+        let begun = context.backups.get(&id).ok_or_else(|| ApiError::unavailable(1))?;
+        Ok(attempt.keep(accepted(begun)))
     }
 
     /// Get a backup
@@ -128,16 +137,20 @@ impl BackupsApi {
         /// The backup's id
         backup_id: Path<String>,
     ) -> Result<Accepted<BackupResponse>, ApiError> {
-        let (context, _) = self.0.authorize(&caller, MANAGE)?;
+        let (context, by) = self.0.authorize(&caller, MANAGE)?;
+        let attempt = context.replies.begin(caller.call(), &by).await?;
+        if let Some(first) = attempt.first_reply() {
+            return Ok(first);
+        }
         let found = context.complete_backup(&backup_id.0).await?;
         if found.node != context.local.name() {
             let request = PeerRequest::VerifyBackup { id: found.id.clone() };
             if !context.peer::<bool>(&found.node, request).await? {
                 return Err(no_such_backup());
             }
-            return context.backup(&found.id).await.map(accepted);
+            return Ok(attempt.keep(accepted(context.backup(&found.id).await?)));
         }
-        context.backups.verify(&found.id).map(accepted).ok_or_else(no_such_backup)
+        Ok(attempt.keep(accepted(context.backups.verify(&found.id).ok_or_else(no_such_backup)?)))
     }
 
     /// Download a backup
