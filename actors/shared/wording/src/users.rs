@@ -38,25 +38,8 @@ impl Coded for Refusal {
 }
 
 impl Coded for InvalidField {
-    fn code(&self, locale: Locale) -> Code {
-        match self {
-            Self::EmailTooLong { bytes_max: max } => code!(locale, "invalid-email-long", max),
-            Self::Email => Code::new("invalid-email"),
-            Self::SameEmail => Code::new("invalid-email-same"),
-            Self::NoName => Code::new("invalid-name-missing"),
-            Self::NameTooLong { chars_max: max } => code!(locale, "invalid-name-long", max),
-            Self::NameWithControls => Code::new("invalid-name-controls"),
-            Self::PasswordTooShort { chars_min: min } => code!(locale, "invalid-password-short", min),
-            Self::PasswordTooLong { chars_max: max } => code!(locale, "invalid-password-long", max),
-            Self::PasswordIsEmail => Code::new("invalid-password-email"),
-            Self::PasswordIsCommon => Code::new("invalid-password-common"),
-            Self::PasswordRepeats => Code::new("invalid-password-repeats"),
-            Self::Passkey => Code::new("invalid-passkey"),
-            Self::PasswordNotHashed | Self::SecondFactor => Code::new("invalid-other"),
-            Self::TooManyHotels { max } => code!(locale, "invalid-too-many-hotels", max),
-            Self::Language => Code::new("invalid-language"),
-            Self::NoRole => Code::new("invalid-no-role"),
-        }
+    fn code(&self, _: Locale) -> Code {
+        (*self).into()
     }
 
     fn member(&self) -> Option<&'static str> {

@@ -54,24 +54,31 @@ impl NewPassword {
 }
 
 fn report(checked: Result<(), InvalidField>, faults: &mut Faults) {
-    let Err(why) = checked else { return };
-    faults.add(match why {
-        InvalidField::EmailTooLong { bytes_max } => Code::new("invalid-email-long").with("max", bytes_max),
-        InvalidField::Email => Code::new("invalid-email"),
-        InvalidField::NoName => Code::new("invalid-name-missing"),
-        InvalidField::NameTooLong { chars_max } => Code::new("invalid-name-long").with("max", chars_max),
-        InvalidField::NameWithControls => Code::new("invalid-name-controls"),
-        InvalidField::PasswordTooShort { chars_min } => {
-            Code::new("invalid-password-short").with("min", chars_min)
+    checked.unwrap_or_else(|why| faults.add(why.into()));
+}
+
+impl From<InvalidField> for Code {
+    fn from(why: InvalidField) -> Self {
+        use InvalidField as Why;
+        match why {
+            Why::EmailTooLong { bytes_max } => Code::new("invalid-email-long").with("max", bytes_max),
+            Why::Email => Code::new("invalid-email"),
+            Why::SameEmail => Code::new("invalid-email-same"),
+            Why::NoName => Code::new("invalid-name-missing"),
+            Why::NameTooLong { chars_max } => Code::new("invalid-name-long").with("max", chars_max),
+            Why::NameWithControls => Code::new("invalid-name-controls"),
+            Why::PasswordTooShort { chars_min } => Code::new("invalid-password-short").with("min", chars_min),
+            Why::PasswordTooLong { chars_max } => Code::new("invalid-password-long").with("max", chars_max),
+            Why::PasswordIsEmail => Code::new("invalid-password-email"),
+            Why::PasswordIsCommon => Code::new("invalid-password-common"),
+            Why::PasswordRepeats => Code::new("invalid-password-repeats"),
+            Why::Passkey => Code::new("invalid-passkey"),
+            Why::PasswordNotHashed | Why::SecondFactor => Code::new("invalid-other"),
+            Why::TooManyHotels { max } => Code::new("invalid-too-many-hotels").with("max", max),
+            Why::Language => Code::new("invalid-language"),
+            Why::NoRole => Code::new("invalid-no-role"),
         }
-        InvalidField::PasswordTooLong { chars_max } => {
-            Code::new("invalid-password-long").with("max", chars_max)
-        }
-        InvalidField::PasswordIsEmail => Code::new("invalid-password-email"),
-        InvalidField::PasswordIsCommon => Code::new("invalid-password-common"),
-        InvalidField::PasswordRepeats => Code::new("invalid-password-repeats"),
-        _ => Code::new("invalid-other"),
-    });
+    }
 }
 
 #[cfg(test)]

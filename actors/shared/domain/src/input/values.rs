@@ -2,7 +2,7 @@
 
 use input::{Code, Faults, Input, Int, Money, Shape, Text, TextKind, Value, integer, text_form};
 
-use crate::{Colour, Currency, Date, Percent, TimeOfDay};
+use crate::{Colour, Currency, Date, Percent, TimeOfDay, phone};
 
 /// A price in minor units.
 pub type Amount = Money<0, 1_000_000_000_000>;
@@ -29,63 +29,56 @@ integer!([] Thousandths, Thousandths, 100, 10_000);
 pub struct Hours;
 integer!([] Hours, Hours, 0, 24 * 365);
 
-/// An ISO 3166-1 alpha-2 code.
-pub struct Country;
-text_form!(
-    Country,
-    String,
-    Shape::matching("^[A-Z]{2}$", 2, 2),
-    Code::new("not-a-country"),
-    String::new(),
-    |code| { gazetteer::country(code).map(|_| code.to_owned()) }
-);
+/// Defines types for a `String` of a certain form: each with its shape, the code of its fault, and the function that reads it.
+macro_rules! strings {
+    ($($(#[$doc:meta])* $Rule:ident: $shape:expr, $code:expr, $parse:expr;)+) => {$(
+        $(#[$doc])*
+        pub struct $Rule;
+        text_form!($Rule, String, $shape, $code, String::new(), $parse);
+    )+};
+}
 
-/// An ISO 639-1 code.
-pub struct Language;
-text_form!(
-    Language,
-    String,
-    Shape::matching("^[a-z]{2}$", 2, 2),
-    Code::new("not-a-language"),
-    String::new(),
-    |code| {
-        (code.len() == 2 && code.bytes().all(|letter| letter.is_ascii_lowercase())).then(|| code.to_owned())
-    }
-);
-
-/// An IANA name.
-pub struct ZoneName;
-text_form!(ZoneName, String, Shape::line(1, 64), Code::new("not-a-time-zone"), String::new(), |name| {
-    jiff::tz::TimeZone::get(name).is_ok().then(|| name.to_owned())
-});
-
-/// A number with its country code.
-pub struct Phone;
-text_form!(
-    Phone,
-    String,
-    Shape::text(TextKind::Phone, 0, crate::phone::CHARS_MAX),
-    Code::new("not-a-phone-number"),
-    String::new(),
-    crate::phone::parse
-);
+strings! {
+    /// An ISO 3166-1 alpha-2 code.
+    Country: Shape::matching("^[A-Z]{2}$", 2, 2), Code::new("not-a-country"),
+        |code| gazetteer::country(code).map(|_| code.to_owned());
+    /// An ISO 639-1 code.
+    Language: Shape::matching("^[a-z]{2}$", 2, 2), Code::new("not-a-language"),
+        |code| made_of(code, 2..=2, "").filter(|code| code.bytes().all(|letter| letter.is_ascii_lowercase()));
+    /// An IANA name.
+    ZoneName: Shape::line(1, 64), Code::new("not-a-time-zone"),
+        |name| jiff::tz::TimeZone::get(name).is_ok().then(|| name.to_owned());
+    /// A number with its country code.
+    Phone: Shape::text(TextKind::Phone, 0, phone::CHARS_MAX), Code::new("not-a-phone-number"), phone::parse;
+    Email: Shape::text(TextKind::Email, 3, 254), Code::new("not-an-email-address"), email;
+    PhotoUrl: Shape::text(TextKind::Url, 9, 500), Code::new("not-a-photo-url"), |text| {
+        (text.len() <= 500 && text.starts_with("https://") && !text.contains(char::is_whitespace))
+            .then(|| text.to_owned())
+    };
+    /// A VAT id, or another tax number.
+    VatId: Shape::line(0, 30), Code::new("not-a-vat-id"), |text| made_of(text, 0..=30, " -./");
+    /// Read in capitals.
+    PromotionCode: Shape::line(3, 30), Code::new("not-a-promotion-code"),
+        |text| made_of(&text.to_uppercase(), 3..=30, "-_");
+    /// The start of the numbers of invoices.
+    NumberPrefix: Shape::matching("^[A-Za-z0-9./_-]+$", 1, 16), Code::new("not-a-prefix"),
+        |text| made_of(text, 1..=16, "./_-").filter(|text| text.is_ascii());
+    /// Read in capitals, without spaces.
+    Iban: Shape::line(15, 42), Code::new("not-an-iban"),
+        |text| Some(text.replace(' ', "").to_ascii_uppercase()).filter(|text| crate::is_iban(text));
+    Bic: Shape::line(8, 11), Code::new("not-a-bic"), |text| {
+        made_of(&text.replace(' ', "").to_ascii_uppercase(), 8..=11, "")
+            .filter(|text| text.is_ascii() && matches!(text.len(), 8 | 11))
+    };
+}
 
 /// Exactly one `@`, text on both sides, and no characters that could inject mail headers. The mail server checks the rest.
-pub struct Email;
-text_form!(
-    Email,
-    String,
-    Shape::text(TextKind::Email, 3, 254),
-    Code::new("not-an-email-address"),
-    String::new(),
-    |text| {
-        let forbidden =
-            |letter: char| letter.is_whitespace() || letter.is_control() || "<>,;\"".contains(letter);
-        let (name, host) = text.split_once('@').filter(|_| text.len() <= 254 && !text.contains(forbidden))?;
-        (!name.is_empty() && host.contains('.') && !host.contains('@') && !host.ends_with('.'))
-            .then(|| text.to_owned())
-    }
-);
+fn email(text: &str) -> Option<String> {
+    let forbidden = |letter: char| letter.is_whitespace() || letter.is_control() || "<>,;\"".contains(letter);
+    let (name, host) = text.split_once('@').filter(|_| text.len() <= 254 && !text.contains(forbidden))?;
+    (!name.is_empty() && host.contains('.') && !host.contains('@') && !host.ends_with('.'))
+        .then(|| text.to_owned())
+}
 
 text_form!(
     Currency,
@@ -161,58 +154,3 @@ fn made_of(text: &str, length: std::ops::RangeInclusive<usize>, signs: &str) -> 
     let is_known = |letter: char| letter.is_alphanumeric() || signs.contains(letter);
     (length.contains(&text.chars().count()) && text.chars().all(is_known)).then(|| text.to_owned())
 }
-
-pub struct PhotoUrl;
-text_form!(
-    PhotoUrl,
-    String,
-    Shape::text(TextKind::Url, 9, 500),
-    Code::new("not-a-photo-url"),
-    String::new(),
-    |text| {
-        (text.len() <= 500 && text.starts_with("https://") && !text.contains(char::is_whitespace))
-            .then(|| text.to_owned())
-    }
-);
-
-/// A VAT id, or another tax number.
-pub struct VatId;
-text_form!(VatId, String, Shape::line(0, 30), Code::new("not-a-vat-id"), String::new(), |text| made_of(
-    text,
-    0..=30,
-    " -./"
-));
-
-/// Read in capitals.
-pub struct PromotionCode;
-text_form!(
-    PromotionCode,
-    String,
-    Shape::line(3, 30),
-    Code::new("not-a-promotion-code"),
-    String::new(),
-    |text| { made_of(&text.to_uppercase(), 3..=30, "-_") }
-);
-
-/// The start of the numbers of invoices.
-pub struct NumberPrefix;
-text_form!(
-    NumberPrefix,
-    String,
-    Shape::matching("^[A-Za-z0-9./_-]+$", 1, 16),
-    Code::new("not-a-prefix"),
-    String::new(),
-    |text| { made_of(text, 1..=16, "./_-").filter(|text| text.is_ascii()) }
-);
-
-/// Read in capitals, without spaces.
-pub struct Iban;
-text_form!(Iban, String, Shape::line(15, 42), Code::new("not-an-iban"), String::new(), |text| {
-    Some(text.replace(' ', "").to_ascii_uppercase()).filter(|text| crate::is_iban(text))
-});
-
-pub struct Bic;
-text_form!(Bic, String, Shape::line(8, 11), Code::new("not-a-bic"), String::new(), |text| {
-    made_of(&text.replace(' ', "").to_ascii_uppercase(), 8..=11, "")
-        .filter(|text| text.is_ascii() && matches!(text.len(), 8 | 11))
-});
