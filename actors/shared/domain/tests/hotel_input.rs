@@ -363,3 +363,16 @@ fn a_line_that_spells_its_terms_out_keeps_the_lists_and_what_it_does_not_mention
     line["room_types"][0]["rate_plans"][0]["cancellation"] = json!({"penalty_percent": 100});
     assert_eq!(import(&line, None).unwrap_err()[0].code.name, "differs-from-named");
 }
+
+#[test]
+fn an_import_reports_an_unknown_policy_together_with_other_faults() {
+    let paths = |line: &Value| -> Vec<_> {
+        import(line, None).unwrap_err().iter().map(|fault| fault.path.clone()).collect()
+    };
+    let mut line = good();
+    line["stars"] = json!(9);
+    line["room_types"][0]["rate_plans"][0]["cancellation_policy"] = json!("Strict");
+    assert_eq!(paths(&line), ["/stars"], "the stored hotel may have the policy");
+    line["cancellation_policies"] = json!([]);
+    assert_eq!(paths(&line), ["/stars", "/room_types/0/rate_plans/0/cancellation_policy"]);
+}

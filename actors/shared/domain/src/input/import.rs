@@ -22,6 +22,9 @@ impl ImportLine {
         let mut input = HotelInput::read(&json, &mut faults);
         let rating = faults.at("rating", |faults| Option::<Rating>::read(&rating, faults));
         input.hotel.rating_tenths = rating.unwrap_or_default();
+        if !faults.is_empty() {
+            report_unknown_names(&input, &json, &mut faults);
+        }
         faults.or(Self { input, json })
     }
 
@@ -63,6 +66,21 @@ impl ImportLine {
                 }
             }
         }
+    }
+}
+
+/// Adds the names that rate plans use and the line's own lists lack. A list that the line leaves out may be stored, and have the name.
+fn report_unknown_names(input: &HotelInput, json: &Value, faults: &mut Faults) {
+    let lists = [
+        ("/cancellation_policy", "cancellation_policies"),
+        ("/payment_terms", "payment_terms"),
+        ("/season", "seasons"),
+    ];
+    let all = input.clone().resolve(None, faults.clone()).err().unwrap_or_default();
+    for fault in all.iter().filter(|fault| fault.code.name == "unknown-name") {
+        let may_be_stored =
+            lists.iter().any(|(member, list)| fault.path.ends_with(member) && json[list].is_null());
+        faults.require(&fault.path[1..], may_be_stored, fault.code.clone());
     }
 }
 
