@@ -1,6 +1,7 @@
 # A new booking.
 
 desk-ages-of-children = Alter der Kinder
+desk-ages-wrong = Geben Sie für jedes Kind ein Alter von 0 bis { $max } an, durch Kommas getrennt.
 desk-agreed-price-of-rooms = Vereinbarter Zimmerpreis, mit Steuern
 desk-arrival-in-past = Die Anreise liegt in der Vergangenheit.
 desk-book = Buchen

@@ -1,6 +1,7 @@
 # A new booking.
 
 desk-ages-of-children = Ages of children
+desk-ages-wrong = Enter ages from 0 to { $max }, separated by commas.
 desk-agreed-price-of-rooms = Agreed price of the rooms, with taxes
 desk-arrival-in-past = The arrival is in the past.
 desk-book = Book

@@ -1,6 +1,8 @@
 //! The fields of a new booking on which its price depends.
 
-use contracts::reservations::{ExtraChoice, GetOffers, PARTS_MAX, REASON_CHARS_MAX, ROOMS_MAX, RoomChoice};
+use contracts::reservations::{
+    CHILD_AGE_MAX, ExtraChoice, GetOffers, PARTS_MAX, REASON_CHARS_MAX, ROOMS_MAX, RoomChoice,
+};
 use domain::{Date, Extra, Hotel, RatePlan, RatePlanId, RoomType, StayDates};
 use input::{Input, Int, List, Text};
 
@@ -61,7 +63,14 @@ pub(super) fn read(context: &PageContext, desk: &Desk, fields: &Fields) -> (Form
         |(room, plan): (&RoomType, &RatePlan)| Choice::new(plan.id, format!("{}: {}", room.name, plan.name));
     let none = Choice::new("", text!(context.locale, "desk-none"));
     form.offer("/lines/rate", [none].into_iter().chain(rates(&desk.hotel).map(choice)));
-    let request = form.read(fields).and_then(|stay| {
+    let typed = form.read(fields);
+    let lines = (0..form.value.lines.len()).map(|row| format!("/lines/{row}/children"));
+    for path in lines.chain(["/children".to_owned()]) {
+        if read_ages(form.typed(&path)).iter().any(|age| *age > CHILD_AGE_MAX) {
+            form.reject(&path, text!(context.locale, "desk-ages-wrong", max = CHILD_AGE_MAX));
+        }
+    }
+    let request = typed.filter(|_| form.is_valid()).and_then(|stay| {
         let request = stay.request(context.locale, desk, fields);
         request.map_err(|why| form.fail(text!(context.locale, "desk-check-stay"), why)).ok()
     });

@@ -68,29 +68,48 @@ async fn submit(editor: Editor<'_>, subject: &'static str, members: &[&str]) -> 
     form.offer("/in_country", countries);
     let saved = editor.submit(subject, form, |place, form, edit| match place.locate(is_new) {
         Ok(hotel) => edit.input.hotel = hotel,
-        Err(("/near", _)) if form.typed("/city").is_empty() => {}
-        Err((field, why)) => form.reject(field, text!(locale, why)),
+        Err(mut errors) => {
+            // Without a city, its own error is the cause of these.
+            errors.retain(|(field, _)| {
+                !form.typed("/city").is_empty() || !["/near", "/in_country"].contains(field)
+            });
+            errors.into_iter().for_each(|(field, why)| form.reject(field, text!(locale, why)));
+        }
     });
     saved.await
 }
 
 impl Place {
-    /// The error is the path of a field, and the key of a message.
-    fn locate(self, is_new: bool) -> Result<Hotel, (&'static str, &'static str)> {
+    /// Each error is the path of a field, and the key of a message.
+    fn locate(self, is_new: bool) -> Result<Hotel, Vec<(&'static str, &'static str)>> {
         let (cities, mut hotel, country) = (Cities::new(), self.hotel, self.in_country.as_deref());
-        let near = (!self.near.is_empty()).then(|| known_city(&cities, &self.near, country, None));
-        let near = near.map(|city| city.ok_or(("/near", "settings-unknown-town"))).transpose()?;
-        let typed = (!self.position.is_empty())
-            .then(|| position(&self.position).ok_or(("/position", "settings-no-position")));
+        let near = (!self.near.is_empty()).then(|| known_city(&cities, &self.near, country, None)).flatten();
+        let pasted = position(&self.position);
         // A pasted link is more exact than a town. The stored coordinates are not, if a town was entered.
-        let typed =
-            typed.transpose()?.filter(|typed| near.is_none() || *typed != (hotel.latitude, hotel.longitude));
+        let typed = pasted.filter(|typed| near.is_none() || *typed != (hotel.latitude, hotel.longitude));
         let centre = |city: CityRecord| (city.latitude, city.longitude);
         let known = known_city(&cities, &hotel.city, country, typed.or(near.map(centre)));
-        let found = typed.or(known.or(near).map(centre)).ok_or(("/near", "settings-small-place"))?;
+        let found = typed.or(known.or(near).map(centre));
         // Not taken from the nearest city, which may be across a border: the country decides the currency.
-        let country =
-            country.or(known.map(|city| city.country)).ok_or(("/in_country", "settings-choose-country"))?;
+        let country = country.or(known.map(|city| city.country));
+        let usual = country.and_then(gazetteer::country).map(|country| country.currency.to_owned());
+        let code = self.own_currency.or(usual);
+        let currency =
+            code.as_ref().and_then(|code| input::read::<Currency>(&code.to_uppercase().into()).ok());
+        let is_unplaced = found.is_none() && self.near.is_empty() && self.position.is_empty();
+        let lacks_currency = is_new && currency.is_none() && (code.is_some() || country.is_some());
+        let checks = [
+            (near.is_none() && !self.near.is_empty(), "/near", "settings-unknown-town"),
+            (pasted.is_none() && !self.position.is_empty(), "/position", "settings-no-position"),
+            (is_unplaced, "/near", "settings-small-place"),
+            (country.is_none(), "/in_country", "settings-choose-country"),
+            (lacks_currency, "/own_currency", "settings-no-currency"),
+        ];
+        let errors: Vec<_> =
+            checks.into_iter().filter_map(|(fails, field, why)| fails.then_some((field, why))).collect();
+        let Some((found, country)) = found.zip(country).filter(|_| errors.is_empty()) else {
+            return Err(errors);
+        };
         let nearest = known.or_else(|| cities.nearest_in(country, found).map(|(city, _)| city));
         let zone = self.own_time_zone.or(nearest.map(|city| city.time_zone.to_owned()));
         // A text that selects a city may be its code, or be followed by its region.
@@ -100,11 +119,8 @@ impl Place {
         (hotel.latitude, hotel.longitude) = found;
         (hotel.country, hotel.time_zone) = (country.to_owned(), zone.unwrap_or_else(|| "UTC".to_owned()));
         hotel.email = Some(self.contact).filter(|email| !email.is_empty());
-        if is_new {
-            let usual = gazetteer::country(country).map(|country| country.currency.to_owned());
-            let code = self.own_currency.or(usual).unwrap_or_default().to_uppercase();
-            hotel.currency = input::read::<Currency>(&code.into())
-                .map_err(|_| ("/own_currency", "settings-no-currency"))?;
+        if let Some(currency) = currency.filter(|_| is_new) {
+            hotel.currency = currency;
             (hotel.reference, hotel.active) = (reference(&hotel.name, &hotel.city), false);
             hotel.id = HotelId::of_reference(&hotel.reference);
         }
@@ -247,8 +263,17 @@ mod tests {
                     .locate(true);
             let found =
                 found.map(|one| format!("{} {} {} {}", one.city, one.country, one.time_zone, one.currency));
-            assert_eq!(found.map_err(|(field, _)| field), expected.map(str::to_owned), "{city}");
+            assert_eq!(found.map_err(|errors| errors[0].0), expected.map(str::to_owned), "{city}");
         }
+    }
+
+    #[test]
+    fn all_errors_of_a_place_are_reported() {
+        let hotel = Hotel { city: "Vail".into(), ..Hotel::default() };
+        let place =
+            Place { hotel, position: "north".into(), own_currency: Some("QQQ".into()), ..Place::blank() };
+        let fields: Vec<_> = place.locate(true).unwrap_err().iter().map(|(field, _)| *field).collect();
+        assert_eq!(fields, ["/position", "/in_country", "/own_currency"]);
     }
 
     #[test]

@@ -1,6 +1,8 @@
 //! The form for a rate plan in several room types at once. Rate plans are stored for each room type; those that differ only in their
 //! prices are one rate plan here.
 
+use std::collections::BTreeSet;
+
 use domain::input::{Amount, HotelInput, Name, RatePlanInput, RoomTypeInput, Sleeps};
 use domain::{Days, Hotel, RatePlanId, RoomTypeId, SeasonalAmount};
 use input::{Faults, Input, List, Value};
@@ -9,7 +11,7 @@ use serde::Serialize;
 use super::subjects::name_terms;
 use super::{Editor, Outcome};
 use crate::kit::form::{Choice, FormState};
-use crate::kit::{Form, Locale, PageError, format, text};
+use crate::kit::{Fields, Form, Locale, PageError, format, text};
 
 /// The members that all its room types share.
 const SHARED: [&str; 12] = [
@@ -159,11 +161,13 @@ pub(crate) async fn edit(mut editor: Editor<'_>, id: Option<RatePlanId>) -> Resu
     let same = |name: &String| Choice::new(name, name);
     form.offer("/cancellation_policy", hotel.cancellation_policies.iter().map(|one| same(&one.name)));
     form.offer("/payment_terms", hotel.payment_terms.iter().map(|one| same(&one.name)));
-    let bases: std::collections::BTreeSet<_> = on_sale(input).map(|(_, one)| &one.plan.name).collect();
+    let bases: BTreeSet<_> = on_sale(input).map(|(_, one)| &one.plan.name).collect();
     form.offer(
         "/derived_from/rate_plan",
         bases.into_iter().filter(|name| **name != first.plan.name).map(same),
     );
+    let fields = &with_present_seasons(editor.fields, hotel);
+    let editor = Editor { fields, ..editor };
     let saved = editor.submit("rate-plan", form, |RatePlanForm { shared, prices }, form, edit| {
         let missing = text!(locale, "form-missing");
         if shared.plan.cancellation_policy.is_none() {
@@ -189,6 +193,28 @@ pub(crate) async fn edit(mut editor: Editor<'_>, id: Option<RatePlanId>) -> Resu
     saved.await
 }
 
+/// The posted fields, in which a season that was renamed since the form was opened has its new name. The form then shows a conflict
+/// once, as for any change by others.
+fn with_present_seasons(fields: &Fields, hotel: &Hotel) -> Fields {
+    let (present, mut fields) = (season_names(hotel), fields.clone());
+    let row = |name: &str| name.strip_suffix(".season")?.rsplit('.').next()?.parse::<usize>().ok();
+    let posted: Vec<_> =
+        fields.0.iter().filter(|(name, _)| row(name).is_some()).map(|(_, season)| season.clone()).collect();
+    for (name, season) in fields.0.iter_mut().filter(|(_, season)| !present.contains(season)) {
+        // After a removal, the season in this row is one that the form has already.
+        if let Some(new) = row(name).and_then(|row| present.get(row)).filter(|new| !posted.contains(new)) {
+            season.clone_from(new);
+        }
+    }
+    fields
+}
+
+/// A season can have several periods.
+fn season_names(hotel: &Hotel) -> Vec<String> {
+    let mut seen = BTreeSet::new();
+    hotel.seasons.iter().map(|season| season.name.clone()).filter(|name| seen.insert(name.clone())).collect()
+}
+
 impl Prices {
     fn of(
         hotel: &Hotel,
@@ -197,17 +223,10 @@ impl Prices {
         is_new: bool,
     ) -> Self {
         let rules = stored.map(|one| one.plan.rules.clone()).unwrap_or_default();
-        let mut seasons: Vec<SeasonPrice> = Vec::new();
-        for season in &hotel.seasons {
-            if seasons.iter().all(|known| known.season != season.name) {
-                let price =
-                    rules.seasonal_amounts.iter().find(|price| price.season.as_ref() == Some(&season.name));
-                seasons.push(SeasonPrice {
-                    season: season.name.clone(),
-                    amount: price.map(|price| price.amount),
-                });
-            }
-        }
+        let season = |season: String| {
+            let price = rules.seasonal_amounts.iter().find(|price| price.season.as_ref() == Some(&season));
+            SeasonPrice { amount: price.map(|price| price.amount), season }
+        };
         let adult = |adults| AdultPrice {
             adults,
             amount: rules.adult_amounts.iter().find(|one| one.0 == adults).map(|one| one.1),
@@ -219,7 +238,7 @@ impl Prices {
             name: room_type.name.clone(),
             is_sold: is_new || stored.is_some(),
             amount: stored.and_then(|one| one.amount),
-            seasons,
+            seasons: season_names(hotel).into_iter().map(season).collect(),
             adults: (1..=most).map(adult).collect(),
             dated: dated.map(|price| DatedPrice { amount: price.amount, nights: price.nights }).collect(),
         }
@@ -261,4 +280,25 @@ pub(super) fn report(form: &mut FormState, locale: Locale, faults: &Faults, name
         format!("{}: {}.", name.map_or("", String::as_str), wording::words(locale, &fault.code))
     };
     form.fail(text!(locale, "desk-nothing-saved"), faults.iter().map(sentence).collect::<Vec<_>>().join(" "));
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+
+    #[test]
+    fn a_renamed_season_is_followed_and_a_removed_one_is_not() {
+        for (stored, expected) in [
+            (["Summer", "Winter"].as_slice(), ["Summer", "Winter"]),
+            (["Winter"].as_slice(), ["High", "Winter"]),
+        ] {
+            let season = |name: &&str| domain::Season { name: (*name).into(), nights: Days::ALL };
+            let hotel = Hotel { seasons: stored.iter().map(season).collect(), ..Hotel::default() };
+            let posted = ["High", "Winter"].iter().enumerate();
+            let posted =
+                posted.map(|(row, name)| (format!("prices.0.seasons.{row}.season"), (*name).to_owned()));
+            let fields = with_present_seasons(&Fields(posted.collect()), &hotel);
+            assert_eq!(fields.0.iter().map(|(_, name)| name.as_str()).collect::<Vec<_>>(), expected);
+        }
+    }
 }
