@@ -247,7 +247,7 @@ impl<'a> Parser<'a> {
         }
     }
 
-    /// What `for` or `set` assigns to.
+    /// The target of `for` or `set`.
     fn names(&mut self) -> Vec<String> {
         let (is_bracketed, mut names) = (self.eat("("), Vec::new());
         while names.is_empty() || self.eat(",") {

@@ -20,7 +20,7 @@ const FRAMES: [(&str, &str, &str); 4] = [
     ("setup", "setup", "Frame"),
 ];
 
-/// What the template of a view reads and the view lacks, as `file:line: …`.
+/// The names that the template of a view reads and the view lacks, as `file:line: …`.
 pub fn check(types: &Types, templates: &Templates, view: &Type, template: &str) -> BTreeSet<String> {
     let mut globals: Variables = FUNCTIONS.map(|name| (name.to_owned(), Type::Any)).into();
     for (name, folder, kind) in FRAMES {
@@ -54,7 +54,7 @@ struct Walk<'a> {
     globals: Variables,
     file: &'a str,
     blocks: BTreeMap<&'a str, Bodies<'a>>,
-    /// What `super()` shows.
+    /// The content of `super()`.
     overridden: Bodies<'a>,
     /// The variables that the macros of each template see.
     closures: BTreeMap<&'a str, Variables>,

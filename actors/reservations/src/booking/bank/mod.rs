@@ -1,4 +1,4 @@
-//! What payments report, and what follows if that differs from a reservation.
+//! The events of payments, and the handling of those that do not match a reservation.
 
 pub(crate) mod payment;
 pub(crate) mod reconciliation;

@@ -1,4 +1,4 @@
-//! What a guest owes after the booking, and how it is collected.
+//! The amounts that a guest owes after the booking, and their collection.
 
 pub(crate) mod collect;
 pub(crate) mod credit;

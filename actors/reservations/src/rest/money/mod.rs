@@ -1,4 +1,4 @@
-//! What staff posts to a folio, collects and invoices.
+//! Postings to a folio, collection and invoices.
 
 pub(super) mod collection;
 pub(super) mod invoices;

@@ -1,4 +1,4 @@
-//! What was typed into a form, and its errors.
+//! The typed values of a form, and its errors.
 
 use std::collections::BTreeMap;
 
