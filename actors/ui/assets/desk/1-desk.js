@@ -16,7 +16,6 @@
     if (event.key === "?") { const help = document.getElementById("shortcuts"); help.open = true; help.firstElementChild.focus(); }
     previous = event.key.toLowerCase();
   });
-  for (const button of document.querySelectorAll("[data-print]")) button.addEventListener("click", () => print());
   document.getElementById("payment-invoice")?.addEventListener("change", ({ target }) => { target.form.elements.amount.value = target.selectedOptions[0].dataset.amount; });
   // The arrow keys go from entry to entry of a list.
   for (const list of document.querySelectorAll(".guests")) {

@@ -5,8 +5,6 @@ use contracts::reservations::{
 };
 use contracts::scope;
 use domain::{Money, ReservationId};
-use group::Failure;
-use poem::web::Path;
 use poem::{Response, handler};
 use protocol::Variant;
 
@@ -21,23 +19,15 @@ pub(super) const ANYWAY: &str = "anyway";
 const KEEP_PRICE: &str = "keep-price";
 
 #[handler]
-pub(super) async fn check_in(
-    mut context: PageContext,
-    path: Path<(String, String)>,
-    fields: Fields,
-) -> Result<Response, PageError> {
-    if let Some(warning) = warn(&mut context, &path, &fields, Status::Confirmed).await? {
+pub(super) async fn check_in(mut context: PageContext, fields: Fields) -> Result<Response, PageError> {
+    if let Some(warning) = warn(&mut context, &fields, Status::Confirmed).await? {
         return Ok(warning);
     }
-    act(context, path, fields, |reservation| CheckIn { reservation }).await
+    act(context, fields, |reservation| CheckIn { reservation }).await
 }
 
 #[handler]
-pub(super) async fn check_out(
-    mut context: PageContext,
-    path: Path<(String, String)>,
-    fields: Fields,
-) -> Result<Response, PageError> {
+pub(super) async fn check_out(mut context: PageContext, fields: Fields) -> Result<Response, PageError> {
     // Only the form of an early departure has a fee: `AMOUNT CURRENCY`, as the page showed it.
     let fee = fields.get("fee").split_once(' ');
     let penalty =
@@ -46,35 +36,27 @@ pub(super) async fn check_out(
     let keep_price = fields.get("action") == KEEP_PRICE;
     let departure = |reservation| CheckOut { reservation, penalty, keep_price };
     if penalty.is_none()
-        && let Some(warning) = warn(&mut context, &path, &fields, Status::CheckedIn).await?
+        && let Some(warning) = warn(&mut context, &fields, Status::CheckedIn).await?
     {
         return Ok(warning);
     }
-    act(context, path, fields, departure).await
+    act(context, fields, departure).await
 }
 
 #[handler]
-pub(super) async fn no_show(
-    context: PageContext,
-    path: Path<(String, String)>,
-    fields: Fields,
-) -> Result<Response, PageError> {
-    act(context, path, fields, |reservation| NoShow { reservation }).await
+pub(super) async fn no_show(context: PageContext, fields: Fields) -> Result<Response, PageError> {
+    act(context, fields, |reservation| NoShow { reservation }).await
 }
 
 #[handler]
-pub(super) async fn undo(
-    context: PageContext,
-    path: Path<(String, String)>,
-    fields: Fields,
-) -> Result<Response, PageError> {
+pub(super) async fn undo(context: PageContext, fields: Fields) -> Result<Response, PageError> {
     let action = match fields.get("action") {
         "check-in" => DeskAction::CheckIn,
         "check-out" => DeskAction::CheckOut,
         "no-show" => DeskAction::NoShow,
         _ => return Err(PageError::BadRequest),
     };
-    act(context, path, fields, |reservation| Undo { reservation, expect: None, action }).await
+    act(context, fields, |reservation| Undo { reservation, expect: None, action }).await
 }
 
 /// The action that can be undone in this status, as [`undo`] reads it.
@@ -90,7 +72,6 @@ pub(super) const fn undoable(status: Status) -> Option<&'static str> {
 /// Leads to the booking if it has this status and a warning that the clerk has not seen. That page offers to go on anyway.
 async fn warn(
     context: &mut PageContext,
-    (hotel, id): &(String, String),
     fields: &Fields,
     status: Status,
 ) -> Result<Option<Response>, PageError> {
@@ -98,27 +79,21 @@ async fn warn(
     if [ANYWAY, KEEP_PRICE].contains(&fields.get("action")) {
         return Ok(None);
     }
-    let desk = Desk::open(context, hotel, scope::DESK_WRITE).await?;
-    let reservation = id.parse().map_err(|_| PageError::NotFound)?;
+    let desk = Desk::of(context, scope::DESK_WRITE).await?;
+    let reservation = context.param("reservation")?;
     let Ok(found) = context.client().call(&desk.call, GetReservation { reservation }).await else {
         return Ok(None);
     };
     if found.status() != status || words::warnings(context, &found, &desk.rooms(context).await?).is_empty() {
         return Ok(None);
     }
-    context.flash(
-        "heed",
-        match status {
-            Status::Confirmed => text!(context.locale, "desk-check-in-not-done", name = &found.guest.name),
-            _ => text!(context.locale, "desk-check-out-not-done", name = &found.guest.name),
-        },
-    );
+    let key = if status == Status::Confirmed { "desk-check-in-not-done" } else { "desk-check-out-not-done" };
+    context.flash("heed", text!(context.locale, key, name = &found.guest.name));
     Ok(Some(context.redirect(&desk.href(&format!("/bookings/{reservation}")))))
 }
 
 async fn act<M>(
     mut context: PageContext,
-    Path((hotel, reservation)): Path<(String, String)>,
     fields: Fields,
     request: impl FnOnce(ReservationId) -> M,
 ) -> Result<Response, PageError>
@@ -126,21 +101,17 @@ where
     M: Variant<Contract = Reservations, Reply = Reservation>,
 {
     context.check_form(&fields)?;
-    let id: ReservationId = reservation.parse().map_err(|_| PageError::NotFound)?;
+    let (hotel, id): (String, ReservationId) = (context.param("hotel")?, context.param("reservation")?);
     let call = staff(&mut context).await?;
     let today = format!("/desk/{hotel}");
     let booking = format!("{today}/bookings/{id}");
     let back = if fields.get("back") == "booking" { &booking } else { &today };
-    match context.client().call(&call, request(id)).await {
-        Ok(_) => Ok(context.redirect(&format!("{back}?done={id}"))),
-        Err(Failure::Refused(refusal)) => {
-            // For the time at the hotel.
-            Desk::open(&mut context, &hotel, scope::DESK_WRITE).await?;
-            let why = words::refusal(&context, &refusal);
-            context.flash("failed", why);
-            // The booking offers the ways to go on.
-            Ok(context.redirect(if matches!(refusal, Refusal::Overstayed { .. }) { &booking } else { back }))
-        }
-        Err(failure) => Err(failure.into()),
-    }
+    let Err(refusal) = context.attempt(&call, request(id)).await? else {
+        return Ok(context.redirect(&format!("{back}?done={id}")));
+    };
+    // For the time at the hotel.
+    Desk::of(&mut context, scope::DESK_WRITE).await?;
+    // The booking offers the ways to go on.
+    let back = if matches!(refusal, Refusal::Overstayed { .. }) { &booking } else { back };
+    Ok(context.redirect_with(back, "failed", words::refusal(&context, &refusal)))
 }

@@ -5,7 +5,6 @@ use contracts::reservations::{
 };
 use contracts::scope;
 use futures::future::try_join_all;
-use poem::web::Path;
 use poem::{Response, handler};
 use serde::Serialize;
 
@@ -65,8 +64,8 @@ struct Tasks {
 }
 
 #[handler]
-pub(super) async fn show(mut context: PageContext, Path(hotel): Path<String>) -> Result<Response, PageError> {
-    let desk = Desk::open(&mut context, &hotel, scope::DESK_WRITE).await?;
+pub(super) async fn show(mut context: PageContext) -> Result<Response, PageError> {
+    let desk = Desk::of(&mut context, scope::DESK_WRITE).await?;
     let locale = context.locale;
     let audit = context.client().call(&desk.call, GetNightAudit { hotel: desk.hotel.id }).await?;
     let mut lists = Vec::new();
@@ -108,7 +107,7 @@ pub(super) async fn reservations(
     kind: AuditTask,
 ) -> Result<(Vec<Reservation>, usize), PageError> {
     let ids: Vec<_> = audit.tasks.iter().filter(|(task, _)| *task == kind).map(|(_, id)| *id).collect();
-    let client = &context.site.dependencies.client;
+    let client = context.client();
     let read =
         ids.iter().take(SHOWN_MAX).map(|id| client.call(&desk.call, GetReservation { reservation: *id }));
     Ok((try_join_all(read).await?, ids.len()))

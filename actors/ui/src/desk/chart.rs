@@ -6,14 +6,12 @@ use contracts::reservations::{
 use contracts::scope;
 use domain::{Date, RoomType};
 use futures::future::try_join_all;
-use poem::http::header;
-use poem::web::Path;
 use poem::{Response, handler};
 use serde::Serialize;
 
 use super::frame::{Desk, Section, staff};
 use super::words;
-use crate::kit::{Fields, PageContext, PageError, format, template, text};
+use crate::kit::{Fields, PageContext, PageError, download, format, template, text};
 
 /// The numbers of nights to choose from.
 const WIDTHS: [i32; 3] = [7, 14, 31];
@@ -89,17 +87,13 @@ struct Lane<'a> {
 }
 
 #[handler]
-pub(super) async fn show(
-    mut context: PageContext,
-    Path(hotel): Path<String>,
-    fields: Fields,
-) -> Result<Response, PageError> {
-    let desk = Desk::open(&mut context, &hotel, scope::DESK_WRITE).await?;
+pub(super) async fn show(mut context: PageContext, fields: Fields) -> Result<Response, PageError> {
+    let desk = Desk::of(&mut context, scope::DESK_WRITE).await?;
     let days = WIDTHS.into_iter().find(|days| fields.get("days").parse() == Ok(*days)).unwrap_or(WIDTHS[1]);
     let is_near = |from: &Date| from.0.abs_diff(desk.today.0) < 20 * 366;
     let from = fields.get("from").parse().ok().filter(is_near).unwrap_or(desk.today.plus_days(-1));
     let (nights, hotel, client) =
-        (Nights { from, to: from.plus_days(days - 1) }, desk.hotel.id, &context.site.dependencies.client);
+        (Nights { from, to: from.plus_days(days - 1) }, desk.hotel.id, context.client());
     let calendars = desk
         .hotel
         .room_types
@@ -234,19 +228,8 @@ fn lane(mut cells: Vec<(Nights, Cell<'_>)>, chart: Nights) -> Lane<'_> {
 
 /// The number by which an open chart notices that it is out of date.
 #[handler]
-pub(super) async fn revision(
-    mut context: PageContext,
-    Path(hotel): Path<String>,
-) -> Result<Response, PageError> {
-    let (hotel, call) = (hotel.parse().map_err(|_| PageError::NotFound)?, staff(&mut context).await?);
-    let revision = match context.client().call(&call, GetChartRevision { hotel }).await {
-        Err(group::Failure::Refused(_)) => return Err(PageError::NotFound),
-        found => found?,
-    };
-    Ok(context.with_session(
-        Response::builder()
-            .content_type("text/plain")
-            .header(header::CACHE_CONTROL, "no-store")
-            .body(revision.to_string()),
-    ))
+pub(super) async fn revision(mut context: PageContext) -> Result<Response, PageError> {
+    let (hotel, call) = (context.param("hotel")?, staff(&mut context).await?);
+    let revision = context.find(&call, GetChartRevision { hotel }).await?;
+    Ok(context.with_session(download::content("text/plain", "no-store", revision.to_string())))
 }

@@ -3,15 +3,13 @@
 use contracts::reservations::{Feed, GetFeedKey, ListFeeds, RefreshFeed, RemoveFeed, ReplaceFeedKey, Room};
 use contracts::scope;
 use edge::InProcess;
-use group::Failure;
-use poem::web::Path;
 use poem::{Request, Response, handler};
 use serde::Serialize;
 use serde_json::{Value, json};
 
 use super::frame::Desk;
 use super::words;
-use crate::kit::{Fields, PageContext, PageError, format, text};
+use crate::kit::{Fields, PageContext, PageError, format, or_refusal, text};
 
 #[derive(Serialize)]
 pub(super) struct Feeds {
@@ -59,13 +57,11 @@ pub(super) async fn view(
 pub(super) async fn change(
     request: &Request,
     mut context: PageContext,
-    Path((hotel, room)): Path<(String, String)>,
     fields: Fields,
 ) -> Result<Response, PageError> {
     context.check_form(&fields)?;
-    let desk = Desk::open(&mut context, &hotel, scope::FEEDS_WRITE).await?;
-    let (hotel, room, client) =
-        (desk.hotel.id, room.parse().map_err(|_| PageError::NotFound)?, &context.site.dependencies.client);
+    let desk = Desk::of(&mut context, scope::FEEDS_WRITE).await?;
+    let (hotel, room, client) = (desk.hotel.id, context.param("room")?, context.client());
     let feed = || fields.get("feed").parse().map_err(|_| PageError::BadRequest);
     let result = match fields.get("action") {
         "remove" => client
@@ -95,13 +91,9 @@ pub(super) async fn change(
             Ok("desk-calendar-reading")
         }
     };
-    match result {
+    match or_refusal(result)? {
         Ok(done) => context.flash("", text!(context.locale, done)),
-        Err(Failure::Refused(refusal)) => {
-            let why = words::refusal(&context, &refusal);
-            context.flash("failed", why);
-        }
-        Err(failure) => return Err(failure.into()),
+        Err(refusal) => context.flash("failed", words::refusal(&context, &refusal)),
     }
     Ok(context.redirect(&desk.href(&format!("/rooms/{room}"))))
 }

@@ -3,7 +3,6 @@
 use contracts::reservations::{FindReservations, GetReservation, Position, Reservation, Status};
 use contracts::scope;
 use domain::ReservationId;
-use poem::web::Path;
 use poem::{Response, handler};
 use serde::Serialize;
 
@@ -42,12 +41,8 @@ struct Found {
 }
 
 #[handler]
-pub(super) async fn find(
-    mut context: PageContext,
-    Path(hotel): Path<String>,
-    fields: Fields,
-) -> Result<Response, PageError> {
-    let desk = Desk::open(&mut context, &hotel, scope::DESK_WRITE).await?;
+pub(super) async fn find(mut context: PageContext, fields: Fields) -> Result<Response, PageError> {
+    let desk = Desk::of(&mut context, scope::DESK_WRITE).await?;
     let text: String = fields.get("q").chars().take(TEXT_MAX).collect();
     let client = context.client().clone();
     // A number opens the booking, also one that was never confirmed.

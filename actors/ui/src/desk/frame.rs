@@ -6,14 +6,14 @@ use contracts::reservations::{GetManagedHotel, ListManagedHotels, ListRooms, Man
 use contracts::users::GetOwnRole;
 use contracts::{HotelRole, scope};
 use domain::{Date, Hotel, HotelId, RoomTypeId};
-use group::{Call, Failure};
+use group::Call;
 use poem::Response;
 use serde::Serialize;
 use serde_json::Value;
 
 use crate::kit::format::business_date;
 use crate::kit::text::DESK_LANGUAGES;
-use crate::kit::{PageContext, PageError, View, text};
+use crate::kit::{PageContext, PageError, View, or_refusal, text};
 use crate::parts::hotel_time;
 
 /// The most other hotels in the menu. The page `/desk` has all of them.
@@ -63,6 +63,12 @@ pub(super) async fn staff(context: &mut PageContext) -> Result<Call, PageError> 
 }
 
 impl Desk {
+    /// [Opens](Self::open) the hotel of the route.
+    pub async fn of(context: &mut PageContext, scope: &str) -> Result<Self, PageError> {
+        let id: String = context.param("hotel")?;
+        Self::open(context, &id, scope).await
+    }
+
     /// Opens the hotel in a URL for the signed-in user, and sets the page's time to that of the hotel.
     ///
     /// # Errors
@@ -77,11 +83,7 @@ impl Desk {
             client.call(&call, GetOwnRole { hotel: id }),
             client.call_available_shards(&call, ListManagedHotels { after: None, limit: MENU_MAX }),
         );
-        let ManagedHotel { hotel, version, .. } = match hotel {
-            Ok(found) => found,
-            Err(Failure::Refused(_)) => return Err(PageError::NotFound),
-            Err(failure) => return Err(failure.into()),
-        };
+        let ManagedHotel { hotel, version, .. } = or_refusal(hotel)?.map_err(|_| PageError::NotFound)?;
         // The services check the role in any case. Without an answer, the page is shown as for managers.
         let role = role.ok().flatten().unwrap_or(HotelRole::Manager);
         if !role.may(scope) {
@@ -117,11 +119,7 @@ impl Desk {
 
     /// The name of a room type.
     pub fn room_type_name(&self, id: RoomTypeId) -> &str {
-        self.hotel
-            .room_types
-            .iter()
-            .find(|room_type| room_type.id == id)
-            .map_or("", |room_type| &room_type.name)
+        self.hotel.room_types.iter().find(|one| one.id == id).map_or("", |one| &one.name)
     }
 
     /// A page of this hotel. `title` is the key of a message.
@@ -158,12 +156,14 @@ impl Desk {
         view: impl Serialize,
     ) -> Result<Response, PageError> {
         let may = |scope| self.role.may(scope);
-        let others = self.others.iter().map(|(id, name)| OtherHotel { name, href: format!("/desk/{id}") });
+        let path = context.path().to_owned();
+        let mut steps = path.split('/').skip(3);
         let desk = DeskFrame {
+            here: steps.find(|step| *step != "hotel").unwrap_or("profile"),
             name: &self.hotel.name,
             href: self.href(""),
             section,
-            others: others.collect(),
+            others: self.others.iter().map(|(id, name)| (id.to_string(), name.as_str())).collect(),
             active: self.hotel.active,
             bookings: may(scope::DESK_WRITE),
             rates: may(scope::RATES_WRITE),
@@ -188,19 +188,16 @@ struct DeskFrame<'a> {
     name: &'a str,
     href: String,
     section: Section,
-    others: Vec<OtherHotel<'a>>,
+    /// The entry in the menu of the settings.
+    here: &'a str,
+    /// The id and the name of each.
+    others: Vec<(String, &'a str)>,
     active: bool,
     bookings: bool,
     rates: bool,
     housekeeping: bool,
     reports: bool,
     manager: bool,
-}
-
-#[derive(Serialize)]
-struct OtherHotel<'a> {
-    name: &'a str,
-    href: String,
 }
 
 /// The id and the name of a hotel.

@@ -4,7 +4,6 @@ use contracts::reservations::{Condition, RoomStatus, SetCondition};
 use contracts::scope;
 use domain::RoomId;
 use input::Input;
-use poem::web::Path;
 use poem::{Response, handler};
 use serde::Serialize;
 
@@ -38,8 +37,8 @@ struct NewCondition {
 }
 
 #[handler]
-pub(super) async fn show(mut context: PageContext, Path(hotel): Path<String>) -> Result<Response, PageError> {
-    let desk = Desk::open(&mut context, &hotel, scope::ROOMS_WRITE).await?;
+pub(super) async fn show(mut context: PageContext) -> Result<Response, PageError> {
+    let desk = Desk::of(&mut context, scope::ROOMS_WRITE).await?;
     let mut rooms = desk.rooms(&context).await?;
     // Rooms that guests wait for come first, and then those that are empty.
     rooms.sort_by_key(|status| (status.is_out_of_order, !status.has_arrival, status.is_occupied));
@@ -73,13 +72,9 @@ fn row<'a>(context: &PageContext, desk: &'a Desk, status: &'a RoomStatus) -> Roo
 }
 
 #[handler]
-pub(super) async fn set_condition(
-    mut context: PageContext,
-    Path(hotel): Path<String>,
-    fields: Fields,
-) -> Result<Response, PageError> {
+pub(super) async fn set_condition(mut context: PageContext, fields: Fields) -> Result<Response, PageError> {
     let NewCondition { room, condition } = Form::of_button(&context, &fields)?;
-    let desk = Desk::open(&mut context, &hotel, scope::ROOMS_WRITE).await?;
+    let desk = Desk::of(&mut context, scope::ROOMS_WRITE).await?;
     let set = context.client().call(&desk.call, SetCondition { hotel: desk.hotel.id, room, condition }).await;
     let name = text!(context.locale, &format!("desk-condition-{}", condition.as_str()));
     let done =

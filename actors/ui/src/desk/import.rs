@@ -4,14 +4,14 @@ use std::time::Duration;
 
 use contracts::scope;
 use group::Call;
-use poem::web::{Multipart, Path};
+use poem::web::Multipart;
 use poem::{Response, handler};
 use serde_json::{Value, json};
 use spreadsheets::import::{self, Mode, ROWS_MAX, Summary};
 use spreadsheets::{COLUMNS, Column, Mapping, Sheet};
 
 use super::frame::{Desk, Section};
-use crate::kit::{Fields, PageContext, PageError, text};
+use crate::kit::{PageContext, PageError, download, text};
 
 /// How long the import of a file may take.
 const TIMEOUT: Duration = Duration::from_secs(25);
@@ -20,8 +20,8 @@ const ROWS_SHOWN: usize = 5;
 const ERRORS_SHOWN: usize = 50;
 
 #[handler]
-pub(super) async fn show(mut context: PageContext, Path(hotel): Path<String>) -> Result<Response, PageError> {
-    let desk = Desk::open(&mut context, &hotel, scope::IMPORTS_WRITE).await?;
+pub(super) async fn show(mut context: PageContext) -> Result<Response, PageError> {
+    let desk = Desk::of(&mut context, scope::IMPORTS_WRITE).await?;
     page(&mut context, &desk, &[], Value::Null)
 }
 
@@ -40,22 +40,10 @@ fn page(
 
 /// The file comes as an upload first. The preview then has its text in a field, so that nothing is stored before the import.
 #[handler]
-pub(super) async fn upload(
-    mut context: PageContext,
-    Path(hotel): Path<String>,
-    mut form: Multipart,
-) -> Result<Response, PageError> {
-    let desk = Desk::open(&mut context, &hotel, scope::IMPORTS_WRITE).await?;
-    let (mut fields, mut file) = (Fields::default(), Vec::new());
-    while let Some(field) = form.next_field().await.map_err(|_| PageError::BadRequest)? {
-        let name = field.name().unwrap_or_default().to_owned();
-        let bytes = field.bytes().await.map_err(|_| PageError::BadRequest)?;
-        if name == "file" {
-            file = bytes;
-        } else {
-            fields.0.push((name, String::from_utf8_lossy(&bytes).into_owned()));
-        }
-    }
+pub(super) async fn upload(mut context: PageContext, parts: Multipart) -> Result<Response, PageError> {
+    let desk = Desk::of(&mut context, scope::IMPORTS_WRITE).await?;
+    let (fields, mut files) = download::uploads(parts).await?;
+    let (_, file) = files.pop().unwrap_or_default();
     context.check_form(&fields)?;
     let text = edge::text_file::decode(&file).map_err(|why| why.to_string());
     let (sheet, text) =
@@ -69,21 +57,16 @@ pub(super) async fn upload(
     let mode = if fields.get("action") == "import" { Mode::Import } else { Mode::DryRun };
     let call = Call { deadline: tokio::time::Instant::now() + TIMEOUT, ..desk.call.clone() };
     let Summary { created, unchanged, errors, overbooked } =
-        import::run(&context.site.dependencies.client, &call, &desk.hotel, &sheet, &mapping, mode).await?;
+        import::run(context.client(), &call, &desk.hotel, &sheet, &mapping, mode).await?;
     if mode == Mode::Import && errors.is_empty() {
-        let warning = if overbooked.is_empty() {
-            String::new()
-        } else {
-            format!(" {}", text!(context.locale, "desk-import-overbooked"))
+        let reservations = text!(context.locale, "desk-count-reservations", reservations = created);
+        let (tone, warning) = match overbooked.is_empty() {
+            true => ("", String::new()),
+            false => ("heed", format!(" {}", text!(context.locale, "desk-import-overbooked"))),
         };
         context.flash(
-            if overbooked.is_empty() { "" } else { "heed" },
-            text!(
-                context.locale,
-                "desk-import-done",
-                reservations = text!(context.locale, "desk-count-reservations", reservations = created),
-                warning = &warning
-            ),
+            tone,
+            text!(context.locale, "desk-import-done", reservations = reservations, warning = warning),
         );
         return Ok(context.redirect(&desk.href("/chart")));
     }

@@ -2,7 +2,6 @@
 
 use contracts::reservations::{InvoiceStatus, ListInvoices};
 use contracts::scope;
-use poem::web::Path;
 use poem::{Response, handler};
 use serde_json::{Value, json};
 
@@ -14,12 +13,8 @@ use crate::kit::{Fields, PageContext, PageError, text};
 const PAGE: usize = 50;
 
 #[handler]
-pub(super) async fn list(
-    mut context: PageContext,
-    Path(hotel): Path<String>,
-    fields: Fields,
-) -> Result<Response, PageError> {
-    let desk = Desk::open(&mut context, &hotel, scope::INVOICES_READ).await?;
+pub(super) async fn list(mut context: PageContext, fields: Fields) -> Result<Response, PageError> {
+    let desk = Desk::of(&mut context, scope::INVOICES_READ).await?;
     let only_open = !fields.get("open").is_empty();
     let request = ListInvoices {
         hotel: desk.hotel.id,

@@ -19,7 +19,6 @@ use domain::input::{Amount, Email, Phone};
 use group::Failure;
 use input::{Input, Lines, Text};
 use language::Language;
-use poem::web::Path;
 use poem::{Response, handler};
 use serde::Serialize;
 use visitor::attempts::AttemptRefused;
@@ -110,7 +109,7 @@ struct OfferRow<'a> {
     per_night: Option<String>,
 }
 
-/// What the chosen offer comes to.
+/// The total of the chosen offer.
 #[derive(Serialize)]
 struct Total {
     amount: String,
@@ -122,12 +121,8 @@ struct Total {
 }
 
 #[handler]
-pub(super) async fn show(
-    mut context: PageContext,
-    Path(hotel): Path<String>,
-    mut fields: Fields,
-) -> Result<Response, PageError> {
-    let desk = Desk::open(&mut context, &hotel, scope::DESK_WRITE).await?;
+pub(super) async fn show(mut context: PageContext, mut fields: Fields) -> Result<Response, PageError> {
+    let desk = Desk::of(&mut context, scope::DESK_WRITE).await?;
     let locale = context.locale;
     let mut form = Form::<Booking>::new(&context);
     form.offer("/language", Language::ALL.map(|one| Choice::new(one.code(), words::language(locale, one))));

@@ -4,7 +4,7 @@ use group::Failure;
 use poem::Response;
 use wording::Worded;
 
-use crate::kit::{PageContext, PageError};
+use crate::kit::{PageContext, PageError, or_refusal};
 
 /// Redirects to `back`, which shows the text of a success or the words of a refusal.
 pub(super) fn redirect<R: Worded + std::fmt::Debug>(
@@ -12,10 +12,8 @@ pub(super) fn redirect<R: Worded + std::fmt::Debug>(
     result: Result<String, Failure<R>>,
     back: &str,
 ) -> Result<Response, PageError> {
-    match result {
-        Ok(done) => context.flash("", done),
-        Err(Failure::Refused(refusal)) => context.flash("failed", refusal.words(context.locale)),
-        Err(failure) => return Err(failure.into()),
-    }
-    Ok(context.redirect(back))
+    Ok(match or_refusal(result)? {
+        Ok(done) => context.redirect_with(back, "", done),
+        Err(refusal) => context.redirect_with(back, "failed", refusal.words(context.locale)),
+    })
 }

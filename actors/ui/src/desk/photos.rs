@@ -7,7 +7,7 @@ use contracts::search::{
 use domain::PhotoId;
 use group::Failure;
 use input::{Input, Int, Text};
-use poem::web::{Multipart, Path};
+use poem::web::Multipart;
 use poem::{Response, handler};
 use serde::Serialize;
 use use_cases::photos::{self, Upload};
@@ -15,7 +15,7 @@ use wording::Worded;
 
 use super::frame::{Desk, Section, staff};
 use crate::kit::form::Choice;
-use crate::kit::{Fields, Form, FormView, PageContext, PageError, template, text};
+use crate::kit::{Fields, Form, FormView, PageContext, PageError, download, or_refusal, template, text};
 
 /// The page with the logo.
 const WEBSITE: &str = "/hotel/website";
@@ -80,12 +80,8 @@ struct PhotoEntry {
 
 /// The photos, and the forms that describe, move and remove them.
 #[handler]
-pub(super) async fn show(
-    mut context: PageContext,
-    Path(hotel): Path<String>,
-    fields: Fields,
-) -> Result<Response, PageError> {
-    let desk = Desk::open(&mut context, &hotel, scope::HOTEL_WRITE).await?;
+pub(super) async fn show(mut context: PageContext, fields: Fields) -> Result<Response, PageError> {
+    let desk = Desk::of(&mut context, scope::HOTEL_WRITE).await?;
     let (hotel, mut form) = (desk.hotel.id, Form::new(&context));
     if let Some(PhotoChange { photo, alt_text, subject, position, action }) =
         form.submitted(&context, &fields)?
@@ -151,25 +147,10 @@ async fn page(
 
 /// Adds the photos of a form with files.
 #[handler]
-pub(super) async fn add(
-    mut context: PageContext,
-    Path(hotel): Path<String>,
-    mut parts: Multipart,
-) -> Result<Response, PageError> {
+pub(super) async fn add(mut context: PageContext, parts: Multipart) -> Result<Response, PageError> {
     // Before the body is read.
-    let mut desk = Desk::open(&mut context, &hotel, scope::HOTEL_WRITE).await?;
-    let (mut fields, mut files) = (Fields::default(), Vec::new());
-    while let Some(field) = parts.next_field().await.map_err(|_| PageError::BadRequest)? {
-        let name = field.name().unwrap_or_default().to_owned();
-        let file_name = field.file_name().map(str::to_owned);
-        let bytes = field.bytes().await.map_err(|_| PageError::BadRequest)?;
-        match file_name {
-            Some(file_name) if !bytes.is_empty() => files.push((file_name, bytes)),
-            // A form without a chosen file has an empty one.
-            Some(_) => {}
-            None => fields.0.push((name, String::from_utf8_lossy(&bytes).into_owned())),
-        }
-    }
+    let mut desk = Desk::of(&mut context, scope::HOTEL_WRITE).await?;
+    let (fields, files) = download::uploads(parts).await?;
     let (locale, count, mut form) = (context.locale, files.len(), Form::<Subject>::new(&context));
     let subject = form.submitted(&context, &fields)?.ok_or(PageError::BadRequest)?.get();
     let mut refused = Vec::from_iter(files.is_empty().then(|| text!(locale, "desk-file-required")));
@@ -177,11 +158,10 @@ pub(super) async fn add(
         // Receiving and preparing files outlasts the deadline of a call.
         let call = staff(&mut context).await?;
         let upload = Upload { hotel: desk.hotel.id, file, alt_text: String::new(), subject };
-        let why = match photos::add(context.client(), &call, upload).await {
+        let why = match or_refusal(photos::add(context.client(), &call, upload).await)? {
             Ok(Ok(_)) => continue,
             Ok(Err(error)) => wording::words(locale, &error.code()),
-            Err(Failure::Refused(refusal)) => refusal.words(locale),
-            Err(failure) => return Err(failure.into()),
+            Err(refusal) => refusal.words(locale),
         };
         refused.push(format!("{name}: {why}"));
     }
@@ -197,6 +177,5 @@ pub(super) async fn add(
             return page(&mut context, &desk, (form, refused), None).await;
         }
     };
-    context.flash(tone, notice);
-    Ok(context.redirect(&desk.href(back)))
+    Ok(context.redirect_with(&desk.href(back), tone, notice))
 }

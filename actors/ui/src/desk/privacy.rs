@@ -6,7 +6,6 @@ use domain::ReservationId;
 use domain::input::Email;
 use input::Input;
 use personal_data::{Kept, Obstacle};
-use poem::web::Path;
 use poem::{Response, handler};
 use serde::Serialize;
 
@@ -71,12 +70,8 @@ struct KeptInvoice {
 
 /// Looks an address up, and exports or erases its data. Always by POST, so that the address is in no URL.
 #[handler]
-pub(super) async fn show(
-    mut context: PageContext,
-    Path(hotel): Path<String>,
-    fields: Fields,
-) -> Result<Response, PageError> {
-    let desk = Desk::open(&mut context, &hotel, scope::PRIVACY_WRITE).await?;
+pub(super) async fn show(mut context: PageContext, fields: Fields) -> Result<Response, PageError> {
+    let desk = Desk::of(&mut context, scope::PRIVACY_WRITE).await?;
     let (data, locale, mut form) = (context.personal_data(), context.locale, Form::new(&context));
     let (mut found, mut erased) = (None, None);
     if let Some(PrivacyRequest { email, action, confirmed }) = form.submitted(&context, &fields)?

@@ -10,7 +10,6 @@ use contracts::scope;
 use domain::{Date, RoomType, RoomTypeId};
 use futures::future::join_all;
 use input::{Input, Int};
-use poem::web::Path;
 use poem::{Response, handler};
 use serde::Serialize;
 
@@ -106,12 +105,8 @@ struct RatePreview {
 
 /// A GET previews the change in the form, and a POST of the same form saves it.
 #[handler]
-pub(super) async fn show(
-    mut context: PageContext,
-    Path(hotel): Path<String>,
-    fields: Fields,
-) -> Result<Response, PageError> {
-    let desk = Desk::open(&mut context, &hotel, scope::RATES_WRITE).await?;
+pub(super) async fn show(mut context: PageContext, fields: Fields) -> Result<Response, PageError> {
+    let desk = Desk::of(&mut context, scope::RATES_WRITE).await?;
     let (hotel, client, locale) = (desk.hotel.id, context.client().clone(), context.locale);
     let Selection { from, room } = Form::new(&context).read(&fields).unwrap_or_default();
     let from = from.unwrap_or(desk.today);
@@ -232,13 +227,9 @@ fn room_rates<'a>(
 }
 
 #[handler]
-pub(super) async fn undo(
-    mut context: PageContext,
-    Path(hotel): Path<String>,
-    fields: Fields,
-) -> Result<Response, PageError> {
+pub(super) async fn undo(mut context: PageContext, fields: Fields) -> Result<Response, PageError> {
     let Undo { from, number } = Form::of_button(&context, &fields)?;
-    let desk = Desk::open(&mut context, &hotel, scope::RATES_WRITE).await?;
+    let desk = Desk::of(&mut context, scope::RATES_WRITE).await?;
     let undone = context.client().call(&desk.call, UndoCalendarChange { hotel: desk.hotel.id, number }).await;
     let done = undone.map(|()| text!(context.locale, "desk-calendar-change-undone"));
     outcome::redirect(&mut context, done, &desk.href(&format!("/rates?from={from}")))

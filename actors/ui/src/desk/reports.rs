@@ -5,8 +5,6 @@ use contracts::reservations::{Comparison, GetReport, Nights, Performance};
 use contracts::scope;
 use domain::{Currency, Date};
 use edge::{Csv, Pdf};
-use group::Failure;
-use poem::web::Path;
 use poem::{IntoResponse, Response, handler};
 use serde_json::{Value, json};
 use spreadsheets::report::{self, Figure};
@@ -19,24 +17,17 @@ use crate::kit::{Fields, Locale, PageContext, PageError, text};
 const PLOT: (f64, f64, f64) = (520.0, 150.0, 72.0);
 
 #[handler]
-pub(super) async fn show(
-    mut context: PageContext,
-    Path(hotel): Path<String>,
-    fields: Fields,
-) -> Result<Response, PageError> {
-    let desk = Desk::open(&mut context, &hotel, scope::REPORTS_READ).await?;
+pub(super) async fn show(mut context: PageContext, fields: Fields) -> Result<Response, PageError> {
+    let desk = Desk::of(&mut context, scope::REPORTS_READ).await?;
     let (periods, hotel) = (periods(desk.today), &desk.hotel);
     let date = |name, otherwise| fields.get(name).parse().unwrap_or(otherwise);
     let nights = Nights { from: date("from", periods[0].1.from), to: date("to", periods[0].1.to) };
-    let client = context.client().clone();
-    let comparison = match client.call(&desk.call, GetReport { hotel: hotel.id, nights }).await {
+    let comparison = match context.attempt(&desk.call, GetReport { hotel: hotel.id, nights }).await? {
         Ok(comparison) => comparison,
-        Err(Failure::Refused(refusal)) => {
+        Err(refusal) => {
             let why = words::refusal(&context, &refusal);
-            context.flash("failed", why);
-            return Ok(context.redirect(&desk.href("/reports")));
+            return Ok(context.redirect_with(&desk.href("/reports"), "failed", why));
         }
-        Err(failure) => return Err(failure.into()),
     };
     let (locale, now) = (context.locale, context.hotel_now);
     let name = format!("report-{}-{}", nights.from, nights.to);
@@ -49,13 +40,8 @@ pub(super) async fn show(
         "report.pdf" => {
             let data_json = report::document(Locale::DEFAULT, &comparison, hotel, now).to_string();
             let request = RenderDocument { template: pdf::REPORT.to_owned(), data_json };
-            Some(
-                Pdf {
-                    name: format!("{name}.pdf"),
-                    bytes: client.call(&context.as_ui().await?, request).await?,
-                }
-                .into_response(),
-            )
+            let bytes = context.client().call(&context.as_ui().await?, request).await?;
+            Some(Pdf { name: format!("{name}.pdf"), bytes }.into_response())
         }
         _ => None,
     };
@@ -73,23 +59,12 @@ pub(super) async fn show(
         figure("desk-revpar", |sum| Figure::Amount(sum.revpar())),
         figure("desk-room-revenue", |sum| Figure::Amount(sum.room_revenue)),
     ]);
+    let chart = |title, of: fn(Performance) -> i64, figure: fn(i64) -> Figure| {
+        chart(locale, title, &comparison, hotel.currency, of, figure)
+    };
     view["charts"] = json!([
-        chart(
-            locale,
-            "desk-occupancy",
-            &comparison,
-            hotel.currency,
-            Performance::occupancy_permille,
-            Figure::Permille
-        ),
-        chart(
-            locale,
-            "desk-room-revenue",
-            &comparison,
-            hotel.currency,
-            |sum| sum.room_revenue,
-            Figure::Amount
-        ),
+        chart("desk-occupancy", Performance::occupancy_permille, Figure::Permille),
+        chart("desk-room-revenue", |sum| sum.room_revenue, Figure::Amount),
     ]);
     view["periods"] = json!(periods.map(|(name, one)| (
         text!(locale, name),

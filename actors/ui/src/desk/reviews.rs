@@ -7,14 +7,14 @@ use contracts::search::{
 };
 use domain::ReviewId;
 use group::{Call, Failure};
-use input::{Code, Faults, Input, Lines, Record, Text};
-use poem::web::Path;
+use input::{Code, Faults, Input, Lines, Text};
 use poem::{Response, handler};
 use serde::Serialize;
 use wording::Worded;
 
 use super::frame::{Desk, Section, staff};
-use crate::kit::{Fields, Form, FormView, PageContext, PageError, format, template, text};
+use crate::kit::form::FormState;
+use crate::kit::{Fields, Form, FormView, PageContext, PageError, format, or_refusal, template, text};
 
 /// Reviews on a page.
 const PAGE: u8 = 20;
@@ -80,12 +80,8 @@ struct ReviewEntry<'a> {
 
 /// The reviews of a hotel, and the forms that write, change or remove its answers.
 #[handler]
-pub(super) async fn show(
-    mut context: PageContext,
-    Path(hotel): Path<String>,
-    fields: Fields,
-) -> Result<Response, PageError> {
-    let desk = Desk::open(&mut context, &hotel, scope::HOTEL_WRITE).await?;
+pub(super) async fn show(mut context: PageContext, fields: Fields) -> Result<Response, PageError> {
+    let desk = Desk::of(&mut context, scope::HOTEL_WRITE).await?;
     let (cursor, mut form) = (fields.get("cursor"), Form::new(&context));
     if let Some(Answer { review, text }) = form.submitted(&context, &fields)? {
         let done = if text.is_some() { "desk-reply-published" } else { "desk-reply-removed" };
@@ -119,10 +115,7 @@ pub(super) async fn pending(mut context: PageContext, fields: Fields) -> Result<
         }
     }
     let request = ListPendingReviews { after: position(&context, cursor), limit: PAGE };
-    let page = match context.client().call(&call, request).await {
-        Err(Failure::Refused(_)) => return Err(PageError::NotFound),
-        page => page?,
-    };
+    let page = context.find(&call, request).await?;
     let list = list(&context, &page, cursor, |review| {
         if form.value.review == review.id { &form } else { &empty }.view_for(review.id)
     });
@@ -138,22 +131,21 @@ pub(super) async fn waiting(context: &PageContext, call: &Call) -> Option<String
 }
 
 /// Whether the result is a notice for the next page. Otherwise the text was refused, and its `field` has the reason.
-fn is_settled<T: Record + Clone>(
+fn is_settled(
     context: &mut PageContext,
-    form: &mut Form<T>,
+    form: &mut FormState,
     field: &str,
     result: Result<Review, Failure<Refusal>>,
     done: &str,
 ) -> Result<bool, PageError> {
-    let (tone, notice) = match result {
-        Ok(_) => ("", text!(context.locale, done)),
-        Err(Failure::Refused(Refusal::InvalidReview(_))) => {
-            return Ok(form.outcome_beside(field, result)?.is_some());
+    match or_refusal(result)? {
+        Ok(_) => context.flash("", text!(context.locale, done)),
+        Err(refusal @ Refusal::InvalidReview(_)) => {
+            form.reject(field, refusal.words(context.locale));
+            return Ok(false);
         }
-        Err(Failure::Refused(refusal)) => ("failed", refusal.words(context.locale)),
-        Err(failure) => return Err(failure.into()),
-    };
-    context.flash(tone, notice);
+        Err(refusal) => context.flash("failed", refusal.words(context.locale)),
+    }
     Ok(true)
 }
 
@@ -173,7 +165,7 @@ fn list<'a>(
         hotel: &review.hotel_name,
         rating: review.content.rating,
         title: &review.content.title,
-        paragraphs: review.content.text.lines().filter(|line| !line.trim().is_empty()).collect(),
+        paragraphs: crate::parts::prose::paragraphs(&review.content.text),
         author: &review.content.author,
         stayed: format::day(context.locale, review.stayed_until),
         form: form(review),

@@ -8,7 +8,6 @@ use contracts::scope;
 use domain::{Date, RoomTypeId};
 use group::Failure;
 use input::{Input, Record, Text};
-use poem::web::Path;
 use poem::{Response, handler};
 use serde::Serialize;
 
@@ -49,13 +48,9 @@ struct Door {
 }
 
 #[handler]
-pub(super) async fn list(
-    mut context: PageContext,
-    Path(hotel): Path<String>,
-    fields: Fields,
-) -> Result<Response, PageError> {
+pub(super) async fn list(mut context: PageContext, fields: Fields) -> Result<Response, PageError> {
     let needed = if context.is_posted() { scope::HOTEL_WRITE } else { scope::DESK_WRITE };
-    let desk = Desk::open(&mut context, &hotel, needed).await?;
+    let desk = Desk::of(&mut context, needed).await?;
     let (locale, mut form, empty) = (context.locale, Form::<NewRooms>::new(&context), Form::new(&context));
     if let Some(new) = form.submitted(&context, &fields)? {
         let rooms = numbers(&new.numbers).into_iter().map(|number| (number, new.room_type)).collect();
@@ -88,7 +83,8 @@ pub(super) async fn list(
         })
     });
     let page = RoomsPage { groups: groups.collect() };
-    desk.show(&mut context, Section::Chart, &text!(locale, "desk-rooms"), &page)
+    let section = if desk.role.may(scope::HOTEL_WRITE) { Section::Hotel } else { Section::Chart };
+    desk.show(&mut context, section, &text!(locale, "desk-rooms"), &page)
 }
 
 #[derive(Clone, Input)]
@@ -133,13 +129,10 @@ struct OutageEntry<'a> {
 
 /// A room. The name of the button selects the form that was posted.
 #[handler]
-pub(super) async fn show(
-    mut context: PageContext,
-    Path((hotel, room)): Path<(String, String)>,
-    fields: Fields,
-) -> Result<Response, PageError> {
-    let desk = Desk::open(&mut context, &hotel, scope::DESK_WRITE).await?;
-    let found = desk.rooms(&context).await?.into_iter().find(|status| room.parse() == Ok(status.room.id));
+pub(super) async fn show(mut context: PageContext, fields: Fields) -> Result<Response, PageError> {
+    let desk = Desk::of(&mut context, scope::DESK_WRITE).await?;
+    let room = context.param("room").ok();
+    let found = desk.rooms(&context).await?.into_iter().find(|status| room == Some(status.room.id));
     let stored = found.ok_or(PageError::NotFound)?.room;
     let (hotel, room, client, locale) = (desk.hotel.id, stored.id, context.client().clone(), context.locale);
     let href = desk.href(&format!("/rooms/{room}"));
@@ -177,8 +170,7 @@ pub(super) async fn show(
         done = is_done(&context, &mut details, "/number", result)?.then_some(success);
     }
     if let Some((done, next)) = done {
-        context.flash("", text!(locale, done));
-        return Ok(context.redirect(&next));
+        return Ok(context.redirect_with(&next, "", text!(locale, done)));
     }
     let outages = stored.outages.iter().rev().map(|outage| OutageEntry {
         nights: words::nights(&context, outage.nights),

@@ -6,7 +6,6 @@ use contracts::search::{ListPhotos, PhotoSubject};
 use domain::input::{HotelInput, Language};
 use domain::{Colour, Hotel, Translation};
 use input::{Input, Int, Lines, List};
-use poem::web::Path;
 use poem::{Response, handler};
 use serde::Serialize;
 
@@ -20,8 +19,6 @@ const STANDARD_COLOUR: Colour = Colour([0x1f, 0x4d, 0x3a]);
 
 #[derive(Serialize)]
 struct SettingsPage {
-    /// The entry of the menu.
-    here: &'static str,
     sheet: Option<Sheet>,
     /// Each room type on sale with its id, for the links to their descriptions.
     room_types: Vec<(String, String)>,
@@ -39,13 +36,6 @@ struct Settings {
 }
 
 impl Settings {
-    async fn open(mut context: PageContext, hotel: &str, fields: Fields) -> Result<Self, PageError> {
-        let desk = Desk::open(&mut context, hotel, scope::HOTEL_WRITE).await?;
-        let stored =
-            ManagedHotel { hotel: desk.hotel.clone(), version: desk.version, updated_at: context.now };
-        Ok(Self { context, desk, stored, fields })
-    }
-
     fn editor(&self) -> Editor<'_> {
         let (context, call, input) = (&self.context, &self.desk.call, HotelInput::of(&self.stored.hotel));
         Editor { context, call, fields: &self.fields, stored: Some(&self.stored), input }
@@ -69,77 +59,37 @@ impl Settings {
     }
 }
 
-fn page(here: &'static str, sheet: Sheet) -> SettingsPage {
-    SettingsPage { here, sheet: Some(sheet), room_types: Vec::new(), rate_plans: Vec::new() }
-}
-
+/// A subject, or one entry of it: a room type, a rate plan, or `rate-plans/new`.
 #[handler]
-pub(super) async fn profile(
-    context: PageContext,
-    Path(hotel): Path<String>,
-    fields: Fields,
-) -> Result<Response, PageError> {
-    let settings = Settings::open(context, &hotel, fields).await?;
-    let outcome = subjects::edit(settings.editor(), "profile").await?;
-    settings.finish(outcome, "", None, |sheet| page("profile", sheet))
-}
-
-#[handler]
-pub(super) async fn subject(
-    context: PageContext,
-    Path((hotel, name)): Path<(String, String)>,
-    fields: Fields,
-) -> Result<Response, PageError> {
-    let mut settings = Settings::open(context, &hotel, fields).await?;
+pub(super) async fn show(mut context: PageContext, fields: Fields) -> Result<Response, PageError> {
+    let desk = Desk::of(&mut context, scope::HOTEL_WRITE).await?;
+    let stored = ManagedHotel { hotel: desk.hotel.clone(), version: desk.version, updated_at: context.now };
+    let [subject, entry] = ["subject", "entry"].map(|name| context.param::<String>(name).ok());
+    let mut settings = Settings { context, desk, stored, fields };
     let (hotel, locale) = (&settings.stored.hotel, settings.context.locale);
     let sold = hotel.room_types.iter().filter(|one| one.active);
     let room_types = sold.map(|one| (one.name.clone(), one.id.to_string())).collect();
-    match &*name {
-        "website" => website(settings).await,
-        "translations" => translations(settings).await,
-        "rate-plans" => {
-            let view = SettingsPage {
-                here: "rate-plans",
-                sheet: None,
-                room_types,
-                rate_plans: rate_plans::list(hotel, locale),
-            };
-            settings.desk.show(
-                &mut settings.context,
-                Section::Hotel,
-                &text!(locale, "settings-rate-plans"),
-                &view,
-            )
+    let room_type = hotel.room_types.iter().find(|one| Some(one.id.to_string()) == entry);
+    let outcome = match (subject.as_deref().unwrap_or("profile"), entry.as_deref(), room_type) {
+        ("website", None, _) => return website(settings).await,
+        ("translations", None, _) => return translations(settings).await,
+        ("rate-plans", None, _) => {
+            let view = SettingsPage { sheet: None, room_types, rate_plans: rate_plans::list(hotel, locale) };
+            let title = text!(locale, "settings-rate-plans");
+            return settings.desk.show(&mut settings.context, Section::Hotel, &title, &view);
         }
-        _ => {
-            let outcome = subjects::edit(settings.editor(), &name).await?;
-            settings.finish(outcome, &format!("/{name}"), None, |sheet| SettingsPage {
-                room_types,
-                ..page(sheet.subject, sheet)
-            })
+        ("rate-plans", Some("new"), _) => rate_plans::edit(settings.editor(), None).await?,
+        ("rate-plans", ..) => {
+            rate_plans::edit(settings.editor(), Some(settings.context.param("entry")?)).await?
         }
-    }
-}
-
-/// One room type, one rate plan, or `rate-plans/new`.
-#[handler]
-pub(super) async fn entry(
-    context: PageContext,
-    Path((hotel, list, id)): Path<(String, String, String)>,
-    fields: Fields,
-) -> Result<Response, PageError> {
-    let settings = Settings::open(context, &hotel, fields).await?;
-    let room_type = settings.stored.hotel.room_types.iter().find(|one| id.parse() == Ok(one.id));
-    let (here, outcome) = match (&*list, room_type) {
-        ("room-types", Some(one)) => ("room-types", rooms::edit_one(settings.editor(), one.id).await?),
-        ("rate-plans", _) => {
-            let id = (id != "new").then(|| id.parse()).transpose().map_err(|_| PageError::NotFound)?;
-            ("rate-plans", rate_plans::edit(settings.editor(), id).await?)
-        }
+        ("room-types", _, Some(one)) => rooms::edit_one(settings.editor(), one.id).await?,
+        (subject, None, _) => subjects::edit(settings.editor(), subject).await?,
         _ => return Err(PageError::NotFound),
     };
+    let next = subject.map(|subject| format!("/{subject}")).unwrap_or_default();
     let title = room_type.map(|one| one.name.clone());
-    settings.finish(outcome, &format!("/{here}"), title, |sheet| page(here, sheet))
+    let view = |sheet| SettingsPage { sheet: Some(sheet), room_types, rate_plans: Vec::new() };
+    settings.finish(outcome, &next, title, view)
 }
 
 #[derive(Clone, Input)]
@@ -155,7 +105,6 @@ struct Website {
 
 #[derive(Serialize)]
 struct WebsitePage {
-    here: &'static str,
     sheet: Sheet,
     /// Its id and its address.
     logo: Option<(String, String)>,
@@ -187,13 +136,7 @@ async fn website(settings: Settings) -> Result<Response, PageError> {
             edit.input.hotel = Hotel { colour: (has_colour || is_picked).then_some(own_colour), ..hotel };
         });
     let outcome = saved.await?;
-    settings.finish(outcome, "/website", None, |sheet| WebsitePage {
-        here: "website",
-        sheet,
-        logo,
-        path,
-        url,
-    })
+    settings.finish(outcome, "/website", None, |sheet| WebsitePage { sheet, logo, path, url })
 }
 
 #[derive(Clone, Input)]
@@ -215,7 +158,6 @@ struct Line {
 
 #[derive(Serialize)]
 struct TranslationsPage {
-    here: &'static str,
     sheet: Sheet,
     to: &'static str,
     /// The code and the name of each, and the number of texts that it has.
@@ -279,6 +221,6 @@ async fn translations(settings: Settings) -> Result<Response, PageError> {
             form.report(&edit.faults);
         });
     let outcome = saved.await?;
-    let view = |sheet| TranslationsPage { here: "translations", sheet, to, languages, originals, current };
+    let view = |sheet| TranslationsPage { sheet, to, languages, originals, current };
     settings.finish(outcome, &format!("/translations?to={to}"), None, view)
 }

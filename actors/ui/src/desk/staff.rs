@@ -6,9 +6,7 @@ use contracts::users::{
 use contracts::{HotelRole, scope};
 use domain::UserId;
 use domain::input::Email;
-use group::Failure;
 use input::{Input, Text};
-use poem::web::Path;
 use poem::{Response, handler};
 use serde::Serialize;
 use wording::Worded;
@@ -82,12 +80,8 @@ fn label(locale: Locale, role: HotelRole) -> String {
 
 /// The staff, and the form that invites a colleague.
 #[handler]
-pub(super) async fn show(
-    mut context: PageContext,
-    Path(hotel): Path<String>,
-    fields: Fields,
-) -> Result<Response, PageError> {
-    let desk = Desk::open(&mut context, &hotel, scope::STAFF_WRITE).await?;
+pub(super) async fn show(mut context: PageContext, fields: Fields) -> Result<Response, PageError> {
+    let desk = Desk::of(&mut context, scope::STAFF_WRITE).await?;
     let (hotel, locale, mut form) = (desk.hotel.id, context.locale, Form::new(&context));
     if let Some(NewInvitation { email, role }) = form.submitted(&context, &fields)? {
         let request = InviteStaff { hotel, email: email.clone(), role };
@@ -119,13 +113,9 @@ pub(super) async fn show(
 
 /// Gives a member of staff another role.
 #[handler]
-pub(super) async fn change_role(
-    mut context: PageContext,
-    Path(hotel): Path<String>,
-    fields: Fields,
-) -> Result<Response, PageError> {
+pub(super) async fn change_role(mut context: PageContext, fields: Fields) -> Result<Response, PageError> {
     let NewRole { user, role } = Form::of_button(&context, &fields)?;
-    let desk = Desk::open(&mut context, &hotel, scope::STAFF_WRITE).await?;
+    let desk = Desk::of(&mut context, scope::STAFF_WRITE).await?;
     let set = context.client().call(&desk.call, SetStaffRole { hotel: desk.hotel.id, user, role }).await;
     let done = text!(context.locale, "desk-role-changed", label = label(context.locale, role));
     outcome::redirect(&mut context, set.map(|()| done), &desk.href("/staff"))
@@ -133,13 +123,9 @@ pub(super) async fn change_role(
 
 /// Takes the role away from a member, or takes back an invitation.
 #[handler]
-pub(super) async fn remove(
-    mut context: PageContext,
-    Path(hotel): Path<String>,
-    fields: Fields,
-) -> Result<Response, PageError> {
+pub(super) async fn remove(mut context: PageContext, fields: Fields) -> Result<Response, PageError> {
     let Removal { user, email } = Form::of_button(&context, &fields)?;
-    let desk = Desk::open(&mut context, &hotel, scope::STAFF_WRITE).await?;
+    let desk = Desk::of(&mut context, scope::STAFF_WRITE).await?;
     let (client, call, hotel) = (context.client(), &desk.call, desk.hotel.id);
     let (removed, done) = match user {
         Some(user) => (client.call(call, RemoveStaff { hotel, user }).await, "desk-role-revoked"),
@@ -159,17 +145,15 @@ pub(super) async fn join(mut context: PageContext, fields: Fields) -> Result<Res
         return context.show_form(&text!(locale, "desk-invitation"), &JoinPage { desk: None });
     }
     context.check_form(&fields)?;
-    let why = match context.client().call(&call, AcceptInvitations).await {
+    let why = match context.attempt(&call, AcceptInvitations).await? {
         Ok(()) => {
             context.end_visit().await;
             context.flash("", text!(locale, "desk-invitation-accepted"));
             return Ok(context.redirect("/sign-in?next=/desk"));
         }
-        Err(Failure::Refused(Refusal::Unverified)) => text!(locale, "desk-email-unconfirmed"),
-        Err(Failure::Refused(Refusal::NotInvited)) => text!(locale, "desk-no-invitation"),
-        Err(Failure::Refused(refusal)) => refusal.words(locale),
-        Err(failure) => return Err(failure.into()),
+        Err(Refusal::Unverified) => text!(locale, "desk-email-unconfirmed"),
+        Err(Refusal::NotInvited) => text!(locale, "desk-no-invitation"),
+        Err(refusal) => refusal.words(locale),
     };
-    context.flash("heed", why);
-    Ok(context.redirect("/desk/join"))
+    Ok(context.redirect_with("/desk/join", "heed", why))
 }

@@ -7,7 +7,6 @@ use contracts::reservations::{
 use contracts::scope;
 use domain::{Date, ReservationId, RoomType};
 use futures::future::{join_all, try_join_all};
-use poem::web::Path;
 use poem::{Response, handler};
 use serde_json::{Value, json};
 
@@ -20,12 +19,8 @@ use crate::kit::{Fields, PageContext, PageError, text};
 const NIGHTS: i32 = 7;
 
 #[handler]
-pub(super) async fn show(
-    mut context: PageContext,
-    Path(hotel): Path<String>,
-    fields: Fields,
-) -> Result<Response, PageError> {
-    let desk = Desk::open(&mut context, &hotel, scope::DESK_WRITE).await?;
+pub(super) async fn show(mut context: PageContext, fields: Fields) -> Result<Response, PageError> {
+    let desk = Desk::of(&mut context, scope::DESK_WRITE).await?;
     let date = fields.get("date").parse().unwrap_or(desk.today);
     let is_today = date == desk.today;
     let (rooms, audit, lists, free, done) = futures::join!(
@@ -99,7 +94,7 @@ struct Lists {
 
 impl Lists {
     async fn read(context: &PageContext, desk: &Desk, date: Date) -> Result<Self, PageError> {
-        let client = &context.site.dependencies.client;
+        let client = context.client();
         let of_day = |list| client.call(&desk.call, GetDayList { hotel: desk.hotel.id, date, list });
         let days = [DayList::Arrivals, DayList::Departures, DayList::InHouse].map(of_day);
         // Tasks left over from earlier days appear on today's page only.
@@ -226,7 +221,7 @@ fn undo(desk: &Desk, one: &Reservation) -> Option<Value> {
 /// The action just taken on a reservation.
 pub(super) async fn done(context: &PageContext, desk: &Desk, id: &str) -> Option<Value> {
     let reservation: ReservationId = id.parse().ok()?;
-    let client = &context.site.dependencies.client;
+    let client = context.client();
     let one = client.call(&desk.call, GetReservation { reservation }).await.ok()?;
     let name = &one.guest.name;
     let latest = one.events().rfind(|event| *event != TimelineEvent::DepartedEarly)?;

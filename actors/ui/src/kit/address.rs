@@ -13,6 +13,11 @@ pub(crate) fn escape(text: &str) -> String {
     out
 }
 
+/// `&name=value`; empty without a value.
+pub(crate) fn parameter(name: &str, value: &str) -> String {
+    if value.is_empty() { String::new() } else { format!("&{name}={}", escape(value)) }
+}
+
 #[cfg(test)]
 mod tests {
     use super::*;

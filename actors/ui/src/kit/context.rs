@@ -1,5 +1,7 @@
 //! The context of one request: session, locale, form checks and responses.
 
+use std::collections::BTreeMap;
+use std::str::FromStr;
 use std::sync::Arc;
 use std::time::Duration;
 
@@ -48,6 +50,8 @@ pub(crate) struct PageContext {
     brand: Option<Brand>,
     caller: Caller,
     uri: Uri,
+    /// The parameters of the route, such as `hotel` for `/desk/:hotel`.
+    params: BTreeMap<String, String>,
     /// The address of the page that led here.
     referrer: Option<Uri>,
     /// The page can be opened again in another language. A page that answers a form cannot.
@@ -119,6 +123,7 @@ impl PageContext {
             brand: None,
             caller: Caller::with_token(request, None),
             uri: request.uri().clone(),
+            params: request.path_params().unwrap_or_default(),
             referrer: text(header::REFERER).and_then(|address| address.parse().ok()),
             is_link: request.method() == Method::GET,
             is_posted: request.method() == Method::POST,
@@ -182,6 +187,17 @@ impl PageContext {
         self.uri.path()
     }
 
+    /// A parameter of the route. There is no page for one that cannot be parsed.
+    pub fn param<T: FromStr>(&self, name: &str) -> Result<T, PageError> {
+        self.file_param(name, "")
+    }
+
+    /// The same for the name of a file, without its extension.
+    pub fn file_param<T: FromStr>(&self, name: &str, extension: &str) -> Result<T, PageError> {
+        let text = self.params.get(name).and_then(|text| text.strip_suffix(extension));
+        text.and_then(|text| text.parse().ok()).ok_or(PageError::NotFound)
+    }
+
     /// The path to return to after signing in: this page, or the one whose form it answers.
     pub fn way_back(&self) -> &str {
         if self.is_link { self.path() } else { self.referrer.as_ref().map_or("", Uri::path) }
@@ -215,7 +231,9 @@ impl PageContext {
 
     /// A page without forms that change state.
     pub fn show<V: View>(&mut self, title: &str, view: &V) -> Result<Response, PageError> {
-        self.page(V::TEMPLATE, title, view)
+        // Every page of a signed-in user contains the sign-out form.
+        let token = if self.session.user.is_some() { self.form_token() } else { String::new() };
+        self.render(V::TEMPLATE, title, &token, view)
     }
 
     /// A page with forms that change state.
@@ -231,13 +249,6 @@ impl PageContext {
         view: impl Serialize,
     ) -> Result<Response, PageError> {
         let token = self.form_token();
-        self.render(template, title, &token, view)
-    }
-
-    /// As [`Self::show`], for the pages that have no typed view yet.
-    pub fn page(&mut self, template: &str, title: &str, view: impl Serialize) -> Result<Response, PageError> {
-        // Every page of a signed-in user contains the sign-out form.
-        let token = if self.session.user.is_some() { self.form_token() } else { String::new() };
         self.render(template, title, &token, view)
     }
 
@@ -292,7 +303,7 @@ impl PageContext {
             .header(header::CONTENT_SECURITY_POLICY, self.content_security_policy())
             .header(header::REFERRER_POLICY, "same-origin")
             .body(html);
-        Ok(self.with_cookie(response))
+        Ok(self.with_session(response))
     }
 
     /// The content security policy: no inline code or styles, photos over TLS, map tiles of the operator's server, card details to the bank only. Only pages with
@@ -327,15 +338,17 @@ impl PageContext {
         let path = local_path(path).unwrap_or("/");
         let location = HeaderValue::from_str(path).unwrap_or(HeaderValue::from_static("/"));
         let response = Response::builder().status(StatusCode::SEE_OTHER).header(header::LOCATION, location);
-        self.with_cookie(response.header(header::CACHE_CONTROL, "no-store").finish())
+        self.with_session(response.header(header::CACHE_CONTROL, "no-store").finish())
     }
 
-    /// A response that is no page, with the session cookie if it has changed.
-    pub fn with_session(&self, response: Response) -> Response {
-        self.with_cookie(response)
+    /// Redirects to a page that shows a message. See [`Self::flash`].
+    pub fn redirect_with(&mut self, path: &str, tone: &str, text: impl Into<String>) -> Response {
+        self.flash(tone, text);
+        self.redirect(path)
     }
 
-    fn with_cookie(&self, mut response: Response) -> Response {
+    /// Adds the cookies that have changed to a response.
+    pub fn with_session(&self, mut response: Response) -> Response {
         if self.set_cookie {
             let cookie =
                 self.session.to_header(&self.site.dependencies.sessions, self.now, self.site.secure());

@@ -7,7 +7,7 @@ use contracts::auth::{
     refresh_hash,
 };
 use contracts::ui::ForgetBookings;
-use group::{Call, Failure};
+use group::Call;
 
 use crate::kit::context::PageContext;
 use crate::kit::error::PageError;
@@ -18,6 +18,15 @@ const RENEW_BEFORE_SECS: i64 = 60;
 
 /// Refresh tokens are rotated after this time, in seconds.
 const ROTATE_AFTER_SECS: i64 = 24 * 3600;
+
+impl SignedIn {
+    /// The request for an access token of this session, with some or all of its scopes.
+    pub fn token_request(&self, scopes: Option<Vec<String>>) -> IssueSessionToken {
+        // The random part of a token's id comes from the same source as secrets.
+        let random = u128::from_be_bytes(token::random_bytes()[..16].try_into().expect("16 of 32 bytes"));
+        IssueSessionToken { session: self.session.clone(), scopes, token_id: access_token_id(random) }
+    }
+}
 
 impl PageContext {
     /// A call as `svc:ui`.
@@ -58,26 +67,13 @@ impl PageContext {
         {
             return Ok(Some(self.with_token(token)));
         }
-        // The random part of a token's id comes from the same source as secrets.
-        let random = u128::from_be_bytes(token::random_bytes()[..16].try_into().expect("16 of 32 bytes"));
-        let request = IssueSessionToken {
-            session: user.session.clone(),
-            scopes: None,
-            token_id: access_token_id(random),
+        let Ok(issued) = self.attempt(&self.as_ui().await?, user.token_request(None)).await? else {
+            self.end_visit().await;
+            return Ok(None);
         };
-        let call = self.as_ui().await?;
-        match self.site.dependencies.client.call(&call, request).await {
-            Ok(issued) => {
-                let token: Arc<str> = issued.token.0.into();
-                self.site.tokens.insert(user.session, (Arc::clone(&token), issued.expires_at));
-                Ok(Some(self.with_token(token)))
-            }
-            Err(Failure::Refused(_)) => {
-                self.end_visit().await;
-                Ok(None)
-            }
-            Err(failure) => Err(failure.into()),
-        }
+        let token: Arc<str> = issued.token.0.into();
+        self.site.tokens.insert(user.session, (Arc::clone(&token), issued.expires_at));
+        Ok(Some(self.with_token(token)))
     }
 
     /// Exchanges the refresh token for the next one. `auth` accepts a concurrent exchange by another tab.
@@ -89,18 +85,12 @@ impl PageContext {
             new_hash: refresh_hash(&next),
             scopes: None,
         };
-        let call = self.as_ui().await?;
-        match self.site.dependencies.client.call(&call, request).await {
-            Ok(TokenExchangeReply::Granted(grant)) => {
-                let made = self.now;
-                self.session.user =
-                    Some(SignedIn { session: grant.session, refresh: next, made, ..user.clone() });
-                self.save_session();
-                Ok(true)
-            }
-            Ok(TokenExchangeReply::Reused) | Err(Failure::Refused(_)) => Ok(false),
-            Err(failure) => Err(failure.into()),
-        }
+        let reply = self.attempt(&self.as_ui().await?, request).await?;
+        let Ok(TokenExchangeReply::Granted(grant)) = reply else { return Ok(false) };
+        self.session.user =
+            Some(SignedIn { session: grant.session, refresh: next, made: self.now, ..user.clone() });
+        self.save_session();
+        Ok(true)
     }
 
     /// Signs the browser out: the cookie contains neither the user nor the guest session any more, so that whoever uses the
@@ -112,7 +102,7 @@ impl PageContext {
         self.save_session();
         // Nobody knows the name of the old guest session any more. This only tidies up, so it may fail.
         if let Ok(call) = self.as_ui().await
-            && let Err(failure) = self.site.dependencies.client.call(&call, ForgetBookings { guest }).await
+            && let Err(failure) = self.client().call(&call, ForgetBookings { guest }).await
         {
             tracing::warn!(%failure, "the opened bookings of a browser that signed out were not removed");
         }

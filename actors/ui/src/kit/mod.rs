@@ -1,10 +1,11 @@
-//! What every page is built on: the request's context, forms, texts, formats and errors. It contains no page.
+//! The base of every page: the request's context, forms, texts, formats and errors. It contains no page.
 //!
 //! A handler reads a [`Form`], sends its command, and shows a [`View`]. See `docs/internals/pages.md`.
 
 mod address;
 pub(crate) mod assets;
 pub(crate) mod brand;
+mod calls;
 pub(crate) mod choice;
 mod context;
 pub(crate) mod credentials;
@@ -20,7 +21,8 @@ pub(crate) mod session;
 pub(crate) mod text;
 pub(crate) mod user_agent;
 
-pub(crate) use address::escape;
+pub(crate) use address::{escape, parameter};
+pub(crate) use calls::or_refusal;
 pub(crate) use context::{Fields, PageContext, local_path};
 pub(crate) use error::PageError;
 pub(crate) use form::{Form, FormView};

@@ -1,7 +1,7 @@
 //! The operator console. Its script reads and changes the cluster through the REST API of `/v1/cluster`, with the operator's
 //! own token. The page itself calls no service, so that it opens without a quorum.
 
-use contracts::auth::{IssueSessionToken, Refusal, access_token_id};
+use contracts::auth::Refusal;
 use contracts::scope::{CLUSTER_MANAGE, CLUSTER_READ, HOTEL_MANAGE, PAYMENTS_READ};
 use edge::ApiError;
 use group::Failure;
@@ -37,12 +37,8 @@ pub(super) async fn token(mut context: PageContext, fields: Fields) -> Result<Re
         return Ok(context.with_session(ApiError::unauthenticated().into_response()));
     }
     let Some(user) = &context.session.user else { return Ok(ApiError::unauthenticated().into_response()) };
-    let random = u128::from_be_bytes(::token::random_bytes()[..16].try_into().expect("16 of 32 bytes"));
-    let request = IssueSessionToken {
-        session: user.session.clone(),
-        scopes: Some([CLUSTER_READ, CLUSTER_MANAGE, HOTEL_MANAGE, PAYMENTS_READ].map(str::to_owned).to_vec()),
-        token_id: access_token_id(random),
-    };
+    let scopes = [CLUSTER_READ, CLUSTER_MANAGE, HOTEL_MANAGE, PAYMENTS_READ];
+    let request = user.token_request(Some(scopes.map(str::to_owned).into()));
     let call = context.as_ui().await?;
     let response = match context.client().call(&call, request).await {
         Ok(issued) if issued.scopes.iter().any(|scope| scope == CLUSTER_READ) => {

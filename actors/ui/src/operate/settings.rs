@@ -1,6 +1,5 @@
 //! The settings of the bank, mail, backups and legal texts.
 
-use poem::web::Path;
 use poem::{Response, handler};
 use serde::Serialize;
 
@@ -16,11 +15,8 @@ struct SettingsPage<'a> {
 template!(SettingsPage<'_>, "operate/settings.html");
 
 #[handler]
-pub(super) async fn page(
-    mut context: PageContext,
-    Path(name): Path<String>,
-    fields: Fields,
-) -> Result<Response, PageError> {
+pub(super) async fn page(mut context: PageContext, fields: Fields) -> Result<Response, PageError> {
+    let name: String = context.param("table")?;
     let table = Table::ALL.into_iter().find(|table| table.as_str() == name).ok_or(PageError::NotFound)?;
     let operator = &super::operator(&mut context).await?;
     let defaults = &[("transport", "files"), ("bank", context.site.dependencies.bank.mode.as_str())];

@@ -36,26 +36,15 @@ const POLL_INTERVAL: Duration = Duration::from_millis(100);
 /// The data of the macro `card`.
 #[derive(Serialize)]
 pub(crate) struct CardFields {
-    test: bool,
-    tokenise_url: String,
-    script_url: String,
-    publishable_key: String,
+    #[serde(flatten)]
+    bank: Bank,
     absent: bool,
     cards: Vec<Choice>,
 }
 
 pub(crate) fn form(locale: Locale, bank: &Bank) -> CardFields {
-    let Bank { test, tokenise_url, script_url, publishable_key, mode, .. } = bank.clone();
-    let cards =
-        TEST_CARDS.map(|(token, name, key)| Choice::new(token, text!(locale, key, card = name))).into();
-    CardFields {
-        test,
-        tokenise_url,
-        script_url,
-        publishable_key,
-        absent: mode == payments::BankMode::None,
-        cards,
-    }
+    let cards = TEST_CARDS.map(|(token, name, key)| Choice::new(token, text!(locale, key, card = name)));
+    CardFields { bank: bank.clone(), absent: bank.mode == payments::BankMode::None, cards: cards.into() }
 }
 
 /// The token in a form. A card number is refused.
@@ -169,13 +158,9 @@ pub(crate) async fn abandon(
     call: &Call,
     reservation: ReservationId,
 ) -> Result<Option<Payment>, PageError> {
-    let Some(open) = latest(context, call, reservation).await?.filter(Payment::is_open) else {
-        return latest(context, call, reservation).await;
-    };
-    match context.client().call(call, CancelPayment { payment: open.id }).await {
-        Ok(()) | Err(Failure::Refused(_)) => {}
-        Err(failure) => return Err(failure.into()),
-    }
+    let payment = latest(context, call, reservation).await?;
+    let Some(open) = payment.as_ref().filter(|payment| payment.is_open()) else { return Ok(payment) };
+    context.attempt(call, CancelPayment { payment: open.id }).await?.ok();
     settled(context, call, reservation, |payment| payment.is_open()).await
 }
 
@@ -216,10 +201,7 @@ pub(crate) async fn returned(
     call: &Call,
     payment: PaymentId,
 ) -> Result<(), PageError> {
-    match context.client().call(call, GuestReturned { payment }).await {
-        Ok(_) | Err(Failure::Refused(_)) => Ok(()),
-        Err(failure) => Err(failure.into()),
-    }
+    context.attempt(call, GuestReturned { payment }).await.map(drop)
 }
 
 /// The title and text for a failed payment, as keys of messages, by the bank's error code.

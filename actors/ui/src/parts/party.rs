@@ -1,13 +1,13 @@
 //! The party, in words: the ages of children, and the taxes that are paid at the hotel.
 
-use contracts::reservations::{Quote, Reservation};
+use contracts::reservations::Reservation;
 use domain::TaxAmount;
 use domain::party::RoomParty;
 use domain::{Currency, Money, TaxDue, TouristTax};
 
-use crate::kit::format::{amount, money};
+use crate::kit::format::money;
 use crate::kit::{Locale, text};
-use crate::parts::view::{PriceLine, StaySummary};
+use crate::parts::view::StaySummary;
 
 /// `Children’s ages: 4, 9`; `None` without children.
 pub(crate) fn ages(locale: Locale, children: &[u8]) -> Option<String> {
@@ -66,21 +66,6 @@ impl StaySummary {
         if reservation.was_confirmed() && totals.due == totals.due_for_stay {
             self.price.at_hotel.clear();
         }
-        self
-    }
-
-    /// Adds the ages of children, and the amount payable at the hotel.
-    pub fn with_party(mut self, quote: &Quote, locale: Locale) -> Self {
-        if let Some(ages) = ages(locale, &quote.children) {
-            self.people = format!("{} · {ages}", self.people);
-        }
-        self.hotel_href.push_str(&parameter(&quote.children));
-        let line = |tax: &TaxAmount| PriceLine {
-            text: text!(locale, "price-at-hotel", tax = &tax.name),
-            amount: amount(locale, tax.amount, quote.currency),
-            included: false,
-        };
-        self.price.at_hotel = quote.taxes_at_hotel.iter().map(line).collect();
         self
     }
 }

@@ -31,8 +31,3 @@ pub(crate) async fn start(
     context.save_session();
     Ok(())
 }
-
-/// Hashes a password, so that commands contain the hash only.
-pub(crate) async fn hash(context: &PageContext, password: &str) -> Result<String, PageError> {
-    Ok(use_cases::accounts::hash(context.client(), &context.as_ui().await?, password.to_owned()).await?)
-}

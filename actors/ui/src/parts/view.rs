@@ -9,12 +9,13 @@ use domain::{Date, Hotel};
 use protocol::Timestamp;
 use serde::Serialize;
 
+use crate::kit::form::FormFailure;
 use crate::kit::format::{self, amount};
 use crate::kit::{Locale, text};
 use crate::parts::extras::ExtraField;
 use crate::parts::picture::{Picture, PictureSource, of_hotel};
 use crate::parts::rooms::RoomLine;
-use crate::parts::terms;
+use crate::parts::{party, terms};
 
 /// A form: the values as typed, errors by field, and an error of the form as a whole.
 #[derive(Debug, Clone, Default, Serialize)]
@@ -22,13 +23,6 @@ pub(crate) struct Form {
     pub values: BTreeMap<&'static str, String>,
     pub errors: BTreeMap<&'static str, String>,
     pub failure: Option<FormFailure>,
-}
-
-/// An error of the form as a whole.
-#[derive(Debug, Clone, Default, Serialize)]
-pub(crate) struct FormFailure {
-    pub title: String,
-    pub text: String,
 }
 
 impl Form {
@@ -139,7 +133,6 @@ impl HotelView {
 #[derive(Debug, Clone, Serialize)]
 pub(crate) struct StaySummary {
     pub hotel: String,
-    pub hotel_href: String,
     pub stars: u8,
     #[serde(rename = "where")]
     pub place: String,
@@ -186,23 +179,17 @@ impl StaySummary {
     /// The stay of a quote, without the list of its rooms.
     pub fn of(quote: &Quote, hotel: &HotelView, locale: Locale, now: Timestamp) -> Self {
         let (lang, quote) = (hotel.language_of(&quote.room_name).to_owned(), &hotel.translated(quote));
+        let people = text!(locale, "party", guests = quote.guests, rooms = quote.rooms);
         Self {
             hotel: hotel.profile.name.clone(),
-            hotel_href: format!(
-                "/hotels/{}?check_in={}&check_out={}&guests={}&rooms={}",
-                quote.hotel,
-                quote.stay.check_in(),
-                quote.stay.check_out(),
-                quote.guests,
-                quote.rooms
-            ),
             stars: hotel.profile.stars,
             place: hotel.place(),
             picture: hotel.picture(now, false),
             room: format!("{}, {}", quote.rooms_text(), quote.plan_name),
             lang,
             rooms: Vec::new(),
-            people: text!(locale, "party", guests = quote.guests, rooms = quote.rooms),
+            people: party::ages(locale, &quote.children)
+                .map_or_else(|| people.clone(), |ages| format!("{people} · {ages}")),
             meals: quote.meal_plan.map(|meals| guest_texts::meals(locale, meals)),
             arrive: format::near_day(locale, quote.stay.check_in(), now),
             from: text!(locale, "from-time", time = format::time(locale, hotel.profile.times.check_in)),
@@ -212,7 +199,6 @@ impl StaySummary {
             price: Price::of(quote, |_| None, locale),
             terms: terms::of_offer(quote, locale, now),
         }
-        .with_party(quote, locale)
     }
 
     /// The stay of an offer for a new booking.
@@ -279,6 +265,9 @@ impl Price {
             let text = if tax.included { text!(locale, "price-of-which", tax = label) } else { label };
             line(text, tax.amount, tax.included)
         };
+        let at_hotel = |tax: &domain::TaxAmount| {
+            line(text!(locale, "price-at-hotel", tax = &tax.name), tax.amount, false)
+        };
         Self {
             lines: lines.chain(quote.extras.iter().map(extra)).collect(),
             // Included taxes are part of the nights, so they stand under these.
@@ -290,7 +279,7 @@ impl Price {
                 .collect(),
             total: amount(locale, quote.total, quote.currency),
             total_label: text!(locale, "price-total"),
-            at_hotel: Vec::new(),
+            at_hotel: quote.taxes_at_hotel.iter().map(at_hotel).collect(),
         }
     }
 }

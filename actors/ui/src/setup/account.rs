@@ -2,18 +2,17 @@
 
 use contracts::reservations::{GetHotel, ListManagedHotels};
 use contracts::users::{
-    self, CreateAdministrator, GetGrants, HasHadAdministrator, NAME_CHARS_MAX, PASSWORD_CHARS_MAX,
-    PASSWORD_CHARS_MIN,
+    CreateAdministrator, GetGrants, HasHadAdministrator, PASSWORD_CHARS_MIN, UpdateProfile,
 };
 use domain::HotelId;
-use domain::input::Email;
-use input::{Input, Secret, Text};
+use language::Language;
 use poem::http::StatusCode;
 use poem::{Request, Response, handler};
 use serde::Serialize;
+use use_cases::accounts::{NewAccount, hash};
 
 use super::show;
-use crate::kit::text::{DESK_LANGUAGES, invalid};
+use crate::kit::text::DESK_LANGUAGES;
 use crate::kit::{Fields, Form, FormView, PageContext, PageError, template, text};
 use crate::parts::sign_in;
 
@@ -21,16 +20,6 @@ use crate::parts::sign_in;
 const HOTELS_PAGE: u32 = 100;
 /// No mail reaches this domain (RFC 2606), so nobody can take the account over by resetting its password.
 const DEMO_EMAIL: &str = "admin@auberge.invalid";
-
-#[derive(Clone, Input)]
-struct Account {
-    #[input(Text<1, NAME_CHARS_MAX>)]
-    name: String,
-    #[input(Email)]
-    email: String,
-    #[input(Secret<PASSWORD_CHARS_MIN, PASSWORD_CHARS_MAX>)]
-    password: String,
-}
 
 #[derive(Serialize)]
 struct AccountStep<'a> {
@@ -68,29 +57,18 @@ pub(super) async fn page(
     {
         let password = token::random_secret("");
         let message = text!(locale, "setup-demo-account", email = DEMO_EMAIL, password = password.as_str());
-        let account = Account { name: "Administrator".to_owned(), email: DEMO_EMAIL.to_owned(), password };
+        let account = NewAccount { name: "Administrator".to_owned(), email: DEMO_EMAIL.to_owned(), password };
         if sign_in_as_new(&mut context, request, account).await? {
-            context.flash("", message);
-            return Ok(context.redirect(&format!("/desk/{hotel}")));
+            return Ok(context.redirect_with(&format!("/desk/{hotel}"), "", message));
         }
     }
-    let mut form = Form::<Account>::new(&context);
+    let mut form = Form::<NewAccount>::new(&context);
     if let Some(account) = form.submitted(&context, &fields)? {
-        let checks = [
-            ("/name", users::check_name(&account.name)),
-            ("/email", users::check_email(&account.email)),
-            ("/password", users::check_password(&account.password, &account.email)),
-        ];
-        for (path, why) in checks.into_iter().filter_map(|(path, checked)| Some((path, checked.err()?))) {
-            form.reject(path, invalid(locale, why));
+        if sign_in_as_new(&mut context, request, account).await? {
+            let has_hotel = own_hotel(&mut context).await?.is_some();
+            return Ok(context.redirect(if has_hotel { "/setup/payments" } else { "/setup/hotel" }));
         }
-        if form.is_valid() {
-            if sign_in_as_new(&mut context, request, account).await? {
-                let has_hotel = own_hotel(&mut context).await?.is_some();
-                return Ok(context.redirect(if has_hotel { "/setup/payments" } else { "/setup/hotel" }));
-            }
-            form.reject("/email", text!(locale, "setup-email-taken"));
-        }
+        form.reject("/email", text!(locale, "setup-email-taken"));
     }
     let view = AccountStep { form: form.view(), key, password_min: PASSWORD_CHARS_MIN };
     show(&mut context, "account", &text!(locale, "setup-welcome"), &view)
@@ -116,12 +94,21 @@ pub(super) async fn own_hotel(context: &mut PageContext) -> Result<Option<HotelI
 async fn sign_in_as_new(
     context: &mut PageContext,
     request: &Request,
-    Account { name, email, password }: Account,
+    NewAccount { name, email, password }: NewAccount,
 ) -> Result<bool, PageError> {
-    let password_hash = sign_in::hash(context, &password).await?;
     let (client, ours) = (context.client().clone(), context.as_ui().await?);
-    let new = CreateAdministrator { email, name, password_hash };
+    let new = CreateAdministrator { email, name, password_hash: hash(&client, &ours, password).await? };
     let Some(account) = client.call(&ours, new).await? else { return Ok(false) };
     let grants = client.call(&ours, GetGrants { user: account.id }).await?;
-    sign_in::start(context, request, grants, false).await.map(|()| true)
+    sign_in::start(context, request, grants, false).await?;
+    // The language of the account's mails. It can be set later too, so a failure does not stop the set-up.
+    let update =
+        UpdateProfile { name: None, expected_version: None, language: Some(context.locale.tag().to_owned()) };
+    if context.locale.language != Language::English
+        && let Some(call) = context.as_user().await?
+        && let Err(failure) = client.call(&call, update).await
+    {
+        tracing::warn!(%failure, "the language of the first administrator was not saved");
+    }
+    Ok(true)
 }

@@ -33,10 +33,7 @@ pub(super) async fn settings(mut context: PageContext, fields: Fields) -> Result
         Outcome::Shown(shown) => {
             show(&mut context, table.as_str(), &shown.title, &SettingsStep { settings: &shown })
         }
-        Outcome::Saved(message) => {
-            context.flash("", message);
-            Ok(context.redirect(&step_after(table.as_str())))
-        }
+        Outcome::Saved(message) => Ok(context.redirect_with(&step_after(table.as_str()), "", message)),
     }
 }
 

@@ -19,8 +19,7 @@ const STEPS: [&str; 11] = [
 
 /// Adds the pages to the routes of the site.
 pub(crate) fn add_to(routes: Route) -> Route {
-    let of_hotel = ["hotel", "rooms", "taxes", "seasons", "terms", "prices"];
-    of_hotel
+    hotel::STEPS
         .iter()
         .fold(routes, |routes, step| routes.at(format!("/setup/{step}"), get(hotel::page).post(hotel::page)))
         .at("/setup", get(account::page).post(account::page))

@@ -4,7 +4,7 @@ use contracts::users::{
     Account, AccountEmail, CurrentPassword, GetOwnAccount, NewPassword, PASSWORD_CHARS_MIN, PersonName,
     Refusal, UpdateProfile,
 };
-use group::{Call, Failure};
+use group::Call;
 use input::{Faults, Input, Text};
 use language::Language;
 use poem::{Response, handler};
@@ -139,8 +139,7 @@ pub(super) async fn close(mut context: PageContext, fields: Fields) -> Result<Re
         match accounts(&context).await?.close(&account, password, None).await {
             Ok(()) => {
                 sign_in::end(&mut context).await?;
-                context.flash("", text!(locale, "account-closed"));
-                return Ok(context.redirect("/"));
+                return Ok(context.redirect_with("/", "", text!(locale, "account-closed")));
             }
             Err(AccountError::WrongPassword) => {
                 form.reject("/close-password", text!(locale, "account-still-open"));
@@ -185,18 +184,14 @@ pub(super) async fn signed_in(context: &mut PageContext) -> Result<Call, PageErr
 /// A call as the signed-in user, and the user's account.
 pub(super) async fn me(context: &mut PageContext) -> Result<(Call, Account), PageError> {
     let call = signed_in(context).await?;
-    match context.client().call(&call, GetOwnAccount).await {
-        Ok(account) => Ok((call, account)),
-        // The account was closed, or its sessions were ended.
-        Err(Failure::Refused(_)) => Err(PageError::SignInRequired(String::new())),
-        Err(failure) => Err(failure.into()),
-    }
+    // It is refused if the account was closed, or its sessions were ended.
+    let account = context.attempt(&call, GetOwnAccount).await?;
+    Ok((call, account.map_err(|_| PageError::SignInRequired(String::new()))?))
 }
 
 /// Returns to the account page with a message.
 pub(super) fn back(context: &mut PageContext, tone: &str, message: String) -> Response {
-    context.flash(tone, message);
-    context.redirect("/account")
+    context.redirect_with("/account", tone, message)
 }
 
 fn profile_form(context: &PageContext, account: &Account) -> Form<Profile> {

@@ -5,7 +5,6 @@
 use contracts::payments::Payment;
 use contracts::reservations::{Collection, RequestReason, Reservation, Status};
 use domain::Money;
-use poem::web::Path;
 use poem::{Response, handler};
 use serde::Serialize;
 
@@ -94,13 +93,9 @@ pub(super) fn card(context: &PageContext, booking: &Reservation, visitor: Visito
 }
 
 #[handler]
-pub(super) async fn page(
-    mut context: PageContext,
-    Path(id): Path<String>,
-    fields: Fields,
-) -> Result<Response, PageError> {
+pub(super) async fn page(mut context: PageContext, fields: Fields) -> Result<Response, PageError> {
     let posted = expected::posted(&context, &fields)?;
-    let opened = lookup::booking(&mut context, &id, fields.get("key")).await?;
+    let opened = lookup::of_route(&mut context, fields.get("key")).await?;
     let (booking, href, locale) = (&opened.reservation, opened.href(), context.locale);
     let Some(due) = payable(booking) else { return Ok(context.redirect(&href)) };
     // With the number of payments, because a form that is sent again must not pay another part.

@@ -2,15 +2,12 @@
 
 use contracts::reservations::{Modify, Reservation, Status};
 use contracts::users::NAME_CHARS_MAX;
-use group::Failure;
 use input::{Input, Int, List, Text};
-use poem::web::Path;
 use poem::{Response, handler};
 use serde::Serialize;
 
 use super::change;
 use super::lookup::{self, Visitor};
-use super::refusals::refusal_text;
 use crate::kit::{Fields, Form, PageContext, PageError, text};
 use crate::parts::rooms::RoomLine;
 use crate::parts::view::HotelView;
@@ -68,13 +65,9 @@ struct GuestName {
 
 /// Sets the names that the form has changed, so that it undoes nothing that another tab has saved.
 #[handler]
-pub(super) async fn name_guests(
-    mut context: PageContext,
-    Path(id): Path<String>,
-    fields: Fields,
-) -> Result<Response, PageError> {
+pub(super) async fn name_guests(mut context: PageContext, fields: Fields) -> Result<Response, PageError> {
     let names = Form::<GuestNames>::new(&context).submitted(&context, &fields)?;
-    let (opened, locale) = (lookup::booking(&mut context, &id, "").await?, context.locale);
+    let (opened, locale) = (lookup::of_route(&mut context, "").await?, context.locale);
     let Some(GuestNames { rooms }) = names else {
         context.flash("failed", text!(locale, "invalid-name-long", max = NAME_CHARS_MAX));
         return Ok(context.redirect(&opened.href()));
@@ -82,10 +75,9 @@ pub(super) async fn name_guests(
     let changed =
         rooms.into_iter().filter(|room| room.name != room.shown).map(|room| (room.number, room.name));
     let modify = Modify { guest_names: changed.collect(), ..Modify::new(opened.reservation.id) };
-    match context.client().call(&opened.call, modify).await {
+    match context.attempt(&opened.call, modify).await? {
         Ok(_) => context.flash("", text!(locale, "room-guests-saved")),
-        Err(Failure::Refused(refusal)) => context.flash("failed", refusal_text(&context, &refusal)),
-        Err(failure) => return Err(failure.into()),
+        Err(refusal) => context.flash("failed", wording::for_guests(context.locale, &refusal)),
     }
     Ok(context.redirect(&opened.href()))
 }

@@ -2,10 +2,9 @@
 
 use contracts::payments::{ListReservationPayments, Payment};
 use contracts::reservations::{
-    Awaited, BookingNumber, CancelledBy, RefundStatus, Reservation, Status, StayChange,
+    Awaited, BookingNumber, CancelledBy, Guest, RefundStatus, Reservation, Status, StayChange,
 };
 use domain::Money;
-use poem::web::Path;
 use poem::{Response, handler};
 use serde::Serialize;
 
@@ -27,9 +26,7 @@ struct BookingPage<'a> {
     status: StatusLabel,
     stay: StaySummary,
     number: String,
-    name: &'a str,
-    email: &'a str,
-    phone: Option<&'a str>,
+    guest: &'a Guest,
     dial: Option<String>,
     reference: Option<&'a str>,
     requests: Option<&'a str>,
@@ -89,24 +86,18 @@ struct FileLink {
 
 /// A short form of the secret link.
 #[handler]
-pub(super) async fn short(
-    mut context: PageContext,
-    Path((id, tag)): Path<(String, String)>,
-) -> Result<Response, PageError> {
-    let opened = lookup::booking(&mut context, &id, &tag).await?;
+pub(super) async fn short(mut context: PageContext) -> Result<Response, PageError> {
+    let tag: String = context.param("tag")?;
+    let opened = lookup::of_route(&mut context, &tag).await?;
     context.save_session();
     Ok(context.redirect(&format!("/bookings/{}?key={tag}", opened.reservation.id)))
 }
 
 #[handler]
-pub(super) async fn show(
-    mut context: PageContext,
-    Path(id): Path<String>,
-    fields: Fields,
-) -> Result<Response, PageError> {
+pub(super) async fn show(mut context: PageContext, fields: Fields) -> Result<Response, PageError> {
     let key = fields.get("key");
-    let opened = lookup::booking(&mut context, &id, key).await?;
-    let query = if key.is_empty() { String::new() } else { format!("?key={}", super::search::escape(key)) };
+    let opened = lookup::of_route(&mut context, key).await?;
+    let query = if key.is_empty() { String::new() } else { format!("?key={}", crate::kit::escape(key)) };
     let (booking, visitor, locale, now) =
         (&opened.reservation, opened.visitor, context.locale, context.hotel_now);
     let hotel = lookup::hotel(&mut context, booking.hotel).await?;
@@ -124,9 +115,7 @@ pub(super) async fn show(
         status: status_label(booking),
         stay: StaySummary::booked(booking, &hotel, locale, now).without_paid_taxes(booking),
         number: BookingNumber::from(booking.id).to_string(),
-        name: &guest.name,
-        email: &guest.email,
-        phone: guest.phone.as_deref(),
+        guest,
         dial: guest.phone.as_deref().map(format::dialled),
         reference: booking.reference.as_deref(),
         requests: booking.requests.as_deref(),
@@ -358,22 +347,18 @@ async fn payments(context: &PageContext, opened: &OpenedBooking) -> Vec<Payment>
 }
 
 fn files(locale: Locale, reservation: &Reservation, payments: &[Payment], query: &str) -> Vec<FileLink> {
-    let file = |name: &str, icon, label: &str| FileLink {
-        path: format!("{name}{query}"),
-        icon,
-        label: label.to_owned(),
-    };
+    let file = |name: &str, icon, label: String| FileLink { path: format!("{name}{query}"), icon, label };
     let mut files = Vec::new();
     if reservation.status() == Status::Cancelled && reservation.was_confirmed() {
-        files.push(file("confirmation.pdf", "paper", &text!(locale, "booking-cancellation-file")));
+        files.push(file("confirmation.pdf", "paper", text!(locale, "booking-cancellation-file")));
     }
     if matches!(reservation.status(), Status::Confirmed | Status::CheckedIn | Status::CheckedOut) {
-        files.push(file("confirmation.pdf", "paper", &text!(locale, "booking-confirmation-file")));
-        files.push(file("calendar.ics", "calendar", &text!(locale, "booking-calendar-file")));
+        files.push(file("confirmation.pdf", "paper", text!(locale, "booking-confirmation-file")));
+        files.push(file("calendar.ics", "calendar", text!(locale, "booking-calendar-file")));
     }
     let (first, label) = (reservation.first_payment(), text!(locale, "booking-receipt-file"));
     if first.is_some() {
-        files.insert(files.len().min(1), file("receipt.pdf", "sum", &label));
+        files.insert(files.len().min(1), file("receipt.pdf", "sum", label.clone()));
     }
     let later = payments.iter().filter(|payment| Some(payment.id) != first);
     for number in later.filter_map(|payment| payment.receipt_number.as_ref()) {
@@ -385,16 +370,13 @@ fn files(locale: Locale, reservation: &Reservation, payments: &[Payment], query:
     credit_notes.sort();
     for number in credit_notes {
         let label = text!(locale, "booking-credit-note-file", number = number);
-        files.push(file(&format!("credit-notes/{number}.pdf"), "sum", &label));
+        files.push(file(&format!("credit-notes/{number}.pdf"), "sum", label));
     }
     for invoiced in &reservation.invoices {
         let note = invoiced.credit_note.iter().map(|note| (note, "booking-credit-note-file"));
         for (document, key) in std::iter::once((&invoiced.invoice, "booking-invoice-file")).chain(note) {
-            files.push(file(
-                &format!("invoices/{}.pdf", document.id),
-                "sum",
-                &text!(locale, key, number = &document.number),
-            ));
+            let label = text!(locale, key, number = &document.number);
+            files.push(file(&format!("invoices/{}.pdf", document.id), "sum", label));
         }
     }
     files

@@ -2,15 +2,12 @@
 
 use std::collections::BTreeMap;
 
-use contracts::reservations::{
-    GetReservation, ListBy, ListReservations, Position, Reservation, Status, merge_pages,
-};
+use contracts::reservations::{GetReservation, Position, Reservation, Status, merge_pages};
 use contracts::ui::ListOpenedBookings;
 use domain::{Date, HotelId, ReservationId};
 use futures::future::join_all;
 use group::{Call, Failure};
 use poem::{Response, handler};
-use protocol::Timestamp;
 use serde::Serialize;
 
 use super::{booking, lookup, review};
@@ -105,17 +102,7 @@ async fn list(
     after: Option<Position>,
     missing: &group::Missing,
 ) -> Result<(Vec<Reservation>, Option<Position>), PageError> {
-    let listing = ListReservations {
-        by: ListBy::Owner,
-        status: None,
-        check_in_from: None,
-        check_in_to: None,
-        reference: None,
-        updated_since: None::<Timestamp>,
-        after,
-        limit: PAGE,
-    };
-    match context.client().call_available_shards(call, listing).await {
+    match context.client().call_available_shards(call, lookup::own_bookings(after, None, PAGE)).await {
         Ok(pages) => Ok(merge_pages(missing.note(pages), PAGE as usize)),
         Err(Failure::Refused(_) | Failure::Forbidden(_)) => Ok((Vec::new(), None)),
         Err(failure) => Err(failure.into()),
@@ -124,7 +111,7 @@ async fn list(
 
 async fn opened_by_link(context: &PageContext) -> Result<Vec<Reservation>, PageError> {
     let call = context.as_ui().await?;
-    let client = &context.site.dependencies.client;
+    let client = context.client();
     let opened = ListOpenedBookings { guest: context.session.guest.clone() };
     let links = client.call(&call, opened).await.unwrap_or_default();
     // A link that was replaced since opens nothing.

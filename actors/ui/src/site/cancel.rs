@@ -2,14 +2,11 @@
 
 use contracts::reservations::{Cancel, FolioItem, Refusal, Reservation, Status};
 use domain::Money;
-use group::Failure;
-use poem::web::Path;
 use poem::{Response, handler};
 use serde::Serialize;
 
 use super::expected;
 use super::lookup::{self, OpenedBooking, Visitor};
-use super::refusals::refusal_text;
 use crate::kit::format::{self, money};
 use crate::kit::{Fields, FormView, Locale, PageContext, PageError, template, text};
 use crate::parts::view::StaySummary;
@@ -32,13 +29,9 @@ struct CancelPage {
 template!(CancelPage, "site/cancel.html");
 
 #[handler]
-pub(super) async fn page(
-    mut context: PageContext,
-    Path(id): Path<String>,
-    fields: Fields,
-) -> Result<Response, PageError> {
+pub(super) async fn page(mut context: PageContext, fields: Fields) -> Result<Response, PageError> {
     let posted = expected::posted(&context, &fields)?;
-    let opened = lookup::booking(&mut context, &id, fields.get("key")).await?;
+    let opened = lookup::of_route(&mut context, fields.get("key")).await?;
     let (booking, href, locale, now) =
         (&opened.reservation, opened.href(), context.locale, context.hotel_now);
     if !booking.guest_can_cancel_at(now) {
@@ -59,11 +52,10 @@ pub(super) async fn page(
             return Ok(expected::retry(&mut context, title, "cancel-refund-changed-text"));
         }
         let cancel = Cancel { reservation: booking.id, expect: Some(booking.version), penalty: None };
-        match context.client().call(&opened.call, cancel).await {
+        match context.attempt(&opened.call, cancel).await? {
             Ok(_) => {}
-            Err(Failure::Refused(Refusal::Changed)) => context.flash("heed", text!(locale, "cancel-changed")),
-            Err(Failure::Refused(refusal)) => context.flash("failed", refusal_text(&context, &refusal)),
-            Err(failure) => return Err(failure.into()),
+            Err(Refusal::Changed) => context.flash("heed", text!(locale, "cancel-changed")),
+            Err(refusal) => context.flash("failed", wording::for_guests(context.locale, &refusal)),
         }
         return Ok(context.redirect(&href));
     }

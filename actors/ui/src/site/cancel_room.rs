@@ -1,13 +1,10 @@
 //! Cancelling one of several rooms. The fee, and the refund or the amount that is left to pay, are shown first.
 
 use contracts::reservations::{CancelRoom, PreviewCancelRoom, Refusal, Status};
-use group::Failure;
-use poem::web::Path;
 use poem::{Response, handler};
 use serde::Serialize;
 
 use super::lookup::{self, OpenedBooking};
-use super::refusals::refusal_text;
 use super::{cancel, expected};
 use crate::kit::format::amount;
 use crate::kit::{Fields, FormView, PageContext, PageError, template, text};
@@ -34,40 +31,30 @@ struct CancelRoomPage<'a> {
 template!(CancelRoomPage<'_>, "site/cancel-room.html");
 
 #[handler]
-pub(super) async fn page(
-    mut context: PageContext,
-    Path((id, room)): Path<(String, u16)>,
-    fields: Fields,
-) -> Result<Response, PageError> {
-    let posted = expected::posted(&context, &fields)?;
-    let opened = lookup::booking(&mut context, &id, fields.get("key")).await?;
+pub(super) async fn page(mut context: PageContext, fields: Fields) -> Result<Response, PageError> {
+    let (posted, room) = (expected::posted(&context, &fields)?, context.param("room")?);
+    let opened = lookup::of_route(&mut context, fields.get("key")).await?;
     let (booking, href, locale, now) =
         (&opened.reservation, opened.href(), context.locale, context.hotel_now);
     let request = |expect| CancelRoom { reservation: booking.id, expect, stay: room, penalty: None };
-    let change = match context.client().call(&opened.call, PreviewCancelRoom { cancel: request(None) }).await
-    {
-        Err(Failure::Refused(refusal)) => return Ok(back(&mut context, &opened, room, &refusal)),
-        change => change?,
+    let change = match context.attempt(&opened.call, PreviewCancelRoom { cancel: request(None) }).await? {
+        Ok(change) => change,
+        Err(refusal) => return Ok(back(&mut context, &opened, room, &refusal)),
     };
     let expected =
         format!("{}_{}_{}_{}", change.quote.total, change.penalty, change.refund, change.due_at_hotel);
     if let Some(form) = posted {
-        let cancelled = if form.expected == expected {
-            context.client().call(&opened.call, request(Some(booking.version))).await
-        } else {
-            Err(Failure::Refused(Refusal::Changed))
+        let cancelled = match form.expected == expected {
+            true => context.attempt(&opened.call, request(Some(booking.version))).await?,
+            false => Err(Refusal::Changed),
         };
-        return match cancelled {
-            Ok(_) => {
-                context.flash("", text!(locale, "cancel-room-done"));
-                Ok(context.redirect(&href))
+        return Ok(match cancelled {
+            Ok(_) => context.redirect_with(&href, "", text!(locale, "cancel-room-done")),
+            Err(Refusal::Changed) => {
+                expected::retry(&mut context, "pay-changed", "cancel-refund-changed-text")
             }
-            Err(Failure::Refused(Refusal::Changed)) => {
-                Ok(expected::retry(&mut context, "pay-changed", "cancel-refund-changed-text"))
-            }
-            Err(Failure::Refused(refusal)) => Ok(back(&mut context, &opened, room, &refusal)),
-            Err(failure) => Err(failure.into()),
-        };
+            Err(refusal) => back(&mut context, &opened, room, &refusal),
+        });
     }
     let hotel = lookup::hotel(&mut context, booking.hotel).await?;
     let (price, is_held) = (|sum| amount(locale, sum, booking.currency), booking.status() == Status::Held);
@@ -95,8 +82,7 @@ pub(super) async fn page(
 fn back(context: &mut PageContext, opened: &OpenedBooking, room: u16, refusal: &Refusal) -> Response {
     let booking = &opened.reservation;
     if booking.status().takes_rooms() && booking.stays.iter().any(|stay| stay.number == room) {
-        let why = refusal_text(context, refusal);
-        context.flash("heed", why);
+        context.flash("heed", wording::for_guests(context.locale, refusal));
     }
     context.redirect(&opened.href())
 }

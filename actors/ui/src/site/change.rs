@@ -9,7 +9,6 @@ use contracts::reservations::{
 use domain::{Money, StayDates};
 use group::Failure;
 use input::{Input, Text};
-use poem::web::Path;
 use poem::{Response, handler};
 use serde::Serialize;
 use use_cases::changes::{self, StayChangeOutcome};
@@ -17,11 +16,10 @@ use use_cases::changes::{self, StayChangeOutcome};
 use super::admission;
 use super::change_offers::{self, OfferCard};
 use super::lookup::{self, OpenedBooking, Visitor};
-use super::refusals::refusal_text;
-use super::search::{SearchForm, escape};
+use super::search::SearchForm;
 use crate::kit::form::redirect_with_failure;
 use crate::kit::format::money;
-use crate::kit::{Fields, Form, FormView, PageContext, PageError, template, text};
+use crate::kit::{Fields, Form, FormView, PageContext, PageError, escape, template, text};
 use crate::parts::extras::{self, ExtraField};
 use crate::parts::rooms::RoomLine;
 use crate::parts::view::{HotelView, Price, PriceLine, StaySummary};
@@ -112,22 +110,17 @@ pub(super) fn stay_to_pay(
 }
 
 #[handler]
-pub(super) async fn page(
-    mut context: PageContext,
-    Path(id): Path<String>,
-    fields: Fields,
-) -> Result<Response, PageError> {
+pub(super) async fn page(mut context: PageContext, fields: Fields) -> Result<Response, PageError> {
     let mut form = Form::<OfferChoice>::new(&context);
     let posted = form.submitted(&context, &fields)?;
-    let opened = lookup::booking(&mut context, &id, fields.get("key")).await?;
+    let opened = lookup::of_route(&mut context, fields.get("key")).await?;
     let (booking, href, locale, now) =
         (&opened.reservation, opened.href(), context.locale, context.hotel_now);
     if posted.is_some() && fields.has("do") {
         return withdraw(&mut context, &opened).await;
     }
     if !can_change(booking, opened.visitor, now) {
-        context.flash("heed", text!(locale, "refused-late-change"));
-        return Ok(context.redirect(&href));
+        return Ok(context.redirect_with(&href, "heed", text!(locale, "refused-late-change")));
     }
     let (hotel, quote) = (lookup::hotel(&mut context, booking.hotel).await?, &booking.as_quote());
     let room = booking.current_stays().find(|stay| fields.get("room").parse() == Ok(stay.number));
@@ -173,17 +166,16 @@ pub(super) async fn page(
             changed_room: room.map(|room| room.number),
             ..GetOffers::new(booking.hotel, stay, guests, search.rooms.into())
         };
-        match context.client().call(&opened.call, request).await {
+        match context.attempt(&opened.call, request).await? {
             Ok(found) => {
                 for offer in found.offers {
                     match change_offers::view(&context, &opened, &hotel, offer.quote).await? {
                         Ok(view) => offers.push(view),
-                        Err(refusal) => notice = Some(refusal_text(&context, &refusal)),
+                        Err(refusal) => notice = Some(wording::for_guests(context.locale, &refusal)),
                     }
                 }
             }
-            Err(Failure::Refused(refusal)) => notice = Some(refusal_text(&context, &refusal)),
-            Err(failure) => return Err(failure.into()),
+            Err(refusal) => notice = Some(wording::for_guests(context.locale, &refusal)),
         }
     }
     let stay = StaySummary::booked(booking, &hotel, locale, now);
@@ -266,8 +258,7 @@ async fn change(
             return Ok(context.redirect(&format!("{href}/pay")));
         }
         Ok(StayChangeOutcome::Accepted(_)) => {
-            context.flash("", text!(locale, "change-done"));
-            return Ok(context.redirect(&href));
+            return Ok(context.redirect_with(&href, "", text!(locale, "change-done")));
         }
         // Another tab, or the first of two clicks, has made this change.
         Err(Failure::Refused(Refusal::NothingChanges) | Failure::KeyReused) => {
@@ -276,7 +267,7 @@ async fn change(
         Ok(StayChangeOutcome::Later(seconds)) => {
             ("checkout-busy-network", admission::later_text(locale, seconds, context.session.user.is_some()))
         }
-        Err(Failure::Refused(refusal)) => ("change-failed", refusal_text(context, &refusal)),
+        Err(Failure::Refused(refusal)) => ("change-failed", wording::for_guests(context.locale, &refusal)),
         Err(failure) => return Err(failure.into()),
     };
     Ok(redirect_with_failure(context, address, &text!(locale, title), &text))

@@ -2,7 +2,6 @@
 
 use contracts::reservations::{ChangeOffer, PreviewChange, Quote, Refusal, Status};
 use domain::Money;
-use group::Failure;
 use serde::Serialize;
 
 use super::lookup::{OpenedBooking, Visitor};
@@ -43,7 +42,7 @@ pub(super) async fn view(
     let (locale, now) = (context.locale, context.hotel_now);
     let (mut agreed, mut payments) = (quote.clone(), Vec::new());
     let price = |amount| money(locale, Money::new(amount, quote.currency));
-    let (note, expected) = match context.client().call(call, preview).await {
+    let (note, expected) = match context.attempt(call, preview).await? {
         Ok(change) => {
             let difference = change.difference();
             let schedule = match reservation.status() {
@@ -73,9 +72,8 @@ pub(super) async fn view(
             agreed = change.quote;
             (note, Some(difference))
         }
-        Err(Failure::Refused(Refusal::NothingChanges)) => (text!(locale, "change-current"), None),
-        Err(Failure::Refused(refusal)) => return Ok(Err(refusal)),
-        Err(failure) => return Err(failure.into()),
+        Err(Refusal::NothingChanges) => (text!(locale, "change-current"), None),
+        Err(refusal) => return Ok(Err(refusal)),
     };
     let can_keep_price = *visitor == Visitor::Staff
         && reservation.status() != Status::Held

@@ -1,7 +1,6 @@
 //! Online check-in: the guest fills in the registration form before arrival.
 
 use contracts::reservations::{Reservation, Status};
-use poem::web::Path;
 use poem::{Response, handler};
 use serde::Serialize;
 
@@ -22,18 +21,13 @@ pub(super) fn is_open(reservation: &Reservation) -> bool {
 }
 
 #[handler]
-pub(super) async fn page(
-    mut context: PageContext,
-    Path(id): Path<String>,
-    fields: Fields,
-) -> Result<Response, PageError> {
+pub(super) async fn page(mut context: PageContext, fields: Fields) -> Result<Response, PageError> {
     // The key is that of the link in the invitation.
-    let opened = lookup::booking(&mut context, &id, fields.get("key")).await?;
+    let opened = lookup::of_route(&mut context, fields.get("key")).await?;
     let (booking, href, locale) = (&opened.reservation, opened.href(), context.locale);
     let mut form = registration::form(&context, booking);
     if registration::save(&context, &opened.call, booking, &mut form, &fields).await? {
-        context.flash("", text!(locale, "register-done"));
-        return Ok(context.redirect(&href));
+        return Ok(context.redirect_with(&href, "", text!(locale, "register-done")));
     }
     if !is_open(booking) {
         return Ok(context.redirect(&href));

@@ -14,8 +14,7 @@ use use_cases::congestion::Channel;
 use super::card::{self, Attempt};
 use super::earlier::Earlier;
 use super::guest_form::{self, GuestForm};
-use super::refusals::refusal_text;
-use super::{admission, choose_rooms, confirm, details, lookup, sealed_offer, search};
+use super::{admission, choose_rooms, confirm, details, lookup, sealed_offer};
 use crate::kit::{Fields, Form, FormView, PageContext, PageError, template, text};
 use crate::parts::countdown::{Countdown, countdown};
 use crate::parts::schedule::{PaymentTerms, Schedule};
@@ -71,8 +70,7 @@ pub(super) async fn without_offer(mut context: PageContext) -> Response {
 }
 
 fn room_first(context: &mut PageContext) -> Response {
-    context.flash("heed", text!(context.locale, "checkout-room-first"));
-    context.redirect("/")
+    context.redirect_with("/", "heed", text!(context.locale, "checkout-room-first"))
 }
 
 /// The offer of a request, and what its page needs.
@@ -243,7 +241,7 @@ async fn back_to_hotel(
     quote: &Quote,
     refusal: &Refusal,
 ) -> Result<Response, PageError> {
-    let why = refusal_text(context, refusal);
+    let why = wording::for_guests(context.locale, refusal);
     context.flash("heed", text!(context.locale, "refused-rooms-now", reason = why));
     let stay = quote.stay;
     let search = format!(
@@ -253,7 +251,7 @@ async fn back_to_hotel(
         quote.guests,
         quote.rooms,
         party::parameter(&quote.children),
-        search::promo_parameter(quote.promo_code.as_deref().unwrap_or_default())
+        crate::kit::parameter("promo_code", quote.promo_code.as_deref().unwrap_or_default())
     );
     Ok(context.redirect(&match quote.combined.is_empty() {
         true => format!("/hotels/{}?{search}#rooms", quote.hotel),

@@ -7,7 +7,6 @@ use contracts::reservations::{GetOffers, Quote, Refusal, RoomChoice};
 use domain::party::{INFANT_BELOW_AGE, RoomParty, distribute};
 use domain::{HotelId, StayDates, combination};
 use futures::future::try_join_all;
-use group::Failure;
 use input::{Input, Int, List, Text};
 use poem::{Response, handler};
 use serde::Serialize;
@@ -278,11 +277,10 @@ impl Shop<'_> {
     }
 
     async fn quotes(&self, request: GetOffers) -> Result<Vec<Quote>, PageError> {
-        match self.context.client().call(&self.context.anonymous(), request).await {
+        match self.context.attempt(&self.context.anonymous(), request).await? {
             Ok(found) => Ok(found.offers.into_iter().map(|offer| offer.quote).collect()),
-            Err(Failure::Refused(Refusal::NoSuchHotel)) => Err(PageError::NotFound),
-            Err(Failure::Refused(_)) => Ok(Vec::new()),
-            Err(failure) => Err(failure.into()),
+            Err(Refusal::NoSuchHotel) => Err(PageError::NotFound),
+            Err(_) => Ok(Vec::new()),
         }
     }
 }

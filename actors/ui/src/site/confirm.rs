@@ -2,17 +2,15 @@
 
 use contracts::reservations::{Awaited, Cancel, EmailCheck, EmailCode, Guest, Modify, Refusal, Reservation};
 use domain::input::Email;
-use group::{Call, Failure};
+use group::Call;
 use input::{Input, Text};
-use poem::web::Path;
 use poem::{Response, handler};
 use serde::Serialize;
 
 use super::card::Due;
 use super::lookup::{self, OpenedBooking};
-use super::refusals::refusal_text;
 use crate::kit::format::money;
-use crate::kit::{Fields, Form, FormView, PageContext, PageError, template, text};
+use crate::kit::{Fields, Form, FormView, PageContext, PageError, or_refusal, template, text};
 use crate::parts::countdown::{Countdown, countdown};
 use crate::parts::schedule::{PaymentTerms, Schedule};
 use crate::parts::view::StaySummary;
@@ -62,28 +60,24 @@ pub(super) async fn send(
     code: Option<EmailCode>,
 ) -> Result<Reservation, PageError> {
     let account = context.as_user().await?.unwrap_or_else(|| context.anonymous());
-    match use_cases::confirmation::confirm(context.client(), call, &account, hold.id, code).await {
+    let confirmed = use_cases::confirmation::confirm(context.client(), call, &account, hold.id, code).await;
+    match or_refusal(confirmed)? {
         Ok(reservation) => Ok(reservation),
         // Nothing that the guest can do would confirm the hold, so its rooms are released.
-        Err(Failure::Refused(refusal @ Refusal::UnpaidLimitReached)) => {
-            context.flash("failed", refusal_text(context, &refusal));
+        Err(refusal @ Refusal::UnpaidLimitReached) => {
+            context.flash("failed", wording::for_guests(context.locale, &refusal));
             let cancel = Cancel { reservation: hold.id, expect: Some(hold.version), penalty: None };
             Ok(context.client().call(call, cancel).await.unwrap_or_else(|_| hold.clone()))
         }
-        Err(Failure::Refused(_)) => Ok(hold.clone()),
-        Err(failure) => Err(failure.into()),
+        Err(_) => Ok(hold.clone()),
     }
 }
 
 #[handler]
-pub(super) async fn page(
-    mut context: PageContext,
-    Path(id): Path<String>,
-    fields: Fields,
-) -> Result<Response, PageError> {
+pub(super) async fn page(mut context: PageContext, fields: Fields) -> Result<Response, PageError> {
     let mut form = Form::<Confirmation>::new(&context);
     let posted = form.submitted(&context, &fields)?;
-    let opened = lookup::booking(&mut context, &id, fields.get("key")).await?;
+    let opened = lookup::of_route(&mut context, fields.get("key")).await?;
     let (hold, locale, now) = (&opened.reservation, context.locale, context.hotel_now);
     let (asks_code, expected) = (hold.awaited() == Some(Awaited::EmailCode), Due::expected(hold));
     if !asks_code && hold.awaited() != Some(Awaited::Confirmation) {

@@ -9,9 +9,9 @@ use poem::http::header;
 use poem::{Response, handler};
 use serde::Serialize;
 
+use super::places;
 use super::results::distance;
 use super::search::SearchForm;
-use super::{lookup, places};
 use crate::kit::{Fields, Locale, PageContext, PageError, View, template, text};
 
 /// The number of destinations that are suggested for a text, and that are proposed besides the chosen one.
@@ -86,11 +86,7 @@ pub(super) async fn suggest(context: &PageContext, text: &str) -> Result<Vec<Des
         limit: SUGGESTIONS,
         languages: context.languages.clone(),
     };
-    match context.client().call(&context.anonymous(), request).await {
-        Ok(found) => Ok(found),
-        Err(group::Failure::Refused(_)) => Ok(Vec::new()),
-        Err(failure) => Err(failure.into()),
-    }
+    Ok(context.attempt(&context.anonymous(), request).await?.unwrap_or_default())
 }
 
 /// A place from a URL or an input field: coordinates, an id, or else a name.
@@ -117,7 +113,7 @@ pub(super) async fn of_id(context: &PageContext, place: &CityName) -> Option<Cit
     if !matches!(place, CityName::Id(_) | CityName::Region(_)) {
         return None;
     }
-    lookup::cities(context, GetCity { city: place.clone() }).await.ok()?.pop()
+    context.find(&context.anonymous(), GetCity { city: place.clone() }).await.ok()?.pop()
 }
 
 /// The hotel of which the text is the whole name, if there is exactly one.

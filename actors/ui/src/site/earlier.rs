@@ -3,12 +3,13 @@
 
 use std::time::Duration;
 
-use contracts::reservations::{Guest, ListBy, ListReservations, Quote, Reservation, Status, merge_pages};
+use contracts::reservations::{Guest, Quote, Reservation, Status, merge_pages};
 use group::Call;
 use poem::Response;
 use serde::Serialize;
 
-use super::booking::status_label;
+use super::booking::{StatusLabel, status_label};
+use super::lookup;
 use crate::kit::{PageContext, PageError, template, text};
 use crate::parts::view::{HotelView, StaySummary};
 
@@ -30,8 +31,7 @@ struct Booking<'a> {
     id: String,
     stay: StaySummary,
     guest: &'a str,
-    word: String,
-    pill: &'static str,
+    status: StatusLabel,
 }
 
 /// The visitor's bookings with this hotel and check-in date, in any status.
@@ -46,16 +46,7 @@ impl Earlier {
         let (check_in, until) = (Some(quote.stay.check_in()), tokio::time::Instant::now() + WAIT);
         let mut found = Vec::new();
         for call in calls {
-            let mut request = ListReservations {
-                by: ListBy::Owner,
-                status: None,
-                check_in_from: check_in,
-                check_in_to: check_in,
-                reference: None,
-                updated_since: None,
-                after: None,
-                limit: LIMIT,
-            };
+            let mut request = lookup::own_bookings(None, check_in, LIMIT);
             let call = Call { deadline: call.deadline.min(until), ..call };
             while let Ok(pages) = context.client().call_available_shards(&call, request.clone()).await {
                 let (page, next) = merge_pages(pages.replies, LIMIT as usize);
@@ -100,10 +91,8 @@ impl Earlier {
     ) -> Result<Response, PageError> {
         let (locale, now) = (context.locale, context.hotel_now);
         let bookings = self.active().map(|one| {
-            let status = status_label(one);
-            let (word, pill) = (text!(locale, status.key), status.pill);
             let stay = StaySummary::booked(one, hotel, locale, now);
-            Booking { id: one.id.to_string(), stay, guest: &one.guest.name, word, pill }
+            Booking { id: one.id.to_string(), stay, guest: &one.guest.name, status: status_label(one) }
         });
         context.show(
             &text!(locale, "earlier-title"),

@@ -6,10 +6,9 @@ use poem::http::{HeaderValue, StatusCode, header};
 use poem::{IntoResponse, Response};
 use serde::Serialize;
 
-use super::search::escape;
 use crate::kit::dependencies::Site;
 use crate::kit::frame::PageFrame;
-use crate::kit::{Locale, PageContext, PageError, View, template, text};
+use crate::kit::{Locale, PageContext, PageError, View, escape, template, text};
 use crate::parts::picture::{self, Picture};
 
 /// A message with links. The text and the labels are keys of messages.
@@ -38,8 +37,7 @@ pub(super) async fn page(mut context: PageContext, error: poem::Error) -> Respon
     );
     if signed_out && context.session.user.is_some() {
         context.end_visit().await;
-        context.flash("heed", text!(context.locale, "error-signed-out"));
-        return context.redirect("/sign-in");
+        return context.redirect_with("/sign-in", "heed", text!(context.locale, "error-signed-out"));
     }
     let other = from_poem(&error);
     let mut page_error = error.downcast_ref::<PageError>().unwrap_or(&other);
@@ -48,22 +46,26 @@ pub(super) async fn page(mut context: PageContext, error: poem::Error) -> Respon
         // No user is signed in, so the UI's own service token was rejected. This is retryable.
         page_error = &unavailable;
     }
-    if let PageError::SignInRequired(path) = page_error {
-        return context.redirect(&format!("/sign-in?next={}", escape(path)));
-    }
-    if let PageError::SignInAgain { with_factor } = page_error {
-        let key = if *with_factor { "error-sign-in-with-factor" } else { "error-sign-in-again" };
-        context.flash("heed", text!(context.locale, key));
-        return context.redirect(&format!("/sign-in?again=1&next={}", escape(context.way_back())));
-    }
-    if let PageError::OtherRole { path, explained } = page_error {
-        if *explained {
-            context.flash("heed", text!(context.locale, "error-other-role"));
+    let mut retry_after_secs = None;
+    match page_error {
+        PageError::SignInRequired(path) => {
+            return context.redirect(&format!("/sign-in?next={}", escape(path)));
         }
-        return context.redirect(path);
-    }
-    if let PageError::Internal(why) = page_error {
-        tracing::error!(request_id = context.request_id(), why, "failed to build a page");
+        PageError::SignInAgain { with_factor } => {
+            let key = if *with_factor { "error-sign-in-with-factor" } else { "error-sign-in-again" };
+            context.flash("heed", text!(context.locale, key));
+            return context.redirect(&format!("/sign-in?again=1&next={}", escape(context.way_back())));
+        }
+        PageError::OtherRole { path, explained: false } => return context.redirect(path),
+        PageError::OtherRole { path, .. } => {
+            return context.redirect_with(path, "heed", text!(context.locale, "error-other-role"));
+        }
+        PageError::Internal(why) => {
+            tracing::error!(request_id = context.request_id(), why, "failed to build a page");
+        }
+        PageError::Unavailable(unavailable) => retry_after_secs = Some(unavailable.retry_after_secs.into()),
+        PageError::TooManyRequests(seconds) => retry_after_secs = Some(HeaderValue::from(*seconds)),
+        _ => {}
     }
     let (status, title, text) = page_error.message();
     let request_id = (status >= 500).then(|| context.request_id().to_owned());
@@ -79,12 +81,7 @@ pub(super) async fn page(mut context: PageContext, error: poem::Error) -> Respon
     let status = StatusCode::from_u16(status).unwrap_or(StatusCode::INTERNAL_SERVER_ERROR);
     let mut response = page.unwrap_or_else(|_| status.into_response());
     response.set_status(status);
-    if let PageError::Unavailable(unavailable) = page_error {
-        response.headers_mut().insert(header::RETRY_AFTER, unavailable.retry_after_secs.into());
-    }
-    if let PageError::TooManyRequests(seconds) = page_error {
-        response.headers_mut().insert(header::RETRY_AFTER, HeaderValue::from(*seconds));
-    }
+    response.headers_mut().extend(retry_after_secs.map(|secs| (header::RETRY_AFTER, secs)));
     response
 }
 

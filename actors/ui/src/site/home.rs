@@ -44,7 +44,9 @@ pub(super) async fn home(mut context: PageContext, fields: Fields) -> Result<Res
             let only = lookup::view_of(&context, only.clone());
             return hotel::page(context, only, fields).await;
         }
-        Some([]) => lookup::cities(&context, ListTopCities { limit: CITIES }).await.unwrap_or_default(),
+        Some([]) => {
+            context.find(&context.anonymous(), ListTopCities { limit: CITIES }).await.unwrap_or_default()
+        }
         Some(_) | None => Vec::new(),
     };
     let search = SearchForm::of(&fields, context.now, context.locale);

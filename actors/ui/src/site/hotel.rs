@@ -7,18 +7,16 @@ use contracts::search::ListPhotos;
 use domain::{Date, Hotel, HotelId, PaymentDue, PricePart, StayDates, TaxDue, TaxRule};
 use group::Failure;
 use input::{Input, Text};
-use poem::web::Path;
 use poem::{Response, handler};
 use serde::Serialize;
 
 use super::hotel_reviews::{self, Reviews};
 use super::price_calendar::{self, PriceCalendar};
-use super::refusals::refusal_text;
 use super::results::{Fact, Rating, amenity, by_popularity, distance, per_night, rating};
 use super::room_details::RoomDetails;
 use super::search::{ROOMS_MAX, SearchForm};
 use super::{checkout, choose_rooms, hotel_map, lookup, sealed_offer, structured_data};
-use crate::kit::{Fields, Form, Locale, PageContext, PageError, escape, format, template, text};
+use crate::kit::{Fields, Form, Locale, PageContext, PageError, escape, format, or_refusal, template, text};
 use crate::map::Drawing;
 use crate::parts::party::{self, taxes_at_hotel};
 use crate::parts::picture::{self, Photo, Picture, is_shown};
@@ -134,12 +132,8 @@ struct TooSmall {
 }
 
 #[handler]
-pub(super) async fn show(
-    mut context: PageContext,
-    Path(id): Path<String>,
-    fields: Fields,
-) -> Result<Response, PageError> {
-    let id: HotelId = id.parse().map_err(|_| PageError::NotFound)?;
+pub(super) async fn show(mut context: PageContext, fields: Fields) -> Result<Response, PageError> {
+    let id = context.param("hotel")?;
     let hotel = lookup::hotel(&mut context, id).await?;
     page(context, hotel, fields).await
 }
@@ -286,22 +280,21 @@ pub(super) async fn offers(
         promo_code: Some(search.promo_code.clone()),
         ..GetOffers::new(hotel, stay, search.guests.into(), search.rooms.into())
     };
-    let (client, call) = (&context.site.dependencies.client, context.anonymous());
+    let (client, call) = (context.client(), context.anonymous());
     let attempts = &context.site.dependencies.attempts;
     let found =
         visitor::promo_codes::offers(client, &call, attempts, context.address, request.clone()).await?;
     let (found, notice) = match found {
         Err(Failure::Refused(refusal @ Refusal::Invalid(why))) if why.field() == "promo_code" => (
             client.call(&call, GetOffers { promo_code: None, ..request }).await,
-            Some(refusal_text(context, &refusal)),
+            Some(wording::for_guests(context.locale, &refusal)),
         ),
         found => (found, None),
     };
-    match found {
+    match or_refusal(found)? {
         Ok(found) => Ok((found.offers, notice)),
-        Err(Failure::Refused(Refusal::NoSuchHotel)) => Err(PageError::NotFound),
-        Err(Failure::Refused(refusal)) => Ok((Vec::new(), Some(refusal_text(context, &refusal)))),
-        Err(failure) => Err(failure.into()),
+        Err(Refusal::NoSuchHotel) => Err(PageError::NotFound),
+        Err(refusal) => Ok((Vec::new(), Some(wording::for_guests(context.locale, &refusal)))),
     }
 }
 

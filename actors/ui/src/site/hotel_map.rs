@@ -50,23 +50,7 @@ pub(super) async fn of_hotel<'a>(
     hotel: &Hotel,
     place: &City,
 ) -> Option<Drawing<'a>> {
-    let find = FindHotels {
-        city: CityName::Id(place.id),
-        stay: None,
-        guests: search.guests,
-        rooms: search.rooms,
-        price_min: None,
-        price_max: None,
-        stars: Vec::new(),
-        amenities: Vec::new(),
-        sort: Sort::Distance,
-        limit: 1,
-        after: None,
-        languages: Vec::new(),
-        free_cancellation: false,
-        children: search.children.clone(),
-    };
-    let all = all(context, find).await?;
+    let all = all(context, search.any_hotel(CityName::Id(place.id), Sort::Distance)).await?;
     let own = MapHotel {
         key: hotel.id.to_string(),
         href: "#main".to_owned(),

@@ -1,14 +1,14 @@
 //! Lookups that several pages share: hotels, cities and bookings.
 
 use contracts::reservations::{
-    BookingLink, GetHotel, GetReservation, GetReservationByLink, Refusal, Reservation,
+    BookingLink, GetHotel, GetReservation, GetReservationByLink, ListBy, ListReservations, Position, Refusal,
+    Reservation,
 };
-use contracts::search::{self, City, PlaceKind, Search};
+use contracts::search::{self, PlaceKind};
 use contracts::ui::{GetOpenedBooking, RememberBooking};
 use contracts::users::{Account, GetOwnAccount};
-use domain::{HotelId, ReservationId};
+use domain::{Date, HotelId, ReservationId};
 use group::{Call, Failure};
-use protocol::Variant;
 
 use super::places;
 use crate::kit::{PageContext, PageError};
@@ -26,27 +26,21 @@ pub(super) async fn hotel(context: &mut PageContext, id: HotelId) -> Result<Hote
 /// A hotel by its id. `search` also returns its city. When `search` has no entry yet or is unavailable, the hotel comes
 /// from `reservations`.
 pub(super) async fn listed_hotel(context: &PageContext, id: HotelId) -> Result<HotelView, PageError> {
-    let client = &context.site.dependencies.client;
-    if let Ok(details) = client.call(&context.anonymous(), search::GetHotel { hotel: id }).await {
+    if let Ok(details) = context.client().call(&context.anonymous(), search::GetHotel { hotel: id }).await {
         return Ok(view_of(context, *details));
     }
-    match client.call(&context.anonymous(), GetHotel { hotel: id }).await {
-        Ok(profile) => Ok(HotelView {
-            locale: context.locale,
-            city: profile.city.clone(),
-            country: language::country(context.locale, &profile.country)
-                .unwrap_or(&profile.country)
-                .to_owned(),
-            city_search: format!("{}, {}", profile.city, profile.country),
-            population: 100_000,
-            distance_metres: None,
-            found_city: None,
-            logo: None,
-            profile,
-        }),
-        Err(Failure::Refused(_)) => Err(PageError::NotFound),
-        Err(failure) => Err(failure.into()),
-    }
+    let profile = context.find(&context.anonymous(), GetHotel { hotel: id }).await?;
+    Ok(HotelView {
+        locale: context.locale,
+        city: profile.city.clone(),
+        country: language::country(context.locale, &profile.country).unwrap_or(&profile.country).to_owned(),
+        city_search: format!("{}, {}", profile.city, profile.country),
+        population: 100_000,
+        distance_metres: None,
+        found_city: None,
+        logo: None,
+        profile,
+    })
 }
 
 /// A hotel as `search` returns it.
@@ -71,15 +65,21 @@ pub(super) fn view_of(context: &PageContext, details: search::HotelDetails) -> H
     }
 }
 
-/// Cities that match a query; empty when there is no such city.
-pub(super) async fn cities(
-    context: &PageContext,
-    request: impl Variant<Contract = Search, Reply = Vec<City>>,
-) -> Result<Vec<City>, PageError> {
-    match context.client().call(&context.anonymous(), request).await {
-        Ok(cities) => Ok(cities),
-        Err(Failure::Refused(_)) => Ok(Vec::new()),
-        Err(failure) => Err(failure.into()),
+/// A page of the visitor's own bookings.
+pub(super) const fn own_bookings(
+    after: Option<Position>,
+    check_in: Option<Date>,
+    limit: u32,
+) -> ListReservations {
+    ListReservations {
+        by: ListBy::Owner,
+        status: None,
+        check_in_from: check_in,
+        check_in_to: check_in,
+        reference: None,
+        updated_since: None,
+        after,
+        limit,
     }
 }
 
@@ -122,6 +122,12 @@ impl OpenedBooking {
     }
 }
 
+/// [Opens](booking) the booking of the route.
+pub(super) async fn of_route(context: &mut PageContext, key: &str) -> Result<OpenedBooking, PageError> {
+    let id: String = context.param("reservation")?;
+    booking(context, &id, key).await
+}
+
 /// Opens a booking for this visitor, and sets the page's time to that of the hotel.
 pub(super) async fn booking(
     context: &mut PageContext,
@@ -136,33 +142,25 @@ pub(super) async fn booking(
 /// With the secret link, given now or earlier in this browser; as its owner; or as staff.
 async fn open(context: &mut PageContext, id: &str, key: &str) -> Result<OpenedBooking, PageError> {
     let id: ReservationId = id.parse().map_err(|_| PageError::NotFound)?;
-    let client = context.client().clone();
     let mut replaced = false;
     if !key.is_empty() {
         let request = GetReservationByLink { reservation: id, tag: key.to_owned() };
-        match client.call(&context.anonymous(), request).await {
+        match context.attempt(&context.anonymous(), request).await? {
             Ok(reservation) => return with_link(context, reservation).await,
             // The owner and staff can open the booking without the link.
-            Err(Failure::Refused(refusal)) => replaced = refusal == Refusal::LinkReplaced,
-            Err(failure) => return Err(failure.into()),
+            Err(refusal) => replaced = refusal == Refusal::LinkReplaced,
         }
     }
     if let Some(opened) = without_link(context, id).await? {
         return Ok(opened);
     }
     let remembered = GetOpenedBooking { guest: context.session.guest.clone(), reservation: id };
-    let link = match client.call(&context.as_ui().await?, remembered).await {
-        Ok(link) => link,
-        Err(Failure::Refused(_)) => None,
-        Err(failure) => return Err(failure.into()),
-    };
-    if let Some(link) = link {
+    if let Ok(Some(link)) = context.attempt(&context.as_ui().await?, remembered).await? {
         let call = context.on_behalf_of(&link.subject()).await?;
-        match client.call(&call, GetReservation { reservation: id }).await {
-            Ok(reservation) => return Ok(OpenedBooking { reservation, call, visitor: Visitor::Bearer }),
-            Err(Failure::Refused(_) | Failure::Forbidden(_)) => replaced = true,
-            Err(failure) => return Err(failure.into()),
+        if let Some(reservation) = read(context, &call, id).await? {
+            return Ok(OpenedBooking { reservation, call, visitor: Visitor::Bearer });
         }
+        replaced = true;
     }
     Err(if replaced { PageError::LinkReplaced } else { PageError::NoSuchBooking(id) })
 }
@@ -172,8 +170,6 @@ async fn without_link(
     context: &mut PageContext,
     id: ReservationId,
 ) -> Result<Option<OpenedBooking>, PageError> {
-    let client = context.client().clone();
-    let request = GetReservation { reservation: id };
     let mut calls = Vec::new();
     if let Some(call) = context.as_user().await? {
         let user = context.session.user.as_ref().map(|user| user.user.clone());
@@ -183,16 +179,24 @@ async fn without_link(
     let guest = context.session.guest.clone();
     calls.push((context.on_behalf_of(&guest).await?, guest));
     for (call, subject) in calls {
-        match client.call(&call, request.clone()).await {
-            Ok(reservation) => {
-                let visitor = if reservation.owner.is(&subject) { Visitor::Owner } else { Visitor::Staff };
-                return Ok(Some(OpenedBooking { reservation, call, visitor }));
-            }
-            Err(Failure::Refused(_) | Failure::Forbidden(_)) => {}
-            Err(failure) => return Err(failure.into()),
+        if let Some(reservation) = read(context, &call, id).await? {
+            let visitor = if reservation.owner.is(&subject) { Visitor::Owner } else { Visitor::Staff };
+            return Ok(Some(OpenedBooking { reservation, call, visitor }));
         }
     }
     Ok(None)
+}
+
+/// `None` if the caller may not see it.
+async fn read(
+    context: &PageContext,
+    call: &Call,
+    id: ReservationId,
+) -> Result<Option<Reservation>, PageError> {
+    match context.client().call(call, GetReservation { reservation: id }).await {
+        Err(Failure::Refused(_) | Failure::Forbidden(_)) => Ok(None),
+        found => Ok(Some(found?)),
+    }
 }
 
 /// Opens a booking whose valid link was given. The link itself is the credential: calls are made for its bearer, who has

@@ -32,11 +32,9 @@ mod passkeys;
 mod pay;
 mod paying;
 mod personal_data;
-mod photos;
 mod pictures;
 mod places;
 mod price_calendar;
-mod refusals;
 mod reset;
 mod results;
 mod review;
@@ -128,7 +126,7 @@ pub(crate) fn routes(site: Arc<Site>, add: impl FnOnce(Route) -> Route) -> BoxEn
         .at("/pictures/hotels/:hotel", get(pictures::hotel))
         .at("/pictures/cities/:city", get(pictures::city))
         .at("/favicon.ico", get(pictures::icon))
-        .at("/photos/:photo/:file", get(photos::photo))
+        .at("/photos/:photo/:file", get(pictures::photo))
         .at("/terms", get(texts::show))
         .at("/privacy", get(texts::show))
         .at("/contact", get(texts::show))

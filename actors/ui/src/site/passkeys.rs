@@ -4,7 +4,6 @@ use contracts::users::{
     Account, AddPasskey, CurrentPassword, ListPasskeys, NewPasskey, Passkey, Refusal, RemovePasskey,
 };
 use data_encoding::BASE64URL_NOPAD;
-use group::Failure;
 use input::{Input, Int, Text};
 use poem::http::header;
 use poem::{Request, Response, handler};
@@ -107,10 +106,6 @@ fn bytes(text: &str) -> Result<Vec<u8>, PageError> {
 }
 
 impl Answer {
-    fn submitted(context: &PageContext, fields: &Fields) -> Result<Self, PageError> {
-        Form::new(context).submitted(context, fields)?.ok_or(PageError::BadRequest)
-    }
-
     fn response(&self) -> Result<PasskeyResponse, PageError> {
         let client_data = bytes(&self.client_data)?;
         Ok(PasskeyResponse { client_data, authenticator_data: bytes(&self.authenticator_data)? })
@@ -142,21 +137,20 @@ pub(super) async fn add(
     };
     let name = request.header(header::USER_AGENT).map(user_agent::describe).unwrap_or_default();
     let passkey = NewPasskey { credential, key: key.der, algorithm, name };
-    let (tone, message) = match context.client().call(&ours, AddPasskey { user: account.id, passkey }).await {
+    let (tone, message) = match context.attempt(&ours, AddPasskey { user: account.id, passkey }).await? {
         Ok(()) => {
             after_new_factor(&mut context, request, account.id).await?;
             ("", text!(locale, "passkey-is-added"))
         }
-        Err(Failure::Refused(Refusal::Unverified)) => ("failed", text!(locale, "account-unverified")),
-        Err(Failure::Refused(refusal)) => ("failed", refusal.words(locale)),
-        Err(failure) => return Err(failure.into()),
+        Err(Refusal::Unverified) => ("failed", text!(locale, "account-unverified")),
+        Err(refusal) => ("failed", refusal.words(locale)),
     };
     Ok(back(&mut context, tone, message))
 }
 
 #[handler]
 pub(super) async fn remove(mut context: PageContext, fields: Fields) -> Result<Response, PageError> {
-    let credential = bytes(&Answer::submitted(&context, &fields)?.credential)?;
+    let credential = bytes(&Form::<Answer>::of_button(&context, &fields)?.credential)?;
     let ((_, account), locale) = (me(&mut context).await?, context.locale);
     accounts(&context).await?.require_factor(account.id).await?;
     context.client().call(&context.as_ui().await?, RemovePasskey { user: account.id, credential }).await?;
@@ -169,7 +163,7 @@ pub(super) async fn sign_in(
     mut context: PageContext,
     fields: Fields,
 ) -> Result<Response, PageError> {
-    let (answer, locale) = (Answer::submitted(&context, &fields)?, context.locale);
+    let (answer, locale) = (Form::<Answer>::of_button(&context, &fields)?, context.locale);
     let (sign_ins, ours) = (&context.site.dependencies.sign_ins, context.as_ui().await?);
     let (credential, signature) = (bytes(&answer.credential)?, bytes(&answer.signature)?);
     let challenge = (&*answer.challenge, &*context.session.guest);

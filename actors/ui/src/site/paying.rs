@@ -6,7 +6,6 @@ use std::time::Duration;
 use contracts::payments::{Payment, PaymentStatus};
 use contracts::reservations::{Awaited, GetReservation, Reservation};
 use group::Call;
-use poem::web::Path;
 use poem::{Response, handler};
 use serde::Serialize;
 
@@ -38,12 +37,8 @@ struct WaitingPage<'a> {
 template!(WaitingPage<'_>, "site/waiting.html");
 
 #[handler]
-pub(super) async fn paying(
-    mut context: PageContext,
-    Path(id): Path<String>,
-    fields: Fields,
-) -> Result<Response, PageError> {
-    let opened = lookup::booking(&mut context, &id, "").await?;
+pub(super) async fn paying(mut context: PageContext, fields: Fields) -> Result<Response, PageError> {
+    let opened = lookup::of_route(&mut context, "").await?;
     let (id, call) = (opened.reservation.id, opened.call);
     let is_back = fields.get("back") == "1";
     let mut payment = card::settled(&context, &call, id, is_processing).await?;
@@ -85,13 +80,9 @@ pub(super) async fn paying(
 
 /// Abandons the payment: the guest wants to use another card.
 #[handler]
-pub(super) async fn cancel(
-    mut context: PageContext,
-    Path(id): Path<String>,
-    fields: Fields,
-) -> Result<Response, PageError> {
+pub(super) async fn cancel(mut context: PageContext, fields: Fields) -> Result<Response, PageError> {
     context.check_form(&fields)?;
-    let opened = lookup::booking(&mut context, &id, "").await?;
+    let opened = lookup::of_route(&mut context, "").await?;
     let id = opened.reservation.id;
     let payment = card::abandon(&context, &opened.call, id).await?;
     let booking = format!("/bookings/{id}");

@@ -48,8 +48,7 @@ pub(super) async fn erase(mut context: PageContext, fields: Fields) -> Result<Re
         match accounts(&context).await?.erase_own(&data, &call, &account, password).await {
             Ok(Ok(_)) => {
                 sign_in::end(&mut context).await?;
-                context.flash("", text!(locale, "erase-done"));
-                return Ok(context.redirect("/"));
+                return Ok(context.redirect_with("/", "", text!(locale, "erase-done")));
             }
             // The page lists the obstacles.
             Ok(Err(_)) => {}

@@ -1,19 +1,24 @@
-//! Generated pictures. All their data is in the URL, so they can be cached forever.
+//! Uploaded photos and generated pictures. They can be cached forever: the id of a photo belongs to one file, and all data of a
+//! picture is in its URL.
 
+use contracts::search::GetPhotoFile;
 use domain::HotelId;
 use input::{Input, Int, Text};
-use poem::http::header;
-use poem::web::Path;
 use poem::{Response, handler};
 
 use crate::illustration::{self, Scene};
+use crate::kit::download::{IMMUTABLE, content};
 use crate::kit::{Fields, Form, PageContext, PageError};
 use crate::parts::picture::population;
 
-const IMMUTABLE: &str = "public, max-age=31536000, immutable";
-
 fn svg(drawn: String) -> Response {
-    Response::builder().content_type("image/svg+xml").header(header::CACHE_CONTROL, IMMUTABLE).body(drawn)
+    content("image/svg+xml", IMMUTABLE, drawn)
+}
+
+#[handler]
+pub(super) async fn photo(context: PageContext) -> Result<Response, PageError> {
+    let request = GetPhotoFile { photo: context.param("photo")?, width: context.file_param("file", ".jpg")? };
+    Ok(content("image/jpeg", IMMUTABLE, context.find(&context.anonymous(), request).await?.jpeg))
 }
 
 /// The parameters of a picture.
@@ -38,24 +43,16 @@ fn look(context: &PageContext, fields: &Fields) -> Result<Look, PageError> {
 }
 
 #[handler]
-pub(super) async fn hotel(
-    context: PageContext,
-    Path(name): Path<String>,
-    fields: Fields,
-) -> Result<Response, PageError> {
-    let id: HotelId = name.strip_suffix(".svg").and_then(|id| id.parse().ok()).ok_or(PageError::NotFound)?;
+pub(super) async fn hotel(context: PageContext, fields: Fields) -> Result<Response, PageError> {
+    let id: HotelId = context.file_param("hotel", ".svg")?;
     let Look { hour, latitude, size, stars, wide, .. } = look(&context, &fields)?;
     let (stars, latitude, population) = (stars.min(5), latitude.into(), population(size));
     Ok(svg(Scene { id: id.0, stars, latitude, population, hour, wide: wide == "true" }.draw()))
 }
 
 #[handler]
-pub(super) async fn city(
-    context: PageContext,
-    Path(name): Path<String>,
-    fields: Fields,
-) -> Result<Response, PageError> {
-    let id: u64 = name.strip_suffix(".svg").and_then(|id| id.parse().ok()).ok_or(PageError::NotFound)?;
+pub(super) async fn city(context: PageContext, fields: Fields) -> Result<Response, PageError> {
+    let id: u64 = context.file_param("city", ".svg")?;
     let Look { hour, latitude, size, .. } = look(&context, &fields)?;
     Ok(svg(illustration::vignette(id, latitude.into(), population(size), hour)))
 }

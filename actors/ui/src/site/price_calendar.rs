@@ -34,7 +34,7 @@ struct Month {
     weeks: Vec<Vec<Option<Day>>>,
 }
 
-#[derive(Debug, Serialize)]
+#[derive(Debug, Clone, Serialize)]
 struct Day {
     number: i8,
     price: Option<String>,
@@ -137,13 +137,8 @@ impl Picker<'_> {
         let nights = self.prices.nights.iter().filter(|night| (first..end).contains(&night.date));
         let mut days: Vec<Option<Day>> = (0..before).map(|_| None).collect();
         days.extend(nights.map(|night| Some(self.day(night))));
-        let mut weeks = Vec::new();
-        while !days.is_empty() {
-            let mut rest = days.split_off(days.len().min(7));
-            days.resize_with(7, || None);
-            std::mem::swap(&mut days, &mut rest);
-            weeks.push(rest);
-        }
+        days.resize(days.len().next_multiple_of(7), None);
+        let weeks = days.chunks(7).map(<[_]>::to_vec).collect();
         Month { name: language::month(self.locale, first.civil()), weeks }
     }
 

@@ -58,8 +58,7 @@ pub(super) async fn reset(mut context: PageContext, fields: Fields) -> Result<Re
             Ok(()) => {
                 // The reset has ended all sessions of the account, also the one in this browser.
                 context.end_visit().await;
-                context.flash("", text!(locale, "reset-done"));
-                return Ok(context.redirect("/sign-in"));
+                return Ok(context.redirect_with("/sign-in", "", text!(locale, "reset-done")));
             }
             Err(AccountError::Refused(_)) => {
                 form.fail(text!(locale, "mail-link-invalid"), text!(locale, "mail-link-invalid-reset"));

@@ -12,7 +12,7 @@ use super::destinations::{self, Link};
 use super::search::SearchForm;
 use super::{hotel_map, places};
 use crate::kit::format::{self, Bounds, money, parse_amount};
-use crate::kit::{Fields, Locale, PageContext, PageError, escape, template, text};
+use crate::kit::{Fields, Locale, PageContext, PageError, escape, parameter, template, text};
 use crate::map::Drawing;
 use crate::parts::amenities::AMENITIES;
 use crate::parts::party::taxes_at_hotel;
@@ -134,7 +134,7 @@ impl Filters {
     /// # Errors
     /// The text for the guest, if a price is not a number.
     fn prices(&self, locale: Locale) -> Result<(Option<i64>, Option<i64>), String> {
-        let digits = self.currency.and_then(|currency| render::minor_digits(currency.code())).unwrap_or(2);
+        let digits = self.currency.map_or(2, format::minor_digits);
         let parse = |text: &str| match text {
             "" => Ok(None),
             text => parse_amount(locale, text, digits).map(Some).ok_or_else(|| {
@@ -155,29 +155,22 @@ impl Filters {
 
     /// The filters as URL parameters, with the given sort order.
     fn query(&self, sort: Sort) -> String {
-        let mut out = String::new();
-        for stars in &self.stars {
-            out.push_str(&format!("&stars={stars}"));
-        }
-        for word in &self.amenities {
-            out.push_str(&format!("&amenities={}", escape(word)));
-        }
-        for (name, value) in [("min_price", &self.min_price), ("max_price", &self.max_price)] {
-            if !value.is_empty() {
-                out.push_str(&format!("&{name}={}", escape(value)));
-            }
-        }
-        if self.free_cancellation {
-            out.push_str("&free_cancellation=true");
-        }
-        if let Some(currency) = self.currency.filter(|_| self.has_prices()) {
-            out.push_str(&format!("&currency={currency}"));
-        }
-        if let Some((_, word)) = SORTS.iter().find(|(one, _)| *one == sort && sort != Sort::default()) {
-            out.push_str(&format!("&sort={word}"));
-        }
-        out
+        let stars = self.stars.iter().map(|stars| ("stars", stars.to_string()));
+        let amenities = self.amenities.iter().map(|word| ("amenities", word.clone()));
+        let currency = self.currency.filter(|_| self.has_prices()).map(|currency| currency.to_string());
+        let others = [
+            ("min_price", self.min_price.clone()),
+            ("max_price", self.max_price.clone()),
+            ("free_cancellation", if self.free_cancellation { "true" } else { "" }.to_owned()),
+            ("currency", currency.unwrap_or_default()),
+            ("sort", if sort == Sort::default() { "" } else { sort_name(sort) }.to_owned()),
+        ];
+        stars.chain(amenities).chain(others).map(|(name, value)| parameter(name, &value)).collect()
     }
+}
+
+fn sort_name(sort: Sort) -> &'static str {
+    SORTS.iter().find(|(one, _)| *one == sort).map_or("", |(_, name)| name)
 }
 
 #[handler]
@@ -193,7 +186,7 @@ pub(super) async fn results(mut context: PageContext, fields: Fields) -> Result<
         search.errors.insert("city", text!(locale, "results-where"));
     }
     if filters.has_prices() && filters.currency.is_none() && search.is_valid() {
-        filters.currency = usual_currency(&context, &place).await;
+        filters.currency = usual_currency(&context, &search, &place).await;
     }
     // Without its prices the filter shows more hotels rather than none, and the error.
     let (prices, price_error) = match filters.prices(context.locale) {
@@ -201,30 +194,24 @@ pub(super) async fn results(mut context: PageContext, fields: Fields) -> Result<
         Err(why) => ((None, None), Some(why)),
     };
     let radius = destinations::radius(&place);
-    let mut base = format!("/search?city={}&{}", escape(&city_text), search.query());
-    if !radius.is_empty() {
-        base.push_str(&format!("&radius_km={radius}"));
-    }
+    let base =
+        format!("/search?city={}&{}{}", escape(&city_text), search.query(), parameter("radius_km", &radius));
     let filtered = format!("{base}{}", filters.query(filters.sort));
     let after = read_cursor(&context, fields.get("cursor"), &filtered);
     let (mut found, mut all) = (None, None);
     let mut is_unknown = false;
     if search.is_valid() {
         let query = FindHotels {
-            city: place.clone(),
             stay: search.stay,
-            guests: search.guests,
-            rooms: search.rooms,
             price_min: prices.0,
             price_max: prices.1,
             stars: filters.stars.clone(),
             amenities: filters.amenities.clone(),
-            sort: filters.sort,
             limit: PAGE,
             after,
             languages: context.languages.clone(),
             free_cancellation: filters.free_cancellation,
-            children: search.children.clone(),
+            ..search.any_hotel(place.clone(), filters.sort)
         };
         let call = context.anonymous();
         let find = context.client().call(&call, query.clone());
@@ -354,7 +341,7 @@ fn show(
         count: all.map(|all| all.count),
         also,
         sorts: SORTS.map(sort).into(),
-        sort: SORTS.iter().find(|(sort, _)| *sort == filters.sort).map_or("", |(_, word)| word),
+        sort: sort_name(filters.sort),
         active_filters: filters.active(),
         amenities: AMENITIES[..AMENITY_FILTERS].iter().map(|(key, _)| *key).collect(),
         currency: currency.map(|currency| currency.to_string()),
@@ -391,21 +378,18 @@ fn card(context: &PageContext, search: &SearchForm, city: &City, hotel: &FoundHo
     let price = |amount: i64| money(locale, Money::new(amount, hotel.currency));
     let name =
         |original: &str| domain::translate(&hotel.translations, locale.language.code(), original).to_owned();
-    let mut facts: Vec<_> = hotel
-        .offer
-        .iter()
-        .map(|offer| {
-            let label = if offer.other_rooms.is_empty() {
-                format!("{}, {}", name(&offer.room_type_name), name(&offer.rate_plan_name))
-            } else {
-                let rooms = [&offer.room_type_name].into_iter().chain(&offer.other_rooms);
-                rooms.map(|room| name(room).to_string()).collect::<Vec<_>>().join(" + ")
-            };
-            Fact { icon: "key", label }
-        })
-        .collect();
-    if let Some(meals) = hotel.offer.as_ref().and_then(|offer| offer.meal_plan) {
-        facts.push(Fact { icon: "breakfast", label: guest_texts::meals(locale, meals) });
+    let mut facts = Vec::new();
+    if let Some(offer) = &hotel.offer {
+        let rooms: Vec<_> =
+            [&offer.room_type_name].into_iter().chain(&offer.other_rooms).map(|room| name(room)).collect();
+        let label = match &rooms[..] {
+            [room] => format!("{room}, {}", name(&offer.rate_plan_name)),
+            _ => rooms.join(" + "),
+        };
+        facts.push(Fact { icon: "key", label });
+        facts.extend(
+            offer.meal_plan.map(|meals| Fact { icon: "breakfast", label: guest_texts::meals(locale, meals) }),
+        );
     }
     facts.extend(by_popularity(&hotel.amenities).into_iter().take(4).map(|key| amenity(locale, key)));
     let free_until = hotel.offer.as_ref().and_then(|offer| offer.free_cancellation_until);
@@ -485,24 +469,10 @@ pub(super) fn amenity(locale: Locale, key: &str) -> Fact {
 }
 
 /// The currency of most hotels in a city, in which prices are entered.
-async fn usual_currency(context: &PageContext, place: &CityName) -> Option<Currency> {
-    let cheapest = FindHotels {
-        city: place.clone(),
-        stay: None,
-        guests: 1,
-        rooms: 1,
-        price_min: None,
-        price_max: None,
-        stars: Vec::new(),
-        amenities: Vec::new(),
-        // In this order, hotels in the usual currency come first.
-        sort: Sort::Price,
-        limit: 1,
-        after: None,
-        languages: context.languages.clone(),
-        free_cancellation: false,
-        children: Vec::new(),
-    };
+async fn usual_currency(context: &PageContext, search: &SearchForm, place: &CityName) -> Option<Currency> {
+    // In this order, hotels in the usual currency come first.
+    let (any, languages) = (search.any_hotel(place.clone(), Sort::Price), context.languages.clone());
+    let cheapest = FindHotels { guests: 1, rooms: 1, children: Vec::new(), languages, ..any };
     let found = context.client().call(&context.anonymous(), cheapest).await.ok()?;
     found.hotels.first().or(found.nearby.first()).map(|hotel| hotel.currency)
 }

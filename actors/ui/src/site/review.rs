@@ -6,9 +6,7 @@ use contracts::search::{
     Review, ReviewStatus, ReviewText,
 };
 use domain::ReservationId;
-use group::Failure;
 use input::{Input, Int, Lines, Text};
-use poem::web::Path;
 use poem::{Response, handler};
 use serde::Serialize;
 
@@ -42,24 +40,19 @@ pub(super) struct ReviewCard {
 }
 
 #[handler]
-pub(super) async fn page(
-    mut context: PageContext,
-    Path(id): Path<String>,
-    fields: Fields,
-) -> Result<Response, PageError> {
+pub(super) async fn page(mut context: PageContext, fields: Fields) -> Result<Response, PageError> {
     let mut form = Form::<ReviewInput>::new(&context);
     let posted = form.submitted(&context, &fields)?;
     // The key is that of the link in the invitation.
-    let opened = lookup::booking(&mut context, &id, fields.get("key")).await?;
+    let opened = lookup::of_route(&mut context, fields.get("key")).await?;
     let (booking, href, locale) = (&opened.reservation, opened.href(), context.locale);
     if let Some(ReviewInput { rating, title, text, author }) = posted {
         let request =
             ReviewStay { reservation: booking.id, content: ReviewText { rating, title, text, author } };
-        match context.client().call(&opened.call, request).await {
+        match context.attempt(&opened.call, request).await? {
             Ok(()) => context.flash("", text!(locale, "review-pending")),
-            Err(Failure::Refused(refusal @ Refusal::InvalidReview(_))) => form.refuse(&refusal),
-            Err(Failure::Refused(refusal)) => context.flash("heed", refused(locale, &refusal)),
-            Err(failure) => return Err(failure.into()),
+            Err(refusal @ Refusal::InvalidReview(_)) => form.refuse(&refusal),
+            Err(refusal) => context.flash("heed", refused(locale, &refusal)),
         }
         if form.is_valid() {
             return Ok(context.redirect(&href));

@@ -3,13 +3,13 @@
 use std::collections::BTreeMap;
 
 use contracts::reservations::{CHILD_AGE_MAX, GetOffers, Quote, check_children, check_party};
+use contracts::search::{CityName, FindHotels, Sort};
 use domain::{Date, StayDates};
 use protocol::Timestamp;
 use serde::Serialize;
 
-pub(super) use crate::kit::escape;
 use crate::kit::format::today_in;
-use crate::kit::{Fields, Locale, text};
+use crate::kit::{Fields, Locale, escape, text};
 use crate::parts::party::parameter;
 
 /// The most guests and rooms in one search.
@@ -62,27 +62,19 @@ impl SearchForm {
             }
             (check_in, check_out) => (check_in.to_owned(), check_out.to_owned()),
         };
-        let mut errors =
-            BTreeMap::from([("city", String::new()), ("dates", String::new()), ("guests", String::new())]);
-        let stay = match stay(&check_in, &check_out, today, locale) {
-            Ok(stay) => Some(stay),
-            Err(why) => {
-                errors.insert("dates", why);
-                None
-            }
-        };
+        let stay = stay(&check_in, &check_out, today, locale);
         let (guests, children) = party(fields);
         let rooms = number(fields.get("rooms"), 1);
-        if check_children(guests.into(), &children).is_err() {
-            errors.insert("guests", text!(locale, "search-children-wrong"));
+        let party_error = if check_children(guests.into(), &children).is_err() {
+            text!(locale, "search-children-wrong")
         } else if guests == 0 || guests > GUESTS_MAX || rooms == 0 || rooms > ROOMS_MAX {
-            errors.insert(
-                "guests",
-                text!(locale, "search-party-limits", guests = GUESTS_MAX, rooms = ROOMS_MAX),
-            );
+            text!(locale, "search-party-limits", guests = GUESTS_MAX, rooms = ROOMS_MAX)
         } else if check_party(guests.into(), rooms.into()).is_err() {
-            errors.insert("guests", text!(locale, "search-guests-below-rooms"));
-        }
+            text!(locale, "search-guests-below-rooms")
+        } else {
+            String::new()
+        };
+        let dates_error = stay.clone().err().unwrap_or_default();
         let guests = guests.clamp(1, GUESTS_MAX);
         let children: Vec<u8> = children.into_iter().filter(|age| *age <= CHILD_AGE_MAX).collect();
         let mut age_fields: Vec<_> = children.iter().copied().map(Some).collect();
@@ -103,8 +95,8 @@ impl SearchForm {
             promo_code: fields.get("promo_code").chars().take(30).collect(),
             first_day: today.to_string(),
             last_day: today.plus_days(HORIZON_DAYS).to_string(),
-            errors,
-            stay,
+            errors: [("city", String::new()), ("dates", dates_error), ("guests", party_error)].into(),
+            stay: stay.ok(),
         }
     }
 
@@ -145,6 +137,26 @@ impl SearchForm {
         form
     }
 
+    /// The search for one hotel of a place for this party, without dates and filters.
+    pub fn any_hotel(&self, city: CityName, sort: Sort) -> FindHotels {
+        FindHotels {
+            city,
+            stay: None,
+            guests: self.guests,
+            rooms: self.rooms,
+            children: self.children.clone(),
+            price_min: None,
+            price_max: None,
+            stars: Vec::new(),
+            amenities: Vec::new(),
+            free_cancellation: false,
+            sort,
+            limit: 1,
+            after: None,
+            languages: Vec::new(),
+        }
+    }
+
     /// Whether the form has no errors.
     pub fn is_valid(&self) -> bool {
         self.errors.values().all(String::is_empty)
@@ -157,19 +169,9 @@ impl SearchForm {
 
     /// Guests, rooms, the ages of children and the promotion code as URL parameters.
     pub fn party(&self) -> String {
-        format!(
-            "guests={}&rooms={}{}{}",
-            self.guests,
-            self.rooms,
-            parameter(&self.children),
-            promo_parameter(&self.promo_code)
-        )
+        let code = crate::kit::parameter("promo_code", &self.promo_code);
+        format!("guests={}&rooms={}{}{code}", self.guests, self.rooms, parameter(&self.children))
     }
-}
-
-/// A promotion code as a URL parameter; empty without one.
-pub(super) fn promo_parameter(code: &str) -> String {
-    if code.is_empty() { String::new() } else { format!("&promo_code={}", escape(code)) }
 }
 
 /// The number of all guests and the ages of children. The form has a number of adults and a field for each age, links have the
@@ -206,10 +208,7 @@ fn next_friday(from: Date) -> Date {
 
 fn stay(check_in: &str, check_out: &str, today: Date, locale: Locale) -> Result<StayDates, String> {
     let date = |text: &str, missing: &str| {
-        // jiff also parses dates with times, which are refused here.
-        let plain = text.len() == 10 && text.bytes().all(|byte| byte.is_ascii_digit() || byte == b'-');
-        let date = if plain { text.parse::<Date>().ok() } else { None };
-        date.ok_or_else(|| text!(locale, missing, example = "2027-05-14"))
+        input::read::<Date>(&text.into()).map_err(|_| text!(locale, missing, example = "2027-05-14"))
     };
     let (from, to) =
         (date(check_in, "search-check-in-missing")?, date(check_out, "search-check-out-missing")?);

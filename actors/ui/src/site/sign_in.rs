@@ -156,8 +156,7 @@ pub(super) async fn after_new_factor(
 pub(super) async fn sign_out(mut context: PageContext, fields: Fields) -> Result<Response, PageError> {
     context.check_form(&fields)?;
     end(&mut context).await?;
-    context.flash("", text!(context.locale, "sign-in-signed-out"));
-    Ok(context.redirect("/"))
+    Ok(context.redirect_with("/", "", text!(context.locale, "sign-in-signed-out")))
 }
 
 /// Ends the session in `auth`, and the visit of this browser.

@@ -1,7 +1,6 @@
 //! Registration. The response does not reveal whether the address has an account.
 
 use contracts::users::PASSWORD_CHARS_MIN;
-use poem::web::Path;
 use poem::{Response, handler};
 use serde::Serialize;
 use use_cases::accounts::{AccountError, NewAccount};
@@ -34,11 +33,8 @@ pub(super) async fn sign_up(mut context: PageContext, fields: Fields) -> Result<
 
 /// The page after a form that sends an email. It does not reveal whether one was sent, and reloading it sends none.
 #[handler]
-pub(super) async fn check_email(
-    mut context: PageContext,
-    Path(about): Path<String>,
-) -> Result<Response, PageError> {
-    let text = match about.as_str() {
+pub(super) async fn check_email(mut context: PageContext) -> Result<Response, PageError> {
+    let text = match context.param::<String>("about")?.as_str() {
         "account" => "sign-up-done",
         "password" => "reset-sent",
         "booking" => "find-sent",

@@ -1,12 +1,9 @@
 //! The list of pages for search engines: `robots.txt` and the sitemap, which is split if it is large.
 
 use contracts::search::{ListSiteMap, SiteMapPart};
-use group::Failure;
-use poem::http::header;
-use poem::web::Path;
 use poem::{Response, handler};
 
-use crate::kit::{PageContext, PageError};
+use crate::kit::{PageContext, PageError, download};
 
 /// The most parts, so that an address cannot ask for any number.
 const PARTS_MAX: u32 = 10_000;
@@ -28,7 +25,8 @@ pub(super) async fn robots(context: PageContext) -> Response {
 /// All pages, or the list of the parts.
 #[handler]
 pub(super) async fn all(context: PageContext) -> Result<Response, PageError> {
-    let SiteMapPart { parts, hotels } = read(&context, 0, 1).await?;
+    let SiteMapPart { parts, hotels } =
+        context.find(&context.anonymous(), ListSiteMap { part: 0, parts: 1 }).await?;
     let public_url = &context.site.dependencies.public_url;
     if parts == 1 {
         let texts = context.site.dependencies.texts.paths();
@@ -42,23 +40,14 @@ pub(super) async fn all(context: PageContext) -> Result<Response, PageError> {
 
 /// One of the parts.
 #[handler]
-pub(super) async fn one_part(
-    context: PageContext,
-    Path((parts, part)): Path<(u32, String)>,
-) -> Result<Response, PageError> {
-    let part = part.strip_suffix(".xml").and_then(|part| part.parse::<u32>().ok());
-    let part = part.filter(|part| *part < parts && parts <= PARTS_MAX).ok_or(PageError::NotFound)?;
-    let found = read(&context, part, parts).await?;
+pub(super) async fn one_part(context: PageContext) -> Result<Response, PageError> {
+    let (parts, part): (u32, u32) = (context.param("parts")?, context.file_param("part", ".xml")?);
+    if part >= parts || parts > PARTS_MAX {
+        return Err(PageError::NotFound);
+    }
+    let found = context.find(&context.anonymous(), ListSiteMap { part, parts }).await?;
     let public_url = &context.site.dependencies.public_url;
     Ok(xml("urlset", "url", found.hotels.iter().map(|hotel| format!("{public_url}/hotels/{hotel}"))))
-}
-
-async fn read(context: &PageContext, part: u32, parts: u32) -> Result<SiteMapPart, PageError> {
-    match context.client().call(&context.anonymous(), ListSiteMap { part, parts }).await {
-        Ok(found) => Ok(found),
-        Err(Failure::Refused(_)) => Err(PageError::NotFound),
-        Err(failure) => Err(failure.into()),
-    }
 }
 
 /// Addresses consist of the public URL and ids.
@@ -69,8 +58,5 @@ fn xml(root: &str, item: &str, addresses: impl Iterator<Item = String>) -> Respo
         text.push_str(&format!("<{item}><loc>{address}</loc></{item}>\n"));
     }
     text.push_str(&format!("</{root}>\n"));
-    Response::builder()
-        .content_type("application/xml; charset=utf-8")
-        .header(header::CACHE_CONTROL, "public, max-age=3600")
-        .body(text)
+    download::content("application/xml; charset=utf-8", "public, max-age=3600", text)
 }

@@ -2,15 +2,13 @@
 //! works for the account's own user only: otherwise the owner of an address could be led to verify a stranger's account.
 
 use contracts::users::{MailLink, Refusal, ResendVerification, VerifyEmail};
-use group::Failure;
 use input::Input;
 use poem::{Response, handler};
 use serde::Serialize;
 
-use super::search::escape;
 use super::sign_in::Sealed;
 use crate::kit::form::FormState;
-use crate::kit::{Fields, Form, FormView, PageContext, PageError, template, text};
+use crate::kit::{Fields, Form, FormView, PageContext, PageError, escape, template, text};
 
 #[derive(Clone, Input)]
 struct Verification {
@@ -54,12 +52,10 @@ pub(super) async fn verify(mut context: PageContext, fields: Fields) -> Result<R
         {
             form.fail(text!(locale, "verify-other-account"), text!(locale, "verify-sign-in"));
         } else {
-            let (title, text) = match context.client().call(&context.anonymous(), VerifyEmail { link }).await
-            {
+            let (title, text) = match context.attempt(&context.anonymous(), VerifyEmail { link }).await? {
                 Ok(_) => return Ok(super::account::back(&mut context, "", text!(locale, "verify-done"))),
-                Err(Failure::Refused(Refusal::AddressTaken)) => ("verify-taken", "verify-taken-text"),
-                Err(Failure::Refused(_)) => ("mail-link-invalid", "mail-link-invalid-verify"),
-                Err(failure) => return Err(failure.into()),
+                Err(Refusal::AddressTaken) => ("verify-taken", "verify-taken-text"),
+                Err(_) => ("mail-link-invalid", "mail-link-invalid-verify"),
             };
             form.fail(text!(locale, title), text!(locale, text));
         }
@@ -72,10 +68,9 @@ pub(super) async fn verify(mut context: PageContext, fields: Fields) -> Result<R
 pub(super) async fn resend(mut context: PageContext, fields: Fields) -> Result<Response, PageError> {
     context.check_form(&fields)?;
     let call = context.as_user().await?.ok_or_else(|| PageError::SignInRequired("/account".into()))?;
-    match context.client().call(&call, ResendVerification).await {
+    match context.attempt(&call, ResendVerification).await? {
         Ok(_) => context.flash("", text!(context.locale, "verify-sent")),
-        Err(Failure::Refused(_)) => context.flash("heed", text!(context.locale, "verify-already")),
-        Err(failure) => return Err(failure.into()),
+        Err(_) => context.flash("heed", text!(context.locale, "verify-already")),
     }
     Ok(context.redirect("/account"))
 }

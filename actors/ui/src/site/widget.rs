@@ -1,14 +1,13 @@
 //! The booking widget for other sites, and the style sheet of a hotel's colour.
 
 use domain::{Colour, HotelId};
-use poem::http::header;
 use poem::web::Path;
 use poem::{Response, handler};
 use serde_json::json;
 
 use super::lookup;
 use crate::kit::format::today_in;
-use crate::kit::{PageContext, PageError, text};
+use crate::kit::{PageContext, PageError, download, text};
 
 /// The colour of the button for hotels without their own.
 const USUAL_COLOUR: Colour = Colour([0x1f, 0x4d, 0x3a]);
@@ -16,8 +15,8 @@ const USUAL_COLOUR: Colour = Colour([0x1f, 0x4d, 0x3a]);
 /// A script that puts a form for dates and guests in its own place. The form opens the hotel's page, so the other site never sees a
 /// guest's data, and needs neither frames nor cookies.
 #[handler]
-pub(super) async fn script(context: PageContext, Path(id): Path<String>) -> Result<Response, PageError> {
-    let id: HotelId = id.parse().map_err(|_| PageError::NotFound)?;
+pub(super) async fn script(context: PageContext) -> Result<Response, PageError> {
+    let id: HotelId = context.param("hotel")?;
     let (hotel, locale) = (lookup::listed_hotel(&context, id).await?.profile, context.locale);
     let settings = json!({
         "action": format!("{}/hotels/{id}#rooms", context.site.dependencies.public_url), "name": hotel.name,
@@ -29,17 +28,13 @@ pub(super) async fn script(context: PageContext, Path(id): Path<String>) -> Resu
             "guests": text!(locale, "search-adults"), "submit": text!(locale, "widget-submit"),
         },
     });
-    Ok(Response::builder()
-        .content_type("text/javascript; charset=utf-8")
-        .header(header::CACHE_CONTROL, "private, max-age=300")
-        .body(format!("{}({settings});\n", include_str!("widget.js").trim_end())))
+    let source = format!("{}({settings});\n", include_str!("widget.js").trim_end());
+    Ok(download::content("text/javascript; charset=utf-8", "private, max-age=300", source))
 }
 
 #[handler]
 pub(super) async fn colour(Path(file): Path<String>) -> Result<Response, PageError> {
     let colour = file.strip_suffix(".css").and_then(|digits| format!("#{digits}").parse().ok());
-    Ok(Response::builder()
-        .content_type("text/css; charset=utf-8")
-        .header(header::CACHE_CONTROL, "public, max-age=86400")
-        .body(crate::kit::brand::style_sheet(colour.ok_or(PageError::NotFound)?)))
+    let sheet = crate::kit::brand::style_sheet(colour.ok_or(PageError::NotFound)?);
+    Ok(download::content("text/css; charset=utf-8", "public, max-age=86400", sheet))
 }

@@ -2,7 +2,6 @@
 
 desk-add-photos = Fotos hinzufügen
 desk-more-items = Und { $count } weitere.
-desk-back-to-hotel-details = Zurück zu den Hoteldaten
 desk-book-now-link = Link „Jetzt buchen“
 desk-booking-widget = Buchungswidget
 desk-widget-title = Buchungen über Ihre anderen Websites

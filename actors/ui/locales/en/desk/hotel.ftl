@@ -2,7 +2,6 @@
 
 desk-add-photos = Add photos
 desk-more-items = And { $count } more.
-desk-back-to-hotel-details = Back to hotel details
 desk-book-now-link = “Book now” link
 desk-booking-widget = Booking widget
 desk-widget-title = Bookings from your other sites

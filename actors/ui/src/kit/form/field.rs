@@ -24,7 +24,7 @@ pub(crate) struct FormView {
     pub version: String,
 }
 
-#[derive(Clone, Serialize, Deserialize)]
+#[derive(Debug, Clone, Serialize, Deserialize)]
 pub(crate) struct FormFailure {
     pub title: String,
     pub text: String,
