@@ -45,8 +45,8 @@ async fn a_stay_gets_longer_for_a_payment_and_shorter_with_a_refund() {
 
     // The difference is shown first, and nothing changes.
     let longer = offer(&partner, &paid, &Stay::from_day(50, 4)).await;
-    let preview = json!({"offer": longer["offer"], "dry_run": true});
-    let preview = partner.post(&change, &preview).await.expect(200).json();
+    let preview = json!({"offer": longer["offer"]});
+    let preview = partner.post(&format!("{change}?dry_run=true"), &preview).await.expect(200).json();
     assert_eq!(preview["change"]["status"], "preview");
     assert_eq!(preview["change"]["payable"]["amount"], 21_600);
     assert_eq!(partner.reservation(&held).await["check_out"], paid["check_out"]);

@@ -54,13 +54,15 @@ async fn a_single_server_refuses_moves() {
         ("nodes/n1/uncordon", json!({})),
         ("nodes/n1/decommission", json!({})),
         ("rebalance", json!({})),
-        ("rebalance", json!({"dry_run": true})),
+        ("rebalance?dry_run=true", json!({})),
         ("groups/auth/0/recover", json!({"on": "n1", "accept_data_loss": true})),
     ];
     for (path, body) in requests {
         let refused = admin.post(&format!("/v1/cluster/{path}"), &body).await.problem(409, "one-node");
         assert_eq!(refused["title"], "A move needs a second node", "{path}");
     }
+    let misplaced = admin.post("/v1/cluster/rebalance", &json!({"dry_run": true})).await;
+    misplaced.complains_of(400, "invalid-request", "/dry_run");
     for change in ["kill", "start"] {
         admin.post(&format!("/v1/cluster/nodes/n1/{change}"), &json!({})).await.problem(409, "no-processes");
     }

@@ -47,7 +47,7 @@ async fn three_adults_find_a_double_and_a_single_and_change_and_cancel_one_of_th
     assert_eq!(column(&changed["stays"], "status"), json!(["confirmed", "confirmed"]));
 
     let cancel = path(&held, "stays/1/cancel");
-    let preview = partner.post(&cancel, &json!({"dry_run": true})).await.expect(200).json();
+    let preview = partner.post(&format!("{cancel}?dry_run=true"), &json!({})).await.expect(200).json();
     assert_eq!(
         json!([preview["total"]["amount"], preview["change"]["total"]["amount"]]),
         json!([38_000, 18_000])

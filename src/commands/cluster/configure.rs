@@ -17,6 +17,8 @@ use server::settings::{self, Settings};
 
 /// The endpoint.
 pub const PATH: &str = "/v1/cluster/configure";
+/// The endpoint for the plan alone.
+const DRY_RUN: &str = "/v1/cluster/configure?dry_run=true";
 
 /// Apply the settings `replicas`, `only_on`, `never_with` and `replace_after` of a settings file to the cluster.
 ///
@@ -46,10 +48,10 @@ pub async fn run(arguments: Configure) -> anyhow::Result<()> {
     let settings = settings::load_cluster(&arguments.config)?;
     let mut client = RetryingClient::sign_in(&arguments.target).await?;
     let before = follow::newest(&mut client).await?;
-    let mut configured: Configured = client.once().post(PATH, &request(&settings, true)).await?;
+    let mut configured: Configured = client.once().post(DRY_RUN, &request(&settings)).await?;
     if !arguments.dry_run {
         let force = arguments.force.confirm(&configured.at_risk, &settings.cluster.name)?;
-        let request = ConfigureRequest { force, ..request(&settings, false) };
+        let request = ConfigureRequest { force, ..request(&settings) };
         configured = client.once().post(PATH, &request).await?;
     }
     if arguments.waiting.json && (arguments.dry_run || arguments.waiting.no_wait) {
@@ -61,7 +63,7 @@ pub async fn run(arguments: Configure) -> anyhow::Result<()> {
     if arguments.dry_run || arguments.waiting.no_wait {
         return Ok(());
     }
-    let ended = follow::until_settled(&mut client, PATH, &request(&settings, true), before).await?;
+    let ended = follow::until_settled(&mut client, DRY_RUN, &request(&settings), before).await?;
     if arguments.waiting.json {
         output::print_json(&Outcome { configured: &configured, moves: &ended })?;
     }
@@ -82,7 +84,7 @@ struct Outcome<'a> {
 }
 
 /// The request to apply the cluster-wide settings of a file.
-fn request(settings: &Settings, dry_run: bool) -> ConfigureRequest {
+fn request(settings: &Settings) -> ConfigureRequest {
     let cluster = cluster_settings(settings, &settings.shards());
     let service = |(name, service): (String, directory::ServiceSettings)| ConfigureService {
         shards: settings.services.get(&name).and_then(|named| named.shards),
@@ -92,7 +94,6 @@ fn request(settings: &Settings, dry_run: bool) -> ConfigureRequest {
         never_with: Some(service.never_with),
     };
     ConfigureRequest {
-        dry_run,
         force: false,
         replace_after_seconds: Some(cluster.replace_after_secs),
         services: cluster.services.into_iter().map(service).collect(),

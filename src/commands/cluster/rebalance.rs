@@ -1,7 +1,7 @@
 //! `auberge cluster rebalance`.
 
 use clap::Args;
-use cluster_model::{Rebalance as RebalanceRequest, RebalanceResponse, StepResponse};
+use cluster_model::{RebalanceResponse, StepResponse};
 
 use super::format::count;
 use super::moves::Waiting;
@@ -25,8 +25,8 @@ pub struct Rebalance {
 /// Runs the command: prints the plan, then its progress.
 pub async fn run(arguments: Rebalance) -> anyhow::Result<()> {
     let mut client = RetryingClient::sign_in(&arguments.target).await?;
-    let request = RebalanceRequest { dry_run: arguments.dry_run };
-    let begun: RebalanceResponse = client.once().post("/v1/cluster/rebalance", &request).await?;
+    let path = format!("/v1/cluster/rebalance?dry_run={}", arguments.dry_run);
+    let begun: RebalanceResponse = client.once().post(&path, &serde_json::json!({})).await?;
     if arguments.waiting.json && (arguments.dry_run || arguments.waiting.no_wait) {
         return output::print_json(&begun);
     }

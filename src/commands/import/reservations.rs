@@ -117,8 +117,8 @@ async fn send(
     let progress = admin_client::progress::bar(sheet.rows.len() as u64, step);
     let mut all = Outcome { imported: !dry_run, ..Outcome::default() };
     for (index, rows) in sheet.rows.chunks(ROWS).enumerate() {
-        let body = json!({ "csv": sheet.part(rows), "columns": mapping, "dry_run": dry_run });
-        let part: Outcome = server.post_idempotent(path, &body).await?;
+        let body = json!({ "csv": sheet.part(rows), "columns": mapping });
+        let part: Outcome = server.post_idempotent(&format!("{path}?dry_run={dry_run}"), &body).await?;
         let in_file = |line: u64| {
             line.checked_sub(2).and_then(|row| rows.get(row as usize)).map_or(1, |(line, _)| *line)
         };

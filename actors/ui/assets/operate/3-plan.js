@@ -74,10 +74,10 @@ function planKill(node) {
 }
 
 async function planRebalance() {
-  const { plan } = await call("POST", "cluster/rebalance", { dry_run: true });
+  const { plan } = await call("POST", "cluster/rebalance?dry_run=true", {});
   if (!plan.length) return notify("Groups and leaders are balanced: there is nothing to move.");
   propose("Rebalance", { text: "Groups and leaders are spread evenly over the nodes.", steps: plan, verb: "Start" },
-    () => call("POST", "cluster/rebalance", { dry_run: false }));
+    () => call("POST", "cluster/rebalance", {}));
 }
 
 function planMove(group, from, to, leaderOnly) {

@@ -41,7 +41,7 @@ function settingsForm({ replace_after_seconds: replaceAfter, services }, again) 
 }
 
 async function planSettings(update, again) {
-  const plan = await call("POST", "cluster/configure", { ...update, dry_run: true });
+  const plan = await call("POST", "cluster/configure?dry_run=true", update);
   if (!plan.changes.length) return notify("The settings have these values already.");
   const broken = plan.violates_placement;
   propose("Change the settings", {

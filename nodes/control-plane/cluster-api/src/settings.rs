@@ -9,6 +9,7 @@ use cluster_model::{
 use directory::{ConfigureCluster, GetCluster, Intent, InvalidField, Refusal, ServiceSettings, Settings};
 use edge::{ApiError, Json, MergePatch, SignedIn};
 use poem_openapi::OpenApi;
+use poem_openapi::param::Query as Parameter;
 
 use crate::context::Context;
 use crate::nodes::plan;
@@ -40,6 +41,9 @@ impl SettingsApi {
     async fn configure(
         &self,
         #[oai(scope = "edge::scope::CLUSTER_MANAGE")] caller: SignedIn,
+        /// Return the changes without applying them
+        #[oai(default)]
+        dry_run: Parameter<bool>,
         configure: MergePatch<Configure>,
     ) -> Result<Json<Configured>, ApiError> {
         let (context, _) = self.0.authorize(&caller, MANAGE)?;
@@ -52,13 +56,13 @@ impl SettingsApi {
         let violates_placement =
             violates_placement.into_iter().filter(|found| !moved.contains(found.group.as_str())).collect();
         let configured = Configured {
-            dry_run: configure.dry_run,
+            dry_run: dry_run.0,
             changes: before.differences(&after).into_iter().map(ChangeResponse::from).collect(),
             plan: plan.moves.iter().map(StepResponse::from).collect(),
             at_risk: plan.at_risk.iter().map(GroupAtRiskResponse::from).collect(),
             violates_placement,
         };
-        if !configure.dry_run {
+        if !dry_run.0 {
             context
                 .call(&caller.call(), ConfigureCluster { settings: after, force: configure.force })
                 .await?;

@@ -42,7 +42,7 @@ pub use nodes::{
 pub use operator::{OperatorSignIn, OperatorToken};
 pub use outage::{LostGroupResponse, OutageResponse};
 pub use outbox::{OutboxRowKind, OutboxRowResponse, OutboxRowState};
-pub use rebalance::{Rebalance, RebalanceResponse};
+pub use rebalance::RebalanceResponse;
 pub use settings::{
     ChangeResponse, Configure, ConfigureService, Configured, PlacementViolationResponse, ServiceResponse,
     SettingsResponse,

@@ -6,16 +6,6 @@ use serde::{Deserialize, Serialize};
 use crate::moves::MoveResponse;
 use crate::nodes::StepResponse;
 
-/// A request to rebalance the cluster.
-#[derive(Debug, Clone, PartialEq, Serialize, Deserialize, Object)]
-#[oai(deny_unknown_fields, rename = "ClusterRebalance")]
-pub struct Rebalance {
-    /// Only return the plan
-    #[serde(default)]
-    #[oai(default)]
-    pub dry_run: bool,
-}
-
 /// The result of a rebalance, or of a dry run.
 #[derive(Debug, Clone, PartialEq, Serialize, Deserialize, Object)]
 #[oai(rename = "ClusterRebalanceResult")]

@@ -36,10 +36,6 @@ pub struct ServiceResponse {
 #[derive(Debug, Clone, PartialEq, Serialize, Deserialize, Object)]
 #[oai(deny_unknown_fields, rename = "ClusterSettingsUpdate")]
 pub struct Configure {
-    /// Return the changes without applying them
-    #[serde(default)]
-    #[oai(default)]
-    pub dry_run: bool,
     /// Whether groups may lose their last spare replica, if they get fewer replicas
     #[serde(default)]
     #[oai(default)]

@@ -101,6 +101,15 @@ impl InProcess {
         self.send(Method::POST, &encoded(path), body.to_string().into_bytes(), None).await
     }
 
+    /// [`Self::post`] with `dry_run=true`.
+    ///
+    /// # Errors
+    /// The operation's problem.
+    pub async fn dry_run<T: DeserializeOwned>(&self, path: &[&str], body: &Value) -> Result<T, Problem> {
+        let uri = format!("{}?dry_run=true", encoded(path));
+        self.send(Method::POST, &uri, body.to_string().into_bytes(), None).await
+    }
+
     /// `PATCH` with JSON, if the resource has this version (`If-Match`).
     ///
     /// # Errors

@@ -87,9 +87,7 @@ impl From<Changed> for Change {
 
 /// Previews a change, and makes it if it costs what was agreed.
 async fn change(visit: &Visit, path: &[&str], body: Value, agreed: Option<String>) -> Result<Change, Failed> {
-    let mut dry_run = body.clone();
-    dry_run["dry_run"] = true.into();
-    let preview: Changed = visit.api.post(path, &dry_run).await?;
+    let preview: Changed = visit.api.dry_run(path, &body).await?;
     let preview = Change::from(preview);
     if agreed.is_none_or(|agreed| agreed.trim() != preview.cost) {
         return Ok(preview);

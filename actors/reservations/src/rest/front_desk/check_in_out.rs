@@ -26,9 +26,6 @@ struct ReservationCheckOut {
     /// booked departure: the nights since cost nothing.
     #[oai(default)]
     keep_price: bool,
-    /// If true, nothing changes: the response shows the reservation as it would be.
-    #[oai(default)]
-    dry_run: bool,
 }
 
 #[OpenApi(prefix_path = "/v1", tag = "Tag::Properties")]
@@ -154,12 +151,15 @@ impl Api {
         #[oai(scope = "scope::DESK_WRITE")] caller: SignedIn,
         /// The reservation
         reservation_id: Path<String>,
+        /// If true, nothing changes: the response shows the reservation as it would be
+        #[oai(default)]
+        dry_run: Parameter<bool>,
         departure: OptionalJson<ReservationCheckOut>,
     ) -> Result<WithETag<ReservationResponse>, ApiError> {
-        let ReservationCheckOut { penalty, keep_price, dry_run } = departure.0.unwrap_or_default();
+        let ReservationCheckOut { penalty, keep_price } = departure.0.unwrap_or_default();
         let penalty = penalty.map(|penalty| penalty.into_contract("/penalty")).transpose()?;
         let check_out = |reservation| CheckOut { reservation, penalty, keep_price };
-        if dry_run {
+        if dry_run.0 {
             return self
                 .set_status(&caller, &reservation_id, |id| PreviewCheckOut { check_out: check_out(id) })
                 .await;

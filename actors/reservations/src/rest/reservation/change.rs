@@ -7,7 +7,7 @@ use contracts::reservations::{
 };
 use domain::ReservationId;
 use edge::{ApiError, ClientAddress, IfMatch, Json, OptionalJson, SignedIn, WithETag};
-use poem_openapi::param::{Header, Path};
+use poem_openapi::param::{Header, Path, Query as Parameter};
 use poem_openapi::{Object, OpenApi};
 use use_cases::changes::{self, StayChangeOutcome};
 
@@ -30,9 +30,6 @@ struct ReservationChange {
     /// difference. Tourist taxes follow the new stay.
     #[oai(default)]
     keep_price: bool,
-    /// If true, nothing changes: the response shows the cost of the change.
-    #[oai(default)]
-    dry_run: bool,
 }
 
 /// How to cancel one room.
@@ -42,9 +39,6 @@ struct StayCancel {
     /// The cancellation fee that the hotel keeps. Only for the hotel, which by default keeps nothing; guests and partners pay the fee
     /// that the room's policy sets.
     penalty: Option<Money>,
-    /// If true, nothing changes: the response shows the cost.
-    #[oai(default)]
-    dry_run: bool,
 }
 
 /// How far a change is.
@@ -147,15 +141,18 @@ impl Api {
         #[oai(name = "If-Match")] if_match: Header<Option<IfMatch>>,
         /// The reservation
         reservation_id: Path<String>,
+        /// If true, nothing changes: the response shows the cost of the change
+        #[oai(default)]
+        dry_run: Parameter<bool>,
         change: Json<ReservationChange>,
     ) -> Result<WithETag<ReservationResponse>, ApiError> {
         let reservation = api_types::id_in_path::<ReservationId>(&reservation_id)?;
-        let ReservationChange { offer, penalty, keep_price, dry_run } = change.0;
+        let ReservationChange { offer, penalty, keep_price } = change.0;
         let quote = self.quote(reservation, &offer)?;
         let penalty = penalty.map(|penalty| penalty.into_contract("/penalty")).transpose()?;
         let expect = expected_version(if_match.0.as_ref())?;
         let change = PreviewChange { reservation, quote, penalty, keep_price };
-        if dry_run {
+        if dry_run.0 {
             let call = caller.call();
             let change = self.0.call(&call, change).await?;
             let found = self.0.call(&call, GetReservation { reservation }).await?;
@@ -190,15 +187,18 @@ impl Api {
         reservation_id: Path<String>,
         /// The room, from `stays`
         stay_id: Path<String>,
+        /// If true, nothing changes: the response shows the cost
+        #[oai(default)]
+        dry_run: Parameter<bool>,
         cancellation: OptionalJson<StayCancel>,
     ) -> Result<WithETag<ReservationResponse>, ApiError> {
         let reservation = api_types::id_in_path::<ReservationId>(&reservation_id)?;
         let stay = stay_id.parse().map_err(|_| problem(reservations::Refusal::NoSuchStay))?;
-        let StayCancel { penalty, dry_run } = cancellation.0.unwrap_or_default();
+        let StayCancel { penalty } = cancellation.0.unwrap_or_default();
         let penalty = penalty.map(|penalty| penalty.into_contract("/penalty")).transpose()?;
         let (call, expect) = (caller.call(), expected_version(if_match.0.as_ref())?);
         let cancel = CancelRoom { reservation, expect, stay, penalty };
-        if dry_run {
+        if dry_run.0 {
             let change = self.0.call(&call, PreviewCancelRoom { cancel }).await?;
             let found = self.0.call(&call, GetReservation { reservation }).await?;
             return Ok(self.response(&caller, found, change).await);

@@ -23,9 +23,6 @@ struct ReservationRecords {
     /// They are recorded all or none.
     #[oai(validator(min_items = 1, max_items = 200))]
     items: Vec<ReservationRecord>,
-    /// If true, they are only checked.
-    #[oai(default)]
-    dry_run: bool,
 }
 
 /// The result of importing reservations of an export.
@@ -133,9 +130,12 @@ impl Api {
         #[oai(scope = "scope::IMPORTS_WRITE")] caller: SignedIn,
         /// The property
         hotel_id: Path<String>,
+        /// If true, they are only checked
+        #[oai(default)]
+        dry_run: Parameter<bool>,
         records: Json<ReservationRecords>,
     ) -> Result<Json<ReservationRecordsResult>, ApiError> {
-        let (call, ReservationRecords { items, dry_run }) = (caller.call(), records.0);
+        let (call, ReservationRecords { items }) = (caller.call(), records.0);
         let hotel = self.0.hotel(&call, api_types::id_in_path(&hotel_id)?).await?;
         let reservations = items
             .into_iter()
@@ -155,7 +155,7 @@ impl Api {
                 RecordOutcome::Unchanged => result.unchanged += 1,
             }
         }
-        if !dry_run && result.created > 0 {
+        if !dry_run.0 && result.created > 0 {
             self.0.call(&call, record).await?;
         }
         Ok(Json(result))

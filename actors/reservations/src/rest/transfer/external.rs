@@ -10,7 +10,7 @@ use contracts::reservations::{
 use domain::pricing::allocate;
 use domain::{Currency, Date, StayDates};
 use edge::{ApiError, Json, SignedIn, WithETag};
-use poem_openapi::param::Path;
+use poem_openapi::param::{Path, Query as Parameter};
 use poem_openapi::{Enum, Object, OpenApi};
 use spreadsheets::import::{self, Mode, Summary};
 use spreadsheets::{LineError, Sheet};
@@ -154,9 +154,6 @@ struct ReservationImport {
     csv: String,
     /// The heading of each column that the file names differently, such as `{"check_in": "Arrival"}`.
     columns: Option<BTreeMap<String, String>>,
-    /// If true, nothing changes: the response is the result that the import would have.
-    #[oai(default)]
-    dry_run: bool,
 }
 
 /// The result of an import.
@@ -284,11 +281,14 @@ impl Api {
         #[oai(scope = "scope::IMPORTS_WRITE")] caller: SignedIn,
         /// The property
         hotel_id: Path<String>,
+        /// If true, nothing changes: the response is the result that the import would have
+        #[oai(default)]
+        dry_run: Parameter<bool>,
         file: Json<ReservationImport>,
     ) -> Result<Json<ReservationImportResult>, ApiError> {
-        let (call, ReservationImport { csv, columns, dry_run }) = (caller.call(), file.0);
+        let (call, ReservationImport { csv, columns }) = (caller.call(), file.0);
         let hotel = self.0.hotel(&call, api_types::id_in_path(&hotel_id)?).await?;
-        let mode = if dry_run { Mode::DryRun } else { Mode::Import };
+        let mode = if dry_run.0 { Mode::DryRun } else { Mode::Import };
         let Summary { created, unchanged, errors, overbooked } = match Sheet::read(&csv) {
             Ok(sheet) => {
                 import::run(&self.0.client, &call, &hotel, &sheet, &columns.unwrap_or_default(), mode)
@@ -298,7 +298,7 @@ impl Api {
             Err(error) => Summary { errors: vec![error], ..Summary::default() },
         };
         Ok(Json(ReservationImportResult {
-            imported: !dry_run && errors.is_empty(),
+            imported: !dry_run.0 && errors.is_empty(),
             created,
             unchanged,
             errors: errors.into_iter().map(Into::into).collect(),
