@@ -133,7 +133,7 @@ class Desk:
             payment="at_hotel",
         )
         if booking.agreed_price is not None:
-            request.agreed_price = account.rooms
+            request.agreed_price = euros(account.rooms)
         return site.staff.properties.book_for_guest(site.id, request).id
 
     def change(self, site: Installation, account: Account, id_: str) -> None:

@@ -155,7 +155,8 @@ class Folios(Comparison):
             for line in folio.lines:
                 aspect = {"room_night": f"room_night {line.date}", "refund": "payment"}.get(line.kind, line.kind)
                 sums[reference, aspect] += line.amount
-            sums[reference, "balance"], sums[reference, "due on account"] = folio.balance.amount, folio.due_on_account
+            sums[reference, "balance"] = folio.balance.amount
+            sums[reference, "due on account"] = folio.due_on_account.amount
         return dict(sums)
 
     def mistake(self, account: Account) -> Account:

@@ -58,7 +58,7 @@ impl PerformanceDay {
 /// The sums of a period, and of the same dates a year before.
 #[derive(Debug, Object)]
 struct ReportSummary {
-    /// The currency of all amounts, which are in minor units.
+    /// The currency of all amounts.
     currency: String,
     /// The period that was asked for.
     period: ReportPeriod,
@@ -66,7 +66,7 @@ struct ReportSummary {
     last_year: ReportPeriod,
 }
 
-/// The sums of a period. Amounts are in minor units, and revenue is without taxes.
+/// The sums of a period. Revenue is without taxes.
 #[derive(Debug, Object)]
 struct ReportPeriod {
     /// The inventory, without rooms that are out of order.
@@ -74,17 +74,17 @@ struct ReportPeriod {
     /// Without holds, cancellations and no-shows.
     rooms_sold: i64,
     /// The price of these rooms.
-    room_revenue: i64,
+    room_revenue: Balance,
     /// Extras, incidentals and fees, less discounts.
-    other_revenue: i64,
+    other_revenue: Balance,
     /// The amount that is still due for stays that ended in the period.
-    open_balance: i64,
+    open_balance: Balance,
     /// By source, the highest revenue first.
     sources: Vec<ReportSource>,
     /// By tax and rate.
     taxes: Vec<ReportTax>,
     /// The revenue that has no tax.
-    untaxed_revenue: i64,
+    untaxed_revenue: Balance,
     /// The tourist taxes of the nights.
     tourist_taxes: Vec<ReportTax>,
     /// By method.
@@ -101,9 +101,9 @@ struct ReportSource {
     /// The number of room nights.
     rooms_sold: i64,
     /// Their price.
-    room_revenue: i64,
+    room_revenue: Balance,
     /// The commission for the reservations that begin in the period.
-    commission: i64,
+    commission: Balance,
 }
 
 /// The sum of a tax at one rate. Refunds can make it negative.
@@ -114,10 +114,10 @@ struct ReportTax {
     /// The rate. Absent for a tax with an amount for each person.
     #[oai(skip_serializing_if_is_none)]
     percent: Option<f64>,
-    /// The revenue on which it is due.
-    taxable_revenue: i64,
-    /// The tax.
-    tax: i64,
+    /// The revenue on which it is due, in minor units.
+    taxable_amount: i64,
+    /// The tax, in minor units.
+    amount: i64,
 }
 
 /// The money that came in one way.
@@ -125,10 +125,10 @@ struct ReportTax {
 struct ReportPayments {
     /// `card`, `cash`, `card_terminal`, `bank_transfer` or `paid_elsewhere`.
     paid_by: String,
-    /// The sum of the payments.
-    received: i64,
-    /// The sum of the refunds.
-    paid_back: i64,
+    /// The sum of the payments, in minor units.
+    received_amount: i64,
+    /// The sum of the refunds, in minor units.
+    refunded_amount: i64,
 }
 
 /// The guests from one country.
@@ -143,23 +143,24 @@ struct ReportCountry {
     guest_nights: i64,
 }
 
-impl From<Report> for ReportPeriod {
-    fn from(report: Report) -> Self {
+impl ReportPeriod {
+    fn new(report: Report, currency: Currency) -> Self {
+        let money = |amount| Balance::new(amount, currency);
         let Performance { rooms_available, rooms_sold, room_revenue, other_revenue, .. } =
             Performance::sum(&report.days);
         let tax = |tax: TaxAmount| ReportTax {
             name: tax.name,
             percent: tax.rate.map(domain::Percent::to_f64),
-            taxable_revenue: tax.base,
-            tax: tax.amount,
+            taxable_amount: tax.base,
+            amount: tax.amount,
         };
         let source = |reservations::SourceFigures { name, rooms_sold, room_revenue, commission }| {
-            ReportSource { source: name, rooms_sold, room_revenue, commission }
+            ReportSource { source: name, rooms_sold, room_revenue: money(room_revenue), commission: money(commission) }
         };
         let payments = |sums: reservations::PaymentFigures| ReportPayments {
             paid_by: sums.method.as_str().to_owned(),
-            received: sums.received,
-            paid_back: sums.refunded,
+            received_amount: sums.received,
+            refunded_amount: sums.refunded,
         };
         let country = |reservations::CountryFigures { country, arrivals, guest_nights }| ReportCountry {
             country,
@@ -169,12 +170,12 @@ impl From<Report> for ReportPeriod {
         Self {
             rooms_available,
             rooms_sold,
-            room_revenue,
-            other_revenue,
-            open_balance: report.open_balance,
+            room_revenue: money(room_revenue),
+            other_revenue: money(other_revenue),
+            open_balance: money(report.open_balance),
             sources: report.sources.into_iter().map(source).collect(),
             taxes: report.taxes.into_iter().map(tax).collect(),
-            untaxed_revenue: report.untaxed_revenue,
+            untaxed_revenue: money(report.untaxed_revenue),
             tourist_taxes: report.tourist_taxes.into_iter().map(tax).collect(),
             payments: report.payments.into_iter().map(payments).collect(),
             countries: report.countries.into_iter().map(country).collect(),
@@ -310,8 +311,8 @@ impl Api {
         let (hotel, comparison) = self.read(&caller, &hotel_id, from.0, to.0).await?;
         let json = || ReportSummary {
             currency: hotel.currency.to_string(),
-            period: comparison.period.clone().into(),
-            last_year: comparison.last_year.clone().into(),
+            period: ReportPeriod::new(comparison.period.clone(), hotel.currency),
+            last_year: ReportPeriod::new(comparison.last_year.clone(), hotel.currency),
         };
         let csv = || Csv {
             name: "report.csv".to_owned(),

@@ -4,6 +4,9 @@ use edge::ApiError;
 use poem_openapi::Object;
 use serde::Serialize;
 
+/// The greatest amount that a request can put on a folio, in minor units. Sums of such amounts do not overflow.
+const AMOUNT_MAX: i64 = 1_000_000_000_000;
+
 /// An amount of money.
 #[derive(Debug, Clone, PartialEq, Eq, Object, Serialize)]
 pub struct Money {
@@ -50,6 +53,22 @@ impl Money {
     /// 400 that names `pointer/currency` when the currency does not exist.
     pub fn into_contract(self, pointer: &str) -> Result<domain::Money, ApiError> {
         Ok(domain::Money::new(self.amount, currency(&self.currency, &format!("{pointer}/currency"))?))
+    }
+
+    /// The minor units of an amount of a request, which has to be in the currency of the property.
+    ///
+    /// # Errors
+    /// 400 for an unknown currency or an amount above the limit of prices; 422 for another currency.
+    pub fn amount_in(self, currency: domain::Currency, pointer: &str) -> Result<i64, ApiError> {
+        let money = self.into_contract(pointer)?;
+        if money.amount > AMOUNT_MAX {
+            return Err(ApiError::invalid(format!("{pointer}/amount"), format!("must be at most {AMOUNT_MAX}")));
+        }
+        if money.currency != currency {
+            let why = format!("the property's prices are in {currency}");
+            return Err(ApiError::unprocessable(format!("{pointer}/currency"), why));
+        }
+        Ok(money.amount)
     }
 }
 

@@ -36,7 +36,7 @@ impl<W: Write> Rows<W> {
         let mut unshared: i64 =
             list(&record["payments"]).iter().filter_map(|payment| payment["amount"].as_i64()).sum();
         for (index, stay) in list(&record["stays"]).iter().enumerate() {
-            let total = stay["total"].as_i64().unwrap_or(0);
+            let total = stay["total"]["amount"].as_i64().unwrap_or(0);
             let paid = unshared.clamp(0, total.max(0));
             unshared -= paid;
             self.writer.write_record(COLUMNS.map(|column| match column.name {

@@ -72,9 +72,8 @@ struct DeskReservationCreate {
     reference: Option<String>,
     /// How the guest pays.
     payment: DeskPaymentPlace,
-    /// The price of the rooms with all taxes, in minor units, in place of that of the offer. Extras are added to it.
-    #[oai(validator(minimum(value = "0"), maximum(value = "1000000000000")))]
-    agreed_price: Option<i64>,
+    /// The price of the rooms with all taxes, in place of that of the offer. Extras are added to it.
+    agreed_price: Option<api_types::Money>,
     /// Why restrictions and closed nights do not apply. Such offers are listed with `override_restrictions`.
     #[oai(validator(min_length = 1, max_length = 200))]
     override_reason: Option<String>,
@@ -172,6 +171,7 @@ impl Api {
         let details =
             GuestDetails { language, country: new.guest.country.clone(), ..GuestDetails::default() };
         let room = new.room_id.map(|id| id.parse()).transpose();
+        let agreed_price = new.agreed_price.map(|price| price.amount_in(offer.currency, "/agreed_price")).transpose()?;
         let request = BookForGuest {
             quote: self.0.with_extras(&caller.call(), offer, new.extras).await?,
             guest: checked(new.guest)?,
@@ -184,7 +184,7 @@ impl Api {
             },
             details,
             guest_names,
-            agreed_price: new.agreed_price,
+            agreed_price,
             override_reason: line(new.override_reason, "/override_reason")?,
             is_day_use: new.day_use,
             room: room.map_err(|_| ApiError::invalid("/room_id", "not the id of a room"))?,

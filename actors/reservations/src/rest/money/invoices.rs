@@ -1,6 +1,6 @@
 //! Operations on invoices and credit notes.
 
-use api_types::{Buyer, Money, scope};
+use api_types::{Balance, Buyer, Money, scope};
 use contracts::reservations::{
     self, GetInvoice, GetReservation, InvoiceDocument, InvoiceStatus, IssueCreditNote, IssueInvoice,
     ListInvoices, ListReservationInvoices,
@@ -24,9 +24,8 @@ struct InvoiceCreate {
     /// The numbers of charges on the folio; by default all that are on no valid invoice.
     #[oai(validator(min_items = 1, max_items = 4000))]
     lines: Option<Vec<u32>>,
-    /// The part of its total that is paid already, in minor units. By default its nights are paid as far as the stay is.
-    #[oai(validator(minimum(value = "0"), maximum(value = "1000000000000")))]
-    paid: Option<i64>,
+    /// The part of its total that is paid already. By default its nights are paid as far as the stay is.
+    paid: Option<Money>,
     /// The days until the rest is due; by default 0, or the property's `payment_days` for a buyer with a `vat_id`. With 0, it
     /// stays the guest's balance: the saved card is charged on schedule, and check-out warns of it.
     #[oai(validator(minimum(value = "0"), maximum(value = "180")))]
@@ -70,8 +69,8 @@ struct Invoice {
     folio_lines: Vec<u32>,
     /// One for each rate.
     vat: Vec<InvoiceVat>,
-    /// The difference between `total` and the net amounts with their VAT, in minor units.
-    rounding: i64,
+    /// The difference between `total` and the net amounts with their VAT.
+    rounding: Balance,
     /// The sum of its charges on the folio.
     total: Money,
     /// The part that was paid when it was issued.
@@ -146,7 +145,7 @@ impl From<InvoiceStatus> for Invoice {
             lines: content.lines.iter().map(line).collect(),
             folio_lines,
             vat: content.vat.iter().map(vat).collect(),
-            rounding: content.rounding(),
+            rounding: Balance::new(content.rounding(), content.currency),
             total: Money::new(content.total, content.currency),
             paid: Money::new(content.paid, content.currency),
             open: Money::new(open, content.currency),
@@ -176,7 +175,9 @@ impl Api {
         let (reservation, InvoiceCreate { buyer, lines, paid, payment_days, language }) =
             (api_types::id_in_path(&reservation_id)?, new.0);
         let buyer = buyer.into_contract()?;
-        let hotel = self.0.call(&caller.call(), GetReservation { reservation }).await?.hotel;
+        let reservations::Reservation { hotel, currency, .. } =
+            self.0.call(&caller.call(), GetReservation { reservation }).await?;
+        let paid = paid.map(|paid| paid.amount_in(currency, "/paid")).transpose()?;
         let letterhead = guest_texts::brand(&self.0.client, &caller.call(), hotel).await.to_string();
         let request = IssueInvoice {
             reservation,

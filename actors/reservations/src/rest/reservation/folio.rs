@@ -12,8 +12,8 @@ pub struct Folio {
     pub lines: Vec<FolioLine>,
     /// The sum of the lines.
     pub balance: Balance,
-    /// The part of the balance that the buyers of invoices pay later, in minor units. The guest owes the rest.
-    pub due_on_account: i64,
+    /// The part of the balance that the buyers of invoices pay later. The guest owes the rest.
+    pub due_on_account: Balance,
 }
 
 /// The subject of a line.
@@ -76,7 +76,7 @@ impl From<Reservation> for Folio {
         Self {
             lines: (1..).zip(&reservation.folio.lines).map(line).collect(),
             balance,
-            due_on_account: reservation.due_on_account(),
+            due_on_account: Balance::new(reservation.due_on_account(), reservation.currency),
         }
     }
 }

@@ -100,7 +100,7 @@ impl ChannelStay {
         };
         let parts: Vec<_> = (0..PERIODS_MAX).filter_map(within).collect();
         let nights: Vec<_> = parts.iter().map(|(_, dates)| i64::from(dates.length())).collect();
-        let total = in_currency(self.total, &format!("{at}/total"), currency)?;
+        let total = self.total.amount_in(currency, &format!("{at}/total"))?;
         let (adults, children) = (self.adults, self.children.unwrap_or_default());
         let stay = |((period, dates), total)| {
             let children = children.clone();
@@ -133,17 +133,6 @@ fn parts(stays: Vec<ChannelStay>, currency: Currency) -> Result<Vec<Vec<External
         }
     }
     Ok(periods.iter().flat_map(|stays| stays.chunks(PARTS_MAX)).map(<[_]>::to_vec).collect())
-}
-
-fn in_currency(money: api_types::Money, pointer: &str, currency: Currency) -> Result<i64, ApiError> {
-    let money = money.into_contract(pointer)?;
-    let wrong = || {
-        ApiError::unprocessable(
-            format!("{pointer}/currency"),
-            format!("the property's prices are in {currency}"),
-        )
-    };
-    (money.currency == currency).then_some(money.amount).ok_or_else(wrong)
 }
 
 /// A file of reservations.
@@ -221,7 +210,7 @@ impl Api {
         let name = line(Some(channel.0), "/channel")?.unwrap_or_default();
         let id = line(Some(external_id.0), "/external_id")?.unwrap_or_default();
         let currency = self.0.hotel(&call, hotel).await?.currency;
-        let commission = commission.map_or(Ok(0), |money| in_currency(money, "/commission", currency))?;
+        let commission = commission.map_or(Ok(0), |money| money.amount_in(currency, "/commission"))?;
         let (parts, country, guest) = (parts(stays, currency)?, guest.country.clone(), checked(guest)?);
         let (status, is_paid) = match status {
             ChannelStatus::Confirmed => (ExternalStatus::Confirmed, paid_at_channel),

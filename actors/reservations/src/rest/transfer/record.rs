@@ -3,12 +3,12 @@
 mod read;
 mod write;
 
-use api_types::Registration;
+use api_types::{Money, Registration};
 use poem_openapi::{Enum, Object};
 
 use crate::rest::ReservationStatus;
 
-/// A reservation in an export. Amounts are in minor units of the property's currency.
+/// A reservation in an export. All amounts are in the property's currency; those of nights and lines are minor units.
 #[derive(Clone, Object)]
 #[oai(skip_serializing_if_is_none)]
 pub(in crate::rest) struct ReservationRecord {
@@ -25,8 +25,7 @@ pub(in crate::rest) struct ReservationRecord {
     #[oai(validator(minimum(value = "0"), maximum(value = "9007199254740991")))]
     revision: Option<u64>,
     /// The portal's commission.
-    #[oai(validator(minimum(value = "0"), maximum(value = "1000000000000")))]
-    commission: Option<i64>,
+    commission: Option<Money>,
     /// Neither `held` nor `expired`.
     status: ReservationStatus,
     /// When it was made.
@@ -156,10 +155,9 @@ struct RecordStay {
     guest_name: Option<String>,
     /// The price of each night, without the taxes that are added.
     #[oai(validator(max_items = 60))]
-    night_prices: Vec<i64>,
+    night_amounts: Vec<i64>,
     /// The price of all nights, with all taxes other than those that are paid at the hotel.
-    #[oai(validator(minimum(value = "0"), maximum(value = "1000000000000")))]
-    total: i64,
+    total: Money,
 }
 
 /// The subject of a charge in an export.
@@ -247,8 +245,7 @@ struct RecordInvoice {
     #[oai(validator(max_items = 1000))]
     charge_indexes: Vec<u32>,
     /// The amount that is not paid.
-    #[oai(validator(minimum(value = "0"), maximum(value = "1000000000000")))]
-    open_amount: i64,
+    open: Money,
     /// Whether its buyer has time to pay.
     on_account: bool,
 }

@@ -34,9 +34,11 @@ impl ReservationRecord {
             }
         };
         let (id, name) = (self.reference, self.source);
+        let commission =
+            self.commission.map_or(Ok(0), |money| money.amount_in(hotel.currency, &format!("{at}/commission")))?;
         let source = match self.revision {
             Some(revision) => {
-                Source::Channel { name, id, revision, commission: self.commission.unwrap_or(0) }
+                Source::Channel { name, id, revision, commission }
             }
             None => Source::Import { id, name: Some(name) },
         };
@@ -65,6 +67,8 @@ impl ReservationRecord {
                 invalid(&format!("stays/{nth}/night_room_types"), "not a room type of this property")
             })
         };
+        let invoices = self.invoices.into_iter().flatten().enumerate();
+        let invoices = invoices.map(|(nth, one)| invoice(one, &format!("{at}/invoices/{nth}"), hotel));
         let details = ExternalDetails {
             id: self
                 .id
@@ -91,7 +95,7 @@ impl ReservationRecord {
             }),
             charges: Some(self.charges.into_iter().map(charge).collect()),
             night_rooms: self.stays.iter().map(|stay| stay.night_rooms.clone().unwrap_or_default()).collect(),
-            invoices: self.invoices.into_iter().flatten().map(invoice).collect(),
+            invoices: invoices.collect::<Result<_, _>>()?,
             is_day_use: self.stays.iter().all(|stay| stay.check_in == stay.check_out),
         };
         let stays = self
@@ -125,9 +129,9 @@ fn stay(stay: RecordStay, at: &str, hotel: &Hotel, is_day_use: bool) -> Result<E
             .map_err(|why| invalid("check_out", why.to_string()))?,
         adults: stay.adults,
         children: stay.children,
-        total: stay.total,
+        total: stay.total.amount_in(hotel.currency, &format!("{at}/total"))?,
         room: stay.room,
-        nightly: stay.night_prices,
+        nightly: stay.night_amounts,
         guest_name: stay.guest_name,
     })
 }
@@ -145,17 +149,17 @@ fn review(RecordReview { rating, title, text, author, written_at }: RecordReview
     ExternalReview { content: ReviewText { rating, title, text, author }, written_at: written_at.into() }
 }
 
-fn invoice(invoice: RecordInvoice) -> ExternalInvoice {
+fn invoice(invoice: RecordInvoice, at: &str, hotel: &Hotel) -> Result<ExternalInvoice, ApiError> {
     let dates = |dates: Vec<_>| dates.into_iter().map(api_types::contract_date).collect();
-    ExternalInvoice {
+    Ok(ExternalInvoice {
         number: invoice.number,
         issued_on: api_types::contract_date(invoice.issued_on),
         nights: dates(invoice.room_nights),
         tax_nights: dates(invoice.tax_nights),
         charges: invoice.charge_indexes,
-        open: invoice.open_amount,
+        open: invoice.open.amount_in(hotel.currency, &format!("{at}/open"))?,
         is_on_account: invoice.on_account,
-    }
+    })
 }
 
 fn charge(charge: RecordCharge) -> ExternalCharge {

@@ -1,5 +1,6 @@
 //! Writes a reservation for an export.
 
+use api_types::Money;
 use contracts::reservations::{
     BookingNumber, FeeKind, FolioItem, FolioLine, Invoiced, Note, PARTS_MAX, PaymentKind, Reservation,
     RoomStatus, Source, Stay,
@@ -39,7 +40,7 @@ impl ReservationRecord {
             reference,
             source: found.source.name().to_owned(),
             revision: channel.map(|(revision, _)| revision),
-            commission: channel.map(|(_, commission)| commission),
+            commission: channel.map(|(_, commission)| Money::new(commission, found.currency)),
             status: found.status().into(),
             created_at: found.created_at.into(),
             guest: RecordGuest {
@@ -125,8 +126,8 @@ fn stay(found: &Reservation, stay: &Stay, hotel: &Hotel, rooms: &[RoomStatus]) -
         adults: stay.adults,
         children: stay.children.clone(),
         guest_name: stay.guest_name.clone(),
-        total: totals.find(|(other, _)| other.number == stay.number)?.1,
-        night_prices,
+        total: Money::new(totals.find(|(other, _)| other.number == stay.number)?.1, found.currency),
+        night_amounts: night_prices,
     })
 }
 
@@ -179,7 +180,7 @@ fn payment(found: &Reservation, line: &FolioLine) -> Option<RecordPayment> {
     })
 }
 
-fn invoice(found: &Reservation, invoiced: &Invoiced, open_amount: i64) -> RecordInvoice {
+fn invoice(found: &Reservation, invoiced: &Invoiced, open: i64) -> RecordInvoice {
     let is_on_it = |number: u32| invoiced.lines.contains(&number);
     let nights = |is_tax: bool| {
         let lines =
@@ -198,7 +199,7 @@ fn invoice(found: &Reservation, invoiced: &Invoiced, open_amount: i64) -> Record
             .filter(|(_, (number, _))| is_on_it(*number))
             .map(|(index, _)| index)
             .collect(),
-        open_amount,
+        open: Money::new(open, found.currency),
         on_account: invoiced.is_on_account,
     }
 }
