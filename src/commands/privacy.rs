@@ -97,7 +97,7 @@ async fn vacuum(server: &mut RetryingClient<'_>) -> anyhow::Result<Vec<String>> 
 }
 
 fn summary(erased: &Value) -> String {
-    let count = |name: &str| match erased[format!("{name}s")].as_u64().unwrap_or_default() {
+    let count = |name: &str| match erased[format!("{name}_count")].as_u64().unwrap_or_default() {
         0 => None,
         1 => Some(format!("1 {name}")),
         many => Some(format!("{many} {name}s")),

@@ -75,7 +75,7 @@ async fn importing_an_export_gives_the_same_hotel() {
         )
     };
     admin
-        .put(&format!("{}/registration", paths[0]), &with("guests", json!([{"name": "Ann"}])))
+        .put(&format!("{}/registration", paths[0]), &with("people", json!([{"name": "Ann"}])))
         .await
         .expect(200);
     for (path, body) in [

@@ -14,7 +14,7 @@ async fn a_guest_finds_books_pays_and_cancels() {
     // Find the city by its Italian name, then its hotels, then the offers of one hotel.
     let cities = partner.get("/v1/cities?q=Cracovi&limit=5").await.expect(200).json();
     let city = &cities["items"][0];
-    assert_eq!((text(&city["country"]), city["hotels"].as_u64()), ("PL", Some(2)), "{city}");
+    assert_eq!((text(&city["country"]), city["hotel_count"].as_u64()), ("PL", Some(2)), "{city}");
     let query = format!("/v1/hotels?city={}&sort=price&{}", text(&city["id"]), stay.query());
     let hotels = partner.get(&query).await.expect(200).json();
     assert!(hotels["as_of"].is_string(), "{hotels}");

@@ -19,7 +19,7 @@ async fn three_adults_find_a_double_and_a_single_and_change_and_cancel_one_of_th
     let (found, offer) = (&found["items"][0], partner.offers(&inn.id, &stay).await.pop().unwrap());
     assert_eq!(json!([found["total"]["amount"], offer["total"]["amount"]]), json!([32_000, 32_000]));
     assert_eq!(
-        json!([found["offer"]["room_type"], found["offer"]["other_rooms"][0]["room_type"]]),
+        json!([found["offer"]["room_type_name"], found["offer"]["other_rooms"][0]["room_type_name"]]),
         json!(["Double", "Single"])
     );
     assert_eq!(column(&offer["parts"], "guests"), json!([2, 1]));

@@ -312,7 +312,7 @@ impl Api {
     /// Retry a refund that failed
     ///
     /// For staff of the hotel and administrators. Makes a new refund with the same amount and reason, and names it in
-    /// `retried_as` of the one that failed. Retrying that one again returns the same new refund.
+    /// `retry_id` of the one that failed. Retrying that one again returns the same new refund.
     #[oai(
         path = "/payments/:payment_id/refunds/:refund_id/retry",
         method = "post",

@@ -195,7 +195,7 @@ async fn a_partner_books_extras_with_the_offer_or_with_the_reservation() {
     let offers = format!("/v1/hotels/{}/offers?check_in={day}&check_out={}", hotel().id, day.plus_days(2));
     let plain = api.get(&partner, &offers).await.json["items"][0].clone();
     let with = api.get(&partner, &format!("{offers}&extras={parking}:2")).await.json["items"][0].clone();
-    let expected = json!([{"extra_id": parking, "name": "Parking", "quantity": 2, "date": day.to_string(), "nights": 2, "amount": 4_020}]);
+    let expected = json!([{"extra_id": parking, "name": "Parking", "quantity": 2, "date": day.to_string(), "night_count": 2, "amount": 4_020}]);
     assert_eq!(
         (&with["extras"], &with["taxes"][1]["amount"], &with["total"]["amount"]),
         (&expected, &json!(402), &json!(24_422))

@@ -11,7 +11,7 @@ fn hotels() -> group::testing::Bench<search::Search> {
     let bench = bench();
     for number in 0..12_i64 {
         let plans = vec![plan("Flexible", 10_000 + number * 500), plan("Saver", 9_000 + number * 700)];
-        let suite = room("Suite \"Łódź\"\n", 4, 2, vec![plan("{\"nights\":1}", 30_000 + number)]);
+        let suite = room("Suite \"Łódź\"\n", 4, 2, vec![plan("{\"night_count\":1}", 30_000 + number)]);
         let mut made = hotel(&format!("{number:02}"), vec![room("Double", 2, 5, plans), suite]);
         made.rating_tenths = (number * 9) as u8;
         made.taxes[0].included = number % 2 == 0;
@@ -33,8 +33,8 @@ fn expected(hotel: &FoundHotel) -> Value {
     if let Some(offer) = &hotel.offer {
         item["total"] = money(offer.total);
         item["offer"] = json!({
-            "room_type": &*offer.room_type_name,
-            "rate_plan": &*offer.rate_plan_name,
+            "room_type_name": &*offer.room_type_name,
+            "rate_plan_name": &*offer.rate_plan_name,
             "nightly_total": money(offer.nightly),
             "rooms_left": offer.rooms_left,
         });
@@ -89,7 +89,7 @@ fn a_page_has_the_documented_schema_and_the_values_that_are_found() {
             assert_eq!(item["offer"].get("free_cancellation_until").is_some(), until.is_some());
         }
         assert_eq!(body["city"]["full_name"], json!(&*found.city.full_name));
-        assert_eq!(body["city"]["hotels"], json!(found.city.hotels));
+        assert_eq!(body["city"]["hotel_count"], json!(found.city.hotels));
         assert_eq!(body["as_of"], json!(edge::Instant(found.as_of).to_string()));
         assert_eq!(page.next, found.next);
         assert!(page.json[page.cursor_at as usize..].starts_with("null,"));

@@ -54,10 +54,10 @@ async fn hotels_are_listed_page_by_page_with_their_totals() {
     assert_eq!(item["from"], json!({ "amount": 10_000, "currency": "EUR" }));
     assert_eq!((&item["city"], &item["stars"], &item["rating"]), (&json!("Munich"), &json!(3), &json!(8.0)));
     assert_eq!(item["distance_km"], json!(0.06));
-    assert_eq!(item["offer"]["rate_plan"], json!("Flexible"));
+    assert_eq!(item["offer"]["rate_plan_name"], json!("Flexible"));
     assert_eq!(item["offer"]["free_cancellation_until"], json!("2026-12-23T14:00:00Z"));
     assert!(item["id"].as_str().is_some_and(|id| id.starts_with("htl_")));
-    assert_eq!((&page["city"]["name"], &page["city"]["hotels"]), (&json!("Munich"), &json!(12)));
+    assert_eq!((&page["city"]["name"], &page["city"]["hotel_count"]), (&json!("Munich"), &json!(12)));
     assert!(page["as_of"].as_str().is_some_and(|instant| instant.ends_with('Z')), "{}", page["as_of"]);
     let mut names: Vec<Value> = Vec::new();
     let mut path = first.to_owned();
@@ -80,7 +80,7 @@ async fn cities_and_single_hotels_are_found() {
     assert_eq!(status, 200, "{cities}");
     let munich = &cities["items"][0];
     assert_eq!(
-        (&munich["id"], &munich["name"], &munich["hotels"]),
+        (&munich["id"], &munich["name"], &munich["hotel_count"]),
         (&json!("cty_2867714"), &json!("Munich"), &json!(12))
     );
     assert_eq!(munich["country"], json!("DE"));
@@ -119,7 +119,7 @@ async fn hotels_are_found_by_name_by_region_around_a_point_and_near_a_city_witho
     assert_eq!((&hotel["kind"], &hotel["full_name"]), (&json!("hotel"), &json!("Hotel 07, Munich, Germany")));
     let (_, found) = get(&api, "/v1/destinations?q=Bayern").await;
     let region = &found["items"][0];
-    assert_eq!((&region["kind"], &region["hotels"]), (&json!("region"), &json!(12)), "{found}");
+    assert_eq!((&region["kind"], &region["hotel_count"]), (&json!("region"), &json!(12)), "{found}");
     let (_, list) = get(&api, &format!("/v1/hotels?city={}", region["id"].as_str().unwrap())).await;
     assert_eq!((&list["region"], list.get("city")), (region, None));
     assert_eq!(list["items"].as_array().unwrap().len(), 12);

@@ -69,7 +69,7 @@ pub struct Refund {
     pub settled_at: Option<edge::Instant>,
     /// The refund that replaces this one, which failed.
     #[oai(skip_serializing_if_is_none)]
-    pub retried_as: Option<String>,
+    pub retry_id: Option<String>,
     /// How staff paid the guest, because the bank could not.
     #[oai(skip_serializing_if_is_none)]
     pub settled_otherwise: Option<String>,
@@ -351,7 +351,7 @@ impl Refund {
             },
             created_at: refund.created_at.into(),
             settled_at: refund.settled_at.map(Into::into),
-            retried_as: refund.retried_as.map(|refund| refund.to_string()),
+            retry_id: refund.retried_as.map(|refund| refund.to_string()),
             settled_otherwise: refund.settled_otherwise,
         }
     }

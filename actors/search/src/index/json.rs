@@ -57,23 +57,23 @@ fn with_value(json: &str, (member, next): (&str, &str), value: &impl Serialize) 
 pub(super) fn offer(room_type: &RoomType, rate_plan: &RatePlan) -> Arc<str> {
     let offer = CheapestOffer {
         room_type_id: room_type.id.to_string(),
-        room_type: room_type.name.clone(),
+        room_type_name: room_type.name.clone(),
         rate_plan_id: rate_plan.id.to_string(),
-        rate_plan: rate_plan.name.clone(),
+        rate_plan_name: rate_plan.name.clone(),
         meal_plan: rate_plan.meal_plan.map(Into::into),
-        nights: 0,
+        night_count: 0,
         nightly_total: api_types::Money::new(0, Currency::EUR),
         rooms_left: 0,
         free_cancellation_until: None,
         taxes_at_hotel: None,
         other_rooms: None,
     };
-    up_to(r#""nights":"#, &offer)
+    up_to(r#""night_count":"#, &offer)
 }
 
 /// A city up to the number of its hotels.
 pub(super) fn city(city: search::City) -> Arc<str> {
-    up_to(r#""hotels":"#, &City::from(city))
+    up_to(r#""hotel_count":"#, &City::from(city))
 }
 
 /// The JSON of `value` up to the value of its last member of a name. Quotes in strings are escaped, so that no text contains

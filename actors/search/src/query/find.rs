@@ -92,9 +92,9 @@ pub(super) fn page<'a>(
                     .others(&offer)
                     .map(|(room, plan)| OtherRoom {
                         room_type_id: room.id.to_string(),
-                        room_type: room.name.to_string(),
+                        room_type_name: room.name.to_string(),
                         rate_plan_id: plan.id.to_string(),
-                        rate_plan: plan.name.to_string(),
+                        rate_plan_name: plan.name.to_string(),
                     })
                     .collect(),
                 nightly: offer.nightly,

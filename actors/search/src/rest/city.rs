@@ -30,7 +30,7 @@ pub struct City {
     /// The time zone (IANA name).
     pub time_zone: String,
     /// The number of hotels that can be booked in this city.
-    pub hotels: u32,
+    pub hotel_count: u32,
 }
 
 impl From<found::City> for City {
@@ -46,7 +46,7 @@ impl From<found::City> for City {
             latitude: city.latitude,
             longitude: city.longitude,
             time_zone: (*city.time_zone).to_owned(),
-            hotels: city.hotels,
+            hotel_count: city.hotels,
         }
     }
 }

@@ -42,7 +42,7 @@ pub struct Destination {
     /// The number of hotels that can be booked there. Omitted for a hotel.
     #[oai(skip_serializing_if_is_none)]
     #[serde(skip_serializing_if = "Option::is_none")]
-    pub hotels: Option<u32>,
+    pub hotel_count: Option<u32>,
 }
 
 impl From<&found::City> for Destination {
@@ -56,7 +56,7 @@ impl From<&found::City> for Destination {
             country: place.country.to_string(),
             latitude: (!is_region).then_some(place.latitude),
             longitude: (!is_region).then_some(place.longitude),
-            hotels: Some(place.hotels),
+            hotel_count: Some(place.hotels),
         }
     }
 }
@@ -73,7 +73,7 @@ impl From<found::Destination> for Destination {
                 country: hotel.city.country.to_string(),
                 latitude: Some(hotel.position.0),
                 longitude: Some(hotel.position.1),
-                hotels: None,
+                hotel_count: None,
             },
         }
     }

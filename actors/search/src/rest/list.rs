@@ -89,17 +89,17 @@ pub struct CheapestOffer {
     /// The id of the room type.
     pub room_type_id: String,
     /// The name of the room type.
-    pub room_type: String,
+    pub room_type_name: String,
     /// The id of the rate plan.
     pub rate_plan_id: String,
     /// The name of the rate plan.
-    pub rate_plan: String,
+    pub rate_plan_name: String,
     /// The meals in the price. Omitted if the hotel does not state them.
     #[oai(skip_serializing_if_is_none)]
     #[serde(skip_serializing_if = "Option::is_none")]
     pub meal_plan: Option<api_types::MealPlan>,
     /// The number of nights.
-    pub nights: u32,
+    pub night_count: u32,
     /// The price of all nights and rooms, without the taxes that are not included in the prices of nights.
     pub nightly_total: api_types::Money,
     /// The number of rooms of this type that are available on every night.
@@ -125,11 +125,11 @@ pub struct OtherRoom {
     /// The id of the room type.
     pub room_type_id: String,
     /// The name of the room type.
-    pub room_type: String,
+    pub room_type_name: String,
     /// The id of the rate plan.
     pub rate_plan_id: String,
     /// The name of the rate plan.
-    pub rate_plan: String,
+    pub rate_plan_name: String,
 }
 
 /// The rating in points. `None` if there is none.

@@ -232,10 +232,13 @@ impl Api {
         check_in: Query<Option<edge::Date>>,
         /// The check-out date, at most 60 nights after `check_in`.
         check_out: Query<Option<edge::Date>>,
-        /// The number of guests in all rooms together, at least one for each room. If omitted, two, or one for each room if
+        /// The number of guests in all rooms, with the children; at least one for each room. If omitted, two, or one for each room if
         /// there are more rooms.
         #[oai(validator(minimum(value = "1"), maximum(value = "1000")))]
         guests: Query<Option<u16>>,
+        /// In place of `guests`: the number of adults, to which the `children` are added.
+        #[oai(validator(minimum(value = "1"), maximum(value = "1000")))]
+        adults: Query<Option<u16>>,
         /// The age of each child among the guests, separated by commas: `4,9`. Tourist taxes can depend on it.
         #[oai(validator(max_length = 200))]
         children: Query<Option<String>>,
@@ -270,10 +273,11 @@ impl Api {
         accept_language: Header<Option<String>>,
     ) -> Result<WrittenJson<HotelList>, ApiError> {
         let children = api_types::party::children(children.0.as_deref())?.unwrap_or_default();
+        let guests = api_types::party::guests(guests.0, adults.0, &children)?;
         let search = FindHotels {
             city: destination::place(city.0, near.0, radius_km.0)?,
             stay: stay(check_in.0, check_out.0)?,
-            guests: guests.0.unwrap_or_else(|| default_guests(rooms.0.into()) as u16 + children.len() as u16),
+            guests: guests.unwrap_or_else(|| default_guests(rooms.0.into()) as u16 + children.len() as u16),
             rooms: rooms.0,
             price_min: min_price.0,
             price_max: max_price.0,

@@ -44,10 +44,13 @@ impl Api {
         from: Query<edge::Date>,
         /// The last night, included
         to: Query<edge::Date>,
-        /// The number of guests in all rooms together, at least one for each room. If omitted, two, or one for each room if
+        /// The number of guests in all rooms, with the children; at least one for each room. If omitted, two, or one for each room if
         /// there are more rooms.
         #[oai(validator(minimum(value = "1"), maximum(value = "1000")))]
         guests: Query<Option<u16>>,
+        /// In place of `guests`: the number of adults, to which the `children` are added.
+        #[oai(validator(minimum(value = "1"), maximum(value = "1000")))]
+        adults: Query<Option<u16>>,
         /// The age of each child among the guests, separated by commas: `4,9`. Tourist taxes can depend on it.
         #[oai(validator(max_length = 200))]
         children: Query<Option<String>>,
@@ -68,7 +71,7 @@ impl Api {
         };
         let children = api_types::party::children(children.0.as_deref())?.unwrap_or_default();
         let otherwise = default_guests(rooms.0.into()) as u16 + children.len() as u16;
-        let guests = guests.0.unwrap_or(otherwise);
+        let guests = api_types::party::guests(guests.0, adults.0, &children)?.unwrap_or(otherwise);
         let request = GetNightPrices { hotel, from, nights, guests, rooms: rooms.0, children };
         let found = self.0.call(&caller, request).await?;
         let items = found.nights.into_iter().map(|night| HotelNight::new(night, found.currency));

@@ -60,7 +60,7 @@ pub struct BookedExtra {
     /// The number of nights. Absent if it is charged once.
     #[oai(skip_serializing_if_is_none)]
     #[serde(skip_serializing_if = "Option::is_none")]
-    pub nights: Option<u32>,
+    pub night_count: Option<u32>,
     /// Its price for all of these, in minor units, without a tax that is added.
     pub amount: i64,
 }
@@ -73,7 +73,7 @@ impl BookedExtra {
             name: booked.extra.name.clone(),
             quantity: booked.quantity,
             date: crate::date(booked.from),
-            nights: booked.extra.per.is_nightly().then_some(booked.charges.into()),
+            night_count: booked.extra.per.is_nightly().then_some(booked.charges.into()),
             amount: booked.price(quote.currency),
         };
         (!quote.extras.is_empty()).then(|| quote.extras.iter().map(convert).collect())

@@ -34,9 +34,38 @@ pub fn children(text: Option<&str>) -> Result<Option<Vec<u8>>, ApiError> {
     text.split(',').filter(|part| !part.trim().is_empty()).map(age).collect::<Result<_, _>>().map(Some)
 }
 
+/// The number of all guests, from the query parameter `guests` or `adults`.
+///
+/// # Errors
+/// 400 if both are given and disagree.
+pub fn guests<N>(guests: Option<N>, adults: Option<N>, children: &[u8]) -> Result<Option<N>, ApiError>
+where
+    N: Copy + PartialEq + From<u8> + std::ops::Add<Output = N>,
+{
+    let Some(adults) = adults else { return Ok(guests) };
+    let all = adults + N::from(u8::try_from(children.len()).unwrap_or(u8::MAX));
+    if guests.is_some_and(|guests| guests != all) {
+        return Err(ApiError::invalid("/adults", "must be `guests` without the `children`; one of the two is enough"));
+    }
+    Ok(Some(all))
+}
+
 #[cfg(test)]
 mod tests {
     use super::*;
+
+    #[test]
+    fn guests_are_the_adults_with_the_children() {
+        for (given, adults, expected) in [
+            (None, None, Some(None)),
+            (Some(3_u16), None, Some(Some(3))),
+            (None, Some(2), Some(Some(4))),
+            (Some(4), Some(2), Some(Some(4))),
+            (Some(2), Some(2), None),
+        ] {
+            assert_eq!(guests(given, adults, &[4, 9]).ok(), expected, "{given:?} {adults:?}");
+        }
+    }
 
     #[test]
     fn ages_are_parsed_or_refused() {

@@ -11,7 +11,7 @@ use crate::buyer::postal_address;
 #[oai(rename = "RegistrationForm", skip_serializing_if_is_none)]
 pub struct Registration {
     /// The people who stay; at most as many as are booked. The first signs the form.
-    #[oai(validator(min_items = 1, max_items = 1000))]
+    #[oai(rename = "people", validator(min_items = 1, max_items = 1000))]
     pub guests: Vec<RegisteredGuest>,
     /// Street and number of the first guest's home.
     #[oai(validator(min_length = 1, max_length = 200))]

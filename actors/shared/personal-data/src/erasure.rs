@@ -50,10 +50,13 @@ pub struct Erased {
     /// Whether an account was closed
     pub account: bool,
     /// The number of reservations that were anonymised
+    #[oai(rename = "reservation_count")]
     pub reservations: u32,
     /// The number of payments that were anonymised
+    #[oai(rename = "payment_count")]
     pub payments: u32,
     /// The number of reviews that were removed
+    #[oai(rename = "review_count")]
     pub reviews: u32,
     /// The data that stays
     pub kept: Vec<Kept>,

@@ -18,7 +18,7 @@ pub struct Export {
     /// The account with this address. Absent for the managers of hotels
     account: Option<ExportedAccount>,
     /// The properties to whose staff the address is invited
-    invited_to: Vec<String>,
+    invited_hotel_ids: Vec<String>,
     /// Whether an account has requested the address as its new one
     is_pending_address: bool,
     /// The reservations with this address, and those that the account has made, the oldest first
@@ -178,7 +178,7 @@ impl PersonalData {
                 passkeys,
                 created_at: account.created_at.into(),
             }),
-            invited_to: invitations.iter().map(|(hotel, _)| hotel.to_string()).collect(),
+            invited_hotel_ids: invitations.iter().map(|(hotel, _)| hotel.to_string()).collect(),
             is_pending_address,
             reservations: own.into_iter().map(reservation).collect(),
             former_reservation_ids: former.iter().map(|found| found.reservation.id.to_string()).collect(),

@@ -50,6 +50,8 @@ impl<W: Write> Rows<W> {
                 "children" => list(&stay["children"]).len().to_string(),
                 "total" => decimal(total, minor_digits(self.currency)),
                 "paid" => decimal(paid, minor_digits(self.currency)),
+                "room_type" => text(&stay["room_type_name"]),
+                "room" => text(&stay["room_number"]),
                 name => text(&stay[name]),
             }))?;
         }

@@ -73,7 +73,7 @@ function amount({ amount: number, currency }) {
 }
 
 const refunds = () => list("Failed refunds", "payments?needs_attention=true", ["Paid", "Payment", "Refund", "Actions"], (payment, again) => {
-  const failed = payment.refunds.filter((refund) => refund.status === "failed" && !refund.retried_as);
+  const failed = payment.refunds.filter((refund) => refund.status === "failed" && !refund.retry_id);
   // The hotel took this money itself, and pays it back itself.
   const byHotel = ["Cash", "Card, at the hotel"].includes(payment.method);
   const retry = (refund) => doing(async () => {

@@ -93,6 +93,9 @@ pub(super) struct ListOffers {
     /// The number of guests in all rooms together, with the children. Two adults by default.
     #[schemars(range(min = 1, max = 1000))]
     guests: Option<u16>,
+    /// In place of `guests`: the number of adults, without the children.
+    #[schemars(range(min = 1, max = 1000))]
+    adults: Option<u16>,
     /// The number of rooms. One by default. The last offer combines different rooms if that is cheapest.
     #[schemars(range(min = 1, max = 50))]
     rooms: Option<u16>,
@@ -194,7 +197,12 @@ impl Call for ListOffers {
     type Reply = Offers;
 
     async fn call(self, visit: &Visit) -> Result<Offers, Failed> {
-        let Self { hotel_id, check_in, check_out, guests, rooms, children, promo_code, extras } = self;
+        let Self { hotel_id, check_in, check_out, guests, adults, rooms, children, promo_code, extras } = self;
+        let with_children = adults.map(|adults| adults.saturating_add(children.len() as u16));
+        if guests.zip(with_children).is_some_and(|(guests, all)| guests != all) {
+            return Err(Failed::new("`guests` is not `adults` with the children.", "Pass only one of the two."));
+        }
+        let guests = guests.or(with_children);
         let extra = |ExtraChoice { extra_id, quantity }| {
             quantity.map_or_else(|| extra_id.clone(), |quantity| format!("{extra_id}:{quantity}"))
         };

@@ -32,7 +32,7 @@ struct City {
     #[serde(rename(deserialize = "full_name"))]
     name: String,
     /// How many hotels can be booked there.
-    hotels: u32,
+    hotel_count: u32,
 }
 
 #[derive(Deserialize)]
@@ -81,7 +81,7 @@ struct Destination {
     name: String,
     /// How many hotels can be booked in a city or a region.
     #[serde(skip_serializing_if = "Option::is_none")]
-    hotels: Option<u32>,
+    hotel_count: Option<u32>,
 }
 
 impl Call for SearchDestinations {
@@ -121,6 +121,9 @@ pub(super) struct SearchHotels {
     /// The number of guests in all rooms together, with the children. Two by default.
     #[schemars(range(min = 1, max = 1000))]
     guests: Option<u16>,
+    /// In place of `guests`: the number of adults, without the children.
+    #[schemars(range(min = 1, max = 1000))]
+    adults: Option<u16>,
     /// The age of each child at check-in, such as `[1, 14]`.
     #[serde(default)]
     #[schemars(inner(range(max = 17)))]
@@ -225,7 +228,7 @@ struct HotelItem {
 
 #[derive(Deserialize)]
 struct CheapestOffer {
-    room_type: String,
+    room_type_name: String,
     free_cancellation_until: Option<String>,
 }
 
@@ -276,6 +279,7 @@ impl SearchHotels {
             ("check_in", self.check_in.clone()),
             ("check_out", self.check_out.clone()),
             ("guests", self.guests.map(|guests| guests.to_string())),
+            ("adults", self.adults.map(|adults| adults.to_string())),
             ("children", joined(self.children.iter().map(u8::to_string).collect())),
             ("rooms", self.rooms.map(|rooms| rooms.to_string())),
             ("stars", joined(self.stars.iter().map(u8::to_string).collect())),
@@ -292,7 +296,7 @@ impl From<HotelItem> for HotelFound {
     fn from(item: HotelItem) -> Self {
         let night_from = item.total.is_none().then(|| item.from.text());
         let (room, free_cancellation_until) =
-            item.offer.map_or((None, None), |offer| (Some(offer.room_type), offer.free_cancellation_until));
+            item.offer.map_or((None, None), |offer| (Some(offer.room_type_name), offer.free_cancellation_until));
         Self {
             hotel_id: item.id,
             name: item.name,

@@ -32,7 +32,7 @@ public final class Journey {
                                   .build();
 
         CityMatch city = auberge.cities().list(new ListCitiesParams().q("Monaco di Bav").limit(1)).items().get(0);
-        System.out.println("city: " + city.fullName() + ", with " + city.hotels() + " hotels");
+        System.out.println("city: " + city.fullName() + ", with " + city.hotelCount() + " hotels");
 
         LocalDate checkIn = LocalDate.now().plusDays(30);
         LocalDate checkOut = checkIn.plusDays(2);

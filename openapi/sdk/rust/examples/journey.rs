@@ -24,7 +24,7 @@ async fn main() -> Result<(), Box<dyn Error>> {
     let search = ListCitiesParams { q: Some("Monaco di Bav".into()), limit: Some(1) };
     let cities = client.cities().list(&search).await?;
     let city = cities.items.first().ok_or("no such city")?;
-    println!("city: {}, with {} hotels", city.full_name, city.hotels);
+    println!("city: {}, with {} hotels", city.full_name, city.hotel_count);
 
     let today = Timestamp::now().to_zoned_datetime(TimeZone::UTC).date();
     let (check_in, check_out) = ((today + 30.days()).to_string(), (today + 32.days()).to_string());

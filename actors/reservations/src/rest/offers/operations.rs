@@ -35,10 +35,13 @@ impl Api {
         check_in: Parameter<edge::Date>,
         /// The check-out date
         check_out: Parameter<edge::Date>,
-        /// The number of guests in all rooms together, at least one for each room. If omitted, two, or one for each room if
+        /// The number of guests in all rooms, with the children; at least one for each room. If omitted, two, or one for each room if
         /// there are more rooms; with `reservation_id`, the booked adults and the children.
         #[oai(validator(minimum(value = "1"), maximum(value = "1000")))]
         guests: Parameter<Option<u32>>,
+        /// In place of `guests`: the number of adults, to which the `children` are added.
+        #[oai(validator(minimum(value = "1"), maximum(value = "1000")))]
+        adults: Parameter<Option<u32>>,
         /// The age of each child among the guests, separated by commas: `4,9`. Prices and tourist taxes can depend on it. If omitted with
         /// `reservation_id`, the children stay, unless `guests` leaves no adult beside them.
         #[oai(validator(max_length = 200))]
@@ -85,13 +88,16 @@ impl Api {
             ),
             None => GetOffers::new(hotel, stay, default_guests(rooms.0.unwrap_or(1)), 1),
         };
+        // With `adults` alone, the children of a reservation stay.
+        let children = children.or_else(|| adults.0.and(unnamed.children.clone()));
+        let guests = api_types::party::guests(guests.0, adults.0, children.as_deref().unwrap_or_default())?;
         let request = GetOffers {
             hotel,
             stay,
             promo_code: promo_code.0,
             extras,
             overrides_restrictions: override_restrictions.0.unwrap_or(false),
-            ..unnamed.with_party(guests.0, rooms.0, children)
+            ..unnamed.with_party(guests, rooms.0, children)
         };
         let (Shared { client, attempts, offers: seal, .. }, address) = (&self.0, ClientAddress::of(http));
         let found = visitor::promo_codes::offers(client, &caller.call(), attempts, address, request).await?;

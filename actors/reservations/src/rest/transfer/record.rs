@@ -78,7 +78,7 @@ struct RecordExtra {
     from: edge::Date,
     /// The number of daily charges.
     #[oai(validator(minimum(value = "1"), maximum(value = "60")))]
-    charges: u8,
+    charge_count: u8,
 }
 
 /// A review in an export. After an import it waits for an operator's decision.
@@ -127,19 +127,19 @@ struct RecordGuest {
 struct RecordStay {
     /// The name of the room type that is booked.
     #[oai(validator(max_length = 80))]
-    room_type: String,
+    room_type_name: String,
     /// The name of the rate plan; by default the first.
     #[oai(validator(max_length = 80))]
-    rate_plan: Option<String>,
+    rate_plan_name: Option<String>,
     /// The number of the room of its last night.
     #[oai(validator(max_length = 20))]
-    room: Option<String>,
+    room_number: Option<String>,
     /// The number of its room on each night, if it has changed rooms.
     #[oai(validator(max_items = 60, max_length = 20))]
-    night_rooms: Option<Vec<String>>,
+    night_room_numbers: Option<Vec<String>>,
     /// The name of the room type of each night, if any night is in another than the booked one.
     #[oai(validator(max_items = 60, max_length = 80))]
-    night_room_types: Option<Vec<String>>,
+    night_room_type_names: Option<Vec<String>>,
     /// The date of arrival.
     check_in: edge::Date,
     /// The date of departure; that of the arrival for a day use.

@@ -43,7 +43,7 @@ func journey(ctx context.Context) error {
 		return errors.New("no such city")
 	}
 	city := cities.Items[0]
-	fmt.Printf("city: %s, with %d hotels\n", city.FullName, city.Hotels)
+	fmt.Printf("city: %s, with %d hotels\n", city.FullName, city.HotelCount)
 
 	checkIn := time.Now().AddDate(0, 0, 30).Format(date)
 	checkOut := time.Now().AddDate(0, 0, 32).Format(date)

@@ -62,9 +62,9 @@ impl ReservationRecord {
             let id = |name: &String| {
                 hotel.room_types.iter().find(|known| known.name == *name).map(|known| known.id)
             };
-            let ids: Option<Vec<_>> = stay.night_room_types.iter().flatten().map(id).collect();
+            let ids: Option<Vec<_>> = stay.night_room_type_names.iter().flatten().map(id).collect();
             ids.ok_or_else(|| {
-                invalid(&format!("stays/{nth}/night_room_types"), "not a room type of this property")
+                invalid(&format!("stays/{nth}/night_room_type_names"), "not a room type of this property")
             })
         };
         let invoices = self.invoices.into_iter().flatten().enumerate();
@@ -94,7 +94,7 @@ impl ReservationRecord {
                 submitted_at: self.created_at.into(),
             }),
             charges: Some(self.charges.into_iter().map(charge).collect()),
-            night_rooms: self.stays.iter().map(|stay| stay.night_rooms.clone().unwrap_or_default()).collect(),
+            night_rooms: self.stays.iter().map(|stay| stay.night_room_numbers.clone().unwrap_or_default()).collect(),
             invoices: invoices.collect::<Result<_, _>>()?,
             is_day_use: self.stays.iter().all(|stay| stay.check_in == stay.check_out),
         };
@@ -117,10 +117,10 @@ impl ReservationRecord {
 
 fn stay(stay: RecordStay, at: &str, hotel: &Hotel, is_day_use: bool) -> Result<ExternalStay, ApiError> {
     let invalid = |member: &str, why: String| ApiError::invalid(format!("{at}/{member}"), why);
-    let room_type = hotel.room_types.iter().find(|known| known.name == stay.room_type);
+    let room_type = hotel.room_types.iter().find(|known| known.name == stay.room_type_name);
     let room_type =
-        room_type.ok_or_else(|| invalid("room_type", "not a room type of this property".to_owned()))?;
-    let plan = room_type.rate_plans.iter().find(|known| Some(&known.name) == stay.rate_plan.as_ref());
+        room_type.ok_or_else(|| invalid("room_type_name", "not a room type of this property".to_owned()))?;
+    let plan = room_type.rate_plans.iter().find(|known| Some(&known.name) == stay.rate_plan_name.as_ref());
     let check_out = api_types::contract_date(stay.check_out).plus_days(is_day_use.into());
     Ok(ExternalStay {
         room_type: room_type.id,
@@ -130,7 +130,7 @@ fn stay(stay: RecordStay, at: &str, hotel: &Hotel, is_day_use: bool) -> Result<E
         adults: stay.adults,
         children: stay.children,
         total: stay.total.amount_in(hotel.currency, &format!("{at}/total"))?,
-        room: stay.room,
+        room: stay.room_number,
         nightly: stay.night_amounts,
         guest_name: stay.guest_name,
     })
@@ -138,7 +138,7 @@ fn stay(stay: RecordStay, at: &str, hotel: &Hotel, is_day_use: bool) -> Result<E
 
 /// `None` if the price list no longer has it.
 fn extra(
-    RecordExtra { name, amount, quantity, from, charges }: RecordExtra,
+    RecordExtra { name, amount, quantity, from, charge_count: charges }: RecordExtra,
     hotel: &Hotel,
 ) -> Option<BookedExtra> {
     let extra = Extra { amount, ..hotel.extras.iter().find(|listed| listed.name == name)?.clone() };

@@ -115,12 +115,12 @@ fn stay(found: &Reservation, stay: &Stay, hotel: &Hotel, rooms: &[RoomStatus]) -
     let has_other_type = nights.iter().any(|night| night.occupied_type() != last.room_type);
     let type_names = nights.iter().map(|night| Some(type_of(night.occupied_type())?.name.clone()));
     Some(RecordStay {
-        night_room_types: type_names.collect::<Option<_>>().filter(|_| has_other_type),
-        night_rooms: has_moved
+        night_room_type_names: type_names.collect::<Option<_>>().filter(|_| has_other_type),
+        night_room_numbers: has_moved
             .then(|| nights.iter().map(|night| number(night.room).unwrap_or_default()).collect()),
-        room_type: room_type.name.clone(),
-        rate_plan: room_type.rate_plan(last.rate_plan).map(|plan| plan.name.clone()),
-        room: number(last.room),
+        room_type_name: room_type.name.clone(),
+        rate_plan_name: room_type.rate_plan(last.rate_plan).map(|plan| plan.name.clone()),
+        room_number: number(last.room),
         check_in: api_types::date(stay.check_in()),
         check_out: api_types::date(stay.check_out().min(end)),
         adults: stay.adults,
@@ -206,7 +206,7 @@ fn invoice(found: &Reservation, invoiced: &Invoiced, open: i64) -> RecordInvoice
 
 fn extra(booked: &BookedExtra) -> RecordExtra {
     let BookedExtra { extra, quantity, from, charges } = booked.clone();
-    RecordExtra { name: extra.name, amount: extra.amount, quantity, from: api_types::date(from), charges }
+    RecordExtra { name: extra.name, amount: extra.amount, quantity, from: api_types::date(from), charge_count: charges }
 }
 
 impl From<Review> for RecordReview {
