@@ -211,3 +211,23 @@ async fn two_rooms_are_booked_without_paying_moved_and_reduced_to_one() {
     }
     inn.close().await;
 }
+
+#[tokio::test]
+async fn a_combination_of_rooms_has_an_offer_id_of_its_own() {
+    let inn = Inn::open().await;
+    let (caller, stay) = (&inn.partner, Stay::from_day(30, 2));
+    let party = json!({
+        "hotel_id": inn.id, "check_in": stay.check_in, "check_out": stay.check_out, "adults": 3, "rooms": 2,
+    });
+    let found = done(caller, "list_offers", party).await;
+    let offers = found["offers"].as_array().unwrap();
+    let (combination, equal_rooms) = offers.split_last().unwrap();
+    assert_eq!(combination["total"], "320.00 PLN");
+    assert!(equal_rooms.iter().all(|offer| offer["offer_id"] != combination["offer_id"]), "{found}");
+    let order = json!({
+        "offer_id": combination["offer_id"], "total": combination["total"],
+        "guest": { "name": "Ann", "email": "ann@guest.example" },
+    });
+    assert_eq!(done(caller, "reserve_room", order).await["total"], combination["total"]);
+    inn.close().await;
+}

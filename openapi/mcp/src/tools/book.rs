@@ -68,7 +68,7 @@ impl Call for ReserveRoom {
         }
         let mut fresh = Vec::new();
         for offer in &offers {
-            fresh.push(self.fresh(visit, offer).await?);
+            fresh.push(Self::fresh(visit, offer).await?);
         }
         let total =
             Money { amount: fresh.iter().map(|item| item.total.amount).sum(), ..fresh[0].total.clone() }
@@ -91,13 +91,11 @@ impl Call for ReserveRoom {
 
 impl ReserveRoom {
     /// The offer as it is now.
-    async fn fresh(&self, visit: &Visit, offer: &OfferId) -> Result<hotel::OfferItem, Failed> {
+    async fn fresh(visit: &Visit, offer: &OfferId) -> Result<hotel::OfferItem, Failed> {
         let OfferId { hotel_id, check_in, check_out, guests, rooms, options, .. } = offer.clone();
         let found =
             hotel::offers(visit, &hotel_id, check_in, check_out, Some(guests), Some(rooms), &options).await?;
-        // A combination has the ids of its first room, and another total than equal rooms of that kind.
-        let same = found.items.into_iter().filter(|item| item.rate_plan_id == offer.rate_plan_id);
-        same.min_by_key(|item| item.total.text() != self.total.trim()).ok_or_else(|| {
+        found.items.into_iter().find(|item| item.has_rooms_of(offer)).ok_or_else(|| {
             Failed::new(
                 "Nothing was reserved: this room is no longer available.",
                 "Call list_offers again, and tell the guest what is available now.",

@@ -3,7 +3,7 @@
 use rmcp::schemars::{self, JsonSchema};
 use serde::{Deserialize, Serialize};
 
-use super::offer_id::{OfferId, Options};
+use super::offer_id::{self, OfferId, Options, Part};
 use super::terms::{Cancellation, PaymentTerms};
 use super::{Call, Effect};
 use crate::endpoint::Visit;
@@ -177,7 +177,7 @@ pub(super) struct OfferItem {
     payment: PaymentTerms,
     time_zone: String,
     /// Only for different rooms.
-    pub parts: Option<serde::de::IgnoredAny>,
+    pub parts: Option<Vec<Part>>,
     /// The sealed offer.
     pub offer: String,
 }
@@ -237,9 +237,19 @@ pub(super) async fn offers(
 }
 
 impl OfferItem {
+    /// Whether it has the rooms of this id.
+    pub(super) fn has_rooms_of(&self, id: &OfferId) -> bool {
+        self.rate_plan_id == id.rate_plan_id && self.parts_in_id() == id.parts
+    }
+
+    fn parts_in_id(&self) -> String {
+        offer_id::parts(self.parts.as_deref().unwrap_or_default())
+    }
+
     fn shown(self, hotel_id: &str, options: &Options) -> Offer {
         let id = OfferId {
             hotel_id: hotel_id.to_owned(),
+            parts: self.parts_in_id(),
             room_type_id: self.room_type_id,
             rate_plan_id: self.rate_plan_id,
             check_in: self.check_in,
