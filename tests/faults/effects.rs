@@ -22,7 +22,7 @@ async fn an_effect_during_which_the_process_died_twice_is_parked() {
     let room = admin.post(&format!("{hotel}/rooms"), &room).await.expect(201).json();
     let url = format!("http://{}/feed.ics", portal.local_addr().unwrap());
     let feed = json!({"room_id": room["id"], "channel": "Portal", "url": url});
-    admin.post(&format!("{hotel}/feeds"), &feed).await.expect(200);
+    admin.post(&format!("{hotel}/feeds"), &feed).await.expect(201);
 
     // An orderly stop does not count.
     for end in [TestServer::stop, TestServer::kill, TestServer::kill] {

@@ -88,7 +88,7 @@ async fn importing_an_export_gives_the_same_hotel() {
     admin
         .post(&format!("{}/notes", paths[0]), &json!({"text": "Likes room 1", "about_guest": true}))
         .await
-        .expect(204);
+        .expect(201);
     admin
         .post(&format!("{}/cancel", paths[1]), &json!({"penalty": {"amount": 5_000, "currency": "PLN"}}))
         .await

@@ -80,7 +80,7 @@ pub use response::{
 pub use scope::Scope;
 pub use server::{
     BindError, BoundServer, CertificateError, ConnectionLimits, FastAnswer, FastPath, InProcess,
-    OwnErrorFormat, PlainRequest, Redirect, Server, Settings, ShutdownSignal, Tls, policy_with_form_actions,
+    OwnErrorFormat, PlainRequest, Redirect, Server, Settings, ShutdownSignal, Tls, path_segment, policy_with_form_actions,
     set_once,
 };
 pub use versions::{ApiVersion, Deprecation};

@@ -6,7 +6,7 @@ use contracts::users::{
     AcceptInvitations, InviteStaff, ListStaff, RemoveStaff, RevokeInvitation, SetStaffRole, check_email,
 };
 use domain::HotelId;
-use edge::{ApiError, Json, MergePatch, NoContent, SignedIn};
+use edge::{ApiError, Created, Json, MergePatch, NoContent, SignedIn};
 use group::Client;
 use poem_openapi::param::Path;
 use poem_openapi::{Enum, Object, OpenApi};
@@ -140,7 +140,7 @@ impl StaffApi {
 
     /// Invite somebody to the staff of a property
     ///
-    /// By mail. The invitation is valid for 14 days; whoever accepts it gets the role.
+    /// By mail. The invitation is valid for 14 days; whoever accepts it gets the role. Its address identifies it.
     #[oai(path = "/properties/:hotel_id/invitations", method = "post", operation_id = "inviteStaff")]
     async fn invite(
         &self,
@@ -148,12 +148,18 @@ impl StaffApi {
         /// The property
         hotel_id: Path<String>,
         new: Json<InvitationCreate>,
-    ) -> Result<NoContent, ApiError> {
+    ) -> Result<Created<Invitation>, ApiError> {
         let hotel = api_types::id_in_path::<HotelId>(&hotel_id)?;
         let InvitationCreate { email, role } = new.0;
         let request = InviteStaff { hotel, email: email.trim().to_owned(), role: role.into() };
         self.client.call(&caller.call(), request).await.map_err(failed)?;
-        Ok(NoContent)
+        let staff = self.client.call(&caller.call(), ListStaff { hotel }).await.map_err(failed)?;
+        let key = domain::email::key(email.trim());
+        let sent = staff.invitations.into_iter().find(|sent| domain::email::key(&sent.email) == key);
+        // A retry can come after the invitation was accepted or revoked. It has then expired.
+        let expires_at = sent.map_or_else(protocol::Timestamp::wall_clock, |sent| sent.expires_at).into();
+        let location = format!("/v1/properties/{hotel}/invitations/{}", edge::path_segment(email.trim()));
+        Ok(Created::new(location, 1, Invitation { email: email.trim().to_owned(), expires_at, role }))
     }
 
     /// Accept invitations

@@ -167,18 +167,20 @@ impl InProcess {
 
 /// A path of segments, each percent-encoded: none can lead to another operation.
 fn encoded(segments: &[&str]) -> String {
-    let mut path = String::new();
-    for segment in segments {
-        path.push('/');
-        for byte in segment.bytes() {
-            if byte.is_ascii_alphanumeric() || b"-_~".contains(&byte) {
-                path.push(byte.into());
-            } else {
-                path.push_str(&format!("%{byte:02X}"));
-            }
+    segments.iter().flat_map(|segment| ["/".to_owned(), path_segment(segment)]).collect()
+}
+
+/// A text as one segment of a path, percent-encoded.
+pub fn path_segment(text: &str) -> String {
+    let mut segment = String::new();
+    for byte in text.bytes() {
+        if byte.is_ascii_alphanumeric() || b"-_~".contains(&byte) {
+            segment.push(byte.into());
+        } else {
+            segment.push_str(&format!("%{byte:02X}"));
         }
     }
-    path
+    segment
 }
 
 #[cfg(test)]

@@ -98,6 +98,23 @@ struct NoteCreate {
     about_guest: bool,
 }
 
+/// A note for colleagues.
+#[derive(Object)]
+struct ReservationNote {
+    /// Identifies it within the reservation.
+    id: String,
+    /// The reservation.
+    reservation_id: String,
+    /// When it was written.
+    at: edge::Instant,
+    /// The user or client that wrote it.
+    by: String,
+    /// The note.
+    text: String,
+    /// Whether it is about the guest. Only such notes can be removed.
+    about_guest: bool,
+}
+
 /// An entry in the history of a reservation.
 #[derive(Debug, Clone, Object)]
 struct HistoryEntry {
@@ -229,12 +246,18 @@ impl Api {
         /// The reservation
         reservation_id: Path<String>,
         new: Json<NoteCreate>,
-    ) -> Result<NoContent, ApiError> {
+    ) -> Result<Created<ReservationNote>, ApiError> {
         let reservation = api_types::id_in_path(&reservation_id)?;
         let (is_about_guest, text) =
             (new.0.about_guest, prose(Some(new.0.text), "/text")?.unwrap_or_default());
-        self.0.call(&caller.call(), AddNote { reservation, text, is_about_guest }).await?;
-        Ok(NoContent)
+        self.0.call(&caller.call(), AddNote { reservation, text: text.clone(), is_about_guest }).await?;
+        let notes = self.0.call(&caller.call(), ListNotes { reservation }).await?;
+        let added = notes.into_iter().rfind(|note| note.text == text && note.is_about_guest == is_about_guest);
+        let Note { at, by, .. } = added.ok_or_else(|| ApiError::not_found("The note has been removed since."))?;
+        let (id, reservation_id) = (at.millis().to_string(), reservation.to_string());
+        let location = format!("/v1/reservations/{reservation_id}/notes/{id}");
+        let note = ReservationNote { id, reservation_id, at: at.into(), by, text, about_guest: is_about_guest };
+        Ok(Created::new(location, 1, note))
     }
 
     /// List the latest changes of the calendars

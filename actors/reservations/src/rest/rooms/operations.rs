@@ -255,7 +255,8 @@ impl Api {
     /// Take a room out of order
     ///
     /// Each night takes one room of the inventory, and the room's stays get other rooms. 409 `sold-out` if a night has no room left;
-    /// 409 `room-taken` if guests are in it, or staff has chosen it for a stay.
+    /// 409 `room-taken` if guests are in it, or staff has chosen it for a stay. The response is the room, whose `outages` have the
+    /// period; its first night identifies it.
     #[oai(
         path = "/properties/:hotel_id/rooms/:room_id/outages",
         method = "post",
@@ -269,13 +270,15 @@ impl Api {
         /// The room
         room_id: Path<String>,
         new: Json<RoomOutageCreate>,
-    ) -> Result<WithETag<Room>, ApiError> {
+    ) -> Result<Created<Room>, ApiError> {
         let (hotel, room) = (api_types::id_in_path(&hotel_id)?, api_types::id_in_path(&room_id)?);
         let nights =
             Nights { from: api_types::contract_date(new.0.from), to: api_types::contract_date(new.0.to) };
         let reason = line(Some(new.0.reason.0), "/reason")?.unwrap_or_default();
         self.0.call(&caller.call(), AddOutage { hotel, room, nights, reason }).await?;
-        self.read(&caller, hotel, room).await
+        let WithETag { etag, value } = self.read(&caller, hotel, room).await?;
+        let location = format!("/v1/properties/{hotel}/rooms/{room}/outages/{}", new.0.from);
+        Ok(Created { location, etag, value })
     }
 
     /// Return a room to service
