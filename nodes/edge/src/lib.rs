@@ -23,6 +23,7 @@
 //! - access tokens are forwarded: the group that receives the call verifies them. Here they are read only to tell clients apart,
 //!   for limits of requests and for cursors, and to refuse those without a scope that the operation documents;
 //! - every POST honours `Idempotency-Key`, unless its reply is a [`Secret`];
+//! - a `PATCH` or `PUT` accepts the body of the `GET` of its path, and refuses other values of its read-only members;
 //! - a write that does not declare `If-Match` refuses it.
 //!
 //! Deliberately absent: everything about hotels; sessions of pages; the rights on single resources.
@@ -80,7 +81,7 @@ pub use response::{
 pub use scope::Scope;
 pub use server::{
     BindError, BoundServer, CertificateError, ConnectionLimits, FastAnswer, FastPath, InProcess,
-    OwnErrorFormat, PlainRequest, Redirect, Server, Settings, ShutdownSignal, Tls, path_segment, policy_with_form_actions,
+    OwnErrorFormat, PlainRequest, Redirect, Server, Settings, ShutdownSignal, Tls, WrittenBack, path_segment, policy_with_form_actions,
     set_once,
 };
 pub use versions::{ApiVersion, Deprecation};

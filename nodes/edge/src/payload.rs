@@ -172,7 +172,7 @@ impl<'a, T: ParseFromJSON, const IS_PATCH: bool> ApiExtractor<'a> for Unchecked<
     }
 }
 
-fn check_patch_type(request: &Request) -> Result<(), ContentTypeError> {
+pub(crate) fn check_patch_type(request: &Request) -> Result<(), ContentTypeError> {
     check_content_type(request)?;
     let named = request.content_type().map(media_type).unwrap_or_default();
     let is_known = MERGE_PATCH.iter().any(|known| named.eq_ignore_ascii_case(known));

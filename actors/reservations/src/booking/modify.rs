@@ -40,7 +40,10 @@ pub(crate) fn modify(turn: &mut Turn<'_, Reservations>, request: Modify) -> Resu
     }
     let is_stay = |number| reservation.stays.iter().any(|stay| stay.number == number);
     for (number, name) in &request.guest_names {
-        check_guest_name(name.as_deref(), is_stay(*number))?;
+        // A reservation that is written back lists its cancelled rooms too.
+        let is_as_cancelled =
+            reservation.cancelled_stays.iter().any(|stay| stay.number == *number && stay.guest_name == *name);
+        check_guest_name(name.as_deref(), is_stay(*number) || is_as_cancelled)?;
     }
     // No writes above this line, no refusals below it.
     let before = reservation.clone();

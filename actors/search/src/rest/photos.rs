@@ -181,6 +181,22 @@ impl PhotosApi {
         Ok(Created::new(location, photo.version.into(), photo.into()))
     }
 
+    /// Get a photo
+    #[oai(path = "/properties/:hotel_id/photos/:photo_id", method = "get", operation_id = "getPropertyPhoto")]
+    async fn get(
+        &self,
+        #[oai(scope = "scope::HOTEL_READ")] caller: SignedIn,
+        /// The property
+        hotel_id: Path<String>,
+        /// The photo
+        photo_id: Path<String>,
+    ) -> Result<WithETag<PropertyPhoto>, ApiError> {
+        let (hotel, photo) = (api_types::id_in_path(&hotel_id)?, api_types::id_in_path(&photo_id)?);
+        self.authorize(&caller, hotel).await?;
+        let photo = found(self.call(&caller.call(), ListPhotos { hotel }).await?, photo)?;
+        Ok(WithETag::new(photo.version.into(), photo.into()))
+    }
+
     /// Change a photo
     ///
     /// Its description, its room type, or its place among the photos of the property.

@@ -10,6 +10,7 @@ mod lint;
 mod operations;
 mod responses;
 mod schemas;
+mod write_back;
 mod yaml;
 
 use std::collections::{BTreeMap, BTreeSet, HashMap};
@@ -135,6 +136,7 @@ impl OpenApiDocuments {
         document["servers"] = json!([{ "url": url.unwrap_or("/"), "x-internal": false }]);
         self.dictionary.describe(&mut document["info"], url);
         schemas::correct(&mut document, &self.dictionary);
+        write_back::describe(&mut document);
         let mut components = document["components"].take();
         let has_problems = components["schemas"]["Problem"].is_object();
         if has_problems {

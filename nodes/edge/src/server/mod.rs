@@ -24,6 +24,7 @@ mod socket;
 mod tls;
 mod unsent;
 mod weights;
+mod write_back;
 
 pub use bind::{BindError, BoundServer};
 pub use connections::ConnectionLimits;
@@ -34,6 +35,7 @@ pub use in_process::{InProcess, path_segment};
 pub use redirect::Redirect;
 pub use shutdown::ShutdownSignal;
 pub use tls::{CertificateError, Tls};
+pub use write_back::WrittenBack;
 
 use std::collections::{BTreeMap, HashMap};
 use std::future::Future;
@@ -149,6 +151,7 @@ pub struct Server {
     apis: Operations,
     path_templates: BTreeMap<String, routes::PathTemplate>,
     inputs: HashMap<(String, Method), inputs::Inputs>,
+    write_backs: HashMap<(String, Method), write_back::WriteBack>,
     undocumented: Vec<(String, BoxEndpoint<'static>)>,
     fast_paths: Vec<(String, Box<dyn FastPath>)>,
     documents: OpenApiDocuments,
@@ -184,6 +187,7 @@ impl Server {
             apis: Operations::new(),
             path_templates: BTreeMap::new(),
             inputs: HashMap::new(),
+            write_backs: HashMap::new(),
             undocumented: Vec::new(),
             fast_paths: Vec::new(),
             deprecations: Deprecations::default(),
@@ -210,6 +214,7 @@ impl Server {
         self.documents.add::<F>(name, title);
         self.path_templates.extend(routes::path_templates::<F>());
         self.inputs.extend(inputs::of_api::<F>(self.settings.scopes));
+        self.write_backs.extend(write_back::of_api::<F>());
         let mut routes = Operations::new();
         api.add_routes(&mut routes);
         for (path, methods) in routes {
@@ -385,7 +390,8 @@ impl Server {
                 let inputs =
                     self.inputs.get(&(documented.clone(), method.clone())).cloned().unwrap_or_default();
                 let deprecation = self.deprecations.take(inputs.operation_id, inputs.is_deprecated);
-                routes::Operation { method, endpoint, inputs, deprecation }
+                let write_back = self.write_backs.remove(&(documented.clone(), method.clone()));
+                routes::Operation { method, endpoint: Arc::new(endpoint), inputs, write_back, deprecation }
             });
             let item = Arc::new(routes::PathItem::new(&path, template, operations.collect()));
             operations_only = operations_only.at(&path, Arc::clone(&item));

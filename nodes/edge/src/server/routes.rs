@@ -5,13 +5,14 @@ use std::sync::Arc;
 use poem::endpoint::BoxEndpoint;
 use poem::error::NotFoundError;
 use poem::http::{HeaderName, HeaderValue, Method, StatusCode, header};
-use poem::{Endpoint, IntoResponse, Request, Response};
+use poem::{Endpoint, IntoResponse, Request, Response, Route};
 use poem_openapi::__private::UrlQuery;
 use poem_openapi::OpenApi;
 
 use super::error_response;
 use super::in_process::Operations;
 use super::inputs::Inputs;
+use super::write_back::WriteBack;
 use crate::error::ApiError;
 use crate::etag::ETag;
 use crate::methods::other_method;
@@ -48,8 +49,9 @@ pub(crate) fn path_templates<F: OpenApi>() -> impl Iterator<Item = (String, Path
 /// An operation and its accepted inputs.
 pub(crate) struct Operation {
     pub method: Method,
-    pub endpoint: BoxEndpoint<'static>,
+    pub endpoint: Arc<BoxEndpoint<'static>>,
     pub inputs: Inputs,
+    pub write_back: Option<WriteBack>,
     /// Headers of all its responses, if it is deprecated.
     pub deprecation: DeprecationHeaders,
 }
@@ -58,13 +60,18 @@ pub(crate) struct Operation {
 pub(crate) struct PathItem {
     route: Answered,
     operations: Vec<Operation>,
+    /// The `GET` alone, if a write compares its body with the response. A route gives it the parameters of the path.
+    get: Option<Route>,
 }
 
 impl PathItem {
     pub(crate) fn new(path: &str, template: Option<PathTemplate>, mut operations: Vec<Operation>) -> Self {
         operations.sort_by(|a, b| a.method.as_str().cmp(b.method.as_str()));
         let route = RouteMetrics::new(template.unwrap_or_else(|| path.into()));
-        Self { route: Answered(Arc::new(route)), operations }
+        let is_compared = operations.iter().any(|operation| operation.write_back.is_some());
+        let get = operations.iter().find(|operation| is_compared && operation.method == Method::GET);
+        let get = get.map(|get| Route::new().at(path, Arc::clone(&get.endpoint)));
+        Self { route: Answered(Arc::new(route)), operations, get }
     }
 
     /// The response to methods without an operation.
@@ -94,6 +101,16 @@ impl PathItem {
             && let Err(error) = operation.inputs.idempotency.read(&mut request).await
         {
             return error.into_response();
+        }
+        if let Some((write_back, get)) = operation.write_back.as_ref().zip(self.get.as_ref())
+            && !operation.inputs.lacks_token(&request)
+        {
+            // Boxed, so that the futures of all other requests stay small.
+            match Box::pin(write_back.prepare(&mut request, get)).await {
+                Ok(None) => {}
+                Ok(Some(response)) => return response,
+                Err(error) => return error.into_response(),
+            }
         }
         request.extensions_mut().insert(UrlQuery(query));
         let sent = request.uri().clone();
