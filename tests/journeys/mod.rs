@@ -26,6 +26,7 @@ mod operators;
 mod outbox;
 mod owners;
 mod payment_terms;
+mod price_list;
 mod prices;
 pub mod privacy;
 mod refusals;

@@ -503,8 +503,8 @@ async fn staff_imports_and_changes_hotels() {
         {"name": "Flexible", "amount": 40000, "cancellation": {"free_until_hours": 48, "penalty_percent": 50}}]});
     let added = api.post(&clerk, &rooms, suite.clone()).await;
     assert_eq!(
-        (added.status, added.json["room_types"].as_array().unwrap().len()),
-        (201, 2),
+        (added.status, &added.json["name"]),
+        (201, &json!("Suite")),
         "{}",
         added.text
     );
@@ -514,10 +514,10 @@ async fn staff_imports_and_changes_hotels() {
         api.send(&clerk, "PATCH", &double, Some(json!({"name": "Twin", "rooms": 3}).to_string()), &[]).await;
     assert_eq!(renamed.status, 200, "{}", renamed.text);
     assert_eq!(
-        (&renamed.json["room_types"][0]["id"], &renamed.json["room_types"][0]["rooms"]),
+        (&renamed.json["id"], &renamed.json["rooms"]),
         (&room["id"], &json!(3))
     );
-    assert_eq!(renamed.json["room_types"][0]["rate_plans"], room["rate_plans"]);
+    assert_eq!(renamed.json["rate_plans"], room["rate_plans"]);
     let calendar = format!("{double}/calendar");
     let set = json!({"from": "2026-12-24", "to": "2026-12-31", "rooms": 9, "prices": [
         {"rate_plan_id": room["rate_plans"][0]["id"], "amount": 15000}]});
@@ -551,7 +551,7 @@ async fn room_types_keep_their_identity_over_patches_and_imports() {
     };
     let added = add(suite.clone()).await;
     assert_eq!(added.status, 201, "{}", added.text);
-    let created = added.json["room_types"][1].clone();
+    let created = added.json.clone();
     assert_eq!((&created["reference"], &created["name"]), (&json!("suite"), &json!("Suite")));
     // A retry returns the first reply, and does not find its own room type in the way.
     let again = add(suite.clone()).await;
@@ -576,14 +576,14 @@ async fn room_types_keep_their_identity_over_patches_and_imports() {
     let renamed =
         api.send(&clerk, "PATCH", &one, Some(json!({"name": "Junior suite"}).to_string()), &[]).await;
     assert_eq!(renamed.status, 200, "{}", renamed.text);
-    let double = renamed.json["room_types"][0].clone();
+    let double = api.get(&clerk, &path).await.json["room_types"][0].clone();
     let two = format!("{rooms}/{}", double["id"].as_str().unwrap());
     let referenced = json!({"reference": "double", "rate_plans": [
         {"reference": "flex", "name": "Flexible", "amount": 11000,
          "cancellation": {"free_until_hours": 24, "penalty_percent": 80}}]});
     let referenced = api.send(&clerk, "PATCH", &two, Some(referenced.to_string()), &[]).await;
     assert_eq!(referenced.status, 200, "{}", referenced.text);
-    let stored = &referenced.json["room_types"][0];
+    let stored = &referenced.json;
     assert_eq!((&stored["reference"], &stored["id"]), (&json!("double"), &double["id"]));
     assert_eq!(stored["rate_plans"][0]["id"], double["rate_plans"][0]["id"], "found by its name");
     assert_eq!(stored["rate_plans"][1]["active"], json!(false), "not named any more");
@@ -619,7 +619,7 @@ async fn room_types_keep_their_identity_over_patches_and_imports() {
     let changed =
         api.send(&clerk, "PATCH", &last, Some(json!({"name": "Twin", "rooms": 3}).to_string()), &[]).await;
     assert_eq!(
-        (changed.status, &changed.json["room_types"][0]["name"]),
+        (changed.status, &changed.json["name"]),
         (200, &json!("Twin")),
         "{}",
         changed.text

@@ -154,14 +154,14 @@ async fn staff_states_the_meals_of_rate_plans() {
     let added =
         json!({"name": "Single", "sleeps": 1, "rooms": 1, "rate_plans": [plan("Rest", json!("room_only"))]});
     let added = api.post(&clerk, &format!("{}/room-types", path()), added).await;
-    assert_eq!(added.json["room_types"][1]["rate_plans"][0]["meal_plan"], "room_only", "{}", added.text);
+    assert_eq!(added.json["rate_plans"][0]["meal_plan"], "room_only", "{}", added.text);
     assert_eq!(api.get(&clerk, &path()).await.etag, added.etag);
-    let room = format!("{}/room-types/{}", path(), added.json["room_types"][0]["id"].as_str().unwrap());
+    let room = format!("{}/room-types/{}", path(), created.json["room_types"][0]["id"].as_str().unwrap());
     let mut flexible = plan("Flexible", json!("full_board"));
     let change = json!({"rate_plans": [plan("Saver", json!("room_only")), flexible]}).to_string();
     let changed = api.send(&clerk, "PATCH", &room, Some(change), &[]).await;
-    let meals = |property: &Value| {
-        let plans = property["room_types"][0]["rate_plans"].as_array().unwrap().iter();
+    let meals = |room_type: &Value| {
+        let plans = room_type["rate_plans"].as_array().unwrap().iter();
         plans.map(|plan| plan["meal_plan"].as_str().unwrap_or("unstated").to_owned()).collect::<Vec<_>>()
     };
     assert_eq!(meals(&changed.json), ["room_only", "full_board"], "{}", changed.text);

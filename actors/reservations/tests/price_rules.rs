@@ -371,7 +371,7 @@ async fn rules_are_read_back_as_they_were_sent_and_survive_a_new_name_of_their_b
     sent["room_types"][0]["rate_plans"][0]["name"] = json!("Best");
     let changed =
         api.send(&administrator(), "PATCH", &room, Some(sent["room_types"][0].to_string()), &[]).await;
-    let derived = &changed.json["room_types"][0]["rate_plans"][1];
+    let derived = &changed.json["rate_plans"][1];
     assert_eq!(
         (&derived["id"], &derived["derived_from"]),
         (&plans[1]["id"], &json!({"rate_plan": "Best", "percent": -10.5})),

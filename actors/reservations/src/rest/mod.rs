@@ -143,7 +143,7 @@ pub fn api(
         reservation::find::Api(shared.clone()),
         reservation::review::Api(shared.clone()),
         properties::operations::Api(shared.clone()),
-        properties::calendar::Api(shared.clone()),
+        (properties::calendar::Api(shared.clone()), properties::price_list::Api(shared.clone())),
         front_desk::check_in_out::Api(shared.clone()),
         front_desk::staff_bookings::Api(shared.clone()),
         money::collection::Api(shared.clone()),

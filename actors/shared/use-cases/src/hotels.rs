@@ -1,13 +1,15 @@
 //! Creates and changes hotels, for imports, REST and the desk.
 
 use contracts::reservations::{AddRoomType, GetManagedHotel, ManagedHotel, Precondition, PutHotel, Refusal};
-use domain::RoomTypeId;
+use domain::{HotelId, RoomTypeId};
 use domain::input::{HotelInput, ImportLine, RoomTypeInput};
-use group::{Call, Client, Failure};
+use group::{Call, Client, Failure, Replayed};
 use input::Faults;
 
 /// How often an import reads and writes a hotel, if others change it in between.
 const ATTEMPTS: usize = 5;
+/// The same for a change. Of simultaneous ones, at least one succeeds in each round.
+const CHANGE_ATTEMPTS: usize = 200;
 
 /// Why a hotel was not stored.
 #[derive(Debug)]
@@ -57,6 +59,59 @@ pub async fn save(
     let room = |(number, at): (String, usize)| Some((number, hotel.room_types.get(at)?.id));
     let rooms = edit.rooms.into_iter().filter_map(room).collect();
     Ok(client.call(call, PutHotel { hotel, expect: precondition(stored), rooms }).await?)
+}
+
+/// Changes a hotel. `edit` is applied to the stored one, and again if another change comes in between, unless the hotel must have the
+/// version `expect`.
+///
+/// # Errors
+/// That of `edit`; those of [`save`].
+pub async fn change<E>(
+    client: &Client,
+    call: &Call,
+    (hotel, expect): (HotelId, Option<u32>),
+    mut edit: impl FnMut(&ManagedHotel) -> Result<Edit, E>,
+) -> Result<Result<ManagedHotel, Rejected>, E> {
+    for _ in 0..CHANGE_ATTEMPTS {
+        let found = match client.call(call, GetManagedHotel { hotel }).await {
+            Ok(found) => found,
+            Err(failure) => return Ok(Err(failure.into())),
+        };
+        let edit = edit(&found)?;
+        let stored = ManagedHotel { version: expect.unwrap_or(found.version), ..found };
+        match save(client, call, Some(&stored), edit).await {
+            Err(Rejected::Failed(Failure::Refused(Refusal::Changed))) if expect.is_none() => {}
+            result => return Ok(result),
+        }
+    }
+    Ok(Err(Failure::Refused(Refusal::Changed).into()))
+}
+
+/// The reply to an earlier [`change`] under the call's idempotency key, if there is one. The retry of an addition needs it, because it
+/// finds its own entry in the way. `call` must not have sent a command.
+///
+/// # Errors
+/// When the hotel cannot be read, or the key was used for another request.
+pub async fn first_reply(client: &Client, call: &Call, hotel: HotelId) -> Result<Option<ManagedHotel>, Failure<Refusal>> {
+    if call.key.is_none() {
+        return Ok(None);
+    }
+    let hotel = client.call(call, GetManagedHotel { hotel }).await?.hotel;
+    // Each attempt of the earlier call has a key of its own. No hotel has the version 0, so nothing is written.
+    for _ in 0..CHANGE_ATTEMPTS {
+        let replayed = Replayed::default();
+        let probe = PutHotel { hotel: hotel.clone(), expect: Precondition::Version(0), rooms: Vec::new() };
+        match client.call(&Call { replayed: Some(replayed.clone()), ..call.clone() }, probe).await {
+            Ok(reply) => {
+                call.mark_replayed();
+                return Ok(Some(reply));
+            }
+            Err(Failure::Refused(Refusal::Changed)) if replayed.get() => {}
+            Err(Failure::Refused(_)) => break,
+            Err(failure) => return Err(failure),
+        }
+    }
+    Ok(None)
 }
 
 /// Adds a room type, and returns the hotel with the new id. `expect` is the version that the hotel must have.

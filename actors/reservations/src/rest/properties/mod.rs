@@ -1,7 +1,9 @@
 //! Hotels with their room types and calendars, for staff. The API calls them properties.
 
 pub(super) mod calendar;
+mod entries;
 pub(super) mod import;
 pub(super) mod import_items;
 pub(super) mod operations;
+pub(super) mod price_list;
 pub(super) mod warnings;

@@ -1,21 +1,22 @@
 //! Operations on hotels and their room types, for staff. The API calls hotels properties.
 
-use api_types::{Creation, Members, Update, scope};
+use api_types::{Creation, Members, Schema, Update, scope};
 use contracts::reservations::{GetManagedHotel, ListManagedHotels, ManagedHotel};
 use domain::input::{HotelInput, RoomTypeInput};
-use domain::{HotelId, RoomTypeId};
-use edge::{ApiError, Created, Cursor, IfMatch, Json, Limit, Page, SignedIn, Unchecked, WithETag};
+use domain::HotelId;
+use edge::{ApiError, Created, Cursor, IfMatch, Json, Limit, Page, SignedIn, Unchecked, WithETag, WrittenBack};
 use group::Call;
-use input::{Code, Faults, Input};
+use input::{Faults, Input};
 use poem_openapi::param::{Header, Path, Query as Parameter};
 use poem_openapi::{Object, OpenApi};
 use protocol::Timestamp;
-use use_cases::hotels::{self, Edit, Rejected};
+use use_cases::hotels::{self, Edit};
 
+use super::entries::{Entries, Entry, rejection};
 use super::import::{ImportResults, import};
 use super::import_items::ImportItems;
 use super::warnings::{self, PropertyWarning};
-use crate::rest::{Shared, Tag, expected_version, problem};
+use crate::rest::{Shared, Tag, expected_version};
 
 /// A property.
 #[derive(Debug, Clone, Object)]
@@ -37,14 +38,6 @@ impl From<ManagedHotel> for HotelResponse {
             updated_at: updated_at.into(),
             warnings: warnings::of(&hotel),
         }
-    }
-}
-
-/// `body` is the path of the request's body within the hotel.
-pub(super) fn rejection(rejected: Rejected, body: &str) -> ApiError {
-    match rejected {
-        Rejected::Invalid(faults) => api_types::invalid(faults.below(body)),
-        Rejected::Failed(failure) => edge::api_error(failure, problem),
     }
 }
 
@@ -156,17 +149,34 @@ impl Api {
         hotel_id: Path<String>,
         change: Unchecked<Update<HotelInput>, true>,
     ) -> Result<WithETag<HotelResponse>, ApiError> {
-        let expected = expected_version(if_match.0.as_ref())?;
-        let call = caller.call();
-        let found = self.read(&call, &hotel_id).await?;
-        let mut edit = Edit::from(HotelInput::of(&found.hotel));
-        input::patch(&mut edit.input, &change.0, &mut edit.faults);
-        self.save(&call, found, expected, edit, "").await
+        let expect = expected_version(if_match.0.as_ref())?;
+        let (hotel, call) = (api_types::id_in_path(&hotel_id)?, caller.call());
+        let changed = hotels::change(&self.0.client, &call, (hotel, expect), |found| {
+            let mut edit = Edit::from(HotelInput::of(&found.hotel));
+            input::patch(&mut edit.input, &change.0, &mut edit.faults);
+            Ok::<_, ApiError>(edit)
+        });
+        changed.await?.map(with_etag).map_err(|why| rejection(why, ""))
+    }
+
+    /// List the room types
+    ///
+    /// Sorted by id, including those that are off sale.
+    #[oai(path = "/properties/:hotel_id/room-types", method = "get", operation_id = "listRoomTypes")]
+    async fn list_room_types(
+        &self,
+        #[oai(scope = "scope::HOTEL_READ")] caller: SignedIn,
+        /// The property
+        hotel_id: Path<String>,
+        limit: Parameter<Limit>,
+        cursor: Parameter<Option<Cursor>>,
+    ) -> Result<Json<Page<Schema<RoomTypeInput>>>, ApiError> {
+        Entries::of(&self.0, &caller, &hotel_id)?.list::<RoomTypeInput>(limit.0, cursor.0).await
     }
 
     /// Add a room type
     ///
-    /// Returns the property. `Location` has the path of the room type.
+    /// With its rate plans. The `ETag` is the version of the property.
     #[oai(path = "/properties/:hotel_id/room-types", method = "post", operation_id = "createRoomType")]
     async fn add_room_type(
         &self,
@@ -175,16 +185,31 @@ impl Api {
         /// The property
         hotel_id: Path<String>,
         new: Unchecked<Creation<RoomTypeInput>>,
-    ) -> Result<Created<HotelResponse>, ApiError> {
+    ) -> Result<Created<Schema<RoomTypeInput>>, ApiError> {
         let expect = expected_version(if_match.0.as_ref())?;
         let (found, mut faults) = (self.read(&caller.call(), &hotel_id).await?, Faults::default());
         let new = faults.at("room_types/0", |faults| RoomTypeInput::read(&new.0, faults));
         let call = caller.call();
         let added = hotels::add_room_type(&self.0.client, &call, &found, (new, faults), expect).await;
         let (stored, id) = added.map_err(|why| rejection(why, "/room_types/0"))?;
-        let room_type = id.map(|id| format!("/room-types/{id}")).unwrap_or_default();
-        let location = format!("/v1/properties/{}{room_type}", stored.hotel.id);
-        Ok(Created::new(location, stored.version.into(), stored.into()))
+        let id = id.map(|id| id.to_string()).unwrap_or_default();
+        let WithETag { etag, value } = Entries::of(&self.0, &caller, &hotel_id)?.entry_of::<RoomTypeInput>(&stored, &id)?;
+        Ok(Created { location: format!("/v1/properties/{}/room-types/{id}", stored.hotel.id), etag, value })
+    }
+
+    /// Get a room type
+    ///
+    /// With its rate plans. The `ETag` is the version of the property.
+    #[oai(path = "/properties/:hotel_id/room-types/:room_type_id", method = "get", operation_id = "getRoomType")]
+    async fn get_room_type(
+        &self,
+        #[oai(scope = "scope::HOTEL_READ")] caller: SignedIn,
+        /// The property
+        hotel_id: Path<String>,
+        /// The room type
+        room_type_id: Path<String>,
+    ) -> Result<WithETag<Schema<RoomTypeInput>>, ApiError> {
+        Entries::of(&self.0, &caller, &hotel_id)?.get::<RoomTypeInput>(&room_type_id).await
     }
 
     /// Change a room type
@@ -203,49 +228,28 @@ impl Api {
         hotel_id: Path<String>,
         /// The room type
         room_type_id: Path<String>,
+        request: &poem::Request,
         change: Unchecked<Update<RoomTypeInput>, true>,
-    ) -> Result<WithETag<HotelResponse>, ApiError> {
-        let expected = expected_version(if_match.0.as_ref())?;
-        let id = api_types::id_in_path::<RoomTypeId>(&room_type_id)?;
-        let call = caller.call();
-        let found = self.read(&call, &hotel_id).await?;
-        let missing = || ApiError::not_found("There is no such room type.");
-        let at =
-            found.hotel.room_types.iter().position(|room_type| room_type.id == id).ok_or_else(missing)?;
-        let (mut edit, path) = (Edit::from(HotelInput::of(&found.hotel)), format!("/room_types/{at}"));
-        edit.faults.at(&path[1..], |faults| {
-            input::patch(&mut edit.input.room_types[at], &change.0, faults);
-            // A repetition is reported at this room type, also if the other one comes later.
-            let own = &edit.input.room_types[at].room_type;
-            for other in found.hotel.room_types.iter().filter(|other| other.id != id) {
-                let is_namesake = own.active && other.active && own.name == other.name;
-                faults.require("name", !is_namesake, Code::new("repeated"));
-                let is_taken = own.reference.is_some() && own.reference == other.reference;
-                faults.require("reference", !is_taken, Code::new("repeated"));
+    ) -> Result<WithETag<Schema<RoomTypeInput>>, ApiError> {
+        let sent = request.data::<WrittenBack>().and_then(|sent| sent.0["rate_plans"].as_array());
+        let patch = |room_type: &mut RoomTypeInput, faults: &mut Faults| {
+            let stored: Vec<_> = room_type.rate_plans.iter().map(|input| input.plan.id).collect();
+            room_type.patch(&change.0, faults);
+            // Rate plans that are written back keep their ids under new names.
+            let sent = sent.filter(|_| change.0.get("rate_plans").is_some()).into_iter().flatten();
+            for (input, sent) in room_type.rate_plans.iter_mut().zip(sent) {
+                let id = sent["id"].as_str().and_then(|id| id.parse().ok());
+                input.plan.id = id.filter(|id| stored.contains(id)).unwrap_or(input.plan.id);
             }
-        });
-        self.save(&call, found, expected, edit, &path).await
+        };
+        let entries = Entries::of(&self.0, &caller, &hotel_id)?.if_match(if_match.0.as_ref())?;
+        entries.update::<RoomTypeInput>(&room_type_id, patch).await
     }
 }
 
 impl Api {
     async fn read(&self, call: &Call, id: &str) -> Result<ManagedHotel, ApiError> {
         self.0.call(call, GetManagedHotel { hotel: api_types::id_in_path(id)? }).await
-    }
-
-    async fn save(
-        &self,
-        call: &Call,
-        found: ManagedHotel,
-        expected: Option<u32>,
-        edit: Edit,
-        body: &str,
-    ) -> Result<WithETag<HotelResponse>, ApiError> {
-        let stored = ManagedHotel { version: expected.unwrap_or(found.version), ..found };
-        hotels::save(&self.0.client, call, Some(&stored), edit)
-            .await
-            .map(with_etag)
-            .map_err(|why| rejection(why, body))
     }
 }
 
