@@ -177,7 +177,8 @@ async fn city_ids(site: &Site, names: &[String]) -> anyhow::Result<Vec<String>> 
     for name in names {
         let request = site.get(&format!("/v1/cities?q={}&limit=10", encoded(name)), None)?;
         let found: Cities = read_json(&mut connection, request).await?;
-        let best = found.items.into_iter().max_by_key(|city| city.hotel_count).filter(|city| city.hotel_count > 0);
+        let best =
+            found.items.into_iter().max_by_key(|city| city.hotel_count).filter(|city| city.hotel_count > 0);
         ids.extend(best.map(|city| city.id).filter(|id| !ids.contains(id)));
     }
     Ok(ids)

@@ -16,6 +16,8 @@ mod sample;
 mod shards;
 mod suite;
 mod turns;
+mod vocabulary;
+mod write_back;
 
 use std::path::{Path, PathBuf};
 

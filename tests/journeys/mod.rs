@@ -35,7 +35,7 @@ mod rights;
 mod security_log;
 mod settings;
 mod several_rooms;
-mod sign_in;
+pub mod sign_in;
 mod staff;
 mod test_clocks;
 mod time;

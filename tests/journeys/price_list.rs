@@ -1,6 +1,6 @@
 //! Rate plans, extras and promotion codes at their own paths.
 
-use serde_json::{Value, json};
+use serde_json::json;
 use test_support::{Stay, TestServer};
 
 use crate::journeys::text;
@@ -13,7 +13,11 @@ async fn entries_are_added_changed_listed_and_removed() {
     let room_types = admin.get(&format!("{base}/room-types")).await.expect(200).json();
     let plans = format!("room-types/{}/rate-plans", text(&room_types["items"][0]["id"]));
     for (list, new, unique) in [
-        (plans.as_str(), json!({"name": "Long", "amount": 7_000, "cancellation": {"penalty_percent": 0}}), "/name"),
+        (
+            plans.as_str(),
+            json!({"name": "Long", "amount": 7_000, "cancellation": {"penalty_percent": 0}}),
+            "/name",
+        ),
         ("extras", json!({"name": "Parking", "amount": 7_000, "per": "night"}), "/name"),
         ("promotion-codes", json!({"code": "spring", "amount": 7_000}), "/code"),
     ] {
@@ -61,5 +65,7 @@ async fn simultaneous_additions_are_all_kept() {
     let first = admin.get(&format!("{list}?limit=6")).await.expect(200).json();
     let rest = admin.get(&format!("{list}?cursor={}", text(&first["next_cursor"]))).await.expect(200).json();
     let listed = [&first, &rest].into_iter().flat_map(|page| page["items"].as_array().unwrap());
-    assert_eq!(listed.map(|entry| entry["code"].clone()).collect::<Value>(), json!(codes));
+    let mut listed: Vec<_> = listed.map(|entry| text(&entry["code"])).collect();
+    listed.sort_unstable();
+    assert_eq!(listed, codes);
 }

@@ -502,21 +502,13 @@ async fn staff_imports_and_changes_hotels() {
     let suite = json!({"name": "Suite", "sleeps": 4, "rooms": 1, "rate_plans": [
         {"name": "Flexible", "amount": 40000, "cancellation": {"free_until_hours": 48, "penalty_percent": 50}}]});
     let added = api.post(&clerk, &rooms, suite.clone()).await;
-    assert_eq!(
-        (added.status, &added.json["name"]),
-        (201, &json!("Suite")),
-        "{}",
-        added.text
-    );
+    assert_eq!((added.status, &added.json["name"]), (201, &json!("Suite")), "{}", added.text);
     assert_eq!(api.post(&clerk, &rooms, suite).await.status, 422);
     let double = format!("{rooms}/{}", room["id"].as_str().unwrap());
     let renamed =
         api.send(&clerk, "PATCH", &double, Some(json!({"name": "Twin", "rooms": 3}).to_string()), &[]).await;
     assert_eq!(renamed.status, 200, "{}", renamed.text);
-    assert_eq!(
-        (&renamed.json["id"], &renamed.json["rooms"]),
-        (&room["id"], &json!(3))
-    );
+    assert_eq!((&renamed.json["id"], &renamed.json["rooms"]), (&room["id"], &json!(3)));
     assert_eq!(renamed.json["rate_plans"], room["rate_plans"]);
     let calendar = format!("{double}/calendar");
     let set = json!({"from": "2026-12-24", "to": "2026-12-31", "rooms": 9, "prices": [
@@ -618,12 +610,7 @@ async fn room_types_keep_their_identity_over_patches_and_imports() {
     let last = format!("{rooms}/{}", last["id"].as_str().unwrap());
     let changed =
         api.send(&clerk, "PATCH", &last, Some(json!({"name": "Twin", "rooms": 3}).to_string()), &[]).await;
-    assert_eq!(
-        (changed.status, &changed.json["name"]),
-        (200, &json!("Twin")),
-        "{}",
-        changed.text
-    );
+    assert_eq!((changed.status, &changed.json["name"]), (200, &json!("Twin")), "{}", changed.text);
 
     // The currency stays as long as there are prices in it.
     let mut import = line();

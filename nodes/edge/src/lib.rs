@@ -45,6 +45,7 @@ mod methods;
 mod metrics;
 mod openapi;
 mod optional_json;
+mod paging;
 mod payload;
 mod preference;
 mod problem;
@@ -72,16 +73,18 @@ pub use methods::{Methods, get, post};
 pub use metrics::{count, install as install_metrics, recorded as recorded_metrics};
 pub use openapi::{DataDictionary, OpenApiDocuments, lint_document};
 pub use optional_json::OptionalJson;
+pub use paging::{OptionalLimit, Paging};
 pub use payload::{Json, MergePatch, Unchecked, Unread, WrittenJson, json_bytes};
 pub use preference::{Prefer, PreferenceApplied};
 pub use problem::{FieldError, Problem, ProblemJson, ProblemType, problem_table, problem_types};
 pub use response::{
-    Accepted, Calendar, Created, Csv, JsonLines, JsonOrCsv, NoContent, NoStore, Pdf, Secret, WithETag, Xml,
+    Accepted, Calendar, Created, CreatedUnversioned, Csv, JsonLines, JsonOrCsv, NoContent, NoStore, Pdf,
+    Secret, WithETag, Xml,
 };
 pub use scope::Scope;
 pub use server::{
     BindError, BoundServer, CertificateError, ConnectionLimits, FastAnswer, FastPath, InProcess,
-    OwnErrorFormat, PlainRequest, Redirect, Server, Settings, ShutdownSignal, Tls, WrittenBack, path_segment, policy_with_form_actions,
-    set_once,
+    OwnErrorFormat, PlainRequest, Redirect, Server, Settings, ShutdownSignal, Tls, WrittenBack, path_segment,
+    policy_with_form_actions, set_once,
 };
 pub use versions::{ApiVersion, Deprecation};

@@ -25,7 +25,11 @@ fn with_headers(mut meta: MetaResponses, headers: &[(&str, &str)]) -> MetaRespon
     meta
 }
 
-fn json(status: StatusCode, body: Vec<u8>, headers: [(header::HeaderName, String); 2]) -> Response {
+fn json<const N: usize>(
+    status: StatusCode,
+    body: Vec<u8>,
+    headers: [(header::HeaderName, String); N],
+) -> Response {
     let mut response = Response::builder().status(status).content_type(JSON).body(body);
     for (name, value) in headers {
         // Values consist of ids and versions. One that is not valid in a header is omitted.
@@ -71,6 +75,31 @@ impl<T: ToJSON> IntoResponse for Created<T> {
 impl<T: ToJSON> ApiResponse for Created<T> {
     fn meta() -> MetaResponses {
         with_headers(response_meta("Created", 201, JSON, T::schema_ref()), &[LOCATION, ETAG])
+    }
+
+    fn register(registry: &mut Registry) {
+        T::register(registry);
+    }
+}
+
+/// Like [`Created`], for a resource without a version. Writes to it take no `If-Match`.
+#[derive(Debug, Clone)]
+pub struct CreatedUnversioned<T> {
+    /// The path of the resource.
+    pub location: String,
+    /// The resource.
+    pub value: T,
+}
+
+impl<T: ToJSON> IntoResponse for CreatedUnversioned<T> {
+    fn into_response(self) -> Response {
+        json(StatusCode::CREATED, json_bytes(&self.value), [(header::LOCATION, self.location)])
+    }
+}
+
+impl<T: ToJSON> ApiResponse for CreatedUnversioned<T> {
+    fn meta() -> MetaResponses {
+        with_headers(response_meta("Created", 201, JSON, T::schema_ref()), &[LOCATION])
     }
 
     fn register(registry: &mut Registry) {

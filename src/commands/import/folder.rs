@@ -108,8 +108,9 @@ impl Import<'_> {
         let step = if dry_run { "reservations checked" } else { "reservations imported" };
         let (progress, mut created) = (admin_client::progress::bar(records.len() as u64, step), 0);
         for (index, items) in records.chunks(RECORDS).enumerate() {
-            let result =
-                self.post(&format!("/export/reservations?dry_run={dry_run}"), &json!({ "items": items })).await;
+            let result = self
+                .post(&format!("/export/reservations?dry_run={dry_run}"), &json!({ "items": items }))
+                .await;
             let result = result.with_context(|| {
                 format!("reservations.jsonl, where item 0 is line {}", index * RECORDS + 1)
             })?;

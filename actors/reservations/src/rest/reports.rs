@@ -154,9 +154,13 @@ impl ReportPeriod {
             taxable_amount: tax.base,
             amount: tax.amount,
         };
-        let source = |reservations::SourceFigures { name, rooms_sold, room_revenue, commission }| {
-            ReportSource { source: name, rooms_sold, room_revenue: money(room_revenue), commission: money(commission) }
-        };
+        let source =
+            |reservations::SourceFigures { name, rooms_sold, room_revenue, commission }| ReportSource {
+                source: name,
+                rooms_sold,
+                room_revenue: money(room_revenue),
+                commission: money(commission),
+            };
         let payments = |sums: reservations::PaymentFigures| ReportPayments {
             paid_by: sums.method.as_str().to_owned(),
             received_amount: sums.received,

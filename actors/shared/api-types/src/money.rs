@@ -62,7 +62,10 @@ impl Money {
     pub fn amount_in(self, currency: domain::Currency, pointer: &str) -> Result<i64, ApiError> {
         let money = self.into_contract(pointer)?;
         if money.amount > AMOUNT_MAX {
-            return Err(ApiError::invalid(format!("{pointer}/amount"), format!("must be at most {AMOUNT_MAX}")));
+            return Err(ApiError::invalid(
+                format!("{pointer}/amount"),
+                format!("must be at most {AMOUNT_MAX}"),
+            ));
         }
         if money.currency != currency {
             let why = format!("the property's prices are in {currency}");

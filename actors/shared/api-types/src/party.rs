@@ -45,7 +45,10 @@ where
     let Some(adults) = adults else { return Ok(guests) };
     let all = adults + N::from(u8::try_from(children.len()).unwrap_or(u8::MAX));
     if guests.is_some_and(|guests| guests != all) {
-        return Err(ApiError::invalid("/adults", "must be `guests` without the `children`; one of the two is enough"));
+        return Err(ApiError::invalid(
+            "/adults",
+            "must be `guests` without the `children`; one of the two is enough",
+        ));
     }
     Ok(Some(all))
 }

@@ -1,8 +1,8 @@
 //! Creates and changes hotels, for imports, REST and the desk.
 
 use contracts::reservations::{AddRoomType, GetManagedHotel, ManagedHotel, Precondition, PutHotel, Refusal};
-use domain::{HotelId, RoomTypeId};
 use domain::input::{HotelInput, ImportLine, RoomTypeInput};
+use domain::{HotelId, RoomTypeId};
 use group::{Call, Client, Failure, Replayed};
 use input::Faults;
 
@@ -88,11 +88,15 @@ pub async fn change<E>(
 }
 
 /// The reply to an earlier [`change`] under the call's idempotency key, if there is one. The retry of an addition needs it, because it
-/// finds its own entry in the way. `call` must not have sent a command.
+/// finds its own entry in the way.
 ///
 /// # Errors
 /// When the hotel cannot be read, or the key was used for another request.
-pub async fn first_reply(client: &Client, call: &Call, hotel: HotelId) -> Result<Option<ManagedHotel>, Failure<Refusal>> {
+pub async fn first_reply(
+    client: &Client,
+    call: &Call,
+    hotel: HotelId,
+) -> Result<Option<ManagedHotel>, Failure<Refusal>> {
     if call.key.is_none() {
         return Ok(None);
     }

@@ -6,7 +6,7 @@ use contracts::users::{
     AcceptInvitations, InviteStaff, ListStaff, RemoveStaff, RevokeInvitation, SetStaffRole, check_email,
 };
 use domain::HotelId;
-use edge::{ApiError, Created, Json, MergePatch, NoContent, SignedIn};
+use edge::{ApiError, Json, MergePatch, NoContent, SignedIn};
 use group::Client;
 use poem_openapi::param::Path;
 use poem_openapi::{Enum, Object, OpenApi};
@@ -148,7 +148,7 @@ impl StaffApi {
         /// The property
         hotel_id: Path<String>,
         new: Json<InvitationCreate>,
-    ) -> Result<Created<Invitation>, ApiError> {
+    ) -> Result<edge::CreatedUnversioned<Invitation>, ApiError> {
         let hotel = api_types::id_in_path::<HotelId>(&hotel_id)?;
         let InvitationCreate { email, role } = new.0;
         let request = InviteStaff { hotel, email: email.trim().to_owned(), role: role.into() };
@@ -159,7 +159,8 @@ impl StaffApi {
         // A retry can come after the invitation was accepted or revoked. It has then expired.
         let expires_at = sent.map_or_else(protocol::Timestamp::wall_clock, |sent| sent.expires_at).into();
         let location = format!("/v1/properties/{hotel}/invitations/{}", edge::path_segment(email.trim()));
-        Ok(Created::new(location, 1, Invitation { email: email.trim().to_owned(), expires_at, role }))
+        let value = Invitation { email: email.trim().to_owned(), expires_at, role };
+        Ok(edge::CreatedUnversioned { location, value })
     }
 
     /// Accept invitations

@@ -11,7 +11,8 @@ use super::SCHEMAS;
 
 /// The depth to which schemas are followed: they may be recursive.
 const DEPTH_MAX: usize = 8;
-const NOTE: &str = "The body of the `GET` can be sent back. Its read-only members must have the values that were read.";
+const NOTE: &str =
+    "The body of the `GET` can be sent back. Its read-only members must have the values that were read.";
 
 /// Describes the writes that accept read-only members, and allows these in their schemas.
 pub(super) fn describe(document: &mut Value) {
@@ -24,7 +25,9 @@ pub(super) fn describe(document: &mut Value) {
         }
         let read = methods["get"]["responses"]["200"]["content"]["application/json"]["schema"].clone();
         for method in ["patch", "put"] {
-            let Some(body) = methods.get_mut(method).and_then(|write| write.get_mut("requestBody")) else { continue };
+            let Some(body) = methods.get_mut(method).and_then(|write| write.get_mut("requestBody")) else {
+                continue;
+            };
             let written = &body["content"]["application/json"]["schema"];
             if find_open(&schemas, (&read, written), &mut open, 0) {
                 let description = format!("{} {NOTE}", body["description"].as_str().unwrap_or_default());
@@ -41,7 +44,12 @@ pub(super) fn describe(document: &mut Value) {
 }
 
 /// Collects the names of the request's schemas that lack members of the response's. Returns whether there are any.
-fn find_open(schemas: &Value, (read, written): (&Value, &Value), open: &mut BTreeSet<String>, depth: usize) -> bool {
+fn find_open(
+    schemas: &Value,
+    (read, written): (&Value, &Value),
+    open: &mut BTreeSet<String>,
+    depth: usize,
+) -> bool {
     let Some((read, written)) = name_of(read).zip(name_of(written)).filter(|_| depth <= DEPTH_MAX) else {
         return false;
     };

@@ -79,7 +79,11 @@ impl WriteBack {
     ///
     /// # Errors
     /// 412 for a version that is not the present one; 400 that names the read-only members with other values.
-    pub(crate) async fn prepare(&self, request: &mut Request, get: &Route) -> Result<Option<Response>, ApiError> {
+    pub(crate) async fn prepare(
+        &self,
+        request: &mut Request,
+        get: &Route,
+    ) -> Result<Option<Response>, ApiError> {
         let is_patch = request.method() == Method::PATCH;
         let check_type = if is_patch { check_patch_type } else { check_content_type };
         let bytes = request.take_body().into_bytes().await;
@@ -108,7 +112,8 @@ impl WriteBack {
         }
         let is_unchanged = if is_patch {
             let Some(changes) = rest.as_object_mut() else { return Ok(None) };
-            let is_as_read = |name: &str| members.written.contains(name) && is_same(&sent[name], &present[name]);
+            let is_as_read =
+                |name: &str| members.written.contains(name) && is_same(&sent[name], &present[name]);
             changes.retain(|name, _| !is_as_read(name));
             changes.is_empty()
         } else {
@@ -147,7 +152,9 @@ fn reading(request: &Request) -> Request {
 fn check_version(request: &Request, present: &Response) -> Result<(), ApiError> {
     let expected = request.header(header::IF_MATCH).and_then(|tags| tags.parse::<IfMatch>().ok());
     match expected.zip(present.header(header::ETAG)) {
-        Some((expected, tag)) if !expected.matches(&ETag::from_header(tag)) => Err(ApiError::precondition_failed()),
+        Some((expected, tag)) if !expected.matches(&ETag::from_header(tag)) => {
+            Err(ApiError::precondition_failed())
+        }
         _ => Ok(()),
     }
 }
@@ -200,7 +207,13 @@ impl Members {
     }
 
     /// `present` is none for a new item of a list, which has nothing to be compared with.
-    fn remove_read_only(&self, sent: &mut Value, present: Option<&Value>, at: &str, errors: &mut Vec<FieldError>) {
+    fn remove_read_only(
+        &self,
+        sent: &mut Value,
+        present: Option<&Value>,
+        at: &str,
+        errors: &mut Vec<FieldError>,
+    ) {
         match sent {
             Value::Array(items) => {
                 let stored = present.and_then(Value::as_array).map_or(&[][..], Vec::as_slice);
@@ -256,8 +269,12 @@ fn record<'a>(registry: &'a Registry, schema: &'a MetaSchemaRef) -> Option<&'a M
 /// Equality of JSON that has been through a client: null is an absent member, and `8.0` is `8`.
 fn is_same(one: &Value, other: &Value) -> bool {
     match (one, other) {
-        (Value::Object(a), Value::Object(b)) => a.keys().chain(b.keys()).all(|name| is_same(&one[name], &other[name])),
-        (Value::Array(a), Value::Array(b)) => a.len() == b.len() && a.iter().zip(b).all(|(a, b)| is_same(a, b)),
+        (Value::Object(a), Value::Object(b)) => {
+            a.keys().chain(b.keys()).all(|name| is_same(&one[name], &other[name]))
+        }
+        (Value::Array(a), Value::Array(b)) => {
+            a.len() == b.len() && a.iter().zip(b).all(|(a, b)| is_same(a, b))
+        }
         (Value::Number(a), Value::Number(b)) => a.as_f64() == b.as_f64(),
         _ => one == other,
     }
@@ -271,7 +288,8 @@ mod tests {
 
     #[test]
     fn read_only_members_are_removed_if_they_are_as_read_and_refused_otherwise() {
-        let line = Members { written: ["id", "text"].into(), read_only: ["amount"].into(), ..Members::default() };
+        let line =
+            Members { written: ["id", "text"].into(), read_only: ["amount"].into(), ..Members::default() };
         let members = Members {
             written: ["title", "lines", "email"].into(),
             read_only: ["status", "rating", "updated_at"].into(),

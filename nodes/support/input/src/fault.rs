@@ -97,7 +97,9 @@ impl Faults {
     #[must_use]
     pub fn below(mut self, parent: &str) -> Self {
         for fault in &mut self.found {
-            if let Some(rest) = fault.path.strip_prefix(parent).filter(|rest| rest.is_empty() || rest.starts_with('/')) {
+            if let Some(rest) =
+                fault.path.strip_prefix(parent).filter(|rest| rest.is_empty() || rest.starts_with('/'))
+            {
                 fault.path = rest.to_owned();
             }
         }

@@ -197,10 +197,14 @@ impl Call for ListOffers {
     type Reply = Offers;
 
     async fn call(self, visit: &Visit) -> Result<Offers, Failed> {
-        let Self { hotel_id, check_in, check_out, guests, adults, rooms, children, promo_code, extras } = self;
+        let Self { hotel_id, check_in, check_out, guests, adults, rooms, children, promo_code, extras } =
+            self;
         let with_children = adults.map(|adults| adults.saturating_add(children.len() as u16));
         if guests.zip(with_children).is_some_and(|(guests, all)| guests != all) {
-            return Err(Failed::new("`guests` is not `adults` with the children.", "Pass only one of the two."));
+            return Err(Failed::new(
+                "`guests` is not `adults` with the children.",
+                "Pass only one of the two.",
+            ));
         }
         let guests = guests.or(with_children);
         let extra = |ExtraChoice { extra_id, quantity }| {

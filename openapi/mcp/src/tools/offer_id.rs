@@ -46,7 +46,8 @@ pub(super) struct Options {
 
 impl fmt::Display for OfferId {
     fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
-        let Self { hotel_id, room_type_id, rate_plan_id, parts, check_in, check_out, guests, rooms, options } = self;
+        let Self { hotel_id, room_type_id, rate_plan_id, parts, check_in, check_out, guests, rooms, options } =
+            self;
         write!(f, "{hotel_id}.{room_type_id}.{rate_plan_id}{parts}.{check_in}.{check_out}.{guests}.{rooms}")?;
         let Options { children, promo_code, extras } = options;
         if *options == Options::default() { Ok(()) } else { write!(f, ".{children}.{promo_code}.{extras}") }
@@ -70,7 +71,8 @@ impl FromStr for OfferId {
             }
             _ => return Err(()),
         };
-        let (rate_plan_id, parts) = rate_plan_id.split_at(rate_plan_id.find('+').unwrap_or(rate_plan_id.len()));
+        let (rate_plan_id, parts) =
+            rate_plan_id.split_at(rate_plan_id.find('+').unwrap_or(rate_plan_id.len()));
         Ok(Self {
             hotel_id: hotel_id.to_owned(),
             room_type_id: room_type_id.to_owned(),

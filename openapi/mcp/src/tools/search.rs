@@ -295,8 +295,9 @@ impl SearchHotels {
 impl From<HotelItem> for HotelFound {
     fn from(item: HotelItem) -> Self {
         let night_from = item.total.is_none().then(|| item.from.text());
-        let (room, free_cancellation_until) =
-            item.offer.map_or((None, None), |offer| (Some(offer.room_type_name), offer.free_cancellation_until));
+        let (room, free_cancellation_until) = item
+            .offer
+            .map_or((None, None), |offer| (Some(offer.room_type_name), offer.free_cancellation_until));
         Self {
             hotel_id: item.id,
             name: item.name,

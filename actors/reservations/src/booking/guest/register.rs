@@ -26,6 +26,11 @@ pub(crate) fn register(turn: &mut Turn<'_, Reservations>, request: Register) -> 
     let now = clock::now(turn, reservation.hotel);
     let today = zone::today(&zone::in_turn(turn, &reservation.time_zone), now);
     check(&request.guests, &request.address, reservation.guests(), today).map_err(Refusal::Invalid)?;
+    let is_as_stored =
+        |stored: &Registration| stored.guests == request.guests && stored.address == request.address;
+    if request.arrival.is_none() && reservation.registration.as_ref().is_some_and(is_as_stored) {
+        return Ok(reservation);
+    }
     // No writes above this line, no refusals below it.
     let Register { guests, address, arrival, .. } = request;
     reservation.details.country = Some(address.country.clone());

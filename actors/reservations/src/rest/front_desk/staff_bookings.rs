@@ -188,7 +188,8 @@ impl Api {
         let details =
             GuestDetails { language, country: new.guest.country.clone(), ..GuestDetails::default() };
         let room = new.room_id.map(|id| id.parse()).transpose();
-        let agreed_price = new.agreed_price.map(|price| price.amount_in(offer.currency, "/agreed_price")).transpose()?;
+        let agreed_price =
+            new.agreed_price.map(|price| price.amount_in(offer.currency, "/agreed_price")).transpose()?;
         let request = BookForGuest {
             quote: self.0.with_extras(&caller.call(), offer, new.extras).await?,
             guest: checked(new.guest)?,
@@ -246,18 +247,21 @@ impl Api {
         /// The reservation
         reservation_id: Path<String>,
         new: Json<NoteCreate>,
-    ) -> Result<Created<ReservationNote>, ApiError> {
+    ) -> Result<edge::CreatedUnversioned<ReservationNote>, ApiError> {
         let reservation = api_types::id_in_path(&reservation_id)?;
         let (is_about_guest, text) =
             (new.0.about_guest, prose(Some(new.0.text), "/text")?.unwrap_or_default());
         self.0.call(&caller.call(), AddNote { reservation, text: text.clone(), is_about_guest }).await?;
         let notes = self.0.call(&caller.call(), ListNotes { reservation }).await?;
-        let added = notes.into_iter().rfind(|note| note.text == text && note.is_about_guest == is_about_guest);
-        let Note { at, by, .. } = added.ok_or_else(|| ApiError::not_found("The note has been removed since."))?;
+        let added =
+            notes.into_iter().rfind(|note| note.text == text && note.is_about_guest == is_about_guest);
+        let Note { at, by, .. } =
+            added.ok_or_else(|| ApiError::not_found("The note has been removed since."))?;
         let (id, reservation_id) = (at.millis().to_string(), reservation.to_string());
         let location = format!("/v1/reservations/{reservation_id}/notes/{id}");
-        let note = ReservationNote { id, reservation_id, at: at.into(), by, text, about_guest: is_about_guest };
-        Ok(Created::new(location, 1, note))
+        let note =
+            ReservationNote { id, reservation_id, at: at.into(), by, text, about_guest: is_about_guest };
+        Ok(edge::CreatedUnversioned { location, value: note })
     }
 
     /// List the latest changes of the calendars

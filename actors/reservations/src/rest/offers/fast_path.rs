@@ -88,7 +88,14 @@ mod tests {
                 promo_code: optional.then(|| "SPRING".into()),
                 extras: optional.then(|| {
                     let (extra_id, name) = ("ext_1".into(), "Parking".into());
-                    vec![BookedExtra { extra_id, name, quantity: 1, date, night_count: Some(2), amount: 1_800 }]
+                    vec![BookedExtra {
+                        extra_id,
+                        name,
+                        quantity: 1,
+                        date,
+                        night_count: Some(2),
+                        amount: 1_800,
+                    }]
                 }),
                 taxes: vec![Tax {
                     name: "VAT".into(),

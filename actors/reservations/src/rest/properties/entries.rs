@@ -6,11 +6,12 @@ use contracts::reservations::{GetManagedHotel, ManagedHotel, Refusal};
 use contracts::{scope, staff_may};
 use domain::input::{HotelInput, PromotionRule, RatePlanInput, RoomTypeInput};
 use domain::{Extra, HotelId, Promotion, RoomTypeId};
-use edge::{ApiError, Created, Cursor, IfMatch, Json, Limit, NoContent, Page, SignedIn, WithETag};
+use edge::{ApiError, Created, IfMatch, Json, NoContent, OptionalLimit, Page, Paging, SignedIn, WithETag};
 use input::{Code, Faults, Input, Record, Shape};
 use serde_json::Value;
-use use_cases::hotels::{self, Edit, Rejected};
+use use_cases::hotels::{self, Edit};
 
+use super::operations::rejection;
 use crate::rest::{Shared, expected_version, problem};
 
 /// An entry in a response.
@@ -171,18 +172,13 @@ impl<'a> Entries<'a> {
         Ok(Self { expect: expected_version(if_match)?, ..self })
     }
 
-    /// Sorted by id, so that a cursor stays valid when entries are added or removed.
     pub(super) async fn list<T: Entry>(
         &self,
-        limit: Limit,
-        cursor: Option<Cursor>,
+        limit: OptionalLimit,
+        paging: Paging,
     ) -> Result<Json<Page<Shown<T>>>, ApiError> {
-        let (cursors, list) = (self.shared.cursors.of(self.caller), (T::MEMBER, self.hotel, self.room_type));
-        let after: Option<String> = cursors.decode(&list, cursor)?;
-        let mut entries = self.shown::<T>(&self.read::<T>().await?)?;
-        entries.retain(|entry| after.as_ref().is_none_or(|after| entry.id() > *after));
-        entries.sort_by_cached_key(T::id);
-        Ok(Json(cursors.page(entries, limit, &list, T::id).map(body)))
+        let entries = self.shown::<T>(&self.read::<T>().await?)?;
+        Ok(Json(paging.page(&self.shared.cursors, limit, entries, T::id)?.map(body)))
     }
 
     pub(super) async fn get<T: Entry>(&self, id: &str) -> Result<WithETag<Shown<T>>, ApiError> {
@@ -190,7 +186,11 @@ impl<'a> Entries<'a> {
     }
 
     /// An entry of this version of the hotel.
-    pub(super) fn entry_of<T: Entry>(&self, stored: &ManagedHotel, id: &str) -> Result<WithETag<Shown<T>>, ApiError> {
+    pub(super) fn entry_of<T: Entry>(
+        &self,
+        stored: &ManagedHotel,
+        id: &str,
+    ) -> Result<WithETag<Shown<T>>, ApiError> {
         let mut entries = self.shown::<T>(stored)?;
         let at = position(&entries, id)?;
         Ok(WithETag::new(stored.version.into(), body(entries.swap_remove(at))))
@@ -225,7 +225,7 @@ impl<'a> Entries<'a> {
     pub(super) async fn update<T: Entry>(
         &self,
         id: &str,
-        patch: impl Fn(&mut T, &mut Faults) + Sync,
+        patch: impl Fn(&mut T, &mut Faults) + Send + Sync,
     ) -> Result<WithETag<Shown<T>>, ApiError> {
         let mut changed = None;
         let stored = self
@@ -311,14 +311,6 @@ impl<'a> Entries<'a> {
     }
 }
 
-/// `body` is the path of the request's body within the hotel.
-pub(super) fn rejection(rejected: Rejected, body: &str) -> ApiError {
-    match rejected {
-        Rejected::Invalid(faults) => api_types::invalid(faults.below(body)),
-        Rejected::Failed(failure) => edge::api_error(failure, problem),
-    }
-}
-
 /// A repetition is reported at this entry, also if the other one comes later.
 fn check_among_others<T: Entry>(list: &[T], at: usize, faults: &mut Faults) {
     let own = &list[at];
@@ -329,7 +321,9 @@ fn check_among_others<T: Entry>(list: &[T], at: usize, faults: &mut Faults) {
         faults.require("reference", !is_taken, Code::new("repeated"));
     }
     let mut members = HotelInput::members().iter().chain(RoomTypeInput::members());
-    if let Some(Shape::List { max, .. }) = members.find(|member| member.name == T::MEMBER).map(|list| &list.shape) {
+    if let Some(Shape::List { max, .. }) =
+        members.find(|member| member.name == T::MEMBER).map(|list| &list.shape)
+    {
         let on_sale = list.iter().filter(|entry| entry.is_on_sale()).count();
         faults.require("", on_sale <= *max, Code::new("too-many").with("max", *max));
     }

@@ -2,21 +2,24 @@
 
 use api_types::{Creation, Members, Schema, Update, scope};
 use contracts::reservations::{GetManagedHotel, ListManagedHotels, ManagedHotel};
-use domain::input::{HotelInput, RoomTypeInput};
 use domain::HotelId;
-use edge::{ApiError, Created, Cursor, IfMatch, Json, Limit, Page, SignedIn, Unchecked, WithETag, WrittenBack};
+use domain::input::{HotelInput, RoomTypeInput};
+use edge::{
+    ApiError, Created, Cursor, IfMatch, Json, Limit, OptionalLimit, Page, Paging, SignedIn, Unchecked,
+    WithETag, WrittenBack,
+};
 use group::Call;
 use input::{Faults, Input};
 use poem_openapi::param::{Header, Path, Query as Parameter};
 use poem_openapi::{Object, OpenApi};
 use protocol::Timestamp;
-use use_cases::hotels::{self, Edit};
+use use_cases::hotels::{self, Edit, Rejected};
 
-use super::entries::{Entries, Entry, rejection};
+use super::entries::{Entries, Entry};
 use super::import::{ImportResults, import};
 use super::import_items::ImportItems;
 use super::warnings::{self, PropertyWarning};
-use crate::rest::{Shared, Tag, expected_version};
+use crate::rest::{Shared, Tag, expected_version, problem};
 
 /// A property.
 #[derive(Debug, Clone, Object)]
@@ -38,6 +41,14 @@ impl From<ManagedHotel> for HotelResponse {
             updated_at: updated_at.into(),
             warnings: warnings::of(&hotel),
         }
+    }
+}
+
+/// `body` is the path of the request's body within the hotel.
+pub(super) fn rejection(rejected: Rejected, body: &str) -> ApiError {
+    match rejected {
+        Rejected::Invalid(faults) => api_types::invalid(faults.below(body)),
+        Rejected::Failed(failure) => edge::api_error(failure, problem),
     }
 }
 
@@ -161,17 +172,17 @@ impl Api {
 
     /// List the room types
     ///
-    /// Sorted by id, including those that are off sale.
+    /// Including those that are off sale.
     #[oai(path = "/properties/:hotel_id/room-types", method = "get", operation_id = "listRoomTypes")]
     async fn list_room_types(
         &self,
         #[oai(scope = "scope::HOTEL_READ")] caller: SignedIn,
         /// The property
         hotel_id: Path<String>,
-        limit: Parameter<Limit>,
-        cursor: Parameter<Option<Cursor>>,
+        limit: Parameter<OptionalLimit>,
+        #[oai(name = "cursor")] paging: Paging,
     ) -> Result<Json<Page<Schema<RoomTypeInput>>>, ApiError> {
-        Entries::of(&self.0, &caller, &hotel_id)?.list::<RoomTypeInput>(limit.0, cursor.0).await
+        Entries::of(&self.0, &caller, &hotel_id)?.list::<RoomTypeInput>(limit.0, paging).await
     }
 
     /// Add a room type
@@ -193,14 +204,19 @@ impl Api {
         let added = hotels::add_room_type(&self.0.client, &call, &found, (new, faults), expect).await;
         let (stored, id) = added.map_err(|why| rejection(why, "/room_types/0"))?;
         let id = id.map(|id| id.to_string()).unwrap_or_default();
-        let WithETag { etag, value } = Entries::of(&self.0, &caller, &hotel_id)?.entry_of::<RoomTypeInput>(&stored, &id)?;
+        let WithETag { etag, value } =
+            Entries::of(&self.0, &caller, &hotel_id)?.entry_of::<RoomTypeInput>(&stored, &id)?;
         Ok(Created { location: format!("/v1/properties/{}/room-types/{id}", stored.hotel.id), etag, value })
     }
 
     /// Get a room type
     ///
     /// With its rate plans. The `ETag` is the version of the property.
-    #[oai(path = "/properties/:hotel_id/room-types/:room_type_id", method = "get", operation_id = "getRoomType")]
+    #[oai(
+        path = "/properties/:hotel_id/room-types/:room_type_id",
+        method = "get",
+        operation_id = "getRoomType"
+    )]
     async fn get_room_type(
         &self,
         #[oai(scope = "scope::HOTEL_READ")] caller: SignedIn,

@@ -4,7 +4,7 @@ use api_types::scope;
 use contracts::reservations::{
     self, AddFeed, GetFeedKey, ListBusyPeriods, ListFeeds, RefreshFeed, RemoveFeed, ReplaceFeedKey,
 };
-use edge::{ApiError, Caller, Created, Json, NoContent, Page, SignedIn};
+use edge::{ApiError, Caller, CreatedUnversioned, Json, NoContent, Page, SignedIn};
 use poem_openapi::param::{Path, Query as Parameter};
 use poem_openapi::{Object, OpenApi};
 
@@ -103,7 +103,7 @@ impl Api {
         /// The property
         hotel_id: Path<String>,
         new: Json<CalendarFeedCreate>,
-    ) -> Result<Created<CalendarFeed>, ApiError> {
+    ) -> Result<CreatedUnversioned<CalendarFeed>, ApiError> {
         let (hotel, room) =
             (api_types::id_in_path(&hotel_id)?, api_types::id_in_body(&new.0.room_id, "/room_id")?);
         let url = new
@@ -116,8 +116,9 @@ impl Api {
             .map_err(|why| ApiError::invalid("/url", why.to_string()))?
             .into();
         let channel = line(Some(new.0.channel), "/channel")?.unwrap_or_default();
-        let feed = CalendarFeed::from(self.0.call(&caller.call(), AddFeed { hotel, room, channel, url }).await?);
-        Ok(Created::new(format!("/v1/properties/{hotel}/feeds/{}", feed.id), 1, feed))
+        let feed =
+            CalendarFeed::from(self.0.call(&caller.call(), AddFeed { hotel, room, channel, url }).await?);
+        Ok(CreatedUnversioned { location: format!("/v1/properties/{hotel}/feeds/{}", feed.id), value: feed })
     }
 
     /// Stop reading a calendar feed

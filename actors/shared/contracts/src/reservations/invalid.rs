@@ -196,7 +196,7 @@ impl InvalidField {
             }
             Self::InvoicePaid { .. } => "paid",
             Self::InvoiceChanged | Self::InvoiceOutOfOrder | Self::InvoiceWithoutReservation => "original",
-            Self::RegisteredGuests { .. } | Self::BirthDate => "guests",
+            Self::RegisteredGuests { .. } | Self::BirthDate => "people",
             Self::DayUse => "day_use",
             Self::DayUseFixed => "offer",
             Self::CalendarEdits { .. } => "room_types",

@@ -33,7 +33,7 @@ impl TextField {
             Self::BuyerCountry => "buyer/country",
             Self::BuyerVatId => "buyer/vat_id",
             Self::BuyerReference => "buyer/reference",
-            Self::Guests => "guests",
+            Self::Guests => "people",
             Self::Street => "address",
             Self::Postcode => "postcode",
             Self::City => "city",

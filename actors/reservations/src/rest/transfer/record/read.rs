@@ -34,12 +34,11 @@ impl ReservationRecord {
             }
         };
         let (id, name) = (self.reference, self.source);
-        let commission =
-            self.commission.map_or(Ok(0), |money| money.amount_in(hotel.currency, &format!("{at}/commission")))?;
+        let commission = self
+            .commission
+            .map_or(Ok(0), |money| money.amount_in(hotel.currency, &format!("{at}/commission")))?;
         let source = match self.revision {
-            Some(revision) => {
-                Source::Channel { name, id, revision, commission }
-            }
+            Some(revision) => Source::Channel { name, id, revision, commission },
             None => Source::Import { id, name: Some(name) },
         };
         let RecordGuest { name, email, phone, language, country } = self.guest;
@@ -94,7 +93,11 @@ impl ReservationRecord {
                 submitted_at: self.created_at.into(),
             }),
             charges: Some(self.charges.into_iter().map(charge).collect()),
-            night_rooms: self.stays.iter().map(|stay| stay.night_room_numbers.clone().unwrap_or_default()).collect(),
+            night_rooms: self
+                .stays
+                .iter()
+                .map(|stay| stay.night_room_numbers.clone().unwrap_or_default())
+                .collect(),
             invoices: invoices.collect::<Result<_, _>>()?,
             is_day_use: self.stays.iter().all(|stay| stay.check_in == stay.check_out),
         };

@@ -206,7 +206,13 @@ fn invoice(found: &Reservation, invoiced: &Invoiced, open: i64) -> RecordInvoice
 
 fn extra(booked: &BookedExtra) -> RecordExtra {
     let BookedExtra { extra, quantity, from, charges } = booked.clone();
-    RecordExtra { name: extra.name, amount: extra.amount, quantity, from: api_types::date(from), charge_count: charges }
+    RecordExtra {
+        name: extra.name,
+        amount: extra.amount,
+        quantity,
+        from: api_types::date(from),
+        charge_count: charges,
+    }
 }
 
 impl From<Review> for RecordReview {

@@ -1,0 +1,192 @@
+//! The rules for money and names, applied to every member and parameter of the documents. A new one is covered as soon as it is there.
+
+use std::collections::{BTreeMap, BTreeSet};
+
+use serde_json::{Value, json};
+
+use crate::conformance::documents::documents;
+
+/// Words for totals and balances, which have a currency.
+const TOTALS: [&str; 12] = [
+    "total",
+    "balance",
+    "paid",
+    "open",
+    "due",
+    "price",
+    "prices",
+    "revenue",
+    "fee",
+    "commission",
+    "rounding",
+    "penalty",
+];
+/// Last words of integers that are no money.
+const UNITS: [&str; 6] = ["percent", "nights", "days", "hours", "seconds", "count"];
+/// Counts that begin with one of these can be a `total`.
+const COUNTED: [&str; 2] = ["bytes", "groups"];
+
+/// Members that break a rule, because scripts and import lines outside the project have them: a name, or `Schema.name`.
+const RELIED_ON: [&str; 7] = [
+    // Minor units.
+    "card_incidentals_max",
+    "FolioLineCreate.discount",
+    // The ids of the hotels of a client or a user.
+    "hotels",
+    // A reference or a name.
+    "Derivation.rate_plan",
+    // Both counts and lists.
+    "rooms",
+    "groups",
+    "replicas",
+];
+
+/// Operations that create nothing with a path, or whose reply is a secret.
+const WITHOUT_LOCATION: [&str; 3] = ["createClient", "createClusterToken", "createDocument"];
+
+/// A member of a schema, or a parameter of an operation.
+struct Member<'a> {
+    owner: &'a str,
+    name: &'a str,
+    schema: &'a Value,
+}
+
+fn resolved<'a>(document: &'a Value, schema: &'a Value) -> &'a Value {
+    schema["$ref"].as_str().and_then(|at| document.pointer(&at[1..])).unwrap_or(schema)
+}
+
+fn entries(object: &Value) -> impl Iterator<Item = (&String, &Value)> {
+    object.as_object().into_iter().flatten()
+}
+
+fn faults_of_member(Member { name, schema, .. }: &Member<'_>) -> Vec<&'static str> {
+    let words: Vec<_> = name.split('_').collect();
+    let (first, last) = (words[0], words[words.len() - 1]);
+    let is_list = schema["type"] == "array";
+    let item = if is_list { &schema["items"] } else { schema };
+    let is_integer = item["type"] == "integer" && !UNITS.contains(&last) && !COUNTED.contains(&first);
+    let is_amount = words.iter().any(|word| ["amount", "amounts"].contains(word));
+    let is_minor_units = schema["description"].as_str().is_some_and(|text| text.contains("minor units"));
+    let is_money =
+        item["properties"].as_object().is_some_and(|members| members.keys().eq(["amount", "currency"]));
+    let is_id = item["pattern"].as_str().is_some_and(|pattern| pattern.contains("_[0-7]"));
+    let is_text = item["type"] == "string";
+    [
+        (is_integer && words.iter().any(|word| TOTALS.contains(word)), "a total or a balance has a currency"),
+        (is_integer && is_minor_units && !is_amount, "minor units are named `amount`, or `…_amount`"),
+        (is_money && is_amount && *name != "amount", "`…_amount` is an integer"),
+        (item["type"] == "number" && is_amount, "money has no fractions"),
+        (is_id && last != if is_list { "ids" } else { "id" }, "an id is `…_id`, and a list of them `…_ids`"),
+        (last == "ids" && !is_list, "`…_ids` is a list"),
+        (last == "count" && is_list, "`…_count` is a number"),
+        (
+            is_text && ["hotel", "hotels", "room_type", "rate_plan", "room"].contains(name),
+            "a text is `…_id`, `…_name` or `room_number`",
+        ),
+        (first == "property", "a hotel is `hotel_…`"),
+        (
+            ["guests", "adults"].contains(name) && schema["type"] != "integer",
+            "`guests` and `adults` are numbers",
+        ),
+    ]
+    .into_iter()
+    .filter_map(|(is_broken, rule)| is_broken.then_some(rule))
+    .collect()
+}
+
+fn faults_of_operation(document: &Value, path: &str, operation: &Value) -> Vec<&'static str> {
+    let id = operation["operationId"].as_str().unwrap();
+    let has_parameter =
+        |name: &str| operation["parameters"].as_array().into_iter().flatten().any(|one| one["name"] == name);
+    let body =
+        &resolved(document, &operation["requestBody"]["content"]["application/json"]["schema"])["properties"];
+    let takes = |name: &str| has_parameter(name) || !body[name].is_null();
+    let creates = ["create", "add", "invite"].iter().any(|verb| id.starts_with(verb))
+        && !path.starts_with("/oauth/")
+        && !WITHOUT_LOCATION.contains(&id);
+    let returns_it = ["201", "202"].iter().any(|status| {
+        let response = resolved(document, &operation["responses"][status]);
+        response["content"].is_object() && response["headers"]["Location"].is_object()
+    });
+    [
+        (!body["dry_run"].is_null(), "`dry_run` is a query parameter"),
+        (takes("guests") && !takes("adults"), "a party can be given as `adults`"),
+        (creates && !returns_it, "what is created is returned with 201 and `Location`"),
+    ]
+    .into_iter()
+    .filter_map(|(is_broken, rule)| is_broken.then_some(rule))
+    .collect()
+}
+
+/// One line for each broken rule.
+fn faults(document: &Value) -> Vec<String> {
+    let (mut found, mut members) = (Vec::new(), Vec::new());
+    for (owner, schema) in entries(&document["components"]["schemas"]) {
+        for (name, schema) in entries(&schema["properties"]) {
+            members.push(Member { owner, name, schema: resolved(document, schema) });
+        }
+    }
+    for (path, methods) in entries(&document["paths"]) {
+        for (_, operation) in entries(methods) {
+            let owner = operation["operationId"].as_str().unwrap();
+            found.extend(
+                faults_of_operation(document, path, operation).iter().map(|rule| format!("{owner}: {rule}")),
+            );
+            for parameter in operation["parameters"].as_array().into_iter().flatten() {
+                let (name, schema) = (parameter["name"].as_str().unwrap_or_default(), &parameter["schema"]);
+                // A filter by price cannot have a currency, and the names of headers are given.
+                if parameter["in"] != "header" && schema["type"] == "string" {
+                    members.push(Member { owner, name, schema });
+                }
+            }
+        }
+    }
+    members.retain(|Member { owner, name, .. }| {
+        !RELIED_ON.contains(name) && !RELIED_ON.contains(&format!("{owner}.{name}").as_str())
+    });
+    let mut types: BTreeMap<&str, BTreeSet<&str>> = BTreeMap::new();
+    for member in &members {
+        found.extend(
+            faults_of_member(member).iter().map(|rule| format!("{}.{}: {rule}", member.owner, member.name)),
+        );
+        types.entry(member.name).or_default().extend(member.schema["type"].as_str());
+    }
+    for (name, types) in types.into_iter().filter(|(_, types)| types.contains("integer")) {
+        if types.contains("object") && name != "amount" {
+            found.push(format!("{name}: an object in one place, and an integer in another"));
+        }
+        if types.contains("array") {
+            found.push(format!("{name}: a list in one place, and a count in another; name that `…_count`"));
+        }
+    }
+    found
+}
+
+#[test]
+fn money_has_one_form_and_each_thing_has_one_word() {
+    let (_, text) = documents().into_iter().find(|(name, _)| name == "auberge.json").unwrap();
+    let found = faults(&serde_json::from_str(&text).unwrap());
+    assert!(found.is_empty(), "{}", found.join("\n"));
+}
+
+#[test]
+fn a_new_member_that_breaks_a_rule_is_found() {
+    let [integer, text, list, object] =
+        ["integer", "string", "array", "object"].map(|kind| json!({"type": kind}));
+    for (members, other) in [
+        (json!({"open_amount": integer}), json!({})),
+        (json!({"deposit": {"type": "integer", "description": "In minor units."}}), json!({})),
+        (json!({"room_type": text}), json!({})),
+        (json!({"property_id": text}), json!({})),
+        (json!({"company": {"type": "string", "pattern": "^cmp_[0-7][0-9a-z]{25}$"}}), json!({})),
+        (json!({"blocks": integer}), json!({"blocks": list})),
+        (json!({"tip": integer}), json!({"tip": object})),
+    ] {
+        let schemas = json!({"New": {"properties": members}, "Other": {"properties": other}});
+        assert_eq!(faults(&json!({"components": {"schemas": schemas}})).len(), 1, "{members}");
+    }
+    let body =
+        json!({"content": {"application/json": {"schema": {"properties": {"dry_run": {}, "guests": {}}}}}});
+    let operation = json!({"operationId": "createBlock", "requestBody": body});
+    assert_eq!(faults(&json!({"paths": {"/v1/blocks": {"post": operation}}})).len(), 3);
+}
