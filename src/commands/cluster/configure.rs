@@ -147,7 +147,7 @@ mod tests {
         let text = "[payments]\nbank = \"stripe\"\n[cluster]\nreplace_after = \"2h\"\n[services.pdf]\nreplicas = 1\n\
                     only_on = [\"big\"]\n[services.reservations]\nshards = 4\n";
         std::fs::write(file.path(), text).unwrap();
-        let request = request(&settings::load_cluster(file.path()).unwrap(), false);
+        let request = request(&settings::load_cluster(file.path()).unwrap());
         let asked = serde_json::to_value(request).unwrap();
         assert_eq!(asked["replace_after_seconds"], 7200);
         let of = |name: &str| {
