@@ -19,6 +19,8 @@ mod sensitive;
 mod shards;
 mod suite;
 mod turns;
+mod vocabulary;
+mod write_back;
 
 use std::path::{Path, PathBuf};
 

@@ -19,7 +19,7 @@ async fn three_adults_find_a_double_and_a_single_and_change_and_cancel_one_of_th
     let (found, offer) = (&found["items"][0], partner.offers(&inn.id, &stay).await.pop().unwrap());
     assert_eq!(json!([found["total"]["amount"], offer["total"]["amount"]]), json!([32_000, 32_000]));
     assert_eq!(
-        json!([found["offer"]["room_type"], found["offer"]["other_rooms"][0]["room_type"]]),
+        json!([found["offer"]["room_type_name"], found["offer"]["other_rooms"][0]["room_type_name"]]),
         json!(["Double", "Single"])
     );
     assert_eq!(column(&offer["parts"], "guests"), json!([2, 1]));
@@ -47,7 +47,7 @@ async fn three_adults_find_a_double_and_a_single_and_change_and_cancel_one_of_th
     assert_eq!(column(&changed["stays"], "status"), json!(["confirmed", "confirmed"]));
 
     let cancel = path(&held, "stays/1/cancel");
-    let preview = partner.post(&cancel, &json!({"dry_run": true})).await.expect(200).json();
+    let preview = partner.post(&format!("{cancel}?dry_run=true"), &json!({})).await.expect(200).json();
     assert_eq!(
         json!([preview["total"]["amount"], preview["change"]["total"]["amount"]]),
         json!([38_000, 18_000])

@@ -3,7 +3,7 @@
 use rmcp::schemars::{self, JsonSchema};
 use serde::{Deserialize, Serialize};
 
-use super::offer_id::{OfferId, Options};
+use super::offer_id::{self, OfferId, Options, Part};
 use super::terms::{Cancellation, PaymentTerms};
 use super::{Call, Effect};
 use crate::endpoint::Visit;
@@ -93,6 +93,9 @@ pub(super) struct ListOffers {
     /// The number of guests in all rooms together, with the children. Two adults by default.
     #[schemars(range(min = 1, max = 1000))]
     guests: Option<u16>,
+    /// In place of `guests`: the number of adults, without the children.
+    #[schemars(range(min = 1, max = 1000))]
+    adults: Option<u16>,
     /// The number of rooms. One by default. The last offer combines different rooms if that is cheapest.
     #[schemars(range(min = 1, max = 50))]
     rooms: Option<u16>,
@@ -174,7 +177,7 @@ pub(super) struct OfferItem {
     payment: PaymentTerms,
     time_zone: String,
     /// Only for different rooms.
-    pub parts: Option<serde::de::IgnoredAny>,
+    pub parts: Option<Vec<Part>>,
     /// The sealed offer.
     pub offer: String,
 }
@@ -194,7 +197,16 @@ impl Call for ListOffers {
     type Reply = Offers;
 
     async fn call(self, visit: &Visit) -> Result<Offers, Failed> {
-        let Self { hotel_id, check_in, check_out, guests, rooms, children, promo_code, extras } = self;
+        let Self { hotel_id, check_in, check_out, guests, adults, rooms, children, promo_code, extras } =
+            self;
+        let with_children = adults.map(|adults| adults.saturating_add(children.len() as u16));
+        if guests.zip(with_children).is_some_and(|(guests, all)| guests != all) {
+            return Err(Failed::new(
+                "`guests` is not `adults` with the children.",
+                "Pass only one of the two.",
+            ));
+        }
+        let guests = guests.or(with_children);
         let extra = |ExtraChoice { extra_id, quantity }| {
             quantity.map_or_else(|| extra_id.clone(), |quantity| format!("{extra_id}:{quantity}"))
         };
@@ -229,9 +241,19 @@ pub(super) async fn offers(
 }
 
 impl OfferItem {
+    /// Whether it has the rooms of this id.
+    pub(super) fn has_rooms_of(&self, id: &OfferId) -> bool {
+        self.rate_plan_id == id.rate_plan_id && self.parts_in_id() == id.parts
+    }
+
+    fn parts_in_id(&self) -> String {
+        offer_id::parts(self.parts.as_deref().unwrap_or_default())
+    }
+
     fn shown(self, hotel_id: &str, options: &Options) -> Offer {
         let id = OfferId {
             hotel_id: hotel_id.to_owned(),
+            parts: self.parts_in_id(),
             room_type_id: self.room_type_id,
             rate_plan_id: self.rate_plan_id,
             check_in: self.check_in,

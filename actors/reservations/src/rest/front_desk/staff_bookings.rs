@@ -72,9 +72,8 @@ struct DeskReservationCreate {
     reference: Option<String>,
     /// How the guest pays.
     payment: DeskPaymentPlace,
-    /// The price of the rooms with all taxes, in minor units, in place of that of the offer. Extras are added to it.
-    #[oai(validator(minimum(value = "0"), maximum(value = "1000000000000")))]
-    agreed_price: Option<i64>,
+    /// The price of the rooms with all taxes, in place of that of the offer. Extras are added to it.
+    agreed_price: Option<api_types::Money>,
     /// Why restrictions and closed nights do not apply. Such offers are listed with `override_restrictions`.
     #[oai(validator(min_length = 1, max_length = 200))]
     override_reason: Option<String>,
@@ -96,6 +95,23 @@ struct NoteCreate {
     text: String,
     /// Whether it is about the guest, and not about this stay. The guest's profile lists such notes.
     #[oai(default)]
+    about_guest: bool,
+}
+
+/// A note for colleagues.
+#[derive(Object)]
+struct ReservationNote {
+    /// Identifies it within the reservation.
+    id: String,
+    /// The reservation.
+    reservation_id: String,
+    /// When it was written.
+    at: edge::Instant,
+    /// The user or client that wrote it.
+    by: String,
+    /// The note.
+    text: String,
+    /// Whether it is about the guest. Only such notes can be removed.
     about_guest: bool,
 }
 
@@ -172,6 +188,8 @@ impl Api {
         let details =
             GuestDetails { language, country: new.guest.country.clone(), ..GuestDetails::default() };
         let room = new.room_id.map(|id| id.parse()).transpose();
+        let agreed_price =
+            new.agreed_price.map(|price| price.amount_in(offer.currency, "/agreed_price")).transpose()?;
         let request = BookForGuest {
             quote: self.0.with_extras(&caller.call(), offer, new.extras).await?,
             guest: checked(new.guest)?,
@@ -184,7 +202,7 @@ impl Api {
             },
             details,
             guest_names,
-            agreed_price: new.agreed_price,
+            agreed_price,
             override_reason: line(new.override_reason, "/override_reason")?,
             is_day_use: new.day_use,
             room: room.map_err(|_| ApiError::invalid("/room_id", "not the id of a room"))?,
@@ -233,13 +251,24 @@ impl Api {
         /// The reservation
         reservation_id: Path<String>,
         new: Json<NoteCreate>,
-    ) -> Result<NoContent, ApiError> {
+    ) -> Result<edge::CreatedUnversioned<ReservationNote>, ApiError> {
         let expect = expected_version(if_match.0.as_ref())?;
         let reservation = api_types::id_in_path(&reservation_id)?;
         let (is_about_guest, text) =
             (new.0.about_guest, prose(Some(new.0.text), "/text")?.unwrap_or_default());
-        self.0.call(&caller.call(), AddNote { reservation, text, is_about_guest, expect }).await?;
-        Ok(NoContent)
+        self.0
+            .call(&caller.call(), AddNote { reservation, text: text.clone(), is_about_guest, expect })
+            .await?;
+        let notes = self.0.call(&caller.call(), ListNotes { reservation }).await?;
+        let added =
+            notes.into_iter().rfind(|note| note.text == text && note.is_about_guest == is_about_guest);
+        let Note { at, by, .. } =
+            added.ok_or_else(|| ApiError::not_found("The note has been removed since."))?;
+        let (id, reservation_id) = (at.millis().to_string(), reservation.to_string());
+        let location = format!("/v1/reservations/{reservation_id}/notes/{id}");
+        let note =
+            ReservationNote { id, reservation_id, at: at.into(), by, text, about_guest: is_about_guest };
+        Ok(edge::CreatedUnversioned { location, value: note })
     }
 
     /// List the latest changes of the calendars

@@ -10,7 +10,7 @@ use contracts::reservations::{
 use domain::pricing::allocate;
 use domain::{Currency, Date, StayDates};
 use edge::{ApiError, Json, SignedIn, WithETag};
-use poem_openapi::param::Path;
+use poem_openapi::param::{Path, Query as Parameter};
 use poem_openapi::{Enum, Object, OpenApi};
 use spreadsheets::import::{self, Mode, Summary};
 use spreadsheets::{LineError, Sheet};
@@ -100,7 +100,7 @@ impl ChannelStay {
         };
         let parts: Vec<_> = (0..PERIODS_MAX).filter_map(within).collect();
         let nights: Vec<_> = parts.iter().map(|(_, dates)| i64::from(dates.length())).collect();
-        let total = in_currency(self.total, &format!("{at}/total"), currency)?;
+        let total = self.total.amount_in(currency, &format!("{at}/total"))?;
         let (adults, children) = (self.adults, self.children.unwrap_or_default());
         let stay = |((period, dates), total)| {
             let children = children.clone();
@@ -135,17 +135,6 @@ fn parts(stays: Vec<ChannelStay>, currency: Currency) -> Result<Vec<Vec<External
     Ok(periods.iter().flat_map(|stays| stays.chunks(PARTS_MAX)).map(<[_]>::to_vec).collect())
 }
 
-fn in_currency(money: api_types::Money, pointer: &str, currency: Currency) -> Result<i64, ApiError> {
-    let money = money.into_contract(pointer)?;
-    let wrong = || {
-        ApiError::unprocessable(
-            format!("{pointer}/currency"),
-            format!("the property's prices are in {currency}"),
-        )
-    };
-    (money.currency == currency).then_some(money.amount).ok_or_else(wrong)
-}
-
 /// A file of reservations.
 #[derive(Object)]
 struct ReservationImport {
@@ -154,9 +143,6 @@ struct ReservationImport {
     csv: String,
     /// The heading of each column that the file names differently, such as `{"check_in": "Arrival"}`.
     columns: Option<BTreeMap<String, String>>,
-    /// If true, nothing changes: the response is the result that the import would have.
-    #[oai(default)]
-    dry_run: bool,
 }
 
 /// The result of an import.
@@ -224,7 +210,7 @@ impl Api {
         let name = line(Some(channel.0), "/channel")?.unwrap_or_default();
         let id = line(Some(external_id.0), "/external_id")?.unwrap_or_default();
         let currency = self.0.hotel(&call, hotel).await?.currency;
-        let commission = commission.map_or(Ok(0), |money| in_currency(money, "/commission", currency))?;
+        let commission = commission.map_or(Ok(0), |money| money.amount_in(currency, "/commission"))?;
         let (parts, country, guest) = (parts(stays, currency)?, guest.country.clone(), checked(guest)?);
         let (status, is_paid) = match status {
             ChannelStatus::Confirmed => (ExternalStatus::Confirmed, paid_at_channel),
@@ -284,11 +270,14 @@ impl Api {
         #[oai(scope = "scope::IMPORTS_WRITE")] caller: SignedIn,
         /// The property
         hotel_id: Path<String>,
+        /// If true, nothing changes: the response is the result that the import would have
+        #[oai(default)]
+        dry_run: Parameter<bool>,
         file: Json<ReservationImport>,
     ) -> Result<Json<ReservationImportResult>, ApiError> {
-        let (call, ReservationImport { csv, columns, dry_run }) = (caller.call(), file.0);
+        let (call, ReservationImport { csv, columns }) = (caller.call(), file.0);
         let hotel = self.0.hotel(&call, api_types::id_in_path(&hotel_id)?).await?;
-        let mode = if dry_run { Mode::DryRun } else { Mode::Import };
+        let mode = if dry_run.0 { Mode::DryRun } else { Mode::Import };
         if !dry_run {
             api_types::claim_key(&self.0.client, &call, hotel.id.slot()).await?;
         }
@@ -304,7 +293,7 @@ impl Api {
             Err(error) => Summary { errors: vec![error], ..Summary::default() },
         };
         let result = ReservationImportResult {
-            imported: !dry_run && errors.is_empty(),
+            imported: !dry_run.0 && errors.is_empty(),
             created,
             unchanged,
             errors: errors.into_iter().map(Into::into).collect(),

@@ -3,12 +3,12 @@
 mod read;
 mod write;
 
-use api_types::Registration;
+use api_types::{Money, Registration};
 use poem_openapi::{Enum, Object};
 
 use crate::rest::ReservationStatus;
 
-/// A reservation in an export. Amounts are in minor units of the property's currency.
+/// A reservation in an export. All amounts are in the property's currency; those of nights and lines are minor units.
 #[derive(Clone, Object)]
 #[oai(skip_serializing_if_is_none)]
 pub(in crate::rest) struct ReservationRecord {
@@ -25,8 +25,7 @@ pub(in crate::rest) struct ReservationRecord {
     #[oai(validator(minimum(value = "0"), maximum(value = "9007199254740991")))]
     revision: Option<u64>,
     /// The portal's commission.
-    #[oai(validator(minimum(value = "0"), maximum(value = "1000000000000")))]
-    commission: Option<i64>,
+    commission: Option<Money>,
     /// Neither `held` nor `expired`.
     status: ReservationStatus,
     /// When it was made.
@@ -79,7 +78,7 @@ struct RecordExtra {
     from: edge::Date,
     /// The number of daily charges.
     #[oai(validator(minimum(value = "1"), maximum(value = "60")))]
-    charges: u8,
+    charge_count: u8,
 }
 
 /// A review in an export. After an import it waits for an operator's decision.
@@ -128,19 +127,19 @@ struct RecordGuest {
 struct RecordStay {
     /// The name of the room type that is booked.
     #[oai(validator(max_length = 80))]
-    room_type: String,
+    room_type_name: String,
     /// The name of the rate plan; by default the first.
     #[oai(validator(max_length = 80))]
-    rate_plan: Option<String>,
+    rate_plan_name: Option<String>,
     /// The number of the room of its last night.
     #[oai(validator(max_length = 20))]
-    room: Option<String>,
+    room_number: Option<String>,
     /// The number of its room on each night, if it has changed rooms.
     #[oai(validator(max_items = 60, max_length = 20))]
-    night_rooms: Option<Vec<String>>,
+    night_room_numbers: Option<Vec<String>>,
     /// The name of the room type of each night, if any night is in another than the booked one.
     #[oai(validator(max_items = 60, max_length = 80))]
-    night_room_types: Option<Vec<String>>,
+    night_room_type_names: Option<Vec<String>>,
     /// The date of arrival.
     check_in: edge::Date,
     /// The date of departure; that of the arrival for a day use.
@@ -156,10 +155,9 @@ struct RecordStay {
     guest_name: Option<String>,
     /// The price of each night, without the taxes that are added.
     #[oai(validator(max_items = 60))]
-    night_prices: Vec<i64>,
+    night_amounts: Vec<i64>,
     /// The price of all nights, with all taxes other than those that are paid at the hotel.
-    #[oai(validator(minimum(value = "0"), maximum(value = "1000000000000")))]
-    total: i64,
+    total: Money,
 }
 
 /// The subject of a charge in an export.
@@ -247,8 +245,7 @@ struct RecordInvoice {
     #[oai(validator(max_items = 1000))]
     charge_indexes: Vec<u32>,
     /// The amount that is not paid.
-    #[oai(validator(minimum(value = "0"), maximum(value = "1000000000000")))]
-    open_amount: i64,
+    open: Money,
     /// Whether its buyer has time to pay.
     on_account: bool,
 }

@@ -34,10 +34,11 @@ impl ReservationRecord {
             }
         };
         let (id, name) = (self.reference, self.source);
+        let commission = self
+            .commission
+            .map_or(Ok(0), |money| money.amount_in(hotel.currency, &format!("{at}/commission")))?;
         let source = match self.revision {
-            Some(revision) => {
-                Source::Channel { name, id, revision, commission: self.commission.unwrap_or(0) }
-            }
+            Some(revision) => Source::Channel { name, id, revision, commission },
             None => Source::Import { id, name: Some(name) },
         };
         let RecordGuest { name, email, phone, language, country } = self.guest;
@@ -60,11 +61,13 @@ impl ReservationRecord {
             let id = |name: &String| {
                 hotel.room_types.iter().find(|known| known.name == *name).map(|known| known.id)
             };
-            let ids: Option<Vec<_>> = stay.night_room_types.iter().flatten().map(id).collect();
+            let ids: Option<Vec<_>> = stay.night_room_type_names.iter().flatten().map(id).collect();
             ids.ok_or_else(|| {
-                invalid(&format!("stays/{nth}/night_room_types"), "not a room type of this property")
+                invalid(&format!("stays/{nth}/night_room_type_names"), "not a room type of this property")
             })
         };
+        let invoices = self.invoices.into_iter().flatten().enumerate();
+        let invoices = invoices.map(|(nth, one)| invoice(one, &format!("{at}/invoices/{nth}"), hotel));
         let details = ExternalDetails {
             id: self
                 .id
@@ -90,8 +93,12 @@ impl ReservationRecord {
                 submitted_at: self.created_at.into(),
             }),
             charges: Some(self.charges.into_iter().map(charge).collect()),
-            night_rooms: self.stays.iter().map(|stay| stay.night_rooms.clone().unwrap_or_default()).collect(),
-            invoices: self.invoices.into_iter().flatten().map(invoice).collect(),
+            night_rooms: self
+                .stays
+                .iter()
+                .map(|stay| stay.night_room_numbers.clone().unwrap_or_default())
+                .collect(),
+            invoices: invoices.collect::<Result<_, _>>()?,
             is_day_use: self.stays.iter().all(|stay| stay.check_in == stay.check_out),
         };
         let stays = self
@@ -113,10 +120,10 @@ impl ReservationRecord {
 
 fn stay(stay: RecordStay, at: &str, hotel: &Hotel, is_day_use: bool) -> Result<ExternalStay, ApiError> {
     let invalid = |member: &str, why: String| ApiError::invalid(format!("{at}/{member}"), why);
-    let room_type = hotel.room_types.iter().find(|known| known.name == stay.room_type);
+    let room_type = hotel.room_types.iter().find(|known| known.name == stay.room_type_name);
     let room_type =
-        room_type.ok_or_else(|| invalid("room_type", "not a room type of this property".to_owned()))?;
-    let plan = room_type.rate_plans.iter().find(|known| Some(&known.name) == stay.rate_plan.as_ref());
+        room_type.ok_or_else(|| invalid("room_type_name", "not a room type of this property".to_owned()))?;
+    let plan = room_type.rate_plans.iter().find(|known| Some(&known.name) == stay.rate_plan_name.as_ref());
     let check_out = api_types::contract_date(stay.check_out).plus_days(is_day_use.into());
     Ok(ExternalStay {
         room_type: room_type.id,
@@ -125,16 +132,16 @@ fn stay(stay: RecordStay, at: &str, hotel: &Hotel, is_day_use: bool) -> Result<E
             .map_err(|why| invalid("check_out", why.to_string()))?,
         adults: stay.adults,
         children: stay.children,
-        total: stay.total,
-        room: stay.room,
-        nightly: stay.night_prices,
+        total: stay.total.amount_in(hotel.currency, &format!("{at}/total"))?,
+        room: stay.room_number,
+        nightly: stay.night_amounts,
         guest_name: stay.guest_name,
     })
 }
 
 /// `None` if the price list no longer has it.
 fn extra(
-    RecordExtra { name, amount, quantity, from, charges }: RecordExtra,
+    RecordExtra { name, amount, quantity, from, charge_count: charges }: RecordExtra,
     hotel: &Hotel,
 ) -> Option<BookedExtra> {
     let extra = Extra { amount, ..hotel.extras.iter().find(|listed| listed.name == name)?.clone() };
@@ -145,17 +152,17 @@ fn review(RecordReview { rating, title, text, author, written_at }: RecordReview
     ExternalReview { content: ReviewText { rating, title, text, author }, written_at: written_at.into() }
 }
 
-fn invoice(invoice: RecordInvoice) -> ExternalInvoice {
+fn invoice(invoice: RecordInvoice, at: &str, hotel: &Hotel) -> Result<ExternalInvoice, ApiError> {
     let dates = |dates: Vec<_>| dates.into_iter().map(api_types::contract_date).collect();
-    ExternalInvoice {
+    Ok(ExternalInvoice {
         number: invoice.number,
         issued_on: api_types::contract_date(invoice.issued_on),
         nights: dates(invoice.room_nights),
         tax_nights: dates(invoice.tax_nights),
         charges: invoice.charge_indexes,
-        open: invoice.open_amount,
+        open: invoice.open.amount_in(hotel.currency, &format!("{at}/open"))?,
         is_on_account: invoice.on_account,
-    }
+    })
 }
 
 fn charge(charge: RecordCharge) -> ExternalCharge {

@@ -1,5 +1,6 @@
 //! Writes a reservation for an export.
 
+use api_types::Money;
 use contracts::reservations::{
     BookingNumber, FeeKind, FolioItem, FolioLine, Invoiced, Note, PARTS_MAX, PaymentKind, Reservation,
     RoomStatus, Source, Stay,
@@ -39,7 +40,7 @@ impl ReservationRecord {
             reference,
             source: found.source.name().to_owned(),
             revision: channel.map(|(revision, _)| revision),
-            commission: channel.map(|(_, commission)| commission),
+            commission: channel.map(|(_, commission)| Money::new(commission, found.currency)),
             status: found.status().into(),
             created_at: found.created_at.into(),
             guest: RecordGuest {
@@ -114,19 +115,19 @@ fn stay(found: &Reservation, stay: &Stay, hotel: &Hotel, rooms: &[RoomStatus]) -
     let has_other_type = nights.iter().any(|night| night.occupied_type() != last.room_type);
     let type_names = nights.iter().map(|night| Some(type_of(night.occupied_type())?.name.clone()));
     Some(RecordStay {
-        night_room_types: type_names.collect::<Option<_>>().filter(|_| has_other_type),
-        night_rooms: has_moved
+        night_room_type_names: type_names.collect::<Option<_>>().filter(|_| has_other_type),
+        night_room_numbers: has_moved
             .then(|| nights.iter().map(|night| number(night.room).unwrap_or_default()).collect()),
-        room_type: room_type.name.clone(),
-        rate_plan: room_type.rate_plan(last.rate_plan).map(|plan| plan.name.clone()),
-        room: number(last.room),
+        room_type_name: room_type.name.clone(),
+        rate_plan_name: room_type.rate_plan(last.rate_plan).map(|plan| plan.name.clone()),
+        room_number: number(last.room),
         check_in: api_types::date(stay.check_in()),
         check_out: api_types::date(stay.check_out().min(end)),
         adults: stay.adults,
         children: stay.children.clone(),
         guest_name: stay.guest_name.clone(),
-        total: totals.find(|(other, _)| other.number == stay.number)?.1,
-        night_prices,
+        total: Money::new(totals.find(|(other, _)| other.number == stay.number)?.1, found.currency),
+        night_amounts: night_prices,
     })
 }
 
@@ -179,7 +180,7 @@ fn payment(found: &Reservation, line: &FolioLine) -> Option<RecordPayment> {
     })
 }
 
-fn invoice(found: &Reservation, invoiced: &Invoiced, open_amount: i64) -> RecordInvoice {
+fn invoice(found: &Reservation, invoiced: &Invoiced, open: i64) -> RecordInvoice {
     let is_on_it = |number: u32| invoiced.lines.contains(&number);
     let nights = |is_tax: bool| {
         let lines =
@@ -198,14 +199,20 @@ fn invoice(found: &Reservation, invoiced: &Invoiced, open_amount: i64) -> Record
             .filter(|(_, (number, _))| is_on_it(*number))
             .map(|(index, _)| index)
             .collect(),
-        open_amount,
+        open: Money::new(open, found.currency),
         on_account: invoiced.is_on_account,
     }
 }
 
 fn extra(booked: &BookedExtra) -> RecordExtra {
     let BookedExtra { extra, quantity, from, charges } = booked.clone();
-    RecordExtra { name: extra.name, amount: extra.amount, quantity, from: api_types::date(from), charges }
+    RecordExtra {
+        name: extra.name,
+        amount: extra.amount,
+        quantity,
+        from: api_types::date(from),
+        charge_count: charges,
+    }
 }
 
 impl From<Review> for RecordReview {
