@@ -78,8 +78,9 @@ async fn importing_an_export_gives_the_same_hotel() {
         .put(&format!("{}/registration", paths[0]), &with("guests", json!([{"name": "Ann"}])))
         .await
         .expect(200);
+    let minibar = json!({"description": "Minibar", "amount": 1_230, "tax_percent": 23, "reference": "check-7"});
     for (path, body) in [
-        ("folio/lines", json!({"description": "Minibar", "amount": 1_230, "tax_percent": 23})),
+        ("folio/lines", minibar.clone()),
         ("folio/lines", json!({"discount": 1_000})),
         ("invoices", json!({"buyer": with("name", "Wisła S.A.".into())})),
     ] {
@@ -116,6 +117,10 @@ async fn importing_an_export_gives_the_same_hotel() {
         other.operate(&["import", "reservations", table.to_str().unwrap(), "--hotel", &river]).done().trim(),
         "0 created, 2 unchanged"
     );
+    // The reference has moved with its line, so this posts nothing, and the exports stay equal.
+    let till = other.sign_in_at("folio:write", &river).await;
+    let again = till.post(&format!("{}/folio/lines", paths[0]), &minibar).await.expect(201).json();
+    assert_eq!(again["reference"], "check-7");
     other.operate(&["export", "--hotel", &river, second.to_str().unwrap()]).done();
     for name in ["hotel.jsonl", "rooms.jsonl", "calendar.jsonl", "reservations.jsonl", "invoices.jsonl"] {
         assert_eq!(lines(&second, name), lines(&first, name), "{name}");

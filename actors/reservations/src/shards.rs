@@ -81,6 +81,7 @@ fn of_timer(timer: &Timer) -> Slot {
 fn of_reply(reply: &Reply) -> Option<Slot> {
     match reply {
         Reply::Reservation(reservation) => Some(reservation.id.slot()),
+        Reply::Posted(posted) => Some(posted.reservation.id.slot()),
         Reply::Changed(changed) => Some(changed.reservation.id.slot()),
         Reply::ManagedHotel(managed) => Some(managed.hotel.id.slot()),
         Reply::Room(room) => Some(room.id.slot()),

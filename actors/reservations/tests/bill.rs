@@ -17,9 +17,9 @@ fn an_incidental_is_no_fee_and_outlasts_a_cancellation() {
         amount: 1_190,
         tax: Percent::from_basis_points(1_900),
     };
-    let post = |caller| bench.call(caller, PostLine { reservation: booked.id, line: line.clone() });
+    let post = |caller| bench.call(caller, PostLine::new(booked.id, line.clone()));
     let guest = user("ann");
-    let posted = post(&clerk).unwrap();
+    let posted = post(&clerk).unwrap().reservation;
     assert_eq!((posted.totals().due, posted.unpaid_fees(), posted.total()), (1_190, 0, booked.total()));
     assert_eq!(posted.folio.lines.last().unwrap().taxes[0].amount, 190);
     pay_sum(&bench, &posted, 2, Money::new(1_190, posted.currency));
@@ -34,13 +34,14 @@ fn an_incidental_is_no_fee_and_outlasts_a_cancellation() {
 fn only_lines_of_staff_are_reversed_and_only_once() {
     let (bench, clerk) = (open(), staff(hotel().id));
     let reservation = confirmed(&bench, &user("ann"), nights("2026-12-24", 2)).id;
-    let discount = |amount| bench.call(&clerk, PostLine { reservation, line: NewLine::Discount { amount } });
+    let discount = |amount| bench.call(&clerk, PostLine::new(reservation, NewLine::Discount { amount }));
     assert!(discount(21_001).is_err());
-    let line = discount(1_000).unwrap().folio.lines.len() as u32;
+    let line = discount(1_000).unwrap().number;
     for _ in 0..2 {
-        assert_eq!(bench.call(&clerk, ReverseLine { reservation, line }).unwrap().folio.balance(), 0);
+        let reversal = bench.call(&clerk, ReverseLine { reservation, line, expect: None }).unwrap();
+        assert_eq!((reversal.number, reversal.reservation.folio.balance()), (line + 1, 0));
     }
-    assert_eq!(bench.call(&clerk, ReverseLine { reservation, line: 1 }), Err(Refusal::NotReversible));
+    assert_eq!(bench.call(&clerk, ReverseLine { reservation, line: 1, expect: None }), Err(Refusal::NotReversible));
 }
 
 #[test]
@@ -48,7 +49,7 @@ fn a_discount_shrinks_with_the_stay() {
     let (bench, clerk) = (open(), staff(hotel().id));
     let reservation = confirmed(&bench, &user("ann"), nights("2026-12-14", 3)).id;
     let booked =
-        bench.call(&clerk, PostLine { reservation, line: NewLine::Discount { amount: 9_000 } }).unwrap();
+        bench.call(&clerk, PostLine::new(reservation, NewLine::Discount { amount: 9_000 })).unwrap().reservation;
     crate::change_stay::change(&bench, &clerk, &booked, nights("2026-12-14", 2), 1).unwrap();
     assert_eq!(read(&bench, &clerk, reservation).unwrap().folio.discount(), 6_000);
     assert_eq!(bench.violations(), [] as [String; 0]);

@@ -24,7 +24,7 @@ fn euros(amount: i64) -> Money {
 
 fn post(bench: &ReservationBench, to: &Reservation, amount: i64) {
     let line = NewLine::Charge { description: "Minibar".into(), amount, tax: Percent::from_basis_points(0) };
-    bench.call(&receptionist(), PostLine { reservation: to.id, line }).unwrap();
+    bench.call(&receptionist(), PostLine::new(to.id, line)).unwrap();
 }
 
 /// The receptionist charges the card, and the bank accepts it.
@@ -56,8 +56,8 @@ fn check_in(bench: &ReservationBench, of: &Reservation) {
 #[test]
 fn nothing_is_charged_after_a_free_cancellation() {
     let (bench, booked) = booked_with(GUARANTEE);
-    cancel(&bench, &agency(), booked.id).unwrap();
     post(&bench, &booked, 5_000_000);
+    cancel(&bench, &agency(), booked.id).unwrap();
     assert!(charge(&bench, &booked, 5_000_000).is_err());
     assert_chargeable(&bench, &booked, 0);
 }

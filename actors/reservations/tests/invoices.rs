@@ -60,7 +60,7 @@ fn with_minibar(bench: &ReservationBench, booked: &Reservation) -> Reservation {
         amount: 1_190,
         tax: Percent::from_basis_points(1_900),
     };
-    bench.call(&clerk(), PostLine { reservation: booked.id, line }).unwrap()
+    bench.call(&clerk(), PostLine::new(booked.id, line)).unwrap().reservation
 }
 
 fn issue(
@@ -294,7 +294,7 @@ fn the_guest_and_the_company_each_pay_their_own_part() {
     let booked = unpaid(&bench);
     let invoice = issue(&bench, &booked, None).unwrap().invoice.content.id;
     let dues = |found: Reservation| (found.due_from_guest(), found.due_on_account());
-    bench.call(&clerk(), ReverseLine { reservation: booked.id, line: 5 }).unwrap();
+    bench.call(&clerk(), ReverseLine { reservation: booked.id, line: 5, expect: None }).unwrap();
     assert_eq!(dues(with_minibar(&bench, &booked)), (1_190, 21_000));
     assert_eq!(dues(receive(&bench, &booked, 1, HotelMethod::BankTransfer, 1_000)), (190, 21_000));
     let named = PaymentSucceeded {

@@ -175,7 +175,7 @@ fn a_card_is_not_charged_for_what_the_desk_has_settled_in_the_lost_period() {
         |bench, of| drop(receive(bench, of, 9, HotelMethod::Cash, 14_700)),
         |bench, of| {
             let line = NewLine::Discount { amount: 5_000 };
-            bench.call(&staff(hotel().id), PostLine { reservation: of.id, line }).unwrap();
+            bench.call(&staff(hotel().id), PostLine::new(of.id, line)).unwrap();
         },
     ];
     for settle in settlements {

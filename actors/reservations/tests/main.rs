@@ -50,6 +50,7 @@ mod stays;
 mod stored;
 mod terms;
 mod test_clock;
+mod till;
 mod tourist_tax;
 mod unpaid;
 mod unpaid_nights;

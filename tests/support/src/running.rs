@@ -330,6 +330,12 @@ impl TestServer {
         self.sign_in(&id, &secret).await
     }
 
+    /// A new client with these scopes at one hotel, signed in.
+    pub async fn sign_in_at(&self, scope: &str, hotel: &str) -> Caller {
+        let (id, secret) = self.new_client(scope, &[hotel]).await;
+        self.sign_in(&id, &secret).await
+    }
+
     /// Creates an OAuth client and returns its id and secret. If `hotels` is not empty, the client is restricted to them.
     pub async fn new_client(&self, scope: &str, hotels: &[&str]) -> (String, String) {
         let mut body = json!({"name": "Partner", "scope": scope, "grant_types": ["client_credentials"]});

@@ -45,6 +45,7 @@ impl Posting {
                 reverses: None,
                 group: 0,
                 by: None,
+                reference: None,
             }));
         }
         lines

@@ -9,7 +9,7 @@ pub(crate) mod split;
 
 use contracts::payments::RefundSums;
 use contracts::reservations::{
-    ExternalCharge, FeeKind, Folio, FolioItem, FolioLine, PaymentKind, ReceivedPayment, Reservation,
+    ExternalCharge, FeeKind, Folio, FolioItem, FolioLine, LineReference, PaymentKind, ReceivedPayment, Reservation,
     StayChange,
 };
 use domain::{Date, PaymentId, TaxAmount};
@@ -50,6 +50,7 @@ impl Posting {
                 reverses: None,
                 group: 0,
                 by: None,
+                reference: None,
             });
         }
     }
@@ -58,7 +59,10 @@ impl Posting {
     pub fn charge(self, folio: &mut Folio, charge: ExternalCharge, by: Option<String>) {
         let since = folio.lines.len();
         Self { today: charge.date, ..self }.line(folio, charge.item, charge.amount, charge.taxes);
-        folio.lines[since..].iter_mut().for_each(|line| line.by.clone_from(&by));
+        if let Some(line) = folio.lines.get_mut(since) {
+            line.by = by;
+            line.reference = charge.reference.map(|text| Box::new(LineReference { text, is_imported: true }));
+        }
     }
 
     /// Reverses the standing lines that are `wanted`, by their number and content.
@@ -73,6 +77,7 @@ impl Posting {
                 .collect(),
             reverses: Some(number),
             by: None,
+            reference: None,
             ..line.clone()
         };
         let reversals: Vec<_> =

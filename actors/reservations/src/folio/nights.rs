@@ -120,6 +120,7 @@ impl Posting {
             reverses: None,
             group: quote.group,
             by: None,
+            reference: None,
         }
     }
 }

@@ -83,6 +83,8 @@ mod problems {
         GUEST_ERASED = "guest-erased", "The guest's data has been erased", 409;
         /// Another stay has the room, or it is out of order.
         ROOM_TAKEN = "room-taken", "The room is not free", 409;
+        /// A reference names one line of a folio.
+        LINE_REFERENCE_TAKEN = "line-reference-taken", "Another folio line has this reference", 409;
         /// Only lines that staff has posted can be reversed.
         NOT_REVERSIBLE = "not-reversible", "This folio line cannot be reversed", 409;
         /// The charges, the property or the document do not allow it.
@@ -261,6 +263,7 @@ pub(crate) fn problem(refusal: Refusal) -> Problem {
         Refusal::NothingToInvoice | Refusal::NoTaxNumber | Refusal::IsCreditNote => {
             of(&problems::NOT_INVOICEABLE)
         }
+        Refusal::LineReferenceTaken { .. } => of(&problems::LINE_REFERENCE_TAKEN),
         Refusal::NotReversible => of(&problems::NOT_REVERSIBLE),
         Refusal::Inactive => of(&problems::INACTIVE),
         Refusal::OfferExpired => of(&problems::OFFER_EXPIRED),

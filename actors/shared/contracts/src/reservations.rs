@@ -55,7 +55,7 @@ pub use admission::{
     VisitorAddress,
 };
 pub use applied::AwaitPaymentApplied;
-pub use bill::{DESCRIPTION_CHARS_MAX, NewLine, PostLine, ReverseLine};
+pub use bill::{DESCRIPTION_CHARS_MAX, LINE_REFERENCE_CHARS_MAX, NewLine, PostLine, PostedLine, ReverseLine};
 pub use book_for_guest::{BookForGuest, DeskPayment};
 pub use calendar::{
     CALENDAR_EDITS_MAX, CALENDAR_NIGHTS_MAX, CALENDAR_ROOMS_MAX, CalendarChange, CalendarEdit, CalendarNight,
@@ -89,7 +89,7 @@ pub use feed::{
     RemoveFeed, ReplaceFeedKey,
 };
 pub use find::{AddNote, FindReservations, ListNotes, NOTE_CHARS_MAX, NOTES_MAX, Note, RemoveNote};
-pub use folio::{Folio, FolioItem, FolioLine, ReceivedPayment, Refund, RefundStatus, Totals};
+pub use folio::{Folio, FolioItem, FolioLine, LineReference, ReceivedPayment, Refund, RefundStatus, Totals};
 pub use going_live::{GetRehearsal, Rehearsal, SetBankMode, TEST_BOOKINGS_SHOWN, TestBooking};
 pub use group::RoomGroup;
 pub use hold::{Cancel, CancelRoom, GetReservation, GetReservationByLink, Hold, Modify, PreviewCancelRoom};
@@ -258,6 +258,7 @@ protocol::contract! {
         Recorded(Vec<Recorded>),
         Invoice(InvoiceStatus),
         Feed(Feed),
+        Posted(PostedLine),
     }
 
     /// Queries.

@@ -101,7 +101,7 @@ impl Lists {
     async fn read(context: &PageContext, desk: &Desk, date: Date) -> Result<Self, PageError> {
         let client = &context.site.dependencies.client;
         let of_day = |list| client.call(&desk.call, GetDayList { hotel: desk.hotel.id, date, list });
-        let days = [DayList::Arrivals, DayList::Departures, DayList::InHouse].map(of_day);
+        let days = [DayList::Arrivals, DayList::Departures, DayList::Overnight].map(of_day);
         // Tasks left over from earlier days appear on today's page only.
         let is_today = date == desk.today;
         let (days, requested, overdue, overstayed, no_shows) = futures::join!(

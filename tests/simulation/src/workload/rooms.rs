@@ -68,7 +68,7 @@ impl World {
                     amount: 500,
                     tax: Percent::from_basis_points(1_900),
                 };
-                PostLine { reservation, line }.into()
+                PostLine::new(reservation, line).into()
             }
             (None, _) => {
                 let Ok(managed) = self.call::<Reservations, _>(&manager, GetManagedHotel { hotel })? else {

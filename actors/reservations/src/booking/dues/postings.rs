@@ -1,7 +1,8 @@
-//! Staff posts incidentals and discounts to a folio, and reverses them.
+//! Staff and tills post incidentals and discounts to a folio, and reverse them.
 
 use contracts::reservations::{
-    DESCRIPTION_CHARS_MAX, FolioItem, InvalidField, NewLine, PostLine, Refusal, Reservation, ReverseLine,
+    DESCRIPTION_CHARS_MAX, FolioItem, FolioLine, InvalidField, LINE_REFERENCE_CHARS_MAX, LineReference, NewLine,
+    PostLine, PostedLine, Refusal, Reservation, ReverseLine, Status,
 };
 use contracts::scope;
 use domain::text::is_blank;
@@ -22,9 +23,17 @@ const TAX_NAME: &str = "VAT";
 pub(crate) fn post_line(
     turn: &mut Turn<'_, Reservations>,
     request: PostLine,
-) -> Result<Reservation, Refusal> {
-    let (mut reservation, posting) = find_open(turn, request.reservation)?;
+) -> Result<PostedLine, Refusal> {
+    let mut reservation = find(turn, request.reservation, request.expect)?;
     let hotel = turn.get(&HOTELS, &reservation.hotel).ok_or(Refusal::NoSuchHotel)?.hotel;
+    // Before all checks of the state: a repeat may come after the guest has left.
+    if let Some(number) = posted_before(turn, &reservation, &hotel, &request)? {
+        return Ok(PostedLine { reservation, number });
+    }
+    let posting = open(turn, &reservation)?;
+    if !matches!(request.line, NewLine::Discount { .. }) {
+        require_chargeable(turn, &reservation)?;
+    }
     let (currency, since) = (reservation.currency, reservation.folio.lines.len());
     let check_amount = |amount: i64, max| {
         let increment = currency.rounding_increment();
@@ -69,14 +78,18 @@ pub(crate) fn post_line(
             posting.discount(&mut reservation.folio, check_amount(amount, max)?);
         }
     }
+    // A folio has no lines of 0.
+    let line = reservation.folio.lines.get_mut(since).ok_or(Refusal::Invalid(InvalidField::FreeExtra))?;
+    line.reference = request.reference.map(|text| Box::new(LineReference { text, is_imported: false }));
     Ok(sign(turn, reservation, since, posting))
 }
 
 pub(crate) fn reverse_line(
     turn: &mut Turn<'_, Reservations>,
     request: &ReverseLine,
-) -> Result<Reservation, Refusal> {
-    let (mut reservation, posting) = find_open(turn, request.reservation)?;
+) -> Result<PostedLine, Refusal> {
+    let mut reservation = find(turn, request.reservation, request.expect)?;
+    let posting = open(turn, &reservation)?;
     let (folio, since) = (&reservation.folio, reservation.folio.lines.len());
     let line =
         (1..).zip(&folio.lines).find(|(number, _)| *number == request.line).ok_or(Refusal::NoSuchLine)?.1;
@@ -85,9 +98,10 @@ pub(crate) fn reverse_line(
         access::require(turn.caller(), reservation.hotel, scope::DESK_WRITE)?;
     }
     let is_posted = line.reverses.is_none() && line.by.is_some() && line.item.is_charge();
+    let reversal = (1..).zip(&folio.lines).find(|(_, other)| other.reverses == Some(request.line));
     // A retry, because the first reply was lost.
-    if is_posted && folio.lines.iter().any(|other| other.reverses == Some(request.line)) {
-        return Ok(reservation);
+    if is_posted && let Some((number, _)) = reversal {
+        return Ok(PostedLine { reservation, number });
     }
     if !is_posted || (line.item == FolioItem::Discount && folio.discount() < -line.amount) {
         return Err(Refusal::NotReversible);
@@ -97,29 +111,86 @@ pub(crate) fn reverse_line(
     Ok(sign(turn, reservation, since, posting))
 }
 
-/// For staff: a reservation whose folio takes further lines.
-fn find_open(turn: &Turn<'_, Reservations>, id: ReservationId) -> Result<(Reservation, Posting), Refusal> {
+fn find(turn: &Turn<'_, Reservations>, id: ReservationId, expect: Option<u32>) -> Result<Reservation, Refusal> {
     let reservation = find_with_scope(turn, id, scope::FOLIO_WRITE)?;
-    erase::require_guest(&reservation)?;
+    if expect.is_some_and(|version| version != reservation.version) {
+        return Err(Refusal::Changed);
+    }
+    Ok(reservation)
+}
+
+/// Refuses a reservation whose folio takes no further lines.
+fn open(turn: &Turn<'_, Reservations>, reservation: &Reservation) -> Result<Posting, Refusal> {
+    erase::require_guest(reservation)?;
     if !reservation.was_confirmed() {
         return Err(Refusal::WrongStatus { status: reservation.status() });
     }
     if reservation.folio.lines.len() >= LINES_MAX {
         return Err(Refusal::Invalid(InvalidField::FolioFull));
     }
-    let posting = Posting::at(turn, &reservation, clock::now(turn, reservation.hotel));
-    Ok((reservation, posting))
+    Ok(Posting::at(turn, reservation, clock::now(turn, reservation.hotel)))
 }
 
-/// Saves a reservation with the caller as the author of the lines after the first `since`.
+/// A till does not see the booking, and so cannot tell whether its guests are there. The desk posts flowers before the arrival, and
+/// the minibar after the departure.
+fn require_chargeable(turn: &Turn<'_, Reservations>, reservation: &Reservation) -> Result<(), Refusal> {
+    let status = reservation.status();
+    let is_chargeable = match status {
+        Status::CheckedIn => true,
+        Status::Confirmed | Status::CheckedOut => access::is_desk(turn.caller(), reservation.hotel),
+        Status::Held | Status::Expired | Status::Cancelled | Status::NoShow => false,
+    };
+    if is_chargeable { Ok(()) } else { Err(Refusal::WrongStatus { status }) }
+}
+
+/// The number of the line that the caller has posted with the request's reference, even if it is reversed by now.
+fn posted_before(
+    turn: &Turn<'_, Reservations>,
+    reservation: &Reservation,
+    hotel: &Hotel,
+    request: &PostLine,
+) -> Result<Option<u32>, Refusal> {
+    let Some(text) = &request.reference else { return Ok(None) };
+    if is_blank(text) || text.chars().count() > LINE_REFERENCE_CHARS_MAX {
+        let chars_max = LINE_REFERENCE_CHARS_MAX as u32;
+        return Err(Refusal::Invalid(InvalidField::LineReference { chars_max }));
+    }
+    let caller = author(turn);
+    let has_reference = |line: &FolioLine| {
+        line.reference.as_ref().is_some_and(|own| own.text == *text && (own.is_imported || line.by == caller))
+    };
+    match (1..).zip(&reservation.folio.lines).find(|(_, line)| has_reference(line)) {
+        None => Ok(None),
+        Some((number, line)) if is_same(line, &request.line, hotel) => Ok(Some(number)),
+        Some((line, _)) => Err(Refusal::LineReferenceTaken { line }),
+    }
+}
+
+/// Whether a line is the result of posting `new`. The price of an extra may have changed since, or it may have left the price list.
+fn is_same(line: &FolioLine, new: &NewLine, hotel: &Hotel) -> bool {
+    match (new, &line.item) {
+        (NewLine::Charge { description, amount, tax }, FolioItem::Incidental { name, quantity: 1 }) => {
+            let rate = line.taxes.first().and_then(|tax| tax.rate).map_or(0, Percent::millionths);
+            (name, line.amount, rate) == (description, *amount, tax.millionths())
+        }
+        (NewLine::Extra { extra, quantity }, FolioItem::Incidental { name, quantity: posted }) => {
+            let listed = hotel.extras.iter().find(|listed| listed.id == *extra);
+            quantity == posted && listed.is_none_or(|listed| listed.name == *name)
+        }
+        (NewLine::Discount { amount }, FolioItem::Discount) => -line.amount == *amount,
+        (NewLine::Charge { .. } | NewLine::Extra { .. } | NewLine::Discount { .. }, _) => false,
+    }
+}
+
+/// Saves a reservation with the caller as the author of the line after the first `since`.
 fn sign(
     turn: &mut Turn<'_, Reservations>,
     mut reservation: Reservation,
     since: usize,
     posting: Posting,
-) -> Reservation {
+) -> PostedLine {
     reservation.folio.lines[since..].iter_mut().for_each(|line| line.by = author(turn));
-    save(turn, reservation, posting.now)
+    PostedLine { reservation: save(turn, reservation, posting.now), number: since as u32 + 1 }
 }
 
 const fn once(extra: Extra, quantity: u32, from: Date) -> BookedExtra {

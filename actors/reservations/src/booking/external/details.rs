@@ -3,7 +3,7 @@
 use contracts::reservations::{
     DESCRIPTION_CHARS_MAX, ExternalCharge, ExternalDetails, ExternalInvoice, ExternalReservation, Folio,
     FolioItem, FolioLine, GuestDetails, INVOICES_MAX, InvalidField, InvoiceReference, Invoiced,
-    NOTE_CHARS_MAX, NOTES_MAX, Registration, Reservation,
+    LINE_REFERENCE_CHARS_MAX, NOTE_CHARS_MAX, NOTES_MAX, Registration, Reservation,
 };
 use domain::{BookedExtra, Date, Hotel, InvoiceId, RoomTypeId};
 
@@ -82,6 +82,7 @@ fn is_valid(charge: &ExternalCharge) -> bool {
         item => matches!(item, FolioItem::Fee(_) | FolioItem::Discount),
     };
     is_item
+        && charge.reference.iter().all(|text| text.chars().count() <= LINE_REFERENCE_CHARS_MAX)
         && is_amount(charge.amount)
         && charge.taxes.len() <= TAXES_MAX
         && charge.taxes.iter().all(|tax| is_name(&tax.name) && is_amount(tax.amount) && is_amount(tax.base))

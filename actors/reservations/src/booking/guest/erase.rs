@@ -206,6 +206,7 @@ fn disown(turn: &mut Turn<'_, Reservations>, reservation: &mut Reservation) {
 pub(crate) fn redact(turn: &Turn<'_, Reservations>, reply: &mut Reply) {
     let stored = match reply {
         Reply::Reservation(reservation) => reservation,
+        Reply::Posted(posted) => &mut posted.reservation,
         Reply::Changed(changed) => &mut changed.reservation,
         Reply::Invoice(status) => {
             status.invoice.recipient =

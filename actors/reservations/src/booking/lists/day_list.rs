@@ -13,7 +13,7 @@ use protocol::{Principal, Timestamp};
 use super::pages::position_by_check_in;
 use crate::booking::queries::reservation;
 use crate::state::{BY_HOTEL, CHECKED_IN, NO_SHOWS, OPEN_BALANCES, PAYMENT_REQUESTED, Segment};
-use crate::{Reservations, access, rooms, zone};
+use crate::{Reservations, access, clock, rooms, zone};
 
 pub(crate) fn get_day_list(
     view: &View<'_>,
@@ -22,12 +22,20 @@ pub(crate) fn get_day_list(
 ) -> Result<ReservationPage, Refusal> {
     let GetDayList { hotel, date, list } = *request;
     access::require(caller, hotel, scope::RESERVATIONS_READ)?;
-    let ids = candidates(view, &crate::hotel::queries::hotel(view, hotel)?.hotel, date, list);
+    let hotel = crate::hotel::queries::hotel(view, hotel)?.hotel;
+    let list = if list == DayList::InHouse && !is_today(view, &hotel, date) { DayList::Overnight } else { list };
+    let ids = candidates(view, &hotel, date, list);
     let found = ids.into_iter().filter_map(|id| reservation(view, id));
     let positioned = |found: Reservation| (position_by_check_in(found.dates().check_in(), found.id), found);
     let mut items: Vec<_> = found.filter(|found| is_listed(found, date, list)).map(positioned).collect();
     items.sort_by_key(|(position, _)| *position);
     Ok(ReservationPage { items, scanned_to: None })
+}
+
+/// Between midnight and the end of the business day, both dates are today.
+fn is_today(view: &View<'_>, hotel: &Hotel, date: Date) -> bool {
+    let (zone, now) = (zone::named(&hotel.time_zone), clock::now_in(view, hotel.id));
+    date == hotel.times.business_date(&zone, now) || date == zone::today(&zone, now)
 }
 
 /// The reservations that the indexes have for a list. Few of them are not [listed](is_listed), so that a list costs as much as it is long.
@@ -48,7 +56,8 @@ fn candidates(view: &View<'_>, hotel: &Hotel, date: Date, list: DayList) -> BTre
         DayList::Arrivals => arrivals(),
         // Guests who have left on the day of their arrival have no night.
         DayList::Departures => &stays(date.plus_days(-1), date, &|end, _| end == date) | &arrivals(),
-        DayList::InHouse => stays(date, date.plus_days(1), &|_, _| true),
+        DayList::InHouse => view.scan(&CHECKED_IN, &prefix).map(|((.., id), ())| id).collect(),
+        DayList::Overnight => stays(date, date.plus_days(1), &|_, _| true),
         DayList::Overdue => stays(earliest, date, &|_, segment| segment.status == Status::Confirmed),
         DayList::OverdueDepartures => {
             let rows = view.scan(&CHECKED_IN, &prefix).take_while(|((_, last_day, _), ())| *last_day < date);
@@ -72,7 +81,8 @@ fn is_listed(reservation: &Reservation, date: Date, list: DayList) -> bool {
     match list {
         DayList::Arrivals => status.takes_rooms() && check_in == date,
         DayList::Departures => status.takes_rooms() && departure == date,
-        DayList::InHouse => check_in <= date && date < departure,
+        DayList::InHouse => status == Status::CheckedIn,
+        DayList::Overnight => check_in <= date && date < departure,
         DayList::Overdue => check_in < date && status == Status::Confirmed,
         DayList::OverdueDepartures => departure < date && status == Status::CheckedIn,
         DayList::NoShows => status == Status::NoShow,

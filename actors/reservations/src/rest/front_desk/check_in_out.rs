@@ -65,7 +65,9 @@ impl Api {
 
     /// List the in-house guests of a date
     ///
-    /// Reservations whose stay includes the night of this date. There is one page.
+    /// For today, the guests who are checked in now: with those who leave today or stay past their departure, and without those who
+    /// have not arrived. For another date, the reservations
+    /// whose stay includes its night. There is one page.
     #[oai(path = "/properties/:hotel_id/in-house", method = "get", operation_id = "listInHouse")]
     async fn in_house(
         &self,

@@ -1,15 +1,15 @@
-//! Staff posts lines to a folio, and reverses them.
+//! Staff and tills post lines to a folio, and reverse them. Replies have the one line, because a till may not read the folio.
 
 use api_types::scope;
-use contracts::reservations::{NewLine, PostLine, ReverseLine};
+use contracts::reservations::{NewLine, PostLine, PostedLine, ReverseLine};
 use domain::Percent;
-use edge::{ApiError, Created, Json, SignedIn, WithETag};
-use poem_openapi::param::Path;
+use edge::{ApiError, Created, IfMatch, Json, SignedIn, WithETag};
+use poem_openapi::param::{Header, Path};
 use poem_openapi::{Object, OpenApi};
 
-use crate::rest::reservation::folio::Folio;
+use crate::rest::reservation::folio::{Folio, FolioLine};
 use crate::rest::reservation::operations::line;
-use crate::rest::{Shared, Tag};
+use crate::rest::{Shared, Tag, expected_version};
 
 pub(in crate::rest) struct Api(pub Shared);
 
@@ -35,6 +35,10 @@ struct FolioLineCreate {
     /// negative until staff refunds it.
     #[oai(validator(minimum(value = "1"), maximum(value = "1000000000000")))]
     discount: Option<i64>,
+    /// Your own name for the line, such as the number of a check. If you have posted it to this folio before, nothing is posted, and
+    /// the response is the first line: also after its reversal, and after the guest has left.
+    #[oai(validator(min_length = 1, max_length = 100))]
+    reference: Option<String>,
 }
 
 impl FolioLineCreate {
@@ -68,8 +72,10 @@ impl FolioLineCreate {
 impl Api {
     /// Post a line to a folio
     ///
-    /// A charge or an extra becomes an `incidental`: it is due at the hotel, and is no part of the reservation's `total`. The response
-    /// is the folio, whose last line is the new one.
+    /// A charge or an extra becomes an `incidental`: it is due at the hotel, and is no part of the reservation's `total`. With
+    /// `folio:write` alone, only a reservation that is `checked_in` can be charged. With `desk:write`, so can one that is `confirmed` or
+    /// `checked_out`. Any other gets 409 `wrong-status`. A discount needs `refunds:write`. A `reference` that you have used with other
+    /// content gets 409 `line-reference-taken`. `If-Match` and `ETag` have the version of the reservation.
     #[oai(
         path = "/reservations/:reservation_id/folio/lines",
         method = "post",
@@ -78,19 +84,24 @@ impl Api {
     async fn post(
         &self,
         #[oai(scope = "scope::FOLIO_WRITE")] caller: SignedIn,
+        #[oai(name = "If-Match")] if_match: Header<Option<IfMatch>>,
         /// The reservation
         reservation_id: Path<String>,
         new: Json<FolioLineCreate>,
-    ) -> Result<Created<Folio>, ApiError> {
-        let reservation = api_types::id_in_path(&reservation_id)?;
-        let call = caller.call();
-        let found = self.0.call(&call, PostLine { reservation, line: new.0.into_contract()? }).await?;
-        Ok(Created::new(format!("/v1/reservations/{reservation}/folio"), found.version.into(), found.into()))
+    ) -> Result<Created<FolioLine>, ApiError> {
+        let (reservation, mut new) = (api_types::id_in_path(&reservation_id)?, new.0);
+        let (reference, expect) =
+            (line(new.reference.take(), "/reference")?, expected_version(if_match.0.as_ref())?);
+        let request = PostLine { reservation, line: new.into_contract()?, reference, expect };
+        let (version, posted) = versioned(self.0.call(&caller.call(), request).await?);
+        Ok(Created::new(format!("/v1/reservations/{reservation}/folio"), version, posted))
     }
 
     /// Reverse a line of a folio
     ///
-    /// Appends the opposite of a line that staff has posted; other lines get 409 `not-reversible`. Repeating it changes nothing.
+    /// Appends the opposite of a line that staff or a till has posted, and returns the new line; other lines get 409 `not-reversible`.
+    /// Without `desk:write`, only your own lines can be reversed. Repeating it changes nothing. `If-Match` and `ETag` have the version
+    /// of the reservation.
     #[oai(
         path = "/reservations/:reservation_id/folio/lines/:line_number/reverse",
         method = "post",
@@ -99,13 +110,21 @@ impl Api {
     async fn reverse(
         &self,
         #[oai(scope = "scope::FOLIO_WRITE")] caller: SignedIn,
+        #[oai(name = "If-Match")] if_match: Header<Option<IfMatch>>,
         /// The reservation
         reservation_id: Path<String>,
         /// The `number` of the line
         line_number: Path<u32>,
-    ) -> Result<WithETag<Folio>, ApiError> {
+    ) -> Result<WithETag<FolioLine>, ApiError> {
         let reservation = api_types::id_in_path(&reservation_id)?;
-        let found = self.0.call(&caller.call(), ReverseLine { reservation, line: line_number.0 }).await?;
-        Ok(WithETag::new(found.version.into(), found.into()))
+        let request =
+            ReverseLine { reservation, line: line_number.0, expect: expected_version(if_match.0.as_ref())? };
+        let (version, reversal) = versioned(self.0.call(&caller.call(), request).await?);
+        Ok(WithETag::new(version, reversal))
     }
+}
+
+/// The version of the reservation, and the line as the folio shows it.
+fn versioned(PostedLine { reservation, number }: PostedLine) -> (u64, FolioLine) {
+    (reservation.version.into(), Folio::from(reservation).lines.swap_remove(number as usize - 1))
 }

@@ -58,6 +58,9 @@ pub struct FolioLine {
     /// The number of the line that this one reverses.
     #[oai(skip_serializing_if_is_none)]
     pub reverses: Option<u32>,
+    /// The reference with which it was posted.
+    #[oai(skip_serializing_if_is_none)]
+    pub reference: Option<String>,
     /// The valid invoice that it is on.
     #[oai(skip_serializing_if_is_none)]
     pub invoice_id: Option<String>,
@@ -108,6 +111,7 @@ impl FolioLine {
             },
             taxes: line.taxes.into_iter().map(FolioTax::from).collect(),
             reverses: line.reverses,
+            reference: line.reference.map(|reference| reference.text),
             invoice_id,
             posted_at: line.posted_at.into(),
         }

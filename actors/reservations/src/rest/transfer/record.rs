@@ -194,6 +194,9 @@ struct RecordCharge {
     /// The taxes in `amount`.
     #[oai(validator(max_items = 15))]
     taxes: Vec<RecordTax>,
+    /// The `reference` with which it was posted. After an import, no caller can post it again.
+    #[oai(skip_serializing_if_is_none, validator(min_length = 1, max_length = 100))]
+    reference: Option<String>,
 }
 
 /// A tax in a charge of an export.

@@ -9,12 +9,37 @@ use super::Reservation;
 /// The longest description of an incidental, in characters.
 pub const DESCRIPTION_CHARS_MAX: usize = 100;
 
-/// Appends a line to the folio of a reservation that was confirmed.
+/// The longest reference of a line, in characters.
+pub const LINE_REFERENCE_CHARS_MAX: usize = 100;
+
+/// Appends a line to the folio of a reservation that was confirmed. A till charges only guests who are checked in. The desk also
+/// charges them before the arrival and after the departure. Nobody charges a stay that does not take place.
 #[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize, Request)]
-#[request(reply = Reservation, route = Route::Slot(self.reservation.slot()), access = crate::any_of!(FOLIO_WRITE))]
+#[request(reply = PostedLine, route = Route::Slot(self.reservation.slot()), access = crate::any_of!(FOLIO_WRITE))]
 pub struct PostLine {
     pub reservation: ReservationId,
     pub line: NewLine,
+    /// If the caller has posted a line with this reference to the folio before, that line is returned.
+    #[serde(default)]
+    pub reference: Option<String>,
+    /// The version that the reservation must have.
+    #[serde(default)]
+    pub expect: Option<u32>,
+}
+
+impl PostLine {
+    /// Without a reference, to any version.
+    pub const fn new(reservation: ReservationId, line: NewLine) -> Self {
+        Self { reservation, line, reference: None, expect: None }
+    }
+}
+
+/// A line that was posted or that reverses another, and the reservation with it.
+#[derive(Debug, Clone, PartialEq, Serialize, Deserialize)]
+pub struct PostedLine {
+    pub reservation: Reservation,
+    /// The number of the line.
+    pub number: u32,
 }
 
 /// A line to post. Amounts are positive, in minor units, with their tax.
@@ -28,11 +53,14 @@ pub enum NewLine {
     Discount { amount: i64 },
 }
 
-/// Reverses an incidental or a discount. Repeating it changes nothing.
+/// Reverses an incidental or a discount, and returns the reversing line. Repeating it changes nothing.
 #[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize, Request)]
-#[request(reply = Reservation, route = Route::Slot(self.reservation.slot()), access = crate::any_of!(FOLIO_WRITE))]
+#[request(reply = PostedLine, route = Route::Slot(self.reservation.slot()), access = crate::any_of!(FOLIO_WRITE))]
 pub struct ReverseLine {
     pub reservation: ReservationId,
     /// The number of the line.
     pub line: u32,
+    /// The version that the reservation must have.
+    #[serde(default)]
+    pub expect: Option<u32>,
 }

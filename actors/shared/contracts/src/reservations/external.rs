@@ -150,6 +150,9 @@ pub struct ExternalCharge {
     /// In minor units, with its taxes.
     pub amount: i64,
     pub taxes: Vec<TaxAmount>,
+    /// See [`LineReference`](super::LineReference).
+    #[serde(default)]
+    pub reference: Option<String>,
 }
 
 /// The status of an [`ExternalReservation`]. Portals know the first two.

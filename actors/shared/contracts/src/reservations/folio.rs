@@ -34,6 +34,16 @@ pub struct FolioLine {
     pub group: u16,
     /// The user or client that posted it by hand. Only staff are shown it.
     pub by: Option<String>,
+    #[serde(default)]
+    pub reference: Option<Box<LineReference>>,
+}
+
+/// The poster's own name for a line, such as the number of a till's check. It prevents a second posting.
+#[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize)]
+pub struct LineReference {
+    pub text: String,
+    /// The line was posted on another server, where its poster had another id. So the reference applies to all callers.
+    pub is_imported: bool,
 }
 
 /// The subject of a line. Stored: variants are only appended.

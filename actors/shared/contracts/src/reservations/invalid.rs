@@ -127,6 +127,9 @@ pub enum InvalidField {
     InvoiceOutOfOrder,
     InvoiceWithoutReservation,
     OfferForNewBooking,
+    LineReference { chars_max: u32 },
+    FreeExtra,
+    ReturnUrl,
 }
 
 impl InvalidField {
@@ -155,7 +158,9 @@ impl InvalidField {
             | Self::RoomTypeNames
             | Self::RoomTypeReferences => "room_types",
             Self::NameTaken => "name",
-            Self::ReferenceTaken => "reference",
+            Self::ReferenceTaken | Self::LineReference { .. } => "reference",
+            Self::FreeExtra => "extra_id",
+            Self::ReturnUrl => "return_url",
             Self::RatePlans
             | Self::TooManyRatePlans { .. }
             | Self::RatePlanNames

@@ -100,7 +100,7 @@ pub struct GetDayList {
 pub enum DayList {
     Arrivals,
     Departures,
-    /// Guests who stay for the night.
+    /// Today, the guests who are checked in, whatever their dates are. On other dates, [`Self::Overnight`].
     InHouse,
     /// Confirmed reservations with a check-in before the date, which are neither checked in nor marked as no-shows: the work of
     /// the night audit. Those with a night in the [`StayDates::NIGHTS_MAX`] days before the date.
@@ -115,4 +115,6 @@ pub enum DayList {
     OverdueDepartures,
     /// The no-shows that were recorded on this business date.
     NoShows,
+    /// Reservations that include the night, whether or not their guests have arrived.
+    Overnight,
 }

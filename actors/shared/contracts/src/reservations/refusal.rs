@@ -127,6 +127,8 @@ pub enum Refusal {
     Overstayed { departure: Date, today: Date },
     /// The caller works for the hotel, but its token or its role there lacks the scope.
     MissingScope { scope: String },
+    /// The line with this number has the reference, and other content.
+    LineReferenceTaken { line: u32 },
 }
 
 /// Why a currency is in use.

@@ -47,7 +47,7 @@ pub(super) fn view(
     };
     reservation.was_confirmed().then(|| {
         json!({
-            "lines": lines.collect::<Vec<_>>(), "label": text!(locale, label), "balance": price(folio.balance().abs()), "is_open": is_open,
+            "lines": lines.collect::<Vec<_>>(), "label": text!(locale, label), "balance": price(folio.balance().abs()), "is_open": is_open && reservation.status().takes_rooms(),
             "extras": extras.collect::<Vec<_>>(), "rates": rates.iter().map(|rate| rate.to_f64().to_string()).collect::<Vec<_>>(),
             "can_discount": folio.sum(FolioItem::is_in_total) > folio.discount(), "once": token::random_secret("once_"),
         })
@@ -73,7 +73,7 @@ pub(in crate::desk) async fn post_line(
     };
     let reservation = opened.reservation.id;
     let call = opened.desk.call.with_key("desk line", &reservation.to_string(), fields.get("once"));
-    let posted = context.client().call(&call, PostLine { reservation, line }).await;
+    let posted = context.client().call(&call, PostLine::new(reservation, line)).await;
     if let Err(Failure::KeyReused) = posted {
         context.flash("failed", text!(context.locale, "desk-line-repeated"));
         return Ok(context.redirect(&opened.href()));
@@ -117,6 +117,7 @@ pub(in crate::desk) async fn reverse(
     let request = ReverseLine {
         reservation: opened.reservation.id,
         line: fields.get("action").parse().map_err(|_| PageError::BadRequest)?,
+        expect: None,
     };
     let reversed = context.client().call(&opened.desk.call, request).await;
     let result = reversed.map(|_| text!(context.locale, "desk-line-reversed"));

@@ -159,7 +159,8 @@ fn charge(line: &FolioLine) -> Option<RecordCharge> {
         included: tax.included,
     };
     let (date, taxes) = (api_types::date(line.date), line.taxes.iter().map(tax).collect());
-    Some(RecordCharge { date, kind, description, quantity, amount: line.amount, taxes })
+    let reference = line.reference.as_ref().map(|reference| reference.text.clone());
+    Some(RecordCharge { date, kind, description, quantity, amount: line.amount, taxes, reference })
 }
 
 fn payment(found: &Reservation, line: &FolioLine) -> Option<RecordPayment> {
