@@ -331,6 +331,7 @@ pub fn mount_apis(
         cursors: cursors(),
         card_limits: apis.card_limits(),
         mode: apis.bank.mode(),
+        publishable_key: apis.publishable_key.clone(),
         bank: apis.bank_client().ok(),
     };
     let offers = || apis.key.seal(purpose::OFFERS);

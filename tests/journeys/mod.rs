@@ -2,6 +2,7 @@
 
 mod accounts;
 mod administrators;
+mod apps;
 mod assistants;
 mod cards;
 mod changes;

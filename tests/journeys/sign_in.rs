@@ -118,7 +118,7 @@ pub async fn submit(
     sent.header("location").to_owned()
 }
 
-fn field(html: &str, name: &str) -> String {
+pub fn field(html: &str, name: &str) -> String {
     let at = html.find(&format!("name=\"{name}\" value=\"")).unwrap_or_else(|| panic!("no {name} in {html}"));
     let value = &html[at + name.len() + 15..];
     value.split('"').next().unwrap_or_default().replace("&#x2f;", "/").replace("&amp;", "&")

@@ -1,6 +1,7 @@
 //! The REST API.
 
 mod applied;
+mod card_form;
 mod create;
 mod findings;
 mod problems;
@@ -30,6 +31,7 @@ use use_cases::payments::{CardFailure, check_payable, pay_by_card};
 
 use crate::bank::{Bank, Signature, WebhookSecret, read_event};
 use crate::flow;
+pub use card_form::CardFormApi;
 pub use findings::{Finding, FindingKind, FindingOutcome, FindingResolve, FindingsApi};
 pub use problems::ALL;
 use problems::{payment_failure_problem, payment_problem};
@@ -56,6 +58,8 @@ pub struct ApiSettings {
     pub card_limits: edge::rate_limit::CardLimits,
     /// The mode of the bank, for payments that hotels take themselves.
     pub mode: payments::BankMode,
+    /// The bank's key for card forms.
+    pub publishable_key: String,
     /// Has the guests of lost bookings. `None` where the API is only described.
     pub bank: Option<Bank>,
 }
@@ -67,9 +71,10 @@ pub struct Api {
 }
 
 /// The API of payments.
-pub fn api(client: Client, settings: ApiSettings) -> (Api, FindingsApi) {
+pub fn api(client: Client, settings: ApiSettings) -> (Api, FindingsApi, CardFormApi) {
     let findings = FindingsApi { client: client.clone(), settings: settings.clone() };
-    (Api { client, settings }, findings)
+    let card_form = CardFormApi(settings.clone());
+    (Api { client, settings }, findings, card_form)
 }
 
 #[derive(Tags)]

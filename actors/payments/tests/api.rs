@@ -45,6 +45,7 @@ impl Served {
                 address_max: 60,
             },
             mode: contracts::payments::BankMode::Sandbox,
+            publishable_key: String::new(),
             bank: None,
         };
         let api = OpenApiService::new(api(world.services.client(), settings), "Payments", "1");

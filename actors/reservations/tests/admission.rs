@@ -233,6 +233,7 @@ fn a_hold_needs_an_admission_unless_its_caller_manages_the_hotel() {
         details: Default::default(),
         guest_names: Vec::new(),
         has_verified_account: false,
+        return_url: None,
     };
     for caller in [session(1), user("ann"), client("partner")] {
         let quote = quote(&bench, nights(DAY, 1), 1);

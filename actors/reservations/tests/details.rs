@@ -33,6 +33,7 @@ fn hold_with(
         details,
         guest_names: Vec::new(),
         has_verified_account: false,
+        return_url: None,
     };
     bench.call(caller, hold)
 }

@@ -339,6 +339,7 @@ fn a_hold_writes_three_small_rows() {
         details: Default::default(),
         guest_names: Vec::new(),
         has_verified_account: false,
+        return_url: None,
     };
     bench.call(&partner, request).unwrap();
     let written: Vec<_> = own(&bench).into_iter().filter(|row| !before.contains(row)).collect();

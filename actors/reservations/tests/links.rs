@@ -247,6 +247,7 @@ async fn booked(api: &TestApi, owner: &Principal) -> (ReservationId, String) {
         details: Default::default(),
         guest_names: Vec::new(),
         has_verified_account: false,
+        return_url: None,
     };
     let held = client.call(&call(owner), hold).await.unwrap();
     let (payment, amount) = (domain::PaymentId(1), held.total());

@@ -135,6 +135,7 @@ fn lists_are_filtered_and_paged() {
             details: Default::default(),
             guest_names: Vec::new(),
             has_verified_account: false,
+            return_url: None,
         };
         made.push((bench.call(&partner, command)).unwrap());
     }

@@ -46,6 +46,7 @@ fn scenario() -> ReservationBench {
         details: Default::default(),
         guest_names: Vec::new(),
         has_verified_account: false,
+        return_url: None,
     };
     let held = bench.call(&client("agency"), hold).unwrap();
     open_payment(&bench, held.id, 9);

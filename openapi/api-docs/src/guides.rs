@@ -10,7 +10,7 @@ use crate::markdown::{Heading, Text, convert};
 struct Files;
 
 /// The order in which guides are read. Others follow by name.
-const ORDER: [&str; 13] = [
+const ORDER: &[&str] = &[
     "introduction",
     "authentication",
     "errors",
@@ -18,6 +18,8 @@ const ORDER: [&str; 13] = [
     "lists",
     "destinations",
     "rooms-and-payments",
+    "own-site",
+    "tills",
     "events",
     "testing",
     "test-clocks",

@@ -101,6 +101,7 @@ impl Gallery {
             details: guest_details(),
             guest_names: Vec::new(),
             has_verified_account: false,
+            return_url: None,
         };
         self.as_partner(hold).await
     }

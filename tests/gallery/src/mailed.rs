@@ -157,6 +157,7 @@ impl MailingHotel<'_> {
             details: GuestDetails { language: language.to_owned(), ..GuestDetails::default() },
             guest_names,
             has_verified_account: false,
+            return_url: None,
         };
         self.gallery.call(&visitor(), hold).await
     }

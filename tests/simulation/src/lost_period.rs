@@ -86,6 +86,7 @@ impl World {
             details: Default::default(),
             guest_names: Vec::new(),
             has_verified_account: false,
+            return_url: None,
         };
         let reservation = self.call::<Reservations, _>(&who, request)?.map_err(refused)?.id;
         let (payment_method, return_url) =

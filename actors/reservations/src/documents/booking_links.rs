@@ -32,6 +32,12 @@ impl BookingLinks {
         format!("{}{}/check-in?key={}", self.root(), booking_path(link.reservation), tag(&self.key, link))
     }
 
+    /// The hosted payment page of a hold. It authorizes its bearer to pay for the hold, and to nothing else.
+    pub fn payment_page(&self, link: BookingLink) -> String {
+        let tag = self.key.tag(&link.payment_parts().each_ref().map(String::as_str));
+        format!("{}{}", self.root(), link.payment_path(&tag))
+    }
+
     /// The address of the page of [`Self::secret_link`] without the secret, for callers who sign in.
     pub fn plain_link(&self, reservation: ReservationId) -> String {
         format!("{}{}", self.root(), booking_path(reservation))

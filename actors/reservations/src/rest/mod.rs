@@ -214,9 +214,21 @@ impl Shared {
         let time_at = |hotel| times.get(&hotel).copied().unwrap_or_else(now);
         let response = |found: Reservation| {
             let now = time_at(found.hotel);
-            ReservationResponse::new(found, now)
+            let url = self.payment_url(call, &found);
+            let mut response = ReservationResponse::new(found, now);
+            response.payment.url = url;
+            response
         };
         reservations.into_iter().map(response).collect()
+    }
+
+    /// The payment page of a hold, for an owner who could also pay or get the guest's link. The call that returned the hold has
+    /// verified the token.
+    fn payment_url(&self, call: &Call, hold: &Reservation) -> Option<String> {
+        use contracts::scope::{PAYMENTS_WRITE, RESERVATIONS_WRITE};
+        let caller = token::unverified_principal(call.token.as_deref().filter(|_| hold.awaits_card())?)?;
+        let may_pay = caller.has_scope(RESERVATIONS_WRITE) || caller.has_scope(PAYMENTS_WRITE);
+        (may_pay && hold.owner.is(caller.effective_subject())).then(|| self.links.payment_page(hold.link()))
     }
 
     async fn hotel(&self, call: &Call, hotel: HotelId) -> Result<Hotel, ApiError> {

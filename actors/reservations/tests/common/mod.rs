@@ -229,6 +229,7 @@ pub fn hold(bench: &ReservationBench, caller: &Principal, quote: Quote) -> Resul
             details: Default::default(),
             guest_names: Vec::new(),
             has_verified_account: false,
+            return_url: None,
         },
     )
 }

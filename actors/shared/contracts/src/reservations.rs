@@ -31,6 +31,7 @@ mod number;
 mod offer;
 mod owner;
 mod payment;
+mod payment_page;
 mod policy;
 mod privacy;
 mod reconciliation;
@@ -113,6 +114,7 @@ pub use offer::{
 };
 pub use owner::Owner;
 pub use payment::{GetPayable, OpenPayment, PaymentAccepted, PaymentFailed, PaymentSucceeded, RefundChanged};
+pub use payment_page::{PAYMENT_PAGE, is_web_url};
 pub use policy::{BookedDiscounts, FeeStep, Policy, Share};
 pub use privacy::{
     EraseGuest, ErasureCause, ErasureObstacle, FindGuestReservations, GuestReservation, ListPastRetention,

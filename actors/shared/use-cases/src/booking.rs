@@ -17,6 +17,7 @@ pub struct NewBooking<'a> {
     pub reference: Option<String>,
     pub details: GuestDetails,
     pub guest_names: Vec<Option<String>>,
+    pub return_url: Option<String>,
 }
 
 /// Why no rooms are held.
@@ -39,7 +40,7 @@ pub async fn hold(
     address: HashedAddress,
     booking: NewBooking<'_>,
 ) -> Result<Reservation, NotHeld> {
-    let NewBooking { quote, guest, requests, reference, details, guest_names } = booking;
+    let NewBooking { quote, guest, requests, reference, details, guest_names, return_url } = booking;
     let shards = client.shards_of("reservations").unwrap_or(1);
     let mut in_progress = InProgress::begin(channel, quote.hotel.slot(), shards);
     let admission = match admission::admit(client, call, address, quote).await.map_err(NotHeld::Failed)? {
@@ -49,7 +50,7 @@ pub async fn hold(
     let has_verified_account = quote.due_now() == 0 && has_verified_account(client, call).await;
     let quote = quote.clone();
     let hold =
-        Hold { quote, guest, requests, reference, admission, details, guest_names, has_verified_account };
+        Hold { quote, guest, requests, reference, admission, details, guest_names, has_verified_account, return_url };
     let held = client.call(call, hold).await;
     in_progress.is_answered = !matches!(held, Err(Failure::Unavailable(_)));
     if matches!(held, Err(Failure::Refused(_))) {

@@ -61,3 +61,9 @@ bank-text = يطلب منك البنك تأكيد هذا الدفع. وتبقى 
 bank-go = الانتقال إلى البنك
 bank-done = أكّدتُ الدفع
 bank-other-card = استخدام بطاقة أخرى
+
+hosted-confirmed = تم تأكيد حجزك
+hosted-confirmed-text = أرسلنا إليك التفاصيل بالبريد الإلكتروني.
+hosted-closed = لا يوجد ما يُدفع هنا
+hosted-closed-text = هذا الحجز لا ينتظر أي دفعة. يُرجى العودة إلى الموقع الذي حجزت منه.
+hosted-back = العودة إلى { $site }

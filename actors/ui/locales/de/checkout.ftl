@@ -61,3 +61,9 @@ bank-text = Ihre Bank bittet Sie, diese Zahlung zu bestätigen. Ihr Zimmer bleib
 bank-go = Weiter zur Bank
 bank-done = Ich habe die Zahlung bestätigt
 bank-other-card = Andere Karte verwenden
+
+hosted-confirmed = Ihre Buchung ist bestätigt
+hosted-confirmed-text = Wir haben Ihnen die Einzelheiten per E-Mail geschickt.
+hosted-closed = Hier ist nichts zu bezahlen
+hosted-closed-text = Für diese Buchung steht keine Zahlung aus. Bitte kehren Sie zu der Website zurück, auf der Sie gebucht haben.
+hosted-back = Zurück zu { $site }

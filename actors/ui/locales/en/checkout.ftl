@@ -63,3 +63,10 @@ bank-text = Your bank asks you to confirm this payment. We are holding your room
 bank-go = Go to the bank
 bank-done = I have confirmed the payment
 bank-other-card = Use another card
+
+# The hosted payment page of a partner's hold
+hosted-confirmed = Your booking is confirmed
+hosted-confirmed-text = We have sent you the details by email.
+hosted-closed = There is nothing to pay here
+hosted-closed-text = This booking does not await a payment. Please return to the site where you booked.
+hosted-back = Back to { $site }

@@ -61,3 +61,9 @@ bank-text = Su banco le pide que confirme este pago. Mientras tanto, su habitaci
 bank-go = Ir al banco
 bank-done = Ya he confirmado el pago
 bank-other-card = Usar otra tarjeta
+
+hosted-confirmed = Su reserva está confirmada
+hosted-confirmed-text = Le hemos enviado los detalles por correo electrónico.
+hosted-closed = Aquí no hay nada que pagar
+hosted-closed-text = Esta reserva no está pendiente de pago. Vuelva al sitio en el que reservó.
+hosted-back = Volver a { $site }

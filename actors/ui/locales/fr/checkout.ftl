@@ -61,3 +61,9 @@ bank-text = Votre banque vous demande de confirmer ce paiement. Votre chambre vo
 bank-go = Aller à la banque
 bank-done = J’ai confirmé le paiement
 bank-other-card = Utiliser une autre carte
+
+hosted-confirmed = Votre réservation est confirmée
+hosted-confirmed-text = Nous vous avons envoyé les détails par e-mail.
+hosted-closed = Il n’y a rien à payer ici
+hosted-closed-text = Cette réservation n’attend aucun paiement. Veuillez retourner sur le site où vous avez réservé.
+hosted-back = Retour à { $site }

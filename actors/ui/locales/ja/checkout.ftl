@@ -61,3 +61,9 @@ bank-text = カード会社がお支払いの承認を求めています。そ�
 bank-go = 承認ページへ進む
 bank-done = 承認しました
 bank-other-card = 別のカードを使う
+
+hosted-confirmed = ご予約が確定しました
+hosted-confirmed-text = 詳細をメールでお送りしました。
+hosted-closed = ここでのお支払いはありません
+hosted-closed-text = このご予約はお支払い待ちではありません。ご予約されたサイトにお戻りください。
+hosted-back = { $site } に戻る

@@ -61,3 +61,9 @@ bank-text = Seu banco pede que você confirme este pagamento. Enquanto isso, seu
 bank-go = Ir para o banco
 bank-done = Já confirmei o pagamento
 bank-other-card = Usar outro cartão
+
+hosted-confirmed = Sua reserva está confirmada
+hosted-confirmed-text = Enviamos os detalhes para você por e-mail.
+hosted-closed = Não há nada a pagar aqui
+hosted-closed-text = Esta reserva não aguarda pagamento. Volte ao site em que você reservou.
+hosted-back = Voltar para { $site }

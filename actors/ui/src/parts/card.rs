@@ -5,7 +5,7 @@ use std::time::Duration;
 use contracts::payments::{
     self, CancelPayment, GuestReturned, ListReservationPayments, Payment, StartPayment,
 };
-use contracts::reservations::{Awaited, Reservation, StayChange};
+use contracts::reservations::{Awaited, Reservation, StayChange, booking_path};
 use domain::{Money, PaymentId, ReservationId};
 use group::{Call, Failure};
 use serde::Serialize;
@@ -134,8 +134,20 @@ pub(crate) async fn start(
     card: &str,
     once: &str,
 ) -> Result<Attempt, PageError> {
+    start_at(context, call, &booking_path(due.reservation), due, card, once).await
+}
+
+/// As [`start`]. The guest returns from the bank to the page `paying` below `href`.
+pub(crate) async fn start_at(
+    context: &PageContext,
+    call: &Call,
+    href: &str,
+    due: Due,
+    card: &str,
+    once: &str,
+) -> Result<Attempt, PageError> {
     let (dependencies, Due { reservation, amount }) = (&context.site.dependencies, due);
-    let return_url = format!("{}/bookings/{reservation}/paying?back=1", dependencies.public_url);
+    let return_url = format!("{}{href}/paying?back=1", dependencies.public_url);
     let start =
         StartPayment { reservation, payment_method: card.to_owned(), return_url, amount: Some(amount) };
     let call = call.with_key("ui pay", &reservation.to_string(), once);

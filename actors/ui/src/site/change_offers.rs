@@ -34,7 +34,7 @@ pub(super) struct OfferCard {
 /// An offer with its difference, or why it cannot be chosen.
 pub(super) async fn view(
     context: &PageContext,
-    OpenedBooking { reservation, call, visitor }: &OpenedBooking,
+    OpenedBooking { reservation, call, visitor, .. }: &OpenedBooking,
     hotel: &HotelView,
     quote: Quote,
 ) -> Result<Result<OfferCard, Refusal>, PageError> {

@@ -107,6 +107,7 @@ pub(super) fn read<'a>(
             country: None,
         },
         guest_names: guests.into_iter().take(quote.rooms as usize).collect(),
+        return_url: None,
     }
 }
 

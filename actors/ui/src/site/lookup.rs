@@ -105,12 +105,19 @@ pub(super) struct OpenedBooking {
     pub reservation: Reservation,
     pub call: Call,
     pub visitor: Visitor,
+    /// The path of the [hosted payment page](super::hosted), if it was opened there.
+    pub hosted_at: Option<String>,
 }
 
 impl OpenedBooking {
     /// The path of the booking's page.
     pub fn href(&self) -> String {
-        format!("/bookings/{}", self.reservation.id)
+        self.hosted_at.clone().unwrap_or_else(|| format!("/bookings/{}", self.reservation.id))
+    }
+
+    /// Whether it was opened on the hosted payment page, which takes no card for it any more.
+    pub fn is_hosted_and_over(&self) -> bool {
+        self.hosted_at.is_some() && !self.reservation.awaits_card()
     }
 
     /// The secret link, for visitors who have the guest's rights.
@@ -159,7 +166,7 @@ async fn open(context: &mut PageContext, id: &str, key: &str) -> Result<OpenedBo
     if let Some(link) = link {
         let call = context.on_behalf_of(&link.subject()).await?;
         match client.call(&call, GetReservation { reservation: id }).await {
-            Ok(reservation) => return Ok(OpenedBooking { reservation, call, visitor: Visitor::Bearer }),
+            Ok(reservation) => return Ok(OpenedBooking { reservation, call, visitor: Visitor::Bearer, hosted_at: None }),
             Err(Failure::Refused(_) | Failure::Forbidden(_)) => replaced = true,
             Err(failure) => return Err(failure.into()),
         }
@@ -186,7 +193,7 @@ async fn without_link(
         match client.call(&call, request.clone()).await {
             Ok(reservation) => {
                 let visitor = if reservation.owner.is(&subject) { Visitor::Owner } else { Visitor::Staff };
-                return Ok(Some(OpenedBooking { reservation, call, visitor }));
+                return Ok(Some(OpenedBooking { reservation, call, visitor, hosted_at: None }));
             }
             Err(Failure::Refused(_) | Failure::Forbidden(_)) => {}
             Err(failure) => return Err(failure.into()),
@@ -200,7 +207,7 @@ async fn without_link(
 async fn with_link(context: &mut PageContext, reservation: Reservation) -> Result<OpenedBooking, PageError> {
     if reservation.owner.is(&context.session.guest) {
         let call = context.on_behalf_of(&reservation.owner.subject()).await?;
-        return Ok(OpenedBooking { reservation, call, visitor: Visitor::Owner });
+        return Ok(OpenedBooking { reservation, call, visitor: Visitor::Owner, hosted_at: None });
     }
     let link = reservation.link();
     let call = context.on_behalf_of(&link.subject()).await?;
@@ -212,5 +219,5 @@ async fn with_link(context: &mut PageContext, reservation: Reservation) -> Resul
     }
     let owns = context.session.user.as_ref().is_some_and(|user| reservation.owner.is(&user.user));
     let visitor = if owns { Visitor::Owner } else { Visitor::Bearer };
-    Ok(OpenedBooking { reservation, call, visitor })
+    Ok(OpenedBooking { reservation, call, visitor, hosted_at: None })
 }

@@ -23,6 +23,7 @@ mod files;
 mod find_booking;
 mod guest_form;
 mod home;
+mod hosted;
 mod hotel;
 mod hotel_map;
 mod hotel_reviews;
@@ -103,6 +104,10 @@ pub(crate) fn routes(site: Arc<Site>, add: impl FnOnce(Route) -> Route) -> BoxEn
         .at("/bookings/:reservation/calendar.ics", get(files::calendar))
         .at("/bookings/:reservation/qr.svg", get(files::qr))
         .at("/b/:reservation/:tag", get(booking::short))
+        .at("/pay/:reservation", get(pay::page))
+        .at("/pay/:reservation/pay", get(pay::page).post(pay::page))
+        .at("/pay/:reservation/paying", get(paying::paying))
+        .at("/pay/:reservation/paying/cancel", post(paying::cancel))
         .at("/sign-in", get(sign_in::sign_in).post(sign_in::sign_in))
         .at("/sign-in/code", post(sign_in::code))
         .at("/sign-in/passkey", post(passkeys::sign_in))

@@ -8,6 +8,7 @@ use serde::Serialize;
 
 use super::card::{self, Attempt, CardFields, Due};
 use super::expected::{self, Acceptance};
+use super::hosted::{self, WayBack};
 use super::lookup::{self, OpenedBooking};
 use super::{change, confirm};
 use crate::kit::form::redirect_with_failure;
@@ -29,6 +30,8 @@ struct PayPage<'a> {
     name: &'a str,
     email: &'a str,
     is_change: bool,
+    is_hosted: bool,
+    back: Option<WayBack>,
     bank: CardFields,
     hold: Countdown,
 }
@@ -41,8 +44,14 @@ pub(super) async fn page(
     fields: Fields,
 ) -> Result<Response, PageError> {
     let posted = expected::posted(&context, &fields)?;
-    let opened = lookup::booking(&mut context, &id, fields.get("key")).await?;
+    let opened = hosted::open(&mut context, &id, fields.get("key")).await?;
     let (reservation, href, locale) = (&opened.reservation, opened.href(), context.locale);
+    if opened.is_hosted_and_over() {
+        return match posted {
+            Some(_) => Ok(context.redirect(&href)),
+            None => hosted::result(&mut context, reservation).await,
+        };
+    }
     // A form that is sent again must not pay the balance of the folio. The booking's page says what has happened meanwhile.
     if !takes_card(reservation) {
         if posted.is_some_and(|form| form.expected.starts_with(card::EXPECTED_CHANGE))
@@ -96,6 +105,8 @@ pub(super) async fn page(
         name: &reservation.guest.name,
         email: &reservation.guest.email,
         is_change: change.is_some(),
+        is_hosted: opened.hosted_at.is_some(),
+        back: opened.hosted_at.as_ref().and_then(|_| hosted::way_back(reservation)),
         bank: card::form(locale, &context.site.dependencies.bank),
         hold: countdown(locale, "hold-room", until, now, "hold-room-expired-unpaid"),
     };
@@ -118,7 +129,7 @@ pub(super) async fn submit(
         Ok(card) => card,
         Err(why) => return Ok(redirect_with_failure(context, &address, &why, "")),
     };
-    Ok(match card::start(context, &opened.call, due, card, &form.once).await? {
+    Ok(match card::start_at(context, &opened.call, &opened.href(), due, card, &form.once).await? {
         Attempt::Started => context.redirect(&format!("{}/paying", opened.href())),
         Attempt::BadCard => card::refused(context, &address),
         Attempt::TooManyCards(advice) if takes_card(&opened.reservation) => {

@@ -4,13 +4,14 @@
 use std::time::Duration;
 
 use contracts::payments::{Payment, PaymentStatus};
-use contracts::reservations::{Awaited, GetReservation, Reservation};
+use contracts::reservations::{Awaited, GetReservation, Reservation, is_web_url};
 use group::Call;
 use poem::web::Path;
 use poem::{Response, handler};
 use serde::Serialize;
 
-use super::{card, confirm, lookup};
+use super::lookup::OpenedBooking;
+use super::{card, confirm, hosted};
 use crate::kit::{Fields, PageContext, PageError, template, text};
 
 /// How often the page reloads itself, in seconds.
@@ -43,8 +44,12 @@ pub(super) async fn paying(
     Path(id): Path<String>,
     fields: Fields,
 ) -> Result<Response, PageError> {
-    let opened = lookup::booking(&mut context, &id, "").await?;
-    let (id, call) = (opened.reservation.id, opened.call);
+    let opened = hosted::open(&mut context, &id, "").await?;
+    let (id, call, booking) = (opened.reservation.id, opened.call.clone(), opened.href());
+    // Later payments of the booking are not those of the hosted page.
+    if opened.is_hosted_and_over() {
+        return Ok(context.redirect(&booking));
+    }
     let is_back = fields.get("back") == "1";
     let mut payment = card::settled(&context, &call, id, is_processing).await?;
     if is_back
@@ -54,23 +59,23 @@ pub(super) async fn paying(
         card::returned(&context, &call, waiting.id).await?;
         payment = card::settled(&context, &call, id, |payment| payment.is_open()).await?;
     }
-    let booking = format!("/bookings/{id}");
     let Some(payment) = payment else { return Ok(context.redirect(&booking)) };
     let saves_card = opened.reservation.awaited() == Some(Awaited::Card);
     match payment.status {
         // Includes a mistaken capture: it is refunded, and another attempt is allowed.
-        _ if payment.failure.is_some() => Ok(context.redirect(&next_attempt(&opened.reservation, &payment))),
-        PaymentStatus::Failed => Ok(context.redirect(&next_attempt(&opened.reservation, &payment))),
+        _ if payment.failure.is_some() => Ok(context.redirect(&next_attempt(&opened, &payment))),
+        PaymentStatus::Failed => Ok(context.redirect(&next_attempt(&opened, &payment))),
         PaymentStatus::PartiallyRefunded | PaymentStatus::Refunded => Ok(context.redirect(&booking)),
         // The reservation gets the result by an event shortly after.
         PaymentStatus::Succeeded => match with_result(&context, &call, &payment).await? {
+            Some(_) if opened.hosted_at.is_some() => Ok(context.redirect(&booking)),
             Some(reservation) => Ok(context.redirect(&confirm::next_step(&reservation))),
             None => wait(&mut context, &format!("{booking}/paying"), 1, saves_card),
         },
         PaymentStatus::Processing => {
             wait(&mut context, &format!("{booking}/paying"), RELOAD_SECS, saves_card)
         }
-        PaymentStatus::RequiresAction => match payment.redirect_url.filter(|url| is_web(url)) {
+        PaymentStatus::RequiresAction => match payment.redirect_url.filter(|url| is_web_url(url)) {
             Some(url) => {
                 let title = if saves_card { "bank-card-title" } else { "bank-title" };
                 context.show_form(
@@ -91,14 +96,16 @@ pub(super) async fn cancel(
     fields: Fields,
 ) -> Result<Response, PageError> {
     context.check_form(&fields)?;
-    let opened = lookup::booking(&mut context, &id, "").await?;
-    let id = opened.reservation.id;
+    let opened = hosted::open(&mut context, &id, "").await?;
+    let (id, booking) = (opened.reservation.id, opened.href());
+    if opened.is_hosted_and_over() {
+        return Ok(context.redirect(&booking));
+    }
     let payment = card::abandon(&context, &opened.call, id).await?;
-    let booking = format!("/bookings/{id}");
     match payment {
         // The bank has not answered yet, or the card was charged before.
         Some(payment) if payment.failure.is_none() => Ok(context.redirect(&format!("{booking}/paying"))),
-        Some(payment) => Ok(context.redirect(&next_attempt(&opened.reservation, &payment))),
+        Some(payment) => Ok(context.redirect(&next_attempt(&opened, &payment))),
         None => Ok(context.redirect(&format!("{booking}/pay"))),
     }
 }
@@ -108,11 +115,12 @@ fn is_processing(payment: &Payment) -> bool {
 }
 
 /// The page on which a payment that has failed is tried again.
-fn next_attempt(reservation: &Reservation, failed: &Payment) -> String {
+fn next_attempt(opened: &OpenedBooking, failed: &Payment) -> String {
+    let reservation = &opened.reservation;
     let is_of_change =
         reservation.pending_change().is_some() || reservation.changes.payment == Some(failed.id);
     let page = if reservation.was_confirmed() && !is_of_change { "balance?failed=1" } else { "pay" };
-    format!("/bookings/{}/{page}", reservation.id)
+    format!("{}/{page}", opened.href())
 }
 
 /// Polls the reservation until the payment is no longer open there. `None` if that takes longer.
@@ -140,11 +148,4 @@ fn wait(
 ) -> Result<Response, PageError> {
     let title = text!(context.locale, if saves_card { "paying-card-title" } else { "paying-title" });
     context.show(&title, &WaitingPage { seconds, again_href: again })
-}
-
-/// Whether the bank's URL is safe as a redirect target: `http` or `https`, never a script.
-fn is_web(url: &str) -> bool {
-    (url.starts_with("https://") || url.starts_with("http://"))
-        && url.len() <= 2_000
-        && url.bytes().all(|byte| byte.is_ascii_graphic())
 }

@@ -134,6 +134,7 @@ impl World {
             details: Default::default(),
             guest_names: Vec::new(),
             has_verified_account: false,
+            return_url: None,
         };
         match self.call::<Reservations, _>(&who, request)? {
             Ok(held) => self.known.reservations.push((held.id, who)),

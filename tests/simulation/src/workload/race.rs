@@ -135,6 +135,7 @@ async fn attempt(node: Arc<Node>, call: Call, intent: Intent, quote: Quote) -> A
                 details,
                 guest_names,
                 has_verified_account: false,
+                return_url: None,
             };
             client.call(&call, hold).await.map(|held| (Operation::Held, Some(held.id)))
         }

@@ -193,6 +193,7 @@ impl Recorder<'_> {
             details: details::of_guest(external),
             guest_names: external.stays.iter().map(|stay| stay.guest_name.clone()).collect(),
             has_verified_account: false,
+            return_url: None,
         };
         let kept = details.id.filter(|id| id.slot() == self.hotel.id.slot() && !turn.has(&RESERVATIONS, id));
         let id = kept.unwrap_or_else(|| ReservationId(turn.fresh_id(self.hotel.id.slot())));

@@ -153,6 +153,7 @@ fn anonymise(reservation: &mut Reservation, keeps_invoice: bool, now: Timestamp)
     reservation.former_emails.clear();
     (reservation.requests, reservation.registration) = (None, None);
     reservation.notes.clear();
+    reservation.return_url = None;
     reservation
         .stays
         .iter_mut()

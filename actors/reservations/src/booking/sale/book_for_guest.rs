@@ -72,6 +72,7 @@ pub(crate) fn book_for_guest(
         details,
         guest_names,
         has_verified_account: false,
+        return_url: None,
     };
     let restrictions = if override_reason.is_some() { Restrictions::Overridden } else { Restrictions::Apply };
     let mut reservation = hold::hold_for(turn, request, owner, restrictions)?;

@@ -2,7 +2,7 @@
 
 use contracts::reservations::{
     Hold, InvalidField, Owner, PartyError, Quote, ROOMS_MAX, Refusal, Reservation, RoomPrices, Status,
-    TimelineEntry, TimelineEvent, check_children,
+    TimelineEntry, TimelineEvent, check_children, is_web_url,
 };
 use domain::{BookedExtra, Date, RoomTypeId};
 use group::Turn;
@@ -49,6 +49,9 @@ pub(crate) fn hold_for(
         check_guest_name(name.as_deref(), room < quote.rooms)?;
     }
     details.check().map_err(Refusal::Invalid)?;
+    if request.return_url.as_deref().is_some_and(|url| !is_web_url(url)) {
+        return Err(Refusal::Invalid(InvalidField::ReturnUrl));
+    }
     let is_staff = access::is_desk(turn.caller(), quote.hotel);
     // Callers who manage the hotel could close its nights anyway.
     if admission.is_none() && !is_staff {

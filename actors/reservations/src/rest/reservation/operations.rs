@@ -54,6 +54,9 @@ struct ReservationCreate {
     arrival_time: Option<String>,
     /// Who receives the invoice.
     invoice_address: Option<InvoiceAddress>,
+    /// Your page to which the guest returns from the payment page at `payment.url`.
+    #[oai(validator(min_length = 8, max_length = 2048, pattern = "^https?://[!-~]+$"))]
+    return_url: Option<String>,
 }
 
 /// Changes to the guest's details. Absent fields are unchanged.
@@ -135,7 +138,7 @@ impl Api {
         let reference = line(new.reference, "/reference")?;
         let call = caller.call().part(&quote.hotel.to_string());
         let address = ClientAddress::of(request).hashed(&self.0.addresses);
-        let booking = NewBooking { quote: &quote, guest, requests, reference, details, guest_names };
+        let booking = NewBooking { quote: &quote, guest, requests, reference, details, guest_names, return_url: new.return_url };
         let held = match booking::hold(&self.0.client, &call, Channel::Api, address, booking).await {
             Ok(held) => held,
             Err(NotHeld::Later(seconds)) => return Err(super::admission::later(seconds)),

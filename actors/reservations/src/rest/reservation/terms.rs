@@ -100,6 +100,10 @@ pub struct ReservationPayment {
     /// `email_code`: confirm the reservation, the latter with the code that the guest was mailed.
     #[oai(skip_serializing_if_is_none)]
     pub awaits: Option<HoldStep>,
+    /// The page on which the guest pays for the hold or gives a card, without an account. Present while the hold awaits `payment` or
+    /// `card`, for its owner with `reservations:write` or `payments:write`. Give it to the guest only.
+    #[oai(skip_serializing_if_is_none)]
+    pub url: Option<String>,
     /// The saved card, masked: `Visa •••• 4242`.
     #[oai(skip_serializing_if_is_none)]
     pub card: Option<String>,
@@ -155,6 +159,7 @@ impl ReservationPayment {
                 Awaited::EmailCode => HoldStep::EmailCode,
                 Awaited::Confirmation => HoldStep::Confirmation,
             }),
+            url: None,
             card: reservation.card.as_ref().map(|card| card.label.clone()),
             request: reservation.payment_request().map(|request| PaymentRequest {
                 amount: money(request.amount),

@@ -174,10 +174,10 @@ impl CardCounter {
 }
 
 impl CountCardAttempt {
-    /// Whether the attempts of this subject are counted: a user's and a guest's. The cards of an OAuth client's guests come from the
-    /// client's servers.
+    /// Whether the attempts of this subject are counted: a user's, a guest's and those of the bearer of a link. The cards of an OAuth
+    /// client's guests come from the client's servers.
     pub fn concerns(subject: &str) -> bool {
-        subject.starts_with("usr_") || subject.starts_with("gst_")
+        ["usr_", "gst_", "lnk_"].iter().any(|prefix| subject.starts_with(prefix))
     }
 }
 

@@ -31,6 +31,9 @@ pub struct Hold {
     pub guest_names: Vec<Option<String>>,
     /// Whether the sender has found that the caller is an account whose address is verified. Then an unpaid booking needs no code.
     pub has_verified_account: bool,
+    /// See [`Reservation::return_url`].
+    #[serde(default)]
+    pub return_url: Option<String>,
 }
 
 /// Changes the guest, guest details or special requests: all of them, or none.

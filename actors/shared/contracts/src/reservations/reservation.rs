@@ -105,6 +105,9 @@ pub struct Reservation {
     pub lost_change: u16,
     /// The limit of the charges of `card`.
     pub mandate: Option<Box<Mandate>>,
+    /// The booker's page, to which the hosted payment page leads back.
+    #[serde(default)]
+    pub return_url: Option<String>,
 }
 
 impl Reservation {
@@ -116,7 +119,7 @@ impl Reservation {
         entry: TimelineEntry,
         expires_at: Timestamp,
     ) -> Self {
-        let Hold { quote, guest, requests, reference, admission, details, guest_names, has_verified_account } =
+        let Hold { quote, guest, requests, reference, admission, details, guest_names, has_verified_account, return_url } =
             hold;
         let mut stays = quote.stays(&[], &[]);
         stays.iter_mut().zip(guest_names).for_each(|(stay, name)| stay.guest_name = name);
@@ -164,6 +167,7 @@ impl Reservation {
             marked_changes: 0,
             lost_change: 0,
             mandate: None,
+            return_url,
         }
     }
 
