@@ -20,20 +20,6 @@ device-code = الرمز الظاهر على جهازك
 device-code-hint = ثمانية أحرف لاتينية، مثل BCDF-GHJK
 device-check = لا تتابع إلا إذا كنت قد بدأت تسجيل الدخول هذا بنفسك، وكان جهازك يعرض الرمز { $code }.
 
-permission-openid = معرفة أنك من يسجّل الدخول
-permission-email = عرض بريدك الإلكتروني
-permission-reservations-read = عرض حجوزاتك
-permission-reservations-write = إجراء حجوزات لك وتغييرها وإلغاؤها
-permission-payments-read = عرض مدفوعاتك
-permission-payments-write = دفع قيمة حجوزاتك وطلب استرداد المبالغ
-permission-profile = عرض حسابك وتغييره
-permission-documents = إنشاء مستندات لك
-permission-templates-manage = تغيير قوالب المستندات
-permission-hotel-manage = إدارة فنادقك وأسعارها وغرفها ونزلائها
-permission-cluster-read = عرض حالة النظام
-permission-cluster-manage = تشغيل النظام
-permission-unknown = إذن غير معروف
-
 done = تم
 device-done = تم تسجيل الدخول على جهازك. يمكنك إغلاق هذه الصفحة.
 device-denied = رفضت الوصول لجهازك.

@@ -20,20 +20,6 @@ device-code = Der Code auf Ihrem Gerät
 device-code-hint = Acht Buchstaben, zum Beispiel BCDF-GHJK
 device-check = Fahren Sie nur fort, wenn Sie diese Anmeldung selbst begonnen haben und Ihr Gerät den Code { $code } anzeigt.
 
-permission-openid = Wissen, dass Sie es sind, der sich anmeldet
-permission-email = Ihre E-Mail-Adresse sehen
-permission-reservations-read = Ihre Buchungen sehen
-permission-reservations-write = Für Sie buchen, Buchungen ändern und stornieren
-permission-payments-read = Ihre Zahlungen sehen
-permission-payments-write = Ihre Buchungen bezahlen und Erstattungen anfordern
-permission-profile = Ihr Konto sehen und ändern
-permission-documents = Dokumente für Sie erstellen
-permission-templates-manage = Dokumentvorlagen ändern
-permission-hotel-manage = Ihre Hotels, deren Preise, Zimmer und Gäste verwalten
-permission-cluster-read = Den Zustand des Systems sehen
-permission-cluster-manage = Das System betreiben
-permission-unknown = Eine unbekannte Berechtigung
-
 done = Fertig
 device-done = Ihr Gerät ist angemeldet. Sie können diese Seite schließen.
 device-denied = Sie haben Ihrem Gerät den Zugriff verweigert.

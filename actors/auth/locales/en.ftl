@@ -22,21 +22,6 @@ device-code = The code on your device
 device-code-hint = Eight letters, for example BCDF-GHJK
 device-check = Only continue if you have started this sign-in yourself, and your device shows the code { $code }.
 
-# What the user permits
-permission-openid = Confirm your identity
-permission-email = See your email address
-permission-reservations-read = See your reservations
-permission-reservations-write = Make, change and cancel reservations for you
-permission-payments-read = See your payments
-permission-payments-write = Pay for your reservations and request refunds
-permission-profile = See and change your account
-permission-documents = Create documents for you
-permission-templates-manage = Change document templates
-permission-hotel-manage = Manage your hotels, their prices, rooms and guests
-permission-cluster-read = See the system status
-permission-cluster-manage = Operate the system
-permission-unknown = An unknown permission
-
 # Results
 done = Done
 device-done = Your device is signed in. You can close this page.

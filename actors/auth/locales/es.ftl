@@ -20,20 +20,6 @@ device-code = El código de su dispositivo
 device-code-hint = Ocho letras, por ejemplo BCDF-GHJK
 device-check = Continúe solo si usted mismo ha empezado este inicio de sesión y su dispositivo muestra el código { $code }.
 
-permission-openid = Saber que es usted quien inicia sesión
-permission-email = Ver su correo electrónico
-permission-reservations-read = Ver sus reservas
-permission-reservations-write = Hacer, cambiar y cancelar reservas por usted
-permission-payments-read = Ver sus pagos
-permission-payments-write = Pagar sus reservas y pedir devoluciones
-permission-profile = Ver y cambiar su cuenta
-permission-documents = Crear documentos para usted
-permission-templates-manage = Cambiar plantillas de documentos
-permission-hotel-manage = Gestionar sus hoteles, sus precios, habitaciones y huéspedes
-permission-cluster-read = Ver el estado del sistema
-permission-cluster-manage = Operar el sistema
-permission-unknown = Un permiso desconocido
-
 done = Listo
 device-done = Su dispositivo ha iniciado sesión. Puede cerrar esta página.
 device-denied = Ha denegado el acceso a su dispositivo.

@@ -20,20 +20,6 @@ device-code = Le code affiché sur votre appareil
 device-code-hint = Huit lettres, par exemple BCDF-GHJK
 device-check = Ne continuez que si vous avez commencé cette connexion vous-même et si votre appareil affiche le code { $code }.
 
-permission-openid = Savoir que c’est vous qui vous connectez
-permission-email = Voir votre adresse e-mail
-permission-reservations-read = Voir vos réservations
-permission-reservations-write = Réserver, modifier et annuler pour vous
-permission-payments-read = Voir vos paiements
-permission-payments-write = Payer vos réservations et demander des remboursements
-permission-profile = Voir et modifier votre compte
-permission-documents = Créer des documents pour vous
-permission-templates-manage = Modifier les modèles de documents
-permission-hotel-manage = Gérer vos hôtels, leurs prix, chambres et clients
-permission-cluster-read = Voir l’état du système
-permission-cluster-manage = Exploiter le système
-permission-unknown = Une autorisation inconnue
-
 done = C’est fait
 device-done = Votre appareil est connecté. Vous pouvez fermer cette page.
 device-denied = Vous avez refusé l’accès à votre appareil.

@@ -20,20 +20,6 @@ device-code = 端末に表示されているコード
 device-code-hint = 8文字の英字（例：BCDF-GHJK）
 device-check = ご自身でこのログインを始め、端末にコード { $code } が表示されている場合のみ続けてください。
 
-permission-openid = ログインしたのがご本人であることの確認
-permission-email = メールアドレスの表示
-permission-reservations-read = 予約の表示
-permission-reservations-write = 予約の作成・変更・キャンセル
-permission-payments-read = お支払いの表示
-permission-payments-write = 予約のお支払いと返金の申請
-permission-profile = アカウントの表示と変更
-permission-documents = 書類の作成
-permission-templates-manage = 書類テンプレートの変更
-permission-hotel-manage = 担当ホテルの料金・客室・お客様の管理
-permission-cluster-read = システムの状態の表示
-permission-cluster-manage = システムの運用
-permission-unknown = 不明な権限
-
 done = 完了しました
 device-done = 端末でログインしました。このページは閉じてかまいません。
 device-denied = 端末からのアクセスを許可しませんでした。

@@ -20,20 +20,6 @@ device-code = O código no seu aparelho
 device-code-hint = Oito letras, por exemplo BCDF-GHJK
 device-check = Continue apenas se foi você quem começou este acesso e se o seu aparelho mostra o código { $code }.
 
-permission-openid = Saber que é você quem entra
-permission-email = Ver seu e-mail
-permission-reservations-read = Ver suas reservas
-permission-reservations-write = Fazer, alterar e cancelar reservas para você
-permission-payments-read = Ver seus pagamentos
-permission-payments-write = Pagar suas reservas e pedir reembolsos
-permission-profile = Ver e alterar sua conta
-permission-documents = Criar documentos para você
-permission-templates-manage = Alterar modelos de documentos
-permission-hotel-manage = Gerenciar seus hotéis, seus preços, quartos e hóspedes
-permission-cluster-read = Ver o estado do sistema
-permission-cluster-manage = Operar o sistema
-permission-unknown = Uma permissão desconhecida
-
 done = Pronto
 device-done = Seu aparelho está conectado. Você pode fechar esta página.
 device-denied = Você recusou o acesso ao seu aparelho.

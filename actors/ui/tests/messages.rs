@@ -7,13 +7,12 @@ use language::{Catalogue, Language};
 use crate::files;
 
 /// Messages whose names are put together: the rest is a name, such as that of an amenity.
-const FAMILIES: [&str; 11] = [
+const FAMILIES: [&str; 10] = [
     "cell-",
     "settings-",
     "amenity-",
     "setup-step-",
     "sort-",
-    "permission-",
     "desk-column-",
     "desk-condition-",
     "desk-method-",

@@ -97,7 +97,7 @@ async fn the_account_page_requires_sign_in() {
     assert_well_formed(&account, "/account");
     assert!(account.has("Ada Lovelace") && account.has("not verified yet") && account.has("Sign out"));
     for text in
-        ["Firefox on Linux", "This browser", "Safari on iPhone", "Trip Planner", "see your reservations"]
+        ["Firefox on Linux", "This browser", "Safari on iPhone", "Trip Planner", "See your reservations"]
     {
         assert!(account.has(text), "{text}: {}", account.body);
     }

@@ -149,17 +149,10 @@ impl LocalPages<'_> {
     pub fn client(&self, name: String, scopes: &[String], redirect_uri: Option<&str>) -> ClientView {
         ClientView {
             name,
-            permissions: scopes.iter().map(|scope| self.permission(scope)).collect(),
+            permissions: scopes.iter().map(|scope| wording::permission(self.locale, scope)).collect(),
             destination: redirect_uri.map(|uri| self.destination(uri)),
             is_registered_by_itself: false,
         }
-    }
-
-    /// The description of a scope, for the user who grants it.
-    fn permission(&self, scope: &str) -> String {
-        let key = format!("permission-{}", scope.replace(':', "-"));
-        let is_known = MESSAGES.messages().contains_key(&key);
-        self.text(if is_known { &key } else { "permission-unknown" })
     }
 
     /// Where a redirect URI leads, as a user understands it.
@@ -231,8 +224,6 @@ struct PageData<'a> {
 mod tests {
     use std::collections::BTreeSet;
 
-    use contracts::scope;
-
     use super::*;
 
     fn request(uri: &str, accepted: &str) -> Request {
@@ -272,10 +263,6 @@ mod tests {
     #[test]
     fn all_languages_have_all_texts_and_each_is_used() {
         assert_eq!(MESSAGES.differences(), Vec::<String>::new());
-        for name in scope::ALL {
-            let key = format!("permission-{}", name.replace(':', "-"));
-            assert!(MESSAGES.messages().contains_key(&key), "{key}");
-        }
         let code = [
             include_str!("pages.rs"),
             include_str!("authorization_request.rs"),
@@ -286,7 +273,7 @@ mod tests {
             TEMPLATES[1].1,
         ]
         .concat();
-        let used = |key: &str| code.contains(&format!("\"{key}\"")) || key.starts_with("permission-");
+        let used = |key: &str| code.contains(&format!("\"{key}\""));
         let unused: BTreeSet<_> = MESSAGES.messages().keys().filter(|key| !used(key)).collect();
         assert!(unused.is_empty(), "{unused:?}");
     }

@@ -1,4 +1,4 @@
-//! The words for the faults of inputs and for the refusals of services, from the Fluent files in `locales`. REST takes the English ones.
+//! The words for the faults of inputs, for the refusals of services and for scopes, from the Fluent files in `locales`. REST takes the English ones.
 //!
 //! Messages in `common.ftl` and `refusals.ftl` can be shown to guests, and are in all languages. Those in `hints.ftl` are for
 //! developers, in English. The others are in English and German.
@@ -22,10 +22,10 @@ macro_rules! files {
 
 static MESSAGES: LazyLock<Catalogue> = LazyLock::new(|| {
     let files = files!(
-        English "en" "common" "refusals" "staff" "staff-refusals" "hotel" "hints",
-        German "de" "common" "refusals" "staff" "staff-refusals" "hotel",
-        French "fr" "common" "refusals", Spanish "es" "common" "refusals", Portuguese "pt" "common" "refusals",
-        Japanese "ja" "common" "refusals", Arabic "ar" "common" "refusals"
+        English "en" "common" "refusals" "permissions" "staff" "staff-refusals" "hotel" "hints",
+        German "de" "common" "refusals" "permissions" "staff" "staff-refusals" "hotel",
+        French "fr" "common" "refusals" "permissions", Spanish "es" "common" "refusals" "permissions", Portuguese "pt" "common" "refusals" "permissions",
+        Japanese "ja" "common" "refusals" "permissions", Arabic "ar" "common" "refusals" "permissions"
     );
     Catalogue::new(files).expect("the tests read the files")
 });
@@ -38,6 +38,12 @@ pub fn messages() -> &'static Catalogue {
 /// The words for a code.
 pub fn words(locale: Locale, code: &Code) -> String {
     message(locale, code.name, code)
+}
+
+/// The words for a scope, for the user who grants it to an app. The narrow scopes of hotels fall back to English.
+pub fn permission(locale: Locale, scope: &str) -> String {
+    let key = format!("permission-{}", scope.replace([':', '_'], "-"));
+    MESSAGES.text(locale, if MESSAGES.has(Language::English, &key) { &key } else { "permission-unknown" }, &[])
 }
 
 /// The message `key` with the variables of a code.

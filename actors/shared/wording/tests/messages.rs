@@ -3,8 +3,9 @@
 use std::collections::BTreeSet;
 use std::path::{Path, PathBuf};
 
-use language::Language;
-use wording::messages;
+use contracts::scope;
+use language::{Language, Locale};
+use wording::{messages, permission};
 
 /// The prefixes of messages that replace or extend the message of a code.
 const VARIANTS: [&str; 3] = ["guest-", "staff-", "hint-"];
@@ -104,8 +105,27 @@ fn all_messages_are_used() {
     let source: String =
         files(&folder, "ftl").iter().map(|path| std::fs::read_to_string(path).unwrap()).collect();
     let mut unused = keys(&source);
+    // The test of the scopes covers these.
+    unused.retain(|key| !key.starts_with("permission-"));
     unused.retain(|key| {
         !code.contains(&format!("\"{}\"", code_of(key))) && !source.contains(&format!("{{ {key} }}"))
     });
     assert!(unused.is_empty(), "{}", unused.join("\n"));
+}
+
+#[test]
+fn each_scope_has_words_of_its_own_and_those_of_guests_are_translated() {
+    let all = |language: Language| scope::ALL.map(|scope| permission(language.into(), scope));
+    assert_eq!(keys(&english("permissions.ftl")).len(), scope::ALL.len() + 1, "and one for unknown scopes");
+    assert_eq!(permission(Locale::DEFAULT, "rooms:paint"), "An unknown permission");
+    for language in Language::ALL {
+        let (texts, unknown) = (all(language), permission(language.into(), "rooms:paint"));
+        assert_eq!(BTreeSet::from_iter(&texts).len(), texts.len(), "{}", language.code());
+        for ((scope, text), english) in scope::ALL.into_iter().zip(texts).zip(all(Language::English)) {
+            assert!(text != unknown && !text.contains("permission-"), "{scope} in {}", language.code());
+            let may_be_english = language == Language::English
+                || (language != Language::German && scope::is_of_staff(scope));
+            assert!(text != english || may_be_english, "{scope} in {}", language.code());
+        }
+    }
 }

@@ -76,19 +76,6 @@ sessions-others-ended = سُجّل خروجك من كل الأجهزة الأخ�
 sessions-app-ended = لم يعد بإمكان التطبيق الوصول إلى حسابك.
 sessions-one-ended = سُجّل خروج ذلك المتصفح.
 
-permission-openid = معرفة أنك من يسجّل الدخول
-permission-email = عرض بريدك الإلكتروني
-permission-reservations-read = عرض حجوزاتك
-permission-reservations-write = إجراء حجوزات لك وتغييرها وإلغاؤها
-permission-payments-read = عرض مدفوعاتك
-permission-payments-write = دفع قيمة حجوزاتك وطلب استرداد المبالغ
-permission-profile = عرض حسابك وتغييره
-permission-documents = إنشاء مستندات لك
-permission-templates-manage = تغيير قوالب المستندات
-permission-hotel-manage = إدارة فنادقك وأسعارها وغرفها ونزلائها
-permission-cluster-read = عرض حالة النظام
-permission-cluster-manage = تشغيل النظام
-
 account-close = إغلاق حسابك
 account-close-text = عند إغلاق حسابك نحذف منه اسمك وبريدك الإلكتروني. تبقى حجوزاتك سارية، وما زالت الروابط في رسائلنا تفتحها.
 account-close-button = إغلاق الحساب

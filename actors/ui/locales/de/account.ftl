@@ -68,7 +68,7 @@ sessions-used = { $days ->
 }
 sessions-sign-out-this = { $browser } abmelden
 sessions-apps = Apps mit Zugriff auf Ihr Konto
-sessions-app-can = Erlaubt ist:
+sessions-app-can = Berechtigungen:
 sessions-remove-app = Zugriff entziehen
 sessions-remove-this-app = { $app } den Zugriff entziehen
 sessions-unknown = Falls Ihnen hier etwas unbekannt ist, melden Sie sich überall sonst ab und ändern Sie Ihr Passwort.
@@ -76,19 +76,6 @@ sessions-sign-out-others = Überall sonst abmelden
 sessions-others-ended = Sie sind überall sonst abgemeldet. Auch Apps haben keinen Zugriff mehr.
 sessions-app-ended = Die App hat keinen Zugriff mehr.
 sessions-one-ended = Dieser Browser ist abgemeldet.
-
-permission-openid = wissen, dass Sie es sind, der sich anmeldet
-permission-email = Ihre E-Mail-Adresse sehen
-permission-reservations-read = Ihre Buchungen sehen
-permission-reservations-write = für Sie buchen, Buchungen ändern und stornieren
-permission-payments-read = Ihre Zahlungen sehen
-permission-payments-write = Ihre Buchungen bezahlen und Erstattungen anfordern
-permission-profile = Ihr Konto sehen und ändern
-permission-documents = Dokumente für Sie erstellen
-permission-templates-manage = Dokumentvorlagen ändern
-permission-hotel-manage = Ihre Hotels, deren Preise, Zimmer und Gäste verwalten
-permission-cluster-read = den Zustand des Systems sehen
-permission-cluster-manage = das System betreiben
 
 account-close = Konto schließen
 account-close-text = Wenn Sie Ihr Konto schließen, löschen wir Namen und E-Mail-Adresse daraus. Ihre Buchungen bleiben gültig, und die Links in unseren E-Mails öffnen sie weiterhin.

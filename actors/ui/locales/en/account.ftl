@@ -69,7 +69,7 @@ sessions-used = { $days ->
 }
 sessions-sign-out-this = Sign out { $browser }
 sessions-apps = Apps with access to your account
-sessions-app-can = It can:
+sessions-app-can = Permissions:
 sessions-remove-app = Remove access
 sessions-remove-this-app = Remove access for { $app }
 sessions-unknown = If you do not recognise something here, sign out everywhere else and change your password.
@@ -77,20 +77,6 @@ sessions-sign-out-others = Sign out everywhere else
 sessions-others-ended = You have been signed out everywhere else, and apps no longer have access.
 sessions-app-ended = The app no longer has access.
 sessions-one-ended = That browser has been signed out.
-
-# What an app may do: the end of a list.
-permission-openid = confirm your identity
-permission-email = see your email address
-permission-reservations-read = see your reservations
-permission-reservations-write = make, change and cancel reservations for you
-permission-payments-read = see your payments
-permission-payments-write = pay for your reservations and request refunds
-permission-profile = see and change your account
-permission-documents = create documents for you
-permission-templates-manage = change document templates
-permission-hotel-manage = manage your hotels, their prices, rooms and guests
-permission-cluster-read = see the system status
-permission-cluster-manage = operate the system
 
 account-close = Close your account
 account-close-text = When you close your account, we delete your name and email address from it. Your bookings remain valid, and the links in our emails still open them.

@@ -68,7 +68,7 @@ sessions-used = { $days ->
 }
 sessions-sign-out-this = Cerrar la sesión de { $browser }
 sessions-apps = Aplicaciones con acceso a su cuenta
-sessions-app-can = Puede:
+sessions-app-can = Permisos:
 sessions-remove-app = Quitar el acceso
 sessions-remove-this-app = Quitar el acceso a { $app }
 sessions-unknown = Si no reconoce algo de esta lista, cierre la sesión en todos los demás sitios y cambie la contraseña.
@@ -76,19 +76,6 @@ sessions-sign-out-others = Cerrar la sesión en todos los demás sitios
 sessions-others-ended = Se ha cerrado la sesión en todos los demás sitios. Las aplicaciones también han perdido el acceso.
 sessions-app-ended = La aplicación ya no tiene acceso.
 sessions-one-ended = Se ha cerrado la sesión de ese navegador.
-
-permission-openid = saber que es usted quien inicia sesión
-permission-email = ver su correo electrónico
-permission-reservations-read = ver sus reservas
-permission-reservations-write = hacer, cambiar y cancelar reservas por usted
-permission-payments-read = ver sus pagos
-permission-payments-write = pagar sus reservas y pedir devoluciones
-permission-profile = ver y cambiar su cuenta
-permission-documents = crear documentos para usted
-permission-templates-manage = cambiar plantillas de documentos
-permission-hotel-manage = gestionar sus hoteles, sus precios, habitaciones y huéspedes
-permission-cluster-read = ver el estado del sistema
-permission-cluster-manage = operar el sistema
 
 account-close = Cerrar su cuenta
 account-close-text = Al cerrar su cuenta, borramos de ella su nombre y su correo electrónico. Sus reservas siguen siendo válidas, y los enlaces de nuestros correos siguen abriéndolas.

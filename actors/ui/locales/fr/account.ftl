@@ -77,19 +77,6 @@ sessions-others-ended = Vous êtes déconnecté partout ailleurs. Les applicatio
 sessions-app-ended = L’application n’a plus accès.
 sessions-one-ended = Ce navigateur est déconnecté.
 
-permission-openid = savoir que c’est vous qui vous connectez
-permission-email = voir votre adresse e-mail
-permission-reservations-read = voir vos réservations
-permission-reservations-write = réserver, modifier et annuler pour vous
-permission-payments-read = voir vos paiements
-permission-payments-write = payer vos réservations et demander des remboursements
-permission-profile = voir et modifier votre compte
-permission-documents = créer des documents pour vous
-permission-templates-manage = modifier les modèles de documents
-permission-hotel-manage = gérer vos hôtels, leurs prix, chambres et clients
-permission-cluster-read = voir l’état du système
-permission-cluster-manage = exploiter le système
-
 account-close = Fermer votre compte
 account-close-text = Quand vous fermez votre compte, nous en effaçons votre nom et votre adresse e-mail. Vos réservations restent valables, et les liens de nos e-mails les ouvrent toujours.
 account-close-button = Fermer le compte

@@ -71,19 +71,6 @@ sessions-others-ended = ほかのすべての端末からログアウトしま�
 sessions-app-ended = アプリのアクセスを取り消しました。
 sessions-one-ended = そのブラウザーをログアウトしました。
 
-permission-openid = ログインしたのがご本人であることの確認
-permission-email = メールアドレスの表示
-permission-reservations-read = 予約の表示
-permission-reservations-write = 予約の作成・変更・キャンセル
-permission-payments-read = お支払いの表示
-permission-payments-write = 予約のお支払いと返金の申請
-permission-profile = アカウントの表示と変更
-permission-documents = 書類の作成
-permission-templates-manage = 書類テンプレートの変更
-permission-hotel-manage = 担当ホテルの料金・客室・お客様の管理
-permission-cluster-read = システムの状態の表示
-permission-cluster-manage = システムの運用
-
 account-close = アカウントの削除
 account-close-text = アカウントを削除すると、お名前とメールアドレスが消去されます。ご予約は有効なままで、メールのリンクから引き続き開けます。
 account-close-button = アカウントを削除する

@@ -68,7 +68,7 @@ sessions-used = { $days ->
 }
 sessions-sign-out-this = Sair de { $browser }
 sessions-apps = Aplicativos com acesso à sua conta
-sessions-app-can = Ele pode:
+sessions-app-can = Permissões:
 sessions-remove-app = Remover acesso
 sessions-remove-this-app = Remover o acesso de { $app }
 sessions-unknown = Se você não reconhecer algo aqui, saia de todos os outros lugares e troque a senha.
@@ -76,19 +76,6 @@ sessions-sign-out-others = Sair de todos os outros lugares
 sessions-others-ended = Você saiu de todos os outros lugares. Os aplicativos também perderam o acesso.
 sessions-app-ended = O aplicativo não tem mais acesso.
 sessions-one-ended = Aquele navegador saiu da conta.
-
-permission-openid = saber que é você quem entra
-permission-email = ver seu e-mail
-permission-reservations-read = ver suas reservas
-permission-reservations-write = fazer, alterar e cancelar reservas para você
-permission-payments-read = ver seus pagamentos
-permission-payments-write = pagar suas reservas e pedir reembolsos
-permission-profile = ver e alterar sua conta
-permission-documents = criar documentos para você
-permission-templates-manage = alterar modelos de documentos
-permission-hotel-manage = gerenciar seus hotéis, seus preços, quartos e hóspedes
-permission-cluster-read = ver o estado do sistema
-permission-cluster-manage = operar o sistema
 
 account-close = Encerrar sua conta
 account-close-text = Quando você encerra sua conta, apagamos dela seu nome e seu e-mail. Suas reservas continuam válidas, e os links dos nossos e-mails continuam abrindo-as.

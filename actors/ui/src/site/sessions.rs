@@ -63,7 +63,7 @@ impl SessionsView {
             id: app.client_id,
             name: app.name,
             used: ago(context.locale, app.refreshed_at, context.now),
-            permissions: app.scopes.iter().map(|scope| permission(context.locale, scope)).collect(),
+            permissions: app.scopes.iter().map(|scope| wording::permission(context.locale, scope)).collect(),
         };
         Ok(Self {
             browsers: sessions.iter().filter(|one| one.client_id == UI_CLIENT).map(browser).collect(),
@@ -93,11 +93,6 @@ pub(super) async fn end(mut context: PageContext, fields: Fields) -> Result<Resp
     }
 }
 
-/// The description of a scope.
-fn permission(locale: Locale, scope: &str) -> String {
-    text!(locale, &format!("permission-{}", scope.replace(':', "-")))
-}
-
 /// How long ago a session was used. Browsers renew their session once a day, so days are as exact as it can be.
 fn ago(locale: Locale, at: Timestamp, now: Timestamp) -> String {
     match (now.seconds() - at.seconds()).div_euclid(86_400) {
@@ -109,13 +104,6 @@ fn ago(locale: Locale, at: Timestamp, now: Timestamp) -> String {
 #[cfg(test)]
 mod tests {
     use super::*;
-
-    #[test]
-    fn every_permission_has_words() {
-        for scope in contracts::scope::ALL {
-            assert!(!permission(Locale::DEFAULT, scope).starts_with("permission-"), "{scope}");
-        }
-    }
 
     #[test]
     fn the_last_use_is_shown_in_days() {

@@ -1,0 +1,13 @@
+permission-openid = معرفة أنك من يسجّل الدخول
+permission-email = عرض بريدك الإلكتروني
+permission-reservations-read = عرض حجوزاتك
+permission-reservations-write = إجراء حجوزات لك وتغييرها وإلغاؤها
+permission-payments-read = عرض مدفوعاتك
+permission-payments-write = دفع قيمة حجوزاتك
+permission-profile = عرض حسابك وتغييره
+permission-documents = إنشاء مستندات لك
+permission-templates-manage = تغيير قوالب المستندات
+permission-hotel-manage = إدارة فنادقك وأسعارها وغرفها ونزلائها
+permission-cluster-read = عرض حالة النظام
+permission-cluster-manage = تشغيل النظام
+permission-unknown = إذن غير معروف

@@ -1,0 +1,13 @@
+permission-openid = Saber que es usted quien inicia sesión
+permission-email = Ver su correo electrónico
+permission-reservations-read = Ver sus reservas
+permission-reservations-write = Hacer, cambiar y cancelar reservas por usted
+permission-payments-read = Ver sus pagos
+permission-payments-write = Pagar sus reservas
+permission-profile = Ver y cambiar su cuenta
+permission-documents = Crear documentos para usted
+permission-templates-manage = Cambiar plantillas de documentos
+permission-hotel-manage = Gestionar sus hoteles, sus precios, habitaciones y huéspedes
+permission-cluster-read = Ver el estado del sistema
+permission-cluster-manage = Operar el sistema
+permission-unknown = Un permiso desconocido

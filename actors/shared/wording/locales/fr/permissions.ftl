@@ -1,0 +1,13 @@
+permission-openid = Savoir que c’est vous qui vous connectez
+permission-email = Voir votre adresse e-mail
+permission-reservations-read = Voir vos réservations
+permission-reservations-write = Réserver, modifier et annuler pour vous
+permission-payments-read = Voir vos paiements
+permission-payments-write = Payer vos réservations
+permission-profile = Voir et modifier votre compte
+permission-documents = Créer des documents pour vous
+permission-templates-manage = Modifier les modèles de documents
+permission-hotel-manage = Gérer vos hôtels, leurs prix, chambres et clients
+permission-cluster-read = Voir l’état du système
+permission-cluster-manage = Exploiter le système
+permission-unknown = Une autorisation inconnue

@@ -1,0 +1,13 @@
+permission-openid = ログインしたのがご本人であることの確認
+permission-email = メールアドレスの表示
+permission-reservations-read = 予約の表示
+permission-reservations-write = 予約の作成・変更・キャンセル
+permission-payments-read = お支払いの表示
+permission-payments-write = 予約のお支払い
+permission-profile = アカウントの表示と変更
+permission-documents = 書類の作成
+permission-templates-manage = 書類テンプレートの変更
+permission-hotel-manage = 担当ホテルの料金・客室・お客様の管理
+permission-cluster-read = システムの状態の表示
+permission-cluster-manage = システムの運用
+permission-unknown = 不明な権限

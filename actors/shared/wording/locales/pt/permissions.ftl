@@ -1,0 +1,13 @@
+permission-openid = Saber que é você quem entra
+permission-email = Ver seu e-mail
+permission-reservations-read = Ver suas reservas
+permission-reservations-write = Fazer, alterar e cancelar reservas para você
+permission-payments-read = Ver seus pagamentos
+permission-payments-write = Pagar suas reservas
+permission-profile = Ver e alterar sua conta
+permission-documents = Criar documentos para você
+permission-templates-manage = Alterar modelos de documentos
+permission-hotel-manage = Gerenciar seus hotéis, seus preços, quartos e hóspedes
+permission-cluster-read = Ver o estado do sistema
+permission-cluster-manage = Operar o sistema
+permission-unknown = Uma permissão desconhecida
