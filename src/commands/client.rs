@@ -2,7 +2,7 @@
 
 use anyhow::bail;
 use clap::Subcommand;
-use contracts::ALL_HOTELS;
+use contracts::{ALL_HOTELS, scope};
 use serde_json::{Value, json};
 
 use crate::commands::output;
@@ -14,6 +14,7 @@ use server::settings::Duration;
 pub enum Arguments {
     /// Create a client that signs in with its own secret (`client_credentials`), for a partner or an SDK; with a redirect URI,
     /// an app that users sign in to.
+    #[command(after_help = scopes_help())]
     Create {
         /// A display name.
         #[arg(long)]
@@ -21,10 +22,10 @@ pub enum Arguments {
         /// Its scopes, separated by spaces.
         #[arg(long)]
         scope: String,
-        /// A hotel (`htl_…`) that it may manage with the scope `hotel:manage`; may be repeated, or separated by commas.
+        /// A hotel (`htl_…`) at which its scopes apply; may be repeated, or separated by commas.
         #[arg(long = "hotel", visible_alias = "hotels", value_name = "ID", value_delimiter = ',')]
         hotels: Vec<String>,
-        /// Allow it to manage all hotels with the scope `hotel:manage`, including future ones.
+        /// Its scopes apply at all hotels, including future ones.
         #[arg(long, conflicts_with = "hotels")]
         all_hotels: bool,
         /// Where users return to the app after they have signed in (`authorization_code`); may be repeated.
@@ -46,13 +47,13 @@ pub enum Arguments {
         /// A new name.
         #[arg(long)]
         name: Option<String>,
-        /// Replace its scopes with these, separated by spaces.
+        /// Replace its scopes with these, separated by spaces. `auberge client create --help` lists them.
         #[arg(long)]
         scope: Option<String>,
-        /// Replace the hotels (`htl_…`) that it may manage; may be repeated, or separated by commas.
+        /// Replace the hotels (`htl_…`) at which its scopes apply; may be repeated, or separated by commas.
         #[arg(long = "hotel", visible_alias = "hotels", value_name = "ID", value_delimiter = ',')]
         hotels: Option<Vec<String>>,
-        /// Allow it to manage all hotels.
+        /// Its scopes apply at all hotels.
         #[arg(long, conflicts_with = "hotels")]
         all_hotels: bool,
         /// Replace its redirect URIs; may be repeated.
@@ -101,11 +102,6 @@ pub async fn run(arguments: Arguments) -> anyhow::Result<()> {
             if all_hotels {
                 hotels = vec![ALL_HOTELS.to_owned()];
             }
-            if hotels.is_empty() && scope.split_ascii_whitespace().any(|scope| scope == "hotel:manage") {
-                eprintln!(
-                    "note: hotel:manage does not apply to any hotel yet: name hotels with --hotel, or use --all-hotels"
-                );
-            }
             let mut body = json!({"name": name, "scope": scope});
             if !redirect_uris.is_empty() {
                 body["redirect_uris"] = json!(redirect_uris);
@@ -117,6 +113,7 @@ pub async fn run(arguments: Arguments) -> anyhow::Result<()> {
                 body["hotels"] = json!(hotels);
             }
             let created: Value = target.sign_in().await?.post("/v1/clients", &body).await?;
+            warn_of_idle_scopes(&created["client"]);
             if json {
                 return output::print_json(&created);
             }
@@ -142,6 +139,7 @@ pub async fn run(arguments: Arguments) -> anyhow::Result<()> {
             let id = find(&server, &client).await?;
             let request = server.request(reqwest::Method::PATCH, &format!("/v1/clients/{id}")).json(&changes);
             let changed: Value = admin_client::send(request).await?;
+            warn_of_idle_scopes(&changed);
             if json {
                 return output::print_json(&changed);
             }
@@ -167,6 +165,34 @@ pub async fn run(arguments: Arguments) -> anyhow::Result<()> {
         }
     }
     Ok(())
+}
+
+fn scopes_help() -> String {
+    let names = |wanted: fn(&str) -> bool| {
+        scope::ALL.into_iter().filter(|name| wanted(name)).collect::<Vec<_>>().join(" ")
+    };
+    format!(
+        "Scopes that need --hotel or --all-hotels: {}\n\n\
+         Other scopes: {}\n\n\
+         A till needs folio:write, an accountant books:read, and a channel manager channel:write. With hotels, reservations:read and \
+         payments:read open the bookings and payments of all their guests. A server describes each scope at /docs/guides/scopes.",
+        names(needs_hotels),
+        names(|name| !needs_hotels(name)),
+    )
+}
+
+/// Whether a scope allows nothing without hotels.
+fn needs_hotels(name: &str) -> bool {
+    scope::is_of_staff(name) && scope::grants(&scope::OF_HOTEL, name)
+}
+
+/// Not an error, because the hotels may be created and named later.
+fn warn_of_idle_scopes(client: &Value) {
+    let scopes = text(&client["scope"]);
+    let has_hotels = client["hotels"].as_array().is_some_and(|hotels| !hotels.is_empty());
+    for name in scopes.split(' ').filter(|name| !has_hotels && needs_hotels(name)) {
+        eprintln!("warning: {name} does not apply to any hotel yet: name hotels with --hotel, or use --all-hotels");
+    }
 }
 
 /// All clients.

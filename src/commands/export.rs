@@ -18,7 +18,7 @@ pub struct Arguments {
     /// The folder. It must be new or empty.
     #[arg(value_name = "DIR")]
     folder: PathBuf,
-    /// The id of the hotel.
+    /// The id of the hotel. A client needs the scopes `exports:read`, `feeds:read` and `staff:read` there.
     #[arg(long, value_name = "ID")]
     hotel: String,
     /// Print the numbers of records as JSON.
@@ -35,6 +35,8 @@ pub async fn run(arguments: Arguments) -> anyhow::Result<()> {
     let property: Value = server.get(&base).await?;
     let audit: Value = server.get(&format!("{base}/night-audit")).await?;
     let today: domain::Date = text(&audit["date"]).parse().context("the hotel's date")?;
+    // Before anything is written, because `hotel:manage` does not include its scope.
+    let staff: Value = server.get(&format!("{base}/staff")).await.context("exporting the staff")?;
     let is_used = folder.read_dir().is_ok_and(|mut entries| entries.next().is_some());
     ensure!(!is_used, "{} is not empty; choose a new folder", folder.display());
     for part in ["invoices", "photos"] {
@@ -45,7 +47,6 @@ pub async fn run(arguments: Arguments) -> anyhow::Result<()> {
     let progress = admin_client::progress::spinner("exporting");
     let mut export = Export { server, folder: &folder };
     export.write("property.json", format!("{property:#}\n").as_bytes())?;
-    let staff: Value = export.server.get(&format!("{base}/staff")).await.context("exporting the staff")?;
     export.write("staff.json", format!("{staff:#}\n").as_bytes())?;
     let mut rows =
         Rows::new(File::create(folder.join("reservations.csv"))?, text(&property["currency"]).parse()?)?;

@@ -20,7 +20,7 @@ pub struct Arguments {
     /// The folder that `auberge export` has written.
     #[arg(value_name = "DIR")]
     folder: PathBuf,
-    /// Send each member of the staff an invitation with their role.
+    /// Send each member of the staff an invitation with their role. A client needs the scope `staff:write`.
     #[arg(long)]
     invite_staff: bool,
     /// Print the result as JSON.

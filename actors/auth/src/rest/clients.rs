@@ -84,8 +84,9 @@ pub struct NewClientBody {
     /// Redirect URIs, compared exactly.
     #[oai(validator(max_items = 10, max_length = 500))]
     pub redirect_uris: Option<Vec<String>>,
-    /// Hotels (`htl_…`) that tokens of the client itself may manage with the scope `hotel:manage`, or only `*` for all
-    /// hotels. Without any, the scope applies to no hotel.
+    /// Hotels (`htl_…`) at which the client's scopes apply, or only `*` for all hotels. Without any, a hotel's scopes allow nothing,
+    /// and `reservations:read` and `payments:read` cover the client's own bookings only. Staff who sign in to it keep their roles at
+    /// these hotels only.
     #[oai(validator(max_items = 100, max_length = 30))]
     pub hotels: Option<Vec<String>>,
 }
@@ -106,7 +107,7 @@ pub struct ClientBody {
     pub grant_types: Vec<Grant>,
     /// Redirect URIs, compared exactly.
     pub redirect_uris: Vec<String>,
-    /// Hotels (`htl_…`) that tokens of the client itself may manage, or only `*` for all hotels.
+    /// Hotels (`htl_…`) at which the client's scopes apply, or only `*` for all hotels.
     pub hotels: Vec<String>,
     /// When the client was created.
     pub created_at: Instant,
@@ -134,7 +135,7 @@ pub struct ClientUpdate {
     /// Redirect URIs, compared exactly.
     #[oai(validator(max_items = 10, max_length = 500))]
     pub redirect_uris: Option<Vec<String>>,
-    /// Hotels (`htl_…`) that tokens of the client itself may manage, or only `*` for all hotels.
+    /// Hotels (`htl_…`) at which the client's scopes apply, or only `*` for all hotels.
     #[oai(validator(max_items = 100, max_length = 30))]
     pub hotels: Option<Vec<String>>,
 }
