@@ -112,7 +112,8 @@ class Portal:
             paid_at_channel=booking.is_paid_elsewhere,
             stays=[room],
         )
-        return site.staff.properties.put_channel_reservation(site.id, "portal", booking.reference, delivery).id
+        properties = site.channel_manager.properties
+        return properties.put_channel_reservation(site.id, "portal", booking.reference, delivery).id
 
     def change(self, site: Installation, account: Account, id_: str) -> None:
         self.book(site, account)
@@ -127,21 +128,21 @@ class Desk:
     def book(self, site: Installation, account: Account) -> str:
         booking = account.booking
         request = models.DeskReservationCreate(
-            offer=site.offer(site.staff, booking, account.stay).offer,
+            offer=site.offer(site.desk, booking, account.stay).offer,
             guest=models.DeskGuest(name=booking.name, email=booking.email),
             reference=booking.reference,
             payment="at_hotel",
         )
         if booking.agreed_price is not None:
             request.agreed_price = account.rooms
-        return site.staff.properties.book_for_guest(site.id, request).id
+        return site.desk.properties.book_for_guest(site.id, request).id
 
     def change(self, site: Installation, account: Account, id_: str) -> None:
-        offer = site.offer(site.staff, account.booking, account.stay, changes=id_)
-        site.staff.reservations.change(id_, models.ReservationChange(offer=offer.offer))
+        offer = site.offer(site.desk, account.booking, account.stay, changes=id_)
+        site.desk.reservations.change(id_, models.ReservationChange(offer=offer.offer))
 
     def cancel(self, site: Installation, account: Account, id_: str) -> None:
-        site.staff.reservations.cancel(id_, models.ReservationCancel())
+        site.desk.reservations.cancel(id_, models.ReservationCancel())
 
 
 CHANNELS: dict[str, Channel] = {
@@ -161,10 +162,10 @@ def import_all(site: Installation, accounts: list[Account]) -> None:
         writer = csv.DictWriter(file, list(rows[0]))
         writer.writeheader()
         writer.writerows(rows)
-        result = site.staff.properties.import_reservations(site.id, models.ReservationImport(csv=file.getvalue()))
+        result = site.owner.properties.import_reservations(site.id, models.ReservationImport(csv=file.getvalue()))
         if not result.imported:
             raise Failure(f"the import is refused: {result.errors[:5]}")
-    for reservation in site.staff.reservations.list(hotel_id=site.id, limit=100):
+    for reservation in site.desk.reservations.list(hotel_id=site.id, limit=100):
         site.remember(str(reservation.reference), reservation.id)
 
 

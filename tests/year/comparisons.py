@@ -39,7 +39,8 @@ def is_live(account: Account) -> bool:
 LISTS: dict[str, Callable[[Account, date], bool]] = {
     "arrival": lambda one, today: is_live(one) and one.stay.check_in == today,
     "departure": lambda one, today: is_live(one) and one.departure == today,
-    "in house": lambda one, today: is_live(one) and one.stay.check_in <= today < one.departure,
+    "in house": lambda one, _: one.status == "checked_in",
+    "overnight": lambda one, today: is_live(one) and one.stay.check_in <= today < one.departure,
     "overdue arrival": lambda one, today: one.status == "confirmed" and one.stay.check_in < today,
     "overdue departure": lambda one, today: one.status == "checked_in" and one.departure < today,
     "payment requested": lambda one, _: one.is_payment_requested,
@@ -67,7 +68,7 @@ class DayLists(Comparison):
         }
 
     def observed(self, site: Installation, ledger: Ledger) -> Facts:
-        api = site.staff.properties
+        api = site.desk.properties
         lists: dict[str, Iterable[Reservation]] = {
             "arrival": api.list_arrivals(site.id, date=ledger.today),
             "departure": api.list_departures(site.id, date=ledger.today),
@@ -94,7 +95,7 @@ class NightAudit(Comparison):
         return tasks | {("the hotel", "business date"): ledger.today}
 
     def observed(self, site: Installation, ledger: Ledger) -> Facts:
-        audit = site.staff.properties.get_night_audit(site.id)
+        audit = site.desk.properties.get_night_audit(site.id)
         # The ledger does not assign rooms.
         tasks = [task for task in audit.tasks if task.kind != "no_room"]
         facts: Facts = {(site.reference(task.reservation_id), task.kind.replace("_", " ")): True for task in tasks}
@@ -118,7 +119,7 @@ class Inventory(Comparison):
         names = {room_type.id: room_type.name for room_type in site.room_types.values()}
         return {
             (names[calendar.room_type_id], f"taken on {night.date}"): night.taken
-            for calendar in site.staff.properties.get_calendars(site.id, from_=ledger.today, to=last)
+            for calendar in site.revenue_manager.properties.get_calendars(site.id, from_=ledger.today, to=last)
             for night in calendar.nights
         }
 
@@ -149,7 +150,7 @@ class Folios(Comparison):
 
     def observed(self, site: Installation, ledger: Ledger) -> Facts:
         references = [account.booking.reference for account in self._chosen(ledger)]
-        folios = site.pool.map(lambda reference: site.staff.reservations.get_folio(site.ids[reference]), references)
+        folios = site.pool.map(lambda reference: site.desk.reservations.get_folio(site.ids[reference]), references)
         sums: Counter[tuple[str, str]] = Counter()
         for reference, folio in zip(references, folios, strict=True):
             for line in folio.lines:
@@ -175,7 +176,8 @@ class Invoices(Comparison):
 
     def observed(self, site: Installation, ledger: Ledger) -> Facts:
         def read(reference: str) -> object:
-            invoices = sorted(site.staff.reservations.list_invoices(site.ids[reference]), key=lambda one: one.issued_on)
+            issued = site.accountant.reservations.list_invoices(site.ids[reference])
+            invoices = sorted(issued, key=lambda one: one.issued_on)
             return tuple((one.total.amount, (one.due_on - one.issued_on).days) for one in invoices)
 
         references = [account.booking.reference for account in self._chosen(ledger)]
@@ -208,7 +210,7 @@ class BankStatement(Comparison):
             sums[site.reference(charge.reservation_id), "refunded"] += charge.refunded
         for reference, amount in site.paid_again.items():
             sums.subtract({(reference, "charged"): amount, (reference, "refunded"): amount})
-        for finding in site.staff.findings.list(open=True):
+        for finding in site.accountant.findings.list(open=True):
             sums[site.reference(finding.reservation_id), f"open findings of the kind {finding.kind}"] += 1
         return dict(sums)
 

@@ -30,7 +30,7 @@ class EventFeed(Comparison):
         return facts
 
     def observed(self, site: Installation, ledger: Ledger) -> Facts:
-        for page in site.staff.events.list(hotel_id=site.id, after=self._cursor, limit=100).pages():
+        for page in site.follower.events.list(hotel_id=site.id, after=self._cursor, limit=100).pages():
             for event in page.items:
                 self._follow(site, event)
             self._cursor = page.last_event_id

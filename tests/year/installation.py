@@ -1,4 +1,4 @@
-"""The hotel on the server: its set-up, the clients of staff and partner, and the ids of its bookings."""
+"""The hotel on the server: its set-up, a client for each party, and the ids of its bookings."""
 
 import itertools
 import re
@@ -43,13 +43,20 @@ class Installation:
 
         self.visitor = Auberge(cluster.url, http_client=httpx.Client(transport=self._balancer))
         self.partner = self._client("--name", "Tour operator", "--scope", BOOKING_SCOPES)
-        self.staff = self._client("--name", "Desk", "--scope", f"hotel:manage {BOOKING_SCOPES}", "--all-hotels")
+        # It creates the hotel, so it cannot name it.
+        self.owner = self._client("--name", "Owner", "--scope", "hotel:write imports:write", "--all-hotels")
         self.manager = self.browser()
         form = self.manager.open(re.findall(r"/setup\?key=\S+", banner)[0]).form("/setup")
         self.manager.submit(form, name="Manager", **MANAGER)
 
-        created = self.staff.properties.create(hotel.settings(rooms))
+        created = self.owner.properties.create(hotel.settings(rooms))
         self.id = created.id
+        self.desk = self._of_hotel("Desk", "desk:write billing:write refunds:write payments:write")
+        self.till = self._of_hotel("Till", "folio:write")
+        self.revenue_manager = self._of_hotel("Revenue manager", "rates:read")
+        self.accountant = self._of_hotel("Accountant", "books:read")
+        self.channel_manager = self._of_hotel("Channel manager", "channel:write")
+        self.follower = self._of_hotel("Follower of the feed", "reservations:read payments:read")
         by_name = {room_type.name: room_type for room_type in created.room_types}
         self.room_types = {code: by_name[hotel.room_type_name(code)] for code in rooms}
         self.parking_id = created.extras[0].id
@@ -58,8 +65,8 @@ class Installation:
             for code, count in rooms.items()
             for number in range(count)
         ]
-        list(self.pool.map(lambda door: self.staff.properties.create_room(self.id, door), doors))
-        self.staff.test_clocks.create(TestClockCreate(hotel_id=self.id))
+        list(self.pool.map(lambda door: self.owner.properties.create_room(self.id, door), doors))
+        self.owner.test_clocks.create(TestClockCreate(hotel_id=self.id))
 
     def browser(self) -> Browser:
         """At an address of its own, because the server limits the unpaid bookings of each."""
@@ -70,10 +77,10 @@ class Installation:
         self.manager.submit(self.manager.open("/sign-in").form("/sign-in"), **MANAGER)
 
     def advance(self, now: datetime) -> None:
-        self.staff.test_clocks.advance(self.id, TestClockAdvance(now=now.replace(tzinfo=hotel.ZONE)))
+        self.owner.test_clocks.advance(self.id, TestClockAdvance(now=now.replace(tzinfo=hotel.ZONE)))
 
     def now(self) -> datetime:
-        return self.staff.test_clocks.get(self.id).now.astimezone(hotel.ZONE).replace(tzinfo=None)
+        return self.owner.test_clocks.get(self.id).now.astimezone(hotel.ZONE).replace(tzinfo=None)
 
     def mailed_code(self, reservation_id: str) -> str:
         for _ in attempts(STUCK_SECS):
@@ -104,6 +111,9 @@ class Installation:
             if (offer.room_type_id, offer.rate_plan_name) == (self.room_types[stay.room_type].id, booking.terms.name):
                 return offer
         raise Failure(f"no offer of {booking.terms.name} for {stay}")
+
+    def _of_hotel(self, name: str, scope: str) -> Auberge:
+        return self._client("--name", name, "--scope", scope, "--hotel", self.id)
 
     def _client(self, *arguments: str) -> Auberge:
         client = self.cluster.json("client", "create", *arguments)

@@ -17,7 +17,7 @@ BUYER = {"address": "Avenida da Liberdade 10", "postcode": "1250-144", "city": "
 
 def send(site: Installation, entry: Entry) -> None:
     before, after, booking = entry.before, entry.after, entry.after.booking
-    channel, desk = CHANNELS[booking.channel], site.staff.reservations
+    channel, desk = CHANNELS[booking.channel], site.desk.reservations
     if isinstance(entry.step, steps.Book):
         site.remember(booking.reference, channel.book(site, after))
         return
@@ -36,7 +36,12 @@ def send(site: Installation, entry: Entry) -> None:
             with _repeatable(site, id_, after):
                 desk.check_in(id_)
         case steps.Post(description, amount):
-            desk.create_folio_line(id_, models.FolioLineCreate(description=description, amount=amount, tax_percent=23))
+            # A guest has at most one check of each kind. The till sends it twice, as after a lost connection.
+            check = models.FolioLineCreate(
+                description=description, amount=amount, tax_percent=23, reference=f"{booking.reference} {description}"
+            )
+            for _ in range(2):
+                site.till.reservations.create_folio_line(id_, check)
         case steps.CheckOutUnbilled():
             with _refused("overstayed", "the guest was checked out with a night that is not on the folio"):
                 desk.check_out(id_, models.ReservationCheckOut())
@@ -59,13 +64,13 @@ def send(site: Installation, entry: Entry) -> None:
         case steps.Pay("saved_card") if payment.amount:
             wait_for("the end of the reconciliation", lambda: _charge(site, id_, payment))
         case steps.Pay(method) if payment.amount:
-            site.staff.payments.create(models.PaymentCreate(reservation_id=id_, payment_method=method, amount=payment))
+            site.desk.payments.create(models.PaymentCreate(reservation_id=id_, payment_method=method, amount=payment))
 
 
 def _charge(site: Installation, id_: str, amount: models.Money) -> bool:
     """After a restore, staff is told to try again when the payments have been compared with the bank."""
     try:
-        site.staff.reservations.charge_saved_card(id_, models.SavedCardCharge(amount=amount))
+        site.desk.reservations.charge_saved_card(id_, models.SavedCardCharge(amount=amount))
     except ProblemError as error:
         if "compared with the bank" not in str(error):
             raise
@@ -82,7 +87,7 @@ def wait_for_bank(site: Installation, entry: Entry, patience: float) -> None:
         after.is_payment_requested,
     ):
         for _ in attempts(patience):
-            found = site.staff.reservations.get(site.ids[after.booking.reference])
+            found = site.desk.reservations.get(site.ids[after.booking.reference])
             state = (found.status, found.balance.amount, found.payment.request is not None)
             if state == (after.status, after.balance, after.is_payment_requested):
                 return
@@ -94,7 +99,7 @@ def _repeatable(site: Installation, id_: str, after: Account) -> Iterator[None]:
     try:
         yield
     except ProblemError as error:
-        if error.code != ProblemCode.WRONG_STATUS or site.staff.reservations.get(id_).status != after.status:
+        if error.code != ProblemCode.WRONG_STATUS or site.desk.reservations.get(id_).status != after.status:
             raise
 
 

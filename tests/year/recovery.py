@@ -16,7 +16,7 @@ def wait_for_reconciliation(site: Installation, before: dict[str, Charge]) -> No
 
     def is_recorded(payment_id: str, charge: Charge) -> bool:
         try:
-            payment = site.staff.payments.get(payment_id)
+            payment = site.accountant.payments.get(payment_id)
         except ProblemError as error:
             if error.status == 404:
                 return False
@@ -26,7 +26,7 @@ def wait_for_reconciliation(site: Installation, before: dict[str, Charge]) -> No
     for _ in attempts(STUCK_SECS):
         lost = {id_: charge for id_, charge in site.bank.charges().items() if before.get(id_) != charge}
         waiting = [charge.reservation_id for id_, charge in lost.items() if not is_recorded(id_, charge)]
-        waiting += [one.reservation_id for one in site.staff.findings.list(open=True) if not one.needs_staff]
+        waiting += [one.reservation_id for one in site.desk.findings.list(open=True) if not one.needs_staff]
         if not waiting:
             return
     raise Failure(f"reconciliation does not record the payments of {', '.join(map(site.reference, waiting))}")
@@ -56,9 +56,9 @@ def repeat(site: Installation, entries: list[Entry], patience: float) -> None:
 
 def close_findings(site: Installation) -> None:
     """Those that asked for the work above. Any other stays open, and is a difference."""
-    for finding in site.staff.findings.list(open=True):
+    for finding in site.desk.findings.list(open=True):
         if finding.kind in ("change_lost", "cancellation_lost"):
-            site.staff.findings.resolve(finding.payment_id, models.FindingResolve(note="Entered again"))
+            site.desk.findings.resolve(finding.payment_id, models.FindingResolve(note="Entered again"))
 
 
 def _refund_lost_booking(site: Installation, account: Account, patience: float) -> bool:
@@ -80,14 +80,14 @@ def _repeat_change(site: Installation, entry: Entry) -> None:
 
 
 def _wait_for_cancellation(site: Installation, account: Account, patience: float) -> None:
-    id_, desk = site.ids[account.booking.reference], site.staff.reservations
+    id_, desk = site.ids[account.booking.reference], site.desk.reservations
     wait_for("the cancellation to be recovered from the bank", lambda: desk.get(id_).status == "cancelled", patience)
     if account.is_payment_requested:
         desk.send_payment_link(id_, models.PaymentLinkCreate())
 
 
 def _unmatched(site: Installation, reference: str) -> list[models.Finding]:
-    findings = site.staff.findings.list(open=True)
+    findings = site.desk.findings.list(open=True)
     return [one for one in findings if (one.reservation_id, one.kind) == (site.ids[reference], "booking_lost")]
 
 
@@ -96,8 +96,8 @@ def _refund_unmatched(site: Installation, reference: str) -> int:
     refunded = 0
     for finding in _unmatched(site, reference):
         if finding.amount and finding.amount.amount:
-            refund = site.staff.payments.create_refund(finding.payment_id, models.RefundCreate(reason="Lost"))
+            refund = site.desk.payments.create_refund(finding.payment_id, models.RefundCreate(reason="Lost"))
             refunded += refund.amount.amount
         else:
-            site.staff.findings.resolve(finding.payment_id, models.FindingResolve(note="Booked again"))
+            site.desk.findings.resolve(finding.payment_id, models.FindingResolve(note="Booked again"))
     return refunded

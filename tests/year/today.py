@@ -15,7 +15,7 @@ SECTIONS = {
     "arrivals": "arrival",
     "overstayed": "overdue departure",
     "departures": "departure",
-    "in-house": "in house",
+    "in-house": "overnight",
 }
 FREE_ROOMS_NIGHTS = 7
 
