@@ -9,7 +9,7 @@ use crate::journeys::text;
 async fn a_client_that_loses_a_hotel_loses_its_tokens_webhooks_and_invitations() {
     let server = TestServer::open().await;
     let (lost, kept) = (server.hotel_id("river").await, server.hotel_id("attic").await);
-    let (id, secret) = server.new_client("hotel:manage", &[&lost, &kept]).await;
+    let (id, secret) = server.new_client("hotel:manage staff:write", &[&lost, &kept]).await;
     let (client, admin) = (server.sign_in(&id, &secret).await, server.admin().await);
     let receiver = WebhookReceiver::start().await;
     let body =

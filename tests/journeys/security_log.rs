@@ -58,7 +58,7 @@ async fn the_security_log_shows_who_did_what_with_ids_only() {
         .expect(200);
 
     // A client invites staff and refunds, and is then changed and revoked.
-    let (client, secret) = server.new_client("hotel:manage payments:read cluster:read", &[&river]).await;
+    let (client, secret) = server.new_client("hotel:manage staff:write cluster:read", &[&river]).await;
     let (staff, booker) = (server.sign_in(&client, &secret).await, server.booker().await);
     staff.get("/v1/security-log").await.problem(403, "insufficient-scope");
     let invitation = json!({"email": "grace@guest.example", "role": "receptionist"});

@@ -36,7 +36,10 @@ fn readers_see_events_of_their_own_objects_and_of_their_hotels() {
             of("usr_staff", &[scope::HOTEL_MANAGE], &[&HotelRole::Receptionist.in_token(hotel(1))]),
             vec![ReservationCreated, AvailabilityUpdated],
         ),
-        (of("usr_staff", &[scope::HOTEL_MANAGE], &[&HotelRole::RevenueManager.in_token(hotel(1))]), vec![]),
+        (
+            of("usr_staff", &[scope::HOTEL_MANAGE], &[&HotelRole::RevenueManager.in_token(hotel(1))]),
+            vec![AvailabilityUpdated],
+        ),
         (of("usr_staff", &[scope::HOTEL_MANAGE], &[]), vec![]),
         (
             of("cli_chain", &[scope::HOTEL_MANAGE], &[ALL_HOTELS]),

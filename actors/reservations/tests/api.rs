@@ -255,7 +255,7 @@ async fn refusals_are_returned_as_problems() {
             "not-found",
         ),
         (&ann, "GET", "/v1/reservations/rsv_1".into(), Value::Null, 404, "not-found"),
-        (&ann, "GET", format!("/v1/properties/{}", hotel()), Value::Null, 403, "insufficient-scope"),
+        (&ann, "GET", format!("/v1/properties/{}", hotel()), Value::Null, 403, "forbidden"),
         (
             &ann,
             "GET",

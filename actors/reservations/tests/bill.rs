@@ -41,15 +41,20 @@ fn only_lines_of_staff_are_reversed_and_only_once() {
         let reversal = bench.call(&clerk, ReverseLine { reservation, line, expect: None }).unwrap();
         assert_eq!((reversal.number, reversal.reservation.folio.balance()), (line + 1, 0));
     }
-    assert_eq!(bench.call(&clerk, ReverseLine { reservation, line: 1, expect: None }), Err(Refusal::NotReversible));
+    assert_eq!(
+        bench.call(&clerk, ReverseLine { reservation, line: 1, expect: None }),
+        Err(Refusal::NotReversible)
+    );
 }
 
 #[test]
 fn a_discount_shrinks_with_the_stay() {
     let (bench, clerk) = (open(), staff(hotel().id));
     let reservation = confirmed(&bench, &user("ann"), nights("2026-12-14", 3)).id;
-    let booked =
-        bench.call(&clerk, PostLine::new(reservation, NewLine::Discount { amount: 9_000 })).unwrap().reservation;
+    let booked = bench
+        .call(&clerk, PostLine::new(reservation, NewLine::Discount { amount: 9_000 }))
+        .unwrap()
+        .reservation;
     crate::change_stay::change(&bench, &clerk, &booked, nights("2026-12-14", 2), 1).unwrap();
     assert_eq!(read(&bench, &clerk, reservation).unwrap().folio.discount(), 6_000);
     assert_eq!(bench.violations(), [] as [String; 0]);

@@ -179,5 +179,8 @@ fn a_manager_sets_the_limit_of_incidentals() {
     }
     let raised = domain::Hotel { card_incidentals_max: Some(80_000), ..hotel() };
     let request = contracts::reservations::ImportHotels { hotels: vec![raised] };
-    assert_eq!(bench.call(&receptionist(), request), Err(Refusal::NotYourHotel));
+    assert_eq!(
+        bench.call(&receptionist(), request),
+        Err(Refusal::MissingScope { scope: contracts::scope::HOTEL_WRITE.into() })
+    );
 }

@@ -306,12 +306,14 @@ fn each_role_does_its_own_work() {
         assert_eq!(bench.call(&caller, note).is_ok(), bookings, "{role:?}");
         assert_eq!(read(&bench, &caller, reservation).is_ok(), bookings, "{role:?}");
         let set = SetCalendar::one(own, room_type, day, change.clone());
-        assert_eq!(bench.call(&caller, set), if rates { Ok(()) } else { Err(Refusal::NotYourHotel) });
+        let lacking = Refusal::MissingScope { scope: scope::RATES_WRITE.into() };
+        assert_eq!(bench.call(&caller, set), if rates { Ok(()) } else { Err(lacking) });
         let put = PutHotel { hotel: hotel(), expect: Precondition::None, rooms: Vec::new() };
         assert_eq!(bench.call(&caller, put).is_ok(), role == HotelRole::Manager, "{role:?}");
-        // All of them see the hotel and its calendar.
+        // All of them see the hotel, and all but housekeepers its calendar.
         assert_eq!(bench.call(&caller, GetManagedHotel { hotel: own }).unwrap().hotel, hotel());
-        bench.call(&caller, GetCalendar { hotel: own, room_type, nights: day }).unwrap();
+        let calendar = bench.call(&caller, GetCalendar { hotel: own, room_type, nights: day });
+        assert_eq!(calendar.is_ok(), role != HotelRole::Housekeeper, "{role:?}");
         let listed = bench.call(&caller, ListManagedHotels { after: None, limit: 10 }).unwrap();
         assert_eq!(listed.len(), 1, "{role:?}");
     }

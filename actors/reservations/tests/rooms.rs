@@ -127,7 +127,10 @@ fn nights_and_departures_make_a_room_dirty_and_housekeepers_see_no_guests() {
     bench.call(&clerk(), CheckOut { reservation: booked.id, penalty: None, keep_price: false }).unwrap();
     assert_eq!(next.room_warnings(&list()), [RoomWarning::Dirty("1")]);
     let nights = Nights { from: date("2026-11-24"), to: date("2026-11-30") };
-    assert_eq!(bench.call(&housekeeper, GetTapeChart { hotel, nights }), Err(Refusal::NotYourHotel));
+    assert_eq!(
+        bench.call(&housekeeper, GetTapeChart { hotel, nights }),
+        Err(Refusal::MissingScope { scope: contracts::scope::RESERVATIONS_READ.into() })
+    );
     assert_eq!(read(&bench, &housekeeper, booked.id), Err(Refusal::NoSuchReservation));
 }
 

@@ -1,7 +1,8 @@
 //! Charges of a till: a client with the scope `folio:write` alone.
 
 use contracts::reservations::{
-    CheckIn, CheckOut, DayList, GetDayList, NewLine, PostLine, PostedLine, Refusal, Reservation, ReverseLine, Status,
+    CheckIn, CheckOut, DayList, GetDayList, NewLine, PostLine, PostedLine, Refusal, Reservation, ReverseLine,
+    Status,
 };
 use contracts::scope;
 use domain::Percent;
@@ -14,7 +15,8 @@ fn till(name: &str) -> Principal {
 }
 
 fn dinner(to: &Reservation, amount: i64, reference: Option<&str>) -> PostLine {
-    let line = NewLine::Charge { description: "Dinner".into(), amount, tax: Percent::from_basis_points(1_900) };
+    let line =
+        NewLine::Charge { description: "Dinner".into(), amount, tax: Percent::from_basis_points(1_900) };
     PostLine { reference: reference.map(str::to_owned), ..PostLine::new(to.id, line) }
 }
 

@@ -267,7 +267,8 @@ fn roles_determine_scopes() {
         notice(Some(id), EMAIL, Notice::RolesChanged { administrator, hotels, all_hotels })
     };
     assert_eq!(fixture.bench.effects(), [changed(false, 1, false), changed(true, 1, false)]);
-    assert_eq!(grants(&fixture).scopes.len(), scope::ALL.len());
+    let held = grants(&fixture).scopes;
+    assert!(scope::ALL.iter().all(|wanted| scope::grants(&held, wanted)), "{held:?}");
     assert_eq!(grants(&fixture).hotels, [ALL_HOTELS], "all hotels, explicitly");
     set(EMAIL, Roles { all_hotels: true, ..Roles::default() }).unwrap();
     assert_eq!((grants(&fixture).hotels, grants(&fixture).scopes.len()), (vec![ALL_HOTELS.to_owned()], 9));
@@ -559,10 +560,10 @@ fn a_new_factor_ends_all_sessions_and_a_reset_removes_passkeys() {
 fn invitations_end_with_the_role_of_their_sender() {
     let fixture = Fixture::new();
     let (id, hotel) = (fixture.verified(), HotelId::of_reference("inn"));
-    let operator = user(UserId(1), &[scope::CLUSTER_MANAGE, scope::HOTEL_MANAGE]);
+    let operator = user(UserId(1), &[scope::CLUSTER_MANAGE, scope::STAFF_WRITE]);
     let roles = Roles { hotels: [(hotel, HotelRole::Manager)].into(), ..Roles::default() };
     fixture.bench.call(&operator, SetRoles { email: EMAIL.into(), roles, kept_hotels: Vec::new() }).unwrap();
-    let manager = Principal { resources: vec![hotel.to_string()], ..user(id, &[scope::HOTEL_MANAGE]) };
+    let manager = Principal { resources: vec![hotel.to_string()], ..user(id, &scope::OF_HOTEL) };
     for (sender, email) in [(&manager, "friend@inn.example"), (&operator, "colleague@inn.example")] {
         fixture
             .bench
@@ -615,7 +616,7 @@ fn a_passkey_signs_each_challenge_once() {
 fn staff_invites_and_removes_colleagues() {
     let fixture = Fixture::new();
     let (inn, other) = (HotelId::of_reference("inn"), HotelId::of_reference("other"));
-    let clerk = Principal { resources: vec![inn.to_string()], ..user(UserId(1), &[scope::HOTEL_MANAGE]) };
+    let clerk = Principal { resources: vec![inn.to_string()], ..user(UserId(1), &scope::OF_HOTEL) };
     let invite = |hotel, email: &str| {
         fixture.bench.call(&clerk, InviteStaff { hotel, email: email.into(), role: HotelRole::Manager })
     };
@@ -663,7 +664,7 @@ fn staff_invites_and_removes_colleagues() {
 fn staff_has_the_role_of_its_invitation() {
     let fixture = Fixture::new();
     let inn = HotelId::of_reference("inn");
-    let manager = Principal { resources: vec![inn.to_string()], ..user(UserId(1), &[scope::HOTEL_MANAGE]) };
+    let manager = Principal { resources: vec![inn.to_string()], ..user(UserId(1), &scope::OF_HOTEL) };
     let id = fixture.registered();
     fixture.anonymous(VerifyEmail { link: fixture.verification(id, 60, EMAIL) }).unwrap();
     let me = user(id, &[scope::PROFILE]);
@@ -755,7 +756,7 @@ fn an_account_keeps_the_language_of_its_mails_until_it_is_closed() {
 fn an_address_that_is_too_long_in_lower_case_is_refused() {
     let fixture = Fixture::new();
     let (hotel, email) = (HotelId::of_reference("inn"), format!("a@{}.de", "Ⱥ".repeat(124)));
-    let manager = Principal { resources: vec![hotel.to_string()], ..user(UserId(1), &[scope::HOTEL_MANAGE]) };
+    let manager = Principal { resources: vec![hotel.to_string()], ..user(UserId(1), &scope::OF_HOTEL) };
     let refused = Err(Refusal::Invalid(InvalidField::EmailTooLong { bytes_max: 254 }));
     let invite = InviteStaff { hotel, email: email.clone(), role: HotelRole::Manager };
     assert_eq!(fixture.bench.call(&manager, invite), refused);

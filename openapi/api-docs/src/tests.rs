@@ -96,7 +96,7 @@ fn the_best_result_comes_first() {
 #[test]
 fn the_guide_lists_all_scopes() {
     let Fixture { document, site, .. } = fixture();
-    let guide = site.guides.iter().find(|guide| guide.name == "authentication").unwrap();
+    let guide = site.guides.iter().find(|guide| guide.name == "scopes").unwrap();
     let flows = &document["components"]["securitySchemes"]["oauth2"]["flows"];
     for scope in flows["authorizationCode"]["scopes"].as_object().unwrap().keys() {
         assert!(guide.markdown.contains(&format!("`{scope}`")), "{scope} is missing");

@@ -82,7 +82,7 @@ async fn an_app_registers_itself_and_is_stored_when_a_user_allows_it() {
 async fn registered_apps_get_no_more_than_guests_need() {
     let web = Web::new().await;
     let id = register(&web, &format!(r#"{{"redirect_uris":["{TARGET}"]}}"#)).await.text("client_id");
-    for scope in ["cluster:manage", "hotel:manage", "profile"] {
+    for scope in ["cluster:manage", "hotel:manage", "folio:write", "staff:write", "profile"] {
         let refused = ask(&web, &id, &[("scope", Some(scope))]).await;
         assert_eq!(refused.sent_to(TARGET)["error"], "invalid_scope", "{scope}");
     }
