@@ -191,7 +191,9 @@ fn warn_of_idle_scopes(client: &Value) {
     let scopes = text(&client["scope"]);
     let has_hotels = client["hotels"].as_array().is_some_and(|hotels| !hotels.is_empty());
     for name in scopes.split(' ').filter(|name| !has_hotels && needs_hotels(name)) {
-        eprintln!("warning: {name} does not apply to any hotel yet: name hotels with --hotel, or use --all-hotels");
+        eprintln!(
+            "warning: {name} does not apply to any hotel yet: name hotels with --hotel, or use --all-hotels"
+        );
     }
 }
 

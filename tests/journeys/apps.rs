@@ -14,8 +14,12 @@ async fn a_till_posts_and_reverses_its_charges_and_sees_nothing_else() {
     let booked = inn.partner.hold(&offer, "ann@guest.example").await;
     inn.partner.post(&path(&booked, "confirm"), &json!({})).await.expect(200);
     let (till, lines) = (inn.server.sign_in_at("folio:write", &inn.id).await, path(&booked, "folio/lines"));
-    let check = |amount| json!({"description": "Dinner", "amount": amount, "tax_percent": 8, "reference": "7"});
-    assert_eq!(till.post(&lines, &check(4_200)).await.problem(409, "wrong-status")["reservation_status"], "confirmed");
+    let check =
+        |amount| json!({"description": "Dinner", "amount": amount, "tax_percent": 8, "reference": "7"});
+    assert_eq!(
+        till.post(&lines, &check(4_200)).await.problem(409, "wrong-status")["reservation_status"],
+        "confirmed"
+    );
 
     inn.advance(30, 16).await;
     let arrived = inn.staff.post(&path(&booked, "check-in"), &json!({})).await.expect(200);
@@ -90,7 +94,8 @@ fn attribute(page: &str, before: &str) -> String {
 #[tokio::test]
 async fn a_guest_pays_for_a_partners_hold_on_the_hosted_page() {
     let server = TestServer::open().await;
-    let (river, partner) = (server.hotel_id("river").await, server.partner("reservations:read reservations:write").await);
+    let (river, partner) =
+        (server.hotel_id("river").await, server.partner("reservations:read reservations:write").await);
     let offer = partner.offer(&river, &Stay::from_day(30, 1), "Flexible").await;
     let order = |return_url: &str| {
         let guest = json!({"name": "Ada Lovelace", "email": "ada@guest.example"});
@@ -131,7 +136,8 @@ async fn a_guest_pays_for_a_partners_hold_on_the_hosted_page() {
 #[tokio::test]
 async fn a_page_of_an_allowed_origin_can_call_the_api() {
     let origins = "[\"https://tours.example\"]";
-    let server = TestServer::plan().hotels(vec![]).variable("AUBERGE_HTTP__CORS_ORIGINS", origins).open().await;
+    let server =
+        TestServer::plan().hotels(vec![]).variable("AUBERGE_HTTP__CORS_ORIGINS", origins).open().await;
     let preflight = |origin| {
         let request = server.anyone().request(reqwest::Method::OPTIONS, "/v1/payments");
         request.header("origin", origin).header("access-control-request-method", "POST")

@@ -21,7 +21,8 @@ async fn the_introduction_books_a_room() {
     let server = TestServer::plan().demo().open().await;
     // The later guides use the variables of the introduction.
     let mut script = "set -euo pipefail\n".to_owned();
-    for guide in ["introduction", "authentication", "lists", "destinations", "changelog", "own-site", "tills"] {
+    for guide in ["introduction", "authentication", "lists", "destinations", "changelog", "own-site", "tills"]
+    {
         script.push_str(&commands(&server, guide).await);
     }
     let directory = server.path().join("reader");
@@ -34,7 +35,9 @@ async fn the_introduction_books_a_room() {
         Command::new(bash).arg("-c").arg(script).env("PATH", path).current_dir(&directory).output().unwrap();
     let text = String::from_utf8_lossy(&ran.stdout);
     assert!(ran.status.success(), "{text}{}", String::from_utf8_lossy(&ran.stderr));
-    for part in ["\"succeeded\"", "\"confirmed\"", "\"cancelled\"", "R-000001", "/pay/rsv_", "check-4711", "-4200"] {
+    for part in
+        ["\"succeeded\"", "\"confirmed\"", "\"cancelled\"", "R-000001", "/pay/rsv_", "check-4711", "-4200"]
+    {
         assert!(text.contains(part), "{part} is missing in {text}");
     }
     for document in ["confirmation.pdf", "receipt.pdf"] {

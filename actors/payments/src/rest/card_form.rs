@@ -36,7 +36,6 @@ impl CardFormApi {
     /// It needs no token, because the server's own pages show the same key to every visitor. The operator can change the key, so read
     /// it when you show the form.
     #[oai(path = "/payment-settings", method = "get", operation_id = "getPaymentSettings")]
-    #[allow(clippy::unused_async, reason = "operations are asynchronous")]
     async fn get(&self) -> Result<Json<PaymentSettings>, ApiError> {
         let key = || Some(self.0.publishable_key.clone()).filter(|key| !key.is_empty());
         let (mode, publishable_key) = match self.0.mode {

@@ -9,8 +9,8 @@ pub(crate) mod split;
 
 use contracts::payments::RefundSums;
 use contracts::reservations::{
-    ExternalCharge, FeeKind, Folio, FolioItem, FolioLine, LineReference, PaymentKind, ReceivedPayment, Reservation,
-    StayChange,
+    ExternalCharge, FeeKind, Folio, FolioItem, FolioLine, LineReference, PaymentKind, ReceivedPayment,
+    Reservation, StayChange,
 };
 use domain::{Date, PaymentId, TaxAmount};
 use group::Turn;

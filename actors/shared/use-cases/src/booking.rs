@@ -49,8 +49,17 @@ pub async fn hold(
     };
     let has_verified_account = quote.due_now() == 0 && has_verified_account(client, call).await;
     let quote = quote.clone();
-    let hold =
-        Hold { quote, guest, requests, reference, admission, details, guest_names, has_verified_account, return_url };
+    let hold = Hold {
+        quote,
+        guest,
+        requests,
+        reference,
+        admission,
+        details,
+        guest_names,
+        has_verified_account,
+        return_url,
+    };
     let held = client.call(call, hold).await;
     in_progress.is_answered = !matches!(held, Err(Failure::Unavailable(_)));
     if matches!(held, Err(Failure::Refused(_))) {

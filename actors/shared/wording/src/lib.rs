@@ -43,7 +43,11 @@ pub fn words(locale: Locale, code: &Code) -> String {
 /// The words for a scope, for the user who grants it to an app. The narrow scopes of hotels fall back to English.
 pub fn permission(locale: Locale, scope: &str) -> String {
     let key = format!("permission-{}", scope.replace([':', '_'], "-"));
-    MESSAGES.text(locale, if MESSAGES.has(Language::English, &key) { &key } else { "permission-unknown" }, &[])
+    MESSAGES.text(
+        locale,
+        if MESSAGES.has(Language::English, &key) { &key } else { "permission-unknown" },
+        &[],
+    )
 }
 
 /// The message `key` with the variables of a code.

@@ -123,8 +123,8 @@ fn each_scope_has_words_of_its_own_and_those_of_guests_are_translated() {
         assert_eq!(BTreeSet::from_iter(&texts).len(), texts.len(), "{}", language.code());
         for ((scope, text), english) in scope::ALL.into_iter().zip(texts).zip(all(Language::English)) {
             assert!(text != unknown && !text.contains("permission-"), "{scope} in {}", language.code());
-            let may_be_english = language == Language::English
-                || (language != Language::German && scope::is_of_staff(scope));
+            let may_be_english =
+                language == Language::English || (language != Language::German && scope::is_of_staff(scope));
             assert!(text != english || may_be_english, "{scope} in {}", language.code());
         }
     }

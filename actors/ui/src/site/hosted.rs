@@ -45,7 +45,8 @@ pub(super) async fn open(context: &mut PageContext, id: &str, key: &str) -> Resu
         Err(failure) => return Err(failure.into()),
     };
     lookup::set_time(context, reservation.hotel).await;
-    let tag = context.site.dependencies.links.tag(&session_parts(context, link).each_ref().map(String::as_str));
+    let tag =
+        context.site.dependencies.links.tag(&session_parts(context, link).each_ref().map(String::as_str));
     let hosted_at = Some(format!("{PAYMENT_PAGE}{}.{}.{tag}", link.reservation, link.number));
     context.save_session();
     Ok(OpenedBooking { reservation, call, visitor: Visitor::Bearer, hosted_at })
@@ -78,10 +79,14 @@ fn host(url: &str) -> Option<&str> {
 }
 
 /// The page of a reservation that takes no card any more. It shows nothing about the guest or the stay.
-pub(super) async fn result(context: &mut PageContext, reservation: &Reservation) -> Result<Response, PageError> {
+pub(super) async fn result(
+    context: &mut PageContext,
+    reservation: &Reservation,
+) -> Result<Response, PageError> {
     // For the hotel's brand.
     lookup::hotel(context, reservation.hotel).await?;
-    let is_booked = matches!(reservation.status(), Status::Confirmed | Status::CheckedIn | Status::CheckedOut);
+    let is_booked =
+        matches!(reservation.status(), Status::Confirmed | Status::CheckedIn | Status::CheckedOut);
     let (title, text) = match reservation.status() {
         _ if is_booked => ("hosted-confirmed", "hosted-confirmed-text"),
         Status::Expired => ("booking-hold-expired", "booking-hold-expired-text"),

@@ -166,7 +166,9 @@ async fn open(context: &mut PageContext, id: &str, key: &str) -> Result<OpenedBo
     if let Some(link) = link {
         let call = context.on_behalf_of(&link.subject()).await?;
         match client.call(&call, GetReservation { reservation: id }).await {
-            Ok(reservation) => return Ok(OpenedBooking { reservation, call, visitor: Visitor::Bearer, hosted_at: None }),
+            Ok(reservation) => {
+                return Ok(OpenedBooking { reservation, call, visitor: Visitor::Bearer, hosted_at: None });
+            }
             Err(Failure::Refused(_) | Failure::Forbidden(_)) => replaced = true,
             Err(failure) => return Err(failure.into()),
         }

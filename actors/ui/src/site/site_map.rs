@@ -15,8 +15,17 @@ const SCHEMA: &str = "http://www.sitemaps.org/schemas/sitemap/0.9";
 
 #[handler]
 pub(super) async fn robots(context: PageContext) -> Response {
-    let private =
-        ["/account", "/b/", "/bookings", "/checkout", "/desk", "/find-booking", "/operate", "/pay/", "/search"];
+    let private = [
+        "/account",
+        "/b/",
+        "/bookings",
+        "/checkout",
+        "/desk",
+        "/find-booking",
+        "/operate",
+        "/pay/",
+        "/search",
+    ];
     let mut text = "User-agent: *\n".to_owned();
     for path in private {
         text.push_str(&format!("Disallow: {path}\n"));

@@ -1,8 +1,8 @@
 //! Staff and tills post incidentals and discounts to a folio, and reverse them.
 
 use contracts::reservations::{
-    DESCRIPTION_CHARS_MAX, FolioItem, FolioLine, InvalidField, LINE_REFERENCE_CHARS_MAX, LineReference, NewLine,
-    PostLine, PostedLine, Refusal, Reservation, ReverseLine, Status,
+    DESCRIPTION_CHARS_MAX, FolioItem, FolioLine, InvalidField, LINE_REFERENCE_CHARS_MAX, LineReference,
+    NewLine, PostLine, PostedLine, Refusal, Reservation, ReverseLine, Status,
 };
 use contracts::scope;
 use domain::text::is_blank;
@@ -20,10 +20,7 @@ use crate::{Reservations, access, clock};
 /// The name of a tax at a rate that the hotel has no other tax with.
 const TAX_NAME: &str = "VAT";
 
-pub(crate) fn post_line(
-    turn: &mut Turn<'_, Reservations>,
-    request: PostLine,
-) -> Result<PostedLine, Refusal> {
+pub(crate) fn post_line(turn: &mut Turn<'_, Reservations>, request: PostLine) -> Result<PostedLine, Refusal> {
     let mut reservation = find(turn, request.reservation, request.expect)?;
     let hotel = turn.get(&HOTELS, &reservation.hotel).ok_or(Refusal::NoSuchHotel)?.hotel;
     // Before all checks of the state: a repeat may come after the guest has left.
@@ -111,7 +108,11 @@ pub(crate) fn reverse_line(
     Ok(sign(turn, reservation, since, posting))
 }
 
-fn find(turn: &Turn<'_, Reservations>, id: ReservationId, expect: Option<u32>) -> Result<Reservation, Refusal> {
+fn find(
+    turn: &Turn<'_, Reservations>,
+    id: ReservationId,
+    expect: Option<u32>,
+) -> Result<Reservation, Refusal> {
     let reservation = find_with_scope(turn, id, scope::FOLIO_WRITE)?;
     if expect.is_some_and(|version| version != reservation.version) {
         return Err(Refusal::Changed);

@@ -23,7 +23,8 @@ pub(crate) fn get_day_list(
     let GetDayList { hotel, date, list } = *request;
     access::require(caller, hotel, scope::RESERVATIONS_READ)?;
     let hotel = crate::hotel::queries::hotel(view, hotel)?.hotel;
-    let list = if list == DayList::InHouse && !is_today(view, &hotel, date) { DayList::Overnight } else { list };
+    let list =
+        if list == DayList::InHouse && !is_today(view, &hotel, date) { DayList::Overnight } else { list };
     let ids = candidates(view, &hotel, date, list);
     let found = ids.into_iter().filter_map(|id| reservation(view, id));
     let positioned = |found: Reservation| (position_by_check_in(found.dates().check_in(), found.id), found);

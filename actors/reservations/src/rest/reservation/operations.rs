@@ -138,7 +138,15 @@ impl Api {
         let reference = line(new.reference, "/reference")?;
         let call = caller.call().part(&quote.hotel.to_string());
         let address = ClientAddress::of(request).hashed(&self.0.addresses);
-        let booking = NewBooking { quote: &quote, guest, requests, reference, details, guest_names, return_url: new.return_url };
+        let booking = NewBooking {
+            quote: &quote,
+            guest,
+            requests,
+            reference,
+            details,
+            guest_names,
+            return_url: new.return_url,
+        };
         let held = match booking::hold(&self.0.client, &call, Channel::Api, address, booking).await {
             Ok(held) => held,
             Err(NotHeld::Later(seconds)) => return Err(super::admission::later(seconds)),

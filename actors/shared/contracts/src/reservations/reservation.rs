@@ -119,8 +119,17 @@ impl Reservation {
         entry: TimelineEntry,
         expires_at: Timestamp,
     ) -> Self {
-        let Hold { quote, guest, requests, reference, admission, details, guest_names, has_verified_account, return_url } =
-            hold;
+        let Hold {
+            quote,
+            guest,
+            requests,
+            reference,
+            admission,
+            details,
+            guest_names,
+            has_verified_account,
+            return_url,
+        } = hold;
         let mut stays = quote.stays(&[], &[]);
         stays.iter_mut().zip(guest_names).for_each(|(stay, name)| stay.guest_name = name);
         Self {

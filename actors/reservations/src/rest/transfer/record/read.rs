@@ -54,7 +54,13 @@ impl ReservationRecord {
             let kind = PaymentKind::named(method)
                 .ok_or_else(|| invalid(&format!("payments/{nth}/method"), "not a payment method"))?;
             let (date, item) = (api_types::contract_date(*date), FolioItem::PaidElsewhere(kind));
-            Ok::<_, ApiError>(ExternalCharge { date, item, amount: -amount, taxes: Vec::new(), reference: None })
+            Ok::<_, ApiError>(ExternalCharge {
+                date,
+                item,
+                amount: -amount,
+                taxes: Vec::new(),
+                reference: None,
+            })
         };
         let room_types = |(nth, stay): (usize, &RecordStay)| {
             let id = |name: &String| {
@@ -183,5 +189,11 @@ fn charge(charge: RecordCharge) -> ExternalCharge {
         }
     };
     let taxes = charge.taxes.into_iter().map(tax).collect();
-    ExternalCharge { date: api_types::contract_date(charge.date), item, amount: charge.amount, taxes, reference: charge.reference }
+    ExternalCharge {
+        date: api_types::contract_date(charge.date),
+        item,
+        amount: charge.amount,
+        taxes,
+        reference: charge.reference,
+    }
 }
