@@ -19,6 +19,8 @@ const ORDER: &[&str] = &[
     "lists",
     "destinations",
     "rooms-and-payments",
+    "own-site",
+    "tills",
     "events",
     "testing",
     "test-clocks",

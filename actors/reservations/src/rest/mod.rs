@@ -83,6 +83,8 @@ mod problems {
         GUEST_ERASED = "guest-erased", "The guest's data has been erased", 409;
         /// Another stay has the room, or it is out of order.
         ROOM_TAKEN = "room-taken", "The room is not free", 409;
+        /// A reference names one line of a folio.
+        LINE_REFERENCE_TAKEN = "line-reference-taken", "Another folio line has this reference", 409;
         /// Only lines that staff has posted can be reversed.
         NOT_REVERSIBLE = "not-reversible", "This folio line cannot be reversed", 409;
         /// The charges, the property or the document do not allow it.
@@ -212,9 +214,21 @@ impl Shared {
         let time_at = |hotel| times.get(&hotel).copied().unwrap_or_else(now);
         let response = |found: Reservation| {
             let now = time_at(found.hotel);
-            ReservationResponse::new(found, now)
+            let url = self.payment_url(call, &found);
+            let mut response = ReservationResponse::new(found, now);
+            response.payment.url = url;
+            response
         };
         reservations.into_iter().map(response).collect()
+    }
+
+    /// The payment page of a hold, for an owner who could also pay or get the guest's link. The call that returned the hold has
+    /// verified the token.
+    fn payment_url(&self, call: &Call, hold: &Reservation) -> Option<String> {
+        use contracts::scope::{PAYMENTS_WRITE, RESERVATIONS_WRITE};
+        let caller = token::unverified_principal(call.token.as_deref().filter(|_| hold.awaits_card())?)?;
+        let may_pay = caller.has_scope(RESERVATIONS_WRITE) || caller.has_scope(PAYMENTS_WRITE);
+        (may_pay && hold.owner.is(caller.effective_subject())).then(|| self.links.payment_page(hold.link()))
     }
 
     async fn hotel(&self, call: &Call, hotel: HotelId) -> Result<Hotel, ApiError> {
@@ -261,6 +275,7 @@ pub(crate) fn problem(refusal: Refusal) -> Problem {
         Refusal::NothingToInvoice | Refusal::NoTaxNumber | Refusal::IsCreditNote => {
             of(&problems::NOT_INVOICEABLE)
         }
+        Refusal::LineReferenceTaken { .. } => of(&problems::LINE_REFERENCE_TAKEN),
         Refusal::NotReversible => of(&problems::NOT_REVERSIBLE),
         Refusal::Inactive => of(&problems::INACTIVE),
         Refusal::OfferExpired => of(&problems::OFFER_EXPIRED),

@@ -32,6 +32,7 @@ mod number;
 mod offer;
 mod owner;
 mod payment;
+mod payment_page;
 mod policy;
 mod privacy;
 mod reconciliation;
@@ -56,7 +57,7 @@ pub use admission::{
     VisitorAddress,
 };
 pub use applied::AwaitPaymentApplied;
-pub use bill::{DESCRIPTION_CHARS_MAX, NewLine, PostLine, ReverseLine};
+pub use bill::{DESCRIPTION_CHARS_MAX, LINE_REFERENCE_CHARS_MAX, NewLine, PostLine, PostedLine, ReverseLine};
 pub use book_for_guest::{BookForGuest, DeskPayment};
 pub use calendar::{
     CALENDAR_EDITS_MAX, CALENDAR_NIGHTS_MAX, CALENDAR_ROOMS_MAX, CalendarChange, CalendarEdit, CalendarNight,
@@ -90,7 +91,7 @@ pub use feed::{
     RemoveFeed, ReplaceFeedKey,
 };
 pub use find::{AddNote, FindReservations, ListNotes, NOTE_CHARS_MAX, NOTES_MAX, Note, RemoveNote};
-pub use folio::{Folio, FolioItem, FolioLine, ReceivedPayment, Refund, RefundStatus, Totals};
+pub use folio::{Folio, FolioItem, FolioLine, LineReference, ReceivedPayment, Refund, RefundStatus, Totals};
 pub use going_live::{GetRehearsal, Rehearsal, SetBankMode, TEST_BOOKINGS_SHOWN, TestBooking};
 pub use group::RoomGroup;
 pub use hold::{Cancel, CancelRoom, GetReservation, GetReservationByLink, Hold, Modify, PreviewCancelRoom};
@@ -115,6 +116,7 @@ pub use offer::{
 };
 pub use owner::Owner;
 pub use payment::{GetPayable, OpenPayment, PaymentAccepted, PaymentFailed, PaymentSucceeded, RefundChanged};
+pub use payment_page::{PAYMENT_PAGE, is_web_url};
 pub use policy::{BookedDiscounts, FeeStep, Policy, Share};
 pub use privacy::{
     EraseGuest, ErasureCause, ErasureObstacle, FindGuestReservations, GuestReservation, ListPastRetention,
@@ -262,6 +264,7 @@ protocol::contract! {
         Invoice(InvoiceStatus),
         Feed(Feed),
         Kept(String),
+        Posted(PostedLine),
     }
 
     /// Queries.

@@ -105,12 +105,19 @@ pub(super) struct OpenedBooking {
     pub reservation: Reservation,
     pub call: Call,
     pub visitor: Visitor,
+    /// The path of the [hosted payment page](super::hosted), if it was opened there.
+    pub hosted_at: Option<String>,
 }
 
 impl OpenedBooking {
     /// The path of the booking's page.
     pub fn href(&self) -> String {
-        format!("/bookings/{}", self.reservation.id)
+        self.hosted_at.clone().unwrap_or_else(|| format!("/bookings/{}", self.reservation.id))
+    }
+
+    /// Whether it was opened on the hosted payment page, which takes no card for it any more.
+    pub fn is_hosted_and_over(&self) -> bool {
+        self.hosted_at.is_some() && !self.reservation.awaits_card()
     }
 
     /// The secret link, for visitors who have the guest's rights.
@@ -158,7 +165,7 @@ async fn open(context: &mut PageContext, id: &str, key: &str) -> Result<OpenedBo
     if let Ok(Some(link)) = context.attempt(&context.as_ui().await?, remembered).await? {
         let call = context.on_behalf_of(&link.subject()).await?;
         if let Some(reservation) = read(context, &call, id).await? {
-            return Ok(OpenedBooking { reservation, call, visitor: Visitor::Bearer });
+            return Ok(OpenedBooking { reservation, call, visitor: Visitor::Bearer, hosted_at: None });
         }
         replaced = true;
     }
@@ -181,7 +188,7 @@ async fn without_link(
     for (call, subject) in calls {
         if let Some(reservation) = read(context, &call, id).await? {
             let visitor = if reservation.owner.is(&subject) { Visitor::Owner } else { Visitor::Staff };
-            return Ok(Some(OpenedBooking { reservation, call, visitor }));
+            return Ok(Some(OpenedBooking { reservation, call, visitor, hosted_at: None }));
         }
     }
     Ok(None)
@@ -204,7 +211,7 @@ async fn read(
 async fn with_link(context: &mut PageContext, reservation: Reservation) -> Result<OpenedBooking, PageError> {
     if reservation.owner.is(&context.session.guest) {
         let call = context.on_behalf_of(&reservation.owner.subject()).await?;
-        return Ok(OpenedBooking { reservation, call, visitor: Visitor::Owner });
+        return Ok(OpenedBooking { reservation, call, visitor: Visitor::Owner, hosted_at: None });
     }
     let link = reservation.link();
     let call = context.on_behalf_of(&link.subject()).await?;
@@ -216,5 +223,5 @@ async fn with_link(context: &mut PageContext, reservation: Reservation) -> Resul
     }
     let owns = context.session.user.as_ref().is_some_and(|user| reservation.owner.is(&user.user));
     let visitor = if owns { Visitor::Owner } else { Visitor::Bearer };
-    Ok(OpenedBooking { reservation, call, visitor })
+    Ok(OpenedBooking { reservation, call, visitor, hosted_at: None })
 }

@@ -153,6 +153,7 @@ fn anonymise(reservation: &mut Reservation, keeps_invoice: bool, now: Timestamp)
     reservation.former_emails.clear();
     (reservation.requests, reservation.registration) = (None, None);
     reservation.notes.clear();
+    reservation.return_url = None;
     reservation
         .stays
         .iter_mut()
@@ -206,6 +207,7 @@ fn disown(turn: &mut Turn<'_, Reservations>, reservation: &mut Reservation) {
 pub(crate) fn redact(turn: &Turn<'_, Reservations>, reply: &mut Reply) {
     let stored = match reply {
         Reply::Reservation(reservation) => reservation,
+        Reply::Posted(posted) => &mut posted.reservation,
         Reply::Changed(changed) => &mut changed.reservation,
         Reply::Invoice(status) => {
             status.invoice.recipient =

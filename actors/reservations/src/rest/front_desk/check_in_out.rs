@@ -66,7 +66,8 @@ impl Api {
 
     /// List the in-house guests of a date
     ///
-    /// Reservations whose stay includes the night of this date.
+    /// For today, the guests who are checked in now: with those who leave today or stay past their departure, and without those who
+    /// have not arrived. For another date, the reservations whose stay includes its night.
     #[oai(path = "/properties/:hotel_id/in-house", method = "get", operation_id = "listInHouse")]
     async fn in_house(
         &self,
