@@ -230,6 +230,10 @@ impl Record {
             }),
             attention: self.attention(),
             cancelling: self.stage.is_open() && self.cancelling.is_some(),
+            hotel_method: self.hotel_method(),
+            invoice: self.invoice,
+            bank_reference: self.intent.clone(),
+            changed_at: self.changed_at,
         }
     }
 

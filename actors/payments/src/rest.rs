@@ -134,7 +134,7 @@ impl Api {
                     hotel.is_none_or(|hotel| payment.hotel == Some(hotel))
                         && status.is_none_or(|status| payment.status == status)
                         && (!needs_attention || !payment.attention.is_empty())
-                        && updated_since.is_none_or(|since| changed_at(payment) >= since)
+                        && updated_since.is_none_or(|since| payment.changed_at >= since)
                         && after.is_none_or(|after| position(payment) < after)
                 });
                 found
@@ -505,11 +505,6 @@ impl Api {
 
 fn position(payment: &payments::Payment) -> PaymentCursor {
     payment.position()
-}
-
-/// Every change has an entry in the timeline.
-fn changed_at(payment: &payments::Payment) -> Timestamp {
-    payment.timeline.last().map_or(payment.created_at, |(at, _)| *at)
 }
 
 fn failed(failure: Failure<payments::Refusal>) -> ApiError {

@@ -397,10 +397,10 @@ fn payments_and_refunds_report_each_change_once() {
     assert_eq!(published(), [EventType::RefundCreated]);
     for (status, expected) in [
         (RefundStatus::Pending, vec![]),
-        (RefundStatus::Succeeded, vec![EventType::RefundSucceeded]),
+        (RefundStatus::Succeeded, vec![EventType::PaymentUpdated, EventType::RefundSucceeded]),
         (RefundStatus::Succeeded, vec![]),
         // The guest's bank returns the money.
-        (RefundStatus::Failed, vec![EventType::RefundFailed]),
+        (RefundStatus::Failed, vec![EventType::PaymentUpdated, EventType::RefundFailed]),
     ] {
         settle(&bench, payment, refund, status);
         assert_eq!(published(), expected, "{status:?}");

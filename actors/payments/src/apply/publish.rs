@@ -7,7 +7,7 @@ use contracts::payments::{PaymentStatus, RefundStatus};
 use domain::ReservationId;
 
 use super::T;
-use crate::state::{PAYMENTS, Record, RefundRow};
+use crate::state::{PAYMENTS, Record, RefundRow, Stage};
 
 /// Compares a payment that is written with the stored one.
 pub(super) fn publish(turn: &mut T<'_>, record: &Record) {
@@ -17,9 +17,8 @@ pub(super) fn publish(turn: &mut T<'_>, record: &Record) {
         known.find(|known| known.id == refund.id).map(|known| known.status)
     };
     let reservation = record.reservation;
-    let payment = payment_event(before.as_ref().map(Record::status), record.status());
-    let mut changes: Vec<Change> =
-        payment.map(|kind| of_payment(kind, record, reservation)).into_iter().collect();
+    let kinds = payment_events(before.as_ref(), record).into_iter().flatten();
+    let mut changes: Vec<Change> = kinds.map(|kind| of_payment(kind, record, reservation)).collect();
     for refund in &record.refunds {
         if refund_before(refund).is_none() {
             let entry = RecordSecurityEntry::new(SecurityKind::RefundCreated, turn.caller(), turn.now());
@@ -36,20 +35,27 @@ pub(super) fn publish(turn: &mut T<'_>, record: &Record) {
     }
 }
 
-fn payment_event(before: Option<PaymentStatus>, now: PaymentStatus) -> Option<EventType> {
-    match (before, now) {
-        (Some(before), now) if before == now => None,
-        (None, PaymentStatus::Processing) => Some(EventType::PaymentCreated),
-        (_, PaymentStatus::RequiresAction) => Some(EventType::PaymentRequiresAction),
-        (_, PaymentStatus::Failed) => Some(EventType::PaymentFailed),
-        // A refund that failed after it had succeeded has an event of its own.
-        (Some(PaymentStatus::PartiallyRefunded | PaymentStatus::Refunded), PaymentStatus::Succeeded) => None,
-        (_, PaymentStatus::Succeeded) => Some(EventType::PaymentSucceeded),
-        // These have the events of their refunds.
-        (_, PaymentStatus::PartiallyRefunded | PaymentStatus::Refunded) => None,
-        // The guest has authenticated.
-        (Some(_), PaymentStatus::Processing) => None,
+fn payment_events(before: Option<&Record>, now: &Record) -> [Option<EventType>; 2] {
+    use PaymentStatus::{Failed, PartiallyRefunded, Processing, Refunded, RequiresAction, Succeeded};
+    // Until reservations has answered, a payment has no hotel, and its staff would not get the event.
+    let is_published = |record: &&Record| record.stage != Stage::Quoting;
+    if !is_published(&now) {
+        return [None, None];
     }
+    let before = before.filter(is_published);
+    let changed = match (before.map(Record::status), now.status()) {
+        (None, Processing) => None,
+        (Some(old), new) if old == new => {
+            (before.map(Record::refunded) != Some(now.refunded())).then_some(EventType::PaymentUpdated)
+        }
+        (_, RequiresAction) => Some(EventType::PaymentRequiresAction),
+        (_, Failed) => Some(EventType::PaymentFailed),
+        // A refund has failed after it had succeeded. No new money was received.
+        (Some(PartiallyRefunded | Refunded), Succeeded) => Some(EventType::PaymentUpdated),
+        (_, Succeeded) => Some(EventType::PaymentSucceeded),
+        (_, Processing | PartiallyRefunded | Refunded) => Some(EventType::PaymentUpdated),
+    };
+    [before.is_none().then_some(EventType::PaymentCreated), changed]
 }
 
 fn refund_events(before: Option<RefundStatus>, now: RefundStatus) -> [Option<EventType>; 2] {
@@ -75,6 +81,9 @@ fn of_payment(kind: EventType, record: &Record, reservation: ReservationId) -> C
         failure: record.failure.as_ref().map(|failure| failure.code.clone()),
         owners: owners(record),
         created_at: record.created_at,
+        hotel_method: record.hotel_method(),
+        invoice: record.invoice,
+        bank_reference: record.intent.clone(),
     };
     Change { kind, object: EventObject::Payment(Box::new(payment)) }
 }

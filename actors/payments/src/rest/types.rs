@@ -145,9 +145,17 @@ pub struct Payment {
     /// The action that the guest has to take, while `requires_action`.
     #[oai(skip_serializing_if_is_none)]
     pub next_action: Option<NextAction>,
-    /// The masked card: `Visa •••• 4242`.
+    /// How it is paid.
+    pub method: api_types::PaymentMethodCode,
+    /// The method for display, in English: `Visa •••• 4242`, `Cash`. Absent until the card is known, and after an erasure.
     #[oai(skip_serializing_if_is_none)]
-    pub method: Option<String>,
+    pub method_name: Option<String>,
+    /// The invoice that it was recorded for.
+    #[oai(skip_serializing_if_is_none)]
+    pub invoice_id: Option<String>,
+    /// The id by which the bank's dashboard and payout reports list it, `pi_…`. Absent for payments at the hotel.
+    #[oai(skip_serializing_if_is_none)]
+    pub bank_reference: Option<String>,
     /// `R-000123`, consecutive for each hotel; present once succeeded, unless the booking was lost. After a restore or recovery a
     /// new series begins: `R-20270601093000-000001`.
     #[oai(skip_serializing_if_is_none)]
@@ -370,7 +378,10 @@ impl From<payments::Payment> for Payment {
             refunded: refunded.map(|paid| Money::new(payment.refunded, paid.currency)),
             failure: payment.failure.map(|failure| PaymentFailure { code: failure.code }),
             next_action: payment.redirect_url.map(|redirect_url| NextAction { redirect_url }),
-            method: payment.method,
+            method: payment.hotel_method.into(),
+            method_name: payment.method,
+            invoice_id: payment.invoice.map(|invoice| invoice.to_string()),
+            bank_reference: payment.bank_reference,
             receipt_number: payment.receipt_number,
             refunds: payment.refunds.into_iter().map(|refund| Refund::new(id, refund)).collect(),
             credit_notes: payment.credit_notes.into_iter().map(CreditNote::from).collect(),

@@ -143,8 +143,14 @@ struct ExportedPayment {
     email: String,
     /// The amount
     amount: Option<Money>,
+    /// How it was paid
+    method: api_types::PaymentMethodCode,
     /// The masked card, or the method at the hotel
-    method: Option<String>,
+    method_name: Option<String>,
+    /// The invoice that it was recorded for
+    invoice_id: Option<String>,
+    /// The bank's id of a payment by card
+    bank_reference: Option<String>,
     /// Present if the payment has succeeded
     receipt_number: Option<String>,
     /// The amounts of its refunds
@@ -260,7 +266,10 @@ fn payment(GuestPayment { payment, name, email, .. }: GuestPayment) -> ExportedP
         amount: payment.amount.map(money),
         refunds: payment.refunds.iter().map(|refund| money(refund.amount)).collect(),
         notes: notes.filter(|words| !words.is_empty()).cloned().collect(),
-        method: payment.method,
+        method: payment.hotel_method.into(),
+        method_name: payment.method,
+        invoice_id: payment.invoice.map(|invoice| invoice.to_string()),
+        bank_reference: payment.bank_reference,
         receipt_number: payment.receipt_number,
         created_at: payment.created_at.into(),
     }

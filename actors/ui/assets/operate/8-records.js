@@ -75,7 +75,7 @@ function amount({ amount: number, currency }) {
 const refunds = () => list("Failed refunds", "payments?needs_attention=true", ["Paid", "Payment", "Refund", "Actions"], (payment, again) => {
   const failed = payment.refunds.filter((refund) => refund.status === "failed" && !refund.retried_as);
   // The hotel took this money itself, and pays it back itself.
-  const byHotel = ["Cash", "Card, at the hotel"].includes(payment.method);
+  const byHotel = payment.method !== "card";
   const retry = (refund) => doing(async () => {
     const next = await call("POST", `payments/${payment.id}/refunds/${refund.id}/retry`);
     notify(next.status === "failed" ? "The bank has refused the refund again. The hotel has to pay the guest in another way." : "The refund is sent again.", next.status === "failed" ? "failed" : "");

@@ -1,10 +1,10 @@
 //! Payments of reservations.
 
-use domain::{HotelId, Money, PaymentId, RefundId, ReservationId};
+use domain::{HotelId, InvoiceId, Money, PaymentId, RefundId, ReservationId};
 use protocol::{Access, Request, Route, Timestamp};
 use serde::{Deserialize, Serialize};
 
-use super::{CreditNote, Refund, RefundStatus};
+use super::{CreditNote, HotelMethod, Refund, RefundStatus};
 use crate::scope;
 
 /// Callers who may read payments, as far as the state shows that these are theirs.
@@ -51,7 +51,7 @@ pub struct Payment {
     pub failure: Option<Failure>,
     /// Present while the status is [`PaymentStatus::RequiresAction`].
     pub redirect_url: Option<String>,
-    /// The masked card: `Visa •••• 4242`.
+    /// The text for display: `Visa •••• 4242`, `Cash`.
     pub method: Option<String>,
     /// `R-000123`, or `R-20270601093000-000001` in a later series, consecutive for each hotel; present once the payment has succeeded.
     pub receipt_number: Option<String>,
@@ -73,6 +73,14 @@ pub struct Payment {
     pub attention: Vec<Attention>,
     /// Whether the open payment is being cancelled at the bank.
     pub cancelling: bool,
+    /// `None`: by card, at the bank.
+    pub hotel_method: Option<HotelMethod>,
+    /// The invoice that staff has named for it.
+    pub invoice: Option<InvoiceId>,
+    /// The bank's id of its intent, `pi_…`; `None` for a payment at the hotel.
+    pub bank_reference: Option<String>,
+    /// When it was last written.
+    pub changed_at: Timestamp,
 }
 
 impl Payment {
