@@ -13,7 +13,7 @@ fn lines(folder: &Path, name: &str) -> Vec<Value> {
         let mut item: Value = serde_json::from_str(line).unwrap();
         // Rooms get new ids, and the lines of a folio new numbers.
         let is_kept = |member: &str| {
-            !["condition_set_at", "folio_lines"].contains(&member)
+            !["condition_set_at", "folio_lines", "updated_at"].contains(&member)
                 && (member != "id" || name != "rooms.jsonl")
         };
         item.as_object_mut().unwrap().retain(|member, _| is_kept(member));

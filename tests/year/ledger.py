@@ -73,8 +73,9 @@ class Account:
         """The account after a step."""
         account = replace(self, revision=self.revision + 1)
         account._apply(step, now)
-        if account.status != self.status and not isinstance(step, steps.Import):
-            account.status_date = now.date()
+        if account.status != self.status:
+            if not isinstance(step, steps.Import):
+                account.status_date = now.date()
             account.events += (f"reservation.{account.status}",)
         return account
 

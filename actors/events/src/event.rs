@@ -9,6 +9,8 @@ use edge::{Date, Instant};
 use poem_openapi::Object;
 use poem_openapi::types::ToJSON;
 
+use crate::event_records::{EventFolioLine, EventOutage};
+
 /// An event.
 #[derive(Debug, Clone, Object)]
 pub struct Event {
@@ -35,9 +37,10 @@ pub struct EventData {
 #[derive(Debug, Clone, Default, Object)]
 #[oai(skip_serializing_if_is_none)]
 pub struct EventObject {
-    /// The kind of object: `reservation`, `payment`, `refund`, `availability`, `rates`, `hotel`, `user`, `webhook_endpoint` or `feed`.
+    /// The kind of object: `reservation`, `folio`, `invoice`, `payment`, `refund`, `room`, `availability`, `rates`, `hotel`, `user`,
+    /// `webhook_endpoint` or `feed`.
     pub object: String,
-    /// The id of the resource; absent for `availability`, `rates` and `feed`.
+    /// The id of the resource; absent for `folio`, `availability`, `rates` and `feed`.
     pub id: Option<String>,
     /// The version of the resource, as in its `ETag`.
     pub version: Option<u64>,
@@ -49,7 +52,7 @@ pub struct EventObject {
     pub room_type_id: Option<String>,
     /// The rate plan of a reservation.
     pub rate_plan_id: Option<String>,
-    /// The reservation of a payment or refund.
+    /// The reservation of a folio, invoice, payment or refund.
     pub reservation_id: Option<String>,
     /// The payment of a refund; of a reservation the open payment, or the one that succeeded.
     pub payment_id: Option<String>,
@@ -61,11 +64,11 @@ pub struct EventObject {
     pub rooms: Option<u32>,
     /// The number of guests of a reservation.
     pub guests: Option<u32>,
-    /// The total price of a reservation.
+    /// The total price of a reservation, or the total of an invoice.
     pub total: Option<Money>,
-    /// The amount paid for a reservation.
+    /// The amount paid for a reservation, or for an invoice when it was issued.
     pub paid: Option<Money>,
-    /// The balance of a reservation.
+    /// The balance of a reservation or a folio.
     pub balance: Option<api_types::Balance>,
     /// The amount of a reservation that the guest was mailed a payment link for, while it is unpaid.
     pub payment_requested: Option<Money>,
@@ -89,10 +92,38 @@ pub struct EventObject {
     pub nights: Option<Vec<EventNight>>,
     /// When the resource was created.
     pub created_at: Option<Instant>,
-    /// When a reservation was last changed.
+    /// When a reservation, an invoice or a room was last changed.
     pub updated_at: Option<Instant>,
     /// Of `feed`: events between this time and this event may be missing. If it is absent, any earlier event may be.
     pub missing_since: Option<Instant>,
+    /// How a payment is made.
+    pub method: Option<api_types::PaymentMethodCode>,
+    /// The invoice that a payment was recorded for.
+    pub invoice_id: Option<String>,
+    /// The bank's id of a payment by card.
+    pub bank_reference: Option<String>,
+    /// The new lines of a folio, in the currency of its `balance`.
+    pub lines: Option<Vec<EventFolioLine>>,
+    /// The number of an invoice or a room.
+    pub number: Option<String>,
+    /// Of an invoice: `invoice` or `credit_note`.
+    pub kind: Option<String>,
+    /// The date of an invoice.
+    pub issued_on: Option<Date>,
+    /// The date by which an invoice is to be paid.
+    pub due_on: Option<Date>,
+    /// The part of an invoice that is still to be paid.
+    pub open: Option<Money>,
+    /// The numbers of an invoice's charges on the folio.
+    pub folio_lines: Option<Vec<u32>>,
+    /// Of a credit note: the invoice that it cancels.
+    pub cancels_id: Option<String>,
+    /// Of an invoice: the credit note that has cancelled it.
+    pub credit_note_id: Option<String>,
+    /// The condition of a room, as it was last set: `dirty`, `clean` or `inspected`.
+    pub condition: Option<String>,
+    /// The periods in which a room is out of order.
+    pub outages: Option<Vec<EventOutage>>,
 }
 
 /// A night of `availability` or `rates`.
@@ -146,6 +177,9 @@ impl From<&events::EventObject> for EventObject {
             events::EventObject::Refund(refund) => Self::from(&**refund),
             events::EventObject::Availability(availability) => Self::from(availability),
             events::EventObject::Rates(rates) => Self::from(&**rates),
+            events::EventObject::Folio(folio) => Self::from(&**folio),
+            events::EventObject::Invoice(invoice) => Self::from(&**invoice),
+            events::EventObject::Room(room) => Self::from(&**room),
             events::EventObject::Hotel { hotel, version, reference, active } => Self {
                 id: Some(hotel.to_string()),
                 version: Some((*version).into()),
@@ -165,7 +199,7 @@ impl From<&events::EventObject> for EventObject {
 }
 
 impl EventObject {
-    fn of(object: &str) -> Self {
+    pub(crate) fn of(object: &str) -> Self {
         Self { object: object.to_owned(), ..Self::default() }
     }
 }
@@ -221,6 +255,9 @@ impl From<&PaymentChange> for EventObject {
             amount: payment.amount.map(Into::into),
             refunded: refunded.filter(|refunded| refunded.amount > 0),
             failure_code: payment.failure.clone(),
+            method: Some(payment.hotel_method.into()),
+            invoice_id: payment.invoice.map(|invoice| invoice.to_string()),
+            bank_reference: payment.bank_reference.clone(),
             created_at: Some(payment.created_at.into()),
             ..Self::of("payment")
         }

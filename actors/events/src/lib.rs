@@ -20,6 +20,7 @@
 mod apply;
 mod effects;
 mod event;
+mod event_records;
 mod invariants;
 mod query;
 pub mod rest;

@@ -14,7 +14,10 @@ use crate::state::{AUDIENCES, DELIVERIES, ENDPOINTS, EVENTS, EndpointRow, FEED, 
 pub(crate) fn dispatch(view: &View<'_>, caller: &Principal, query: Query) -> Result<Answer, Refusal> {
     let viewer = Viewer::of(caller);
     Ok(match query {
-        Query::ListEvents(request) => list_events(view, &viewer, request)?.into(),
+        Query::ListEvents(request) => {
+            request.filter.check(caller)?;
+            list_events(view, &viewer, request)?.into()
+        }
         Query::OpenFeed(_) => {
             let latest = view.get(&FEED, &0).unwrap_or_default().latest;
             OpenedFeed { viewer, latest }.into()

@@ -36,7 +36,10 @@ fn readers_see_events_of_their_own_objects_and_of_their_hotels() {
             of("usr_staff", &[scope::HOTEL_MANAGE], &[&HotelRole::Receptionist.in_token(hotel(1))]),
             vec![ReservationCreated, AvailabilityUpdated],
         ),
-        (of("usr_staff", &[scope::HOTEL_MANAGE], &[&HotelRole::RevenueManager.in_token(hotel(1))]), vec![]),
+        (
+            of("usr_staff", &[scope::HOTEL_MANAGE], &[&HotelRole::RevenueManager.in_token(hotel(1))]),
+            vec![AvailabilityUpdated],
+        ),
         (of("usr_staff", &[scope::HOTEL_MANAGE], &[]), vec![]),
         (
             of("cli_chain", &[scope::HOTEL_MANAGE], &[ALL_HOTELS]),
@@ -54,6 +57,39 @@ fn readers_see_events_of_their_own_objects_and_of_their_hotels() {
 }
 
 #[test]
+fn a_filter_that_the_token_cannot_serve_is_refused_with_the_missing_scope() {
+    use EventType::{
+        FeedGap, InvoiceCreated, PaymentSucceeded, ReservationConfirmed, RoomUpdated, UserUpdated,
+    };
+    use scope::{BOOKS_READ, PAYMENTS_READ, PROFILE, RESERVATIONS_READ, RESERVATIONS_WRITE, ROOMS_READ};
+    let (bench, one) = (Bench::new(Events), hotel(1).to_string());
+    let books = client("cli_books", &[BOOKS_READ], &[&one]);
+    let reader = client("cli_reader", &[RESERVATIONS_READ], &[&one]);
+    let booker = client("cli_booker", &[RESERVATIONS_READ, RESERVATIONS_WRITE], &[&one]);
+    let chain = client("cli_chain", &[ROOMS_READ], &[ALL_HOTELS]);
+    for (caller, types, of, missing) in [
+        (&books, vec![InvoiceCreated, PaymentSucceeded, FeedGap], Some(1), None),
+        (&books, vec![InvoiceCreated, ReservationConfirmed], None, Some(RESERVATIONS_READ)),
+        (&books, vec![PaymentSucceeded], Some(2), Some(PAYMENTS_READ)),
+        (&books, vec![UserUpdated], None, Some(PROFILE)),
+        (&reader, vec![InvoiceCreated], None, None),
+        (&reader, vec![], Some(2), Some(RESERVATIONS_READ)),
+        (&booker, vec![ReservationConfirmed], Some(2), None),
+        (&booker, vec![RoomUpdated], Some(1), Some(ROOMS_READ)),
+        (&chain, vec![RoomUpdated], None, None),
+        (&chain, vec![], Some(2), None),
+    ] {
+        let filter = Filter { types, hotel: of.map(hotel) };
+        let found = match bench.call(caller, ListEvents { after: None, limit: 1, filter: filter.clone() }) {
+            Ok(_) => None,
+            Err(Refusal::MissingScope { mut scopes }) => Some(scopes.remove(0)),
+            Err(other) => panic!("{other:?}"),
+        };
+        assert_eq!(found.as_deref(), missing, "{caller:?} {filter:?}");
+    }
+}
+
+#[test]
 fn pages_continue_where_the_last_one_ended_also_if_the_filter_excludes_all() {
     let bench = Bench::new(Events);
     for id in 0..5 {
@@ -68,7 +104,7 @@ fn pages_continue_where_the_last_one_ended_also_if_the_filter_excludes_all() {
     let second = page(Some(first.until), 3, &[]);
     assert_eq!((second.events.len(), second.more), (2, false));
     assert!(first.events.last().unwrap().id < second.events[0].id);
-    let none = page(None, 3, &[EventType::UserDeleted]);
+    let none = page(None, 3, &[EventType::ReservationNoShow]);
     assert_eq!((none.events.len(), none.more, none.until), (0, false, second.until));
     let latest = bench.call(&partner(), OpenFeed).unwrap().latest;
     assert_eq!(latest, second.until, "the end of the feed");

@@ -20,7 +20,7 @@ use crate::state::{
     ADMISSIONS, BY_EXTERNAL_ID, BY_HOTEL, BY_OWNER, CALENDAR, COUNTERS, NO_SHOWS, OPEN_BALANCES, PAID,
     PAYMENT_REQUESTED, PROMOTION_USES, RESERVATIONS, ROOM_TYPES, ROOMS, SEGMENTS, rank, short_hash,
 };
-use crate::zone;
+use crate::{changes, zone};
 
 /// Returns the violation of an invariant of one reservation, if there is one.
 type OfReservation = fn(&Reservation) -> Option<String>;
@@ -270,6 +270,7 @@ fn a_reservation_is_in_its_indices(view: &View<'_>, found: &Reservation) -> Opti
         || found.payment_request().is_some() != view.has(&PAYMENT_REQUESTED, &(found.hotel, found.id))
         || has_open_balance(found) != view.has(&OPEN_BALANCES, &(found.hotel, found.id))
         || !audit_indices::are_right_for(view, found)
+        || !changes::are_indexed(view, found)
         || (found.source.external_id().is_some()
             && view.get(&BY_EXTERNAL_ID, &external::key(found.hotel, &found.source)) != Some(found.id))
         || segments::of_reservation(found)

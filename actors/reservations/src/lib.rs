@@ -19,6 +19,7 @@
 mod access;
 mod apply;
 mod booking;
+mod changes;
 mod clock;
 mod configure;
 pub mod documents;
@@ -197,6 +198,7 @@ impl Service for Reservations {
             | Query::GetNightAudit(_)
             | Query::ListRooms(_)
             | Query::ListInvoices(_)
+            | Query::ListFolioLines(_)
             | Query::ListBusyPeriods(_)
             | Query::PreviewRecording(_)
             | Query::FindGuestReservations(_)
@@ -227,6 +229,7 @@ impl Service for Reservations {
             | Query::AwaitPaymentApplied(_)
             | Query::GetChartRevision(_)
             | Query::GetInvoice(_)
+            | Query::GetChannelReservation(_)
             | Query::ListReservationInvoices(_)
             | Query::GetGuestProfile(_)
             | Query::ListFeeds(_)

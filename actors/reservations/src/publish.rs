@@ -1,10 +1,11 @@
 //! Reports changes to the feed of events.
 
 use contracts::events::{
-    Change, EventObject, EventType, Publish, RatesChange, RatesNight, ReservationChange,
+    Change, EventObject, EventType, FolioChange, InvoiceChange, PostedLine, Publish, RatesChange, RatesNight,
+    ReservationChange,
 };
-use contracts::reservations::{Nights, Reservation, Status};
-use domain::{Currency, HotelId, RoomType};
+use contracts::reservations::{InvoiceContent, Invoiced, Nights, Reservation, Room, Status};
+use domain::{Currency, HotelId, Money, RoomType};
 use group::Turn;
 use protocol::Timestamp;
 
@@ -22,25 +23,84 @@ pub(crate) fn publish(
     turn.emit(hotel.0, Publish { changes, at });
 }
 
-/// The event of a reservation that is written. `before` is its stored status.
-pub(crate) fn of_reservation(before: Option<Status>, reservation: &Reservation) -> Change {
-    let kind = match (before, reservation.status()) {
-        (None, _) => EventType::ReservationCreated,
-        (Some(before), now) if before == now => EventType::ReservationUpdated,
-        // Undone at the front desk.
-        (
-            Some(Status::CheckedIn | Status::CheckedOut | Status::NoShow),
-            Status::Confirmed | Status::CheckedIn,
-        ) => EventType::ReservationUpdated,
-        (Some(_), Status::Held) => EventType::ReservationUpdated,
-        (Some(_), Status::Confirmed) => EventType::ReservationConfirmed,
-        (Some(_), Status::CheckedIn) => EventType::ReservationCheckedIn,
-        (Some(_), Status::CheckedOut) => EventType::ReservationCheckedOut,
-        (Some(_), Status::Expired) => EventType::ReservationExpired,
-        (Some(_), Status::Cancelled) => EventType::ReservationCancelled,
-        (Some(_), Status::NoShow) => EventType::ReservationNoShow,
+/// The events of a reservation that is written. `before` is its stored status.
+pub(crate) fn of_reservation(before: Option<Status>, reservation: &Reservation) -> Vec<Change> {
+    let status = reservation.status();
+    let entered = match status {
+        Status::Held => None,
+        Status::Confirmed => Some(EventType::ReservationConfirmed),
+        Status::CheckedIn => Some(EventType::ReservationCheckedIn),
+        Status::CheckedOut => Some(EventType::ReservationCheckedOut),
+        Status::Expired => Some(EventType::ReservationExpired),
+        Status::Cancelled => Some(EventType::ReservationCancelled),
+        Status::NoShow => Some(EventType::ReservationNoShow),
     };
-    Change { kind, object: EventObject::Reservation(Box::new(ReservationChange::from(reservation))) }
+    let kinds = match before {
+        None => {
+            // An imported stay was confirmed before it began.
+            let has_begun = matches!(status, Status::CheckedIn | Status::CheckedOut | Status::NoShow);
+            [
+                Some(EventType::ReservationCreated),
+                has_begun.then_some(EventType::ReservationConfirmed),
+                entered,
+            ]
+        }
+        Some(before) => {
+            [Some(entered.filter(|_| before != status).unwrap_or(EventType::ReservationUpdated)), None, None]
+        }
+    };
+    let change = |kind| Change {
+        kind,
+        object: EventObject::Reservation(Box::new(ReservationChange::from(reservation))),
+    };
+    kinds.into_iter().flatten().map(change).collect()
+}
+
+/// The event of the lines of a folio after the `known` ones.
+pub(crate) fn of_folio(reservation: &Reservation, known: usize) -> Change {
+    let lines = (1..).zip(&reservation.folio.lines).skip(known);
+    let folio = FolioChange {
+        reservation: reservation.id,
+        hotel: reservation.hotel,
+        owner: reservation.owner.subject().into_owned(),
+        balance: Money::new(reservation.folio.balance(), reservation.currency),
+        lines: lines.map(|(number, line)| PostedLine::new(number, line)).collect(),
+    };
+    Change { kind: EventType::FolioLinesPosted, object: EventObject::Folio(Box::new(folio)) }
+}
+
+/// The event of one of the documents of `invoiced`.
+pub(crate) fn of_invoice(
+    is_new: bool,
+    content: InvoiceContent,
+    invoiced: &Invoiced,
+    open: i64,
+    reservation: &Reservation,
+) -> Change {
+    let invoice = InvoiceChange {
+        id: content.id,
+        hotel: content.hotel,
+        reservation: reservation.id,
+        owner: reservation.owner.subject().into_owned(),
+        number: content.number,
+        issued_on: content.issued_on,
+        due_on: content.due_on,
+        currency: content.currency,
+        total: content.total,
+        paid: content.paid,
+        open,
+        folio_lines: invoiced.lines.clone(),
+        cancels: content.cancels.map(|cancelled| cancelled.id),
+        credit_note: invoiced.credit_note.as_ref().map(|note| note.id).filter(|note| *note != content.id),
+        updated_at: invoiced.updated_at,
+    };
+    let kind = if is_new { EventType::InvoiceCreated } else { EventType::InvoiceUpdated };
+    Change { kind, object: EventObject::Invoice(Box::new(invoice)) }
+}
+
+/// The event of a numbered room.
+pub(crate) fn of_room(kind: EventType, room: &Room) -> Change {
+    Change { kind, object: EventObject::Room(Box::new(room.into())) }
 }
 
 /// The event of a hotel that is written.

@@ -6,7 +6,7 @@ use protocol::Principal;
 
 use crate::booking::bank::reconciliation;
 use crate::booking::guest::erase;
-use crate::booking::lists::{day_list, lookup, pages, profile};
+use crate::booking::lists::{day_list, folio_lines, lookup, pages, profile};
 use crate::booking::stay::departure;
 use crate::booking::{external, offers, queries};
 use crate::inventory::calendar_queries;
@@ -70,6 +70,8 @@ pub(crate) fn dispatch(
             reports::night_audit::get_night_audit(view, caller, &request)?.into()
         }
         Query::PreviewRecording(request) => external::preview(view, caller, &request.record)?.into(),
+        Query::GetChannelReservation(request) => external::rights::get(view, caller, request)?.into(),
+        Query::ListFolioLines(request) => folio_lines::list(view, caller, &request)?.into(),
         Query::GetInvoice(request) => invoices::queries::get_invoice(view, caller, &request)?.into(),
         Query::ListInvoices(request) => invoices::queries::list_of_hotel(view, caller, &request)?.into(),
         Query::ListReservationInvoices(request) => {

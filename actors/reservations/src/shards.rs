@@ -6,11 +6,12 @@ use group::Distribution;
 use protocol::Slot;
 
 use crate::state::{
-    ADMISSIONS, BANK, BY_EXTERNAL_ID, BY_GUEST, BY_HOTEL, BY_NUMBER, BY_OWNER, BY_REFERENCE, CALENDAR,
-    CALENDAR_CHANGES, CHART_REVISIONS, CHECKED_IN, COUNTERS, FEEDS, HOTEL_TIMERS, HOTELS, INVOICE_SEQUENCE,
-    INVOICES, LAST_CALENDAR_CHANGE, LAST_INVOICE, LETTERHEADS, NO_SHOWS, OPEN_BALANCES, OWED_TO_GUESTS, PAID,
-    PAYMENT_REQUESTED, POSTPONED, PROMOTION_USES, RECONCILED, RESERVATIONS, ROOM_TYPES, ROOMS, SEGMENTS,
-    SETTINGS, TEST_CLOCKS, Timer, UNPAID,
+    ADMISSIONS, BANK, BY_CHANGE, BY_EXTERNAL_ID, BY_GUEST, BY_HOTEL, BY_NUMBER, BY_OWNER, BY_REFERENCE,
+    CALENDAR, CALENDAR_CHANGES, CHART_REVISIONS, CHECKED_IN, COUNTERS, FEEDS, FOLIO_DATES, HOTEL_TIMERS,
+    HOTELS, INVOICE_SEQUENCE, INVOICES, INVOICES_BY_CHANGE, INVOICES_BY_DATE, LAST_CALENDAR_CHANGE,
+    LAST_INVOICE, LETTERHEADS, NO_SHOWS, OPEN_BALANCES, OWED_TO_GUESTS, PAID, PAYMENT_REQUESTED, POSTPONED,
+    PROMOTION_USES, RECONCILED, RESERVATIONS, ROOM_TYPES, ROOMS, SEGMENTS, SETTINGS, TEST_CLOCKS, Timer,
+    UNPAID,
 };
 use crate::{Effect, Reservations};
 
@@ -45,6 +46,10 @@ pub(crate) fn distribution() -> Distribution {
         .by_slot(BY_EXTERNAL_ID, |(hotel, _)| hotel.slot())
         .by_slot(INVOICES, |invoice| invoice.slot())
         .by_slot(INVOICE_SEQUENCE, |(hotel, _)| hotel.slot())
+        .by_slot(INVOICES_BY_DATE, |(hotel, ..)| hotel.slot())
+        .by_slot(INVOICES_BY_CHANGE, |(hotel, ..)| hotel.slot())
+        .by_slot(BY_CHANGE, |(hotel, ..)| hotel.slot())
+        .by_slot(FOLIO_DATES, |(hotel, ..)| hotel.slot())
         .by_slot(LAST_INVOICE, |hotel| hotel.slot())
         .by_slot(LETTERHEADS, |(hotel, _)| hotel.slot())
         .by_slot(NO_SHOWS, |(hotel, ..)| hotel.slot())

@@ -108,6 +108,20 @@ pub(crate) const INVOICES: Tree<InvoiceId, Invoice> = Tree::new(58, "invoices");
 /// The invoices and credit notes of a hotel, in the order of their issue.
 pub(crate) const INVOICE_SEQUENCE: Tree<(HotelId, u64), InvoiceId> = Tree::new(59, "invoices by hotel");
 
+/// The invoices and credit notes of a hotel by their date of issue, and their sequence.
+pub(crate) const INVOICES_BY_DATE: Tree<(HotelId, Date, u64), InvoiceId> = Tree::new(100, "invoices by date");
+
+/// The invoices and credit notes of a hotel by the time of their last change, and their sequence.
+pub(crate) const INVOICES_BY_CHANGE: Tree<(HotelId, Timestamp, u64), InvoiceId> =
+    Tree::new(101, "invoices by change");
+
+/// The reservations of a hotel by the time of their last change, from their confirmation on.
+pub(crate) const BY_CHANGE: Tree<(HotelId, Timestamp, ReservationId), ()> =
+    Tree::new(102, "reservations by change");
+
+/// The reservations of a hotel whose folios have a line with a date.
+pub(crate) const FOLIO_DATES: Tree<(HotelId, Date, ReservationId), ()> = Tree::new(103, "folios by date");
+
 /// The end of a hotel's chain of invoices.
 pub(crate) const LAST_INVOICE: Tree<HotelId, LastInvoice> = Tree::new(60, "last invoices");
 
@@ -312,6 +326,10 @@ pub(crate) fn is_finished(key: &[u8], value: &[u8]) -> bool {
         || NO_SHOWS.contains(key)
         || PAID.contains(key)
         || SEGMENTS.contains(key)
+        || BY_CHANGE.contains(key)
+        || FOLIO_DATES.contains(key)
+        || INVOICES_BY_DATE.contains(key)
+        || INVOICES_BY_CHANGE.contains(key)
         || INVOICES.contains(key)
         || INVOICE_SEQUENCE.contains(key)
 }

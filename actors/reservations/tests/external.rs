@@ -46,7 +46,10 @@ fn portal(id: &str, revision: u64) -> Source {
 
 fn record(bench: &ReservationBench, one: ExternalReservation) -> Recorded {
     let recorded = bench
-        .call(&staff(hotel().id), RecordReservations { hotel: hotel().id, reservations: vec![one] })
+        .call(
+            &staff(hotel().id),
+            RecordReservations { hotel: hotel().id, reservations: vec![one], expect: None },
+        )
         .unwrap()
         .remove(0);
     assert_eq!(bench.violations(), [] as [String; 0]);

@@ -229,7 +229,17 @@ fn an_address_that_comes_after_the_payment_needs_a_credit_note() {
     bench.begin_generation();
     issue(&bench, &booked, Some(&STAY)).unwrap();
     let all = bench
-        .call(&clerk(), ListInvoices { hotel: booked.hotel, before: None, only_open: false, limit: 9 })
+        .call(
+            &clerk(),
+            ListInvoices {
+                hotel: booked.hotel,
+                before: None,
+                only_open: false,
+                limit: 9,
+                filter: Default::default(),
+                before_updated_at: None,
+            },
+        )
         .unwrap();
     let numbers: Vec<_> = all.iter().map(|status| status.invoice.content.number.as_str()).collect();
     assert_eq!(numbers[1..], ["RE-000042", "RE-000041"]);

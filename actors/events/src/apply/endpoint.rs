@@ -18,6 +18,7 @@ pub(super) fn create(turn: &mut T<'_>, request: CreateEndpoint) -> Result<Box<En
     }
     let CreateEndpoint { url, email, description, filter, key_generation } = request;
     check(Some(&url), Some(&email), description.as_deref())?;
+    filter.check(turn.caller())?;
     if owned(turn, &viewer).len() >= limits::ENDPOINTS_MAX {
         return Err(Refusal::TooManyEndpoints { max: limits::ENDPOINTS_MAX as u32 });
     }
@@ -57,13 +58,16 @@ pub(super) fn update(turn: &mut T<'_>, request: UpdateEndpoint) -> Result<Box<En
         change.email.as_deref(),
         change.description.as_ref().and_then(Option::as_deref),
     )?;
-    // No writes above this line, no refusals below it.
     let mut endpoint = row.endpoint.clone();
     endpoint.url = change.url.unwrap_or(endpoint.url);
     endpoint.email = change.email.unwrap_or(endpoint.email);
     endpoint.description = change.description.unwrap_or(endpoint.description);
     endpoint.filter.types = change.types.unwrap_or(endpoint.filter.types);
     endpoint.filter.hotel = change.hotel.unwrap_or(endpoint.filter.hotel);
+    if endpoint.filter != row.endpoint.filter {
+        endpoint.filter.check(turn.caller())?;
+    }
+    // No writes above this line, no refusals below it.
     let was_enabled = endpoint.status == EndpointStatus::Enabled;
     match change.enabled {
         Some(true) => endpoint.status = EndpointStatus::Enabled,

@@ -57,10 +57,9 @@ pub struct EventPage {
 impl Api {
     /// List events
     ///
-    /// Events about the objects that you may see, oldest first and without gaps, for 30 days: your reservations and payments
-    /// (`reservation.*`, `payment.*`, `refund.*`), your account (`user.*`), and all of the hotels whose bookings you handle, also
-    /// `availability.updated`, `rates.updated`, `hotel.created` and `hotel.updated`. Events of one object are in the order in
-    /// which they happened.
+    /// Events about the objects that you may see, oldest first and without gaps, for 30 days: your reservations with their folios,
+    /// invoices and payments, your account, and the objects of your hotels that your scopes read. Events of one object are in the order
+    /// in which they happened. `types` or a `hotel_id` that your token can never see get 403 with the missing scope.
     ///
     /// To follow the feed, read pages until `next_cursor` is null, then ask again with `after` set to the `last_event_id` that
     /// you got. Or send `Accept: text/event-stream`: new events are then sent as they happen (server-sent events), beginning
@@ -82,7 +81,7 @@ impl Api {
         )]
         caller: SignedIn,
         /// Only events of these types, separated by commas, such as `reservation.confirmed,reservation.cancelled`
-        #[oai(validator(max_length = 600))]
+        #[oai(validator(max_length = 1000))]
         types: Query<Option<String>>,
         /// Only events of this hotel
         #[oai(validator(max_length = 64))]

@@ -16,6 +16,7 @@ use poem_openapi::{OpenApi, Tags};
 use protocol::Variant;
 
 pub use crate::event::{Event, EventData, EventNight, EventObject, EventPrice};
+pub use crate::event_records::{EventFolioLine, EventOutage};
 use crate::webhook::{AddressRule, Keys};
 use follower::Follower;
 
@@ -83,6 +84,7 @@ fn problem(refusal: Refusal) -> Problem {
         Refusal::Changed => {
             Problem::new(&problem_types::PRECONDITION_FAILED).detail("Fetch the endpoint again.")
         }
+        Refusal::MissingScope { scopes } => Problem::insufficient_scope(&scopes),
         Refusal::Disabled => Problem::new(&ENDPOINT_DISABLED).detail("Enable it first."),
         Refusal::Invalid(field) => {
             use contracts::events::InvalidField;

@@ -57,7 +57,8 @@ impl Subscription {
         // First, so that every event is either in the feed now or in a batch.
         let batches = follower.subscribe();
         let OpenedFeed { viewer, latest } = shared.call(&caller.call(), OpenFeed).await?;
-        if after.is_some() {
+        // Refuses a position that is too old, and a filter that the token cannot serve.
+        if after.is_some() || filter != Filter::default() {
             shared.call(&caller.call(), ListEvents { after, limit: 0, filter: filter.clone() }).await?;
         }
         Ok(Self {

@@ -58,7 +58,8 @@ pub struct WebhookEndpointCreate {
     /// Your own description.
     #[oai(validator(max_length = 200))]
     pub description: Option<String>,
-    /// The types of events to deliver, such as `reservation.confirmed`. All by default.
+    /// The types of events to deliver, such as `reservation.confirmed`. By default all that your token can see. A type or a hotel that
+    /// it can never see gets 403 with the missing scope.
     #[oai(validator(max_items = 50, max_length = 64))]
     pub event_types: Option<Vec<String>>,
     /// Deliver only events of this hotel.

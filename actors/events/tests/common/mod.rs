@@ -80,6 +80,9 @@ pub fn payment(owners: &[&str], hotel: HotelId) -> Change {
         failure: None,
         owners: owners.iter().map(|owner| (*owner).to_owned()).collect(),
         created_at: Timestamp(0),
+        hotel_method: None,
+        invoice: None,
+        bank_reference: None,
     };
     Change { kind: EventType::PaymentSucceeded, object: EventObject::Payment(Box::new(payment)) }
 }

@@ -14,6 +14,7 @@ pub(crate) mod queries;
 pub(crate) mod sale;
 pub(crate) mod stay;
 
+use contracts::events::Change;
 use contracts::reservations::{
     AdmissionEnd, AdmissionId, BookingNumber, EndAdmission, OFFER_SECS, Refusal, Reservation, State, Status,
     TimelineEntry, TimelineEvent,
@@ -28,9 +29,9 @@ use crate::folio::Posting;
 use crate::inventory::taken::{self, Taken};
 use crate::rooms::assignment;
 use crate::state::{
-    BY_HOTEL, BY_NUMBER, BY_OWNER, BY_REFERENCE, PAID, RESERVATIONS, SETTINGS, Timer, rank, short_hash,
+    BY_HOTEL, BY_NUMBER, BY_OWNER, BY_REFERENCE, RESERVATIONS, SETTINGS, Timer, rank, short_hash,
 };
-use crate::{Effect, Occasion, Recipient, Reservations, access, publish};
+use crate::{Effect, Occasion, Recipient, Reservations, access, changes};
 
 /// The length of a timeline after which only changes of status are recorded, so that failed payments do not grow a row
 /// without bound.
@@ -125,15 +126,7 @@ pub(crate) fn save(
     if reservation.status() != Status::Confirmed {
         change::pending::end(turn, &mut reservation, now);
     }
-    // The clock of the group may have been set back.
-    let updated_at = reservation.timeline.last().map_or(now, |last| now.max(last.at));
-    let before = reservation.updated_at;
-    if reservation.was_paid() {
-        turn.remove(&PAID, &(before, reservation.id));
-        turn.put(&PAID, &(updated_at, reservation.id), &());
-    }
-    reservation.version += 1;
-    reservation.updated_at = updated_at;
+    changes::next_version(turn, &mut reservation, now);
     let before = find(turn, reservation.id);
     dues::credit::audit(turn, before.as_ref(), &reservation);
     dues::collect::update_request(turn, before.as_ref(), &mut reservation);
@@ -144,18 +137,19 @@ pub(crate) fn save(
     for entry in reservation.timeline.iter_mut().skip(known) {
         entry.by = entry.by.take().or_else(|| author(turn));
     }
-    let event = publish::of_reservation(before.as_ref().map(Reservation::status), &reservation);
-    publish::publish(turn, reservation.hotel, now, vec![event]);
-    write(turn, before.as_ref(), reservation, now)
+    write(turn, before.as_ref(), reservation, Vec::new(), now)
 }
 
-/// Writes a reservation, and returns it with its numbered rooms. `before` is the stored one.
+/// Writes and publishes a reservation, and returns it with its numbered rooms. `before` is the stored one. The `other_events` go into
+/// the same message.
 fn write(
     turn: &mut Turn<'_, Reservations>,
     before: Option<&Reservation>,
-    after: Reservation,
+    mut after: Reservation,
+    other_events: Vec<Change>,
     now: Timestamp,
 ) -> Reservation {
+    changes::announce(turn, before, &mut after, other_events, now);
     lists::profile::update_index(turn, before, &after);
     lists::day_list::update_index(turn, before, &after);
     sale::promotions::count(turn, before, &after);

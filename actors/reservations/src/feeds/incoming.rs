@@ -134,6 +134,6 @@ fn record(
     // It is refused only for a room type without a rate plan, which cannot be sold here either.
     drop(external::record_all(
         turn,
-        RecordReservations { hotel: feed.hotel, reservations: vec![reservation] },
+        RecordReservations { hotel: feed.hotel, reservations: vec![reservation], expect: None },
     ));
 }

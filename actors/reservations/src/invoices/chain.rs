@@ -8,7 +8,7 @@ use protocol::codec;
 use sha2::{Digest, Sha256};
 
 use crate::Reservations;
-use crate::state::{INVOICE_SEQUENCE, INVOICES, LAST_INVOICE, LastInvoice};
+use crate::state::{INVOICE_SEQUENCE, INVOICES, INVOICES_BY_DATE, LAST_INVOICE, LastInvoice};
 
 /// Numbers a document, links it to the hotel's last one, and stores it.
 pub(super) fn append(
@@ -38,6 +38,7 @@ pub(super) fn store(turn: &mut Turn<'_, Reservations>, invoice: &Invoice) {
     let last = LastInvoice { sequence, position, generation: turn.generation(), hash: invoice.hash };
     turn.put(&INVOICES, &id, invoice);
     turn.put(&INVOICE_SEQUENCE, &(hotel, sequence), &id);
+    turn.put(&INVOICES_BY_DATE, &(hotel, invoice.content.issued_on, sequence), &id);
     turn.put(&LAST_INVOICE, &hotel, &last);
 }
 

@@ -100,6 +100,7 @@ fn mark(reservation: &mut Reservation, invoice: &Invoice) -> Result<(), InvalidF
             credit_note: None,
             is_anonymised: invoice.recipient.is_none(),
             is_imported: true,
+            updated_at: Default::default(),
         }),
     }
     Ok(())

@@ -91,6 +91,7 @@ pub(crate) fn issue_invoice(
         credit_note: None,
         is_anonymised: false,
         is_imported: false,
+        updated_at: Default::default(),
     });
     Ok(status(invoice, &save(turn, reservation, now)))
 }

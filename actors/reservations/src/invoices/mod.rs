@@ -19,6 +19,7 @@ fn status(invoice: Invoice, reservation: &Reservation) -> InvoiceStatus {
     let invoiced = reservation.invoices.iter().find(|invoiced| invoiced.invoice.id == original);
     let open = reservation.open_invoices().into_iter().find(|(invoiced, _)| invoiced.invoice.id == id);
     InvoiceStatus {
+        updated_at: invoiced.map_or(invoice.content.issued_at, |invoiced| invoiced.updated_at),
         invoice,
         folio_lines: invoiced.map(|invoiced| invoiced.lines.clone()).unwrap_or_default(),
         open: open.map_or(0, |(_, open)| open),

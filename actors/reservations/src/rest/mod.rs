@@ -150,6 +150,7 @@ pub fn api(
         (
             money::postings::Api(shared.clone()),
             money::invoices::Api(shared.clone()),
+            money::folio_lines::Api(shared.clone()),
             front_desk::guests::Api(shared.clone()),
         ),
         (

@@ -1,4 +1,5 @@
-//! Automatic assignment. Guests see no room that can still change, so a move makes no new version of a reservation.
+//! Automatic assignment. Guests see no room that can still change, so a move makes no new version of a reservation. But they
+//! see the room that a stay gets after their arrival, or in place of one that staff had chosen.
 
 use contracts::reservations::{NUMBERED_ROOMS_MAX, Refusal, Reservation, Room, Status};
 use domain::{Date, HotelId, ReservationId, RoomId, RoomTypeId, StayDates};
@@ -7,8 +8,8 @@ use group::Turn;
 use super::board::{Block, Board, Lane};
 use super::segments::{self, Row};
 use super::{count_change, mark_dirty};
-use crate::Reservations;
 use crate::state::{CHART_REVISIONS, RESERVATIONS, ROOMS};
+use crate::{Reservations, changes, clock};
 
 /// How far around some changed nights other stays are moved or get a room, in days.
 const MARGIN_DAYS: i32 = 14;
@@ -52,7 +53,7 @@ pub(crate) fn write(
     }
     changed.extend(old.into_iter().chain(new));
     let today = today(turn, &after);
-    fill_around(turn, hotel, &changed, today);
+    fill_around(turn, hotel, &changed, today, Some(id));
     turn.get(&RESERVATIONS, &id).unwrap_or(after)
 }
 
@@ -179,15 +180,28 @@ pub(crate) fn move_to(turn: &mut Turn<'_, Reservations>, row @ ((.., id, _), _):
     turn.put(&RESERVATIONS, &id, &reservation);
 }
 
-/// Finds rooms for the stays without one, around the nights of these rows.
-pub(super) fn fill_around(turn: &mut Turn<'_, Reservations>, hotel: HotelId, rows: &[Row], today: Date) {
+/// Finds rooms for the stays without one, around the nights of these rows. `saved` has a new version from this turn already.
+pub(super) fn fill_around(
+    turn: &mut Turn<'_, Reservations>,
+    hotel: HotelId,
+    rows: &[Row],
+    today: Date,
+    saved: Option<ReservationId>,
+) {
     let mut spans = std::collections::BTreeMap::new();
     for ((room_type, until, ..), segment) in rows.iter().filter(|((_, until, ..), _)| *until > today) {
         let span = spans.entry(*room_type).or_insert((segment.from, *until));
         *span = (span.0.min(segment.from), span.1.max(*until));
     }
     for (room_type, (from, until)) in spans {
-        fill(turn, hotel, room_type, (from.plus_days(-MARGIN_DAYS), until.plus_days(MARGIN_DAYS)), today);
+        fill(
+            turn,
+            hotel,
+            room_type,
+            (from.plus_days(-MARGIN_DAYS), until.plus_days(MARGIN_DAYS)),
+            today,
+            saved,
+        );
     }
 }
 
@@ -198,7 +212,7 @@ pub(crate) fn fill_all(
     room_type: RoomTypeId,
     today: Date,
 ) {
-    fill(turn, hotel, room_type, (today.plus_days(-StayDates::NIGHTS_MAX), Date(i32::MAX)), today);
+    fill(turn, hotel, room_type, (today.plus_days(-StayDates::NIGHTS_MAX), Date(i32::MAX)), today, None);
 }
 
 fn fill(
@@ -207,6 +221,7 @@ fn fill(
     room_type: RoomTypeId,
     (from, until): (Date, Date),
     today: Date,
+    saved: Option<ReservationId>,
 ) {
     let rows = segments::in_turn(turn, room_type, from, until);
     let is_waiting = |((_, end, ..), segment): &Row| {
@@ -250,11 +265,24 @@ fn fill(
     for index in waiting.into_iter().take(PLACED_MAX) {
         board.place(block(index));
     }
+    let mut visibly_moved = std::collections::BTreeSet::new();
     for (lane, room) in board.lanes.iter().zip(&rooms) {
         let moved = lane
             .blocks()
             .filter_map(|block| block.movable)
             .filter(|index| rows[*index].1.room != Some(room.id));
-        moved.for_each(|index| move_to(turn, rows[index], Some(room.id)));
+        for row @ ((.., id, _), segment) in moved.map(|index| rows[index]) {
+            move_to(turn, row, Some(room.id));
+            visibly_moved.extend((!segment.is_movable() && Some(id) != saved).then_some(id));
+        }
     }
+    visibly_moved.into_iter().for_each(|id| announce_move(turn, id));
+}
+
+fn announce_move(turn: &mut Turn<'_, Reservations>, id: ReservationId) {
+    let Some(before) = turn.get(&RESERVATIONS, &id) else { return };
+    let (mut after, now) = (before.clone(), clock::now(turn, before.hotel));
+    changes::next_version(turn, &mut after, now);
+    changes::announce(turn, Some(&before), &mut after, Vec::new(), now);
+    turn.put(&RESERVATIONS, &id, &after);
 }

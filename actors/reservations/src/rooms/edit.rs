@@ -13,7 +13,7 @@ use group::Turn;
 
 use super::assignment::{fill_all, move_to, require_movable, stays_in};
 use super::segments::Row;
-use super::{count_change, find, outages, save, signature};
+use super::{count_change, delete, find, outages, save, save_all, signature};
 use crate::state::{FEEDS, ROOM_TYPES, ROOMS};
 use crate::{Reservations, access};
 
@@ -39,13 +39,14 @@ pub(crate) fn add(turn: &mut Turn<'_, Reservations>, request: AddRooms) -> Resul
             number,
             room_type,
             condition: Condition::Clean,
+            updated_at: condition_set.at,
             condition_set,
             outages: Vec::new(),
             feed_keys_replaced: 0,
         };
-        save(turn, &room);
         added.push(room);
     }
+    save_all(turn, hotel, &added);
     for room_type in added.iter().map(|room| room.room_type).collect::<BTreeSet<_>>() {
         fill_all(turn, hotel, room_type, condition_set.date);
     }
@@ -81,7 +82,7 @@ pub(crate) fn remove(turn: &mut Turn<'_, Reservations>, request: &RemoveRoom) ->
     let stays = future_stays(turn, &room, today)?;
     // No writes above this line, no refusals below it.
     vacate(turn, &mut room, &stays);
-    turn.remove(&ROOMS, &(room.hotel, room.id));
+    delete(turn, &room);
     for (key, _) in
         turn.scan(&FEEDS, &(room.hotel,), FEEDS_MAX).iter().filter(|(_, feed)| feed.room == room.id)
     {

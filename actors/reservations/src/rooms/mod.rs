@@ -9,12 +9,13 @@ pub(crate) mod outages;
 pub(crate) mod queries;
 pub(crate) mod segments;
 
+use contracts::events::EventType;
 use contracts::reservations::{Condition, Refusal, Room, Signature};
 use domain::{HotelId, RoomId};
 use group::Turn;
 
 use crate::state::{CHART_REVISIONS, HOTELS, ROOMS};
-use crate::{Reservations, access, clock, zone};
+use crate::{Reservations, access, clock, publish, zone};
 
 /// The room, if the caller has the scope at its hotel.
 fn find(turn: &Turn<'_, Reservations>, hotel: HotelId, room: RoomId, scope: &str) -> Result<Room, Refusal> {
@@ -31,8 +32,29 @@ pub(crate) fn signature(turn: &Turn<'_, Reservations>, hotel: HotelId) -> Result
 }
 
 fn save(turn: &mut Turn<'_, Reservations>, room: &Room) {
-    turn.put(&ROOMS, &(room.hotel, room.id), room);
-    count_change(turn, room.hotel);
+    save_all(turn, room.hotel, std::slice::from_ref(room));
+}
+
+/// Writes rooms of a hotel with the time of their change, and publishes their events in one message.
+fn save_all(turn: &mut Turn<'_, Reservations>, hotel: HotelId, rooms: &[Room]) {
+    let (now, mut events) = (clock::now(turn, hotel), Vec::new());
+    for room in rooms {
+        let (key, room) = ((hotel, room.id), Room { updated_at: now, ..room.clone() });
+        let kind = if turn.has(&ROOMS, &key) { EventType::RoomUpdated } else { EventType::RoomCreated };
+        events.push(publish::of_room(kind, &room));
+        turn.put(&ROOMS, &key, &room);
+    }
+    if !events.is_empty() {
+        count_change(turn, hotel);
+        publish::publish(turn, hotel, now, events);
+    }
+}
+
+fn delete(turn: &mut Turn<'_, Reservations>, room: &Room) {
+    let now = clock::now(turn, room.hotel);
+    turn.remove(&ROOMS, &(room.hotel, room.id));
+    let event = publish::of_room(EventType::RoomDeleted, &Room { updated_at: now, ..room.clone() });
+    publish::publish(turn, room.hotel, now, vec![event]);
 }
 
 fn count_change(turn: &mut Turn<'_, Reservations>, hotel: HotelId) {

@@ -51,7 +51,7 @@ pub(crate) fn add(turn: &mut Turn<'_, Reservations>, request: AddOutage) -> Resu
     room.outages.sort_by_key(|outage| outage.nights.from);
     save(turn, &room);
     stays.iter().for_each(|row| move_to(turn, *row, None));
-    fill_around(turn, hotel, &stays, today);
+    fill_around(turn, hotel, &stays, today, None);
     Ok(room)
 }
 

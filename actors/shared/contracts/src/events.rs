@@ -6,6 +6,7 @@
 mod delivery;
 mod endpoint;
 mod event;
+mod records;
 mod security;
 mod viewer;
 
@@ -25,6 +26,7 @@ pub use event::{
     AvailabilityChange, Change, Event, EventObject, EventType, PaymentChange, RatesChange, RatesNight,
     RefundChange, ReservationChange,
 };
+pub use records::{FolioChange, InvoiceChange, LineKind, PostedLine, RoomChange};
 pub use security::{
     ListSecurityEntries, LoggedCharge, LoggedRole, RecordSecurityEntry, SecurityEntry, SecurityFilter,
     SecurityKind, SecurityPage,
@@ -67,7 +69,7 @@ pub struct AnnounceGap {
     pub since: Option<Timestamp>,
 }
 
-/// Lists events that the caller may see, in the order of the feed.
+/// Lists events that the caller may see, in the order of the feed. Refuses a filter that fails [`Filter::check`].
 #[derive(Debug, Clone, PartialEq, Serialize, Deserialize, Request)]
 #[request(
     reply = EventList,
@@ -177,6 +179,9 @@ pub enum Refusal {
     Disabled,
     #[error("{0}")]
     Invalid(InvalidField),
+    /// The caller can never see a type or the hotel of its filter. One of these scopes, for the hotel, would allow it.
+    #[error("a scope is missing")]
+    MissingScope { scopes: Vec<String> },
 }
 
 protocol::contract! {

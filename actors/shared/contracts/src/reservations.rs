@@ -4,6 +4,7 @@ mod admission;
 mod applied;
 mod bill;
 mod book_for_guest;
+mod books;
 mod calendar;
 mod calendar_history;
 mod change;
@@ -57,6 +58,7 @@ pub use admission::{
 pub use applied::AwaitPaymentApplied;
 pub use bill::{DESCRIPTION_CHARS_MAX, NewLine, PostLine, ReverseLine};
 pub use book_for_guest::{BookForGuest, DeskPayment};
+pub use books::{BooksFilter, FolioLinePage, LinePosition, ListFolioLines, ListedLine};
 pub use calendar::{
     CALENDAR_EDITS_MAX, CALENDAR_NIGHTS_MAX, CALENDAR_ROOMS_MAX, CalendarChange, CalendarEdit, CalendarNight,
     GetCalendar, Nights, SetCalendar,
@@ -79,8 +81,8 @@ pub use details::{
 pub use domain::FeeKind;
 pub use external::{
     EXTERNAL_ID_CHARS_MAX, ExternalCharge, ExternalDetails, ExternalInvoice, ExternalReservation,
-    ExternalReview, ExternalStatus, ExternalStay, PreviewRecording, RECORDED_MAX, RecordOutcome,
-    RecordReservations, Recorded, Source,
+    ExternalReview, ExternalStatus, ExternalStay, GetChannelReservation, PreviewRecording, RECORDED_MAX,
+    RecordOutcome, RecordReservations, Recorded, Source,
 };
 pub use extras::ExtraChoice;
 pub use feed::{
@@ -306,6 +308,8 @@ protocol::contract! {
         ListBusyPeriods,
         GetRehearsal,
         GetBookingStates,
+        ListFolioLines,
+        GetChannelReservation,
     }
 
     /// The replies to queries.
@@ -349,5 +353,6 @@ protocol::contract! {
         BusyPeriods(Vec<BusyPeriod>),
         Rehearsal(Rehearsal),
         BookingStates(Vec<Option<BookingState>>),
+        FolioLines(FolioLinePage),
     }
 }

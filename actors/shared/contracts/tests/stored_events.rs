@@ -55,6 +55,9 @@ fn changes() -> Vec<Change> {
             failure: Some("card_declined".into()),
             owners: vec!["gst_1".into(), "cli_1".into()],
             created_at: Timestamp(9),
+            hotel_method: None,
+            invoice: None,
+            bank_reference: None,
         })),
         EventObject::Refund(Box::new(RefundChange {
             id: RefundId(11),

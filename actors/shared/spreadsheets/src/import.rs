@@ -62,6 +62,7 @@ pub async fn run(
     let request = |rows: &[(u64, _)]| RecordReservations {
         hotel: hotel.id,
         reservations: rows.iter().cloned().map(|(_, row)| row).collect(),
+        expect: None,
     };
     let mut new = Vec::new();
     for rows in rows.chunks(RECORDED_MAX) {

@@ -26,6 +26,8 @@ pub(super) async fn list(
         before: fields.get("before").parse().ok(),
         only_open,
         limit: PAGE as u32 + 1,
+        filter: Default::default(),
+        before_updated_at: None,
     };
     let found = context.client().call(&desk.call, request).await?;
     let view = json!({

@@ -154,7 +154,7 @@ impl World {
                     paid: 0,
                     details: ExternalDetails::default(),
                 };
-                RecordReservations { hotel: found.hotel, reservations: vec![external] }.into()
+                RecordReservations { hotel: found.hotel, reservations: vec![external], expect: None }.into()
             }
             _ => return None,
         })

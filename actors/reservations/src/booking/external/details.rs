@@ -136,5 +136,6 @@ pub(super) fn invoiced(
         credit_note: None,
         is_anonymised: false,
         is_imported: true,
+        updated_at: Default::default(),
     }
 }

@@ -3,6 +3,7 @@
 
 mod details;
 mod quote;
+pub(crate) mod rights;
 
 use contracts::reservations::{
     BookingNumber, CancelledBy, ExternalReservation, ExternalReview, ExternalStatus, FeeKind, FolioItem,
@@ -10,7 +11,7 @@ use contracts::reservations::{
     Recorded, Refusal, Reservation, Room, Settlement, Source, State, Status, StayChange, TimelineEntry,
     TimelineEvent,
 };
-use contracts::scope;
+use contracts::{scope, staff_may};
 use domain::text::lower_case;
 use domain::{Date, Hotel, HotelId, InvoiceId, ReservationId};
 use group::{Turn, View};
@@ -32,6 +33,7 @@ pub(crate) fn record_reservations(
     request: RecordReservations,
 ) -> Result<Vec<Recorded>, Refusal> {
     check(turn.caller(), &request)?;
+    rights::check_known(turn.caller(), &request, |key| find(turn, turn.get(&BY_EXTERNAL_ID, key)?))?;
     record_all(turn, request)
 }
 
@@ -71,6 +73,7 @@ pub(crate) fn preview(
     request: &RecordReservations,
 ) -> Result<Vec<Result<RecordOutcome, InvalidField>>, Refusal> {
     check(caller, request)?;
+    rights::check_known(caller, request, |key| view.get(&RESERVATIONS, &view.get(&BY_EXTERNAL_ID, key)?))?;
     let hotel = hotel::queries::hotel(view, request.hotel)?.hotel;
     let zone = zone::named(&hotel.time_zone);
     let today = zone::today(&zone, clock::now_in(view, hotel.id));
@@ -93,11 +96,10 @@ pub(crate) fn preview(
 fn check(caller: &Principal, request: &RecordReservations) -> Result<(), Refusal> {
     let is_import =
         request.reservations.iter().any(|external| matches!(external.source, Source::Import { .. }));
-    access::require(
-        caller,
-        request.hotel,
-        if is_import { scope::IMPORTS_WRITE } else { scope::CHANNEL_WRITE },
-    )?;
+    // The export of a hotel also has the reservations of portals.
+    let needs_import = is_import || staff_may(caller, request.hotel, scope::IMPORTS_WRITE);
+    let needed = if needs_import { scope::IMPORTS_WRITE } else { scope::CHANNEL_WRITE };
+    access::require(caller, request.hotel, needed)?;
     if request.reservations.len() > RECORDED_MAX {
         return Err(Refusal::Invalid(InvalidField::TooManyReservations { max: RECORDED_MAX as u32 }));
     }

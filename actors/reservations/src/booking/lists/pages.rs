@@ -4,11 +4,11 @@ use contracts::reservations::{ListBy, ListReservations, Position, Refusal, Reser
 use contracts::scope;
 use domain::{Date, HotelId, ReservationId};
 use group::View;
-use protocol::Principal;
+use protocol::{Principal, Timestamp};
 
 use crate::access;
 use crate::booking::queries::reservation;
-use crate::state::{BY_HOTEL, BY_OWNER, BY_REFERENCE, short_hash};
+use crate::state::{BY_CHANGE, BY_HOTEL, BY_OWNER, BY_REFERENCE, short_hash};
 
 /// The most reservations that are scanned for one page. No turn is applied during a query, so this bound keeps a page to a
 /// few milliseconds. A page that ends here is short and has a next page.
@@ -23,7 +23,10 @@ pub(crate) fn list_reservations(
         ListBy::Owner => Ok(by_owner(view, caller, request)),
         ListBy::Hotel(hotel) => {
             access::require(caller, hotel, scope::RESERVATIONS_READ)?;
-            Ok(by_hotel(view, hotel, request))
+            Ok(match request.updated_since {
+                Some(since) => by_change(view, hotel, since, request),
+                None => by_hotel(view, hotel, request),
+            })
         }
     }
 }
@@ -65,6 +68,22 @@ fn by_hotel(view: &View<'_>, hotel: HotelId, request: &ListReservations) -> Rese
     let rows =
         view.scan_after(&BY_HOTEL, &prefix, &after, false).take_while(|((_, date, _), ())| *date <= last);
     page(view, rows.map(|((_, date, id), ())| position_by_check_in(date, id)), request, |_| true)
+}
+
+/// A reservation that changes between two pages moves to the end, so none is skipped.
+fn by_change(
+    view: &View<'_>,
+    hotel: HotelId,
+    since: Timestamp,
+    request: &ListReservations,
+) -> ReservationPage {
+    let after = request.after.map_or((hotel, since, ReservationId(0)), |after| {
+        (hotel, Timestamp(after.rank.cast_signed()), after.reservation)
+    });
+    let position = |at: Timestamp, reservation| Position { rank: at.millis().cast_unsigned(), reservation };
+    let prefix = (hotel,);
+    let rows = view.scan_after(&BY_CHANGE, &prefix, &after, false);
+    page(view, rows.map(|((_, at, id), ())| position(at, id)), request, |_| true)
 }
 
 fn page(

@@ -15,7 +15,7 @@ use crate::hotel::limits::{AMOUNT_MAX, QUANTITY_MAX};
 use crate::inventory::booking_window::BookingWindow;
 use crate::inventory::calendar::Calendar;
 use crate::state::{BANK, ROOM_TYPES, SETTINGS, Timer};
-use crate::{Reservations, access, publish, zone};
+use crate::{Reservations, access, zone};
 
 pub(crate) fn hold(turn: &mut Turn<'_, Reservations>, request: Hold) -> Result<Reservation, Refusal> {
     let owner = Owner::of_subject(turn.caller().effective_subject());
@@ -100,17 +100,11 @@ pub(crate) fn hold_for(
     }
     list_for_owner(turn, &reservation);
     unpaid::limit_hold(turn, &mut reservation, now);
-    // One message for all events, because holds are frequent.
-    let mut changes = vec![publish::of_reservation(None, &reservation)];
-    changes.append(&mut availability);
     confirm_if_free(turn, &mut reservation, now);
-    if reservation.status() == Status::Confirmed {
-        changes.push(publish::of_reservation(Some(Status::Held), &reservation));
-    } else {
+    if reservation.status() != Status::Confirmed {
         clock.schedule(turn, expires_at, id, Timer::ExpireHold(id));
     }
-    publish::publish(turn, reservation.hotel, now, changes);
-    Ok(write(turn, None, reservation, now))
+    Ok(write(turn, None, reservation, availability, now))
 }
 
 /// Refuses quotes that [`crate::booking::offers`] cannot have made. A bug in an API must not damage the state.

@@ -9,7 +9,9 @@ use domain::Percent;
 use edge::{ApiError, Created, Cursor, Json, Limit, Page, Pdf, SignedIn, Xml};
 use poem_openapi::param::{Path, Query as Parameter};
 use poem_openapi::{Enum, Object, OpenApi};
+use protocol::Timestamp;
 
+use super::folio_lines::books_filter;
 use crate::invoices::document::{description, invoice_file_name, invoice_pdf};
 use crate::invoices::xml;
 use crate::rest::{Shared, Tag};
@@ -86,6 +88,8 @@ struct Invoice {
     hash: String,
     /// The `hash` of the property's previous document; zeros for the first.
     previous_hash: String,
+    /// When it was issued or imported, or last changed.
+    updated_at: edge::Instant,
 }
 
 /// Equal charges at one rate of VAT.
@@ -119,7 +123,7 @@ struct InvoiceVat {
 }
 
 impl From<InvoiceStatus> for Invoice {
-    fn from(InvoiceStatus { invoice, folio_lines, open, credit_note }: InvoiceStatus) -> Self {
+    fn from(InvoiceStatus { invoice, folio_lines, open, credit_note, updated_at }: InvoiceStatus) -> Self {
         let (content, locale) = (&invoice.content, guest_texts::locale(&invoice.content.language));
         let line = |line: &reservations::InvoiceLine| InvoiceLine {
             description: description(locale, line),
@@ -154,6 +158,7 @@ impl From<InvoiceStatus> for Invoice {
             credit_note_id: credit_note.map(|note| note.id.to_string()),
             hash: hexadecimal(invoice.hash),
             previous_hash: hexadecimal(content.previous_hash),
+            updated_at: updated_at.into(),
             buyer: invoice.recipient.map(|recipient| recipient.buyer.into()),
         }
     }
@@ -211,8 +216,9 @@ impl Api {
 
     /// List the invoices of a property
     ///
-    /// With their credit notes, the newest first.
+    /// With their credit notes, the newest first; with `updated_since`, the latest change first.
     #[oai(path = "/properties/:hotel_id/invoices", method = "get", operation_id = "listInvoices")]
+    #[allow(clippy::too_many_arguments)] // One argument for each parameter.
     async fn list(
         &self,
         #[oai(scope = "scope::INVOICES_READ")] caller: SignedIn,
@@ -221,21 +227,30 @@ impl Api {
         /// Only those with an open amount
         #[oai(default)]
         only_open: Parameter<bool>,
+        /// Only if issued on or after this date
+        from: Parameter<Option<edge::Date>>,
+        /// Only if issued on or before this date
+        to: Parameter<Option<edge::Date>>,
+        /// Only if issued, imported, paid, cancelled or otherwise changed at or after this instant
+        updated_since: Parameter<Option<edge::Instant>>,
         limit: Parameter<Limit>,
         cursor: Parameter<Option<Cursor>>,
     ) -> Result<Json<Page<Invoice>>, ApiError> {
         let (hotel, only_open) = (api_types::id_in_path(&hotel_id)?, only_open.0);
-        let (cursors, list) = (self.0.cursors.of(&caller), ("listInvoices", hotel, only_open));
+        let filter = books_filter(from.0, to.0, updated_since.0)?;
+        let (cursors, list) = (self.0.cursors.of(&caller), ("listInvoices", hotel, only_open, filter));
+        let (before, before_updated_at) = cursors.decode::<(u64, Timestamp)>(&list, cursor.0)?.unzip();
         let request = ListInvoices {
             hotel,
-            before: cursors.decode(&list, cursor.0)?,
+            before,
             only_open,
             limit: limit.0.get() as u32 + 1,
+            filter,
+            before_updated_at,
         };
         let found = self.0.call(&caller.call(), request).await?;
-        Ok(Json(
-            cursors.page(found, limit.0, &list, |status| status.invoice.content.sequence).map(Invoice::from),
-        ))
+        let position = |status: &InvoiceStatus| (status.invoice.content.sequence, status.updated_at);
+        Ok(Json(cursors.page(found, limit.0, &list, position).map(Invoice::from)))
     }
 
     /// Get an invoice or a credit note

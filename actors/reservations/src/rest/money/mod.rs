@@ -1,5 +1,6 @@
 //! What staff posts to a folio, collects and invoices.
 
 pub(super) mod collection;
+pub(super) mod folio_lines;
 pub(super) mod invoices;
 pub(super) mod postings;

@@ -63,15 +63,19 @@ pub struct FolioLine {
     pub invoice_id: Option<String>,
     /// When it was posted.
     pub posted_at: edge::Instant,
+    /// The reservation. Only in the list of a property's lines.
+    #[oai(skip_serializing_if_is_none)]
+    pub reservation_id: Option<String>,
+    /// The currency of its amounts. Only in the list of a property's lines.
+    #[oai(skip_serializing_if_is_none)]
+    pub currency: Option<String>,
 }
 
 impl From<Reservation> for Folio {
     fn from(reservation: Reservation) -> Self {
         let balance = Balance::new(reservation.folio.balance(), reservation.currency);
         let line = |(number, line): (u32, &reservations::FolioLine)| {
-            let invoiced =
-                reservation.valid_invoices().find(|invoiced| invoiced.lines.binary_search(&number).is_ok());
-            FolioLine::new(number, line.clone(), invoiced.map(|invoiced| invoiced.invoice.id.to_string()))
+            FolioLine::new(number, line.clone(), reservation.invoice_of_line(number).map(|id| id.to_string()))
         };
         Self {
             lines: (1..).zip(&reservation.folio.lines).map(line).collect(),
@@ -110,6 +114,18 @@ impl FolioLine {
             reverses: line.reverses,
             invoice_id,
             posted_at: line.posted_at.into(),
+            reservation_id: None,
+            currency: None,
+        }
+    }
+}
+
+impl From<reservations::ListedLine> for FolioLine {
+    fn from(listed: reservations::ListedLine) -> Self {
+        Self {
+            reservation_id: Some(listed.reservation.to_string()),
+            currency: Some(listed.currency.to_string()),
+            ..Self::new(listed.number, listed.line, listed.invoice.map(|id| id.to_string()))
         }
     }
 }

@@ -169,7 +169,7 @@ impl Api {
         /// Only with this reference of yours
         #[oai(validator(max_length = 100))]
         reference: Parameter<Option<String>>,
-        /// Only if changed at or after this instant
+        /// Only if changed at or after this instant. With `hotel_id`, the list is then in the order of the last changes
         updated_since: Parameter<Option<edge::Instant>>,
         /// With `hotel_id`: a part of the name, the phone number, the email address, the booking
         /// number or the reference. The latest check-in comes first, and other filters are not possible

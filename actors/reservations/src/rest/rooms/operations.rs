@@ -100,11 +100,14 @@ pub(in crate::rest) struct Room {
     arrival: bool,
     /// Its periods out of order, past ones included.
     outages: Vec<RoomOutage>,
+    /// When it was last changed, or its condition set.
+    updated_at: edge::Instant,
 }
 
 impl From<RoomStatus> for Room {
     fn from(status: RoomStatus) -> Self {
-        let reservations::Room { id, number, room_type, condition_set, outages, .. } = status.room;
+        let reservations::Room { id, number, room_type, condition_set, outages, updated_at, .. } =
+            status.room;
         let outage = |outage: reservations::Outage| RoomOutage {
             from: api_types::date(outage.nights.from),
             to: api_types::date(outage.nights.to),
@@ -127,6 +130,7 @@ impl From<RoomStatus> for Room {
             stayover: status.has_stayover,
             arrival: status.has_arrival,
             outages: outages.into_iter().map(outage).collect(),
+            updated_at: updated_at.into(),
         }
     }
 }
@@ -143,9 +147,12 @@ impl Api {
         #[oai(scope = "scope::ROOMS_READ")] caller: SignedIn,
         /// The property
         hotel_id: Path<String>,
+        /// Only if changed at or after this instant, or dirty from a night since its condition was set. Arrivals and departures do not count
+        updated_since: poem_openapi::param::Query<Option<edge::Instant>>,
     ) -> Result<Json<Page<Room>>, ApiError> {
         let hotel = api_types::id_in_path(&hotel_id)?;
-        let rooms = self.0.call(&caller.call(), ListRooms { hotel }).await?;
+        let mut rooms = self.0.call(&caller.call(), ListRooms { hotel }).await?;
+        rooms.retain(|status| updated_since.0.is_none_or(|since| status.has_changed_since(since.into())));
         Ok(Json(Page::single(rooms.into_iter().map(Room::from).collect())))
     }
 

@@ -71,7 +71,17 @@ impl Api {
         let mut hotel = self.0.hotel(&caller.call(), api_types::id_in_path(&hotel_id)?).await?;
         let last = self
             .0
-            .call(&caller.call(), ListInvoices { hotel: hotel.id, before: None, only_open: false, limit: 1 })
+            .call(
+                &caller.call(),
+                ListInvoices {
+                    hotel: hotel.id,
+                    before: None,
+                    only_open: false,
+                    limit: 1,
+                    filter: Default::default(),
+                    before_updated_at: None,
+                },
+            )
             .await?;
         let next =
             last.first().and_then(|last| u32::try_from(last.invoice.content.position.position + 1).ok());
@@ -141,8 +151,11 @@ impl Api {
             .into_iter()
             .enumerate()
             .map(|(nth, item)| item.into_contract(&format!("/items/{nth}"), &hotel));
-        let record =
-            RecordReservations { hotel: hotel.id, reservations: reservations.collect::<Result<_, _>>()? };
+        let record = RecordReservations {
+            hotel: hotel.id,
+            reservations: reservations.collect::<Result<_, _>>()?,
+            expect: None,
+        };
         let mut result = ReservationRecordsResult { created: 0, unchanged: 0 };
         for (nth, outcome) in
             self.0.call(&call, PreviewRecording { record: record.clone() }).await?.into_iter().enumerate()
@@ -175,8 +188,14 @@ impl Api {
     ) -> Result<Json<Page<InvoiceRecord>>, ApiError> {
         let (hotel, cursors) = (api_types::id_in_path(&hotel_id)?, self.0.cursors.of(&caller));
         let (list, wanted) = (("exportInvoices", hotel), limit.0.get() as u32 + 1);
-        let request =
-            ListInvoices { hotel, before: cursors.decode(&list, cursor.0)?, only_open: false, limit: wanted };
+        let request = ListInvoices {
+            hotel,
+            before: cursors.decode(&list, cursor.0)?,
+            only_open: false,
+            limit: wanted,
+            filter: Default::default(),
+            before_updated_at: None,
+        };
         let found = self.0.call(&caller.call(), request).await?;
         let Page { items: found, next_cursor, .. } =
             cursors.page(found, limit.0, &list, |status| status.invoice.content.sequence);

@@ -4,13 +4,13 @@ use std::collections::BTreeMap;
 
 use api_types::scope;
 use contracts::reservations::{
-    ExternalDetails, ExternalReservation, ExternalStatus, ExternalStay, GetReservation, PARTS_MAX,
+    ExternalDetails, ExternalReservation, ExternalStatus, ExternalStay, GetChannelReservation, PARTS_MAX,
     PreviewRecording, RecordOutcome, RecordReservations, Refusal, Source, TimelineEvent,
 };
 use domain::pricing::allocate;
 use domain::{Currency, Date, StayDates};
-use edge::{ApiError, Json, SignedIn, WithETag};
-use poem_openapi::param::Path;
+use edge::{ApiError, IfMatch, Json, SignedIn, WithETag};
+use poem_openapi::param::{Header, Path};
 use poem_openapi::{Enum, Object, OpenApi};
 use spreadsheets::import::{self, Mode, Summary};
 use spreadsheets::{LineError, Sheet};
@@ -18,7 +18,7 @@ use spreadsheets::{LineError, Sheet};
 use crate::rest::front_desk::staff_bookings::{DeskGuest, checked};
 use crate::rest::reservation::operations::line;
 use crate::rest::reservation::response::{ReservationResponse, Warning};
-use crate::rest::{Shared, Tag, problem};
+use crate::rest::{Shared, Tag, expected_version, problem};
 
 pub(in crate::rest) struct Api(pub Shared);
 
@@ -200,7 +200,10 @@ impl Api {
     /// no room is left, it is still recorded: `warnings` has `overbooked`, and the hotel is mailed. Once the guest has arrived, a
     /// cancellation no longer changes the stay, and after the stay no revision does: `warnings` then has `not_applied`.
     ///
-    /// More than 60 nights or 10 rooms become several reservations, with the references `ID`, `ID/2` and so on. The response is the first.
+    /// More than 60 nights or 10 rooms become several reservations, with the references `ID`, `ID/2` and so on. The response is the first,
+    /// and `If-Match` takes its `ETag`.
+    ///
+    /// A reservation that another client or a calendar feed has delivered gets 403, unless the token also has `desk:write`.
     #[oai(
         path = "/properties/:hotel_id/channel-reservations/:channel/:external_id",
         method = "put",
@@ -209,6 +212,7 @@ impl Api {
     async fn put(
         &self,
         #[oai(scope = "scope::CHANNEL_WRITE")] caller: SignedIn,
+        #[oai(name = "If-Match")] if_match: Header<Option<IfMatch>>,
         /// The property
         hotel_id: Path<String>,
         /// The name of the portal, in reports: `booking.com`
@@ -251,15 +255,16 @@ impl Api {
                 paid: 0,
                 ..part((reservations.len(), first.stays.clone()))
             };
-            let record = RecordReservations { hotel, reservations: vec![further.clone()] };
+            let record = RecordReservations { hotel, reservations: vec![further.clone()], expect: None };
             match self.0.call(&call, PreviewRecording { record }).await?[..] {
                 [Ok(RecordOutcome::Updated | RecordOutcome::Unchanged)] => reservations.push(further),
                 _ => break,
             }
         }
-        let all = self.0.call(&call, RecordReservations { hotel, reservations }).await?;
+        let expect = expected_version(if_match.0.as_ref())?;
+        let all = self.0.call(&call, RecordReservations { hotel, reservations, expect }).await?;
         let (recorded, is_overbooked) = (&all[0], all.iter().any(|one| !one.overbooked.is_empty()));
-        let found = self.0.call(&call, GetReservation { reservation: recorded.reservation }).await?;
+        let found = self.0.call(&call, GetChannelReservation { hotel, channel: name, id }).await?;
         let warnings = [
             (is_overbooked, Warning::Overbooked),
             (found.events().next_back() == Some(TimelineEvent::RevisionNotApplied), Warning::NotApplied),
@@ -267,6 +272,34 @@ impl Api {
         ];
         let warnings = warnings.into_iter().filter_map(|(applies, warning)| applies.then_some(warning));
         Ok(WithETag::new(found.version.into(), self.0.response(&call, found).await.with_warnings(warnings)))
+    }
+
+    /// Get a portal's reservation
+    ///
+    /// With `channel:write`, one that you have delivered; with `reservations:read`, any of the property's. The further parts of a long
+    /// or large one have the ids `ID%2F2` and so on.
+    #[oai(
+        path = "/properties/:hotel_id/channel-reservations/:channel/:external_id",
+        method = "get",
+        operation_id = "getChannelReservation"
+    )]
+    async fn get(
+        &self,
+        #[oai(scope = "scope::CHANNEL_WRITE", scope = "scope::RESERVATIONS_READ")] caller: SignedIn,
+        /// The property
+        hotel_id: Path<String>,
+        /// The name of the portal, in reports: `booking.com`
+        #[oai(validator(min_length = 1, max_length = 100))]
+        channel: Path<String>,
+        /// The id of the reservation at the portal
+        #[oai(validator(min_length = 1, max_length = 100))]
+        external_id: Path<String>,
+    ) -> Result<WithETag<ReservationResponse>, ApiError> {
+        let (hotel, call) = (api_types::id_in_path(&hotel_id)?, caller.call());
+        let channel = line(Some(channel.0), "/channel")?.unwrap_or_default();
+        let id = line(Some(external_id.0), "/external_id")?.unwrap_or_default();
+        let found = self.0.call(&call, GetChannelReservation { hotel, channel, id }).await?;
+        Ok(WithETag::new(found.version.into(), self.0.response(&call, found).await))
     }
 
     /// Import reservations

@@ -2,13 +2,14 @@
 //! other systems: whoever may see the event can read the object.
 
 use domain::{
-    Currency, Date, EndpointId, EventId, HotelId, Money, PaymentId, RatePlanId, RefundId, ReservationId,
-    RoomTypeId, StayDates, UserId,
+    Currency, Date, EndpointId, EventId, HotelId, InvoiceId, Money, PaymentId, RatePlanId, RefundId,
+    ReservationId, RoomTypeId, StayDates, UserId,
 };
 use protocol::Timestamp;
 use serde::{Deserialize, Serialize};
 
-use crate::payments::{self, PaymentStatus};
+use super::{FolioChange, InvoiceChange, RoomChange};
+use crate::payments::{self, HotelMethod, PaymentStatus};
 use crate::reservations::{Reservation, Status};
 
 macro_rules! event_types {
@@ -34,7 +35,7 @@ macro_rules! event_types {
 }
 
 event_types! {
-    /// Rooms are held.
+    /// In any status. One that is not held also has the event of its status.
     ReservationCreated = "reservation.created",
     ReservationConfirmed = "reservation.confirmed",
     ReservationCancelled = "reservation.cancelled",
@@ -68,6 +69,18 @@ event_types! {
     EndpointTest = "webhook_endpoint.test",
     /// Earlier events are missing.
     FeedGap = "feed.gap",
+    /// Any other change of the status or of the refunded amount.
+    PaymentUpdated = "payment.updated",
+    /// All lines that one change of a reservation has added to its folio.
+    FolioLinesPosted = "folio.lines_posted",
+    /// An invoice or a credit note was issued or imported.
+    InvoiceCreated = "invoice.created",
+    /// Its open amount has changed, a credit note has cancelled it, or its buyer was erased.
+    InvoiceUpdated = "invoice.updated",
+    RoomCreated = "room.created",
+    /// Its number, type, condition or periods out of order.
+    RoomUpdated = "room.updated",
+    RoomDeleted = "room.deleted",
 }
 
 impl std::str::FromStr for EventType {
@@ -116,6 +129,9 @@ pub enum EventObject {
     Gap {
         since: Option<Timestamp>,
     },
+    Folio(Box<FolioChange>),
+    Invoice(Box<InvoiceChange>),
+    Room(Box<RoomChange>),
 }
 
 impl EventObject {
@@ -128,11 +144,15 @@ impl EventObject {
             Self::Availability(availability) => Some(availability.hotel),
             Self::Rates(rates) => Some(rates.hotel),
             Self::Hotel { hotel, .. } => Some(*hotel),
+            Self::Folio(folio) => Some(folio.hotel),
+            Self::Invoice(invoice) => Some(invoice.hotel),
+            Self::Room(room) => Some(room.hotel),
             Self::User(_) | Self::Endpoint(_) | Self::Gap { .. } => None,
         }
     }
 
-    /// Events with the same key are delivered in order. Refunds are ordered with their payment.
+    /// Events with the same key are delivered in order. Refunds are ordered with their payment, and folio lines and invoices
+    /// with their reservation.
     pub fn order_key(&self) -> u128 {
         match self {
             Self::Reservation(reservation) => reservation.id.0,
@@ -144,6 +164,9 @@ impl EventObject {
             Self::User(user) => user.0,
             Self::Endpoint(endpoint) => endpoint.0,
             Self::Gap { .. } => 0,
+            Self::Folio(folio) => folio.reservation.0,
+            Self::Invoice(invoice) => invoice.reservation.0,
+            Self::Room(room) => room.id.0,
         }
     }
 }
@@ -230,6 +253,15 @@ pub struct PaymentChange {
     /// Who started it, and who made the reservation.
     pub owners: Vec<String>,
     pub created_at: Timestamp,
+    /// `None`: by card, at the bank.
+    #[serde(default)]
+    pub hotel_method: Option<HotelMethod>,
+    /// See [`payments::Payment::invoice`].
+    #[serde(default)]
+    pub invoice: Option<InvoiceId>,
+    /// See [`payments::Payment::bank_reference`].
+    #[serde(default)]
+    pub bank_reference: Option<String>,
 }
 
 /// A refund.

@@ -6,7 +6,7 @@ use domain::HotelId;
 use protocol::{Principal, codec};
 use serde::{Deserialize, Serialize};
 
-use super::EventObject;
+use super::{EventObject, EventType, Filter, Refusal};
 use crate::{hotels_of, may_at_all_hotels, scope};
 
 /// A caller's view of the feed, derived from the caller's token.
@@ -39,6 +39,97 @@ const READING: [&str; 6] = [
 /// A set of the scopes by which a hotel's events are read: one bit for each.
 #[derive(Debug, Clone, Copy, PartialEq, Eq, Default, Serialize, Deserialize)]
 pub struct Subjects(u32);
+
+/// The objects that the same scopes read.
+#[derive(Debug, Clone, Copy, PartialEq, Eq)]
+enum Topic {
+    Reservations,
+    /// Folio lines, invoices and credit notes.
+    Billing,
+    Payments,
+    Calendar,
+    Hotel,
+    Rooms,
+    Account,
+}
+
+impl Topic {
+    /// `None` for the events that need no scope.
+    const fn of(kind: EventType) -> Option<Self> {
+        use EventType::*;
+        Some(match kind {
+            ReservationCreated
+            | ReservationConfirmed
+            | ReservationCancelled
+            | ReservationExpired
+            | ReservationCheckedIn
+            | ReservationCheckedOut
+            | ReservationNoShow
+            | ReservationUpdated => Self::Reservations,
+            FolioLinesPosted | InvoiceCreated | InvoiceUpdated => Self::Billing,
+            PaymentCreated
+            | PaymentRequiresAction
+            | PaymentSucceeded
+            | PaymentFailed
+            | PaymentUpdated
+            | RefundCreated
+            | RefundSucceeded
+            | RefundFailed => Self::Payments,
+            AvailabilityUpdated | RatesUpdated => Self::Calendar,
+            HotelCreated | HotelUpdated => Self::Hotel,
+            RoomCreated | RoomUpdated | RoomDeleted => Self::Rooms,
+            UserCreated | UserUpdated | UserDeleted => Self::Account,
+            EndpointTest | FeedGap => return None,
+        })
+    }
+
+    /// Each of these reads it.
+    const fn scopes(self) -> &'static [&'static str] {
+        match self {
+            Self::Reservations => &[scope::RESERVATIONS_READ],
+            Self::Billing => &[scope::INVOICES_READ, scope::RESERVATIONS_READ],
+            Self::Payments => &[scope::PAYMENTS_READ],
+            Self::Calendar => &[scope::RATES_READ],
+            Self::Hotel => &[scope::HOTEL_READ],
+            Self::Rooms => &[scope::ROOMS_READ],
+            Self::Account => &[scope::PROFILE],
+        }
+    }
+}
+
+impl Filter {
+    /// Refuses a filter that asks for events which the caller can never see. Otherwise it would wait for them in vain.
+    ///
+    /// # Errors
+    /// [`Refusal::MissingScope`], for the first such type.
+    pub fn check(&self, caller: &Principal) -> Result<(), Refusal> {
+        let viewer = Viewer::of(caller);
+        // A client that works for named hotels, and can neither book nor pay, has no bookings of its own.
+        let may_own = caller.resources.is_empty()
+            || caller.has_scope(scope::RESERVATIONS_WRITE)
+            || caller.has_scope(scope::PAYMENTS_WRITE);
+        let as_staff = |scope: &&str| match self.hotel {
+            Some(hotel) => viewer.reads(hotel, scope),
+            None => {
+                READING.contains(scope)
+                    && (may_at_all_hotels(caller, scope) || !hotels_of(caller, scope).is_empty())
+            }
+        };
+        let is_visible = |topic: Topic| {
+            (viewer.reads_own(topic) && (may_own || topic == Topic::Account))
+                || topic.scopes().iter().any(as_staff)
+        };
+        let sees_hotel =
+            || READING.iter().any(as_staff) || is_visible(Topic::Reservations) || is_visible(Topic::Payments);
+        let hidden = self.types.iter().filter_map(|kind| Topic::of(*kind)).find(|topic| !is_visible(*topic));
+        let scopes: &[&str] = match hidden {
+            Some(topic) => topic.scopes(),
+            None if self.hotel.is_some() && !sees_hotel() => &READING,
+            None => return Ok(()),
+        };
+        Err(Refusal::MissingScope { scopes: scopes.iter().map(|scope| (*scope).to_owned()).collect() })
+    }
+}
 
 impl Viewer {
     /// The view of `caller`.
@@ -86,25 +177,30 @@ impl Viewer {
     /// Whether the viewer may see events of this object. The same rules as for reading the object itself.
     pub fn may_see(&self, object: &EventObject) -> bool {
         let owns = |owner: &String| !self.subject.is_empty() && *owner == self.subject;
-        let as_owner = match object {
-            EventObject::Reservation(reservation) => self.reservations && owns(&reservation.owner),
-            EventObject::Payment(payment) => self.payments && payment.owners.iter().any(owns),
-            EventObject::Refund(refund) => self.payments && refund.owners.iter().any(owns),
-            EventObject::User(user) => self.profile && owns(&user.to_string()),
-            EventObject::Availability(_)
-            | EventObject::Rates(_)
-            | EventObject::Hotel { .. }
-            | EventObject::Endpoint(_) => false,
-            EventObject::Gap { .. } => true,
+        let (topic, is_own) = match object {
+            EventObject::Reservation(reservation) => (Topic::Reservations, owns(&reservation.owner)),
+            EventObject::Folio(folio) => (Topic::Billing, owns(&folio.owner)),
+            EventObject::Invoice(invoice) => (Topic::Billing, owns(&invoice.owner)),
+            EventObject::Payment(payment) => (Topic::Payments, payment.owners.iter().any(owns)),
+            EventObject::Refund(refund) => (Topic::Payments, refund.owners.iter().any(owns)),
+            EventObject::User(user) => (Topic::Account, owns(&user.to_string())),
+            EventObject::Availability(_) | EventObject::Rates(_) => (Topic::Calendar, false),
+            EventObject::Hotel { .. } => (Topic::Hotel, false),
+            EventObject::Room(_) => (Topic::Rooms, false),
+            EventObject::Endpoint(_) => return false,
+            EventObject::Gap { .. } => return true,
         };
-        let scope = match object {
-            EventObject::Reservation(_) => scope::RESERVATIONS_READ,
-            EventObject::Payment(_) | EventObject::Refund(_) => scope::PAYMENTS_READ,
-            EventObject::Availability(_) | EventObject::Rates(_) => scope::RATES_READ,
-            EventObject::Hotel { .. } => scope::HOTEL_READ,
-            EventObject::User(_) | EventObject::Endpoint(_) | EventObject::Gap { .. } => return as_owner,
-        };
-        as_owner || object.hotel().is_some_and(|hotel| self.reads(hotel, scope))
+        let as_staff = |hotel| topic.scopes().iter().any(|scope| self.reads(hotel, scope));
+        (is_own && self.reads_own(topic)) || object.hotel().is_some_and(as_staff)
+    }
+
+    fn reads_own(&self, topic: Topic) -> bool {
+        match topic {
+            Topic::Reservations | Topic::Billing => self.reservations,
+            Topic::Payments => self.payments,
+            Topic::Account => self.profile,
+            Topic::Calendar | Topic::Hotel | Topic::Rooms => false,
+        }
     }
 
     /// The hashes by which the viewer is found for an event: those of an event that it may see contain one of them.
@@ -127,8 +223,11 @@ pub fn audiences(object: &EventObject) -> Vec<u64> {
         EventObject::Reservation(reservation) => vec![subject(&reservation.owner)],
         EventObject::Payment(payment) => payment.owners.iter().map(|owner| subject(owner)).collect(),
         EventObject::Refund(refund) => refund.owners.iter().map(|owner| subject(owner)).collect(),
+        EventObject::Folio(folio) => vec![subject(&folio.owner)],
+        EventObject::Invoice(invoice) => vec![subject(&invoice.owner)],
         EventObject::User(user) => vec![subject(&user.to_string())],
         EventObject::Availability(_)
+        | EventObject::Room(_)
         | EventObject::Rates(_)
         | EventObject::Hotel { .. }
         | EventObject::Endpoint(_)

@@ -6,7 +6,7 @@ use domain::{
 use protocol::{Request, Route, Timestamp};
 use serde::{Deserialize, Serialize};
 
-use super::{FolioItem, Guest, InvalidField, Note, Owner, Registration};
+use super::{FolioItem, Guest, InvalidField, Note, Owner, Registration, Reservation};
 use crate::search::ReviewText;
 
 /// The most reservations in one [`RecordReservations`].
@@ -184,13 +184,27 @@ pub struct ExternalStay {
 
 /// Records reservations of a hotel, all or none. Neither restrictions nor the inventory can refuse them, and guests get no mail.
 ///
-/// A known reservation changes only with a higher revision, so an import never changes one.
+/// A known reservation changes only with a higher revision, so an import never changes one. Only the client that has delivered it
+/// may revise it, and callers with `desk:write`.
 #[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize, Request)]
 #[request(reply = Vec<Recorded>, route = Route::Slot(self.hotel.slot()), access = crate::any_of!(CHANNEL_WRITE, IMPORTS_WRITE))]
 pub struct RecordReservations {
     pub hotel: HotelId,
     /// At most [`RECORDED_MAX`].
     pub reservations: Vec<ExternalReservation>,
+    /// The version that the first one must have.
+    #[serde(default)]
+    pub expect: Option<u32>,
+}
+
+/// Reads a portal's reservation: for the client that has delivered it, and for staff.
+#[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize, Request)]
+#[request(reply = Reservation, route = Route::Slot(self.hotel.slot()), access = crate::any_of!(CHANNEL_WRITE, RESERVATIONS_READ))]
+pub struct GetChannelReservation {
+    pub hotel: HotelId,
+    pub channel: String,
+    /// Its id at the portal.
+    pub id: String,
 }
 
 /// Checks each reservation of a [`RecordReservations`], and changes nothing.

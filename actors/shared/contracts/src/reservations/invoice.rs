@@ -4,7 +4,7 @@ use domain::{Currency, Date, DocumentNumber, HotelId, InvoiceId, Invoicing, Perc
 use protocol::{Access, Request, Route, Timestamp};
 use serde::{Deserialize, Serialize};
 
-use super::{FolioItem, PostalAddress};
+use super::{BooksFilter, FolioItem, PostalAddress};
 
 /// The most lines of an invoice. Equal charges share a line.
 pub const INVOICE_LINES_MAX: usize = 150;
@@ -175,6 +175,9 @@ pub struct InvoiceStatus {
     pub open: i64,
     /// The credit note that has cancelled it.
     pub credit_note: Option<InvoiceReference>,
+    /// See [`Invoiced::updated_at`](super::Invoiced::updated_at).
+    #[serde(default)]
+    pub updated_at: Timestamp,
 }
 
 /// Issues an invoice for charges that are on no valid one.
@@ -255,4 +258,8 @@ pub struct ListInvoices {
     pub only_open: bool,
     /// 1 to 101.
     pub limit: u32,
+    /// By the date of issue. With `updated_since`, the list begins with the latest change.
+    pub filter: BooksFilter,
+    /// With `before` and `updated_since`: [`InvoiceStatus::updated_at`] of that document, when it was listed.
+    pub before_updated_at: Option<Timestamp>,
 }

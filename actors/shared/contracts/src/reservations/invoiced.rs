@@ -2,6 +2,7 @@
 
 use std::collections::BTreeSet;
 
+use protocol::Timestamp;
 use serde::{Deserialize, Serialize};
 
 use super::{FolioItem, FolioLine, InvoiceReference, Reservation};
@@ -25,12 +26,28 @@ pub struct Invoiced {
     pub is_anonymised: bool,
     /// Whether another server has issued it. Its document arrives after the reservation, and a cancelled one names no lines.
     pub is_imported: bool,
+    /// When it, its credit note or its open amount last changed. Saving the reservation sets it.
+    #[serde(default)]
+    pub updated_at: Timestamp,
+}
+
+impl Invoiced {
+    /// The invoice, and its credit note.
+    pub fn documents(&self) -> impl Iterator<Item = &InvoiceReference> {
+        std::iter::once(&self.invoice).chain(&self.credit_note)
+    }
 }
 
 impl Reservation {
     /// The invoices that no credit note has cancelled.
     pub fn valid_invoices(&self) -> impl Iterator<Item = &Invoiced> {
         self.invoices.iter().filter(|invoiced| invoiced.credit_note.is_none())
+    }
+
+    /// The valid invoice that a line of the folio is on.
+    pub fn invoice_of_line(&self, number: u32) -> Option<domain::InvoiceId> {
+        let invoiced = self.valid_invoices().find(|invoiced| invoiced.lines.binary_search(&number).is_ok());
+        invoiced.map(|invoiced| invoiced.invoice.id)
     }
 
     /// The charges that are on no valid invoice, with their numbers. A charge that was reversed before it was invoiced is left out.

@@ -18,7 +18,8 @@ pub(super) const READERS: Access =
 pub enum ListBy {
     /// The reservations of the caller (or of the user it acts for), newest first.
     Owner,
-    /// The reservations of a hotel, for its staff, by check-in date. A reservation appears once it is paid.
+    /// The reservations of a hotel, for its staff, by check-in date; with `updated_since`, in the order of their last changes.
+    /// A reservation appears once it is confirmed.
     Hotel(HotelId),
 }
 
@@ -53,7 +54,7 @@ pub struct ListReservations {
 #[derive(Debug, Clone, Copy, PartialEq, Eq, PartialOrd, Ord, Serialize, Deserialize)]
 pub struct Position {
     /// By owner: `u64::MAX` minus the time of creation in milliseconds, so that the newest come first. By hotel: the day of
-    /// check-in.
+    /// check-in, or the millisecond of the last change.
     pub rank: u64,
     /// Breaks ties between equal ranks.
     pub reservation: ReservationId,

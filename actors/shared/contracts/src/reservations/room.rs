@@ -31,6 +31,9 @@ pub struct Room {
     pub outages: Vec<Outage>,
     /// How often the secret address of its calendar feed was replaced.
     pub feed_keys_replaced: u32,
+    /// When it was last written, by the hotel's clock.
+    #[serde(default)]
+    pub updated_at: Timestamp,
 }
 
 /// The housekeeping state of a room. Stored: variants are only appended.
@@ -103,6 +106,13 @@ pub struct RoomStatus {
     /// Whether last night's guests stay tonight too.
     pub has_stayover: bool,
     pub is_out_of_order: bool,
+}
+
+impl RoomStatus {
+    /// A night makes a room dirty without a write, and so without a time: such a room always counts.
+    pub fn has_changed_since(&self, since: Timestamp) -> bool {
+        self.room.updated_at >= since || self.condition != self.room.condition
+    }
 }
 
 /// Reads the numbered rooms of a hotel, by number.

@@ -1,0 +1,102 @@
+//! Folio lines, invoices and numbered rooms in the JSON of events.
+
+use api_types::{Balance, Money};
+use contracts::events::{FolioChange, InvoiceChange, PostedLine, RoomChange};
+use contracts::reservations::Nights;
+use edge::Date;
+use poem_openapi::Object;
+
+use crate::event::EventObject;
+
+/// A line of a folio, without its description.
+#[derive(Debug, Clone, Object)]
+#[oai(skip_serializing_if_is_none)]
+pub struct EventFolioLine {
+    /// Counts the lines of the folio, from 1.
+    pub number: u32,
+    /// As on the folio, such as `room_night` or `payment`.
+    pub kind: String,
+    /// The night that it is for, or else the hotel's business date when it was posted.
+    pub date: Date,
+    /// In minor units, with all taxes. Charges and refunds are positive; payments and discounts are negative.
+    pub amount: i64,
+    /// `amount` without its taxes.
+    pub net_amount: i64,
+    /// The payment, of a payment or a refund.
+    pub payment_id: Option<String>,
+    /// The number of the line that this one reverses.
+    pub reverses: Option<u32>,
+}
+
+/// A period in which a room is out of order, without its reason.
+#[derive(Debug, Clone, Object)]
+pub struct EventOutage {
+    /// The first night.
+    pub from: Date,
+    /// The last night, included.
+    pub to: Date,
+}
+
+impl From<&FolioChange> for EventObject {
+    fn from(folio: &FolioChange) -> Self {
+        let line = |line: &PostedLine| EventFolioLine {
+            number: line.number,
+            kind: line.kind.as_str().to_owned(),
+            date: api_types::date(line.date),
+            amount: line.amount,
+            net_amount: line.amount - line.tax,
+            payment_id: line.payment.map(|payment| payment.to_string()),
+            reverses: line.reverses,
+        };
+        Self {
+            hotel_id: Some(folio.hotel.to_string()),
+            reservation_id: Some(folio.reservation.to_string()),
+            balance: Some(Balance::new(folio.balance.amount, folio.balance.currency)),
+            lines: Some(folio.lines.iter().map(line).collect()),
+            ..Self::of("folio")
+        }
+    }
+}
+
+impl From<&InvoiceChange> for EventObject {
+    fn from(invoice: &InvoiceChange) -> Self {
+        let money = |amount| Some(Money::new(amount, invoice.currency));
+        Self {
+            id: Some(invoice.id.to_string()),
+            hotel_id: Some(invoice.hotel.to_string()),
+            reservation_id: Some(invoice.reservation.to_string()),
+            number: Some(invoice.number.clone()),
+            kind: Some(if invoice.cancels.is_some() { "credit_note" } else { "invoice" }.to_owned()),
+            issued_on: Some(api_types::date(invoice.issued_on)),
+            due_on: Some(api_types::date(invoice.due_on)),
+            total: money(invoice.total),
+            paid: money(invoice.paid),
+            open: money(invoice.open),
+            folio_lines: Some(invoice.folio_lines.clone()),
+            cancels_id: invoice.cancels.map(|id| id.to_string()),
+            credit_note_id: invoice.credit_note.map(|id| id.to_string()),
+            updated_at: Some(invoice.updated_at.into()),
+            ..Self::of("invoice")
+        }
+    }
+}
+
+impl From<&RoomChange> for EventObject {
+    fn from(room: &RoomChange) -> Self {
+        let outage = |nights: &Nights| EventOutage {
+            from: api_types::date(nights.from),
+            to: api_types::date(nights.to),
+        };
+        Self {
+            id: Some(room.id.to_string()),
+            version: Some(room.version.into()),
+            hotel_id: Some(room.hotel.to_string()),
+            room_type_id: Some(room.room_type.to_string()),
+            number: Some(room.number.clone()),
+            condition: Some(room.condition.as_str().to_owned()),
+            outages: Some(room.outages.iter().map(outage).collect()),
+            updated_at: Some(room.updated_at.into()),
+            ..Self::of("room")
+        }
+    }
+}

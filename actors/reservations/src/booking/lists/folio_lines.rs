@@ -1,0 +1,78 @@
+//! Lists the lines of all folios of a hotel.
+
+use contracts::reservations::{
+    FolioLine, FolioLinePage, LinePosition, ListFolioLines, ListedLine, Refusal, Reservation,
+};
+use contracts::scope;
+use domain::{Date, ReservationId};
+use group::View;
+use protocol::{Principal, Timestamp};
+
+use crate::access;
+use crate::state::{BY_CHANGE, FOLIO_DATES, RESERVATIONS};
+
+/// The most folios that are read for one page.
+const SCANNED_MAX: usize = 1_000;
+
+pub(crate) fn list(
+    view: &View<'_>,
+    caller: &Principal,
+    request: &ListFolioLines,
+) -> Result<FolioLinePage, Refusal> {
+    let ListFolioLines { hotel, filter, after, .. } = *request;
+    access::require(caller, hotel, scope::INVOICES_READ)?;
+    // The folio at which the last page has ended may have further lines.
+    let start = after.map(|after| (after.rank, ReservationId(after.reservation.0.saturating_sub(1))));
+    let prefix = (hotel,);
+    if let Some(since) = filter.updated_since {
+        let (rank, id) = start.unwrap_or((since.millis(), ReservationId(0)));
+        let start = (hotel, Timestamp(rank), id);
+        let rows =
+            view.scan_after(&BY_CHANGE, &prefix, &start, false).map(|((_, at, id), ())| (at.millis(), id));
+        return Ok(page(view, rows, request, |_, found, number, line| {
+            filter.has_date(line.date) && changed_at(found, number, line) >= since
+        }));
+    }
+    let first = filter.from.unwrap_or(Date(i32::MIN));
+    let start = start.map_or((hotel, first, ReservationId(0)), |(rank, id)| (hotel, Date(rank as i32), id));
+    let rows = view.scan_after(&FOLIO_DATES, &prefix, &start, false);
+    let rows = rows.take_while(|((_, date, _), ())| filter.has_date(*date));
+    let rows = rows.map(|((_, date, id), ())| (i64::from(date.0), id));
+    Ok(page(view, rows, request, |rank, _, _, line| i64::from(line.date.0) == rank))
+}
+
+/// `rows` has the rank and the id of each reservation. `is_wanted` takes that rank, and a line with its number.
+fn page(
+    view: &View<'_>,
+    rows: impl Iterator<Item = (i64, ReservationId)>,
+    request: &ListFolioLines,
+    is_wanted: impl Fn(i64, &Reservation, u32, &FolioLine) -> bool,
+) -> FolioLinePage {
+    let (limit, mut items, mut last) = (request.limit.clamp(1, 100) as usize, Vec::new(), None);
+    for (scanned, (rank, reservation)) in rows.enumerate() {
+        if scanned == SCANNED_MAX {
+            return FolioLinePage { items, next: last };
+        }
+        let Some(found) = view.get(&RESERVATIONS, &reservation) else { continue };
+        for (number, line) in (1..).zip(&found.folio.lines) {
+            let position = Some(LinePosition { rank, reservation, number });
+            if position > request.after && is_wanted(rank, &found, number, line) {
+                if items.len() == limit {
+                    return FolioLinePage { items, next: last };
+                }
+                let (currency, invoice) = (found.currency, found.invoice_of_line(number));
+                items.push(ListedLine { reservation, number, line: line.clone(), currency, invoice });
+            }
+            last = position;
+        }
+        last = Some(LinePosition { rank, reservation, number: u32::MAX });
+    }
+    FolioLinePage { items, next: None }
+}
+
+/// A line names its invoice, so it changes with each invoice that it is or was on.
+fn changed_at(reservation: &Reservation, number: u32, line: &FolioLine) -> Timestamp {
+    let invoices =
+        reservation.invoices.iter().filter(|invoiced| invoiced.lines.binary_search(&number).is_ok());
+    invoices.map(|invoiced| invoiced.updated_at).fold(line.posted_at, Timestamp::max)
+}

@@ -1,0 +1,117 @@
+//! Derives the events of a reservation, its folio and its invoices from the state before and after a change, and keeps the indices by
+//! which lists find the change. No transition names an event itself, so none can leave one out.
+
+use std::collections::{BTreeMap, BTreeSet};
+
+use contracts::events::Change;
+use contracts::reservations::{Invoiced, Reservation};
+use domain::InvoiceId;
+use group::{Turn, View};
+use protocol::Timestamp;
+
+use crate::state::{BY_CHANGE, FOLIO_DATES, INVOICES, INVOICES_BY_CHANGE, PAID};
+use crate::{Reservations, publish};
+
+/// Makes a changed reservation its next version. `now` is the time at the hotel.
+pub(crate) fn next_version(turn: &mut Turn<'_, Reservations>, reservation: &mut Reservation, now: Timestamp) {
+    // The clock of the group may have been set back.
+    let updated_at = reservation.timeline.last().map_or(now, |last| now.max(last.at));
+    if reservation.was_paid() {
+        turn.remove(&PAID, &(reservation.updated_at, reservation.id));
+        turn.put(&PAID, &(updated_at, reservation.id), &());
+    }
+    reservation.version += 1;
+    reservation.updated_at = updated_at;
+}
+
+/// Publishes and indexes a new version, which the caller then stores. `before` is the stored one. All events share one message with
+/// the `others`, because bookings are frequent.
+pub(crate) fn announce(
+    turn: &mut Turn<'_, Reservations>,
+    before: Option<&Reservation>,
+    after: &mut Reservation,
+    others: Vec<Change>,
+    now: Timestamp,
+) {
+    let mut changes = publish::of_reservation(before.map(Reservation::status), after);
+    if after.was_confirmed() {
+        if let Some(before) = before.filter(|before| before.was_confirmed()) {
+            turn.remove(&BY_CHANGE, &(after.hotel, before.updated_at, after.id));
+        }
+        turn.put(&BY_CHANGE, &(after.hotel, after.updated_at, after.id), &());
+        changes.extend(new_lines(turn, before.map_or(0, |before| before.folio.lines.len()), after, now));
+        changes.extend(changed_invoices(turn, before, after));
+    }
+    changes.extend(others);
+    publish::publish(turn, after.hotel, now, changes);
+}
+
+/// The lines after the `known` ones.
+fn new_lines(
+    turn: &mut Turn<'_, Reservations>,
+    known: usize,
+    reservation: &mut Reservation,
+    now: Timestamp,
+) -> Option<Change> {
+    let mut dates = BTreeSet::new();
+    for line in reservation.folio.lines.iter_mut().skip(known) {
+        // The lines that split a group of rooms are prepared without a clock.
+        line.posted_at = line.posted_at.max(now);
+        dates.insert(line.date);
+    }
+    for date in &dates {
+        turn.put(&FOLIO_DATES, &(reservation.hotel, *date, reservation.id), &());
+    }
+    (!dates.is_empty()).then(|| publish::of_folio(reservation, known))
+}
+
+fn changed_invoices(
+    turn: &mut Turn<'_, Reservations>,
+    before: Option<&Reservation>,
+    after: &mut Reservation,
+) -> Vec<Change> {
+    let mut changes = Vec::new();
+    let (was_open, open) = (before.map(open_amounts).unwrap_or_default(), open_amounts(after));
+    for index in 0..after.invoices.len() {
+        // Invoices are only appended.
+        let (old, id) =
+            (before.and_then(|before| before.invoices.get(index)), after.invoices[index].invoice.id);
+        if old == Some(&after.invoices[index]) && was_open.get(&id) == open.get(&id) {
+            continue;
+        }
+        after.invoices[index].updated_at = after.updated_at;
+        let invoiced = &after.invoices[index];
+        for document in invoiced.documents() {
+            // An imported invoice is on its reservation before its document arrives, and gets its id with that.
+            let Some(invoice) = turn.get(&INVOICES, &document.id) else { continue };
+            let known = old.filter(|old| old.documents().any(|known| known.id == document.id));
+            let key = |of: &Invoiced| (after.hotel, of.updated_at, invoice.content.sequence);
+            if let Some(known) = known {
+                turn.remove(&INVOICES_BY_CHANGE, &key(known));
+            }
+            turn.put(&INVOICES_BY_CHANGE, &key(invoiced), &document.id);
+            let amount = open.get(&document.id).copied().unwrap_or(0);
+            changes.push(publish::of_invoice(known.is_none(), invoice.content, invoiced, amount, after));
+        }
+    }
+    changes
+}
+
+fn open_amounts(reservation: &Reservation) -> BTreeMap<InvoiceId, i64> {
+    reservation.open_invoices().into_iter().map(|(invoiced, open)| (invoiced.invoice.id, open)).collect()
+}
+
+/// Whether the indices have the last change of a reservation, of its folio and of its invoices.
+pub(crate) fn are_indexed(view: &View<'_>, found: &Reservation) -> bool {
+    let has_documents = |invoiced: &Invoiced| {
+        let mut stored = invoiced.documents().filter_map(|document| view.get(&INVOICES, &document.id));
+        stored.all(|one| {
+            view.has(&INVOICES_BY_CHANGE, &(found.hotel, invoiced.updated_at, one.content.sequence))
+        })
+    };
+    let dates: BTreeSet<_> = found.folio.lines.iter().map(|line| line.date).collect();
+    !found.was_confirmed()
+        || (view.has(&BY_CHANGE, &(found.hotel, found.updated_at, found.id))
+            && dates.into_iter().all(|date| view.has(&FOLIO_DATES, &(found.hotel, date, found.id)))
+            && found.invoices.iter().all(has_documents))
+}

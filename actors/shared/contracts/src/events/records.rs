@@ -1,0 +1,136 @@
+//! Folio lines, invoices and numbered rooms in events. They have no free text, which could name a guest.
+
+use domain::{Currency, Date, HotelId, InvoiceId, Money, PaymentId, ReservationId, RoomId, RoomTypeId};
+use protocol::Timestamp;
+use serde::{Deserialize, Serialize};
+
+use crate::reservations::{Condition, FolioItem, FolioLine, Nights, Room};
+
+/// The lines that one change has added to a folio.
+#[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize)]
+pub struct FolioChange {
+    pub reservation: ReservationId,
+    pub hotel: HotelId,
+    /// The owner of the reservation.
+    pub owner: String,
+    /// The sum of all lines of the folio.
+    pub balance: Money,
+    pub lines: Vec<PostedLine>,
+}
+
+/// A line of a folio without its description. Amounts are in minor units.
+#[derive(Debug, Clone, Copy, PartialEq, Eq, Serialize, Deserialize)]
+pub struct PostedLine {
+    pub number: u32,
+    pub kind: LineKind,
+    pub date: Date,
+    pub amount: i64,
+    /// The taxes in `amount`.
+    pub tax: i64,
+    /// Of a payment or a refund.
+    pub payment: Option<PaymentId>,
+    pub reverses: Option<u32>,
+}
+
+/// A [`FolioItem`] without its names. Stored: variants are only appended.
+#[derive(Debug, Clone, Copy, PartialEq, Eq, Serialize, Deserialize)]
+pub enum LineKind {
+    RoomNight,
+    Tax,
+    Fee,
+    Discount,
+    Payment,
+    Refund,
+    Extra,
+    Incidental,
+    PaidElsewhere,
+}
+
+impl LineKind {
+    /// The name in the REST API.
+    pub const fn as_str(self) -> &'static str {
+        match self {
+            Self::RoomNight => "room_night",
+            Self::Tax => "tax",
+            Self::Fee => "fee",
+            Self::Discount => "discount",
+            Self::Payment => "payment",
+            Self::Refund => "refund",
+            Self::Extra => "extra",
+            Self::Incidental => "incidental",
+            Self::PaidElsewhere => "paid_elsewhere",
+        }
+    }
+}
+
+impl PostedLine {
+    pub fn new(number: u32, line: &FolioLine) -> Self {
+        let (kind, payment) = match line.item {
+            FolioItem::RoomNight { .. } => (LineKind::RoomNight, None),
+            FolioItem::Tax { .. } => (LineKind::Tax, None),
+            FolioItem::Fee(_) => (LineKind::Fee, None),
+            FolioItem::Discount => (LineKind::Discount, None),
+            FolioItem::Payment(payment) => (LineKind::Payment, Some(payment)),
+            FolioItem::Refund(payment) => (LineKind::Refund, Some(payment)),
+            FolioItem::Extra { .. } => (LineKind::Extra, None),
+            FolioItem::Incidental { .. } => (LineKind::Incidental, None),
+            FolioItem::PaidElsewhere(_) => (LineKind::PaidElsewhere, None),
+        };
+        let tax = line.taxes.iter().map(|tax| tax.amount).sum();
+        Self { number, kind, date: line.date, amount: line.amount, tax, payment, reverses: line.reverses }
+    }
+}
+
+/// An invoice or a credit note without its buyer and its lines. Amounts are in minor units.
+#[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize)]
+pub struct InvoiceChange {
+    pub id: InvoiceId,
+    pub hotel: HotelId,
+    pub reservation: ReservationId,
+    /// The owner of the reservation.
+    pub owner: String,
+    pub number: String,
+    pub issued_on: Date,
+    pub due_on: Date,
+    pub currency: Currency,
+    pub total: i64,
+    /// The part that was paid when it was issued.
+    pub paid: i64,
+    pub open: i64,
+    /// The numbers of its lines on the folio.
+    pub folio_lines: Vec<u32>,
+    /// Of a credit note: the invoice that it cancels.
+    pub cancels: Option<InvoiceId>,
+    /// Of an invoice: the credit note that has cancelled it.
+    pub credit_note: Option<InvoiceId>,
+    pub updated_at: Timestamp,
+}
+
+/// A numbered room without the reasons and the authors of its changes.
+#[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize)]
+pub struct RoomChange {
+    pub id: RoomId,
+    pub hotel: HotelId,
+    pub version: u32,
+    pub number: String,
+    pub room_type: RoomTypeId,
+    /// As it was last set.
+    pub condition: Condition,
+    pub outages: Vec<Nights>,
+    pub updated_at: Timestamp,
+}
+
+impl From<&Room> for RoomChange {
+    fn from(room: &Room) -> Self {
+        Self {
+            id: room.id,
+            hotel: room.hotel,
+            version: room.version,
+            number: room.number.clone(),
+            room_type: room.room_type,
+            condition: room.condition,
+            outages: room.outages.iter().map(|outage| outage.nights).collect(),
+            updated_at: room.updated_at,
+        }
+    }
+}
