@@ -82,7 +82,8 @@ fn types_of(bench: &ReservationBench, object: &str) -> Vec<&'static str> {
 }
 
 fn record(bench: &ReservationBench, source: Source, status: ExternalStatus) -> domain::ReservationId {
-    let reservations = vec![external(source, status, nights("2026-12-24", 1), 9_000, 0)];
+    // From today on, because the guests of some have arrived.
+    let reservations = vec![external(source, status, nights("2026-11-23", 1), 9_000, 0)];
     let request = RecordReservations { hotel: hotel().id, reservations, expect: None };
     bench.call(&staff(hotel().id), request).unwrap()[0].reservation
 }

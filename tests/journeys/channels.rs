@@ -1,0 +1,60 @@
+//! Channel managers and importers, each with only its own scope.
+
+use serde_json::{Value, json};
+use test_support::{Caller, TestServer, day};
+
+/// A client with these scopes for one hotel.
+pub async fn client(server: &TestServer, scope: &str, hotel: &str) -> Caller {
+    let (id, secret) = server.new_client(scope, &[hotel]).await;
+    server.sign_in(&id, &secret).await
+}
+
+/// A portal's booking from day 20 on, at 100.00 a night.
+pub fn portal_booking(room_type: &Value, revision: u32, status: &str, nights: i64) -> Value {
+    let total = json!({"amount": nights * 10_000, "currency": "PLN"});
+    let stay = json!({"room_type_id": room_type, "check_in": day(20), "check_out": day(20 + nights), "adults": 1, "total": total});
+    json!({"revision": revision, "status": status, "guest": {"name": "Lena Portal"}, "stays": [stay]})
+}
+
+#[tokio::test]
+async fn a_channel_manager_reads_and_revises_only_its_own_bookings() {
+    let server = TestServer::open().await;
+    let (river, admin) = (server.hotel_id("river").await, server.admin().await);
+    let base = format!("/v1/properties/{river}");
+    let room_type = admin.get(&base).await.expect(200).json()["room_types"][0]["id"].clone();
+    let booking = |revision, nights| portal_booking(&room_type, revision, "confirmed", nights);
+    let own = client(&server, "channel:write", &river).await;
+    let other = client(&server, "channel:write", &river).await;
+    let path = format!("{base}/channel-reservations/portal/A1");
+
+    own.get(&path).await.problem(404, "not-found");
+    own.put(&path, &booking(1, 2)).if_match("\"1\"").await.expect(412);
+    let first = own.put(&path, &booking(1, 2)).await.expect(200);
+    assert_eq!(own.get(&path).await.expect(200).json(), first.json());
+    own.put(&path, &booking(2, 3)).if_match(first.header("etag")).await.expect(200);
+    own.put(&path, &booking(3, 4)).if_match(first.header("etag")).await.expect(412);
+
+    other.get(&path).await.problem(404, "not-found");
+    for revision in [1, 9] {
+        let refused = other.put(&path, &booking(revision, 5)).await.expect(403).json();
+        assert_eq!(refused["scopes"], json!(["desk:write"]));
+    }
+    let reader = client(&server, "reservations:read", &river).await;
+    assert_eq!(reader.get(&path).await.expect(200).json()["check_out"], day(23));
+    let desk = client(&server, "channel:write desk:write", &river).await;
+    desk.put(&path, &booking(3, 4)).await.expect(200);
+    assert_eq!(own.get(&path).await.expect(200).json()["check_out"], day(24));
+
+    // An export has the bookings of portals. An importer adds them, and revises none of others.
+    let importer = client(&server, "imports:write", &river).await;
+    let records = format!("{base}/export/reservations");
+    let mut record = admin.get(&records).await.expect(200).json()["items"][0].clone();
+    let result = importer.post(&records, &json!({"items": [record]})).await.expect(200).json();
+    assert_eq!(result["unchanged"], 1);
+    record["revision"] = json!(9);
+    importer.post(&records, &json!({"items": [record]})).await.expect(403);
+    record["reference"] = json!("A2");
+    let result = importer.post(&records, &json!({"items": [record]})).await.expect(200).json();
+    assert_eq!(result["created"], 1);
+    server.assert_invariants().await;
+}
