@@ -21,6 +21,8 @@ pub(super) async fn list(mut context: PageContext, fields: Fields) -> Result<Res
         before: fields.get("before").parse().ok(),
         only_open,
         limit: PAGE as u32 + 1,
+        filter: Default::default(),
+        before_updated_at: None,
     };
     let found = context.client().call(&desk.call, request).await?;
     let view = json!({
