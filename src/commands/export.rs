@@ -44,6 +44,11 @@ pub async fn run(arguments: Arguments) -> anyhow::Result<()> {
     }
     let progress = admin_client::progress::spinner("exporting");
     let mut export = Export { server, folder: &folder };
+    // These need a recent sign-in, so they do not wait for the long lists.
+    let originals = format!("{base}/export/invoices?limit=100");
+    let newest = export.server.get(&originals).await.context("exporting the invoices")?;
+    let hotel_line = export.server.download(&format!("{base}/export/hotel.jsonl")).await;
+    let hotel_line = hotel_line.context("exporting hotel.jsonl")?;
     export.write("property.json", format!("{property:#}\n").as_bytes())?;
     let staff: Value = export.server.get(&format!("{base}/staff")).await.context("exporting the staff")?;
     export.write("staff.json", format!("{staff:#}\n").as_bytes())?;
@@ -78,20 +83,17 @@ pub async fn run(arguments: Arguments) -> anyhow::Result<()> {
     for (name, path) in [
         ("calendar.jsonl", calendar(0)),
         ("calendar-past.jsonl", calendar(-CALENDAR_NIGHTS_MAX)),
-        ("invoice-originals.jsonl", format!("{base}/export/invoices?limit=100")),
         ("feeds.jsonl", format!("{base}/feeds")),
         ("reviews.jsonl", format!("/v1/hotels/{hotel}/reviews?limit=100")),
     ] {
         export.list(name, &path, |_| Ok(())).await?;
     }
-    for (name, path) in files
-        .into_iter()
-        .chain(photos)
-        .chain([("hotel.jsonl".to_owned(), format!("{base}/export/hotel.jsonl"))])
-    {
+    export.list_from("invoice-originals.jsonl", &originals, newest, |_| Ok(())).await?;
+    for (name, path) in files.into_iter().chain(photos) {
         let bytes = export.server.download(&path).await.with_context(|| format!("exporting {name}"))?;
         export.write(&name, &bytes)?;
     }
+    export.write("hotel.jsonl", &hotel_line)?;
     progress.finish_and_clear();
     if json {
         println!(
@@ -122,20 +124,32 @@ impl Export<'_> {
         &mut self,
         name: &str,
         path: &str,
+        each: impl FnMut(Value) -> anyhow::Result<()>,
+    ) -> anyhow::Result<u64> {
+        let first = self.server.get(path).await.with_context(|| format!("exporting {name}"))?;
+        self.list_from(name, path, first, each).await
+    }
+
+    /// The same for a list whose first `page` is read already.
+    async fn list_from(
+        &mut self,
+        name: &str,
+        path: &str,
+        mut page: Value,
         mut each: impl FnMut(Value) -> anyhow::Result<()>,
     ) -> anyhow::Result<u64> {
         let mut file =
             BufWriter::new(File::create(self.folder.join(name)).with_context(|| format!("writing {name}"))?);
-        let (mut count, mut next) = (0, Some(path.to_owned()));
-        while let Some(address) = next {
-            let mut page: Value =
-                self.server.get(&address).await.with_context(|| format!("exporting {name}"))?;
-            next = page["next_cursor"].as_str().map(|cursor| format!("{path}&cursor={cursor}"));
+        let mut count = 0;
+        loop {
             for item in page["items"].as_array_mut().map(std::mem::take).unwrap_or_default() {
                 writeln!(file, "{item}")?;
                 each(item)?;
                 count += 1;
             }
+            let Some(cursor) = page["next_cursor"].as_str() else { break };
+            let next = format!("{path}&cursor={cursor}");
+            page = self.server.get(&next).await.with_context(|| format!("exporting {name}"))?;
         }
         file.flush().with_context(|| format!("writing {name}"))?;
         Ok(count)

@@ -28,6 +28,7 @@ impl cluster_api::SecurityLog for SecurityLog {
         let kind = match export {
             Export::Created => SecurityKind::BackupCreated,
             Export::Downloaded => SecurityKind::BackupDownloaded,
+            Export::Deleted => SecurityKind::BackupDeleted,
         };
         let entry = RecordSecurityEntry::new(kind, by, Timestamp::wall_clock());
         let entry = RecordSecurityEntry { backup: backup.map(str::to_owned), ..entry };

@@ -22,6 +22,23 @@ fn create(bench: &Bench<Events>, types: &[EventType]) -> Endpoint {
         .unwrap()
 }
 
+#[test]
+fn new_endpoints_addresses_and_secrets_are_in_the_security_log() {
+    let bench = Bench::new(Events);
+    let endpoint = create(&bench, &[]).id;
+    let change = EndpointChange { url: Some("https://other.example/hooks".into()), ..Default::default() };
+    bench.call(&partner(), UpdateEndpoint { endpoint, expect: None, change }).unwrap();
+    bench.call(&partner(), RotateSecret { endpoint, key_generation: 0 }).unwrap();
+    let logged = bench.sent::<contracts::events::Events>().into_iter().map(|command| match command {
+        contracts::events::Command::RecordSecurityEntry(entry) => entry.kind.as_str(),
+        other => panic!("{other:?}"),
+    });
+    assert_eq!(
+        logged.collect::<Vec<_>>(),
+        ["webhook_endpoint.created", "webhook_endpoint.updated", "webhook_endpoint.secret_rotated"]
+    );
+}
+
 /// All events of the feed.
 fn feed(bench: &Bench<Events>) -> Vec<Event> {
     let all = FollowFeed { after: EventId::START, limit: 1000 };

@@ -202,3 +202,13 @@ fn staff_cannot_use_up_the_refunds_that_a_cancellation_needs() {
     assert_eq!(found.refunds.last().map(|refund| refund.amount.amount), Some(left));
     assert_invariants(&bench);
 }
+
+#[test]
+fn retrying_and_settling_a_refund_need_a_recent_sign_in() {
+    let (bench, clerk) = (bench(), staff(hotel()));
+    let payment = succeeded(&bench, 1, 1000);
+    let refund = cancelled(&bench, payment, 1000).expect("a refund");
+    settle(&bench, payment, refund, RefundStatus::Failed);
+    assert!(bench.needs_recent_sign_in(&clerk, RetryRefund { payment, refund }));
+    assert!(bench.needs_recent_sign_in(&clerk, SettleRefund { payment, refund, note: "In cash".into() }));
+}

@@ -20,6 +20,12 @@ fn put(name: &str, source: &str, expected_version: Option<u64>) -> PutTemplate {
     PutTemplate { name: name.into(), source: source.into(), expected_version }
 }
 
+#[test]
+fn changing_a_template_needs_a_recent_sign_in() {
+    let bench = Bench::new(Pdf);
+    assert!(bench.needs_recent_sign_in(&manager(), put("invoice", "Pay to another account", None)));
+}
+
 fn delete(name: &str, expected_version: Option<u64>) -> DeleteTemplate {
     DeleteTemplate { name: name.into(), expected_version }
 }

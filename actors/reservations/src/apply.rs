@@ -44,6 +44,7 @@ pub(crate) fn dispatch(turn: &mut Turn<'_, Reservations>, command: Command) -> R
         Command::EndAdmission(request) => admission::end_admission(turn, &request)?.into(),
         Command::Undo(request) => undo::undo(turn, &request)?.into(),
         Command::SetBankMode(request) => crate::going_live::set_bank_mode(turn, request).into(),
+        Command::BeginExport(request) => crate::hotel::export::begin(turn, &request)?.into(),
         Command::Reindex(_) => reindex::begin(turn).into(),
         Command::Configure(request) => configure::configure(turn, &request).into(),
         Command::PaymentAccepted(request) => payment::accepted(turn, request).into(),

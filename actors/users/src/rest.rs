@@ -481,7 +481,7 @@ impl Api {
 
     /// List accounts
     ///
-    /// Sorted by email address.
+    /// Sorted by email address. The first page needs a recent sign-in, and is in the security log.
     #[oai(path = "/users", method = "get", operation_id = "listUsers")]
     async fn list(
         &self,
@@ -496,6 +496,9 @@ impl Api {
         let cursors = self.cursors.of(&caller);
         let after: Option<String> = cursors.decode(&list, cursor.0)?;
         let call = &caller.call();
+        if after.is_none() {
+            self.client.call(call, contracts::users::BeginAccountList).await.map_err(failed)?;
+        }
         let read = |after: Option<String>| async move {
             let limit = Limit::MAX + 1;
             let found = self.client.call(call, ListAccounts { after, limit }).await?;

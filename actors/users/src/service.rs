@@ -142,7 +142,7 @@ impl Service for Users {
             Command::UpdateProfile(request) => apply::update_profile(turn, request).map(Reply::from),
             Command::ChangePassword(request) => apply::change_password(turn, request).map(Reply::from),
             Command::CloseAccount(request) => apply::close(turn, &request).map(Reply::from),
-            Command::SetRoles(request) => apply::set_roles(turn, request).map(Reply::from),
+            Command::SetRoles(request) => apply::set_roles(turn, apply::security_log::audit, request).map(Reply::from),
             Command::CreateAdministrator(request) => {
                 apply::create_administrator(turn, request).map(Reply::from)
             }
@@ -179,6 +179,10 @@ impl Service for Users {
             }
             Command::RecordExport(request) => {
                 apply::erase::record_export(turn, &request);
+                Ok(Reply::Done(()))
+            }
+            Command::BeginAccountList(_) => {
+                apply::security_log::record(turn, contracts::events::SecurityKind::AccountsListed, None);
                 Ok(Reply::Done(()))
             }
             Command::Erase(request) => apply::erase::erase(turn, request).map(Reply::from),

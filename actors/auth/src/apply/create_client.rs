@@ -7,7 +7,7 @@ use domain::HotelId;
 use domain::text::is_blank;
 use group::Turn;
 
-use super::record_client;
+use super::audit;
 use crate::limits::{HOTELS_MAX, NAME_CHARS_MAX, REDIRECTS_MAX};
 use crate::service::Auth;
 use crate::state::{CLIENTS, Client};
@@ -44,7 +44,7 @@ pub(crate) fn create_client(turn: &mut Turn<'_, Auth>, new: CreateClient) -> Res
     let random = turn.fresh_random();
     let id = new.id.unwrap_or_else(|| format!("cli_{random:032x}"));
     turn.put(&CLIENTS, &id, &client);
-    record_client(turn, SecurityKind::ClientCreated, &id);
+    audit(turn, SecurityKind::ClientCreated, Some(&id));
     Ok(client.profile(&id, turn.now()))
 }
 

@@ -2,8 +2,10 @@
 //! lifecycle, and their ids distinguish them.
 
 use contracts::auth::{InstallKey, KeyGenerated, Refusal, SealedKey, WithdrawKey};
+use contracts::events::SecurityKind;
 use group::{Tree, Turn};
 
+use super::audit;
 use crate::Effect;
 use crate::limits::{KEY_NOTICE_SECS, KEY_SECS, REVOCATION_SECS};
 use crate::service::{Auth, Timer};
@@ -46,6 +48,7 @@ pub(crate) fn rotate(turn: &mut Turn<'_, Auth>) -> Result<(), Refusal> {
             turn.effect(EFFECT_KEY, &effect);
         }
     }
+    audit(turn, SecurityKind::SigningKeyRotated, None);
     Ok(())
 }
 
@@ -60,6 +63,7 @@ pub(crate) fn withdraw(turn: &mut Turn<'_, Auth>, WithdrawKey { id }: &WithdrawK
         return Err(Refusal::LastKey);
     }
     turn.remove(tree, id);
+    audit(turn, SecurityKind::SigningKeyWithdrawn, None);
     Ok(())
 }
 

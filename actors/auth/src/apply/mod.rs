@@ -69,7 +69,14 @@ fn revoke(turn: &mut Turn<'_, Auth>, kind: u8, id: String, epoch: u32, until: Ti
     turn.schedule(until, Timer::ForgetRevoked(kind, id));
 }
 
-/// Adds the caller's change of a client to the security log.
+/// Adds the caller's sensitive action to the security log.
+fn audit(turn: &mut Turn<'_, Auth>, kind: SecurityKind, client_id: Option<&str>) {
+    let entry = RecordSecurityEntry::new(kind, turn.caller(), turn.now());
+    let entry = RecordSecurityEntry { client_id: client_id.map(str::to_owned), ..entry };
+    turn.audit(entry.key(), entry);
+}
+
+/// Adds the caller's revocation of a client to the security log. It gives no rights, so any sign-in will do.
 fn record_client(turn: &mut Turn<'_, Auth>, kind: SecurityKind, client_id: &str) {
     record(turn, RecordSecurityEntry::new(kind, turn.caller(), turn.now()), client_id);
 }

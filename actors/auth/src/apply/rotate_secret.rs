@@ -5,7 +5,7 @@ use contracts::auth::{ClientKind, ClientProfile, InvalidField, Refusal, RotateCl
 use contracts::events::SecurityKind;
 use group::Turn;
 
-use super::record_client;
+use super::audit;
 use crate::limits::SECRET_OVERLAP_SECS_MAX;
 use crate::service::Auth;
 use crate::state::{CLIENTS, PreviousSecret};
@@ -32,7 +32,7 @@ pub(crate) fn rotate_secret(
             client.secret_hash.filter(|_| overlap_secs > 0).map(|hash| PreviousSecret { hash, until });
         client.secret_hash = Some(secret_hash);
         turn.put(&CLIENTS, &id, &client);
-        record_client(turn, SecurityKind::ClientSecretRotated, &id);
+        audit(turn, SecurityKind::ClientSecretRotated, Some(&id));
     }
     Ok(client.profile(&id, turn.now()))
 }

@@ -6,7 +6,7 @@ use group::Turn;
 
 use super::create_client::check;
 use super::revoke::withdraw_rights;
-use super::{is_last_operator, record_client};
+use super::{is_last_operator, audit};
 use crate::scopes;
 use crate::service::Auth;
 use crate::state::{CLIENTS, Client};
@@ -54,9 +54,9 @@ pub(crate) fn update_client(
         changed.epoch += 1;
         withdraw_rights(turn, &id, &changed);
     }
-    turn.put(&CLIENTS, &id, &changed);
     if changed != client {
-        record_client(turn, SecurityKind::ClientUpdated, &id);
+        turn.put(&CLIENTS, &id, &changed);
+        audit(turn, SecurityKind::ClientUpdated, Some(&id));
     }
     Ok(changed.profile(&id, turn.now()))
 }

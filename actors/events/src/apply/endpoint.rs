@@ -1,8 +1,8 @@
 //! Creates, changes and deletes webhook endpoints.
 
 use contracts::events::{
-    CreateEndpoint, DeleteEndpoint, DisabledBy, Endpoint, EndpointStatus, InvalidField, Refusal,
-    RotateSecret, UpdateEndpoint, Viewer,
+    CreateEndpoint, DeleteEndpoint, DisabledBy, Endpoint, EndpointStatus, InvalidField, RecordSecurityEntry, Refusal,
+    RotateSecret, SecurityKind, UpdateEndpoint, Viewer,
 };
 use contracts::users::check_email;
 use domain::{EndpointId, EventId};
@@ -46,6 +46,7 @@ pub(super) fn create(turn: &mut T<'_>, request: CreateEndpoint) -> Result<Box<En
         Reader { until, state: ReaderState::Idle, published: false, timer: None, failing_since: None };
     turn.put(&READERS, &id, &reader);
     turn.put(&ENDPOINTS, &id, &EndpointRow { viewer, endpoint: endpoint.clone() });
+    audit(turn, SecurityKind::EndpointCreated);
     Ok(Box::new(endpoint))
 }
 
@@ -75,6 +76,7 @@ pub(super) fn update(turn: &mut T<'_>, request: UpdateEndpoint) -> Result<Box<En
     }
     let mut reader = round::settled(turn, turn.get(&READERS, &id).expect("each endpoint has a position"));
     let endpoint = save(turn, EndpointRow { endpoint, ..row });
+    audit(turn, SecurityKind::EndpointUpdated);
     match (was_enabled, endpoint.status) {
         // With the events since it was disabled.
         (false, EndpointStatus::Enabled) => {
@@ -104,6 +106,7 @@ pub(super) fn rotate_secret(turn: &mut T<'_>, request: &RotateSecret) -> Result<
     row.endpoint.previous_key_generation = row.endpoint.key_generation;
     row.endpoint.key_generation = request.key_generation;
     row.endpoint.previous_key_until = Some(turn.now().plus_secs(limits::PREVIOUS_KEY_SECS));
+    audit(turn, SecurityKind::EndpointSecretRotated);
     Ok(save(turn, row))
 }
 
@@ -144,6 +147,13 @@ pub(super) fn owned(turn: &T<'_>, viewer: &Viewer) -> Vec<EndpointRow> {
     let found = turn.scan(&AUDIENCES, &(audience,), usize::MAX).into_iter();
     let rows = found.filter_map(|((_, id), ())| turn.get(&ENDPOINTS, &id));
     rows.filter(|row| row.viewer.subject == viewer.subject).collect()
+}
+
+/// An endpoint takes its owner's events to any address, and has a secret.
+fn audit(turn: &mut T<'_>, kind: SecurityKind) {
+    let client_id = Some(turn.caller().client_id.clone());
+    let entry = RecordSecurityEntry { client_id, ..RecordSecurityEntry::new(kind, turn.caller(), turn.now()) };
+    turn.audit(entry.key(), entry);
 }
 
 /// Writes a changed endpoint as its next version.

@@ -31,7 +31,7 @@ struct SecurityEntry {
     user_id: Option<String>,
     /// The OAuth client that it concerns; for a sign-in, the app or the website
     client_id: Option<String>,
-    /// The hotel of a role, an invitation, bank details, or money
+    /// The hotel of a role, an invitation, an export, bank details, or money
     hotel_id: Option<String>,
     /// The role that was granted, revoked or offered
     role: Option<String>,

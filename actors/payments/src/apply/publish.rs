@@ -4,7 +4,7 @@ use contracts::events::{
     Change, EventObject, EventType, PaymentChange, Publish, RecordSecurityEntry, RefundChange, SecurityKind,
 };
 use contracts::payments::{PaymentStatus, RefundStatus};
-use domain::ReservationId;
+use domain::{RefundId, ReservationId};
 
 use super::T;
 use crate::state::{PAYMENTS, Record, RefundRow};
@@ -22,9 +22,7 @@ pub(super) fn publish(turn: &mut T<'_>, record: &Record) {
         payment.map(|kind| of_payment(kind, record, reservation)).into_iter().collect();
     for refund in &record.refunds {
         if refund_before(refund).is_none() {
-            let entry = RecordSecurityEntry::new(SecurityKind::RefundCreated, turn.caller(), turn.now());
-            let ids = Some((record.id, refund.id));
-            turn.emit(record.id.0, RecordSecurityEntry { refund: ids, hotel: record.hotel(), ..entry });
+            audit(turn, SecurityKind::RefundCreated, record, refund.id);
         }
         let kinds = refund_events(refund_before(refund), refund.status);
         changes.extend(
@@ -34,6 +32,13 @@ pub(super) fn publish(turn: &mut T<'_>, record: &Record) {
     if !changes.is_empty() {
         turn.emit(record.id.0, Publish { changes, at: turn.now() });
     }
+}
+
+/// Adds money that goes out to the security log.
+pub(super) fn audit(turn: &mut T<'_>, kind: SecurityKind, record: &Record, refund: RefundId) {
+    let entry = RecordSecurityEntry::new(kind, turn.caller(), turn.now());
+    let refund = Some((record.id, refund));
+    turn.audit(record.id.0, RecordSecurityEntry { refund, hotel: record.hotel(), ..entry });
 }
 
 fn payment_event(before: Option<PaymentStatus>, now: PaymentStatus) -> Option<EventType> {

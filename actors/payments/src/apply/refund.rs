@@ -1,5 +1,6 @@
 //! Refunds: requested by reservations or by staff.
 
+use contracts::events::SecurityKind;
 use contracts::payments::{
     InvalidField, RefundPayment, RefundReason, RefundStatus, RefundSums, Refusal, RequestRefund, RetryRefund,
     SettleRefund,
@@ -139,6 +140,7 @@ pub(super) fn settle_refund(turn: &mut T<'_>, request: SettleRefund) -> Result<(
         row.settled_otherwise = Some(note);
     }
     record.record(now, TimelineEvent::RefundSettledOtherwise { amount });
+    super::publish::audit(turn, SecurityKind::RefundSettled, &record, refund);
     credit_note::issue_if_due(turn, &mut record, refund);
     save(turn, &record);
     turn.emit(record.reservation.0, changed(&record, refund, amount, RefundStatus::Succeeded));

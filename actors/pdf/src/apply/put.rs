@@ -1,5 +1,6 @@
 //! Stores a template, new or as a replacement. The sender has checked it: see [`PutTemplate`].
 
+use contracts::events::{RecordSecurityEntry, SecurityKind};
 use contracts::pdf::{Excess, PutTemplate, Refusal, SOURCE_BYTES_MAX, StoredTemplate, TEMPLATES_MAX};
 use group::Turn;
 
@@ -36,6 +37,8 @@ pub(crate) fn put(
             turn.put(&LAST_VERSION, &0, &version);
             turn.put(&TEMPLATES, &name, &kept);
             turn.put(&SOURCES, &name, &source);
+            let entry = RecordSecurityEntry::new(SecurityKind::TemplateChanged, turn.caller(), turn.now());
+            turn.audit(entry.key(), entry);
             kept
         }
     };

@@ -152,7 +152,7 @@ fn at(line: Option<u32>) -> String {
 /// The sender has checked the template with [`CheckTemplate`]: whether one can be used depends on the version of the template
 /// engine, and a turn may not. Documents of a template that cannot be used are refused.
 #[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize, Request)]
-#[request(reply = StoredTemplate, route = Route::SINGLE, access = Access::scopes(&[scope::TEMPLATES_MANAGE]))]
+#[request(reply = StoredTemplate, route = Route::SINGLE, access = Access::scopes(&[scope::TEMPLATES_MANAGE]).sensitive())]
 pub struct PutTemplate {
     /// Lower-case letters, digits, `-` and `_`; begins with a letter.
     pub name: String,
@@ -176,7 +176,7 @@ pub struct StoredTemplate {
 #[request(
     reply = StoredTemplate,
     route = Route::SINGLE,
-    access = Access::scopes(&[scope::TEMPLATES_MANAGE]),
+    access = Access::scopes(&[scope::TEMPLATES_MANAGE]).sensitive(),
     since = 2,
 )]
 pub struct PutTrimmedTemplate(pub PutTemplate);

@@ -115,7 +115,7 @@ pub use owner::Owner;
 pub use payment::{GetPayable, OpenPayment, PaymentAccepted, PaymentFailed, PaymentSucceeded, RefundChanged};
 pub use policy::{BookedDiscounts, FeeStep, Policy, Share};
 pub use privacy::{
-    EraseGuest, ErasureCause, ErasureObstacle, FindGuestReservations, GuestReservation, ListPastRetention,
+    BeginExport, EraseGuest, ErasureCause, ErasureObstacle, FindGuestReservations, GuestReservation, ListPastRetention,
     RequestVacuum,
 };
 pub use reconciliation::{
@@ -239,6 +239,7 @@ protocol::contract! {
         ChargePostponed,
         ReconcileMark,
         Reindex,
+        BeginExport,
     }
 
     /// The replies to commands.

@@ -301,6 +301,11 @@ impl std::fmt::Debug for HashPassword {
     }
 }
 
+/// Writes to the security log that all accounts are read, before the first page of [`ListAccounts`].
+#[derive(Debug, Clone, PartialEq, Serialize, Deserialize, Request)]
+#[request(reply = (), route = Route::SINGLE, access = crate::any_of!(CLUSTER_READ).sensitive())]
+pub struct BeginAccountList;
+
 /// Lists accounts by email address.
 #[derive(Debug, Clone, PartialEq, Serialize, Deserialize, Request)]
 #[request(
@@ -392,6 +397,7 @@ protocol::contract! {
         RecordExport,
         Erase,
         ApplyRetention,
+        BeginAccountList,
     }
 
     /// Replies to commands, stored by position.

@@ -12,6 +12,11 @@ const securityKinds = {
   "settings.changed": "Settings changed", "recovery_file.downloaded": "Recovery file downloaded",
   "backup.downloaded": "Backup downloaded", "personal_data.exported": "Personal data exported", "personal_data.erased": "Personal data erased",
   "refund.created": "Refund", "card.charged": "Saved card charged",
+  "credit.granted": "Credit granted", "bank_details.changed": "Bank details changed", "second_factor.reset": "Factors reset",
+  "refund.settled": "Refund paid another way", "hotel.exported": "Hotel exported", "accounts.listed": "Accounts listed",
+  "backup.deleted": "Backup deleted", "signing_key.rotated": "Signing keys rotated", "signing_key.withdrawn": "Signing key withdrawn",
+  "webhook_endpoint.created": "Webhook endpoint created", "webhook_endpoint.updated": "Webhook endpoint updated", "webhook_endpoint.secret_rotated": "Webhook secret rotated",
+  "template.changed": "Template changed", "settings.tested": "Settings tested", "inbox.read": "Inbox read",
 };
 
 /** The email address of each account that was shown, as a promise. A closed account has none. */

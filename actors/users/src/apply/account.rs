@@ -9,7 +9,7 @@ use domain::UserId;
 use group::Turn;
 
 use super::erase::remember;
-use super::security_log::{record_own, record_roles};
+use super::security_log::{Log, record_own, record_roles};
 use super::staff::withdraw_invitations;
 use super::{
     check_hash, check_language, check_version, notify, open_account, own_account, passkey, publish,
@@ -88,7 +88,7 @@ pub(super) fn empty(turn: &mut Turn<'_, Users>, user: UserId, mut account: Accou
 }
 
 /// Sets the roles and ends the user's sessions, so that new tokens contain the new roles.
-pub(crate) fn set_roles(turn: &mut Turn<'_, Users>, request: SetRoles) -> Result<Account, Refusal> {
+pub(crate) fn set_roles(turn: &mut Turn<'_, Users>, log: Log, request: SetRoles) -> Result<Account, Refusal> {
     let SetRoles { email, mut roles, kept_hotels } = request;
     let user = turn.get(&ADDRESSES, &address_key(&email)).ok_or(Refusal::NoSuchUser)?;
     let mut account = open_account(turn, user)?;
@@ -105,15 +105,15 @@ pub(crate) fn set_roles(turn: &mut Turn<'_, Users>, request: SetRoles) -> Result
     // No writes above this line, no refusals below it.
     if account.roles != roles {
         account.roles = roles;
-        roles_changed(turn, user, &mut account);
+        roles_changed(turn, log, user, &mut account);
     }
     Ok(account.account(user))
 }
 
 /// Saves an account with new roles, signs the user out, and notifies them.
-pub(super) fn roles_changed(turn: &mut Turn<'_, Users>, user: UserId, account: &mut AccountRecord) {
+pub(super) fn roles_changed(turn: &mut Turn<'_, Users>, log: Log, user: UserId, account: &mut AccountRecord) {
     let before = turn.get(&ACCOUNTS, &user).map(|stored| stored.roles).unwrap_or_default();
-    record_roles(turn, user, &before, &account.roles);
+    record_roles(turn, log, user, &before, &account.roles);
     account.next_version(turn.now());
     revoke_sessions(turn, user, account);
     save(turn, user, account);

@@ -7,7 +7,7 @@ use group::Turn;
 use protocol::Slot;
 
 use super::register::new_account;
-use super::security_log::record_roles;
+use super::security_log::{emit, record_roles};
 use super::{check_hash, publish, save};
 use crate::service::Users;
 use crate::state::{ADDRESSES, HAD_ADMINISTRATOR, address_key};
@@ -31,6 +31,6 @@ pub(crate) fn create_administrator(
     turn.put(&ADDRESSES, &address_key(&email), &user);
     save(turn, user, &account);
     publish(turn, user, EventType::UserCreated);
-    record_roles(turn, user, &Roles::default(), &account.roles);
+    record_roles(turn, emit, user, &Roles::default(), &account.roles);
     Ok(Some(account.account(user)))
 }

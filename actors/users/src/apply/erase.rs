@@ -20,7 +20,7 @@ const EXPIRED_MAX: usize = 1000;
 pub(crate) fn record_export(turn: &mut Turn<'_, Users>, request: &RecordExport) {
     let entry = RecordSecurityEntry::new(SecurityKind::PersonalDataExported, turn.caller(), turn.now());
     let entry = entry.about(request.account);
-    turn.emit(entry.key(), entry);
+    turn.audit(entry.key(), entry);
 }
 
 pub(crate) fn erase(turn: &mut Turn<'_, Users>, request: Erase) -> Result<(), Refusal> {
@@ -40,7 +40,7 @@ pub(crate) fn erase(turn: &mut Turn<'_, Users>, request: Erase) -> Result<(), Re
         None => RecordSecurityEntry::new(SecurityKind::PersonalDataErased, caller, turn.now()).about(account),
     };
     // No writes above this line, no refusals below it.
-    turn.emit(entry.key(), entry);
+    turn.audit(entry.key(), entry);
     for (hotel, reservation) in reservations {
         turn.emit(
             reservation.0,

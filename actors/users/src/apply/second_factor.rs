@@ -52,6 +52,7 @@ pub(crate) fn reset(turn: &mut Turn<'_, Users>, request: &ResetSecondFactor) -> 
     let had_app = account.second_factor.take().is_some();
     revoke_sessions(turn, user, &mut account);
     save(turn, user, &account);
+    record(turn, SecurityKind::SecondFactorsReset, Some(user));
     if passkey::remove_all(turn, user) {
         notify(turn, user, &account.email, Notice::PasskeyRemoved);
         record(turn, SecurityKind::PasskeyRemoved, Some(user));

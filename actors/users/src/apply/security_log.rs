@@ -8,6 +8,9 @@ use protocol::Principal;
 
 use crate::service::Users;
 
+/// How an entry is written: [`audit`] or [`emit`].
+pub(crate) type Log = fn(&mut Turn<'_, Users>, RecordSecurityEntry);
+
 pub(crate) fn failed_sign_in(turn: &mut Turn<'_, Users>, request: &RecordFailedSignIn) {
     let kind = match request.step {
         FailedSignIn::PasswordOrPasskey => SecurityKind::SignInFailed,
@@ -17,9 +20,9 @@ pub(crate) fn failed_sign_in(turn: &mut Turn<'_, Users>, request: &RecordFailedS
     emit(turn, RecordSecurityEntry::new(kind, &Principal::anonymous(), turn.now()).about(request.user));
 }
 
-/// Records an action of the caller.
-pub(super) fn record(turn: &mut Turn<'_, Users>, kind: SecurityKind, user: Option<UserId>) {
-    emit(turn, RecordSecurityEntry::new(kind, turn.caller(), turn.now()).about(user));
+/// Records a sensitive action of the caller.
+pub(crate) fn record(turn: &mut Turn<'_, Users>, kind: SecurityKind, user: Option<UserId>) {
+    audit(turn, RecordSecurityEntry::new(kind, turn.caller(), turn.now()).about(user));
 }
 
 /// Records an action of a user on their own account.
@@ -30,22 +33,23 @@ pub(super) fn record_own(turn: &mut Turn<'_, Users>, kind: SecurityKind, user: U
 /// Records an action of the caller that concerns a role.
 pub(super) fn record_role(
     turn: &mut Turn<'_, Users>,
+    log: Log,
     kind: SecurityKind,
     user: Option<UserId>,
     (role, hotel): (LoggedRole, Option<HotelId>),
 ) {
     let entry = RecordSecurityEntry::new(kind, turn.caller(), turn.now()).about(user);
-    emit(turn, RecordSecurityEntry { role: Some(role), hotel, ..entry });
+    log(turn, RecordSecurityEntry { role: Some(role), hotel, ..entry });
 }
 
 /// Records each role that an account has lost or gained.
-pub(super) fn record_roles(turn: &mut Turn<'_, Users>, user: UserId, before: &Roles, after: &Roles) {
+pub(super) fn record_roles(turn: &mut Turn<'_, Users>, log: Log, user: UserId, before: &Roles, after: &Roles) {
     let (before, after) = (listed(before), listed(after));
     for (kind, these, others) in
         [(SecurityKind::RoleRevoked, &before, &after), (SecurityKind::RoleGranted, &after, &before)]
     {
         for role in these.iter().filter(|role| !others.contains(role)) {
-            record_role(turn, kind, Some(user), *role);
+            record_role(turn, log, kind, Some(user), *role);
         }
     }
 }
@@ -57,6 +61,12 @@ fn listed(roles: &Roles) -> Vec<(LoggedRole, Option<HotelId>)> {
     general.chain(roles.hotels.iter().map(|(hotel, role)| (LoggedRole::Staff(*role), Some(*hotel)))).collect()
 }
 
-fn emit(turn: &mut Turn<'_, Users>, entry: RecordSecurityEntry) {
+/// For sensitive commands.
+pub(crate) fn audit(turn: &mut Turn<'_, Users>, entry: RecordSecurityEntry) {
+    turn.audit(entry.key(), entry);
+}
+
+/// For actions that need no recent sign-in.
+pub(super) fn emit(turn: &mut Turn<'_, Users>, entry: RecordSecurityEntry) {
     turn.emit(entry.key(), entry);
 }

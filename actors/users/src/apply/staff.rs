@@ -12,7 +12,7 @@ use domain::{HotelId, UserId};
 use group::Turn;
 
 use super::account::roles_changed;
-use super::security_log::record_role;
+use super::security_log::{audit, emit, record_role};
 use super::{notify, open_account, own_account, set_roles};
 use crate::service::{Notice, Users};
 use crate::state::{INVITATIONS, address_key, user_of};
@@ -46,7 +46,7 @@ pub(crate) fn invite(turn: &mut Turn<'_, Users>, request: &InviteStaff) -> Resul
     turn.put(&INVITATIONS, &(key, hotel), &invitation);
     notify(turn, UserId(hotel.0), email, Notice::Invited { hotel });
     // The log names no account, because the address may have none. Whoever accepts gets an entry for the role.
-    record_role(turn, SecurityKind::InvitationCreated, None, (LoggedRole::Staff(request.role), Some(hotel)));
+    record_role(turn, audit, SecurityKind::InvitationCreated, None, (LoggedRole::Staff(request.role), Some(hotel)));
     Ok(())
 }
 
@@ -59,7 +59,7 @@ pub(crate) fn remove(turn: &mut Turn<'_, Users>, request: &RemoveStaff) -> Resul
     }
     let mut account = open_account(turn, user)?;
     if account.roles.hotels.remove(&hotel).is_some() {
-        roles_changed(turn, user, &mut account);
+        roles_changed(turn, audit, user, &mut account);
     }
     Ok(())
 }
@@ -76,7 +76,7 @@ pub(crate) fn set_role(turn: &mut Turn<'_, Users>, request: &SetStaffRole) -> Re
     let present = account.roles.hotels.get_mut(&hotel).ok_or(Refusal::NoSuchUser)?;
     // No writes above this line, no refusals below it.
     if std::mem::replace(present, role) != role {
-        roles_changed(turn, user, &mut account);
+        roles_changed(turn, audit, user, &mut account);
     }
     Ok(())
 }
@@ -123,7 +123,8 @@ pub(crate) fn accept(turn: &mut Turn<'_, Users>) -> Result<(), Refusal> {
     for ((_, hotel), invitation) in valid {
         roles.hotels.entry(*hotel).or_insert(invitation.role);
     }
-    set_roles(turn, SetRoles { email: account.email, roles, kept_hotels: Vec::new() })?;
+    // Any sign-in will do: the new roles end all sessions of the account.
+    set_roles(turn, emit, SetRoles { email: account.email, roles, kept_hotels: Vec::new() })?;
     for ((_, hotel), _) in &found {
         turn.remove(&INVITATIONS, &(key.clone(), *hotel));
     }
@@ -134,6 +135,7 @@ fn revoke(turn: &mut Turn<'_, Users>, key: &(String, HotelId), invitation: &Invi
     turn.remove(&INVITATIONS, key);
     record_role(
         turn,
+        emit,
         SecurityKind::InvitationRevoked,
         None,
         (LoggedRole::Staff(invitation.role), Some(key.1)),

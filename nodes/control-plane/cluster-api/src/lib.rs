@@ -99,7 +99,7 @@ pub struct Dependencies {
 
 /// The security log, which a service keeps.
 pub trait SecurityLog: Send + Sync {
-    /// Records that `by` creates or downloads a backup. `backup` is its id, unless the archive is only streamed.
+    /// Records that `by` creates, downloads or deletes a backup. `backup` is its id, unless the archive is only streamed.
     ///
     /// # Errors
     /// The reason why the entry may be missing.
@@ -116,6 +116,7 @@ pub trait SecurityLog: Send + Sync {
 pub enum Export {
     Created,
     Downloaded,
+    Deleted,
 }
 
 /// Makes this instance of the store the one that acts on the bank and sends mail, or returns why it could not.

@@ -1,5 +1,6 @@
 //! Integration tests of `group`.
 
+mod audit;
 mod checkpoint;
 mod clock;
 mod failover;

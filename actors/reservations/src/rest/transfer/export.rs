@@ -2,7 +2,7 @@
 
 use api_types::scope;
 use contracts::reservations::{
-    GetInvoice, ImportInvoices, InvoiceOriginal, InvoiceStatus, ListBy, ListInvoices, ListReservations,
+    BeginExport, GetInvoice, ImportInvoices, InvoiceOriginal, InvoiceStatus, ListBy, ListInvoices, ListReservations,
     ListRooms, PreviewRecording, RecordOutcome, RecordReservations, merge_pages,
 };
 use data_encoding::BASE64;
@@ -60,7 +60,7 @@ struct InvoiceRecords {
 impl Api {
     /// Export a property
     ///
-    /// One line for `auberge import hotels`. Its invoices continue after the last number here.
+    /// One line for `auberge import hotels`. Its invoices continue after the last number here. It needs a recent sign-in, and is in the security log.
     #[oai(path = "/properties/:hotel_id/export/hotel.jsonl", method = "get", operation_id = "exportProperty")]
     async fn hotel(
         &self,
@@ -69,6 +69,7 @@ impl Api {
         hotel_id: Path<String>,
     ) -> Result<JsonLines, ApiError> {
         let mut hotel = self.0.hotel(&caller.call(), api_types::id_in_path(&hotel_id)?).await?;
+        self.0.call(&caller.call(), BeginExport { hotel: hotel.id }).await?;
         let last = self
             .0
             .call(&caller.call(), ListInvoices { hotel: hotel.id, before: None, only_open: false, limit: 1 })
@@ -83,7 +84,8 @@ impl Api {
 
     /// Export reservations
     ///
-    /// All that were confirmed, by check-in date, with their guests, charges, payments and notes.
+    /// All that were confirmed, by check-in date, with their guests, charges, payments and notes. The first page needs a recent sign-in, and
+    /// is in the security log.
     #[oai(
         path = "/properties/:hotel_id/export/reservations",
         method = "get",
@@ -99,6 +101,9 @@ impl Api {
     ) -> Result<Json<Page<ReservationRecord>>, ApiError> {
         let (call, cursors) = (caller.call(), self.0.cursors.of(&caller));
         let hotel = self.0.hotel(&call, api_types::id_in_path(&hotel_id)?).await?;
+        if cursor.0.is_none() {
+            self.0.call(&call, BeginExport { hotel: hotel.id }).await?;
+        }
         let list = ("exportReservations", hotel.id);
         let request = ListReservations {
             by: ListBy::Hotel(hotel.id),
@@ -163,7 +168,8 @@ impl Api {
 
     /// Export invoices
     ///
-    /// With their credit notes, the newest first, in the form that an import takes over unchanged.
+    /// With their credit notes, the newest first, in the form that an import takes over unchanged. The first page needs a recent
+    /// sign-in, and is in the security log.
     #[oai(path = "/properties/:hotel_id/export/invoices", method = "get", operation_id = "exportInvoices")]
     async fn invoices(
         &self,
@@ -174,6 +180,9 @@ impl Api {
         cursor: Parameter<Option<Cursor>>,
     ) -> Result<Json<Page<InvoiceRecord>>, ApiError> {
         let (hotel, cursors) = (api_types::id_in_path(&hotel_id)?, self.0.cursors.of(&caller));
+        if cursor.0.is_none() {
+            self.0.call(&caller.call(), BeginExport { hotel }).await?;
+        }
         let (list, wanted) = (("exportInvoices", hotel), limit.0.get() as u32 + 1);
         let request =
             ListInvoices { hotel, before: cursors.decode(&list, cursor.0)?, only_open: false, limit: wanted };

@@ -36,12 +36,12 @@ pub struct InstallKey(pub SealedKey);
 
 /// Requests a new signing key. The leader generates it.
 #[derive(Debug, Clone, PartialEq, Serialize, Deserialize, Request)]
-#[request(reply = (), route = Route::SINGLE, access = Access::scopes(&[scope::CLUSTER_MANAGE]))]
+#[request(reply = (), route = Route::SINGLE, access = Access::scopes(&[scope::CLUSTER_MANAGE]).sensitive())]
 pub struct RotateKeys;
 
 /// Withdraws a key: all tokens that it signed become invalid. Refused for the only active key.
 #[derive(Debug, Clone, PartialEq, Serialize, Deserialize, Request)]
-#[request(reply = (), route = Route::SINGLE, access = Access::scopes(&[scope::CLUSTER_MANAGE]))]
+#[request(reply = (), route = Route::SINGLE, access = Access::scopes(&[scope::CLUSTER_MANAGE]).sensitive())]
 pub struct WithdrawKey {
     /// `k4.pid.…`.
     pub id: String,

@@ -55,7 +55,7 @@ pub enum DisabledBy {
 
 /// Creates an endpoint for the calling OAuth client. The API has checked the URL.
 #[derive(Clone, PartialEq, Eq, Serialize, Deserialize, Request)]
-#[request(reply = Box<Endpoint>, route = Route::SINGLE, access = READERS)]
+#[request(reply = Box<Endpoint>, route = Route::SINGLE, access = READERS.sensitive())]
 pub struct CreateEndpoint {
     pub url: String,
     pub email: String,
@@ -74,7 +74,7 @@ impl std::fmt::Debug for CreateEndpoint {
 
 /// Changes an endpoint.
 #[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize, Request)]
-#[request(reply = Box<Endpoint>, route = Route::SINGLE, access = READERS)]
+#[request(reply = Box<Endpoint>, route = Route::SINGLE, access = READERS.sensitive())]
 pub struct UpdateEndpoint {
     pub endpoint: EndpointId,
     /// The version that the caller has read.
@@ -111,7 +111,7 @@ pub struct DeleteEndpoint {
 
 /// Replaces the key of an endpoint's signatures. Both keys sign for a day.
 #[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize, Request)]
-#[request(reply = Box<Endpoint>, route = Route::SINGLE, access = READERS)]
+#[request(reply = Box<Endpoint>, route = Route::SINGLE, access = READERS.sensitive())]
 pub struct RotateSecret {
     pub endpoint: EndpointId,
     /// See [`Endpoint::key_generation`].

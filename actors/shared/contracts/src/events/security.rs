@@ -69,6 +69,26 @@ kinds! {
     /// Staff has lowered the charges of a booking below its payments: by a cancellation, a change, a discount or a reversal.
     CreditGranted = "credit.granted",
     BankDetailsChanged = "bank_details.changed",
+    /// An operator removed all factors of an account, and ended its sessions.
+    SecondFactorsReset = "second_factor.reset",
+    /// Staff has paid a failed refund in another way.
+    RefundSettled = "refund.settled",
+    /// A part of a hotel's export was begun: its details, its reservations or its invoices.
+    HotelExported = "hotel.exported",
+    /// The first page of all accounts was read.
+    AccountsListed = "accounts.listed",
+    BackupDeleted = "backup.deleted",
+    SigningKeyRotated = "signing_key.rotated",
+    SigningKeyWithdrawn = "signing_key.withdrawn",
+    EndpointCreated = "webhook_endpoint.created",
+    EndpointUpdated = "webhook_endpoint.updated",
+    EndpointSecretRotated = "webhook_endpoint.secret_rotated",
+    /// A template can show any bank account on an invoice, and send a booking's link anywhere.
+    TemplateChanged = "template.changed",
+    /// The server connected to a mail server, a bank or a target of backups that was entered in the browser.
+    SettingsTested = "settings.tested",
+    /// The mails that were written to files were listed, or one was opened.
+    InboxRead = "inbox.read",
 }
 
 /// The role in an entry about a role or an invitation.
@@ -86,7 +106,7 @@ pub enum LoggedRole {
 #[request(
     reply = (),
     route = Route::SINGLE,
-    access = Access::services(&["auth", "cluster", "payments", "reservations", "users"]),
+    access = Access::services(&["auth", "cluster", "events", "payments", "pdf", "reservations", "users"]),
 )]
 pub struct RecordSecurityEntry {
     pub kind: SecurityKind,

@@ -114,7 +114,7 @@ pub struct RequestRefund {
 #[request(
     reply = RefundId,
     route = Route::Slot(self.payment.slot()),
-    access = crate::any_of!(REFUNDS_WRITE, CLUSTER_MANAGE),
+    access = crate::any_of!(REFUNDS_WRITE, CLUSTER_MANAGE).sensitive(),
 )]
 pub struct RetryRefund {
     pub payment: PaymentId,

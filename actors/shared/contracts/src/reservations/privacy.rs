@@ -80,6 +80,14 @@ pub struct RequestVacuum {
     pub slot: Slot,
 }
 
+/// Writes an export of a hotel to the security log, before its first page is read. The cursor then stands for the permission, so that
+/// a long export outlasts the recent sign-in.
+#[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize, Request)]
+#[request(reply = (), route = Route::Slot(self.hotel.slot()), access = crate::any_of!(EXPORTS_READ).sensitive())]
+pub struct BeginExport {
+    pub hotel: HotelId,
+}
+
 impl Reservation {
     /// Whether it has documents with a buyer's address. Tax law has them kept unchanged.
     pub fn has_invoice(&self) -> bool {

@@ -114,6 +114,10 @@ impl BackupsApi {
             return Err(no_such_backup());
         }
         context.record(&caller, &backup_id.0, Operation::BackupDeleted);
+        // Afterwards, and without failing: on a full disk, the security log needs the space that this frees.
+        if let Err(why) = context.security_log.record(&by, Export::Deleted, Some(&backup_id.0)).await {
+            tracing::warn!(why, "the deletion of a backup is not in the security log");
+        }
         Ok(NoContent)
     }
 

@@ -1,5 +1,7 @@
 //! Applying log entries.
 
+use std::sync::atomic::Ordering;
+
 use protocol::codec::DecodeError;
 use protocol::{Contract, Principal, Timestamp, codec};
 use store::{Batch, Row};
@@ -167,7 +169,17 @@ impl<S: Service> Engine<S> {
         }
         let sent_at = stamp.now;
         batch.cause = awaited.then_some(id);
-        let result = self.turn(batch, caller, stamp, |turn, service| service.apply(turn, command));
+        let needs_audit = self.checks_audits.load(Ordering::Relaxed)
+            && caller.as_service().is_none()
+            && S::Contract::command_access(&command).is_sensitive;
+        let result = self.turn(batch, caller, stamp, |turn, service| {
+            let result = service.apply(turn, command);
+            if needs_audit && result.is_ok() && !turn.output.is_sensitive {
+                let is_idle = turn.writes.is_empty() && turn.output.outgoing.is_empty();
+                assert!(is_idle, "a sensitive command changed something without `Turn::audit`");
+            }
+            result
+        });
         batch.cause = None;
         let result = match result {
             Ok(result) => result,

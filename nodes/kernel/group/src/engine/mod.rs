@@ -133,6 +133,8 @@ pub struct Engine<S: Service> {
     skipped: OnceLock<Vec<u64>>,
     /// See [`Engine::set_shard`]. Unset while the engine owns all rows.
     ownership: OnceLock<Ownership>,
+    /// Set by the test benches: a sensitive command that changes something without [`Turn::audit`](crate::Turn::audit) panics.
+    pub(crate) checks_audits: AtomicBool,
 }
 
 impl<S: Service> Engine<S> {
@@ -155,6 +157,7 @@ impl<S: Service> Engine<S> {
             listener,
             skipped: OnceLock::new(),
             ownership: OnceLock::new(),
+            checks_audits: AtomicBool::new(false),
         };
         engine.reopen()?;
         Ok(engine)

@@ -1,0 +1,20 @@
+//! Allows and logs an export of a hotel's data.
+
+use contracts::events::{RecordSecurityEntry, SecurityKind};
+use contracts::reservations::{BeginExport, Refusal};
+use contracts::scope;
+use group::Turn;
+
+use crate::state::HOTELS;
+use crate::{Reservations, access};
+
+pub(crate) fn begin(turn: &mut Turn<'_, Reservations>, request: &BeginExport) -> Result<(), Refusal> {
+    let hotel = request.hotel;
+    if !turn.has(&HOTELS, &hotel) {
+        return Err(Refusal::NoSuchHotel);
+    }
+    access::require(turn.caller(), hotel, scope::EXPORTS_READ)?;
+    let entry = RecordSecurityEntry::new(SecurityKind::HotelExported, turn.caller(), turn.now());
+    turn.audit(hotel.0, RecordSecurityEntry { hotel: Some(hotel), ..entry });
+    Ok(())
+}
