@@ -268,7 +268,7 @@ impl Patient {
         let tried = async {
             tokio::time::timeout(TIMEOUT, mail::mailer(settings, &self.data)?.try_out(None))
                 .await?
-                .map_err(anyhow::Error::msg)
+                .map_err(anyhow::Error::new)
         };
         let host = settings.mail.host.as_deref().unwrap_or_default();
         match (tried.await, self.failing.get(&HealthCheck::Mail), mail::dns_records(settings).first()) {

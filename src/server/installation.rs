@@ -3,6 +3,7 @@
 use std::collections::BTreeSet;
 use std::sync::Arc;
 
+use ::mail::{TrialError, TrialStep};
 use async_trait::async_trait;
 use contracts::events::{RecordSecurityEntry, SecurityKind};
 use contracts::payments::BankMode;
@@ -106,14 +107,14 @@ impl Installation {
         Ok(sealed.get(DKIM_KEY).await?.1)
     }
 
-    async fn try_out(&self, table: Table, settings: &Settings, recipient: &str) -> Result<Passed, Rejection> {
+    async fn try_out(&self, by: &Principal, table: Table, settings: &Settings, recipient: &str) -> Result<Passed, Rejection> {
         match table {
             Table::Mail if settings.mail.is_in_files() => Ok(Passed::MailInFiles),
             Table::Mail => {
                 let to = mail::address(recipient)
                     .map_err(|_| rejection(Reason::Invalid, Some("recipient"), ""))?;
-                let sent = mail::send_test(settings, self.data(), to).await;
-                sent.map_err(|error| rejection(Reason::MailRefused, None, &format!("{error:#}")))?;
+                self.record_test(by).await?;
+                mail::send_test(settings, self.data(), to).await.map_err(of_mail)?;
                 Ok(Passed::MailSent)
             }
             Table::Payments => {
@@ -125,27 +126,20 @@ impl Installation {
                     PaymentSettings::of_settings(settings, Bank::Stripe).map_err(whole)?;
                 let bank = payments::Bank::new(bank)
                     .map_err(|why| rejection(Reason::Invalid, Some("base_url"), &why))?;
-                match bank.try_keys(&publishable_key).await {
-                    Ok(()) => Ok(Passed::Bank(mode)),
-                    Err(KeyRejection::Unreachable(why)) => {
-                        Err(rejection(Reason::BankUnreachable, None, &why))
-                    }
-                    Err(KeyRejection::Refused { key, permission, status, message }) => Err(rejection(
-                        Reason::BankRefused,
-                        key,
-                        &format!("{status} {message} ({permission})"),
-                    )),
-                }
+                self.record_test(by).await?;
+                bank.try_keys(&publishable_key).await.map_err(of_bank)?;
+                Ok(Passed::Bank(mode))
             }
             Table::Backups => {
-                let probed = async {
-                    let target = Target::open(
-                        &settings.backups.or_folder_in(self.data()),
-                        &self.reload.sealed.data.key,
-                    )?;
-                    target.probe().await.map(|()| Passed::Target(target.address.clone()))
-                };
-                probed.await.map_err(|error| rejection(Reason::TargetFailed, None, &format!("{error:#}")))
+                self.record_test(by).await?;
+                let local = |error: anyhow::Error| rejection(Reason::TargetFailed, None, &format!("{error:#}"));
+                let target = Target::open(&settings.backups.or_folder_in(self.data()), &self.reload.sealed.data.key)
+                    .map_err(local)?;
+                match target.probe().await {
+                    Ok(()) => Ok(Passed::Target(target.address)),
+                    Err(error) if target.address.starts_with("s3://") => Err(of_bucket(&error)),
+                    Err(error) => Err(local(error)),
+                }
             }
             Table::Site => {
                 let is_wrong = |text: &str| {
@@ -183,6 +177,43 @@ impl Installation {
     async fn record(&self, kind: SecurityKind, by: &Principal) -> Result<(), String> {
         self.security_log.add(RecordSecurityEntry::new(kind, by, Timestamp::wall_clock())).await
     }
+
+    async fn record_test(&self, by: &Principal) -> Result<(), Rejection> {
+        self.record(SecurityKind::SettingsTested, by).await.map_err(|why| rejection(Reason::Failed, None, &why))
+    }
+}
+
+// The operator chooses the host and the port, which may be anything in the private network. So the following three functions pass on
+// nothing of an answer, and tell failures apart only where the other side has spoken the right protocol.
+
+fn of_mail(error: anyhow::Error) -> Rejection {
+    let reason = match error.downcast_ref::<TrialError>().map(|error| error.step) {
+        Some(TrialStep::Connection) => Reason::MailUnreachable,
+        Some(TrialStep::SignIn) => Reason::MailSignIn,
+        Some(TrialStep::Mail) => Reason::MailRefused,
+        None => return whole(error),
+    };
+    rejection(reason, None, "")
+}
+
+fn of_bank(refused: KeyRejection) -> Rejection {
+    match refused {
+        KeyRejection::Refused { key: key @ Some(_), permission, message, .. } if !message.is_empty() => {
+            rejection(Reason::BankRefused, key, permission)
+        }
+        KeyRejection::Refused { .. } | KeyRejection::Unreachable(_) => rejection(Reason::BankUnreachable, None, ""),
+    }
+}
+
+/// The error of a bucket begins with the code of S3.
+fn of_bucket(error: &anyhow::Error) -> Rejection {
+    let reason = match error.to_string().split(':').next() {
+        Some("NoSuchBucket") => Reason::BucketMissing,
+        Some("AccessDenied" | "InvalidAccessKeyId" | "SignatureDoesNotMatch") => Reason::BucketKeys,
+        Some("AuthorizationHeaderMalformed" | "PermanentRedirect") => Reason::BucketRegion,
+        _ => Reason::BucketUnreachable,
+    };
+    rejection(reason, None, "")
 }
 
 fn rejection(reason: Reason, field: Option<&str>, detail: &str) -> Rejection {
@@ -233,8 +264,8 @@ impl ui::installation::Installation for Installation {
         read.await.map_err(|error| format!("{error:#}"))
     }
 
-    async fn test(&self, table: Table, values: Values, recipient: &str) -> Result<Passed, Rejection> {
-        self.try_out(table, &self.candidate(table, values).await?.1, recipient).await
+    async fn test(&self, by: &Principal, table: Table, values: Values, recipient: &str) -> Result<Passed, Rejection> {
+        self.try_out(by, table, &self.candidate(table, values).await?.1, recipient).await
     }
 
     async fn new_bank(&self, values: Values) -> Result<Option<BankMode>, Rejection> {
@@ -250,7 +281,7 @@ impl ui::installation::Installation for Installation {
         recipient: &str,
     ) -> Result<Passed, Rejection> {
         let (name, (mut values, settings)) = (table.as_str(), self.candidate(table, values).await?);
-        let result = self.try_out(table, &settings, recipient).await?;
+        let result = self.try_out(by, table, &settings, recipient).await?;
         let (version, mut stored) = self.stored().await.map_err(whole)?;
         let busy = || rejection(Reason::Busy, None, "");
         if table == Table::Payments {
@@ -289,23 +320,28 @@ impl ui::installation::Installation for Installation {
         made.await.map_err(|error| format!("{error:#}"))
     }
 
-    fn inbox(&self, name: Option<&str>) -> Option<Vec<InboxMail>> {
-        let mut files = ::mail::files_in(self.inbox.as_ref()?).unwrap_or_default();
-        files.retain(|file| !file.name.starts_with('.') && name.is_none_or(|name| file.name == name));
-        files.sort_by_key(|file| std::cmp::Reverse(file.written_at_millis));
-        let read = |file: ::mail::MailFile| {
-            let ::mail::Received { to, subject, html, attachments, .. } = file.read()?;
-            let attachments =
-                attachments.into_iter().map(|file| ui::File { name: file.name, bytes: file.bytes }).collect();
-            Some(InboxMail {
-                name: file.name,
-                at: Timestamp(file.written_at_millis),
-                to,
-                subject,
-                html,
-                attachments,
-            })
-        };
-        Some(files.into_iter().take(INBOX_MAX).filter_map(read).collect())
+    fn has_inbox(&self) -> bool {
+        self.inbox.is_some()
     }
+
+    async fn inbox(&self, by: &Principal, name: Option<String>) -> Result<Vec<InboxMail>, String> {
+        let Some(folder) = self.inbox.clone() else { return Ok(Vec::new()) };
+        self.record(SecurityKind::InboxRead, by).await?;
+        let read = tokio::task::spawn_blocking(move || mails_in(&folder, name.as_deref()));
+        read.await.map_err(|error| error.to_string())
+    }
+}
+
+/// The newest mails, or the one with this name. Blocks.
+fn mails_in(folder: &std::path::Path, name: Option<&str>) -> Vec<InboxMail> {
+    let mut files = ::mail::files_in(folder).unwrap_or_default();
+    files.retain(|file| !file.name.starts_with('.') && name.is_none_or(|name| file.name == name));
+    files.sort_by_key(|file| std::cmp::Reverse(file.written_at_millis));
+    let read = |file: ::mail::MailFile| {
+        let ::mail::Received { to, subject, html, attachments, .. } = file.read()?;
+        let attachments =
+            attachments.into_iter().map(|file| ui::File { name: file.name, bytes: file.bytes }).collect();
+        Some(InboxMail { name: file.name, at: Timestamp(file.written_at_millis), to, subject, html, attachments })
+    };
+    files.into_iter().take(INBOX_MAX).filter_map(read).collect()
 }

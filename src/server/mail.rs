@@ -76,7 +76,7 @@ pub fn dns_records(settings: &Settings) -> Vec<(String, String)> {
 /// Sends a test mail with these settings.
 ///
 /// # Errors
-/// The server's own words.
+/// A [`mail::TrialError`], unless the settings themselves are wrong.
 pub async fn send_test(settings: &Settings, data: &Path, to: Address) -> anyhow::Result<()> {
     let from = address(&settings.mail.from)?;
     let message = mail::Message {
@@ -90,7 +90,7 @@ pub async fn send_test(settings: &Settings, data: &Path, to: Address) -> anyhow:
         html: String::new(),
         attachments: Vec::new(),
     };
-    mailer(settings, data)?.try_out(Some(&message)).await.map_err(anyhow::Error::msg)
+    mailer(settings, data)?.try_out(Some(&message)).await.map_err(anyhow::Error::new)
 }
 
 /// The folder for mails that are written to files.

@@ -85,7 +85,7 @@ export async function setUp() {
   await arrive(page, /setup\/mail/);
   await fill(page, { from: "Gasthof Sonne <booking@inn.example>", host: "localhost", port: SMTP_PORT, user: "innkeeper", password: "wrong" });
   await press(page, "Save and continue");
-  await notice(page, "535");
+  await notice(page, "did not accept the user and the password");
   await shoot(page, "setup-mail");
   await fill(page, { password: "a word to get in" });
   await press(page, "Save and continue");
@@ -93,10 +93,10 @@ export async function setUp() {
   await arrive(page, /setup\/backups/);
   await fill(page, { target: "s3://missing/inn", endpoint: S3_ENDPOINT, access_key_id: S3_KEY_ID, secret_access_key: S3_SECRET });
   await press(page, "Save and continue");
-  await notice(page, "NoSuchBucket");
+  await notice(page, "no bucket with this name");
   await fill(page, { target: S3_TARGET, secret_access_key: "wrong" });
   await press(page, "Save and continue");
-  await notice(page, "Invalid signature");
+  await notice(page, "refused the keys");
   await shoot(page, "setup-backups");
   await fill(page, { secret_access_key: S3_SECRET });
   await press(page, "Save and continue");

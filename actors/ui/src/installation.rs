@@ -75,7 +75,7 @@ pub enum Passed {
 pub struct Rejection {
     pub reason: Reason,
     pub field: Option<String>,
-    /// The other side's answer, or the error. It is not translated.
+    /// An error of this process, not translated. Never the answer of the other side, which may be any port of the private network.
     pub detail: String,
 }
 
@@ -85,9 +85,18 @@ pub enum Reason {
     Invalid,
     /// A stored secret is not sent to another server.
     AddressChanged,
+    /// The same for a port that is closed, is silent or has another protocol. So are the other two that are unreachable.
+    MailUnreachable,
+    MailSignIn,
     MailRefused,
     BankUnreachable,
+    /// The detail is the permission that was tried.
     BankRefused,
+    BucketUnreachable,
+    BucketMissing,
+    BucketKeys,
+    BucketRegion,
+    /// A folder does not work, or a bucket's settings are not valid.
     TargetFailed,
     BankIsLive,
     NoSandbox,
@@ -119,8 +128,8 @@ pub trait Installation: Send + Sync {
     fn local_demo_hotel(&self) -> Option<HotelId>;
     /// Fails while the store is not available.
     async fn state(&self, table: Table) -> Result<TableState, String>;
-    /// Tries settings out.
-    async fn test(&self, table: Table, values: Values, recipient: &str) -> Result<Passed, Rejection>;
+    /// Tries settings out. The security log records it before a connection is made.
+    async fn test(&self, by: &Principal, table: Table, values: Values, recipient: &str) -> Result<Passed, Rejection>;
     /// The bank of these settings, if it would replace another one.
     async fn new_bank(&self, values: Values) -> Result<Option<BankMode>, Rejection>;
     /// Tests settings, and stores them if they work. All processes then start again.
@@ -133,6 +142,8 @@ pub trait Installation: Send + Sync {
     ) -> Result<Passed, Rejection>;
     /// The recovery file, as JSON. Fails unless the security log has recorded it.
     async fn recovery_file(&self, by: &Principal) -> Result<Vec<u8>, String>;
-    /// The newest mails, or the one with this name. `None` if mails go to a server. Blocks.
-    fn inbox(&self, name: Option<&str>) -> Option<Vec<InboxMail>>;
+    /// Whether mails are written to files, not sent to a server.
+    fn has_inbox(&self) -> bool;
+    /// The newest mails, or the one with this name. Fails unless the security log has recorded it.
+    async fn inbox(&self, by: &Principal, name: Option<String>) -> Result<Vec<InboxMail>, String>;
 }

@@ -47,10 +47,14 @@ impl Bank {
             KeyRejection::Refused { key, permission, status, message }
         };
         for (permission, path) in LISTS {
-            let (status, answer) =
-                self.answer_to(self.request(false, path, vec![("limit", "1".to_owned())])).await?;
+            let response = self.transport.send(self.request(false, path, vec![("limit", "1".to_owned())])).await;
+            let (status, body) = response.map_err(KeyRejection::Unreachable)?;
             if !(200..300).contains(&status) {
-                return Err(rejection(permission, status, answer));
+                return Err(rejection(permission, status, message_in(&body)));
+            }
+            // Otherwise any server that answers 200 would pass.
+            if !serde_json::from_slice::<serde_json::Value>(&body).is_ok_and(|list| list["data"].is_array()) {
+                return Err(KeyRejection::Unreachable("the response is not that of a bank".to_owned()));
             }
         }
         for (permission, is_post, path) in INVALID {
@@ -79,7 +83,11 @@ impl Bank {
     async fn answer_to(&self, request: BankRequest) -> Result<(u16, String), KeyRejection> {
         let response = self.transport.send(request).await;
         let (status, body) = response.map_err(KeyRejection::Unreachable)?;
-        let message = serde_json::from_slice::<ErrorBody>(&body).ok().and_then(|body| body.error.message);
-        Ok((status, message.unwrap_or_default()))
+        Ok((status, message_in(&body)))
     }
+}
+
+/// Empty unless the body is an error of a bank.
+fn message_in(body: &[u8]) -> String {
+    serde_json::from_slice::<ErrorBody>(body).ok().and_then(|body| body.error.message).unwrap_or_default()
 }

@@ -1,4 +1,5 @@
-//! The mails that were written to files. They contain the links to accounts and bookings, so only operators read them.
+//! The mails that were written to files. They contain the links to accounts and bookings, so only operators read them, after a
+//! recent sign-in.
 
 use poem::http::header;
 use poem::web::Path;
@@ -7,6 +8,7 @@ use serde::Serialize;
 
 use crate::installation::InboxMail;
 use crate::kit::{Fields, PageContext, PageError, escape, format, template};
+use crate::parts::operator::unavailable;
 
 /// A mail has inline styles, and runs in no origin. Its links open in tabs of their own.
 const MAIL_POLICY: &str = "sandbox allow-popups allow-popups-to-escape-sandbox; default-src 'none'; style-src 'unsafe-inline'; img-src * data:; \
@@ -37,9 +39,12 @@ struct Mail<'a> {
 }
 
 async fn read(context: &mut PageContext, name: Option<String>) -> Result<Option<Vec<InboxMail>>, PageError> {
-    let installation = super::operator(context).await?.installation;
-    let read = tokio::task::spawn_blocking(move || installation.inbox(name.as_deref())).await;
-    read.map_err(|error| PageError::Internal(error.to_string()))
+    let operator = super::operator(context).await?;
+    if !operator.installation.has_inbox() {
+        return Ok(None);
+    }
+    operator.require_recent_sign_in()?;
+    operator.installation.inbox(&operator.principal, name).await.map(Some).map_err(unavailable)
 }
 
 fn view<'a>(context: &PageContext, mail: &'a InboxMail) -> Mail<'a> {

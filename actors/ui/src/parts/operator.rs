@@ -29,7 +29,7 @@ impl Operator {
         Ok(Self { call, principal, installation })
     }
 
-    /// For changes and for secrets.
+    /// For changes, tests of connections, secrets and other people's mail.
     pub fn require_recent_sign_in(&self) -> Result<(), PageError> {
         if self.principal.is_stale { Err(PageError::SignInAgain { with_factor: false }) } else { Ok(()) }
     }

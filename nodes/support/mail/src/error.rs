@@ -20,6 +20,24 @@ impl SendError {
     }
 }
 
+/// Why settings did not pass [`Mailer::try_out`](crate::Mailer::try_out).
+#[derive(Debug, Clone, PartialEq, Eq, thiserror::Error)]
+#[error("{words}")]
+pub struct TrialError {
+    pub step: TrialStep,
+    /// The other side's own words. They may contain addresses, or the banner of something that is no mail server.
+    pub words: String,
+}
+
+/// The step at which a trial failed.
+#[derive(Debug, Clone, Copy, PartialEq, Eq)]
+pub enum TrialStep {
+    /// There was no SMTP session: the port is closed or silent, has another protocol, or its certificate is not trusted.
+    Connection,
+    SignIn,
+    Mail,
+}
+
 /// Why a mailer cannot be created.
 #[derive(Debug, Clone, PartialEq, Eq, thiserror::Error)]
 pub enum SettingsError {

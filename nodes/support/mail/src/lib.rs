@@ -27,7 +27,7 @@ mod smtp;
 pub use address::{Address, AddressError};
 pub use directory::{MailFile, files_in};
 pub use dkim::Dkim;
-pub use error::{SendError, SettingsError};
+pub use error::{SendError, SettingsError, TrialError, TrialStep};
 pub use id::message_id;
 pub use mailer::Mailer;
 pub use message::{Attachment, Message};

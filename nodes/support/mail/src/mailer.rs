@@ -5,7 +5,7 @@ use std::time::Instant;
 
 use crate::directory::Directory;
 use crate::dkim::Dkim;
-use crate::error::{SendError, SettingsError};
+use crate::error::{SendError, SettingsError, TrialError, TrialStep};
 use crate::health::Health;
 use crate::message::Message;
 use crate::settings::Settings;
@@ -60,19 +60,15 @@ impl Mailer {
     /// Signs in at the server, and sends a mail if one is given, for an operator who has just entered the settings.
     ///
     /// # Errors
-    /// The server's own words, which may contain addresses.
+    /// The step that failed.
     #[inline(never)]
-    pub fn try_out<'a>(&'a self, message: Option<&'a Message>) -> BoxFuture<'a, Result<(), String>> {
+    pub fn try_out<'a>(&'a self, message: Option<&'a Message>) -> BoxFuture<'a, Result<(), TrialError>> {
         Box::pin(async move {
-            let built = message
-                .map(|message| self.build(message))
-                .transpose()
-                .map_err(|error| error.reason().to_owned())?;
+            let failed = |error: SendError| TrialError { step: TrialStep::Mail, words: error.reason().to_owned() };
+            let built = message.map(|message| self.build(message)).transpose().map_err(failed)?;
             match (&*self.backend, message) {
                 (Backend::Smtp(transport), _) => transport.try_out(built.as_ref()).await,
-                (Backend::Directory(_), Some(message)) => {
-                    self.attempt(message).await.map_err(|error| error.reason().to_owned())
-                }
+                (Backend::Directory(_), Some(message)) => self.attempt(message).await.map_err(failed),
                 (Backend::Directory(_), None) => Ok(()),
             }
         })

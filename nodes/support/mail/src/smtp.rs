@@ -12,7 +12,7 @@ use lettre::transport::smtp::extension::ClientId;
 use tokio::sync::Semaphore;
 
 use crate::connection::{Connection, Failure, Server};
-use crate::error::{SendError, SettingsError};
+use crate::error::{SendError, SettingsError, TrialError, TrialStep};
 use crate::settings::{Encryption, Smtp};
 
 /// A connection that was idle for longer is not used again: a firewall may have dropped it silently.
@@ -49,16 +49,12 @@ impl Transport {
     }
 
     /// See [`crate::Mailer::try_out`].
-    pub async fn try_out(&self, message: Option<&Message>) -> Result<(), String> {
+    pub async fn try_out(&self, message: Option<&Message>) -> Result<(), TrialError> {
         let connection = match message {
             Some(message) => self.deliver(message).await,
             None => Connection::open(&self.server).await,
         };
-        let words = |failure| match failure {
-            Failure::Timeout => TIMED_OUT.to_owned(),
-            Failure::Session(error) | Failure::Mail(error) => error.to_string(),
-        };
-        connection.map_err(words)?.close().await;
+        connection?.close().await;
         Ok(())
     }
 
@@ -96,6 +92,19 @@ impl From<Failure> for SendError {
             Failure::Session(error) => Self::Transient(classify(&error).reason().to_owned()),
             Failure::Mail(error) => classify(&error),
         }
+    }
+}
+
+impl From<Failure> for TrialError {
+    fn from(failure: Failure) -> Self {
+        let (step, error) = match failure {
+            Failure::Timeout => return Self { step: TrialStep::Connection, words: TIMED_OUT.to_owned() },
+            Failure::Session(error) => (TrialStep::Connection, error),
+            Failure::Mail(error) => (TrialStep::Mail, error),
+        };
+        // RFC 4954, section 6.
+        let is_of_sign_in = error.status().is_some_and(|code| matches!(u16::from(code), 530 | 534 | 535 | 538));
+        Self { step: if is_of_sign_in { TrialStep::SignIn } else { step }, words: error.to_string() }
     }
 }
 

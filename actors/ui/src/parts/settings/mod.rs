@@ -99,14 +99,14 @@ impl SettingsRequest<'_> {
                 form.reject("/webhook_secret", text!(locale, "setup-webhook-of-mode"));
                 return Ok(self.shown(&form, state, None, None));
             }
-            if installation.test(table, values.clone(), "").await.is_ok()
+            if installation.test(&operator.principal, table, values.clone(), "").await.is_ok()
                 && let Some(change) = BankChange::to(mode, context, &operator.call).await?
             {
                 return Ok(self.shown(&form, state, None, Some(change)));
             }
         }
         let result = if is_test {
-            installation.test(table, values, &recipient).await
+            installation.test(&operator.principal, table, values, &recipient).await
         } else {
             installation.save(&operator.principal, table, values, &recipient).await
         };
@@ -209,9 +209,15 @@ fn rejection_text(locale: Locale, rejection: &Rejection) -> String {
     let key = match rejection.reason {
         Reason::Invalid => "setup-invalid-setting",
         Reason::AddressChanged => "setup-address-changed",
+        Reason::MailUnreachable => "setup-mail-unreachable",
+        Reason::MailSignIn => "setup-mail-sign-in",
         Reason::MailRefused => "setup-mail-refused",
         Reason::BankUnreachable => "setup-bank-unreachable",
         Reason::BankRefused => "setup-bank-refused",
+        Reason::BucketUnreachable => "setup-bucket-unreachable",
+        Reason::BucketMissing => "setup-bucket-missing",
+        Reason::BucketKeys => "setup-bucket-keys",
+        Reason::BucketRegion => "setup-bucket-region",
         Reason::TargetFailed => "setup-target-failed",
         Reason::BankIsLive => "setup-bank-is-live",
         Reason::NoSandbox => "setup-no-sandbox",
