@@ -3,7 +3,7 @@
 use std::collections::BTreeMap;
 
 use language::Language;
-use pulldown_cmark::{Event, HeadingLevel, Options, Parser, Tag, TagEnd, html};
+use pulldown_cmark::{Event, HeadingLevel, LinkType, Options, Parser, Tag, TagEnd, html};
 use serde::Serialize;
 
 /// The texts. Without a text, its page does not exist, and no page links to it.
@@ -81,10 +81,12 @@ impl OperatorText {
 }
 
 impl Article {
-    /// Converts Markdown. HTML in it is shown as text.
+    /// Converts Markdown. HTML in it is shown as text, and so is a link or an image whose address is not [harmless](is_harmless).
     pub fn new(markdown: &str) -> Self {
         let mut title = None;
         let mut events = Vec::new();
+        // Whether each link and image that has begun is kept.
+        let mut kept = Vec::new();
         let mut parser = Parser::new_ext(markdown, Options::ENABLE_TABLES);
         while let Some(event) = parser.next() {
             match event {
@@ -94,6 +96,15 @@ impl Article {
                     title = Some(inner.filter_map(text_of).collect());
                 }
                 Event::Html(text) | Event::InlineHtml(text) => events.push(Event::Text(text)),
+                Event::Start(Tag::Link { link_type, ref dest_url, .. } | Tag::Image { link_type, ref dest_url, .. }) => {
+                    // An address in angle brackets gets its `mailto:` when it is written.
+                    let is_kept = link_type == LinkType::Email || is_harmless(dest_url);
+                    kept.push(is_kept);
+                    events.extend(is_kept.then_some(event));
+                }
+                Event::End(TagEnd::Link | TagEnd::Image) => {
+                    events.extend((kept.pop() == Some(true)).then_some(event));
+                }
                 other => events.push(other),
             }
         }
@@ -101,6 +112,13 @@ impl Article {
         html::push_html(&mut text, events.into_iter());
         Self { title, html: text }
     }
+}
+
+/// Whether an address leads to the web, to a mail or a call, or to a page of this site. Others, such as `javascript:`, can run code.
+fn is_harmless(address: &str) -> bool {
+    let address = address.to_ascii_lowercase();
+    ["https://", "http://", "mailto:", "tel:", "#"].iter().any(|start| address.starts_with(start))
+        || super::context::local_path(&address).is_some()
 }
 
 fn text_of(event: Event<'_>) -> Option<String> {
@@ -121,6 +139,21 @@ mod tests {
         assert_eq!(article.title.as_deref(), Some("Terms of use"));
         assert_eq!(article.html, "<h2>Bookings</h2>\n<p>See &lt;b&gt;below&lt;/b&gt;.</p>\n");
         assert_eq!(Article::new("Call us.").title, None);
+    }
+
+    #[test]
+    fn links_lead_to_the_web_a_mail_or_a_call_only() {
+        for good in ["https://inn.example/a", "HTTP://inn.example", "mailto:ann@inn.example", "tel:+4312", "/privacy"] {
+            assert_eq!(Article::new(&format!("[a]({good})")).html, format!("<p><a href=\"{good}\">a</a></p>\n"));
+        }
+        for bad in ["javascript:x", "JavaScript:x", "java&#115;cript:x", "< javascript:x>", "data:text/html,x", "//evil.example"] {
+            for text in [format!("[a]({bad})"), format!("![a]({bad})"), format!("[a][1]\n\n[1]: {bad}")] {
+                assert_eq!(Article::new(&text).html, "<p>a</p>\n", "{text}");
+            }
+        }
+        assert_eq!(Article::new("<javascript:x>").html, "<p>javascript:x</p>\n");
+        assert_eq!(Article::new("[![a](data:x)](/terms)").html, "<p><a href=\"/terms\">a</a></p>\n");
+        assert!(Article::new("<ann@inn.example>").html.contains("href=\"mailto:ann@inn.example\""));
     }
 
     #[test]
