@@ -5,7 +5,8 @@ use std::io::Write;
 use domain::Currency;
 use serde_json::Value;
 
-use crate::report::{decimal, harmless};
+use crate::formula::harmless;
+use crate::report::decimal;
 use crate::{COLUMNS, minor_digits};
 
 /// A table that is being written.
@@ -43,9 +44,7 @@ impl<W: Write> Rows<W> {
                 "reference" if index > 0 => format!("{}/room-{}", text(&record["reference"]), index + 1),
                 "reference" | "status" | "source" => text(&record[column.name]),
                 "name" if stay["guest_name"].is_string() => text(&stay["guest_name"]),
-                "name" | "email" | "country" => text(&record["guest"][column.name]),
-                // Digits, which are no formula that does harm.
-                "phone" => record["guest"]["phone"].as_str().unwrap_or_default().to_owned(),
+                "name" | "email" | "phone" | "country" => text(&record["guest"][column.name]),
                 "adults" => stay["adults"].to_string(),
                 "children" => list(&stay["children"]).len().to_string(),
                 "total" => decimal(total, minor_digits(self.currency)),
@@ -60,5 +59,28 @@ impl<W: Write> Rows<W> {
     /// If the file cannot be written.
     pub fn finish(mut self) -> std::io::Result<()> {
         self.writer.flush()
+    }
+}
+
+#[cfg(test)]
+mod tests {
+    use serde_json::json;
+
+    use super::*;
+    use crate::formula::restored;
+    use crate::{Mapping, Sheet};
+
+    #[test]
+    fn an_export_has_no_formula_and_is_read_back_unchanged() {
+        let guest = json!({"name": "a;=1+1", "phone": "+43 1 234567"});
+        let mut file = Vec::new();
+        let mut rows = Rows::new(&mut file, Currency::EUR).unwrap();
+        rows.add(&json!({"reference": "-7", "guest": guest, "stays": [{"adults": 2}]})).unwrap();
+        rows.finish().unwrap();
+        let text = String::from_utf8(file).unwrap();
+        assert!(!text.split([',', ';', '\n']).any(|cell| cell.starts_with(['=', '+', '-'])), "{text}");
+        let sheet = Sheet::read(&text).unwrap();
+        let read = |column| restored(&sheet.rows[0].1[sheet.position(column, &Mapping::new()).unwrap()]);
+        assert_eq!(["reference", "name", "phone"].map(read), ["-7", "a;=1+1", "+43 1 234567"]);
     }
 }

@@ -53,6 +53,7 @@ pub async fn run(
     let positions = COLUMNS.map(|column| (column.name, sheet.position(column.name, mapping)));
     let mut rows = Vec::new();
     for (line, values) in &sheet.rows {
+        let values: Vec<_> = values.iter().map(|value| crate::formula::restored(value)).collect();
         let position = |column: &str| positions.iter().find(|(name, _)| *name == column)?.1;
         match row::read(*line, |column| position(column).map_or("", |position| &values[position]), hotel) {
             Ok(reservation) => rows.push((*line, reservation)),

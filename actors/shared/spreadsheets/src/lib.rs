@@ -6,6 +6,7 @@
 //! Deliberately absent: business rules. `reservations` checks each row again, and counts the reports.
 
 pub mod export;
+mod formula;
 pub mod import;
 pub mod report;
 mod row;

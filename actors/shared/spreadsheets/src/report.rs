@@ -8,6 +8,7 @@ use domain::{Currency, Hotel, Money};
 use language::{Catalogue, Language, Locale};
 use serde_json::{Value, json};
 
+use crate::formula::harmless;
 use crate::{minor_digits, sheet};
 
 /// A period with more days is shown by month.
@@ -69,11 +70,6 @@ pub fn decimal(number: i64, digits: u32) -> String {
     let (sign, unit, width) = (if number < 0 { "-" } else { "" }, 10_u64.pow(digits), digits as usize);
     let (whole, part) = (number.unsigned_abs() / unit, number.unsigned_abs() % unit);
     if digits == 0 { number.to_string() } else { format!("{sign}{whole}.{part:0width$}") }
-}
-
-/// A name that a spreadsheet does not run as a formula. Guests and channels choose their own.
-pub(crate) fn harmless(name: &str) -> String {
-    if name.starts_with(['=', '+', '-', '@']) { format!("'{name}") } else { name.to_owned() }
 }
 
 /// A figure of [`Performance`]: the key of its heading, its name in files, and its value.
