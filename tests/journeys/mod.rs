@@ -36,6 +36,7 @@ mod settings;
 mod several_rooms;
 mod sign_in;
 mod staff;
+mod strangers;
 mod test_clocks;
 mod time;
 mod traces;

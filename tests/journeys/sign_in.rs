@@ -137,6 +137,14 @@ pub async fn register(server: &TestServer, email: &str) -> Person {
     person
 }
 
+/// Opens the link in the mail of a new account.
+pub async fn verify(server: &TestServer, person: &Person) {
+    let mail = server.mail(&person.email, "confirm your address").await;
+    let link = mail.link(&format!("{}/verify-email", server.url)).unwrap();
+    let token = json!({"token": link.split_once("token=").unwrap().1});
+    server.anyone().post("/v1/users/verify-email", &token).await.expect(204);
+}
+
 #[tokio::test]
 async fn codes_and_refresh_tokens_are_single_use() {
     let server = TestServer::open().await;

@@ -50,6 +50,15 @@ fn visit(bench: &ReservationBench, email: &str, day: &str) -> (Principal, Reserv
 }
 
 #[test]
+fn a_verified_account_does_not_prove_an_address_that_was_changed_meanwhile() {
+    let (bench, ann) = (open_with(hotel_with(AT_HOTEL)), user("ann"));
+    let held = hold(&bench, &ann, quote(&bench, nights(DAY, 2), 1)).unwrap();
+    set_email(&bench, &ann, &held, "stranger@example.com");
+    let request = Confirm { reservation: held.id, code: None, has_verified_account: true };
+    assert_eq!(bench.call(&ann, request).unwrap().awaited(), Some(Awaited::EmailCode));
+}
+
+#[test]
 fn partners_and_verified_accounts_confirm_at_once_if_nothing_is_due() {
     let (bench, agency, ann) = (open_with(hotel_with(AT_HOTEL)), client("agency"), user("ann"));
     let held = hold(&bench, &agency, quote(&bench, nights(DAY, 2), 1)).unwrap();

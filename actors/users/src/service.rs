@@ -217,8 +217,8 @@ impl Service for Users {
             Query::ListAccounts(request) => Ok(query::list_accounts(view, request).into()),
             Query::GetAccount(request) => query::account(view, request.user).map(Answer::from),
             Query::FindUser(request) => Ok(query::find_user(view, &request.email).into()),
-            Query::HasVerifiedAddress(_) => {
-                query::own_account(view, caller).map(|account| account.verified.into())
+            Query::HasVerifiedAddress(request) => {
+                query::own_account(view, caller).map(|account| (account.verified && request.address.matches(&account.email)).into())
             }
             Query::HasHadAdministrator(_) => Ok(view.has(&crate::state::HAD_ADMINISTRATOR, &0).into()),
             Query::GetUserInfo(_) => query::user_info(view, caller).map(Answer::from),

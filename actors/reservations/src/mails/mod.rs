@@ -75,8 +75,11 @@ impl Mails {
             Some(Booking { reservation, hotel })
         });
         let found = found.await.map_err(|unavailable| MailError::Transient(unavailable.to_string()))?;
-        let booking =
+        let mut booking =
             found.ok_or_else(|| MailError::Permanent(format!("{id} or its hotel does not exist")))?;
+        if to == Recipient::Guest && !booking.reservation.may_mail_typed_texts() {
+            remove_typed_texts(&mut booking.reservation);
+        }
         let Some(message) = self.message(context, &booking, occasion, to).await? else {
             return Ok(());
         };
@@ -134,7 +137,8 @@ impl Mails {
         let locale = reader.locale;
         let mut data =
             documents::data_for(reader, &self.links, reservation, hotel, &link, reservation.updated_at);
-        data["is_anonymous"] = occasions::is_anonymous(occasion).into();
+        let is_unproven = to == Recipient::Guest && !reservation.may_mail_typed_texts();
+        data["is_anonymous"] = (is_unproven || occasions::is_anonymous(occasion)).into();
         if to == Recipient::Guest {
             let call = context.call(TIMEOUT).await;
             let call = call.map_err(|unavailable| MailError::Transient(unavailable.to_string()))?;
@@ -193,6 +197,14 @@ impl Mails {
 struct Booking {
     reservation: Reservation,
     hotel: Hotel,
+}
+
+/// Before anything is rendered, so that no template, header or attachment can show them.
+fn remove_typed_texts(reservation: &mut Reservation) {
+    reservation.guest.name.clear();
+    (reservation.guest.phone, reservation.requests, reservation.reference) = (None, None, None);
+    reservation.details.invoice = None;
+    reservation.stays.iter_mut().for_each(|stay| stay.guest_name = None);
 }
 
 /// The guest's address, if the mail library accepts it.

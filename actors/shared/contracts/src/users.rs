@@ -264,10 +264,12 @@ pub struct GetGrants {
 )]
 pub struct GetOwnAccount;
 
-/// Reads whether the caller is an account whose address is verified. Its unpaid bookings need no code.
+/// Reads whether the caller is an account that has verified this address. Its unpaid bookings with that address need no code.
 #[derive(Debug, Clone, PartialEq, Serialize, Deserialize, Request)]
 #[request(reply = bool, route = Route::SINGLE, access = Access::scopes(&[scope::RESERVATIONS_WRITE]))]
-pub struct HasVerifiedAddress;
+pub struct HasVerifiedAddress {
+    pub address: crate::privacy::AddressHash,
+}
 
 /// Reads the caller's claims that an app may see (OpenID Connect Core §5.3).
 #[derive(Debug, Clone, PartialEq, Serialize, Deserialize, Request)]

@@ -1,6 +1,7 @@
 //! A new booking by a guest or a partner.
 
 use contracts::reservations::{Guest, GuestDetails, Hold, Quote, Refusal, Reservation};
+use contracts::privacy::AddressHash;
 use contracts::users::HasVerifiedAddress;
 use edge::HashedAddress;
 use group::{Call, Client, Failure};
@@ -46,7 +47,7 @@ pub async fn hold(
         Admitted::Yes(admission) => admission,
         Admitted::Later(seconds) => return Err(NotHeld::Later(seconds)),
     };
-    let has_verified_account = quote.due_now() == 0 && has_verified_account(client, call).await;
+    let has_verified_account = quote.due_now() == 0 && has_verified_account(client, call, &guest.email).await;
     let quote = quote.clone();
     let hold =
         Hold { quote, guest, requests, reference, admission, details, guest_names, has_verified_account };
@@ -58,9 +59,13 @@ pub async fn hold(
     held.map_err(NotHeld::Failed)
 }
 
-/// Whether the caller is an account with a verified address. `false` while that cannot be read.
-pub async fn has_verified_account(client: &Client, call: &Call) -> bool {
+/// Whether the caller is an account that has verified this address. `false` while that cannot be read.
+pub(crate) async fn has_verified_account(client: &Client, call: &Call, email: &str) -> bool {
+    let request = HasVerifiedAddress { address: AddressHash::of(email) };
+    is_user(call) && client.call(&call.preliminary(), request).await.unwrap_or(false)
+}
+
+pub(crate) fn is_user(call: &Call) -> bool {
     let subject = call.token.as_deref().and_then(token::unverified_subject);
     subject.is_some_and(|subject| subject.starts_with("usr_"))
-        && client.call(&Call { key: None, ..call.clone() }, HasVerifiedAddress).await.unwrap_or(false)
 }

@@ -1,8 +1,10 @@
 //! Confirms a hold for which nothing is due now.
 
-use contracts::reservations::{Confirm, EmailCode, Refusal, Reservation};
+use contracts::reservations::{Confirm, EmailCode, GetGuestContact, Refusal, Reservation};
 use domain::ReservationId;
 use group::{Call, Client, Failure};
+
+use crate::booking;
 
 /// Confirms a hold, or has its guest mailed a code. `account` is a call as the signed-in user, who may have opened the hold with its link.
 ///
@@ -15,6 +17,10 @@ pub async fn confirm(
     reservation: ReservationId,
     code: Option<EmailCode>,
 ) -> Result<Reservation, Failure<Refusal>> {
-    let has_verified_account = crate::booking::has_verified_account(client, account).await;
+    let has_verified_account = booking::is_user(account)
+        && match client.call(&call.preliminary(), GetGuestContact { reservation }).await {
+            Ok(guest) => booking::has_verified_account(client, account, &guest.email).await,
+            Err(_) => false,
+        };
     client.call(call, Confirm { reservation, code, has_verified_account }).await
 }

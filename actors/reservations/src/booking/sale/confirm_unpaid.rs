@@ -30,7 +30,8 @@ pub(crate) fn confirm_hold(
     let (mut reservation, now) = (before.clone(), clock::now(turn, before.hotel));
     let check = &mut reservation.email_check;
     let is_right = request.code.is_some() && request.code == check.code && !check.is_used_up();
-    if is_right || request.has_verified_account {
+    // The sender has compared the address before this turn. A new address has a new link.
+    if is_right || (request.has_verified_account && before.link == 1) {
         (check.is_confirmed, check.code) = (true, None);
     }
     if check.is_confirmed {

@@ -25,7 +25,7 @@ impl Api {
     /// Confirm a reservation without a payment
     ///
     /// For a hold for which nothing is due now. 409 `payment-required` if it needs a payment or a card, by its rate plan or because a
-    /// limit of unpaid bookings is reached. A user whose account has no verified address is mailed a code, at most once a minute: 409
+    /// limit of unpaid bookings is reached. Unless it is the verified address of the user's account, the guest is mailed a code, at most once a minute: 409
     /// `email-code-required`, and 422 for a wrong code. 409 `too-many-holds` if a limit is reached and nothing can be paid.
     /// Partners and staff have no limits and need no code. Confirming again returns the same reservation.
     #[oai(

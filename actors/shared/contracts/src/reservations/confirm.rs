@@ -15,7 +15,7 @@ pub struct Confirm {
     pub reservation: ReservationId,
     /// The code from the guest's mail. Without it, a code that is needed is mailed, at most once a minute.
     pub code: Option<EmailCode>,
-    /// See [`super::Hold::has_verified_account`].
+    /// See [`super::Hold::has_verified_account`]. It counts only while the hold has its first address.
     pub has_verified_account: bool,
 }
 
@@ -132,6 +132,12 @@ impl Reservation {
                 Awaited::Confirmation
             }
         })
+    }
+
+    /// Whether mails to the guest may contain texts that were typed into the booking. A visitor can enter anybody's address, so it
+    /// takes a proof of the address, or a payment.
+    pub fn may_mail_typed_texts(&self) -> bool {
+        !self.owner.is_guest() || self.email_check.is_confirmed || self.was_paid()
     }
 
     /// Whether a hold needs a saved card, unless it is paid in full.

@@ -29,7 +29,7 @@ pub struct Hold {
     pub details: GuestDetails,
     /// [`Stay::guest_name`](super::Stay::guest_name) of the first rooms, in their order.
     pub guest_names: Vec<Option<String>>,
-    /// Whether the sender has found that the caller is an account whose address is verified. Then an unpaid booking needs no code.
+    /// Whether the sender has found that the caller is an account that has verified the guest's address. Then an unpaid booking needs no code.
     pub has_verified_account: bool,
 }
 
