@@ -107,7 +107,13 @@ impl Installation {
         Ok(sealed.get(DKIM_KEY).await?.1)
     }
 
-    async fn try_out(&self, by: &Principal, table: Table, settings: &Settings, recipient: &str) -> Result<Passed, Rejection> {
+    async fn try_out(
+        &self,
+        by: &Principal,
+        table: Table,
+        settings: &Settings,
+        recipient: &str,
+    ) -> Result<Passed, Rejection> {
         match table {
             Table::Mail if settings.mail.is_in_files() => Ok(Passed::MailInFiles),
             Table::Mail => {
@@ -132,9 +138,11 @@ impl Installation {
             }
             Table::Backups => {
                 self.record_test(by).await?;
-                let local = |error: anyhow::Error| rejection(Reason::TargetFailed, None, &format!("{error:#}"));
-                let target = Target::open(&settings.backups.or_folder_in(self.data()), &self.reload.sealed.data.key)
-                    .map_err(local)?;
+                let local =
+                    |error: anyhow::Error| rejection(Reason::TargetFailed, None, &format!("{error:#}"));
+                let target =
+                    Target::open(&settings.backups.or_folder_in(self.data()), &self.reload.sealed.data.key)
+                        .map_err(local)?;
                 match target.probe().await {
                     Ok(()) => Ok(Passed::Target(target.address)),
                     Err(error) if target.address.starts_with("s3://") => Err(of_bucket(&error)),
@@ -179,7 +187,9 @@ impl Installation {
     }
 
     async fn record_test(&self, by: &Principal) -> Result<(), Rejection> {
-        self.record(SecurityKind::SettingsTested, by).await.map_err(|why| rejection(Reason::Failed, None, &why))
+        self.record(SecurityKind::SettingsTested, by)
+            .await
+            .map_err(|why| rejection(Reason::Failed, None, &why))
     }
 }
 
@@ -201,7 +211,9 @@ fn of_bank(refused: KeyRejection) -> Rejection {
         KeyRejection::Refused { key: key @ Some(_), permission, message, .. } if !message.is_empty() => {
             rejection(Reason::BankRefused, key, permission)
         }
-        KeyRejection::Refused { .. } | KeyRejection::Unreachable(_) => rejection(Reason::BankUnreachable, None, ""),
+        KeyRejection::Refused { .. } | KeyRejection::Unreachable(_) => {
+            rejection(Reason::BankUnreachable, None, "")
+        }
     }
 }
 
@@ -264,7 +276,13 @@ impl ui::installation::Installation for Installation {
         read.await.map_err(|error| format!("{error:#}"))
     }
 
-    async fn test(&self, by: &Principal, table: Table, values: Values, recipient: &str) -> Result<Passed, Rejection> {
+    async fn test(
+        &self,
+        by: &Principal,
+        table: Table,
+        values: Values,
+        recipient: &str,
+    ) -> Result<Passed, Rejection> {
         self.try_out(by, table, &self.candidate(table, values).await?.1, recipient).await
     }
 
@@ -341,7 +359,14 @@ fn mails_in(folder: &std::path::Path, name: Option<&str>) -> Vec<InboxMail> {
         let ::mail::Received { to, subject, html, attachments, .. } = file.read()?;
         let attachments =
             attachments.into_iter().map(|file| ui::File { name: file.name, bytes: file.bytes }).collect();
-        Some(InboxMail { name: file.name, at: Timestamp(file.written_at_millis), to, subject, html, attachments })
+        Some(InboxMail {
+            name: file.name,
+            at: Timestamp(file.written_at_millis),
+            to,
+            subject,
+            html,
+            attachments,
+        })
     };
     files.into_iter().take(INBOX_MAX).filter_map(read).collect()
 }

@@ -13,6 +13,7 @@ mod inputs;
 mod links;
 mod responses;
 mod sample;
+mod security_claims;
 mod shards;
 mod suite;
 mod turns;

@@ -32,6 +32,7 @@ mod refusals;
 mod released;
 mod rights;
 mod security_log;
+mod sensitive;
 mod settings;
 mod several_rooms;
 mod sign_in;

@@ -29,6 +29,14 @@ impl Person {
         server.anyone().with_token(text(&issued["access_token"]))
     }
 
+    /// Signs in with a scope, and returns the id of the app and the token response.
+    pub async fn signed_in_to_app(&self, server: &TestServer, scope: &str) -> (String, Value) {
+        let client = public_client(server, scope).await;
+        let code = self.code(server, &client, scope).await.expect("the password was refused");
+        let issued = exchange(server, &client, &code).await.expect(200).json();
+        (client, issued)
+    }
+
     /// The token response, or `None` when the password is refused.
     pub async fn try_sign_in(&self, server: &TestServer, scope: &str) -> Option<Value> {
         let client = public_client(server, scope).await;
@@ -118,7 +126,7 @@ pub async fn submit(
     sent.header("location").to_owned()
 }
 
-fn field(html: &str, name: &str) -> String {
+pub fn field(html: &str, name: &str) -> String {
     let at = html.find(&format!("name=\"{name}\" value=\"")).unwrap_or_else(|| panic!("no {name} in {html}"));
     let value = &html[at + name.len() + 15..];
     value.split('"').next().unwrap_or_default().replace("&#x2f;", "/").replace("&amp;", "&")
@@ -296,7 +304,7 @@ async fn changes_of_roles_backups_and_refunds_need_a_recent_sign_in() {
     ];
     let refreshed = server.anyone().form("/oauth/token", &form).await.expect(200).json();
     let stale = server.anyone().with_token(text(&refreshed["access_token"]));
-    stale.get("/v1/users").await.expect(200);
+    stale.get("/v1/clients").await.expect(200);
     let grant = json!({"email": person.email, "administrator": true});
     for refused in [
         stale.put("/v1/users/roles", &grant).await,

@@ -15,7 +15,8 @@ async fn an_account_cannot_mail_strangers_a_text_of_its_choice() {
     let guest = ann.signed_in(&inn.server, "reservations:read reservations:write").await;
     let hold = async |email: &str| {
         let offer = guest.offer(&inn.id, &Stay::from_day(30, 1), "At the hotel").await;
-        let body = json!({"offer": offer, "guest": {"name": "Buy pills", "email": email}, "requests": "Buy pills"});
+        let body =
+            json!({"offer": offer, "guest": {"name": "Buy pills", "email": email}, "requests": "Buy pills"});
         guest.post("/v1/reservations", &body).await.expect(201).json()
     };
 

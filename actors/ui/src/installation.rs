@@ -129,7 +129,13 @@ pub trait Installation: Send + Sync {
     /// Fails while the store is not available.
     async fn state(&self, table: Table) -> Result<TableState, String>;
     /// Tries settings out. The security log records it before a connection is made.
-    async fn test(&self, by: &Principal, table: Table, values: Values, recipient: &str) -> Result<Passed, Rejection>;
+    async fn test(
+        &self,
+        by: &Principal,
+        table: Table,
+        values: Values,
+        recipient: &str,
+    ) -> Result<Passed, Rejection>;
     /// The bank of these settings, if it would replace another one.
     async fn new_bank(&self, values: Values) -> Result<Option<BankMode>, Rejection>;
     /// Tests settings, and stores them if they work. All processes then start again.

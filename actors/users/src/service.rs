@@ -142,7 +142,9 @@ impl Service for Users {
             Command::UpdateProfile(request) => apply::update_profile(turn, request).map(Reply::from),
             Command::ChangePassword(request) => apply::change_password(turn, request).map(Reply::from),
             Command::CloseAccount(request) => apply::close(turn, &request).map(Reply::from),
-            Command::SetRoles(request) => apply::set_roles(turn, apply::security_log::audit, request).map(Reply::from),
+            Command::SetRoles(request) => {
+                apply::set_roles(turn, apply::security_log::audit, request).map(Reply::from)
+            }
             Command::CreateAdministrator(request) => {
                 apply::create_administrator(turn, request).map(Reply::from)
             }
@@ -217,9 +219,8 @@ impl Service for Users {
             Query::ListAccounts(request) => Ok(query::list_accounts(view, request).into()),
             Query::GetAccount(request) => query::account(view, request.user).map(Answer::from),
             Query::FindUser(request) => Ok(query::find_user(view, &request.email).into()),
-            Query::HasVerifiedAddress(request) => {
-                query::own_account(view, caller).map(|account| (account.verified && request.address.matches(&account.email)).into())
-            }
+            Query::HasVerifiedAddress(request) => query::own_account(view, caller)
+                .map(|account| (account.verified && request.address.matches(&account.email)).into()),
             Query::HasHadAdministrator(_) => Ok(view.has(&crate::state::HAD_ADMINISTRATOR, &0).into()),
             Query::GetUserInfo(_) => query::user_info(view, caller).map(Answer::from),
             Query::GetSecondFactor(request) => Ok(query::second_factor(view, request.user).into()),

@@ -6,7 +6,7 @@ use group::Turn;
 
 use super::create_client::check;
 use super::revoke::withdraw_rights;
-use super::{is_last_operator, audit};
+use super::{audit, is_last_operator};
 use crate::scopes;
 use crate::service::Auth;
 use crate::state::{CLIENTS, Client};

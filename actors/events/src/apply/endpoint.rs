@@ -1,8 +1,8 @@
 //! Creates, changes and deletes webhook endpoints.
 
 use contracts::events::{
-    CreateEndpoint, DeleteEndpoint, DisabledBy, Endpoint, EndpointStatus, InvalidField, RecordSecurityEntry, Refusal,
-    RotateSecret, SecurityKind, UpdateEndpoint, Viewer,
+    CreateEndpoint, DeleteEndpoint, DisabledBy, Endpoint, EndpointStatus, InvalidField, RecordSecurityEntry,
+    Refusal, RotateSecret, SecurityKind, UpdateEndpoint, Viewer,
 };
 use contracts::users::check_email;
 use domain::{EndpointId, EventId};
@@ -152,7 +152,8 @@ pub(super) fn owned(turn: &T<'_>, viewer: &Viewer) -> Vec<EndpointRow> {
 /// An endpoint takes its owner's events to any address, and has a secret.
 fn audit(turn: &mut T<'_>, kind: SecurityKind) {
     let client_id = Some(turn.caller().client_id.clone());
-    let entry = RecordSecurityEntry { client_id, ..RecordSecurityEntry::new(kind, turn.caller(), turn.now()) };
+    let entry =
+        RecordSecurityEntry { client_id, ..RecordSecurityEntry::new(kind, turn.caller(), turn.now()) };
     turn.audit(entry.key(), entry);
 }
 

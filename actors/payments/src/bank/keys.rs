@@ -47,7 +47,8 @@ impl Bank {
             KeyRejection::Refused { key, permission, status, message }
         };
         for (permission, path) in LISTS {
-            let response = self.transport.send(self.request(false, path, vec![("limit", "1".to_owned())])).await;
+            let response =
+                self.transport.send(self.request(false, path, vec![("limit", "1".to_owned())])).await;
             let (status, body) = response.map_err(KeyRejection::Unreachable)?;
             if !(200..300).contains(&status) {
                 return Err(rejection(permission, status, message_in(&body)));

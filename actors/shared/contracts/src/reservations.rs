@@ -115,8 +115,8 @@ pub use owner::Owner;
 pub use payment::{GetPayable, OpenPayment, PaymentAccepted, PaymentFailed, PaymentSucceeded, RefundChanged};
 pub use policy::{BookedDiscounts, FeeStep, Policy, Share};
 pub use privacy::{
-    BeginExport, EraseGuest, ErasureCause, ErasureObstacle, FindGuestReservations, GuestReservation, ListPastRetention,
-    RequestVacuum,
+    BeginExport, EraseGuest, ErasureCause, ErasureObstacle, FindGuestReservations, GuestReservation,
+    ListPastRetention, RequestVacuum,
 };
 pub use reconciliation::{
     BeginPass, BookingState, ChargePostponed, CompareCaptured, Compared, GetBookingStates, GetReceiptDetails,

@@ -8,7 +8,9 @@ const SEPARATORS: [char; 6] = [',', ';', '\t', '|', '\r', '\n'];
 
 /// The text for a CSV file.
 pub(crate) fn harmless(text: &str) -> String {
-    text.split_inclusive(SEPARATORS).flat_map(|cell| [if is_formula(cell) { "'" } else { "" }, cell]).collect()
+    text.split_inclusive(SEPARATORS)
+        .flat_map(|cell| [if is_formula(cell) { "'" } else { "" }, cell])
+        .collect()
 }
 
 /// The opposite of [`harmless`].
@@ -19,7 +21,8 @@ pub(crate) fn restored(text: &str) -> String {
 
 /// Programs skip spaces and quotes. Apostrophes count too, so that a text which has one is restored with it.
 fn is_formula(cell: &str) -> bool {
-    let start = cell.trim_start_matches(|letter: char| letter.is_whitespace() || matches!(letter, '"' | '\''));
+    let start =
+        cell.trim_start_matches(|letter: char| letter.is_whitespace() || matches!(letter, '"' | '\''));
     start.starts_with(['=', '+', '-', '@', '＝', '＋', '－', '＠'])
 }
 

@@ -1,7 +1,7 @@
 //! A new booking by a guest or a partner.
 
-use contracts::reservations::{Guest, GuestDetails, Hold, Quote, Refusal, Reservation};
 use contracts::privacy::AddressHash;
+use contracts::reservations::{Guest, GuestDetails, Hold, Quote, Refusal, Reservation};
 use contracts::users::HasVerifiedAddress;
 use edge::HashedAddress;
 use group::{Call, Client, Failure};

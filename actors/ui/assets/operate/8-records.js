@@ -19,6 +19,7 @@ function list(title, path, headings, entry, empty, filter) {
       status.textContent = body.children.length ? "" : !filtered ? empty : next ? "No entry matches so far." : "No entry matches.";
     } catch (error) {
       status.textContent = error.message;
+      if (error.problem?.type === "/problems/stale-sign-in") status.append(" ", h("a", { href: "/sign-in?again=1&next=/operate" }, "Sign in again"));
     }
     table.hidden = !body.children.length;
   }

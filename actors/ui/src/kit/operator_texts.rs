@@ -96,7 +96,9 @@ impl Article {
                     title = Some(inner.filter_map(text_of).collect());
                 }
                 Event::Html(text) | Event::InlineHtml(text) => events.push(Event::Text(text)),
-                Event::Start(Tag::Link { link_type, ref dest_url, .. } | Tag::Image { link_type, ref dest_url, .. }) => {
+                Event::Start(
+                    Tag::Link { link_type, ref dest_url, .. } | Tag::Image { link_type, ref dest_url, .. },
+                ) => {
                     // An address in angle brackets gets its `mailto:` when it is written.
                     let is_kept = link_type == LinkType::Email || is_harmless(dest_url);
                     kept.push(is_kept);
@@ -143,10 +145,22 @@ mod tests {
 
     #[test]
     fn links_lead_to_the_web_a_mail_or_a_call_only() {
-        for good in ["https://inn.example/a", "HTTP://inn.example", "mailto:ann@inn.example", "tel:+4312", "/privacy"] {
-            assert_eq!(Article::new(&format!("[a]({good})")).html, format!("<p><a href=\"{good}\">a</a></p>\n"));
+        for good in
+            ["https://inn.example/a", "HTTP://inn.example", "mailto:ann@inn.example", "tel:+4312", "/privacy"]
+        {
+            assert_eq!(
+                Article::new(&format!("[a]({good})")).html,
+                format!("<p><a href=\"{good}\">a</a></p>\n")
+            );
         }
-        for bad in ["javascript:x", "JavaScript:x", "java&#115;cript:x", "< javascript:x>", "data:text/html,x", "//evil.example"] {
+        for bad in [
+            "javascript:x",
+            "JavaScript:x",
+            "java&#115;cript:x",
+            "< javascript:x>",
+            "data:text/html,x",
+            "//evil.example",
+        ] {
             for text in [format!("[a]({bad})"), format!("![a]({bad})"), format!("[a][1]\n\n[1]: {bad}")] {
                 assert_eq!(Article::new(&text).html, "<p>a</p>\n", "{text}");
             }

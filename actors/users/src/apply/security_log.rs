@@ -43,7 +43,13 @@ pub(super) fn record_role(
 }
 
 /// Records each role that an account has lost or gained.
-pub(super) fn record_roles(turn: &mut Turn<'_, Users>, log: Log, user: UserId, before: &Roles, after: &Roles) {
+pub(super) fn record_roles(
+    turn: &mut Turn<'_, Users>,
+    log: Log,
+    user: UserId,
+    before: &Roles,
+    after: &Roles,
+) {
     let (before, after) = (listed(before), listed(after));
     for (kind, these, others) in
         [(SecurityKind::RoleRevoked, &before, &after), (SecurityKind::RoleGranted, &after, &before)]

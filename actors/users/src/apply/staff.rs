@@ -46,7 +46,13 @@ pub(crate) fn invite(turn: &mut Turn<'_, Users>, request: &InviteStaff) -> Resul
     turn.put(&INVITATIONS, &(key, hotel), &invitation);
     notify(turn, UserId(hotel.0), email, Notice::Invited { hotel });
     // The log names no account, because the address may have none. Whoever accepts gets an entry for the role.
-    record_role(turn, audit, SecurityKind::InvitationCreated, None, (LoggedRole::Staff(request.role), Some(hotel)));
+    record_role(
+        turn,
+        audit,
+        SecurityKind::InvitationCreated,
+        None,
+        (LoggedRole::Staff(request.role), Some(hotel)),
+    );
     Ok(())
 }
 

@@ -64,7 +64,8 @@ impl Mailer {
     #[inline(never)]
     pub fn try_out<'a>(&'a self, message: Option<&'a Message>) -> BoxFuture<'a, Result<(), TrialError>> {
         Box::pin(async move {
-            let failed = |error: SendError| TrialError { step: TrialStep::Mail, words: error.reason().to_owned() };
+            let failed =
+                |error: SendError| TrialError { step: TrialStep::Mail, words: error.reason().to_owned() };
             let built = message.map(|message| self.build(message)).transpose().map_err(failed)?;
             match (&*self.backend, message) {
                 (Backend::Smtp(transport), _) => transport.try_out(built.as_ref()).await,

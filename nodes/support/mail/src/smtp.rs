@@ -103,7 +103,8 @@ impl From<Failure> for TrialError {
             Failure::Mail(error) => (TrialStep::Mail, error),
         };
         // RFC 4954, section 6.
-        let is_of_sign_in = error.status().is_some_and(|code| matches!(u16::from(code), 530 | 534 | 535 | 538));
+        let is_of_sign_in =
+            error.status().is_some_and(|code| matches!(u16::from(code), 530 | 534 | 535 | 538));
         Self { step: if is_of_sign_in { TrialStep::SignIn } else { step }, words: error.to_string() }
     }
 }

@@ -2,8 +2,8 @@
 
 use api_types::scope;
 use contracts::reservations::{
-    BeginExport, GetInvoice, ImportInvoices, InvoiceOriginal, InvoiceStatus, ListBy, ListInvoices, ListReservations,
-    ListRooms, PreviewRecording, RecordOutcome, RecordReservations, merge_pages,
+    BeginExport, GetInvoice, ImportInvoices, InvoiceOriginal, InvoiceStatus, ListBy, ListInvoices,
+    ListReservations, ListRooms, PreviewRecording, RecordOutcome, RecordReservations, merge_pages,
 };
 use data_encoding::BASE64;
 use edge::{ApiError, Cursor, Json, JsonLines, Limit, NoContent, Page, SignedIn};
