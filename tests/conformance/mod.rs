@@ -15,6 +15,7 @@ mod links;
 mod operations;
 mod responses;
 mod scene;
+mod security_claims;
 mod sensitive;
 mod shards;
 mod suite;

@@ -29,6 +29,14 @@ impl Person {
         server.anyone().with_token(text(&issued["access_token"]))
     }
 
+    /// Signs in with a scope, and returns the id of the app and the token response.
+    pub async fn signed_in_to_app(&self, server: &TestServer, scope: &str) -> (String, Value) {
+        let client = public_client(server, scope).await;
+        let code = self.code(server, &client, scope).await.expect("the password was refused");
+        let issued = exchange(server, &client, &code).await.expect(200).json();
+        (client, issued)
+    }
+
     /// The token response, or `None` when the password is refused.
     pub async fn try_sign_in(&self, server: &TestServer, scope: &str) -> Option<Value> {
         let client = public_client(server, scope).await;
@@ -162,6 +170,14 @@ pub async fn register(server: &TestServer, email: &str) -> Person {
     let body = json!({"email": person.email, "password": person.password, "name": "Somebody"});
     server.anyone().post("/v1/users", &body).await.expect(201);
     person
+}
+
+/// Opens the link in the mail of a new account.
+pub async fn verify(server: &TestServer, person: &Person) {
+    let mail = server.mail(&person.email, "confirm your address").await;
+    let link = mail.link(&format!("{}/verify-email", server.url)).unwrap();
+    let token = json!({"token": link.split_once("token=").unwrap().1});
+    server.anyone().post("/v1/users/verify-email", &token).await.expect(204);
 }
 
 #[tokio::test]
@@ -307,7 +323,7 @@ async fn changes_of_roles_backups_and_refunds_need_a_recent_sign_in() {
     clock.shift("+11m");
     server.start().await;
     let stale = session.refreshed(&server).await;
-    stale.get("/v1/users").await.expect(200);
+    stale.get("/v1/clients").await.expect(200);
     let grant = json!({"email": person.email, "administrator": true});
     for refused in [
         stale.put("/v1/users/roles", &grant).await,

@@ -121,8 +121,8 @@ pub use payment::{GetPayable, OpenPayment, PaymentAccepted, PaymentFailed, Payme
 pub use payment_page::{PAYMENT_PAGE, is_web_url};
 pub use policy::{BookedDiscounts, FeeStep, Policy, Share};
 pub use privacy::{
-    EraseGuest, ErasureCause, ErasureObstacle, FindGuestReservations, GuestReservation, ListPastRetention,
-    RequestVacuum,
+    BeginExport, EraseGuest, ErasureCause, ErasureObstacle, FindGuestReservations, GuestReservation,
+    ListPastRetention, RequestVacuum,
 };
 pub use reconciliation::{
     BeginPass, BookingState, ChargePostponed, CompareCaptured, Compared, GetBookingStates, GetReceiptDetails,
@@ -246,6 +246,7 @@ protocol::contract! {
         ReconcileMark,
         Reindex,
         KeepReply,
+        BeginExport,
     }
 
     /// The replies to commands.

@@ -267,10 +267,12 @@ pub struct GetGrants {
 )]
 pub struct GetOwnAccount;
 
-/// Reads whether the caller is an account whose address is verified. Its unpaid bookings need no code.
+/// Reads whether the caller is an account that has verified this address. Its unpaid bookings with that address need no code.
 #[derive(Debug, Clone, PartialEq, Serialize, Deserialize, Request)]
 #[request(reply = bool, route = Route::SINGLE, access = Access::scopes(&[scope::RESERVATIONS_WRITE]))]
-pub struct HasVerifiedAddress;
+pub struct HasVerifiedAddress {
+    pub address: crate::privacy::AddressHash,
+}
 
 /// Reads the caller's claims that an app may see (OpenID Connect Core §5.3).
 #[derive(Debug, Clone, PartialEq, Serialize, Deserialize, Request)]
@@ -303,6 +305,11 @@ impl std::fmt::Debug for HashPassword {
         f.write_str("HashPassword")
     }
 }
+
+/// Writes to the security log that all accounts are read, before the first page of [`ListAccounts`].
+#[derive(Debug, Clone, PartialEq, Serialize, Deserialize, Request)]
+#[request(reply = (), route = Route::SINGLE, access = crate::any_of!(CLUSTER_READ).sensitive())]
+pub struct BeginAccountList;
 
 /// Lists accounts by email address.
 #[derive(Debug, Clone, PartialEq, Serialize, Deserialize, Request)]
@@ -395,6 +402,7 @@ protocol::contract! {
         RecordExport,
         Erase,
         ApplyRetention,
+        BeginAccountList,
     }
 
     /// Replies to commands, stored by position.
