@@ -28,7 +28,7 @@ fn new_endpoints_addresses_and_secrets_are_in_the_security_log() {
     let endpoint = create(&bench, &[]).id;
     let change = EndpointChange { url: Some("https://other.example/hooks".into()), ..Default::default() };
     bench.call(&partner(), UpdateEndpoint { endpoint, expect: None, change }).unwrap();
-    bench.call(&partner(), RotateSecret { endpoint, key_generation: 0 }).unwrap();
+    bench.call(&partner(), RotateSecret { endpoint, key_generation: 0, expect: None }).unwrap();
     let logged = bench.sent::<contracts::events::Events>().into_iter().map(|command| match command {
         contracts::events::Command::RecordSecurityEntry(entry) => entry.kind.as_str(),
         other => panic!("{other:?}"),

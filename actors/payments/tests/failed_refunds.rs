@@ -226,6 +226,6 @@ fn retrying_and_settling_a_refund_need_a_recent_sign_in() {
     let payment = succeeded(&bench, 1, 1000);
     let refund = cancelled(&bench, payment, 1000).expect("a refund");
     settle(&bench, payment, refund, RefundStatus::Failed);
-    assert!(bench.needs_recent_sign_in(&clerk, RetryRefund { payment, refund }));
-    assert!(bench.needs_recent_sign_in(&clerk, SettleRefund { payment, refund, note: "In cash".into() }));
+    assert!(bench.needs_recent_sign_in(&clerk, RetryRefund { payment, refund, expect: None }));
+    assert!(bench.needs_recent_sign_in(&clerk, SettleRefund { payment, refund, note: "In cash".into(), expect: None }));
 }

@@ -121,8 +121,8 @@ fn rooms_report_their_changes_and_so_does_a_guest_in_the_house_who_gets_one() {
         bench.call(&clerk, AddRooms { hotel: hotel.id, rooms }).unwrap()[0].id
     };
     let room = add("1", 0);
-    bench.call(&clerk, SetCondition { hotel: hotel.id, room, condition: Condition::Dirty }).unwrap();
-    bench.call(&clerk, RemoveRoom { hotel: hotel.id, room }).unwrap();
+    bench.call(&clerk, SetCondition { hotel: hotel.id, room, condition: Condition::Dirty, expect: None }).unwrap();
+    bench.call(&clerk, RemoveRoom { hotel: hotel.id, room, expect: None }).unwrap();
     assert_eq!(types_of(&bench, "room."), ["created", "updated", "deleted"]);
 
     let guest = record(&bench, Source::Import { id: "a".into(), name: None }, ExternalStatus::CheckedIn);

@@ -55,7 +55,7 @@ fn a_verified_account_does_not_prove_an_address_that_was_changed_meanwhile() {
     let (bench, ann) = (open_with(hotel_with(AT_HOTEL)), user("ann"));
     let held = hold(&bench, &ann, quote(&bench, nights(DAY, 2), 1)).unwrap();
     set_email(&bench, &ann, &held, "stranger@example.com");
-    let request = Confirm { reservation: held.id, code: None, has_verified_account: true };
+    let request = Confirm { reservation: held.id, code: None, has_verified_account: true, expect: None };
     assert_eq!(bench.call(&ann, request).unwrap().awaited(), Some(Awaited::EmailCode));
 }
 

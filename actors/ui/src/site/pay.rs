@@ -2,7 +2,6 @@
 
 use contracts::payments::Payment;
 use contracts::reservations::{Awaited, Reservation, TimelineEvent, UnpaidLimit};
-use poem::web::Path;
 use poem::{Response, handler};
 use serde::Serialize;
 
