@@ -106,12 +106,16 @@ impl Comparison<'_> {
         let (sent, known) = if by_client { (old, new) } else { (new, old) };
         let what = if by_client { "refuses null" } else { "may be null" };
         self.report(sent["nullable"] == true && known["nullable"] != true, at, what);
-        let values = |schema: &Value| schema["enum"].as_array().cloned().unwrap_or_default();
+        // An open enum may get new values in responses. In requests, the server accepts only those that it lists.
+        let values = |schema: &Value| {
+            let open = schema["x-extensible-enum"].as_array().filter(|_| by_client);
+            schema["enum"].as_array().or(open).cloned().unwrap_or_default()
+        };
         let (sent, known) = (values(sent), values(known));
         let unknown = sent.is_empty() || sent.iter().any(|value| !known.contains(value));
         let what = if by_client { "refuses values that it accepted" } else { "has new values" };
         self.report(!known.is_empty() && unknown, at, what);
-        if by_client {
+        if by_client && sent.is_empty() {
             self.bounds(at, old, new);
         }
         self.members(at, old, new, sender);
@@ -195,6 +199,7 @@ fn breaking_changes_are_found_and_additions_are_not() {
         schemas["Reservation"]["properties"]["new"] = json!({ "type": "string" });
         schemas["ReservationCreate"]["properties"]["new"] = json!({ "type": "string" });
         schemas["ReservationCreate"]["properties"]["reference"]["maxLength"] = json!(200);
+        schemas["ReservationStatus"]["x-extensible-enum"].as_array_mut().unwrap().push(json!("new"));
         path["post"]["responses"]["418"] = json!({ "description": "A teapot" });
         path["post"]["requestBody"]["content"]["text/plain"] = json!({ "schema": { "type": "string" } });
         path["put"] = json!({ "operationId": "new" });
@@ -203,7 +208,13 @@ fn breaking_changes_are_found_and_additions_are_not() {
 
     /// Edits the schemas and a path.
     type Edit<'a> = &'a dyn Fn(&mut Value, &mut Value);
-    let edits: [(&str, Edit<'_>); 8] = [
+    let edits: [(&str, Edit<'_>); 10] = [
+        ("ReservationStatus: refuses values that it accepted", &|schemas, _| {
+            schemas["ReservationStatus"]["x-extensible-enum"].as_array_mut().unwrap().pop();
+        }),
+        ("Weekday: has new values", &|schemas, _| {
+            schemas["Weekday"]["enum"].as_array_mut().unwrap().push(json!("new"));
+        }),
         ("createReservation: was removed or renamed", &|_, path| path["post"] = Value::Null),
         ("createReservation: application/json was removed", &|_, path| {
             path["post"]["requestBody"]["content"] = json!({});

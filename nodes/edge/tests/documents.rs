@@ -176,6 +176,8 @@ mod described {
         pub last_guest: Option<String>,
         /// Beds.
         pub beds: u8,
+        /// The change of its price, in minor units.
+        pub surcharge: Option<i64>,
     }
 
     /// Changes to a room.
@@ -233,6 +235,7 @@ fn types_are_written_as_generators_understand_them() {
     assert!(!description.contains("`kind`"), "its description says no more than its name");
     assert_eq!(room["beds"]["format"], "int32", "{room}");
     assert_eq!((&room["beds"]["minimum"], &room["beds"]["maximum"]), (&json!(0), &json!(4)));
+    assert_eq!(room["surcharge"]["minimum"], -9_007_199_254_740_991_i64, "the least exact integer");
     let required = schemas["Room"]["required"].as_array().unwrap();
     assert!(required.contains(&json!("last_guest")), "what may be null is always there: {required:?}");
 
@@ -261,4 +264,22 @@ fn types_are_written_as_generators_understand_them() {
     for status in ["400", "401", "403", "429", "500", "503"] {
         assert!(operation["responses"][status]["$ref"].is_string(), "{status}");
     }
+}
+
+#[test]
+fn enums_of_responses_are_open_unless_the_dictionary_closes_them() {
+    let kind = |dictionary| {
+        let documents = OpenApiDocuments::new(None, Table::default())
+            .dictionary(edge::DataDictionary::new(dictionary))
+            .with::<described::Api>("rooms", "Rooms");
+        documents.of("rooms").unwrap()["components"]["schemas"]["Kind"].take()
+    };
+    let open = json!({
+        "type": "string",
+        "description": "A kind of room.\n\nKnown values: `single`, `double`. More may be added.",
+        "maxLength": 64,
+        "x-extensible-enum": ["single", "double"],
+    });
+    assert_eq!(kind(json!({})), open);
+    assert_eq!(kind(json!({ "enums": { "closed": ["Kind"] } }))["enum"], json!(["single", "double"]));
 }

@@ -7,7 +7,8 @@ use serde_json::{Map, Value};
 /// The documentation of a member wherever it occurs, in addition to its Rust type: one entry for `hotel_id` gives its
 /// pattern and an example to all schemas and parameters of that name.
 ///
-/// The value has three objects. `info` describes the API. `members` has schemas by name, or by `Schema.name` where a name has another meaning;
+/// The value has four objects. `info` describes the API. `enums.closed` names the enums that can never get another value; all
+/// others are open in responses. `members` has schemas by name, or by `Schema.name` where a name has another meaning;
 /// `like` names another entry that applies, too.
 /// `examples` has what the examples of a schema or of an operation contain beside the required members; a member `true` is
 /// included with its own example.
@@ -44,6 +45,11 @@ impl DataDictionary {
                 }
             }
         }
+    }
+
+    /// Whether an enum can never get another value.
+    pub(super) fn is_closed(&self, name: &str) -> bool {
+        self.0["enums"]["closed"].as_array().is_some_and(|names| names.iter().any(|closed| closed == name))
     }
 
     /// The optional members in the example of a schema or an operation.

@@ -3,7 +3,7 @@
 use serde_json::{Map, Value, json};
 
 /// Name, longest value, example, and meaning. Numbers have no length.
-const HEADERS: [(&str, u32, &str, &str); 10] = [
+const HEADERS: [(&str, u32, &str, &str); 11] = [
     (
         "Access-Control-Allow-Origin",
         255,
@@ -13,6 +13,12 @@ const HEADERS: [(&str, u32, &str, &str); 10] = [
     ("Content-Disposition", 255, "inline; filename=\"receipt.pdf\"", "The name of the file."),
     ("ETag", 64, "\"7\"", "The version of the resource, for `If-Match` and `If-None-Match`."),
     ("Location", 2048, "/v1/payments/pay_1vz9a3b7c5d8e2f4g6h0j1k3m5", "The path of the resource."),
+    (
+        "Preference-Applied",
+        64,
+        "wait=5",
+        "The preference that was followed, if the request had one: `wait=SECONDS`.",
+    ),
     (
         "RateLimit",
         255,

@@ -10,6 +10,8 @@ use super::dictionary::DataDictionary;
 
 /// The greatest integer that every JSON parser reads exactly (RFC 8259, 6).
 const EXACT_MAX: i64 = (1 << 53) - 1;
+/// The length of a value of an open enum. It does not depend on today's values, so that later ones fit.
+const ENUM_CHARS_MAX: usize = 64;
 
 /// Who sends the values of a schema.
 #[derive(Debug, Clone, Copy, Default, PartialEq, Eq)]
@@ -32,6 +34,9 @@ pub(super) fn correct(document: &mut Value, dictionary: &DataDictionary) {
         let Some(schema) = schema.as_object_mut() else { continue };
         // The name says the same.
         schema.remove("title");
+        if used.response && !dictionary.is_closed(name) {
+            open_enum(schema);
+        }
         nullable.extend(members(name, schema, used, dictionary));
         if used == (Use { request: true, ..Use::default() }) && schema.contains_key("properties") {
             schema.entry("additionalProperties").or_insert(json!(false));
@@ -43,6 +48,18 @@ pub(super) fn correct(document: &mut Value, dictionary: &DataDictionary) {
         schema["nullable"] = json!(true);
         schemas.insert(format!("{name}OrNull"), schema);
     }
+}
+
+/// Makes an enum a plain string that lists its values: generated clients refuse a whole response if an `enum` lacks one value.
+/// Requests are still validated against the Rust type, which refuses other values.
+fn open_enum(schema: &mut Map<String, Value>) {
+    let Some(Value::Array(values)) = schema.remove("enum") else { return };
+    let known: Vec<_> = values.iter().filter_map(Value::as_str).map(|value| format!("`{value}`")).collect();
+    let description = schema.get("description").and_then(Value::as_str).unwrap_or_default();
+    let description = format!("{description}\n\nKnown values: {}. More may be added.", known.join(", "));
+    schema.insert("description".to_owned(), json!(description.trim_start()));
+    schema.insert("maxLength".to_owned(), json!(ENUM_CHARS_MAX));
+    schema.insert("x-extensible-enum".to_owned(), values.into());
 }
 
 /// Corrects the members of an object. Returns the schemas whose nullable form they refer to.
@@ -67,8 +84,11 @@ fn members(
         }
         dictionary.complete(name, member, property, used.request);
         value(property);
-        if property["nullable"] == true && used == (Use { response: true, ..Use::default() }) {
-            always.push(json!(member));
+        if used == (Use { response: true, ..Use::default() }) {
+            bound_signed(property);
+            if property["nullable"] == true {
+                always.push(json!(member));
+            }
         }
     }
     // Responses omit absent members. Nullable members are always present.
@@ -143,6 +163,21 @@ pub(super) fn value(schema: &mut Value) {
     let (least, most) = (bound("minimum", least), bound("maximum", most));
     let is_short = i32::try_from(least).is_ok() && i32::try_from(most).is_ok();
     schema.insert("format".to_owned(), json!(if is_short { "int32" } else { "int64" }));
+}
+
+/// Bounds a signed integer of a response, such as a sum of amounts, by its type. In a request, a validator must set the bounds.
+fn bound_signed(schema: &mut Value) {
+    if schema["items"].is_object() {
+        bound_signed(&mut schema["items"]);
+    }
+    let (least, most) = match schema["format"].as_str() {
+        Some("int32") => (i32::MIN.into(), i32::MAX.into()),
+        Some("int64") => (-EXACT_MAX, EXACT_MAX),
+        _ => return,
+    };
+    let Some(schema) = schema.as_object_mut() else { return };
+    schema.entry("minimum").or_insert(json!(least));
+    schema.entry("maximum").or_insert(json!(most));
 }
 
 /// How each schema is used.

@@ -170,6 +170,8 @@ fn values(schema: &Value) -> (Vec<String>, bool) {
 /// them as a list.
 fn description(schema: &Value) -> (&str, Vec<(&str, &str)>) {
     let whole = text(&schema["description"]);
+    // Pages list the values of an open enum separately.
+    let whole = whole.split_once("\n\nKnown values: ").map_or(whole, |(own, _)| own);
     let Some((own, list)) = whole.split_once("\n\n- `") else { return (whole, Vec::new()) };
     let notes: Option<Vec<_>> = list
         .split("\n- `")
@@ -191,9 +193,11 @@ fn bounds(schema: &Value) -> Vec<String> {
     // The greatest exact integer is no bound that anybody reaches.
     let most = number("maximum").filter(|most| *most < (1 << 53) - 1 && *most != i64::from(i32::MAX));
     let least_length = number("minLength").filter(|least| *least > 0);
+    // Requests must have one of the known values.
+    let most_length = number("maxLength").filter(|_| schema.get("x-extensible-enum").is_none());
     [
         range(number("minimum"), most, ""),
-        range(least_length, number("maxLength"), " characters"),
+        range(least_length, most_length, " characters"),
         range(number("minItems").filter(|least| *least > 0), number("maxItems"), " items"),
     ]
     .into_iter()
