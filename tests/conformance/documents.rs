@@ -52,6 +52,50 @@ fn generators_can_read_every_document() {
     }
 }
 
+/// Adds the parts of a schema that lack a bound.
+fn find_unbounded(at: &str, schema: &Value, found: &mut Vec<String>) {
+    let is_date = schema["format"] == "date" || schema["format"] == "date-time";
+    let bounds: &[&str] = match schema["type"].as_str() {
+        Some("string") if !is_date && schema["enum"].is_null() => &["maxLength"],
+        Some("integer") => &["minimum", "maximum"],
+        Some("array") => &["maxItems"],
+        _ => &[],
+    };
+    let missing = bounds.iter().filter(|bound| schema[**bound].is_null());
+    found.extend(missing.map(|bound| format!("{at} has no {bound}")));
+    for part in ["items", "additionalProperties"].into_iter().filter_map(|keyword| schema.get(keyword)) {
+        find_unbounded(&format!("{at}[]"), part, found);
+    }
+    for (name, member) in schema["properties"].as_object().into_iter().flatten() {
+        find_unbounded(&format!("{at}.{name}"), member, found);
+    }
+}
+
+/// OWASP's rules, which `tests/run all-linters` checks too, but only weekly.
+#[test]
+fn every_string_integer_and_list_has_bounds() {
+    let (_, text) = documents().into_iter().find(|(name, _)| name == "auberge.json").unwrap();
+    let document: Value = serde_json::from_str(&text).unwrap();
+    let mut found = Vec::new();
+    for (name, schema) in document["components"]["schemas"].as_object().unwrap() {
+        find_unbounded(name, schema, &mut found);
+    }
+    let paths = document["paths"].as_object().unwrap().values();
+    for operation in paths.flat_map(|methods| methods.as_object().unwrap().values()) {
+        let id = operation["operationId"].as_str().unwrap();
+        for parameter in operation["parameters"].as_array().into_iter().flatten() {
+            let at = format!("{id}.{}", parameter["name"].as_str().unwrap());
+            find_unbounded(&at, &parameter["schema"], &mut found);
+        }
+        find_unbounded(id, &operation["requestBody"]["content"]["application/json"]["schema"], &mut found);
+    }
+    assert!(
+        found.is_empty(),
+        "add a validator if clients send the member, and else an entry in openapi/dictionary.toml:\n{}",
+        found.join("\n")
+    );
+}
+
 #[test]
 fn operations_have_names_of_their_own_and_say_what_they_do() {
     let (_, text) = documents().into_iter().find(|(name, _)| name == "auberge.json").unwrap();
@@ -65,6 +109,7 @@ fn operations_have_names_of_their_own_and_say_what_they_do() {
                 operation["summary"].as_str().is_some_and(|words| !words.is_empty()),
                 "{name} has no summary"
             );
+            assert!(operation["description"].is_string(), "{name} has no description below its summary");
             assert!(names.insert(name.clone()), "{name} is there twice");
         }
     }

@@ -361,6 +361,8 @@ impl Api {
     }
 
     /// Get the receipt as PDF
+    ///
+    /// A payment has a receipt once it has succeeded. Refunds do not change it: they get credit notes.
     #[oai(path = "/payments/:payment_id/receipt.pdf", method = "get", operation_id = "getReceipt")]
     async fn receipt(
         &self,

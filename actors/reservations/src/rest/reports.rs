@@ -321,6 +321,8 @@ impl Api {
     }
 
     /// Get the report of a period as PDF
+    ///
+    /// The figures of the summary report, for printing.
     #[oai(
         path = "/properties/:hotel_id/reports/summary.pdf",
         method = "get",

@@ -239,6 +239,8 @@ impl Api {
     }
 
     /// Get an invoice or a credit note
+    ///
+    /// Returns it as data. It is also available as PDF and as XML.
     #[oai(path = "/invoices/:invoice_id", method = "get", operation_id = "getInvoice")]
     async fn get(
         &self,

@@ -162,6 +162,8 @@ impl Api {
     }
 
     /// Get the address of a room's calendar feed
+    ///
+    /// Portals read the nights on which the room is taken from this address. Keep it secret: it needs no access token.
     #[oai(
         path = "/properties/:hotel_id/rooms/:room_id/calendar-link",
         method = "get",

@@ -170,6 +170,8 @@ impl Api {
     }
 
     /// Get a room
+    ///
+    /// Returns a numbered room with its condition and its periods out of order.
     #[oai(path = "/properties/:hotel_id/rooms/:room_id", method = "get", operation_id = "getRoom")]
     async fn get(
         &self,

@@ -153,6 +153,7 @@ struct ReservationImport {
     #[oai(validator(min_length = 1, max_length = 1000000))]
     csv: String,
     /// The heading of each column that the file names differently, such as `{"check_in": "Arrival"}`.
+    #[oai(validator(max_length = 200))]
     columns: Option<BTreeMap<String, String>>,
     /// If true, nothing changes: the response is the result that the import would have.
     #[oai(default)]

@@ -155,7 +155,7 @@ struct RecordStay {
     #[oai(validator(min_length = 1, max_length = 120))]
     guest_name: Option<String>,
     /// The price of each night, without the taxes that are added.
-    #[oai(validator(max_items = 60))]
+    #[oai(validator(max_items = 60, minimum(value = "0"), maximum(value = "1000000000000")))]
     night_prices: Vec<i64>,
     /// The price of all nights, with all taxes other than those that are paid at the hotel.
     #[oai(validator(minimum(value = "0"), maximum(value = "1000000000000")))]
