@@ -10,7 +10,7 @@ use crate::markdown::{Heading, Text, convert};
 struct Files;
 
 /// The order in which guides are read. Others follow by name.
-const ORDER: [&str; 13] = [
+const ORDER: [&str; 14] = [
     "introduction",
     "authentication",
     "errors",
@@ -22,6 +22,7 @@ const ORDER: [&str; 13] = [
     "testing",
     "test-clocks",
     "sdks",
+    "operators",
     "agents",
     "changelog",
 ];
