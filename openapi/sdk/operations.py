@@ -1,7 +1,7 @@
 """Reads the combined OpenAPI document for the generators of the SDKs.
 
 All group operations by resource, as in the paths: `POST /v1/reservations/{reservation_id}/cancel` is `cancel` of
-`reservations`. Left out is what only operators, browsers and the bank call.
+`reservations`. `is_included` has the few that are left out.
 """
 
 import copy
@@ -12,11 +12,15 @@ from pathlib import Path
 
 DOCUMENT = Path(__file__).parent.parent / "auberge.json"
 
+# Resources whose path is unclear as a name.
+RESOURCES = {"keys": "signingKeys"}
+
 # Names where the general rule gives none, or an unclear one.
 NAMES = {
     "endSessions": "endAll",
     "getPropertyCalendar": "getCalendars",
     "importProperties": "importAll",
+    "listSecurityEntries": "list",
     "listWebhookDeliveries": "listDeliveries",
     "registerUser": "register",
     "replayWebhookDelivery": "replayDelivery",
@@ -34,7 +38,8 @@ class Operation:
     description: str
     method: str
     path: str
-    path_parameters: list[str]
+    # The schemas by name, in the order of the path.
+    path_parameters: dict[str, dict]
     query: list[dict]
     headers: set[str]
     body: dict | None
@@ -45,14 +50,23 @@ class Operation:
     # The schema of the items, if it is a list.
     item: dict | None
 
+    @property
+    def returns_text(self) -> bool:
+        return bool(re.search("^text/|xml$|ndjson$", self.result_type or ""))
+
 
 def load() -> tuple[dict, list[Operation]]:
-    """The document and its operations for integrators, in the order of the document."""
+    """The document and the operations of the SDKs, in the order of the document. Open enums get their `enum` back, from which the
+    generators make names; each SDK accepts other values too."""
     document = json.loads(DOCUMENT.read_text())
+    for schema in document["components"]["schemas"].values():
+        if is_open(schema):
+            schema["enum"] = schema["x-extensible-enum"]
+            schema["description"] = schema["description"].split("\n\nKnown values: ")[0]
     operations = []
     for path, item in document["paths"].items():
         for method, operation in item.items():
-            if is_for_integrators(operation):
+            if is_included(path, operation):
                 operations.append(read(document, path, method, operation))
     names = [(operation.resource, operation.name) for operation in operations]
     twice = {name for name in names if names.count(name) > 1}
@@ -61,23 +75,30 @@ def load() -> tuple[dict, list[Operation]]:
     return document, operations
 
 
-def is_for_integrators(operation: dict) -> bool:
-    scopes = {scope for option in operation.get("security", []) for scope in option.get("oauth2", [])}
-    return (
-        not {"Cluster", "OAuth"} & set(operation["tags"])
-        and not any(scope.startswith("cluster:") for scope in scopes)
-        and operation["operationId"] != "receiveBankEvent"
-    )
+def is_open(schema: dict) -> bool:
+    return "x-extensible-enum" in schema
+
+
+def is_included(path: str, operation: dict) -> bool:
+    """Left out are the OAuth protocol, which the SDKs use for their tokens; the webhooks that other systems call; and endless
+    streams, because the SDKs read a response completely."""
+    media_types = list(success(operation).get("content", {}))
+    return path.startswith("/v1/") and not path.startswith("/v1/webhooks/") and media_types != ["text/event-stream"]
+
+
+def success(operation: dict) -> dict:
+    return next((response for status, response in operation["responses"].items() if status.startswith("2")), {})
 
 
 def read(document: dict, path: str, method: str, operation: dict) -> Operation:
-    resource = camel(path.split("/")[2])
+    segment = path.split("/")[2]
+    resource = RESOURCES.get(segment) or camel(segment)
     parameters = operation.get("parameters", [])
     body = operation.get("requestBody", {})
-    (success,) = [response for status, response in operation["responses"].items() if status.startswith("2")]
     # An operation that can also stream (`text/event-stream`) is a list here.
-    result_type, content = next(iter(success.get("content", {}).items()), (None, {}))
+    result_type, content = next(iter(success(operation).get("content", {}).items()), (None, {}))
     result = content.get("schema")
+    in_path = {parameter["name"]: parameter["schema"] for parameter in parameters if parameter["in"] == "path"}
     return Operation(
         id=operation["operationId"],
         resource=resource,
@@ -85,7 +106,7 @@ def read(document: dict, path: str, method: str, operation: dict) -> Operation:
         description=describe(operation),
         method=method.upper(),
         path=path,
-        path_parameters=re.findall(r"{(\w+)}", path),
+        path_parameters={name: in_path[name] for name in re.findall(r"{(\w+)}", path)},
         query=[parameter for parameter in parameters if parameter["in"] == "query"],
         headers={parameter["name"] for parameter in parameters if parameter["in"] == "header"},
         body=body["content"]["application/json"]["schema"] if body else None,
@@ -97,9 +118,9 @@ def read(document: dict, path: str, method: str, operation: dict) -> Operation:
 
 
 def describe(operation: dict) -> str:
-    """Summary, description and scope."""
-    scopes = {scope for option in operation.get("security", []) for scope in option.get("oauth2", [])}
-    needs = f"Scope: `{min(scopes)}`." if scopes else ""
+    """Summary, description and scopes, of which one is enough."""
+    scopes = [f"`{scope}`" for option in operation.get("security", []) for scope in option.get("oauth2", [])]
+    needs = f"Scope: {' or '.join(scopes)}." if scopes else ""
     return "\n\n".join(filter(None, [operation["summary"] + ".", operation.get("description", "").strip(), needs]))
 
 

@@ -8,6 +8,7 @@ call. Vendor extensions pass what templates cannot find out:
 - `x-name`: the full name of an operation, which is unique: `ListReservations`
 - `x-method`: its short name: `list`
 - `x-item`: what a list with pages contains
+- `x-partial`: its pages can have `unreachable`
 - `x-keyed`: takes an `Idempotency-Key`
 - `x-bytes`: returns a file
 - `x-bare`: can be called without its body
@@ -26,6 +27,8 @@ from pathlib import Path
 sys.dont_write_bytecode = True
 sys.path.insert(0, str(Path(__file__).parent.parent))
 import operations  # noqa: E402
+
+JAVA_KEYWORDS = {"case", "class", "default", "final", "for", "import", "new", "package", "private", "public", "return", "short", "switch"}
 
 
 def lines(text):
@@ -60,7 +63,7 @@ def add_params(operation, schemas):
         }
 
 
-def prepare(operation, known):
+def prepare(operation, known, document):
     """Brings an operation into the form that the templates expect."""
     operation["tags"] = [pascal(known.resource)]
     operation["x-name"] = pascal(known.id)
@@ -78,6 +81,7 @@ def prepare(operation, known):
         parameter["x-argument"] = parameter["x-go"][0].lower() + parameter["x-go"][1:]
         if known.item and parameter["name"] == "cursor":
             operation["x-item"] = operations.reference(known.item)
+            operation["x-partial"] = "unreachable" in operations.resolve(document, known.result)["properties"]
     operation.pop("security", None)
 
     code, response = next((code, response) for code, response in operation["responses"].items() if code.startswith("2"))
@@ -97,9 +101,9 @@ def describe(name, schema, schemas):
     notes = dict(note.split("`: ", 1) for note in notes)
     schema["x-doc"] = lines(description)
     schema["x-update"] = name.endswith("Update")
-    schema["x-values"] = [
-        {"value": value, "pascal": pascal(value), "upper": re.sub("[^A-Z0-9]+", "_", value.upper())} for value in schema.get("enum", [])
-    ]
+    # In Rust and Java, every enum has a value of this name already.
+    values = [value for value in schema.get("enum", []) if value != "unknown"]
+    schema["x-values"] = [{"value": value, "pascal": pascal(value), "upper": re.sub("[^A-Z0-9]+", "_", value.upper())} for value in values]
     for member_name, member in schema.get("properties", {}).items():
         description = notes.get(member_name) or member.get("description")
         if "$ref" in member:
@@ -111,7 +115,7 @@ def describe(name, schema, schemas):
                 member["nullable"] = True
         member["x-doc"] = lines(description)
         member["x-go"] = pascal(member_name, {"id", "url"})
-        member["x-camel"] = "newValue" if member_name == "new" else member_name[0] + pascal(member_name)[1:]
+        member["x-camel"] = f"{member_name}Value" if member_name in JAVA_KEYWORDS else member_name[0] + pascal(member_name)[1:]
 
 
 def main(target):
@@ -120,7 +124,7 @@ def main(target):
     paths = {}
     for known in selected:
         operation = document["paths"][known.path][known.method.lower()]
-        prepare(operation, known)
+        prepare(operation, known, document)
         add_params(operation, schemas)
         paths.setdefault(known.path, {})[known.method.lower()] = operation
     codes = [uri.removeprefix("/problems/") for uri in schemas["Problem"]["properties"]["type"]["x-extensible-enum"]]

@@ -88,10 +88,28 @@ func TestRetriesKeepTheIdempotencyKey(t *testing.T) {
 	}
 }
 
-func TestWhatCouldHappenTwiceIsNotRepeated(t *testing.T) {
+func TestARequestForASecretHasNoKeyAndIsNotRepeated(t *testing.T) {
 	server, client := start(t, drop)
-	if _, err := client.Reservations.CheckIn(ctx, "rsv_1"); err == nil || len(server.seen) != 1 {
-		t.Errorf("%v after %d requests", err, len(server.seen))
+	if _, err := client.Clients.RotateSecret(ctx, "cli_1", nil); err == nil || len(server.seen) != 1 || server.seen[0].key != "" {
+		t.Errorf("%v after %+v", err, server.seen)
+	}
+}
+
+func TestOperationsOfTheClusterHaveNumbersInPathsAndKeys(t *testing.T) {
+	server, client := start(t, succeed("{}"), succeed("{}"))
+	if _, err := client.Cluster.GetGroup(ctx, "reservations", 0); err != nil || server.seen[0].url != "/v1/cluster/groups/reservations/0" {
+		t.Fatal(err, server.seen)
+	}
+	_, err := client.Cluster.DrainNode(ctx, "n1", nil, &DrainNodeParams{DryRun: Ptr(true)})
+	if drain := server.seen[1]; err != nil || drain.url != "/v1/cluster/nodes/n1/drain?dry_run=true" || drain.key == "" {
+		t.Error(err, drain)
+	}
+}
+
+func TestValuesOfNewerServersAreRead(t *testing.T) {
+	_, client := start(t, succeed(`{"status":"upgraded","new_member":1}`))
+	if reservation, err := client.Reservations.Get(ctx, "rsv_1"); err != nil || reservation.Status != "upgraded" {
+		t.Error(reservation, err)
 	}
 }
 
@@ -176,6 +194,20 @@ func TestListsReadAllPages(t *testing.T) {
 	})
 	if CodeOf(last) != ProblemCodeBadCursor {
 		t.Error(last)
+	}
+}
+
+func TestAnIncompleteListIsAnErrorUnlessItIsAllowed(t *testing.T) {
+	incomplete := succeed(`{"items":[{"id":"rsv_1"}],"next_cursor":null,"unreachable":["reservations/1"]}`)
+	_, client := start(t, incomplete, incomplete)
+	var unreachable *UnreachableError
+	list := client.Reservations.ListAll(ctx, nil)
+	if list.Next() || !errors.As(list.Err(), &unreachable) || unreachable.Shards[0] != "reservations/1" {
+		t.Error(list.Err())
+	}
+	list = client.Reservations.ListAll(ctx, nil).AllowPartial()
+	if !list.Next() || list.Item().ID != "rsv_1" || list.Next() || list.Err() != nil {
+		t.Error(list.Err())
 	}
 }
 

@@ -1,5 +1,26 @@
 package auberge
 
+import "strings"
+
+// UnreachableError ends an [Iterator] when a page lacks the items of shards that did not answer. List again later, or use
+// [Iterator.AllowPartial].
+type UnreachableError struct {
+	// Shards are their names, such as reservations/3.
+	Shards []string
+}
+
+// Error names the shards.
+func (err *UnreachableError) Error() string {
+	return "auberge: the list is incomplete: no answer from " + strings.Join(err.Shards, ", ")
+}
+
+type page[T any] struct {
+	items []T
+	// The cursor of the next page, if there is one.
+	cursor      *string
+	unreachable []string
+}
+
 // Iterator returns the items of a list one by one, and reads its pages when they are needed:
 //
 //	reservations := client.Reservations.ListAll(ctx, nil)
@@ -8,13 +29,19 @@ package auberge
 //	}
 //	if err := reservations.Err(); err != nil { … }
 type Iterator[T any] struct {
-	// Returns the items of a page, and the cursor of the next one if there is one.
-	next   func(cursor string) ([]T, *string, error)
-	items  []T
-	item   T
-	cursor string
-	ended  bool
-	err    error
+	next    func(cursor string) (*page[T], error)
+	partial bool
+	items   []T
+	item    T
+	cursor  string
+	ended   bool
+	err     error
+}
+
+// AllowPartial leaves out the items of shards that do not answer, instead of ending with an [UnreachableError].
+func (iterator *Iterator[T]) AllowPartial() *Iterator[T] {
+	iterator.partial = true
+	return iterator
 }
 
 // Next goes to the next item. It returns false after the last one, and after an error.
@@ -23,16 +50,19 @@ func (iterator *Iterator[T]) Next() bool {
 		if iterator.ended {
 			return false
 		}
-		items, cursor, err := iterator.next(iterator.cursor)
+		page, err := iterator.next(iterator.cursor)
+		if err == nil && len(page.unreachable) > 0 && !iterator.partial {
+			err = &UnreachableError{Shards: page.unreachable}
+		}
 		if err != nil {
 			iterator.err, iterator.ended = err, true
 			return false
 		}
-		iterator.items = items
-		if cursor == nil {
+		iterator.items = page.items
+		if page.cursor == nil {
 			iterator.ended = true
 		} else {
-			iterator.cursor = *cursor
+			iterator.cursor = *page.cursor
 		}
 	}
 	iterator.item, iterator.items = iterator.items[0], iterator.items[1:]

@@ -27,7 +27,8 @@ def type_of(document: dict, schema: dict) -> str:
     """The type of a parameter or body. Enumerations are literals."""
     resolved = api.resolve(document, schema)
     if "enum" in resolved:
-        return f"Literal[{', '.join(json.dumps(value) for value in resolved['enum'])}]"
+        known = f"Literal[{', '.join(json.dumps(value) for value in resolved['enum'])}]"
+        return f"{known} | str" if api.is_open(resolved) else known
     if "$ref" in schema:
         return f"models.{api.reference(schema)}"
     if schema["type"] == "array":
@@ -49,7 +50,10 @@ def docstring(operation: api.Operation) -> str:
 
 
 def method(document: dict, operation: api.Operation, asynchronous: bool) -> str:
-    arguments = ["self", *(f"{name}: str" for name in operation.path_parameters)]
+    arguments = [
+        "self",
+        *(f"{name}: {type_of(document, schema)}" for name, schema in operation.path_parameters.items()),
+    ]
     template = operation.path
     for name in operation.path_parameters:
         template = template.replace(f"{{{name}}}", "{}")
@@ -89,12 +93,12 @@ def method(document: dict, operation: api.Operation, asynchronous: bool) -> str:
     elif operation.result_type == "application/json":
         result = type_of(document, operation.result)
         lines.append(f"return response.model({result})")
-    elif operation.result_type == "application/pdf":
-        result = "bytes"
-        lines.append("return response.content")
-    else:
+    elif operation.returns_text:
         result = "str"
         lines.append("return response.text")
+    else:
+        result = "bytes"
+        lines.append("return response.content")
     code = "\n        ".join(lines)
     return f'''
     {define} {name_of(operation.name)}({", ".join(arguments)}) -> {result}:

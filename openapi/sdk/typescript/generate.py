@@ -47,7 +47,10 @@ def comment(text: str, indent: str) -> str:
 
 
 def method(operation: api.Operation) -> str:
-    arguments = [f"{api.camel(name)}: string" for name in operation.path_parameters]
+    arguments = [
+        f"{api.camel(name)}: {'number' if schema.get('type') == 'integer' else 'string'}"
+        for name, schema in operation.path_parameters.items()
+    ]
     request = [f'method: "{operation.method}"']
     segments = operation.path
     for name in operation.path_parameters:
@@ -74,10 +77,10 @@ def method(operation: api.Operation) -> str:
         call, result = "empty", "Promise<void>"
     elif operation.result_type == "application/json":
         call, result = "json", f"Promise<{type_of(operation.result)}>"
-    elif operation.result_type == "application/pdf":
-        call, result = "bytes", "Promise<Uint8Array>"
-    else:
+    elif operation.returns_text:
         call, result = "text", "Promise<string>"
+    else:
+        call, result = "bytes", "Promise<Uint8Array>"
     return f"""{comment(operation.description, "  ")}
   {operation.name}({", ".join(arguments)}): {result} {{
     return this.transport.{call}({{ {", ".join(request)} }}, options);
@@ -124,6 +127,9 @@ export class Resources {{
     (HERE / "src/generated/resources.ts").write_text(text)
 
     models = api.models(document, operations, of_queries=True)
+    # The generator has no open enums. `make` replaces this value by a type that allows any string, and keeps the suggestions.
+    for schema in filter(api.is_open, models["components"]["schemas"].values()):
+        schema["enum"] = [*schema["enum"], "ANY_OTHER_VALUE"]
     models["components"]["schemas"] |= {query_name(one): query_schema(one) for one in operations if one.query}
     Path(document_file).write_text(json.dumps(models, indent=2))
 

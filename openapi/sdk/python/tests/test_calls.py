@@ -4,7 +4,7 @@ from datetime import date, datetime, timedelta, timezone
 import pytest
 from server import Reply, Server, as_json, problem
 
-from auberge import AsyncAuberge, Auberge, AubergeError, ProblemCode, ProblemError
+from auberge import AsyncAuberge, Auberge, AubergeError, ProblemCode, ProblemError, UnreachableError
 from auberge.models import Guest, ReservationCreate, WebhookEndpointUpdate
 
 ENDPOINT = {
@@ -36,6 +36,25 @@ def test_a_list_is_read_page_by_page_as_far_as_it_is_used(server: Server, auberg
     first = endpoints.first()
     assert first and first.id == "whe_1"
     assert len(server.requests) == 4
+
+
+def test_an_incomplete_list_is_an_error_unless_it_is_allowed(server: Server, auberge: Auberge) -> None:
+    incomplete = as_json(200, {"items": [ENDPOINT], "next_cursor": None, "unreachable": ["events/1"]})
+    server.next(incomplete, incomplete)
+    with pytest.raises(UnreachableError) as raised:
+        auberge.webhook_endpoints.list().first()
+    assert raised.value.shards == ["events/1"]
+    assert [endpoint.id for endpoint in auberge.webhook_endpoints.list().allow_partial()] == ["whe_1"]
+
+
+def test_operations_of_the_cluster_have_numbers_in_paths_and_keys(server: Server, auberge: Auberge) -> None:
+    with pytest.raises(ProblemError):
+        auberge.cluster.get_group("reservations", 0)
+    with pytest.raises(ProblemError):
+        auberge.cluster.drain_node("n1", dry_run=True)
+    urls = ["/v1/cluster/groups/reservations/0", "/v1/cluster/nodes/n1/drain?dry_run=true"]
+    assert [request.url for request in server.requests] == urls
+    assert "idempotency-key" in server.requests[1].headers
 
 
 def test_values_and_members_of_newer_servers_are_accepted(server: Server, auberge: Auberge) -> None:
@@ -114,5 +133,10 @@ def test_the_client_for_asyncio_does_the_same(server: Server) -> None:
             server.next(page([1], "more"), page([2], None))
             assert [endpoint.id async for endpoint in auberge.webhook_endpoints.list()] == ["whe_1", "whe_2"]
             assert len(server.token_requests) == 2
+
+            server.next(*[as_json(200, {"items": [], "next_cursor": None, "unreachable": ["events/1"]})] * 2)
+            with pytest.raises(UnreachableError):
+                await auberge.webhook_endpoints.list().first()
+            assert await auberge.webhook_endpoints.list().allow_partial().first() is None
 
     asyncio.run(run())

@@ -9,7 +9,7 @@ from auberge import Auberge, ConnectionError, ProblemError
 from auberge.models import Guest, ReservationCreate, ReservationUpdate
 
 BUSY = problem(503, "unavailable")
-EMPTY = as_json(200, {"items": []})
+EMPTY = as_json(200, {"items": [], "next_cursor": None})
 ENDPOINT = as_json(202, {"id": "evt_1", "type": "webhook_endpoint.test", "created_at": "2027-01-01T00:00:00Z"})
 
 
@@ -72,7 +72,8 @@ def test_what_is_not_safe_to_repeat_is_tried_once(server: Server, auberge: Auber
     with pytest.raises(ConnectionError, match="no connection, after 1 try"):
         auberge.reservations.update("rsv_1", ReservationUpdate(requests=None))
     with pytest.raises(ProblemError):
-        auberge.payments.cancel("pay_1")
+        # The reply is a secret, so the server refuses a key.
+        auberge.clients.rotate_secret("cli_1")
     assert len(server.requests) == 2
     assert keys(server) == [None, None]
 

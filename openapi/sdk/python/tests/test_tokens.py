@@ -6,7 +6,7 @@ from server import Server, as_json
 
 from auberge import Auberge, AubergeError, ProblemError
 
-EMPTY = as_json(200, {"items": []})
+EMPTY = as_json(200, {"items": [], "next_cursor": None})
 
 
 def test_concurrent_calls_share_one_token_request(server: Server) -> None:

@@ -21,7 +21,7 @@ async fn main() -> Result<(), Box<dyn Error>> {
         .client_credentials(var("AUBERGE_CLIENT_ID")?, var("AUBERGE_CLIENT_SECRET")?)
         .build()?;
 
-    let search = ListCitiesParams { q: Some("Monaco di Bav".into()), limit: Some(1) };
+    let search = ListCitiesParams { q: Some("Monaco di Bav".into()), ..Default::default() };
     let cities = client.cities().list(&search).await?;
     let city = cities.items.first().ok_or("no such city")?;
     println!("city: {}, with {} hotels", city.full_name, city.hotels);
@@ -29,7 +29,7 @@ async fn main() -> Result<(), Box<dyn Error>> {
     let today = Timestamp::now().to_zoned_datetime(TimeZone::UTC).date();
     let (check_in, check_out) = ((today + 30.days()).to_string(), (today + 32.days()).to_string());
     let search = ListHotelsParams {
-        city: city.id.clone(),
+        city: Some(city.id.clone()),
         check_in: Some(check_in.clone()),
         check_out: Some(check_out.clone()),
         guests: Some(2),
@@ -47,7 +47,7 @@ async fn main() -> Result<(), Box<dyn Error>> {
 
     let guest =
         Guest { name: "Łukasz Żółć".into(), email: "lukasz@example.org".into(), ..Default::default() };
-    let order = ReservationCreate { offer: offer.offer.clone(), guest, ..Default::default() };
+    let order = ReservationCreate { offer: Some(offer.offer.clone()), guest, ..Default::default() };
     let mut reservation = client.reservations().create(&order).await?;
     println!("reservation: {} is {}", reservation.id, reservation.status);
 

@@ -18,6 +18,9 @@ pub enum Error {
     Refused(Box<Problem>),
     /// There was no response, or not a whole one.
     Connection(reqwest::Error),
+    /// A page of a list lacks the items of these shards, which did not answer. List again later, or use
+    /// [`Pages::allow_partial`](crate::Pages::allow_partial).
+    Unreachable(Vec<String>),
     /// The request cannot be sent, or the response cannot be read.
     Other(Box<dyn std::error::Error + Send + Sync>),
 }
@@ -47,6 +50,9 @@ impl fmt::Display for Error {
         match self {
             Self::Refused(problem) => problem.fmt(f),
             Self::Connection(_) => f.write_str("no response from the server"),
+            Self::Unreachable(shards) => {
+                write!(f, "the list is incomplete: no answer from {}", shards.join(", "))
+            }
             Self::Other(error) => error.fmt(f),
         }
     }
@@ -55,7 +61,7 @@ impl fmt::Display for Error {
 impl std::error::Error for Error {
     fn source(&self) -> Option<&(dyn std::error::Error + 'static)> {
         match self {
-            Self::Refused(_) => None,
+            Self::Refused(_) | Self::Unreachable(_) => None,
             Self::Connection(error) => Some(error),
             Self::Other(error) => error.source(),
         }

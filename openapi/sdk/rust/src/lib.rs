@@ -8,7 +8,7 @@
 //! use auberge_client::{Client, models::ListHotelsParams};
 //!
 //! let client = Client::builder("https://hotels.example").client_credentials(id, secret).build()?;
-//! let search = ListHotelsParams { city: "Munich".into(), ..Default::default() };
+//! let search = ListHotelsParams { city: Some("Munich".into()), ..Default::default() };
 //! for hotel in client.hotels().list(&search).await?.items {
 //!     println!("{}", hotel.name);
 //! }

@@ -1,5 +1,6 @@
 //! Requests: what they consist of, and how often they are sent.
 
+use std::fmt::Display;
 use std::future::{Future, IntoFuture};
 use std::pin::Pin;
 use std::time::Duration;
@@ -36,7 +37,13 @@ pub struct Request<T> {
 
 impl<T> Request<T> {
     /// `ids` replace the placeholders of the path.
-    pub(crate) fn new(client: &Client, method: Method, path: &str, ids: &[&str], decode: Decode<T>) -> Self {
+    pub(crate) fn new(
+        client: &Client,
+        method: Method,
+        path: &str,
+        ids: &[&dyn Display],
+        decode: Decode<T>,
+    ) -> Self {
         Self {
             client: client.clone(),
             url: target(&client.0.url, path, ids),
@@ -223,20 +230,21 @@ fn with_jitter(wait: Duration) -> Duration {
     wait / 2 + (wait / 2).mul_f64(f64::from(random) / f64::from(u32::MAX))
 }
 
-fn target(base: &Url, path: &str, ids: &[&str]) -> Result<Url, Error> {
+fn target(base: &Url, path: &str, ids: &[&dyn Display]) -> Result<Url, Error> {
     let mut url = base.clone();
-    let mut ids = ids.iter();
+    let mut ids = ids.iter().map(ToString::to_string);
     {
         let mut segments =
             url.path_segments_mut().map_err(|()| Error::other("the URL of the server has no path"))?;
         segments.pop_if_empty();
         for segment in path.split('/').skip(1) {
-            let id = if segment.starts_with('{') { ids.next().copied().unwrap_or_default() } else { segment };
+            let id =
+                if segment.starts_with('{') { ids.next().unwrap_or_default() } else { segment.to_owned() };
             // Servers and proxies would resolve the dots, and an empty id is another resource.
-            if matches!(id, "" | "." | "..") {
+            if matches!(id.as_str(), "" | "." | "..") {
                 return Err(Error::other(format!("{id:?} cannot be an id or name in {path}")));
             }
-            segments.push(id);
+            segments.push(&id);
         }
     }
     Ok(url)

@@ -5,14 +5,14 @@ mod server;
 use std::time::{Duration, Instant};
 
 use auberge_client::models::{
-    Guest, GuestUpdate, ListHotelsParams, ListTemplatesParams, Offer, ProblemCode, ReservationCreate,
-    ReservationStatus, ReservationUpdate,
+    DrainNodeParams, Guest, GuestUpdate, ListHotelsParams, ListTemplatesParams, Offer, ProblemCode,
+    ReservationCreate, ReservationStatus, ReservationUpdate,
 };
 use auberge_client::{Client, Error};
-use server::{Server, Step};
+use server::{Server, Step, reservation};
 
 fn order() -> ReservationCreate {
-    ReservationCreate { offer: "v4.local.x".into(), guest: Guest::default(), ..Default::default() }
+    ReservationCreate { offer: Some("v4.local.x".into()), guest: Guest::default(), ..Default::default() }
 }
 
 #[tokio::test]
@@ -79,11 +79,31 @@ async fn retries_keep_the_idempotency_key() {
 }
 
 #[tokio::test]
-async fn what_could_happen_twice_is_not_repeated() {
+async fn a_request_for_a_secret_has_no_key_and_is_not_repeated() {
     let server = Server::start([Step::Drop]).await;
-    let error = server.client().reservations().check_in("rsv_1").await.expect_err("dropped");
+    let error = server.client().clients().rotate_secret("cli_1", None).await.expect_err("dropped");
     assert!(matches!(error, Error::Connection(_)), "{error}");
-    assert_eq!(server.state().seen.len(), 1);
+    let seen = server.state().seen.clone();
+    assert_eq!((seen.len(), seen[0].headers.get("idempotency-key")), (1, None));
+}
+
+#[tokio::test]
+async fn operations_of_the_cluster_have_numbers_in_paths_and_keys() {
+    let server = Server::start([]).await;
+    let client = server.client();
+    let _ = client.cluster().get_group("reservations", 0).await;
+    let _ = client.cluster().drain_node("n1", None, &DrainNodeParams { dry_run: Some(true) }).await;
+    let seen = server.state().seen.clone();
+    assert_eq!(seen[0].target, "/v1/cluster/groups/reservations/0");
+    assert_eq!(seen[1].target, "/v1/cluster/nodes/n1/drain?dry_run=true");
+    assert!(seen[1].headers.contains_key("idempotency-key"));
+}
+
+#[tokio::test]
+async fn values_of_newer_servers_are_read() {
+    let server = Server::start([Step::Answer(200, reservation("upgraded").leak())]).await;
+    let read = server.client().reservations().get("rsv_1").await.expect("a reservation");
+    assert_eq!(read.status, ReservationStatus::Unknown("upgraded".into()));
 }
 
 #[tokio::test]
@@ -164,6 +184,19 @@ async fn lists_read_all_pages() {
 }
 
 #[tokio::test]
+async fn an_incomplete_list_is_an_error_unless_it_is_allowed() {
+    let item = reservation("held");
+    let page: &str =
+        format!(r#"{{"items":[{item}],"next_cursor":null,"unreachable":["reservations/1"]}}"#).leak();
+    let server = Server::start([Step::Answer(200, page), Step::Answer(200, page)]).await;
+    let mut list = server.client().reservations().list_all(&Default::default());
+    let error = list.next().await.expect_err("incomplete");
+    assert!(matches!(&error, Error::Unreachable(shards) if shards == &["reservations/1"]), "{error}");
+    let first = list.allow_partial().next().await.expect("a page");
+    assert_eq!(first.map(|reservation| reservation.id).as_deref(), Some("rsv_1"));
+}
+
+#[tokio::test]
 async fn options_and_files() {
     let server = Server::start([Step::Answer(200, "%PDF-1.7")]).await;
     let client = server.client();
@@ -204,9 +237,9 @@ async fn updates_tell_absent_from_null() {
 #[tokio::test]
 async fn query_parameters_are_encoded() {
     let server = Server::start([]).await;
-    let params = ListHotelsParams { city: "São Paulo".into(), min_price: Some(200), ..Default::default() };
+    let params = ListHotelsParams { city: Some("São Paulo".into()), limit: Some(5), ..Default::default() };
     let _ = server.client().hotels().list(&params).await;
-    assert_eq!(server.state().seen[0].target, "/v1/hotels?city=S%C3%A3o+Paulo&min_price=200");
+    assert_eq!(server.state().seen[0].target, "/v1/hotels?city=S%C3%A3o+Paulo&limit=5");
 }
 
 #[test]

@@ -13,6 +13,18 @@ export class ConnectionError extends AubergeError {
   override name = "ConnectionError";
 }
 
+/** A page of a list lacks the items of shards that did not answer. List again later, or use `allowPartial()`. */
+export class UnreachableError extends AubergeError {
+  override name = "UnreachableError";
+  /** The shards, such as `reservations/3`. */
+  readonly shards: readonly string[];
+
+  constructor(shards: readonly string[]) {
+    super(`the list is incomplete: no answer from ${shards.join(", ")}`);
+    this.shards = shards;
+  }
+}
+
 /** An error response of the server (RFC 9457). */
 export class ProblemError extends AubergeError {
   override name = "ProblemError";

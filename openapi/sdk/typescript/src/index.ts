@@ -20,7 +20,7 @@ export class Auberge extends Resources {
   }
 }
 
-export { AubergeError, ConnectionError, ProblemError } from "./errors.js";
+export { AubergeError, ConnectionError, ProblemError, UnreachableError } from "./errors.js";
 export type * from "./generated/resources.js";
 export type * from "./generated/types.gen.js";
 export type { AubergeOptions, CallOptions, KeyOption, MatchOption } from "./options.js";

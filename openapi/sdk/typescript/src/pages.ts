@@ -1,9 +1,12 @@
 // Lists, page by page.
 
+import { UnreachableError } from "./errors.js";
+
 /** A page of a list. */
 export interface Page {
   readonly items: readonly unknown[];
   readonly next_cursor?: string | null;
+  readonly unreachable?: readonly string[];
 }
 
 /**
@@ -15,9 +18,16 @@ export interface Page {
  */
 export class Pages<P extends Page, Item = P["items"][number]> implements AsyncIterable<Item> {
   readonly #get: (cursor: string | undefined) => Promise<P>;
+  readonly #partial: boolean;
 
-  constructor(get: (cursor: string | undefined) => Promise<P>) {
+  constructor(get: (cursor: string | undefined) => Promise<P>, partial = false) {
     this.#get = get;
+    this.#partial = partial;
+  }
+
+  /** The same list without the items of shards that do not answer, instead of an `UnreachableError`. */
+  allowPartial(): Pages<P, Item> {
+    return new Pages(this.#get, true);
   }
 
   async *[Symbol.asyncIterator](): AsyncGenerator<Item, void, undefined> {
@@ -29,6 +39,7 @@ export class Pages<P extends Page, Item = P["items"][number]> implements AsyncIt
     let cursor: string | undefined;
     do {
       const page = await this.#get(cursor);
+      if (page.unreachable?.length && !this.#partial) throw new UnreachableError(page.unreachable);
       yield page;
       cursor = page.next_cursor ?? undefined;
     } while (cursor !== undefined);

@@ -34,10 +34,10 @@ interface Tries {
 }
 
 /** A path with escaped parameters. An empty one would address another resource, and is refused. */
-export function path(parts: TemplateStringsArray, ...parameters: string[]): string {
+export function path(parts: TemplateStringsArray, ...parameters: (string | number)[]): string {
   return parts.reduce((path, part, index) => {
     const parameter = parameters[index - 1];
-    if (!parameter) throw new AubergeError(`an id is empty: ${parts.join("…")}`);
+    if (!parameter && parameter !== 0) throw new AubergeError(`an id is empty: ${parts.join("…")}`);
     return path + encodeURIComponent(parameter) + part;
   });
 }

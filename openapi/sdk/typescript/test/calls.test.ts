@@ -1,6 +1,6 @@
 import assert from "node:assert/strict";
 import { test } from "node:test";
-import { etagOf, ProblemError } from "auberge";
+import { etagOf, ProblemError, type ReservationStatus } from "auberge";
 import { json, problem, Server } from "./server.js";
 
 test("a list is read page by page, as far as it is used", async (context) => {
@@ -21,6 +21,33 @@ test("a list is read page by page, as far as it is used", async (context) => {
   server.next(page([1, 2], "more"));
   assert.deepEqual(await list.toArray(2), [{ id: 1 }, { id: 2 }]);
   assert.equal(server.requests.length, 5);
+});
+
+test("an incomplete list is an error, unless it is allowed", async (context) => {
+  const { server, auberge } = await Server.start(context);
+  const incomplete = json(200, { items: [{ id: 1 }], next_cursor: null, unreachable: ["reservations/1"] });
+  server.next(incomplete, incomplete);
+  await assert.rejects(auberge.reservations.list().first(), { name: "UnreachableError", shards: ["reservations/1"] });
+  assert.deepEqual(await auberge.reservations.list().allowPartial().toArray(), [{ id: 1 }]);
+});
+
+test("values of newer servers are accepted, also by the types", async (context) => {
+  const { server, auberge } = await Server.start(context);
+  const status: ReservationStatus = "upgraded";
+  server.next(json(200, { status }));
+  assert.equal((await auberge.reservations.get("rsv_1")).status, status);
+});
+
+test("operations of the cluster have numbers in paths, and keys", async (context) => {
+  const { server, auberge } = await Server.start(context);
+  server.next(json(200, {}), json(202, {}));
+  await auberge.cluster.getGroup("reservations", 0);
+  await auberge.cluster.drainNode("n1", {}, { dry_run: true });
+  assert.deepEqual(
+    server.requests.map((request) => request.url),
+    ["/v1/cluster/groups/reservations/0", "/v1/cluster/nodes/n1/drain?dry_run=true"],
+  );
+  assert(server.requests[1]?.headers["idempotency-key"]);
 });
 
 test("a problem has its code, fields and request id", async (context) => {

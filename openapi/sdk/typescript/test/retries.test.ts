@@ -62,8 +62,9 @@ test("what is not safe to repeat is tried once", async (context) => {
   server.next(drop, json(200, {}));
   await assert.rejects(auberge.reservations.update("rsv_1", { requests: null }), ConnectionError);
   server.next(problem(503, "unavailable"), json(200, {}));
-  await auberge.payments.cancel("pay_1");
-  await assert.rejects(auberge.payments.cancel("pay_1"), { status: 503 });
+  // The reply is a secret, so the server refuses a key.
+  await auberge.clients.rotateSecret("cli_1");
+  await assert.rejects(auberge.clients.rotateSecret("cli_1"), { status: 503 });
   assert.equal(server.requests.length, 3);
   assert.equal(server.requests[1]?.headers["idempotency-key"], undefined);
 });

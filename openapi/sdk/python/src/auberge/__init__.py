@@ -12,7 +12,7 @@ from auberge import models
 from auberge._client import AsyncAuberge, Auberge
 from auberge._codes import ProblemCode
 from auberge._pages import AsyncPages, Pages
-from auberge.errors import AubergeError, ConnectionError, ProblemError, SignatureError
+from auberge.errors import AubergeError, ConnectionError, ProblemError, SignatureError, UnreachableError
 from auberge.webhooks import verify_webhook
 
 __all__ = [
@@ -25,6 +25,7 @@ __all__ = [
     "ProblemCode",
     "ProblemError",
     "SignatureError",
+    "UnreachableError",
     "models",
     "verify_webhook",
 ]

@@ -75,11 +75,11 @@ class Response:
         return model
 
 
-def path(template: str, *parameters: str) -> str:
+def path(template: str, *parameters: str | int | date) -> str:
     """Fills in escaped parameters. An empty one would address another resource, and is refused."""
-    if not all(parameters):
+    if not all(parameter or parameter == 0 for parameter in parameters):
         raise AubergeError(f"an id is empty: {template}")
-    return template.format(*(quote(parameter, safe="") for parameter in parameters))
+    return template.format(*(quote(text_of(parameter), safe="") for parameter in parameters))
 
 
 def new_key() -> str:

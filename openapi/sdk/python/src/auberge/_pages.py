@@ -7,6 +7,7 @@ from typing import Any, Generic, TypeVar
 from auberge._call import Call
 from auberge._model import Model
 from auberge._transport import AsyncTransport, Transport
+from auberge.errors import UnreachableError
 
 PageT = TypeVar("PageT", bound=Model)
 ItemT = TypeVar("ItemT")
@@ -21,10 +22,15 @@ class Pages(Generic[PageT, ItemT]):
     ```
     """
 
-    def __init__(self, transport: Transport, call: Call, kind: type[PageT]) -> None:
+    def __init__(self, transport: Transport, call: Call, kind: type[PageT], *, partial: bool = False) -> None:
         self._transport = transport
         self._call = call
         self._kind = kind
+        self._partial = partial
+
+    def allow_partial(self) -> "Pages[PageT, ItemT]":
+        """The same list without the items of shards that do not answer, instead of an `UnreachableError`."""
+        return Pages(self._transport, self._call, self._kind, partial=True)
 
     def __iter__(self) -> Iterator[ItemT]:
         for page in self.pages():
@@ -35,7 +41,7 @@ class Pages(Generic[PageT, ItemT]):
         call: Call | None = self._call
         while call:
             page = self._transport.send(call).model(self._kind)
-            yield page
+            yield page if self._partial else _complete(page)
             call = _next(call, page)
 
     def first(self) -> ItemT | None:
@@ -52,10 +58,15 @@ class AsyncPages(Generic[PageT, ItemT]):
     ```
     """
 
-    def __init__(self, transport: AsyncTransport, call: Call, kind: type[PageT]) -> None:
+    def __init__(self, transport: AsyncTransport, call: Call, kind: type[PageT], *, partial: bool = False) -> None:
         self._transport = transport
         self._call = call
         self._kind = kind
+        self._partial = partial
+
+    def allow_partial(self) -> "AsyncPages[PageT, ItemT]":
+        """The same list without the items of shards that do not answer, instead of an `UnreachableError`."""
+        return AsyncPages(self._transport, self._call, self._kind, partial=True)
 
     async def __aiter__(self) -> AsyncIterator[ItemT]:
         async for page in self.pages():
@@ -67,7 +78,7 @@ class AsyncPages(Generic[PageT, ItemT]):
         call: Call | None = self._call
         while call:
             page = (await self._transport.send(call)).model(self._kind)
-            yield page
+            yield page if self._partial else _complete(page)
             call = _next(call, page)
 
     async def first(self) -> ItemT | None:
@@ -75,6 +86,12 @@ class AsyncPages(Generic[PageT, ItemT]):
         async for item in self:
             return item
         return None
+
+
+def _complete(page: PageT) -> PageT:
+    if shards := getattr(page, "unreachable", None):
+        raise UnreachableError(shards)
+    return page
 
 
 def _items(page: Any) -> Any:

@@ -22,6 +22,17 @@ class ConnectionError(AubergeError, builtins.ConnectionError):
     """No response: the server could not be reached, or did not respond in time. `__cause__` says why."""
 
 
+class UnreachableError(AubergeError):
+    """A page of a list lacks the items of shards that did not answer. List again later, or use `allow_partial()`."""
+
+    shards: list[str]
+    """The shards, such as `reservations/3`."""
+
+    def __init__(self, shards: list[str]) -> None:
+        self.shards = shards
+        super().__init__(f"the list is incomplete: no answer from {', '.join(shards)}")
+
+
 class SignatureError(AubergeError):
     """The signature of a webhook request is wrong or too old. Respond with status 400."""
 

@@ -4,6 +4,7 @@ use std::collections::{HashMap, VecDeque};
 use std::sync::{Arc, Mutex};
 use std::time::Instant;
 
+use auberge_client::models::Reservation;
 use auberge_client::{Builder, Client};
 use tokio::io::{AsyncBufReadExt, AsyncReadExt, AsyncWriteExt, BufReader};
 use tokio::net::{TcpListener, TcpStream};
@@ -133,7 +134,7 @@ impl Server {
             return Some((401, String::new(), problem.to_owned()));
         }
         match state.steps.pop_front() {
-            None => Some((200, String::new(), RESERVATION.to_owned())),
+            None => Some((200, String::new(), reservation("held"))),
             Some(Step::Answer(status, body)) => Some((status, String::new(), body.to_owned())),
             Some(Step::Wait(status, seconds)) => {
                 let problem =
@@ -148,4 +149,10 @@ impl Server {
 
 const STALL: &str = "X-Stall: 1\r\n";
 
-pub const RESERVATION: &str = include_str!("reservation.json");
+/// A reservation with all required members, and one of a newer server.
+pub fn reservation(status: &str) -> String {
+    let reservation = Reservation { id: "rsv_1".into(), status: status.into(), ..Default::default() };
+    let mut json = serde_json::to_value(reservation).expect("JSON");
+    json["new_member"] = 1.into();
+    json.to_string()
+}

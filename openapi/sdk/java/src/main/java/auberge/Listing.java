@@ -18,11 +18,18 @@ public final class Listing<T> implements Iterable<T> {
     private final Transport transport;
     private final Call call;
     private final Class<T> type;
+    private final boolean partial;
 
-    Listing(Transport transport, Call call, Class<T> type) {
+    Listing(Transport transport, Call call, Class<T> type, boolean partial) {
         this.transport = transport;
         this.call = call;
         this.type = type;
+        this.partial = partial;
+    }
+
+    /** Returns the same list without the items of shards that do not answer, instead of an {@link UnreachableException}. */
+    public Listing<T> allowPartial() {
+        return new Listing<>(transport, call, type, true);
     }
 
     /** Returns the items as a stream. */
@@ -45,6 +52,9 @@ public final class Listing<T> implements Iterable<T> {
             while (items.isEmpty() && !ended) {
                 Call next = new Call(call.method(), call.path(), call.ids(), params, null, false);
                 JsonNode page = transport.send(next, RequestOptions.NONE, JsonNode.class);
+                if (!partial && !page.path("unreachable").isEmpty()) {
+                    throw new UnreachableException(Json.MAPPER.convertValue(page.get("unreachable"), String[].class));
+                }
                 page.path("items").forEach(items::add);
                 ended = !page.hasNonNull("next_cursor");
                 params.set("cursor", page.get("next_cursor"));

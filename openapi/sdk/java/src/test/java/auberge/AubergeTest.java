@@ -4,9 +4,11 @@ import static org.junit.jupiter.api.Assertions.assertArrayEquals;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertInstanceOf;
 import static org.junit.jupiter.api.Assertions.assertNotNull;
+import static org.junit.jupiter.api.Assertions.assertNull;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import auberge.model.DrainNodeParams;
 import auberge.model.GuestUpdate;
 import auberge.model.ListHotelsParams;
 import auberge.model.ListReservationsParams;
@@ -93,11 +95,23 @@ class AubergeTest {
     }
 
     @Test
-    void whatCouldHappenTwiceIsNotRepeated() {
+    void aRequestForASecretHasNoKeyAndIsNotRepeated() {
         try (Server server = new Server(Server.drop())) {
-            AubergeException error = assertThrows(AubergeException.class, () -> server.client().reservations().checkIn("rsv_1"));
+            AubergeException error = assertThrows(AubergeException.class, () -> server.client().clients().rotateSecret("cli_1"));
             assertInstanceOf(IOException.class, error.getCause());
             assertEquals(1, server.seen.size());
+            assertNull(server.seen.get(0).key());
+        }
+    }
+
+    @Test
+    void operationsOfTheClusterHaveNumbersInPathsAndKeys() {
+        try (Server server = new Server(Server.succeed("{}"), Server.succeed("{}"))) {
+            server.client().cluster().getGroup("reservations", 0);
+            server.client().cluster().drainNode("n1", new DrainNodeParams().dryRun(true));
+            assertEquals("/v1/cluster/groups/reservations/0", server.seen.get(0).target());
+            assertEquals("/v1/cluster/nodes/n1/drain?dry_run=true", server.seen.get(1).target());
+            assertNotNull(server.seen.get(1).key());
         }
     }
 
@@ -172,6 +186,17 @@ class AubergeTest {
     }
 
     @Test
+    void anIncompleteListIsAnErrorUnlessItIsAllowed() {
+        Server.Step incomplete =
+                Server.succeed("{\"items\":[{\"id\":\"rsv_1\"}],\"next_cursor\":null,\"unreachable\":[\"reservations/1\"]}");
+        try (Server server = new Server(incomplete, incomplete)) {
+            Listing<Reservation> list = server.client().reservations().listAll(null);
+            assertEquals(List.of("reservations/1"), assertThrows(UnreachableException.class, () -> list.iterator().hasNext()).shards());
+            assertEquals(List.of("rsv_1"), list.allowPartial().stream().map(Reservation::id).toList());
+        }
+    }
+
+    @Test
     void optionsAndFiles() {
         try (Server server = new Server(Server.succeed("%PDF-1.7"))) {
             Auberge auberge = server.client();
@@ -202,15 +227,14 @@ class AubergeTest {
 
     @Test
     void datesAndNewValuesAreRead() {
-        String body = "{\"check_in\":\"2027-06-01\",\"created_at\":\"2027-05-20T09:30:00Z\",\"status\":\"upgraded\",\"new_member\":1,"
-                + "\"guests\":2}";
+        String body = "{\"check_in\":\"2027-06-01\",\"created_at\":\"2027-05-20T09:30:00Z\",\"status\":\"upgraded\",\"new_member\":1}";
         try (Server server = new Server(Server.succeed(body))) {
             Reservation reservation = server.client().reservations().get("rsv_1");
             assertEquals(LocalDate.of(2027, 6, 1), reservation.checkIn());
             assertEquals(Instant.parse("2027-05-20T09:30:00Z"), reservation.createdAt());
             assertEquals(ReservationStatus.UNKNOWN, reservation.status());
-            server.client().hotels().list(new ListHotelsParams().city("São Paulo").checkIn(reservation.checkIn()).minPrice(200));
-            assertEquals("/v1/hotels?city=S%C3%A3o%20Paulo&check_in=2027-06-01&min_price=200", server.seen.get(1).target());
+            server.client().hotels().list(new ListHotelsParams().city("São Paulo").checkIn(reservation.checkIn()).limit(5));
+            assertEquals("/v1/hotels?city=S%C3%A3o%20Paulo&check_in=2027-06-01&limit=5", server.seen.get(1).target());
         }
     }
 
