@@ -25,6 +25,7 @@ const ORDER: &[&str] = &[
     "testing",
     "test-clocks",
     "sdks",
+    "operators",
     "agents",
     "changelog",
 ];

@@ -173,7 +173,7 @@ impl Api {
                 RecordOutcome::Unchanged => result.unchanged += 1,
             }
         }
-        if !dry_run {
+        if !dry_run.0 {
             result = api_types::first_value(&self.0.client, &call, hotel.id.slot(), result).await?;
         }
         if !dry_run.0 && result.created > 0 {

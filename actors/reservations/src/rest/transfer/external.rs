@@ -142,6 +142,7 @@ struct ReservationImport {
     #[oai(validator(min_length = 1, max_length = 1000000))]
     csv: String,
     /// The heading of each column that the file names differently, such as `{"check_in": "Arrival"}`.
+    #[oai(validator(max_length = 200))]
     columns: Option<BTreeMap<String, String>>,
 }
 
@@ -311,7 +312,7 @@ impl Api {
         let (call, ReservationImport { csv, columns }) = (caller.call(), file.0);
         let hotel = self.0.hotel(&call, api_types::id_in_path(&hotel_id)?).await?;
         let mode = if dry_run.0 { Mode::DryRun } else { Mode::Import };
-        if !dry_run {
+        if !dry_run.0 {
             api_types::claim_key(&self.0.client, &call, hotel.id.slot()).await?;
         }
         // The retry of an interrupted import has fewer rows, so its commands are not those of the first attempt. The references
