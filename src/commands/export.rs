@@ -18,7 +18,7 @@ pub struct Arguments {
     /// The folder. It must be new or empty.
     #[arg(value_name = "DIR")]
     folder: PathBuf,
-    /// The id of the hotel. A client needs the scopes `exports:read`, `feeds:read` and `staff:read` there.
+    /// The id of the hotel. A client needs the scopes `exports:read` and `feeds:read` there, and `staff:read` for the list of staff.
     #[arg(long, value_name = "ID")]
     hotel: String,
     /// Print the numbers of records as JSON.
@@ -35,8 +35,14 @@ pub async fn run(arguments: Arguments) -> anyhow::Result<()> {
     let property: Value = server.get(&base).await?;
     let audit: Value = server.get(&format!("{base}/night-audit")).await?;
     let today: domain::Date = text(&audit["date"]).parse().context("the hotel's date")?;
-    // Before anything is written, because `hotel:manage` does not include its scope.
-    let staff: Value = server.get(&format!("{base}/staff")).await.context("exporting the staff")?;
+    let staff: Value = match server.get(&format!("{base}/staff")).await {
+        // `hotel:manage` does not include the scope, and the hotel can move without the list.
+        Err(error) if format!("{error:#}").contains(contracts::scope::STAFF_READ) => {
+            eprintln!("The staff is left out: that needs the scope `staff:read`.");
+            json!({ "members": [] })
+        }
+        staff => staff.context("exporting the staff")?,
+    };
     let is_used = folder.read_dir().is_ok_and(|mut entries| entries.next().is_some());
     ensure!(!is_used, "{} is not empty; choose a new folder", folder.display());
     for part in ["invoices", "photos"] {

@@ -5,7 +5,6 @@ use std::collections::BTreeSet;
 use serde_json::{Value, json};
 
 use crate::conformance::documents::documents;
-use crate::conformance::responses::resolved;
 
 /// Who sends a value. Clients may have to send more only in a new major version, and servers may not send less.
 #[derive(Debug, Clone, Copy, PartialEq, Eq, PartialOrd, Ord)]
@@ -242,4 +241,9 @@ fn breaking_changes_are_found_and_additions_are_not() {
     for (expected, edit) in edits {
         assert_eq!(changed(edit), [expected]);
     }
+}
+
+/// The target of a reference.
+fn resolved<'a>(document: &'a Value, value: &'a Value) -> &'a Value {
+    value["$ref"].as_str().and_then(|at| document.pointer(at.trim_start_matches('#'))).unwrap_or(value)
 }

@@ -58,13 +58,21 @@ fn the_document_states_the_conventions() {
 async fn examples_succeed_and_follow_the_conventions(is_chosen: fn(&Operation) -> bool) {
     let (mut scene, mut found) = (Scene::set().await, Findings::default());
     let staff = scene.server.new_client(&scope::of_administrators().join(" "), &["*"]).await;
+    // `OPERATIONS="checkIn checkOut"` runs only these.
+    let named = std::env::var("OPERATIONS").ok();
+    let is_chosen = |one: &Operation| {
+        is_chosen(one) && named.as_ref().is_none_or(|all| all.split(' ').any(|name| name == one.name))
+    };
     // A stream of events does not end.
     for operation in operations().iter().filter(|one| is_chosen(one) && one.name != "watchCluster") {
         let scopes = operation.narrowest_scopes();
         for nth in 0..scopes.len().max(1) {
             let example = match scene.arrange(operation).await {
                 Ok(example) => example,
-                Err(why) => break found.add(operation, why),
+                Err(why) => {
+                    found.add(operation, why);
+                    break;
+                }
             };
             // Staff has not made the objects, so that only its scope lets it reach them.
             let is_own = |scope: &&str| {

@@ -180,7 +180,7 @@ impl Api {
     #[oai(path = "/payments", method = "post", operation_id = "createPayment")]
     async fn create(
         &self,
-        #[oai(scope = "scope::PAYMENTS_WRITE")] caller: SignedIn,
+        #[oai(scope = "scope::PAYMENTS_WRITE", scope = "scope::BILLING_WRITE")] caller: SignedIn,
         #[oai(name = "Prefer")] prefer: Header<Prefer>,
         request_head: &poem::Request,
         new: Json<PaymentCreate>,

@@ -6,7 +6,6 @@ use serde::{Deserialize, Serialize};
 
 use crate::payments::RefundSums;
 use crate::payments::{Payable, RefundStatus};
-use crate::scope;
 
 /// A payment was started. Answered by the event [`crate::payments::Quoted`].
 #[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize, Request)]
@@ -72,7 +71,7 @@ pub struct RefundChanged {
 #[request(
     reply = Payable,
     route = Route::Slot(self.reservation.slot()),
-    access = Access::scopes(&[scope::PAYMENTS_WRITE]).or_services(&["ui", "payments"]),
+    access = crate::any_of!(PAYMENTS_WRITE, BILLING_WRITE).or_services(&["ui", "payments"]),
 )]
 pub struct GetPayable {
     pub reservation: ReservationId,
