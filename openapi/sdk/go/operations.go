@@ -13,62 +13,108 @@ import (
 const apiVersion = "2026-12-19"
 
 type groups struct {
-	AuthorizedApps   *AuthorizedApps
-	Cities           *Cities
-	Destinations     *Destinations
-	Documents        *Documents
-	Events           *Events
-	Findings         *Findings
-	Hotels           *Hotels
-	Invoices         *Invoices
-	Payments         *Payments
-	Privacy          *Privacy
-	Properties       *Properties
-	Reservations     *Reservations
-	Reviews          *Reviews
-	Sessions         *Sessions
-	Templates        *Templates
-	TestClocks       *TestClocks
-	Users            *Users
-	WebhookEndpoints *WebhookEndpoints
+	AuthorizedApps   *AuthorizedAppsAPI
+	Cities           *CitiesAPI
+	Clients          *ClientsAPI
+	Cluster          *ClusterAPI
+	Destinations     *DestinationsAPI
+	Documents        *DocumentsAPI
+	Events           *EventsAPI
+	Findings         *FindingsAPI
+	Hotels           *HotelsAPI
+	Invoices         *InvoicesAPI
+	PaymentSettings  *PaymentSettingsAPI
+	Payments         *PaymentsAPI
+	Privacy          *PrivacyAPI
+	Properties       *PropertiesAPI
+	Reservations     *ReservationsAPI
+	Reviews          *ReviewsAPI
+	SecurityLog      *SecurityLogAPI
+	Sessions         *SessionsAPI
+	SigningKeys      *SigningKeysAPI
+	Templates        *TemplatesAPI
+	TestClocks       *TestClocksAPI
+	Users            *UsersAPI
+	WebhookEndpoints *WebhookEndpointsAPI
 }
 
 func newGroups(client *Client) groups {
 	return groups{
-		AuthorizedApps:   &AuthorizedApps{client},
-		Cities:           &Cities{client},
-		Destinations:     &Destinations{client},
-		Documents:        &Documents{client},
-		Events:           &Events{client},
-		Findings:         &Findings{client},
-		Hotels:           &Hotels{client},
-		Invoices:         &Invoices{client},
-		Payments:         &Payments{client},
-		Privacy:          &Privacy{client},
-		Properties:       &Properties{client},
-		Reservations:     &Reservations{client},
-		Reviews:          &Reviews{client},
-		Sessions:         &Sessions{client},
-		Templates:        &Templates{client},
-		TestClocks:       &TestClocks{client},
-		Users:            &Users{client},
-		WebhookEndpoints: &WebhookEndpoints{client},
+		AuthorizedApps:   &AuthorizedAppsAPI{client},
+		Cities:           &CitiesAPI{client},
+		Clients:          &ClientsAPI{client},
+		Cluster:          &ClusterAPI{client},
+		Destinations:     &DestinationsAPI{client},
+		Documents:        &DocumentsAPI{client},
+		Events:           &EventsAPI{client},
+		Findings:         &FindingsAPI{client},
+		Hotels:           &HotelsAPI{client},
+		Invoices:         &InvoicesAPI{client},
+		PaymentSettings:  &PaymentSettingsAPI{client},
+		Payments:         &PaymentsAPI{client},
+		Privacy:          &PrivacyAPI{client},
+		Properties:       &PropertiesAPI{client},
+		Reservations:     &ReservationsAPI{client},
+		Reviews:          &ReviewsAPI{client},
+		SecurityLog:      &SecurityLogAPI{client},
+		Sessions:         &SessionsAPI{client},
+		SigningKeys:      &SigningKeysAPI{client},
+		Templates:        &TemplatesAPI{client},
+		TestClocks:       &TestClocksAPI{client},
+		Users:            &UsersAPI{client},
+		WebhookEndpoints: &WebhookEndpointsAPI{client},
 	}
 }
 
-// AuthorizedApps has the operations of this group.
-type AuthorizedApps struct{ client *Client }
+// AuthorizedAppsAPI has the operations of this group.
+type AuthorizedAppsAPI struct{ client *Client }
+
+// ListAuthorizedAppsParams are the parameters of AuthorizedApps.List.
+type ListAuthorizedAppsParams struct {
+	// The maximum number of items of the page. If omitted, the page has all items.
+	Limit int32
+	// The `next_cursor` of the previous page. Valid for the same filters and order only.
+	Cursor string
+}
+
+func (params *ListAuthorizedAppsParams) query() url.Values {
+	query := url.Values{}
+	if params != nil {
+		set(query, "limit", params.Limit)
+		set(query, "cursor", params.Cursor)
+	}
+	return query
+}
 
 // List: List authorized apps.
 //
-// Apps to which you have granted access to your account.
+// Apps to which you have granted access to your account, by client id.
 //
 // Scope: `profile`.
-func (group *AuthorizedApps) List(ctx context.Context, options ...Option) (*AuthorizedAppList, error) {
-	return send[AuthorizedAppList](ctx, group.client, call{
+func (group *AuthorizedAppsAPI) List(ctx context.Context, params *ListAuthorizedAppsParams, options ...Option) (*AuthorizedAppPage, error) {
+	return send[AuthorizedAppPage](ctx, group.client, call{
 		method: http.MethodGet,
 		path:   expand("/v1/authorized-apps"),
+		query:  params.query(),
 	}, options)
+}
+
+// ListAll returns what List returns, from all pages. Pages are read when they are needed.
+func (group *AuthorizedAppsAPI) ListAll(ctx context.Context, params *ListAuthorizedAppsParams, options ...Option) *Iterator[AuthorizedApp] {
+	var next ListAuthorizedAppsParams
+	if params != nil {
+		next = *params
+	}
+	return &Iterator[AuthorizedApp]{next: func(cursor string) (*page[AuthorizedApp], error) {
+		if cursor != "" {
+			next.Cursor = cursor
+		}
+		result, err := group.List(ctx, &next, options...)
+		if err != nil {
+			return nil, err
+		}
+		return &page[AuthorizedApp]{items: result.Items, cursor: result.NextCursor, unreachable: result.Unreachable}, nil
+	}}
 }
 
 // Revoke: Revoke an app's access.
@@ -76,15 +122,15 @@ func (group *AuthorizedApps) List(ctx context.Context, options ...Option) (*Auth
 // Ends all its sessions with your account. Its tokens become invalid within seconds.
 //
 // Scope: `profile`.
-func (group *AuthorizedApps) Revoke(ctx context.Context, clientID string, options ...Option) error {
+func (group *AuthorizedAppsAPI) Revoke(ctx context.Context, clientID string, options ...Option) error {
 	return sendForNothing(ctx, group.client, call{
 		method: http.MethodDelete,
 		path:   expand("/v1/authorized-apps/{client_id}", clientID),
 	}, options)
 }
 
-// Cities has the operations of this group.
-type Cities struct{ client *Client }
+// CitiesAPI has the operations of this group.
+type CitiesAPI struct{ client *Client }
 
 // ListCitiesParams are the parameters of Cities.List.
 type ListCitiesParams struct {
@@ -93,6 +139,8 @@ type ListCitiesParams struct {
 	Q string
 	// The maximum number of items of the page.
 	Limit int32
+	// The `next_cursor` of the previous page. Valid for the same filters and order only.
+	Cursor string
 }
 
 func (params *ListCitiesParams) query() url.Values {
@@ -100,6 +148,7 @@ func (params *ListCitiesParams) query() url.Values {
 	if params != nil {
 		set(query, "q", params.Q)
 		set(query, "limit", params.Limit)
+		set(query, "cursor", params.Cursor)
 	}
 	return query
 }
@@ -109,9 +158,9 @@ func (params *ListCitiesParams) query() url.Values {
 // Returns the cities that a text can mean: whole names and beginnings of names in any language or script,
 // regions, and codes of airports. Names in English, in the local language, and in the languages of
 // `Accept-Language` come before names in other languages, and cities with hotels before others. Names with
-// typing errors are found if nothing else matches. Smaller towns are listed while a hotel names them. There is
-// only one page.
-func (group *Cities) List(ctx context.Context, params *ListCitiesParams, options ...Option) (*CityMatchPage, error) {
+// typing errors are found if nothing else matches. Smaller towns are listed while a hotel names them. The list
+// ends after the best `limit` matches.
+func (group *CitiesAPI) List(ctx context.Context, params *ListCitiesParams, options ...Option) (*CityMatchPage, error) {
 	return send[CityMatchPage](ctx, group.client, call{
 		method: http.MethodGet,
 		path:   expand("/v1/cities"),
@@ -119,8 +168,909 @@ func (group *Cities) List(ctx context.Context, params *ListCitiesParams, options
 	}, options)
 }
 
-// Destinations has the operations of this group.
-type Destinations struct{ client *Client }
+// ListAll returns what List returns, from all pages. Pages are read when they are needed.
+func (group *CitiesAPI) ListAll(ctx context.Context, params *ListCitiesParams, options ...Option) *Iterator[CityMatch] {
+	var next ListCitiesParams
+	if params != nil {
+		next = *params
+	}
+	return &Iterator[CityMatch]{next: func(cursor string) (*page[CityMatch], error) {
+		if cursor != "" {
+			next.Cursor = cursor
+		}
+		result, err := group.List(ctx, &next, options...)
+		if err != nil {
+			return nil, err
+		}
+		return &page[CityMatch]{items: result.Items, cursor: result.NextCursor, unreachable: result.Unreachable}, nil
+	}}
+}
+
+// ClientsAPI has the operations of this group.
+type ClientsAPI struct{ client *Client }
+
+// Create: Create a client.
+//
+// The response contains the secret, which cannot be read again. If you create a client twice, revoke one of
+// them.
+//
+// The reply is a secret, so `Idempotency-Key` is refused.
+//
+// Scope: `cluster:manage`.
+func (group *ClientsAPI) Create(ctx context.Context, body *OAuthClientCreate, options ...Option) (*OAuthClientCredentials, error) {
+	return send[OAuthClientCredentials](ctx, group.client, call{
+		method: http.MethodPost,
+		path:   expand("/v1/clients"),
+		body:   optional(body),
+	}, options)
+}
+
+// Get: Get a client.
+//
+// Without its secret, which is stored as a hash only.
+//
+// Scope: `cluster:read` or `cluster:manage`.
+func (group *ClientsAPI) Get(ctx context.Context, clientID string, options ...Option) (*OAuthClient, error) {
+	return send[OAuthClient](ctx, group.client, call{
+		method: http.MethodGet,
+		path:   expand("/v1/clients/{client_id}", clientID),
+	}, options)
+}
+
+// ListClientsParams are the parameters of Clients.List.
+type ListClientsParams struct {
+	// Only if created or revoked at or after this instant
+	UpdatedSince time.Time
+	// The maximum number of items of the page.
+	Limit int32
+	// The `next_cursor` of the previous page. Valid for the same filters and order only.
+	Cursor string
+}
+
+func (params *ListClientsParams) query() url.Values {
+	query := url.Values{}
+	if params != nil {
+		set(query, "updated_since", params.UpdatedSince)
+		set(query, "limit", params.Limit)
+		set(query, "cursor", params.Cursor)
+	}
+	return query
+}
+
+// List: List clients.
+//
+// Sorted by id, including revoked clients.
+//
+// Scope: `cluster:read` or `cluster:manage`.
+func (group *ClientsAPI) List(ctx context.Context, params *ListClientsParams, options ...Option) (*OAuthClientPage, error) {
+	return send[OAuthClientPage](ctx, group.client, call{
+		method: http.MethodGet,
+		path:   expand("/v1/clients"),
+		query:  params.query(),
+	}, options)
+}
+
+// ListAll returns what List returns, from all pages. Pages are read when they are needed.
+func (group *ClientsAPI) ListAll(ctx context.Context, params *ListClientsParams, options ...Option) *Iterator[OAuthClient] {
+	var next ListClientsParams
+	if params != nil {
+		next = *params
+	}
+	return &Iterator[OAuthClient]{next: func(cursor string) (*page[OAuthClient], error) {
+		if cursor != "" {
+			next.Cursor = cursor
+		}
+		result, err := group.List(ctx, &next, options...)
+		if err != nil {
+			return nil, err
+		}
+		return &page[OAuthClient]{items: result.Items, cursor: result.NextCursor, unreachable: result.Unreachable}, nil
+	}}
+}
+
+// Revoke: Revoke a client.
+//
+// This cannot be undone. The client's tokens become invalid within seconds. Refused for the client that the
+// token of the request was issued to, and for the last client that can operate the cluster.
+//
+// Scope: `cluster:manage`.
+func (group *ClientsAPI) Revoke(ctx context.Context, clientID string, options ...Option) error {
+	return sendForNothing(ctx, group.client, call{
+		method: http.MethodDelete,
+		path:   expand("/v1/clients/{client_id}", clientID),
+	}, options)
+}
+
+// RotateSecret: Rotate a client's secret.
+//
+// The response contains the new secret, which cannot be read again. The previous secret stays valid for a while,
+// so that the client's installations can be changed one after another. Tokens that were issued before stay valid
+// until they expire, for at most 10 minutes.
+//
+// The reply is a secret, so `Idempotency-Key` is refused.
+//
+// Scope: `cluster:manage`.
+func (group *ClientsAPI) RotateSecret(ctx context.Context, clientID string, body *OAuthClientRotateSecret, options ...Option) (*OAuthClientCredentials, error) {
+	return send[OAuthClientCredentials](ctx, group.client, call{
+		method: http.MethodPost,
+		path:   expand("/v1/clients/{client_id}/secret", clientID),
+		body:   optional(body),
+	}, options)
+}
+
+// Update: Change a client.
+//
+// Users need not consent again. If the client loses scopes or hotels, its access tokens are revoked, and its
+// sessions, webhooks and invitations lose them too.
+//
+// Scope: `cluster:manage`.
+func (group *ClientsAPI) Update(ctx context.Context, clientID string, body *OAuthClientUpdate, options ...Option) (*OAuthClient, error) {
+	return send[OAuthClient](ctx, group.client, call{
+		method: http.MethodPatch,
+		path:   expand("/v1/clients/{client_id}", clientID),
+		body:   optional(body),
+	}, options)
+}
+
+// ClusterAPI has the operations of this group.
+type ClusterAPI struct{ client *Client }
+
+// CancelMove: Cancel a move.
+//
+// Possible until the move is switching. Added replicas are removed again.
+//
+// Scope: `cluster:manage`.
+func (group *ClusterAPI) CancelMove(ctx context.Context, moveID string, options ...Option) (*ReplicaMove, error) {
+	return send[ReplicaMove](ctx, group.client, call{
+		method: http.MethodPost,
+		path:   expand("/v1/cluster/moves/{move_id}/cancel", moveID),
+		keyed:  true,
+	}, options)
+}
+
+// CheckClusterParams are the parameters of Cluster.Check.
+type CheckClusterParams struct {
+	// Continues the check whose response had this `next_id`
+	ID string
+}
+
+func (params *CheckClusterParams) query() url.Values {
+	query := url.Values{}
+	if params != nil {
+		set(query, "id", params.ID)
+	}
+	return query
+}
+
+// Check: Check every invariant.
+//
+// Checks the invariants of every group, and compares the states of its replicas as of the same log entry. Calls
+// are served meanwhile. If the response has a `next_id`, the check is in progress: repeat the request with it.
+//
+// Scope: `cluster:read` or `cluster:manage`.
+func (group *ClusterAPI) Check(ctx context.Context, params *CheckClusterParams, options ...Option) (*ClusterCheck, error) {
+	return send[ClusterCheck](ctx, group.client, call{
+		method: http.MethodPost,
+		path:   expand("/v1/cluster/check"),
+		query:  params.query(),
+		keyed:  true,
+	}, options)
+}
+
+// ConfigureClusterParams are the parameters of Cluster.Configure.
+type ConfigureClusterParams struct {
+	// Return the changes without applying them
+	DryRun *bool
+}
+
+func (params *ConfigureClusterParams) query() url.Values {
+	query := url.Values{}
+	if params != nil {
+		set(query, "dry_run", params.DryRun)
+	}
+	return query
+}
+
+// Configure: Change settings.
+//
+// Replicas, placement rules, and the time until a lost node is replaced. The moves that follow start in the
+// background. Changes of settings that were fixed when the cluster was created are refused, and, unless it is
+// forced, fewer replicas for groups that would be left without a spare one.
+//
+// Scope: `cluster:manage`.
+func (group *ClusterAPI) Configure(ctx context.Context, body *ClusterSettingsUpdate, params *ConfigureClusterParams, options ...Option) (*ClusterSettingsChange, error) {
+	return send[ClusterSettingsChange](ctx, group.client, call{
+		method: http.MethodPost,
+		path:   expand("/v1/cluster/configure"),
+		query:  params.query(),
+		body:   optional(body),
+		keyed:  true,
+	}, options)
+}
+
+// CreateBackup: Create a backup.
+//
+// One encrypted archive of every group, all as of the same time. The node that responds writes it to its disk in
+// the background, one at a time. It can only be opened with the cluster key, which is not in it: keep a copy of
+// `cluster.key` elsewhere.
+//
+// Scope: `cluster:manage`.
+func (group *ClusterAPI) CreateBackup(ctx context.Context, options ...Option) (*Backup, error) {
+	return send[Backup](ctx, group.client, call{
+		method: http.MethodPost,
+		path:   expand("/v1/cluster/backups"),
+		keyed:  true,
+	}, options)
+}
+
+// CreateMove: Move a replica, or leadership.
+//
+// Starts the move; it continues in the background while the group serves. Repeating the request while the move
+// is active returns the same move.
+//
+// Scope: `cluster:manage`.
+func (group *ClusterAPI) CreateMove(ctx context.Context, body *ReplicaMoveCreate, options ...Option) (*ReplicaMove, error) {
+	return send[ReplicaMove](ctx, group.client, call{
+		method: http.MethodPost,
+		path:   expand("/v1/cluster/moves"),
+		body:   optional(body),
+		keyed:  true,
+	}, options)
+}
+
+// CreateToken: Create a token for an outage.
+//
+// For clients that may read or manage the cluster. Any node issues the token by itself, also while `auth` and
+// the directory have lost their majority. It is valid for ten minutes, for reading the cluster and for
+// recovering groups only. For everything else use `/oauth/token`.
+//
+// The reply is a secret, so `Idempotency-Key` is refused.
+func (group *ClusterAPI) CreateToken(ctx context.Context, body *ClusterTokenCreate, options ...Option) (*ClusterToken, error) {
+	return send[ClusterToken](ctx, group.client, call{
+		method: http.MethodPost,
+		path:   expand("/v1/cluster/token"),
+		body:   optional(body),
+	}, options)
+}
+
+// DecommissionNodeParams are the parameters of Cluster.DecommissionNode.
+type DecommissionNodeParams struct {
+	// Only return the plan
+	DryRun *bool
+}
+
+func (params *DecommissionNodeParams) query() url.Values {
+	query := url.Values{}
+	if params != nil {
+		set(query, "dry_run", params.DryRun)
+	}
+	return query
+}
+
+// DecommissionNode: Remove a node permanently.
+//
+// Its replicas move to other nodes first; then its certificate is denied. Refused unless it is forced if no
+// other node can take the replicas and groups would be left without a spare one; a dry run lists these groups.
+//
+// Scope: `cluster:manage`.
+func (group *ClusterAPI) DecommissionNode(ctx context.Context, node string, body *NodeDrain, params *DecommissionNodeParams, options ...Option) (*NodeDrainResult, error) {
+	return send[NodeDrainResult](ctx, group.client, call{
+		method: http.MethodPost,
+		path:   expand("/v1/cluster/nodes/{node}/decommission", node),
+		query:  params.query(),
+		body:   optional(body),
+		keyed:  true,
+	}, options)
+}
+
+// DeleteBackup: Delete a backup.
+//
+// Its file is deleted from the disk of its node.
+//
+// Scope: `cluster:manage`.
+func (group *ClusterAPI) DeleteBackup(ctx context.Context, backupID string, options ...Option) error {
+	return sendForNothing(ctx, group.client, call{
+		method: http.MethodDelete,
+		path:   expand("/v1/cluster/backups/{backup_id}", backupID),
+	}, options)
+}
+
+// DownloadBackup: Download a backup.
+//
+// `auberge restore` restores the file, with the cluster key.
+//
+// Scope: `cluster:manage`.
+func (group *ClusterAPI) DownloadBackup(ctx context.Context, backupID string, options ...Option) ([]byte, error) {
+	return sendForBytes(ctx, group.client, call{
+		method: http.MethodGet,
+		path:   expand("/v1/cluster/backups/{backup_id}/archive", backupID),
+	}, options)
+}
+
+// DrainNodeParams are the parameters of Cluster.DrainNode.
+type DrainNodeParams struct {
+	// Only return the plan
+	DryRun *bool
+}
+
+func (params *DrainNodeParams) query() url.Values {
+	query := url.Values{}
+	if params != nil {
+		set(query, "dry_run", params.DryRun)
+	}
+	return query
+}
+
+// DrainNode: Drain a node.
+//
+// Leadership moves off the node at once, and replicas where another node can take them. The response lists the
+// replicas that remain, and whether the node can be stopped with them. One node at a time. Refused unless it is
+// forced if a group would lose its majority without the node, or the last spare replica while another one is
+// missing; a dry run lists these groups.
+//
+// Scope: `cluster:manage`.
+func (group *ClusterAPI) DrainNode(ctx context.Context, node string, body *NodeDrain, params *DrainNodeParams, options ...Option) (*NodeDrainResult, error) {
+	return send[NodeDrainResult](ctx, group.client, call{
+		method: http.MethodPost,
+		path:   expand("/v1/cluster/nodes/{node}/drain", node),
+		query:  params.query(),
+		body:   optional(body),
+		keyed:  true,
+	}, options)
+}
+
+// Get: Get the cluster.
+//
+// The state of all nodes, groups and active moves, and the conditions that need an operator. Works as long as
+// this node does: without the directory, the response shows the node's local view.
+//
+// Scope: `cluster:read` or `cluster:manage`.
+func (group *ClusterAPI) Get(ctx context.Context, options ...Option) (*Cluster, error) {
+	return send[Cluster](ctx, group.client, call{
+		method: http.MethodGet,
+		path:   expand("/v1/cluster"),
+	}, options)
+}
+
+// GetBackup: Get a backup.
+//
+// Any node has the state of it, as long as the node that made it can be reached.
+//
+// Scope: `cluster:read` or `cluster:manage`.
+func (group *ClusterAPI) GetBackup(ctx context.Context, backupID string, options ...Option) (*Backup, error) {
+	return send[Backup](ctx, group.client, call{
+		method: http.MethodGet,
+		path:   expand("/v1/cluster/backups/{backup_id}", backupID),
+	}, options)
+}
+
+// GetGroup: Get a group.
+//
+// Its leader, its replicas, and any problems.
+//
+// Scope: `cluster:read` or `cluster:manage`.
+func (group *ClusterAPI) GetGroup(ctx context.Context, service string, shard int32, options ...Option) (*ClusterGroup, error) {
+	return send[ClusterGroup](ctx, group.client, call{
+		method: http.MethodGet,
+		path:   expand("/v1/cluster/groups/{service}/{shard}", service, shard),
+	}, options)
+}
+
+// GetClusterHistoryParams are the parameters of Cluster.GetHistory.
+type GetClusterHistoryParams struct {
+	// Only samples from this instant on
+	Since time.Time
+	// Seconds that one sample is for. Of several measurements, it has the average of the rates, and otherwise the
+	// worst
+	StepSeconds int32
+}
+
+func (params *GetClusterHistoryParams) query() url.Values {
+	query := url.Values{}
+	if params != nil {
+		set(query, "since", params.Since)
+		set(query, "step_seconds", params.StepSeconds)
+	}
+	return query
+}
+
+// GetHistory: Get the last hours of the nodes.
+//
+// Requests, durations, errors, queues, disk and memory of each node, for the last six hours at most. While a
+// node is down it has no samples. Any node returns the samples of all, also without a majority.
+//
+// Scope: `cluster:read` or `cluster:manage`.
+func (group *ClusterAPI) GetHistory(ctx context.Context, params *GetClusterHistoryParams, options ...Option) (*ClusterHistory, error) {
+	return send[ClusterHistory](ctx, group.client, call{
+		method: http.MethodGet,
+		path:   expand("/v1/cluster/history"),
+		query:  params.query(),
+	}, options)
+}
+
+// GetMove: Get a move.
+//
+// Read it again until `phase` is `done`, `failed` or `cancelled`.
+//
+// Scope: `cluster:read` or `cluster:manage`.
+func (group *ClusterAPI) GetMove(ctx context.Context, moveID string, options ...Option) (*ReplicaMove, error) {
+	return send[ReplicaMove](ctx, group.client, call{
+		method: http.MethodGet,
+		path:   expand("/v1/cluster/moves/{move_id}", moveID),
+	}, options)
+}
+
+// GetNode: Get a node.
+//
+// Also one that was decommissioned.
+//
+// Scope: `cluster:read` or `cluster:manage`.
+func (group *ClusterAPI) GetNode(ctx context.Context, node string, options ...Option) (*ClusterNode, error) {
+	return send[ClusterNode](ctx, group.client, call{
+		method: http.MethodGet,
+		path:   expand("/v1/cluster/nodes/{node}", node),
+	}, options)
+}
+
+// GetSettings: Get the settings of the cluster.
+//
+// The settings in effect, which may differ from the settings files of the nodes.
+//
+// Scope: `cluster:read` or `cluster:manage`.
+func (group *ClusterAPI) GetSettings(ctx context.Context, options ...Option) (*ClusterSettings, error) {
+	return send[ClusterSettings](ctx, group.client, call{
+		method: http.MethodGet,
+		path:   expand("/v1/cluster/settings"),
+	}, options)
+}
+
+// KillNode: Kill a node to try out a failure.
+//
+// Ends its process at once, as `kill -9` does. Only where `auberge serve --nodes` runs the nodes. A node that
+// kills itself does not respond.
+//
+// Scope: `cluster:manage`.
+func (group *ClusterAPI) KillNode(ctx context.Context, node string, options ...Option) error {
+	return sendForNothing(ctx, group.client, call{
+		method: http.MethodPost,
+		path:   expand("/v1/cluster/nodes/{node}/kill", node),
+		keyed:  true,
+	}, options)
+}
+
+// ListAuditParams are the parameters of Cluster.ListAudit.
+type ListAuditParams struct {
+	// Only entries from this instant on
+	UpdatedSince time.Time
+	// The maximum number of items of the page.
+	Limit int32
+	// The `next_cursor` of the previous page. Valid for the same filters and order only.
+	Cursor string
+}
+
+func (params *ListAuditParams) query() url.Values {
+	query := url.Values{}
+	if params != nil {
+		set(query, "updated_since", params.UpdatedSince)
+		set(query, "limit", params.Limit)
+		set(query, "cursor", params.Cursor)
+	}
+	return query
+}
+
+// ListAudit: Get the audit log.
+//
+// Newest first; the oldest entries are dropped. A single node has none.
+//
+// Scope: `cluster:read` or `cluster:manage`.
+func (group *ClusterAPI) ListAudit(ctx context.Context, params *ListAuditParams, options ...Option) (*AuditRecordPage, error) {
+	return send[AuditRecordPage](ctx, group.client, call{
+		method: http.MethodGet,
+		path:   expand("/v1/cluster/audit"),
+		query:  params.query(),
+	}, options)
+}
+
+// ListAuditAll returns what ListAudit returns, from all pages. Pages are read when they are needed.
+func (group *ClusterAPI) ListAuditAll(ctx context.Context, params *ListAuditParams, options ...Option) *Iterator[AuditRecord] {
+	var next ListAuditParams
+	if params != nil {
+		next = *params
+	}
+	return &Iterator[AuditRecord]{next: func(cursor string) (*page[AuditRecord], error) {
+		if cursor != "" {
+			next.Cursor = cursor
+		}
+		result, err := group.ListAudit(ctx, &next, options...)
+		if err != nil {
+			return nil, err
+		}
+		return &page[AuditRecord]{items: result.Items, cursor: result.NextCursor, unreachable: result.Unreachable}, nil
+	}}
+}
+
+// ListBackupsParams are the parameters of Cluster.ListBackups.
+type ListBackupsParams struct {
+	// The maximum number of items of the page. If omitted, the page has all items.
+	Limit int32
+	// The `next_cursor` of the previous page. Valid for the same filters and order only.
+	Cursor string
+}
+
+func (params *ListBackupsParams) query() url.Values {
+	query := url.Values{}
+	if params != nil {
+		set(query, "limit", params.Limit)
+		set(query, "cursor", params.Cursor)
+	}
+	return query
+}
+
+// ListBackups: List backups.
+//
+// Those of all nodes that can be reached, newest first.
+//
+// Scope: `cluster:read` or `cluster:manage`.
+func (group *ClusterAPI) ListBackups(ctx context.Context, params *ListBackupsParams, options ...Option) (*BackupPage, error) {
+	return send[BackupPage](ctx, group.client, call{
+		method: http.MethodGet,
+		path:   expand("/v1/cluster/backups"),
+		query:  params.query(),
+	}, options)
+}
+
+// ListBackupsAll returns what ListBackups returns, from all pages. Pages are read when they are needed.
+func (group *ClusterAPI) ListBackupsAll(ctx context.Context, params *ListBackupsParams, options ...Option) *Iterator[Backup] {
+	var next ListBackupsParams
+	if params != nil {
+		next = *params
+	}
+	return &Iterator[Backup]{next: func(cursor string) (*page[Backup], error) {
+		if cursor != "" {
+			next.Cursor = cursor
+		}
+		result, err := group.ListBackups(ctx, &next, options...)
+		if err != nil {
+			return nil, err
+		}
+		return &page[Backup]{items: result.Items, cursor: result.NextCursor, unreachable: result.Unreachable}, nil
+	}}
+}
+
+// ListGroupsParams are the parameters of Cluster.ListGroups.
+type ListGroupsParams struct {
+	// The maximum number of items of the page. If omitted, the page has all items.
+	Limit int32
+	// The `next_cursor` of the previous page. Valid for the same filters and order only.
+	Cursor string
+}
+
+func (params *ListGroupsParams) query() url.Values {
+	query := url.Values{}
+	if params != nil {
+		set(query, "limit", params.Limit)
+		set(query, "cursor", params.Cursor)
+	}
+	return query
+}
+
+// ListGroups: List groups.
+//
+// All groups with their replicas, sorted by name.
+//
+// Scope: `cluster:read` or `cluster:manage`.
+func (group *ClusterAPI) ListGroups(ctx context.Context, params *ListGroupsParams, options ...Option) (*ClusterGroupPage, error) {
+	return send[ClusterGroupPage](ctx, group.client, call{
+		method: http.MethodGet,
+		path:   expand("/v1/cluster/groups"),
+		query:  params.query(),
+	}, options)
+}
+
+// ListGroupsAll returns what ListGroups returns, from all pages. Pages are read when they are needed.
+func (group *ClusterAPI) ListGroupsAll(ctx context.Context, params *ListGroupsParams, options ...Option) *Iterator[ClusterGroup] {
+	var next ListGroupsParams
+	if params != nil {
+		next = *params
+	}
+	return &Iterator[ClusterGroup]{next: func(cursor string) (*page[ClusterGroup], error) {
+		if cursor != "" {
+			next.Cursor = cursor
+		}
+		result, err := group.ListGroups(ctx, &next, options...)
+		if err != nil {
+			return nil, err
+		}
+		return &page[ClusterGroup]{items: result.Items, cursor: result.NextCursor, unreachable: result.Unreachable}, nil
+	}}
+}
+
+// ListMovesParams are the parameters of Cluster.ListMoves.
+type ListMovesParams struct {
+	// Only moves that have not ended
+	Active *bool
+	// Only if their phase changed at or after this instant. A page may then have few items, or none, and still have
+	// a next page.
+	UpdatedSince time.Time
+	// The maximum number of items of the page.
+	Limit int32
+	// The `next_cursor` of the previous page. Valid for the same filters and order only.
+	Cursor string
+}
+
+func (params *ListMovesParams) query() url.Values {
+	query := url.Values{}
+	if params != nil {
+		set(query, "active", params.Active)
+		set(query, "updated_since", params.UpdatedSince)
+		set(query, "limit", params.Limit)
+		set(query, "cursor", params.Cursor)
+	}
+	return query
+}
+
+// ListMoves: List moves.
+//
+// Newest first; old moves that have ended are dropped. A single node has none.
+//
+// Scope: `cluster:read` or `cluster:manage`.
+func (group *ClusterAPI) ListMoves(ctx context.Context, params *ListMovesParams, options ...Option) (*ReplicaMovePage, error) {
+	return send[ReplicaMovePage](ctx, group.client, call{
+		method: http.MethodGet,
+		path:   expand("/v1/cluster/moves"),
+		query:  params.query(),
+	}, options)
+}
+
+// ListMovesAll returns what ListMoves returns, from all pages. Pages are read when they are needed.
+func (group *ClusterAPI) ListMovesAll(ctx context.Context, params *ListMovesParams, options ...Option) *Iterator[ReplicaMove] {
+	var next ListMovesParams
+	if params != nil {
+		next = *params
+	}
+	return &Iterator[ReplicaMove]{next: func(cursor string) (*page[ReplicaMove], error) {
+		if cursor != "" {
+			next.Cursor = cursor
+		}
+		result, err := group.ListMoves(ctx, &next, options...)
+		if err != nil {
+			return nil, err
+		}
+		return &page[ReplicaMove]{items: result.Items, cursor: result.NextCursor, unreachable: result.Unreachable}, nil
+	}}
+}
+
+// ListNodesParams are the parameters of Cluster.ListNodes.
+type ListNodesParams struct {
+	// The maximum number of items of the page. If omitted, the page has all items.
+	Limit int32
+	// The `next_cursor` of the previous page. Valid for the same filters and order only.
+	Cursor string
+}
+
+func (params *ListNodesParams) query() url.Values {
+	query := url.Values{}
+	if params != nil {
+		set(query, "limit", params.Limit)
+		set(query, "cursor", params.Cursor)
+	}
+	return query
+}
+
+// ListNodes: List nodes.
+//
+// Sorted by name, without decommissioned nodes.
+//
+// Scope: `cluster:read` or `cluster:manage`.
+func (group *ClusterAPI) ListNodes(ctx context.Context, params *ListNodesParams, options ...Option) (*ClusterNodePage, error) {
+	return send[ClusterNodePage](ctx, group.client, call{
+		method: http.MethodGet,
+		path:   expand("/v1/cluster/nodes"),
+		query:  params.query(),
+	}, options)
+}
+
+// ListNodesAll returns what ListNodes returns, from all pages. Pages are read when they are needed.
+func (group *ClusterAPI) ListNodesAll(ctx context.Context, params *ListNodesParams, options ...Option) *Iterator[ClusterNode] {
+	var next ListNodesParams
+	if params != nil {
+		next = *params
+	}
+	return &Iterator[ClusterNode]{next: func(cursor string) (*page[ClusterNode], error) {
+		if cursor != "" {
+			next.Cursor = cursor
+		}
+		result, err := group.ListNodes(ctx, &next, options...)
+		if err != nil {
+			return nil, err
+		}
+		return &page[ClusterNode]{items: result.Items, cursor: result.NextCursor, unreachable: result.Unreachable}, nil
+	}}
+}
+
+// ListOutboxParams are the parameters of Cluster.ListOutbox.
+type ListOutboxParams struct {
+	// Only rows of this kind
+	Kind OutboxRowKind
+	// The maximum number of items of the page.
+	Limit int32
+	// The `next_cursor` of the previous page. Valid for the same filters and order only.
+	Cursor string
+}
+
+func (params *ListOutboxParams) query() url.Values {
+	query := url.Values{}
+	if params != nil {
+		set(query, "kind", params.Kind)
+		set(query, "limit", params.Limit)
+		set(query, "cursor", params.Cursor)
+	}
+	return query
+}
+
+// ListOutbox: List pending and failed outbox rows.
+//
+// Mails, calls to the bank and messages between services that are not done yet: first the permanent failures,
+// which `releaseParked` retries or drops. Rows of leaderless groups and unreachable nodes are omitted.
+//
+// Scope: `cluster:read` or `cluster:manage`.
+func (group *ClusterAPI) ListOutbox(ctx context.Context, params *ListOutboxParams, options ...Option) (*OutboxRowPage, error) {
+	return send[OutboxRowPage](ctx, group.client, call{
+		method: http.MethodGet,
+		path:   expand("/v1/cluster/outbox"),
+		query:  params.query(),
+	}, options)
+}
+
+// ListOutboxAll returns what ListOutbox returns, from all pages. Pages are read when they are needed.
+func (group *ClusterAPI) ListOutboxAll(ctx context.Context, params *ListOutboxParams, options ...Option) *Iterator[OutboxRow] {
+	var next ListOutboxParams
+	if params != nil {
+		next = *params
+	}
+	return &Iterator[OutboxRow]{next: func(cursor string) (*page[OutboxRow], error) {
+		if cursor != "" {
+			next.Cursor = cursor
+		}
+		result, err := group.ListOutbox(ctx, &next, options...)
+		if err != nil {
+			return nil, err
+		}
+		return &page[OutboxRow]{items: result.Items, cursor: result.NextCursor, unreachable: result.Unreachable}, nil
+	}}
+}
+
+// RebalanceClusterParams are the parameters of Cluster.Rebalance.
+type RebalanceClusterParams struct {
+	// Only return the plan
+	DryRun *bool
+}
+
+func (params *RebalanceClusterParams) query() url.Values {
+	query := url.Values{}
+	if params != nil {
+		set(query, "dry_run", params.DryRun)
+	}
+	return query
+}
+
+// Rebalance: Balance groups and leaders over the nodes.
+//
+// The moves start at once and continue in the background, unless this is a dry run.
+//
+// Scope: `cluster:manage`.
+func (group *ClusterAPI) Rebalance(ctx context.Context, params *RebalanceClusterParams, options ...Option) (*ClusterRebalanceResult, error) {
+	return send[ClusterRebalanceResult](ctx, group.client, call{
+		method: http.MethodPost,
+		path:   expand("/v1/cluster/rebalance"),
+		query:  params.query(),
+		keyed:  true,
+	}, options)
+}
+
+// RecoverGroup: Recover a group from one replica.
+//
+// For a group whose majority is lost permanently: the replica on this node becomes the only voter, and the group
+// grows from there. Entries that this replica does not have are lost. Refused while a majority can be reached,
+// and, unless it is forced, while another replica that can be reached has more entries.
+//
+// Scope: `cluster:manage`.
+func (group *ClusterAPI) RecoverGroup(ctx context.Context, service string, shard int32, body *GroupRecover, options ...Option) (*ClusterGroup, error) {
+	return send[ClusterGroup](ctx, group.client, call{
+		method: http.MethodPost,
+		path:   expand("/v1/cluster/groups/{service}/{shard}/recover", service, shard),
+		body:   optional(body),
+		keyed:  true,
+	}, options)
+}
+
+// ReleaseParked: Release a parked row.
+//
+// Retries a parked row of a group's outbox, or drops it permanently.
+//
+// Scope: `cluster:manage`.
+func (group *ClusterAPI) ReleaseParked(ctx context.Context, service string, shard int32, row int64, body *ParkedRowRelease, options ...Option) error {
+	return sendForNothing(ctx, group.client, call{
+		method: http.MethodPost,
+		path:   expand("/v1/cluster/groups/{service}/{shard}/parked/{row}", service, shard, row),
+		body:   optional(body),
+		keyed:  true,
+	}, options)
+}
+
+// SkipEntry: Skip a log entry.
+//
+// For a group that has stopped because an entry causes a panic: all replicas skip the failing turn, and go on. A
+// skipped command has no effect, a skipped timer does not fire, and a skipped message or result of an effect is
+// parked. 404 unless a replica has stopped at this entry; 409 if another replica has applied it.
+//
+// Scope: `cluster:manage`.
+func (group *ClusterAPI) SkipEntry(ctx context.Context, service string, shard int32, index int64, options ...Option) error {
+	return sendForNothing(ctx, group.client, call{
+		method: http.MethodPost,
+		path:   expand("/v1/cluster/groups/{service}/{shard}/entries/{index}/skip", service, shard, index),
+		keyed:  true,
+	}, options)
+}
+
+// StartNode: Start a node that was killed.
+//
+// Only where `auberge serve --nodes` runs the nodes. Returns when the process is started; it needs some seconds
+// to take part again.
+//
+// Scope: `cluster:manage`.
+func (group *ClusterAPI) StartNode(ctx context.Context, node string, options ...Option) error {
+	return sendForNothing(ctx, group.client, call{
+		method: http.MethodPost,
+		path:   expand("/v1/cluster/nodes/{node}/start", node),
+		keyed:  true,
+	}, options)
+}
+
+// UncordonNode: Let a node take replicas again.
+//
+// Ends a drain.
+//
+// Scope: `cluster:manage`.
+func (group *ClusterAPI) UncordonNode(ctx context.Context, node string, options ...Option) (*ClusterNode, error) {
+	return send[ClusterNode](ctx, group.client, call{
+		method: http.MethodPost,
+		path:   expand("/v1/cluster/nodes/{node}/uncordon", node),
+		keyed:  true,
+	}, options)
+}
+
+// Vacuum: Remove erased data from the disks.
+//
+// Each node rewrites the stores in which personal data was erased, and its log, and deletes the mail files about
+// that data. Without this request, that happens within 24 hours. Calls are served meanwhile. Repeat the request
+// until `pending` is empty.
+//
+// Scope: `cluster:manage`.
+func (group *ClusterAPI) Vacuum(ctx context.Context, options ...Option) (*ClusterVacuum, error) {
+	return send[ClusterVacuum](ctx, group.client, call{
+		method: http.MethodPost,
+		path:   expand("/v1/cluster/vacuum"),
+		keyed:  true,
+	}, options)
+}
+
+// VerifyBackup: Verify a backup.
+//
+// Decrypts it and reads it to its end, in the background, as a restore would. Read the backup again until its
+// state is no longer `verifying`.
+//
+// Scope: `cluster:manage`.
+func (group *ClusterAPI) VerifyBackup(ctx context.Context, backupID string, options ...Option) (*Backup, error) {
+	return send[Backup](ctx, group.client, call{
+		method: http.MethodPost,
+		path:   expand("/v1/cluster/backups/{backup_id}/verify", backupID),
+		keyed:  true,
+	}, options)
+}
+
+// DestinationsAPI has the operations of this group.
+type DestinationsAPI struct{ client *Client }
 
 // ListDestinationsParams are the parameters of Destinations.List.
 type ListDestinationsParams struct {
@@ -128,6 +1078,8 @@ type ListDestinationsParams struct {
 	Q string
 	// The maximum number of items of the page.
 	Limit int32
+	// The `next_cursor` of the previous page. Valid for the same filters and order only.
+	Cursor string
 }
 
 func (params *ListDestinationsParams) query() url.Values {
@@ -135,6 +1087,7 @@ func (params *ListDestinationsParams) query() url.Values {
 	if params != nil {
 		set(query, "q", params.Q)
 		set(query, "limit", params.Limit)
+		set(query, "cursor", params.Cursor)
 	}
 	return query
 }
@@ -143,8 +1096,8 @@ func (params *ListDestinationsParams) query() url.Values {
 //
 // Returns the cities, regions and hotels that a text can mean, the most likely one first: the suggestions of a
 // search box. Case and accents are ignored. The words of a hotel's name may be in any order, and may be followed
-// by its town. There is only one page.
-func (group *Destinations) List(ctx context.Context, params *ListDestinationsParams, options ...Option) (*DestinationPage, error) {
+// by its town. The list ends after the best `limit` matches.
+func (group *DestinationsAPI) List(ctx context.Context, params *ListDestinationsParams, options ...Option) (*DestinationPage, error) {
 	return send[DestinationPage](ctx, group.client, call{
 		method: http.MethodGet,
 		path:   expand("/v1/destinations"),
@@ -152,8 +1105,26 @@ func (group *Destinations) List(ctx context.Context, params *ListDestinationsPar
 	}, options)
 }
 
-// Documents has the operations of this group.
-type Documents struct{ client *Client }
+// ListAll returns what List returns, from all pages. Pages are read when they are needed.
+func (group *DestinationsAPI) ListAll(ctx context.Context, params *ListDestinationsParams, options ...Option) *Iterator[Destination] {
+	var next ListDestinationsParams
+	if params != nil {
+		next = *params
+	}
+	return &Iterator[Destination]{next: func(cursor string) (*page[Destination], error) {
+		if cursor != "" {
+			next.Cursor = cursor
+		}
+		result, err := group.List(ctx, &next, options...)
+		if err != nil {
+			return nil, err
+		}
+		return &page[Destination]{items: result.Items, cursor: result.NextCursor, unreachable: result.Unreachable}, nil
+	}}
+}
+
+// DocumentsAPI has the operations of this group.
+type DocumentsAPI struct{ client *Client }
 
 // Create: Render a document.
 //
@@ -162,16 +1133,17 @@ type Documents struct{ client *Client }
 // gets a preview of them, which is marked as one on each page; for all others they are refused (403).
 //
 // Scope: `documents`.
-func (group *Documents) Create(ctx context.Context, body *DocumentCreate, options ...Option) ([]byte, error) {
+func (group *DocumentsAPI) Create(ctx context.Context, body *DocumentCreate, options ...Option) ([]byte, error) {
 	return sendForBytes(ctx, group.client, call{
 		method: http.MethodPost,
 		path:   expand("/v1/documents"),
 		body:   optional(body),
+		keyed:  true,
 	}, options)
 }
 
-// Events has the operations of this group.
-type Events struct{ client *Client }
+// EventsAPI has the operations of this group.
+type EventsAPI struct{ client *Client }
 
 // ListEventsParams are the parameters of Events.List.
 type ListEventsParams struct {
@@ -201,18 +1173,21 @@ func (params *ListEventsParams) query() url.Values {
 
 // List: List events.
 //
-// Events about the objects that you may see, oldest first and without gaps, for 30 days: your reservations and
-// payments (`reservation.*`, `payment.*`, `refund.*`), your account (`user.*`), and all of the hotels whose
-// bookings you handle, also `availability.updated`, `rates.updated`, `hotel.created` and `hotel.updated`. Events
-// of one object are in the order in which they happened.
+// Events about the objects that you may see, oldest first and without gaps, for 30 days: your reservations with
+// their folios, invoices and payments, your account, and the objects of your hotels that your scopes read.
+// Events of one object are in the order in which they happened. `types` or a `hotel_id` that your token can
+// never see get 403 with the missing scope.
 //
 // To follow the feed, read pages until `next_cursor` is null, then ask again with `after` set to the
 // `last_event_id` that you got. Or send `Accept: text/event-stream`: new events are then sent as they happen
 // (server-sent events), beginning after `Last-Event-ID` or `after`, or now. The stream ends when the access
 // token expires: connect again with a new token and `Last-Event-ID`, and you miss nothing.
 //
-// Scope: `reservations:read`.
-func (group *Events) List(ctx context.Context, params *ListEventsParams, options ...Option) (*EventPage, error) {
+// Scope: `reservations:read` or `payments:read` or `invoices:read` or `hotel:read` or `rates:read` or
+// `rooms:read` or `profile` or `cluster:manage` or `hotel:write` or `rates:write` or `rooms:write` or
+// `desk:write` or `billing:write` or `refunds:write` or `books:read` or `channel:write` or `exports:read` or
+// `hotel:manage`.
+func (group *EventsAPI) List(ctx context.Context, params *ListEventsParams, options ...Option) (*EventPage, error) {
 	return send[EventPage](ctx, group.client, call{
 		method: http.MethodGet,
 		path:   expand("/v1/events"),
@@ -221,32 +1196,33 @@ func (group *Events) List(ctx context.Context, params *ListEventsParams, options
 }
 
 // ListAll returns what List returns, from all pages. Pages are read when they are needed.
-func (group *Events) ListAll(ctx context.Context, params *ListEventsParams, options ...Option) *Iterator[Event] {
-	var page ListEventsParams
+func (group *EventsAPI) ListAll(ctx context.Context, params *ListEventsParams, options ...Option) *Iterator[Event] {
+	var next ListEventsParams
 	if params != nil {
-		page = *params
+		next = *params
 	}
-	return &Iterator[Event]{next: func(cursor string) ([]Event, *string, error) {
+	return &Iterator[Event]{next: func(cursor string) (*page[Event], error) {
 		if cursor != "" {
-			page.Cursor = cursor
+			next.Cursor = cursor
 		}
-		result, err := group.List(ctx, &page, options...)
+		result, err := group.List(ctx, &next, options...)
 		if err != nil {
-			return nil, nil, err
+			return nil, err
 		}
-		return result.Items, result.NextCursor, nil
+		return &page[Event]{items: result.Items, cursor: result.NextCursor}, nil
 	}}
 }
 
-// Findings has the operations of this group.
-type Findings struct{ client *Client }
+// FindingsAPI has the operations of this group.
+type FindingsAPI struct{ client *Client }
 
 // Get: Get a finding.
 //
 // With the stay and the guest. If the booking was lost, they are read from the bank.
 //
-// Scope: `hotel:manage`.
-func (group *Findings) Get(ctx context.Context, paymentID string, options ...Option) (*Finding, error) {
+// Scope: `payments:read` or `cluster:manage` or `billing:write` or `refunds:write` or `books:read` or
+// `hotel:manage`.
+func (group *FindingsAPI) Get(ctx context.Context, paymentID string, options ...Option) (*Finding, error) {
 	return send[Finding](ctx, group.client, call{
 		method: http.MethodGet,
 		path:   expand("/v1/findings/{payment_id}", paymentID),
@@ -285,8 +1261,9 @@ func (params *ListFindingsParams) query() url.Values {
 // differ when a group was recovered from a replica that lagged, or a backup was restored. Newest first: those of
 // your hotels, or all for an administrator.
 //
-// Scope: `hotel:manage`.
-func (group *Findings) List(ctx context.Context, params *ListFindingsParams, options ...Option) (*FindingPage, error) {
+// Scope: `payments:read` or `cluster:manage` or `billing:write` or `refunds:write` or `books:read` or
+// `hotel:manage`.
+func (group *FindingsAPI) List(ctx context.Context, params *ListFindingsParams, options ...Option) (*FindingPage, error) {
 	return send[FindingPage](ctx, group.client, call{
 		method: http.MethodGet,
 		path:   expand("/v1/findings"),
@@ -295,20 +1272,20 @@ func (group *Findings) List(ctx context.Context, params *ListFindingsParams, opt
 }
 
 // ListAll returns what List returns, from all pages. Pages are read when they are needed.
-func (group *Findings) ListAll(ctx context.Context, params *ListFindingsParams, options ...Option) *Iterator[Finding] {
-	var page ListFindingsParams
+func (group *FindingsAPI) ListAll(ctx context.Context, params *ListFindingsParams, options ...Option) *Iterator[Finding] {
+	var next ListFindingsParams
 	if params != nil {
-		page = *params
+		next = *params
 	}
-	return &Iterator[Finding]{next: func(cursor string) ([]Finding, *string, error) {
+	return &Iterator[Finding]{next: func(cursor string) (*page[Finding], error) {
 		if cursor != "" {
-			page.Cursor = cursor
+			next.Cursor = cursor
 		}
-		result, err := group.List(ctx, &page, options...)
+		result, err := group.List(ctx, &next, options...)
 		if err != nil {
-			return nil, nil, err
+			return nil, err
 		}
-		return result.Items, result.NextCursor, nil
+		return &page[Finding]{items: result.Items, cursor: result.NextCursor, unreachable: result.Unreachable}, nil
 	}}
 }
 
@@ -316,11 +1293,12 @@ func (group *Findings) ListAll(ctx context.Context, params *ListFindingsParams, 
 //
 // Tells a guest that their booking or payment was lost, in their language. Repeating it sends no second email.
 //
-// Scope: `hotel:manage`.
-func (group *Findings) MailGuest(ctx context.Context, paymentID string, options ...Option) (*Finding, error) {
+// Scope: `billing:write` or `cluster:manage` or `hotel:manage`.
+func (group *FindingsAPI) MailGuest(ctx context.Context, paymentID string, options ...Option) (*Finding, error) {
 	return send[Finding](ctx, group.client, call{
 		method: http.MethodPost,
 		path:   expand("/v1/findings/{payment_id}/mail", paymentID),
+		keyed:  true,
 	}, options)
 }
 
@@ -329,22 +1307,23 @@ func (group *Findings) MailGuest(ctx context.Context, paymentID string, options 
 // Records how staff resolved a finding that `needs_staff`. No money moves: to refund a lost booking, create a
 // refund of its payment instead, which ends the finding. Repeating it changes nothing.
 //
-// Scope: `hotel:manage`.
-func (group *Findings) Resolve(ctx context.Context, paymentID string, body *FindingResolve, options ...Option) (*Finding, error) {
+// Scope: `billing:write` or `cluster:manage` or `hotel:manage`.
+func (group *FindingsAPI) Resolve(ctx context.Context, paymentID string, body *FindingResolve, options ...Option) (*Finding, error) {
 	return send[Finding](ctx, group.client, call{
 		method: http.MethodPost,
 		path:   expand("/v1/findings/{payment_id}/resolve", paymentID),
 		body:   optional(body),
+		keyed:  true,
 	}, options)
 }
 
-// Hotels has the operations of this group.
-type Hotels struct{ client *Client }
+// HotelsAPI has the operations of this group.
+type HotelsAPI struct{ client *Client }
 
 // Get: Get a hotel.
 //
 // Returns a hotel with its room types and rate plans. Prices for dates are part of offers.
-func (group *Hotels) Get(ctx context.Context, hotelID string, options ...Option) (*Hotel, error) {
+func (group *HotelsAPI) Get(ctx context.Context, hotelID string, options ...Option) (*Hotel, error) {
 	return send[Hotel](ctx, group.client, call{
 		method: http.MethodGet,
 		path:   expand("/v1/hotels/{hotel_id}", hotelID),
@@ -365,9 +1344,11 @@ type ListHotelsParams struct {
 	CheckIn string
 	// The check-out date, at most 60 nights after `check_in`.
 	CheckOut string
-	// The number of guests in all rooms together, at least one for each room. If omitted, two, or one for each room
-	// if there are more rooms.
+	// The number of guests in all rooms, with the children; at least one for each room. If omitted, two, or one for
+	// each room if there are more rooms.
 	Guests int32
+	// In place of `guests`: the number of adults, to which the `children` are added.
+	Adults int32
 	// The age of each child among the guests, separated by commas: `4,9`. Tourist taxes can depend on it.
 	Children string
 	// The number of rooms, all of one room type.
@@ -404,6 +1385,7 @@ func (params *ListHotelsParams) query() url.Values {
 		set(query, "check_in", params.CheckIn)
 		set(query, "check_out", params.CheckOut)
 		set(query, "guests", params.Guests)
+		set(query, "adults", params.Adults)
 		set(query, "children", params.Children)
 		set(query, "rooms", params.Rooms)
 		set(query, "min_price", params.MinPrice)
@@ -425,7 +1407,7 @@ func (params *ListHotelsParams) query() url.Values {
 // mandatory taxes except `taxes_at_hotel`, and equals the total of the offer. Without dates, returns all hotels
 // with their lowest price of a night. In a region or around a point, at most 5,000 hotels are considered: the
 // best rated or the nearest ones.
-func (group *Hotels) List(ctx context.Context, params *ListHotelsParams, options ...Option) (*HotelList, error) {
+func (group *HotelsAPI) List(ctx context.Context, params *ListHotelsParams, options ...Option) (*HotelList, error) {
 	return send[HotelList](ctx, group.client, call{
 		method: http.MethodGet,
 		path:   expand("/v1/hotels"),
@@ -434,20 +1416,20 @@ func (group *Hotels) List(ctx context.Context, params *ListHotelsParams, options
 }
 
 // ListAll returns what List returns, from all pages. Pages are read when they are needed.
-func (group *Hotels) ListAll(ctx context.Context, params *ListHotelsParams, options ...Option) *Iterator[HotelItem] {
-	var page ListHotelsParams
+func (group *HotelsAPI) ListAll(ctx context.Context, params *ListHotelsParams, options ...Option) *Iterator[HotelItem] {
+	var next ListHotelsParams
 	if params != nil {
-		page = *params
+		next = *params
 	}
-	return &Iterator[HotelItem]{next: func(cursor string) ([]HotelItem, *string, error) {
+	return &Iterator[HotelItem]{next: func(cursor string) (*page[HotelItem], error) {
 		if cursor != "" {
-			page.Cursor = cursor
+			next.Cursor = cursor
 		}
-		result, err := group.List(ctx, &page, options...)
+		result, err := group.List(ctx, &next, options...)
 		if err != nil {
-			return nil, nil, err
+			return nil, err
 		}
-		return result.Items, result.NextCursor, nil
+		return &page[HotelItem]{items: result.Items, cursor: result.NextCursor}, nil
 	}}
 }
 
@@ -459,9 +1441,11 @@ type ListNightPricesParams struct {
 	// The last night, included
 	// Required.
 	To string
-	// The number of guests in all rooms together, at least one for each room. If omitted, two, or one for each room
-	// if there are more rooms.
+	// The number of guests in all rooms, with the children; at least one for each room. If omitted, two, or one for
+	// each room if there are more rooms.
 	Guests int32
+	// In place of `guests`: the number of adults, to which the `children` are added.
+	Adults int32
 	// The age of each child among the guests, separated by commas: `4,9`. Tourist taxes can depend on it.
 	Children string
 	// The number of rooms, all of one room type.
@@ -474,6 +1458,7 @@ func (params *ListNightPricesParams) query() url.Values {
 		set(query, "from", params.From)
 		set(query, "to", params.To)
 		set(query, "guests", params.Guests)
+		set(query, "adults", params.Adults)
 		set(query, "children", params.Children)
 		set(query, "rooms", params.Rooms)
 	}
@@ -484,7 +1469,7 @@ func (params *ListNightPricesParams) query() url.Values {
 //
 // One item for each night, for a calendar. The total of a stay can be higher than the sum of its nights, because
 // all of them are in one room type and rate plan: see `GET /v1/hotels/{hotel_id}/offers`. At most 62 nights.
-func (group *Hotels) ListNightPrices(ctx context.Context, hotelID string, params *ListNightPricesParams, options ...Option) (*HotelNightPage, error) {
+func (group *HotelsAPI) ListNightPrices(ctx context.Context, hotelID string, params *ListNightPricesParams, options ...Option) (*HotelNightPage, error) {
 	return send[HotelNightPage](ctx, group.client, call{
 		method: http.MethodGet,
 		path:   expand("/v1/hotels/{hotel_id}/prices", hotelID),
@@ -500,9 +1485,11 @@ type ListOffersParams struct {
 	// The check-out date
 	// Required.
 	CheckOut string
-	// The number of guests in all rooms together, at least one for each room. If omitted, two, or one for each room
-	// if there are more rooms; with `reservation_id`, the booked adults and the children.
+	// The number of guests in all rooms, with the children; at least one for each room. If omitted, two, or one for
+	// each room if there are more rooms; with `reservation_id`, the booked adults and the children.
 	Guests int32
+	// In place of `guests`: the number of adults, to which the `children` are added.
+	Adults int32
 	// The age of each child among the guests, separated by commas: `4,9`. Prices and tourist taxes can depend on it.
 	// If omitted with `reservation_id`, the children stay, unless `guests` leaves no adult beside them.
 	Children string
@@ -526,6 +1513,10 @@ type ListOffersParams struct {
 	// For staff: also lists rooms that restrictions or closed nights exclude. They are booked with an
 	// `override_reason`.
 	OverrideRestrictions *bool
+	// The maximum number of items of the page. If omitted, the page has all items.
+	Limit int32
+	// The `next_cursor` of the previous page. Valid for the same filters and order only.
+	Cursor string
 }
 
 func (params *ListOffersParams) query() url.Values {
@@ -534,6 +1525,7 @@ func (params *ListOffersParams) query() url.Values {
 		set(query, "check_in", params.CheckIn)
 		set(query, "check_out", params.CheckOut)
 		set(query, "guests", params.Guests)
+		set(query, "adults", params.Adults)
 		set(query, "children", params.Children)
 		set(query, "rooms", params.Rooms)
 		set(query, "reservation_id", params.ReservationID)
@@ -541,6 +1533,8 @@ func (params *ListOffersParams) query() url.Values {
 		set(query, "promo_code", params.PromoCode)
 		set(query, "extras", params.Extras)
 		set(query, "override_restrictions", params.OverrideRestrictions)
+		set(query, "limit", params.Limit)
+		set(query, "cursor", params.Cursor)
 	}
 	return query
 }
@@ -551,12 +1545,30 @@ func (params *ListOffersParams) query() url.Values {
 // and cancellation policy, valid for 30 minutes. It does not hold the room. For 2 to 4 rooms and up to 10
 // guests, the last item is the cheapest combination of different rooms, if it costs less than all equal ones:
 // see `parts`.
-func (group *Hotels) ListOffers(ctx context.Context, hotelID string, params *ListOffersParams, options ...Option) (*OfferPage, error) {
+func (group *HotelsAPI) ListOffers(ctx context.Context, hotelID string, params *ListOffersParams, options ...Option) (*OfferPage, error) {
 	return send[OfferPage](ctx, group.client, call{
 		method: http.MethodGet,
 		path:   expand("/v1/hotels/{hotel_id}/offers", hotelID),
 		query:  params.query(),
 	}, options)
+}
+
+// ListOffersAll returns what ListOffers returns, from all pages. Pages are read when they are needed.
+func (group *HotelsAPI) ListOffersAll(ctx context.Context, hotelID string, params *ListOffersParams, options ...Option) *Iterator[Offer] {
+	var next ListOffersParams
+	if params != nil {
+		next = *params
+	}
+	return &Iterator[Offer]{next: func(cursor string) (*page[Offer], error) {
+		if cursor != "" {
+			next.Cursor = cursor
+		}
+		result, err := group.ListOffers(ctx, hotelID, &next, options...)
+		if err != nil {
+			return nil, err
+		}
+		return &page[Offer]{items: result.Items, cursor: result.NextCursor, unreachable: result.Unreachable}, nil
+	}}
 }
 
 // ListReviewsParams are the parameters of Hotels.ListReviews.
@@ -580,7 +1592,7 @@ func (params *ListReviewsParams) query() url.Values {
 //
 // Published reviews, the latest first. The hotel's `rating` is their mean as soon as there are three; until then
 // it is the rating with which the hotel was imported.
-func (group *Hotels) ListReviews(ctx context.Context, hotelID string, params *ListReviewsParams, options ...Option) (*ReviewPage, error) {
+func (group *HotelsAPI) ListReviews(ctx context.Context, hotelID string, params *ListReviewsParams, options ...Option) (*ReviewPage, error) {
 	return send[ReviewPage](ctx, group.client, call{
 		method: http.MethodGet,
 		path:   expand("/v1/hotels/{hotel_id}/reviews", hotelID),
@@ -589,43 +1601,47 @@ func (group *Hotels) ListReviews(ctx context.Context, hotelID string, params *Li
 }
 
 // ListReviewsAll returns what ListReviews returns, from all pages. Pages are read when they are needed.
-func (group *Hotels) ListReviewsAll(ctx context.Context, hotelID string, params *ListReviewsParams, options ...Option) *Iterator[Review] {
-	var page ListReviewsParams
+func (group *HotelsAPI) ListReviewsAll(ctx context.Context, hotelID string, params *ListReviewsParams, options ...Option) *Iterator[Review] {
+	var next ListReviewsParams
 	if params != nil {
-		page = *params
+		next = *params
 	}
-	return &Iterator[Review]{next: func(cursor string) ([]Review, *string, error) {
+	return &Iterator[Review]{next: func(cursor string) (*page[Review], error) {
 		if cursor != "" {
-			page.Cursor = cursor
+			next.Cursor = cursor
 		}
-		result, err := group.ListReviews(ctx, hotelID, &page, options...)
+		result, err := group.ListReviews(ctx, hotelID, &next, options...)
 		if err != nil {
-			return nil, nil, err
+			return nil, err
 		}
-		return result.Items, result.NextCursor, nil
+		return &page[Review]{items: result.Items, cursor: result.NextCursor, unreachable: result.Unreachable}, nil
 	}}
 }
 
-// Invoices has the operations of this group.
-type Invoices struct{ client *Client }
+// InvoicesAPI has the operations of this group.
+type InvoicesAPI struct{ client *Client }
 
 // Cancel: Cancel an invoice with a credit note.
 //
 // Its charges can then be invoiced again, for example with another address. No money is refunded, and the folio
 // does not change. Repeating it returns the same credit note.
 //
-// Scope: `hotel:manage`.
-func (group *Invoices) Cancel(ctx context.Context, invoiceID string, options ...Option) (*Invoice, error) {
+// Scope: `billing:write` or `hotel:manage`.
+func (group *InvoicesAPI) Cancel(ctx context.Context, invoiceID string, options ...Option) (*Invoice, error) {
 	return send[Invoice](ctx, group.client, call{
 		method: http.MethodPost,
 		path:   expand("/v1/invoices/{invoice_id}/credit-note", invoiceID),
+		keyed:  true,
 	}, options)
 }
 
 // Get: Get an invoice or a credit note.
 //
-// Scope: `reservations:read`.
-func (group *Invoices) Get(ctx context.Context, invoiceID string, options ...Option) (*Invoice, error) {
+// Returns it as data. It is also available as PDF and as XML.
+//
+// Scope: `invoices:read` or `reservations:read` or `desk:write` or `billing:write` or `refunds:write` or
+// `books:read` or `exports:read` or `hotel:manage`.
+func (group *InvoicesAPI) Get(ctx context.Context, invoiceID string, options ...Option) (*Invoice, error) {
 	return send[Invoice](ctx, group.client, call{
 		method: http.MethodGet,
 		path:   expand("/v1/invoices/{invoice_id}", invoiceID),
@@ -636,8 +1652,9 @@ func (group *Invoices) Get(ctx context.Context, invoiceID string, options ...Opt
 //
 // A PDF/A-3 with the XML inside (Factur-X, ZUGFeRD; profile EN 16931).
 //
-// Scope: `reservations:read`.
-func (group *Invoices) GetDocument(ctx context.Context, invoiceID string, options ...Option) ([]byte, error) {
+// Scope: `invoices:read` or `reservations:read` or `desk:write` or `billing:write` or `refunds:write` or
+// `books:read` or `exports:read` or `hotel:manage`.
+func (group *InvoicesAPI) GetDocument(ctx context.Context, invoiceID string, options ...Option) ([]byte, error) {
 	return sendForBytes(ctx, group.client, call{
 		method: http.MethodGet,
 		path:   expand("/v1/invoices/{invoice_id}/invoice.pdf", invoiceID),
@@ -648,16 +1665,31 @@ func (group *Invoices) GetDocument(ctx context.Context, invoiceID string, option
 //
 // EN 16931, in the syntax UN/CEFACT Cross Industry Invoice.
 //
-// Scope: `reservations:read`.
-func (group *Invoices) GetXml(ctx context.Context, invoiceID string, options ...Option) ([]byte, error) {
+// Scope: `invoices:read` or `reservations:read` or `desk:write` or `billing:write` or `refunds:write` or
+// `books:read` or `exports:read` or `hotel:manage`.
+func (group *InvoicesAPI) GetXml(ctx context.Context, invoiceID string, options ...Option) ([]byte, error) {
 	return sendForBytes(ctx, group.client, call{
 		method: http.MethodGet,
 		path:   expand("/v1/invoices/{invoice_id}/invoice.xml", invoiceID),
 	}, options)
 }
 
-// Payments has the operations of this group.
-type Payments struct{ client *Client }
+// PaymentSettingsAPI has the operations of this group.
+type PaymentSettingsAPI struct{ client *Client }
+
+// Get: Get the settings for a card form.
+//
+// It needs no token, because the server's own pages show the same key to every visitor. The operator can change
+// the key, so read it when you show the form.
+func (group *PaymentSettingsAPI) Get(ctx context.Context, options ...Option) (*PaymentSettings, error) {
+	return send[PaymentSettings](ctx, group.client, call{
+		method: http.MethodGet,
+		path:   expand("/v1/payment-settings"),
+	}, options)
+}
+
+// PaymentsAPI has the operations of this group.
+type PaymentsAPI struct{ client *Client }
 
 // Cancel: Cancel an open payment.
 //
@@ -667,10 +1699,11 @@ type Payments struct{ client *Client }
 // refused: cancel the reservation instead.
 //
 // Scope: `payments:write`.
-func (group *Payments) Cancel(ctx context.Context, paymentID string, options ...Option) (*Payment, error) {
+func (group *PaymentsAPI) Cancel(ctx context.Context, paymentID string, options ...Option) (*Payment, error) {
 	return send[Payment](ctx, group.client, call{
 		method: http.MethodPost,
 		path:   expand("/v1/payments/{payment_id}/cancel", paymentID),
+		keyed:  true,
 	}, options)
 }
 
@@ -692,8 +1725,8 @@ func (group *Payments) Cancel(ctx context.Context, paymentID string, options ...
 // A confirmed reservation can have any number of payments, each up to the amount that is due. Staff of the hotel
 // can record payments made at the hotel, with the payment method `cash`, `card_terminal` or `bank_transfer`.
 //
-// Scope: `payments:write`.
-func (group *Payments) Create(ctx context.Context, body *PaymentCreate, options ...Option) (*Payment, error) {
+// Scope: `payments:write` or `billing:write` or `hotel:manage`.
+func (group *PaymentsAPI) Create(ctx context.Context, body *PaymentCreate, options ...Option) (*Payment, error) {
 	return send[Payment](ctx, group.client, call{
 		method: http.MethodPost,
 		path:   expand("/v1/payments"),
@@ -707,8 +1740,8 @@ func (group *Payments) Create(ctx context.Context, body *PaymentCreate, options 
 // For staff of the hotel and administrators. The folio gets a discount of the same amount, unless it is a
 // `correction`. Cancellations and changes are refunded automatically.
 //
-// Scope: `hotel:manage`.
-func (group *Payments) CreateRefund(ctx context.Context, paymentID string, body *RefundCreate, options ...Option) (*Refund, error) {
+// Scope: `refunds:write` or `cluster:manage` or `hotel:manage`.
+func (group *PaymentsAPI) CreateRefund(ctx context.Context, paymentID string, body *RefundCreate, options ...Option) (*Refund, error) {
 	return send[Refund](ctx, group.client, call{
 		method: http.MethodPost,
 		path:   expand("/v1/payments/{payment_id}/refunds", paymentID),
@@ -721,8 +1754,9 @@ func (group *Payments) CreateRefund(ctx context.Context, paymentID string, body 
 //
 // For its owner, staff of the hotel and administrators. Read it again while it is `processing`.
 //
-// Scope: `payments:read`.
-func (group *Payments) Get(ctx context.Context, paymentID string, options ...Option) (*Payment, error) {
+// Scope: `payments:read` or `payments:write` or `cluster:manage` or `billing:write` or `refunds:write` or
+// `books:read` or `hotel:manage`.
+func (group *PaymentsAPI) Get(ctx context.Context, paymentID string, options ...Option) (*Payment, error) {
 	return send[Payment](ctx, group.client, call{
 		method: http.MethodGet,
 		path:   expand("/v1/payments/{payment_id}", paymentID),
@@ -733,8 +1767,9 @@ func (group *Payments) Get(ctx context.Context, paymentID string, options ...Opt
 //
 // The document that the guest got with the mail about the refund.
 //
-// Scope: `payments:read`.
-func (group *Payments) GetCreditNote(ctx context.Context, paymentID string, number string, options ...Option) ([]byte, error) {
+// Scope: `payments:read` or `payments:write` or `cluster:manage` or `billing:write` or `refunds:write` or
+// `books:read` or `hotel:manage`.
+func (group *PaymentsAPI) GetCreditNote(ctx context.Context, paymentID string, number string, options ...Option) ([]byte, error) {
 	return sendForBytes(ctx, group.client, call{
 		method: http.MethodGet,
 		path:   expand("/v1/payments/{payment_id}/credit-notes/{number}/credit-note.pdf", paymentID, number),
@@ -743,8 +1778,11 @@ func (group *Payments) GetCreditNote(ctx context.Context, paymentID string, numb
 
 // GetReceipt: Get the receipt as PDF.
 //
-// Scope: `payments:read`.
-func (group *Payments) GetReceipt(ctx context.Context, paymentID string, options ...Option) ([]byte, error) {
+// A payment has a receipt once it has succeeded. Refunds do not change it: they get credit notes.
+//
+// Scope: `payments:read` or `payments:write` or `cluster:manage` or `billing:write` or `refunds:write` or
+// `books:read` or `hotel:manage`.
+func (group *PaymentsAPI) GetReceipt(ctx context.Context, paymentID string, options ...Option) ([]byte, error) {
 	return sendForBytes(ctx, group.client, call{
 		method: http.MethodGet,
 		path:   expand("/v1/payments/{payment_id}/receipt.pdf", paymentID),
@@ -787,8 +1825,9 @@ func (params *ListPaymentsParams) query() url.Values {
 //
 // Newest first: your own, those of your hotels, or all for an administrator.
 //
-// Scope: `payments:read`.
-func (group *Payments) List(ctx context.Context, params *ListPaymentsParams, options ...Option) (*PaymentPage, error) {
+// Scope: `payments:read` or `payments:write` or `cluster:manage` or `billing:write` or `refunds:write` or
+// `books:read` or `hotel:manage`.
+func (group *PaymentsAPI) List(ctx context.Context, params *ListPaymentsParams, options ...Option) (*PaymentPage, error) {
 	return send[PaymentPage](ctx, group.client, call{
 		method: http.MethodGet,
 		path:   expand("/v1/payments"),
@@ -797,21 +1836,38 @@ func (group *Payments) List(ctx context.Context, params *ListPaymentsParams, opt
 }
 
 // ListAll returns what List returns, from all pages. Pages are read when they are needed.
-func (group *Payments) ListAll(ctx context.Context, params *ListPaymentsParams, options ...Option) *Iterator[Payment] {
-	var page ListPaymentsParams
+func (group *PaymentsAPI) ListAll(ctx context.Context, params *ListPaymentsParams, options ...Option) *Iterator[Payment] {
+	var next ListPaymentsParams
 	if params != nil {
-		page = *params
+		next = *params
 	}
-	return &Iterator[Payment]{next: func(cursor string) ([]Payment, *string, error) {
+	return &Iterator[Payment]{next: func(cursor string) (*page[Payment], error) {
 		if cursor != "" {
-			page.Cursor = cursor
+			next.Cursor = cursor
 		}
-		result, err := group.List(ctx, &page, options...)
+		result, err := group.List(ctx, &next, options...)
 		if err != nil {
-			return nil, nil, err
+			return nil, err
 		}
-		return result.Items, result.NextCursor, nil
+		return &page[Payment]{items: result.Items, cursor: result.NextCursor, unreachable: result.Unreachable}, nil
 	}}
+}
+
+// ListCreditNotesParams are the parameters of Payments.ListCreditNotes.
+type ListCreditNotesParams struct {
+	// The maximum number of items of the page. If omitted, the page has all items.
+	Limit int32
+	// The `next_cursor` of the previous page. Valid for the same filters and order only.
+	Cursor string
+}
+
+func (params *ListCreditNotesParams) query() url.Values {
+	query := url.Values{}
+	if params != nil {
+		set(query, "limit", params.Limit)
+		set(query, "cursor", params.Cursor)
+	}
+	return query
 }
 
 // ListCreditNotes: List the credit notes of a payment.
@@ -819,24 +1875,45 @@ func (group *Payments) ListAll(ctx context.Context, params *ListPaymentsParams, 
 // A refund that succeeds gets a credit note with a number of its own; the receipt is never changed. If the bank
 // returns the money of a refund later, another credit note `reverses` the first one.
 //
-// Scope: `payments:read`.
-func (group *Payments) ListCreditNotes(ctx context.Context, paymentID string, options ...Option) (*CreditNotePage, error) {
+// Scope: `payments:read` or `payments:write` or `cluster:manage` or `billing:write` or `refunds:write` or
+// `books:read` or `hotel:manage`.
+func (group *PaymentsAPI) ListCreditNotes(ctx context.Context, paymentID string, params *ListCreditNotesParams, options ...Option) (*CreditNotePage, error) {
 	return send[CreditNotePage](ctx, group.client, call{
 		method: http.MethodGet,
 		path:   expand("/v1/payments/{payment_id}/credit-notes", paymentID),
+		query:  params.query(),
 	}, options)
+}
+
+// ListCreditNotesAll returns what ListCreditNotes returns, from all pages. Pages are read when they are needed.
+func (group *PaymentsAPI) ListCreditNotesAll(ctx context.Context, paymentID string, params *ListCreditNotesParams, options ...Option) *Iterator[CreditNote] {
+	var next ListCreditNotesParams
+	if params != nil {
+		next = *params
+	}
+	return &Iterator[CreditNote]{next: func(cursor string) (*page[CreditNote], error) {
+		if cursor != "" {
+			next.Cursor = cursor
+		}
+		result, err := group.ListCreditNotes(ctx, paymentID, &next, options...)
+		if err != nil {
+			return nil, err
+		}
+		return &page[CreditNote]{items: result.Items, cursor: result.NextCursor, unreachable: result.Unreachable}, nil
+	}}
 }
 
 // RetryRefund: Retry a refund that failed.
 //
 // For staff of the hotel and administrators. Makes a new refund with the same amount and reason, and names it in
-// `retried_as` of the one that failed. Retrying that one again returns the same new refund.
+// `retry_id` of the one that failed. Retrying that one again returns the same new refund.
 //
-// Scope: `hotel:manage`.
-func (group *Payments) RetryRefund(ctx context.Context, paymentID string, refundID string, options ...Option) (*Refund, error) {
+// Scope: `refunds:write` or `cluster:manage` or `hotel:manage`.
+func (group *PaymentsAPI) RetryRefund(ctx context.Context, paymentID string, refundID string, options ...Option) (*Refund, error) {
 	return send[Refund](ctx, group.client, call{
 		method: http.MethodPost,
 		path:   expand("/v1/payments/{payment_id}/refunds/{refund_id}/retry", paymentID, refundID),
+		keyed:  true,
 	}, options)
 }
 
@@ -845,17 +1922,18 @@ func (group *Payments) RetryRefund(ctx context.Context, paymentID string, refund
 // For staff of the hotel and administrators, who have paid the guest in another way, for example by bank
 // transfer. The refund counts as succeeded from then on.
 //
-// Scope: `hotel:manage`.
-func (group *Payments) SettleRefund(ctx context.Context, paymentID string, refundID string, body *RefundSettle, options ...Option) (*Payment, error) {
+// Scope: `refunds:write` or `cluster:manage` or `hotel:manage`.
+func (group *PaymentsAPI) SettleRefund(ctx context.Context, paymentID string, refundID string, body *RefundSettle, options ...Option) (*Payment, error) {
 	return send[Payment](ctx, group.client, call{
 		method: http.MethodPost,
 		path:   expand("/v1/payments/{payment_id}/refunds/{refund_id}/settle", paymentID, refundID),
 		body:   optional(body),
+		keyed:  true,
 	}, options)
 }
 
-// Privacy has the operations of this group.
-type Privacy struct{ client *Client }
+// PrivacyAPI has the operations of this group.
+type PrivacyAPI struct{ client *Client }
 
 // ErasePersonalData: Erase a person's data.
 //
@@ -863,12 +1941,13 @@ type Privacy struct{ client *Client }
 // reviews. This cannot be undone. Amounts, dates and documents with a buyer's address stay. Refused while a stay
 // is still to come. The old bytes leave the disks within 24 hours, or with `vacuumCluster`. Safe to retry.
 //
-// Scope: `hotel:manage`.
-func (group *Privacy) ErasePersonalData(ctx context.Context, body *PrivacyRequest, options ...Option) (*PrivacyErasure, error) {
+// Scope: `privacy:write` or `cluster:manage` or `hotel:manage`.
+func (group *PrivacyAPI) ErasePersonalData(ctx context.Context, body *PrivacyRequest, options ...Option) (*PrivacyErasure, error) {
 	return send[PrivacyErasure](ctx, group.client, call{
 		method: http.MethodPost,
 		path:   expand("/v1/privacy/erasures"),
 		body:   optional(body),
+		keyed:  true,
 	}, options)
 }
 
@@ -878,17 +1957,18 @@ func (group *Privacy) ErasePersonalData(ctx context.Context, body *PrivacyReques
 // Administrators get those of all properties, and the account. People need a recent sign-in. An unknown address
 // has an empty export.
 //
-// Scope: `hotel:manage`.
-func (group *Privacy) ExportPersonalData(ctx context.Context, body *PrivacyRequest, options ...Option) (*PrivacyExport, error) {
+// Scope: `exports:read` or `cluster:manage` or `hotel:manage`.
+func (group *PrivacyAPI) ExportPersonalData(ctx context.Context, body *PrivacyRequest, options ...Option) (*PrivacyExport, error) {
 	return send[PrivacyExport](ctx, group.client, call{
 		method: http.MethodPost,
 		path:   expand("/v1/privacy/exports"),
 		body:   optional(body),
+		keyed:  true,
 	}, options)
 }
 
-// Properties has the operations of this group.
-type Properties struct{ client *Client }
+// PropertiesAPI has the operations of this group.
+type PropertiesAPI struct{ client *Client }
 
 // AddCalendarFeed: Read a portal's calendar feed.
 //
@@ -896,12 +1976,13 @@ type Properties struct{ client *Client }
 // cancelled when they leave the feed. A file that cannot be read changes nothing. Repeating the request returns
 // the same feed.
 //
-// Scope: `hotel:manage`.
-func (group *Properties) AddCalendarFeed(ctx context.Context, propertyID string, body *CalendarFeedCreate, options ...Option) (*CalendarFeed, error) {
+// Scope: `feeds:write` or `hotel:manage`.
+func (group *PropertiesAPI) AddCalendarFeed(ctx context.Context, hotelID string, body *CalendarFeedCreate, options ...Option) (*CalendarFeed, error) {
 	return send[CalendarFeed](ctx, group.client, call{
 		method: http.MethodPost,
-		path:   expand("/v1/properties/{property_id}/feeds", propertyID),
+		path:   expand("/v1/properties/{hotel_id}/feeds", hotelID),
 		body:   optional(body),
+		keyed:  true,
 	}, options)
 }
 
@@ -912,11 +1993,11 @@ func (group *Properties) AddCalendarFeed(ctx context.Context, propertyID string,
 // `bank_transfer`. Refused like other reservations: 409 `sold-out`, `stop-sell`, `stay-restricted` or
 // `inactive`, 410 `offer-expired`.
 //
-// Scope: `hotel:manage`.
-func (group *Properties) BookForGuest(ctx context.Context, propertyID string, body *DeskReservationCreate, options ...Option) (*Reservation, error) {
+// Scope: `desk:write` or `hotel:manage`.
+func (group *PropertiesAPI) BookForGuest(ctx context.Context, hotelID string, body *DeskReservationCreate, options ...Option) (*Reservation, error) {
 	return send[Reservation](ctx, group.client, call{
 		method: http.MethodPost,
-		path:   expand("/v1/properties/{property_id}/reservations", propertyID),
+		path:   expand("/v1/properties/{hotel_id}/reservations", hotelID),
 		body:   optional(body),
 		keyed:  true,
 	}, options)
@@ -927,11 +2008,25 @@ func (group *Properties) BookForGuest(ctx context.Context, propertyID string, bo
 // With its room types and rate plans. The id follows from the `reference`, which must be new: 409
 // `reference-taken` otherwise.
 //
-// Scope: `hotel:manage`.
-func (group *Properties) Create(ctx context.Context, body *PropertyCreate, options ...Option) (*Property, error) {
+// Scope: `hotel:write` or `hotel:manage`.
+func (group *PropertiesAPI) Create(ctx context.Context, body *PropertyCreate, options ...Option) (*Property, error) {
 	return send[Property](ctx, group.client, call{
 		method: http.MethodPost,
 		path:   expand("/v1/properties"),
+		body:   optional(body),
+		keyed:  true,
+	}, options)
+}
+
+// CreateExtra: Add an extra.
+//
+// Its name must be new. A property has at most 20.
+//
+// Scope: `hotel:write` or `hotel:manage`.
+func (group *PropertiesAPI) CreateExtra(ctx context.Context, hotelID string, body *ExtraCreate, options ...Option) (*Extra, error) {
+	return send[Extra](ctx, group.client, call{
+		method: http.MethodPost,
+		path:   expand("/v1/properties/{hotel_id}/extras", hotelID),
 		body:   optional(body),
 		keyed:  true,
 	}, options)
@@ -943,11 +2038,39 @@ func (group *Properties) Create(ctx context.Context, body *PropertyCreate, optio
 // property has at most 60 photos, with those of its room types. A file that the property has already is not
 // added again.
 //
-// Scope: `hotel:manage`.
-func (group *Properties) CreatePhoto(ctx context.Context, propertyID string, body *PropertyPhotoCreate, options ...Option) (*PropertyPhoto, error) {
+// Scope: `hotel:write` or `hotel:manage`.
+func (group *PropertiesAPI) CreatePhoto(ctx context.Context, hotelID string, body *PropertyPhotoCreate, options ...Option) (*PropertyPhoto, error) {
 	return send[PropertyPhoto](ctx, group.client, call{
 		method: http.MethodPost,
-		path:   expand("/v1/properties/{property_id}/photos", propertyID),
+		path:   expand("/v1/properties/{hotel_id}/photos", hotelID),
+		body:   optional(body),
+		keyed:  true,
+	}, options)
+}
+
+// CreatePromotionCode: Add a promotion code.
+//
+// The code must be new, and is its id. A property has at most 100.
+//
+// Scope: `hotel:write` or `hotel:manage`.
+func (group *PropertiesAPI) CreatePromotionCode(ctx context.Context, hotelID string, body *Promotion, options ...Option) (*Promotion, error) {
+	return send[Promotion](ctx, group.client, call{
+		method: http.MethodPost,
+		path:   expand("/v1/properties/{hotel_id}/promotion-codes", hotelID),
+		body:   optional(body),
+		keyed:  true,
+	}, options)
+}
+
+// CreateRatePlan: Add a rate plan.
+//
+// Its name must differ from those of the other rate plans of the room type that are on sale.
+//
+// Scope: `hotel:write` or `hotel:manage`.
+func (group *PropertiesAPI) CreateRatePlan(ctx context.Context, hotelID string, roomTypeID string, body *PropertyRatePlanCreate, options ...Option) (*PropertyRatePlan, error) {
+	return send[PropertyRatePlan](ctx, group.client, call{
+		method: http.MethodPost,
+		path:   expand("/v1/properties/{hotel_id}/room-types/{room_type_id}/rate-plans", hotelID, roomTypeID),
 		body:   optional(body),
 		keyed:  true,
 	}, options)
@@ -958,11 +2081,11 @@ func (group *Properties) CreatePhoto(ctx context.Context, propertyID string, bod
 // Confirmed stays get rooms automatically. The inventory stays that of the room type, however many rooms have a
 // number.
 //
-// Scope: `hotel:manage`.
-func (group *Properties) CreateRoom(ctx context.Context, propertyID string, body *RoomCreate, options ...Option) (*Room, error) {
+// Scope: `hotel:write` or `hotel:manage`.
+func (group *PropertiesAPI) CreateRoom(ctx context.Context, hotelID string, body *RoomCreate, options ...Option) (*Room, error) {
 	return send[Room](ctx, group.client, call{
 		method: http.MethodPost,
-		path:   expand("/v1/properties/{property_id}/rooms", propertyID),
+		path:   expand("/v1/properties/{hotel_id}/rooms", hotelID),
 		body:   optional(body),
 		keyed:  true,
 	}, options)
@@ -971,26 +2094,28 @@ func (group *Properties) CreateRoom(ctx context.Context, propertyID string, body
 // CreateRoomOutage: Take a room out of order.
 //
 // Each night takes one room of the inventory, and the room's stays get other rooms. 409 `sold-out` if a night
-// has no room left; 409 `room-taken` if guests are in it, or staff has chosen it for a stay.
+// has no room left; 409 `room-taken` if guests are in it, or staff has chosen it for a stay. The response is the
+// room, whose `outages` have the period; its first night identifies it.
 //
-// Scope: `hotel:manage`.
-func (group *Properties) CreateRoomOutage(ctx context.Context, propertyID string, roomID string, body *RoomOutageCreate, options ...Option) (*Room, error) {
+// Scope: `desk:write` or `hotel:manage`.
+func (group *PropertiesAPI) CreateRoomOutage(ctx context.Context, hotelID string, roomID string, body *RoomOutageCreate, options ...Option) (*Room, error) {
 	return send[Room](ctx, group.client, call{
 		method: http.MethodPost,
-		path:   expand("/v1/properties/{property_id}/rooms/{room_id}/outages", propertyID, roomID),
+		path:   expand("/v1/properties/{hotel_id}/rooms/{room_id}/outages", hotelID, roomID),
 		body:   optional(body),
+		keyed:  true,
 	}, options)
 }
 
 // CreateRoomType: Add a room type.
 //
-// Returns the property. `Location` has the path of the room type.
+// With its rate plans. The `ETag` is the version of the property.
 //
-// Scope: `hotel:manage`.
-func (group *Properties) CreateRoomType(ctx context.Context, propertyID string, body *PropertyRoomTypeCreate, options ...Option) (*Property, error) {
-	return send[Property](ctx, group.client, call{
+// Scope: `hotel:write` or `hotel:manage`.
+func (group *PropertiesAPI) CreateRoomType(ctx context.Context, hotelID string, body *PropertyRoomTypeCreate, options ...Option) (*PropertyRoomType, error) {
+	return send[PropertyRoomType](ctx, group.client, call{
 		method: http.MethodPost,
-		path:   expand("/v1/properties/{property_id}/room-types", propertyID),
+		path:   expand("/v1/properties/{hotel_id}/room-types", hotelID),
 		body:   optional(body),
 		keyed:  true,
 	}, options)
@@ -1000,11 +2125,23 @@ func (group *Properties) CreateRoomType(ctx context.Context, propertyID string, 
 //
 // Its reservations stay.
 //
-// Scope: `hotel:manage`.
-func (group *Properties) DeleteCalendarFeed(ctx context.Context, propertyID string, feedID string, options ...Option) error {
+// Scope: `feeds:write` or `hotel:manage`.
+func (group *PropertiesAPI) DeleteCalendarFeed(ctx context.Context, hotelID string, feedID string, options ...Option) error {
 	return sendForNothing(ctx, group.client, call{
 		method: http.MethodDelete,
-		path:   expand("/v1/properties/{property_id}/feeds/{feed_id}", propertyID, feedID),
+		path:   expand("/v1/properties/{hotel_id}/feeds/{feed_id}", hotelID, feedID),
+	}, options)
+}
+
+// DeleteExtra: Remove an extra.
+//
+// Reservations that have it keep it.
+//
+// Scope: `hotel:write` or `hotel:manage`.
+func (group *PropertiesAPI) DeleteExtra(ctx context.Context, hotelID string, extraID string, options ...Option) error {
+	return sendForNothing(ctx, group.client, call{
+		method: http.MethodDelete,
+		path:   expand("/v1/properties/{hotel_id}/extras/{extra_id}", hotelID, extraID),
 	}, options)
 }
 
@@ -1012,11 +2149,35 @@ func (group *Properties) DeleteCalendarFeed(ctx context.Context, propertyID stri
 //
 // Its files are deleted as well.
 //
-// Scope: `hotel:manage`.
-func (group *Properties) DeletePhoto(ctx context.Context, propertyID string, photoID string, options ...Option) error {
+// Scope: `hotel:write` or `hotel:manage`.
+func (group *PropertiesAPI) DeletePhoto(ctx context.Context, hotelID string, photoID string, options ...Option) error {
 	return sendForNothing(ctx, group.client, call{
 		method: http.MethodDelete,
-		path:   expand("/v1/properties/{property_id}/photos/{photo_id}", propertyID, photoID),
+		path:   expand("/v1/properties/{hotel_id}/photos/{photo_id}", hotelID, photoID),
+	}, options)
+}
+
+// DeletePromotionCode: Remove a promotion code.
+//
+// Reservations that have it keep their prices.
+//
+// Scope: `hotel:write` or `hotel:manage`.
+func (group *PropertiesAPI) DeletePromotionCode(ctx context.Context, hotelID string, promoCode string, options ...Option) error {
+	return sendForNothing(ctx, group.client, call{
+		method: http.MethodDelete,
+		path:   expand("/v1/properties/{hotel_id}/promotion-codes/{promo_code}", hotelID, promoCode),
+	}, options)
+}
+
+// DeleteRatePlan: Take a rate plan off sale.
+//
+// Its reservations stay valid, and it can still be read, with `active` false. Repeating it changes nothing.
+//
+// Scope: `hotel:write` or `hotel:manage`.
+func (group *PropertiesAPI) DeleteRatePlan(ctx context.Context, hotelID string, roomTypeID string, ratePlanID string, options ...Option) error {
+	return sendForNothing(ctx, group.client, call{
+		method: http.MethodDelete,
+		path:   expand("/v1/properties/{hotel_id}/room-types/{room_type_id}/rate-plans/{rate_plan_id}", hotelID, roomTypeID, ratePlanID),
 	}, options)
 }
 
@@ -1024,11 +2185,11 @@ func (group *Properties) DeletePhoto(ctx context.Context, propertyID string, pho
 //
 // Its stays get other rooms. 409 `room-taken` while guests are in it, or staff has chosen it for a stay.
 //
-// Scope: `hotel:manage`.
-func (group *Properties) DeleteRoom(ctx context.Context, propertyID string, roomID string, options ...Option) error {
+// Scope: `hotel:write` or `hotel:manage`.
+func (group *PropertiesAPI) DeleteRoom(ctx context.Context, hotelID string, roomID string, options ...Option) error {
 	return sendForNothing(ctx, group.client, call{
 		method: http.MethodDelete,
-		path:   expand("/v1/properties/{property_id}/rooms/{room_id}", propertyID, roomID),
+		path:   expand("/v1/properties/{hotel_id}/rooms/{room_id}", hotelID, roomID),
 	}, options)
 }
 
@@ -1036,23 +2197,24 @@ func (group *Properties) DeleteRoom(ctx context.Context, propertyID string, room
 //
 // Nights that are over stay out of order. Repeating it changes nothing.
 //
-// Scope: `hotel:manage`.
-func (group *Properties) EndRoomOutage(ctx context.Context, propertyID string, roomID string, firstNight string, options ...Option) (*Room, error) {
+// Scope: `desk:write` or `hotel:manage`.
+func (group *PropertiesAPI) EndRoomOutage(ctx context.Context, hotelID string, roomID string, firstNight string, options ...Option) (*Room, error) {
 	return send[Room](ctx, group.client, call{
 		method: http.MethodDelete,
-		path:   expand("/v1/properties/{property_id}/rooms/{room_id}/outages/{first_night}", propertyID, roomID, firstNight),
+		path:   expand("/v1/properties/{hotel_id}/rooms/{room_id}/outages/{first_night}", hotelID, roomID, firstNight),
 	}, options)
 }
 
 // Export: Export a property.
 //
-// One line for `auberge import hotels`. Its invoices continue after the last number here.
+// One line for `auberge import hotels`. Its invoices continue after the last number here. It needs a recent
+// sign-in, and is in the security log.
 //
-// Scope: `hotel:manage`.
-func (group *Properties) Export(ctx context.Context, propertyID string, options ...Option) ([]byte, error) {
+// Scope: `exports:read` or `hotel:manage`.
+func (group *PropertiesAPI) Export(ctx context.Context, hotelID string, options ...Option) ([]byte, error) {
 	return sendForBytes(ctx, group.client, call{
 		method: http.MethodGet,
-		path:   expand("/v1/properties/{property_id}/export/hotel.jsonl", propertyID),
+		path:   expand("/v1/properties/{hotel_id}/export/hotel.jsonl", hotelID),
 	}, options)
 }
 
@@ -1075,32 +2237,33 @@ func (params *ExportInvoicesParams) query() url.Values {
 
 // ExportInvoices: Export invoices.
 //
-// With their credit notes, the newest first, in the form that an import takes over unchanged.
+// With their credit notes, the newest first, in the form that an import takes over unchanged. The first page
+// needs a recent sign-in, and is in the security log.
 //
-// Scope: `hotel:manage`.
-func (group *Properties) ExportInvoices(ctx context.Context, propertyID string, params *ExportInvoicesParams, options ...Option) (*InvoiceRecordPage, error) {
+// Scope: `exports:read` or `hotel:manage`.
+func (group *PropertiesAPI) ExportInvoices(ctx context.Context, hotelID string, params *ExportInvoicesParams, options ...Option) (*InvoiceRecordPage, error) {
 	return send[InvoiceRecordPage](ctx, group.client, call{
 		method: http.MethodGet,
-		path:   expand("/v1/properties/{property_id}/export/invoices", propertyID),
+		path:   expand("/v1/properties/{hotel_id}/export/invoices", hotelID),
 		query:  params.query(),
 	}, options)
 }
 
 // ExportInvoicesAll returns what ExportInvoices returns, from all pages. Pages are read when they are needed.
-func (group *Properties) ExportInvoicesAll(ctx context.Context, propertyID string, params *ExportInvoicesParams, options ...Option) *Iterator[InvoiceRecord] {
-	var page ExportInvoicesParams
+func (group *PropertiesAPI) ExportInvoicesAll(ctx context.Context, hotelID string, params *ExportInvoicesParams, options ...Option) *Iterator[InvoiceRecord] {
+	var next ExportInvoicesParams
 	if params != nil {
-		page = *params
+		next = *params
 	}
-	return &Iterator[InvoiceRecord]{next: func(cursor string) ([]InvoiceRecord, *string, error) {
+	return &Iterator[InvoiceRecord]{next: func(cursor string) (*page[InvoiceRecord], error) {
 		if cursor != "" {
-			page.Cursor = cursor
+			next.Cursor = cursor
 		}
-		result, err := group.ExportInvoices(ctx, propertyID, &page, options...)
+		result, err := group.ExportInvoices(ctx, hotelID, &next, options...)
 		if err != nil {
-			return nil, nil, err
+			return nil, err
 		}
-		return result.Items, result.NextCursor, nil
+		return &page[InvoiceRecord]{items: result.Items, cursor: result.NextCursor, unreachable: result.Unreachable}, nil
 	}}
 }
 
@@ -1123,32 +2286,33 @@ func (params *ExportReservationsParams) query() url.Values {
 
 // ExportReservations: Export reservations.
 //
-// All that were confirmed, by check-in date, with their guests, charges, payments and notes.
+// All that were confirmed, by check-in date, with their guests, charges, payments and notes. The first page
+// needs a recent sign-in, and is in the security log.
 //
-// Scope: `hotel:manage`.
-func (group *Properties) ExportReservations(ctx context.Context, propertyID string, params *ExportReservationsParams, options ...Option) (*ReservationRecordPage, error) {
+// Scope: `exports:read` or `hotel:manage`.
+func (group *PropertiesAPI) ExportReservations(ctx context.Context, hotelID string, params *ExportReservationsParams, options ...Option) (*ReservationRecordPage, error) {
 	return send[ReservationRecordPage](ctx, group.client, call{
 		method: http.MethodGet,
-		path:   expand("/v1/properties/{property_id}/export/reservations", propertyID),
+		path:   expand("/v1/properties/{hotel_id}/export/reservations", hotelID),
 		query:  params.query(),
 	}, options)
 }
 
 // ExportReservationsAll returns what ExportReservations returns, from all pages. Pages are read when they are needed.
-func (group *Properties) ExportReservationsAll(ctx context.Context, propertyID string, params *ExportReservationsParams, options ...Option) *Iterator[ReservationRecord] {
-	var page ExportReservationsParams
+func (group *PropertiesAPI) ExportReservationsAll(ctx context.Context, hotelID string, params *ExportReservationsParams, options ...Option) *Iterator[ReservationRecord] {
+	var next ExportReservationsParams
 	if params != nil {
-		page = *params
+		next = *params
 	}
-	return &Iterator[ReservationRecord]{next: func(cursor string) ([]ReservationRecord, *string, error) {
+	return &Iterator[ReservationRecord]{next: func(cursor string) (*page[ReservationRecord], error) {
 		if cursor != "" {
-			page.Cursor = cursor
+			next.Cursor = cursor
 		}
-		result, err := group.ExportReservations(ctx, propertyID, &page, options...)
+		result, err := group.ExportReservations(ctx, hotelID, &next, options...)
 		if err != nil {
-			return nil, nil, err
+			return nil, err
 		}
-		return result.Items, result.NextCursor, nil
+		return &page[ReservationRecord]{items: result.Items, cursor: result.NextCursor, unreachable: result.Unreachable}, nil
 	}}
 }
 
@@ -1156,11 +2320,11 @@ func (group *Properties) ExportReservationsAll(ctx context.Context, propertyID s
 //
 // With all of its room types and rate plans, including those that are off sale.
 //
-// Scope: `hotel:manage`.
-func (group *Properties) Get(ctx context.Context, propertyID string, options ...Option) (*Property, error) {
+// Scope: `hotel:read` or `hotel:write` or `exports:read` or `hotel:manage`.
+func (group *PropertiesAPI) Get(ctx context.Context, hotelID string, options ...Option) (*Property, error) {
 	return send[Property](ctx, group.client, call{
 		method: http.MethodGet,
-		path:   expand("/v1/properties/{property_id}", propertyID),
+		path:   expand("/v1/properties/{hotel_id}", hotelID),
 	}, options)
 }
 
@@ -1188,11 +2352,11 @@ func (params *GetCalendarParams) query() url.Values {
 // One item for each night: rates, inventory, restrictions, and the rooms that are held or sold. At most 732
 // nights.
 //
-// Scope: `hotel:manage`.
-func (group *Properties) GetCalendar(ctx context.Context, propertyID string, roomTypeID string, params *GetCalendarParams, options ...Option) (*CalendarNightPage, error) {
+// Scope: `rates:read` or `rates:write` or `channel:write` or `exports:read` or `hotel:manage`.
+func (group *PropertiesAPI) GetCalendar(ctx context.Context, hotelID string, roomTypeID string, params *GetCalendarParams, options ...Option) (*CalendarNightPage, error) {
 	return send[CalendarNightPage](ctx, group.client, call{
 		method: http.MethodGet,
-		path:   expand("/v1/properties/{property_id}/room-types/{room_type_id}/calendar", propertyID, roomTypeID),
+		path:   expand("/v1/properties/{hotel_id}/room-types/{room_type_id}/calendar", hotelID, roomTypeID),
 		query:  params.query(),
 	}, options)
 }
@@ -1220,12 +2384,38 @@ func (params *GetPropertyCalendarParams) query() url.Values {
 //
 // Rates, availability and restrictions for at most 732 nights. There is one page.
 //
-// Scope: `hotel:manage`.
-func (group *Properties) GetCalendars(ctx context.Context, propertyID string, params *GetPropertyCalendarParams, options ...Option) (*RoomTypeCalendarPage, error) {
+// Scope: `rates:read` or `rates:write` or `channel:write` or `exports:read` or `hotel:manage`.
+func (group *PropertiesAPI) GetCalendars(ctx context.Context, hotelID string, params *GetPropertyCalendarParams, options ...Option) (*RoomTypeCalendarPage, error) {
 	return send[RoomTypeCalendarPage](ctx, group.client, call{
 		method: http.MethodGet,
-		path:   expand("/v1/properties/{property_id}/calendar", propertyID),
+		path:   expand("/v1/properties/{hotel_id}/calendar", hotelID),
 		query:  params.query(),
+	}, options)
+}
+
+// GetChannelReservation: Get a portal's reservation.
+//
+// With `channel:write`, one that you have delivered; with `reservations:read`, any of the property's. The
+// further parts of a long or large one have the ids `ID%2F2` and so on.
+//
+// Scope: `channel:write` or `reservations:read` or `desk:write` or `billing:write` or `refunds:write` or
+// `exports:read` or `hotel:manage`.
+func (group *PropertiesAPI) GetChannelReservation(ctx context.Context, hotelID string, channel string, externalID string, options ...Option) (*Reservation, error) {
+	return send[Reservation](ctx, group.client, call{
+		method: http.MethodGet,
+		path:   expand("/v1/properties/{hotel_id}/channel-reservations/{channel}/{external_id}", hotelID, channel, externalID),
+	}, options)
+}
+
+// GetExtra: Get an extra.
+//
+// The `ETag` is the version of the property.
+//
+// Scope: `hotel:read` or `hotel:write` or `exports:read` or `hotel:manage`.
+func (group *PropertiesAPI) GetExtra(ctx context.Context, hotelID string, extraID string, options ...Option) (*Extra, error) {
+	return send[Extra](ctx, group.client, call{
+		method: http.MethodGet,
+		path:   expand("/v1/properties/{hotel_id}/extras/{extra_id}", hotelID, extraID),
 	}, options)
 }
 
@@ -1234,11 +2424,12 @@ func (group *Properties) GetCalendars(ctx context.Context, propertyID string, pa
 // A business day ends by itself, at the property's `day_end_time`. This lists the decisions that are left:
 // guests who have neither arrived nor left, stays without a room, unpaid amounts and overbooked nights.
 //
-// Scope: `hotel:manage`.
-func (group *Properties) GetNightAudit(ctx context.Context, propertyID string, options ...Option) (*NightAudit, error) {
+// Scope: `reservations:read` or `desk:write` or `billing:write` or `refunds:write` or `exports:read` or
+// `hotel:manage`.
+func (group *PropertiesAPI) GetNightAudit(ctx context.Context, hotelID string, options ...Option) (*NightAudit, error) {
 	return send[NightAudit](ctx, group.client, call{
 		method: http.MethodGet,
-		path:   expand("/v1/properties/{property_id}/night-audit", propertyID),
+		path:   expand("/v1/properties/{hotel_id}/night-audit", hotelID),
 	}, options)
 }
 
@@ -1265,12 +2456,48 @@ func (params *GetPerformanceReportParams) query() url.Values {
 //
 // At most 732 days, past or future, on one page. With `Accept: text/csv`, amounts have decimals.
 //
-// Scope: `hotel:manage`.
-func (group *Properties) GetPerformanceReport(ctx context.Context, propertyID string, params *GetPerformanceReportParams, options ...Option) (*PerformanceDayPage, error) {
+// Scope: `reports:read` or `books:read` or `hotel:manage`.
+func (group *PropertiesAPI) GetPerformanceReport(ctx context.Context, hotelID string, params *GetPerformanceReportParams, options ...Option) (*PerformanceDayPage, error) {
 	return send[PerformanceDayPage](ctx, group.client, call{
 		method: http.MethodGet,
-		path:   expand("/v1/properties/{property_id}/reports/performance", propertyID),
+		path:   expand("/v1/properties/{hotel_id}/reports/performance", hotelID),
 		query:  params.query(),
+	}, options)
+}
+
+// GetPhoto: Get a photo.
+//
+// Its description and its size. The file is at `path`.
+//
+// Scope: `hotel:read` or `hotel:write` or `exports:read` or `hotel:manage`.
+func (group *PropertiesAPI) GetPhoto(ctx context.Context, hotelID string, photoID string, options ...Option) (*PropertyPhoto, error) {
+	return send[PropertyPhoto](ctx, group.client, call{
+		method: http.MethodGet,
+		path:   expand("/v1/properties/{hotel_id}/photos/{photo_id}", hotelID, photoID),
+	}, options)
+}
+
+// GetPromotionCode: Get a promotion code.
+//
+// The `ETag` is the version of the property.
+//
+// Scope: `promotions:read` or `hotel:write` or `exports:read` or `hotel:manage`.
+func (group *PropertiesAPI) GetPromotionCode(ctx context.Context, hotelID string, promoCode string, options ...Option) (*Promotion, error) {
+	return send[Promotion](ctx, group.client, call{
+		method: http.MethodGet,
+		path:   expand("/v1/properties/{hotel_id}/promotion-codes/{promo_code}", hotelID, promoCode),
+	}, options)
+}
+
+// GetRatePlan: Get a rate plan.
+//
+// The `ETag` is the version of the property.
+//
+// Scope: `hotel:read` or `hotel:write` or `exports:read` or `hotel:manage`.
+func (group *PropertiesAPI) GetRatePlan(ctx context.Context, hotelID string, roomTypeID string, ratePlanID string, options ...Option) (*PropertyRatePlan, error) {
+	return send[PropertyRatePlan](ctx, group.client, call{
+		method: http.MethodGet,
+		path:   expand("/v1/properties/{hotel_id}/room-types/{room_type_id}/rate-plans/{rate_plan_id}", hotelID, roomTypeID, ratePlanID),
 	}, options)
 }
 
@@ -1295,22 +2522,26 @@ func (params *GetReportDocumentParams) query() url.Values {
 
 // GetReportDocument: Get the report of a period as PDF.
 //
-// Scope: `hotel:manage`.
-func (group *Properties) GetReportDocument(ctx context.Context, propertyID string, params *GetReportDocumentParams, options ...Option) ([]byte, error) {
+// The figures of the summary report, for printing.
+//
+// Scope: `reports:read` or `books:read` or `hotel:manage`.
+func (group *PropertiesAPI) GetReportDocument(ctx context.Context, hotelID string, params *GetReportDocumentParams, options ...Option) ([]byte, error) {
 	return sendForBytes(ctx, group.client, call{
 		method: http.MethodGet,
-		path:   expand("/v1/properties/{property_id}/reports/summary.pdf", propertyID),
+		path:   expand("/v1/properties/{hotel_id}/reports/summary.pdf", hotelID),
 		query:  params.query(),
 	}, options)
 }
 
 // GetRoom: Get a room.
 //
-// Scope: `hotel:manage`.
-func (group *Properties) GetRoom(ctx context.Context, propertyID string, roomID string, options ...Option) (*Room, error) {
+// Returns a numbered room with its condition and its periods out of order.
+//
+// Scope: `rooms:read` or `hotel:write` or `rooms:write` or `desk:write` or `exports:read` or `hotel:manage`.
+func (group *PropertiesAPI) GetRoom(ctx context.Context, hotelID string, roomID string, options ...Option) (*Room, error) {
 	return send[Room](ctx, group.client, call{
 		method: http.MethodGet,
-		path:   expand("/v1/properties/{property_id}/rooms/{room_id}", propertyID, roomID),
+		path:   expand("/v1/properties/{hotel_id}/rooms/{room_id}", hotelID, roomID),
 	}, options)
 }
 
@@ -1318,20 +2549,35 @@ func (group *Properties) GetRoom(ctx context.Context, propertyID string, roomID 
 //
 // iCalendar (RFC 5545), for portals: the room's stays, and the nights on which it is out of order or its type is
 // closed or sold out. It has no data about guests.
-func (group *Properties) GetRoomCalendar(ctx context.Context, propertyID string, roomID string, options ...Option) ([]byte, error) {
+func (group *PropertiesAPI) GetRoomCalendar(ctx context.Context, hotelID string, roomID string, options ...Option) ([]byte, error) {
 	return sendForBytes(ctx, group.client, call{
 		method: http.MethodGet,
-		path:   expand("/v1/properties/{property_id}/rooms/{room_id}/calendar.ics", propertyID, roomID),
+		path:   expand("/v1/properties/{hotel_id}/rooms/{room_id}/calendar.ics", hotelID, roomID),
 	}, options)
 }
 
 // GetRoomCalendarLink: Get the address of a room's calendar feed.
 //
-// Scope: `hotel:manage`.
-func (group *Properties) GetRoomCalendarLink(ctx context.Context, propertyID string, roomID string, options ...Option) (*RoomCalendarLink, error) {
+// Portals read the nights on which the room is taken from this address. Keep it secret: it needs no access
+// token.
+//
+// Scope: `feeds:read` or `feeds:write` or `hotel:manage`.
+func (group *PropertiesAPI) GetRoomCalendarLink(ctx context.Context, hotelID string, roomID string, options ...Option) (*RoomCalendarLink, error) {
 	return send[RoomCalendarLink](ctx, group.client, call{
 		method: http.MethodGet,
-		path:   expand("/v1/properties/{property_id}/rooms/{room_id}/calendar-link", propertyID, roomID),
+		path:   expand("/v1/properties/{hotel_id}/rooms/{room_id}/calendar-link", hotelID, roomID),
+	}, options)
+}
+
+// GetRoomType: Get a room type.
+//
+// With its rate plans. The `ETag` is the version of the property.
+//
+// Scope: `hotel:read` or `hotel:write` or `exports:read` or `hotel:manage`.
+func (group *PropertiesAPI) GetRoomType(ctx context.Context, hotelID string, roomTypeID string, options ...Option) (*PropertyRoomType, error) {
+	return send[PropertyRoomType](ctx, group.client, call{
+		method: http.MethodGet,
+		path:   expand("/v1/properties/{hotel_id}/room-types/{room_type_id}", hotelID, roomTypeID),
 	}, options)
 }
 
@@ -1339,11 +2585,11 @@ func (group *Properties) GetRoomCalendarLink(ctx context.Context, propertyID str
 //
 // For managers of the property and administrators.
 //
-// Scope: `hotel:manage`.
-func (group *Properties) GetStaff(ctx context.Context, propertyID string, options ...Option) (*Staff, error) {
+// Scope: `staff:read` or `staff:write`.
+func (group *PropertiesAPI) GetStaff(ctx context.Context, hotelID string, options ...Option) (*Staff, error) {
 	return send[Staff](ctx, group.client, call{
 		method: http.MethodGet,
-		path:   expand("/v1/properties/{property_id}/staff", propertyID),
+		path:   expand("/v1/properties/{hotel_id}/staff", hotelID),
 	}, options)
 }
 
@@ -1372,11 +2618,11 @@ func (params *GetSummaryReportParams) query() url.Values {
 // night counts on its date. Any other line of a folio counts on the business date of its posting, or on the
 // check-out date if it was posted later.
 //
-// Scope: `hotel:manage`.
-func (group *Properties) GetSummaryReport(ctx context.Context, propertyID string, params *GetSummaryReportParams, options ...Option) (*ReportSummary, error) {
+// Scope: `reports:read` or `books:read` or `hotel:manage`.
+func (group *PropertiesAPI) GetSummaryReport(ctx context.Context, hotelID string, params *GetSummaryReportParams, options ...Option) (*ReportSummary, error) {
 	return send[ReportSummary](ctx, group.client, call{
 		method: http.MethodGet,
-		path:   expand("/v1/properties/{property_id}/reports/summary", propertyID),
+		path:   expand("/v1/properties/{hotel_id}/reports/summary", hotelID),
 		query:  params.query(),
 	}, options)
 }
@@ -1404,11 +2650,12 @@ func (params *GetTapeChartParams) query() url.Values {
 //
 // The confirmed stays of at most 62 nights, in their rooms.
 //
-// Scope: `hotel:manage`.
-func (group *Properties) GetTapeChart(ctx context.Context, propertyID string, params *GetTapeChartParams, options ...Option) (*TapeChart, error) {
+// Scope: `reservations:read` or `desk:write` or `billing:write` or `refunds:write` or `exports:read` or
+// `hotel:manage`.
+func (group *PropertiesAPI) GetTapeChart(ctx context.Context, hotelID string, params *GetTapeChartParams, options ...Option) (*TapeChart, error) {
 	return send[TapeChart](ctx, group.client, call{
 		method: http.MethodGet,
-		path:   expand("/v1/properties/{property_id}/tape-chart", propertyID),
+		path:   expand("/v1/properties/{hotel_id}/tape-chart", hotelID),
 		query:  params.query(),
 	}, options)
 }
@@ -1419,12 +2666,13 @@ func (group *Properties) GetTapeChart(ctx context.Context, propertyID string, pa
 // result for each; an item that fails does not affect the others and can be retried. Instead of an array, the
 // body may have one JSON object on each line (NDJSON, `application/x-ndjson`).
 //
-// Scope: `hotel:manage`.
-func (group *Properties) ImportAll(ctx context.Context, body []PropertyCreate, options ...Option) (*ImportResults, error) {
+// Scope: `hotel:write` or `hotel:manage`.
+func (group *PropertiesAPI) ImportAll(ctx context.Context, body []PropertyCreate, options ...Option) (*ImportResults, error) {
 	return send[ImportResults](ctx, group.client, call{
 		method: http.MethodPost,
 		path:   expand("/v1/properties/import"),
 		body:   body,
+		keyed:  true,
 	}, options)
 }
 
@@ -1433,26 +2681,57 @@ func (group *Properties) ImportAll(ctx context.Context, body []PropertyCreate, o
 // For managers, after the reservations. Each must be unchanged, and follow the property's last one. Repeating it
 // changes nothing.
 //
-// Scope: `hotel:manage`.
-func (group *Properties) ImportInvoiceRecords(ctx context.Context, propertyID string, body *InvoiceRecords, options ...Option) error {
+// Scope: `imports:write` or `hotel:manage`.
+func (group *PropertiesAPI) ImportInvoiceRecords(ctx context.Context, hotelID string, body *InvoiceRecords, options ...Option) error {
 	return sendForNothing(ctx, group.client, call{
 		method: http.MethodPost,
-		path:   expand("/v1/properties/{property_id}/export/invoices", propertyID),
+		path:   expand("/v1/properties/{hotel_id}/export/invoices", hotelID),
 		body:   optional(body),
+		keyed:  true,
 	}, options)
+}
+
+// ImportReservationRecordsParams are the parameters of Properties.ImportReservationRecords.
+type ImportReservationRecordsParams struct {
+	// If true, they are only checked
+	DryRun *bool
+}
+
+func (params *ImportReservationRecordsParams) query() url.Values {
+	query := url.Values{}
+	if params != nil {
+		set(query, "dry_run", params.DryRun)
+	}
+	return query
 }
 
 // ImportReservationRecords: Import the reservations of an export.
 //
 // For managers. No mail is sent and nothing is charged. Repeating it changes nothing.
 //
-// Scope: `hotel:manage`.
-func (group *Properties) ImportReservationRecords(ctx context.Context, propertyID string, body *ReservationRecords, options ...Option) (*ReservationRecordsResult, error) {
+// Scope: `imports:write` or `hotel:manage`.
+func (group *PropertiesAPI) ImportReservationRecords(ctx context.Context, hotelID string, body *ReservationRecords, params *ImportReservationRecordsParams, options ...Option) (*ReservationRecordsResult, error) {
 	return send[ReservationRecordsResult](ctx, group.client, call{
 		method: http.MethodPost,
-		path:   expand("/v1/properties/{property_id}/export/reservations", propertyID),
+		path:   expand("/v1/properties/{hotel_id}/export/reservations", hotelID),
+		query:  params.query(),
 		body:   optional(body),
+		keyed:  true,
 	}, options)
+}
+
+// ImportReservationsParams are the parameters of Properties.ImportReservations.
+type ImportReservationsParams struct {
+	// If true, nothing changes: the response is the result that the import would have
+	DryRun *bool
+}
+
+func (params *ImportReservationsParams) query() url.Values {
+	query := url.Values{}
+	if params != nil {
+		set(query, "dry_run", params.DryRun)
+	}
+	return query
 }
 
 // ImportReservations: Import reservations.
@@ -1462,25 +2741,28 @@ func (group *Properties) ImportReservationRecords(ctx context.Context, propertyI
 // `source` and `room`. No mail is sent and nothing is charged. A file with an error changes nothing, and neither
 // does a second run.
 //
-// Scope: `hotel:manage`.
-func (group *Properties) ImportReservations(ctx context.Context, propertyID string, body *ReservationImport, options ...Option) (*ReservationImportResult, error) {
+// Scope: `imports:write` or `hotel:manage`.
+func (group *PropertiesAPI) ImportReservations(ctx context.Context, hotelID string, body *ReservationImport, params *ImportReservationsParams, options ...Option) (*ReservationImportResult, error) {
 	return send[ReservationImportResult](ctx, group.client, call{
 		method: http.MethodPost,
-		path:   expand("/v1/properties/{property_id}/reservations/import", propertyID),
+		path:   expand("/v1/properties/{hotel_id}/reservations/import", hotelID),
+		query:  params.query(),
 		body:   optional(body),
+		keyed:  true,
 	}, options)
 }
 
 // InviteStaff: Invite somebody to the staff of a property.
 //
-// By mail. The invitation is valid for 14 days; whoever accepts it gets the role.
+// By mail. The invitation is valid for 14 days; whoever accepts it gets the role. Its address identifies it.
 //
-// Scope: `hotel:manage`.
-func (group *Properties) InviteStaff(ctx context.Context, propertyID string, body *InvitationCreate, options ...Option) error {
-	return sendForNothing(ctx, group.client, call{
+// Scope: `staff:write`.
+func (group *PropertiesAPI) InviteStaff(ctx context.Context, hotelID string, body *InvitationCreate, options ...Option) (*Invitation, error) {
+	return send[Invitation](ctx, group.client, call{
 		method: http.MethodPost,
-		path:   expand("/v1/properties/{property_id}/invitations", propertyID),
+		path:   expand("/v1/properties/{hotel_id}/invitations", hotelID),
 		body:   optional(body),
+		keyed:  true,
 	}, options)
 }
 
@@ -1508,8 +2790,8 @@ func (params *ListPropertiesParams) query() url.Values {
 //
 // Sorted by id, including those that cannot be booked.
 //
-// Scope: `hotel:manage`.
-func (group *Properties) List(ctx context.Context, params *ListPropertiesParams, options ...Option) (*PropertyPage, error) {
+// Scope: `hotel:read` or `hotel:write` or `exports:read` or `hotel:manage`.
+func (group *PropertiesAPI) List(ctx context.Context, params *ListPropertiesParams, options ...Option) (*PropertyPage, error) {
 	return send[PropertyPage](ctx, group.client, call{
 		method: http.MethodGet,
 		path:   expand("/v1/properties"),
@@ -1518,20 +2800,20 @@ func (group *Properties) List(ctx context.Context, params *ListPropertiesParams,
 }
 
 // ListAll returns what List returns, from all pages. Pages are read when they are needed.
-func (group *Properties) ListAll(ctx context.Context, params *ListPropertiesParams, options ...Option) *Iterator[Property] {
-	var page ListPropertiesParams
+func (group *PropertiesAPI) ListAll(ctx context.Context, params *ListPropertiesParams, options ...Option) *Iterator[Property] {
+	var next ListPropertiesParams
 	if params != nil {
-		page = *params
+		next = *params
 	}
-	return &Iterator[Property]{next: func(cursor string) ([]Property, *string, error) {
+	return &Iterator[Property]{next: func(cursor string) (*page[Property], error) {
 		if cursor != "" {
-			page.Cursor = cursor
+			next.Cursor = cursor
 		}
-		result, err := group.List(ctx, &page, options...)
+		result, err := group.List(ctx, &next, options...)
 		if err != nil {
-			return nil, nil, err
+			return nil, err
 		}
-		return result.Items, result.NextCursor, nil
+		return &page[Property]{items: result.Items, cursor: result.NextCursor, unreachable: result.Unreachable}, nil
 	}}
 }
 
@@ -1540,52 +2822,149 @@ type ListArrivalsParams struct {
 	// The hotel's local date
 	// Required.
 	Date string
+	// The maximum number of items of the page. If omitted, the page has all items.
+	Limit int32
+	// The `next_cursor` of the previous page. Valid for the same filters and order only.
+	Cursor string
 }
 
 func (params *ListArrivalsParams) query() url.Values {
 	query := url.Values{}
 	if params != nil {
 		set(query, "date", params.Date)
+		set(query, "limit", params.Limit)
+		set(query, "cursor", params.Cursor)
 	}
 	return query
 }
 
 // ListArrivals: List the arrivals of a date.
 //
-// Reservations with this check-in date that are held, confirmed, or checked in already. There is one page.
+// Reservations with this check-in date that are held, confirmed, or checked in already.
 //
-// Scope: `hotel:manage`.
-func (group *Properties) ListArrivals(ctx context.Context, propertyID string, params *ListArrivalsParams, options ...Option) (*ReservationPage, error) {
+// Scope: `reservations:read` or `desk:write` or `billing:write` or `refunds:write` or `exports:read` or
+// `hotel:manage`.
+func (group *PropertiesAPI) ListArrivals(ctx context.Context, hotelID string, params *ListArrivalsParams, options ...Option) (*ReservationPage, error) {
 	return send[ReservationPage](ctx, group.client, call{
 		method: http.MethodGet,
-		path:   expand("/v1/properties/{property_id}/arrivals", propertyID),
+		path:   expand("/v1/properties/{hotel_id}/arrivals", hotelID),
 		query:  params.query(),
 	}, options)
 }
 
+// ListArrivalsAll returns what ListArrivals returns, from all pages. Pages are read when they are needed.
+func (group *PropertiesAPI) ListArrivalsAll(ctx context.Context, hotelID string, params *ListArrivalsParams, options ...Option) *Iterator[Reservation] {
+	var next ListArrivalsParams
+	if params != nil {
+		next = *params
+	}
+	return &Iterator[Reservation]{next: func(cursor string) (*page[Reservation], error) {
+		if cursor != "" {
+			next.Cursor = cursor
+		}
+		result, err := group.ListArrivals(ctx, hotelID, &next, options...)
+		if err != nil {
+			return nil, err
+		}
+		return &page[Reservation]{items: result.Items, cursor: result.NextCursor, unreachable: result.Unreachable}, nil
+	}}
+}
+
+// ListCalendarChangesParams are the parameters of Properties.ListCalendarChanges.
+type ListCalendarChangesParams struct {
+	// The maximum number of items of the page. If omitted, the page has all items.
+	Limit int32
+	// The `next_cursor` of the previous page. Valid for the same filters and order only.
+	Cursor string
+}
+
+func (params *ListCalendarChangesParams) query() url.Values {
+	query := url.Values{}
+	if params != nil {
+		set(query, "limit", params.Limit)
+		set(query, "cursor", params.Cursor)
+	}
+	return query
+}
+
 // ListCalendarChanges: List the latest changes of the calendars.
 //
-// The latest 200 changes of rates, inventory and restrictions of all room types, the newest first. There is one
-// page.
+// The latest 200 changes of rates, inventory and restrictions of all room types, the newest first. Older ones
+// are not kept.
 //
-// Scope: `hotel:manage`.
-func (group *Properties) ListCalendarChanges(ctx context.Context, propertyID string, options ...Option) (*CalendarChangePage, error) {
+// Scope: `rates:read` or `rates:write` or `channel:write` or `exports:read` or `hotel:manage`.
+func (group *PropertiesAPI) ListCalendarChanges(ctx context.Context, hotelID string, params *ListCalendarChangesParams, options ...Option) (*CalendarChangePage, error) {
 	return send[CalendarChangePage](ctx, group.client, call{
 		method: http.MethodGet,
-		path:   expand("/v1/properties/{property_id}/calendar-changes", propertyID),
+		path:   expand("/v1/properties/{hotel_id}/calendar-changes", hotelID),
+		query:  params.query(),
 	}, options)
+}
+
+// ListCalendarChangesAll returns what ListCalendarChanges returns, from all pages. Pages are read when they are needed.
+func (group *PropertiesAPI) ListCalendarChangesAll(ctx context.Context, hotelID string, params *ListCalendarChangesParams, options ...Option) *Iterator[CalendarChange] {
+	var next ListCalendarChangesParams
+	if params != nil {
+		next = *params
+	}
+	return &Iterator[CalendarChange]{next: func(cursor string) (*page[CalendarChange], error) {
+		if cursor != "" {
+			next.Cursor = cursor
+		}
+		result, err := group.ListCalendarChanges(ctx, hotelID, &next, options...)
+		if err != nil {
+			return nil, err
+		}
+		return &page[CalendarChange]{items: result.Items, cursor: result.NextCursor, unreachable: result.Unreachable}, nil
+	}}
+}
+
+// ListCalendarFeedsParams are the parameters of Properties.ListCalendarFeeds.
+type ListCalendarFeedsParams struct {
+	// The maximum number of items of the page. If omitted, the page has all items.
+	Limit int32
+	// The `next_cursor` of the previous page. Valid for the same filters and order only.
+	Cursor string
+}
+
+func (params *ListCalendarFeedsParams) query() url.Values {
+	query := url.Values{}
+	if params != nil {
+		set(query, "limit", params.Limit)
+		set(query, "cursor", params.Cursor)
+	}
+	return query
 }
 
 // ListCalendarFeeds: List the portals' calendar feeds.
 //
-// For managers. There is one page.
+// For managers.
 //
-// Scope: `hotel:manage`.
-func (group *Properties) ListCalendarFeeds(ctx context.Context, propertyID string, options ...Option) (*CalendarFeedPage, error) {
+// Scope: `feeds:read` or `feeds:write` or `hotel:manage`.
+func (group *PropertiesAPI) ListCalendarFeeds(ctx context.Context, hotelID string, params *ListCalendarFeedsParams, options ...Option) (*CalendarFeedPage, error) {
 	return send[CalendarFeedPage](ctx, group.client, call{
 		method: http.MethodGet,
-		path:   expand("/v1/properties/{property_id}/feeds", propertyID),
+		path:   expand("/v1/properties/{hotel_id}/feeds", hotelID),
+		query:  params.query(),
 	}, options)
+}
+
+// ListCalendarFeedsAll returns what ListCalendarFeeds returns, from all pages. Pages are read when they are needed.
+func (group *PropertiesAPI) ListCalendarFeedsAll(ctx context.Context, hotelID string, params *ListCalendarFeedsParams, options ...Option) *Iterator[CalendarFeed] {
+	var next ListCalendarFeedsParams
+	if params != nil {
+		next = *params
+	}
+	return &Iterator[CalendarFeed]{next: func(cursor string) (*page[CalendarFeed], error) {
+		if cursor != "" {
+			next.Cursor = cursor
+		}
+		result, err := group.ListCalendarFeeds(ctx, hotelID, &next, options...)
+		if err != nil {
+			return nil, err
+		}
+		return &page[CalendarFeed]{items: result.Items, cursor: result.NextCursor, unreachable: result.Unreachable}, nil
+	}}
 }
 
 // ListDeparturesParams are the parameters of Properties.ListDepartures.
@@ -1593,27 +2972,159 @@ type ListDeparturesParams struct {
 	// The hotel's local date
 	// Required.
 	Date string
+	// The maximum number of items of the page. If omitted, the page has all items.
+	Limit int32
+	// The `next_cursor` of the previous page. Valid for the same filters and order only.
+	Cursor string
 }
 
 func (params *ListDeparturesParams) query() url.Values {
 	query := url.Values{}
 	if params != nil {
 		set(query, "date", params.Date)
+		set(query, "limit", params.Limit)
+		set(query, "cursor", params.Cursor)
 	}
 	return query
 }
 
 // ListDepartures: List the departures of a date.
 //
-// Reservations with this date of departure, early departures included. There is one page.
+// Reservations with this date of departure, early departures included.
 //
-// Scope: `hotel:manage`.
-func (group *Properties) ListDepartures(ctx context.Context, propertyID string, params *ListDeparturesParams, options ...Option) (*ReservationPage, error) {
+// Scope: `reservations:read` or `desk:write` or `billing:write` or `refunds:write` or `exports:read` or
+// `hotel:manage`.
+func (group *PropertiesAPI) ListDepartures(ctx context.Context, hotelID string, params *ListDeparturesParams, options ...Option) (*ReservationPage, error) {
 	return send[ReservationPage](ctx, group.client, call{
 		method: http.MethodGet,
-		path:   expand("/v1/properties/{property_id}/departures", propertyID),
+		path:   expand("/v1/properties/{hotel_id}/departures", hotelID),
 		query:  params.query(),
 	}, options)
+}
+
+// ListDeparturesAll returns what ListDepartures returns, from all pages. Pages are read when they are needed.
+func (group *PropertiesAPI) ListDeparturesAll(ctx context.Context, hotelID string, params *ListDeparturesParams, options ...Option) *Iterator[Reservation] {
+	var next ListDeparturesParams
+	if params != nil {
+		next = *params
+	}
+	return &Iterator[Reservation]{next: func(cursor string) (*page[Reservation], error) {
+		if cursor != "" {
+			next.Cursor = cursor
+		}
+		result, err := group.ListDepartures(ctx, hotelID, &next, options...)
+		if err != nil {
+			return nil, err
+		}
+		return &page[Reservation]{items: result.Items, cursor: result.NextCursor, unreachable: result.Unreachable}, nil
+	}}
+}
+
+// ListExtrasParams are the parameters of Properties.ListExtras.
+type ListExtrasParams struct {
+	// The maximum number of items of the page. If omitted, the page has all items.
+	Limit int32
+	// The `next_cursor` of the previous page. Valid for the same filters and order only.
+	Cursor string
+}
+
+func (params *ListExtrasParams) query() url.Values {
+	query := url.Values{}
+	if params != nil {
+		set(query, "limit", params.Limit)
+		set(query, "cursor", params.Cursor)
+	}
+	return query
+}
+
+// ListExtras: List the extras.
+//
+// In the order in which guests see them.
+//
+// Scope: `hotel:read` or `hotel:write` or `exports:read` or `hotel:manage`.
+func (group *PropertiesAPI) ListExtras(ctx context.Context, hotelID string, params *ListExtrasParams, options ...Option) (*ExtraPage, error) {
+	return send[ExtraPage](ctx, group.client, call{
+		method: http.MethodGet,
+		path:   expand("/v1/properties/{hotel_id}/extras", hotelID),
+		query:  params.query(),
+	}, options)
+}
+
+// ListExtrasAll returns what ListExtras returns, from all pages. Pages are read when they are needed.
+func (group *PropertiesAPI) ListExtrasAll(ctx context.Context, hotelID string, params *ListExtrasParams, options ...Option) *Iterator[Extra] {
+	var next ListExtrasParams
+	if params != nil {
+		next = *params
+	}
+	return &Iterator[Extra]{next: func(cursor string) (*page[Extra], error) {
+		if cursor != "" {
+			next.Cursor = cursor
+		}
+		result, err := group.ListExtras(ctx, hotelID, &next, options...)
+		if err != nil {
+			return nil, err
+		}
+		return &page[Extra]{items: result.Items, cursor: result.NextCursor, unreachable: result.Unreachable}, nil
+	}}
+}
+
+// ListFolioLinesParams are the parameters of Properties.ListFolioLines.
+type ListFolioLinesParams struct {
+	// Only with this `date` or a later one
+	From string
+	// Only with this `date` or an earlier one
+	To string
+	// Only if posted at or after this instant, or if its invoice has changed since
+	UpdatedSince time.Time
+	// The maximum number of items of the page.
+	Limit int32
+	// The `next_cursor` of the previous page. Valid for the same filters and order only.
+	Cursor string
+}
+
+func (params *ListFolioLinesParams) query() url.Values {
+	query := url.Values{}
+	if params != nil {
+		set(query, "from", params.From)
+		set(query, "to", params.To)
+		set(query, "updated_since", params.UpdatedSince)
+		set(query, "limit", params.Limit)
+		set(query, "cursor", params.Cursor)
+	}
+	return query
+}
+
+// ListFolioLines: List the folio lines of a property.
+//
+// Charges, payments and refunds of all reservations, by `date`; with `updated_since`, in the order in which
+// their reservations last changed. `reservation_id` and `number` identify a line. Only its `invoice_id` ever
+// changes. A page can be short, even empty, and still have a next page.
+//
+// Scope: `invoices:read` or `billing:write` or `books:read` or `exports:read` or `hotel:manage`.
+func (group *PropertiesAPI) ListFolioLines(ctx context.Context, hotelID string, params *ListFolioLinesParams, options ...Option) (*FolioLinePage, error) {
+	return send[FolioLinePage](ctx, group.client, call{
+		method: http.MethodGet,
+		path:   expand("/v1/properties/{hotel_id}/folio-lines", hotelID),
+		query:  params.query(),
+	}, options)
+}
+
+// ListFolioLinesAll returns what ListFolioLines returns, from all pages. Pages are read when they are needed.
+func (group *PropertiesAPI) ListFolioLinesAll(ctx context.Context, hotelID string, params *ListFolioLinesParams, options ...Option) *Iterator[FolioLine] {
+	var next ListFolioLinesParams
+	if params != nil {
+		next = *params
+	}
+	return &Iterator[FolioLine]{next: func(cursor string) (*page[FolioLine], error) {
+		if cursor != "" {
+			next.Cursor = cursor
+		}
+		result, err := group.ListFolioLines(ctx, hotelID, &next, options...)
+		if err != nil {
+			return nil, err
+		}
+		return &page[FolioLine]{items: result.Items, cursor: result.NextCursor, unreachable: result.Unreachable}, nil
+	}}
 }
 
 // ListInHouseParams are the parameters of Properties.ListInHouse.
@@ -1621,33 +3132,65 @@ type ListInHouseParams struct {
 	// The hotel's local date
 	// Required.
 	Date string
+	// The maximum number of items of the page. If omitted, the page has all items.
+	Limit int32
+	// The `next_cursor` of the previous page. Valid for the same filters and order only.
+	Cursor string
 }
 
 func (params *ListInHouseParams) query() url.Values {
 	query := url.Values{}
 	if params != nil {
 		set(query, "date", params.Date)
+		set(query, "limit", params.Limit)
+		set(query, "cursor", params.Cursor)
 	}
 	return query
 }
 
 // ListInHouse: List the in-house guests of a date.
 //
-// Reservations whose stay includes the night of this date. There is one page.
+// For today, the guests who are checked in now: with those who leave today or stay past their departure, and
+// without those who have not arrived. For another date, the reservations whose stay includes its night.
 //
-// Scope: `hotel:manage`.
-func (group *Properties) ListInHouse(ctx context.Context, propertyID string, params *ListInHouseParams, options ...Option) (*ReservationPage, error) {
+// Scope: `reservations:read` or `desk:write` or `billing:write` or `refunds:write` or `exports:read` or
+// `hotel:manage`.
+func (group *PropertiesAPI) ListInHouse(ctx context.Context, hotelID string, params *ListInHouseParams, options ...Option) (*ReservationPage, error) {
 	return send[ReservationPage](ctx, group.client, call{
 		method: http.MethodGet,
-		path:   expand("/v1/properties/{property_id}/in-house", propertyID),
+		path:   expand("/v1/properties/{hotel_id}/in-house", hotelID),
 		query:  params.query(),
 	}, options)
+}
+
+// ListInHouseAll returns what ListInHouse returns, from all pages. Pages are read when they are needed.
+func (group *PropertiesAPI) ListInHouseAll(ctx context.Context, hotelID string, params *ListInHouseParams, options ...Option) *Iterator[Reservation] {
+	var next ListInHouseParams
+	if params != nil {
+		next = *params
+	}
+	return &Iterator[Reservation]{next: func(cursor string) (*page[Reservation], error) {
+		if cursor != "" {
+			next.Cursor = cursor
+		}
+		result, err := group.ListInHouse(ctx, hotelID, &next, options...)
+		if err != nil {
+			return nil, err
+		}
+		return &page[Reservation]{items: result.Items, cursor: result.NextCursor, unreachable: result.Unreachable}, nil
+	}}
 }
 
 // ListInvoicesParams are the parameters of Properties.ListInvoices.
 type ListInvoicesParams struct {
 	// Only those with an open amount
 	OnlyOpen *bool
+	// Only if issued on or after this date
+	From string
+	// Only if issued on or before this date
+	To string
+	// Only if issued, imported, paid, cancelled or otherwise changed at or after this instant
+	UpdatedSince time.Time
 	// The maximum number of items of the page.
 	Limit int32
 	// The `next_cursor` of the previous page. Valid for the same filters and order only.
@@ -1658,6 +3201,9 @@ func (params *ListInvoicesParams) query() url.Values {
 	query := url.Values{}
 	if params != nil {
 		set(query, "only_open", params.OnlyOpen)
+		set(query, "from", params.From)
+		set(query, "to", params.To)
+		set(query, "updated_since", params.UpdatedSince)
 		set(query, "limit", params.Limit)
 		set(query, "cursor", params.Cursor)
 	}
@@ -1666,32 +3212,32 @@ func (params *ListInvoicesParams) query() url.Values {
 
 // ListInvoices: List the invoices of a property.
 //
-// With their credit notes, the newest first.
+// With their credit notes, the newest first; with `updated_since`, the latest change first.
 //
-// Scope: `hotel:manage`.
-func (group *Properties) ListInvoices(ctx context.Context, propertyID string, params *ListInvoicesParams, options ...Option) (*InvoicePage, error) {
+// Scope: `invoices:read` or `billing:write` or `books:read` or `exports:read` or `hotel:manage`.
+func (group *PropertiesAPI) ListInvoices(ctx context.Context, hotelID string, params *ListInvoicesParams, options ...Option) (*InvoicePage, error) {
 	return send[InvoicePage](ctx, group.client, call{
 		method: http.MethodGet,
-		path:   expand("/v1/properties/{property_id}/invoices", propertyID),
+		path:   expand("/v1/properties/{hotel_id}/invoices", hotelID),
 		query:  params.query(),
 	}, options)
 }
 
 // ListInvoicesAll returns what ListInvoices returns, from all pages. Pages are read when they are needed.
-func (group *Properties) ListInvoicesAll(ctx context.Context, propertyID string, params *ListInvoicesParams, options ...Option) *Iterator[Invoice] {
-	var page ListInvoicesParams
+func (group *PropertiesAPI) ListInvoicesAll(ctx context.Context, hotelID string, params *ListInvoicesParams, options ...Option) *Iterator[Invoice] {
+	var next ListInvoicesParams
 	if params != nil {
-		page = *params
+		next = *params
 	}
-	return &Iterator[Invoice]{next: func(cursor string) ([]Invoice, *string, error) {
+	return &Iterator[Invoice]{next: func(cursor string) (*page[Invoice], error) {
 		if cursor != "" {
-			page.Cursor = cursor
+			next.Cursor = cursor
 		}
-		result, err := group.ListInvoices(ctx, propertyID, &page, options...)
+		result, err := group.ListInvoices(ctx, hotelID, &next, options...)
 		if err != nil {
-			return nil, nil, err
+			return nil, err
 		}
-		return result.Items, result.NextCursor, nil
+		return &page[Invoice]{items: result.Items, cursor: result.NextCursor, unreachable: result.Unreachable}, nil
 	}}
 }
 
@@ -1700,12 +3246,18 @@ type ListOverdueArrivalsParams struct {
 	// The hotel's local date
 	// Required.
 	Date string
+	// The maximum number of items of the page. If omitted, the page has all items.
+	Limit int32
+	// The `next_cursor` of the previous page. Valid for the same filters and order only.
+	Cursor string
 }
 
 func (params *ListOverdueArrivalsParams) query() url.Values {
 	query := url.Values{}
 	if params != nil {
 		set(query, "date", params.Date)
+		set(query, "limit", params.Limit)
+		set(query, "cursor", params.Cursor)
 	}
 	return query
 }
@@ -1716,51 +3268,327 @@ func (params *ListOverdueArrivalsParams) query() url.Values {
 // neither checked in nor marked as no-shows. They stay confirmed until staff checks them in or, after the stay,
 // out, marks them as no-shows, or cancels them.
 //
-// Scope: `hotel:manage`.
-func (group *Properties) ListOverdueArrivals(ctx context.Context, propertyID string, params *ListOverdueArrivalsParams, options ...Option) (*ReservationPage, error) {
+// Scope: `reservations:read` or `desk:write` or `billing:write` or `refunds:write` or `exports:read` or
+// `hotel:manage`.
+func (group *PropertiesAPI) ListOverdueArrivals(ctx context.Context, hotelID string, params *ListOverdueArrivalsParams, options ...Option) (*ReservationPage, error) {
 	return send[ReservationPage](ctx, group.client, call{
 		method: http.MethodGet,
-		path:   expand("/v1/properties/{property_id}/overdue-arrivals", propertyID),
+		path:   expand("/v1/properties/{hotel_id}/overdue-arrivals", hotelID),
 		query:  params.query(),
 	}, options)
+}
+
+// ListOverdueArrivalsAll returns what ListOverdueArrivals returns, from all pages. Pages are read when they are needed.
+func (group *PropertiesAPI) ListOverdueArrivalsAll(ctx context.Context, hotelID string, params *ListOverdueArrivalsParams, options ...Option) *Iterator[Reservation] {
+	var next ListOverdueArrivalsParams
+	if params != nil {
+		next = *params
+	}
+	return &Iterator[Reservation]{next: func(cursor string) (*page[Reservation], error) {
+		if cursor != "" {
+			next.Cursor = cursor
+		}
+		result, err := group.ListOverdueArrivals(ctx, hotelID, &next, options...)
+		if err != nil {
+			return nil, err
+		}
+		return &page[Reservation]{items: result.Items, cursor: result.NextCursor, unreachable: result.Unreachable}, nil
+	}}
+}
+
+// ListPaymentRequestsParams are the parameters of Properties.ListPaymentRequests.
+type ListPaymentRequestsParams struct {
+	// The maximum number of items of the page. If omitted, the page has all items.
+	Limit int32
+	// The `next_cursor` of the previous page. Valid for the same filters and order only.
+	Cursor string
+}
+
+func (params *ListPaymentRequestsParams) query() url.Values {
+	query := url.Values{}
+	if params != nil {
+		set(query, "limit", params.Limit)
+		set(query, "cursor", params.Cursor)
+	}
+	return query
 }
 
 // ListPaymentRequests: List unpaid payment links.
 //
 // Reservations with a `payment.request`, by check-in date: a charge has failed or needs the guest, or staff has
-// sent a link. There is one page.
+// sent a link.
 //
-// Scope: `hotel:manage`.
-func (group *Properties) ListPaymentRequests(ctx context.Context, propertyID string, options ...Option) (*ReservationPage, error) {
+// Scope: `reservations:read` or `desk:write` or `billing:write` or `refunds:write` or `exports:read` or
+// `hotel:manage`.
+func (group *PropertiesAPI) ListPaymentRequests(ctx context.Context, hotelID string, params *ListPaymentRequestsParams, options ...Option) (*ReservationPage, error) {
 	return send[ReservationPage](ctx, group.client, call{
 		method: http.MethodGet,
-		path:   expand("/v1/properties/{property_id}/payment-requests", propertyID),
+		path:   expand("/v1/properties/{hotel_id}/payment-requests", hotelID),
+		query:  params.query(),
 	}, options)
+}
+
+// ListPaymentRequestsAll returns what ListPaymentRequests returns, from all pages. Pages are read when they are needed.
+func (group *PropertiesAPI) ListPaymentRequestsAll(ctx context.Context, hotelID string, params *ListPaymentRequestsParams, options ...Option) *Iterator[Reservation] {
+	var next ListPaymentRequestsParams
+	if params != nil {
+		next = *params
+	}
+	return &Iterator[Reservation]{next: func(cursor string) (*page[Reservation], error) {
+		if cursor != "" {
+			next.Cursor = cursor
+		}
+		result, err := group.ListPaymentRequests(ctx, hotelID, &next, options...)
+		if err != nil {
+			return nil, err
+		}
+		return &page[Reservation]{items: result.Items, cursor: result.NextCursor, unreachable: result.Unreachable}, nil
+	}}
+}
+
+// ListPropertyPhotosParams are the parameters of Properties.ListPhotos.
+type ListPropertyPhotosParams struct {
+	// The maximum number of items of the page. If omitted, the page has all items.
+	Limit int32
+	// The `next_cursor` of the previous page. Valid for the same filters and order only.
+	Cursor string
+}
+
+func (params *ListPropertyPhotosParams) query() url.Values {
+	query := url.Values{}
+	if params != nil {
+		set(query, "limit", params.Limit)
+		set(query, "cursor", params.Cursor)
+	}
+	return query
 }
 
 // ListPhotos: List the photos of a property.
 //
-// In their order, without those of other servers, which the property names itself. There is only one page.
+// In their order, without those of other servers, which the property names itself.
 //
-// Scope: `hotel:manage`.
-func (group *Properties) ListPhotos(ctx context.Context, propertyID string, options ...Option) (*PropertyPhotoPage, error) {
+// Scope: `hotel:read` or `hotel:write` or `exports:read` or `hotel:manage`.
+func (group *PropertiesAPI) ListPhotos(ctx context.Context, hotelID string, params *ListPropertyPhotosParams, options ...Option) (*PropertyPhotoPage, error) {
 	return send[PropertyPhotoPage](ctx, group.client, call{
 		method: http.MethodGet,
-		path:   expand("/v1/properties/{property_id}/photos", propertyID),
+		path:   expand("/v1/properties/{hotel_id}/photos", hotelID),
+		query:  params.query(),
 	}, options)
+}
+
+// ListPhotosAll returns what ListPhotos returns, from all pages. Pages are read when they are needed.
+func (group *PropertiesAPI) ListPhotosAll(ctx context.Context, hotelID string, params *ListPropertyPhotosParams, options ...Option) *Iterator[PropertyPhoto] {
+	var next ListPropertyPhotosParams
+	if params != nil {
+		next = *params
+	}
+	return &Iterator[PropertyPhoto]{next: func(cursor string) (*page[PropertyPhoto], error) {
+		if cursor != "" {
+			next.Cursor = cursor
+		}
+		result, err := group.ListPhotos(ctx, hotelID, &next, options...)
+		if err != nil {
+			return nil, err
+		}
+		return &page[PropertyPhoto]{items: result.Items, cursor: result.NextCursor, unreachable: result.Unreachable}, nil
+	}}
+}
+
+// ListPromotionCodesParams are the parameters of Properties.ListPromotionCodes.
+type ListPromotionCodesParams struct {
+	// The maximum number of items of the page. If omitted, the page has all items.
+	Limit int32
+	// The `next_cursor` of the previous page. Valid for the same filters and order only.
+	Cursor string
+}
+
+func (params *ListPromotionCodesParams) query() url.Values {
+	query := url.Values{}
+	if params != nil {
+		set(query, "limit", params.Limit)
+		set(query, "cursor", params.Cursor)
+	}
+	return query
+}
+
+// ListPromotionCodes: List the promotion codes.
+//
+// Including those that have expired.
+//
+// Scope: `promotions:read` or `hotel:write` or `exports:read` or `hotel:manage`.
+func (group *PropertiesAPI) ListPromotionCodes(ctx context.Context, hotelID string, params *ListPromotionCodesParams, options ...Option) (*PromotionPage, error) {
+	return send[PromotionPage](ctx, group.client, call{
+		method: http.MethodGet,
+		path:   expand("/v1/properties/{hotel_id}/promotion-codes", hotelID),
+		query:  params.query(),
+	}, options)
+}
+
+// ListPromotionCodesAll returns what ListPromotionCodes returns, from all pages. Pages are read when they are needed.
+func (group *PropertiesAPI) ListPromotionCodesAll(ctx context.Context, hotelID string, params *ListPromotionCodesParams, options ...Option) *Iterator[Promotion] {
+	var next ListPromotionCodesParams
+	if params != nil {
+		next = *params
+	}
+	return &Iterator[Promotion]{next: func(cursor string) (*page[Promotion], error) {
+		if cursor != "" {
+			next.Cursor = cursor
+		}
+		result, err := group.ListPromotionCodes(ctx, hotelID, &next, options...)
+		if err != nil {
+			return nil, err
+		}
+		return &page[Promotion]{items: result.Items, cursor: result.NextCursor, unreachable: result.Unreachable}, nil
+	}}
+}
+
+// ListRatePlansParams are the parameters of Properties.ListRatePlans.
+type ListRatePlansParams struct {
+	// The maximum number of items of the page. If omitted, the page has all items.
+	Limit int32
+	// The `next_cursor` of the previous page. Valid for the same filters and order only.
+	Cursor string
+}
+
+func (params *ListRatePlansParams) query() url.Values {
+	query := url.Values{}
+	if params != nil {
+		set(query, "limit", params.Limit)
+		set(query, "cursor", params.Cursor)
+	}
+	return query
+}
+
+// ListRatePlans: List the rate plans of a room type.
+//
+// Including those that are off sale.
+//
+// Scope: `hotel:read` or `hotel:write` or `exports:read` or `hotel:manage`.
+func (group *PropertiesAPI) ListRatePlans(ctx context.Context, hotelID string, roomTypeID string, params *ListRatePlansParams, options ...Option) (*PropertyRatePlanPage, error) {
+	return send[PropertyRatePlanPage](ctx, group.client, call{
+		method: http.MethodGet,
+		path:   expand("/v1/properties/{hotel_id}/room-types/{room_type_id}/rate-plans", hotelID, roomTypeID),
+		query:  params.query(),
+	}, options)
+}
+
+// ListRatePlansAll returns what ListRatePlans returns, from all pages. Pages are read when they are needed.
+func (group *PropertiesAPI) ListRatePlansAll(ctx context.Context, hotelID string, roomTypeID string, params *ListRatePlansParams, options ...Option) *Iterator[PropertyRatePlan] {
+	var next ListRatePlansParams
+	if params != nil {
+		next = *params
+	}
+	return &Iterator[PropertyRatePlan]{next: func(cursor string) (*page[PropertyRatePlan], error) {
+		if cursor != "" {
+			next.Cursor = cursor
+		}
+		result, err := group.ListRatePlans(ctx, hotelID, roomTypeID, &next, options...)
+		if err != nil {
+			return nil, err
+		}
+		return &page[PropertyRatePlan]{items: result.Items, cursor: result.NextCursor, unreachable: result.Unreachable}, nil
+	}}
+}
+
+// ListRoomTypesParams are the parameters of Properties.ListRoomTypes.
+type ListRoomTypesParams struct {
+	// The maximum number of items of the page. If omitted, the page has all items.
+	Limit int32
+	// The `next_cursor` of the previous page. Valid for the same filters and order only.
+	Cursor string
+}
+
+func (params *ListRoomTypesParams) query() url.Values {
+	query := url.Values{}
+	if params != nil {
+		set(query, "limit", params.Limit)
+		set(query, "cursor", params.Cursor)
+	}
+	return query
+}
+
+// ListRoomTypes: List the room types.
+//
+// Including those that are off sale.
+//
+// Scope: `hotel:read` or `hotel:write` or `exports:read` or `hotel:manage`.
+func (group *PropertiesAPI) ListRoomTypes(ctx context.Context, hotelID string, params *ListRoomTypesParams, options ...Option) (*PropertyRoomTypePage, error) {
+	return send[PropertyRoomTypePage](ctx, group.client, call{
+		method: http.MethodGet,
+		path:   expand("/v1/properties/{hotel_id}/room-types", hotelID),
+		query:  params.query(),
+	}, options)
+}
+
+// ListRoomTypesAll returns what ListRoomTypes returns, from all pages. Pages are read when they are needed.
+func (group *PropertiesAPI) ListRoomTypesAll(ctx context.Context, hotelID string, params *ListRoomTypesParams, options ...Option) *Iterator[PropertyRoomType] {
+	var next ListRoomTypesParams
+	if params != nil {
+		next = *params
+	}
+	return &Iterator[PropertyRoomType]{next: func(cursor string) (*page[PropertyRoomType], error) {
+		if cursor != "" {
+			next.Cursor = cursor
+		}
+		result, err := group.ListRoomTypes(ctx, hotelID, &next, options...)
+		if err != nil {
+			return nil, err
+		}
+		return &page[PropertyRoomType]{items: result.Items, cursor: result.NextCursor, unreachable: result.Unreachable}, nil
+	}}
+}
+
+// ListRoomsParams are the parameters of Properties.ListRooms.
+type ListRoomsParams struct {
+	// Only if changed at or after this instant, or dirty from a night since its condition was set. Arrivals and
+	// departures do not count
+	UpdatedSince time.Time
+	// The maximum number of items of the page. If omitted, the page has all items.
+	Limit int32
+	// The `next_cursor` of the previous page. Valid for the same filters and order only.
+	Cursor string
+}
+
+func (params *ListRoomsParams) query() url.Values {
+	query := url.Values{}
+	if params != nil {
+		set(query, "updated_since", params.UpdatedSince)
+		set(query, "limit", params.Limit)
+		set(query, "cursor", params.Cursor)
+	}
+	return query
 }
 
 // ListRooms: List the rooms.
 //
 // By number, with their condition and today's arrivals and departures: the cleaning list. It has no data about
-// guests, and all staff can read it. There is one page.
+// guests, and all staff can read it.
 //
-// Scope: `hotel:manage`.
-func (group *Properties) ListRooms(ctx context.Context, propertyID string, options ...Option) (*RoomPage, error) {
+// Scope: `rooms:read` or `hotel:write` or `rooms:write` or `desk:write` or `exports:read` or `hotel:manage`.
+func (group *PropertiesAPI) ListRooms(ctx context.Context, hotelID string, params *ListRoomsParams, options ...Option) (*RoomPage, error) {
 	return send[RoomPage](ctx, group.client, call{
 		method: http.MethodGet,
-		path:   expand("/v1/properties/{property_id}/rooms", propertyID),
+		path:   expand("/v1/properties/{hotel_id}/rooms", hotelID),
+		query:  params.query(),
 	}, options)
+}
+
+// ListRoomsAll returns what ListRooms returns, from all pages. Pages are read when they are needed.
+func (group *PropertiesAPI) ListRoomsAll(ctx context.Context, hotelID string, params *ListRoomsParams, options ...Option) *Iterator[Room] {
+	var next ListRoomsParams
+	if params != nil {
+		next = *params
+	}
+	return &Iterator[Room]{next: func(cursor string) (*page[Room], error) {
+		if cursor != "" {
+			next.Cursor = cursor
+		}
+		result, err := group.ListRooms(ctx, hotelID, &next, options...)
+		if err != nil {
+			return nil, err
+		}
+		return &page[Room]{items: result.Items, cursor: result.NextCursor, unreachable: result.Unreachable}, nil
+	}}
 }
 
 // PutChannelReservation: Deliver a portal's reservation.
@@ -1771,13 +3599,16 @@ func (group *Properties) ListRooms(ctx context.Context, propertyID string, optio
 // `warnings` then has `not_applied`.
 //
 // More than 60 nights or 10 rooms become several reservations, with the references `ID`, `ID/2` and so on. The
-// response is the first.
+// response is the first, and `If-Match` takes its `ETag`.
 //
-// Scope: `hotel:manage`.
-func (group *Properties) PutChannelReservation(ctx context.Context, propertyID string, channel string, externalID string, body *ChannelReservation, options ...Option) (*Reservation, error) {
+// A reservation that another client or a calendar feed has delivered gets 403, unless the token also has
+// `desk:write`.
+//
+// Scope: `channel:write` or `hotel:manage`.
+func (group *PropertiesAPI) PutChannelReservation(ctx context.Context, hotelID string, channel string, externalID string, body *ChannelReservation, options ...Option) (*Reservation, error) {
 	return send[Reservation](ctx, group.client, call{
 		method: http.MethodPut,
-		path:   expand("/v1/properties/{property_id}/channel-reservations/{channel}/{external_id}", propertyID, channel, externalID),
+		path:   expand("/v1/properties/{hotel_id}/channel-reservations/{channel}/{external_id}", hotelID, channel, externalID),
 		body:   optional(body),
 	}, options)
 }
@@ -1786,11 +3617,12 @@ func (group *Properties) PutChannelReservation(ctx context.Context, propertyID s
 //
 // The result is in the list of feeds within some seconds.
 //
-// Scope: `hotel:manage`.
-func (group *Properties) RefreshCalendarFeed(ctx context.Context, propertyID string, feedID string, options ...Option) error {
+// Scope: `feeds:write` or `hotel:manage`.
+func (group *PropertiesAPI) RefreshCalendarFeed(ctx context.Context, hotelID string, feedID string, options ...Option) error {
 	return sendForNothing(ctx, group.client, call{
 		method: http.MethodPost,
-		path:   expand("/v1/properties/{property_id}/feeds/{feed_id}/refresh", propertyID, feedID),
+		path:   expand("/v1/properties/{hotel_id}/feeds/{feed_id}/refresh", hotelID, feedID),
+		keyed:  true,
 	}, options)
 }
 
@@ -1798,11 +3630,11 @@ func (group *Properties) RefreshCalendarFeed(ctx context.Context, propertyID str
 //
 // The user is signed out. Nobody can remove themselves: 409 `own-role`.
 //
-// Scope: `hotel:manage`.
-func (group *Properties) RemoveStaffMember(ctx context.Context, propertyID string, userID string, options ...Option) error {
+// Scope: `staff:write`.
+func (group *PropertiesAPI) RemoveStaffMember(ctx context.Context, hotelID string, userID string, options ...Option) error {
 	return sendForNothing(ctx, group.client, call{
 		method: http.MethodDelete,
-		path:   expand("/v1/properties/{property_id}/staff/{user_id}", propertyID, userID),
+		path:   expand("/v1/properties/{hotel_id}/staff/{user_id}", hotelID, userID),
 	}, options)
 }
 
@@ -1810,11 +3642,12 @@ func (group *Properties) RemoveStaffMember(ctx context.Context, propertyID strin
 //
 // The earlier address stops working.
 //
-// Scope: `hotel:manage`.
-func (group *Properties) ReplaceRoomCalendarLink(ctx context.Context, propertyID string, roomID string, options ...Option) (*RoomCalendarLink, error) {
+// Scope: `feeds:write` or `hotel:manage`.
+func (group *PropertiesAPI) ReplaceRoomCalendarLink(ctx context.Context, hotelID string, roomID string, options ...Option) (*RoomCalendarLink, error) {
 	return send[RoomCalendarLink](ctx, group.client, call{
 		method: http.MethodPost,
-		path:   expand("/v1/properties/{property_id}/rooms/{room_id}/calendar-link", propertyID, roomID),
+		path:   expand("/v1/properties/{hotel_id}/rooms/{room_id}/calendar-link", hotelID, roomID),
+		keyed:  true,
 	}, options)
 }
 
@@ -1822,11 +3655,11 @@ func (group *Properties) ReplaceRoomCalendarLink(ctx context.Context, propertyID
 //
 // Without effect if there is none.
 //
-// Scope: `hotel:manage`.
-func (group *Properties) RevokeInvitation(ctx context.Context, propertyID string, email string, options ...Option) error {
+// Scope: `staff:write`.
+func (group *PropertiesAPI) RevokeInvitation(ctx context.Context, hotelID string, email string, options ...Option) error {
 	return sendForNothing(ctx, group.client, call{
 		method: http.MethodDelete,
-		path:   expand("/v1/properties/{property_id}/invitations/{email}", propertyID, email),
+		path:   expand("/v1/properties/{hotel_id}/invitations/{email}", hotelID, email),
 	}, options)
 }
 
@@ -1835,11 +3668,11 @@ func (group *Properties) RevokeInvitation(ctx context.Context, propertyID string
 // Applies to all nights or to none. An inventory below the rooms held and sold is refused; the problem names the
 // night.
 //
-// Scope: `hotel:manage`.
-func (group *Properties) SetCalendar(ctx context.Context, propertyID string, roomTypeID string, body *CalendarUpdate, options ...Option) error {
+// Scope: `rates:write` or `hotel:manage`.
+func (group *PropertiesAPI) SetCalendar(ctx context.Context, hotelID string, roomTypeID string, body *CalendarUpdate, options ...Option) error {
 	return sendForNothing(ctx, group.client, call{
 		method: http.MethodPut,
-		path:   expand("/v1/properties/{property_id}/room-types/{room_type_id}/calendar", propertyID, roomTypeID),
+		path:   expand("/v1/properties/{hotel_id}/room-types/{room_type_id}/calendar", hotelID, roomTypeID),
 		body:   optional(body),
 	}, options)
 }
@@ -1850,11 +3683,11 @@ func (group *Properties) SetCalendar(ctx context.Context, propertyID string, roo
 // event if its prices or restrictions are set, and one `availability.updated` event if its inventory or its
 // closed nights are.
 //
-// Scope: `hotel:manage`.
-func (group *Properties) SetCalendars(ctx context.Context, propertyID string, body *PropertyCalendarUpdate, options ...Option) error {
+// Scope: `rates:write` or `hotel:manage`.
+func (group *PropertiesAPI) SetCalendars(ctx context.Context, hotelID string, body *PropertyCalendarUpdate, options ...Option) error {
 	return sendForNothing(ctx, group.client, call{
 		method: http.MethodPut,
-		path:   expand("/v1/properties/{property_id}/calendar", propertyID),
+		path:   expand("/v1/properties/{hotel_id}/calendar", hotelID),
 		body:   optional(body),
 	}, options)
 }
@@ -1863,11 +3696,11 @@ func (group *Properties) SetCalendars(ctx context.Context, propertyID string, bo
 //
 // For housekeepers, receptionists and managers.
 //
-// Scope: `hotel:manage`.
-func (group *Properties) SetRoomCondition(ctx context.Context, propertyID string, roomID string, body *RoomConditionUpdate, options ...Option) (*Room, error) {
+// Scope: `rooms:write` or `hotel:manage`.
+func (group *PropertiesAPI) SetRoomCondition(ctx context.Context, hotelID string, roomID string, body *RoomConditionUpdate, options ...Option) (*Room, error) {
 	return send[Room](ctx, group.client, call{
 		method: http.MethodPut,
-		path:   expand("/v1/properties/{property_id}/rooms/{room_id}/condition", propertyID, roomID),
+		path:   expand("/v1/properties/{hotel_id}/rooms/{room_id}/condition", hotelID, roomID),
 		body:   optional(body),
 	}, options)
 }
@@ -1877,11 +3710,11 @@ func (group *Properties) SetRoomCondition(ctx context.Context, propertyID string
 // Its nights get the values that they had before. 409 `changed-later` if a later change concerns the same
 // nights: undo that one first. Repeating it changes nothing.
 //
-// Scope: `hotel:manage`.
-func (group *Properties) UndoCalendarChange(ctx context.Context, propertyID string, changeNumber int64, options ...Option) error {
+// Scope: `rates:write` or `hotel:manage`.
+func (group *PropertiesAPI) UndoCalendarChange(ctx context.Context, hotelID string, changeNumber int64, options ...Option) error {
 	return sendForNothing(ctx, group.client, call{
 		method: http.MethodDelete,
-		path:   expand("/v1/properties/{property_id}/calendar-changes/{change_number}", propertyID, changeNumber),
+		path:   expand("/v1/properties/{hotel_id}/calendar-changes/{change_number}", hotelID, changeNumber),
 	}, options)
 }
 
@@ -1889,11 +3722,24 @@ func (group *Properties) UndoCalendarChange(ctx context.Context, propertyID stri
 //
 // Its reference and its currency cannot be changed. Rate plans follow the seasons and terms that they name.
 //
-// Scope: `hotel:manage`.
-func (group *Properties) Update(ctx context.Context, propertyID string, body *PropertyUpdate, options ...Option) (*Property, error) {
+// Scope: `hotel:write` or `hotel:manage`.
+func (group *PropertiesAPI) Update(ctx context.Context, hotelID string, body *PropertyUpdate, options ...Option) (*Property, error) {
 	return send[Property](ctx, group.client, call{
 		method: http.MethodPatch,
-		path:   expand("/v1/properties/{property_id}", propertyID),
+		path:   expand("/v1/properties/{hotel_id}", hotelID),
+		body:   optional(body),
+	}, options)
+}
+
+// UpdateExtra: Change an extra.
+//
+// With another name it gets another id. Reservations keep the price that they have booked.
+//
+// Scope: `hotel:write` or `hotel:manage`.
+func (group *PropertiesAPI) UpdateExtra(ctx context.Context, hotelID string, extraID string, body *ExtraUpdate, options ...Option) (*Extra, error) {
+	return send[Extra](ctx, group.client, call{
+		method: http.MethodPatch,
+		path:   expand("/v1/properties/{hotel_id}/extras/{extra_id}", hotelID, extraID),
 		body:   optional(body),
 	}, options)
 }
@@ -1902,11 +3748,37 @@ func (group *Properties) Update(ctx context.Context, propertyID string, body *Pr
 //
 // Its description, its room type, or its place among the photos of the property.
 //
-// Scope: `hotel:manage`.
-func (group *Properties) UpdatePhoto(ctx context.Context, propertyID string, photoID string, body *PropertyPhotoUpdate, options ...Option) (*PropertyPhoto, error) {
+// Scope: `hotel:write` or `hotel:manage`.
+func (group *PropertiesAPI) UpdatePhoto(ctx context.Context, hotelID string, photoID string, body *PropertyPhotoUpdate, options ...Option) (*PropertyPhoto, error) {
 	return send[PropertyPhoto](ctx, group.client, call{
 		method: http.MethodPatch,
-		path:   expand("/v1/properties/{property_id}/photos/{photo_id}", propertyID, photoID),
+		path:   expand("/v1/properties/{hotel_id}/photos/{photo_id}", hotelID, photoID),
+		body:   optional(body),
+	}, options)
+}
+
+// UpdatePromotionCode: Change a promotion code.
+//
+// To replace `percent` by `amount`, or the other way round, set the old one to null.
+//
+// Scope: `hotel:write` or `hotel:manage`.
+func (group *PropertiesAPI) UpdatePromotionCode(ctx context.Context, hotelID string, promoCode string, body *PromotionUpdate, options ...Option) (*Promotion, error) {
+	return send[Promotion](ctx, group.client, call{
+		method: http.MethodPatch,
+		path:   expand("/v1/properties/{hotel_id}/promotion-codes/{promo_code}", hotelID, promoCode),
+		body:   optional(body),
+	}, options)
+}
+
+// UpdateRatePlan: Change a rate plan.
+//
+// It keeps its id, and the rate plans that are derived from it follow. Reservations keep their prices and terms.
+//
+// Scope: `hotel:write` or `hotel:manage`.
+func (group *PropertiesAPI) UpdateRatePlan(ctx context.Context, hotelID string, roomTypeID string, ratePlanID string, body *PropertyRatePlanUpdate, options ...Option) (*PropertyRatePlan, error) {
+	return send[PropertyRatePlan](ctx, group.client, call{
+		method: http.MethodPatch,
+		path:   expand("/v1/properties/{hotel_id}/room-types/{room_type_id}/rate-plans/{rate_plan_id}", hotelID, roomTypeID, ratePlanID),
 		body:   optional(body),
 	}, options)
 }
@@ -1915,11 +3787,11 @@ func (group *Properties) UpdatePhoto(ctx context.Context, propertyID string, pho
 //
 // Its type can change under the same conditions under which it can be removed.
 //
-// Scope: `hotel:manage`.
-func (group *Properties) UpdateRoom(ctx context.Context, propertyID string, roomID string, body *RoomUpdate, options ...Option) (*Room, error) {
+// Scope: `hotel:write` or `hotel:manage`.
+func (group *PropertiesAPI) UpdateRoom(ctx context.Context, hotelID string, roomID string, body *RoomUpdate, options ...Option) (*Room, error) {
 	return send[Room](ctx, group.client, call{
 		method: http.MethodPatch,
-		path:   expand("/v1/properties/{property_id}/rooms/{room_id}", propertyID, roomID),
+		path:   expand("/v1/properties/{hotel_id}/rooms/{room_id}", hotelID, roomID),
 		body:   optional(body),
 	}, options)
 }
@@ -1928,11 +3800,11 @@ func (group *Properties) UpdateRoom(ctx context.Context, propertyID string, room
 //
 // A number of rooms below the rooms held or sold on a night is refused; the problem names the night.
 //
-// Scope: `hotel:manage`.
-func (group *Properties) UpdateRoomType(ctx context.Context, propertyID string, roomTypeID string, body *PropertyRoomTypeUpdate, options ...Option) (*Property, error) {
-	return send[Property](ctx, group.client, call{
+// Scope: `hotel:write` or `hotel:manage`.
+func (group *PropertiesAPI) UpdateRoomType(ctx context.Context, hotelID string, roomTypeID string, body *PropertyRoomTypeUpdate, options ...Option) (*PropertyRoomType, error) {
+	return send[PropertyRoomType](ctx, group.client, call{
 		method: http.MethodPatch,
-		path:   expand("/v1/properties/{property_id}/room-types/{room_type_id}", propertyID, roomTypeID),
+		path:   expand("/v1/properties/{hotel_id}/room-types/{room_type_id}", hotelID, roomTypeID),
 		body:   optional(body),
 	}, options)
 }
@@ -1942,25 +3814,25 @@ func (group *Properties) UpdateRoomType(ctx context.Context, propertyID string, 
 // The user is signed out, so that new access tokens have the new role. Nobody can change their own: 409
 // `own-role`.
 //
-// Scope: `hotel:manage`.
-func (group *Properties) UpdateStaffMember(ctx context.Context, propertyID string, userID string, body *StaffMemberUpdate, options ...Option) error {
+// Scope: `staff:write`.
+func (group *PropertiesAPI) UpdateStaffMember(ctx context.Context, hotelID string, userID string, body *StaffMemberUpdate, options ...Option) error {
 	return sendForNothing(ctx, group.client, call{
 		method: http.MethodPatch,
-		path:   expand("/v1/properties/{property_id}/staff/{user_id}", propertyID, userID),
+		path:   expand("/v1/properties/{hotel_id}/staff/{user_id}", hotelID, userID),
 		body:   optional(body),
 	}, options)
 }
 
-// Reservations has the operations of this group.
-type Reservations struct{ client *Client }
+// ReservationsAPI has the operations of this group.
+type ReservationsAPI struct{ client *Client }
 
 // AssignRoom: Put a stay into a room.
 //
 // The stay is then locked there. 409 `room-taken` with the `night` if another stay has the room or it is out of
 // order; 409 `sold-out` if the room type of an upgrade has no room left.
 //
-// Scope: `hotel:manage`.
-func (group *Reservations) AssignRoom(ctx context.Context, reservationID string, stayID string, body *RoomAssignment, options ...Option) (*Reservation, error) {
+// Scope: `desk:write` or `hotel:manage`.
+func (group *ReservationsAPI) AssignRoom(ctx context.Context, reservationID string, stayID string, body *RoomAssignment, options ...Option) (*Reservation, error) {
 	return send[Reservation](ctx, group.client, call{
 		method: http.MethodPut,
 		path:   expand("/v1/reservations/{reservation_id}/stays/{stay_id}/room", reservationID, stayID),
@@ -1976,8 +3848,8 @@ func (group *Reservations) AssignRoom(ctx context.Context, reservationID string,
 // `cancellation-closed` afterwards, `wrong-status` after check-in or a no-show. Cancelling again returns the
 // same reservation. Staff who sign in as people need a recent sign-in if money is refunded.
 //
-// Scope: `reservations:write`.
-func (group *Reservations) Cancel(ctx context.Context, reservationID string, body *ReservationCancel, options ...Option) (*Reservation, error) {
+// Scope: `reservations:write` or `desk:write` or `hotel:manage`.
+func (group *ReservationsAPI) Cancel(ctx context.Context, reservationID string, body *ReservationCancel, options ...Option) (*Reservation, error) {
 	return send[Reservation](ctx, group.client, call{
 		method: http.MethodPost,
 		path:   expand("/v1/reservations/{reservation_id}/cancel", reservationID),
@@ -1986,19 +3858,49 @@ func (group *Reservations) Cancel(ctx context.Context, reservationID string, bod
 	}, options)
 }
 
+// CancelStayParams are the parameters of Reservations.CancelStay.
+type CancelStayParams struct {
+	// If true, nothing changes: the response shows the cost
+	DryRun *bool
+}
+
+func (params *CancelStayParams) query() url.Values {
+	query := url.Values{}
+	if params != nil {
+		set(query, "dry_run", params.DryRun)
+	}
+	return query
+}
+
 // CancelStay: Cancel one room.
 //
 // The other rooms stay as they are, and extras for each person follow the guests who are left. `change` in the
 // response shows the fee and the refund; with `dry_run` nothing else happens. The last room cannot be cancelled
 // alone (422): cancel the reservation. Repeating it changes nothing.
 //
-// Scope: `reservations:write`.
-func (group *Reservations) CancelStay(ctx context.Context, reservationID string, stayID string, body *StayCancel, options ...Option) (*Reservation, error) {
+// Scope: `reservations:write` or `desk:write` or `hotel:manage`.
+func (group *ReservationsAPI) CancelStay(ctx context.Context, reservationID string, stayID string, body *StayCancel, params *CancelStayParams, options ...Option) (*Reservation, error) {
 	return send[Reservation](ctx, group.client, call{
 		method: http.MethodPost,
 		path:   expand("/v1/reservations/{reservation_id}/stays/{stay_id}/cancel", reservationID, stayID),
+		query:  params.query(),
 		body:   optional(body),
+		keyed:  true,
 	}, options)
+}
+
+// ChangeReservationParams are the parameters of Reservations.Change.
+type ChangeReservationParams struct {
+	// If true, nothing changes: the response shows the cost of the change
+	DryRun *bool
+}
+
+func (params *ChangeReservationParams) query() url.Values {
+	query := url.Values{}
+	if params != nil {
+		set(query, "dry_run", params.DryRun)
+	}
+	return query
 }
 
 // Change: Change the stay.
@@ -2012,11 +3914,12 @@ func (group *Reservations) CancelStay(ctx context.Context, reservationID string,
 // the part given up incurs the cancellation fee. 409 `change-closed` if the dates cannot change any more,
 // `sold-out`, `stop-sell` or `stay-restricted` if the new stay is not available, 410 `offer-expired`.
 //
-// Scope: `reservations:write`.
-func (group *Reservations) Change(ctx context.Context, reservationID string, body *ReservationChange, options ...Option) (*Reservation, error) {
+// Scope: `reservations:write` or `desk:write` or `hotel:manage`.
+func (group *ReservationsAPI) Change(ctx context.Context, reservationID string, body *ReservationChange, params *ChangeReservationParams, options ...Option) (*Reservation, error) {
 	return send[Reservation](ctx, group.client, call{
 		method: http.MethodPost,
 		path:   expand("/v1/reservations/{reservation_id}/change", reservationID),
+		query:  params.query(),
 		body:   optional(body),
 		keyed:  true,
 	}, options)
@@ -2031,8 +3934,8 @@ func (group *Reservations) Change(ctx context.Context, reservationID string, bod
 // incidentals up to the property's `card_incidentals_max`. More is refused with 409 `not-payable`, which names
 // the `chargeable` amount. Each charge is in the security log.
 //
-// Scope: `hotel:manage`.
-func (group *Reservations) ChargeSavedCard(ctx context.Context, reservationID string, body *SavedCardCharge, options ...Option) (*Reservation, error) {
+// Scope: `billing:write` or `hotel:manage`.
+func (group *ReservationsAPI) ChargeSavedCard(ctx context.Context, reservationID string, body *SavedCardCharge, options ...Option) (*Reservation, error) {
 	return send[Reservation](ctx, group.client, call{
 		method: http.MethodPost,
 		path:   expand("/v1/reservations/{reservation_id}/charge", reservationID),
@@ -2047,12 +3950,27 @@ func (group *Reservations) ChargeSavedCard(ctx context.Context, reservationID st
 // otherwise 409 `wrong-day` with `from` and `until`. `warnings` says if a room is dirty, still occupied or
 // missing.
 //
-// Scope: `hotel:manage`.
-func (group *Reservations) CheckIn(ctx context.Context, reservationID string, options ...Option) (*Reservation, error) {
+// Scope: `desk:write` or `hotel:manage`.
+func (group *ReservationsAPI) CheckIn(ctx context.Context, reservationID string, options ...Option) (*Reservation, error) {
 	return send[Reservation](ctx, group.client, call{
 		method: http.MethodPost,
 		path:   expand("/v1/reservations/{reservation_id}/check-in", reservationID),
+		keyed:  true,
 	}, options)
+}
+
+// CheckOutParams are the parameters of Reservations.CheckOut.
+type CheckOutParams struct {
+	// If true, nothing changes: the response shows the reservation as it would be
+	DryRun *bool
+}
+
+func (params *CheckOutParams) query() url.Values {
+	query := url.Values{}
+	if params != nil {
+		set(query, "dry_run", params.DryRun)
+	}
+	return query
 }
 
 // CheckOut: Check a guest out.
@@ -2064,29 +3982,32 @@ func (group *Reservations) CheckIn(ctx context.Context, reservationID string, op
 // guest who is still checked in after the day of departure gets 409 `overstayed`: extend the stay first, or send
 // `keep_price`.
 //
-// Scope: `hotel:manage`.
-func (group *Reservations) CheckOut(ctx context.Context, reservationID string, body *ReservationCheckOut, options ...Option) (*Reservation, error) {
+// Scope: `desk:write` or `hotel:manage`.
+func (group *ReservationsAPI) CheckOut(ctx context.Context, reservationID string, body *ReservationCheckOut, params *CheckOutParams, options ...Option) (*Reservation, error) {
 	return send[Reservation](ctx, group.client, call{
 		method: http.MethodPost,
 		path:   expand("/v1/reservations/{reservation_id}/check-out", reservationID),
+		query:  params.query(),
 		body:   optional(body),
+		keyed:  true,
 	}, options)
 }
 
 // Confirm: Confirm a reservation without a payment.
 //
 // For a hold for which nothing is due now. 409 `payment-required` if it needs a payment or a card, by its rate
-// plan or because a limit of unpaid bookings is reached. A user whose account has no verified address is mailed
-// a code, at most once a minute: 409 `email-code-required`, and 422 for a wrong code. 409 `too-many-holds` if a
-// limit is reached and nothing can be paid. Partners and staff have no limits and need no code. Confirming again
-// returns the same reservation.
+// plan or because a limit of unpaid bookings is reached. Unless it is the verified address of the user's
+// account, the guest is mailed a code, at most once a minute: 409 `email-code-required`, and 422 for a wrong
+// code. 409 `too-many-holds` if a limit is reached and nothing can be paid. Partners and staff have no limits
+// and need no code. Confirming again returns the same reservation.
 //
-// Scope: `reservations:write`.
-func (group *Reservations) Confirm(ctx context.Context, reservationID string, body *ReservationConfirm, options ...Option) (*Reservation, error) {
+// Scope: `reservations:write` or `desk:write` or `hotel:manage`.
+func (group *ReservationsAPI) Confirm(ctx context.Context, reservationID string, body *ReservationConfirm, options ...Option) (*Reservation, error) {
 	return send[Reservation](ctx, group.client, call{
 		method: http.MethodPost,
 		path:   expand("/v1/reservations/{reservation_id}/confirm", reservationID),
 		body:   optional(body),
+		keyed:  true,
 	}, options)
 }
 
@@ -2099,7 +4020,7 @@ func (group *Reservations) Confirm(ctx context.Context, reservationID string, bo
 // network; holds that were released count for up to 25 minutes.
 //
 // Scope: `reservations:write`.
-func (group *Reservations) Create(ctx context.Context, body *ReservationCreate, options ...Option) (*Reservation, error) {
+func (group *ReservationsAPI) Create(ctx context.Context, body *ReservationCreate, options ...Option) (*Reservation, error) {
 	return send[Reservation](ctx, group.client, call{
 		method: http.MethodPost,
 		path:   expand("/v1/reservations"),
@@ -2111,11 +4032,14 @@ func (group *Reservations) Create(ctx context.Context, body *ReservationCreate, 
 // CreateFolioLine: Post a line to a folio.
 //
 // A charge or an extra becomes an `incidental`: it is due at the hotel, and is no part of the reservation's
-// `total`. The response is the folio, whose last line is the new one.
+// `total`. With `folio:write` alone, only a reservation that is `checked_in` can be charged. With `desk:write`,
+// so can one that is `confirmed` or `checked_out`. Any other gets 409 `wrong-status`. A discount needs
+// `refunds:write`. A `reference` that you have used with other content gets 409 `line-reference-taken`.
+// `If-Match` and `ETag` have the version of the reservation.
 //
-// Scope: `hotel:manage`.
-func (group *Reservations) CreateFolioLine(ctx context.Context, reservationID string, body *FolioLineCreate, options ...Option) (*Folio, error) {
-	return send[Folio](ctx, group.client, call{
+// Scope: `folio:write` or `desk:write` or `refunds:write` or `hotel:manage`.
+func (group *ReservationsAPI) CreateFolioLine(ctx context.Context, reservationID string, body *FolioLineCreate, options ...Option) (*FolioLine, error) {
+	return send[FolioLine](ctx, group.client, call{
 		method: http.MethodPost,
 		path:   expand("/v1/reservations/{reservation_id}/folio/lines", reservationID),
 		body:   optional(body),
@@ -2128,8 +4052,8 @@ func (group *Reservations) CreateFolioLine(ctx context.Context, reservationID st
 // To split a bill, name the `lines` that a company pays. An open amount is then neither asked of the guest nor
 // charged to the saved card; record its `bank_transfer` with `POST /v1/payments`. The property needs a `vat_id`.
 //
-// Scope: `hotel:manage`.
-func (group *Reservations) CreateInvoice(ctx context.Context, reservationID string, body *InvoiceCreate, options ...Option) (*Invoice, error) {
+// Scope: `billing:write` or `hotel:manage`.
+func (group *ReservationsAPI) CreateInvoice(ctx context.Context, reservationID string, body *InvoiceCreate, options ...Option) (*Invoice, error) {
 	return send[Invoice](ctx, group.client, call{
 		method: http.MethodPost,
 		path:   expand("/v1/reservations/{reservation_id}/invoices", reservationID),
@@ -2142,12 +4066,13 @@ func (group *Reservations) CreateInvoice(ctx context.Context, reservationID stri
 //
 // For colleagues: guests do not see it. A reservation has at most 100 notes.
 //
-// Scope: `hotel:manage`.
-func (group *Reservations) CreateNote(ctx context.Context, reservationID string, body *NoteCreate, options ...Option) error {
-	return sendForNothing(ctx, group.client, call{
+// Scope: `desk:write` or `hotel:manage`.
+func (group *ReservationsAPI) CreateNote(ctx context.Context, reservationID string, body *NoteCreate, options ...Option) (*ReservationNote, error) {
+	return send[ReservationNote](ctx, group.client, call{
 		method: http.MethodPost,
 		path:   expand("/v1/reservations/{reservation_id}/notes", reservationID),
 		body:   optional(body),
+		keyed:  true,
 	}, options)
 }
 
@@ -2155,8 +4080,8 @@ func (group *Reservations) CreateNote(ctx context.Context, reservationID string,
 //
 // Repeating it changes nothing.
 //
-// Scope: `hotel:manage`.
-func (group *Reservations) DeleteGuestNote(ctx context.Context, reservationID string, noteID string, options ...Option) error {
+// Scope: `desk:write` or `hotel:manage`.
+func (group *ReservationsAPI) DeleteGuestNote(ctx context.Context, reservationID string, noteID string, options ...Option) error {
 	return sendForNothing(ctx, group.client, call{
 		method: http.MethodDelete,
 		path:   expand("/v1/reservations/{reservation_id}/notes/{note_id}", reservationID, noteID),
@@ -2167,11 +4092,12 @@ func (group *Reservations) DeleteGuestNote(ctx context.Context, reservationID st
 //
 // If there is a booking with this number and mail address, the guest gets the link to it by mail, at most once a
 // minute. The response is the same if there is none. 422 if the number has a typing error.
-func (group *Reservations) Find(ctx context.Context, body *ReservationFind, options ...Option) error {
+func (group *ReservationsAPI) Find(ctx context.Context, body *ReservationFind, options ...Option) error {
 	return sendForNothing(ctx, group.client, call{
 		method: http.MethodPost,
 		path:   expand("/v1/reservations/find"),
 		body:   optional(body),
+		keyed:  true,
 	}, options)
 }
 
@@ -2179,8 +4105,9 @@ func (group *Reservations) Find(ctx context.Context, body *ReservationFind, opti
 //
 // The bearer of the secret link in a guest's mail needs no token: the link's `key` is enough.
 //
-// Scope: `reservations:read`.
-func (group *Reservations) Get(ctx context.Context, reservationID string, options ...Option) (*Reservation, error) {
+// Scope: `reservations:read` or `desk:write` or `billing:write` or `refunds:write` or `exports:read` or
+// `hotel:manage`.
+func (group *ReservationsAPI) Get(ctx context.Context, reservationID string, options ...Option) (*Reservation, error) {
 	return send[Reservation](ctx, group.client, call{
 		method: http.MethodGet,
 		path:   expand("/v1/reservations/{reservation_id}", reservationID),
@@ -2191,8 +4118,9 @@ func (group *Reservations) Get(ctx context.Context, reservationID string, option
 //
 // iCalendar (RFC 5545), for the guest's calendar.
 //
-// Scope: `reservations:read`.
-func (group *Reservations) GetCalendar(ctx context.Context, reservationID string, options ...Option) ([]byte, error) {
+// Scope: `reservations:read` or `desk:write` or `billing:write` or `refunds:write` or `exports:read` or
+// `hotel:manage`.
+func (group *ReservationsAPI) GetCalendar(ctx context.Context, reservationID string, options ...Option) ([]byte, error) {
 	return sendForBytes(ctx, group.client, call{
 		method: http.MethodGet,
 		path:   expand("/v1/reservations/{reservation_id}/calendar.ics", reservationID),
@@ -2204,8 +4132,9 @@ func (group *Reservations) GetCalendar(ctx context.Context, reservationID string
 // It contains the guest's secret link only for whoever has the guest's rights: the owner with the scope
 // `reservations:write`, or a caller with the link's `key`.
 //
-// Scope: `reservations:read`.
-func (group *Reservations) GetConfirmation(ctx context.Context, reservationID string, options ...Option) ([]byte, error) {
+// Scope: `reservations:read` or `desk:write` or `billing:write` or `refunds:write` or `exports:read` or
+// `hotel:manage`.
+func (group *ReservationsAPI) GetConfirmation(ctx context.Context, reservationID string, options ...Option) ([]byte, error) {
 	return sendForBytes(ctx, group.client, call{
 		method: http.MethodGet,
 		path:   expand("/v1/reservations/{reservation_id}/confirmation.pdf", reservationID),
@@ -2217,8 +4146,9 @@ func (group *Reservations) GetConfirmation(ctx context.Context, reservationID st
 // Its charges, payments and refunds. The folio is empty until the reservation is confirmed. The bearer of the
 // secret link in a guest's mail needs no token: the link's `key` is enough.
 //
-// Scope: `reservations:read`.
-func (group *Reservations) GetFolio(ctx context.Context, reservationID string, options ...Option) (*Folio, error) {
+// Scope: `reservations:read` or `desk:write` or `billing:write` or `refunds:write` or `exports:read` or
+// `hotel:manage`.
+func (group *ReservationsAPI) GetFolio(ctx context.Context, reservationID string, options ...Option) (*Folio, error) {
 	return send[Folio](ctx, group.client, call{
 		method: http.MethodGet,
 		path:   expand("/v1/reservations/{reservation_id}/folio", reservationID),
@@ -2229,8 +4159,9 @@ func (group *Reservations) GetFolio(ctx context.Context, reservationID string, o
 //
 // The guest's stays at this property, and the notes that were added with `about_guest`.
 //
-// Scope: `hotel:manage`.
-func (group *Reservations) GetGuestProfile(ctx context.Context, reservationID string, options ...Option) (*GuestProfile, error) {
+// Scope: `reservations:read` or `desk:write` or `billing:write` or `refunds:write` or `exports:read` or
+// `hotel:manage`.
+func (group *ReservationsAPI) GetGuestProfile(ctx context.Context, reservationID string, options ...Option) (*GuestProfile, error) {
 	return send[GuestProfile](ctx, group.client, call{
 		method: http.MethodGet,
 		path:   expand("/v1/reservations/{reservation_id}/guest-profile", reservationID),
@@ -2241,8 +4172,9 @@ func (group *Reservations) GetGuestProfile(ctx context.Context, reservationID st
 //
 // 404 until the guest has checked in online, or staff has entered it.
 //
-// Scope: `reservations:read`.
-func (group *Reservations) GetRegistration(ctx context.Context, reservationID string, options ...Option) (*RegistrationForm, error) {
+// Scope: `reservations:read` or `desk:write` or `billing:write` or `refunds:write` or `exports:read` or
+// `hotel:manage`.
+func (group *ReservationsAPI) GetRegistration(ctx context.Context, reservationID string, options ...Option) (*RegistrationForm, error) {
 	return send[RegistrationForm](ctx, group.client, call{
 		method: http.MethodGet,
 		path:   expand("/v1/reservations/{reservation_id}/registration", reservationID),
@@ -2254,8 +4186,9 @@ func (group *Reservations) GetRegistration(ctx context.Context, reservationID st
 // The response says whether it is published. 404 if the stay has no review; a new one can take a second to
 // appear.
 //
-// Scope: `reservations:read`.
-func (group *Reservations) GetReviewOfStay(ctx context.Context, reservationID string, options ...Option) (*Review, error) {
+// Scope: `reservations:read` or `desk:write` or `billing:write` or `refunds:write` or `exports:read` or
+// `hotel:manage`.
+func (group *ReservationsAPI) GetReviewOfStay(ctx context.Context, reservationID string, options ...Option) (*Review, error) {
 	return send[Review](ctx, group.client, call{
 		method: http.MethodGet,
 		path:   expand("/v1/reservations/{reservation_id}/review", reservationID),
@@ -2274,7 +4207,7 @@ type ListReservationsParams struct {
 	CheckInTo string
 	// Only with this reference of yours
 	Reference string
-	// Only if changed at or after this instant
+	// Only if changed at or after this instant. With `hotel_id`, the list is then in the order of the last changes
 	UpdatedSince time.Time
 	// With `hotel_id`: a part of the name, the phone number, the email address, the booking number or the reference.
 	// The latest check-in comes first, and other filters are not possible
@@ -2304,10 +4237,12 @@ func (params *ListReservationsParams) query() url.Values {
 // List: List reservations.
 //
 // Your own reservations, newest first. With `hotel_id`, for staff of the hotel: its confirmed reservations by
-// check-in date. A page can be short, even empty, and still have a next page.
+// check-in date. A client that only reads one hotel can omit `hotel_id`. A page can be short, even empty, and
+// still have a next page.
 //
-// Scope: `reservations:read`.
-func (group *Reservations) List(ctx context.Context, params *ListReservationsParams, options ...Option) (*ReservationPage, error) {
+// Scope: `reservations:read` or `desk:write` or `billing:write` or `refunds:write` or `exports:read` or
+// `hotel:manage`.
+func (group *ReservationsAPI) List(ctx context.Context, params *ListReservationsParams, options ...Option) (*ReservationPage, error) {
 	return send[ReservationPage](ctx, group.client, call{
 		method: http.MethodGet,
 		path:   expand("/v1/reservations"),
@@ -2316,45 +4251,119 @@ func (group *Reservations) List(ctx context.Context, params *ListReservationsPar
 }
 
 // ListAll returns what List returns, from all pages. Pages are read when they are needed.
-func (group *Reservations) ListAll(ctx context.Context, params *ListReservationsParams, options ...Option) *Iterator[Reservation] {
-	var page ListReservationsParams
+func (group *ReservationsAPI) ListAll(ctx context.Context, params *ListReservationsParams, options ...Option) *Iterator[Reservation] {
+	var next ListReservationsParams
 	if params != nil {
-		page = *params
+		next = *params
 	}
-	return &Iterator[Reservation]{next: func(cursor string) ([]Reservation, *string, error) {
+	return &Iterator[Reservation]{next: func(cursor string) (*page[Reservation], error) {
 		if cursor != "" {
-			page.Cursor = cursor
+			next.Cursor = cursor
 		}
-		result, err := group.List(ctx, &page, options...)
+		result, err := group.List(ctx, &next, options...)
 		if err != nil {
-			return nil, nil, err
+			return nil, err
 		}
-		return result.Items, result.NextCursor, nil
+		return &page[Reservation]{items: result.Items, cursor: result.NextCursor, unreachable: result.Unreachable}, nil
 	}}
+}
+
+// ListReservationHistoryParams are the parameters of Reservations.ListHistory.
+type ListReservationHistoryParams struct {
+	// The maximum number of items of the page. If omitted, the page has all items.
+	Limit int32
+	// The `next_cursor` of the previous page. Valid for the same filters and order only.
+	Cursor string
+}
+
+func (params *ListReservationHistoryParams) query() url.Values {
+	query := url.Values{}
+	if params != nil {
+		set(query, "limit", params.Limit)
+		set(query, "cursor", params.Cursor)
+	}
+	return query
 }
 
 // ListHistory: Get the history of a reservation.
 //
-// For staff: events, who caused them, and colleagues' notes, in chronological order. There is only one page.
+// For staff: events, who caused them, and colleagues' notes, in chronological order.
 //
-// Scope: `hotel:manage`.
-func (group *Reservations) ListHistory(ctx context.Context, reservationID string, options ...Option) (*HistoryEntryPage, error) {
+// Scope: `reservations:read` or `desk:write` or `billing:write` or `refunds:write` or `exports:read` or
+// `hotel:manage`.
+func (group *ReservationsAPI) ListHistory(ctx context.Context, reservationID string, params *ListReservationHistoryParams, options ...Option) (*HistoryEntryPage, error) {
 	return send[HistoryEntryPage](ctx, group.client, call{
 		method: http.MethodGet,
 		path:   expand("/v1/reservations/{reservation_id}/history", reservationID),
+		query:  params.query(),
 	}, options)
+}
+
+// ListHistoryAll returns what ListHistory returns, from all pages. Pages are read when they are needed.
+func (group *ReservationsAPI) ListHistoryAll(ctx context.Context, reservationID string, params *ListReservationHistoryParams, options ...Option) *Iterator[HistoryEntry] {
+	var next ListReservationHistoryParams
+	if params != nil {
+		next = *params
+	}
+	return &Iterator[HistoryEntry]{next: func(cursor string) (*page[HistoryEntry], error) {
+		if cursor != "" {
+			next.Cursor = cursor
+		}
+		result, err := group.ListHistory(ctx, reservationID, &next, options...)
+		if err != nil {
+			return nil, err
+		}
+		return &page[HistoryEntry]{items: result.Items, cursor: result.NextCursor, unreachable: result.Unreachable}, nil
+	}}
+}
+
+// ListReservationInvoicesParams are the parameters of Reservations.ListInvoices.
+type ListReservationInvoicesParams struct {
+	// The maximum number of items of the page. If omitted, the page has all items.
+	Limit int32
+	// The `next_cursor` of the previous page. Valid for the same filters and order only.
+	Cursor string
+}
+
+func (params *ListReservationInvoicesParams) query() url.Values {
+	query := url.Values{}
+	if params != nil {
+		set(query, "limit", params.Limit)
+		set(query, "cursor", params.Cursor)
+	}
+	return query
 }
 
 // ListInvoices: List the invoices of a reservation.
 //
-// With their credit notes, in the order of their issue. There is one page.
+// With their credit notes, in the order of their issue.
 //
-// Scope: `reservations:read`.
-func (group *Reservations) ListInvoices(ctx context.Context, reservationID string, options ...Option) (*InvoicePage, error) {
+// Scope: `invoices:read` or `reservations:read` or `desk:write` or `billing:write` or `refunds:write` or
+// `books:read` or `exports:read` or `hotel:manage`.
+func (group *ReservationsAPI) ListInvoices(ctx context.Context, reservationID string, params *ListReservationInvoicesParams, options ...Option) (*InvoicePage, error) {
 	return send[InvoicePage](ctx, group.client, call{
 		method: http.MethodGet,
 		path:   expand("/v1/reservations/{reservation_id}/invoices", reservationID),
+		query:  params.query(),
 	}, options)
+}
+
+// ListInvoicesAll returns what ListInvoices returns, from all pages. Pages are read when they are needed.
+func (group *ReservationsAPI) ListInvoicesAll(ctx context.Context, reservationID string, params *ListReservationInvoicesParams, options ...Option) *Iterator[Invoice] {
+	var next ListReservationInvoicesParams
+	if params != nil {
+		next = *params
+	}
+	return &Iterator[Invoice]{next: func(cursor string) (*page[Invoice], error) {
+		if cursor != "" {
+			next.Cursor = cursor
+		}
+		result, err := group.ListInvoices(ctx, reservationID, &next, options...)
+		if err != nil {
+			return nil, err
+		}
+		return &page[Invoice]{items: result.Items, cursor: result.NextCursor, unreachable: result.Unreachable}, nil
+	}}
 }
 
 // NoShow: Mark a reservation as a no-show.
@@ -2363,24 +4372,27 @@ func (group *Reservations) ListInvoices(ctx context.Context, reservationID strin
 // and releases the rooms. The rest is refunded at the end of the day, because until then the no-show can be
 // undone.
 //
-// Scope: `hotel:manage`.
-func (group *Reservations) NoShow(ctx context.Context, reservationID string, options ...Option) (*Reservation, error) {
+// Scope: `desk:write` or `hotel:manage`.
+func (group *ReservationsAPI) NoShow(ctx context.Context, reservationID string, options ...Option) (*Reservation, error) {
 	return send[Reservation](ctx, group.client, call{
 		method: http.MethodPost,
 		path:   expand("/v1/reservations/{reservation_id}/no-show", reservationID),
+		keyed:  true,
 	}, options)
 }
 
 // ReverseFolioLine: Reverse a line of a folio.
 //
-// Appends the opposite of a line that staff has posted; other lines get 409 `not-reversible`. Repeating it
-// changes nothing.
+// Appends the opposite of a line that staff or a till has posted, and returns the new line; other lines get 409
+// `not-reversible`. Without `desk:write`, only your own lines can be reversed. Repeating it changes nothing.
+// `If-Match` and `ETag` have the version of the reservation.
 //
-// Scope: `hotel:manage`.
-func (group *Reservations) ReverseFolioLine(ctx context.Context, reservationID string, lineNumber int64, options ...Option) (*Folio, error) {
-	return send[Folio](ctx, group.client, call{
+// Scope: `folio:write` or `desk:write` or `refunds:write` or `hotel:manage`.
+func (group *ReservationsAPI) ReverseFolioLine(ctx context.Context, reservationID string, lineNumber int64, options ...Option) (*FolioLine, error) {
+	return send[FolioLine](ctx, group.client, call{
 		method: http.MethodPost,
 		path:   expand("/v1/reservations/{reservation_id}/folio/lines/{line_number}/reverse", reservationID, lineNumber),
+		keyed:  true,
 	}, options)
 }
 
@@ -2389,8 +4401,8 @@ func (group *Reservations) ReverseFolioLine(ctx context.Context, reservationID s
 // Once for each stay, from the check-out on. The review is published after an operator's decision. Repeating the
 // same request changes nothing; another review is refused with 409.
 //
-// Scope: `reservations:write`.
-func (group *Reservations) ReviewStay(ctx context.Context, reservationID string, body *ReviewCreate, options ...Option) error {
+// Scope: `reservations:write` or `desk:write` or `hotel:manage`.
+func (group *ReservationsAPI) ReviewStay(ctx context.Context, reservationID string, body *ReviewCreate, options ...Option) error {
 	return sendForNothing(ctx, group.client, call{
 		method: http.MethodPut,
 		path:   expand("/v1/reservations/{reservation_id}/review", reservationID),
@@ -2403,8 +4415,8 @@ func (group *Reservations) ReviewStay(ctx context.Context, reservationID string,
 // Links and QR codes from all earlier mails and documents stop working. The next mail to the guest contains a
 // new link. For the owner and staff.
 //
-// Scope: `reservations:write`.
-func (group *Reservations) RevokeLinks(ctx context.Context, reservationID string, options ...Option) error {
+// Scope: `reservations:write` or `desk:write` or `hotel:manage`.
+func (group *ReservationsAPI) RevokeLinks(ctx context.Context, reservationID string, options ...Option) error {
 	return sendForNothing(ctx, group.client, call{
 		method: http.MethodDelete,
 		path:   expand("/v1/reservations/{reservation_id}/links", reservationID),
@@ -2416,8 +4428,8 @@ func (group *Reservations) RevokeLinks(ctx context.Context, reservationID string
 // Links and QR codes from earlier mails and documents stop working. The response does not contain the link. For
 // the owner and staff, once the reservation was confirmed; at most once a minute.
 //
-// Scope: `reservations:write`.
-func (group *Reservations) SendLink(ctx context.Context, reservationID string, options ...Option) (*Reservation, error) {
+// Scope: `reservations:write` or `desk:write` or `hotel:manage`.
+func (group *ReservationsAPI) SendLink(ctx context.Context, reservationID string, options ...Option) (*Reservation, error) {
 	return send[Reservation](ctx, group.client, call{
 		method: http.MethodPost,
 		path:   expand("/v1/reservations/{reservation_id}/links", reservationID),
@@ -2430,8 +4442,8 @@ func (group *Reservations) SendLink(ctx context.Context, reservationID string, o
 // At most once a minute. Until it is paid, the reservation has a `payment.request`. 409 `not-payable` if nothing
 // is due or a payment is open.
 //
-// Scope: `hotel:manage`.
-func (group *Reservations) SendPaymentLink(ctx context.Context, reservationID string, body *PaymentLinkCreate, options ...Option) (*Reservation, error) {
+// Scope: `billing:write` or `hotel:manage`.
+func (group *ReservationsAPI) SendPaymentLink(ctx context.Context, reservationID string, body *PaymentLinkCreate, options ...Option) (*Reservation, error) {
 	return send[Reservation](ctx, group.client, call{
 		method: http.MethodPost,
 		path:   expand("/v1/reservations/{reservation_id}/payment-link", reservationID),
@@ -2444,8 +4456,8 @@ func (group *Reservations) SendPaymentLink(ctx context.Context, reservationID st
 //
 // Replaces the earlier one. Possible from the confirmation until check-out.
 //
-// Scope: `reservations:write`.
-func (group *Reservations) SetRegistration(ctx context.Context, reservationID string, body *RegistrationForm, options ...Option) (*RegistrationForm, error) {
+// Scope: `reservations:write` or `desk:write` or `hotel:manage`.
+func (group *ReservationsAPI) SetRegistration(ctx context.Context, reservationID string, body *RegistrationForm, options ...Option) (*RegistrationForm, error) {
 	return send[RegistrationForm](ctx, group.client, call{
 		method: http.MethodPut,
 		path:   expand("/v1/reservations/{reservation_id}/registration", reservationID),
@@ -2458,8 +4470,8 @@ func (group *Reservations) SetRegistration(ctx context.Context, reservationID st
 // Allowed until the hotel's day ends (`day_end_time`). The reservation is confirmed again. Repeating it changes
 // nothing.
 //
-// Scope: `hotel:manage`.
-func (group *Reservations) UndoCheckIn(ctx context.Context, reservationID string, options ...Option) (*Reservation, error) {
+// Scope: `desk:write` or `hotel:manage`.
+func (group *ReservationsAPI) UndoCheckIn(ctx context.Context, reservationID string, options ...Option) (*Reservation, error) {
 	return send[Reservation](ctx, group.client, call{
 		method: http.MethodDelete,
 		path:   expand("/v1/reservations/{reservation_id}/check-in", reservationID),
@@ -2472,8 +4484,8 @@ func (group *Reservations) UndoCheckIn(ctx context.Context, reservationID string
 // departure released are taken again if they are free; otherwise 409 `sold-out` with the `night`, and nothing
 // changes.
 //
-// Scope: `hotel:manage`.
-func (group *Reservations) UndoCheckOut(ctx context.Context, reservationID string, options ...Option) (*Reservation, error) {
+// Scope: `desk:write` or `hotel:manage`.
+func (group *ReservationsAPI) UndoCheckOut(ctx context.Context, reservationID string, options ...Option) (*Reservation, error) {
 	return send[Reservation](ctx, group.client, call{
 		method: http.MethodDelete,
 		path:   expand("/v1/reservations/{reservation_id}/check-out", reservationID),
@@ -2486,8 +4498,8 @@ func (group *Reservations) UndoCheckOut(ctx context.Context, reservationID strin
 // or refunded. Its nights are taken again if they are free; otherwise 409 `sold-out` with the `night`, and
 // nothing changes.
 //
-// Scope: `hotel:manage`.
-func (group *Reservations) UndoNoShow(ctx context.Context, reservationID string, options ...Option) (*Reservation, error) {
+// Scope: `desk:write` or `hotel:manage`.
+func (group *ReservationsAPI) UndoNoShow(ctx context.Context, reservationID string, options ...Option) (*Reservation, error) {
 	return send[Reservation](ctx, group.client, call{
 		method: http.MethodDelete,
 		path:   expand("/v1/reservations/{reservation_id}/no-show", reservationID),
@@ -2498,8 +4510,8 @@ func (group *Reservations) UndoNoShow(ctx context.Context, reservationID string,
 //
 // Before check-in. The stay gets its room automatically again, and an upgrade ends.
 //
-// Scope: `hotel:manage`.
-func (group *Reservations) UnlockRoom(ctx context.Context, reservationID string, stayID string, options ...Option) (*Reservation, error) {
+// Scope: `desk:write` or `hotel:manage`.
+func (group *ReservationsAPI) UnlockRoom(ctx context.Context, reservationID string, stayID string, options ...Option) (*Reservation, error) {
 	return send[Reservation](ctx, group.client, call{
 		method: http.MethodDelete,
 		path:   expand("/v1/reservations/{reservation_id}/stays/{stay_id}/room", reservationID, stayID),
@@ -2510,8 +4522,8 @@ func (group *Reservations) UnlockRoom(ctx context.Context, reservationID string,
 //
 // A new mail address gets a new secret link by mail, and the link that the old mailbox has stops working.
 //
-// Scope: `reservations:write`.
-func (group *Reservations) Update(ctx context.Context, reservationID string, body *ReservationUpdate, options ...Option) (*Reservation, error) {
+// Scope: `reservations:write` or `desk:write` or `hotel:manage`.
+func (group *ReservationsAPI) Update(ctx context.Context, reservationID string, body *ReservationUpdate, options ...Option) (*Reservation, error) {
 	return send[Reservation](ctx, group.client, call{
 		method: http.MethodPatch,
 		path:   expand("/v1/reservations/{reservation_id}", reservationID),
@@ -2524,11 +4536,12 @@ func (group *Reservations) Update(ctx context.Context, reservationID string, bod
 // The folio gets a negative fee for the part of cancellation and no-show fees that is not paid. Repeating it
 // changes nothing.
 //
-// Scope: `hotel:manage`.
-func (group *Reservations) WaiveFees(ctx context.Context, reservationID string, options ...Option) (*Reservation, error) {
+// Scope: `refunds:write` or `hotel:manage`.
+func (group *ReservationsAPI) WaiveFees(ctx context.Context, reservationID string, options ...Option) (*Reservation, error) {
 	return send[Reservation](ctx, group.client, call{
 		method: http.MethodPost,
 		path:   expand("/v1/reservations/{reservation_id}/waive-fees", reservationID),
+		keyed:  true,
 	}, options)
 }
 
@@ -2537,23 +4550,23 @@ func (group *Reservations) WaiveFees(ctx context.Context, reservationID string, 
 // The rooms of the new stay are released, and the reservation stays as it was. Does nothing if no change waits
 // for a payment.
 //
-// Scope: `reservations:write`.
-func (group *Reservations) WithdrawChange(ctx context.Context, reservationID string, options ...Option) (*Reservation, error) {
+// Scope: `reservations:write` or `desk:write` or `hotel:manage`.
+func (group *ReservationsAPI) WithdrawChange(ctx context.Context, reservationID string, options ...Option) (*Reservation, error) {
 	return send[Reservation](ctx, group.client, call{
 		method: http.MethodDelete,
 		path:   expand("/v1/reservations/{reservation_id}/change", reservationID),
 	}, options)
 }
 
-// Reviews has the operations of this group.
-type Reviews struct{ client *Client }
+// ReviewsAPI has the operations of this group.
+type ReviewsAPI struct{ client *Client }
 
 // Answer: Answer a review.
 //
 // The answer of the hotel is shown below the review, and replaces an earlier one. For staff of the hotel.
 //
-// Scope: `hotel:manage`.
-func (group *Reviews) Answer(ctx context.Context, reviewID string, body *ReviewAnswerUpdate, options ...Option) (*Review, error) {
+// Scope: `hotel:write` or `cluster:manage` or `hotel:manage`.
+func (group *ReviewsAPI) Answer(ctx context.Context, reviewID string, body *ReviewAnswerUpdate, options ...Option) (*Review, error) {
 	return send[Review](ctx, group.client, call{
 		method: http.MethodPut,
 		path:   expand("/v1/reviews/{review_id}/answer", reviewID),
@@ -2582,8 +4595,8 @@ func (params *ListPendingReviewsParams) query() url.Values {
 //
 // The oldest first. For operators and staff of all hotels.
 //
-// Scope: `hotel:manage`.
-func (group *Reviews) ListPending(ctx context.Context, params *ListPendingReviewsParams, options ...Option) (*ReviewPage, error) {
+// Scope: `hotel:read` or `cluster:manage` or `hotel:write` or `exports:read` or `hotel:manage`.
+func (group *ReviewsAPI) ListPending(ctx context.Context, params *ListPendingReviewsParams, options ...Option) (*ReviewPage, error) {
 	return send[ReviewPage](ctx, group.client, call{
 		method: http.MethodGet,
 		path:   expand("/v1/reviews/pending"),
@@ -2592,20 +4605,20 @@ func (group *Reviews) ListPending(ctx context.Context, params *ListPendingReview
 }
 
 // ListPendingAll returns what ListPending returns, from all pages. Pages are read when they are needed.
-func (group *Reviews) ListPendingAll(ctx context.Context, params *ListPendingReviewsParams, options ...Option) *Iterator[Review] {
-	var page ListPendingReviewsParams
+func (group *ReviewsAPI) ListPendingAll(ctx context.Context, params *ListPendingReviewsParams, options ...Option) *Iterator[Review] {
+	var next ListPendingReviewsParams
 	if params != nil {
-		page = *params
+		next = *params
 	}
-	return &Iterator[Review]{next: func(cursor string) ([]Review, *string, error) {
+	return &Iterator[Review]{next: func(cursor string) (*page[Review], error) {
 		if cursor != "" {
-			page.Cursor = cursor
+			next.Cursor = cursor
 		}
-		result, err := group.ListPending(ctx, &page, options...)
+		result, err := group.ListPending(ctx, &next, options...)
 		if err != nil {
-			return nil, nil, err
+			return nil, err
 		}
-		return result.Items, result.NextCursor, nil
+		return &page[Review]{items: result.Items, cursor: result.NextCursor, unreachable: result.Unreachable}, nil
 	}}
 }
 
@@ -2613,11 +4626,12 @@ func (group *Reviews) ListPendingAll(ctx context.Context, params *ListPendingRev
 //
 // It counts for the rating of the hotel from then on. For operators and staff of all hotels.
 //
-// Scope: `hotel:manage`.
-func (group *Reviews) Publish(ctx context.Context, reviewID string, options ...Option) (*Review, error) {
+// Scope: `hotel:write` or `cluster:manage` or `hotel:manage`.
+func (group *ReviewsAPI) Publish(ctx context.Context, reviewID string, options ...Option) (*Review, error) {
 	return send[Review](ctx, group.client, call{
 		method: http.MethodPost,
 		path:   expand("/v1/reviews/{review_id}/publish", reviewID),
+		keyed:  true,
 	}, options)
 }
 
@@ -2625,12 +4639,13 @@ func (group *Reviews) Publish(ctx context.Context, reviewID string, options ...O
 //
 // It is not shown, also if it was published before. For operators and staff of all hotels.
 //
-// Scope: `hotel:manage`.
-func (group *Reviews) Reject(ctx context.Context, reviewID string, body *ReviewReject, options ...Option) (*Review, error) {
+// Scope: `hotel:write` or `cluster:manage` or `hotel:manage`.
+func (group *ReviewsAPI) Reject(ctx context.Context, reviewID string, body *ReviewReject, options ...Option) (*Review, error) {
 	return send[Review](ctx, group.client, call{
 		method: http.MethodPost,
 		path:   expand("/v1/reviews/{review_id}/reject", reviewID),
 		body:   optional(body),
+		keyed:  true,
 	}, options)
 }
 
@@ -2638,23 +4653,85 @@ func (group *Reviews) Reject(ctx context.Context, reviewID string, body *ReviewR
 //
 // The review stays on the hotel's page.
 //
-// Scope: `hotel:manage`.
-func (group *Reviews) RemoveAnswer(ctx context.Context, reviewID string, options ...Option) (*Review, error) {
+// Scope: `hotel:write` or `cluster:manage` or `hotel:manage`.
+func (group *ReviewsAPI) RemoveAnswer(ctx context.Context, reviewID string, options ...Option) (*Review, error) {
 	return send[Review](ctx, group.client, call{
 		method: http.MethodDelete,
 		path:   expand("/v1/reviews/{review_id}/answer", reviewID),
 	}, options)
 }
 
-// Sessions has the operations of this group.
-type Sessions struct{ client *Client }
+// SecurityLogAPI has the operations of this group.
+type SecurityLogAPI struct{ client *Client }
+
+// ListSecurityEntriesParams are the parameters of SecurityLog.List.
+type ListSecurityEntriesParams struct {
+	// Only entries of this kind
+	Kind string
+	// Only actions of this user, OAuth client or service
+	Actor string
+	// Only entries about this account
+	UserID string
+	// The maximum number of items of the page.
+	Limit int32
+	// The `next_cursor` of the previous page. Valid for the same filters and order only.
+	Cursor string
+}
+
+func (params *ListSecurityEntriesParams) query() url.Values {
+	query := url.Values{}
+	if params != nil {
+		set(query, "kind", params.Kind)
+		set(query, "actor", params.Actor)
+		set(query, "user_id", params.UserID)
+		set(query, "limit", params.Limit)
+		set(query, "cursor", params.Cursor)
+	}
+	return query
+}
+
+// List: Get the security log.
+//
+// Sign-ins and their failures, changes of credentials, roles and clients, consents, exports, erasures, refunds
+// and charges of saved cards, newest first. Entries are kept for a year, and at most 100,000 of each kind. With
+// filters, a page may have few items, or none, and still have a next page.
+//
+// Scope: `cluster:manage`.
+func (group *SecurityLogAPI) List(ctx context.Context, params *ListSecurityEntriesParams, options ...Option) (*SecurityEntryPage, error) {
+	return send[SecurityEntryPage](ctx, group.client, call{
+		method: http.MethodGet,
+		path:   expand("/v1/security-log"),
+		query:  params.query(),
+	}, options)
+}
+
+// ListAll returns what List returns, from all pages. Pages are read when they are needed.
+func (group *SecurityLogAPI) ListAll(ctx context.Context, params *ListSecurityEntriesParams, options ...Option) *Iterator[SecurityEntry] {
+	var next ListSecurityEntriesParams
+	if params != nil {
+		next = *params
+	}
+	return &Iterator[SecurityEntry]{next: func(cursor string) (*page[SecurityEntry], error) {
+		if cursor != "" {
+			next.Cursor = cursor
+		}
+		result, err := group.List(ctx, &next, options...)
+		if err != nil {
+			return nil, err
+		}
+		return &page[SecurityEntry]{items: result.Items, cursor: result.NextCursor, unreachable: result.Unreachable}, nil
+	}}
+}
+
+// SessionsAPI has the operations of this group.
+type SessionsAPI struct{ client *Client }
 
 // End: Sign out of one session.
 //
 // Its tokens become invalid within seconds.
 //
 // Scope: `profile`.
-func (group *Sessions) End(ctx context.Context, sessionID string, options ...Option) error {
+func (group *SessionsAPI) End(ctx context.Context, sessionID string, options ...Option) error {
 	return sendForNothing(ctx, group.client, call{
 		method: http.MethodDelete,
 		path:   expand("/v1/sessions/{session_id}", sessionID),
@@ -2680,7 +4757,7 @@ func (params *EndSessionsParams) query() url.Values {
 // Ends all your sessions, also those of apps. Their tokens become invalid within seconds.
 //
 // Scope: `profile`.
-func (group *Sessions) EndAll(ctx context.Context, params *EndSessionsParams, options ...Option) error {
+func (group *SessionsAPI) EndAll(ctx context.Context, params *EndSessionsParams, options ...Option) error {
 	return sendForNothing(ctx, group.client, call{
 		method: http.MethodDelete,
 		path:   expand("/v1/sessions"),
@@ -2688,27 +4765,145 @@ func (group *Sessions) EndAll(ctx context.Context, params *EndSessionsParams, op
 	}, options)
 }
 
+// ListSessionsParams are the parameters of Sessions.List.
+type ListSessionsParams struct {
+	// The maximum number of items of the page. If omitted, the page has all items.
+	Limit int32
+	// The `next_cursor` of the previous page. Valid for the same filters and order only.
+	Cursor string
+}
+
+func (params *ListSessionsParams) query() url.Values {
+	query := url.Values{}
+	if params != nil {
+		set(query, "limit", params.Limit)
+		set(query, "cursor", params.Cursor)
+	}
+	return query
+}
+
 // List: List your sessions.
 //
-// Browsers that are signed in, and apps that have access. A user has at most 50.
+// Browsers that are signed in, and apps that have access, the latest first. A user has at most 50.
 //
 // Scope: `profile`.
-func (group *Sessions) List(ctx context.Context, options ...Option) (*SessionList, error) {
-	return send[SessionList](ctx, group.client, call{
+func (group *SessionsAPI) List(ctx context.Context, params *ListSessionsParams, options ...Option) (*SessionPage, error) {
+	return send[SessionPage](ctx, group.client, call{
 		method: http.MethodGet,
 		path:   expand("/v1/sessions"),
+		query:  params.query(),
 	}, options)
 }
 
-// Templates has the operations of this group.
-type Templates struct{ client *Client }
+// ListAll returns what List returns, from all pages. Pages are read when they are needed.
+func (group *SessionsAPI) ListAll(ctx context.Context, params *ListSessionsParams, options ...Option) *Iterator[Session] {
+	var next ListSessionsParams
+	if params != nil {
+		next = *params
+	}
+	return &Iterator[Session]{next: func(cursor string) (*page[Session], error) {
+		if cursor != "" {
+			next.Cursor = cursor
+		}
+		result, err := group.List(ctx, &next, options...)
+		if err != nil {
+			return nil, err
+		}
+		return &page[Session]{items: result.Items, cursor: result.NextCursor, unreachable: result.Unreachable}, nil
+	}}
+}
+
+// SigningKeysAPI has the operations of this group.
+type SigningKeysAPI struct{ client *Client }
+
+// ListSigningKeysParams are the parameters of SigningKeys.List.
+type ListSigningKeysParams struct {
+	// The maximum number of items of the page. If omitted, the page has all items.
+	Limit int32
+	// The `next_cursor` of the previous page. Valid for the same filters and order only.
+	Cursor string
+}
+
+func (params *ListSigningKeysParams) query() url.Values {
+	query := url.Values{}
+	if params != nil {
+		set(query, "limit", params.Limit)
+		set(query, "cursor", params.Cursor)
+	}
+	return query
+}
+
+// List: List signing keys.
+//
+// All keys whose tokens are accepted: those of access tokens first, oldest first. The keys themselves are at
+// `GET /oauth/keys`.
+//
+// Scope: `cluster:read` or `cluster:manage`.
+func (group *SigningKeysAPI) List(ctx context.Context, params *ListSigningKeysParams, options ...Option) (*SigningKeyPage, error) {
+	return send[SigningKeyPage](ctx, group.client, call{
+		method: http.MethodGet,
+		path:   expand("/v1/keys"),
+		query:  params.query(),
+	}, options)
+}
+
+// ListAll returns what List returns, from all pages. Pages are read when they are needed.
+func (group *SigningKeysAPI) ListAll(ctx context.Context, params *ListSigningKeysParams, options ...Option) *Iterator[SigningKey] {
+	var next ListSigningKeysParams
+	if params != nil {
+		next = *params
+	}
+	return &Iterator[SigningKey]{next: func(cursor string) (*page[SigningKey], error) {
+		if cursor != "" {
+			next.Cursor = cursor
+		}
+		result, err := group.List(ctx, &next, options...)
+		if err != nil {
+			return nil, err
+		}
+		return &page[SigningKey]{items: result.Items, cursor: result.NextCursor, unreachable: result.Unreachable}, nil
+	}}
+}
+
+// Rotate: Rotate signing keys.
+//
+// Generates a key for access tokens and one for ID tokens. They are announced at once and sign after a minute;
+// the keys before them are then retired, and tokens that these signed stay valid until they expire. Nobody is
+// signed out. While a key is announced, the request has no effect. Keys also rotate by themselves, every 30
+// days.
+//
+// Scope: `cluster:manage`.
+func (group *SigningKeysAPI) Rotate(ctx context.Context, options ...Option) (*SigningKeyPage, error) {
+	return send[SigningKeyPage](ctx, group.client, call{
+		method: http.MethodPost,
+		path:   expand("/v1/keys"),
+		keyed:  true,
+	}, options)
+}
+
+// Withdraw: Withdraw a signing key.
+//
+// For a key that may be known to others: tokens that it signed become invalid within seconds, and clients must
+// sign in again. The only active key cannot be withdrawn: rotate keys first, and wait until the new one is
+// active.
+//
+// Scope: `cluster:manage`.
+func (group *SigningKeysAPI) Withdraw(ctx context.Context, keyID string, options ...Option) error {
+	return sendForNothing(ctx, group.client, call{
+		method: http.MethodDelete,
+		path:   expand("/v1/keys/{key_id}", keyID),
+	}, options)
+}
+
+// TemplatesAPI has the operations of this group.
+type TemplatesAPI struct{ client *Client }
 
 // Delete: Delete a template.
 //
 // An overridden built-in template is restored. A built-in template itself cannot be deleted (409).
 //
 // Scope: `templates:manage`.
-func (group *Templates) Delete(ctx context.Context, name string, options ...Option) error {
+func (group *TemplatesAPI) Delete(ctx context.Context, name string, options ...Option) error {
 	return sendForNothing(ctx, group.client, call{
 		method: http.MethodDelete,
 		path:   expand("/v1/templates/{name}", name),
@@ -2720,7 +4915,7 @@ func (group *Templates) Delete(ctx context.Context, name string, options ...Opti
 // With its source. For a built-in template that was not overridden, that of this version of the server.
 //
 // Scope: `templates:manage`.
-func (group *Templates) Get(ctx context.Context, name string, options ...Option) (*Template, error) {
+func (group *TemplatesAPI) Get(ctx context.Context, name string, options ...Option) (*Template, error) {
 	return send[Template](ctx, group.client, call{
 		method: http.MethodGet,
 		path:   expand("/v1/templates/{name}", name),
@@ -2752,7 +4947,7 @@ func (params *ListTemplatesParams) query() url.Values {
 // Sorted by name, including built-in templates.
 //
 // Scope: `templates:manage`.
-func (group *Templates) List(ctx context.Context, params *ListTemplatesParams, options ...Option) (*TemplateSummaryPage, error) {
+func (group *TemplatesAPI) List(ctx context.Context, params *ListTemplatesParams, options ...Option) (*TemplateSummaryPage, error) {
 	return send[TemplateSummaryPage](ctx, group.client, call{
 		method: http.MethodGet,
 		path:   expand("/v1/templates"),
@@ -2761,20 +4956,20 @@ func (group *Templates) List(ctx context.Context, params *ListTemplatesParams, o
 }
 
 // ListAll returns what List returns, from all pages. Pages are read when they are needed.
-func (group *Templates) ListAll(ctx context.Context, params *ListTemplatesParams, options ...Option) *Iterator[TemplateSummary] {
-	var page ListTemplatesParams
+func (group *TemplatesAPI) ListAll(ctx context.Context, params *ListTemplatesParams, options ...Option) *Iterator[TemplateSummary] {
+	var next ListTemplatesParams
 	if params != nil {
-		page = *params
+		next = *params
 	}
-	return &Iterator[TemplateSummary]{next: func(cursor string) ([]TemplateSummary, *string, error) {
+	return &Iterator[TemplateSummary]{next: func(cursor string) (*page[TemplateSummary], error) {
 		if cursor != "" {
-			page.Cursor = cursor
+			next.Cursor = cursor
 		}
-		result, err := group.List(ctx, &page, options...)
+		result, err := group.List(ctx, &next, options...)
 		if err != nil {
-			return nil, nil, err
+			return nil, err
 		}
-		return result.Items, result.NextCursor, nil
+		return &page[TemplateSummary]{items: result.Items, cursor: result.NextCursor, unreachable: result.Unreachable}, nil
 	}}
 }
 
@@ -2785,7 +4980,7 @@ func (group *Templates) ListAll(ctx context.Context, params *ListTemplatesParams
 // a booking, that document is made with the built-in template, and the server logs a warning.
 //
 // Scope: `templates:manage`.
-func (group *Templates) Put(ctx context.Context, name string, body *TemplateCreate, options ...Option) (*Template, error) {
+func (group *TemplatesAPI) Put(ctx context.Context, name string, body *TemplateCreate, options ...Option) (*Template, error) {
 	return send[Template](ctx, group.client, call{
 		method: http.MethodPut,
 		path:   expand("/v1/templates/{name}", name),
@@ -2793,19 +4988,19 @@ func (group *Templates) Put(ctx context.Context, name string, body *TemplateCrea
 	}, options)
 }
 
-// TestClocks has the operations of this group.
-type TestClocks struct{ client *Client }
+// TestClocksAPI has the operations of this group.
+type TestClocksAPI struct{ client *Client }
 
 // Advance: Advance a test clock.
 //
 // Everything due by then happens in order, each at its time: holds expire, and refunds of no-shows are sent. The
 // response follows when this is done.
 //
-// Scope: `hotel:manage`.
-func (group *TestClocks) Advance(ctx context.Context, propertyID string, body *TestClockAdvance, options ...Option) (*TestClock, error) {
+// Scope: `hotel:write` or `hotel:manage`.
+func (group *TestClocksAPI) Advance(ctx context.Context, hotelID string, body *TestClockAdvance, options ...Option) (*TestClock, error) {
 	return send[TestClock](ctx, group.client, call{
 		method: http.MethodPost,
-		path:   expand("/v1/test-clocks/{property_id}/advance", propertyID),
+		path:   expand("/v1/test-clocks/{hotel_id}/advance", hotelID),
 		body:   optional(body),
 		keyed:  true,
 	}, options)
@@ -2817,8 +5012,8 @@ func (group *TestClocks) Advance(ctx context.Context, propertyID string, body *T
 // desk, mails and events follow it; other properties, payments and tokens do not. 409 `sandbox-only` unless the
 // bank is the sandbox bank, `test-clock-exists` if the property has one.
 //
-// Scope: `hotel:manage`.
-func (group *TestClocks) Create(ctx context.Context, body *TestClockCreate, options ...Option) (*TestClock, error) {
+// Scope: `hotel:write` or `hotel:manage`.
+func (group *TestClocksAPI) Create(ctx context.Context, body *TestClockCreate, options ...Option) (*TestClock, error) {
 	return send[TestClock](ctx, group.client, call{
 		method: http.MethodPost,
 		path:   expand("/v1/test-clocks"),
@@ -2832,11 +5027,11 @@ func (group *TestClocks) Create(ctx context.Context, body *TestClockCreate, opti
 // The property is back at the server's time. Its open holds expire, and refunds that are due later are sent now.
 // Other reservations stay, with times that may be in the future.
 //
-// Scope: `hotel:manage`.
-func (group *TestClocks) Delete(ctx context.Context, propertyID string, options ...Option) error {
+// Scope: `hotel:write` or `hotel:manage`.
+func (group *TestClocksAPI) Delete(ctx context.Context, hotelID string, options ...Option) error {
 	return sendForNothing(ctx, group.client, call{
 		method: http.MethodDelete,
-		path:   expand("/v1/test-clocks/{property_id}", propertyID),
+		path:   expand("/v1/test-clocks/{hotel_id}", hotelID),
 	}, options)
 }
 
@@ -2844,11 +5039,11 @@ func (group *TestClocks) Delete(ctx context.Context, propertyID string, options 
 //
 // Returns the present time at the property.
 //
-// Scope: `hotel:manage`.
-func (group *TestClocks) Get(ctx context.Context, propertyID string, options ...Option) (*TestClock, error) {
+// Scope: `hotel:read` or `hotel:write` or `exports:read` or `hotel:manage`.
+func (group *TestClocksAPI) Get(ctx context.Context, hotelID string, options ...Option) (*TestClock, error) {
 	return send[TestClock](ctx, group.client, call{
 		method: http.MethodGet,
-		path:   expand("/v1/test-clocks/{property_id}", propertyID),
+		path:   expand("/v1/test-clocks/{hotel_id}", hotelID),
 	}, options)
 }
 
@@ -2873,8 +5068,8 @@ func (params *ListTestClocksParams) query() url.Values {
 //
 // Sorted by the property's id.
 //
-// Scope: `hotel:manage`.
-func (group *TestClocks) List(ctx context.Context, params *ListTestClocksParams, options ...Option) (*TestClockPage, error) {
+// Scope: `hotel:read` or `hotel:write` or `exports:read` or `hotel:manage`.
+func (group *TestClocksAPI) List(ctx context.Context, params *ListTestClocksParams, options ...Option) (*TestClockPage, error) {
 	return send[TestClockPage](ctx, group.client, call{
 		method: http.MethodGet,
 		path:   expand("/v1/test-clocks"),
@@ -2883,25 +5078,25 @@ func (group *TestClocks) List(ctx context.Context, params *ListTestClocksParams,
 }
 
 // ListAll returns what List returns, from all pages. Pages are read when they are needed.
-func (group *TestClocks) ListAll(ctx context.Context, params *ListTestClocksParams, options ...Option) *Iterator[TestClock] {
-	var page ListTestClocksParams
+func (group *TestClocksAPI) ListAll(ctx context.Context, params *ListTestClocksParams, options ...Option) *Iterator[TestClock] {
+	var next ListTestClocksParams
 	if params != nil {
-		page = *params
+		next = *params
 	}
-	return &Iterator[TestClock]{next: func(cursor string) ([]TestClock, *string, error) {
+	return &Iterator[TestClock]{next: func(cursor string) (*page[TestClock], error) {
 		if cursor != "" {
-			page.Cursor = cursor
+			next.Cursor = cursor
 		}
-		result, err := group.List(ctx, &page, options...)
+		result, err := group.List(ctx, &next, options...)
 		if err != nil {
-			return nil, nil, err
+			return nil, err
 		}
-		return result.Items, result.NextCursor, nil
+		return &page[TestClock]{items: result.Items, cursor: result.NextCursor, unreachable: result.Unreachable}, nil
 	}}
 }
 
-// Users has the operations of this group.
-type Users struct{ client *Client }
+// UsersAPI has the operations of this group.
+type UsersAPI struct{ client *Client }
 
 // AcceptInvitations: Accept invitations.
 //
@@ -2909,10 +5104,11 @@ type Users struct{ client *Client }
 // access tokens have the new role.
 //
 // Scope: `profile`.
-func (group *Users) AcceptInvitations(ctx context.Context, options ...Option) error {
+func (group *UsersAPI) AcceptInvitations(ctx context.Context, options ...Option) error {
 	return sendForNothing(ctx, group.client, call{
 		method: http.MethodPost,
 		path:   expand("/v1/users/me/invitations/accept"),
+		keyed:  true,
 	}, options)
 }
 
@@ -2923,7 +5119,7 @@ func (group *Users) AcceptInvitations(ctx context.Context, options ...Option) er
 // `erasePersonalData` anonymises them.
 //
 // Scope: `profile`.
-func (group *Users) CloseMe(ctx context.Context, body *UserClose, options ...Option) error {
+func (group *UsersAPI) CloseMe(ctx context.Context, body *UserClose, options ...Option) error {
 	return sendForNothing(ctx, group.client, call{
 		method: http.MethodDelete,
 		path:   expand("/v1/users/me"),
@@ -2934,11 +5130,12 @@ func (group *Users) CloseMe(ctx context.Context, body *UserClose, options ...Opt
 // ConfirmPasswordReset: Set a new password.
 //
 // Requires the token of a link from a mail. It works once.
-func (group *Users) ConfirmPasswordReset(ctx context.Context, body *PasswordResetConfirm, options ...Option) error {
+func (group *UsersAPI) ConfirmPasswordReset(ctx context.Context, body *PasswordResetConfirm, options ...Option) error {
 	return sendForNothing(ctx, group.client, call{
 		method: http.MethodPost,
 		path:   expand("/v1/users/password-reset/confirm"),
 		body:   optional(body),
+		keyed:  true,
 	}, options)
 }
 
@@ -2949,10 +5146,22 @@ func (group *Users) ConfirmPasswordReset(ctx context.Context, body *PasswordRese
 // `payments:read` as well, and a recent sign-in.
 //
 // Scope: `profile`.
-func (group *Users) ExportMe(ctx context.Context, options ...Option) (*PrivacyExport, error) {
+func (group *UsersAPI) ExportMe(ctx context.Context, options ...Option) (*PrivacyExport, error) {
 	return send[PrivacyExport](ctx, group.client, call{
 		method: http.MethodGet,
 		path:   expand("/v1/users/me/export"),
+	}, options)
+}
+
+// Get: Get an account.
+//
+// For operators, who find its id in the security log. A closed account is not found.
+//
+// Scope: `cluster:read` or `cluster:manage`.
+func (group *UsersAPI) Get(ctx context.Context, userID string, options ...Option) (*User, error) {
+	return send[User](ctx, group.client, call{
+		method: http.MethodGet,
+		path:   expand("/v1/users/{user_id}", userID),
 	}, options)
 }
 
@@ -2961,33 +5170,86 @@ func (group *Users) ExportMe(ctx context.Context, options ...Option) (*PrivacyEx
 // The account of the user who has signed in. Clients that act for themselves have none (403 `not-a-user`).
 //
 // Scope: `profile`.
-func (group *Users) GetMe(ctx context.Context, options ...Option) (*User, error) {
+func (group *UsersAPI) GetMe(ctx context.Context, options ...Option) (*User, error) {
 	return send[User](ctx, group.client, call{
 		method: http.MethodGet,
 		path:   expand("/v1/users/me"),
 	}, options)
 }
 
+// ListUsersParams are the parameters of Users.List.
+type ListUsersParams struct {
+	// Only if changed at or after this instant. A page may then have few items, or none, and still have a next page.
+	UpdatedSince time.Time
+	// The maximum number of items of the page.
+	Limit int32
+	// The `next_cursor` of the previous page. Valid for the same filters and order only.
+	Cursor string
+}
+
+func (params *ListUsersParams) query() url.Values {
+	query := url.Values{}
+	if params != nil {
+		set(query, "updated_since", params.UpdatedSince)
+		set(query, "limit", params.Limit)
+		set(query, "cursor", params.Cursor)
+	}
+	return query
+}
+
+// List: List accounts.
+//
+// Sorted by email address. The first page needs a recent sign-in, and is in the security log.
+//
+// Scope: `cluster:read` or `cluster:manage`.
+func (group *UsersAPI) List(ctx context.Context, params *ListUsersParams, options ...Option) (*UserPage, error) {
+	return send[UserPage](ctx, group.client, call{
+		method: http.MethodGet,
+		path:   expand("/v1/users"),
+		query:  params.query(),
+	}, options)
+}
+
+// ListAll returns what List returns, from all pages. Pages are read when they are needed.
+func (group *UsersAPI) ListAll(ctx context.Context, params *ListUsersParams, options ...Option) *Iterator[User] {
+	var next ListUsersParams
+	if params != nil {
+		next = *params
+	}
+	return &Iterator[User]{next: func(cursor string) (*page[User], error) {
+		if cursor != "" {
+			next.Cursor = cursor
+		}
+		result, err := group.List(ctx, &next, options...)
+		if err != nil {
+			return nil, err
+		}
+		return &page[User]{items: result.Items, cursor: result.NextCursor, unreachable: result.Unreachable}, nil
+	}}
+}
+
 // Register: Create an account.
 //
 // The response does not reveal whether the address has an account. If it has one, its owner is notified by
 // email.
-func (group *Users) Register(ctx context.Context, body *UserCreate, options ...Option) (*Registration, error) {
+func (group *UsersAPI) Register(ctx context.Context, body *UserCreate, options ...Option) (*Registration, error) {
 	return send[Registration](ctx, group.client, call{
 		method: http.MethodPost,
 		path:   expand("/v1/users"),
 		body:   optional(body),
+		keyed:  true,
 	}, options)
 }
 
 // RequestPasswordReset: Request a password reset.
 //
 // The response does not reveal whether the address has an account.
-func (group *Users) RequestPasswordReset(ctx context.Context, body *PasswordResetCreate, options ...Option) error {
+func (group *UsersAPI) RequestPasswordReset(ctx context.Context, body *PasswordResetCreate, options ...Option) error {
 	return sendForNothing(ctx, group.client, call{
 		method: http.MethodPost,
 		path:   expand("/v1/users/password-reset"),
 		body:   optional(body),
+		keyed:  true,
 	}, options)
 }
 
@@ -2996,10 +5258,40 @@ func (group *Users) RequestPasswordReset(ctx context.Context, body *PasswordRese
 // Does nothing if the address is verified, or if a mail was sent recently.
 //
 // Scope: `profile`.
-func (group *Users) ResendVerification(ctx context.Context, options ...Option) error {
+func (group *UsersAPI) ResendVerification(ctx context.Context, options ...Option) error {
 	return sendForNothing(ctx, group.client, call{
 		method: http.MethodPost,
 		path:   expand("/v1/users/me/verification"),
+		keyed:  true,
+	}, options)
+}
+
+// ResetSecondFactor: Turn off two-step verification.
+//
+// For a user who has lost the authenticator app and the recovery codes. Make sure that it is the user who asks.
+// The owner of the account is notified by email.
+//
+// Scope: `cluster:manage`.
+func (group *UsersAPI) ResetSecondFactor(ctx context.Context, body *SecondFactorReset, options ...Option) error {
+	return sendForNothing(ctx, group.client, call{
+		method: http.MethodPost,
+		path:   expand("/v1/users/second-factor-reset"),
+		body:   optional(body),
+		keyed:  true,
+	}, options)
+}
+
+// SetRoles: Set roles.
+//
+// Replaces all roles of an account and notifies its owner by mail. The account's address must be verified,
+// unless all roles are taken away.
+//
+// Scope: `cluster:manage`.
+func (group *UsersAPI) SetRoles(ctx context.Context, body *UserRolesUpdate, options ...Option) (*User, error) {
+	return send[User](ctx, group.client, call{
+		method: http.MethodPut,
+		path:   expand("/v1/users/roles"),
+		body:   optional(body),
 	}, options)
 }
 
@@ -3010,7 +5302,7 @@ func (group *Users) ResendVerification(ctx context.Context, options ...Option) e
 // address.
 //
 // Scope: `profile`.
-func (group *Users) UpdateMe(ctx context.Context, body *UserUpdate, options ...Option) (*User, error) {
+func (group *UsersAPI) UpdateMe(ctx context.Context, body *UserUpdate, options ...Option) (*User, error) {
 	return send[User](ctx, group.client, call{
 		method: http.MethodPatch,
 		path:   expand("/v1/users/me"),
@@ -3021,16 +5313,17 @@ func (group *Users) UpdateMe(ctx context.Context, body *UserUpdate, options ...O
 // VerifyEmail: Verify an email address.
 //
 // Requires the token of a link from a mail. It works once.
-func (group *Users) VerifyEmail(ctx context.Context, body *EmailVerify, options ...Option) error {
+func (group *UsersAPI) VerifyEmail(ctx context.Context, body *EmailVerify, options ...Option) error {
 	return sendForNothing(ctx, group.client, call{
 		method: http.MethodPost,
 		path:   expand("/v1/users/verify-email"),
 		body:   optional(body),
+		keyed:  true,
 	}, options)
 }
 
-// WebhookEndpoints has the operations of this group.
-type WebhookEndpoints struct{ client *Client }
+// WebhookEndpointsAPI has the operations of this group.
+type WebhookEndpointsAPI struct{ client *Client }
 
 // Create: Create a webhook endpoint.
 //
@@ -3041,8 +5334,11 @@ type WebhookEndpoints struct{ client *Client }
 // wait. Events can come more than once: ignore ids that you have processed. For OAuth clients only, with a token
 // of their own.
 //
-// Scope: `reservations:read`.
-func (group *WebhookEndpoints) Create(ctx context.Context, body *WebhookEndpointCreate, options ...Option) (*WebhookEndpoint, error) {
+// Scope: `reservations:read` or `payments:read` or `invoices:read` or `hotel:read` or `rates:read` or
+// `rooms:read` or `profile` or `cluster:manage` or `hotel:write` or `rates:write` or `rooms:write` or
+// `desk:write` or `billing:write` or `refunds:write` or `books:read` or `channel:write` or `exports:read` or
+// `hotel:manage`.
+func (group *WebhookEndpointsAPI) Create(ctx context.Context, body *WebhookEndpointCreate, options ...Option) (*WebhookEndpoint, error) {
 	return send[WebhookEndpoint](ctx, group.client, call{
 		method: http.MethodPost,
 		path:   expand("/v1/webhook-endpoints"),
@@ -3055,8 +5351,11 @@ func (group *WebhookEndpoints) Create(ctx context.Context, body *WebhookEndpoint
 //
 // With its deliveries. The events stay in the feed.
 //
-// Scope: `reservations:read`.
-func (group *WebhookEndpoints) Delete(ctx context.Context, endpointID string, options ...Option) error {
+// Scope: `reservations:read` or `payments:read` or `invoices:read` or `hotel:read` or `rates:read` or
+// `rooms:read` or `profile` or `cluster:manage` or `hotel:write` or `rates:write` or `rooms:write` or
+// `desk:write` or `billing:write` or `refunds:write` or `books:read` or `channel:write` or `exports:read` or
+// `hotel:manage`.
+func (group *WebhookEndpointsAPI) Delete(ctx context.Context, endpointID string, options ...Option) error {
 	return sendForNothing(ctx, group.client, call{
 		method: http.MethodDelete,
 		path:   expand("/v1/webhook-endpoints/{endpoint_id}", endpointID),
@@ -3067,8 +5366,11 @@ func (group *WebhookEndpoints) Delete(ctx context.Context, endpointID string, op
 //
 // Without its secret, which is only in the responses that create or rotate it.
 //
-// Scope: `reservations:read`.
-func (group *WebhookEndpoints) Get(ctx context.Context, endpointID string, options ...Option) (*WebhookEndpoint, error) {
+// Scope: `reservations:read` or `payments:read` or `invoices:read` or `hotel:read` or `rates:read` or
+// `rooms:read` or `profile` or `cluster:manage` or `hotel:write` or `rates:write` or `rooms:write` or
+// `desk:write` or `billing:write` or `refunds:write` or `books:read` or `channel:write` or `exports:read` or
+// `hotel:manage`.
+func (group *WebhookEndpointsAPI) Get(ctx context.Context, endpointID string, options ...Option) (*WebhookEndpoint, error) {
 	return send[WebhookEndpoint](ctx, group.client, call{
 		method: http.MethodGet,
 		path:   expand("/v1/webhook-endpoints/{endpoint_id}", endpointID),
@@ -3096,8 +5398,11 @@ func (params *ListWebhookEndpointsParams) query() url.Values {
 //
 // Your own, oldest first.
 //
-// Scope: `reservations:read`.
-func (group *WebhookEndpoints) List(ctx context.Context, params *ListWebhookEndpointsParams, options ...Option) (*WebhookEndpointPage, error) {
+// Scope: `reservations:read` or `payments:read` or `invoices:read` or `hotel:read` or `rates:read` or
+// `rooms:read` or `profile` or `cluster:manage` or `hotel:write` or `rates:write` or `rooms:write` or
+// `desk:write` or `billing:write` or `refunds:write` or `books:read` or `channel:write` or `exports:read` or
+// `hotel:manage`.
+func (group *WebhookEndpointsAPI) List(ctx context.Context, params *ListWebhookEndpointsParams, options ...Option) (*WebhookEndpointPage, error) {
 	return send[WebhookEndpointPage](ctx, group.client, call{
 		method: http.MethodGet,
 		path:   expand("/v1/webhook-endpoints"),
@@ -3106,20 +5411,20 @@ func (group *WebhookEndpoints) List(ctx context.Context, params *ListWebhookEndp
 }
 
 // ListAll returns what List returns, from all pages. Pages are read when they are needed.
-func (group *WebhookEndpoints) ListAll(ctx context.Context, params *ListWebhookEndpointsParams, options ...Option) *Iterator[WebhookEndpoint] {
-	var page ListWebhookEndpointsParams
+func (group *WebhookEndpointsAPI) ListAll(ctx context.Context, params *ListWebhookEndpointsParams, options ...Option) *Iterator[WebhookEndpoint] {
+	var next ListWebhookEndpointsParams
 	if params != nil {
-		page = *params
+		next = *params
 	}
-	return &Iterator[WebhookEndpoint]{next: func(cursor string) ([]WebhookEndpoint, *string, error) {
+	return &Iterator[WebhookEndpoint]{next: func(cursor string) (*page[WebhookEndpoint], error) {
 		if cursor != "" {
-			page.Cursor = cursor
+			next.Cursor = cursor
 		}
-		result, err := group.List(ctx, &page, options...)
+		result, err := group.List(ctx, &next, options...)
 		if err != nil {
-			return nil, nil, err
+			return nil, err
 		}
-		return result.Items, result.NextCursor, nil
+		return &page[WebhookEndpoint]{items: result.Items, cursor: result.NextCursor, unreachable: result.Unreachable}, nil
 	}}
 }
 
@@ -3147,8 +5452,11 @@ func (params *ListWebhookDeliveriesParams) query() url.Values {
 //
 // Those of the newest events first, with their attempts, for 30 days.
 //
-// Scope: `reservations:read`.
-func (group *WebhookEndpoints) ListDeliveries(ctx context.Context, endpointID string, params *ListWebhookDeliveriesParams, options ...Option) (*WebhookDeliveryPage, error) {
+// Scope: `reservations:read` or `payments:read` or `invoices:read` or `hotel:read` or `rates:read` or
+// `rooms:read` or `profile` or `cluster:manage` or `hotel:write` or `rates:write` or `rooms:write` or
+// `desk:write` or `billing:write` or `refunds:write` or `books:read` or `channel:write` or `exports:read` or
+// `hotel:manage`.
+func (group *WebhookEndpointsAPI) ListDeliveries(ctx context.Context, endpointID string, params *ListWebhookDeliveriesParams, options ...Option) (*WebhookDeliveryPage, error) {
 	return send[WebhookDeliveryPage](ctx, group.client, call{
 		method: http.MethodGet,
 		path:   expand("/v1/webhook-endpoints/{endpoint_id}/deliveries", endpointID),
@@ -3157,20 +5465,20 @@ func (group *WebhookEndpoints) ListDeliveries(ctx context.Context, endpointID st
 }
 
 // ListDeliveriesAll returns what ListDeliveries returns, from all pages. Pages are read when they are needed.
-func (group *WebhookEndpoints) ListDeliveriesAll(ctx context.Context, endpointID string, params *ListWebhookDeliveriesParams, options ...Option) *Iterator[WebhookDelivery] {
-	var page ListWebhookDeliveriesParams
+func (group *WebhookEndpointsAPI) ListDeliveriesAll(ctx context.Context, endpointID string, params *ListWebhookDeliveriesParams, options ...Option) *Iterator[WebhookDelivery] {
+	var next ListWebhookDeliveriesParams
 	if params != nil {
-		page = *params
+		next = *params
 	}
-	return &Iterator[WebhookDelivery]{next: func(cursor string) ([]WebhookDelivery, *string, error) {
+	return &Iterator[WebhookDelivery]{next: func(cursor string) (*page[WebhookDelivery], error) {
 		if cursor != "" {
-			page.Cursor = cursor
+			next.Cursor = cursor
 		}
-		result, err := group.ListDeliveries(ctx, endpointID, &page, options...)
+		result, err := group.ListDeliveries(ctx, endpointID, &next, options...)
 		if err != nil {
-			return nil, nil, err
+			return nil, err
 		}
-		return result.Items, result.NextCursor, nil
+		return &page[WebhookDelivery]{items: result.Items, cursor: result.NextCursor, unreachable: result.Unreachable}, nil
 	}}
 }
 
@@ -3179,8 +5487,11 @@ func (group *WebhookEndpoints) ListDeliveriesAll(ctx context.Context, endpointID
 // For any event that you may see and that is in the feed, also if it was delivered before or the endpoint's
 // filter excludes it. The id of a delivery is that of its event.
 //
-// Scope: `reservations:read`.
-func (group *WebhookEndpoints) ReplayDelivery(ctx context.Context, endpointID string, eventID string, options ...Option) (*WebhookDelivery, error) {
+// Scope: `reservations:read` or `payments:read` or `invoices:read` or `hotel:read` or `rates:read` or
+// `rooms:read` or `profile` or `cluster:manage` or `hotel:write` or `rates:write` or `rooms:write` or
+// `desk:write` or `billing:write` or `refunds:write` or `books:read` or `channel:write` or `exports:read` or
+// `hotel:manage`.
+func (group *WebhookEndpointsAPI) ReplayDelivery(ctx context.Context, endpointID string, eventID string, options ...Option) (*WebhookDelivery, error) {
 	return send[WebhookDelivery](ctx, group.client, call{
 		method: http.MethodPost,
 		path:   expand("/v1/webhook-endpoints/{endpoint_id}/deliveries/{event_id}/replay", endpointID, eventID),
@@ -3193,8 +5504,11 @@ func (group *WebhookEndpoints) ReplayDelivery(ctx context.Context, endpointID st
 // The response contains the new secret. For a day, deliveries are signed with both secrets (two `v1` in the
 // header), so that you can change your installations one after another.
 //
-// Scope: `reservations:read`.
-func (group *WebhookEndpoints) RotateSecret(ctx context.Context, endpointID string, options ...Option) (*WebhookEndpoint, error) {
+// Scope: `reservations:read` or `payments:read` or `invoices:read` or `hotel:read` or `rates:read` or
+// `rooms:read` or `profile` or `cluster:manage` or `hotel:write` or `rates:write` or `rooms:write` or
+// `desk:write` or `billing:write` or `refunds:write` or `books:read` or `channel:write` or `exports:read` or
+// `hotel:manage`.
+func (group *WebhookEndpointsAPI) RotateSecret(ctx context.Context, endpointID string, options ...Option) (*WebhookEndpoint, error) {
 	return send[WebhookEndpoint](ctx, group.client, call{
 		method: http.MethodPost,
 		path:   expand("/v1/webhook-endpoints/{endpoint_id}/rotate-secret", endpointID),
@@ -3207,8 +5521,11 @@ func (group *WebhookEndpoints) RotateSecret(ctx context.Context, endpointID stri
 // Delivers an event of the type `webhook_endpoint.test`. The response has the delivery, whose attempts are in
 // `GET /v1/webhook-endpoints/{endpoint_id}/deliveries`.
 //
-// Scope: `reservations:read`.
-func (group *WebhookEndpoints) Test(ctx context.Context, endpointID string, options ...Option) (*WebhookDelivery, error) {
+// Scope: `reservations:read` or `payments:read` or `invoices:read` or `hotel:read` or `rates:read` or
+// `rooms:read` or `profile` or `cluster:manage` or `hotel:write` or `rates:write` or `rooms:write` or
+// `desk:write` or `billing:write` or `refunds:write` or `books:read` or `channel:write` or `exports:read` or
+// `hotel:manage`.
+func (group *WebhookEndpointsAPI) Test(ctx context.Context, endpointID string, options ...Option) (*WebhookDelivery, error) {
 	return send[WebhookDelivery](ctx, group.client, call{
 		method: http.MethodPost,
 		path:   expand("/v1/webhook-endpoints/{endpoint_id}/test", endpointID),
@@ -3220,8 +5537,11 @@ func (group *WebhookEndpoints) Test(ctx context.Context, endpointID string, opti
 //
 // Also enables and disables it. No event is lost while it is disabled, if it is enabled again within 30 days.
 //
-// Scope: `reservations:read`.
-func (group *WebhookEndpoints) Update(ctx context.Context, endpointID string, body *WebhookEndpointUpdate, options ...Option) (*WebhookEndpoint, error) {
+// Scope: `reservations:read` or `payments:read` or `invoices:read` or `hotel:read` or `rates:read` or
+// `rooms:read` or `profile` or `cluster:manage` or `hotel:write` or `rates:write` or `rooms:write` or
+// `desk:write` or `billing:write` or `refunds:write` or `books:read` or `channel:write` or `exports:read` or
+// `hotel:manage`.
+func (group *WebhookEndpointsAPI) Update(ctx context.Context, endpointID string, body *WebhookEndpointUpdate, options ...Option) (*WebhookEndpoint, error) {
 	return send[WebhookEndpoint](ctx, group.client, call{
 		method: http.MethodPatch,
 		path:   expand("/v1/webhook-endpoints/{endpoint_id}", endpointID),

@@ -4,6 +4,33 @@ package auberge
 
 import "time"
 
+// An entry of the audit log.
+type AuditRecord struct {
+	// Time
+	At time.Time `json:"at"`
+	// The caller: an account, a client, or a service of the cluster
+	By string `json:"by"`
+	// Details
+	Detail string `json:"detail"`
+	// Sequence number
+	Number int64 `json:"number"`
+	// The node, group or move that it concerns
+	Subject string `json:"subject"`
+	// The action: `move`, `drain`, `lost`, …
+	Verb string `json:"verb"`
+}
+
+// One page of a list.
+type AuditRecordPage struct {
+	// The items of this page.
+	Items []AuditRecord `json:"items"`
+	// The cursor of the next page; null after the last page.
+	NextCursor *string `json:"next_cursor"`
+	// Present if shards did not answer, whose items are therefore missing: `reservations/3`. To get all items, list
+	// again later, from the first page.
+	Unreachable []string `json:"unreachable,omitempty"`
+}
+
 // An app to which the user has granted access.
 type AuthorizedApp struct {
 	// The client's id.
@@ -20,10 +47,77 @@ type AuthorizedApp struct {
 	Sessions int64 `json:"sessions"`
 }
 
-// The apps to which a user has granted access.
-type AuthorizedAppList struct {
-	// All apps, by client id.
+// One page of a list.
+type AuthorizedAppPage struct {
+	// The items of this page.
 	Items []AuthorizedApp `json:"items"`
+	// The cursor of the next page; null after the last page.
+	NextCursor *string `json:"next_cursor"`
+	// Present if shards did not answer, whose items are therefore missing: `reservations/3`. To get all items, list
+	// again later, from the first page.
+	Unreachable []string `json:"unreachable,omitempty"`
+}
+
+// An encrypted archive of all groups at one point in time, on the disk of a node.
+type Backup struct {
+	// Its size in bytes, or how much is written
+	Bytes int64 `json:"bytes"`
+	// When it was begun
+	CreatedAt time.Time `json:"created_at"`
+	// Its id, and the name of its file (`….backup`) in the directory `backups` of the node
+	ID string `json:"id"`
+	// The node that has it
+	Node string `json:"node"`
+	// Why it could not be created, is damaged, or lacks a group
+	Problem string `json:"problem,omitempty"`
+	// The state of a backup.
+	State BackupState `json:"state"`
+}
+
+// One page of a list.
+type BackupPage struct {
+	// The items of this page.
+	Items []Backup `json:"items"`
+	// The cursor of the next page; null after the last page.
+	NextCursor *string `json:"next_cursor"`
+	// Present if shards did not answer, whose items are therefore missing: `reservations/3`. To get all items, list
+	// again later, from the first page.
+	Unreachable []string `json:"unreachable,omitempty"`
+}
+
+// The state of a backup.
+type BackupState string
+
+const (
+	BackupStateCreating  BackupState = "creating"
+	BackupStateCreated   BackupState = "created"
+	BackupStateVerifying BackupState = "verifying"
+	BackupStateVerified  BackupState = "verified"
+	BackupStateDamaged   BackupState = "damaged"
+	BackupStateFailed    BackupState = "failed"
+)
+
+// The state of scheduled backups.
+type BackupStatus struct {
+	// Seconds since then
+	AgeSeconds *int64 `json:"age_seconds,omitempty"`
+	// When a backup was last restored and checked in a drill
+	DrilledAt *time.Time `json:"drilled_at,omitempty"`
+	// The time of the newest full backup
+	FullAt *time.Time `json:"full_at,omitempty"`
+	// The last good backup: a restore would have everything that was acknowledged until then; absent if there is
+	// none
+	GoodUntil *time.Time `json:"good_until,omitempty"`
+	// For 30 days after a restore: the point that was restored. Later changes were lost
+	LostFrom *time.Time `json:"lost_from,omitempty"`
+	// The time of that restore
+	LostUntil *time.Time `json:"lost_until,omitempty"`
+	// The node that makes them
+	Node string `json:"node"`
+	// Whether they outlast the loss of that node's machine
+	OffSite bool `json:"off_site"`
+	// A folder of that node, or `s3://BUCKET/PREFIX`
+	Target string `json:"target"`
 }
 
 // An amount of money that can be negative.
@@ -58,7 +152,7 @@ type BookedExtra struct {
 	// Its name at the time of booking.
 	Name string `json:"name"`
 	// The number of nights. Absent if it is charged once.
-	Nights *int32 `json:"nights,omitempty"`
+	NightCount *int32 `json:"night_count,omitempty"`
 	// The number of items or persons.
 	Quantity int32 `json:"quantity"`
 }
@@ -310,22 +404,22 @@ type CheapestOffer struct {
 	FreeCancellationUntil *time.Time `json:"free_cancellation_until,omitempty"`
 	// The meals in the price. Omitted if the hotel does not state them.
 	MealPlan MealPlan `json:"meal_plan,omitempty"`
+	// The number of nights.
+	NightCount int32 `json:"night_count"`
 	// The price of all nights and rooms, without the taxes that are not included in the prices of nights.
 	NightlyTotal Money `json:"nightly_total"`
-	// The number of nights.
-	Nights int32 `json:"nights"`
 	// If a combination of different rooms is cheapest: the rooms after the first, which the room type, the rate plan
 	// and the meals above describe. Combinations are searched for up to 4 rooms and 10 guests. Omitted for equal
 	// rooms.
 	OtherRooms []OtherRoom `json:"other_rooms,omitempty"`
-	// The name of the rate plan.
-	RatePlan string `json:"rate_plan"`
 	// The id of the rate plan.
 	RatePlanID string `json:"rate_plan_id"`
-	// The name of the room type.
-	RoomType string `json:"room_type"`
+	// The name of the rate plan.
+	RatePlanName string `json:"rate_plan_name"`
 	// The id of the room type.
 	RoomTypeID string `json:"room_type_id"`
+	// The name of the room type.
+	RoomTypeName string `json:"room_type_name"`
 	// The number of rooms of this type that are available on every night.
 	RoomsLeft int32 `json:"rooms_left"`
 	// The taxes that guests pay at the hotel. They are not part of the total. Omitted if there are none.
@@ -349,7 +443,7 @@ type City struct {
 	// A name that selects this city and no other, such as `Paris, Texas, United States`.
 	FullName string `json:"full_name"`
 	// The number of hotels that can be booked in this city.
-	Hotels int32 `json:"hotels"`
+	HotelCount int32 `json:"hotel_count"`
 	// The id: `cty_` and a number. For a city it is the GeoNames id.
 	ID string `json:"id"`
 	// The latitude of the centre, in degrees north. The centre of a town that only hotels name is the middle of its
@@ -376,7 +470,7 @@ type CityMatch struct {
 	// A name that selects this city and no other, such as `Paris, Texas, United States`.
 	FullName string `json:"full_name"`
 	// The number of hotels that can be booked in this city.
-	Hotels int32 `json:"hotels"`
+	HotelCount int32 `json:"hotel_count"`
 	// The id: `cty_` and a number. For a city it is the GeoNames id.
 	ID string `json:"id"`
 	// The latitude of the centre, in degrees north. The centre of a town that only hotels name is the middle of its
@@ -419,6 +513,263 @@ type CityMatchPage struct {
 	// Present if shards did not answer, whose items are therefore missing: `reservations/3`. To get all items, list
 	// again later, from the first page.
 	Unreachable []string `json:"unreachable,omitempty"`
+}
+
+// The state of the whole cluster.
+type Cluster struct {
+	// The node that answers
+	AnsweredBy string `json:"answered_by"`
+	// Conditions that need an operator, one sentence each; empty when there are none
+	Attention []string `json:"attention"`
+	// The state of scheduled backups; absent if they are turned off, and until a node has reported it
+	Backup *BackupStatus `json:"backup,omitempty"`
+	// Whether `auberge serve --nodes` runs the nodes, so that their processes can be killed and started to try out
+	// failures
+	CanKillNodes bool `json:"can_kill_nodes"`
+	// 1, incremented by each restore
+	Epoch int64 `json:"epoch"`
+	// Groups, sorted by name
+	Groups []ClusterGroup `json:"groups"`
+	// Active moves, oldest first
+	Moves []ReplicaMove `json:"moves"`
+	// Its name
+	Name string `json:"name"`
+	// Nodes, sorted by name
+	Nodes []ClusterNode `json:"nodes"`
+	// The impact of the outage, the parts that still work, and the nodes to start, while groups have no majority;
+	// absent otherwise
+	Outage *ClusterOutage `json:"outage,omitempty"`
+	// Overall state
+	State ClusterState `json:"state"`
+	// Version of the program on the node that answers
+	Version string `json:"version"`
+}
+
+// The result of a check
+type ClusterCheck struct {
+	// The group that is being checked
+	Checking string `json:"checking,omitempty"`
+	// Number of groups that were checked
+	Groups int32 `json:"groups"`
+	// Number of all groups
+	GroupsTotal int32 `json:"groups_total"`
+	// Present while the check is in progress: repeat the request with this `id`
+	NextID string `json:"next_id,omitempty"`
+	// Skipped checks, with the reason, one line each
+	NotChecked []string `json:"not_checked"`
+	// Number of replicas that were compared
+	Replicas int32 `json:"replicas"`
+	// Number of rows that were read on a replica of each group
+	Rows int64 `json:"rows"`
+	// Duration of the check in seconds
+	Seconds float64 `json:"seconds"`
+	// Violated invariants, damaged replicas, and differences between replicas, one line each
+	Violations []string `json:"violations"`
+}
+
+// A group.
+type ClusterGroup struct {
+	// Calls in progress
+	Busy int64 `json:"busy"`
+	// Size of its state on the leader, in bytes
+	Bytes int64 `json:"bytes"`
+	// Calls answered per second
+	CallsPerSecond float64 `json:"calls_per_second"`
+	// Whether its emails and payments are held back since a restore, until they are released
+	EffectsHeld bool `json:"effects_held"`
+	// `reservations/0`
+	Group string `json:"group"`
+	// The result of its last check; absent before the first one
+	LastCheck *GroupCheck `json:"last_check,omitempty"`
+	// The leader's node; absent without a leader
+	Leader string `json:"leader,omitempty"`
+	// Pending events and effects
+	Outbox int64 `json:"outbox"`
+	// Events and effects that failed permanently and need an operator
+	Parked []ParkedRow `json:"parked"`
+	// Why a replica was quarantined, if one was
+	Quarantined string `json:"quarantined,omitempty"`
+	// Its replicas
+	Replicas []Replica `json:"replicas"`
+	// Number of replicas that it should have
+	ReplicasWanted int32 `json:"replicas_wanted"`
+	// `reservations`
+	Service string `json:"service"`
+	// Shard number
+	Shard int32 `json:"shard"`
+	// The state of a group.
+	State GroupState `json:"state"`
+	// The latest Raft term
+	Term int64 `json:"term"`
+	// Number of voters
+	Voters int32 `json:"voters"`
+	// Number of voters that can be reached
+	VotersUp int32 `json:"voters_up"`
+}
+
+// One page of a list.
+type ClusterGroupPage struct {
+	// The items of this page.
+	Items []ClusterGroup `json:"items"`
+	// The cursor of the next page; null after the last page.
+	NextCursor *string `json:"next_cursor"`
+	// Present if shards did not answer, whose items are therefore missing: `reservations/3`. To get all items, list
+	// again later, from the first page.
+	Unreachable []string `json:"unreachable,omitempty"`
+}
+
+// The last hours of all nodes.
+type ClusterHistory struct {
+	// Nodes, sorted by name
+	Nodes []NodeHistory `json:"nodes"`
+	// Seconds that one sample is for
+	StepSeconds int32 `json:"step_seconds"`
+}
+
+// A node.
+type ClusterNode struct {
+	// Address of its HTTP server
+	Address string `json:"address"`
+	// Size of its replicas in bytes
+	Bytes int64 `json:"bytes"`
+	// Calls answered per second by its groups
+	CallsPerSecond float64 `json:"calls_per_second"`
+	// Free disk space in bytes
+	DiskFreeBytes *int64 `json:"disk_free_bytes,omitempty"`
+	// Number of replicas
+	Groups int32 `json:"groups"`
+	// Labels for placement rules
+	Labels []string `json:"labels"`
+	// Number of groups that it leads
+	Leaders int32 `json:"leaders"`
+	// Address for other nodes
+	LinkAddress string `json:"link_address,omitempty"`
+	// Its name
+	Name string `json:"name"`
+	// The smallest quorum margin of its groups without it: `quorum 2/3`, or that it has no voter
+	Quorum string `json:"quorum"`
+	// Restarts of its replicas after failures
+	Restarts int64 `json:"restarts"`
+	// Whether it can be stopped without any group losing its quorum
+	SafeToStop bool `json:"safe_to_stop"`
+	// When its state last changed
+	Since *time.Time `json:"since,omitempty"`
+	// The state of a node, as operators see it.
+	State NodeState `json:"state"`
+	// Nodes that are up, and that it reaches only through another node
+	Unconnected []string `json:"unconnected"`
+	// Why it cannot be stopped safely, if so
+	UnsafeBecause string `json:"unsafe_because,omitempty"`
+	// Version of the program
+	Version string `json:"version"`
+	// Its zone
+	Zone string `json:"zone"`
+}
+
+// One page of a list.
+type ClusterNodePage struct {
+	// The items of this page.
+	Items []ClusterNode `json:"items"`
+	// The cursor of the next page; null after the last page.
+	NextCursor *string `json:"next_cursor"`
+	// Present if shards did not answer, whose items are therefore missing: `reservations/3`. To get all items, list
+	// again later, from the first page.
+	Unreachable []string `json:"unreachable,omitempty"`
+}
+
+// Groups have lost their majority.
+type ClusterOutage struct {
+	// Nodes of which a single one is enough: once it is started, every group has a majority. Empty if more than one
+	// is needed
+	AnyOf []string `json:"any_of"`
+	// The groups without a majority, in the order in which they would be recovered
+	Groups []LostGroup `json:"groups"`
+	// Nodes that cannot be reached and have voters of these groups. Nothing is lost if they are started again. Empty
+	// if the groups have quarantined replicas instead
+	MissingNodes []string `json:"missing_nodes"`
+	// Services that do not work, or work for some keys only
+	NotWorking []string `json:"not_working"`
+	// Services that work
+	Working []string `json:"working"`
+}
+
+// The result of a rebalance, or of a dry run.
+type ClusterRebalanceResult struct {
+	// Whether this is a dry run: nothing was started
+	DryRun bool `json:"dry_run"`
+	// The moves that were created
+	Moves []ReplicaMove `json:"moves"`
+	// Planned moves, in the order in which they start; empty if the cluster is balanced
+	Plan []PlannedMove `json:"plan"`
+}
+
+// The settings of the cluster.
+type ClusterSettings struct {
+	// The replicas of a node that is down for this long are replaced on other nodes, in seconds
+	ReplaceAfterSeconds int32 `json:"replace_after_seconds"`
+	// The services, by name
+	Services []ServiceSettings `json:"services"`
+}
+
+// The result of changing the settings, or of a dry run.
+type ClusterSettingsChange struct {
+	// Groups that are left without a spare replica. If there are any, the operation needs `force`
+	AtRisk []GroupAtRisk `json:"at_risk"`
+	// The settings that change; empty if all have the requested values already
+	Changes []SettingChange `json:"changes"`
+	// Whether this is a dry run: nothing was changed
+	DryRun bool `json:"dry_run"`
+	// The moves that follow and can start at once; the rest follows when these are done
+	Plan []PlannedMove `json:"plan"`
+	// Replicas that violate a placement rule and remain where they are, because no other node may take them
+	ViolatesPlacement []PlacementViolation `json:"violates_placement"`
+}
+
+// A request to change the settings. Omitted fields are unchanged.
+type ClusterSettingsUpdate struct {
+	// Whether groups may lose their last spare replica, if they get fewer replicas
+	Force *bool `json:"force,omitempty"`
+	// The replicas of a node that is down for this long are replaced on other nodes, in seconds
+	ReplaceAfterSeconds *int32 `json:"replace_after_seconds,omitempty"`
+	// Services, by name
+	Services *[]ServiceSettingsUpdate `json:"services,omitempty"`
+}
+
+// The state of a cluster.
+type ClusterState string
+
+const (
+	ClusterStateHealthy     ClusterState = "healthy"
+	ClusterStateDegraded    ClusterState = "degraded"
+	ClusterStateUnavailable ClusterState = "unavailable"
+)
+
+// A token for reading the cluster and for recovering groups.
+type ClusterToken struct {
+	// The value for `Authorization: Bearer …`
+	AccessToken string `json:"access_token"`
+	// Seconds until the token expires
+	ExpiresIn int32 `json:"expires_in"`
+	// Scopes of the token, separated by spaces
+	Scope string `json:"scope"`
+	// `Bearer`
+	TokenType string `json:"token_type"`
+}
+
+// The credentials of a client that may read or manage the cluster.
+type ClusterTokenCreate struct {
+	// The client's id
+	ClientID string `json:"client_id"`
+	// The client's secret
+	ClientSecret string `json:"client_secret"`
+}
+
+// The progress of removing erased data from the disks
+type ClusterVacuum struct {
+	// Nodes that are at work. Repeat the request until there are none
+	Pending []string `json:"pending"`
+	// Nodes and replicas that cannot do it now, with the reason, one line each. They catch up by themselves
+	Postponed []string `json:"postponed"`
 }
 
 // A credit note: it reduces the amount paid on the receipt. Receipts are never changed.
@@ -485,8 +836,8 @@ const (
 
 // A reservation that staff makes for a guest.
 type DeskReservationCreate struct {
-	// The price of the rooms with all taxes, in minor units, in place of that of the offer. Extras are added to it.
-	AgreedPrice *int64 `json:"agreed_price,omitempty"`
+	// The price of the rooms with all taxes, in place of that of the offer. Extras are added to it.
+	AgreedPrice *Money `json:"agreed_price,omitempty"`
 	// Whether the guests leave on the day of their arrival. The offer is for that night, and `payment` is
 	// `at_hotel`. The price is an incidental on the folio. The rooms are taken until the guests are checked out, and
 	// reports count no night.
@@ -519,7 +870,7 @@ type Destination struct {
 	// The name with the place that contains it, such as `Zermatt, Switzerland`.
 	FullName string `json:"full_name"`
 	// The number of hotels that can be booked there. Omitted for a hotel.
-	Hotels *int32 `json:"hotels,omitempty"`
+	HotelCount *int32 `json:"hotel_count,omitempty"`
 	// The id. Pass that of a city or a region as `city` to `GET /v1/hotels`.
 	ID string `json:"id"`
 	// The kind of a destination.
@@ -593,6 +944,24 @@ type EventData struct {
 	Object EventObject `json:"object"`
 }
 
+// A line of a folio, without its description.
+type EventFolioLine struct {
+	// In minor units, with all taxes. Charges and refunds are positive; payments and discounts are negative.
+	Amount int64 `json:"amount"`
+	// The night that it is for, or else the hotel's business date when it was posted.
+	Date string `json:"date"`
+	// As on the folio, such as `room_night` or `payment`.
+	Kind string `json:"kind"`
+	// `amount` without its taxes.
+	NetAmount int64 `json:"net_amount"`
+	// Counts the lines of the folio, from 1.
+	Number int32 `json:"number"`
+	// The payment, of a payment or a refund.
+	PaymentID string `json:"payment_id,omitempty"`
+	// The number of the line that this one reverses.
+	Reverses *int32 `json:"reverses,omitempty"`
+}
+
 // A night of `availability` or `rates`.
 type EventNight struct {
 	// No arrival on this day. Only of `rates`.
@@ -616,34 +985,62 @@ type EventObject struct {
 	Active *bool `json:"active,omitempty"`
 	// The amount of a payment or refund.
 	Amount *Money `json:"amount,omitempty"`
-	// The balance of a reservation.
+	// The balance of a reservation or a folio.
 	Balance *Balance `json:"balance,omitempty"`
+	// The bank's id of a payment by card.
+	BankReference string `json:"bank_reference,omitempty"`
+	// Of a credit note: the invoice that it cancels.
+	CancelsID string `json:"cancels_id,omitempty"`
 	// The check-in date of a reservation.
 	CheckIn string `json:"check_in,omitempty"`
 	// The check-out date of a reservation.
 	CheckOut string `json:"check_out,omitempty"`
+	// The condition of a room, as it was last set: `dirty`, `clean` or `inspected`.
+	Condition string `json:"condition,omitempty"`
 	// When the resource was created.
 	CreatedAt *time.Time `json:"created_at,omitempty"`
+	// Of an invoice: the credit note that has cancelled it.
+	CreditNoteID string `json:"credit_note_id,omitempty"`
 	// The currency of the prices of `rates`.
 	Currency string `json:"currency,omitempty"`
+	// The date by which an invoice is to be paid.
+	DueOn string `json:"due_on,omitempty"`
 	// Why a payment failed: the `code` of its `failure`.
 	FailureCode string `json:"failure_code,omitempty"`
+	// The numbers of an invoice's charges on the folio.
+	FolioLines []int32 `json:"folio_lines,omitempty"`
 	// The number of guests of a reservation.
 	Guests *int32 `json:"guests,omitempty"`
 	// When the hold of a reservation ends; only while held.
 	HoldExpiresAt *time.Time `json:"hold_expires_at,omitempty"`
 	// The hotel.
 	HotelID string `json:"hotel_id,omitempty"`
-	// The id of the resource; absent for `availability`, `rates` and `feed`.
+	// The id of the resource; absent for `folio`, `availability`, `rates` and `feed`.
 	ID string `json:"id,omitempty"`
+	// The invoice that a payment was recorded for.
+	InvoiceID string `json:"invoice_id,omitempty"`
+	// The date of an invoice.
+	IssuedOn string `json:"issued_on,omitempty"`
+	// Of an invoice: `invoice` or `credit_note`.
+	Kind string `json:"kind,omitempty"`
+	// The new lines of a folio, in the currency of its `balance`.
+	Lines []EventFolioLine `json:"lines,omitempty"`
+	// How a payment is made.
+	Method PaymentMethodCode `json:"method,omitempty"`
 	// Of `feed`: events between this time and this event may be missing. If it is absent, any earlier event may be.
 	MissingSince *time.Time `json:"missing_since,omitempty"`
 	// The nights of `availability` and `rates`.
 	Nights []EventNight `json:"nights,omitempty"`
-	// The kind of object: `reservation`, `payment`, `refund`, `availability`, `rates`, `hotel`, `user`,
-	// `webhook_endpoint` or `feed`.
+	// The number of an invoice or a room.
+	Number string `json:"number,omitempty"`
+	// The kind of object: `reservation`, `folio`, `invoice`, `payment`, `refund`, `room`, `availability`, `rates`,
+	// `hotel`, `user`, `webhook_endpoint` or `feed`.
 	Object string `json:"object"`
-	// The amount paid for a reservation.
+	// The part of an invoice that is still to be paid.
+	Open *Money `json:"open,omitempty"`
+	// The periods in which a room is out of order.
+	Outages []EventOutage `json:"outages,omitempty"`
+	// The amount paid for a reservation, or for an invoice when it was issued.
 	Paid *Money `json:"paid,omitempty"`
 	// The payment of a refund; of a reservation the open payment, or the one that succeeded.
 	PaymentID string `json:"payment_id,omitempty"`
@@ -655,7 +1052,7 @@ type EventObject struct {
 	Reference string `json:"reference,omitempty"`
 	// The refunded amount of a payment; absent if nothing was refunded.
 	Refunded *Money `json:"refunded,omitempty"`
-	// The reservation of a payment or refund.
+	// The reservation of a folio, invoice, payment or refund.
 	ReservationID string `json:"reservation_id,omitempty"`
 	// The room type.
 	RoomTypeID string `json:"room_type_id,omitempty"`
@@ -665,12 +1062,20 @@ type EventObject struct {
 	Rooms *int32 `json:"rooms,omitempty"`
 	// The status of a reservation, payment or refund.
 	Status string `json:"status,omitempty"`
-	// The total price of a reservation.
+	// The total price of a reservation, or the total of an invoice.
 	Total *Money `json:"total,omitempty"`
-	// When a reservation was last changed.
+	// When a reservation, an invoice or a room was last changed.
 	UpdatedAt *time.Time `json:"updated_at,omitempty"`
 	// The version of the resource, as in its `ETag`.
 	Version *int64 `json:"version,omitempty"`
+}
+
+// A period in which a room is out of order, without its reason.
+type EventOutage struct {
+	// The first night.
+	From string `json:"from"`
+	// The last night, included.
+	To string `json:"to"`
 }
 
 // A page of the feed.
@@ -715,14 +1120,20 @@ type ExportedAccount struct {
 type ExportedPayment struct {
 	// An amount of money.
 	Amount *Money `json:"amount,omitempty"`
+	// The bank's id of a payment by card
+	BankReference string `json:"bank_reference,omitempty"`
 	// When it was started
 	CreatedAt time.Time `json:"created_at"`
 	// The guest's address at the time
 	Email string `json:"email"`
 	// `pay_…`
 	ID string `json:"id"`
+	// The invoice that it was recorded for
+	InvoiceID string `json:"invoice_id,omitempty"`
+	// How it was paid
+	Method PaymentMethodCode `json:"method"`
 	// The masked card, or the method at the hotel
-	Method string `json:"method,omitempty"`
+	MethodName string `json:"method_name,omitempty"`
 	// The guest's name on the receipt
 	Name string `json:"name"`
 	// The words of staff about its refunds
@@ -845,6 +1256,17 @@ type ExtraCreate struct {
 	Tax *ExtraTax `json:"tax,omitempty"`
 }
 
+// One page of a list.
+type ExtraPage struct {
+	// The items of this page.
+	Items []Extra `json:"items"`
+	// The cursor of the next page; null after the last page.
+	NextCursor *string `json:"next_cursor"`
+	// Present if shards did not answer, whose items are therefore missing: `reservations/3`. To get all items, list
+	// again later, from the first page.
+	Unreachable []string `json:"unreachable,omitempty"`
+}
+
 // The tax on an extra.
 type ExtraTax struct {
 	// Whether the price includes it.
@@ -864,6 +1286,20 @@ const (
 	ExtraUnitPerson      ExtraUnit = "person"
 	ExtraUnitPersonNight ExtraUnit = "person_night"
 )
+
+// Changes. Absent members are unchanged.
+type ExtraUpdate struct {
+	// The price of one, in minor units.
+	Amount *int64 `json:"amount,omitempty"`
+	// The most items or persons in one reservation. Absent: 9 items, or all guests.
+	MaxQuantity *Nullable[int32] `json:"max_quantity,omitempty"`
+	// The name that guests see; unique within the property.
+	Name *string `json:"name,omitempty"`
+	// The unit.
+	Per *ExtraUnit `json:"per,omitempty"`
+	// Its tax. The hotel's taxes on rooms do not apply.
+	Tax *Nullable[ExtraTax] `json:"tax,omitempty"`
+}
 
 // An invalid field.
 type FieldProblem struct {
@@ -964,8 +1400,8 @@ type FindingResolve struct {
 type Folio struct {
 	// The sum of the lines.
 	Balance Balance `json:"balance"`
-	// The part of the balance that the buyers of invoices pay later, in minor units. The guest owes the rest.
-	DueOnAccount int64 `json:"due_on_account"`
+	// The part of the balance that the buyers of invoices pay later. The guest owes the rest.
+	DueOnAccount Balance `json:"due_on_account"`
 	// In the order of their posting. Lines are only appended: a correction is a line that `reverses` another.
 	Lines []FolioLine `json:"lines"`
 }
@@ -974,6 +1410,8 @@ type Folio struct {
 type FolioLine struct {
 	// In minor units, with all taxes. Charges and refunds are positive; payments and discounts are negative.
 	Amount int64 `json:"amount"`
+	// The currency of its amounts. Only in the list of a property's lines.
+	Currency string `json:"currency,omitempty"`
 	// The night that it is for, or else the hotel's business date when it was posted.
 	Date string `json:"date"`
 	// The name of the room type, the extra or the tax, or a text in English.
@@ -993,6 +1431,10 @@ type FolioLine struct {
 	PaymentID string `json:"payment_id,omitempty"`
 	// When it was posted.
 	PostedAt time.Time `json:"posted_at"`
+	// The reference with which it was posted.
+	Reference string `json:"reference,omitempty"`
+	// The reservation. Only in the list of a property's lines.
+	ReservationID string `json:"reservation_id,omitempty"`
 	// The number of the line that this one reverses.
 	Reverses *int32 `json:"reverses,omitempty"`
 	// The taxes in `amount`.
@@ -1013,6 +1455,9 @@ type FolioLineCreate struct {
 	ExtraID string `json:"extra_id,omitempty"`
 	// How many of the extra; 1 by default.
 	Quantity *int32 `json:"quantity,omitempty"`
+	// Your own name for the line, such as the number of a check. If you have posted it to this folio before, nothing
+	// is posted, and the response is the first line: also after its reversal, and after the guest has left.
+	Reference string `json:"reference,omitempty"`
 	// The rate of the tax in `amount`; 0 for none.
 	TaxPercent *float64 `json:"tax_percent,omitempty"`
 }
@@ -1032,6 +1477,17 @@ const (
 	FolioLineKindPaidElsewhere FolioLineKind = "paid_elsewhere"
 )
 
+// One page of a list.
+type FolioLinePage struct {
+	// The items of this page.
+	Items []FolioLine `json:"items"`
+	// The cursor of the next page; null after the last page.
+	NextCursor *string `json:"next_cursor"`
+	// Present if shards did not answer, whose items are therefore missing: `reservations/3`. To get all items, list
+	// again later, from the first page.
+	Unreachable []string `json:"unreachable,omitempty"`
+}
+
 // A tax in a line of a folio.
 type FolioTax struct {
 	// In minor units, with the sign of the line.
@@ -1043,6 +1499,57 @@ type FolioTax struct {
 	// The amount on which `percent` is due, in minor units.
 	TaxableAmount *int64 `json:"taxable_amount,omitempty"`
 }
+
+// A grant type.
+type GrantType string
+
+const (
+	GrantTypeAuthorizationCode                     GrantType = "authorization_code"
+	GrantTypeRefreshToken                          GrantType = "refresh_token"
+	GrantTypeClientCredentials                     GrantType = "client_credentials"
+	GrantTypeUrnIetfParamsOauthGrantTypeDeviceCode GrantType = "urn:ietf:params:oauth:grant-type:device_code"
+)
+
+// A group that is left without a majority, or without a spare replica: one more failure would stop it.
+type GroupAtRisk struct {
+	// `reservations/0`
+	Group string `json:"group"`
+	// Voters that could be reached then
+	Live int32 `json:"live"`
+	// Voters needed for a quorum then
+	Needed int32 `json:"needed"`
+	// Voters of the group then
+	Voters int32 `json:"voters"`
+}
+
+// The result of the last check of a group. Each group is checked once a day
+type GroupCheck struct {
+	// When it ended
+	At time.Time `json:"at"`
+	// Skipped checks, with the reason, one line each
+	NotChecked []string `json:"not_checked"`
+	// Violated invariants, damaged replicas, and differences between replicas, one line each
+	Violations []string `json:"violations"`
+}
+
+// A request to recover a group.
+type GroupRecover struct {
+	// Confirms that entries which this replica does not have are lost permanently: must be true
+	AcceptDataLoss bool `json:"accept_data_loss"`
+	// Whether to recover from this replica although another one that can be reached has more log entries
+	Force *bool `json:"force,omitempty"`
+	// The node whose replica becomes the only voter
+	On string `json:"on"`
+}
+
+// The state of a group.
+type GroupState string
+
+const (
+	GroupStateHealthy     GroupState = "healthy"
+	GroupStateDegraded    GroupState = "degraded"
+	GroupStateUnavailable GroupState = "unavailable"
+)
 
 // The guest of a reservation.
 type Guest struct {
@@ -1338,12 +1845,12 @@ type ImportProblem struct {
 
 // The result of an item.
 type ImportResult struct {
+	// The property's id, if the item could be read.
+	HotelID string `json:"hotel_id,omitempty"`
 	// The number of the item, from 1: its position in the array, or its line.
 	Line int32 `json:"line"`
 	// Why it failed.
 	Problem *ImportProblem `json:"problem,omitempty"`
-	// The property's id, if the item could be read.
-	PropertyID string `json:"property_id,omitempty"`
 	// The property's reference, if the item could be read.
 	Reference string `json:"reference,omitempty"`
 	// The outcome.
@@ -1429,10 +1936,12 @@ type Invoice struct {
 	PreviousHash string `json:"previous_hash"`
 	// The reservation.
 	ReservationID string `json:"reservation_id"`
-	// The difference between `total` and the net amounts with their VAT, in minor units.
-	Rounding int64 `json:"rounding"`
+	// The difference between `total` and the net amounts with their VAT.
+	Rounding Balance `json:"rounding"`
 	// The sum of its charges on the folio.
 	Total Money `json:"total"`
+	// When it was issued or imported, or last changed.
+	UpdatedAt time.Time `json:"updated_at"`
 	// One for each rate.
 	Vat []InvoiceVat `json:"vat"`
 }
@@ -1455,9 +1964,8 @@ type InvoiceCreate struct {
 	Language string `json:"language,omitempty"`
 	// The numbers of charges on the folio; by default all that are on no valid invoice.
 	Lines []int64 `json:"lines,omitempty"`
-	// The part of its total that is paid already, in minor units. By default its nights are paid as far as the stay
-	// is.
-	Paid *int64 `json:"paid,omitempty"`
+	// The part of its total that is paid already. By default its nights are paid as far as the stay is.
+	Paid *Money `json:"paid,omitempty"`
 	// The days until the rest is due; by default 0, or the property's `payment_days` for a buyer with a `vat_id`.
 	// With 0, it stays the guest's balance: the saved card is charged on schedule, and check-out warns of it.
 	PaymentDays *int32 `json:"payment_days,omitempty"`
@@ -1551,6 +2059,30 @@ type Invoicing struct {
 	Prefix string `json:"prefix,omitempty"`
 }
 
+// Where a key is in its life.
+type KeyState string
+
+const (
+	KeyStateAnnounced KeyState = "announced"
+	KeyStateActive    KeyState = "active"
+	KeyStateRetired   KeyState = "retired"
+)
+
+// A group without a majority.
+type LostGroup struct {
+	// `reservations/0`
+	Group string `json:"group"`
+	// Number of voters needed for a majority
+	Needed int32 `json:"needed"`
+	// The node of the reachable replica with the most log entries: the one to recover the group from, if the others
+	// are lost for good. Absent if no replica can be reached
+	RecoverOn string `json:"recover_on,omitempty"`
+	// Number of voters
+	Voters int32 `json:"voters"`
+	// Number of voters that can be reached
+	VotersUp int32 `json:"voters_up"`
+}
+
 // The meals that a rate plan includes: none, breakfast, breakfast and dinner, all three, or also snacks and
 // drinks.
 type MealPlan string
@@ -1570,6 +2102,19 @@ type Money struct {
 	// The currency code (ISO 4217), such as `EUR`.
 	Currency string `json:"currency"`
 }
+
+// The phase of a move. The last three are final.
+type MovePhase string
+
+const (
+	MovePhaseAdding     MovePhase = "adding"
+	MovePhaseCatchingUp MovePhase = "catching_up"
+	MovePhaseSwitching  MovePhase = "switching"
+	MovePhaseRemoving   MovePhase = "removing"
+	MovePhaseDone       MovePhase = "done"
+	MovePhaseFailed     MovePhase = "failed"
+	MovePhaseCancelled  MovePhase = "cancelled"
+)
 
 // A cancellation policy that rate plans choose by its name.
 type NamedCancellationRule struct {
@@ -1652,12 +2197,179 @@ type Nightly struct {
 	RoomTypeID string `json:"room_type_id,omitempty"`
 }
 
+// Options for draining or decommissioning a node.
+type NodeDrain struct {
+	// Whether to do it although groups would be left without a majority or without a spare replica
+	Force *bool `json:"force,omitempty"`
+}
+
+// The result of draining or decommissioning a node, or of a dry run.
+type NodeDrainResult struct {
+	// Groups that are left without a majority or without a spare replica. If there are any, the operation needs
+	// `force`
+	AtRisk []GroupAtRisk `json:"at_risk"`
+	// The same as text: `safe to stop, quorum 2/3`
+	Detail string `json:"detail"`
+	// Whether this is a dry run: nothing was started
+	DryRun bool `json:"dry_run"`
+	// The moves that were created
+	Moves []ReplicaMove `json:"moves"`
+	// The node
+	Node string `json:"node"`
+	// Planned moves, in the order in which they start
+	Plan []PlannedMove `json:"plan"`
+	// Whether the node can be stopped with the replicas that remain on it
+	SafeToStop bool `json:"safe_to_stop"`
+	// Replicas that remain on the node, because no other node can take them
+	Stays []RemainingReplica `json:"stays"`
+}
+
+// The last hours of a node.
+type NodeHistory struct {
+	// Its name
+	Node string `json:"node"`
+	// Oldest first. While the node was down there are none
+	Samples []NodeSample `json:"samples"`
+}
+
+// A node's measurements over a few seconds.
+type NodeSample struct {
+	// When these seconds began
+	At time.Time `json:"at"`
+	// Calls of services in progress
+	CallsInFlight int64 `json:"calls_in_flight"`
+	// Processor time of the process per second: 1 is one busy core
+	CpuCores float64 `json:"cpu_cores"`
+	// Free disk space in bytes
+	DiskFreeBytes int64 `json:"disk_free_bytes"`
+	// HTTP requests per second that failed on the server's side (5xx)
+	ErrorsPerSecond float64 `json:"errors_per_second"`
+	// Time in which half of the HTTP requests were answered; absent without requests
+	LatencyP50Seconds *float64 `json:"latency_p50_seconds,omitempty"`
+	// Time in which 99 of 100 HTTP requests were answered; absent without requests
+	LatencyP99Seconds *float64 `json:"latency_p99_seconds,omitempty"`
+	// Time in which 99 of 100 writes to the log were on the disk; absent without writes
+	LogWriteP99Seconds *float64 `json:"log_write_p99_seconds,omitempty"`
+	// Resident memory of the process in bytes
+	MemoryBytes int64 `json:"memory_bytes"`
+	// Events and effects that wait in the outboxes of the groups that the node leads
+	OutboxRows int64 `json:"outbox_rows"`
+	// HTTP requests per second
+	RequestsPerSecond float64 `json:"requests_per_second"`
+	// Size of the node's replicas in bytes
+	StoredBytes int64 `json:"stored_bytes"`
+}
+
+// The state of a node, as operators see it.
+type NodeState string
+
+const (
+	NodeStateUp             NodeState = "up"
+	NodeStateDown           NodeState = "down"
+	NodeStateDraining       NodeState = "draining"
+	NodeStateDrained        NodeState = "drained"
+	NodeStateDecommissioned NodeState = "decommissioned"
+)
+
 // A note for colleagues.
 type NoteCreate struct {
 	// Whether it is about the guest, and not about this stay. The guest's profile lists such notes.
 	AboutGuest *bool `json:"about_guest,omitempty"`
 	// The note. The guest does not see it.
 	Text string `json:"text"`
+}
+
+// A client.
+type OAuthClient struct {
+	// The client's id.
+	ClientID string `json:"client_id"`
+	// When the client was created.
+	CreatedAt time.Time `json:"created_at"`
+	// Grant types that the client can use.
+	GrantTypes []GrantType `json:"grant_types"`
+	// Hotels (`htl_…`) at which the client's scopes apply, or only `*` for all hotels.
+	Hotels []string `json:"hotels"`
+	// The client type.
+	Kind OAuthClientKind `json:"kind"`
+	// The name on the consent page.
+	Name string `json:"name"`
+	// Until when the previous secret is valid, after a rotation.
+	PreviousSecretExpiresAt *time.Time `json:"previous_secret_expires_at,omitempty"`
+	// Redirect URIs, compared exactly.
+	RedirectUris []string `json:"redirect_uris"`
+	// When the client was revoked.
+	RevokedAt *time.Time `json:"revoked_at,omitempty"`
+	// All scopes that the client can have, separated by spaces.
+	Scope string `json:"scope"`
+}
+
+// A client to create.
+type OAuthClientCreate struct {
+	// The default is `client_credentials` without redirect URIs, and `authorization_code` and `refresh_token` with
+	// redirect URIs.
+	GrantTypes []GrantType `json:"grant_types,omitempty"`
+	// Hotels (`htl_…`) at which the client's scopes apply, or only `*` for all hotels. Without any, a hotel's scopes
+	// allow nothing, and `reservations:read` and `payments:read` cover the client's own bookings only. Staff who
+	// sign in to it keep their roles at these hotels only.
+	Hotels []string `json:"hotels,omitempty"`
+	// The default is `confidential`.
+	Kind OAuthClientKind `json:"kind,omitempty"`
+	// The name on the consent page.
+	Name string `json:"name"`
+	// Redirect URIs, compared exactly.
+	RedirectUris []string `json:"redirect_uris,omitempty"`
+	// All scopes that the client can have, separated by spaces.
+	Scope string `json:"scope"`
+}
+
+// A created client.
+type OAuthClientCredentials struct {
+	// A client.
+	Client OAuthClient `json:"client"`
+	// The client's id.
+	ClientID string `json:"client_id"`
+	// The client's secret, which cannot be read again. Absent for public clients.
+	ClientSecret string `json:"client_secret,omitempty"`
+}
+
+// The client type.
+type OAuthClientKind string
+
+const (
+	OAuthClientKindConfidential OAuthClientKind = "confidential"
+	OAuthClientKindPublic       OAuthClientKind = "public"
+)
+
+// One page of a list.
+type OAuthClientPage struct {
+	// The items of this page.
+	Items []OAuthClient `json:"items"`
+	// The cursor of the next page; null after the last page.
+	NextCursor *string `json:"next_cursor"`
+	// Present if shards did not answer, whose items are therefore missing: `reservations/3`. To get all items, list
+	// again later, from the first page.
+	Unreachable []string `json:"unreachable,omitempty"`
+}
+
+// A rotation of a client's secret.
+type OAuthClientRotateSecret struct {
+	// How long the previous secret stays valid, in seconds: 0 to 2592000 (30 days). The default is 86400 (a day).
+	// Use 0 if the previous secret may be known to others.
+	OverlapSecs *int32 `json:"overlap_secs,omitempty"`
+}
+
+// Changes to a client. Lists are replaced as a whole. The client type cannot be changed: create another client.
+type OAuthClientUpdate struct {
+	// Grant types that the client can use.
+	GrantTypes *[]GrantType `json:"grant_types,omitempty"`
+	// Hotels (`htl_…`) at which the client's scopes apply, or only `*` for all hotels.
+	Hotels *[]string `json:"hotels,omitempty"`
+	// The name on the consent page.
+	Name *string `json:"name,omitempty"`
+	// Redirect URIs, compared exactly.
+	RedirectUris *[]string `json:"redirect_uris,omitempty"`
+	// All scopes that the client can have, separated by spaces.
+	Scope *string `json:"scope,omitempty"`
 }
 
 // A room type at a rate plan that is available for the whole stay, or a combination of different rooms.
@@ -1761,15 +2473,69 @@ type OfferPayment struct {
 
 // A room of a combination.
 type OtherRoom struct {
-	// The name of the rate plan.
-	RatePlan string `json:"rate_plan"`
 	// The id of the rate plan.
 	RatePlanID string `json:"rate_plan_id"`
-	// The name of the room type.
-	RoomType string `json:"room_type"`
+	// The name of the rate plan.
+	RatePlanName string `json:"rate_plan_name"`
 	// The id of the room type.
 	RoomTypeID string `json:"room_type_id"`
+	// The name of the room type.
+	RoomTypeName string `json:"room_type_name"`
 }
+
+// A mail, a call to the bank or a message that waits or has failed.
+type OutboxRow struct {
+	// Number of attempts that have failed since the group has its current leader
+	FailedAttempts int64 `json:"failed_attempts"`
+	// Its group: `reservations/0`
+	Group string `json:"group"`
+	// Its purpose
+	Kind OutboxRowKind `json:"kind"`
+	// Its action, such as `receipt` or `refund`; for a message, the receiving service
+	Name string `json:"name"`
+	// When it is tried again
+	NextAttemptAt *time.Time `json:"next_attempt_at,omitempty"`
+	// The first letter and the domain of the address to which a mail goes
+	Recipient string `json:"recipient,omitempty"`
+	// Row number within the group's outbox
+	Row int64 `json:"row"`
+	// The state of a row of an outbox.
+	State OutboxRowState `json:"state"`
+	// Id of the reservation, payment or refund
+	Subject string `json:"subject,omitempty"`
+	// Why the last attempt failed
+	Why string `json:"why,omitempty"`
+}
+
+// The purpose of an outbox row.
+type OutboxRowKind string
+
+const (
+	OutboxRowKindMail    OutboxRowKind = "mail"
+	OutboxRowKindBank    OutboxRowKind = "bank"
+	OutboxRowKindMessage OutboxRowKind = "message"
+	OutboxRowKindOther   OutboxRowKind = "other"
+)
+
+// One page of a list.
+type OutboxRowPage struct {
+	// The items of this page.
+	Items []OutboxRow `json:"items"`
+	// The cursor of the next page; null after the last page.
+	NextCursor *string `json:"next_cursor"`
+	// Present if shards did not answer, whose items are therefore missing: `reservations/3`. To get all items, list
+	// again later, from the first page.
+	Unreachable []string `json:"unreachable,omitempty"`
+}
+
+// The state of a row of an outbox.
+type OutboxRowState string
+
+const (
+	OutboxRowStateParked   OutboxRowState = "parked"
+	OutboxRowStateRetrying OutboxRowState = "retrying"
+	OutboxRowStateWaiting  OutboxRowState = "waiting"
+)
 
 // A night on which more rooms of a type are taken than exist.
 type Overbooking struct {
@@ -1779,6 +2545,20 @@ type Overbooking struct {
 	RoomTypeID string `json:"room_type_id"`
 	// The number of rooms that are missing.
 	RoomsMissing int64 `json:"rooms_missing"`
+}
+
+// An event or effect that failed permanently.
+type ParkedRow struct {
+	// Row number within the group's outbox
+	Row int64 `json:"row"`
+	// The error
+	Why string `json:"why"`
+}
+
+// The action to take on a parked row.
+type ParkedRowRelease struct {
+	// The action to take on a parked row.
+	Action ReleaseAction `json:"action"`
 }
 
 // A new password, authorized by a link from a mail.
@@ -1809,6 +2589,8 @@ type Payment struct {
 	Amount *Money `json:"amount,omitempty"`
 	// Why staff has to act; empty if nothing is to be done.
 	Attention []PaymentAttention `json:"attention"`
+	// The id by which the bank's dashboard and payout reports list it, `pi_…`. Absent for payments at the hotel.
+	BankReference string `json:"bank_reference,omitempty"`
 	// When it was created.
 	CreatedAt time.Time `json:"created_at"`
 	// The credit notes of the refunds, in the order of their numbers.
@@ -1819,8 +2601,13 @@ type Payment struct {
 	HotelID string `json:"hotel_id,omitempty"`
 	// `pay_…`
 	ID string `json:"id"`
-	// The masked card: `Visa •••• 4242`.
-	Method string `json:"method,omitempty"`
+	// The invoice that it was recorded for.
+	InvoiceID string `json:"invoice_id,omitempty"`
+	// How it is paid.
+	Method PaymentMethodCode `json:"method"`
+	// The method for display, in English: `Visa •••• 4242`, `Cash`. Absent until the card is known, and after an
+	// erasure.
+	MethodName string `json:"method_name,omitempty"`
 	// The action that the guest has to take, while `requires_action`.
 	NextAction *NextAction `json:"next_action,omitempty"`
 	// `R-000123`, consecutive for each hotel; present once succeeded, unless the booking was lost. After a restore
@@ -1891,6 +2678,26 @@ type PaymentLinkCreate struct {
 	Amount *Money `json:"amount,omitempty"`
 }
 
+// How a payment is made: by `card` through the bank, or to the hotel directly.
+type PaymentMethodCode string
+
+const (
+	PaymentMethodCodeCard         PaymentMethodCode = "card"
+	PaymentMethodCodeCash         PaymentMethodCode = "cash"
+	PaymentMethodCodeCardTerminal PaymentMethodCode = "card_terminal"
+	PaymentMethodCodeBankTransfer PaymentMethodCode = "bank_transfer"
+)
+
+// The bank of a server: its `sandbox`, Stripe in `test` or `live` mode, or `none` if guests pay at the hotel.
+type PaymentMode string
+
+const (
+	PaymentModeSandbox PaymentMode = "sandbox"
+	PaymentModeTest    PaymentMode = "test"
+	PaymentModeLive    PaymentMode = "live"
+	PaymentModeNone    PaymentMode = "none"
+)
+
 // One page of a list.
 type PaymentPage struct {
 	// The items of this page.
@@ -1933,6 +2740,15 @@ type PaymentRule struct {
 	Due PaymentDue `json:"due"`
 	// The deposit, in percent of the total. Only for `deposit`, which requires it. 100 means `now`.
 	Percent *int32 `json:"percent,omitempty"`
+}
+
+// The settings for a card form of your own.
+type PaymentSettings struct {
+	// The bank. Money moves in the mode `live` only.
+	Mode PaymentMode `json:"mode"`
+	// The key with which Stripe.js turns a card into a `payment_method`. Present in the modes `test` and `live`. It
+	// is no secret.
+	PublishableKey string `json:"publishable_key,omitempty"`
 }
 
 // The status of a payment.
@@ -1980,6 +2796,28 @@ type PerformanceDayPage struct {
 	Unreachable []string `json:"unreachable,omitempty"`
 }
 
+// A replica that violates a placement rule.
+type PlacementViolation struct {
+	// `reservations/0`
+	Group string `json:"group"`
+	// Its node
+	Node string `json:"node"`
+}
+
+// A planned move.
+type PlannedMove struct {
+	// `reservations/0`
+	Group string `json:"group"`
+	// Whether only leadership moves
+	LeaderOnly bool `json:"leader_only"`
+	// Nodes that a replica or leadership leaves
+	Leave []string `json:"leave"`
+	// Why it is planned
+	Reason string `json:"reason"`
+	// Nodes that take a replica or leadership
+	Take []string `json:"take"`
+}
+
 // A part of the price of a night.
 type PricePart string
 
@@ -1996,11 +2834,11 @@ type PrivacyErasure struct {
 	// The data that stays
 	Kept []PrivacyKept `json:"kept"`
 	// The number of payments that were anonymised
-	Payments int64 `json:"payments"`
+	PaymentCount int64 `json:"payment_count"`
 	// The number of reservations that were anonymised
-	Reservations int64 `json:"reservations"`
+	ReservationCount int64 `json:"reservation_count"`
 	// The number of reviews that were removed
-	Reviews int64 `json:"reviews"`
+	ReviewCount int64 `json:"review_count"`
 }
 
 // The personal data of one person.
@@ -2010,7 +2848,7 @@ type PrivacyExport struct {
 	// The reservations in which another address has replaced this one
 	FormerReservationIds []string `json:"former_reservation_ids"`
 	// The properties to whose staff the address is invited
-	InvitedTo []string `json:"invited_to"`
+	InvitedHotelIds []string `json:"invited_hotel_ids"`
 	// Whether an account has requested the address as its new one
 	IsPendingAddress bool `json:"is_pending_address"`
 	// The payments of the reservations, and all others that were made under this address
@@ -2078,6 +2916,7 @@ const (
 	ProblemCodeInventoryBelowTaken     ProblemCode = "inventory-below-taken"
 	ProblemCodeLastKey                 ProblemCode = "last-key"
 	ProblemCodeLastOperator            ProblemCode = "last-operator"
+	ProblemCodeLineReferenceTaken      ProblemCode = "line-reference-taken"
 	ProblemCodeLinkReplaced            ProblemCode = "link-replaced"
 	ProblemCodeMethodNotAllowed        ProblemCode = "method-not-allowed"
 	ProblemCodeNoClientSecret          ProblemCode = "no-client-secret"
@@ -2165,6 +3004,40 @@ type Promotion struct {
 	ValidUntil string `json:"valid_until,omitempty"`
 	// Only these days of the week, or the nights that begin on them. Absent: all.
 	Weekdays []Weekday `json:"weekdays,omitempty"`
+}
+
+// One page of a list.
+type PromotionPage struct {
+	// The items of this page.
+	Items []Promotion `json:"items"`
+	// The cursor of the next page; null after the last page.
+	NextCursor *string `json:"next_cursor"`
+	// Present if shards did not answer, whose items are therefore missing: `reservations/3`. To get all items, list
+	// again later, from the first page.
+	Unreachable []string `json:"unreachable,omitempty"`
+}
+
+// Changes. Absent members are unchanged.
+type PromotionUpdate struct {
+	// The discount for each room and night, in minor units.
+	Amount *Nullable[int64] `json:"amount,omitempty"`
+	// The last day on which the code can be used, local to the hotel.
+	BookUntil *Nullable[string] `json:"book_until,omitempty"`
+	// Letters, digits, `-` and `_`. Case does not matter.
+	Code *string `json:"code,omitempty"`
+	// The most reservations that can have the code. Holds count, and those that are cancelled or expire give their
+	// use back.
+	MaxUses *Nullable[int32] `json:"max_uses,omitempty"`
+	// The fewest nights of the stay.
+	MinStay *Nullable[int32] `json:"min_stay,omitempty"`
+	// The discount in percent.
+	Percent *Nullable[float64] `json:"percent,omitempty"`
+	// The first day or night.
+	ValidFrom *Nullable[string] `json:"valid_from,omitempty"`
+	// The last day or night.
+	ValidUntil *Nullable[string] `json:"valid_until,omitempty"`
+	// Only these days of the week, or the nights that begin on them. Absent: all.
+	Weekdays *[]Weekday `json:"weekdays,omitempty"`
 }
 
 // A property.
@@ -2508,6 +3381,66 @@ type PropertyRatePlanCreate struct {
 	StayDiscounts []StayDiscount `json:"stay_discounts,omitempty"`
 }
 
+// One page of a list.
+type PropertyRatePlanPage struct {
+	// The items of this page.
+	Items []PropertyRatePlan `json:"items"`
+	// The cursor of the next page; null after the last page.
+	NextCursor *string `json:"next_cursor"`
+	// Present if shards did not answer, whose items are therefore missing: `reservations/3`. To get all items, list
+	// again later, from the first page.
+	Unreachable []string `json:"unreachable,omitempty"`
+}
+
+// Changes. Absent members are unchanged.
+type PropertyRatePlanUpdate struct {
+	// Whether it is sold.
+	Active *bool `json:"active,omitempty"`
+	// The price of a room for a night by the number of adults, in minor units: `{"1": 8000, "3": 13000}`. Other
+	// numbers pay `amount`, but never less than fewer adults.
+	AdultAmounts *map[string]int64 `json:"adult_amounts,omitempty"`
+	// The price of a room for a night, in minor units. Required without `derived_from`; with it, it follows from the
+	// base.
+	Amount *Nullable[int64] `json:"amount,omitempty"`
+	// The cancellation terms. Required without `cancellation_policy`; with it, they can only repeat its terms.
+	Cancellation *Nullable[CancellationRule] `json:"cancellation,omitempty"`
+	// The name of one of the property's `cancellation_policies`. The rate plan's `cancellation` follows it.
+	CancellationPolicy *Nullable[string] `json:"cancellation_policy,omitempty"`
+	// The prices of children, the youngest first. Older children pay as adults. Children under 2 are free unless one
+	// applies.
+	ChildAmounts *[]ChildAmount `json:"child_amounts,omitempty"`
+	// Another rate plan from which this one takes all its prices, in place of `amount` and its adult, child and
+	// seasonal prices.
+	DerivedFrom *Nullable[Derivation] `json:"derived_from,omitempty"`
+	// Whether promotion codes do not lower its prices. Absent: they do.
+	ExcludesPromotions *bool `json:"excludes_promotions,omitempty"`
+	// The most days from booking to arrival.
+	MaxAdvanceDays *Nullable[int32] `json:"max_advance_days,omitempty"`
+	// The part of a night's price that is for the meals of each guest, in minor units. Only taxes depend on it.
+	MealAmount *int64 `json:"meal_amount,omitempty"`
+	// The meals in the price, if the hotel states them. If a request lacks it, the stored value is kept.
+	MealPlan *Nullable[MealPlan] `json:"meal_plan,omitempty"`
+	// The fewest days from booking to arrival.
+	MinAdvanceDays *int32 `json:"min_advance_days,omitempty"`
+	// The name that guests see; unique within the room type.
+	Name *string `json:"name,omitempty"`
+	// The payment terms. Without them and `payment_terms`, the total is paid at once; with those, they can only
+	// repeat them.
+	Payment *Nullable[PaymentRule] `json:"payment,omitempty"`
+	// The name of one of the property's `payment_terms`. The rate plan's `payment` follows it.
+	PaymentTerms *Nullable[string] `json:"payment_terms,omitempty"`
+	// Your own reference, unique within the room type. Imports find the rate plan by it, else by its name.
+	Reference *Nullable[string] `json:"reference,omitempty"`
+	// All of them apply, in addition to those of the calendar.
+	Restrictions *[]StayRestriction `json:"restrictions,omitempty"`
+	// Prices for seasons and weekdays. Of the named seasons that contain a night, that with the shortest period
+	// applies, and then that with the fewest weekdays. Without one, the last price whose own dates contain the night
+	// applies.
+	SeasonalAmounts *[]SeasonalAmount `json:"seasonal_amounts,omitempty"`
+	// Discounts for the length of the stay. That of the longest minimum which a stay reaches applies.
+	StayDiscounts *[]StayDiscount `json:"stay_discounts,omitempty"`
+}
+
 // A room type. In an import, it updates the one with its reference, else with its name.
 type PropertyRoomType struct {
 	// Whether it is sold.
@@ -2570,6 +3503,17 @@ type PropertyRoomTypeCreate struct {
 	SizeM2 *int32 `json:"size_m2,omitempty"`
 	// The maximum number of guests in one room.
 	Sleeps int32 `json:"sleeps"`
+}
+
+// One page of a list.
+type PropertyRoomTypePage struct {
+	// The items of this page.
+	Items []PropertyRoomType `json:"items"`
+	// The cursor of the next page; null after the last page.
+	NextCursor *string `json:"next_cursor"`
+	// Present if shards did not answer, whose items are therefore missing: `reservations/3`. To get all items, list
+	// again later, from the first page.
+	Unreachable []string `json:"unreachable,omitempty"`
 }
 
 // Changes. Absent members are unchanged.
@@ -2707,6 +3651,8 @@ type RecordCharge struct {
 	Kind RecordChargeKind `json:"kind"`
 	// The number of items.
 	Quantity int32 `json:"quantity"`
+	// The `reference` with which it was posted. After an import, no caller can post it again.
+	Reference string `json:"reference,omitempty"`
 	// The taxes in `amount`.
 	Taxes []RecordTax `json:"taxes"`
 }
@@ -2729,7 +3675,7 @@ type RecordExtra struct {
 	// The price of one item and charge, as it was booked.
 	Amount int64 `json:"amount"`
 	// The number of daily charges.
-	Charges int32 `json:"charges"`
+	ChargeCount int32 `json:"charge_count"`
 	// The date of the first charge.
 	From string `json:"from"`
 	// Its name on the price list.
@@ -2763,7 +3709,7 @@ type RecordInvoice struct {
 	// Whether its buyer has time to pay.
 	OnAccount bool `json:"on_account"`
 	// The amount that is not paid.
-	OpenAmount int64 `json:"open_amount"`
+	Open Money `json:"open"`
 	// The nights whose rooms are on it.
 	RoomNights []string `json:"room_nights"`
 	// The nights whose tourist taxes are on it.
@@ -2819,19 +3765,19 @@ type RecordStay struct {
 	// The name of its guest, if that is not the guest who has booked.
 	GuestName string `json:"guest_name,omitempty"`
 	// The price of each night, without the taxes that are added.
-	NightPrices []int64 `json:"night_prices"`
-	// The name of the room type of each night, if any night is in another than the booked one.
-	NightRoomTypes []string `json:"night_room_types,omitempty"`
+	NightAmounts []int64 `json:"night_amounts"`
 	// The number of its room on each night, if it has changed rooms.
-	NightRooms []string `json:"night_rooms,omitempty"`
+	NightRoomNumbers []string `json:"night_room_numbers,omitempty"`
+	// The name of the room type of each night, if any night is in another than the booked one.
+	NightRoomTypeNames []string `json:"night_room_type_names,omitempty"`
 	// The name of the rate plan; by default the first.
-	RatePlan string `json:"rate_plan,omitempty"`
+	RatePlanName string `json:"rate_plan_name,omitempty"`
 	// The number of the room of its last night.
-	Room string `json:"room,omitempty"`
+	RoomNumber string `json:"room_number,omitempty"`
 	// The name of the room type that is booked.
-	RoomType string `json:"room_type"`
+	RoomTypeName string `json:"room_type_name"`
 	// The price of all nights, with all taxes other than those that are paid at the hotel.
-	Total int64 `json:"total"`
+	Total Money `json:"total"`
 }
 
 // A tax in a charge of an export.
@@ -2861,7 +3807,7 @@ type Refund struct {
 	// `cancelled`, `too_late`, `bank_mismatch`, `booking_lost`, or the text entered by staff.
 	Reason string `json:"reason"`
 	// The refund that replaces this one, which failed.
-	RetriedAs string `json:"retried_as,omitempty"`
+	RetryID string `json:"retry_id,omitempty"`
 	// When it succeeded or failed.
 	SettledAt *time.Time `json:"settled_at,omitempty"`
 	// How staff paid the guest, because the bank could not.
@@ -2923,10 +3869,124 @@ type RegistrationForm struct {
 	// ISO 3166-1 alpha-2.
 	Country string `json:"country"`
 	// The people who stay; at most as many as are booked. The first signs the form.
-	Guests []RegisteredGuest `json:"guests"`
+	People []RegisteredGuest `json:"people"`
 	// Absent in places that have none.
 	Postcode string `json:"postcode,omitempty"`
 }
+
+// The action to take on a parked row.
+type ReleaseAction string
+
+const (
+	ReleaseActionRetry ReleaseAction = "retry"
+	ReleaseActionSkip  ReleaseAction = "skip"
+)
+
+// A replica that remains on a drained node.
+type RemainingReplica struct {
+	// `reservations/0`
+	Group string `json:"group"`
+	// Voters that can be reached once the node has stopped
+	Live int32 `json:"live"`
+	// Voters needed for a quorum
+	Needed int32 `json:"needed"`
+	// Voters of the group
+	Voters int32 `json:"voters"`
+	// Why no other node can take it
+	Why string `json:"why"`
+}
+
+// A replica.
+type Replica struct {
+	// Index of the last log entry that it has applied
+	Applied int64 `json:"applied"`
+	// Size on disk in bytes
+	Bytes int64 `json:"bytes"`
+	// Lag behind the leader, in log entries
+	Lag int64 `json:"lag"`
+	// Index of the last log entry that it stores. Without a leader, the replica with the highest index has the most
+	// entries
+	LastLog int64 `json:"last_log"`
+	// Its node
+	Node string `json:"node"`
+	// Restarts after failures
+	Restarts int64 `json:"restarts"`
+	// Voter or learner
+	Role ReplicaRole `json:"role"`
+	// Whether it can be reached
+	Up bool `json:"up"`
+}
+
+// A move.
+type ReplicaMove struct {
+	// Bytes that were transferred
+	BytesDone int64 `json:"bytes_done"`
+	// Bytes to transfer, approximately
+	BytesTotal int64 `json:"bytes_total"`
+	// Whether it can still be cancelled
+	Cancellable bool `json:"cancellable"`
+	// The reason for its failure, cancellation or delay
+	Detail string `json:"detail,omitempty"`
+	// When it ended
+	EndedAt *time.Time `json:"ended_at,omitempty"`
+	// The node that the replica or leadership leaves; absent if a replica is only added
+	From string `json:"from,omitempty"`
+	// `reservations/0`
+	Group string `json:"group"`
+	// Its id
+	ID string `json:"id"`
+	// Lag of the new replica, in log entries
+	Lag int64 `json:"lag"`
+	// Whether only leadership moves
+	LeaderOnly bool `json:"leader_only"`
+	// All nodes that a replica or leadership leaves
+	Leave []string `json:"leave"`
+	// The phase of a move. The last three are final.
+	Phase MovePhase `json:"phase"`
+	// Why it was created: a request, a drain, a lost node, …
+	Reason string `json:"reason"`
+	// The caller that requested it
+	RequestedBy string `json:"requested_by"`
+	// Estimated remaining time in seconds
+	SecondsLeft *int64 `json:"seconds_left,omitempty"`
+	// When it was created
+	StartedAt time.Time `json:"started_at"`
+	// All nodes that take a replica or leadership: a group that grows may get several replicas in one move
+	Take []string `json:"take"`
+	// The node that the replica or leadership moves to; absent if a replica is only removed
+	To string `json:"to,omitempty"`
+}
+
+// A request to move a replica or leadership.
+type ReplicaMoveCreate struct {
+	// The node that it leaves; chosen by the directory if absent
+	From string `json:"from,omitempty"`
+	// `reservations/0`
+	Group string `json:"group"`
+	// Whether only leadership moves
+	LeaderOnly *bool `json:"leader_only,omitempty"`
+	// The node that takes the replica or leadership
+	To string `json:"to"`
+}
+
+// One page of a list.
+type ReplicaMovePage struct {
+	// The items of this page.
+	Items []ReplicaMove `json:"items"`
+	// The cursor of the next page; null after the last page.
+	NextCursor *string `json:"next_cursor"`
+	// Present if shards did not answer, whose items are therefore missing: `reservations/3`. To get all items, list
+	// again later, from the first page.
+	Unreachable []string `json:"unreachable,omitempty"`
+}
+
+// The role of a replica in its group.
+type ReplicaRole string
+
+const (
+	ReplicaRoleVoter   ReplicaRole = "voter"
+	ReplicaRoleLearner ReplicaRole = "learner"
+)
 
 // The guests from one country.
 type ReportCountry struct {
@@ -2940,26 +4000,26 @@ type ReportCountry struct {
 
 // The money that came in one way.
 type ReportPayments struct {
-	// The sum of the refunds.
-	PaidBack int64 `json:"paid_back"`
 	// `card`, `cash`, `card_terminal`, `bank_transfer` or `paid_elsewhere`.
 	PaidBy string `json:"paid_by"`
-	// The sum of the payments.
-	Received int64 `json:"received"`
+	// The sum of the payments, in minor units.
+	ReceivedAmount int64 `json:"received_amount"`
+	// The sum of the refunds, in minor units.
+	RefundedAmount int64 `json:"refunded_amount"`
 }
 
-// The sums of a period. Amounts are in minor units, and revenue is without taxes.
+// The sums of a period. Revenue is without taxes.
 type ReportPeriod struct {
 	// By country of residence, the most nights first.
 	Countries []ReportCountry `json:"countries"`
 	// The amount that is still due for stays that ended in the period.
-	OpenBalance int64 `json:"open_balance"`
+	OpenBalance Balance `json:"open_balance"`
 	// Extras, incidentals and fees, less discounts.
-	OtherRevenue int64 `json:"other_revenue"`
+	OtherRevenue Balance `json:"other_revenue"`
 	// By method.
 	Payments []ReportPayments `json:"payments"`
 	// The price of these rooms.
-	RoomRevenue int64 `json:"room_revenue"`
+	RoomRevenue Balance `json:"room_revenue"`
 	// The inventory, without rooms that are out of order.
 	RoomsAvailable int64 `json:"rooms_available"`
 	// Without holds, cancellations and no-shows.
@@ -2971,15 +4031,15 @@ type ReportPeriod struct {
 	// The tourist taxes of the nights.
 	TouristTaxes []ReportTax `json:"tourist_taxes"`
 	// The revenue that has no tax.
-	UntaxedRevenue int64 `json:"untaxed_revenue"`
+	UntaxedRevenue Balance `json:"untaxed_revenue"`
 }
 
 // The room nights of one source.
 type ReportSource struct {
 	// The commission for the reservations that begin in the period.
-	Commission int64 `json:"commission"`
+	Commission Balance `json:"commission"`
 	// Their price.
-	RoomRevenue int64 `json:"room_revenue"`
+	RoomRevenue Balance `json:"room_revenue"`
 	// The number of room nights.
 	RoomsSold int64 `json:"rooms_sold"`
 	// `website`, `front_desk`, `partner`, `import`, or the name of a channel.
@@ -2988,7 +4048,7 @@ type ReportSource struct {
 
 // The sums of a period, and of the same dates a year before.
 type ReportSummary struct {
-	// The currency of all amounts, which are in minor units.
+	// The currency of all amounts.
 	Currency string `json:"currency"`
 	// The same dates a year before.
 	LastYear ReportPeriod `json:"last_year"`
@@ -2998,14 +4058,14 @@ type ReportSummary struct {
 
 // The sum of a tax at one rate. Refunds can make it negative.
 type ReportTax struct {
+	// The tax, in minor units.
+	Amount int64 `json:"amount"`
 	// The name of the tax.
 	Name string `json:"name"`
 	// The rate. Absent for a tax with an amount for each person.
 	Percent *float64 `json:"percent,omitempty"`
-	// The tax.
-	Tax int64 `json:"tax"`
-	// The revenue on which it is due.
-	TaxableRevenue int64 `json:"taxable_revenue"`
+	// The revenue on which it is due, in minor units.
+	TaxableAmount int64 `json:"taxable_amount"`
 }
 
 // A reservation.
@@ -3118,8 +4178,6 @@ type ReservationCancel struct {
 
 // How to change a stay.
 type ReservationChange struct {
-	// If true, nothing changes: the response shows the cost of the change.
-	DryRun *bool `json:"dry_run,omitempty"`
 	// Only for the hotel, in place of `penalty`: the guest pays the old price, and a fee or a discount makes up for
 	// the difference. Tourist taxes follow the new stay.
 	KeepPrice *bool `json:"keep_price,omitempty"`
@@ -3132,8 +4190,6 @@ type ReservationChange struct {
 
 // The terms of an early departure.
 type ReservationCheckOut struct {
-	// If true, nothing changes: the response shows the reservation as it would be.
-	DryRun *bool `json:"dry_run,omitempty"`
 	// In place of `penalty`: the guest pays for all nights, without the tourist taxes of those that are left. After
 	// the booked departure: the nights since cost nothing.
 	KeepPrice *bool `json:"keep_price,omitempty"`
@@ -3164,6 +4220,8 @@ type ReservationCreate struct {
 	Reference string `json:"reference,omitempty"`
 	// Special requests of the guest.
 	Requests string `json:"requests,omitempty"`
+	// Your page to which the guest returns from the payment page at `payment.url`.
+	ReturnURL string `json:"return_url,omitempty"`
 	// In place of `offer`: several offers of one hotel, whose dates leave no night out. All are held, or none.
 	Stays []StayCreate `json:"stays,omitempty"`
 }
@@ -3196,8 +4254,6 @@ type ReservationImport struct {
 	Columns map[string]string `json:"columns,omitempty"`
 	// The file: a line of headings and at most 2,000 rows, separated by commas, semicolons or tabs.
 	Csv string `json:"csv"`
-	// If true, nothing changes: the response is the result that the import would have.
-	DryRun *bool `json:"dry_run,omitempty"`
 }
 
 // A reason why a file cannot be imported.
@@ -3222,6 +4278,22 @@ type ReservationImportResult struct {
 	OverbookedLines []int64 `json:"overbooked_lines"`
 	// The number of rows whose reference was imported before.
 	Unchanged int32 `json:"unchanged"`
+}
+
+// A note for colleagues.
+type ReservationNote struct {
+	// Whether it is about the guest. Only such notes can be removed.
+	AboutGuest bool `json:"about_guest"`
+	// When it was written.
+	At time.Time `json:"at"`
+	// The user or client that wrote it.
+	By string `json:"by"`
+	// Identifies it within the reservation.
+	ID string `json:"id"`
+	// The reservation.
+	ReservationID string `json:"reservation_id"`
+	// The note.
+	Text string `json:"text"`
 }
 
 // One page of a list.
@@ -3250,16 +4322,21 @@ type ReservationPayment struct {
 	Now Money `json:"now"`
 	// Present while a payment link that the guest was mailed is unpaid.
 	Request *PaymentRequest `json:"request,omitempty"`
+	// The page on which the guest pays for the hold or gives a card, without an account. Present while the hold
+	// awaits `payment` or `card`, for its owner with `reservations:write` or `payments:write`. Give it to the guest
+	// only.
+	URL string `json:"url,omitempty"`
 }
 
-// A reservation in an export. Amounts are in minor units of the property's currency.
+// A reservation in an export. All amounts are in the property's currency; those of nights and lines are minor
+// units.
 type ReservationRecord struct {
 	// The planned time of arrival.
 	ArrivalTime string `json:"arrival_time,omitempty"`
 	// The charges besides the nights.
 	Charges []RecordCharge `json:"charges"`
 	// The portal's commission.
-	Commission *int64 `json:"commission,omitempty"`
+	Commission *Money `json:"commission,omitempty"`
 	// When it was made.
 	CreatedAt time.Time `json:"created_at"`
 	// The extras that were booked with the stay. Their charges are among `charges`.
@@ -3306,8 +4383,6 @@ type ReservationRecordPage struct {
 
 // Reservations of an export.
 type ReservationRecords struct {
-	// If true, they are only checked.
-	DryRun *bool `json:"dry_run,omitempty"`
 	// They are recorded all or none.
 	Items []ReservationRecord `json:"items"`
 }
@@ -3502,6 +4577,8 @@ type Room struct {
 	RoomTypeID string `json:"room_type_id"`
 	// Whether last night's guests stay tonight too.
 	Stayover bool `json:"stayover"`
+	// When it was last changed, or its condition set.
+	UpdatedAt time.Time `json:"updated_at"`
 }
 
 // The room for a stay.
@@ -3682,6 +4759,83 @@ type SeasonalAmount struct {
 	Weekdays []Weekday `json:"weekdays,omitempty"`
 }
 
+// The account whose two-step verification is turned off.
+type SecondFactorReset struct {
+	// The account's email address
+	Email string `json:"email"`
+}
+
+// An entry of the security log. It has ids and amounts only, and no names or addresses.
+type SecurityEntry struct {
+	// The id of the user or OAuth client who acted, or `svc:…` for a service. Absent for failed sign-ins.
+	Actor string `json:"actor,omitempty"`
+	// The amount of the charge or the credit
+	Amount *Money `json:"amount,omitempty"`
+	// The backup, if a node keeps it
+	BackupID string `json:"backup_id,omitempty"`
+	// The OAuth client that it concerns; for a sign-in, the app or the website
+	ClientID string `json:"client_id,omitempty"`
+	// When it happened
+	CreatedAt time.Time `json:"created_at"`
+	// The hotel of a role, an invitation, an export, bank details, or money
+	HotelID string `json:"hotel_id,omitempty"`
+	// `log_…`. Ids grow with time.
+	ID string `json:"id"`
+	// The action, such as `sign_in.failed`. More kinds will be added.
+	Kind string `json:"kind"`
+	// How often it happened: failed sign-ins of one account within ten minutes share an entry.
+	Occurrences int64 `json:"occurrences"`
+	// The payment of a refund, or of a charge of a saved card
+	PaymentID string `json:"payment_id,omitempty"`
+	// The refund
+	RefundID string `json:"refund_id,omitempty"`
+	// The reservation of a charge or a credit
+	ReservationID string `json:"reservation_id,omitempty"`
+	// The role that was granted, revoked or offered
+	Role string `json:"role,omitempty"`
+	// The account that it concerns
+	UserID string `json:"user_id,omitempty"`
+}
+
+// One page of a list.
+type SecurityEntryPage struct {
+	// The items of this page.
+	Items []SecurityEntry `json:"items"`
+	// The cursor of the next page; null after the last page.
+	NextCursor *string `json:"next_cursor"`
+	// Present if shards did not answer, whose items are therefore missing: `reservations/3`. To get all items, list
+	// again later, from the first page.
+	Unreachable []string `json:"unreachable,omitempty"`
+}
+
+// The settings of a service.
+type ServiceSettings struct {
+	// Never on the same node as one of these services
+	NeverWith []string `json:"never_with"`
+	// Only on nodes with one of these labels; on any node if empty
+	OnlyOn []string `json:"only_on"`
+	// Replicas of each of its groups, if there are enough nodes
+	Replicas int32 `json:"replicas"`
+	// `reservations`
+	Service string `json:"service"`
+	// Number of shards; fixed when the cluster was created
+	Shards int32 `json:"shards"`
+}
+
+// New settings of a service. Omitted fields are unchanged.
+type ServiceSettingsUpdate struct {
+	// Never on the same node as one of these services
+	NeverWith *[]string `json:"never_with,omitempty"`
+	// Only on nodes with one of these labels; on any node if empty
+	OnlyOn *[]string `json:"only_on,omitempty"`
+	// Replicas of each of its groups: 1, 3, 5 or 7
+	Replicas *int32 `json:"replicas,omitempty"`
+	// `reservations`
+	Service string `json:"service"`
+	// Number of shards: cannot change; a different value is refused
+	Shards *int32 `json:"shards,omitempty"`
+}
+
 // A session: a browser that is signed in, or an app that has access.
 type Session struct {
 	// The browser, as it describes itself: `Firefox on Linux`.
@@ -3704,11 +4858,59 @@ type Session struct {
 	StartedAt time.Time `json:"started_at"`
 }
 
-// The sessions of a user.
-type SessionList struct {
-	// All active sessions, the latest first.
+// One page of a list.
+type SessionPage struct {
+	// The items of this page.
 	Items []Session `json:"items"`
+	// The cursor of the next page; null after the last page.
+	NextCursor *string `json:"next_cursor"`
+	// Present if shards did not answer, whose items are therefore missing: `reservations/3`. To get all items, list
+	// again later, from the first page.
+	Unreachable []string `json:"unreachable,omitempty"`
 }
+
+// A setting that changes.
+type SettingChange struct {
+	// The old value
+	From string `json:"from"`
+	// `services.pdf.replicas`
+	Setting string `json:"setting"`
+	// The new value
+	To string `json:"to"`
+}
+
+// A key that signs tokens.
+type SigningKey struct {
+	// When the key starts to sign.
+	ActiveFrom time.Time `json:"active_from"`
+	// The key's id, which is in tokens: `k4.pid.…` for access tokens, a thumbprint for ID tokens.
+	ID string `json:"id"`
+	// The kind of token that the key signs.
+	Purpose SigningKeyPurpose `json:"purpose"`
+	// When the key stops to sign.
+	RetiredAt *time.Time `json:"retired_at,omitempty"`
+	// Where the key is in its life.
+	State KeyState `json:"state"`
+}
+
+// One page of a list.
+type SigningKeyPage struct {
+	// The items of this page.
+	Items []SigningKey `json:"items"`
+	// The cursor of the next page; null after the last page.
+	NextCursor *string `json:"next_cursor"`
+	// Present if shards did not answer, whose items are therefore missing: `reservations/3`. To get all items, list
+	// again later, from the first page.
+	Unreachable []string `json:"unreachable,omitempty"`
+}
+
+// The kind of token that a key signs.
+type SigningKeyPurpose string
+
+const (
+	SigningKeyPurposeAccessToken SigningKeyPurpose = "access_token"
+	SigningKeyPurposeIdToken     SigningKeyPurpose = "id_token"
+)
 
 // The staff of a property.
 type Staff struct {
@@ -3750,8 +4952,6 @@ const (
 
 // How to cancel one room.
 type StayCancel struct {
-	// If true, nothing changes: the response shows the cost.
-	DryRun *bool `json:"dry_run,omitempty"`
 	// The cancellation fee that the hotel keeps. Only for the hotel, which by default keeps nothing; guests and
 	// partners pay the fee that the room's policy sets.
 	Penalty *Money `json:"penalty,omitempty"`
@@ -3987,10 +5187,10 @@ type TemplateSummaryPage struct {
 type TestClock struct {
 	// When it was created, by the server's time.
 	CreatedAt time.Time `json:"created_at"`
+	// The property.
+	HotelID string `json:"hotel_id"`
 	// The time at the property.
 	Now time.Time `json:"now"`
-	// The property.
-	PropertyID string `json:"property_id"`
 }
 
 // The new time of a test clock.
@@ -4001,10 +5201,10 @@ type TestClockAdvance struct {
 
 // A test clock to create.
 type TestClockCreate struct {
+	// The property.
+	HotelID string `json:"hotel_id"`
 	// Advances the clock to this time at once. If omitted, it shows the server's time.
 	Now *time.Time `json:"now,omitempty"`
-	// The property.
-	PropertyID string `json:"property_id"`
 }
 
 // One page of a list.
@@ -4097,6 +5297,29 @@ type UserCreate struct {
 	Name string `json:"name"`
 	// 10 to 128 characters
 	Password string `json:"password"`
+}
+
+// One page of a list.
+type UserPage struct {
+	// The items of this page.
+	Items []User `json:"items"`
+	// The cursor of the next page; null after the last page.
+	NextCursor *string `json:"next_cursor"`
+	// Present if shards did not answer, whose items are therefore missing: `reservations/3`. To get all items, list
+	// again later, from the first page.
+	Unreachable []string `json:"unreachable,omitempty"`
+}
+
+// The roles of an account.
+type UserRolesUpdate struct {
+	// Whether the user is an administrator
+	Administrator *bool `json:"administrator,omitempty"`
+	// The account's email address
+	Email string `json:"email"`
+	// All hotels (`htl_…`) of which the user is staff, or only `*` for a manager of all hotels
+	Hotels *[]string `json:"hotels,omitempty"`
+	// The role at these hotels. Without it, the user keeps the present role at each, and a new hotel is refused.
+	Role *StaffRole `json:"role,omitempty"`
 }
 
 // A change of an account.
@@ -4195,7 +5418,8 @@ type WebhookEndpointCreate struct {
 	Description string `json:"description,omitempty"`
 	// Is notified when the endpoint is disabled because it fails.
 	Email string `json:"email"`
-	// The types of events to deliver, such as `reservation.confirmed`. All by default.
+	// The types of events to deliver, such as `reservation.confirmed`. By default all that your token can see. A
+	// type or a hotel that it can never see gets 403 with the missing scope.
 	EventTypes []string `json:"event_types,omitempty"`
 	// Deliver only events of this hotel.
 	HotelID string `json:"hotel_id,omitempty"`

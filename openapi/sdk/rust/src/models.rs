@@ -4,6 +4,44 @@ use serde::{Deserialize, Serialize};
 
 use crate::models;
 
+/// An entry of the audit log.
+#[derive(Debug, Clone, Default, PartialEq, Serialize, Deserialize)]
+pub struct AuditRecord {
+    /// Time
+    #[serde(rename = "at")]
+    pub at: String,
+    /// The caller: an account, a client, or a service of the cluster
+    #[serde(rename = "by")]
+    pub by: String,
+    /// Details
+    #[serde(rename = "detail")]
+    pub detail: String,
+    /// Sequence number
+    #[serde(rename = "number")]
+    pub number: i64,
+    /// The node, group or move that it concerns
+    #[serde(rename = "subject")]
+    pub subject: String,
+    /// The action: `move`, `drain`, `lost`, …
+    #[serde(rename = "verb")]
+    pub verb: String,
+}
+
+/// One page of a list.
+#[derive(Debug, Clone, Default, PartialEq, Serialize, Deserialize)]
+pub struct AuditRecordPage {
+    /// The items of this page.
+    #[serde(rename = "items")]
+    pub items: Vec<models::AuditRecord>,
+    /// The cursor of the next page; null after the last page.
+    #[serde(rename = "next_cursor")]
+    pub next_cursor: Option<String>,
+    /// Present if shards did not answer, whose items are therefore missing: `reservations/3`. To get all items, list
+    /// again later, from the first page.
+    #[serde(rename = "unreachable", skip_serializing_if = "Option::is_none")]
+    pub unreachable: Option<Vec<String>>,
+}
+
 /// An app to which the user has granted access.
 #[derive(Debug, Clone, Default, PartialEq, Serialize, Deserialize)]
 pub struct AuthorizedApp {
@@ -27,12 +65,102 @@ pub struct AuthorizedApp {
     pub sessions: i64,
 }
 
-/// The apps to which a user has granted access.
+/// One page of a list.
 #[derive(Debug, Clone, Default, PartialEq, Serialize, Deserialize)]
-pub struct AuthorizedAppList {
-    /// All apps, by client id.
+pub struct AuthorizedAppPage {
+    /// The items of this page.
     #[serde(rename = "items")]
     pub items: Vec<models::AuthorizedApp>,
+    /// The cursor of the next page; null after the last page.
+    #[serde(rename = "next_cursor")]
+    pub next_cursor: Option<String>,
+    /// Present if shards did not answer, whose items are therefore missing: `reservations/3`. To get all items, list
+    /// again later, from the first page.
+    #[serde(rename = "unreachable", skip_serializing_if = "Option::is_none")]
+    pub unreachable: Option<Vec<String>>,
+}
+
+/// An encrypted archive of all groups at one point in time, on the disk of a node.
+#[derive(Debug, Clone, Default, PartialEq, Serialize, Deserialize)]
+pub struct Backup {
+    /// Its size in bytes, or how much is written
+    #[serde(rename = "bytes")]
+    pub bytes: i64,
+    /// When it was begun
+    #[serde(rename = "created_at")]
+    pub created_at: String,
+    /// Its id, and the name of its file (`….backup`) in the directory `backups` of the node
+    #[serde(rename = "id")]
+    pub id: String,
+    /// The node that has it
+    #[serde(rename = "node")]
+    pub node: String,
+    /// Why it could not be created, is damaged, or lacks a group
+    #[serde(rename = "problem", skip_serializing_if = "Option::is_none")]
+    pub problem: Option<String>,
+    /// The state of a backup.
+    #[serde(rename = "state")]
+    pub state: models::BackupState,
+}
+
+/// One page of a list.
+#[derive(Debug, Clone, Default, PartialEq, Serialize, Deserialize)]
+pub struct BackupPage {
+    /// The items of this page.
+    #[serde(rename = "items")]
+    pub items: Vec<models::Backup>,
+    /// The cursor of the next page; null after the last page.
+    #[serde(rename = "next_cursor")]
+    pub next_cursor: Option<String>,
+    /// Present if shards did not answer, whose items are therefore missing: `reservations/3`. To get all items, list
+    /// again later, from the first page.
+    #[serde(rename = "unreachable", skip_serializing_if = "Option::is_none")]
+    pub unreachable: Option<Vec<String>>,
+}
+
+crate::values::open_enum! {
+    /// The state of a backup.
+    BackupState {
+        Creating = "creating",
+        Created = "created",
+        Verifying = "verifying",
+        Verified = "verified",
+        Damaged = "damaged",
+        Failed = "failed",
+    }
+}
+
+/// The state of scheduled backups.
+#[derive(Debug, Clone, Default, PartialEq, Serialize, Deserialize)]
+pub struct BackupStatus {
+    /// Seconds since then
+    #[serde(rename = "age_seconds", skip_serializing_if = "Option::is_none")]
+    pub age_seconds: Option<i64>,
+    /// When a backup was last restored and checked in a drill
+    #[serde(rename = "drilled_at", skip_serializing_if = "Option::is_none")]
+    pub drilled_at: Option<String>,
+    /// The time of the newest full backup
+    #[serde(rename = "full_at", skip_serializing_if = "Option::is_none")]
+    pub full_at: Option<String>,
+    /// The last good backup: a restore would have everything that was acknowledged until then; absent if there is
+    /// none
+    #[serde(rename = "good_until", skip_serializing_if = "Option::is_none")]
+    pub good_until: Option<String>,
+    /// For 30 days after a restore: the point that was restored. Later changes were lost
+    #[serde(rename = "lost_from", skip_serializing_if = "Option::is_none")]
+    pub lost_from: Option<String>,
+    /// The time of that restore
+    #[serde(rename = "lost_until", skip_serializing_if = "Option::is_none")]
+    pub lost_until: Option<String>,
+    /// The node that makes them
+    #[serde(rename = "node")]
+    pub node: String,
+    /// Whether they outlast the loss of that node's machine
+    #[serde(rename = "off_site")]
+    pub off_site: bool,
+    /// A folder of that node, or `s3://BUCKET/PREFIX`
+    #[serde(rename = "target")]
+    pub target: String,
 }
 
 /// An amount of money that can be negative.
@@ -75,8 +203,8 @@ pub struct BookedExtra {
     #[serde(rename = "name")]
     pub name: String,
     /// The number of nights. Absent if it is charged once.
-    #[serde(rename = "nights", skip_serializing_if = "Option::is_none")]
-    pub nights: Option<i32>,
+    #[serde(rename = "night_count", skip_serializing_if = "Option::is_none")]
+    pub night_count: Option<i32>,
     /// The number of items or persons.
     #[serde(rename = "quantity")]
     pub quantity: i32,
@@ -292,6 +420,14 @@ pub struct CalendarUpdate {
     pub weekdays: Option<Vec<models::Weekday>>,
 }
 
+/// Query parameters.
+#[derive(Debug, Clone, Default, PartialEq, Serialize, Deserialize)]
+pub struct CancelStayParams {
+    /// If true, nothing changes: the response shows the cost
+    #[serde(rename = "dry_run", skip_serializing_if = "Option::is_none")]
+    pub dry_run: Option<bool>,
+}
+
 /// The cancellation terms of a rate plan. A fee is in percent or in nights, and excludes tourist taxes and
 /// extras.
 #[derive(Debug, Clone, Default, PartialEq, Serialize, Deserialize)]
@@ -361,6 +497,14 @@ crate::values::open_enum! {
     }
 }
 
+/// Query parameters.
+#[derive(Debug, Clone, Default, PartialEq, Serialize, Deserialize)]
+pub struct ChangeReservationParams {
+    /// If true, nothing changes: the response shows the cost of the change
+    #[serde(rename = "dry_run", skip_serializing_if = "Option::is_none")]
+    pub dry_run: Option<bool>,
+}
+
 /// A reservation as a portal has it.
 #[derive(Debug, Clone, Default, PartialEq, Serialize, Deserialize)]
 pub struct ChannelReservation {
@@ -427,35 +571,51 @@ pub struct CheapestOffer {
     /// The meals in the price. Omitted if the hotel does not state them.
     #[serde(rename = "meal_plan", skip_serializing_if = "Option::is_none")]
     pub meal_plan: Option<models::MealPlan>,
+    /// The number of nights.
+    #[serde(rename = "night_count")]
+    pub night_count: i32,
     /// The price of all nights and rooms, without the taxes that are not included in the prices of nights.
     #[serde(rename = "nightly_total")]
     pub nightly_total: models::Money,
-    /// The number of nights.
-    #[serde(rename = "nights")]
-    pub nights: i32,
     /// If a combination of different rooms is cheapest: the rooms after the first, which the room type, the rate plan
     /// and the meals above describe. Combinations are searched for up to 4 rooms and 10 guests. Omitted for equal
     /// rooms.
     #[serde(rename = "other_rooms", skip_serializing_if = "Option::is_none")]
     pub other_rooms: Option<Vec<models::OtherRoom>>,
-    /// The name of the rate plan.
-    #[serde(rename = "rate_plan")]
-    pub rate_plan: String,
     /// The id of the rate plan.
     #[serde(rename = "rate_plan_id")]
     pub rate_plan_id: String,
-    /// The name of the room type.
-    #[serde(rename = "room_type")]
-    pub room_type: String,
+    /// The name of the rate plan.
+    #[serde(rename = "rate_plan_name")]
+    pub rate_plan_name: String,
     /// The id of the room type.
     #[serde(rename = "room_type_id")]
     pub room_type_id: String,
+    /// The name of the room type.
+    #[serde(rename = "room_type_name")]
+    pub room_type_name: String,
     /// The number of rooms of this type that are available on every night.
     #[serde(rename = "rooms_left")]
     pub rooms_left: i32,
     /// The taxes that guests pay at the hotel. They are not part of the total. Omitted if there are none.
     #[serde(rename = "taxes_at_hotel", skip_serializing_if = "Option::is_none")]
     pub taxes_at_hotel: Option<Vec<models::TaxAtHotel>>,
+}
+
+/// Query parameters.
+#[derive(Debug, Clone, Default, PartialEq, Serialize, Deserialize)]
+pub struct CheckClusterParams {
+    /// Continues the check whose response had this `next_id`
+    #[serde(rename = "id", skip_serializing_if = "Option::is_none")]
+    pub id: Option<String>,
+}
+
+/// Query parameters.
+#[derive(Debug, Clone, Default, PartialEq, Serialize, Deserialize)]
+pub struct CheckOutParams {
+    /// If true, nothing changes: the response shows the reservation as it would be
+    #[serde(rename = "dry_run", skip_serializing_if = "Option::is_none")]
+    pub dry_run: Option<bool>,
 }
 
 /// The price of a child for a night, in addition to the room.
@@ -482,8 +642,8 @@ pub struct City {
     #[serde(rename = "full_name")]
     pub full_name: String,
     /// The number of hotels that can be booked in this city.
-    #[serde(rename = "hotels")]
-    pub hotels: i32,
+    #[serde(rename = "hotel_count")]
+    pub hotel_count: i32,
     /// The id: `cty_` and a number. For a city it is the GeoNames id.
     #[serde(rename = "id")]
     pub id: String,
@@ -521,8 +681,8 @@ pub struct CityMatch {
     #[serde(rename = "full_name")]
     pub full_name: String,
     /// The number of hotels that can be booked in this city.
-    #[serde(rename = "hotels")]
-    pub hotels: i32,
+    #[serde(rename = "hotel_count")]
+    pub hotel_count: i32,
     /// The id: `cty_` and a number. For a city it is the GeoNames id.
     #[serde(rename = "id")]
     pub id: String,
@@ -580,6 +740,377 @@ pub struct CityMatchPage {
     pub unreachable: Option<Vec<String>>,
 }
 
+/// The state of the whole cluster.
+#[derive(Debug, Clone, Default, PartialEq, Serialize, Deserialize)]
+pub struct Cluster {
+    /// The node that answers
+    #[serde(rename = "answered_by")]
+    pub answered_by: String,
+    /// Conditions that need an operator, one sentence each; empty when there are none
+    #[serde(rename = "attention")]
+    pub attention: Vec<String>,
+    /// The state of scheduled backups; absent if they are turned off, and until a node has reported it
+    #[serde(rename = "backup", skip_serializing_if = "Option::is_none")]
+    pub backup: Option<models::BackupStatus>,
+    /// Whether `auberge serve --nodes` runs the nodes, so that their processes can be killed and started to try out
+    /// failures
+    #[serde(rename = "can_kill_nodes")]
+    pub can_kill_nodes: bool,
+    /// 1, incremented by each restore
+    #[serde(rename = "epoch")]
+    pub epoch: i64,
+    /// Groups, sorted by name
+    #[serde(rename = "groups")]
+    pub groups: Vec<models::ClusterGroup>,
+    /// Active moves, oldest first
+    #[serde(rename = "moves")]
+    pub moves: Vec<models::ReplicaMove>,
+    /// Its name
+    #[serde(rename = "name")]
+    pub name: String,
+    /// Nodes, sorted by name
+    #[serde(rename = "nodes")]
+    pub nodes: Vec<models::ClusterNode>,
+    /// The impact of the outage, the parts that still work, and the nodes to start, while groups have no majority;
+    /// absent otherwise
+    #[serde(rename = "outage", skip_serializing_if = "Option::is_none")]
+    pub outage: Option<models::ClusterOutage>,
+    /// Overall state
+    #[serde(rename = "state")]
+    pub state: models::ClusterState,
+    /// Version of the program on the node that answers
+    #[serde(rename = "version")]
+    pub version: String,
+}
+
+/// The result of a check
+#[derive(Debug, Clone, Default, PartialEq, Serialize, Deserialize)]
+pub struct ClusterCheck {
+    /// The group that is being checked
+    #[serde(rename = "checking", skip_serializing_if = "Option::is_none")]
+    pub checking: Option<String>,
+    /// Number of groups that were checked
+    #[serde(rename = "groups")]
+    pub groups: i32,
+    /// Number of all groups
+    #[serde(rename = "groups_total")]
+    pub groups_total: i32,
+    /// Present while the check is in progress: repeat the request with this `id`
+    #[serde(rename = "next_id", skip_serializing_if = "Option::is_none")]
+    pub next_id: Option<String>,
+    /// Skipped checks, with the reason, one line each
+    #[serde(rename = "not_checked")]
+    pub not_checked: Vec<String>,
+    /// Number of replicas that were compared
+    #[serde(rename = "replicas")]
+    pub replicas: i32,
+    /// Number of rows that were read on a replica of each group
+    #[serde(rename = "rows")]
+    pub rows: i64,
+    /// Duration of the check in seconds
+    #[serde(rename = "seconds")]
+    pub seconds: f64,
+    /// Violated invariants, damaged replicas, and differences between replicas, one line each
+    #[serde(rename = "violations")]
+    pub violations: Vec<String>,
+}
+
+/// A group.
+#[derive(Debug, Clone, Default, PartialEq, Serialize, Deserialize)]
+pub struct ClusterGroup {
+    /// Calls in progress
+    #[serde(rename = "busy")]
+    pub busy: i64,
+    /// Size of its state on the leader, in bytes
+    #[serde(rename = "bytes")]
+    pub bytes: i64,
+    /// Calls answered per second
+    #[serde(rename = "calls_per_second")]
+    pub calls_per_second: f64,
+    /// Whether its emails and payments are held back since a restore, until they are released
+    #[serde(rename = "effects_held")]
+    pub effects_held: bool,
+    /// `reservations/0`
+    #[serde(rename = "group")]
+    pub group: String,
+    /// The result of its last check; absent before the first one
+    #[serde(rename = "last_check", skip_serializing_if = "Option::is_none")]
+    pub last_check: Option<models::GroupCheck>,
+    /// The leader's node; absent without a leader
+    #[serde(rename = "leader", skip_serializing_if = "Option::is_none")]
+    pub leader: Option<String>,
+    /// Pending events and effects
+    #[serde(rename = "outbox")]
+    pub outbox: i64,
+    /// Events and effects that failed permanently and need an operator
+    #[serde(rename = "parked")]
+    pub parked: Vec<models::ParkedRow>,
+    /// Why a replica was quarantined, if one was
+    #[serde(rename = "quarantined", skip_serializing_if = "Option::is_none")]
+    pub quarantined: Option<String>,
+    /// Its replicas
+    #[serde(rename = "replicas")]
+    pub replicas: Vec<models::Replica>,
+    /// Number of replicas that it should have
+    #[serde(rename = "replicas_wanted")]
+    pub replicas_wanted: i32,
+    /// `reservations`
+    #[serde(rename = "service")]
+    pub service: String,
+    /// Shard number
+    #[serde(rename = "shard")]
+    pub shard: i32,
+    /// The state of a group.
+    #[serde(rename = "state")]
+    pub state: models::GroupState,
+    /// The latest Raft term
+    #[serde(rename = "term")]
+    pub term: i64,
+    /// Number of voters
+    #[serde(rename = "voters")]
+    pub voters: i32,
+    /// Number of voters that can be reached
+    #[serde(rename = "voters_up")]
+    pub voters_up: i32,
+}
+
+/// One page of a list.
+#[derive(Debug, Clone, Default, PartialEq, Serialize, Deserialize)]
+pub struct ClusterGroupPage {
+    /// The items of this page.
+    #[serde(rename = "items")]
+    pub items: Vec<models::ClusterGroup>,
+    /// The cursor of the next page; null after the last page.
+    #[serde(rename = "next_cursor")]
+    pub next_cursor: Option<String>,
+    /// Present if shards did not answer, whose items are therefore missing: `reservations/3`. To get all items, list
+    /// again later, from the first page.
+    #[serde(rename = "unreachable", skip_serializing_if = "Option::is_none")]
+    pub unreachable: Option<Vec<String>>,
+}
+
+/// The last hours of all nodes.
+#[derive(Debug, Clone, Default, PartialEq, Serialize, Deserialize)]
+pub struct ClusterHistory {
+    /// Nodes, sorted by name
+    #[serde(rename = "nodes")]
+    pub nodes: Vec<models::NodeHistory>,
+    /// Seconds that one sample is for
+    #[serde(rename = "step_seconds")]
+    pub step_seconds: i32,
+}
+
+/// A node.
+#[derive(Debug, Clone, Default, PartialEq, Serialize, Deserialize)]
+pub struct ClusterNode {
+    /// Address of its HTTP server
+    #[serde(rename = "address")]
+    pub address: String,
+    /// Size of its replicas in bytes
+    #[serde(rename = "bytes")]
+    pub bytes: i64,
+    /// Calls answered per second by its groups
+    #[serde(rename = "calls_per_second")]
+    pub calls_per_second: f64,
+    /// Free disk space in bytes
+    #[serde(rename = "disk_free_bytes", skip_serializing_if = "Option::is_none")]
+    pub disk_free_bytes: Option<i64>,
+    /// Number of replicas
+    #[serde(rename = "groups")]
+    pub groups: i32,
+    /// Labels for placement rules
+    #[serde(rename = "labels")]
+    pub labels: Vec<String>,
+    /// Number of groups that it leads
+    #[serde(rename = "leaders")]
+    pub leaders: i32,
+    /// Address for other nodes
+    #[serde(rename = "link_address", skip_serializing_if = "Option::is_none")]
+    pub link_address: Option<String>,
+    /// Its name
+    #[serde(rename = "name")]
+    pub name: String,
+    /// The smallest quorum margin of its groups without it: `quorum 2/3`, or that it has no voter
+    #[serde(rename = "quorum")]
+    pub quorum: String,
+    /// Restarts of its replicas after failures
+    #[serde(rename = "restarts")]
+    pub restarts: i64,
+    /// Whether it can be stopped without any group losing its quorum
+    #[serde(rename = "safe_to_stop")]
+    pub safe_to_stop: bool,
+    /// When its state last changed
+    #[serde(rename = "since", skip_serializing_if = "Option::is_none")]
+    pub since: Option<String>,
+    /// The state of a node, as operators see it.
+    #[serde(rename = "state")]
+    pub state: models::NodeState,
+    /// Nodes that are up, and that it reaches only through another node
+    #[serde(rename = "unconnected")]
+    pub unconnected: Vec<String>,
+    /// Why it cannot be stopped safely, if so
+    #[serde(rename = "unsafe_because", skip_serializing_if = "Option::is_none")]
+    pub unsafe_because: Option<String>,
+    /// Version of the program
+    #[serde(rename = "version")]
+    pub version: String,
+    /// Its zone
+    #[serde(rename = "zone")]
+    pub zone: String,
+}
+
+/// One page of a list.
+#[derive(Debug, Clone, Default, PartialEq, Serialize, Deserialize)]
+pub struct ClusterNodePage {
+    /// The items of this page.
+    #[serde(rename = "items")]
+    pub items: Vec<models::ClusterNode>,
+    /// The cursor of the next page; null after the last page.
+    #[serde(rename = "next_cursor")]
+    pub next_cursor: Option<String>,
+    /// Present if shards did not answer, whose items are therefore missing: `reservations/3`. To get all items, list
+    /// again later, from the first page.
+    #[serde(rename = "unreachable", skip_serializing_if = "Option::is_none")]
+    pub unreachable: Option<Vec<String>>,
+}
+
+/// Groups have lost their majority.
+#[derive(Debug, Clone, Default, PartialEq, Serialize, Deserialize)]
+pub struct ClusterOutage {
+    /// Nodes of which a single one is enough: once it is started, every group has a majority. Empty if more than one
+    /// is needed
+    #[serde(rename = "any_of")]
+    pub any_of: Vec<String>,
+    /// The groups without a majority, in the order in which they would be recovered
+    #[serde(rename = "groups")]
+    pub groups: Vec<models::LostGroup>,
+    /// Nodes that cannot be reached and have voters of these groups. Nothing is lost if they are started again. Empty
+    /// if the groups have quarantined replicas instead
+    #[serde(rename = "missing_nodes")]
+    pub missing_nodes: Vec<String>,
+    /// Services that do not work, or work for some keys only
+    #[serde(rename = "not_working")]
+    pub not_working: Vec<String>,
+    /// Services that work
+    #[serde(rename = "working")]
+    pub working: Vec<String>,
+}
+
+/// The result of a rebalance, or of a dry run.
+#[derive(Debug, Clone, Default, PartialEq, Serialize, Deserialize)]
+pub struct ClusterRebalanceResult {
+    /// Whether this is a dry run: nothing was started
+    #[serde(rename = "dry_run")]
+    pub dry_run: bool,
+    /// The moves that were created
+    #[serde(rename = "moves")]
+    pub moves: Vec<models::ReplicaMove>,
+    /// Planned moves, in the order in which they start; empty if the cluster is balanced
+    #[serde(rename = "plan")]
+    pub plan: Vec<models::PlannedMove>,
+}
+
+/// The settings of the cluster.
+#[derive(Debug, Clone, Default, PartialEq, Serialize, Deserialize)]
+pub struct ClusterSettings {
+    /// The replicas of a node that is down for this long are replaced on other nodes, in seconds
+    #[serde(rename = "replace_after_seconds")]
+    pub replace_after_seconds: i32,
+    /// The services, by name
+    #[serde(rename = "services")]
+    pub services: Vec<models::ServiceSettings>,
+}
+
+/// The result of changing the settings, or of a dry run.
+#[derive(Debug, Clone, Default, PartialEq, Serialize, Deserialize)]
+pub struct ClusterSettingsChange {
+    /// Groups that are left without a spare replica. If there are any, the operation needs `force`
+    #[serde(rename = "at_risk")]
+    pub at_risk: Vec<models::GroupAtRisk>,
+    /// The settings that change; empty if all have the requested values already
+    #[serde(rename = "changes")]
+    pub changes: Vec<models::SettingChange>,
+    /// Whether this is a dry run: nothing was changed
+    #[serde(rename = "dry_run")]
+    pub dry_run: bool,
+    /// The moves that follow and can start at once; the rest follows when these are done
+    #[serde(rename = "plan")]
+    pub plan: Vec<models::PlannedMove>,
+    /// Replicas that violate a placement rule and remain where they are, because no other node may take them
+    #[serde(rename = "violates_placement")]
+    pub violates_placement: Vec<models::PlacementViolation>,
+}
+
+/// A request to change the settings. Omitted fields are unchanged.
+#[derive(Debug, Clone, Default, PartialEq, Serialize, Deserialize)]
+pub struct ClusterSettingsUpdate {
+    /// Whether groups may lose their last spare replica, if they get fewer replicas
+    #[serde(rename = "force", skip_serializing_if = "Option::is_none")]
+    pub force: Option<bool>,
+    /// The replicas of a node that is down for this long are replaced on other nodes, in seconds
+    #[serde(rename = "replace_after_seconds", skip_serializing_if = "Option::is_none")]
+    pub replace_after_seconds: Option<i32>,
+    /// Services, by name
+    #[serde(rename = "services", skip_serializing_if = "Option::is_none")]
+    pub services: Option<Vec<models::ServiceSettingsUpdate>>,
+}
+
+crate::values::open_enum! {
+    /// The state of a cluster.
+    ClusterState {
+        Healthy = "healthy",
+        Degraded = "degraded",
+        Unavailable = "unavailable",
+    }
+}
+
+/// A token for reading the cluster and for recovering groups.
+#[derive(Debug, Clone, Default, PartialEq, Serialize, Deserialize)]
+pub struct ClusterToken {
+    /// The value for `Authorization: Bearer …`
+    #[serde(rename = "access_token")]
+    pub access_token: String,
+    /// Seconds until the token expires
+    #[serde(rename = "expires_in")]
+    pub expires_in: i32,
+    /// Scopes of the token, separated by spaces
+    #[serde(rename = "scope")]
+    pub scope: String,
+    /// `Bearer`
+    #[serde(rename = "token_type")]
+    pub token_type: String,
+}
+
+/// The credentials of a client that may read or manage the cluster.
+#[derive(Debug, Clone, Default, PartialEq, Serialize, Deserialize)]
+pub struct ClusterTokenCreate {
+    /// The client's id
+    #[serde(rename = "client_id")]
+    pub client_id: String,
+    /// The client's secret
+    #[serde(rename = "client_secret")]
+    pub client_secret: String,
+}
+
+/// The progress of removing erased data from the disks
+#[derive(Debug, Clone, Default, PartialEq, Serialize, Deserialize)]
+pub struct ClusterVacuum {
+    /// Nodes that are at work. Repeat the request until there are none
+    #[serde(rename = "pending")]
+    pub pending: Vec<String>,
+    /// Nodes and replicas that cannot do it now, with the reason, one line each. They catch up by themselves
+    #[serde(rename = "postponed")]
+    pub postponed: Vec<String>,
+}
+
+/// Query parameters.
+#[derive(Debug, Clone, Default, PartialEq, Serialize, Deserialize)]
+pub struct ConfigureClusterParams {
+    /// Return the changes without applying them
+    #[serde(rename = "dry_run", skip_serializing_if = "Option::is_none")]
+    pub dry_run: Option<bool>,
+}
+
 /// A credit note: it reduces the amount paid on the receipt. Receipts are never changed.
 #[derive(Debug, Clone, Default, PartialEq, Serialize, Deserialize)]
 pub struct CreditNote {
@@ -614,6 +1145,14 @@ pub struct CreditNotePage {
     /// again later, from the first page.
     #[serde(rename = "unreachable", skip_serializing_if = "Option::is_none")]
     pub unreachable: Option<Vec<String>>,
+}
+
+/// Query parameters.
+#[derive(Debug, Clone, Default, PartialEq, Serialize, Deserialize)]
+pub struct DecommissionNodeParams {
+    /// Only return the plan
+    #[serde(rename = "dry_run", skip_serializing_if = "Option::is_none")]
+    pub dry_run: Option<bool>,
 }
 
 /// The difference of a rate plan's prices from those of another one. It has exactly one of `percent`, `amount`
@@ -666,9 +1205,9 @@ crate::values::open_enum! {
 /// A reservation that staff makes for a guest.
 #[derive(Debug, Clone, Default, PartialEq, Serialize, Deserialize)]
 pub struct DeskReservationCreate {
-    /// The price of the rooms with all taxes, in minor units, in place of that of the offer. Extras are added to it.
+    /// The price of the rooms with all taxes, in place of that of the offer. Extras are added to it.
     #[serde(rename = "agreed_price", skip_serializing_if = "Option::is_none")]
-    pub agreed_price: Option<i64>,
+    pub agreed_price: Option<models::Money>,
     /// Whether the guests leave on the day of their arrival. The offer is for that night, and `payment` is
     /// `at_hotel`. The price is an incidental on the folio. The rooms are taken until the guests are checked out, and
     /// reports count no night.
@@ -714,8 +1253,8 @@ pub struct Destination {
     #[serde(rename = "full_name")]
     pub full_name: String,
     /// The number of hotels that can be booked there. Omitted for a hotel.
-    #[serde(rename = "hotels", skip_serializing_if = "Option::is_none")]
-    pub hotels: Option<i32>,
+    #[serde(rename = "hotel_count", skip_serializing_if = "Option::is_none")]
+    pub hotel_count: Option<i32>,
     /// The id. Pass that of a city or a region as `city` to `GET /v1/hotels`.
     #[serde(rename = "id")]
     pub id: String,
@@ -766,6 +1305,14 @@ pub struct DocumentCreate {
     /// The template's name.
     #[serde(rename = "template")]
     pub template: String,
+}
+
+/// Query parameters.
+#[derive(Debug, Clone, Default, PartialEq, Serialize, Deserialize)]
+pub struct DrainNodeParams {
+    /// Only return the plan
+    #[serde(rename = "dry_run", skip_serializing_if = "Option::is_none")]
+    pub dry_run: Option<bool>,
 }
 
 /// A new email address.
@@ -821,6 +1368,32 @@ pub struct EventData {
     pub object: models::EventObject,
 }
 
+/// A line of a folio, without its description.
+#[derive(Debug, Clone, Default, PartialEq, Serialize, Deserialize)]
+pub struct EventFolioLine {
+    /// In minor units, with all taxes. Charges and refunds are positive; payments and discounts are negative.
+    #[serde(rename = "amount")]
+    pub amount: i64,
+    /// The night that it is for, or else the hotel's business date when it was posted.
+    #[serde(rename = "date")]
+    pub date: String,
+    /// As on the folio, such as `room_night` or `payment`.
+    #[serde(rename = "kind")]
+    pub kind: String,
+    /// `amount` without its taxes.
+    #[serde(rename = "net_amount")]
+    pub net_amount: i64,
+    /// Counts the lines of the folio, from 1.
+    #[serde(rename = "number")]
+    pub number: i32,
+    /// The payment, of a payment or a refund.
+    #[serde(rename = "payment_id", skip_serializing_if = "Option::is_none")]
+    pub payment_id: Option<String>,
+    /// The number of the line that this one reverses.
+    #[serde(rename = "reverses", skip_serializing_if = "Option::is_none")]
+    pub reverses: Option<i32>,
+}
+
 /// A night of `availability` or `rates`.
 #[derive(Debug, Clone, Default, PartialEq, Serialize, Deserialize)]
 pub struct EventNight {
@@ -854,24 +1427,42 @@ pub struct EventObject {
     /// The amount of a payment or refund.
     #[serde(rename = "amount", skip_serializing_if = "Option::is_none")]
     pub amount: Option<models::Money>,
-    /// The balance of a reservation.
+    /// The balance of a reservation or a folio.
     #[serde(rename = "balance", skip_serializing_if = "Option::is_none")]
     pub balance: Option<models::Balance>,
+    /// The bank's id of a payment by card.
+    #[serde(rename = "bank_reference", skip_serializing_if = "Option::is_none")]
+    pub bank_reference: Option<String>,
+    /// Of a credit note: the invoice that it cancels.
+    #[serde(rename = "cancels_id", skip_serializing_if = "Option::is_none")]
+    pub cancels_id: Option<String>,
     /// The check-in date of a reservation.
     #[serde(rename = "check_in", skip_serializing_if = "Option::is_none")]
     pub check_in: Option<String>,
     /// The check-out date of a reservation.
     #[serde(rename = "check_out", skip_serializing_if = "Option::is_none")]
     pub check_out: Option<String>,
+    /// The condition of a room, as it was last set: `dirty`, `clean` or `inspected`.
+    #[serde(rename = "condition", skip_serializing_if = "Option::is_none")]
+    pub condition: Option<String>,
     /// When the resource was created.
     #[serde(rename = "created_at", skip_serializing_if = "Option::is_none")]
     pub created_at: Option<String>,
+    /// Of an invoice: the credit note that has cancelled it.
+    #[serde(rename = "credit_note_id", skip_serializing_if = "Option::is_none")]
+    pub credit_note_id: Option<String>,
     /// The currency of the prices of `rates`.
     #[serde(rename = "currency", skip_serializing_if = "Option::is_none")]
     pub currency: Option<String>,
+    /// The date by which an invoice is to be paid.
+    #[serde(rename = "due_on", skip_serializing_if = "Option::is_none")]
+    pub due_on: Option<String>,
     /// Why a payment failed: the `code` of its `failure`.
     #[serde(rename = "failure_code", skip_serializing_if = "Option::is_none")]
     pub failure_code: Option<String>,
+    /// The numbers of an invoice's charges on the folio.
+    #[serde(rename = "folio_lines", skip_serializing_if = "Option::is_none")]
+    pub folio_lines: Option<Vec<i32>>,
     /// The number of guests of a reservation.
     #[serde(rename = "guests", skip_serializing_if = "Option::is_none")]
     pub guests: Option<i32>,
@@ -881,20 +1472,44 @@ pub struct EventObject {
     /// The hotel.
     #[serde(rename = "hotel_id", skip_serializing_if = "Option::is_none")]
     pub hotel_id: Option<String>,
-    /// The id of the resource; absent for `availability`, `rates` and `feed`.
+    /// The id of the resource; absent for `folio`, `availability`, `rates` and `feed`.
     #[serde(rename = "id", skip_serializing_if = "Option::is_none")]
     pub id: Option<String>,
+    /// The invoice that a payment was recorded for.
+    #[serde(rename = "invoice_id", skip_serializing_if = "Option::is_none")]
+    pub invoice_id: Option<String>,
+    /// The date of an invoice.
+    #[serde(rename = "issued_on", skip_serializing_if = "Option::is_none")]
+    pub issued_on: Option<String>,
+    /// Of an invoice: `invoice` or `credit_note`.
+    #[serde(rename = "kind", skip_serializing_if = "Option::is_none")]
+    pub kind: Option<String>,
+    /// The new lines of a folio, in the currency of its `balance`.
+    #[serde(rename = "lines", skip_serializing_if = "Option::is_none")]
+    pub lines: Option<Vec<models::EventFolioLine>>,
+    /// How a payment is made.
+    #[serde(rename = "method", skip_serializing_if = "Option::is_none")]
+    pub method: Option<models::PaymentMethodCode>,
     /// Of `feed`: events between this time and this event may be missing. If it is absent, any earlier event may be.
     #[serde(rename = "missing_since", skip_serializing_if = "Option::is_none")]
     pub missing_since: Option<String>,
     /// The nights of `availability` and `rates`.
     #[serde(rename = "nights", skip_serializing_if = "Option::is_none")]
     pub nights: Option<Vec<models::EventNight>>,
-    /// The kind of object: `reservation`, `payment`, `refund`, `availability`, `rates`, `hotel`, `user`,
-    /// `webhook_endpoint` or `feed`.
+    /// The number of an invoice or a room.
+    #[serde(rename = "number", skip_serializing_if = "Option::is_none")]
+    pub number: Option<String>,
+    /// The kind of object: `reservation`, `folio`, `invoice`, `payment`, `refund`, `room`, `availability`, `rates`,
+    /// `hotel`, `user`, `webhook_endpoint` or `feed`.
     #[serde(rename = "object")]
     pub object: String,
-    /// The amount paid for a reservation.
+    /// The part of an invoice that is still to be paid.
+    #[serde(rename = "open", skip_serializing_if = "Option::is_none")]
+    pub open: Option<models::Money>,
+    /// The periods in which a room is out of order.
+    #[serde(rename = "outages", skip_serializing_if = "Option::is_none")]
+    pub outages: Option<Vec<models::EventOutage>>,
+    /// The amount paid for a reservation, or for an invoice when it was issued.
     #[serde(rename = "paid", skip_serializing_if = "Option::is_none")]
     pub paid: Option<models::Money>,
     /// The payment of a refund; of a reservation the open payment, or the one that succeeded.
@@ -912,7 +1527,7 @@ pub struct EventObject {
     /// The refunded amount of a payment; absent if nothing was refunded.
     #[serde(rename = "refunded", skip_serializing_if = "Option::is_none")]
     pub refunded: Option<models::Money>,
-    /// The reservation of a payment or refund.
+    /// The reservation of a folio, invoice, payment or refund.
     #[serde(rename = "reservation_id", skip_serializing_if = "Option::is_none")]
     pub reservation_id: Option<String>,
     /// The room type.
@@ -927,15 +1542,26 @@ pub struct EventObject {
     /// The status of a reservation, payment or refund.
     #[serde(rename = "status", skip_serializing_if = "Option::is_none")]
     pub status: Option<String>,
-    /// The total price of a reservation.
+    /// The total price of a reservation, or the total of an invoice.
     #[serde(rename = "total", skip_serializing_if = "Option::is_none")]
     pub total: Option<models::Money>,
-    /// When a reservation was last changed.
+    /// When a reservation, an invoice or a room was last changed.
     #[serde(rename = "updated_at", skip_serializing_if = "Option::is_none")]
     pub updated_at: Option<String>,
     /// The version of the resource, as in its `ETag`.
     #[serde(rename = "version", skip_serializing_if = "Option::is_none")]
     pub version: Option<i64>,
+}
+
+/// A period in which a room is out of order, without its reason.
+#[derive(Debug, Clone, Default, PartialEq, Serialize, Deserialize)]
+pub struct EventOutage {
+    /// The first night.
+    #[serde(rename = "from")]
+    pub from: String,
+    /// The last night, included.
+    #[serde(rename = "to")]
+    pub to: String,
 }
 
 /// A page of the feed.
@@ -1020,6 +1646,9 @@ pub struct ExportedPayment {
     /// An amount of money.
     #[serde(rename = "amount", skip_serializing_if = "Option::is_none")]
     pub amount: Option<models::Money>,
+    /// The bank's id of a payment by card
+    #[serde(rename = "bank_reference", skip_serializing_if = "Option::is_none")]
+    pub bank_reference: Option<String>,
     /// When it was started
     #[serde(rename = "created_at")]
     pub created_at: String,
@@ -1029,9 +1658,15 @@ pub struct ExportedPayment {
     /// `pay_…`
     #[serde(rename = "id")]
     pub id: String,
+    /// The invoice that it was recorded for
+    #[serde(rename = "invoice_id", skip_serializing_if = "Option::is_none")]
+    pub invoice_id: Option<String>,
+    /// How it was paid
+    #[serde(rename = "method")]
+    pub method: models::PaymentMethodCode,
     /// The masked card, or the method at the hotel
-    #[serde(rename = "method", skip_serializing_if = "Option::is_none")]
-    pub method: Option<String>,
+    #[serde(rename = "method_name", skip_serializing_if = "Option::is_none")]
+    pub method_name: Option<String>,
     /// The guest's name on the receipt
     #[serde(rename = "name")]
     pub name: String,
@@ -1209,6 +1844,21 @@ pub struct ExtraCreate {
     pub tax: Option<models::ExtraTax>,
 }
 
+/// One page of a list.
+#[derive(Debug, Clone, Default, PartialEq, Serialize, Deserialize)]
+pub struct ExtraPage {
+    /// The items of this page.
+    #[serde(rename = "items")]
+    pub items: Vec<models::Extra>,
+    /// The cursor of the next page; null after the last page.
+    #[serde(rename = "next_cursor")]
+    pub next_cursor: Option<String>,
+    /// Present if shards did not answer, whose items are therefore missing: `reservations/3`. To get all items, list
+    /// again later, from the first page.
+    #[serde(rename = "unreachable", skip_serializing_if = "Option::is_none")]
+    pub unreachable: Option<Vec<String>>,
+}
+
 /// The tax on an extra.
 #[derive(Debug, Clone, Default, PartialEq, Serialize, Deserialize)]
 pub struct ExtraTax {
@@ -1231,6 +1881,26 @@ crate::values::open_enum! {
         Person = "person",
         PersonNight = "person_night",
     }
+}
+
+/// Changes. Absent members are unchanged.
+#[derive(Debug, Clone, Default, PartialEq, Serialize, Deserialize)]
+pub struct ExtraUpdate {
+    /// The price of one, in minor units.
+    #[serde(rename = "amount", skip_serializing_if = "Option::is_none")]
+    pub amount: Option<i64>,
+    /// The most items or persons in one reservation. Absent: 9 items, or all guests.
+    #[serde(rename = "max_quantity", skip_serializing_if = "Option::is_none")]
+    pub max_quantity: Option<Option<i32>>,
+    /// The name that guests see; unique within the property.
+    #[serde(rename = "name", skip_serializing_if = "Option::is_none")]
+    pub name: Option<String>,
+    /// The unit.
+    #[serde(rename = "per", skip_serializing_if = "Option::is_none")]
+    pub per: Option<models::ExtraUnit>,
+    /// Its tax. The hotel's taxes on rooms do not apply.
+    #[serde(rename = "tax", skip_serializing_if = "Option::is_none")]
+    pub tax: Option<Option<models::ExtraTax>>,
 }
 
 /// An invalid field.
@@ -1364,9 +2034,9 @@ pub struct Folio {
     /// The sum of the lines.
     #[serde(rename = "balance")]
     pub balance: models::Balance,
-    /// The part of the balance that the buyers of invoices pay later, in minor units. The guest owes the rest.
+    /// The part of the balance that the buyers of invoices pay later. The guest owes the rest.
     #[serde(rename = "due_on_account")]
-    pub due_on_account: i64,
+    pub due_on_account: models::Balance,
     /// In the order of their posting. Lines are only appended: a correction is a line that `reverses` another.
     #[serde(rename = "lines")]
     pub lines: Vec<models::FolioLine>,
@@ -1378,6 +2048,9 @@ pub struct FolioLine {
     /// In minor units, with all taxes. Charges and refunds are positive; payments and discounts are negative.
     #[serde(rename = "amount")]
     pub amount: i64,
+    /// The currency of its amounts. Only in the list of a property's lines.
+    #[serde(rename = "currency", skip_serializing_if = "Option::is_none")]
+    pub currency: Option<String>,
     /// The night that it is for, or else the hotel's business date when it was posted.
     #[serde(rename = "date")]
     pub date: String,
@@ -1406,6 +2079,12 @@ pub struct FolioLine {
     /// When it was posted.
     #[serde(rename = "posted_at")]
     pub posted_at: String,
+    /// The reference with which it was posted.
+    #[serde(rename = "reference", skip_serializing_if = "Option::is_none")]
+    pub reference: Option<String>,
+    /// The reservation. Only in the list of a property's lines.
+    #[serde(rename = "reservation_id", skip_serializing_if = "Option::is_none")]
+    pub reservation_id: Option<String>,
     /// The number of the line that this one reverses.
     #[serde(rename = "reverses", skip_serializing_if = "Option::is_none")]
     pub reverses: Option<i32>,
@@ -1434,6 +2113,10 @@ pub struct FolioLineCreate {
     /// How many of the extra; 1 by default.
     #[serde(rename = "quantity", skip_serializing_if = "Option::is_none")]
     pub quantity: Option<i32>,
+    /// Your own name for the line, such as the number of a check. If you have posted it to this folio before, nothing
+    /// is posted, and the response is the first line: also after its reversal, and after the guest has left.
+    #[serde(rename = "reference", skip_serializing_if = "Option::is_none")]
+    pub reference: Option<String>,
     /// The rate of the tax in `amount`; 0 for none.
     #[serde(rename = "tax_percent", skip_serializing_if = "Option::is_none")]
     pub tax_percent: Option<f64>,
@@ -1452,6 +2135,21 @@ crate::values::open_enum! {
         Incidental = "incidental",
         PaidElsewhere = "paid_elsewhere",
     }
+}
+
+/// One page of a list.
+#[derive(Debug, Clone, Default, PartialEq, Serialize, Deserialize)]
+pub struct FolioLinePage {
+    /// The items of this page.
+    #[serde(rename = "items")]
+    pub items: Vec<models::FolioLine>,
+    /// The cursor of the next page; null after the last page.
+    #[serde(rename = "next_cursor")]
+    pub next_cursor: Option<String>,
+    /// Present if shards did not answer, whose items are therefore missing: `reservations/3`. To get all items, list
+    /// again later, from the first page.
+    #[serde(rename = "unreachable", skip_serializing_if = "Option::is_none")]
+    pub unreachable: Option<Vec<String>>,
 }
 
 /// A tax in a line of a folio.
@@ -1480,6 +2178,18 @@ pub struct GetCalendarParams {
     /// The last night, included
     #[serde(rename = "to")]
     pub to: String,
+}
+
+/// Query parameters.
+#[derive(Debug, Clone, Default, PartialEq, Serialize, Deserialize)]
+pub struct GetClusterHistoryParams {
+    /// Only samples from this instant on
+    #[serde(rename = "since", skip_serializing_if = "Option::is_none")]
+    pub since: Option<String>,
+    /// Seconds that one sample is for. Of several measurements, it has the average of the rates, and otherwise the
+    /// worst
+    #[serde(rename = "step_seconds", skip_serializing_if = "Option::is_none")]
+    pub step_seconds: Option<i32>,
 }
 
 /// Query parameters.
@@ -1535,6 +2245,70 @@ pub struct GetTapeChartParams {
     /// The last night, included
     #[serde(rename = "to")]
     pub to: String,
+}
+
+crate::values::open_enum! {
+    /// A grant type.
+    GrantType {
+        AuthorizationCode = "authorization_code",
+        RefreshToken = "refresh_token",
+        ClientCredentials = "client_credentials",
+        UrnIetfParamsOauthGrantTypeDeviceCode = "urn:ietf:params:oauth:grant-type:device_code",
+    }
+}
+
+/// A group that is left without a majority, or without a spare replica: one more failure would stop it.
+#[derive(Debug, Clone, Default, PartialEq, Serialize, Deserialize)]
+pub struct GroupAtRisk {
+    /// `reservations/0`
+    #[serde(rename = "group")]
+    pub group: String,
+    /// Voters that could be reached then
+    #[serde(rename = "live")]
+    pub live: i32,
+    /// Voters needed for a quorum then
+    #[serde(rename = "needed")]
+    pub needed: i32,
+    /// Voters of the group then
+    #[serde(rename = "voters")]
+    pub voters: i32,
+}
+
+/// The result of the last check of a group. Each group is checked once a day
+#[derive(Debug, Clone, Default, PartialEq, Serialize, Deserialize)]
+pub struct GroupCheck {
+    /// When it ended
+    #[serde(rename = "at")]
+    pub at: String,
+    /// Skipped checks, with the reason, one line each
+    #[serde(rename = "not_checked")]
+    pub not_checked: Vec<String>,
+    /// Violated invariants, damaged replicas, and differences between replicas, one line each
+    #[serde(rename = "violations")]
+    pub violations: Vec<String>,
+}
+
+/// A request to recover a group.
+#[derive(Debug, Clone, Default, PartialEq, Serialize, Deserialize)]
+pub struct GroupRecover {
+    /// Confirms that entries which this replica does not have are lost permanently: must be true
+    #[serde(rename = "accept_data_loss")]
+    pub accept_data_loss: bool,
+    /// Whether to recover from this replica although another one that can be reached has more log entries
+    #[serde(rename = "force", skip_serializing_if = "Option::is_none")]
+    pub force: Option<bool>,
+    /// The node whose replica becomes the only voter
+    #[serde(rename = "on")]
+    pub on: String,
+}
+
+crate::values::open_enum! {
+    /// The state of a group.
+    GroupState {
+        Healthy = "healthy",
+        Degraded = "degraded",
+        Unavailable = "unavailable",
+    }
 }
 
 /// The guest of a reservation.
@@ -1945,18 +2719,34 @@ pub struct ImportProblem {
     pub r#type: String,
 }
 
+/// Query parameters.
+#[derive(Debug, Clone, Default, PartialEq, Serialize, Deserialize)]
+pub struct ImportReservationRecordsParams {
+    /// If true, they are only checked
+    #[serde(rename = "dry_run", skip_serializing_if = "Option::is_none")]
+    pub dry_run: Option<bool>,
+}
+
+/// Query parameters.
+#[derive(Debug, Clone, Default, PartialEq, Serialize, Deserialize)]
+pub struct ImportReservationsParams {
+    /// If true, nothing changes: the response is the result that the import would have
+    #[serde(rename = "dry_run", skip_serializing_if = "Option::is_none")]
+    pub dry_run: Option<bool>,
+}
+
 /// The result of an item.
 #[derive(Debug, Clone, Default, PartialEq, Serialize, Deserialize)]
 pub struct ImportResult {
+    /// The property's id, if the item could be read.
+    #[serde(rename = "hotel_id", skip_serializing_if = "Option::is_none")]
+    pub hotel_id: Option<String>,
     /// The number of the item, from 1: its position in the array, or its line.
     #[serde(rename = "line")]
     pub line: i32,
     /// Why it failed.
     #[serde(rename = "problem", skip_serializing_if = "Option::is_none")]
     pub problem: Option<models::ImportProblem>,
-    /// The property's id, if the item could be read.
-    #[serde(rename = "property_id", skip_serializing_if = "Option::is_none")]
-    pub property_id: Option<String>,
     /// The property's reference, if the item could be read.
     #[serde(rename = "reference", skip_serializing_if = "Option::is_none")]
     pub reference: Option<String>,
@@ -2075,12 +2865,15 @@ pub struct Invoice {
     /// The reservation.
     #[serde(rename = "reservation_id")]
     pub reservation_id: String,
-    /// The difference between `total` and the net amounts with their VAT, in minor units.
+    /// The difference between `total` and the net amounts with their VAT.
     #[serde(rename = "rounding")]
-    pub rounding: i64,
+    pub rounding: models::Balance,
     /// The sum of its charges on the folio.
     #[serde(rename = "total")]
     pub total: models::Money,
+    /// When it was issued or imported, or last changed.
+    #[serde(rename = "updated_at")]
+    pub updated_at: String,
     /// One for each rate.
     #[serde(rename = "vat")]
     pub vat: Vec<models::InvoiceVat>,
@@ -2112,10 +2905,9 @@ pub struct InvoiceCreate {
     /// The numbers of charges on the folio; by default all that are on no valid invoice.
     #[serde(rename = "lines", skip_serializing_if = "Option::is_none")]
     pub lines: Option<Vec<i64>>,
-    /// The part of its total that is paid already, in minor units. By default its nights are paid as far as the stay
-    /// is.
+    /// The part of its total that is paid already. By default its nights are paid as far as the stay is.
     #[serde(rename = "paid", skip_serializing_if = "Option::is_none")]
-    pub paid: Option<i64>,
+    pub paid: Option<models::Money>,
     /// The days until the rest is due; by default 0, or the property's `payment_days` for a buyer with a `vat_id`.
     /// With 0, it stays the guest's balance: the saved card is charged on schedule, and check-out warns of it.
     #[serde(rename = "payment_days", skip_serializing_if = "Option::is_none")]
@@ -2242,12 +3034,85 @@ pub struct Invoicing {
     pub prefix: Option<String>,
 }
 
+crate::values::open_enum! {
+    /// Where a key is in its life.
+    KeyState {
+        Announced = "announced",
+        Active = "active",
+        Retired = "retired",
+    }
+}
+
 /// Query parameters.
 #[derive(Debug, Clone, Default, PartialEq, Serialize, Deserialize)]
 pub struct ListArrivalsParams {
     /// The hotel's local date
     #[serde(rename = "date")]
     pub date: String,
+    /// The maximum number of items of the page. If omitted, the page has all items.
+    #[serde(rename = "limit", skip_serializing_if = "Option::is_none")]
+    pub limit: Option<i32>,
+    /// The `next_cursor` of the previous page. Valid for the same filters and order only.
+    #[serde(rename = "cursor", skip_serializing_if = "Option::is_none")]
+    pub cursor: Option<String>,
+}
+
+/// Query parameters.
+#[derive(Debug, Clone, Default, PartialEq, Serialize, Deserialize)]
+pub struct ListAuditParams {
+    /// Only entries from this instant on
+    #[serde(rename = "updated_since", skip_serializing_if = "Option::is_none")]
+    pub updated_since: Option<String>,
+    /// The maximum number of items of the page.
+    #[serde(rename = "limit", skip_serializing_if = "Option::is_none")]
+    pub limit: Option<i32>,
+    /// The `next_cursor` of the previous page. Valid for the same filters and order only.
+    #[serde(rename = "cursor", skip_serializing_if = "Option::is_none")]
+    pub cursor: Option<String>,
+}
+
+/// Query parameters.
+#[derive(Debug, Clone, Default, PartialEq, Serialize, Deserialize)]
+pub struct ListAuthorizedAppsParams {
+    /// The maximum number of items of the page. If omitted, the page has all items.
+    #[serde(rename = "limit", skip_serializing_if = "Option::is_none")]
+    pub limit: Option<i32>,
+    /// The `next_cursor` of the previous page. Valid for the same filters and order only.
+    #[serde(rename = "cursor", skip_serializing_if = "Option::is_none")]
+    pub cursor: Option<String>,
+}
+
+/// Query parameters.
+#[derive(Debug, Clone, Default, PartialEq, Serialize, Deserialize)]
+pub struct ListBackupsParams {
+    /// The maximum number of items of the page. If omitted, the page has all items.
+    #[serde(rename = "limit", skip_serializing_if = "Option::is_none")]
+    pub limit: Option<i32>,
+    /// The `next_cursor` of the previous page. Valid for the same filters and order only.
+    #[serde(rename = "cursor", skip_serializing_if = "Option::is_none")]
+    pub cursor: Option<String>,
+}
+
+/// Query parameters.
+#[derive(Debug, Clone, Default, PartialEq, Serialize, Deserialize)]
+pub struct ListCalendarChangesParams {
+    /// The maximum number of items of the page. If omitted, the page has all items.
+    #[serde(rename = "limit", skip_serializing_if = "Option::is_none")]
+    pub limit: Option<i32>,
+    /// The `next_cursor` of the previous page. Valid for the same filters and order only.
+    #[serde(rename = "cursor", skip_serializing_if = "Option::is_none")]
+    pub cursor: Option<String>,
+}
+
+/// Query parameters.
+#[derive(Debug, Clone, Default, PartialEq, Serialize, Deserialize)]
+pub struct ListCalendarFeedsParams {
+    /// The maximum number of items of the page. If omitted, the page has all items.
+    #[serde(rename = "limit", skip_serializing_if = "Option::is_none")]
+    pub limit: Option<i32>,
+    /// The `next_cursor` of the previous page. Valid for the same filters and order only.
+    #[serde(rename = "cursor", skip_serializing_if = "Option::is_none")]
+    pub cursor: Option<String>,
 }
 
 /// Query parameters.
@@ -2260,6 +3125,34 @@ pub struct ListCitiesParams {
     /// The maximum number of items of the page.
     #[serde(rename = "limit", skip_serializing_if = "Option::is_none")]
     pub limit: Option<i32>,
+    /// The `next_cursor` of the previous page. Valid for the same filters and order only.
+    #[serde(rename = "cursor", skip_serializing_if = "Option::is_none")]
+    pub cursor: Option<String>,
+}
+
+/// Query parameters.
+#[derive(Debug, Clone, Default, PartialEq, Serialize, Deserialize)]
+pub struct ListClientsParams {
+    /// Only if created or revoked at or after this instant
+    #[serde(rename = "updated_since", skip_serializing_if = "Option::is_none")]
+    pub updated_since: Option<String>,
+    /// The maximum number of items of the page.
+    #[serde(rename = "limit", skip_serializing_if = "Option::is_none")]
+    pub limit: Option<i32>,
+    /// The `next_cursor` of the previous page. Valid for the same filters and order only.
+    #[serde(rename = "cursor", skip_serializing_if = "Option::is_none")]
+    pub cursor: Option<String>,
+}
+
+/// Query parameters.
+#[derive(Debug, Clone, Default, PartialEq, Serialize, Deserialize)]
+pub struct ListCreditNotesParams {
+    /// The maximum number of items of the page. If omitted, the page has all items.
+    #[serde(rename = "limit", skip_serializing_if = "Option::is_none")]
+    pub limit: Option<i32>,
+    /// The `next_cursor` of the previous page. Valid for the same filters and order only.
+    #[serde(rename = "cursor", skip_serializing_if = "Option::is_none")]
+    pub cursor: Option<String>,
 }
 
 /// Query parameters.
@@ -2268,6 +3161,12 @@ pub struct ListDeparturesParams {
     /// The hotel's local date
     #[serde(rename = "date")]
     pub date: String,
+    /// The maximum number of items of the page. If omitted, the page has all items.
+    #[serde(rename = "limit", skip_serializing_if = "Option::is_none")]
+    pub limit: Option<i32>,
+    /// The `next_cursor` of the previous page. Valid for the same filters and order only.
+    #[serde(rename = "cursor", skip_serializing_if = "Option::is_none")]
+    pub cursor: Option<String>,
 }
 
 /// Query parameters.
@@ -2279,6 +3178,9 @@ pub struct ListDestinationsParams {
     /// The maximum number of items of the page.
     #[serde(rename = "limit", skip_serializing_if = "Option::is_none")]
     pub limit: Option<i32>,
+    /// The `next_cursor` of the previous page. Valid for the same filters and order only.
+    #[serde(rename = "cursor", skip_serializing_if = "Option::is_none")]
+    pub cursor: Option<String>,
 }
 
 /// Query parameters.
@@ -2294,6 +3196,17 @@ pub struct ListEventsParams {
     #[serde(rename = "after", skip_serializing_if = "Option::is_none")]
     pub after: Option<String>,
     /// The maximum number of items of the page.
+    #[serde(rename = "limit", skip_serializing_if = "Option::is_none")]
+    pub limit: Option<i32>,
+    /// The `next_cursor` of the previous page. Valid for the same filters and order only.
+    #[serde(rename = "cursor", skip_serializing_if = "Option::is_none")]
+    pub cursor: Option<String>,
+}
+
+/// Query parameters.
+#[derive(Debug, Clone, Default, PartialEq, Serialize, Deserialize)]
+pub struct ListExtrasParams {
+    /// The maximum number of items of the page. If omitted, the page has all items.
     #[serde(rename = "limit", skip_serializing_if = "Option::is_none")]
     pub limit: Option<i32>,
     /// The `next_cursor` of the previous page. Valid for the same filters and order only.
@@ -2323,6 +3236,37 @@ pub struct ListFindingsParams {
 
 /// Query parameters.
 #[derive(Debug, Clone, Default, PartialEq, Serialize, Deserialize)]
+pub struct ListFolioLinesParams {
+    /// Only with this `date` or a later one
+    #[serde(rename = "from", skip_serializing_if = "Option::is_none")]
+    pub from: Option<String>,
+    /// Only with this `date` or an earlier one
+    #[serde(rename = "to", skip_serializing_if = "Option::is_none")]
+    pub to: Option<String>,
+    /// Only if posted at or after this instant, or if its invoice has changed since
+    #[serde(rename = "updated_since", skip_serializing_if = "Option::is_none")]
+    pub updated_since: Option<String>,
+    /// The maximum number of items of the page.
+    #[serde(rename = "limit", skip_serializing_if = "Option::is_none")]
+    pub limit: Option<i32>,
+    /// The `next_cursor` of the previous page. Valid for the same filters and order only.
+    #[serde(rename = "cursor", skip_serializing_if = "Option::is_none")]
+    pub cursor: Option<String>,
+}
+
+/// Query parameters.
+#[derive(Debug, Clone, Default, PartialEq, Serialize, Deserialize)]
+pub struct ListGroupsParams {
+    /// The maximum number of items of the page. If omitted, the page has all items.
+    #[serde(rename = "limit", skip_serializing_if = "Option::is_none")]
+    pub limit: Option<i32>,
+    /// The `next_cursor` of the previous page. Valid for the same filters and order only.
+    #[serde(rename = "cursor", skip_serializing_if = "Option::is_none")]
+    pub cursor: Option<String>,
+}
+
+/// Query parameters.
+#[derive(Debug, Clone, Default, PartialEq, Serialize, Deserialize)]
 pub struct ListHotelsParams {
     /// The id of a city (`cty_…`) or a region (`rgn_…`), or a whole name: the most likely place of that name. Any
     /// other text selects none; the problem has the likely places as `candidates`. Either `city` or `near` is
@@ -2341,10 +3285,13 @@ pub struct ListHotelsParams {
     /// The check-out date, at most 60 nights after `check_in`.
     #[serde(rename = "check_out", skip_serializing_if = "Option::is_none")]
     pub check_out: Option<String>,
-    /// The number of guests in all rooms together, at least one for each room. If omitted, two, or one for each room
-    /// if there are more rooms.
+    /// The number of guests in all rooms, with the children; at least one for each room. If omitted, two, or one for
+    /// each room if there are more rooms.
     #[serde(rename = "guests", skip_serializing_if = "Option::is_none")]
     pub guests: Option<i32>,
+    /// In place of `guests`: the number of adults, to which the `children` are added.
+    #[serde(rename = "adults", skip_serializing_if = "Option::is_none")]
+    pub adults: Option<i32>,
     /// The age of each child among the guests, separated by commas: `4,9`. Tourist taxes can depend on it.
     #[serde(rename = "children", skip_serializing_if = "Option::is_none")]
     pub children: Option<String>,
@@ -2389,6 +3336,12 @@ pub struct ListInHouseParams {
     /// The hotel's local date
     #[serde(rename = "date")]
     pub date: String,
+    /// The maximum number of items of the page. If omitted, the page has all items.
+    #[serde(rename = "limit", skip_serializing_if = "Option::is_none")]
+    pub limit: Option<i32>,
+    /// The `next_cursor` of the previous page. Valid for the same filters and order only.
+    #[serde(rename = "cursor", skip_serializing_if = "Option::is_none")]
+    pub cursor: Option<String>,
 }
 
 /// Query parameters.
@@ -2397,6 +3350,33 @@ pub struct ListInvoicesParams {
     /// Only those with an open amount
     #[serde(rename = "only_open", skip_serializing_if = "Option::is_none")]
     pub only_open: Option<bool>,
+    /// Only if issued on or after this date
+    #[serde(rename = "from", skip_serializing_if = "Option::is_none")]
+    pub from: Option<String>,
+    /// Only if issued on or before this date
+    #[serde(rename = "to", skip_serializing_if = "Option::is_none")]
+    pub to: Option<String>,
+    /// Only if issued, imported, paid, cancelled or otherwise changed at or after this instant
+    #[serde(rename = "updated_since", skip_serializing_if = "Option::is_none")]
+    pub updated_since: Option<String>,
+    /// The maximum number of items of the page.
+    #[serde(rename = "limit", skip_serializing_if = "Option::is_none")]
+    pub limit: Option<i32>,
+    /// The `next_cursor` of the previous page. Valid for the same filters and order only.
+    #[serde(rename = "cursor", skip_serializing_if = "Option::is_none")]
+    pub cursor: Option<String>,
+}
+
+/// Query parameters.
+#[derive(Debug, Clone, Default, PartialEq, Serialize, Deserialize)]
+pub struct ListMovesParams {
+    /// Only moves that have not ended
+    #[serde(rename = "active", skip_serializing_if = "Option::is_none")]
+    pub active: Option<bool>,
+    /// Only if their phase changed at or after this instant. A page may then have few items, or none, and still have
+    /// a next page.
+    #[serde(rename = "updated_since", skip_serializing_if = "Option::is_none")]
+    pub updated_since: Option<String>,
     /// The maximum number of items of the page.
     #[serde(rename = "limit", skip_serializing_if = "Option::is_none")]
     pub limit: Option<i32>,
@@ -2414,16 +3394,30 @@ pub struct ListNightPricesParams {
     /// The last night, included
     #[serde(rename = "to")]
     pub to: String,
-    /// The number of guests in all rooms together, at least one for each room. If omitted, two, or one for each room
-    /// if there are more rooms.
+    /// The number of guests in all rooms, with the children; at least one for each room. If omitted, two, or one for
+    /// each room if there are more rooms.
     #[serde(rename = "guests", skip_serializing_if = "Option::is_none")]
     pub guests: Option<i32>,
+    /// In place of `guests`: the number of adults, to which the `children` are added.
+    #[serde(rename = "adults", skip_serializing_if = "Option::is_none")]
+    pub adults: Option<i32>,
     /// The age of each child among the guests, separated by commas: `4,9`. Tourist taxes can depend on it.
     #[serde(rename = "children", skip_serializing_if = "Option::is_none")]
     pub children: Option<String>,
     /// The number of rooms, all of one room type.
     #[serde(rename = "rooms", skip_serializing_if = "Option::is_none")]
     pub rooms: Option<i32>,
+}
+
+/// Query parameters.
+#[derive(Debug, Clone, Default, PartialEq, Serialize, Deserialize)]
+pub struct ListNodesParams {
+    /// The maximum number of items of the page. If omitted, the page has all items.
+    #[serde(rename = "limit", skip_serializing_if = "Option::is_none")]
+    pub limit: Option<i32>,
+    /// The `next_cursor` of the previous page. Valid for the same filters and order only.
+    #[serde(rename = "cursor", skip_serializing_if = "Option::is_none")]
+    pub cursor: Option<String>,
 }
 
 /// Query parameters.
@@ -2435,10 +3429,13 @@ pub struct ListOffersParams {
     /// The check-out date
     #[serde(rename = "check_out")]
     pub check_out: String,
-    /// The number of guests in all rooms together, at least one for each room. If omitted, two, or one for each room
-    /// if there are more rooms; with `reservation_id`, the booked adults and the children.
+    /// The number of guests in all rooms, with the children; at least one for each room. If omitted, two, or one for
+    /// each room if there are more rooms; with `reservation_id`, the booked adults and the children.
     #[serde(rename = "guests", skip_serializing_if = "Option::is_none")]
     pub guests: Option<i32>,
+    /// In place of `guests`: the number of adults, to which the `children` are added.
+    #[serde(rename = "adults", skip_serializing_if = "Option::is_none")]
+    pub adults: Option<i32>,
     /// The age of each child among the guests, separated by commas: `4,9`. Prices and tourist taxes can depend on it.
     /// If omitted with `reservation_id`, the children stay, unless `guests` leaves no adult beside them.
     #[serde(rename = "children", skip_serializing_if = "Option::is_none")]
@@ -2469,6 +3466,26 @@ pub struct ListOffersParams {
     /// `override_reason`.
     #[serde(rename = "override_restrictions", skip_serializing_if = "Option::is_none")]
     pub override_restrictions: Option<bool>,
+    /// The maximum number of items of the page. If omitted, the page has all items.
+    #[serde(rename = "limit", skip_serializing_if = "Option::is_none")]
+    pub limit: Option<i32>,
+    /// The `next_cursor` of the previous page. Valid for the same filters and order only.
+    #[serde(rename = "cursor", skip_serializing_if = "Option::is_none")]
+    pub cursor: Option<String>,
+}
+
+/// Query parameters.
+#[derive(Debug, Clone, Default, PartialEq, Serialize, Deserialize)]
+pub struct ListOutboxParams {
+    /// Only rows of this kind
+    #[serde(rename = "kind", skip_serializing_if = "Option::is_none")]
+    pub kind: Option<models::OutboxRowKind>,
+    /// The maximum number of items of the page.
+    #[serde(rename = "limit", skip_serializing_if = "Option::is_none")]
+    pub limit: Option<i32>,
+    /// The `next_cursor` of the previous page. Valid for the same filters and order only.
+    #[serde(rename = "cursor", skip_serializing_if = "Option::is_none")]
+    pub cursor: Option<String>,
 }
 
 /// Query parameters.
@@ -2477,6 +3494,23 @@ pub struct ListOverdueArrivalsParams {
     /// The hotel's local date
     #[serde(rename = "date")]
     pub date: String,
+    /// The maximum number of items of the page. If omitted, the page has all items.
+    #[serde(rename = "limit", skip_serializing_if = "Option::is_none")]
+    pub limit: Option<i32>,
+    /// The `next_cursor` of the previous page. Valid for the same filters and order only.
+    #[serde(rename = "cursor", skip_serializing_if = "Option::is_none")]
+    pub cursor: Option<String>,
+}
+
+/// Query parameters.
+#[derive(Debug, Clone, Default, PartialEq, Serialize, Deserialize)]
+pub struct ListPaymentRequestsParams {
+    /// The maximum number of items of the page. If omitted, the page has all items.
+    #[serde(rename = "limit", skip_serializing_if = "Option::is_none")]
+    pub limit: Option<i32>,
+    /// The `next_cursor` of the previous page. Valid for the same filters and order only.
+    #[serde(rename = "cursor", skip_serializing_if = "Option::is_none")]
+    pub cursor: Option<String>,
 }
 
 /// Query parameters.
@@ -2518,11 +3552,66 @@ pub struct ListPendingReviewsParams {
 
 /// Query parameters.
 #[derive(Debug, Clone, Default, PartialEq, Serialize, Deserialize)]
+pub struct ListPromotionCodesParams {
+    /// The maximum number of items of the page. If omitted, the page has all items.
+    #[serde(rename = "limit", skip_serializing_if = "Option::is_none")]
+    pub limit: Option<i32>,
+    /// The `next_cursor` of the previous page. Valid for the same filters and order only.
+    #[serde(rename = "cursor", skip_serializing_if = "Option::is_none")]
+    pub cursor: Option<String>,
+}
+
+/// Query parameters.
+#[derive(Debug, Clone, Default, PartialEq, Serialize, Deserialize)]
 pub struct ListPropertiesParams {
     /// Only if changed at or after this instant. A page may then have few items, or none, and still have a next page.
     #[serde(rename = "updated_since", skip_serializing_if = "Option::is_none")]
     pub updated_since: Option<String>,
     /// The maximum number of items of the page.
+    #[serde(rename = "limit", skip_serializing_if = "Option::is_none")]
+    pub limit: Option<i32>,
+    /// The `next_cursor` of the previous page. Valid for the same filters and order only.
+    #[serde(rename = "cursor", skip_serializing_if = "Option::is_none")]
+    pub cursor: Option<String>,
+}
+
+/// Query parameters.
+#[derive(Debug, Clone, Default, PartialEq, Serialize, Deserialize)]
+pub struct ListPropertyPhotosParams {
+    /// The maximum number of items of the page. If omitted, the page has all items.
+    #[serde(rename = "limit", skip_serializing_if = "Option::is_none")]
+    pub limit: Option<i32>,
+    /// The `next_cursor` of the previous page. Valid for the same filters and order only.
+    #[serde(rename = "cursor", skip_serializing_if = "Option::is_none")]
+    pub cursor: Option<String>,
+}
+
+/// Query parameters.
+#[derive(Debug, Clone, Default, PartialEq, Serialize, Deserialize)]
+pub struct ListRatePlansParams {
+    /// The maximum number of items of the page. If omitted, the page has all items.
+    #[serde(rename = "limit", skip_serializing_if = "Option::is_none")]
+    pub limit: Option<i32>,
+    /// The `next_cursor` of the previous page. Valid for the same filters and order only.
+    #[serde(rename = "cursor", skip_serializing_if = "Option::is_none")]
+    pub cursor: Option<String>,
+}
+
+/// Query parameters.
+#[derive(Debug, Clone, Default, PartialEq, Serialize, Deserialize)]
+pub struct ListReservationHistoryParams {
+    /// The maximum number of items of the page. If omitted, the page has all items.
+    #[serde(rename = "limit", skip_serializing_if = "Option::is_none")]
+    pub limit: Option<i32>,
+    /// The `next_cursor` of the previous page. Valid for the same filters and order only.
+    #[serde(rename = "cursor", skip_serializing_if = "Option::is_none")]
+    pub cursor: Option<String>,
+}
+
+/// Query parameters.
+#[derive(Debug, Clone, Default, PartialEq, Serialize, Deserialize)]
+pub struct ListReservationInvoicesParams {
+    /// The maximum number of items of the page. If omitted, the page has all items.
     #[serde(rename = "limit", skip_serializing_if = "Option::is_none")]
     pub limit: Option<i32>,
     /// The `next_cursor` of the previous page. Valid for the same filters and order only.
@@ -2548,7 +3637,7 @@ pub struct ListReservationsParams {
     /// Only with this reference of yours
     #[serde(rename = "reference", skip_serializing_if = "Option::is_none")]
     pub reference: Option<String>,
-    /// Only if changed at or after this instant
+    /// Only if changed at or after this instant. With `hotel_id`, the list is then in the order of the last changes
     #[serde(rename = "updated_since", skip_serializing_if = "Option::is_none")]
     pub updated_since: Option<String>,
     /// With `hotel_id`: a part of the name, the phone number, the email address, the booking number or the reference.
@@ -2567,6 +3656,74 @@ pub struct ListReservationsParams {
 #[derive(Debug, Clone, Default, PartialEq, Serialize, Deserialize)]
 pub struct ListReviewsParams {
     /// The maximum number of items of the page.
+    #[serde(rename = "limit", skip_serializing_if = "Option::is_none")]
+    pub limit: Option<i32>,
+    /// The `next_cursor` of the previous page. Valid for the same filters and order only.
+    #[serde(rename = "cursor", skip_serializing_if = "Option::is_none")]
+    pub cursor: Option<String>,
+}
+
+/// Query parameters.
+#[derive(Debug, Clone, Default, PartialEq, Serialize, Deserialize)]
+pub struct ListRoomTypesParams {
+    /// The maximum number of items of the page. If omitted, the page has all items.
+    #[serde(rename = "limit", skip_serializing_if = "Option::is_none")]
+    pub limit: Option<i32>,
+    /// The `next_cursor` of the previous page. Valid for the same filters and order only.
+    #[serde(rename = "cursor", skip_serializing_if = "Option::is_none")]
+    pub cursor: Option<String>,
+}
+
+/// Query parameters.
+#[derive(Debug, Clone, Default, PartialEq, Serialize, Deserialize)]
+pub struct ListRoomsParams {
+    /// Only if changed at or after this instant, or dirty from a night since its condition was set. Arrivals and
+    /// departures do not count
+    #[serde(rename = "updated_since", skip_serializing_if = "Option::is_none")]
+    pub updated_since: Option<String>,
+    /// The maximum number of items of the page. If omitted, the page has all items.
+    #[serde(rename = "limit", skip_serializing_if = "Option::is_none")]
+    pub limit: Option<i32>,
+    /// The `next_cursor` of the previous page. Valid for the same filters and order only.
+    #[serde(rename = "cursor", skip_serializing_if = "Option::is_none")]
+    pub cursor: Option<String>,
+}
+
+/// Query parameters.
+#[derive(Debug, Clone, Default, PartialEq, Serialize, Deserialize)]
+pub struct ListSecurityEntriesParams {
+    /// Only entries of this kind
+    #[serde(rename = "kind", skip_serializing_if = "Option::is_none")]
+    pub kind: Option<String>,
+    /// Only actions of this user, OAuth client or service
+    #[serde(rename = "actor", skip_serializing_if = "Option::is_none")]
+    pub actor: Option<String>,
+    /// Only entries about this account
+    #[serde(rename = "user_id", skip_serializing_if = "Option::is_none")]
+    pub user_id: Option<String>,
+    /// The maximum number of items of the page.
+    #[serde(rename = "limit", skip_serializing_if = "Option::is_none")]
+    pub limit: Option<i32>,
+    /// The `next_cursor` of the previous page. Valid for the same filters and order only.
+    #[serde(rename = "cursor", skip_serializing_if = "Option::is_none")]
+    pub cursor: Option<String>,
+}
+
+/// Query parameters.
+#[derive(Debug, Clone, Default, PartialEq, Serialize, Deserialize)]
+pub struct ListSessionsParams {
+    /// The maximum number of items of the page. If omitted, the page has all items.
+    #[serde(rename = "limit", skip_serializing_if = "Option::is_none")]
+    pub limit: Option<i32>,
+    /// The `next_cursor` of the previous page. Valid for the same filters and order only.
+    #[serde(rename = "cursor", skip_serializing_if = "Option::is_none")]
+    pub cursor: Option<String>,
+}
+
+/// Query parameters.
+#[derive(Debug, Clone, Default, PartialEq, Serialize, Deserialize)]
+pub struct ListSigningKeysParams {
+    /// The maximum number of items of the page. If omitted, the page has all items.
     #[serde(rename = "limit", skip_serializing_if = "Option::is_none")]
     pub limit: Option<i32>,
     /// The `next_cursor` of the previous page. Valid for the same filters and order only.
@@ -2601,6 +3758,20 @@ pub struct ListTestClocksParams {
 
 /// Query parameters.
 #[derive(Debug, Clone, Default, PartialEq, Serialize, Deserialize)]
+pub struct ListUsersParams {
+    /// Only if changed at or after this instant. A page may then have few items, or none, and still have a next page.
+    #[serde(rename = "updated_since", skip_serializing_if = "Option::is_none")]
+    pub updated_since: Option<String>,
+    /// The maximum number of items of the page.
+    #[serde(rename = "limit", skip_serializing_if = "Option::is_none")]
+    pub limit: Option<i32>,
+    /// The `next_cursor` of the previous page. Valid for the same filters and order only.
+    #[serde(rename = "cursor", skip_serializing_if = "Option::is_none")]
+    pub cursor: Option<String>,
+}
+
+/// Query parameters.
+#[derive(Debug, Clone, Default, PartialEq, Serialize, Deserialize)]
 pub struct ListWebhookDeliveriesParams {
     /// Only with this status. A page may then have few items, or none, and still have a next page.
     #[serde(rename = "status", skip_serializing_if = "Option::is_none")]
@@ -2624,6 +3795,27 @@ pub struct ListWebhookEndpointsParams {
     pub cursor: Option<String>,
 }
 
+/// A group without a majority.
+#[derive(Debug, Clone, Default, PartialEq, Serialize, Deserialize)]
+pub struct LostGroup {
+    /// `reservations/0`
+    #[serde(rename = "group")]
+    pub group: String,
+    /// Number of voters needed for a majority
+    #[serde(rename = "needed")]
+    pub needed: i32,
+    /// The node of the reachable replica with the most log entries: the one to recover the group from, if the others
+    /// are lost for good. Absent if no replica can be reached
+    #[serde(rename = "recover_on", skip_serializing_if = "Option::is_none")]
+    pub recover_on: Option<String>,
+    /// Number of voters
+    #[serde(rename = "voters")]
+    pub voters: i32,
+    /// Number of voters that can be reached
+    #[serde(rename = "voters_up")]
+    pub voters_up: i32,
+}
+
 crate::values::open_enum! {
     /// The meals that a rate plan includes: none, breakfast, breakfast and dinner, all three, or also snacks and
     /// drinks.
@@ -2645,6 +3837,19 @@ pub struct Money {
     /// The currency code (ISO 4217), such as `EUR`.
     #[serde(rename = "currency")]
     pub currency: String,
+}
+
+crate::values::open_enum! {
+    /// The phase of a move. The last three are final.
+    MovePhase {
+        Adding = "adding",
+        CatchingUp = "catching_up",
+        Switching = "switching",
+        Removing = "removing",
+        Done = "done",
+        Failed = "failed",
+        Cancelled = "cancelled",
+    }
 }
 
 /// A cancellation policy that rate plans choose by its name.
@@ -2754,6 +3959,107 @@ pub struct Nightly {
     pub room_type_id: Option<String>,
 }
 
+/// Options for draining or decommissioning a node.
+#[derive(Debug, Clone, Default, PartialEq, Serialize, Deserialize)]
+pub struct NodeDrain {
+    /// Whether to do it although groups would be left without a majority or without a spare replica
+    #[serde(rename = "force", skip_serializing_if = "Option::is_none")]
+    pub force: Option<bool>,
+}
+
+/// The result of draining or decommissioning a node, or of a dry run.
+#[derive(Debug, Clone, Default, PartialEq, Serialize, Deserialize)]
+pub struct NodeDrainResult {
+    /// Groups that are left without a majority or without a spare replica. If there are any, the operation needs
+    /// `force`
+    #[serde(rename = "at_risk")]
+    pub at_risk: Vec<models::GroupAtRisk>,
+    /// The same as text: `safe to stop, quorum 2/3`
+    #[serde(rename = "detail")]
+    pub detail: String,
+    /// Whether this is a dry run: nothing was started
+    #[serde(rename = "dry_run")]
+    pub dry_run: bool,
+    /// The moves that were created
+    #[serde(rename = "moves")]
+    pub moves: Vec<models::ReplicaMove>,
+    /// The node
+    #[serde(rename = "node")]
+    pub node: String,
+    /// Planned moves, in the order in which they start
+    #[serde(rename = "plan")]
+    pub plan: Vec<models::PlannedMove>,
+    /// Whether the node can be stopped with the replicas that remain on it
+    #[serde(rename = "safe_to_stop")]
+    pub safe_to_stop: bool,
+    /// Replicas that remain on the node, because no other node can take them
+    #[serde(rename = "stays")]
+    pub stays: Vec<models::RemainingReplica>,
+}
+
+/// The last hours of a node.
+#[derive(Debug, Clone, Default, PartialEq, Serialize, Deserialize)]
+pub struct NodeHistory {
+    /// Its name
+    #[serde(rename = "node")]
+    pub node: String,
+    /// Oldest first. While the node was down there are none
+    #[serde(rename = "samples")]
+    pub samples: Vec<models::NodeSample>,
+}
+
+/// A node's measurements over a few seconds.
+#[derive(Debug, Clone, Default, PartialEq, Serialize, Deserialize)]
+pub struct NodeSample {
+    /// When these seconds began
+    #[serde(rename = "at")]
+    pub at: String,
+    /// Calls of services in progress
+    #[serde(rename = "calls_in_flight")]
+    pub calls_in_flight: i64,
+    /// Processor time of the process per second: 1 is one busy core
+    #[serde(rename = "cpu_cores")]
+    pub cpu_cores: f64,
+    /// Free disk space in bytes
+    #[serde(rename = "disk_free_bytes")]
+    pub disk_free_bytes: i64,
+    /// HTTP requests per second that failed on the server's side (5xx)
+    #[serde(rename = "errors_per_second")]
+    pub errors_per_second: f64,
+    /// Time in which half of the HTTP requests were answered; absent without requests
+    #[serde(rename = "latency_p50_seconds", skip_serializing_if = "Option::is_none")]
+    pub latency_p50_seconds: Option<f64>,
+    /// Time in which 99 of 100 HTTP requests were answered; absent without requests
+    #[serde(rename = "latency_p99_seconds", skip_serializing_if = "Option::is_none")]
+    pub latency_p99_seconds: Option<f64>,
+    /// Time in which 99 of 100 writes to the log were on the disk; absent without writes
+    #[serde(rename = "log_write_p99_seconds", skip_serializing_if = "Option::is_none")]
+    pub log_write_p99_seconds: Option<f64>,
+    /// Resident memory of the process in bytes
+    #[serde(rename = "memory_bytes")]
+    pub memory_bytes: i64,
+    /// Events and effects that wait in the outboxes of the groups that the node leads
+    #[serde(rename = "outbox_rows")]
+    pub outbox_rows: i64,
+    /// HTTP requests per second
+    #[serde(rename = "requests_per_second")]
+    pub requests_per_second: f64,
+    /// Size of the node's replicas in bytes
+    #[serde(rename = "stored_bytes")]
+    pub stored_bytes: i64,
+}
+
+crate::values::open_enum! {
+    /// The state of a node, as operators see it.
+    NodeState {
+        Up = "up",
+        Down = "down",
+        Draining = "draining",
+        Drained = "drained",
+        Decommissioned = "decommissioned",
+    }
+}
+
 /// A note for colleagues.
 #[derive(Debug, Clone, Default, PartialEq, Serialize, Deserialize)]
 pub struct NoteCreate {
@@ -2763,6 +4069,133 @@ pub struct NoteCreate {
     /// The note. The guest does not see it.
     #[serde(rename = "text")]
     pub text: String,
+}
+
+/// A client.
+#[derive(Debug, Clone, Default, PartialEq, Serialize, Deserialize)]
+pub struct OAuthClient {
+    /// The client's id.
+    #[serde(rename = "client_id")]
+    pub client_id: String,
+    /// When the client was created.
+    #[serde(rename = "created_at")]
+    pub created_at: String,
+    /// Grant types that the client can use.
+    #[serde(rename = "grant_types")]
+    pub grant_types: Vec<models::GrantType>,
+    /// Hotels (`htl_…`) at which the client's scopes apply, or only `*` for all hotels.
+    #[serde(rename = "hotels")]
+    pub hotels: Vec<String>,
+    /// The client type.
+    #[serde(rename = "kind")]
+    pub kind: models::OAuthClientKind,
+    /// The name on the consent page.
+    #[serde(rename = "name")]
+    pub name: String,
+    /// Until when the previous secret is valid, after a rotation.
+    #[serde(rename = "previous_secret_expires_at", skip_serializing_if = "Option::is_none")]
+    pub previous_secret_expires_at: Option<String>,
+    /// Redirect URIs, compared exactly.
+    #[serde(rename = "redirect_uris")]
+    pub redirect_uris: Vec<String>,
+    /// When the client was revoked.
+    #[serde(rename = "revoked_at", skip_serializing_if = "Option::is_none")]
+    pub revoked_at: Option<String>,
+    /// All scopes that the client can have, separated by spaces.
+    #[serde(rename = "scope")]
+    pub scope: String,
+}
+
+/// A client to create.
+#[derive(Debug, Clone, Default, PartialEq, Serialize, Deserialize)]
+pub struct OAuthClientCreate {
+    /// The default is `client_credentials` without redirect URIs, and `authorization_code` and `refresh_token` with
+    /// redirect URIs.
+    #[serde(rename = "grant_types", skip_serializing_if = "Option::is_none")]
+    pub grant_types: Option<Vec<models::GrantType>>,
+    /// Hotels (`htl_…`) at which the client's scopes apply, or only `*` for all hotels. Without any, a hotel's scopes
+    /// allow nothing, and `reservations:read` and `payments:read` cover the client's own bookings only. Staff who
+    /// sign in to it keep their roles at these hotels only.
+    #[serde(rename = "hotels", skip_serializing_if = "Option::is_none")]
+    pub hotels: Option<Vec<String>>,
+    /// The default is `confidential`.
+    #[serde(rename = "kind", skip_serializing_if = "Option::is_none")]
+    pub kind: Option<models::OAuthClientKind>,
+    /// The name on the consent page.
+    #[serde(rename = "name")]
+    pub name: String,
+    /// Redirect URIs, compared exactly.
+    #[serde(rename = "redirect_uris", skip_serializing_if = "Option::is_none")]
+    pub redirect_uris: Option<Vec<String>>,
+    /// All scopes that the client can have, separated by spaces.
+    #[serde(rename = "scope")]
+    pub scope: String,
+}
+
+/// A created client.
+#[derive(Debug, Clone, Default, PartialEq, Serialize, Deserialize)]
+pub struct OAuthClientCredentials {
+    /// A client.
+    #[serde(rename = "client")]
+    pub client: models::OAuthClient,
+    /// The client's id.
+    #[serde(rename = "client_id")]
+    pub client_id: String,
+    /// The client's secret, which cannot be read again. Absent for public clients.
+    #[serde(rename = "client_secret", skip_serializing_if = "Option::is_none")]
+    pub client_secret: Option<String>,
+}
+
+crate::values::open_enum! {
+    /// The client type.
+    OAuthClientKind {
+        Confidential = "confidential",
+        Public = "public",
+    }
+}
+
+/// One page of a list.
+#[derive(Debug, Clone, Default, PartialEq, Serialize, Deserialize)]
+pub struct OAuthClientPage {
+    /// The items of this page.
+    #[serde(rename = "items")]
+    pub items: Vec<models::OAuthClient>,
+    /// The cursor of the next page; null after the last page.
+    #[serde(rename = "next_cursor")]
+    pub next_cursor: Option<String>,
+    /// Present if shards did not answer, whose items are therefore missing: `reservations/3`. To get all items, list
+    /// again later, from the first page.
+    #[serde(rename = "unreachable", skip_serializing_if = "Option::is_none")]
+    pub unreachable: Option<Vec<String>>,
+}
+
+/// A rotation of a client's secret.
+#[derive(Debug, Clone, Default, PartialEq, Serialize, Deserialize)]
+pub struct OAuthClientRotateSecret {
+    /// How long the previous secret stays valid, in seconds: 0 to 2592000 (30 days). The default is 86400 (a day).
+    /// Use 0 if the previous secret may be known to others.
+    #[serde(rename = "overlap_secs", skip_serializing_if = "Option::is_none")]
+    pub overlap_secs: Option<i32>,
+}
+
+/// Changes to a client. Lists are replaced as a whole. The client type cannot be changed: create another client.
+#[derive(Debug, Clone, Default, PartialEq, Serialize, Deserialize)]
+pub struct OAuthClientUpdate {
+    /// Grant types that the client can use.
+    #[serde(rename = "grant_types", skip_serializing_if = "Option::is_none")]
+    pub grant_types: Option<Vec<models::GrantType>>,
+    /// Hotels (`htl_…`) at which the client's scopes apply, or only `*` for all hotels.
+    #[serde(rename = "hotels", skip_serializing_if = "Option::is_none")]
+    pub hotels: Option<Vec<String>>,
+    /// The name on the consent page.
+    #[serde(rename = "name", skip_serializing_if = "Option::is_none")]
+    pub name: Option<String>,
+    /// Redirect URIs, compared exactly.
+    #[serde(rename = "redirect_uris", skip_serializing_if = "Option::is_none")]
+    pub redirect_uris: Option<Vec<String>>,
+    /// All scopes that the client can have, separated by spaces.
+    #[serde(rename = "scope", skip_serializing_if = "Option::is_none")]
+    pub scope: Option<String>,
 }
 
 /// A room type at a rate plan that is available for the whole stay, or a combination of different rooms.
@@ -2911,18 +4344,87 @@ pub struct OfferPayment {
 /// A room of a combination.
 #[derive(Debug, Clone, Default, PartialEq, Serialize, Deserialize)]
 pub struct OtherRoom {
-    /// The name of the rate plan.
-    #[serde(rename = "rate_plan")]
-    pub rate_plan: String,
     /// The id of the rate plan.
     #[serde(rename = "rate_plan_id")]
     pub rate_plan_id: String,
-    /// The name of the room type.
-    #[serde(rename = "room_type")]
-    pub room_type: String,
+    /// The name of the rate plan.
+    #[serde(rename = "rate_plan_name")]
+    pub rate_plan_name: String,
     /// The id of the room type.
     #[serde(rename = "room_type_id")]
     pub room_type_id: String,
+    /// The name of the room type.
+    #[serde(rename = "room_type_name")]
+    pub room_type_name: String,
+}
+
+/// A mail, a call to the bank or a message that waits or has failed.
+#[derive(Debug, Clone, Default, PartialEq, Serialize, Deserialize)]
+pub struct OutboxRow {
+    /// Number of attempts that have failed since the group has its current leader
+    #[serde(rename = "failed_attempts")]
+    pub failed_attempts: i64,
+    /// Its group: `reservations/0`
+    #[serde(rename = "group")]
+    pub group: String,
+    /// Its purpose
+    #[serde(rename = "kind")]
+    pub kind: models::OutboxRowKind,
+    /// Its action, such as `receipt` or `refund`; for a message, the receiving service
+    #[serde(rename = "name")]
+    pub name: String,
+    /// When it is tried again
+    #[serde(rename = "next_attempt_at", skip_serializing_if = "Option::is_none")]
+    pub next_attempt_at: Option<String>,
+    /// The first letter and the domain of the address to which a mail goes
+    #[serde(rename = "recipient", skip_serializing_if = "Option::is_none")]
+    pub recipient: Option<String>,
+    /// Row number within the group's outbox
+    #[serde(rename = "row")]
+    pub row: i64,
+    /// The state of a row of an outbox.
+    #[serde(rename = "state")]
+    pub state: models::OutboxRowState,
+    /// Id of the reservation, payment or refund
+    #[serde(rename = "subject", skip_serializing_if = "Option::is_none")]
+    pub subject: Option<String>,
+    /// Why the last attempt failed
+    #[serde(rename = "why", skip_serializing_if = "Option::is_none")]
+    pub why: Option<String>,
+}
+
+crate::values::open_enum! {
+    /// The purpose of an outbox row.
+    OutboxRowKind {
+        Mail = "mail",
+        Bank = "bank",
+        Message = "message",
+        Other = "other",
+    }
+}
+
+/// One page of a list.
+#[derive(Debug, Clone, Default, PartialEq, Serialize, Deserialize)]
+pub struct OutboxRowPage {
+    /// The items of this page.
+    #[serde(rename = "items")]
+    pub items: Vec<models::OutboxRow>,
+    /// The cursor of the next page; null after the last page.
+    #[serde(rename = "next_cursor")]
+    pub next_cursor: Option<String>,
+    /// Present if shards did not answer, whose items are therefore missing: `reservations/3`. To get all items, list
+    /// again later, from the first page.
+    #[serde(rename = "unreachable", skip_serializing_if = "Option::is_none")]
+    pub unreachable: Option<Vec<String>>,
+}
+
+crate::values::open_enum! {
+    /// The state of a row of an outbox.
+    OutboxRowState {
+        Parked = "parked",
+        Retrying = "retrying",
+        Waiting = "waiting",
+    }
 }
 
 /// A night on which more rooms of a type are taken than exist.
@@ -2937,6 +4439,25 @@ pub struct Overbooking {
     /// The number of rooms that are missing.
     #[serde(rename = "rooms_missing")]
     pub rooms_missing: i64,
+}
+
+/// An event or effect that failed permanently.
+#[derive(Debug, Clone, Default, PartialEq, Serialize, Deserialize)]
+pub struct ParkedRow {
+    /// Row number within the group's outbox
+    #[serde(rename = "row")]
+    pub row: i64,
+    /// The error
+    #[serde(rename = "why")]
+    pub why: String,
+}
+
+/// The action to take on a parked row.
+#[derive(Debug, Clone, Default, PartialEq, Serialize, Deserialize)]
+pub struct ParkedRowRelease {
+    /// The action to take on a parked row.
+    #[serde(rename = "action")]
+    pub action: models::ReleaseAction,
 }
 
 /// A new password, authorized by a link from a mail.
@@ -2978,6 +4499,9 @@ pub struct Payment {
     /// Why staff has to act; empty if nothing is to be done.
     #[serde(rename = "attention")]
     pub attention: Vec<models::PaymentAttention>,
+    /// The id by which the bank's dashboard and payout reports list it, `pi_…`. Absent for payments at the hotel.
+    #[serde(rename = "bank_reference", skip_serializing_if = "Option::is_none")]
+    pub bank_reference: Option<String>,
     /// When it was created.
     #[serde(rename = "created_at")]
     pub created_at: String,
@@ -2993,9 +4517,16 @@ pub struct Payment {
     /// `pay_…`
     #[serde(rename = "id")]
     pub id: String,
-    /// The masked card: `Visa •••• 4242`.
-    #[serde(rename = "method", skip_serializing_if = "Option::is_none")]
-    pub method: Option<String>,
+    /// The invoice that it was recorded for.
+    #[serde(rename = "invoice_id", skip_serializing_if = "Option::is_none")]
+    pub invoice_id: Option<String>,
+    /// How it is paid.
+    #[serde(rename = "method")]
+    pub method: models::PaymentMethodCode,
+    /// The method for display, in English: `Visa •••• 4242`, `Cash`. Absent until the card is known, and after an
+    /// erasure.
+    #[serde(rename = "method_name", skip_serializing_if = "Option::is_none")]
+    pub method_name: Option<String>,
     /// The action that the guest has to take, while `requires_action`.
     #[serde(rename = "next_action", skip_serializing_if = "Option::is_none")]
     pub next_action: Option<models::NextAction>,
@@ -3085,6 +4616,26 @@ pub struct PaymentLinkCreate {
     pub amount: Option<models::Money>,
 }
 
+crate::values::open_enum! {
+    /// How a payment is made: by `card` through the bank, or to the hotel directly.
+    PaymentMethodCode {
+        Card = "card",
+        Cash = "cash",
+        CardTerminal = "card_terminal",
+        BankTransfer = "bank_transfer",
+    }
+}
+
+crate::values::open_enum! {
+    /// The bank of a server: its `sandbox`, Stripe in `test` or `live` mode, or `none` if guests pay at the hotel.
+    PaymentMode {
+        Sandbox = "sandbox",
+        Test = "test",
+        Live = "live",
+        None = "none",
+    }
+}
+
 /// One page of a list.
 #[derive(Debug, Clone, Default, PartialEq, Serialize, Deserialize)]
 pub struct PaymentPage {
@@ -3139,6 +4690,18 @@ pub struct PaymentRule {
     /// The deposit, in percent of the total. Only for `deposit`, which requires it. 100 means `now`.
     #[serde(rename = "percent", skip_serializing_if = "Option::is_none")]
     pub percent: Option<i32>,
+}
+
+/// The settings for a card form of your own.
+#[derive(Debug, Clone, Default, PartialEq, Serialize, Deserialize)]
+pub struct PaymentSettings {
+    /// The bank. Money moves in the mode `live` only.
+    #[serde(rename = "mode")]
+    pub mode: models::PaymentMode,
+    /// The key with which Stripe.js turns a card into a `payment_method`. Present in the modes `test` and `live`. It
+    /// is no secret.
+    #[serde(rename = "publishable_key", skip_serializing_if = "Option::is_none")]
+    pub publishable_key: Option<String>,
 }
 
 crate::values::open_enum! {
@@ -3200,6 +4763,37 @@ pub struct PerformanceDayPage {
     pub unreachable: Option<Vec<String>>,
 }
 
+/// A replica that violates a placement rule.
+#[derive(Debug, Clone, Default, PartialEq, Serialize, Deserialize)]
+pub struct PlacementViolation {
+    /// `reservations/0`
+    #[serde(rename = "group")]
+    pub group: String,
+    /// Its node
+    #[serde(rename = "node")]
+    pub node: String,
+}
+
+/// A planned move.
+#[derive(Debug, Clone, Default, PartialEq, Serialize, Deserialize)]
+pub struct PlannedMove {
+    /// `reservations/0`
+    #[serde(rename = "group")]
+    pub group: String,
+    /// Whether only leadership moves
+    #[serde(rename = "leader_only")]
+    pub leader_only: bool,
+    /// Nodes that a replica or leadership leaves
+    #[serde(rename = "leave")]
+    pub leave: Vec<String>,
+    /// Why it is planned
+    #[serde(rename = "reason")]
+    pub reason: String,
+    /// Nodes that take a replica or leadership
+    #[serde(rename = "take")]
+    pub take: Vec<String>,
+}
+
 crate::values::open_enum! {
     /// A part of the price of a night.
     PricePart {
@@ -3219,14 +4813,14 @@ pub struct PrivacyErasure {
     #[serde(rename = "kept")]
     pub kept: Vec<models::PrivacyKept>,
     /// The number of payments that were anonymised
-    #[serde(rename = "payments")]
-    pub payments: i64,
+    #[serde(rename = "payment_count")]
+    pub payment_count: i64,
     /// The number of reservations that were anonymised
-    #[serde(rename = "reservations")]
-    pub reservations: i64,
+    #[serde(rename = "reservation_count")]
+    pub reservation_count: i64,
     /// The number of reviews that were removed
-    #[serde(rename = "reviews")]
-    pub reviews: i64,
+    #[serde(rename = "review_count")]
+    pub review_count: i64,
 }
 
 /// The personal data of one person.
@@ -3239,8 +4833,8 @@ pub struct PrivacyExport {
     #[serde(rename = "former_reservation_ids")]
     pub former_reservation_ids: Vec<String>,
     /// The properties to whose staff the address is invited
-    #[serde(rename = "invited_to")]
-    pub invited_to: Vec<String>,
+    #[serde(rename = "invited_hotel_ids")]
+    pub invited_hotel_ids: Vec<String>,
     /// Whether an account has requested the address as its new one
     #[serde(rename = "is_pending_address")]
     pub is_pending_address: bool,
@@ -3317,6 +4911,7 @@ crate::values::open_enum! {
         InventoryBelowTaken = "inventory-below-taken",
         LastKey = "last-key",
         LastOperator = "last-operator",
+        LineReferenceTaken = "line-reference-taken",
         LinkReplaced = "link-replaced",
         MethodNotAllowed = "method-not-allowed",
         NoClientSecret = "no-client-secret",
@@ -3412,6 +5007,54 @@ pub struct Promotion {
     /// The last day or night.
     #[serde(rename = "valid_until", skip_serializing_if = "Option::is_none")]
     pub valid_until: Option<String>,
+    /// Only these days of the week, or the nights that begin on them. Absent: all.
+    #[serde(rename = "weekdays", skip_serializing_if = "Option::is_none")]
+    pub weekdays: Option<Vec<models::Weekday>>,
+}
+
+/// One page of a list.
+#[derive(Debug, Clone, Default, PartialEq, Serialize, Deserialize)]
+pub struct PromotionPage {
+    /// The items of this page.
+    #[serde(rename = "items")]
+    pub items: Vec<models::Promotion>,
+    /// The cursor of the next page; null after the last page.
+    #[serde(rename = "next_cursor")]
+    pub next_cursor: Option<String>,
+    /// Present if shards did not answer, whose items are therefore missing: `reservations/3`. To get all items, list
+    /// again later, from the first page.
+    #[serde(rename = "unreachable", skip_serializing_if = "Option::is_none")]
+    pub unreachable: Option<Vec<String>>,
+}
+
+/// Changes. Absent members are unchanged.
+#[derive(Debug, Clone, Default, PartialEq, Serialize, Deserialize)]
+pub struct PromotionUpdate {
+    /// The discount for each room and night, in minor units.
+    #[serde(rename = "amount", skip_serializing_if = "Option::is_none")]
+    pub amount: Option<Option<i64>>,
+    /// The last day on which the code can be used, local to the hotel.
+    #[serde(rename = "book_until", skip_serializing_if = "Option::is_none")]
+    pub book_until: Option<Option<String>>,
+    /// Letters, digits, `-` and `_`. Case does not matter.
+    #[serde(rename = "code", skip_serializing_if = "Option::is_none")]
+    pub code: Option<String>,
+    /// The most reservations that can have the code. Holds count, and those that are cancelled or expire give their
+    /// use back.
+    #[serde(rename = "max_uses", skip_serializing_if = "Option::is_none")]
+    pub max_uses: Option<Option<i32>>,
+    /// The fewest nights of the stay.
+    #[serde(rename = "min_stay", skip_serializing_if = "Option::is_none")]
+    pub min_stay: Option<Option<i32>>,
+    /// The discount in percent.
+    #[serde(rename = "percent", skip_serializing_if = "Option::is_none")]
+    pub percent: Option<Option<f64>>,
+    /// The first day or night.
+    #[serde(rename = "valid_from", skip_serializing_if = "Option::is_none")]
+    pub valid_from: Option<Option<String>>,
+    /// The last day or night.
+    #[serde(rename = "valid_until", skip_serializing_if = "Option::is_none")]
+    pub valid_until: Option<Option<String>>,
     /// Only these days of the week, or the nights that begin on them. Absent: all.
     #[serde(rename = "weekdays", skip_serializing_if = "Option::is_none")]
     pub weekdays: Option<Vec<models::Weekday>>,
@@ -3902,6 +5545,90 @@ pub struct PropertyRatePlanCreate {
     pub stay_discounts: Option<Vec<models::StayDiscount>>,
 }
 
+/// One page of a list.
+#[derive(Debug, Clone, Default, PartialEq, Serialize, Deserialize)]
+pub struct PropertyRatePlanPage {
+    /// The items of this page.
+    #[serde(rename = "items")]
+    pub items: Vec<models::PropertyRatePlan>,
+    /// The cursor of the next page; null after the last page.
+    #[serde(rename = "next_cursor")]
+    pub next_cursor: Option<String>,
+    /// Present if shards did not answer, whose items are therefore missing: `reservations/3`. To get all items, list
+    /// again later, from the first page.
+    #[serde(rename = "unreachable", skip_serializing_if = "Option::is_none")]
+    pub unreachable: Option<Vec<String>>,
+}
+
+/// Changes. Absent members are unchanged.
+#[derive(Debug, Clone, Default, PartialEq, Serialize, Deserialize)]
+pub struct PropertyRatePlanUpdate {
+    /// Whether it is sold.
+    #[serde(rename = "active", skip_serializing_if = "Option::is_none")]
+    pub active: Option<bool>,
+    /// The price of a room for a night by the number of adults, in minor units: `{"1": 8000, "3": 13000}`. Other
+    /// numbers pay `amount`, but never less than fewer adults.
+    #[serde(rename = "adult_amounts", skip_serializing_if = "Option::is_none")]
+    pub adult_amounts: Option<std::collections::HashMap<String, i64>>,
+    /// The price of a room for a night, in minor units. Required without `derived_from`; with it, it follows from the
+    /// base.
+    #[serde(rename = "amount", skip_serializing_if = "Option::is_none")]
+    pub amount: Option<Option<i64>>,
+    /// The cancellation terms. Required without `cancellation_policy`; with it, they can only repeat its terms.
+    #[serde(rename = "cancellation", skip_serializing_if = "Option::is_none")]
+    pub cancellation: Option<Option<models::CancellationRule>>,
+    /// The name of one of the property's `cancellation_policies`. The rate plan's `cancellation` follows it.
+    #[serde(rename = "cancellation_policy", skip_serializing_if = "Option::is_none")]
+    pub cancellation_policy: Option<Option<String>>,
+    /// The prices of children, the youngest first. Older children pay as adults. Children under 2 are free unless one
+    /// applies.
+    #[serde(rename = "child_amounts", skip_serializing_if = "Option::is_none")]
+    pub child_amounts: Option<Vec<models::ChildAmount>>,
+    /// Another rate plan from which this one takes all its prices, in place of `amount` and its adult, child and
+    /// seasonal prices.
+    #[serde(rename = "derived_from", skip_serializing_if = "Option::is_none")]
+    pub derived_from: Option<Option<models::Derivation>>,
+    /// Whether promotion codes do not lower its prices. Absent: they do.
+    #[serde(rename = "excludes_promotions", skip_serializing_if = "Option::is_none")]
+    pub excludes_promotions: Option<bool>,
+    /// The most days from booking to arrival.
+    #[serde(rename = "max_advance_days", skip_serializing_if = "Option::is_none")]
+    pub max_advance_days: Option<Option<i32>>,
+    /// The part of a night's price that is for the meals of each guest, in minor units. Only taxes depend on it.
+    #[serde(rename = "meal_amount", skip_serializing_if = "Option::is_none")]
+    pub meal_amount: Option<i64>,
+    /// The meals in the price, if the hotel states them. If a request lacks it, the stored value is kept.
+    #[serde(rename = "meal_plan", skip_serializing_if = "Option::is_none")]
+    pub meal_plan: Option<Option<models::MealPlan>>,
+    /// The fewest days from booking to arrival.
+    #[serde(rename = "min_advance_days", skip_serializing_if = "Option::is_none")]
+    pub min_advance_days: Option<i32>,
+    /// The name that guests see; unique within the room type.
+    #[serde(rename = "name", skip_serializing_if = "Option::is_none")]
+    pub name: Option<String>,
+    /// The payment terms. Without them and `payment_terms`, the total is paid at once; with those, they can only
+    /// repeat them.
+    #[serde(rename = "payment", skip_serializing_if = "Option::is_none")]
+    pub payment: Option<Option<models::PaymentRule>>,
+    /// The name of one of the property's `payment_terms`. The rate plan's `payment` follows it.
+    #[serde(rename = "payment_terms", skip_serializing_if = "Option::is_none")]
+    pub payment_terms: Option<Option<String>>,
+    /// Your own reference, unique within the room type. Imports find the rate plan by it, else by its name.
+    #[serde(rename = "reference", skip_serializing_if = "Option::is_none")]
+    pub reference: Option<Option<String>>,
+    /// All of them apply, in addition to those of the calendar.
+    #[serde(rename = "restrictions", skip_serializing_if = "Option::is_none")]
+    pub restrictions: Option<Vec<models::StayRestriction>>,
+    /// Prices for seasons and weekdays. Of the named seasons that contain a night, that with the shortest period
+    /// applies, and then that with the fewest weekdays. Without one, the last price whose own dates contain the night
+    /// applies.
+    #[serde(rename = "seasonal_amounts", skip_serializing_if = "Option::is_none")]
+    pub seasonal_amounts: Option<Vec<models::SeasonalAmount>>,
+    /// Discounts for the length of the stay. That of the longest minimum which a stay reaches applies.
+    #[serde(rename = "stay_discounts", skip_serializing_if = "Option::is_none")]
+    pub stay_discounts: Option<Vec<models::StayDiscount>>,
+}
+
 /// A room type. In an import, it updates the one with its reference, else with its name.
 #[derive(Debug, Clone, Default, PartialEq, Serialize, Deserialize)]
 pub struct PropertyRoomType {
@@ -3993,6 +5720,21 @@ pub struct PropertyRoomTypeCreate {
     /// The maximum number of guests in one room.
     #[serde(rename = "sleeps")]
     pub sleeps: i32,
+}
+
+/// One page of a list.
+#[derive(Debug, Clone, Default, PartialEq, Serialize, Deserialize)]
+pub struct PropertyRoomTypePage {
+    /// The items of this page.
+    #[serde(rename = "items")]
+    pub items: Vec<models::PropertyRoomType>,
+    /// The cursor of the next page; null after the last page.
+    #[serde(rename = "next_cursor")]
+    pub next_cursor: Option<String>,
+    /// Present if shards did not answer, whose items are therefore missing: `reservations/3`. To get all items, list
+    /// again later, from the first page.
+    #[serde(rename = "unreachable", skip_serializing_if = "Option::is_none")]
+    pub unreachable: Option<Vec<String>>,
 }
 
 /// Changes. Absent members are unchanged.
@@ -4174,6 +5916,14 @@ pub struct RatePlan {
     pub payment: models::PaymentRule,
 }
 
+/// Query parameters.
+#[derive(Debug, Clone, Default, PartialEq, Serialize, Deserialize)]
+pub struct RebalanceClusterParams {
+    /// Only return the plan
+    #[serde(rename = "dry_run", skip_serializing_if = "Option::is_none")]
+    pub dry_run: Option<bool>,
+}
+
 /// A charge in an export.
 #[derive(Debug, Clone, Default, PartialEq, Serialize, Deserialize)]
 pub struct RecordCharge {
@@ -4192,6 +5942,9 @@ pub struct RecordCharge {
     /// The number of items.
     #[serde(rename = "quantity")]
     pub quantity: i32,
+    /// The `reference` with which it was posted. After an import, no caller can post it again.
+    #[serde(rename = "reference", skip_serializing_if = "Option::is_none")]
+    pub reference: Option<String>,
     /// The taxes in `amount`.
     #[serde(rename = "taxes")]
     pub taxes: Vec<models::RecordTax>,
@@ -4217,8 +5970,8 @@ pub struct RecordExtra {
     #[serde(rename = "amount")]
     pub amount: i64,
     /// The number of daily charges.
-    #[serde(rename = "charges")]
-    pub charges: i32,
+    #[serde(rename = "charge_count")]
+    pub charge_count: i32,
     /// The date of the first charge.
     #[serde(rename = "from")]
     pub from: String,
@@ -4266,8 +6019,8 @@ pub struct RecordInvoice {
     #[serde(rename = "on_account")]
     pub on_account: bool,
     /// The amount that is not paid.
-    #[serde(rename = "open_amount")]
-    pub open_amount: i64,
+    #[serde(rename = "open")]
+    pub open: models::Money,
     /// The nights whose rooms are on it.
     #[serde(rename = "room_nights")]
     pub room_nights: Vec<String>,
@@ -4346,26 +6099,26 @@ pub struct RecordStay {
     #[serde(rename = "guest_name", skip_serializing_if = "Option::is_none")]
     pub guest_name: Option<String>,
     /// The price of each night, without the taxes that are added.
-    #[serde(rename = "night_prices")]
-    pub night_prices: Vec<i64>,
-    /// The name of the room type of each night, if any night is in another than the booked one.
-    #[serde(rename = "night_room_types", skip_serializing_if = "Option::is_none")]
-    pub night_room_types: Option<Vec<String>>,
+    #[serde(rename = "night_amounts")]
+    pub night_amounts: Vec<i64>,
     /// The number of its room on each night, if it has changed rooms.
-    #[serde(rename = "night_rooms", skip_serializing_if = "Option::is_none")]
-    pub night_rooms: Option<Vec<String>>,
+    #[serde(rename = "night_room_numbers", skip_serializing_if = "Option::is_none")]
+    pub night_room_numbers: Option<Vec<String>>,
+    /// The name of the room type of each night, if any night is in another than the booked one.
+    #[serde(rename = "night_room_type_names", skip_serializing_if = "Option::is_none")]
+    pub night_room_type_names: Option<Vec<String>>,
     /// The name of the rate plan; by default the first.
-    #[serde(rename = "rate_plan", skip_serializing_if = "Option::is_none")]
-    pub rate_plan: Option<String>,
+    #[serde(rename = "rate_plan_name", skip_serializing_if = "Option::is_none")]
+    pub rate_plan_name: Option<String>,
     /// The number of the room of its last night.
-    #[serde(rename = "room", skip_serializing_if = "Option::is_none")]
-    pub room: Option<String>,
+    #[serde(rename = "room_number", skip_serializing_if = "Option::is_none")]
+    pub room_number: Option<String>,
     /// The name of the room type that is booked.
-    #[serde(rename = "room_type")]
-    pub room_type: String,
+    #[serde(rename = "room_type_name")]
+    pub room_type_name: String,
     /// The price of all nights, with all taxes other than those that are paid at the hotel.
     #[serde(rename = "total")]
-    pub total: i64,
+    pub total: models::Money,
 }
 
 /// A tax in a charge of an export.
@@ -4407,8 +6160,8 @@ pub struct Refund {
     #[serde(rename = "reason")]
     pub reason: String,
     /// The refund that replaces this one, which failed.
-    #[serde(rename = "retried_as", skip_serializing_if = "Option::is_none")]
-    pub retried_as: Option<String>,
+    #[serde(rename = "retry_id", skip_serializing_if = "Option::is_none")]
+    pub retry_id: Option<String>,
     /// When it succeeded or failed.
     #[serde(rename = "settled_at", skip_serializing_if = "Option::is_none")]
     pub settled_at: Option<String>,
@@ -4490,11 +6243,168 @@ pub struct RegistrationForm {
     #[serde(rename = "country")]
     pub country: String,
     /// The people who stay; at most as many as are booked. The first signs the form.
-    #[serde(rename = "guests")]
-    pub guests: Vec<models::RegisteredGuest>,
+    #[serde(rename = "people")]
+    pub people: Vec<models::RegisteredGuest>,
     /// Absent in places that have none.
     #[serde(rename = "postcode", skip_serializing_if = "Option::is_none")]
     pub postcode: Option<String>,
+}
+
+crate::values::open_enum! {
+    /// The action to take on a parked row.
+    ReleaseAction {
+        Retry = "retry",
+        Skip = "skip",
+    }
+}
+
+/// A replica that remains on a drained node.
+#[derive(Debug, Clone, Default, PartialEq, Serialize, Deserialize)]
+pub struct RemainingReplica {
+    /// `reservations/0`
+    #[serde(rename = "group")]
+    pub group: String,
+    /// Voters that can be reached once the node has stopped
+    #[serde(rename = "live")]
+    pub live: i32,
+    /// Voters needed for a quorum
+    #[serde(rename = "needed")]
+    pub needed: i32,
+    /// Voters of the group
+    #[serde(rename = "voters")]
+    pub voters: i32,
+    /// Why no other node can take it
+    #[serde(rename = "why")]
+    pub why: String,
+}
+
+/// A replica.
+#[derive(Debug, Clone, Default, PartialEq, Serialize, Deserialize)]
+pub struct Replica {
+    /// Index of the last log entry that it has applied
+    #[serde(rename = "applied")]
+    pub applied: i64,
+    /// Size on disk in bytes
+    #[serde(rename = "bytes")]
+    pub bytes: i64,
+    /// Lag behind the leader, in log entries
+    #[serde(rename = "lag")]
+    pub lag: i64,
+    /// Index of the last log entry that it stores. Without a leader, the replica with the highest index has the most
+    /// entries
+    #[serde(rename = "last_log")]
+    pub last_log: i64,
+    /// Its node
+    #[serde(rename = "node")]
+    pub node: String,
+    /// Restarts after failures
+    #[serde(rename = "restarts")]
+    pub restarts: i64,
+    /// Voter or learner
+    #[serde(rename = "role")]
+    pub role: models::ReplicaRole,
+    /// Whether it can be reached
+    #[serde(rename = "up")]
+    pub up: bool,
+}
+
+/// A move.
+#[derive(Debug, Clone, Default, PartialEq, Serialize, Deserialize)]
+pub struct ReplicaMove {
+    /// Bytes that were transferred
+    #[serde(rename = "bytes_done")]
+    pub bytes_done: i64,
+    /// Bytes to transfer, approximately
+    #[serde(rename = "bytes_total")]
+    pub bytes_total: i64,
+    /// Whether it can still be cancelled
+    #[serde(rename = "cancellable")]
+    pub cancellable: bool,
+    /// The reason for its failure, cancellation or delay
+    #[serde(rename = "detail", skip_serializing_if = "Option::is_none")]
+    pub detail: Option<String>,
+    /// When it ended
+    #[serde(rename = "ended_at", skip_serializing_if = "Option::is_none")]
+    pub ended_at: Option<String>,
+    /// The node that the replica or leadership leaves; absent if a replica is only added
+    #[serde(rename = "from", skip_serializing_if = "Option::is_none")]
+    pub from: Option<String>,
+    /// `reservations/0`
+    #[serde(rename = "group")]
+    pub group: String,
+    /// Its id
+    #[serde(rename = "id")]
+    pub id: String,
+    /// Lag of the new replica, in log entries
+    #[serde(rename = "lag")]
+    pub lag: i64,
+    /// Whether only leadership moves
+    #[serde(rename = "leader_only")]
+    pub leader_only: bool,
+    /// All nodes that a replica or leadership leaves
+    #[serde(rename = "leave")]
+    pub leave: Vec<String>,
+    /// The phase of a move. The last three are final.
+    #[serde(rename = "phase")]
+    pub phase: models::MovePhase,
+    /// Why it was created: a request, a drain, a lost node, …
+    #[serde(rename = "reason")]
+    pub reason: String,
+    /// The caller that requested it
+    #[serde(rename = "requested_by")]
+    pub requested_by: String,
+    /// Estimated remaining time in seconds
+    #[serde(rename = "seconds_left", skip_serializing_if = "Option::is_none")]
+    pub seconds_left: Option<i64>,
+    /// When it was created
+    #[serde(rename = "started_at")]
+    pub started_at: String,
+    /// All nodes that take a replica or leadership: a group that grows may get several replicas in one move
+    #[serde(rename = "take")]
+    pub take: Vec<String>,
+    /// The node that the replica or leadership moves to; absent if a replica is only removed
+    #[serde(rename = "to", skip_serializing_if = "Option::is_none")]
+    pub to: Option<String>,
+}
+
+/// A request to move a replica or leadership.
+#[derive(Debug, Clone, Default, PartialEq, Serialize, Deserialize)]
+pub struct ReplicaMoveCreate {
+    /// The node that it leaves; chosen by the directory if absent
+    #[serde(rename = "from", skip_serializing_if = "Option::is_none")]
+    pub from: Option<String>,
+    /// `reservations/0`
+    #[serde(rename = "group")]
+    pub group: String,
+    /// Whether only leadership moves
+    #[serde(rename = "leader_only", skip_serializing_if = "Option::is_none")]
+    pub leader_only: Option<bool>,
+    /// The node that takes the replica or leadership
+    #[serde(rename = "to")]
+    pub to: String,
+}
+
+/// One page of a list.
+#[derive(Debug, Clone, Default, PartialEq, Serialize, Deserialize)]
+pub struct ReplicaMovePage {
+    /// The items of this page.
+    #[serde(rename = "items")]
+    pub items: Vec<models::ReplicaMove>,
+    /// The cursor of the next page; null after the last page.
+    #[serde(rename = "next_cursor")]
+    pub next_cursor: Option<String>,
+    /// Present if shards did not answer, whose items are therefore missing: `reservations/3`. To get all items, list
+    /// again later, from the first page.
+    #[serde(rename = "unreachable", skip_serializing_if = "Option::is_none")]
+    pub unreachable: Option<Vec<String>>,
+}
+
+crate::values::open_enum! {
+    /// The role of a replica in its group.
+    ReplicaRole {
+        Voter = "voter",
+        Learner = "learner",
+    }
 }
 
 /// The guests from one country.
@@ -4514,18 +6424,18 @@ pub struct ReportCountry {
 /// The money that came in one way.
 #[derive(Debug, Clone, Default, PartialEq, Serialize, Deserialize)]
 pub struct ReportPayments {
-    /// The sum of the refunds.
-    #[serde(rename = "paid_back")]
-    pub paid_back: i64,
     /// `card`, `cash`, `card_terminal`, `bank_transfer` or `paid_elsewhere`.
     #[serde(rename = "paid_by")]
     pub paid_by: String,
-    /// The sum of the payments.
-    #[serde(rename = "received")]
-    pub received: i64,
+    /// The sum of the payments, in minor units.
+    #[serde(rename = "received_amount")]
+    pub received_amount: i64,
+    /// The sum of the refunds, in minor units.
+    #[serde(rename = "refunded_amount")]
+    pub refunded_amount: i64,
 }
 
-/// The sums of a period. Amounts are in minor units, and revenue is without taxes.
+/// The sums of a period. Revenue is without taxes.
 #[derive(Debug, Clone, Default, PartialEq, Serialize, Deserialize)]
 pub struct ReportPeriod {
     /// By country of residence, the most nights first.
@@ -4533,16 +6443,16 @@ pub struct ReportPeriod {
     pub countries: Vec<models::ReportCountry>,
     /// The amount that is still due for stays that ended in the period.
     #[serde(rename = "open_balance")]
-    pub open_balance: i64,
+    pub open_balance: models::Balance,
     /// Extras, incidentals and fees, less discounts.
     #[serde(rename = "other_revenue")]
-    pub other_revenue: i64,
+    pub other_revenue: models::Balance,
     /// By method.
     #[serde(rename = "payments")]
     pub payments: Vec<models::ReportPayments>,
     /// The price of these rooms.
     #[serde(rename = "room_revenue")]
-    pub room_revenue: i64,
+    pub room_revenue: models::Balance,
     /// The inventory, without rooms that are out of order.
     #[serde(rename = "rooms_available")]
     pub rooms_available: i64,
@@ -4560,7 +6470,7 @@ pub struct ReportPeriod {
     pub tourist_taxes: Vec<models::ReportTax>,
     /// The revenue that has no tax.
     #[serde(rename = "untaxed_revenue")]
-    pub untaxed_revenue: i64,
+    pub untaxed_revenue: models::Balance,
 }
 
 /// The room nights of one source.
@@ -4568,10 +6478,10 @@ pub struct ReportPeriod {
 pub struct ReportSource {
     /// The commission for the reservations that begin in the period.
     #[serde(rename = "commission")]
-    pub commission: i64,
+    pub commission: models::Balance,
     /// Their price.
     #[serde(rename = "room_revenue")]
-    pub room_revenue: i64,
+    pub room_revenue: models::Balance,
     /// The number of room nights.
     #[serde(rename = "rooms_sold")]
     pub rooms_sold: i64,
@@ -4583,7 +6493,7 @@ pub struct ReportSource {
 /// The sums of a period, and of the same dates a year before.
 #[derive(Debug, Clone, Default, PartialEq, Serialize, Deserialize)]
 pub struct ReportSummary {
-    /// The currency of all amounts, which are in minor units.
+    /// The currency of all amounts.
     #[serde(rename = "currency")]
     pub currency: String,
     /// The same dates a year before.
@@ -4597,18 +6507,18 @@ pub struct ReportSummary {
 /// The sum of a tax at one rate. Refunds can make it negative.
 #[derive(Debug, Clone, Default, PartialEq, Serialize, Deserialize)]
 pub struct ReportTax {
+    /// The tax, in minor units.
+    #[serde(rename = "amount")]
+    pub amount: i64,
     /// The name of the tax.
     #[serde(rename = "name")]
     pub name: String,
     /// The rate. Absent for a tax with an amount for each person.
     #[serde(rename = "percent", skip_serializing_if = "Option::is_none")]
     pub percent: Option<f64>,
-    /// The tax.
-    #[serde(rename = "tax")]
-    pub tax: i64,
-    /// The revenue on which it is due.
-    #[serde(rename = "taxable_revenue")]
-    pub taxable_revenue: i64,
+    /// The revenue on which it is due, in minor units.
+    #[serde(rename = "taxable_amount")]
+    pub taxable_amount: i64,
 }
 
 /// A reservation.
@@ -4771,9 +6681,6 @@ pub struct ReservationCancel {
 /// How to change a stay.
 #[derive(Debug, Clone, Default, PartialEq, Serialize, Deserialize)]
 pub struct ReservationChange {
-    /// If true, nothing changes: the response shows the cost of the change.
-    #[serde(rename = "dry_run", skip_serializing_if = "Option::is_none")]
-    pub dry_run: Option<bool>,
     /// Only for the hotel, in place of `penalty`: the guest pays the old price, and a fee or a discount makes up for
     /// the difference. Tourist taxes follow the new stay.
     #[serde(rename = "keep_price", skip_serializing_if = "Option::is_none")]
@@ -4790,9 +6697,6 @@ pub struct ReservationChange {
 /// The terms of an early departure.
 #[derive(Debug, Clone, Default, PartialEq, Serialize, Deserialize)]
 pub struct ReservationCheckOut {
-    /// If true, nothing changes: the response shows the reservation as it would be.
-    #[serde(rename = "dry_run", skip_serializing_if = "Option::is_none")]
-    pub dry_run: Option<bool>,
     /// In place of `penalty`: the guest pays for all nights, without the tourist taxes of those that are left. After
     /// the booked departure: the nights since cost nothing.
     #[serde(rename = "keep_price", skip_serializing_if = "Option::is_none")]
@@ -4835,6 +6739,9 @@ pub struct ReservationCreate {
     /// Special requests of the guest.
     #[serde(rename = "requests", skip_serializing_if = "Option::is_none")]
     pub requests: Option<String>,
+    /// Your page to which the guest returns from the payment page at `payment.url`.
+    #[serde(rename = "return_url", skip_serializing_if = "Option::is_none")]
+    pub return_url: Option<String>,
     /// In place of `offer`: several offers of one hotel, whose dates leave no night out. All are held, or none.
     #[serde(rename = "stays", skip_serializing_if = "Option::is_none")]
     pub stays: Option<Vec<models::StayCreate>>,
@@ -4880,9 +6787,6 @@ pub struct ReservationImport {
     /// The file: a line of headings and at most 2,000 rows, separated by commas, semicolons or tabs.
     #[serde(rename = "csv")]
     pub csv: String,
-    /// If true, nothing changes: the response is the result that the import would have.
-    #[serde(rename = "dry_run", skip_serializing_if = "Option::is_none")]
-    pub dry_run: Option<bool>,
 }
 
 /// A reason why a file cannot be imported.
@@ -4917,6 +6821,29 @@ pub struct ReservationImportResult {
     /// The number of rows whose reference was imported before.
     #[serde(rename = "unchanged")]
     pub unchanged: i32,
+}
+
+/// A note for colleagues.
+#[derive(Debug, Clone, Default, PartialEq, Serialize, Deserialize)]
+pub struct ReservationNote {
+    /// Whether it is about the guest. Only such notes can be removed.
+    #[serde(rename = "about_guest")]
+    pub about_guest: bool,
+    /// When it was written.
+    #[serde(rename = "at")]
+    pub at: String,
+    /// The user or client that wrote it.
+    #[serde(rename = "by")]
+    pub by: String,
+    /// Identifies it within the reservation.
+    #[serde(rename = "id")]
+    pub id: String,
+    /// The reservation.
+    #[serde(rename = "reservation_id")]
+    pub reservation_id: String,
+    /// The note.
+    #[serde(rename = "text")]
+    pub text: String,
 }
 
 /// One page of a list.
@@ -4956,9 +6883,15 @@ pub struct ReservationPayment {
     /// Present while a payment link that the guest was mailed is unpaid.
     #[serde(rename = "request", skip_serializing_if = "Option::is_none")]
     pub request: Option<models::PaymentRequest>,
+    /// The page on which the guest pays for the hold or gives a card, without an account. Present while the hold
+    /// awaits `payment` or `card`, for its owner with `reservations:write` or `payments:write`. Give it to the guest
+    /// only.
+    #[serde(rename = "url", skip_serializing_if = "Option::is_none")]
+    pub url: Option<String>,
 }
 
-/// A reservation in an export. Amounts are in minor units of the property's currency.
+/// A reservation in an export. All amounts are in the property's currency; those of nights and lines are minor
+/// units.
 #[derive(Debug, Clone, Default, PartialEq, Serialize, Deserialize)]
 pub struct ReservationRecord {
     /// The planned time of arrival.
@@ -4969,7 +6902,7 @@ pub struct ReservationRecord {
     pub charges: Vec<models::RecordCharge>,
     /// The portal's commission.
     #[serde(rename = "commission", skip_serializing_if = "Option::is_none")]
-    pub commission: Option<i64>,
+    pub commission: Option<models::Money>,
     /// When it was made.
     #[serde(rename = "created_at")]
     pub created_at: String,
@@ -5036,9 +6969,6 @@ pub struct ReservationRecordPage {
 /// Reservations of an export.
 #[derive(Debug, Clone, Default, PartialEq, Serialize, Deserialize)]
 pub struct ReservationRecords {
-    /// If true, they are only checked.
-    #[serde(rename = "dry_run", skip_serializing_if = "Option::is_none")]
-    pub dry_run: Option<bool>,
     /// They are recorded all or none.
     #[serde(rename = "items")]
     pub items: Vec<models::ReservationRecord>,
@@ -5299,6 +7229,9 @@ pub struct Room {
     /// Whether last night's guests stay tonight too.
     #[serde(rename = "stayover")]
     pub stayover: bool,
+    /// When it was last changed, or its condition set.
+    #[serde(rename = "updated_at")]
+    pub updated_at: String,
 }
 
 /// The room for a stay.
@@ -5545,6 +7478,116 @@ pub struct SeasonalAmount {
     pub weekdays: Option<Vec<models::Weekday>>,
 }
 
+/// The account whose two-step verification is turned off.
+#[derive(Debug, Clone, Default, PartialEq, Serialize, Deserialize)]
+pub struct SecondFactorReset {
+    /// The account's email address
+    #[serde(rename = "email")]
+    pub email: String,
+}
+
+/// An entry of the security log. It has ids and amounts only, and no names or addresses.
+#[derive(Debug, Clone, Default, PartialEq, Serialize, Deserialize)]
+pub struct SecurityEntry {
+    /// The id of the user or OAuth client who acted, or `svc:…` for a service. Absent for failed sign-ins.
+    #[serde(rename = "actor", skip_serializing_if = "Option::is_none")]
+    pub actor: Option<String>,
+    /// The amount of the charge or the credit
+    #[serde(rename = "amount", skip_serializing_if = "Option::is_none")]
+    pub amount: Option<models::Money>,
+    /// The backup, if a node keeps it
+    #[serde(rename = "backup_id", skip_serializing_if = "Option::is_none")]
+    pub backup_id: Option<String>,
+    /// The OAuth client that it concerns; for a sign-in, the app or the website
+    #[serde(rename = "client_id", skip_serializing_if = "Option::is_none")]
+    pub client_id: Option<String>,
+    /// When it happened
+    #[serde(rename = "created_at")]
+    pub created_at: String,
+    /// The hotel of a role, an invitation, an export, bank details, or money
+    #[serde(rename = "hotel_id", skip_serializing_if = "Option::is_none")]
+    pub hotel_id: Option<String>,
+    /// `log_…`. Ids grow with time.
+    #[serde(rename = "id")]
+    pub id: String,
+    /// The action, such as `sign_in.failed`. More kinds will be added.
+    #[serde(rename = "kind")]
+    pub kind: String,
+    /// How often it happened: failed sign-ins of one account within ten minutes share an entry.
+    #[serde(rename = "occurrences")]
+    pub occurrences: i64,
+    /// The payment of a refund, or of a charge of a saved card
+    #[serde(rename = "payment_id", skip_serializing_if = "Option::is_none")]
+    pub payment_id: Option<String>,
+    /// The refund
+    #[serde(rename = "refund_id", skip_serializing_if = "Option::is_none")]
+    pub refund_id: Option<String>,
+    /// The reservation of a charge or a credit
+    #[serde(rename = "reservation_id", skip_serializing_if = "Option::is_none")]
+    pub reservation_id: Option<String>,
+    /// The role that was granted, revoked or offered
+    #[serde(rename = "role", skip_serializing_if = "Option::is_none")]
+    pub role: Option<String>,
+    /// The account that it concerns
+    #[serde(rename = "user_id", skip_serializing_if = "Option::is_none")]
+    pub user_id: Option<String>,
+}
+
+/// One page of a list.
+#[derive(Debug, Clone, Default, PartialEq, Serialize, Deserialize)]
+pub struct SecurityEntryPage {
+    /// The items of this page.
+    #[serde(rename = "items")]
+    pub items: Vec<models::SecurityEntry>,
+    /// The cursor of the next page; null after the last page.
+    #[serde(rename = "next_cursor")]
+    pub next_cursor: Option<String>,
+    /// Present if shards did not answer, whose items are therefore missing: `reservations/3`. To get all items, list
+    /// again later, from the first page.
+    #[serde(rename = "unreachable", skip_serializing_if = "Option::is_none")]
+    pub unreachable: Option<Vec<String>>,
+}
+
+/// The settings of a service.
+#[derive(Debug, Clone, Default, PartialEq, Serialize, Deserialize)]
+pub struct ServiceSettings {
+    /// Never on the same node as one of these services
+    #[serde(rename = "never_with")]
+    pub never_with: Vec<String>,
+    /// Only on nodes with one of these labels; on any node if empty
+    #[serde(rename = "only_on")]
+    pub only_on: Vec<String>,
+    /// Replicas of each of its groups, if there are enough nodes
+    #[serde(rename = "replicas")]
+    pub replicas: i32,
+    /// `reservations`
+    #[serde(rename = "service")]
+    pub service: String,
+    /// Number of shards; fixed when the cluster was created
+    #[serde(rename = "shards")]
+    pub shards: i32,
+}
+
+/// New settings of a service. Omitted fields are unchanged.
+#[derive(Debug, Clone, Default, PartialEq, Serialize, Deserialize)]
+pub struct ServiceSettingsUpdate {
+    /// Never on the same node as one of these services
+    #[serde(rename = "never_with", skip_serializing_if = "Option::is_none")]
+    pub never_with: Option<Vec<String>>,
+    /// Only on nodes with one of these labels; on any node if empty
+    #[serde(rename = "only_on", skip_serializing_if = "Option::is_none")]
+    pub only_on: Option<Vec<String>>,
+    /// Replicas of each of its groups: 1, 3, 5 or 7
+    #[serde(rename = "replicas", skip_serializing_if = "Option::is_none")]
+    pub replicas: Option<i32>,
+    /// `reservations`
+    #[serde(rename = "service")]
+    pub service: String,
+    /// Number of shards: cannot change; a different value is refused
+    #[serde(rename = "shards", skip_serializing_if = "Option::is_none")]
+    pub shards: Option<i32>,
+}
+
 /// A session: a browser that is signed in, or an app that has access.
 #[derive(Debug, Clone, Default, PartialEq, Serialize, Deserialize)]
 pub struct Session {
@@ -5577,12 +7620,76 @@ pub struct Session {
     pub started_at: String,
 }
 
-/// The sessions of a user.
+/// One page of a list.
 #[derive(Debug, Clone, Default, PartialEq, Serialize, Deserialize)]
-pub struct SessionList {
-    /// All active sessions, the latest first.
+pub struct SessionPage {
+    /// The items of this page.
     #[serde(rename = "items")]
     pub items: Vec<models::Session>,
+    /// The cursor of the next page; null after the last page.
+    #[serde(rename = "next_cursor")]
+    pub next_cursor: Option<String>,
+    /// Present if shards did not answer, whose items are therefore missing: `reservations/3`. To get all items, list
+    /// again later, from the first page.
+    #[serde(rename = "unreachable", skip_serializing_if = "Option::is_none")]
+    pub unreachable: Option<Vec<String>>,
+}
+
+/// A setting that changes.
+#[derive(Debug, Clone, Default, PartialEq, Serialize, Deserialize)]
+pub struct SettingChange {
+    /// The old value
+    #[serde(rename = "from")]
+    pub from: String,
+    /// `services.pdf.replicas`
+    #[serde(rename = "setting")]
+    pub setting: String,
+    /// The new value
+    #[serde(rename = "to")]
+    pub to: String,
+}
+
+/// A key that signs tokens.
+#[derive(Debug, Clone, Default, PartialEq, Serialize, Deserialize)]
+pub struct SigningKey {
+    /// When the key starts to sign.
+    #[serde(rename = "active_from")]
+    pub active_from: String,
+    /// The key's id, which is in tokens: `k4.pid.…` for access tokens, a thumbprint for ID tokens.
+    #[serde(rename = "id")]
+    pub id: String,
+    /// The kind of token that the key signs.
+    #[serde(rename = "purpose")]
+    pub purpose: models::SigningKeyPurpose,
+    /// When the key stops to sign.
+    #[serde(rename = "retired_at", skip_serializing_if = "Option::is_none")]
+    pub retired_at: Option<String>,
+    /// Where the key is in its life.
+    #[serde(rename = "state")]
+    pub state: models::KeyState,
+}
+
+/// One page of a list.
+#[derive(Debug, Clone, Default, PartialEq, Serialize, Deserialize)]
+pub struct SigningKeyPage {
+    /// The items of this page.
+    #[serde(rename = "items")]
+    pub items: Vec<models::SigningKey>,
+    /// The cursor of the next page; null after the last page.
+    #[serde(rename = "next_cursor")]
+    pub next_cursor: Option<String>,
+    /// Present if shards did not answer, whose items are therefore missing: `reservations/3`. To get all items, list
+    /// again later, from the first page.
+    #[serde(rename = "unreachable", skip_serializing_if = "Option::is_none")]
+    pub unreachable: Option<Vec<String>>,
+}
+
+crate::values::open_enum! {
+    /// The kind of token that a key signs.
+    SigningKeyPurpose {
+        AccessToken = "access_token",
+        IdToken = "id_token",
+    }
 }
 
 /// The staff of a property.
@@ -5637,9 +7744,6 @@ crate::values::open_enum! {
 /// How to cancel one room.
 #[derive(Debug, Clone, Default, PartialEq, Serialize, Deserialize)]
 pub struct StayCancel {
-    /// If true, nothing changes: the response shows the cost.
-    #[serde(rename = "dry_run", skip_serializing_if = "Option::is_none")]
-    pub dry_run: Option<bool>,
     /// The cancellation fee that the hotel keeps. Only for the hotel, which by default keeps nothing; guests and
     /// partners pay the fee that the room's policy sets.
     #[serde(rename = "penalty", skip_serializing_if = "Option::is_none")]
@@ -5965,12 +8069,12 @@ pub struct TestClock {
     /// When it was created, by the server's time.
     #[serde(rename = "created_at")]
     pub created_at: String,
+    /// The property.
+    #[serde(rename = "hotel_id")]
+    pub hotel_id: String,
     /// The time at the property.
     #[serde(rename = "now")]
     pub now: String,
-    /// The property.
-    #[serde(rename = "property_id")]
-    pub property_id: String,
 }
 
 /// The new time of a test clock.
@@ -5984,12 +8088,12 @@ pub struct TestClockAdvance {
 /// A test clock to create.
 #[derive(Debug, Clone, Default, PartialEq, Serialize, Deserialize)]
 pub struct TestClockCreate {
+    /// The property.
+    #[serde(rename = "hotel_id")]
+    pub hotel_id: String,
     /// Advances the clock to this time at once. If omitted, it shows the server's time.
     #[serde(rename = "now", skip_serializing_if = "Option::is_none")]
     pub now: Option<String>,
-    /// The property.
-    #[serde(rename = "property_id")]
-    pub property_id: String,
 }
 
 /// One page of a list.
@@ -6116,6 +8220,38 @@ pub struct UserCreate {
     /// 10 to 128 characters
     #[serde(rename = "password")]
     pub password: String,
+}
+
+/// One page of a list.
+#[derive(Debug, Clone, Default, PartialEq, Serialize, Deserialize)]
+pub struct UserPage {
+    /// The items of this page.
+    #[serde(rename = "items")]
+    pub items: Vec<models::User>,
+    /// The cursor of the next page; null after the last page.
+    #[serde(rename = "next_cursor")]
+    pub next_cursor: Option<String>,
+    /// Present if shards did not answer, whose items are therefore missing: `reservations/3`. To get all items, list
+    /// again later, from the first page.
+    #[serde(rename = "unreachable", skip_serializing_if = "Option::is_none")]
+    pub unreachable: Option<Vec<String>>,
+}
+
+/// The roles of an account.
+#[derive(Debug, Clone, Default, PartialEq, Serialize, Deserialize)]
+pub struct UserRolesUpdate {
+    /// Whether the user is an administrator
+    #[serde(rename = "administrator", skip_serializing_if = "Option::is_none")]
+    pub administrator: Option<bool>,
+    /// The account's email address
+    #[serde(rename = "email")]
+    pub email: String,
+    /// All hotels (`htl_…`) of which the user is staff, or only `*` for a manager of all hotels
+    #[serde(rename = "hotels", skip_serializing_if = "Option::is_none")]
+    pub hotels: Option<Vec<String>>,
+    /// The role at these hotels. Without it, the user keeps the present role at each, and a new hotel is refused.
+    #[serde(rename = "role", skip_serializing_if = "Option::is_none")]
+    pub role: Option<models::StaffRole>,
 }
 
 /// A change of an account.
@@ -6251,7 +8387,8 @@ pub struct WebhookEndpointCreate {
     /// Is notified when the endpoint is disabled because it fails.
     #[serde(rename = "email")]
     pub email: String,
-    /// The types of events to deliver, such as `reservation.confirmed`. All by default.
+    /// The types of events to deliver, such as `reservation.confirmed`. By default all that your token can see. A
+    /// type or a hotel that it can never see gets 403 with the missing scope.
     #[serde(rename = "event_types", skip_serializing_if = "Option::is_none")]
     pub event_types: Option<Vec<String>>,
     /// Deliver only events of this hotel.

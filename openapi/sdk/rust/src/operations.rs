@@ -20,6 +20,16 @@ impl Client {
         Cities(self)
     }
 
+    /// The operations of the group Clients.
+    pub fn clients(&self) -> Clients<'_> {
+        Clients(self)
+    }
+
+    /// The operations of the group Cluster.
+    pub fn cluster(&self) -> Cluster<'_> {
+        Cluster(self)
+    }
+
     /// The operations of the group Destinations.
     pub fn destinations(&self) -> Destinations<'_> {
         Destinations(self)
@@ -50,6 +60,11 @@ impl Client {
         Invoices(self)
     }
 
+    /// The operations of the group PaymentSettings.
+    pub fn payment_settings(&self) -> PaymentSettings<'_> {
+        PaymentSettings(self)
+    }
+
     /// The operations of the group Payments.
     pub fn payments(&self) -> Payments<'_> {
         Payments(self)
@@ -75,9 +90,19 @@ impl Client {
         Reviews(self)
     }
 
+    /// The operations of the group SecurityLog.
+    pub fn security_log(&self) -> SecurityLog<'_> {
+        SecurityLog(self)
+    }
+
     /// The operations of the group Sessions.
     pub fn sessions(&self) -> Sessions<'_> {
         Sessions(self)
+    }
+
+    /// The operations of the group SigningKeys.
+    pub fn signing_keys(&self) -> SigningKeys<'_> {
+        SigningKeys(self)
     }
 
     /// The operations of the group Templates.
@@ -108,11 +133,16 @@ pub struct AuthorizedApps<'c>(&'c Client);
 impl AuthorizedApps<'_> {
     /// List authorized apps.
     ///
-    /// Apps to which you have granted access to your account.
+    /// Apps to which you have granted access to your account, by client id.
     ///
     /// Scope: `profile`.
-    pub fn list(&self) -> Request<models::AuthorizedAppList> {
-        Request::new(self.0, Method::GET, "/v1/authorized-apps", &[], json)
+    pub fn list(&self, params: &models::ListAuthorizedAppsParams) -> Request<models::AuthorizedAppPage> {
+        Request::new(self.0, Method::GET, "/v1/authorized-apps", &[], json).query(params)
+    }
+
+    /// Returns the items of all pages. Pages are read when they are needed.
+    pub fn list_all(&self, params: &models::ListAuthorizedAppsParams) -> Pages<models::AuthorizedApp> {
+        Pages::new(Request::new(self.0, Method::GET, "/v1/authorized-apps", &[], json).query(params))
     }
 
     /// Revoke an app's access.
@@ -121,7 +151,7 @@ impl AuthorizedApps<'_> {
     ///
     /// Scope: `profile`.
     pub fn revoke(&self, client_id: &str) -> Request<()> {
-        Request::new(self.0, Method::DELETE, "/v1/authorized-apps/{client_id}", &[client_id], nothing)
+        Request::new(self.0, Method::DELETE, "/v1/authorized-apps/{client_id}", &[&client_id], nothing)
     }
 }
 
@@ -135,10 +165,502 @@ impl Cities<'_> {
     /// Returns the cities that a text can mean: whole names and beginnings of names in any language or script,
     /// regions, and codes of airports. Names in English, in the local language, and in the languages of
     /// `Accept-Language` come before names in other languages, and cities with hotels before others. Names with
-    /// typing errors are found if nothing else matches. Smaller towns are listed while a hotel names them. There is
-    /// only one page.
+    /// typing errors are found if nothing else matches. Smaller towns are listed while a hotel names them. The list
+    /// ends after the best `limit` matches.
     pub fn list(&self, params: &models::ListCitiesParams) -> Request<models::CityMatchPage> {
         Request::new(self.0, Method::GET, "/v1/cities", &[], json).query(params)
+    }
+
+    /// Returns the items of all pages. Pages are read when they are needed.
+    pub fn list_all(&self, params: &models::ListCitiesParams) -> Pages<models::CityMatch> {
+        Pages::new(Request::new(self.0, Method::GET, "/v1/cities", &[], json).query(params))
+    }
+}
+
+/// The operations of the group Clients.
+#[derive(Debug, Clone, Copy)]
+pub struct Clients<'c>(&'c Client);
+
+impl Clients<'_> {
+    /// Create a client.
+    ///
+    /// The response contains the secret, which cannot be read again. If you create a client twice, revoke one of
+    /// them.
+    ///
+    /// The reply is a secret, so `Idempotency-Key` is refused.
+    ///
+    /// Scope: `cluster:manage`.
+    pub fn create(&self, body: &OAuthClientCreate) -> Request<models::OAuthClientCredentials> {
+        Request::new(self.0, Method::POST, "/v1/clients", &[], json).body(body)
+    }
+
+    /// Get a client.
+    ///
+    /// Without its secret, which is stored as a hash only.
+    ///
+    /// Scope: `cluster:read` or `cluster:manage`.
+    pub fn get(&self, client_id: &str) -> Request<models::OAuthClient> {
+        Request::new(self.0, Method::GET, "/v1/clients/{client_id}", &[&client_id], json)
+    }
+
+    /// List clients.
+    ///
+    /// Sorted by id, including revoked clients.
+    ///
+    /// Scope: `cluster:read` or `cluster:manage`.
+    pub fn list(&self, params: &models::ListClientsParams) -> Request<models::OAuthClientPage> {
+        Request::new(self.0, Method::GET, "/v1/clients", &[], json).query(params)
+    }
+
+    /// Returns the items of all pages. Pages are read when they are needed.
+    pub fn list_all(&self, params: &models::ListClientsParams) -> Pages<models::OAuthClient> {
+        Pages::new(Request::new(self.0, Method::GET, "/v1/clients", &[], json).query(params))
+    }
+
+    /// Revoke a client.
+    ///
+    /// This cannot be undone. The client's tokens become invalid within seconds. Refused for the client that the
+    /// token of the request was issued to, and for the last client that can operate the cluster.
+    ///
+    /// Scope: `cluster:manage`.
+    pub fn revoke(&self, client_id: &str) -> Request<()> {
+        Request::new(self.0, Method::DELETE, "/v1/clients/{client_id}", &[&client_id], nothing)
+    }
+
+    /// Rotate a client's secret.
+    ///
+    /// The response contains the new secret, which cannot be read again. The previous secret stays valid for a while,
+    /// so that the client's installations can be changed one after another. Tokens that were issued before stay valid
+    /// until they expire, for at most 10 minutes.
+    ///
+    /// The reply is a secret, so `Idempotency-Key` is refused.
+    ///
+    /// Scope: `cluster:manage`.
+    pub fn rotate_secret(
+        &self,
+        client_id: &str,
+        body: Option<&OAuthClientRotateSecret>,
+    ) -> Request<models::OAuthClientCredentials> {
+        Request::new(self.0, Method::POST, "/v1/clients/{client_id}/secret", &[&client_id], json).body(body)
+    }
+
+    /// Change a client.
+    ///
+    /// Users need not consent again. If the client loses scopes or hotels, its access tokens are revoked, and its
+    /// sessions, webhooks and invitations lose them too.
+    ///
+    /// Scope: `cluster:manage`.
+    pub fn update(&self, client_id: &str, body: &OAuthClientUpdate) -> Request<models::OAuthClient> {
+        Request::new(self.0, Method::PATCH, "/v1/clients/{client_id}", &[&client_id], json).body(body)
+    }
+}
+
+/// The operations of the group Cluster.
+#[derive(Debug, Clone, Copy)]
+pub struct Cluster<'c>(&'c Client);
+
+impl Cluster<'_> {
+    /// Cancel a move.
+    ///
+    /// Possible until the move is switching. Added replicas are removed again.
+    ///
+    /// Scope: `cluster:manage`.
+    pub fn cancel_move(&self, move_id: &str) -> Request<models::ReplicaMove> {
+        Request::new(self.0, Method::POST, "/v1/cluster/moves/{move_id}/cancel", &[&move_id], json).keyed()
+    }
+
+    /// Check every invariant.
+    ///
+    /// Checks the invariants of every group, and compares the states of its replicas as of the same log entry. Calls
+    /// are served meanwhile. If the response has a `next_id`, the check is in progress: repeat the request with it.
+    ///
+    /// Scope: `cluster:read` or `cluster:manage`.
+    pub fn check(&self, params: &models::CheckClusterParams) -> Request<models::ClusterCheck> {
+        Request::new(self.0, Method::POST, "/v1/cluster/check", &[], json).query(params).keyed()
+    }
+
+    /// Change settings.
+    ///
+    /// Replicas, placement rules, and the time until a lost node is replaced. The moves that follow start in the
+    /// background. Changes of settings that were fixed when the cluster was created are refused, and, unless it is
+    /// forced, fewer replicas for groups that would be left without a spare one.
+    ///
+    /// Scope: `cluster:manage`.
+    pub fn configure(
+        &self,
+        body: &ClusterSettingsUpdate,
+        params: &models::ConfigureClusterParams,
+    ) -> Request<models::ClusterSettingsChange> {
+        Request::new(self.0, Method::POST, "/v1/cluster/configure", &[], json)
+            .query(params)
+            .keyed()
+            .body(body)
+    }
+
+    /// Create a backup.
+    ///
+    /// One encrypted archive of every group, all as of the same time. The node that responds writes it to its disk in
+    /// the background, one at a time. It can only be opened with the cluster key, which is not in it: keep a copy of
+    /// `cluster.key` elsewhere.
+    ///
+    /// Scope: `cluster:manage`.
+    pub fn create_backup(&self) -> Request<models::Backup> {
+        Request::new(self.0, Method::POST, "/v1/cluster/backups", &[], json).keyed()
+    }
+
+    /// Move a replica, or leadership.
+    ///
+    /// Starts the move; it continues in the background while the group serves. Repeating the request while the move
+    /// is active returns the same move.
+    ///
+    /// Scope: `cluster:manage`.
+    pub fn create_move(&self, body: &ReplicaMoveCreate) -> Request<models::ReplicaMove> {
+        Request::new(self.0, Method::POST, "/v1/cluster/moves", &[], json).keyed().body(body)
+    }
+
+    /// Create a token for an outage.
+    ///
+    /// For clients that may read or manage the cluster. Any node issues the token by itself, also while `auth` and
+    /// the directory have lost their majority. It is valid for ten minutes, for reading the cluster and for
+    /// recovering groups only. For everything else use `/oauth/token`.
+    ///
+    /// The reply is a secret, so `Idempotency-Key` is refused.
+    pub fn create_token(&self, body: &ClusterTokenCreate) -> Request<models::ClusterToken> {
+        Request::new(self.0, Method::POST, "/v1/cluster/token", &[], json).body(body)
+    }
+
+    /// Remove a node permanently.
+    ///
+    /// Its replicas move to other nodes first; then its certificate is denied. Refused unless it is forced if no
+    /// other node can take the replicas and groups would be left without a spare one; a dry run lists these groups.
+    ///
+    /// Scope: `cluster:manage`.
+    pub fn decommission_node(
+        &self,
+        node: &str,
+        body: Option<&NodeDrain>,
+        params: &models::DecommissionNodeParams,
+    ) -> Request<models::NodeDrainResult> {
+        Request::new(self.0, Method::POST, "/v1/cluster/nodes/{node}/decommission", &[&node], json)
+            .query(params)
+            .keyed()
+            .body(body)
+    }
+
+    /// Delete a backup.
+    ///
+    /// Its file is deleted from the disk of its node.
+    ///
+    /// Scope: `cluster:manage`.
+    pub fn delete_backup(&self, backup_id: &str) -> Request<()> {
+        Request::new(self.0, Method::DELETE, "/v1/cluster/backups/{backup_id}", &[&backup_id], nothing)
+    }
+
+    /// Download a backup.
+    ///
+    /// `auberge restore` restores the file, with the cluster key.
+    ///
+    /// Scope: `cluster:manage`.
+    pub fn download_backup(&self, backup_id: &str) -> Request<Vec<u8>> {
+        Request::new(self.0, Method::GET, "/v1/cluster/backups/{backup_id}/archive", &[&backup_id], bytes)
+    }
+
+    /// Drain a node.
+    ///
+    /// Leadership moves off the node at once, and replicas where another node can take them. The response lists the
+    /// replicas that remain, and whether the node can be stopped with them. One node at a time. Refused unless it is
+    /// forced if a group would lose its majority without the node, or the last spare replica while another one is
+    /// missing; a dry run lists these groups.
+    ///
+    /// Scope: `cluster:manage`.
+    pub fn drain_node(
+        &self,
+        node: &str,
+        body: Option<&NodeDrain>,
+        params: &models::DrainNodeParams,
+    ) -> Request<models::NodeDrainResult> {
+        Request::new(self.0, Method::POST, "/v1/cluster/nodes/{node}/drain", &[&node], json)
+            .query(params)
+            .keyed()
+            .body(body)
+    }
+
+    /// Get the cluster.
+    ///
+    /// The state of all nodes, groups and active moves, and the conditions that need an operator. Works as long as
+    /// this node does: without the directory, the response shows the node's local view.
+    ///
+    /// Scope: `cluster:read` or `cluster:manage`.
+    pub fn get(&self) -> Request<models::Cluster> {
+        Request::new(self.0, Method::GET, "/v1/cluster", &[], json)
+    }
+
+    /// Get a backup.
+    ///
+    /// Any node has the state of it, as long as the node that made it can be reached.
+    ///
+    /// Scope: `cluster:read` or `cluster:manage`.
+    pub fn get_backup(&self, backup_id: &str) -> Request<models::Backup> {
+        Request::new(self.0, Method::GET, "/v1/cluster/backups/{backup_id}", &[&backup_id], json)
+    }
+
+    /// Get a group.
+    ///
+    /// Its leader, its replicas, and any problems.
+    ///
+    /// Scope: `cluster:read` or `cluster:manage`.
+    pub fn get_group(&self, service: &str, shard: i32) -> Request<models::ClusterGroup> {
+        Request::new(self.0, Method::GET, "/v1/cluster/groups/{service}/{shard}", &[&service, &shard], json)
+    }
+
+    /// Get the last hours of the nodes.
+    ///
+    /// Requests, durations, errors, queues, disk and memory of each node, for the last six hours at most. While a
+    /// node is down it has no samples. Any node returns the samples of all, also without a majority.
+    ///
+    /// Scope: `cluster:read` or `cluster:manage`.
+    pub fn get_history(&self, params: &models::GetClusterHistoryParams) -> Request<models::ClusterHistory> {
+        Request::new(self.0, Method::GET, "/v1/cluster/history", &[], json).query(params)
+    }
+
+    /// Get a move.
+    ///
+    /// Read it again until `phase` is `done`, `failed` or `cancelled`.
+    ///
+    /// Scope: `cluster:read` or `cluster:manage`.
+    pub fn get_move(&self, move_id: &str) -> Request<models::ReplicaMove> {
+        Request::new(self.0, Method::GET, "/v1/cluster/moves/{move_id}", &[&move_id], json)
+    }
+
+    /// Get a node.
+    ///
+    /// Also one that was decommissioned.
+    ///
+    /// Scope: `cluster:read` or `cluster:manage`.
+    pub fn get_node(&self, node: &str) -> Request<models::ClusterNode> {
+        Request::new(self.0, Method::GET, "/v1/cluster/nodes/{node}", &[&node], json)
+    }
+
+    /// Get the settings of the cluster.
+    ///
+    /// The settings in effect, which may differ from the settings files of the nodes.
+    ///
+    /// Scope: `cluster:read` or `cluster:manage`.
+    pub fn get_settings(&self) -> Request<models::ClusterSettings> {
+        Request::new(self.0, Method::GET, "/v1/cluster/settings", &[], json)
+    }
+
+    /// Kill a node to try out a failure.
+    ///
+    /// Ends its process at once, as `kill -9` does. Only where `auberge serve --nodes` runs the nodes. A node that
+    /// kills itself does not respond.
+    ///
+    /// Scope: `cluster:manage`.
+    pub fn kill_node(&self, node: &str) -> Request<()> {
+        Request::new(self.0, Method::POST, "/v1/cluster/nodes/{node}/kill", &[&node], nothing).keyed()
+    }
+
+    /// Get the audit log.
+    ///
+    /// Newest first; the oldest entries are dropped. A single node has none.
+    ///
+    /// Scope: `cluster:read` or `cluster:manage`.
+    pub fn list_audit(&self, params: &models::ListAuditParams) -> Request<models::AuditRecordPage> {
+        Request::new(self.0, Method::GET, "/v1/cluster/audit", &[], json).query(params)
+    }
+
+    /// Returns the items of all pages. Pages are read when they are needed.
+    pub fn list_audit_all(&self, params: &models::ListAuditParams) -> Pages<models::AuditRecord> {
+        Pages::new(Request::new(self.0, Method::GET, "/v1/cluster/audit", &[], json).query(params))
+    }
+
+    /// List backups.
+    ///
+    /// Those of all nodes that can be reached, newest first.
+    ///
+    /// Scope: `cluster:read` or `cluster:manage`.
+    pub fn list_backups(&self, params: &models::ListBackupsParams) -> Request<models::BackupPage> {
+        Request::new(self.0, Method::GET, "/v1/cluster/backups", &[], json).query(params)
+    }
+
+    /// Returns the items of all pages. Pages are read when they are needed.
+    pub fn list_backups_all(&self, params: &models::ListBackupsParams) -> Pages<models::Backup> {
+        Pages::new(Request::new(self.0, Method::GET, "/v1/cluster/backups", &[], json).query(params))
+    }
+
+    /// List groups.
+    ///
+    /// All groups with their replicas, sorted by name.
+    ///
+    /// Scope: `cluster:read` or `cluster:manage`.
+    pub fn list_groups(&self, params: &models::ListGroupsParams) -> Request<models::ClusterGroupPage> {
+        Request::new(self.0, Method::GET, "/v1/cluster/groups", &[], json).query(params)
+    }
+
+    /// Returns the items of all pages. Pages are read when they are needed.
+    pub fn list_groups_all(&self, params: &models::ListGroupsParams) -> Pages<models::ClusterGroup> {
+        Pages::new(Request::new(self.0, Method::GET, "/v1/cluster/groups", &[], json).query(params))
+    }
+
+    /// List moves.
+    ///
+    /// Newest first; old moves that have ended are dropped. A single node has none.
+    ///
+    /// Scope: `cluster:read` or `cluster:manage`.
+    pub fn list_moves(&self, params: &models::ListMovesParams) -> Request<models::ReplicaMovePage> {
+        Request::new(self.0, Method::GET, "/v1/cluster/moves", &[], json).query(params)
+    }
+
+    /// Returns the items of all pages. Pages are read when they are needed.
+    pub fn list_moves_all(&self, params: &models::ListMovesParams) -> Pages<models::ReplicaMove> {
+        Pages::new(Request::new(self.0, Method::GET, "/v1/cluster/moves", &[], json).query(params))
+    }
+
+    /// List nodes.
+    ///
+    /// Sorted by name, without decommissioned nodes.
+    ///
+    /// Scope: `cluster:read` or `cluster:manage`.
+    pub fn list_nodes(&self, params: &models::ListNodesParams) -> Request<models::ClusterNodePage> {
+        Request::new(self.0, Method::GET, "/v1/cluster/nodes", &[], json).query(params)
+    }
+
+    /// Returns the items of all pages. Pages are read when they are needed.
+    pub fn list_nodes_all(&self, params: &models::ListNodesParams) -> Pages<models::ClusterNode> {
+        Pages::new(Request::new(self.0, Method::GET, "/v1/cluster/nodes", &[], json).query(params))
+    }
+
+    /// List pending and failed outbox rows.
+    ///
+    /// Mails, calls to the bank and messages between services that are not done yet: first the permanent failures,
+    /// which `releaseParked` retries or drops. Rows of leaderless groups and unreachable nodes are omitted.
+    ///
+    /// Scope: `cluster:read` or `cluster:manage`.
+    pub fn list_outbox(&self, params: &models::ListOutboxParams) -> Request<models::OutboxRowPage> {
+        Request::new(self.0, Method::GET, "/v1/cluster/outbox", &[], json).query(params)
+    }
+
+    /// Returns the items of all pages. Pages are read when they are needed.
+    pub fn list_outbox_all(&self, params: &models::ListOutboxParams) -> Pages<models::OutboxRow> {
+        Pages::new(Request::new(self.0, Method::GET, "/v1/cluster/outbox", &[], json).query(params))
+    }
+
+    /// Balance groups and leaders over the nodes.
+    ///
+    /// The moves start at once and continue in the background, unless this is a dry run.
+    ///
+    /// Scope: `cluster:manage`.
+    pub fn rebalance(
+        &self,
+        params: &models::RebalanceClusterParams,
+    ) -> Request<models::ClusterRebalanceResult> {
+        Request::new(self.0, Method::POST, "/v1/cluster/rebalance", &[], json).query(params).keyed()
+    }
+
+    /// Recover a group from one replica.
+    ///
+    /// For a group whose majority is lost permanently: the replica on this node becomes the only voter, and the group
+    /// grows from there. Entries that this replica does not have are lost. Refused while a majority can be reached,
+    /// and, unless it is forced, while another replica that can be reached has more entries.
+    ///
+    /// Scope: `cluster:manage`.
+    pub fn recover_group(
+        &self,
+        service: &str,
+        shard: i32,
+        body: &GroupRecover,
+    ) -> Request<models::ClusterGroup> {
+        Request::new(
+            self.0,
+            Method::POST,
+            "/v1/cluster/groups/{service}/{shard}/recover",
+            &[&service, &shard],
+            json,
+        )
+        .keyed()
+        .body(body)
+    }
+
+    /// Release a parked row.
+    ///
+    /// Retries a parked row of a group's outbox, or drops it permanently.
+    ///
+    /// Scope: `cluster:manage`.
+    pub fn release_parked(
+        &self,
+        service: &str,
+        shard: i32,
+        row: i64,
+        body: &ParkedRowRelease,
+    ) -> Request<()> {
+        Request::new(
+            self.0,
+            Method::POST,
+            "/v1/cluster/groups/{service}/{shard}/parked/{row}",
+            &[&service, &shard, &row],
+            nothing,
+        )
+        .keyed()
+        .body(body)
+    }
+
+    /// Skip a log entry.
+    ///
+    /// For a group that has stopped because an entry causes a panic: all replicas skip the failing turn, and go on. A
+    /// skipped command has no effect, a skipped timer does not fire, and a skipped message or result of an effect is
+    /// parked. 404 unless a replica has stopped at this entry; 409 if another replica has applied it.
+    ///
+    /// Scope: `cluster:manage`.
+    pub fn skip_entry(&self, service: &str, shard: i32, index: i64) -> Request<()> {
+        Request::new(
+            self.0,
+            Method::POST,
+            "/v1/cluster/groups/{service}/{shard}/entries/{index}/skip",
+            &[&service, &shard, &index],
+            nothing,
+        )
+        .keyed()
+    }
+
+    /// Start a node that was killed.
+    ///
+    /// Only where `auberge serve --nodes` runs the nodes. Returns when the process is started; it needs some seconds
+    /// to take part again.
+    ///
+    /// Scope: `cluster:manage`.
+    pub fn start_node(&self, node: &str) -> Request<()> {
+        Request::new(self.0, Method::POST, "/v1/cluster/nodes/{node}/start", &[&node], nothing).keyed()
+    }
+
+    /// Let a node take replicas again.
+    ///
+    /// Ends a drain.
+    ///
+    /// Scope: `cluster:manage`.
+    pub fn uncordon_node(&self, node: &str) -> Request<models::ClusterNode> {
+        Request::new(self.0, Method::POST, "/v1/cluster/nodes/{node}/uncordon", &[&node], json).keyed()
+    }
+
+    /// Remove erased data from the disks.
+    ///
+    /// Each node rewrites the stores in which personal data was erased, and its log, and deletes the mail files about
+    /// that data. Without this request, that happens within 24 hours. Calls are served meanwhile. Repeat the request
+    /// until `pending` is empty.
+    ///
+    /// Scope: `cluster:manage`.
+    pub fn vacuum(&self) -> Request<models::ClusterVacuum> {
+        Request::new(self.0, Method::POST, "/v1/cluster/vacuum", &[], json).keyed()
+    }
+
+    /// Verify a backup.
+    ///
+    /// Decrypts it and reads it to its end, in the background, as a restore would. Read the backup again until its
+    /// state is no longer `verifying`.
+    ///
+    /// Scope: `cluster:manage`.
+    pub fn verify_backup(&self, backup_id: &str) -> Request<models::Backup> {
+        Request::new(self.0, Method::POST, "/v1/cluster/backups/{backup_id}/verify", &[&backup_id], json)
+            .keyed()
     }
 }
 
@@ -151,9 +673,14 @@ impl Destinations<'_> {
     ///
     /// Returns the cities, regions and hotels that a text can mean, the most likely one first: the suggestions of a
     /// search box. Case and accents are ignored. The words of a hotel's name may be in any order, and may be followed
-    /// by its town. There is only one page.
+    /// by its town. The list ends after the best `limit` matches.
     pub fn list(&self, params: &models::ListDestinationsParams) -> Request<models::DestinationPage> {
         Request::new(self.0, Method::GET, "/v1/destinations", &[], json).query(params)
+    }
+
+    /// Returns the items of all pages. Pages are read when they are needed.
+    pub fn list_all(&self, params: &models::ListDestinationsParams) -> Pages<models::Destination> {
+        Pages::new(Request::new(self.0, Method::GET, "/v1/destinations", &[], json).query(params))
     }
 }
 
@@ -170,7 +697,7 @@ impl Documents<'_> {
     ///
     /// Scope: `documents`.
     pub fn create(&self, body: &DocumentCreate) -> Request<Vec<u8>> {
-        Request::new(self.0, Method::POST, "/v1/documents", &[], bytes).body(body)
+        Request::new(self.0, Method::POST, "/v1/documents", &[], bytes).keyed().body(body)
     }
 }
 
@@ -181,17 +708,20 @@ pub struct Events<'c>(&'c Client);
 impl Events<'_> {
     /// List events.
     ///
-    /// Events about the objects that you may see, oldest first and without gaps, for 30 days: your reservations and
-    /// payments (`reservation.*`, `payment.*`, `refund.*`), your account (`user.*`), and all of the hotels whose
-    /// bookings you handle, also `availability.updated`, `rates.updated`, `hotel.created` and `hotel.updated`. Events
-    /// of one object are in the order in which they happened.
+    /// Events about the objects that you may see, oldest first and without gaps, for 30 days: your reservations with
+    /// their folios, invoices and payments, your account, and the objects of your hotels that your scopes read.
+    /// Events of one object are in the order in which they happened. `types` or a `hotel_id` that your token can
+    /// never see get 403 with the missing scope.
     ///
     /// To follow the feed, read pages until `next_cursor` is null, then ask again with `after` set to the
     /// `last_event_id` that you got. Or send `Accept: text/event-stream`: new events are then sent as they happen
     /// (server-sent events), beginning after `Last-Event-ID` or `after`, or now. The stream ends when the access
     /// token expires: connect again with a new token and `Last-Event-ID`, and you miss nothing.
     ///
-    /// Scope: `reservations:read`.
+    /// Scope: `reservations:read` or `payments:read` or `invoices:read` or `hotel:read` or `rates:read` or
+    /// `rooms:read` or `profile` or `cluster:manage` or `hotel:write` or `rates:write` or `rooms:write` or
+    /// `desk:write` or `billing:write` or `refunds:write` or `books:read` or `channel:write` or `exports:read` or
+    /// `hotel:manage`.
     pub fn list(&self, params: &models::ListEventsParams) -> Request<models::EventPage> {
         Request::new(self.0, Method::GET, "/v1/events", &[], json).query(params)
     }
@@ -211,9 +741,10 @@ impl Findings<'_> {
     ///
     /// With the stay and the guest. If the booking was lost, they are read from the bank.
     ///
-    /// Scope: `hotel:manage`.
+    /// Scope: `payments:read` or `cluster:manage` or `billing:write` or `refunds:write` or `books:read` or
+    /// `hotel:manage`.
     pub fn get(&self, payment_id: &str) -> Request<models::Finding> {
-        Request::new(self.0, Method::GET, "/v1/findings/{payment_id}", &[payment_id], json)
+        Request::new(self.0, Method::GET, "/v1/findings/{payment_id}", &[&payment_id], json)
     }
 
     /// List findings.
@@ -222,7 +753,8 @@ impl Findings<'_> {
     /// differ when a group was recovered from a replica that lagged, or a backup was restored. Newest first: those of
     /// your hotels, or all for an administrator.
     ///
-    /// Scope: `hotel:manage`.
+    /// Scope: `payments:read` or `cluster:manage` or `billing:write` or `refunds:write` or `books:read` or
+    /// `hotel:manage`.
     pub fn list(&self, params: &models::ListFindingsParams) -> Request<models::FindingPage> {
         Request::new(self.0, Method::GET, "/v1/findings", &[], json).query(params)
     }
@@ -236,9 +768,9 @@ impl Findings<'_> {
     ///
     /// Tells a guest that their booking or payment was lost, in their language. Repeating it sends no second email.
     ///
-    /// Scope: `hotel:manage`.
+    /// Scope: `billing:write` or `cluster:manage` or `hotel:manage`.
     pub fn mail_guest(&self, payment_id: &str) -> Request<models::Finding> {
-        Request::new(self.0, Method::POST, "/v1/findings/{payment_id}/mail", &[payment_id], json)
+        Request::new(self.0, Method::POST, "/v1/findings/{payment_id}/mail", &[&payment_id], json).keyed()
     }
 
     /// Resolve a finding.
@@ -246,9 +778,10 @@ impl Findings<'_> {
     /// Records how staff resolved a finding that `needs_staff`. No money moves: to refund a lost booking, create a
     /// refund of its payment instead, which ends the finding. Repeating it changes nothing.
     ///
-    /// Scope: `hotel:manage`.
+    /// Scope: `billing:write` or `cluster:manage` or `hotel:manage`.
     pub fn resolve(&self, payment_id: &str, body: &FindingResolve) -> Request<models::Finding> {
-        Request::new(self.0, Method::POST, "/v1/findings/{payment_id}/resolve", &[payment_id], json)
+        Request::new(self.0, Method::POST, "/v1/findings/{payment_id}/resolve", &[&payment_id], json)
+            .keyed()
             .body(body)
     }
 }
@@ -262,7 +795,7 @@ impl Hotels<'_> {
     ///
     /// Returns a hotel with its room types and rate plans. Prices for dates are part of offers.
     pub fn get(&self, hotel_id: &str) -> Request<models::Hotel> {
-        Request::new(self.0, Method::GET, "/v1/hotels/{hotel_id}", &[hotel_id], json)
+        Request::new(self.0, Method::GET, "/v1/hotels/{hotel_id}", &[&hotel_id], json)
     }
 
     /// List hotels of a place.
@@ -289,7 +822,7 @@ impl Hotels<'_> {
         hotel_id: &str,
         params: &models::ListNightPricesParams,
     ) -> Request<models::HotelNightPage> {
-        Request::new(self.0, Method::GET, "/v1/hotels/{hotel_id}/prices", &[hotel_id], json).query(params)
+        Request::new(self.0, Method::GET, "/v1/hotels/{hotel_id}/prices", &[&hotel_id], json).query(params)
     }
 
     /// List the offers of a hotel for a stay.
@@ -303,7 +836,15 @@ impl Hotels<'_> {
         hotel_id: &str,
         params: &models::ListOffersParams,
     ) -> Request<models::OfferPage> {
-        Request::new(self.0, Method::GET, "/v1/hotels/{hotel_id}/offers", &[hotel_id], json).query(params)
+        Request::new(self.0, Method::GET, "/v1/hotels/{hotel_id}/offers", &[&hotel_id], json).query(params)
+    }
+
+    /// Returns the items of all pages. Pages are read when they are needed.
+    pub fn list_offers_all(&self, hotel_id: &str, params: &models::ListOffersParams) -> Pages<models::Offer> {
+        Pages::new(
+            Request::new(self.0, Method::GET, "/v1/hotels/{hotel_id}/offers", &[&hotel_id], json)
+                .query(params),
+        )
     }
 
     /// List the reviews of a hotel.
@@ -315,7 +856,7 @@ impl Hotels<'_> {
         hotel_id: &str,
         params: &models::ListReviewsParams,
     ) -> Request<models::ReviewPage> {
-        Request::new(self.0, Method::GET, "/v1/hotels/{hotel_id}/reviews", &[hotel_id], json).query(params)
+        Request::new(self.0, Method::GET, "/v1/hotels/{hotel_id}/reviews", &[&hotel_id], json).query(params)
     }
 
     /// Returns the items of all pages. Pages are read when they are needed.
@@ -325,7 +866,7 @@ impl Hotels<'_> {
         params: &models::ListReviewsParams,
     ) -> Pages<models::Review> {
         Pages::new(
-            Request::new(self.0, Method::GET, "/v1/hotels/{hotel_id}/reviews", &[hotel_id], json)
+            Request::new(self.0, Method::GET, "/v1/hotels/{hotel_id}/reviews", &[&hotel_id], json)
                 .query(params),
         )
     }
@@ -341,34 +882,54 @@ impl Invoices<'_> {
     /// Its charges can then be invoiced again, for example with another address. No money is refunded, and the folio
     /// does not change. Repeating it returns the same credit note.
     ///
-    /// Scope: `hotel:manage`.
+    /// Scope: `billing:write` or `hotel:manage`.
     pub fn cancel(&self, invoice_id: &str) -> Request<models::Invoice> {
-        Request::new(self.0, Method::POST, "/v1/invoices/{invoice_id}/credit-note", &[invoice_id], json)
+        Request::new(self.0, Method::POST, "/v1/invoices/{invoice_id}/credit-note", &[&invoice_id], json)
+            .keyed()
     }
 
     /// Get an invoice or a credit note.
     ///
-    /// Scope: `reservations:read`.
+    /// Returns it as data. It is also available as PDF and as XML.
+    ///
+    /// Scope: `invoices:read` or `reservations:read` or `desk:write` or `billing:write` or `refunds:write` or
+    /// `books:read` or `exports:read` or `hotel:manage`.
     pub fn get(&self, invoice_id: &str) -> Request<models::Invoice> {
-        Request::new(self.0, Method::GET, "/v1/invoices/{invoice_id}", &[invoice_id], json)
+        Request::new(self.0, Method::GET, "/v1/invoices/{invoice_id}", &[&invoice_id], json)
     }
 
     /// Get an invoice as PDF.
     ///
     /// A PDF/A-3 with the XML inside (Factur-X, ZUGFeRD; profile EN 16931).
     ///
-    /// Scope: `reservations:read`.
+    /// Scope: `invoices:read` or `reservations:read` or `desk:write` or `billing:write` or `refunds:write` or
+    /// `books:read` or `exports:read` or `hotel:manage`.
     pub fn get_document(&self, invoice_id: &str) -> Request<Vec<u8>> {
-        Request::new(self.0, Method::GET, "/v1/invoices/{invoice_id}/invoice.pdf", &[invoice_id], bytes)
+        Request::new(self.0, Method::GET, "/v1/invoices/{invoice_id}/invoice.pdf", &[&invoice_id], bytes)
     }
 
     /// Get an invoice as XML.
     ///
     /// EN 16931, in the syntax UN/CEFACT Cross Industry Invoice.
     ///
-    /// Scope: `reservations:read`.
+    /// Scope: `invoices:read` or `reservations:read` or `desk:write` or `billing:write` or `refunds:write` or
+    /// `books:read` or `exports:read` or `hotel:manage`.
     pub fn get_xml(&self, invoice_id: &str) -> Request<Vec<u8>> {
-        Request::new(self.0, Method::GET, "/v1/invoices/{invoice_id}/invoice.xml", &[invoice_id], bytes)
+        Request::new(self.0, Method::GET, "/v1/invoices/{invoice_id}/invoice.xml", &[&invoice_id], bytes)
+    }
+}
+
+/// The operations of the group PaymentSettings.
+#[derive(Debug, Clone, Copy)]
+pub struct PaymentSettings<'c>(&'c Client);
+
+impl PaymentSettings<'_> {
+    /// Get the settings for a card form.
+    ///
+    /// It needs no token, because the server's own pages show the same key to every visitor. The operator can change
+    /// the key, so read it when you show the form.
+    pub fn get(&self) -> Request<models::PaymentSettings> {
+        Request::new(self.0, Method::GET, "/v1/payment-settings", &[], json)
     }
 }
 
@@ -386,7 +947,7 @@ impl Payments<'_> {
     ///
     /// Scope: `payments:write`.
     pub fn cancel(&self, payment_id: &str) -> Request<models::Payment> {
-        Request::new(self.0, Method::POST, "/v1/payments/{payment_id}/cancel", &[payment_id], json)
+        Request::new(self.0, Method::POST, "/v1/payments/{payment_id}/cancel", &[&payment_id], json).keyed()
     }
 
     /// Pay for a reservation.
@@ -407,7 +968,7 @@ impl Payments<'_> {
     /// A confirmed reservation can have any number of payments, each up to the amount that is due. Staff of the hotel
     /// can record payments made at the hotel, with the payment method `cash`, `card_terminal` or `bank_transfer`.
     ///
-    /// Scope: `payments:write`.
+    /// Scope: `payments:write` or `billing:write` or `hotel:manage`.
     pub fn create(&self, body: &PaymentCreate) -> Request<models::Payment> {
         Request::new(self.0, Method::POST, "/v1/payments", &[], json).keyed().body(body)
     }
@@ -417,9 +978,9 @@ impl Payments<'_> {
     /// For staff of the hotel and administrators. The folio gets a discount of the same amount, unless it is a
     /// `correction`. Cancellations and changes are refunded automatically.
     ///
-    /// Scope: `hotel:manage`.
+    /// Scope: `refunds:write` or `cluster:manage` or `hotel:manage`.
     pub fn create_refund(&self, payment_id: &str, body: &RefundCreate) -> Request<models::Refund> {
-        Request::new(self.0, Method::POST, "/v1/payments/{payment_id}/refunds", &[payment_id], json)
+        Request::new(self.0, Method::POST, "/v1/payments/{payment_id}/refunds", &[&payment_id], json)
             .keyed()
             .body(body)
     }
@@ -428,38 +989,44 @@ impl Payments<'_> {
     ///
     /// For its owner, staff of the hotel and administrators. Read it again while it is `processing`.
     ///
-    /// Scope: `payments:read`.
+    /// Scope: `payments:read` or `payments:write` or `cluster:manage` or `billing:write` or `refunds:write` or
+    /// `books:read` or `hotel:manage`.
     pub fn get(&self, payment_id: &str) -> Request<models::Payment> {
-        Request::new(self.0, Method::GET, "/v1/payments/{payment_id}", &[payment_id], json)
+        Request::new(self.0, Method::GET, "/v1/payments/{payment_id}", &[&payment_id], json)
     }
 
     /// Get a credit note as PDF.
     ///
     /// The document that the guest got with the mail about the refund.
     ///
-    /// Scope: `payments:read`.
+    /// Scope: `payments:read` or `payments:write` or `cluster:manage` or `billing:write` or `refunds:write` or
+    /// `books:read` or `hotel:manage`.
     pub fn get_credit_note(&self, payment_id: &str, number: &str) -> Request<Vec<u8>> {
         Request::new(
             self.0,
             Method::GET,
             "/v1/payments/{payment_id}/credit-notes/{number}/credit-note.pdf",
-            &[payment_id, number],
+            &[&payment_id, &number],
             bytes,
         )
     }
 
     /// Get the receipt as PDF.
     ///
-    /// Scope: `payments:read`.
+    /// A payment has a receipt once it has succeeded. Refunds do not change it: they get credit notes.
+    ///
+    /// Scope: `payments:read` or `payments:write` or `cluster:manage` or `billing:write` or `refunds:write` or
+    /// `books:read` or `hotel:manage`.
     pub fn get_receipt(&self, payment_id: &str) -> Request<Vec<u8>> {
-        Request::new(self.0, Method::GET, "/v1/payments/{payment_id}/receipt.pdf", &[payment_id], bytes)
+        Request::new(self.0, Method::GET, "/v1/payments/{payment_id}/receipt.pdf", &[&payment_id], bytes)
     }
 
     /// List payments.
     ///
     /// Newest first: your own, those of your hotels, or all for an administrator.
     ///
-    /// Scope: `payments:read`.
+    /// Scope: `payments:read` or `payments:write` or `cluster:manage` or `billing:write` or `refunds:write` or
+    /// `books:read` or `hotel:manage`.
     pub fn list(&self, params: &models::ListPaymentsParams) -> Request<models::PaymentPage> {
         Request::new(self.0, Method::GET, "/v1/payments", &[], json).query(params)
     }
@@ -474,25 +1041,44 @@ impl Payments<'_> {
     /// A refund that succeeds gets a credit note with a number of its own; the receipt is never changed. If the bank
     /// returns the money of a refund later, another credit note `reverses` the first one.
     ///
-    /// Scope: `payments:read`.
-    pub fn list_credit_notes(&self, payment_id: &str) -> Request<models::CreditNotePage> {
-        Request::new(self.0, Method::GET, "/v1/payments/{payment_id}/credit-notes", &[payment_id], json)
+    /// Scope: `payments:read` or `payments:write` or `cluster:manage` or `billing:write` or `refunds:write` or
+    /// `books:read` or `hotel:manage`.
+    pub fn list_credit_notes(
+        &self,
+        payment_id: &str,
+        params: &models::ListCreditNotesParams,
+    ) -> Request<models::CreditNotePage> {
+        Request::new(self.0, Method::GET, "/v1/payments/{payment_id}/credit-notes", &[&payment_id], json)
+            .query(params)
+    }
+
+    /// Returns the items of all pages. Pages are read when they are needed.
+    pub fn list_credit_notes_all(
+        &self,
+        payment_id: &str,
+        params: &models::ListCreditNotesParams,
+    ) -> Pages<models::CreditNote> {
+        Pages::new(
+            Request::new(self.0, Method::GET, "/v1/payments/{payment_id}/credit-notes", &[&payment_id], json)
+                .query(params),
+        )
     }
 
     /// Retry a refund that failed.
     ///
     /// For staff of the hotel and administrators. Makes a new refund with the same amount and reason, and names it in
-    /// `retried_as` of the one that failed. Retrying that one again returns the same new refund.
+    /// `retry_id` of the one that failed. Retrying that one again returns the same new refund.
     ///
-    /// Scope: `hotel:manage`.
+    /// Scope: `refunds:write` or `cluster:manage` or `hotel:manage`.
     pub fn retry_refund(&self, payment_id: &str, refund_id: &str) -> Request<models::Refund> {
         Request::new(
             self.0,
             Method::POST,
             "/v1/payments/{payment_id}/refunds/{refund_id}/retry",
-            &[payment_id, refund_id],
+            &[&payment_id, &refund_id],
             json,
         )
+        .keyed()
     }
 
     /// Settle a refund that failed.
@@ -500,7 +1086,7 @@ impl Payments<'_> {
     /// For staff of the hotel and administrators, who have paid the guest in another way, for example by bank
     /// transfer. The refund counts as succeeded from then on.
     ///
-    /// Scope: `hotel:manage`.
+    /// Scope: `refunds:write` or `cluster:manage` or `hotel:manage`.
     pub fn settle_refund(
         &self,
         payment_id: &str,
@@ -511,9 +1097,10 @@ impl Payments<'_> {
             self.0,
             Method::POST,
             "/v1/payments/{payment_id}/refunds/{refund_id}/settle",
-            &[payment_id, refund_id],
+            &[&payment_id, &refund_id],
             json,
         )
+        .keyed()
         .body(body)
     }
 }
@@ -529,9 +1116,9 @@ impl Privacy<'_> {
     /// reviews. This cannot be undone. Amounts, dates and documents with a buyer's address stay. Refused while a stay
     /// is still to come. The old bytes leave the disks within 24 hours, or with `vacuumCluster`. Safe to retry.
     ///
-    /// Scope: `hotel:manage`.
+    /// Scope: `privacy:write` or `cluster:manage` or `hotel:manage`.
     pub fn erase_personal_data(&self, body: &PrivacyRequest) -> Request<models::PrivacyErasure> {
-        Request::new(self.0, Method::POST, "/v1/privacy/erasures", &[], json).body(body)
+        Request::new(self.0, Method::POST, "/v1/privacy/erasures", &[], json).keyed().body(body)
     }
 
     /// Export a person's data.
@@ -540,9 +1127,9 @@ impl Privacy<'_> {
     /// Administrators get those of all properties, and the account. People need a recent sign-in. An unknown address
     /// has an empty export.
     ///
-    /// Scope: `hotel:manage`.
+    /// Scope: `exports:read` or `cluster:manage` or `hotel:manage`.
     pub fn export_personal_data(&self, body: &PrivacyRequest) -> Request<models::PrivacyExport> {
-        Request::new(self.0, Method::POST, "/v1/privacy/exports", &[], json).body(body)
+        Request::new(self.0, Method::POST, "/v1/privacy/exports", &[], json).keyed().body(body)
     }
 }
 
@@ -557,13 +1144,14 @@ impl Properties<'_> {
     /// cancelled when they leave the feed. A file that cannot be read changes nothing. Repeating the request returns
     /// the same feed.
     ///
-    /// Scope: `hotel:manage`.
+    /// Scope: `feeds:write` or `hotel:manage`.
     pub fn add_calendar_feed(
         &self,
-        property_id: &str,
+        hotel_id: &str,
         body: &CalendarFeedCreate,
     ) -> Request<models::CalendarFeed> {
-        Request::new(self.0, Method::POST, "/v1/properties/{property_id}/feeds", &[property_id], json)
+        Request::new(self.0, Method::POST, "/v1/properties/{hotel_id}/feeds", &[&hotel_id], json)
+            .keyed()
             .body(body)
     }
 
@@ -574,13 +1162,13 @@ impl Properties<'_> {
     /// `bank_transfer`. Refused like other reservations: 409 `sold-out`, `stop-sell`, `stay-restricted` or
     /// `inactive`, 410 `offer-expired`.
     ///
-    /// Scope: `hotel:manage`.
+    /// Scope: `desk:write` or `hotel:manage`.
     pub fn book_for_guest(
         &self,
-        property_id: &str,
+        hotel_id: &str,
         body: &DeskReservationCreate,
     ) -> Request<models::Reservation> {
-        Request::new(self.0, Method::POST, "/v1/properties/{property_id}/reservations", &[property_id], json)
+        Request::new(self.0, Method::POST, "/v1/properties/{hotel_id}/reservations", &[&hotel_id], json)
             .keyed()
             .body(body)
     }
@@ -590,9 +1178,20 @@ impl Properties<'_> {
     /// With its room types and rate plans. The id follows from the `reference`, which must be new: 409
     /// `reference-taken` otherwise.
     ///
-    /// Scope: `hotel:manage`.
+    /// Scope: `hotel:write` or `hotel:manage`.
     pub fn create(&self, body: &PropertyCreate) -> Request<models::Property> {
         Request::new(self.0, Method::POST, "/v1/properties", &[], json).keyed().body(body)
+    }
+
+    /// Add an extra.
+    ///
+    /// Its name must be new. A property has at most 20.
+    ///
+    /// Scope: `hotel:write` or `hotel:manage`.
+    pub fn create_extra(&self, hotel_id: &str, body: &ExtraCreate) -> Request<models::Extra> {
+        Request::new(self.0, Method::POST, "/v1/properties/{hotel_id}/extras", &[&hotel_id], json)
+            .keyed()
+            .body(body)
     }
 
     /// Add a photo to a property.
@@ -601,15 +1200,44 @@ impl Properties<'_> {
     /// property has at most 60 photos, with those of its room types. A file that the property has already is not
     /// added again.
     ///
-    /// Scope: `hotel:manage`.
-    pub fn create_photo(
-        &self,
-        property_id: &str,
-        body: &PropertyPhotoCreate,
-    ) -> Request<models::PropertyPhoto> {
-        Request::new(self.0, Method::POST, "/v1/properties/{property_id}/photos", &[property_id], json)
+    /// Scope: `hotel:write` or `hotel:manage`.
+    pub fn create_photo(&self, hotel_id: &str, body: &PropertyPhotoCreate) -> Request<models::PropertyPhoto> {
+        Request::new(self.0, Method::POST, "/v1/properties/{hotel_id}/photos", &[&hotel_id], json)
             .keyed()
             .body(body)
+    }
+
+    /// Add a promotion code.
+    ///
+    /// The code must be new, and is its id. A property has at most 100.
+    ///
+    /// Scope: `hotel:write` or `hotel:manage`.
+    pub fn create_promotion_code(&self, hotel_id: &str, body: &Promotion) -> Request<models::Promotion> {
+        Request::new(self.0, Method::POST, "/v1/properties/{hotel_id}/promotion-codes", &[&hotel_id], json)
+            .keyed()
+            .body(body)
+    }
+
+    /// Add a rate plan.
+    ///
+    /// Its name must differ from those of the other rate plans of the room type that are on sale.
+    ///
+    /// Scope: `hotel:write` or `hotel:manage`.
+    pub fn create_rate_plan(
+        &self,
+        hotel_id: &str,
+        room_type_id: &str,
+        body: &PropertyRatePlanCreate,
+    ) -> Request<models::PropertyRatePlan> {
+        Request::new(
+            self.0,
+            Method::POST,
+            "/v1/properties/{hotel_id}/room-types/{room_type_id}/rate-plans",
+            &[&hotel_id, &room_type_id],
+            json,
+        )
+        .keyed()
+        .body(body)
     }
 
     /// Add a room.
@@ -617,9 +1245,9 @@ impl Properties<'_> {
     /// Confirmed stays get rooms automatically. The inventory stays that of the room type, however many rooms have a
     /// number.
     ///
-    /// Scope: `hotel:manage`.
-    pub fn create_room(&self, property_id: &str, body: &RoomCreate) -> Request<models::Room> {
-        Request::new(self.0, Method::POST, "/v1/properties/{property_id}/rooms", &[property_id], json)
+    /// Scope: `hotel:write` or `hotel:manage`.
+    pub fn create_room(&self, hotel_id: &str, body: &RoomCreate) -> Request<models::Room> {
+        Request::new(self.0, Method::POST, "/v1/properties/{hotel_id}/rooms", &[&hotel_id], json)
             .keyed()
             .body(body)
     }
@@ -627,36 +1255,38 @@ impl Properties<'_> {
     /// Take a room out of order.
     ///
     /// Each night takes one room of the inventory, and the room's stays get other rooms. 409 `sold-out` if a night
-    /// has no room left; 409 `room-taken` if guests are in it, or staff has chosen it for a stay.
+    /// has no room left; 409 `room-taken` if guests are in it, or staff has chosen it for a stay. The response is the
+    /// room, whose `outages` have the period; its first night identifies it.
     ///
-    /// Scope: `hotel:manage`.
+    /// Scope: `desk:write` or `hotel:manage`.
     pub fn create_room_outage(
         &self,
-        property_id: &str,
+        hotel_id: &str,
         room_id: &str,
         body: &RoomOutageCreate,
     ) -> Request<models::Room> {
         Request::new(
             self.0,
             Method::POST,
-            "/v1/properties/{property_id}/rooms/{room_id}/outages",
-            &[property_id, room_id],
+            "/v1/properties/{hotel_id}/rooms/{room_id}/outages",
+            &[&hotel_id, &room_id],
             json,
         )
+        .keyed()
         .body(body)
     }
 
     /// Add a room type.
     ///
-    /// Returns the property. `Location` has the path of the room type.
+    /// With its rate plans. The `ETag` is the version of the property.
     ///
-    /// Scope: `hotel:manage`.
+    /// Scope: `hotel:write` or `hotel:manage`.
     pub fn create_room_type(
         &self,
-        property_id: &str,
+        hotel_id: &str,
         body: &PropertyRoomTypeCreate,
-    ) -> Request<models::Property> {
-        Request::new(self.0, Method::POST, "/v1/properties/{property_id}/room-types", &[property_id], json)
+    ) -> Request<models::PropertyRoomType> {
+        Request::new(self.0, Method::POST, "/v1/properties/{hotel_id}/room-types", &[&hotel_id], json)
             .keyed()
             .body(body)
     }
@@ -665,13 +1295,28 @@ impl Properties<'_> {
     ///
     /// Its reservations stay.
     ///
-    /// Scope: `hotel:manage`.
-    pub fn delete_calendar_feed(&self, property_id: &str, feed_id: &str) -> Request<()> {
+    /// Scope: `feeds:write` or `hotel:manage`.
+    pub fn delete_calendar_feed(&self, hotel_id: &str, feed_id: &str) -> Request<()> {
         Request::new(
             self.0,
             Method::DELETE,
-            "/v1/properties/{property_id}/feeds/{feed_id}",
-            &[property_id, feed_id],
+            "/v1/properties/{hotel_id}/feeds/{feed_id}",
+            &[&hotel_id, &feed_id],
+            nothing,
+        )
+    }
+
+    /// Remove an extra.
+    ///
+    /// Reservations that have it keep it.
+    ///
+    /// Scope: `hotel:write` or `hotel:manage`.
+    pub fn delete_extra(&self, hotel_id: &str, extra_id: &str) -> Request<()> {
+        Request::new(
+            self.0,
+            Method::DELETE,
+            "/v1/properties/{hotel_id}/extras/{extra_id}",
+            &[&hotel_id, &extra_id],
             nothing,
         )
     }
@@ -680,13 +1325,43 @@ impl Properties<'_> {
     ///
     /// Its files are deleted as well.
     ///
-    /// Scope: `hotel:manage`.
-    pub fn delete_photo(&self, property_id: &str, photo_id: &str) -> Request<()> {
+    /// Scope: `hotel:write` or `hotel:manage`.
+    pub fn delete_photo(&self, hotel_id: &str, photo_id: &str) -> Request<()> {
         Request::new(
             self.0,
             Method::DELETE,
-            "/v1/properties/{property_id}/photos/{photo_id}",
-            &[property_id, photo_id],
+            "/v1/properties/{hotel_id}/photos/{photo_id}",
+            &[&hotel_id, &photo_id],
+            nothing,
+        )
+    }
+
+    /// Remove a promotion code.
+    ///
+    /// Reservations that have it keep their prices.
+    ///
+    /// Scope: `hotel:write` or `hotel:manage`.
+    pub fn delete_promotion_code(&self, hotel_id: &str, promo_code: &str) -> Request<()> {
+        Request::new(
+            self.0,
+            Method::DELETE,
+            "/v1/properties/{hotel_id}/promotion-codes/{promo_code}",
+            &[&hotel_id, &promo_code],
+            nothing,
+        )
+    }
+
+    /// Take a rate plan off sale.
+    ///
+    /// Its reservations stay valid, and it can still be read, with `active` false. Repeating it changes nothing.
+    ///
+    /// Scope: `hotel:write` or `hotel:manage`.
+    pub fn delete_rate_plan(&self, hotel_id: &str, room_type_id: &str, rate_plan_id: &str) -> Request<()> {
+        Request::new(
+            self.0,
+            Method::DELETE,
+            "/v1/properties/{hotel_id}/room-types/{room_type_id}/rate-plans/{rate_plan_id}",
+            &[&hotel_id, &room_type_id, &rate_plan_id],
             nothing,
         )
     }
@@ -695,13 +1370,13 @@ impl Properties<'_> {
     ///
     /// Its stays get other rooms. 409 `room-taken` while guests are in it, or staff has chosen it for a stay.
     ///
-    /// Scope: `hotel:manage`.
-    pub fn delete_room(&self, property_id: &str, room_id: &str) -> Request<()> {
+    /// Scope: `hotel:write` or `hotel:manage`.
+    pub fn delete_room(&self, hotel_id: &str, room_id: &str) -> Request<()> {
         Request::new(
             self.0,
             Method::DELETE,
-            "/v1/properties/{property_id}/rooms/{room_id}",
-            &[property_id, room_id],
+            "/v1/properties/{hotel_id}/rooms/{room_id}",
+            &[&hotel_id, &room_id],
             nothing,
         )
     }
@@ -710,69 +1385,54 @@ impl Properties<'_> {
     ///
     /// Nights that are over stay out of order. Repeating it changes nothing.
     ///
-    /// Scope: `hotel:manage`.
-    pub fn end_room_outage(
-        &self,
-        property_id: &str,
-        room_id: &str,
-        first_night: &str,
-    ) -> Request<models::Room> {
+    /// Scope: `desk:write` or `hotel:manage`.
+    pub fn end_room_outage(&self, hotel_id: &str, room_id: &str, first_night: &str) -> Request<models::Room> {
         Request::new(
             self.0,
             Method::DELETE,
-            "/v1/properties/{property_id}/rooms/{room_id}/outages/{first_night}",
-            &[property_id, room_id, first_night],
+            "/v1/properties/{hotel_id}/rooms/{room_id}/outages/{first_night}",
+            &[&hotel_id, &room_id, &first_night],
             json,
         )
     }
 
     /// Export a property.
     ///
-    /// One line for `auberge import hotels`. Its invoices continue after the last number here.
+    /// One line for `auberge import hotels`. Its invoices continue after the last number here. It needs a recent
+    /// sign-in, and is in the security log.
     ///
-    /// Scope: `hotel:manage`.
-    pub fn export(&self, property_id: &str) -> Request<Vec<u8>> {
-        Request::new(
-            self.0,
-            Method::GET,
-            "/v1/properties/{property_id}/export/hotel.jsonl",
-            &[property_id],
-            bytes,
-        )
+    /// Scope: `exports:read` or `hotel:manage`.
+    pub fn export(&self, hotel_id: &str) -> Request<Vec<u8>> {
+        Request::new(self.0, Method::GET, "/v1/properties/{hotel_id}/export/hotel.jsonl", &[&hotel_id], bytes)
     }
 
     /// Export invoices.
     ///
-    /// With their credit notes, the newest first, in the form that an import takes over unchanged.
+    /// With their credit notes, the newest first, in the form that an import takes over unchanged. The first page
+    /// needs a recent sign-in, and is in the security log.
     ///
-    /// Scope: `hotel:manage`.
+    /// Scope: `exports:read` or `hotel:manage`.
     pub fn export_invoices(
         &self,
-        property_id: &str,
+        hotel_id: &str,
         params: &models::ExportInvoicesParams,
     ) -> Request<models::InvoiceRecordPage> {
-        Request::new(
-            self.0,
-            Method::GET,
-            "/v1/properties/{property_id}/export/invoices",
-            &[property_id],
-            json,
-        )
-        .query(params)
+        Request::new(self.0, Method::GET, "/v1/properties/{hotel_id}/export/invoices", &[&hotel_id], json)
+            .query(params)
     }
 
     /// Returns the items of all pages. Pages are read when they are needed.
     pub fn export_invoices_all(
         &self,
-        property_id: &str,
+        hotel_id: &str,
         params: &models::ExportInvoicesParams,
     ) -> Pages<models::InvoiceRecord> {
         Pages::new(
             Request::new(
                 self.0,
                 Method::GET,
-                "/v1/properties/{property_id}/export/invoices",
-                &[property_id],
+                "/v1/properties/{hotel_id}/export/invoices",
+                &[&hotel_id],
                 json,
             )
             .query(params),
@@ -781,36 +1441,31 @@ impl Properties<'_> {
 
     /// Export reservations.
     ///
-    /// All that were confirmed, by check-in date, with their guests, charges, payments and notes.
+    /// All that were confirmed, by check-in date, with their guests, charges, payments and notes. The first page
+    /// needs a recent sign-in, and is in the security log.
     ///
-    /// Scope: `hotel:manage`.
+    /// Scope: `exports:read` or `hotel:manage`.
     pub fn export_reservations(
         &self,
-        property_id: &str,
+        hotel_id: &str,
         params: &models::ExportReservationsParams,
     ) -> Request<models::ReservationRecordPage> {
-        Request::new(
-            self.0,
-            Method::GET,
-            "/v1/properties/{property_id}/export/reservations",
-            &[property_id],
-            json,
-        )
-        .query(params)
+        Request::new(self.0, Method::GET, "/v1/properties/{hotel_id}/export/reservations", &[&hotel_id], json)
+            .query(params)
     }
 
     /// Returns the items of all pages. Pages are read when they are needed.
     pub fn export_reservations_all(
         &self,
-        property_id: &str,
+        hotel_id: &str,
         params: &models::ExportReservationsParams,
     ) -> Pages<models::ReservationRecord> {
         Pages::new(
             Request::new(
                 self.0,
                 Method::GET,
-                "/v1/properties/{property_id}/export/reservations",
-                &[property_id],
+                "/v1/properties/{hotel_id}/export/reservations",
+                &[&hotel_id],
                 json,
             )
             .query(params),
@@ -821,9 +1476,9 @@ impl Properties<'_> {
     ///
     /// With all of its room types and rate plans, including those that are off sale.
     ///
-    /// Scope: `hotel:manage`.
-    pub fn get(&self, property_id: &str) -> Request<models::Property> {
-        Request::new(self.0, Method::GET, "/v1/properties/{property_id}", &[property_id], json)
+    /// Scope: `hotel:read` or `hotel:write` or `exports:read` or `hotel:manage`.
+    pub fn get(&self, hotel_id: &str) -> Request<models::Property> {
+        Request::new(self.0, Method::GET, "/v1/properties/{hotel_id}", &[&hotel_id], json)
     }
 
     /// Get the calendar of a room type.
@@ -831,18 +1486,18 @@ impl Properties<'_> {
     /// One item for each night: rates, inventory, restrictions, and the rooms that are held or sold. At most 732
     /// nights.
     ///
-    /// Scope: `hotel:manage`.
+    /// Scope: `rates:read` or `rates:write` or `channel:write` or `exports:read` or `hotel:manage`.
     pub fn get_calendar(
         &self,
-        property_id: &str,
+        hotel_id: &str,
         room_type_id: &str,
         params: &models::GetCalendarParams,
     ) -> Request<models::CalendarNightPage> {
         Request::new(
             self.0,
             Method::GET,
-            "/v1/properties/{property_id}/room-types/{room_type_id}/calendar",
-            &[property_id, room_type_id],
+            "/v1/properties/{hotel_id}/room-types/{room_type_id}/calendar",
+            &[&hotel_id, &room_type_id],
             json,
         )
         .query(params)
@@ -852,14 +1507,51 @@ impl Properties<'_> {
     ///
     /// Rates, availability and restrictions for at most 732 nights. There is one page.
     ///
-    /// Scope: `hotel:manage`.
+    /// Scope: `rates:read` or `rates:write` or `channel:write` or `exports:read` or `hotel:manage`.
     pub fn get_calendars(
         &self,
-        property_id: &str,
+        hotel_id: &str,
         params: &models::GetPropertyCalendarParams,
     ) -> Request<models::RoomTypeCalendarPage> {
-        Request::new(self.0, Method::GET, "/v1/properties/{property_id}/calendar", &[property_id], json)
+        Request::new(self.0, Method::GET, "/v1/properties/{hotel_id}/calendar", &[&hotel_id], json)
             .query(params)
+    }
+
+    /// Get a portal's reservation.
+    ///
+    /// With `channel:write`, one that you have delivered; with `reservations:read`, any of the property's. The
+    /// further parts of a long or large one have the ids `ID%2F2` and so on.
+    ///
+    /// Scope: `channel:write` or `reservations:read` or `desk:write` or `billing:write` or `refunds:write` or
+    /// `exports:read` or `hotel:manage`.
+    pub fn get_channel_reservation(
+        &self,
+        hotel_id: &str,
+        channel: &str,
+        external_id: &str,
+    ) -> Request<models::Reservation> {
+        Request::new(
+            self.0,
+            Method::GET,
+            "/v1/properties/{hotel_id}/channel-reservations/{channel}/{external_id}",
+            &[&hotel_id, &channel, &external_id],
+            json,
+        )
+    }
+
+    /// Get an extra.
+    ///
+    /// The `ETag` is the version of the property.
+    ///
+    /// Scope: `hotel:read` or `hotel:write` or `exports:read` or `hotel:manage`.
+    pub fn get_extra(&self, hotel_id: &str, extra_id: &str) -> Request<models::Extra> {
+        Request::new(
+            self.0,
+            Method::GET,
+            "/v1/properties/{hotel_id}/extras/{extra_id}",
+            &[&hotel_id, &extra_id],
+            json,
+        )
     }
 
     /// Get the night audit.
@@ -867,44 +1559,91 @@ impl Properties<'_> {
     /// A business day ends by itself, at the property's `day_end_time`. This lists the decisions that are left:
     /// guests who have neither arrived nor left, stays without a room, unpaid amounts and overbooked nights.
     ///
-    /// Scope: `hotel:manage`.
-    pub fn get_night_audit(&self, property_id: &str) -> Request<models::NightAudit> {
-        Request::new(self.0, Method::GET, "/v1/properties/{property_id}/night-audit", &[property_id], json)
+    /// Scope: `reservations:read` or `desk:write` or `billing:write` or `refunds:write` or `exports:read` or
+    /// `hotel:manage`.
+    pub fn get_night_audit(&self, hotel_id: &str) -> Request<models::NightAudit> {
+        Request::new(self.0, Method::GET, "/v1/properties/{hotel_id}/night-audit", &[&hotel_id], json)
     }
 
     /// Get occupancy and revenue by day.
     ///
     /// At most 732 days, past or future, on one page. With `Accept: text/csv`, amounts have decimals.
     ///
-    /// Scope: `hotel:manage`.
+    /// Scope: `reports:read` or `books:read` or `hotel:manage`.
     pub fn get_performance_report(
         &self,
-        property_id: &str,
+        hotel_id: &str,
         params: &models::GetPerformanceReportParams,
     ) -> Request<models::PerformanceDayPage> {
+        Request::new(self.0, Method::GET, "/v1/properties/{hotel_id}/reports/performance", &[&hotel_id], json)
+            .query(params)
+    }
+
+    /// Get a photo.
+    ///
+    /// Its description and its size. The file is at `path`.
+    ///
+    /// Scope: `hotel:read` or `hotel:write` or `exports:read` or `hotel:manage`.
+    pub fn get_photo(&self, hotel_id: &str, photo_id: &str) -> Request<models::PropertyPhoto> {
         Request::new(
             self.0,
             Method::GET,
-            "/v1/properties/{property_id}/reports/performance",
-            &[property_id],
+            "/v1/properties/{hotel_id}/photos/{photo_id}",
+            &[&hotel_id, &photo_id],
             json,
         )
-        .query(params)
+    }
+
+    /// Get a promotion code.
+    ///
+    /// The `ETag` is the version of the property.
+    ///
+    /// Scope: `promotions:read` or `hotel:write` or `exports:read` or `hotel:manage`.
+    pub fn get_promotion_code(&self, hotel_id: &str, promo_code: &str) -> Request<models::Promotion> {
+        Request::new(
+            self.0,
+            Method::GET,
+            "/v1/properties/{hotel_id}/promotion-codes/{promo_code}",
+            &[&hotel_id, &promo_code],
+            json,
+        )
+    }
+
+    /// Get a rate plan.
+    ///
+    /// The `ETag` is the version of the property.
+    ///
+    /// Scope: `hotel:read` or `hotel:write` or `exports:read` or `hotel:manage`.
+    pub fn get_rate_plan(
+        &self,
+        hotel_id: &str,
+        room_type_id: &str,
+        rate_plan_id: &str,
+    ) -> Request<models::PropertyRatePlan> {
+        Request::new(
+            self.0,
+            Method::GET,
+            "/v1/properties/{hotel_id}/room-types/{room_type_id}/rate-plans/{rate_plan_id}",
+            &[&hotel_id, &room_type_id, &rate_plan_id],
+            json,
+        )
     }
 
     /// Get the report of a period as PDF.
     ///
-    /// Scope: `hotel:manage`.
+    /// The figures of the summary report, for printing.
+    ///
+    /// Scope: `reports:read` or `books:read` or `hotel:manage`.
     pub fn get_report_document(
         &self,
-        property_id: &str,
+        hotel_id: &str,
         params: &models::GetReportDocumentParams,
     ) -> Request<Vec<u8>> {
         Request::new(
             self.0,
             Method::GET,
-            "/v1/properties/{property_id}/reports/summary.pdf",
-            &[property_id],
+            "/v1/properties/{hotel_id}/reports/summary.pdf",
+            &[&hotel_id],
             bytes,
         )
         .query(params)
@@ -912,13 +1651,15 @@ impl Properties<'_> {
 
     /// Get a room.
     ///
-    /// Scope: `hotel:manage`.
-    pub fn get_room(&self, property_id: &str, room_id: &str) -> Request<models::Room> {
+    /// Returns a numbered room with its condition and its periods out of order.
+    ///
+    /// Scope: `rooms:read` or `hotel:write` or `rooms:write` or `desk:write` or `exports:read` or `hotel:manage`.
+    pub fn get_room(&self, hotel_id: &str, room_id: &str) -> Request<models::Room> {
         Request::new(
             self.0,
             Method::GET,
-            "/v1/properties/{property_id}/rooms/{room_id}",
-            &[property_id, room_id],
+            "/v1/properties/{hotel_id}/rooms/{room_id}",
+            &[&hotel_id, &room_id],
             json,
         )
     }
@@ -927,29 +1668,43 @@ impl Properties<'_> {
     ///
     /// iCalendar (RFC 5545), for portals: the room's stays, and the nights on which it is out of order or its type is
     /// closed or sold out. It has no data about guests.
-    pub fn get_room_calendar(&self, property_id: &str, room_id: &str) -> Request<Vec<u8>> {
+    pub fn get_room_calendar(&self, hotel_id: &str, room_id: &str) -> Request<Vec<u8>> {
         Request::new(
             self.0,
             Method::GET,
-            "/v1/properties/{property_id}/rooms/{room_id}/calendar.ics",
-            &[property_id, room_id],
+            "/v1/properties/{hotel_id}/rooms/{room_id}/calendar.ics",
+            &[&hotel_id, &room_id],
             bytes,
         )
     }
 
     /// Get the address of a room's calendar feed.
     ///
-    /// Scope: `hotel:manage`.
-    pub fn get_room_calendar_link(
-        &self,
-        property_id: &str,
-        room_id: &str,
-    ) -> Request<models::RoomCalendarLink> {
+    /// Portals read the nights on which the room is taken from this address. Keep it secret: it needs no access
+    /// token.
+    ///
+    /// Scope: `feeds:read` or `feeds:write` or `hotel:manage`.
+    pub fn get_room_calendar_link(&self, hotel_id: &str, room_id: &str) -> Request<models::RoomCalendarLink> {
         Request::new(
             self.0,
             Method::GET,
-            "/v1/properties/{property_id}/rooms/{room_id}/calendar-link",
-            &[property_id, room_id],
+            "/v1/properties/{hotel_id}/rooms/{room_id}/calendar-link",
+            &[&hotel_id, &room_id],
+            json,
+        )
+    }
+
+    /// Get a room type.
+    ///
+    /// With its rate plans. The `ETag` is the version of the property.
+    ///
+    /// Scope: `hotel:read` or `hotel:write` or `exports:read` or `hotel:manage`.
+    pub fn get_room_type(&self, hotel_id: &str, room_type_id: &str) -> Request<models::PropertyRoomType> {
+        Request::new(
+            self.0,
+            Method::GET,
+            "/v1/properties/{hotel_id}/room-types/{room_type_id}",
+            &[&hotel_id, &room_type_id],
             json,
         )
     }
@@ -958,9 +1713,9 @@ impl Properties<'_> {
     ///
     /// For managers of the property and administrators.
     ///
-    /// Scope: `hotel:manage`.
-    pub fn get_staff(&self, property_id: &str) -> Request<models::Staff> {
-        Request::new(self.0, Method::GET, "/v1/properties/{property_id}/staff", &[property_id], json)
+    /// Scope: `staff:read` or `staff:write`.
+    pub fn get_staff(&self, hotel_id: &str) -> Request<models::Staff> {
+        Request::new(self.0, Method::GET, "/v1/properties/{hotel_id}/staff", &[&hotel_id], json)
     }
 
     /// Get the sums of a period.
@@ -969,33 +1724,28 @@ impl Properties<'_> {
     /// night counts on its date. Any other line of a folio counts on the business date of its posting, or on the
     /// check-out date if it was posted later.
     ///
-    /// Scope: `hotel:manage`.
+    /// Scope: `reports:read` or `books:read` or `hotel:manage`.
     pub fn get_summary_report(
         &self,
-        property_id: &str,
+        hotel_id: &str,
         params: &models::GetSummaryReportParams,
     ) -> Request<models::ReportSummary> {
-        Request::new(
-            self.0,
-            Method::GET,
-            "/v1/properties/{property_id}/reports/summary",
-            &[property_id],
-            json,
-        )
-        .query(params)
+        Request::new(self.0, Method::GET, "/v1/properties/{hotel_id}/reports/summary", &[&hotel_id], json)
+            .query(params)
     }
 
     /// Get the tape chart.
     ///
     /// The confirmed stays of at most 62 nights, in their rooms.
     ///
-    /// Scope: `hotel:manage`.
+    /// Scope: `reservations:read` or `desk:write` or `billing:write` or `refunds:write` or `exports:read` or
+    /// `hotel:manage`.
     pub fn get_tape_chart(
         &self,
-        property_id: &str,
+        hotel_id: &str,
         params: &models::GetTapeChartParams,
     ) -> Request<models::TapeChart> {
-        Request::new(self.0, Method::GET, "/v1/properties/{property_id}/tape-chart", &[property_id], json)
+        Request::new(self.0, Method::GET, "/v1/properties/{hotel_id}/tape-chart", &[&hotel_id], json)
             .query(params)
     }
 
@@ -1005,9 +1755,9 @@ impl Properties<'_> {
     /// result for each; an item that fails does not affect the others and can be retried. Instead of an array, the
     /// body may have one JSON object on each line (NDJSON, `application/x-ndjson`).
     ///
-    /// Scope: `hotel:manage`.
+    /// Scope: `hotel:write` or `hotel:manage`.
     pub fn import_all(&self, body: &Vec<models::PropertyCreate>) -> Request<models::ImportResults> {
-        Request::new(self.0, Method::POST, "/v1/properties/import", &[], json).body(body)
+        Request::new(self.0, Method::POST, "/v1/properties/import", &[], json).keyed().body(body)
     }
 
     /// Import the invoices of an export.
@@ -1015,35 +1765,33 @@ impl Properties<'_> {
     /// For managers, after the reservations. Each must be unchanged, and follow the property's last one. Repeating it
     /// changes nothing.
     ///
-    /// Scope: `hotel:manage`.
-    pub fn import_invoice_records(&self, property_id: &str, body: &InvoiceRecords) -> Request<()> {
-        Request::new(
-            self.0,
-            Method::POST,
-            "/v1/properties/{property_id}/export/invoices",
-            &[property_id],
-            nothing,
-        )
-        .body(body)
+    /// Scope: `imports:write` or `hotel:manage`.
+    pub fn import_invoice_records(&self, hotel_id: &str, body: &InvoiceRecords) -> Request<()> {
+        Request::new(self.0, Method::POST, "/v1/properties/{hotel_id}/export/invoices", &[&hotel_id], nothing)
+            .keyed()
+            .body(body)
     }
 
     /// Import the reservations of an export.
     ///
     /// For managers. No mail is sent and nothing is charged. Repeating it changes nothing.
     ///
-    /// Scope: `hotel:manage`.
+    /// Scope: `imports:write` or `hotel:manage`.
     pub fn import_reservation_records(
         &self,
-        property_id: &str,
+        hotel_id: &str,
         body: &ReservationRecords,
+        params: &models::ImportReservationRecordsParams,
     ) -> Request<models::ReservationRecordsResult> {
         Request::new(
             self.0,
             Method::POST,
-            "/v1/properties/{property_id}/export/reservations",
-            &[property_id],
+            "/v1/properties/{hotel_id}/export/reservations",
+            &[&hotel_id],
             json,
         )
+        .query(params)
+        .keyed()
         .body(body)
     }
 
@@ -1054,43 +1802,41 @@ impl Properties<'_> {
     /// `source` and `room`. No mail is sent and nothing is charged. A file with an error changes nothing, and neither
     /// does a second run.
     ///
-    /// Scope: `hotel:manage`.
+    /// Scope: `imports:write` or `hotel:manage`.
     pub fn import_reservations(
         &self,
-        property_id: &str,
+        hotel_id: &str,
         body: &ReservationImport,
+        params: &models::ImportReservationsParams,
     ) -> Request<models::ReservationImportResult> {
         Request::new(
             self.0,
             Method::POST,
-            "/v1/properties/{property_id}/reservations/import",
-            &[property_id],
+            "/v1/properties/{hotel_id}/reservations/import",
+            &[&hotel_id],
             json,
         )
+        .query(params)
+        .keyed()
         .body(body)
     }
 
     /// Invite somebody to the staff of a property.
     ///
-    /// By mail. The invitation is valid for 14 days; whoever accepts it gets the role.
+    /// By mail. The invitation is valid for 14 days; whoever accepts it gets the role. Its address identifies it.
     ///
-    /// Scope: `hotel:manage`.
-    pub fn invite_staff(&self, property_id: &str, body: &InvitationCreate) -> Request<()> {
-        Request::new(
-            self.0,
-            Method::POST,
-            "/v1/properties/{property_id}/invitations",
-            &[property_id],
-            nothing,
-        )
-        .body(body)
+    /// Scope: `staff:write`.
+    pub fn invite_staff(&self, hotel_id: &str, body: &InvitationCreate) -> Request<models::Invitation> {
+        Request::new(self.0, Method::POST, "/v1/properties/{hotel_id}/invitations", &[&hotel_id], json)
+            .keyed()
+            .body(body)
     }
 
     /// List the properties that you manage.
     ///
     /// Sorted by id, including those that cannot be booked.
     ///
-    /// Scope: `hotel:manage`.
+    /// Scope: `hotel:read` or `hotel:write` or `exports:read` or `hotel:manage`.
     pub fn list(&self, params: &models::ListPropertiesParams) -> Request<models::PropertyPage> {
         Request::new(self.0, Method::GET, "/v1/properties", &[], json).query(params)
     }
@@ -1102,93 +1848,216 @@ impl Properties<'_> {
 
     /// List the arrivals of a date.
     ///
-    /// Reservations with this check-in date that are held, confirmed, or checked in already. There is one page.
+    /// Reservations with this check-in date that are held, confirmed, or checked in already.
     ///
-    /// Scope: `hotel:manage`.
+    /// Scope: `reservations:read` or `desk:write` or `billing:write` or `refunds:write` or `exports:read` or
+    /// `hotel:manage`.
     pub fn list_arrivals(
         &self,
-        property_id: &str,
+        hotel_id: &str,
         params: &models::ListArrivalsParams,
     ) -> Request<models::ReservationPage> {
-        Request::new(self.0, Method::GET, "/v1/properties/{property_id}/arrivals", &[property_id], json)
+        Request::new(self.0, Method::GET, "/v1/properties/{hotel_id}/arrivals", &[&hotel_id], json)
             .query(params)
+    }
+
+    /// Returns the items of all pages. Pages are read when they are needed.
+    pub fn list_arrivals_all(
+        &self,
+        hotel_id: &str,
+        params: &models::ListArrivalsParams,
+    ) -> Pages<models::Reservation> {
+        Pages::new(
+            Request::new(self.0, Method::GET, "/v1/properties/{hotel_id}/arrivals", &[&hotel_id], json)
+                .query(params),
+        )
     }
 
     /// List the latest changes of the calendars.
     ///
-    /// The latest 200 changes of rates, inventory and restrictions of all room types, the newest first. There is one
-    /// page.
+    /// The latest 200 changes of rates, inventory and restrictions of all room types, the newest first. Older ones
+    /// are not kept.
     ///
-    /// Scope: `hotel:manage`.
-    pub fn list_calendar_changes(&self, property_id: &str) -> Request<models::CalendarChangePage> {
-        Request::new(
-            self.0,
-            Method::GET,
-            "/v1/properties/{property_id}/calendar-changes",
-            &[property_id],
-            json,
+    /// Scope: `rates:read` or `rates:write` or `channel:write` or `exports:read` or `hotel:manage`.
+    pub fn list_calendar_changes(
+        &self,
+        hotel_id: &str,
+        params: &models::ListCalendarChangesParams,
+    ) -> Request<models::CalendarChangePage> {
+        Request::new(self.0, Method::GET, "/v1/properties/{hotel_id}/calendar-changes", &[&hotel_id], json)
+            .query(params)
+    }
+
+    /// Returns the items of all pages. Pages are read when they are needed.
+    pub fn list_calendar_changes_all(
+        &self,
+        hotel_id: &str,
+        params: &models::ListCalendarChangesParams,
+    ) -> Pages<models::CalendarChange> {
+        Pages::new(
+            Request::new(
+                self.0,
+                Method::GET,
+                "/v1/properties/{hotel_id}/calendar-changes",
+                &[&hotel_id],
+                json,
+            )
+            .query(params),
         )
     }
 
     /// List the portals' calendar feeds.
     ///
-    /// For managers. There is one page.
+    /// For managers.
     ///
-    /// Scope: `hotel:manage`.
-    pub fn list_calendar_feeds(&self, property_id: &str) -> Request<models::CalendarFeedPage> {
-        Request::new(self.0, Method::GET, "/v1/properties/{property_id}/feeds", &[property_id], json)
+    /// Scope: `feeds:read` or `feeds:write` or `hotel:manage`.
+    pub fn list_calendar_feeds(
+        &self,
+        hotel_id: &str,
+        params: &models::ListCalendarFeedsParams,
+    ) -> Request<models::CalendarFeedPage> {
+        Request::new(self.0, Method::GET, "/v1/properties/{hotel_id}/feeds", &[&hotel_id], json).query(params)
+    }
+
+    /// Returns the items of all pages. Pages are read when they are needed.
+    pub fn list_calendar_feeds_all(
+        &self,
+        hotel_id: &str,
+        params: &models::ListCalendarFeedsParams,
+    ) -> Pages<models::CalendarFeed> {
+        Pages::new(
+            Request::new(self.0, Method::GET, "/v1/properties/{hotel_id}/feeds", &[&hotel_id], json)
+                .query(params),
+        )
     }
 
     /// List the departures of a date.
     ///
-    /// Reservations with this date of departure, early departures included. There is one page.
+    /// Reservations with this date of departure, early departures included.
     ///
-    /// Scope: `hotel:manage`.
+    /// Scope: `reservations:read` or `desk:write` or `billing:write` or `refunds:write` or `exports:read` or
+    /// `hotel:manage`.
     pub fn list_departures(
         &self,
-        property_id: &str,
+        hotel_id: &str,
         params: &models::ListDeparturesParams,
     ) -> Request<models::ReservationPage> {
-        Request::new(self.0, Method::GET, "/v1/properties/{property_id}/departures", &[property_id], json)
+        Request::new(self.0, Method::GET, "/v1/properties/{hotel_id}/departures", &[&hotel_id], json)
             .query(params)
+    }
+
+    /// Returns the items of all pages. Pages are read when they are needed.
+    pub fn list_departures_all(
+        &self,
+        hotel_id: &str,
+        params: &models::ListDeparturesParams,
+    ) -> Pages<models::Reservation> {
+        Pages::new(
+            Request::new(self.0, Method::GET, "/v1/properties/{hotel_id}/departures", &[&hotel_id], json)
+                .query(params),
+        )
+    }
+
+    /// List the extras.
+    ///
+    /// In the order in which guests see them.
+    ///
+    /// Scope: `hotel:read` or `hotel:write` or `exports:read` or `hotel:manage`.
+    pub fn list_extras(
+        &self,
+        hotel_id: &str,
+        params: &models::ListExtrasParams,
+    ) -> Request<models::ExtraPage> {
+        Request::new(self.0, Method::GET, "/v1/properties/{hotel_id}/extras", &[&hotel_id], json)
+            .query(params)
+    }
+
+    /// Returns the items of all pages. Pages are read when they are needed.
+    pub fn list_extras_all(&self, hotel_id: &str, params: &models::ListExtrasParams) -> Pages<models::Extra> {
+        Pages::new(
+            Request::new(self.0, Method::GET, "/v1/properties/{hotel_id}/extras", &[&hotel_id], json)
+                .query(params),
+        )
+    }
+
+    /// List the folio lines of a property.
+    ///
+    /// Charges, payments and refunds of all reservations, by `date`; with `updated_since`, in the order in which
+    /// their reservations last changed. `reservation_id` and `number` identify a line. Only its `invoice_id` ever
+    /// changes. A page can be short, even empty, and still have a next page.
+    ///
+    /// Scope: `invoices:read` or `billing:write` or `books:read` or `exports:read` or `hotel:manage`.
+    pub fn list_folio_lines(
+        &self,
+        hotel_id: &str,
+        params: &models::ListFolioLinesParams,
+    ) -> Request<models::FolioLinePage> {
+        Request::new(self.0, Method::GET, "/v1/properties/{hotel_id}/folio-lines", &[&hotel_id], json)
+            .query(params)
+    }
+
+    /// Returns the items of all pages. Pages are read when they are needed.
+    pub fn list_folio_lines_all(
+        &self,
+        hotel_id: &str,
+        params: &models::ListFolioLinesParams,
+    ) -> Pages<models::FolioLine> {
+        Pages::new(
+            Request::new(self.0, Method::GET, "/v1/properties/{hotel_id}/folio-lines", &[&hotel_id], json)
+                .query(params),
+        )
     }
 
     /// List the in-house guests of a date.
     ///
-    /// Reservations whose stay includes the night of this date. There is one page.
+    /// For today, the guests who are checked in now: with those who leave today or stay past their departure, and
+    /// without those who have not arrived. For another date, the reservations whose stay includes its night.
     ///
-    /// Scope: `hotel:manage`.
+    /// Scope: `reservations:read` or `desk:write` or `billing:write` or `refunds:write` or `exports:read` or
+    /// `hotel:manage`.
     pub fn list_in_house(
         &self,
-        property_id: &str,
+        hotel_id: &str,
         params: &models::ListInHouseParams,
     ) -> Request<models::ReservationPage> {
-        Request::new(self.0, Method::GET, "/v1/properties/{property_id}/in-house", &[property_id], json)
+        Request::new(self.0, Method::GET, "/v1/properties/{hotel_id}/in-house", &[&hotel_id], json)
             .query(params)
+    }
+
+    /// Returns the items of all pages. Pages are read when they are needed.
+    pub fn list_in_house_all(
+        &self,
+        hotel_id: &str,
+        params: &models::ListInHouseParams,
+    ) -> Pages<models::Reservation> {
+        Pages::new(
+            Request::new(self.0, Method::GET, "/v1/properties/{hotel_id}/in-house", &[&hotel_id], json)
+                .query(params),
+        )
     }
 
     /// List the invoices of a property.
     ///
-    /// With their credit notes, the newest first.
+    /// With their credit notes, the newest first; with `updated_since`, the latest change first.
     ///
-    /// Scope: `hotel:manage`.
+    /// Scope: `invoices:read` or `billing:write` or `books:read` or `exports:read` or `hotel:manage`.
     pub fn list_invoices(
         &self,
-        property_id: &str,
+        hotel_id: &str,
         params: &models::ListInvoicesParams,
     ) -> Request<models::InvoicePage> {
-        Request::new(self.0, Method::GET, "/v1/properties/{property_id}/invoices", &[property_id], json)
+        Request::new(self.0, Method::GET, "/v1/properties/{hotel_id}/invoices", &[&hotel_id], json)
             .query(params)
     }
 
     /// Returns the items of all pages. Pages are read when they are needed.
     pub fn list_invoices_all(
         &self,
-        property_id: &str,
+        hotel_id: &str,
         params: &models::ListInvoicesParams,
     ) -> Pages<models::Invoice> {
         Pages::new(
-            Request::new(self.0, Method::GET, "/v1/properties/{property_id}/invoices", &[property_id], json)
+            Request::new(self.0, Method::GET, "/v1/properties/{hotel_id}/invoices", &[&hotel_id], json)
                 .query(params),
         )
     }
@@ -1199,55 +2068,209 @@ impl Properties<'_> {
     /// neither checked in nor marked as no-shows. They stay confirmed until staff checks them in or, after the stay,
     /// out, marks them as no-shows, or cancels them.
     ///
-    /// Scope: `hotel:manage`.
+    /// Scope: `reservations:read` or `desk:write` or `billing:write` or `refunds:write` or `exports:read` or
+    /// `hotel:manage`.
     pub fn list_overdue_arrivals(
         &self,
-        property_id: &str,
+        hotel_id: &str,
         params: &models::ListOverdueArrivalsParams,
     ) -> Request<models::ReservationPage> {
-        Request::new(
-            self.0,
-            Method::GET,
-            "/v1/properties/{property_id}/overdue-arrivals",
-            &[property_id],
-            json,
+        Request::new(self.0, Method::GET, "/v1/properties/{hotel_id}/overdue-arrivals", &[&hotel_id], json)
+            .query(params)
+    }
+
+    /// Returns the items of all pages. Pages are read when they are needed.
+    pub fn list_overdue_arrivals_all(
+        &self,
+        hotel_id: &str,
+        params: &models::ListOverdueArrivalsParams,
+    ) -> Pages<models::Reservation> {
+        Pages::new(
+            Request::new(
+                self.0,
+                Method::GET,
+                "/v1/properties/{hotel_id}/overdue-arrivals",
+                &[&hotel_id],
+                json,
+            )
+            .query(params),
         )
-        .query(params)
     }
 
     /// List unpaid payment links.
     ///
     /// Reservations with a `payment.request`, by check-in date: a charge has failed or needs the guest, or staff has
-    /// sent a link. There is one page.
+    /// sent a link.
     ///
-    /// Scope: `hotel:manage`.
-    pub fn list_payment_requests(&self, property_id: &str) -> Request<models::ReservationPage> {
-        Request::new(
-            self.0,
-            Method::GET,
-            "/v1/properties/{property_id}/payment-requests",
-            &[property_id],
-            json,
+    /// Scope: `reservations:read` or `desk:write` or `billing:write` or `refunds:write` or `exports:read` or
+    /// `hotel:manage`.
+    pub fn list_payment_requests(
+        &self,
+        hotel_id: &str,
+        params: &models::ListPaymentRequestsParams,
+    ) -> Request<models::ReservationPage> {
+        Request::new(self.0, Method::GET, "/v1/properties/{hotel_id}/payment-requests", &[&hotel_id], json)
+            .query(params)
+    }
+
+    /// Returns the items of all pages. Pages are read when they are needed.
+    pub fn list_payment_requests_all(
+        &self,
+        hotel_id: &str,
+        params: &models::ListPaymentRequestsParams,
+    ) -> Pages<models::Reservation> {
+        Pages::new(
+            Request::new(
+                self.0,
+                Method::GET,
+                "/v1/properties/{hotel_id}/payment-requests",
+                &[&hotel_id],
+                json,
+            )
+            .query(params),
         )
     }
 
     /// List the photos of a property.
     ///
-    /// In their order, without those of other servers, which the property names itself. There is only one page.
+    /// In their order, without those of other servers, which the property names itself.
     ///
-    /// Scope: `hotel:manage`.
-    pub fn list_photos(&self, property_id: &str) -> Request<models::PropertyPhotoPage> {
-        Request::new(self.0, Method::GET, "/v1/properties/{property_id}/photos", &[property_id], json)
+    /// Scope: `hotel:read` or `hotel:write` or `exports:read` or `hotel:manage`.
+    pub fn list_photos(
+        &self,
+        hotel_id: &str,
+        params: &models::ListPropertyPhotosParams,
+    ) -> Request<models::PropertyPhotoPage> {
+        Request::new(self.0, Method::GET, "/v1/properties/{hotel_id}/photos", &[&hotel_id], json)
+            .query(params)
+    }
+
+    /// Returns the items of all pages. Pages are read when they are needed.
+    pub fn list_photos_all(
+        &self,
+        hotel_id: &str,
+        params: &models::ListPropertyPhotosParams,
+    ) -> Pages<models::PropertyPhoto> {
+        Pages::new(
+            Request::new(self.0, Method::GET, "/v1/properties/{hotel_id}/photos", &[&hotel_id], json)
+                .query(params),
+        )
+    }
+
+    /// List the promotion codes.
+    ///
+    /// Including those that have expired.
+    ///
+    /// Scope: `promotions:read` or `hotel:write` or `exports:read` or `hotel:manage`.
+    pub fn list_promotion_codes(
+        &self,
+        hotel_id: &str,
+        params: &models::ListPromotionCodesParams,
+    ) -> Request<models::PromotionPage> {
+        Request::new(self.0, Method::GET, "/v1/properties/{hotel_id}/promotion-codes", &[&hotel_id], json)
+            .query(params)
+    }
+
+    /// Returns the items of all pages. Pages are read when they are needed.
+    pub fn list_promotion_codes_all(
+        &self,
+        hotel_id: &str,
+        params: &models::ListPromotionCodesParams,
+    ) -> Pages<models::Promotion> {
+        Pages::new(
+            Request::new(
+                self.0,
+                Method::GET,
+                "/v1/properties/{hotel_id}/promotion-codes",
+                &[&hotel_id],
+                json,
+            )
+            .query(params),
+        )
+    }
+
+    /// List the rate plans of a room type.
+    ///
+    /// Including those that are off sale.
+    ///
+    /// Scope: `hotel:read` or `hotel:write` or `exports:read` or `hotel:manage`.
+    pub fn list_rate_plans(
+        &self,
+        hotel_id: &str,
+        room_type_id: &str,
+        params: &models::ListRatePlansParams,
+    ) -> Request<models::PropertyRatePlanPage> {
+        Request::new(
+            self.0,
+            Method::GET,
+            "/v1/properties/{hotel_id}/room-types/{room_type_id}/rate-plans",
+            &[&hotel_id, &room_type_id],
+            json,
+        )
+        .query(params)
+    }
+
+    /// Returns the items of all pages. Pages are read when they are needed.
+    pub fn list_rate_plans_all(
+        &self,
+        hotel_id: &str,
+        room_type_id: &str,
+        params: &models::ListRatePlansParams,
+    ) -> Pages<models::PropertyRatePlan> {
+        Pages::new(
+            Request::new(
+                self.0,
+                Method::GET,
+                "/v1/properties/{hotel_id}/room-types/{room_type_id}/rate-plans",
+                &[&hotel_id, &room_type_id],
+                json,
+            )
+            .query(params),
+        )
+    }
+
+    /// List the room types.
+    ///
+    /// Including those that are off sale.
+    ///
+    /// Scope: `hotel:read` or `hotel:write` or `exports:read` or `hotel:manage`.
+    pub fn list_room_types(
+        &self,
+        hotel_id: &str,
+        params: &models::ListRoomTypesParams,
+    ) -> Request<models::PropertyRoomTypePage> {
+        Request::new(self.0, Method::GET, "/v1/properties/{hotel_id}/room-types", &[&hotel_id], json)
+            .query(params)
+    }
+
+    /// Returns the items of all pages. Pages are read when they are needed.
+    pub fn list_room_types_all(
+        &self,
+        hotel_id: &str,
+        params: &models::ListRoomTypesParams,
+    ) -> Pages<models::PropertyRoomType> {
+        Pages::new(
+            Request::new(self.0, Method::GET, "/v1/properties/{hotel_id}/room-types", &[&hotel_id], json)
+                .query(params),
+        )
     }
 
     /// List the rooms.
     ///
     /// By number, with their condition and today's arrivals and departures: the cleaning list. It has no data about
-    /// guests, and all staff can read it. There is one page.
+    /// guests, and all staff can read it.
     ///
-    /// Scope: `hotel:manage`.
-    pub fn list_rooms(&self, property_id: &str) -> Request<models::RoomPage> {
-        Request::new(self.0, Method::GET, "/v1/properties/{property_id}/rooms", &[property_id], json)
+    /// Scope: `rooms:read` or `hotel:write` or `rooms:write` or `desk:write` or `exports:read` or `hotel:manage`.
+    pub fn list_rooms(&self, hotel_id: &str, params: &models::ListRoomsParams) -> Request<models::RoomPage> {
+        Request::new(self.0, Method::GET, "/v1/properties/{hotel_id}/rooms", &[&hotel_id], json).query(params)
+    }
+
+    /// Returns the items of all pages. Pages are read when they are needed.
+    pub fn list_rooms_all(&self, hotel_id: &str, params: &models::ListRoomsParams) -> Pages<models::Room> {
+        Pages::new(
+            Request::new(self.0, Method::GET, "/v1/properties/{hotel_id}/rooms", &[&hotel_id], json)
+                .query(params),
+        )
     }
 
     /// Deliver a portal's reservation.
@@ -1258,12 +2281,15 @@ impl Properties<'_> {
     /// `warnings` then has `not_applied`.
     ///
     /// More than 60 nights or 10 rooms become several reservations, with the references `ID`, `ID/2` and so on. The
-    /// response is the first.
+    /// response is the first, and `If-Match` takes its `ETag`.
     ///
-    /// Scope: `hotel:manage`.
+    /// A reservation that another client or a calendar feed has delivered gets 403, unless the token also has
+    /// `desk:write`.
+    ///
+    /// Scope: `channel:write` or `hotel:manage`.
     pub fn put_channel_reservation(
         &self,
-        property_id: &str,
+        hotel_id: &str,
         channel: &str,
         external_id: &str,
         body: &ChannelReservation,
@@ -1271,8 +2297,8 @@ impl Properties<'_> {
         Request::new(
             self.0,
             Method::PUT,
-            "/v1/properties/{property_id}/channel-reservations/{channel}/{external_id}",
-            &[property_id, channel, external_id],
+            "/v1/properties/{hotel_id}/channel-reservations/{channel}/{external_id}",
+            &[&hotel_id, &channel, &external_id],
             json,
         )
         .body(body)
@@ -1282,28 +2308,29 @@ impl Properties<'_> {
     ///
     /// The result is in the list of feeds within some seconds.
     ///
-    /// Scope: `hotel:manage`.
-    pub fn refresh_calendar_feed(&self, property_id: &str, feed_id: &str) -> Request<()> {
+    /// Scope: `feeds:write` or `hotel:manage`.
+    pub fn refresh_calendar_feed(&self, hotel_id: &str, feed_id: &str) -> Request<()> {
         Request::new(
             self.0,
             Method::POST,
-            "/v1/properties/{property_id}/feeds/{feed_id}/refresh",
-            &[property_id, feed_id],
+            "/v1/properties/{hotel_id}/feeds/{feed_id}/refresh",
+            &[&hotel_id, &feed_id],
             nothing,
         )
+        .keyed()
     }
 
     /// Remove a member of staff.
     ///
     /// The user is signed out. Nobody can remove themselves: 409 `own-role`.
     ///
-    /// Scope: `hotel:manage`.
-    pub fn remove_staff_member(&self, property_id: &str, user_id: &str) -> Request<()> {
+    /// Scope: `staff:write`.
+    pub fn remove_staff_member(&self, hotel_id: &str, user_id: &str) -> Request<()> {
         Request::new(
             self.0,
             Method::DELETE,
-            "/v1/properties/{property_id}/staff/{user_id}",
-            &[property_id, user_id],
+            "/v1/properties/{hotel_id}/staff/{user_id}",
+            &[&hotel_id, &user_id],
             nothing,
         )
     }
@@ -1312,32 +2339,33 @@ impl Properties<'_> {
     ///
     /// The earlier address stops working.
     ///
-    /// Scope: `hotel:manage`.
+    /// Scope: `feeds:write` or `hotel:manage`.
     pub fn replace_room_calendar_link(
         &self,
-        property_id: &str,
+        hotel_id: &str,
         room_id: &str,
     ) -> Request<models::RoomCalendarLink> {
         Request::new(
             self.0,
             Method::POST,
-            "/v1/properties/{property_id}/rooms/{room_id}/calendar-link",
-            &[property_id, room_id],
+            "/v1/properties/{hotel_id}/rooms/{room_id}/calendar-link",
+            &[&hotel_id, &room_id],
             json,
         )
+        .keyed()
     }
 
     /// Take back an invitation.
     ///
     /// Without effect if there is none.
     ///
-    /// Scope: `hotel:manage`.
-    pub fn revoke_invitation(&self, property_id: &str, email: &str) -> Request<()> {
+    /// Scope: `staff:write`.
+    pub fn revoke_invitation(&self, hotel_id: &str, email: &str) -> Request<()> {
         Request::new(
             self.0,
             Method::DELETE,
-            "/v1/properties/{property_id}/invitations/{email}",
-            &[property_id, email],
+            "/v1/properties/{hotel_id}/invitations/{email}",
+            &[&hotel_id, &email],
             nothing,
         )
     }
@@ -1347,13 +2375,13 @@ impl Properties<'_> {
     /// Applies to all nights or to none. An inventory below the rooms held and sold is refused; the problem names the
     /// night.
     ///
-    /// Scope: `hotel:manage`.
-    pub fn set_calendar(&self, property_id: &str, room_type_id: &str, body: &CalendarUpdate) -> Request<()> {
+    /// Scope: `rates:write` or `hotel:manage`.
+    pub fn set_calendar(&self, hotel_id: &str, room_type_id: &str, body: &CalendarUpdate) -> Request<()> {
         Request::new(
             self.0,
             Method::PUT,
-            "/v1/properties/{property_id}/room-types/{room_type_id}/calendar",
-            &[property_id, room_type_id],
+            "/v1/properties/{hotel_id}/room-types/{room_type_id}/calendar",
+            &[&hotel_id, &room_type_id],
             nothing,
         )
         .body(body)
@@ -1365,9 +2393,9 @@ impl Properties<'_> {
     /// event if its prices or restrictions are set, and one `availability.updated` event if its inventory or its
     /// closed nights are.
     ///
-    /// Scope: `hotel:manage`.
-    pub fn set_calendars(&self, property_id: &str, body: &PropertyCalendarUpdate) -> Request<()> {
-        Request::new(self.0, Method::PUT, "/v1/properties/{property_id}/calendar", &[property_id], nothing)
+    /// Scope: `rates:write` or `hotel:manage`.
+    pub fn set_calendars(&self, hotel_id: &str, body: &PropertyCalendarUpdate) -> Request<()> {
+        Request::new(self.0, Method::PUT, "/v1/properties/{hotel_id}/calendar", &[&hotel_id], nothing)
             .body(body)
     }
 
@@ -1375,18 +2403,18 @@ impl Properties<'_> {
     ///
     /// For housekeepers, receptionists and managers.
     ///
-    /// Scope: `hotel:manage`.
+    /// Scope: `rooms:write` or `hotel:manage`.
     pub fn set_room_condition(
         &self,
-        property_id: &str,
+        hotel_id: &str,
         room_id: &str,
         body: &RoomConditionUpdate,
     ) -> Request<models::Room> {
         Request::new(
             self.0,
             Method::PUT,
-            "/v1/properties/{property_id}/rooms/{room_id}/condition",
-            &[property_id, room_id],
+            "/v1/properties/{hotel_id}/rooms/{room_id}/condition",
+            &[&hotel_id, &room_id],
             json,
         )
         .body(body)
@@ -1397,13 +2425,13 @@ impl Properties<'_> {
     /// Its nights get the values that they had before. 409 `changed-later` if a later change concerns the same
     /// nights: undo that one first. Repeating it changes nothing.
     ///
-    /// Scope: `hotel:manage`.
-    pub fn undo_calendar_change(&self, property_id: &str, change_number: &str) -> Request<()> {
+    /// Scope: `rates:write` or `hotel:manage`.
+    pub fn undo_calendar_change(&self, hotel_id: &str, change_number: i64) -> Request<()> {
         Request::new(
             self.0,
             Method::DELETE,
-            "/v1/properties/{property_id}/calendar-changes/{change_number}",
-            &[property_id, change_number],
+            "/v1/properties/{hotel_id}/calendar-changes/{change_number}",
+            &[&hotel_id, &change_number],
             nothing,
         )
     }
@@ -1412,27 +2440,86 @@ impl Properties<'_> {
     ///
     /// Its reference and its currency cannot be changed. Rate plans follow the seasons and terms that they name.
     ///
-    /// Scope: `hotel:manage`.
-    pub fn update(&self, property_id: &str, body: &PropertyUpdate) -> Request<models::Property> {
-        Request::new(self.0, Method::PATCH, "/v1/properties/{property_id}", &[property_id], json).body(body)
+    /// Scope: `hotel:write` or `hotel:manage`.
+    pub fn update(&self, hotel_id: &str, body: &PropertyUpdate) -> Request<models::Property> {
+        Request::new(self.0, Method::PATCH, "/v1/properties/{hotel_id}", &[&hotel_id], json).body(body)
+    }
+
+    /// Change an extra.
+    ///
+    /// With another name it gets another id. Reservations keep the price that they have booked.
+    ///
+    /// Scope: `hotel:write` or `hotel:manage`.
+    pub fn update_extra(&self, hotel_id: &str, extra_id: &str, body: &ExtraUpdate) -> Request<models::Extra> {
+        Request::new(
+            self.0,
+            Method::PATCH,
+            "/v1/properties/{hotel_id}/extras/{extra_id}",
+            &[&hotel_id, &extra_id],
+            json,
+        )
+        .body(body)
     }
 
     /// Change a photo.
     ///
     /// Its description, its room type, or its place among the photos of the property.
     ///
-    /// Scope: `hotel:manage`.
+    /// Scope: `hotel:write` or `hotel:manage`.
     pub fn update_photo(
         &self,
-        property_id: &str,
+        hotel_id: &str,
         photo_id: &str,
         body: &PropertyPhotoUpdate,
     ) -> Request<models::PropertyPhoto> {
         Request::new(
             self.0,
             Method::PATCH,
-            "/v1/properties/{property_id}/photos/{photo_id}",
-            &[property_id, photo_id],
+            "/v1/properties/{hotel_id}/photos/{photo_id}",
+            &[&hotel_id, &photo_id],
+            json,
+        )
+        .body(body)
+    }
+
+    /// Change a promotion code.
+    ///
+    /// To replace `percent` by `amount`, or the other way round, set the old one to null.
+    ///
+    /// Scope: `hotel:write` or `hotel:manage`.
+    pub fn update_promotion_code(
+        &self,
+        hotel_id: &str,
+        promo_code: &str,
+        body: &PromotionUpdate,
+    ) -> Request<models::Promotion> {
+        Request::new(
+            self.0,
+            Method::PATCH,
+            "/v1/properties/{hotel_id}/promotion-codes/{promo_code}",
+            &[&hotel_id, &promo_code],
+            json,
+        )
+        .body(body)
+    }
+
+    /// Change a rate plan.
+    ///
+    /// It keeps its id, and the rate plans that are derived from it follow. Reservations keep their prices and terms.
+    ///
+    /// Scope: `hotel:write` or `hotel:manage`.
+    pub fn update_rate_plan(
+        &self,
+        hotel_id: &str,
+        room_type_id: &str,
+        rate_plan_id: &str,
+        body: &PropertyRatePlanUpdate,
+    ) -> Request<models::PropertyRatePlan> {
+        Request::new(
+            self.0,
+            Method::PATCH,
+            "/v1/properties/{hotel_id}/room-types/{room_type_id}/rate-plans/{rate_plan_id}",
+            &[&hotel_id, &room_type_id, &rate_plan_id],
             json,
         )
         .body(body)
@@ -1442,13 +2529,13 @@ impl Properties<'_> {
     ///
     /// Its type can change under the same conditions under which it can be removed.
     ///
-    /// Scope: `hotel:manage`.
-    pub fn update_room(&self, property_id: &str, room_id: &str, body: &RoomUpdate) -> Request<models::Room> {
+    /// Scope: `hotel:write` or `hotel:manage`.
+    pub fn update_room(&self, hotel_id: &str, room_id: &str, body: &RoomUpdate) -> Request<models::Room> {
         Request::new(
             self.0,
             Method::PATCH,
-            "/v1/properties/{property_id}/rooms/{room_id}",
-            &[property_id, room_id],
+            "/v1/properties/{hotel_id}/rooms/{room_id}",
+            &[&hotel_id, &room_id],
             json,
         )
         .body(body)
@@ -1458,18 +2545,18 @@ impl Properties<'_> {
     ///
     /// A number of rooms below the rooms held or sold on a night is refused; the problem names the night.
     ///
-    /// Scope: `hotel:manage`.
+    /// Scope: `hotel:write` or `hotel:manage`.
     pub fn update_room_type(
         &self,
-        property_id: &str,
+        hotel_id: &str,
         room_type_id: &str,
         body: &PropertyRoomTypeUpdate,
-    ) -> Request<models::Property> {
+    ) -> Request<models::PropertyRoomType> {
         Request::new(
             self.0,
             Method::PATCH,
-            "/v1/properties/{property_id}/room-types/{room_type_id}",
-            &[property_id, room_type_id],
+            "/v1/properties/{hotel_id}/room-types/{room_type_id}",
+            &[&hotel_id, &room_type_id],
             json,
         )
         .body(body)
@@ -1480,18 +2567,18 @@ impl Properties<'_> {
     /// The user is signed out, so that new access tokens have the new role. Nobody can change their own: 409
     /// `own-role`.
     ///
-    /// Scope: `hotel:manage`.
+    /// Scope: `staff:write`.
     pub fn update_staff_member(
         &self,
-        property_id: &str,
+        hotel_id: &str,
         user_id: &str,
         body: &StaffMemberUpdate,
     ) -> Request<()> {
         Request::new(
             self.0,
             Method::PATCH,
-            "/v1/properties/{property_id}/staff/{user_id}",
-            &[property_id, user_id],
+            "/v1/properties/{hotel_id}/staff/{user_id}",
+            &[&hotel_id, &user_id],
             nothing,
         )
         .body(body)
@@ -1508,7 +2595,7 @@ impl Reservations<'_> {
     /// The stay is then locked there. 409 `room-taken` with the `night` if another stay has the room or it is out of
     /// order; 409 `sold-out` if the room type of an upgrade has no room left.
     ///
-    /// Scope: `hotel:manage`.
+    /// Scope: `desk:write` or `hotel:manage`.
     pub fn assign_room(
         &self,
         reservation_id: &str,
@@ -1519,7 +2606,7 @@ impl Reservations<'_> {
             self.0,
             Method::PUT,
             "/v1/reservations/{reservation_id}/stays/{stay_id}/room",
-            &[reservation_id, stay_id],
+            &[&reservation_id, &stay_id],
             json,
         )
         .body(body)
@@ -1533,7 +2620,7 @@ impl Reservations<'_> {
     /// `cancellation-closed` afterwards, `wrong-status` after check-in or a no-show. Cancelling again returns the
     /// same reservation. Staff who sign in as people need a recent sign-in if money is refunded.
     ///
-    /// Scope: `reservations:write`.
+    /// Scope: `reservations:write` or `desk:write` or `hotel:manage`.
     pub fn cancel(
         &self,
         reservation_id: &str,
@@ -1543,7 +2630,7 @@ impl Reservations<'_> {
             self.0,
             Method::POST,
             "/v1/reservations/{reservation_id}/cancel",
-            &[reservation_id],
+            &[&reservation_id],
             json,
         )
         .keyed()
@@ -1556,20 +2643,23 @@ impl Reservations<'_> {
     /// response shows the fee and the refund; with `dry_run` nothing else happens. The last room cannot be cancelled
     /// alone (422): cancel the reservation. Repeating it changes nothing.
     ///
-    /// Scope: `reservations:write`.
+    /// Scope: `reservations:write` or `desk:write` or `hotel:manage`.
     pub fn cancel_stay(
         &self,
         reservation_id: &str,
         stay_id: &str,
         body: Option<&StayCancel>,
+        params: &models::CancelStayParams,
     ) -> Request<models::Reservation> {
         Request::new(
             self.0,
             Method::POST,
             "/v1/reservations/{reservation_id}/stays/{stay_id}/cancel",
-            &[reservation_id, stay_id],
+            &[&reservation_id, &stay_id],
             json,
         )
+        .query(params)
+        .keyed()
         .body(body)
     }
 
@@ -1584,15 +2674,21 @@ impl Reservations<'_> {
     /// the part given up incurs the cancellation fee. 409 `change-closed` if the dates cannot change any more,
     /// `sold-out`, `stop-sell` or `stay-restricted` if the new stay is not available, 410 `offer-expired`.
     ///
-    /// Scope: `reservations:write`.
-    pub fn change(&self, reservation_id: &str, body: &ReservationChange) -> Request<models::Reservation> {
+    /// Scope: `reservations:write` or `desk:write` or `hotel:manage`.
+    pub fn change(
+        &self,
+        reservation_id: &str,
+        body: &ReservationChange,
+        params: &models::ChangeReservationParams,
+    ) -> Request<models::Reservation> {
         Request::new(
             self.0,
             Method::POST,
             "/v1/reservations/{reservation_id}/change",
-            &[reservation_id],
+            &[&reservation_id],
             json,
         )
+        .query(params)
         .keyed()
         .body(body)
     }
@@ -1606,7 +2702,7 @@ impl Reservations<'_> {
     /// incidentals up to the property's `card_incidentals_max`. More is refused with 409 `not-payable`, which names
     /// the `chargeable` amount. Each charge is in the security log.
     ///
-    /// Scope: `hotel:manage`.
+    /// Scope: `billing:write` or `hotel:manage`.
     pub fn charge_saved_card(
         &self,
         reservation_id: &str,
@@ -1616,7 +2712,7 @@ impl Reservations<'_> {
             self.0,
             Method::POST,
             "/v1/reservations/{reservation_id}/charge",
-            &[reservation_id],
+            &[&reservation_id],
             json,
         )
         .keyed()
@@ -1629,15 +2725,16 @@ impl Reservations<'_> {
     /// otherwise 409 `wrong-day` with `from` and `until`. `warnings` says if a room is dirty, still occupied or
     /// missing.
     ///
-    /// Scope: `hotel:manage`.
+    /// Scope: `desk:write` or `hotel:manage`.
     pub fn check_in(&self, reservation_id: &str) -> Request<models::Reservation> {
         Request::new(
             self.0,
             Method::POST,
             "/v1/reservations/{reservation_id}/check-in",
-            &[reservation_id],
+            &[&reservation_id],
             json,
         )
+        .keyed()
     }
 
     /// Check a guest out.
@@ -1649,31 +2746,34 @@ impl Reservations<'_> {
     /// guest who is still checked in after the day of departure gets 409 `overstayed`: extend the stay first, or send
     /// `keep_price`.
     ///
-    /// Scope: `hotel:manage`.
+    /// Scope: `desk:write` or `hotel:manage`.
     pub fn check_out(
         &self,
         reservation_id: &str,
         body: Option<&ReservationCheckOut>,
+        params: &models::CheckOutParams,
     ) -> Request<models::Reservation> {
         Request::new(
             self.0,
             Method::POST,
             "/v1/reservations/{reservation_id}/check-out",
-            &[reservation_id],
+            &[&reservation_id],
             json,
         )
+        .query(params)
+        .keyed()
         .body(body)
     }
 
     /// Confirm a reservation without a payment.
     ///
     /// For a hold for which nothing is due now. 409 `payment-required` if it needs a payment or a card, by its rate
-    /// plan or because a limit of unpaid bookings is reached. A user whose account has no verified address is mailed
-    /// a code, at most once a minute: 409 `email-code-required`, and 422 for a wrong code. 409 `too-many-holds` if a
-    /// limit is reached and nothing can be paid. Partners and staff have no limits and need no code. Confirming again
-    /// returns the same reservation.
+    /// plan or because a limit of unpaid bookings is reached. Unless it is the verified address of the user's
+    /// account, the guest is mailed a code, at most once a minute: 409 `email-code-required`, and 422 for a wrong
+    /// code. 409 `too-many-holds` if a limit is reached and nothing can be paid. Partners and staff have no limits
+    /// and need no code. Confirming again returns the same reservation.
     ///
-    /// Scope: `reservations:write`.
+    /// Scope: `reservations:write` or `desk:write` or `hotel:manage`.
     pub fn confirm(
         &self,
         reservation_id: &str,
@@ -1683,9 +2783,10 @@ impl Reservations<'_> {
             self.0,
             Method::POST,
             "/v1/reservations/{reservation_id}/confirm",
-            &[reservation_id],
+            &[&reservation_id],
             json,
         )
+        .keyed()
         .body(body)
     }
 
@@ -1705,15 +2806,22 @@ impl Reservations<'_> {
     /// Post a line to a folio.
     ///
     /// A charge or an extra becomes an `incidental`: it is due at the hotel, and is no part of the reservation's
-    /// `total`. The response is the folio, whose last line is the new one.
+    /// `total`. With `folio:write` alone, only a reservation that is `checked_in` can be charged. With `desk:write`,
+    /// so can one that is `confirmed` or `checked_out`. Any other gets 409 `wrong-status`. A discount needs
+    /// `refunds:write`. A `reference` that you have used with other content gets 409 `line-reference-taken`.
+    /// `If-Match` and `ETag` have the version of the reservation.
     ///
-    /// Scope: `hotel:manage`.
-    pub fn create_folio_line(&self, reservation_id: &str, body: &FolioLineCreate) -> Request<models::Folio> {
+    /// Scope: `folio:write` or `desk:write` or `refunds:write` or `hotel:manage`.
+    pub fn create_folio_line(
+        &self,
+        reservation_id: &str,
+        body: &FolioLineCreate,
+    ) -> Request<models::FolioLine> {
         Request::new(
             self.0,
             Method::POST,
             "/v1/reservations/{reservation_id}/folio/lines",
-            &[reservation_id],
+            &[&reservation_id],
             json,
         )
         .keyed()
@@ -1725,13 +2833,13 @@ impl Reservations<'_> {
     /// To split a bill, name the `lines` that a company pays. An open amount is then neither asked of the guest nor
     /// charged to the saved card; record its `bank_transfer` with `POST /v1/payments`. The property needs a `vat_id`.
     ///
-    /// Scope: `hotel:manage`.
+    /// Scope: `billing:write` or `hotel:manage`.
     pub fn create_invoice(&self, reservation_id: &str, body: &InvoiceCreate) -> Request<models::Invoice> {
         Request::new(
             self.0,
             Method::POST,
             "/v1/reservations/{reservation_id}/invoices",
-            &[reservation_id],
+            &[&reservation_id],
             json,
         )
         .keyed()
@@ -1742,15 +2850,16 @@ impl Reservations<'_> {
     ///
     /// For colleagues: guests do not see it. A reservation has at most 100 notes.
     ///
-    /// Scope: `hotel:manage`.
-    pub fn create_note(&self, reservation_id: &str, body: &NoteCreate) -> Request<()> {
+    /// Scope: `desk:write` or `hotel:manage`.
+    pub fn create_note(&self, reservation_id: &str, body: &NoteCreate) -> Request<models::ReservationNote> {
         Request::new(
             self.0,
             Method::POST,
             "/v1/reservations/{reservation_id}/notes",
-            &[reservation_id],
-            nothing,
+            &[&reservation_id],
+            json,
         )
+        .keyed()
         .body(body)
     }
 
@@ -1758,13 +2867,13 @@ impl Reservations<'_> {
     ///
     /// Repeating it changes nothing.
     ///
-    /// Scope: `hotel:manage`.
+    /// Scope: `desk:write` or `hotel:manage`.
     pub fn delete_guest_note(&self, reservation_id: &str, note_id: &str) -> Request<()> {
         Request::new(
             self.0,
             Method::DELETE,
             "/v1/reservations/{reservation_id}/notes/{note_id}",
-            &[reservation_id, note_id],
+            &[&reservation_id, &note_id],
             nothing,
         )
     }
@@ -1774,29 +2883,31 @@ impl Reservations<'_> {
     /// If there is a booking with this number and mail address, the guest gets the link to it by mail, at most once a
     /// minute. The response is the same if there is none. 422 if the number has a typing error.
     pub fn find(&self, body: &ReservationFind) -> Request<()> {
-        Request::new(self.0, Method::POST, "/v1/reservations/find", &[], nothing).body(body)
+        Request::new(self.0, Method::POST, "/v1/reservations/find", &[], nothing).keyed().body(body)
     }
 
     /// Get a reservation.
     ///
     /// The bearer of the secret link in a guest's mail needs no token: the link's `key` is enough.
     ///
-    /// Scope: `reservations:read`.
+    /// Scope: `reservations:read` or `desk:write` or `billing:write` or `refunds:write` or `exports:read` or
+    /// `hotel:manage`.
     pub fn get(&self, reservation_id: &str) -> Request<models::Reservation> {
-        Request::new(self.0, Method::GET, "/v1/reservations/{reservation_id}", &[reservation_id], json)
+        Request::new(self.0, Method::GET, "/v1/reservations/{reservation_id}", &[&reservation_id], json)
     }
 
     /// Get the stay as a calendar file.
     ///
     /// iCalendar (RFC 5545), for the guest's calendar.
     ///
-    /// Scope: `reservations:read`.
+    /// Scope: `reservations:read` or `desk:write` or `billing:write` or `refunds:write` or `exports:read` or
+    /// `hotel:manage`.
     pub fn get_calendar(&self, reservation_id: &str) -> Request<Vec<u8>> {
         Request::new(
             self.0,
             Method::GET,
             "/v1/reservations/{reservation_id}/calendar.ics",
-            &[reservation_id],
+            &[&reservation_id],
             bytes,
         )
     }
@@ -1806,13 +2917,14 @@ impl Reservations<'_> {
     /// It contains the guest's secret link only for whoever has the guest's rights: the owner with the scope
     /// `reservations:write`, or a caller with the link's `key`.
     ///
-    /// Scope: `reservations:read`.
+    /// Scope: `reservations:read` or `desk:write` or `billing:write` or `refunds:write` or `exports:read` or
+    /// `hotel:manage`.
     pub fn get_confirmation(&self, reservation_id: &str) -> Request<Vec<u8>> {
         Request::new(
             self.0,
             Method::GET,
             "/v1/reservations/{reservation_id}/confirmation.pdf",
-            &[reservation_id],
+            &[&reservation_id],
             bytes,
         )
     }
@@ -1822,22 +2934,24 @@ impl Reservations<'_> {
     /// Its charges, payments and refunds. The folio is empty until the reservation is confirmed. The bearer of the
     /// secret link in a guest's mail needs no token: the link's `key` is enough.
     ///
-    /// Scope: `reservations:read`.
+    /// Scope: `reservations:read` or `desk:write` or `billing:write` or `refunds:write` or `exports:read` or
+    /// `hotel:manage`.
     pub fn get_folio(&self, reservation_id: &str) -> Request<models::Folio> {
-        Request::new(self.0, Method::GET, "/v1/reservations/{reservation_id}/folio", &[reservation_id], json)
+        Request::new(self.0, Method::GET, "/v1/reservations/{reservation_id}/folio", &[&reservation_id], json)
     }
 
     /// Get the profile of a reservation's guest.
     ///
     /// The guest's stays at this property, and the notes that were added with `about_guest`.
     ///
-    /// Scope: `hotel:manage`.
+    /// Scope: `reservations:read` or `desk:write` or `billing:write` or `refunds:write` or `exports:read` or
+    /// `hotel:manage`.
     pub fn get_guest_profile(&self, reservation_id: &str) -> Request<models::GuestProfile> {
         Request::new(
             self.0,
             Method::GET,
             "/v1/reservations/{reservation_id}/guest-profile",
-            &[reservation_id],
+            &[&reservation_id],
             json,
         )
     }
@@ -1846,13 +2960,14 @@ impl Reservations<'_> {
     ///
     /// 404 until the guest has checked in online, or staff has entered it.
     ///
-    /// Scope: `reservations:read`.
+    /// Scope: `reservations:read` or `desk:write` or `billing:write` or `refunds:write` or `exports:read` or
+    /// `hotel:manage`.
     pub fn get_registration(&self, reservation_id: &str) -> Request<models::RegistrationForm> {
         Request::new(
             self.0,
             Method::GET,
             "/v1/reservations/{reservation_id}/registration",
-            &[reservation_id],
+            &[&reservation_id],
             json,
         )
     }
@@ -1862,17 +2977,26 @@ impl Reservations<'_> {
     /// The response says whether it is published. 404 if the stay has no review; a new one can take a second to
     /// appear.
     ///
-    /// Scope: `reservations:read`.
+    /// Scope: `reservations:read` or `desk:write` or `billing:write` or `refunds:write` or `exports:read` or
+    /// `hotel:manage`.
     pub fn get_review_of_stay(&self, reservation_id: &str) -> Request<models::Review> {
-        Request::new(self.0, Method::GET, "/v1/reservations/{reservation_id}/review", &[reservation_id], json)
+        Request::new(
+            self.0,
+            Method::GET,
+            "/v1/reservations/{reservation_id}/review",
+            &[&reservation_id],
+            json,
+        )
     }
 
     /// List reservations.
     ///
     /// Your own reservations, newest first. With `hotel_id`, for staff of the hotel: its confirmed reservations by
-    /// check-in date. A page can be short, even empty, and still have a next page.
+    /// check-in date. A client that only reads one hotel can omit `hotel_id`. A page can be short, even empty, and
+    /// still have a next page.
     ///
-    /// Scope: `reservations:read`.
+    /// Scope: `reservations:read` or `desk:write` or `billing:write` or `refunds:write` or `exports:read` or
+    /// `hotel:manage`.
     pub fn list(&self, params: &models::ListReservationsParams) -> Request<models::ReservationPage> {
         Request::new(self.0, Method::GET, "/v1/reservations", &[], json).query(params)
     }
@@ -1884,31 +3008,79 @@ impl Reservations<'_> {
 
     /// Get the history of a reservation.
     ///
-    /// For staff: events, who caused them, and colleagues' notes, in chronological order. There is only one page.
+    /// For staff: events, who caused them, and colleagues' notes, in chronological order.
     ///
-    /// Scope: `hotel:manage`.
-    pub fn list_history(&self, reservation_id: &str) -> Request<models::HistoryEntryPage> {
+    /// Scope: `reservations:read` or `desk:write` or `billing:write` or `refunds:write` or `exports:read` or
+    /// `hotel:manage`.
+    pub fn list_history(
+        &self,
+        reservation_id: &str,
+        params: &models::ListReservationHistoryParams,
+    ) -> Request<models::HistoryEntryPage> {
         Request::new(
             self.0,
             Method::GET,
             "/v1/reservations/{reservation_id}/history",
-            &[reservation_id],
+            &[&reservation_id],
             json,
+        )
+        .query(params)
+    }
+
+    /// Returns the items of all pages. Pages are read when they are needed.
+    pub fn list_history_all(
+        &self,
+        reservation_id: &str,
+        params: &models::ListReservationHistoryParams,
+    ) -> Pages<models::HistoryEntry> {
+        Pages::new(
+            Request::new(
+                self.0,
+                Method::GET,
+                "/v1/reservations/{reservation_id}/history",
+                &[&reservation_id],
+                json,
+            )
+            .query(params),
         )
     }
 
     /// List the invoices of a reservation.
     ///
-    /// With their credit notes, in the order of their issue. There is one page.
+    /// With their credit notes, in the order of their issue.
     ///
-    /// Scope: `reservations:read`.
-    pub fn list_invoices(&self, reservation_id: &str) -> Request<models::InvoicePage> {
+    /// Scope: `invoices:read` or `reservations:read` or `desk:write` or `billing:write` or `refunds:write` or
+    /// `books:read` or `exports:read` or `hotel:manage`.
+    pub fn list_invoices(
+        &self,
+        reservation_id: &str,
+        params: &models::ListReservationInvoicesParams,
+    ) -> Request<models::InvoicePage> {
         Request::new(
             self.0,
             Method::GET,
             "/v1/reservations/{reservation_id}/invoices",
-            &[reservation_id],
+            &[&reservation_id],
             json,
+        )
+        .query(params)
+    }
+
+    /// Returns the items of all pages. Pages are read when they are needed.
+    pub fn list_invoices_all(
+        &self,
+        reservation_id: &str,
+        params: &models::ListReservationInvoicesParams,
+    ) -> Pages<models::Invoice> {
+        Pages::new(
+            Request::new(
+                self.0,
+                Method::GET,
+                "/v1/reservations/{reservation_id}/invoices",
+                &[&reservation_id],
+                json,
+            )
+            .query(params),
         )
     }
 
@@ -1918,31 +3090,34 @@ impl Reservations<'_> {
     /// and releases the rooms. The rest is refunded at the end of the day, because until then the no-show can be
     /// undone.
     ///
-    /// Scope: `hotel:manage`.
+    /// Scope: `desk:write` or `hotel:manage`.
     pub fn no_show(&self, reservation_id: &str) -> Request<models::Reservation> {
         Request::new(
             self.0,
             Method::POST,
             "/v1/reservations/{reservation_id}/no-show",
-            &[reservation_id],
+            &[&reservation_id],
             json,
         )
+        .keyed()
     }
 
     /// Reverse a line of a folio.
     ///
-    /// Appends the opposite of a line that staff has posted; other lines get 409 `not-reversible`. Repeating it
-    /// changes nothing.
+    /// Appends the opposite of a line that staff or a till has posted, and returns the new line; other lines get 409
+    /// `not-reversible`. Without `desk:write`, only your own lines can be reversed. Repeating it changes nothing.
+    /// `If-Match` and `ETag` have the version of the reservation.
     ///
-    /// Scope: `hotel:manage`.
-    pub fn reverse_folio_line(&self, reservation_id: &str, line_number: &str) -> Request<models::Folio> {
+    /// Scope: `folio:write` or `desk:write` or `refunds:write` or `hotel:manage`.
+    pub fn reverse_folio_line(&self, reservation_id: &str, line_number: i64) -> Request<models::FolioLine> {
         Request::new(
             self.0,
             Method::POST,
             "/v1/reservations/{reservation_id}/folio/lines/{line_number}/reverse",
-            &[reservation_id, line_number],
+            &[&reservation_id, &line_number],
             json,
         )
+        .keyed()
     }
 
     /// Review a stay.
@@ -1950,13 +3125,13 @@ impl Reservations<'_> {
     /// Once for each stay, from the check-out on. The review is published after an operator's decision. Repeating the
     /// same request changes nothing; another review is refused with 409.
     ///
-    /// Scope: `reservations:write`.
+    /// Scope: `reservations:write` or `desk:write` or `hotel:manage`.
     pub fn review_stay(&self, reservation_id: &str, body: &ReviewCreate) -> Request<()> {
         Request::new(
             self.0,
             Method::PUT,
             "/v1/reservations/{reservation_id}/review",
-            &[reservation_id],
+            &[&reservation_id],
             nothing,
         )
         .body(body)
@@ -1967,13 +3142,13 @@ impl Reservations<'_> {
     /// Links and QR codes from all earlier mails and documents stop working. The next mail to the guest contains a
     /// new link. For the owner and staff.
     ///
-    /// Scope: `reservations:write`.
+    /// Scope: `reservations:write` or `desk:write` or `hotel:manage`.
     pub fn revoke_links(&self, reservation_id: &str) -> Request<()> {
         Request::new(
             self.0,
             Method::DELETE,
             "/v1/reservations/{reservation_id}/links",
-            &[reservation_id],
+            &[&reservation_id],
             nothing,
         )
     }
@@ -1983,10 +3158,16 @@ impl Reservations<'_> {
     /// Links and QR codes from earlier mails and documents stop working. The response does not contain the link. For
     /// the owner and staff, once the reservation was confirmed; at most once a minute.
     ///
-    /// Scope: `reservations:write`.
+    /// Scope: `reservations:write` or `desk:write` or `hotel:manage`.
     pub fn send_link(&self, reservation_id: &str) -> Request<models::Reservation> {
-        Request::new(self.0, Method::POST, "/v1/reservations/{reservation_id}/links", &[reservation_id], json)
-            .keyed()
+        Request::new(
+            self.0,
+            Method::POST,
+            "/v1/reservations/{reservation_id}/links",
+            &[&reservation_id],
+            json,
+        )
+        .keyed()
     }
 
     /// Mail the guest a payment link.
@@ -1994,7 +3175,7 @@ impl Reservations<'_> {
     /// At most once a minute. Until it is paid, the reservation has a `payment.request`. 409 `not-payable` if nothing
     /// is due or a payment is open.
     ///
-    /// Scope: `hotel:manage`.
+    /// Scope: `billing:write` or `hotel:manage`.
     pub fn send_payment_link(
         &self,
         reservation_id: &str,
@@ -2004,7 +3185,7 @@ impl Reservations<'_> {
             self.0,
             Method::POST,
             "/v1/reservations/{reservation_id}/payment-link",
-            &[reservation_id],
+            &[&reservation_id],
             json,
         )
         .keyed()
@@ -2015,7 +3196,7 @@ impl Reservations<'_> {
     ///
     /// Replaces the earlier one. Possible from the confirmation until check-out.
     ///
-    /// Scope: `reservations:write`.
+    /// Scope: `reservations:write` or `desk:write` or `hotel:manage`.
     pub fn set_registration(
         &self,
         reservation_id: &str,
@@ -2025,7 +3206,7 @@ impl Reservations<'_> {
             self.0,
             Method::PUT,
             "/v1/reservations/{reservation_id}/registration",
-            &[reservation_id],
+            &[&reservation_id],
             json,
         )
         .body(body)
@@ -2036,13 +3217,13 @@ impl Reservations<'_> {
     /// Allowed until the hotel's day ends (`day_end_time`). The reservation is confirmed again. Repeating it changes
     /// nothing.
     ///
-    /// Scope: `hotel:manage`.
+    /// Scope: `desk:write` or `hotel:manage`.
     pub fn undo_check_in(&self, reservation_id: &str) -> Request<models::Reservation> {
         Request::new(
             self.0,
             Method::DELETE,
             "/v1/reservations/{reservation_id}/check-in",
-            &[reservation_id],
+            &[&reservation_id],
             json,
         )
     }
@@ -2053,13 +3234,13 @@ impl Reservations<'_> {
     /// departure released are taken again if they are free; otherwise 409 `sold-out` with the `night`, and nothing
     /// changes.
     ///
-    /// Scope: `hotel:manage`.
+    /// Scope: `desk:write` or `hotel:manage`.
     pub fn undo_check_out(&self, reservation_id: &str) -> Request<models::Reservation> {
         Request::new(
             self.0,
             Method::DELETE,
             "/v1/reservations/{reservation_id}/check-out",
-            &[reservation_id],
+            &[&reservation_id],
             json,
         )
     }
@@ -2070,13 +3251,13 @@ impl Reservations<'_> {
     /// or refunded. Its nights are taken again if they are free; otherwise 409 `sold-out` with the `night`, and
     /// nothing changes.
     ///
-    /// Scope: `hotel:manage`.
+    /// Scope: `desk:write` or `hotel:manage`.
     pub fn undo_no_show(&self, reservation_id: &str) -> Request<models::Reservation> {
         Request::new(
             self.0,
             Method::DELETE,
             "/v1/reservations/{reservation_id}/no-show",
-            &[reservation_id],
+            &[&reservation_id],
             json,
         )
     }
@@ -2085,13 +3266,13 @@ impl Reservations<'_> {
     ///
     /// Before check-in. The stay gets its room automatically again, and an upgrade ends.
     ///
-    /// Scope: `hotel:manage`.
+    /// Scope: `desk:write` or `hotel:manage`.
     pub fn unlock_room(&self, reservation_id: &str, stay_id: &str) -> Request<models::Reservation> {
         Request::new(
             self.0,
             Method::DELETE,
             "/v1/reservations/{reservation_id}/stays/{stay_id}/room",
-            &[reservation_id, stay_id],
+            &[&reservation_id, &stay_id],
             json,
         )
     }
@@ -2100,9 +3281,9 @@ impl Reservations<'_> {
     ///
     /// A new mail address gets a new secret link by mail, and the link that the old mailbox has stops working.
     ///
-    /// Scope: `reservations:write`.
+    /// Scope: `reservations:write` or `desk:write` or `hotel:manage`.
     pub fn update(&self, reservation_id: &str, body: &ReservationUpdate) -> Request<models::Reservation> {
-        Request::new(self.0, Method::PATCH, "/v1/reservations/{reservation_id}", &[reservation_id], json)
+        Request::new(self.0, Method::PATCH, "/v1/reservations/{reservation_id}", &[&reservation_id], json)
             .body(body)
     }
 
@@ -2111,15 +3292,16 @@ impl Reservations<'_> {
     /// The folio gets a negative fee for the part of cancellation and no-show fees that is not paid. Repeating it
     /// changes nothing.
     ///
-    /// Scope: `hotel:manage`.
+    /// Scope: `refunds:write` or `hotel:manage`.
     pub fn waive_fees(&self, reservation_id: &str) -> Request<models::Reservation> {
         Request::new(
             self.0,
             Method::POST,
             "/v1/reservations/{reservation_id}/waive-fees",
-            &[reservation_id],
+            &[&reservation_id],
             json,
         )
+        .keyed()
     }
 
     /// Give up a change that is not paid.
@@ -2127,13 +3309,13 @@ impl Reservations<'_> {
     /// The rooms of the new stay are released, and the reservation stays as it was. Does nothing if no change waits
     /// for a payment.
     ///
-    /// Scope: `reservations:write`.
+    /// Scope: `reservations:write` or `desk:write` or `hotel:manage`.
     pub fn withdraw_change(&self, reservation_id: &str) -> Request<models::Reservation> {
         Request::new(
             self.0,
             Method::DELETE,
             "/v1/reservations/{reservation_id}/change",
-            &[reservation_id],
+            &[&reservation_id],
             json,
         )
     }
@@ -2148,16 +3330,16 @@ impl Reviews<'_> {
     ///
     /// The answer of the hotel is shown below the review, and replaces an earlier one. For staff of the hotel.
     ///
-    /// Scope: `hotel:manage`.
+    /// Scope: `hotel:write` or `cluster:manage` or `hotel:manage`.
     pub fn answer(&self, review_id: &str, body: &ReviewAnswerUpdate) -> Request<models::Review> {
-        Request::new(self.0, Method::PUT, "/v1/reviews/{review_id}/answer", &[review_id], json).body(body)
+        Request::new(self.0, Method::PUT, "/v1/reviews/{review_id}/answer", &[&review_id], json).body(body)
     }
 
     /// List the reviews that wait for a decision.
     ///
     /// The oldest first. For operators and staff of all hotels.
     ///
-    /// Scope: `hotel:manage`.
+    /// Scope: `hotel:read` or `cluster:manage` or `hotel:write` or `exports:read` or `hotel:manage`.
     pub fn list_pending(&self, params: &models::ListPendingReviewsParams) -> Request<models::ReviewPage> {
         Request::new(self.0, Method::GET, "/v1/reviews/pending", &[], json).query(params)
     }
@@ -2171,27 +3353,51 @@ impl Reviews<'_> {
     ///
     /// It counts for the rating of the hotel from then on. For operators and staff of all hotels.
     ///
-    /// Scope: `hotel:manage`.
+    /// Scope: `hotel:write` or `cluster:manage` or `hotel:manage`.
     pub fn publish(&self, review_id: &str) -> Request<models::Review> {
-        Request::new(self.0, Method::POST, "/v1/reviews/{review_id}/publish", &[review_id], json)
+        Request::new(self.0, Method::POST, "/v1/reviews/{review_id}/publish", &[&review_id], json).keyed()
     }
 
     /// Reject a review.
     ///
     /// It is not shown, also if it was published before. For operators and staff of all hotels.
     ///
-    /// Scope: `hotel:manage`.
+    /// Scope: `hotel:write` or `cluster:manage` or `hotel:manage`.
     pub fn reject(&self, review_id: &str, body: &ReviewReject) -> Request<models::Review> {
-        Request::new(self.0, Method::POST, "/v1/reviews/{review_id}/reject", &[review_id], json).body(body)
+        Request::new(self.0, Method::POST, "/v1/reviews/{review_id}/reject", &[&review_id], json)
+            .keyed()
+            .body(body)
     }
 
     /// Remove the answer to a review.
     ///
     /// The review stays on the hotel's page.
     ///
-    /// Scope: `hotel:manage`.
+    /// Scope: `hotel:write` or `cluster:manage` or `hotel:manage`.
     pub fn remove_answer(&self, review_id: &str) -> Request<models::Review> {
-        Request::new(self.0, Method::DELETE, "/v1/reviews/{review_id}/answer", &[review_id], json)
+        Request::new(self.0, Method::DELETE, "/v1/reviews/{review_id}/answer", &[&review_id], json)
+    }
+}
+
+/// The operations of the group SecurityLog.
+#[derive(Debug, Clone, Copy)]
+pub struct SecurityLog<'c>(&'c Client);
+
+impl SecurityLog<'_> {
+    /// Get the security log.
+    ///
+    /// Sign-ins and their failures, changes of credentials, roles and clients, consents, exports, erasures, refunds
+    /// and charges of saved cards, newest first. Entries are kept for a year, and at most 100,000 of each kind. With
+    /// filters, a page may have few items, or none, and still have a next page.
+    ///
+    /// Scope: `cluster:manage`.
+    pub fn list(&self, params: &models::ListSecurityEntriesParams) -> Request<models::SecurityEntryPage> {
+        Request::new(self.0, Method::GET, "/v1/security-log", &[], json).query(params)
+    }
+
+    /// Returns the items of all pages. Pages are read when they are needed.
+    pub fn list_all(&self, params: &models::ListSecurityEntriesParams) -> Pages<models::SecurityEntry> {
+        Pages::new(Request::new(self.0, Method::GET, "/v1/security-log", &[], json).query(params))
     }
 }
 
@@ -2206,7 +3412,7 @@ impl Sessions<'_> {
     ///
     /// Scope: `profile`.
     pub fn end(&self, session_id: &str) -> Request<()> {
-        Request::new(self.0, Method::DELETE, "/v1/sessions/{session_id}", &[session_id], nothing)
+        Request::new(self.0, Method::DELETE, "/v1/sessions/{session_id}", &[&session_id], nothing)
     }
 
     /// Sign out everywhere.
@@ -2220,11 +3426,60 @@ impl Sessions<'_> {
 
     /// List your sessions.
     ///
-    /// Browsers that are signed in, and apps that have access. A user has at most 50.
+    /// Browsers that are signed in, and apps that have access, the latest first. A user has at most 50.
     ///
     /// Scope: `profile`.
-    pub fn list(&self) -> Request<models::SessionList> {
-        Request::new(self.0, Method::GET, "/v1/sessions", &[], json)
+    pub fn list(&self, params: &models::ListSessionsParams) -> Request<models::SessionPage> {
+        Request::new(self.0, Method::GET, "/v1/sessions", &[], json).query(params)
+    }
+
+    /// Returns the items of all pages. Pages are read when they are needed.
+    pub fn list_all(&self, params: &models::ListSessionsParams) -> Pages<models::Session> {
+        Pages::new(Request::new(self.0, Method::GET, "/v1/sessions", &[], json).query(params))
+    }
+}
+
+/// The operations of the group SigningKeys.
+#[derive(Debug, Clone, Copy)]
+pub struct SigningKeys<'c>(&'c Client);
+
+impl SigningKeys<'_> {
+    /// List signing keys.
+    ///
+    /// All keys whose tokens are accepted: those of access tokens first, oldest first. The keys themselves are at
+    /// `GET /oauth/keys`.
+    ///
+    /// Scope: `cluster:read` or `cluster:manage`.
+    pub fn list(&self, params: &models::ListSigningKeysParams) -> Request<models::SigningKeyPage> {
+        Request::new(self.0, Method::GET, "/v1/keys", &[], json).query(params)
+    }
+
+    /// Returns the items of all pages. Pages are read when they are needed.
+    pub fn list_all(&self, params: &models::ListSigningKeysParams) -> Pages<models::SigningKey> {
+        Pages::new(Request::new(self.0, Method::GET, "/v1/keys", &[], json).query(params))
+    }
+
+    /// Rotate signing keys.
+    ///
+    /// Generates a key for access tokens and one for ID tokens. They are announced at once and sign after a minute;
+    /// the keys before them are then retired, and tokens that these signed stay valid until they expire. Nobody is
+    /// signed out. While a key is announced, the request has no effect. Keys also rotate by themselves, every 30
+    /// days.
+    ///
+    /// Scope: `cluster:manage`.
+    pub fn rotate(&self) -> Request<models::SigningKeyPage> {
+        Request::new(self.0, Method::POST, "/v1/keys", &[], json).keyed()
+    }
+
+    /// Withdraw a signing key.
+    ///
+    /// For a key that may be known to others: tokens that it signed become invalid within seconds, and clients must
+    /// sign in again. The only active key cannot be withdrawn: rotate keys first, and wait until the new one is
+    /// active.
+    ///
+    /// Scope: `cluster:manage`.
+    pub fn withdraw(&self, key_id: &str) -> Request<()> {
+        Request::new(self.0, Method::DELETE, "/v1/keys/{key_id}", &[&key_id], nothing)
     }
 }
 
@@ -2239,7 +3494,7 @@ impl Templates<'_> {
     ///
     /// Scope: `templates:manage`.
     pub fn delete(&self, name: &str) -> Request<()> {
-        Request::new(self.0, Method::DELETE, "/v1/templates/{name}", &[name], nothing)
+        Request::new(self.0, Method::DELETE, "/v1/templates/{name}", &[&name], nothing)
     }
 
     /// Get a template.
@@ -2248,7 +3503,7 @@ impl Templates<'_> {
     ///
     /// Scope: `templates:manage`.
     pub fn get(&self, name: &str) -> Request<models::Template> {
-        Request::new(self.0, Method::GET, "/v1/templates/{name}", &[name], json)
+        Request::new(self.0, Method::GET, "/v1/templates/{name}", &[&name], json)
     }
 
     /// Templates.
@@ -2273,7 +3528,7 @@ impl Templates<'_> {
     ///
     /// Scope: `templates:manage`.
     pub fn put(&self, name: &str, body: &TemplateCreate) -> Request<models::Template> {
-        Request::new(self.0, Method::PUT, "/v1/templates/{name}", &[name], json).body(body)
+        Request::new(self.0, Method::PUT, "/v1/templates/{name}", &[&name], json).body(body)
     }
 }
 
@@ -2287,9 +3542,9 @@ impl TestClocks<'_> {
     /// Everything due by then happens in order, each at its time: holds expire, and refunds of no-shows are sent. The
     /// response follows when this is done.
     ///
-    /// Scope: `hotel:manage`.
-    pub fn advance(&self, property_id: &str, body: &TestClockAdvance) -> Request<models::TestClock> {
-        Request::new(self.0, Method::POST, "/v1/test-clocks/{property_id}/advance", &[property_id], json)
+    /// Scope: `hotel:write` or `hotel:manage`.
+    pub fn advance(&self, hotel_id: &str, body: &TestClockAdvance) -> Request<models::TestClock> {
+        Request::new(self.0, Method::POST, "/v1/test-clocks/{hotel_id}/advance", &[&hotel_id], json)
             .keyed()
             .body(body)
     }
@@ -2300,7 +3555,7 @@ impl TestClocks<'_> {
     /// desk, mails and events follow it; other properties, payments and tokens do not. 409 `sandbox-only` unless the
     /// bank is the sandbox bank, `test-clock-exists` if the property has one.
     ///
-    /// Scope: `hotel:manage`.
+    /// Scope: `hotel:write` or `hotel:manage`.
     pub fn create(&self, body: &TestClockCreate) -> Request<models::TestClock> {
         Request::new(self.0, Method::POST, "/v1/test-clocks", &[], json).keyed().body(body)
     }
@@ -2310,25 +3565,25 @@ impl TestClocks<'_> {
     /// The property is back at the server's time. Its open holds expire, and refunds that are due later are sent now.
     /// Other reservations stay, with times that may be in the future.
     ///
-    /// Scope: `hotel:manage`.
-    pub fn delete(&self, property_id: &str) -> Request<()> {
-        Request::new(self.0, Method::DELETE, "/v1/test-clocks/{property_id}", &[property_id], nothing)
+    /// Scope: `hotel:write` or `hotel:manage`.
+    pub fn delete(&self, hotel_id: &str) -> Request<()> {
+        Request::new(self.0, Method::DELETE, "/v1/test-clocks/{hotel_id}", &[&hotel_id], nothing)
     }
 
     /// Get the test clock of a property.
     ///
     /// Returns the present time at the property.
     ///
-    /// Scope: `hotel:manage`.
-    pub fn get(&self, property_id: &str) -> Request<models::TestClock> {
-        Request::new(self.0, Method::GET, "/v1/test-clocks/{property_id}", &[property_id], json)
+    /// Scope: `hotel:read` or `hotel:write` or `exports:read` or `hotel:manage`.
+    pub fn get(&self, hotel_id: &str) -> Request<models::TestClock> {
+        Request::new(self.0, Method::GET, "/v1/test-clocks/{hotel_id}", &[&hotel_id], json)
     }
 
     /// List the test clocks of the properties that you manage.
     ///
     /// Sorted by the property's id.
     ///
-    /// Scope: `hotel:manage`.
+    /// Scope: `hotel:read` or `hotel:write` or `exports:read` or `hotel:manage`.
     pub fn list(&self, params: &models::ListTestClocksParams) -> Request<models::TestClockPage> {
         Request::new(self.0, Method::GET, "/v1/test-clocks", &[], json).query(params)
     }
@@ -2351,7 +3606,7 @@ impl Users<'_> {
     ///
     /// Scope: `profile`.
     pub fn accept_invitations(&self) -> Request<()> {
-        Request::new(self.0, Method::POST, "/v1/users/me/invitations/accept", &[], nothing)
+        Request::new(self.0, Method::POST, "/v1/users/me/invitations/accept", &[], nothing).keyed()
     }
 
     /// Close your account.
@@ -2369,7 +3624,9 @@ impl Users<'_> {
     ///
     /// Requires the token of a link from a mail. It works once.
     pub fn confirm_password_reset(&self, body: &PasswordResetConfirm) -> Request<()> {
-        Request::new(self.0, Method::POST, "/v1/users/password-reset/confirm", &[], nothing).body(body)
+        Request::new(self.0, Method::POST, "/v1/users/password-reset/confirm", &[], nothing)
+            .keyed()
+            .body(body)
     }
 
     /// Export your data.
@@ -2383,6 +3640,15 @@ impl Users<'_> {
         Request::new(self.0, Method::GET, "/v1/users/me/export", &[], json)
     }
 
+    /// Get an account.
+    ///
+    /// For operators, who find its id in the security log. A closed account is not found.
+    ///
+    /// Scope: `cluster:read` or `cluster:manage`.
+    pub fn get(&self, user_id: &str) -> Request<models::User> {
+        Request::new(self.0, Method::GET, "/v1/users/{user_id}", &[&user_id], json)
+    }
+
     /// Get your account.
     ///
     /// The account of the user who has signed in. Clients that act for themselves have none (403 `not-a-user`).
@@ -2392,19 +3658,33 @@ impl Users<'_> {
         Request::new(self.0, Method::GET, "/v1/users/me", &[], json)
     }
 
+    /// List accounts.
+    ///
+    /// Sorted by email address. The first page needs a recent sign-in, and is in the security log.
+    ///
+    /// Scope: `cluster:read` or `cluster:manage`.
+    pub fn list(&self, params: &models::ListUsersParams) -> Request<models::UserPage> {
+        Request::new(self.0, Method::GET, "/v1/users", &[], json).query(params)
+    }
+
+    /// Returns the items of all pages. Pages are read when they are needed.
+    pub fn list_all(&self, params: &models::ListUsersParams) -> Pages<models::User> {
+        Pages::new(Request::new(self.0, Method::GET, "/v1/users", &[], json).query(params))
+    }
+
     /// Create an account.
     ///
     /// The response does not reveal whether the address has an account. If it has one, its owner is notified by
     /// email.
     pub fn register(&self, body: &UserCreate) -> Request<models::Registration> {
-        Request::new(self.0, Method::POST, "/v1/users", &[], json).body(body)
+        Request::new(self.0, Method::POST, "/v1/users", &[], json).keyed().body(body)
     }
 
     /// Request a password reset.
     ///
     /// The response does not reveal whether the address has an account.
     pub fn request_password_reset(&self, body: &PasswordResetCreate) -> Request<()> {
-        Request::new(self.0, Method::POST, "/v1/users/password-reset", &[], nothing).body(body)
+        Request::new(self.0, Method::POST, "/v1/users/password-reset", &[], nothing).keyed().body(body)
     }
 
     /// Send the verification mail again.
@@ -2413,7 +3693,27 @@ impl Users<'_> {
     ///
     /// Scope: `profile`.
     pub fn resend_verification(&self) -> Request<()> {
-        Request::new(self.0, Method::POST, "/v1/users/me/verification", &[], nothing)
+        Request::new(self.0, Method::POST, "/v1/users/me/verification", &[], nothing).keyed()
+    }
+
+    /// Turn off two-step verification.
+    ///
+    /// For a user who has lost the authenticator app and the recovery codes. Make sure that it is the user who asks.
+    /// The owner of the account is notified by email.
+    ///
+    /// Scope: `cluster:manage`.
+    pub fn reset_second_factor(&self, body: &SecondFactorReset) -> Request<()> {
+        Request::new(self.0, Method::POST, "/v1/users/second-factor-reset", &[], nothing).keyed().body(body)
+    }
+
+    /// Set roles.
+    ///
+    /// Replaces all roles of an account and notifies its owner by mail. The account's address must be verified,
+    /// unless all roles are taken away.
+    ///
+    /// Scope: `cluster:manage`.
+    pub fn set_roles(&self, body: &UserRolesUpdate) -> Request<models::User> {
+        Request::new(self.0, Method::PUT, "/v1/users/roles", &[], json).body(body)
     }
 
     /// Change your account.
@@ -2431,7 +3731,7 @@ impl Users<'_> {
     ///
     /// Requires the token of a link from a mail. It works once.
     pub fn verify_email(&self, body: &EmailVerify) -> Request<()> {
-        Request::new(self.0, Method::POST, "/v1/users/verify-email", &[], nothing).body(body)
+        Request::new(self.0, Method::POST, "/v1/users/verify-email", &[], nothing).keyed().body(body)
     }
 }
 
@@ -2449,7 +3749,10 @@ impl WebhookEndpoints<'_> {
     /// wait. Events can come more than once: ignore ids that you have processed. For OAuth clients only, with a token
     /// of their own.
     ///
-    /// Scope: `reservations:read`.
+    /// Scope: `reservations:read` or `payments:read` or `invoices:read` or `hotel:read` or `rates:read` or
+    /// `rooms:read` or `profile` or `cluster:manage` or `hotel:write` or `rates:write` or `rooms:write` or
+    /// `desk:write` or `billing:write` or `refunds:write` or `books:read` or `channel:write` or `exports:read` or
+    /// `hotel:manage`.
     pub fn create(&self, body: &WebhookEndpointCreate) -> Request<models::WebhookEndpoint> {
         Request::new(self.0, Method::POST, "/v1/webhook-endpoints", &[], json).keyed().body(body)
     }
@@ -2458,25 +3761,34 @@ impl WebhookEndpoints<'_> {
     ///
     /// With its deliveries. The events stay in the feed.
     ///
-    /// Scope: `reservations:read`.
+    /// Scope: `reservations:read` or `payments:read` or `invoices:read` or `hotel:read` or `rates:read` or
+    /// `rooms:read` or `profile` or `cluster:manage` or `hotel:write` or `rates:write` or `rooms:write` or
+    /// `desk:write` or `billing:write` or `refunds:write` or `books:read` or `channel:write` or `exports:read` or
+    /// `hotel:manage`.
     pub fn delete(&self, endpoint_id: &str) -> Request<()> {
-        Request::new(self.0, Method::DELETE, "/v1/webhook-endpoints/{endpoint_id}", &[endpoint_id], nothing)
+        Request::new(self.0, Method::DELETE, "/v1/webhook-endpoints/{endpoint_id}", &[&endpoint_id], nothing)
     }
 
     /// Get a webhook endpoint.
     ///
     /// Without its secret, which is only in the responses that create or rotate it.
     ///
-    /// Scope: `reservations:read`.
+    /// Scope: `reservations:read` or `payments:read` or `invoices:read` or `hotel:read` or `rates:read` or
+    /// `rooms:read` or `profile` or `cluster:manage` or `hotel:write` or `rates:write` or `rooms:write` or
+    /// `desk:write` or `billing:write` or `refunds:write` or `books:read` or `channel:write` or `exports:read` or
+    /// `hotel:manage`.
     pub fn get(&self, endpoint_id: &str) -> Request<models::WebhookEndpoint> {
-        Request::new(self.0, Method::GET, "/v1/webhook-endpoints/{endpoint_id}", &[endpoint_id], json)
+        Request::new(self.0, Method::GET, "/v1/webhook-endpoints/{endpoint_id}", &[&endpoint_id], json)
     }
 
     /// List webhook endpoints.
     ///
     /// Your own, oldest first.
     ///
-    /// Scope: `reservations:read`.
+    /// Scope: `reservations:read` or `payments:read` or `invoices:read` or `hotel:read` or `rates:read` or
+    /// `rooms:read` or `profile` or `cluster:manage` or `hotel:write` or `rates:write` or `rooms:write` or
+    /// `desk:write` or `billing:write` or `refunds:write` or `books:read` or `channel:write` or `exports:read` or
+    /// `hotel:manage`.
     pub fn list(&self, params: &models::ListWebhookEndpointsParams) -> Request<models::WebhookEndpointPage> {
         Request::new(self.0, Method::GET, "/v1/webhook-endpoints", &[], json).query(params)
     }
@@ -2490,7 +3802,10 @@ impl WebhookEndpoints<'_> {
     ///
     /// Those of the newest events first, with their attempts, for 30 days.
     ///
-    /// Scope: `reservations:read`.
+    /// Scope: `reservations:read` or `payments:read` or `invoices:read` or `hotel:read` or `rates:read` or
+    /// `rooms:read` or `profile` or `cluster:manage` or `hotel:write` or `rates:write` or `rooms:write` or
+    /// `desk:write` or `billing:write` or `refunds:write` or `books:read` or `channel:write` or `exports:read` or
+    /// `hotel:manage`.
     pub fn list_deliveries(
         &self,
         endpoint_id: &str,
@@ -2500,7 +3815,7 @@ impl WebhookEndpoints<'_> {
             self.0,
             Method::GET,
             "/v1/webhook-endpoints/{endpoint_id}/deliveries",
-            &[endpoint_id],
+            &[&endpoint_id],
             json,
         )
         .query(params)
@@ -2517,7 +3832,7 @@ impl WebhookEndpoints<'_> {
                 self.0,
                 Method::GET,
                 "/v1/webhook-endpoints/{endpoint_id}/deliveries",
-                &[endpoint_id],
+                &[&endpoint_id],
                 json,
             )
             .query(params),
@@ -2529,13 +3844,16 @@ impl WebhookEndpoints<'_> {
     /// For any event that you may see and that is in the feed, also if it was delivered before or the endpoint's
     /// filter excludes it. The id of a delivery is that of its event.
     ///
-    /// Scope: `reservations:read`.
+    /// Scope: `reservations:read` or `payments:read` or `invoices:read` or `hotel:read` or `rates:read` or
+    /// `rooms:read` or `profile` or `cluster:manage` or `hotel:write` or `rates:write` or `rooms:write` or
+    /// `desk:write` or `billing:write` or `refunds:write` or `books:read` or `channel:write` or `exports:read` or
+    /// `hotel:manage`.
     pub fn replay_delivery(&self, endpoint_id: &str, event_id: &str) -> Request<models::WebhookDelivery> {
         Request::new(
             self.0,
             Method::POST,
             "/v1/webhook-endpoints/{endpoint_id}/deliveries/{event_id}/replay",
-            &[endpoint_id, event_id],
+            &[&endpoint_id, &event_id],
             json,
         )
         .keyed()
@@ -2546,13 +3864,16 @@ impl WebhookEndpoints<'_> {
     /// The response contains the new secret. For a day, deliveries are signed with both secrets (two `v1` in the
     /// header), so that you can change your installations one after another.
     ///
-    /// Scope: `reservations:read`.
+    /// Scope: `reservations:read` or `payments:read` or `invoices:read` or `hotel:read` or `rates:read` or
+    /// `rooms:read` or `profile` or `cluster:manage` or `hotel:write` or `rates:write` or `rooms:write` or
+    /// `desk:write` or `billing:write` or `refunds:write` or `books:read` or `channel:write` or `exports:read` or
+    /// `hotel:manage`.
     pub fn rotate_secret(&self, endpoint_id: &str) -> Request<models::WebhookEndpoint> {
         Request::new(
             self.0,
             Method::POST,
             "/v1/webhook-endpoints/{endpoint_id}/rotate-secret",
-            &[endpoint_id],
+            &[&endpoint_id],
             json,
         )
         .keyed()
@@ -2563,9 +3884,12 @@ impl WebhookEndpoints<'_> {
     /// Delivers an event of the type `webhook_endpoint.test`. The response has the delivery, whose attempts are in
     /// `GET /v1/webhook-endpoints/{endpoint_id}/deliveries`.
     ///
-    /// Scope: `reservations:read`.
+    /// Scope: `reservations:read` or `payments:read` or `invoices:read` or `hotel:read` or `rates:read` or
+    /// `rooms:read` or `profile` or `cluster:manage` or `hotel:write` or `rates:write` or `rooms:write` or
+    /// `desk:write` or `billing:write` or `refunds:write` or `books:read` or `channel:write` or `exports:read` or
+    /// `hotel:manage`.
     pub fn test(&self, endpoint_id: &str) -> Request<models::WebhookDelivery> {
-        Request::new(self.0, Method::POST, "/v1/webhook-endpoints/{endpoint_id}/test", &[endpoint_id], json)
+        Request::new(self.0, Method::POST, "/v1/webhook-endpoints/{endpoint_id}/test", &[&endpoint_id], json)
             .keyed()
     }
 
@@ -2573,13 +3897,16 @@ impl WebhookEndpoints<'_> {
     ///
     /// Also enables and disables it. No event is lost while it is disabled, if it is enabled again within 30 days.
     ///
-    /// Scope: `reservations:read`.
+    /// Scope: `reservations:read` or `payments:read` or `invoices:read` or `hotel:read` or `rates:read` or
+    /// `rooms:read` or `profile` or `cluster:manage` or `hotel:write` or `rates:write` or `rooms:write` or
+    /// `desk:write` or `billing:write` or `refunds:write` or `books:read` or `channel:write` or `exports:read` or
+    /// `hotel:manage`.
     pub fn update(
         &self,
         endpoint_id: &str,
         body: &WebhookEndpointUpdate,
     ) -> Request<models::WebhookEndpoint> {
-        Request::new(self.0, Method::PATCH, "/v1/webhook-endpoints/{endpoint_id}", &[endpoint_id], json)
+        Request::new(self.0, Method::PATCH, "/v1/webhook-endpoints/{endpoint_id}", &[&endpoint_id], json)
             .body(body)
     }
 }

@@ -7,7 +7,7 @@ use contracts::{scope, staff_may};
 use domain::input::{HotelInput, PromotionRule, RatePlanInput, RoomTypeInput};
 use domain::{Extra, HotelId, Promotion, RoomTypeId};
 use edge::{ApiError, Created, IfMatch, Json, NoContent, OptionalLimit, Page, Paging, SignedIn, WithETag};
-use input::{Code, Faults, Input, Record, Shape};
+use input::{Code, Faults, Record, Shape};
 use serde_json::Value;
 use use_cases::hotels::{self, Edit};
 

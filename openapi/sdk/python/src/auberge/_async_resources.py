@@ -18,15 +18,17 @@ class _Resource:
 class AsyncAuthorizedApps(_Resource):
     """Operations on `authorized-apps`."""
 
-    def list(self) -> AsyncPages[models.AuthorizedAppList, models.AuthorizedApp]:
+    def list(self, *, limit: int | None = None) -> AsyncPages[models.AuthorizedAppPage, models.AuthorizedApp]:
         """List authorized apps.
 
-        Apps to which you have granted access to your account.
+        Apps to which you have granted access to your account, by client id.
 
         Scope: `profile`.
+
+        - `limit`: The maximum number of items of the page. If omitted, the page has all items.
         """
-        call = Call("GET", path("/v1/authorized-apps"))
-        return AsyncPages(self._transport, call, models.AuthorizedAppList)
+        call = Call("GET", path("/v1/authorized-apps"), query={"limit": limit})
+        return AsyncPages(self._transport, call, models.AuthorizedAppPage)
 
     async def revoke(self, client_id: str) -> None:
         """Revoke an app's access.
@@ -49,13 +51,570 @@ class AsyncCities(_Resource):
         Returns the cities that a text can mean: whole names and beginnings of names in any language or script, regions, and
         codes of airports. Names in English, in the local language, and in the languages of `Accept-Language` come before
         names in other languages, and cities with hotels before others. Names with typing errors are found if nothing else
-        matches. Smaller towns are listed while a hotel names them. There is only one page.
+        matches. Smaller towns are listed while a hotel names them. The list ends after the best `limit` matches.
 
         - `q`: A name or the beginning of one, optionally followed by a region or a country, such as `Paris, Texas`. If omitted, the most populous cities are returned.
         - `limit`: The maximum number of items of the page.
         """
         call = Call("GET", path("/v1/cities"), query={"q": q, "limit": limit})
         return AsyncPages(self._transport, call, models.CityMatchPage)
+
+
+class AsyncClients(_Resource):
+    """Operations on `clients`."""
+
+    def list(
+        self, *, updated_since: datetime | None = None, limit: int | None = None
+    ) -> AsyncPages[models.OAuthClientPage, models.OAuthClient]:
+        """List clients.
+
+        Sorted by id, including revoked clients.
+
+        Scope: `cluster:read` or `cluster:manage`.
+
+        - `updated_since`: Only if created or revoked at or after this instant
+        - `limit`: The maximum number of items of the page.
+        """
+        call = Call("GET", path("/v1/clients"), query={"updated_since": updated_since, "limit": limit})
+        return AsyncPages(self._transport, call, models.OAuthClientPage)
+
+    async def create(self, body: models.OAuthClientCreate) -> models.OAuthClientCredentials:
+        """Create a client.
+
+        The response contains the secret, which cannot be read again. If you create a client twice, revoke one of them.
+
+        The reply is a secret, so `Idempotency-Key` is refused.
+
+        Scope: `cluster:manage`.
+        """
+        response = await self._transport.send(Call("POST", path("/v1/clients"), body=body))
+        return response.model(models.OAuthClientCredentials)
+
+    async def revoke(self, client_id: str, *, if_match: str | None = None) -> None:
+        """Revoke a client.
+
+        This cannot be undone. The client's tokens become invalid within seconds. Refused for the client that the token of the
+        request was issued to, and for the last client that can operate the cluster.
+
+        Scope: `cluster:manage`.
+        """
+        await self._transport.send(Call("DELETE", path("/v1/clients/{}", client_id), if_match=if_match))
+
+    async def get(self, client_id: str) -> models.OAuthClient:
+        """Get a client.
+
+        Without its secret, which is stored as a hash only.
+
+        Scope: `cluster:read` or `cluster:manage`.
+        """
+        response = await self._transport.send(Call("GET", path("/v1/clients/{}", client_id)))
+        return response.model(models.OAuthClient)
+
+    async def update(
+        self, client_id: str, body: models.OAuthClientUpdate, *, if_match: str | None = None
+    ) -> models.OAuthClient:
+        """Change a client.
+
+        Users need not consent again. If the client loses scopes or hotels, its access tokens are revoked, and its sessions, webhooks
+        and invitations lose them too.
+
+        Scope: `cluster:manage`.
+        """
+        response = await self._transport.send(
+            Call("PATCH", path("/v1/clients/{}", client_id), body=body, if_match=if_match)
+        )
+        return response.model(models.OAuthClient)
+
+    async def rotate_secret(
+        self, client_id: str, body: models.OAuthClientRotateSecret | None = None, *, if_match: str | None = None
+    ) -> models.OAuthClientCredentials:
+        """Rotate a client's secret.
+
+        The response contains the new secret, which cannot be read again. The previous secret stays valid for a while, so that
+        the client's installations can be changed one after another. Tokens that were issued before stay valid until they
+        expire, for at most 10 minutes.
+
+        The reply is a secret, so `Idempotency-Key` is refused.
+
+        Scope: `cluster:manage`.
+        """
+        response = await self._transport.send(
+            Call("POST", path("/v1/clients/{}/secret", client_id), body=body, if_match=if_match)
+        )
+        return response.model(models.OAuthClientCredentials)
+
+
+class AsyncCluster(_Resource):
+    """Operations on `cluster`."""
+
+    async def get(self) -> models.Cluster:
+        """Get the cluster.
+
+        The state of all nodes, groups and active moves, and the conditions that need an operator. Works as long as this node
+        does: without the directory, the response shows the node's local view.
+
+        Scope: `cluster:read` or `cluster:manage`.
+        """
+        response = await self._transport.send(Call("GET", path("/v1/cluster")))
+        return response.model(models.Cluster)
+
+    def list_audit(
+        self, *, updated_since: datetime | None = None, limit: int | None = None
+    ) -> AsyncPages[models.AuditRecordPage, models.AuditRecord]:
+        """Get the audit log.
+
+        Newest first; the oldest entries are dropped. A single node has none.
+
+        Scope: `cluster:read` or `cluster:manage`.
+
+        - `updated_since`: Only entries from this instant on
+        - `limit`: The maximum number of items of the page.
+        """
+        call = Call("GET", path("/v1/cluster/audit"), query={"updated_since": updated_since, "limit": limit})
+        return AsyncPages(self._transport, call, models.AuditRecordPage)
+
+    def list_backups(self, *, limit: int | None = None) -> AsyncPages[models.BackupPage, models.Backup]:
+        """List backups.
+
+        Those of all nodes that can be reached, newest first.
+
+        Scope: `cluster:read` or `cluster:manage`.
+
+        - `limit`: The maximum number of items of the page. If omitted, the page has all items.
+        """
+        call = Call("GET", path("/v1/cluster/backups"), query={"limit": limit})
+        return AsyncPages(self._transport, call, models.BackupPage)
+
+    async def create_backup(self, *, idempotency_key: str | None = None) -> models.Backup:
+        """Create a backup.
+
+        One encrypted archive of every group, all as of the same time. The node that responds writes it to its disk in the background,
+        one at a time. It can only be opened with the cluster key, which is not in it: keep a copy of `cluster.key` elsewhere.
+
+        Scope: `cluster:manage`.
+        """
+        response = await self._transport.send(
+            Call("POST", path("/v1/cluster/backups"), idempotency_key=idempotency_key or new_key())
+        )
+        return response.model(models.Backup)
+
+    async def delete_backup(self, backup_id: str) -> None:
+        """Delete a backup.
+
+        Its file is deleted from the disk of its node.
+
+        Scope: `cluster:manage`.
+        """
+        await self._transport.send(Call("DELETE", path("/v1/cluster/backups/{}", backup_id)))
+
+    async def get_backup(self, backup_id: str) -> models.Backup:
+        """Get a backup.
+
+        Any node has the state of it, as long as the node that made it can be reached.
+
+        Scope: `cluster:read` or `cluster:manage`.
+        """
+        response = await self._transport.send(Call("GET", path("/v1/cluster/backups/{}", backup_id)))
+        return response.model(models.Backup)
+
+    async def download_backup(self, backup_id: str) -> bytes:
+        """Download a backup.
+
+        `auberge restore` restores the file, with the cluster key.
+
+        Scope: `cluster:manage`.
+        """
+        response = await self._transport.send(Call("GET", path("/v1/cluster/backups/{}/archive", backup_id)))
+        return response.content
+
+    async def verify_backup(self, backup_id: str, *, idempotency_key: str | None = None) -> models.Backup:
+        """Verify a backup.
+
+        Decrypts it and reads it to its end, in the background, as a restore would. Read the backup again until its state is no longer
+        `verifying`.
+
+        Scope: `cluster:manage`.
+        """
+        response = await self._transport.send(
+            Call("POST", path("/v1/cluster/backups/{}/verify", backup_id), idempotency_key=idempotency_key or new_key())
+        )
+        return response.model(models.Backup)
+
+    async def check(self, *, id: str | None = None, idempotency_key: str | None = None) -> models.ClusterCheck:
+        """Check every invariant.
+
+        Checks the invariants of every group, and compares the states of its replicas as of the same log entry. Calls are
+        served meanwhile. If the response has a `next_id`, the check is in progress: repeat the request with it.
+
+        Scope: `cluster:read` or `cluster:manage`.
+
+        - `id`: Continues the check whose response had this `next_id`
+        """
+        response = await self._transport.send(
+            Call("POST", path("/v1/cluster/check"), query={"id": id}, idempotency_key=idempotency_key or new_key())
+        )
+        return response.model(models.ClusterCheck)
+
+    async def configure(
+        self, body: models.ClusterSettingsUpdate, *, dry_run: bool | None = None, idempotency_key: str | None = None
+    ) -> models.ClusterSettingsChange:
+        """Change settings.
+
+        Replicas, placement rules, and the time until a lost node is replaced. The moves that follow start in the background.
+        Changes of settings that were fixed when the cluster was created are refused, and, unless it is forced, fewer replicas for
+        groups that would be left without a spare one.
+
+        Scope: `cluster:manage`.
+
+        - `dry_run`: Return the changes without applying them
+        """
+        response = await self._transport.send(
+            Call(
+                "POST",
+                path("/v1/cluster/configure"),
+                body=body,
+                query={"dry_run": dry_run},
+                idempotency_key=idempotency_key or new_key(),
+            )
+        )
+        return response.model(models.ClusterSettingsChange)
+
+    def list_groups(self, *, limit: int | None = None) -> AsyncPages[models.ClusterGroupPage, models.ClusterGroup]:
+        """List groups.
+
+        All groups with their replicas, sorted by name.
+
+        Scope: `cluster:read` or `cluster:manage`.
+
+        - `limit`: The maximum number of items of the page. If omitted, the page has all items.
+        """
+        call = Call("GET", path("/v1/cluster/groups"), query={"limit": limit})
+        return AsyncPages(self._transport, call, models.ClusterGroupPage)
+
+    async def get_group(self, service: str, shard: int) -> models.ClusterGroup:
+        """Get a group.
+
+        Its leader, its replicas, and any problems.
+
+        Scope: `cluster:read` or `cluster:manage`.
+        """
+        response = await self._transport.send(Call("GET", path("/v1/cluster/groups/{}/{}", service, shard)))
+        return response.model(models.ClusterGroup)
+
+    async def skip_entry(self, service: str, shard: int, index: int, *, idempotency_key: str | None = None) -> None:
+        """Skip a log entry.
+
+        For a group that has stopped because an entry causes a panic: all replicas skip the failing turn, and go on. A skipped
+        command has no effect, a skipped timer does not fire, and a skipped message or result of an effect is parked. 404 unless a
+        replica has stopped at this entry; 409 if another replica has applied it.
+
+        Scope: `cluster:manage`.
+        """
+        await self._transport.send(
+            Call(
+                "POST",
+                path("/v1/cluster/groups/{}/{}/entries/{}/skip", service, shard, index),
+                idempotency_key=idempotency_key or new_key(),
+            )
+        )
+
+    async def release_parked(
+        self, service: str, shard: int, row: int, body: models.ParkedRowRelease, *, idempotency_key: str | None = None
+    ) -> None:
+        """Release a parked row.
+
+        Retries a parked row of a group's outbox, or drops it permanently.
+
+        Scope: `cluster:manage`.
+        """
+        await self._transport.send(
+            Call(
+                "POST",
+                path("/v1/cluster/groups/{}/{}/parked/{}", service, shard, row),
+                body=body,
+                idempotency_key=idempotency_key or new_key(),
+            )
+        )
+
+    async def recover_group(
+        self, service: str, shard: int, body: models.GroupRecover, *, idempotency_key: str | None = None
+    ) -> models.ClusterGroup:
+        """Recover a group from one replica.
+
+        For a group whose majority is lost permanently: the replica on this node becomes the only voter, and the group grows
+        from there. Entries that this replica does not have are lost. Refused while a majority can be reached, and, unless it is
+        forced, while another replica that can be reached has more entries.
+
+        Scope: `cluster:manage`.
+        """
+        response = await self._transport.send(
+            Call(
+                "POST",
+                path("/v1/cluster/groups/{}/{}/recover", service, shard),
+                body=body,
+                idempotency_key=idempotency_key or new_key(),
+            )
+        )
+        return response.model(models.ClusterGroup)
+
+    async def get_history(
+        self, *, since: datetime | None = None, step_seconds: int | None = None
+    ) -> models.ClusterHistory:
+        """Get the last hours of the nodes.
+
+        Requests, durations, errors, queues, disk and memory of each node, for the last six hours at most. While a node is down it
+        has no samples. Any node returns the samples of all, also without a majority.
+
+        Scope: `cluster:read` or `cluster:manage`.
+
+        - `since`: Only samples from this instant on
+        - `step_seconds`: Seconds that one sample is for. Of several measurements, it has the average of the rates, and otherwise the worst
+        """
+        response = await self._transport.send(
+            Call("GET", path("/v1/cluster/history"), query={"since": since, "step_seconds": step_seconds})
+        )
+        return response.model(models.ClusterHistory)
+
+    def list_moves(
+        self, *, active: bool | None = None, updated_since: datetime | None = None, limit: int | None = None
+    ) -> AsyncPages[models.ReplicaMovePage, models.ReplicaMove]:
+        """List moves.
+
+        Newest first; old moves that have ended are dropped. A single node has none.
+
+        Scope: `cluster:read` or `cluster:manage`.
+
+        - `active`: Only moves that have not ended
+        - `updated_since`: Only if their phase changed at or after this instant. A page may then have few items, or none, and still have a next page.
+        - `limit`: The maximum number of items of the page.
+        """
+        call = Call(
+            "GET", path("/v1/cluster/moves"), query={"active": active, "updated_since": updated_since, "limit": limit}
+        )
+        return AsyncPages(self._transport, call, models.ReplicaMovePage)
+
+    async def create_move(
+        self, body: models.ReplicaMoveCreate, *, idempotency_key: str | None = None
+    ) -> models.ReplicaMove:
+        """Move a replica, or leadership.
+
+        Starts the move; it continues in the background while the group serves. Repeating the request while the move is active
+        returns the same move.
+
+        Scope: `cluster:manage`.
+        """
+        response = await self._transport.send(
+            Call("POST", path("/v1/cluster/moves"), body=body, idempotency_key=idempotency_key or new_key())
+        )
+        return response.model(models.ReplicaMove)
+
+    async def get_move(self, move_id: str) -> models.ReplicaMove:
+        """Get a move.
+
+        Read it again until `phase` is `done`, `failed` or `cancelled`.
+
+        Scope: `cluster:read` or `cluster:manage`.
+        """
+        response = await self._transport.send(Call("GET", path("/v1/cluster/moves/{}", move_id)))
+        return response.model(models.ReplicaMove)
+
+    async def cancel_move(self, move_id: str, *, idempotency_key: str | None = None) -> models.ReplicaMove:
+        """Cancel a move.
+
+        Possible until the move is switching. Added replicas are removed again.
+
+        Scope: `cluster:manage`.
+        """
+        response = await self._transport.send(
+            Call("POST", path("/v1/cluster/moves/{}/cancel", move_id), idempotency_key=idempotency_key or new_key())
+        )
+        return response.model(models.ReplicaMove)
+
+    def list_nodes(self, *, limit: int | None = None) -> AsyncPages[models.ClusterNodePage, models.ClusterNode]:
+        """List nodes.
+
+        Sorted by name, without decommissioned nodes.
+
+        Scope: `cluster:read` or `cluster:manage`.
+
+        - `limit`: The maximum number of items of the page. If omitted, the page has all items.
+        """
+        call = Call("GET", path("/v1/cluster/nodes"), query={"limit": limit})
+        return AsyncPages(self._transport, call, models.ClusterNodePage)
+
+    async def get_node(self, node: str) -> models.ClusterNode:
+        """Get a node.
+
+        Also one that was decommissioned.
+
+        Scope: `cluster:read` or `cluster:manage`.
+        """
+        response = await self._transport.send(Call("GET", path("/v1/cluster/nodes/{}", node)))
+        return response.model(models.ClusterNode)
+
+    async def decommission_node(
+        self,
+        node: str,
+        body: models.NodeDrain | None = None,
+        *,
+        dry_run: bool | None = None,
+        idempotency_key: str | None = None,
+    ) -> models.NodeDrainResult:
+        """Remove a node permanently.
+
+        Its replicas move to other nodes first; then its certificate is denied. Refused unless it is forced if no other node can take
+        the replicas and groups would be left without a spare one; a dry run lists these groups.
+
+        Scope: `cluster:manage`.
+
+        - `dry_run`: Only return the plan
+        """
+        response = await self._transport.send(
+            Call(
+                "POST",
+                path("/v1/cluster/nodes/{}/decommission", node),
+                body=body,
+                query={"dry_run": dry_run},
+                idempotency_key=idempotency_key or new_key(),
+            )
+        )
+        return response.model(models.NodeDrainResult)
+
+    async def drain_node(
+        self,
+        node: str,
+        body: models.NodeDrain | None = None,
+        *,
+        dry_run: bool | None = None,
+        idempotency_key: str | None = None,
+    ) -> models.NodeDrainResult:
+        """Drain a node.
+
+        Leadership moves off the node at once, and replicas where another node can take them. The response lists the replicas
+        that remain, and whether the node can be stopped with them. One node at a time. Refused unless it is forced if a group would
+        lose its majority without the node, or the last spare replica while another one is missing; a dry run lists these groups.
+
+        Scope: `cluster:manage`.
+
+        - `dry_run`: Only return the plan
+        """
+        response = await self._transport.send(
+            Call(
+                "POST",
+                path("/v1/cluster/nodes/{}/drain", node),
+                body=body,
+                query={"dry_run": dry_run},
+                idempotency_key=idempotency_key or new_key(),
+            )
+        )
+        return response.model(models.NodeDrainResult)
+
+    async def kill_node(self, node: str, *, idempotency_key: str | None = None) -> None:
+        """Kill a node to try out a failure.
+
+        Ends its process at once, as `kill -9` does. Only where `auberge serve --nodes` runs the nodes. A node that kills itself does not
+        respond.
+
+        Scope: `cluster:manage`.
+        """
+        await self._transport.send(
+            Call("POST", path("/v1/cluster/nodes/{}/kill", node), idempotency_key=idempotency_key or new_key())
+        )
+
+    async def start_node(self, node: str, *, idempotency_key: str | None = None) -> None:
+        """Start a node that was killed.
+
+        Only where `auberge serve --nodes` runs the nodes. Returns when the process is started; it needs some seconds to take part again.
+
+        Scope: `cluster:manage`.
+        """
+        await self._transport.send(
+            Call("POST", path("/v1/cluster/nodes/{}/start", node), idempotency_key=idempotency_key or new_key())
+        )
+
+    async def uncordon_node(self, node: str, *, idempotency_key: str | None = None) -> models.ClusterNode:
+        """Let a node take replicas again.
+
+        Ends a drain.
+
+        Scope: `cluster:manage`.
+        """
+        response = await self._transport.send(
+            Call("POST", path("/v1/cluster/nodes/{}/uncordon", node), idempotency_key=idempotency_key or new_key())
+        )
+        return response.model(models.ClusterNode)
+
+    def list_outbox(
+        self, *, kind: Literal["mail", "bank", "message", "other"] | str | None = None, limit: int | None = None
+    ) -> AsyncPages[models.OutboxRowPage, models.OutboxRow]:
+        """List pending and failed outbox rows.
+
+        Mails, calls to the bank and messages between services that are not done yet: first the permanent failures, which
+        `releaseParked` retries or drops. Rows of leaderless groups and unreachable nodes are omitted.
+
+        Scope: `cluster:read` or `cluster:manage`.
+
+        - `kind`: Only rows of this kind
+        - `limit`: The maximum number of items of the page.
+        """
+        call = Call("GET", path("/v1/cluster/outbox"), query={"kind": kind, "limit": limit})
+        return AsyncPages(self._transport, call, models.OutboxRowPage)
+
+    async def rebalance(
+        self, *, dry_run: bool | None = None, idempotency_key: str | None = None
+    ) -> models.ClusterRebalanceResult:
+        """Balance groups and leaders over the nodes.
+
+        The moves start at once and continue in the background, unless this is a dry run.
+
+        Scope: `cluster:manage`.
+
+        - `dry_run`: Only return the plan
+        """
+        response = await self._transport.send(
+            Call(
+                "POST",
+                path("/v1/cluster/rebalance"),
+                query={"dry_run": dry_run},
+                idempotency_key=idempotency_key or new_key(),
+            )
+        )
+        return response.model(models.ClusterRebalanceResult)
+
+    async def get_settings(self) -> models.ClusterSettings:
+        """Get the settings of the cluster.
+
+        The settings in effect, which may differ from the settings files of the nodes.
+
+        Scope: `cluster:read` or `cluster:manage`.
+        """
+        response = await self._transport.send(Call("GET", path("/v1/cluster/settings")))
+        return response.model(models.ClusterSettings)
+
+    async def create_token(self, body: models.ClusterTokenCreate) -> models.ClusterToken:
+        """Create a token for an outage.
+
+        For clients that may read or manage the cluster. Any node issues the token by itself, also while `auth` and the directory
+        have lost their majority. It is valid for ten minutes, for reading the cluster and for recovering groups only. For
+        everything else use `/oauth/token`.
+
+        The reply is a secret, so `Idempotency-Key` is refused.
+        """
+        response = await self._transport.send(Call("POST", path("/v1/cluster/token"), body=body))
+        return response.model(models.ClusterToken)
+
+    async def vacuum(self, *, idempotency_key: str | None = None) -> models.ClusterVacuum:
+        """Remove erased data from the disks.
+
+        Each node rewrites the stores in which personal data was erased, and its log, and deletes the mail files about that data. Without
+        this request, that happens within 24 hours. Calls are served meanwhile. Repeat the request until `pending` is empty.
+
+        Scope: `cluster:manage`.
+        """
+        response = await self._transport.send(
+            Call("POST", path("/v1/cluster/vacuum"), idempotency_key=idempotency_key or new_key())
+        )
+        return response.model(models.ClusterVacuum)
 
 
 class AsyncDestinations(_Resource):
@@ -67,8 +626,8 @@ class AsyncDestinations(_Resource):
         """List destinations.
 
         Returns the cities, regions and hotels that a text can mean, the most likely one first: the suggestions of a search box.
-        Case and accents are ignored. The words of a hotel's name may be in any order, and may be followed by its town. There is
-        only one page.
+        Case and accents are ignored. The words of a hotel's name may be in any order, and may be followed by its town. The list
+        ends after the best `limit` matches.
 
         - `q`: A name or the beginning of one. If omitted, large cities are returned.
         - `limit`: The maximum number of items of the page.
@@ -80,7 +639,7 @@ class AsyncDestinations(_Resource):
 class AsyncDocuments(_Resource):
     """Operations on `documents`."""
 
-    async def create(self, body: models.DocumentCreate) -> bytes:
+    async def create(self, body: models.DocumentCreate, *, idempotency_key: str | None = None) -> bytes:
         """Render a document.
 
         The same template and data give the same file, byte for byte. The built-in templates (`confirmation`, `receipt`, …) are
@@ -89,7 +648,9 @@ class AsyncDocuments(_Resource):
 
         Scope: `documents`.
         """
-        response = await self._transport.send(Call("POST", path("/v1/documents"), body=body))
+        response = await self._transport.send(
+            Call("POST", path("/v1/documents"), body=body, idempotency_key=idempotency_key or new_key())
+        )
         return response.content
 
 
@@ -106,17 +667,16 @@ class AsyncEvents(_Resource):
     ) -> AsyncPages[models.EventPage, models.Event]:
         """List events.
 
-        Events about the objects that you may see, oldest first and without gaps, for 30 days: your reservations and payments
-        (`reservation.*`, `payment.*`, `refund.*`), your account (`user.*`), and all of the hotels whose bookings you handle, also
-        `availability.updated`, `rates.updated`, `hotel.created` and `hotel.updated`. Events of one object are in the order in
-        which they happened.
+        Events about the objects that you may see, oldest first and without gaps, for 30 days: your reservations with their folios,
+        invoices and payments, your account, and the objects of your hotels that your scopes read. Events of one object are in the order
+        in which they happened. `types` or a `hotel_id` that your token can never see get 403 with the missing scope.
 
         To follow the feed, read pages until `next_cursor` is null, then ask again with `after` set to the `last_event_id` that
         you got. Or send `Accept: text/event-stream`: new events are then sent as they happen (server-sent events), beginning
         after `Last-Event-ID` or `after`, or now. The stream ends when the access token expires: connect again with a new token
         and `Last-Event-ID`, and you miss nothing.
 
-        Scope: `reservations:read`.
+        Scope: `reservations:read` or `payments:read` or `invoices:read` or `hotel:read` or `rates:read` or `rooms:read` or `profile` or `cluster:manage` or `hotel:write` or `rates:write` or `rooms:write` or `desk:write` or `billing:write` or `refunds:write` or `books:read` or `channel:write` or `exports:read` or `hotel:manage`.
 
         - `types`: Only events of these types, separated by commas, such as `reservation.confirmed,reservation.cancelled`
         - `hotel_id`: Only events of this hotel
@@ -145,7 +705,7 @@ class AsyncFindings(_Resource):
         The bank, payments and reservations are compared every hour by default, and at once after a loss of data. They differ when a group was recovered from
         a replica that lagged, or a backup was restored. Newest first: those of your hotels, or all for an administrator.
 
-        Scope: `hotel:manage`.
+        Scope: `payments:read` or `cluster:manage` or `billing:write` or `refunds:write` or `books:read` or `hotel:manage`.
 
         - `open`: Only findings that have not ended
         - `guest_affected`: Only findings of guests whose paid booking or payment was lost
@@ -164,30 +724,41 @@ class AsyncFindings(_Resource):
 
         With the stay and the guest. If the booking was lost, they are read from the bank.
 
-        Scope: `hotel:manage`.
+        Scope: `payments:read` or `cluster:manage` or `billing:write` or `refunds:write` or `books:read` or `hotel:manage`.
         """
         response = await self._transport.send(Call("GET", path("/v1/findings/{}", payment_id)))
         return response.model(models.Finding)
 
-    async def mail_guest(self, payment_id: str) -> models.Finding:
+    async def mail_guest(self, payment_id: str, *, idempotency_key: str | None = None) -> models.Finding:
         """Email the guest of a finding.
 
         Tells a guest that their booking or payment was lost, in their language. Repeating it sends no second email.
 
-        Scope: `hotel:manage`.
+        Scope: `billing:write` or `cluster:manage` or `hotel:manage`.
         """
-        response = await self._transport.send(Call("POST", path("/v1/findings/{}/mail", payment_id)))
+        response = await self._transport.send(
+            Call("POST", path("/v1/findings/{}/mail", payment_id), idempotency_key=idempotency_key or new_key())
+        )
         return response.model(models.Finding)
 
-    async def resolve(self, payment_id: str, body: models.FindingResolve) -> models.Finding:
+    async def resolve(
+        self, payment_id: str, body: models.FindingResolve, *, idempotency_key: str | None = None
+    ) -> models.Finding:
         """Resolve a finding.
 
         Records how staff resolved a finding that `needs_staff`. No money moves: to refund a lost booking, create a refund of its
         payment instead, which ends the finding. Repeating it changes nothing.
 
-        Scope: `hotel:manage`.
+        Scope: `billing:write` or `cluster:manage` or `hotel:manage`.
         """
-        response = await self._transport.send(Call("POST", path("/v1/findings/{}/resolve", payment_id), body=body))
+        response = await self._transport.send(
+            Call(
+                "POST",
+                path("/v1/findings/{}/resolve", payment_id),
+                body=body,
+                idempotency_key=idempotency_key or new_key(),
+            )
+        )
         return response.model(models.Finding)
 
 
@@ -203,6 +774,7 @@ class AsyncHotels(_Resource):
         check_in: date | None = None,
         check_out: date | None = None,
         guests: int | None = None,
+        adults: int | None = None,
         children: str | None = None,
         rooms: int | None = None,
         min_price: int | None = None,
@@ -225,7 +797,8 @@ class AsyncHotels(_Resource):
         - `radius_km`: The radius around `near`, in kilometres. The default is 25.
         - `check_in`: The check-in date. Requires `check_out`.
         - `check_out`: The check-out date, at most 60 nights after `check_in`.
-        - `guests`: The number of guests in all rooms together, at least one for each room. If omitted, two, or one for each room if there are more rooms.
+        - `guests`: The number of guests in all rooms, with the children; at least one for each room. If omitted, two, or one for each room if there are more rooms.
+        - `adults`: In place of `guests`: the number of adults, to which the `children` are added.
         - `children`: The age of each child among the guests, separated by commas: `4,9`. Tourist taxes can depend on it.
         - `rooms`: The number of rooms, all of one room type.
         - `min_price`: The lowest total, in minor units of the hotel's currency: `20050` for 200.50 EUR. Without dates, the lowest price of a night.
@@ -247,6 +820,7 @@ class AsyncHotels(_Resource):
                 "check_in": check_in,
                 "check_out": check_out,
                 "guests": guests,
+                "adults": adults,
                 "children": children,
                 "rooms": rooms,
                 "min_price": min_price,
@@ -276,6 +850,7 @@ class AsyncHotels(_Resource):
         check_in: date,
         check_out: date,
         guests: int | None = None,
+        adults: int | None = None,
         children: str | None = None,
         rooms: int | None = None,
         reservation_id: str | None = None,
@@ -283,6 +858,7 @@ class AsyncHotels(_Resource):
         promo_code: str | None = None,
         extras: str | None = None,
         override_restrictions: bool | None = None,
+        limit: int | None = None,
     ) -> AsyncPages[models.OfferPage, models.Offer]:
         """List the offers of a hotel for a stay.
 
@@ -292,7 +868,8 @@ class AsyncHotels(_Resource):
 
         - `check_in`: The check-in date, local to the hotel
         - `check_out`: The check-out date
-        - `guests`: The number of guests in all rooms together, at least one for each room. If omitted, two, or one for each room if there are more rooms; with `reservation_id`, the booked adults and the children.
+        - `guests`: The number of guests in all rooms, with the children; at least one for each room. If omitted, two, or one for each room if there are more rooms; with `reservation_id`, the booked adults and the children.
+        - `adults`: In place of `guests`: the number of adults, to which the `children` are added.
         - `children`: The age of each child among the guests, separated by commas: `4,9`. Prices and tourist taxes can depend on it. If omitted with `reservation_id`, the children stay, unless `guests` leaves no adult beside them.
         - `rooms`: The number of rooms. If omitted, one; with `reservation_id`, as booked.
         - `reservation_id`: A reservation of yours at this hotel whose stay you want to change. It keeps all that the request does not name. Its own rooms count as available, and nights that it keeps in the same room type and rate plan keep their price. Needs an access token.
@@ -300,6 +877,7 @@ class AsyncHotels(_Resource):
         - `promo_code`: A promotion code of the hotel; 422 if it is not valid for this stay or is used up, and 429 after ten wrong codes from one address. With `reservation_id`, the reservation's own code applies if this is omitted.
         - `extras`: Extras to include in each offer: ids from the hotel's `extras` separated by commas, each with an optional quantity after a colon. With `reservation_id`, they replace the reservation's extras, and `none` removes these.
         - `override_restrictions`: For staff: also lists rooms that restrictions or closed nights exclude. They are booked with an `override_reason`.
+        - `limit`: The maximum number of items of the page. If omitted, the page has all items.
         """
         call = Call(
             "GET",
@@ -308,6 +886,7 @@ class AsyncHotels(_Resource):
                 "check_in": check_in,
                 "check_out": check_out,
                 "guests": guests,
+                "adults": adults,
                 "children": children,
                 "rooms": rooms,
                 "reservation_id": reservation_id,
@@ -315,6 +894,7 @@ class AsyncHotels(_Resource):
                 "promo_code": promo_code,
                 "extras": extras,
                 "override_restrictions": override_restrictions,
+                "limit": limit,
             },
         )
         return AsyncPages(self._transport, call, models.OfferPage)
@@ -326,6 +906,7 @@ class AsyncHotels(_Resource):
         from_: date,
         to: date,
         guests: int | None = None,
+        adults: int | None = None,
         children: str | None = None,
         rooms: int | None = None,
     ) -> AsyncPages[models.HotelNightPage, models.HotelNight]:
@@ -336,14 +917,15 @@ class AsyncHotels(_Resource):
 
         - `from_`: The first night
         - `to`: The last night, included
-        - `guests`: The number of guests in all rooms together, at least one for each room. If omitted, two, or one for each room if there are more rooms.
+        - `guests`: The number of guests in all rooms, with the children; at least one for each room. If omitted, two, or one for each room if there are more rooms.
+        - `adults`: In place of `guests`: the number of adults, to which the `children` are added.
         - `children`: The age of each child among the guests, separated by commas: `4,9`. Tourist taxes can depend on it.
         - `rooms`: The number of rooms, all of one room type.
         """
         call = Call(
             "GET",
             path("/v1/hotels/{}/prices", hotel_id),
-            query={"from": from_, "to": to, "guests": guests, "children": children, "rooms": rooms},
+            query={"from": from_, "to": to, "guests": guests, "adults": adults, "children": children, "rooms": rooms},
         )
         return AsyncPages(self._transport, call, models.HotelNightPage)
 
@@ -365,20 +947,31 @@ class AsyncInvoices(_Resource):
     async def get(self, invoice_id: str) -> models.Invoice:
         """Get an invoice or a credit note.
 
-        Scope: `reservations:read`.
+        Returns it as data. It is also available as PDF and as XML.
+
+        Scope: `invoices:read` or `reservations:read` or `desk:write` or `billing:write` or `refunds:write` or `books:read` or `exports:read` or `hotel:manage`.
         """
         response = await self._transport.send(Call("GET", path("/v1/invoices/{}", invoice_id)))
         return response.model(models.Invoice)
 
-    async def cancel(self, invoice_id: str) -> models.Invoice:
+    async def cancel(
+        self, invoice_id: str, *, if_match: str | None = None, idempotency_key: str | None = None
+    ) -> models.Invoice:
         """Cancel an invoice with a credit note.
 
         Its charges can then be invoiced again, for example with another address. No money is refunded, and the folio does not change.
         Repeating it returns the same credit note.
 
-        Scope: `hotel:manage`.
+        Scope: `billing:write` or `hotel:manage`.
         """
-        response = await self._transport.send(Call("POST", path("/v1/invoices/{}/credit-note", invoice_id)))
+        response = await self._transport.send(
+            Call(
+                "POST",
+                path("/v1/invoices/{}/credit-note", invoice_id),
+                if_match=if_match,
+                idempotency_key=idempotency_key or new_key(),
+            )
+        )
         return response.model(models.Invoice)
 
     async def get_document(self, invoice_id: str) -> bytes:
@@ -386,7 +979,7 @@ class AsyncInvoices(_Resource):
 
         A PDF/A-3 with the XML inside (Factur-X, ZUGFeRD; profile EN 16931).
 
-        Scope: `reservations:read`.
+        Scope: `invoices:read` or `reservations:read` or `desk:write` or `billing:write` or `refunds:write` or `books:read` or `exports:read` or `hotel:manage`.
         """
         response = await self._transport.send(Call("GET", path("/v1/invoices/{}/invoice.pdf", invoice_id)))
         return response.content
@@ -396,10 +989,63 @@ class AsyncInvoices(_Resource):
 
         EN 16931, in the syntax UN/CEFACT Cross Industry Invoice.
 
-        Scope: `reservations:read`.
+        Scope: `invoices:read` or `reservations:read` or `desk:write` or `billing:write` or `refunds:write` or `books:read` or `exports:read` or `hotel:manage`.
         """
         response = await self._transport.send(Call("GET", path("/v1/invoices/{}/invoice.xml", invoice_id)))
         return response.text
+
+
+class AsyncSigningKeys(_Resource):
+    """Operations on `keys`."""
+
+    def list(self, *, limit: int | None = None) -> AsyncPages[models.SigningKeyPage, models.SigningKey]:
+        """List signing keys.
+
+        All keys whose tokens are accepted: those of access tokens first, oldest first. The keys themselves are at `GET /oauth/keys`.
+
+        Scope: `cluster:read` or `cluster:manage`.
+
+        - `limit`: The maximum number of items of the page. If omitted, the page has all items.
+        """
+        call = Call("GET", path("/v1/keys"), query={"limit": limit})
+        return AsyncPages(self._transport, call, models.SigningKeyPage)
+
+    async def rotate(self, *, idempotency_key: str | None = None) -> models.SigningKeyPage:
+        """Rotate signing keys.
+
+        Generates a key for access tokens and one for ID tokens. They are announced at once and sign after a minute; the keys
+        before them are then retired, and tokens that these signed stay valid until they expire. Nobody is signed out. While a key is announced, the request has no effect.
+        Keys also rotate by themselves, every 30 days.
+
+        Scope: `cluster:manage`.
+        """
+        response = await self._transport.send(
+            Call("POST", path("/v1/keys"), idempotency_key=idempotency_key or new_key())
+        )
+        return response.model(models.SigningKeyPage)
+
+    async def withdraw(self, key_id: str) -> None:
+        """Withdraw a signing key.
+
+        For a key that may be known to others: tokens that it signed become invalid within seconds, and clients must sign in
+        again. The only active key cannot be withdrawn: rotate keys first, and wait until the new one is active.
+
+        Scope: `cluster:manage`.
+        """
+        await self._transport.send(Call("DELETE", path("/v1/keys/{}", key_id)))
+
+
+class AsyncPaymentSettings(_Resource):
+    """Operations on `payment-settings`."""
+
+    async def get(self) -> models.PaymentSettings:
+        """Get the settings for a card form.
+
+        It needs no token, because the server's own pages show the same key to every visitor. The operator can change the key, so read
+        it when you show the form.
+        """
+        response = await self._transport.send(Call("GET", path("/v1/payment-settings")))
+        return response.model(models.PaymentSettings)
 
 
 class AsyncPayments(_Resource):
@@ -411,6 +1057,7 @@ class AsyncPayments(_Resource):
         reservation_id: str | None = None,
         hotel_id: str | None = None,
         status: Literal["processing", "requires_action", "succeeded", "failed", "partially_refunded", "refunded"]
+        | str
         | None = None,
         needs_attention: bool | None = None,
         updated_since: datetime | None = None,
@@ -420,7 +1067,7 @@ class AsyncPayments(_Resource):
 
         Newest first: your own, those of your hotels, or all for an administrator.
 
-        Scope: `payments:read`.
+        Scope: `payments:read` or `payments:write` or `cluster:manage` or `billing:write` or `refunds:write` or `books:read` or `hotel:manage`.
 
         - `reservation_id`: Only payments of this reservation
         - `hotel_id`: Only payments to this hotel
@@ -461,7 +1108,7 @@ class AsyncPayments(_Resource):
         A confirmed reservation can have any number of payments, each up to the amount that is due. Staff of the hotel can record
         payments made at the hotel, with the payment method `cash`, `card_terminal` or `bank_transfer`.
 
-        Scope: `payments:write`.
+        Scope: `payments:write` or `billing:write` or `hotel:manage`.
         """
         response = await self._transport.send(
             Call("POST", path("/v1/payments"), body=body, idempotency_key=idempotency_key or new_key())
@@ -473,12 +1120,14 @@ class AsyncPayments(_Resource):
 
         For its owner, staff of the hotel and administrators. Read it again while it is `processing`.
 
-        Scope: `payments:read`.
+        Scope: `payments:read` or `payments:write` or `cluster:manage` or `billing:write` or `refunds:write` or `books:read` or `hotel:manage`.
         """
         response = await self._transport.send(Call("GET", path("/v1/payments/{}", payment_id)))
         return response.model(models.Payment)
 
-    async def cancel(self, payment_id: str) -> models.Payment:
+    async def cancel(
+        self, payment_id: str, *, if_match: str | None = None, idempotency_key: str | None = None
+    ) -> models.Payment:
         """Cancel an open payment.
 
         Abandons a payment that is `processing` or `requires_action`, so that another card can be used at once. Waits up to nine
@@ -488,18 +1137,29 @@ class AsyncPayments(_Resource):
 
         Scope: `payments:write`.
         """
-        response = await self._transport.send(Call("POST", path("/v1/payments/{}/cancel", payment_id)))
+        response = await self._transport.send(
+            Call(
+                "POST",
+                path("/v1/payments/{}/cancel", payment_id),
+                if_match=if_match,
+                idempotency_key=idempotency_key or new_key(),
+            )
+        )
         return response.model(models.Payment)
 
-    def list_credit_notes(self, payment_id: str) -> AsyncPages[models.CreditNotePage, models.CreditNote]:
+    def list_credit_notes(
+        self, payment_id: str, *, limit: int | None = None
+    ) -> AsyncPages[models.CreditNotePage, models.CreditNote]:
         """List the credit notes of a payment.
 
         A refund that succeeds gets a credit note with a number of its own; the receipt is never changed. If the bank returns the
         money of a refund later, another credit note `reverses` the first one.
 
-        Scope: `payments:read`.
+        Scope: `payments:read` or `payments:write` or `cluster:manage` or `billing:write` or `refunds:write` or `books:read` or `hotel:manage`.
+
+        - `limit`: The maximum number of items of the page. If omitted, the page has all items.
         """
-        call = Call("GET", path("/v1/payments/{}/credit-notes", payment_id))
+        call = Call("GET", path("/v1/payments/{}/credit-notes", payment_id), query={"limit": limit})
         return AsyncPages(self._transport, call, models.CreditNotePage)
 
     async def get_credit_note(self, payment_id: str, number: str) -> bytes:
@@ -507,7 +1167,7 @@ class AsyncPayments(_Resource):
 
         The document that the guest got with the mail about the refund.
 
-        Scope: `payments:read`.
+        Scope: `payments:read` or `payments:write` or `cluster:manage` or `billing:write` or `refunds:write` or `books:read` or `hotel:manage`.
         """
         response = await self._transport.send(
             Call("GET", path("/v1/payments/{}/credit-notes/{}/credit-note.pdf", payment_id, number))
@@ -517,54 +1177,83 @@ class AsyncPayments(_Resource):
     async def get_receipt(self, payment_id: str) -> bytes:
         """Get the receipt as PDF.
 
-        Scope: `payments:read`.
+        A payment has a receipt once it has succeeded. Refunds do not change it: they get credit notes.
+
+        Scope: `payments:read` or `payments:write` or `cluster:manage` or `billing:write` or `refunds:write` or `books:read` or `hotel:manage`.
         """
         response = await self._transport.send(Call("GET", path("/v1/payments/{}/receipt.pdf", payment_id)))
         return response.content
 
     async def create_refund(
-        self, payment_id: str, body: models.RefundCreate, *, idempotency_key: str | None = None
+        self,
+        payment_id: str,
+        body: models.RefundCreate,
+        *,
+        if_match: str | None = None,
+        idempotency_key: str | None = None,
     ) -> models.Refund:
         """Refund a payment.
 
         For staff of the hotel and administrators. The folio gets a discount of the same amount, unless it is a `correction`.
         Cancellations and changes are refunded automatically.
 
-        Scope: `hotel:manage`.
+        Scope: `refunds:write` or `cluster:manage` or `hotel:manage`.
         """
         response = await self._transport.send(
             Call(
                 "POST",
                 path("/v1/payments/{}/refunds", payment_id),
                 body=body,
+                if_match=if_match,
                 idempotency_key=idempotency_key or new_key(),
             )
         )
         return response.model(models.Refund)
 
-    async def retry_refund(self, payment_id: str, refund_id: str) -> models.Refund:
+    async def retry_refund(
+        self, payment_id: str, refund_id: str, *, if_match: str | None = None, idempotency_key: str | None = None
+    ) -> models.Refund:
         """Retry a refund that failed.
 
         For staff of the hotel and administrators. Makes a new refund with the same amount and reason, and names it in
-        `retried_as` of the one that failed. Retrying that one again returns the same new refund.
+        `retry_id` of the one that failed. Retrying that one again returns the same new refund.
 
-        Scope: `hotel:manage`.
+        Scope: `refunds:write` or `cluster:manage` or `hotel:manage`.
         """
         response = await self._transport.send(
-            Call("POST", path("/v1/payments/{}/refunds/{}/retry", payment_id, refund_id))
+            Call(
+                "POST",
+                path("/v1/payments/{}/refunds/{}/retry", payment_id, refund_id),
+                if_match=if_match,
+                idempotency_key=idempotency_key or new_key(),
+            )
         )
         return response.model(models.Refund)
 
-    async def settle_refund(self, payment_id: str, refund_id: str, body: models.RefundSettle) -> models.Payment:
+    async def settle_refund(
+        self,
+        payment_id: str,
+        refund_id: str,
+        body: models.RefundSettle,
+        *,
+        if_match: str | None = None,
+        idempotency_key: str | None = None,
+    ) -> models.Payment:
         """Settle a refund that failed.
 
         For staff of the hotel and administrators, who have paid the guest in another way, for example by bank transfer. The
         refund counts as succeeded from then on.
 
-        Scope: `hotel:manage`.
+        Scope: `refunds:write` or `cluster:manage` or `hotel:manage`.
         """
         response = await self._transport.send(
-            Call("POST", path("/v1/payments/{}/refunds/{}/settle", payment_id, refund_id), body=body)
+            Call(
+                "POST",
+                path("/v1/payments/{}/refunds/{}/settle", payment_id, refund_id),
+                body=body,
+                if_match=if_match,
+                idempotency_key=idempotency_key or new_key(),
+            )
         )
         return response.model(models.Payment)
 
@@ -572,27 +1261,35 @@ class AsyncPayments(_Resource):
 class AsyncPrivacy(_Resource):
     """Operations on `privacy`."""
 
-    async def erase_personal_data(self, body: models.PrivacyRequest) -> models.PrivacyErasure:
+    async def erase_personal_data(
+        self, body: models.PrivacyRequest, *, idempotency_key: str | None = None
+    ) -> models.PrivacyErasure:
         """Erase a person's data.
 
         Anonymises everything that the caller's export of this address has, receipts included, and removes the reviews. This cannot be
         undone. Amounts, dates and documents with a buyer's address stay. Refused while a stay is still to come. The old bytes leave the
         disks within 24 hours, or with `vacuumCluster`. Safe to retry.
 
-        Scope: `hotel:manage`.
+        Scope: `privacy:write` or `cluster:manage` or `hotel:manage`.
         """
-        response = await self._transport.send(Call("POST", path("/v1/privacy/erasures"), body=body))
+        response = await self._transport.send(
+            Call("POST", path("/v1/privacy/erasures"), body=body, idempotency_key=idempotency_key or new_key())
+        )
         return response.model(models.PrivacyErasure)
 
-    async def export_personal_data(self, body: models.PrivacyRequest) -> models.PrivacyExport:
+    async def export_personal_data(
+        self, body: models.PrivacyRequest, *, idempotency_key: str | None = None
+    ) -> models.PrivacyExport:
         """Export a person's data.
 
         Managers get the reservations of their properties with this address, and their payments and reviews. Administrators get those of
         all properties, and the account. People need a recent sign-in. An unknown address has an empty export.
 
-        Scope: `hotel:manage`.
+        Scope: `exports:read` or `cluster:manage` or `hotel:manage`.
         """
-        response = await self._transport.send(Call("POST", path("/v1/privacy/exports"), body=body))
+        response = await self._transport.send(
+            Call("POST", path("/v1/privacy/exports"), body=body, idempotency_key=idempotency_key or new_key())
+        )
         return response.model(models.PrivacyExport)
 
 
@@ -606,7 +1303,7 @@ class AsyncProperties(_Resource):
 
         Sorted by id, including those that cannot be booked.
 
-        Scope: `hotel:manage`.
+        Scope: `hotel:read` or `hotel:write` or `exports:read` or `hotel:manage`.
 
         - `updated_since`: Only if changed at or after this instant. A page may then have few items, or none, and still have a next page.
         - `limit`: The maximum number of items of the page.
@@ -620,110 +1317,140 @@ class AsyncProperties(_Resource):
         With its room types and rate plans. The id follows from the `reference`, which must be new: 409 `reference-taken`
         otherwise.
 
-        Scope: `hotel:manage`.
+        Scope: `hotel:write` or `hotel:manage`.
         """
         response = await self._transport.send(
             Call("POST", path("/v1/properties"), body=body, idempotency_key=idempotency_key or new_key())
         )
         return response.model(models.Property)
 
-    async def import_all(self, body: Sequence[models.PropertyCreate]) -> models.ImportResults:
+    async def import_all(
+        self, body: Sequence[models.PropertyCreate], *, idempotency_key: str | None = None
+    ) -> models.ImportResults:
         """Import properties.
 
         Creates or updates the property with the `reference` of each item, at most 200 or 1 MiB. The response has one result for
         each; an item that fails does not affect the others and can be retried. Instead of an array, the body may have one JSON
         object on each line (NDJSON, `application/x-ndjson`).
 
-        Scope: `hotel:manage`.
+        Scope: `hotel:write` or `hotel:manage`.
         """
-        response = await self._transport.send(Call("POST", path("/v1/properties/import"), body=body))
+        response = await self._transport.send(
+            Call("POST", path("/v1/properties/import"), body=body, idempotency_key=idempotency_key or new_key())
+        )
         return response.model(models.ImportResults)
 
-    async def get(self, property_id: str) -> models.Property:
+    async def get(self, hotel_id: str) -> models.Property:
         """Get a property.
 
         With all of its room types and rate plans, including those that are off sale.
 
-        Scope: `hotel:manage`.
+        Scope: `hotel:read` or `hotel:write` or `exports:read` or `hotel:manage`.
         """
-        response = await self._transport.send(Call("GET", path("/v1/properties/{}", property_id)))
+        response = await self._transport.send(Call("GET", path("/v1/properties/{}", hotel_id)))
         return response.model(models.Property)
 
     async def update(
-        self, property_id: str, body: models.PropertyUpdate, *, if_match: str | None = None
+        self, hotel_id: str, body: models.PropertyUpdate, *, if_match: str | None = None
     ) -> models.Property:
         """Change a property.
 
         Its reference and its currency cannot be changed. Rate plans follow the seasons and terms that they name.
 
-        Scope: `hotel:manage`.
+        Scope: `hotel:write` or `hotel:manage`.
         """
         response = await self._transport.send(
-            Call("PATCH", path("/v1/properties/{}", property_id), body=body, if_match=if_match)
+            Call("PATCH", path("/v1/properties/{}", hotel_id), body=body, if_match=if_match)
         )
         return response.model(models.Property)
 
-    def list_arrivals(self, property_id: str, *, date: date) -> AsyncPages[models.ReservationPage, models.Reservation]:
+    def list_arrivals(
+        self, hotel_id: str, *, date: date, limit: int | None = None
+    ) -> AsyncPages[models.ReservationPage, models.Reservation]:
         """List the arrivals of a date.
 
-        Reservations with this check-in date that are held, confirmed, or checked in already. There is one page.
+        Reservations with this check-in date that are held, confirmed, or checked in already.
 
-        Scope: `hotel:manage`.
+        Scope: `reservations:read` or `desk:write` or `billing:write` or `refunds:write` or `exports:read` or `hotel:manage`.
 
         - `date`: The hotel's local date
+        - `limit`: The maximum number of items of the page. If omitted, the page has all items.
         """
-        call = Call("GET", path("/v1/properties/{}/arrivals", property_id), query={"date": date})
+        call = Call("GET", path("/v1/properties/{}/arrivals", hotel_id), query={"date": date, "limit": limit})
         return AsyncPages(self._transport, call, models.ReservationPage)
 
     def get_calendars(
-        self, property_id: str, *, from_: date, to: date
+        self, hotel_id: str, *, from_: date, to: date
     ) -> AsyncPages[models.RoomTypeCalendarPage, models.RoomTypeCalendar]:
         """Get the calendar of all room types.
 
         Rates, availability and restrictions for at most 732 nights. There is one page.
 
-        Scope: `hotel:manage`.
+        Scope: `rates:read` or `rates:write` or `channel:write` or `exports:read` or `hotel:manage`.
 
         - `from_`: The first night
         - `to`: The last night, included
         """
-        call = Call("GET", path("/v1/properties/{}/calendar", property_id), query={"from": from_, "to": to})
+        call = Call("GET", path("/v1/properties/{}/calendar", hotel_id), query={"from": from_, "to": to})
         return AsyncPages(self._transport, call, models.RoomTypeCalendarPage)
 
-    async def set_calendars(self, property_id: str, body: models.PropertyCalendarUpdate) -> None:
+    async def set_calendars(self, hotel_id: str, body: models.PropertyCalendarUpdate) -> None:
         """Set rates, inventory or restrictions of many nights and room types.
 
         All updates apply, or none. They are one change, which can be undone. Each room type gets one `rates.updated` event if its
         prices or restrictions are set, and one `availability.updated` event if its inventory or its closed nights are.
 
-        Scope: `hotel:manage`.
+        Scope: `rates:write` or `hotel:manage`.
         """
-        await self._transport.send(Call("PUT", path("/v1/properties/{}/calendar", property_id), body=body))
+        await self._transport.send(Call("PUT", path("/v1/properties/{}/calendar", hotel_id), body=body))
 
-    def list_calendar_changes(self, property_id: str) -> AsyncPages[models.CalendarChangePage, models.CalendarChange]:
+    def list_calendar_changes(
+        self, hotel_id: str, *, limit: int | None = None
+    ) -> AsyncPages[models.CalendarChangePage, models.CalendarChange]:
         """List the latest changes of the calendars.
 
-        The latest 200 changes of rates, inventory and restrictions of all room types, the newest first. There is one page.
+        The latest 200 changes of rates, inventory and restrictions of all room types, the newest first. Older ones are not kept.
 
-        Scope: `hotel:manage`.
+        Scope: `rates:read` or `rates:write` or `channel:write` or `exports:read` or `hotel:manage`.
+
+        - `limit`: The maximum number of items of the page. If omitted, the page has all items.
         """
-        call = Call("GET", path("/v1/properties/{}/calendar-changes", property_id))
+        call = Call("GET", path("/v1/properties/{}/calendar-changes", hotel_id), query={"limit": limit})
         return AsyncPages(self._transport, call, models.CalendarChangePage)
 
-    async def undo_calendar_change(self, property_id: str, change_number: str) -> None:
+    async def undo_calendar_change(self, hotel_id: str, change_number: int) -> None:
         """Undo a change of a calendar.
 
         Its nights get the values that they had before. 409 `changed-later` if a later change concerns the same nights: undo that
         one first. Repeating it changes nothing.
 
-        Scope: `hotel:manage`.
+        Scope: `rates:write` or `hotel:manage`.
         """
         await self._transport.send(
-            Call("DELETE", path("/v1/properties/{}/calendar-changes/{}", property_id, change_number))
+            Call("DELETE", path("/v1/properties/{}/calendar-changes/{}", hotel_id, change_number))
         )
 
+    async def get_channel_reservation(self, hotel_id: str, channel: str, external_id: str) -> models.Reservation:
+        """Get a portal's reservation.
+
+        With `channel:write`, one that you have delivered; with `reservations:read`, any of the property's. The further parts of a long
+        or large one have the ids `ID%2F2` and so on.
+
+        Scope: `channel:write` or `reservations:read` or `desk:write` or `billing:write` or `refunds:write` or `exports:read` or `hotel:manage`.
+        """
+        response = await self._transport.send(
+            Call("GET", path("/v1/properties/{}/channel-reservations/{}/{}", hotel_id, channel, external_id))
+        )
+        return response.model(models.Reservation)
+
     async def put_channel_reservation(
-        self, property_id: str, channel: str, external_id: str, body: models.ChannelReservation
+        self,
+        hotel_id: str,
+        channel: str,
+        external_id: str,
+        body: models.ChannelReservation,
+        *,
+        if_match: str | None = None,
     ) -> models.Reservation:
         """Deliver a portal's reservation.
 
@@ -731,193 +1458,368 @@ class AsyncProperties(_Resource):
         no room is left, it is still recorded: `warnings` has `overbooked`, and the hotel is mailed. Once the guest has arrived, a
         cancellation no longer changes the stay, and after the stay no revision does: `warnings` then has `not_applied`.
 
-        More than 60 nights or 10 rooms become several reservations, with the references `ID`, `ID/2` and so on. The response is the first.
+        More than 60 nights or 10 rooms become several reservations, with the references `ID`, `ID/2` and so on. The response is the first,
+        and `If-Match` takes its `ETag`.
 
-        Scope: `hotel:manage`.
+        A reservation that another client or a calendar feed has delivered gets 403, unless the token also has `desk:write`.
+
+        Scope: `channel:write` or `hotel:manage`.
         """
         response = await self._transport.send(
             Call(
                 "PUT",
-                path("/v1/properties/{}/channel-reservations/{}/{}", property_id, channel, external_id),
+                path("/v1/properties/{}/channel-reservations/{}/{}", hotel_id, channel, external_id),
                 body=body,
+                if_match=if_match,
             )
         )
         return response.model(models.Reservation)
 
     def list_departures(
-        self, property_id: str, *, date: date
+        self, hotel_id: str, *, date: date, limit: int | None = None
     ) -> AsyncPages[models.ReservationPage, models.Reservation]:
         """List the departures of a date.
 
-        Reservations with this date of departure, early departures included. There is one page.
+        Reservations with this date of departure, early departures included.
 
-        Scope: `hotel:manage`.
+        Scope: `reservations:read` or `desk:write` or `billing:write` or `refunds:write` or `exports:read` or `hotel:manage`.
 
         - `date`: The hotel's local date
+        - `limit`: The maximum number of items of the page. If omitted, the page has all items.
         """
-        call = Call("GET", path("/v1/properties/{}/departures", property_id), query={"date": date})
+        call = Call("GET", path("/v1/properties/{}/departures", hotel_id), query={"date": date, "limit": limit})
         return AsyncPages(self._transport, call, models.ReservationPage)
 
-    async def export(self, property_id: str) -> str:
+    async def export(self, hotel_id: str) -> str:
         """Export a property.
 
-        One line for `auberge import hotels`. Its invoices continue after the last number here.
+        One line for `auberge import hotels`. Its invoices continue after the last number here. It needs a recent sign-in, and is in the security log.
 
-        Scope: `hotel:manage`.
+        Scope: `exports:read` or `hotel:manage`.
         """
-        response = await self._transport.send(Call("GET", path("/v1/properties/{}/export/hotel.jsonl", property_id)))
+        response = await self._transport.send(Call("GET", path("/v1/properties/{}/export/hotel.jsonl", hotel_id)))
         return response.text
 
     def export_invoices(
-        self, property_id: str, *, limit: int | None = None
+        self, hotel_id: str, *, limit: int | None = None
     ) -> AsyncPages[models.InvoiceRecordPage, models.InvoiceRecord]:
         """Export invoices.
 
-        With their credit notes, the newest first, in the form that an import takes over unchanged.
+        With their credit notes, the newest first, in the form that an import takes over unchanged. The first page needs a recent
+        sign-in, and is in the security log.
 
-        Scope: `hotel:manage`.
+        Scope: `exports:read` or `hotel:manage`.
 
         - `limit`: The maximum number of items of the page.
         """
-        call = Call("GET", path("/v1/properties/{}/export/invoices", property_id), query={"limit": limit})
+        call = Call("GET", path("/v1/properties/{}/export/invoices", hotel_id), query={"limit": limit})
         return AsyncPages(self._transport, call, models.InvoiceRecordPage)
 
-    async def import_invoice_records(self, property_id: str, body: models.InvoiceRecords) -> None:
+    async def import_invoice_records(
+        self, hotel_id: str, body: models.InvoiceRecords, *, idempotency_key: str | None = None
+    ) -> None:
         """Import the invoices of an export.
 
         For managers, after the reservations. Each must be unchanged, and follow the property's last one. Repeating it changes nothing.
 
-        Scope: `hotel:manage`.
+        Scope: `imports:write` or `hotel:manage`.
         """
-        await self._transport.send(Call("POST", path("/v1/properties/{}/export/invoices", property_id), body=body))
+        await self._transport.send(
+            Call(
+                "POST",
+                path("/v1/properties/{}/export/invoices", hotel_id),
+                body=body,
+                idempotency_key=idempotency_key or new_key(),
+            )
+        )
 
     def export_reservations(
-        self, property_id: str, *, limit: int | None = None
+        self, hotel_id: str, *, limit: int | None = None
     ) -> AsyncPages[models.ReservationRecordPage, models.ReservationRecord]:
         """Export reservations.
 
-        All that were confirmed, by check-in date, with their guests, charges, payments and notes.
+        All that were confirmed, by check-in date, with their guests, charges, payments and notes. The first page needs a recent sign-in, and
+        is in the security log.
 
-        Scope: `hotel:manage`.
+        Scope: `exports:read` or `hotel:manage`.
 
         - `limit`: The maximum number of items of the page.
         """
-        call = Call("GET", path("/v1/properties/{}/export/reservations", property_id), query={"limit": limit})
+        call = Call("GET", path("/v1/properties/{}/export/reservations", hotel_id), query={"limit": limit})
         return AsyncPages(self._transport, call, models.ReservationRecordPage)
 
     async def import_reservation_records(
-        self, property_id: str, body: models.ReservationRecords
+        self,
+        hotel_id: str,
+        body: models.ReservationRecords,
+        *,
+        dry_run: bool | None = None,
+        idempotency_key: str | None = None,
     ) -> models.ReservationRecordsResult:
         """Import the reservations of an export.
 
         For managers. No mail is sent and nothing is charged. Repeating it changes nothing.
 
-        Scope: `hotel:manage`.
+        Scope: `imports:write` or `hotel:manage`.
+
+        - `dry_run`: If true, they are only checked
         """
         response = await self._transport.send(
-            Call("POST", path("/v1/properties/{}/export/reservations", property_id), body=body)
+            Call(
+                "POST",
+                path("/v1/properties/{}/export/reservations", hotel_id),
+                body=body,
+                query={"dry_run": dry_run},
+                idempotency_key=idempotency_key or new_key(),
+            )
         )
         return response.model(models.ReservationRecordsResult)
 
-    def list_calendar_feeds(self, property_id: str) -> AsyncPages[models.CalendarFeedPage, models.CalendarFeed]:
+    def list_extras(self, hotel_id: str, *, limit: int | None = None) -> AsyncPages[models.ExtraPage, models.Extra]:
+        """List the extras.
+
+        In the order in which guests see them.
+
+        Scope: `hotel:read` or `hotel:write` or `exports:read` or `hotel:manage`.
+
+        - `limit`: The maximum number of items of the page. If omitted, the page has all items.
+        """
+        call = Call("GET", path("/v1/properties/{}/extras", hotel_id), query={"limit": limit})
+        return AsyncPages(self._transport, call, models.ExtraPage)
+
+    async def create_extra(
+        self,
+        hotel_id: str,
+        body: models.ExtraCreate,
+        *,
+        if_match: str | None = None,
+        idempotency_key: str | None = None,
+    ) -> models.Extra:
+        """Add an extra.
+
+        Its name must be new. A property has at most 20.
+
+        Scope: `hotel:write` or `hotel:manage`.
+        """
+        response = await self._transport.send(
+            Call(
+                "POST",
+                path("/v1/properties/{}/extras", hotel_id),
+                body=body,
+                if_match=if_match,
+                idempotency_key=idempotency_key or new_key(),
+            )
+        )
+        return response.model(models.Extra)
+
+    async def delete_extra(self, hotel_id: str, extra_id: str, *, if_match: str | None = None) -> None:
+        """Remove an extra.
+
+        Reservations that have it keep it.
+
+        Scope: `hotel:write` or `hotel:manage`.
+        """
+        await self._transport.send(
+            Call("DELETE", path("/v1/properties/{}/extras/{}", hotel_id, extra_id), if_match=if_match)
+        )
+
+    async def get_extra(self, hotel_id: str, extra_id: str) -> models.Extra:
+        """Get an extra.
+
+        The `ETag` is the version of the property.
+
+        Scope: `hotel:read` or `hotel:write` or `exports:read` or `hotel:manage`.
+        """
+        response = await self._transport.send(Call("GET", path("/v1/properties/{}/extras/{}", hotel_id, extra_id)))
+        return response.model(models.Extra)
+
+    async def update_extra(
+        self, hotel_id: str, extra_id: str, body: models.ExtraUpdate, *, if_match: str | None = None
+    ) -> models.Extra:
+        """Change an extra.
+
+        With another name it gets another id. Reservations keep the price that they have booked.
+
+        Scope: `hotel:write` or `hotel:manage`.
+        """
+        response = await self._transport.send(
+            Call("PATCH", path("/v1/properties/{}/extras/{}", hotel_id, extra_id), body=body, if_match=if_match)
+        )
+        return response.model(models.Extra)
+
+    def list_calendar_feeds(
+        self, hotel_id: str, *, limit: int | None = None
+    ) -> AsyncPages[models.CalendarFeedPage, models.CalendarFeed]:
         """List the portals' calendar feeds.
 
-        For managers. There is one page.
+        For managers.
 
-        Scope: `hotel:manage`.
+        Scope: `feeds:read` or `feeds:write` or `hotel:manage`.
+
+        - `limit`: The maximum number of items of the page. If omitted, the page has all items.
         """
-        call = Call("GET", path("/v1/properties/{}/feeds", property_id))
+        call = Call("GET", path("/v1/properties/{}/feeds", hotel_id), query={"limit": limit})
         return AsyncPages(self._transport, call, models.CalendarFeedPage)
 
-    async def add_calendar_feed(self, property_id: str, body: models.CalendarFeedCreate) -> models.CalendarFeed:
+    async def add_calendar_feed(
+        self, hotel_id: str, body: models.CalendarFeedCreate, *, idempotency_key: str | None = None
+    ) -> models.CalendarFeed:
         """Read a portal's calendar feed.
 
         It is fetched now and every 15 minutes. Its bookings become reservations without a guest or a price, and are cancelled when they
         leave the feed. A file that cannot be read changes nothing. Repeating the request returns the same feed.
 
-        Scope: `hotel:manage`.
+        Scope: `feeds:write` or `hotel:manage`.
         """
-        response = await self._transport.send(Call("POST", path("/v1/properties/{}/feeds", property_id), body=body))
+        response = await self._transport.send(
+            Call(
+                "POST",
+                path("/v1/properties/{}/feeds", hotel_id),
+                body=body,
+                idempotency_key=idempotency_key or new_key(),
+            )
+        )
         return response.model(models.CalendarFeed)
 
-    async def delete_calendar_feed(self, property_id: str, feed_id: str) -> None:
+    async def delete_calendar_feed(self, hotel_id: str, feed_id: str) -> None:
         """Stop reading a calendar feed.
 
         Its reservations stay.
 
-        Scope: `hotel:manage`.
+        Scope: `feeds:write` or `hotel:manage`.
         """
-        await self._transport.send(Call("DELETE", path("/v1/properties/{}/feeds/{}", property_id, feed_id)))
+        await self._transport.send(Call("DELETE", path("/v1/properties/{}/feeds/{}", hotel_id, feed_id)))
 
-    async def refresh_calendar_feed(self, property_id: str, feed_id: str) -> None:
+    async def refresh_calendar_feed(self, hotel_id: str, feed_id: str, *, idempotency_key: str | None = None) -> None:
         """Fetch a calendar feed now.
 
         The result is in the list of feeds within some seconds.
 
-        Scope: `hotel:manage`.
+        Scope: `feeds:write` or `hotel:manage`.
         """
-        await self._transport.send(Call("POST", path("/v1/properties/{}/feeds/{}/refresh", property_id, feed_id)))
+        await self._transport.send(
+            Call(
+                "POST",
+                path("/v1/properties/{}/feeds/{}/refresh", hotel_id, feed_id),
+                idempotency_key=idempotency_key or new_key(),
+            )
+        )
 
-    def list_in_house(self, property_id: str, *, date: date) -> AsyncPages[models.ReservationPage, models.Reservation]:
+    def list_folio_lines(
+        self,
+        hotel_id: str,
+        *,
+        from_: date | None = None,
+        to: date | None = None,
+        updated_since: datetime | None = None,
+        limit: int | None = None,
+    ) -> AsyncPages[models.FolioLinePage, models.FolioLine]:
+        """List the folio lines of a property.
+
+        Charges, payments and refunds of all reservations, by `date`; with `updated_since`, in the order in which their reservations last
+        changed. `reservation_id` and `number` identify a line. Only its `invoice_id` ever changes. A page can be short, even empty, and
+        still have a next page.
+
+        Scope: `invoices:read` or `billing:write` or `books:read` or `exports:read` or `hotel:manage`.
+
+        - `from_`: Only with this `date` or a later one
+        - `to`: Only with this `date` or an earlier one
+        - `updated_since`: Only if posted at or after this instant, or if its invoice has changed since
+        - `limit`: The maximum number of items of the page.
+        """
+        call = Call(
+            "GET",
+            path("/v1/properties/{}/folio-lines", hotel_id),
+            query={"from": from_, "to": to, "updated_since": updated_since, "limit": limit},
+        )
+        return AsyncPages(self._transport, call, models.FolioLinePage)
+
+    def list_in_house(
+        self, hotel_id: str, *, date: date, limit: int | None = None
+    ) -> AsyncPages[models.ReservationPage, models.Reservation]:
         """List the in-house guests of a date.
 
-        Reservations whose stay includes the night of this date. There is one page.
+        For today, the guests who are checked in now: with those who leave today or stay past their departure, and without those who
+        have not arrived. For another date, the reservations whose stay includes its night.
 
-        Scope: `hotel:manage`.
+        Scope: `reservations:read` or `desk:write` or `billing:write` or `refunds:write` or `exports:read` or `hotel:manage`.
 
         - `date`: The hotel's local date
+        - `limit`: The maximum number of items of the page. If omitted, the page has all items.
         """
-        call = Call("GET", path("/v1/properties/{}/in-house", property_id), query={"date": date})
+        call = Call("GET", path("/v1/properties/{}/in-house", hotel_id), query={"date": date, "limit": limit})
         return AsyncPages(self._transport, call, models.ReservationPage)
 
-    async def invite_staff(self, property_id: str, body: models.InvitationCreate) -> None:
+    async def invite_staff(
+        self, hotel_id: str, body: models.InvitationCreate, *, idempotency_key: str | None = None
+    ) -> models.Invitation:
         """Invite somebody to the staff of a property.
 
-        By mail. The invitation is valid for 14 days; whoever accepts it gets the role.
+        By mail. The invitation is valid for 14 days; whoever accepts it gets the role. Its address identifies it.
 
-        Scope: `hotel:manage`.
+        Scope: `staff:write`.
         """
-        await self._transport.send(Call("POST", path("/v1/properties/{}/invitations", property_id), body=body))
+        response = await self._transport.send(
+            Call(
+                "POST",
+                path("/v1/properties/{}/invitations", hotel_id),
+                body=body,
+                idempotency_key=idempotency_key or new_key(),
+            )
+        )
+        return response.model(models.Invitation)
 
-    async def revoke_invitation(self, property_id: str, email: str) -> None:
+    async def revoke_invitation(self, hotel_id: str, email: str) -> None:
         """Take back an invitation.
 
         Without effect if there is none.
 
-        Scope: `hotel:manage`.
+        Scope: `staff:write`.
         """
-        await self._transport.send(Call("DELETE", path("/v1/properties/{}/invitations/{}", property_id, email)))
+        await self._transport.send(Call("DELETE", path("/v1/properties/{}/invitations/{}", hotel_id, email)))
 
     def list_invoices(
-        self, property_id: str, *, only_open: bool | None = None, limit: int | None = None
+        self,
+        hotel_id: str,
+        *,
+        only_open: bool | None = None,
+        from_: date | None = None,
+        to: date | None = None,
+        updated_since: datetime | None = None,
+        limit: int | None = None,
     ) -> AsyncPages[models.InvoicePage, models.Invoice]:
         """List the invoices of a property.
 
-        With their credit notes, the newest first.
+        With their credit notes, the newest first; with `updated_since`, the latest change first.
 
-        Scope: `hotel:manage`.
+        Scope: `invoices:read` or `billing:write` or `books:read` or `exports:read` or `hotel:manage`.
 
         - `only_open`: Only those with an open amount
+        - `from_`: Only if issued on or after this date
+        - `to`: Only if issued on or before this date
+        - `updated_since`: Only if issued, imported, paid, cancelled or otherwise changed at or after this instant
         - `limit`: The maximum number of items of the page.
         """
         call = Call(
-            "GET", path("/v1/properties/{}/invoices", property_id), query={"only_open": only_open, "limit": limit}
+            "GET",
+            path("/v1/properties/{}/invoices", hotel_id),
+            query={"only_open": only_open, "from": from_, "to": to, "updated_since": updated_since, "limit": limit},
         )
         return AsyncPages(self._transport, call, models.InvoicePage)
 
-    async def get_night_audit(self, property_id: str) -> models.NightAudit:
+    async def get_night_audit(self, hotel_id: str) -> models.NightAudit:
         """Get the night audit.
 
         A business day ends by itself, at the property's `day_end_time`. This lists the decisions that are left: guests who have neither
         arrived nor left, stays without a room, unpaid amounts and overbooked nights.
 
-        Scope: `hotel:manage`.
+        Scope: `reservations:read` or `desk:write` or `billing:write` or `refunds:write` or `exports:read` or `hotel:manage`.
         """
-        response = await self._transport.send(Call("GET", path("/v1/properties/{}/night-audit", property_id)))
+        response = await self._transport.send(Call("GET", path("/v1/properties/{}/night-audit", hotel_id)))
         return response.model(models.NightAudit)
 
     def list_overdue_arrivals(
-        self, property_id: str, *, date: date
+        self, hotel_id: str, *, date: date, limit: int | None = None
     ) -> AsyncPages[models.ReservationPage, models.Reservation]:
         """List overdue arrivals.
 
@@ -925,123 +1827,221 @@ class AsyncProperties(_Resource):
         checked in nor marked as no-shows. They stay confirmed until staff checks them in or, after the stay, out, marks them as
         no-shows, or cancels them.
 
-        Scope: `hotel:manage`.
+        Scope: `reservations:read` or `desk:write` or `billing:write` or `refunds:write` or `exports:read` or `hotel:manage`.
 
         - `date`: The hotel's local date
+        - `limit`: The maximum number of items of the page. If omitted, the page has all items.
         """
-        call = Call("GET", path("/v1/properties/{}/overdue-arrivals", property_id), query={"date": date})
+        call = Call("GET", path("/v1/properties/{}/overdue-arrivals", hotel_id), query={"date": date, "limit": limit})
         return AsyncPages(self._transport, call, models.ReservationPage)
 
-    def list_payment_requests(self, property_id: str) -> AsyncPages[models.ReservationPage, models.Reservation]:
+    def list_payment_requests(
+        self, hotel_id: str, *, limit: int | None = None
+    ) -> AsyncPages[models.ReservationPage, models.Reservation]:
         """List unpaid payment links.
 
         Reservations with a `payment.request`, by check-in date: a charge has failed or needs the guest, or staff has sent a link.
-        There is one page.
 
-        Scope: `hotel:manage`.
+        Scope: `reservations:read` or `desk:write` or `billing:write` or `refunds:write` or `exports:read` or `hotel:manage`.
+
+        - `limit`: The maximum number of items of the page. If omitted, the page has all items.
         """
-        call = Call("GET", path("/v1/properties/{}/payment-requests", property_id))
+        call = Call("GET", path("/v1/properties/{}/payment-requests", hotel_id), query={"limit": limit})
         return AsyncPages(self._transport, call, models.ReservationPage)
 
-    def list_photos(self, property_id: str) -> AsyncPages[models.PropertyPhotoPage, models.PropertyPhoto]:
+    def list_photos(
+        self, hotel_id: str, *, limit: int | None = None
+    ) -> AsyncPages[models.PropertyPhotoPage, models.PropertyPhoto]:
         """List the photos of a property.
 
-        In their order, without those of other servers, which the property names itself. There is only one page.
+        In their order, without those of other servers, which the property names itself.
 
-        Scope: `hotel:manage`.
+        Scope: `hotel:read` or `hotel:write` or `exports:read` or `hotel:manage`.
+
+        - `limit`: The maximum number of items of the page. If omitted, the page has all items.
         """
-        call = Call("GET", path("/v1/properties/{}/photos", property_id))
+        call = Call("GET", path("/v1/properties/{}/photos", hotel_id), query={"limit": limit})
         return AsyncPages(self._transport, call, models.PropertyPhotoPage)
 
     async def create_photo(
-        self, property_id: str, body: models.PropertyPhotoCreate, *, idempotency_key: str | None = None
+        self, hotel_id: str, body: models.PropertyPhotoCreate, *, idempotency_key: str | None = None
     ) -> models.PropertyPhoto:
         """Add a photo to a property.
 
         It is stored as JPEG, in up to three widths and without metadata such as the place where it was taken. A property has at
         most 60 photos, with those of its room types. A file that the property has already is not added again.
 
-        Scope: `hotel:manage`.
+        Scope: `hotel:write` or `hotel:manage`.
         """
         response = await self._transport.send(
             Call(
                 "POST",
-                path("/v1/properties/{}/photos", property_id),
+                path("/v1/properties/{}/photos", hotel_id),
                 body=body,
                 idempotency_key=idempotency_key or new_key(),
             )
         )
         return response.model(models.PropertyPhoto)
 
-    async def delete_photo(self, property_id: str, photo_id: str) -> None:
+    async def delete_photo(self, hotel_id: str, photo_id: str, *, if_match: str | None = None) -> None:
         """Remove a photo.
 
         Its files are deleted as well.
 
-        Scope: `hotel:manage`.
+        Scope: `hotel:write` or `hotel:manage`.
         """
-        await self._transport.send(Call("DELETE", path("/v1/properties/{}/photos/{}", property_id, photo_id)))
+        await self._transport.send(
+            Call("DELETE", path("/v1/properties/{}/photos/{}", hotel_id, photo_id), if_match=if_match)
+        )
+
+    async def get_photo(self, hotel_id: str, photo_id: str) -> models.PropertyPhoto:
+        """Get a photo.
+
+        Its description and its size. The file is at `path`.
+
+        Scope: `hotel:read` or `hotel:write` or `exports:read` or `hotel:manage`.
+        """
+        response = await self._transport.send(Call("GET", path("/v1/properties/{}/photos/{}", hotel_id, photo_id)))
+        return response.model(models.PropertyPhoto)
 
     async def update_photo(
-        self, property_id: str, photo_id: str, body: models.PropertyPhotoUpdate, *, if_match: str | None = None
+        self, hotel_id: str, photo_id: str, body: models.PropertyPhotoUpdate, *, if_match: str | None = None
     ) -> models.PropertyPhoto:
         """Change a photo.
 
         Its description, its room type, or its place among the photos of the property.
 
-        Scope: `hotel:manage`.
+        Scope: `hotel:write` or `hotel:manage`.
         """
         response = await self._transport.send(
-            Call("PATCH", path("/v1/properties/{}/photos/{}", property_id, photo_id), body=body, if_match=if_match)
+            Call("PATCH", path("/v1/properties/{}/photos/{}", hotel_id, photo_id), body=body, if_match=if_match)
         )
         return response.model(models.PropertyPhoto)
 
+    def list_promotion_codes(
+        self, hotel_id: str, *, limit: int | None = None
+    ) -> AsyncPages[models.PromotionPage, models.Promotion]:
+        """List the promotion codes.
+
+        Including those that have expired.
+
+        Scope: `promotions:read` or `hotel:write` or `exports:read` or `hotel:manage`.
+
+        - `limit`: The maximum number of items of the page. If omitted, the page has all items.
+        """
+        call = Call("GET", path("/v1/properties/{}/promotion-codes", hotel_id), query={"limit": limit})
+        return AsyncPages(self._transport, call, models.PromotionPage)
+
+    async def create_promotion_code(
+        self, hotel_id: str, body: models.Promotion, *, if_match: str | None = None, idempotency_key: str | None = None
+    ) -> models.Promotion:
+        """Add a promotion code.
+
+        The code must be new, and is its id. A property has at most 100.
+
+        Scope: `hotel:write` or `hotel:manage`.
+        """
+        response = await self._transport.send(
+            Call(
+                "POST",
+                path("/v1/properties/{}/promotion-codes", hotel_id),
+                body=body,
+                if_match=if_match,
+                idempotency_key=idempotency_key or new_key(),
+            )
+        )
+        return response.model(models.Promotion)
+
+    async def delete_promotion_code(self, hotel_id: str, promo_code: str, *, if_match: str | None = None) -> None:
+        """Remove a promotion code.
+
+        Reservations that have it keep their prices.
+
+        Scope: `hotel:write` or `hotel:manage`.
+        """
+        await self._transport.send(
+            Call("DELETE", path("/v1/properties/{}/promotion-codes/{}", hotel_id, promo_code), if_match=if_match)
+        )
+
+    async def get_promotion_code(self, hotel_id: str, promo_code: str) -> models.Promotion:
+        """Get a promotion code.
+
+        The `ETag` is the version of the property.
+
+        Scope: `promotions:read` or `hotel:write` or `exports:read` or `hotel:manage`.
+        """
+        response = await self._transport.send(
+            Call("GET", path("/v1/properties/{}/promotion-codes/{}", hotel_id, promo_code))
+        )
+        return response.model(models.Promotion)
+
+    async def update_promotion_code(
+        self, hotel_id: str, promo_code: str, body: models.PromotionUpdate, *, if_match: str | None = None
+    ) -> models.Promotion:
+        """Change a promotion code.
+
+        To replace `percent` by `amount`, or the other way round, set the old one to null.
+
+        Scope: `hotel:write` or `hotel:manage`.
+        """
+        response = await self._transport.send(
+            Call(
+                "PATCH",
+                path("/v1/properties/{}/promotion-codes/{}", hotel_id, promo_code),
+                body=body,
+                if_match=if_match,
+            )
+        )
+        return response.model(models.Promotion)
+
     def get_performance_report(
-        self, property_id: str, *, from_: date, to: date
+        self, hotel_id: str, *, from_: date, to: date
     ) -> AsyncPages[models.PerformanceDayPage, models.PerformanceDay]:
         """Get occupancy and revenue by day.
 
         At most 732 days, past or future, on one page. With `Accept: text/csv`, amounts have decimals.
 
-        Scope: `hotel:manage`.
+        Scope: `reports:read` or `books:read` or `hotel:manage`.
 
         - `from_`: The first night
         - `to`: The last night, included
         """
-        call = Call("GET", path("/v1/properties/{}/reports/performance", property_id), query={"from": from_, "to": to})
+        call = Call("GET", path("/v1/properties/{}/reports/performance", hotel_id), query={"from": from_, "to": to})
         return AsyncPages(self._transport, call, models.PerformanceDayPage)
 
-    async def get_summary_report(self, property_id: str, *, from_: date, to: date) -> models.ReportSummary:
+    async def get_summary_report(self, hotel_id: str, *, from_: date, to: date) -> models.ReportSummary:
         """Get the sums of a period.
 
         Revenue by source and tax rate, payments by method, tourist tax and guests by country, against last year. A night counts on its
         date. Any other line of a folio counts on the business date of its posting, or on the check-out date if it was posted later.
 
-        Scope: `hotel:manage`.
+        Scope: `reports:read` or `books:read` or `hotel:manage`.
 
         - `from_`: The first night
         - `to`: The last night, included
         """
         response = await self._transport.send(
-            Call("GET", path("/v1/properties/{}/reports/summary", property_id), query={"from": from_, "to": to})
+            Call("GET", path("/v1/properties/{}/reports/summary", hotel_id), query={"from": from_, "to": to})
         )
         return response.model(models.ReportSummary)
 
-    async def get_report_document(self, property_id: str, *, from_: date, to: date) -> bytes:
+    async def get_report_document(self, hotel_id: str, *, from_: date, to: date) -> bytes:
         """Get the report of a period as PDF.
 
-        Scope: `hotel:manage`.
+        The figures of the summary report, for printing.
+
+        Scope: `reports:read` or `books:read` or `hotel:manage`.
 
         - `from_`: The first night
         - `to`: The last night, included
         """
         response = await self._transport.send(
-            Call("GET", path("/v1/properties/{}/reports/summary.pdf", property_id), query={"from": from_, "to": to})
+            Call("GET", path("/v1/properties/{}/reports/summary.pdf", hotel_id), query={"from": from_, "to": to})
         )
         return response.content
 
     async def book_for_guest(
-        self, property_id: str, body: models.DeskReservationCreate, *, idempotency_key: str | None = None
+        self, hotel_id: str, body: models.DeskReservationCreate, *, idempotency_key: str | None = None
     ) -> models.Reservation:
         """Book for a guest.
 
@@ -1049,12 +2049,12 @@ class AsyncProperties(_Resource):
         record the payment with `POST /v1/payments` and the payment method `cash`, `card_terminal` or `bank_transfer`. Refused like other
         reservations: 409 `sold-out`, `stop-sell`, `stay-restricted` or `inactive`, 410 `offer-expired`.
 
-        Scope: `hotel:manage`.
+        Scope: `desk:write` or `hotel:manage`.
         """
         response = await self._transport.send(
             Call(
                 "POST",
-                path("/v1/properties/{}/reservations", property_id),
+                path("/v1/properties/{}/reservations", hotel_id),
                 body=body,
                 idempotency_key=idempotency_key or new_key(),
             )
@@ -1062,7 +2062,12 @@ class AsyncProperties(_Resource):
         return response.model(models.Reservation)
 
     async def import_reservations(
-        self, property_id: str, body: models.ReservationImport
+        self,
+        hotel_id: str,
+        body: models.ReservationImport,
+        *,
+        dry_run: bool | None = None,
+        idempotency_key: str | None = None,
     ) -> models.ReservationImportResult:
         """Import reservations.
 
@@ -1070,171 +2075,315 @@ class AsyncProperties(_Resource):
         `status`, and optionally `children`, `name`, `email`, `phone`, `country`, `paid`, `source` and `room`. No mail is sent and
         nothing is charged. A file with an error changes nothing, and neither does a second run.
 
-        Scope: `hotel:manage`.
-        """
-        response = await self._transport.send(
-            Call("POST", path("/v1/properties/{}/reservations/import", property_id), body=body)
-        )
-        return response.model(models.ReservationImportResult)
+        Scope: `imports:write` or `hotel:manage`.
 
-    async def create_room_type(
-        self,
-        property_id: str,
-        body: models.PropertyRoomTypeCreate,
-        *,
-        if_match: str | None = None,
-        idempotency_key: str | None = None,
-    ) -> models.Property:
-        """Add a room type.
-
-        Returns the property. `Location` has the path of the room type.
-
-        Scope: `hotel:manage`.
+        - `dry_run`: If true, nothing changes: the response is the result that the import would have
         """
         response = await self._transport.send(
             Call(
                 "POST",
-                path("/v1/properties/{}/room-types", property_id),
+                path("/v1/properties/{}/reservations/import", hotel_id),
+                body=body,
+                query={"dry_run": dry_run},
+                idempotency_key=idempotency_key or new_key(),
+            )
+        )
+        return response.model(models.ReservationImportResult)
+
+    def list_room_types(
+        self, hotel_id: str, *, limit: int | None = None
+    ) -> AsyncPages[models.PropertyRoomTypePage, models.PropertyRoomType]:
+        """List the room types.
+
+        Including those that are off sale.
+
+        Scope: `hotel:read` or `hotel:write` or `exports:read` or `hotel:manage`.
+
+        - `limit`: The maximum number of items of the page. If omitted, the page has all items.
+        """
+        call = Call("GET", path("/v1/properties/{}/room-types", hotel_id), query={"limit": limit})
+        return AsyncPages(self._transport, call, models.PropertyRoomTypePage)
+
+    async def create_room_type(
+        self,
+        hotel_id: str,
+        body: models.PropertyRoomTypeCreate,
+        *,
+        if_match: str | None = None,
+        idempotency_key: str | None = None,
+    ) -> models.PropertyRoomType:
+        """Add a room type.
+
+        With its rate plans. The `ETag` is the version of the property.
+
+        Scope: `hotel:write` or `hotel:manage`.
+        """
+        response = await self._transport.send(
+            Call(
+                "POST",
+                path("/v1/properties/{}/room-types", hotel_id),
                 body=body,
                 if_match=if_match,
                 idempotency_key=idempotency_key or new_key(),
             )
         )
-        return response.model(models.Property)
+        return response.model(models.PropertyRoomType)
+
+    async def get_room_type(self, hotel_id: str, room_type_id: str) -> models.PropertyRoomType:
+        """Get a room type.
+
+        With its rate plans. The `ETag` is the version of the property.
+
+        Scope: `hotel:read` or `hotel:write` or `exports:read` or `hotel:manage`.
+        """
+        response = await self._transport.send(
+            Call("GET", path("/v1/properties/{}/room-types/{}", hotel_id, room_type_id))
+        )
+        return response.model(models.PropertyRoomType)
 
     async def update_room_type(
-        self, property_id: str, room_type_id: str, body: models.PropertyRoomTypeUpdate, *, if_match: str | None = None
-    ) -> models.Property:
+        self, hotel_id: str, room_type_id: str, body: models.PropertyRoomTypeUpdate, *, if_match: str | None = None
+    ) -> models.PropertyRoomType:
         """Change a room type.
 
         A number of rooms below the rooms held or sold on a night is refused; the problem names the night.
 
-        Scope: `hotel:manage`.
+        Scope: `hotel:write` or `hotel:manage`.
         """
         response = await self._transport.send(
-            Call(
-                "PATCH",
-                path("/v1/properties/{}/room-types/{}", property_id, room_type_id),
-                body=body,
-                if_match=if_match,
-            )
+            Call("PATCH", path("/v1/properties/{}/room-types/{}", hotel_id, room_type_id), body=body, if_match=if_match)
         )
-        return response.model(models.Property)
+        return response.model(models.PropertyRoomType)
 
     def get_calendar(
-        self, property_id: str, room_type_id: str, *, from_: date, to: date
+        self, hotel_id: str, room_type_id: str, *, from_: date, to: date
     ) -> AsyncPages[models.CalendarNightPage, models.CalendarNight]:
         """Get the calendar of a room type.
 
         One item for each night: rates, inventory, restrictions, and the rooms that are held or sold. At most 732 nights.
 
-        Scope: `hotel:manage`.
+        Scope: `rates:read` or `rates:write` or `channel:write` or `exports:read` or `hotel:manage`.
 
         - `from_`: The first night
         - `to`: The last night, included
         """
         call = Call(
             "GET",
-            path("/v1/properties/{}/room-types/{}/calendar", property_id, room_type_id),
+            path("/v1/properties/{}/room-types/{}/calendar", hotel_id, room_type_id),
             query={"from": from_, "to": to},
         )
         return AsyncPages(self._transport, call, models.CalendarNightPage)
 
-    async def set_calendar(self, property_id: str, room_type_id: str, body: models.CalendarUpdate) -> None:
+    async def set_calendar(self, hotel_id: str, room_type_id: str, body: models.CalendarUpdate) -> None:
         """Set rates, inventory or restrictions for a range of nights.
 
         Applies to all nights or to none. An inventory below the rooms held and sold is refused; the problem names the night.
 
-        Scope: `hotel:manage`.
+        Scope: `rates:write` or `hotel:manage`.
         """
         await self._transport.send(
-            Call("PUT", path("/v1/properties/{}/room-types/{}/calendar", property_id, room_type_id), body=body)
+            Call("PUT", path("/v1/properties/{}/room-types/{}/calendar", hotel_id, room_type_id), body=body)
         )
 
-    def list_rooms(self, property_id: str) -> AsyncPages[models.RoomPage, models.Room]:
+    def list_rate_plans(
+        self, hotel_id: str, room_type_id: str, *, limit: int | None = None
+    ) -> AsyncPages[models.PropertyRatePlanPage, models.PropertyRatePlan]:
+        """List the rate plans of a room type.
+
+        Including those that are off sale.
+
+        Scope: `hotel:read` or `hotel:write` or `exports:read` or `hotel:manage`.
+
+        - `limit`: The maximum number of items of the page. If omitted, the page has all items.
+        """
+        call = Call(
+            "GET", path("/v1/properties/{}/room-types/{}/rate-plans", hotel_id, room_type_id), query={"limit": limit}
+        )
+        return AsyncPages(self._transport, call, models.PropertyRatePlanPage)
+
+    async def create_rate_plan(
+        self,
+        hotel_id: str,
+        room_type_id: str,
+        body: models.PropertyRatePlanCreate,
+        *,
+        if_match: str | None = None,
+        idempotency_key: str | None = None,
+    ) -> models.PropertyRatePlan:
+        """Add a rate plan.
+
+        Its name must differ from those of the other rate plans of the room type that are on sale.
+
+        Scope: `hotel:write` or `hotel:manage`.
+        """
+        response = await self._transport.send(
+            Call(
+                "POST",
+                path("/v1/properties/{}/room-types/{}/rate-plans", hotel_id, room_type_id),
+                body=body,
+                if_match=if_match,
+                idempotency_key=idempotency_key or new_key(),
+            )
+        )
+        return response.model(models.PropertyRatePlan)
+
+    async def delete_rate_plan(
+        self, hotel_id: str, room_type_id: str, rate_plan_id: str, *, if_match: str | None = None
+    ) -> None:
+        """Take a rate plan off sale.
+
+        Its reservations stay valid, and it can still be read, with `active` false. Repeating it changes nothing.
+
+        Scope: `hotel:write` or `hotel:manage`.
+        """
+        await self._transport.send(
+            Call(
+                "DELETE",
+                path("/v1/properties/{}/room-types/{}/rate-plans/{}", hotel_id, room_type_id, rate_plan_id),
+                if_match=if_match,
+            )
+        )
+
+    async def get_rate_plan(self, hotel_id: str, room_type_id: str, rate_plan_id: str) -> models.PropertyRatePlan:
+        """Get a rate plan.
+
+        The `ETag` is the version of the property.
+
+        Scope: `hotel:read` or `hotel:write` or `exports:read` or `hotel:manage`.
+        """
+        response = await self._transport.send(
+            Call("GET", path("/v1/properties/{}/room-types/{}/rate-plans/{}", hotel_id, room_type_id, rate_plan_id))
+        )
+        return response.model(models.PropertyRatePlan)
+
+    async def update_rate_plan(
+        self,
+        hotel_id: str,
+        room_type_id: str,
+        rate_plan_id: str,
+        body: models.PropertyRatePlanUpdate,
+        *,
+        if_match: str | None = None,
+    ) -> models.PropertyRatePlan:
+        """Change a rate plan.
+
+        It keeps its id, and the rate plans that are derived from it follow. Reservations keep their prices and terms.
+
+        Scope: `hotel:write` or `hotel:manage`.
+        """
+        response = await self._transport.send(
+            Call(
+                "PATCH",
+                path("/v1/properties/{}/room-types/{}/rate-plans/{}", hotel_id, room_type_id, rate_plan_id),
+                body=body,
+                if_match=if_match,
+            )
+        )
+        return response.model(models.PropertyRatePlan)
+
+    def list_rooms(
+        self, hotel_id: str, *, updated_since: datetime | None = None, limit: int | None = None
+    ) -> AsyncPages[models.RoomPage, models.Room]:
         """List the rooms.
 
         By number, with their condition and today's arrivals and departures: the cleaning list. It has no data about guests, and all
-        staff can read it. There is one page.
+        staff can read it.
 
-        Scope: `hotel:manage`.
+        Scope: `rooms:read` or `hotel:write` or `rooms:write` or `desk:write` or `exports:read` or `hotel:manage`.
+
+        - `updated_since`: Only if changed at or after this instant, or dirty from a night since its condition was set. Arrivals and departures do not count
+        - `limit`: The maximum number of items of the page. If omitted, the page has all items.
         """
-        call = Call("GET", path("/v1/properties/{}/rooms", property_id))
+        call = Call(
+            "GET", path("/v1/properties/{}/rooms", hotel_id), query={"updated_since": updated_since, "limit": limit}
+        )
         return AsyncPages(self._transport, call, models.RoomPage)
 
     async def create_room(
-        self, property_id: str, body: models.RoomCreate, *, idempotency_key: str | None = None
+        self, hotel_id: str, body: models.RoomCreate, *, idempotency_key: str | None = None
     ) -> models.Room:
         """Add a room.
 
         Confirmed stays get rooms automatically. The inventory stays that of the room type, however many rooms have a number.
 
-        Scope: `hotel:manage`.
+        Scope: `hotel:write` or `hotel:manage`.
         """
         response = await self._transport.send(
             Call(
                 "POST",
-                path("/v1/properties/{}/rooms", property_id),
+                path("/v1/properties/{}/rooms", hotel_id),
                 body=body,
                 idempotency_key=idempotency_key or new_key(),
             )
         )
         return response.model(models.Room)
 
-    async def delete_room(self, property_id: str, room_id: str) -> None:
+    async def delete_room(self, hotel_id: str, room_id: str, *, if_match: str | None = None) -> None:
         """Remove a room.
 
         Its stays get other rooms. 409 `room-taken` while guests are in it, or staff has chosen it for a stay.
 
-        Scope: `hotel:manage`.
+        Scope: `hotel:write` or `hotel:manage`.
         """
-        await self._transport.send(Call("DELETE", path("/v1/properties/{}/rooms/{}", property_id, room_id)))
+        await self._transport.send(
+            Call("DELETE", path("/v1/properties/{}/rooms/{}", hotel_id, room_id), if_match=if_match)
+        )
 
-    async def get_room(self, property_id: str, room_id: str) -> models.Room:
+    async def get_room(self, hotel_id: str, room_id: str) -> models.Room:
         """Get a room.
 
-        Scope: `hotel:manage`.
+        Returns a numbered room with its condition and its periods out of order.
+
+        Scope: `rooms:read` or `hotel:write` or `rooms:write` or `desk:write` or `exports:read` or `hotel:manage`.
         """
-        response = await self._transport.send(Call("GET", path("/v1/properties/{}/rooms/{}", property_id, room_id)))
+        response = await self._transport.send(Call("GET", path("/v1/properties/{}/rooms/{}", hotel_id, room_id)))
         return response.model(models.Room)
 
     async def update_room(
-        self, property_id: str, room_id: str, body: models.RoomUpdate, *, if_match: str | None = None
+        self, hotel_id: str, room_id: str, body: models.RoomUpdate, *, if_match: str | None = None
     ) -> models.Room:
         """Change a room.
 
         Its type can change under the same conditions under which it can be removed.
 
-        Scope: `hotel:manage`.
+        Scope: `hotel:write` or `hotel:manage`.
         """
         response = await self._transport.send(
-            Call("PATCH", path("/v1/properties/{}/rooms/{}", property_id, room_id), body=body, if_match=if_match)
+            Call("PATCH", path("/v1/properties/{}/rooms/{}", hotel_id, room_id), body=body, if_match=if_match)
         )
         return response.model(models.Room)
 
-    async def get_room_calendar_link(self, property_id: str, room_id: str) -> models.RoomCalendarLink:
+    async def get_room_calendar_link(self, hotel_id: str, room_id: str) -> models.RoomCalendarLink:
         """Get the address of a room's calendar feed.
 
-        Scope: `hotel:manage`.
+        Portals read the nights on which the room is taken from this address. Keep it secret: it needs no access token.
+
+        Scope: `feeds:read` or `feeds:write` or `hotel:manage`.
         """
         response = await self._transport.send(
-            Call("GET", path("/v1/properties/{}/rooms/{}/calendar-link", property_id, room_id))
+            Call("GET", path("/v1/properties/{}/rooms/{}/calendar-link", hotel_id, room_id))
         )
         return response.model(models.RoomCalendarLink)
 
-    async def replace_room_calendar_link(self, property_id: str, room_id: str) -> models.RoomCalendarLink:
+    async def replace_room_calendar_link(
+        self, hotel_id: str, room_id: str, *, idempotency_key: str | None = None
+    ) -> models.RoomCalendarLink:
         """Replace the address of a room's calendar feed.
 
         The earlier address stops working.
 
-        Scope: `hotel:manage`.
+        Scope: `feeds:write` or `hotel:manage`.
         """
         response = await self._transport.send(
-            Call("POST", path("/v1/properties/{}/rooms/{}/calendar-link", property_id, room_id))
+            Call(
+                "POST",
+                path("/v1/properties/{}/rooms/{}/calendar-link", hotel_id, room_id),
+                idempotency_key=idempotency_key or new_key(),
+            )
         )
         return response.model(models.RoomCalendarLink)
 
-    async def get_room_calendar(self, property_id: str, room_id: str, *, key: str | None = None) -> str:
+    async def get_room_calendar(self, hotel_id: str, room_id: str, *, key: str | None = None) -> str:
         """Get a room's calendar feed.
 
         iCalendar (RFC 5545), for portals: the room's stays, and the nights on which it is out of order or its type is closed or sold out.
@@ -1243,87 +2392,110 @@ class AsyncProperties(_Resource):
         - `key`: The secret in the address of the feed
         """
         response = await self._transport.send(
-            Call("GET", path("/v1/properties/{}/rooms/{}/calendar.ics", property_id, room_id), query={"key": key})
+            Call("GET", path("/v1/properties/{}/rooms/{}/calendar.ics", hotel_id, room_id), query={"key": key})
         )
         return response.text
 
-    async def set_room_condition(self, property_id: str, room_id: str, body: models.RoomConditionUpdate) -> models.Room:
+    async def set_room_condition(
+        self, hotel_id: str, room_id: str, body: models.RoomConditionUpdate, *, if_match: str | None = None
+    ) -> models.Room:
         """Set the condition of a room.
 
         For housekeepers, receptionists and managers.
 
-        Scope: `hotel:manage`.
+        Scope: `rooms:write` or `hotel:manage`.
         """
         response = await self._transport.send(
-            Call("PUT", path("/v1/properties/{}/rooms/{}/condition", property_id, room_id), body=body)
+            Call("PUT", path("/v1/properties/{}/rooms/{}/condition", hotel_id, room_id), body=body, if_match=if_match)
         )
         return response.model(models.Room)
 
-    async def create_room_outage(self, property_id: str, room_id: str, body: models.RoomOutageCreate) -> models.Room:
+    async def create_room_outage(
+        self,
+        hotel_id: str,
+        room_id: str,
+        body: models.RoomOutageCreate,
+        *,
+        if_match: str | None = None,
+        idempotency_key: str | None = None,
+    ) -> models.Room:
         """Take a room out of order.
 
         Each night takes one room of the inventory, and the room's stays get other rooms. 409 `sold-out` if a night has no room left;
-        409 `room-taken` if guests are in it, or staff has chosen it for a stay.
+        409 `room-taken` if guests are in it, or staff has chosen it for a stay. The response is the room, whose `outages` have the
+        period; its first night identifies it.
 
-        Scope: `hotel:manage`.
+        Scope: `desk:write` or `hotel:manage`.
         """
         response = await self._transport.send(
-            Call("POST", path("/v1/properties/{}/rooms/{}/outages", property_id, room_id), body=body)
+            Call(
+                "POST",
+                path("/v1/properties/{}/rooms/{}/outages", hotel_id, room_id),
+                body=body,
+                if_match=if_match,
+                idempotency_key=idempotency_key or new_key(),
+            )
         )
         return response.model(models.Room)
 
-    async def end_room_outage(self, property_id: str, room_id: str, first_night: str) -> models.Room:
+    async def end_room_outage(
+        self, hotel_id: str, room_id: str, first_night: date, *, if_match: str | None = None
+    ) -> models.Room:
         """Return a room to service.
 
         Nights that are over stay out of order. Repeating it changes nothing.
 
-        Scope: `hotel:manage`.
+        Scope: `desk:write` or `hotel:manage`.
         """
         response = await self._transport.send(
-            Call("DELETE", path("/v1/properties/{}/rooms/{}/outages/{}", property_id, room_id, first_night))
+            Call(
+                "DELETE",
+                path("/v1/properties/{}/rooms/{}/outages/{}", hotel_id, room_id, first_night),
+                if_match=if_match,
+            )
         )
         return response.model(models.Room)
 
-    async def get_staff(self, property_id: str) -> models.Staff:
+    async def get_staff(self, hotel_id: str) -> models.Staff:
         """Get the staff of a property.
 
         For managers of the property and administrators.
 
-        Scope: `hotel:manage`.
+        Scope: `staff:read` or `staff:write`.
         """
-        response = await self._transport.send(Call("GET", path("/v1/properties/{}/staff", property_id)))
+        response = await self._transport.send(Call("GET", path("/v1/properties/{}/staff", hotel_id)))
         return response.model(models.Staff)
 
-    async def remove_staff_member(self, property_id: str, user_id: str) -> None:
+    async def remove_staff_member(self, hotel_id: str, user_id: str) -> None:
         """Remove a member of staff.
 
         The user is signed out. Nobody can remove themselves: 409 `own-role`.
 
-        Scope: `hotel:manage`.
+        Scope: `staff:write`.
         """
-        await self._transport.send(Call("DELETE", path("/v1/properties/{}/staff/{}", property_id, user_id)))
+        await self._transport.send(Call("DELETE", path("/v1/properties/{}/staff/{}", hotel_id, user_id)))
 
-    async def update_staff_member(self, property_id: str, user_id: str, body: models.StaffMemberUpdate) -> None:
+    async def update_staff_member(self, hotel_id: str, user_id: str, body: models.StaffMemberUpdate) -> None:
         """Change the role of a member of staff.
 
         The user is signed out, so that new access tokens have the new role. Nobody can change their own: 409 `own-role`.
 
-        Scope: `hotel:manage`.
+        Scope: `staff:write`.
         """
-        await self._transport.send(Call("PATCH", path("/v1/properties/{}/staff/{}", property_id, user_id), body=body))
+        await self._transport.send(Call("PATCH", path("/v1/properties/{}/staff/{}", hotel_id, user_id), body=body))
 
-    async def get_tape_chart(self, property_id: str, *, from_: date, to: date) -> models.TapeChart:
+    async def get_tape_chart(self, hotel_id: str, *, from_: date, to: date) -> models.TapeChart:
         """Get the tape chart.
 
         The confirmed stays of at most 62 nights, in their rooms.
 
-        Scope: `hotel:manage`.
+        Scope: `reservations:read` or `desk:write` or `billing:write` or `refunds:write` or `exports:read` or `hotel:manage`.
 
         - `from_`: The first night
         - `to`: The last night, included
         """
         response = await self._transport.send(
-            Call("GET", path("/v1/properties/{}/tape-chart", property_id), query={"from": from_, "to": to})
+            Call("GET", path("/v1/properties/{}/tape-chart", hotel_id), query={"from": from_, "to": to})
         )
         return response.model(models.TapeChart)
 
@@ -1336,6 +2508,7 @@ class AsyncReservations(_Resource):
         *,
         hotel_id: str | None = None,
         status: Literal["held", "confirmed", "checked_in", "checked_out", "expired", "cancelled", "no_show"]
+        | str
         | None = None,
         check_in_from: date | None = None,
         check_in_to: date | None = None,
@@ -1347,16 +2520,16 @@ class AsyncReservations(_Resource):
         """List reservations.
 
         Your own reservations, newest first. With `hotel_id`, for staff of the hotel: its confirmed reservations by check-in
-        date. A page can be short, even empty, and still have a next page.
+        date. A client that only reads one hotel can omit `hotel_id`. A page can be short, even empty, and still have a next page.
 
-        Scope: `reservations:read`.
+        Scope: `reservations:read` or `desk:write` or `billing:write` or `refunds:write` or `exports:read` or `hotel:manage`.
 
         - `hotel_id`: Only reservations of this hotel, for its staff
         - `status`: Only with this status
         - `check_in_from`: Only with a check-in on or after this date
         - `check_in_to`: Only with a check-in on or before this date
         - `reference`: Only with this reference of yours
-        - `updated_since`: Only if changed at or after this instant
+        - `updated_since`: Only if changed at or after this instant. With `hotel_id`, the list is then in the order of the last changes
         - `q`: With `hotel_id`: a part of the name, the phone number, the email address, the booking number or the reference. The latest check-in comes first, and other filters are not possible
         - `limit`: The maximum number of items of the page.
         """
@@ -1392,20 +2565,22 @@ class AsyncReservations(_Resource):
         )
         return response.model(models.Reservation)
 
-    async def find(self, body: models.ReservationFind) -> None:
+    async def find(self, body: models.ReservationFind, *, idempotency_key: str | None = None) -> None:
         """Mail the link to a booking.
 
         If there is a booking with this number and mail address, the guest gets the link to it by mail, at most once a minute. The
         response is the same if there is none. 422 if the number has a typing error.
         """
-        await self._transport.send(Call("POST", path("/v1/reservations/find"), body=body))
+        await self._transport.send(
+            Call("POST", path("/v1/reservations/find"), body=body, idempotency_key=idempotency_key or new_key())
+        )
 
     async def get(self, reservation_id: str, *, key: str | None = None) -> models.Reservation:
         """Get a reservation.
 
         The bearer of the secret link in a guest's mail needs no token: the link's `key` is enough.
 
-        Scope: `reservations:read`.
+        Scope: `reservations:read` or `desk:write` or `billing:write` or `refunds:write` or `exports:read` or `hotel:manage`.
 
         - `key`: The key of the secret link in the guest's mail, for callers without an access token
         """
@@ -1421,7 +2596,7 @@ class AsyncReservations(_Resource):
 
         A new mail address gets a new secret link by mail, and the link that the old mailbox has stops working.
 
-        Scope: `reservations:write`.
+        Scope: `reservations:write` or `desk:write` or `hotel:manage`.
         """
         response = await self._transport.send(
             Call("PATCH", path("/v1/reservations/{}", reservation_id), body=body, if_match=if_match)
@@ -1433,7 +2608,7 @@ class AsyncReservations(_Resource):
 
         iCalendar (RFC 5545), for the guest's calendar.
 
-        Scope: `reservations:read`.
+        Scope: `reservations:read` or `desk:write` or `billing:write` or `refunds:write` or `exports:read` or `hotel:manage`.
 
         - `key`: The key of the secret link in the guest's mail, for callers without an access token
         """
@@ -1458,7 +2633,7 @@ class AsyncReservations(_Resource):
         `wrong-status` after check-in or a no-show. Cancelling again returns the same reservation. Staff who sign in as
         people need a recent sign-in if money is refunded.
 
-        Scope: `reservations:write`.
+        Scope: `reservations:write` or `desk:write` or `hotel:manage`.
         """
         response = await self._transport.send(
             Call(
@@ -1471,14 +2646,16 @@ class AsyncReservations(_Resource):
         )
         return response.model(models.Reservation)
 
-    async def withdraw_change(self, reservation_id: str) -> models.Reservation:
+    async def withdraw_change(self, reservation_id: str, *, if_match: str | None = None) -> models.Reservation:
         """Give up a change that is not paid.
 
         The rooms of the new stay are released, and the reservation stays as it was. Does nothing if no change waits for a payment.
 
-        Scope: `reservations:write`.
+        Scope: `reservations:write` or `desk:write` or `hotel:manage`.
         """
-        response = await self._transport.send(Call("DELETE", path("/v1/reservations/{}/change", reservation_id)))
+        response = await self._transport.send(
+            Call("DELETE", path("/v1/reservations/{}/change", reservation_id), if_match=if_match)
+        )
         return response.model(models.Reservation)
 
     async def change(
@@ -1486,6 +2663,7 @@ class AsyncReservations(_Resource):
         reservation_id: str,
         body: models.ReservationChange,
         *,
+        dry_run: bool | None = None,
         if_match: str | None = None,
         idempotency_key: str | None = None,
     ) -> models.Reservation:
@@ -1500,13 +2678,16 @@ class AsyncReservations(_Resource):
         cannot change any more, `sold-out`, `stop-sell` or `stay-restricted` if the new stay is not available, 410
         `offer-expired`.
 
-        Scope: `reservations:write`.
+        Scope: `reservations:write` or `desk:write` or `hotel:manage`.
+
+        - `dry_run`: If true, nothing changes: the response shows the cost of the change
         """
         response = await self._transport.send(
             Call(
                 "POST",
                 path("/v1/reservations/{}/change", reservation_id),
                 body=body,
+                query={"dry_run": dry_run},
                 if_match=if_match,
                 idempotency_key=idempotency_key or new_key(),
             )
@@ -1514,7 +2695,12 @@ class AsyncReservations(_Resource):
         return response.model(models.Reservation)
 
     async def charge_saved_card(
-        self, reservation_id: str, body: models.SavedCardCharge | None = None, *, idempotency_key: str | None = None
+        self,
+        reservation_id: str,
+        body: models.SavedCardCharge | None = None,
+        *,
+        if_match: str | None = None,
+        idempotency_key: str | None = None,
     ) -> models.Reservation:
         """Charge the saved card.
 
@@ -1525,13 +2711,14 @@ class AsyncReservations(_Resource):
         property's `card_incidentals_max`. More is refused with 409 `not-payable`, which names the `chargeable` amount. Each charge is
         in the security log.
 
-        Scope: `hotel:manage`.
+        Scope: `billing:write` or `hotel:manage`.
         """
         response = await self._transport.send(
             Call(
                 "POST",
                 path("/v1/reservations/{}/charge", reservation_id),
                 body=body,
+                if_match=if_match,
                 idempotency_key=idempotency_key or new_key(),
             )
         )
@@ -1542,22 +2729,31 @@ class AsyncReservations(_Resource):
 
         Allowed until the hotel's day ends (`day_end_time`). The reservation is confirmed again. Repeating it changes nothing.
 
-        Scope: `hotel:manage`.
+        Scope: `desk:write` or `hotel:manage`.
         """
         response = await self._transport.send(
             Call("DELETE", path("/v1/reservations/{}/check-in", reservation_id), if_match=if_match)
         )
         return response.model(models.Reservation)
 
-    async def check_in(self, reservation_id: str) -> models.Reservation:
+    async def check_in(
+        self, reservation_id: str, *, if_match: str | None = None, idempotency_key: str | None = None
+    ) -> models.Reservation:
         """Check a guest in.
 
         Allowed from the beginning of the check-in date to 11:00 on the check-out date, the hotel's local time; otherwise 409
         `wrong-day` with `from` and `until`. `warnings` says if a room is dirty, still occupied or missing.
 
-        Scope: `hotel:manage`.
+        Scope: `desk:write` or `hotel:manage`.
         """
-        response = await self._transport.send(Call("POST", path("/v1/reservations/{}/check-in", reservation_id)))
+        response = await self._transport.send(
+            Call(
+                "POST",
+                path("/v1/reservations/{}/check-in", reservation_id),
+                if_match=if_match,
+                idempotency_key=idempotency_key or new_key(),
+            )
+        )
         return response.model(models.Reservation)
 
     async def undo_check_out(self, reservation_id: str, *, if_match: str | None = None) -> models.Reservation:
@@ -1566,7 +2762,7 @@ class AsyncReservations(_Resource):
         Allowed until the hotel's day ends (`day_end_time`). The guest is checked in again. Nights that an early departure released are taken
         again if they are free; otherwise 409 `sold-out` with the `night`, and nothing changes.
 
-        Scope: `hotel:manage`.
+        Scope: `desk:write` or `hotel:manage`.
         """
         response = await self._transport.send(
             Call("DELETE", path("/v1/reservations/{}/check-out", reservation_id), if_match=if_match)
@@ -1574,7 +2770,13 @@ class AsyncReservations(_Resource):
         return response.model(models.Reservation)
 
     async def check_out(
-        self, reservation_id: str, body: models.ReservationCheckOut | None = None
+        self,
+        reservation_id: str,
+        body: models.ReservationCheckOut | None = None,
+        *,
+        dry_run: bool | None = None,
+        if_match: str | None = None,
+        idempotency_key: str | None = None,
     ) -> models.Reservation:
         """Check a guest out.
 
@@ -1584,25 +2786,47 @@ class AsyncReservations(_Resource):
         out too: its check-in was not recorded. `warnings` has `open_balance` if an amount is still due. A guest who is still checked in after
         the day of departure gets 409 `overstayed`: extend the stay first, or send `keep_price`.
 
-        Scope: `hotel:manage`.
+        Scope: `desk:write` or `hotel:manage`.
+
+        - `dry_run`: If true, nothing changes: the response shows the reservation as it would be
         """
         response = await self._transport.send(
-            Call("POST", path("/v1/reservations/{}/check-out", reservation_id), body=body)
+            Call(
+                "POST",
+                path("/v1/reservations/{}/check-out", reservation_id),
+                body=body,
+                query={"dry_run": dry_run},
+                if_match=if_match,
+                idempotency_key=idempotency_key or new_key(),
+            )
         )
         return response.model(models.Reservation)
 
-    async def confirm(self, reservation_id: str, body: models.ReservationConfirm | None = None) -> models.Reservation:
+    async def confirm(
+        self,
+        reservation_id: str,
+        body: models.ReservationConfirm | None = None,
+        *,
+        if_match: str | None = None,
+        idempotency_key: str | None = None,
+    ) -> models.Reservation:
         """Confirm a reservation without a payment.
 
         For a hold for which nothing is due now. 409 `payment-required` if it needs a payment or a card, by its rate plan or because a
-        limit of unpaid bookings is reached. A user whose account has no verified address is mailed a code, at most once a minute: 409
+        limit of unpaid bookings is reached. Unless it is the verified address of the user's account, the guest is mailed a code, at most once a minute: 409
         `email-code-required`, and 422 for a wrong code. 409 `too-many-holds` if a limit is reached and nothing can be paid.
         Partners and staff have no limits and need no code. Confirming again returns the same reservation.
 
-        Scope: `reservations:write`.
+        Scope: `reservations:write` or `desk:write` or `hotel:manage`.
         """
         response = await self._transport.send(
-            Call("POST", path("/v1/reservations/{}/confirm", reservation_id), body=body)
+            Call(
+                "POST",
+                path("/v1/reservations/{}/confirm", reservation_id),
+                body=body,
+                if_match=if_match,
+                idempotency_key=idempotency_key or new_key(),
+            )
         )
         return response.model(models.Reservation)
 
@@ -1612,7 +2836,7 @@ class AsyncReservations(_Resource):
         It contains the guest's secret link only for whoever has the guest's rights: the owner with the scope
         `reservations:write`, or a caller with the link's `key`.
 
-        Scope: `reservations:read`.
+        Scope: `reservations:read` or `desk:write` or `billing:write` or `refunds:write` or `exports:read` or `hotel:manage`.
 
         - `key`: The key of the secret link in the guest's mail, for callers without an access token
         """
@@ -1627,7 +2851,7 @@ class AsyncReservations(_Resource):
         Its charges, payments and refunds. The folio is empty until the reservation is confirmed. The bearer of the secret link in a
         guest's mail needs no token: the link's `key` is enough.
 
-        Scope: `reservations:read`.
+        Scope: `reservations:read` or `desk:write` or `billing:write` or `refunds:write` or `exports:read` or `hotel:manage`.
 
         - `key`: The key of the secret link in the guest's mail, for callers without an access token
         """
@@ -1637,82 +2861,113 @@ class AsyncReservations(_Resource):
         return response.model(models.Folio)
 
     async def create_folio_line(
-        self, reservation_id: str, body: models.FolioLineCreate, *, idempotency_key: str | None = None
-    ) -> models.Folio:
+        self,
+        reservation_id: str,
+        body: models.FolioLineCreate,
+        *,
+        if_match: str | None = None,
+        idempotency_key: str | None = None,
+    ) -> models.FolioLine:
         """Post a line to a folio.
 
-        A charge or an extra becomes an `incidental`: it is due at the hotel, and is no part of the reservation's `total`. The response
-        is the folio, whose last line is the new one.
+        A charge or an extra becomes an `incidental`: it is due at the hotel, and is no part of the reservation's `total`. With
+        `folio:write` alone, only a reservation that is `checked_in` can be charged. With `desk:write`, so can one that is `confirmed` or
+        `checked_out`. Any other gets 409 `wrong-status`. A discount needs `refunds:write`. A `reference` that you have used with other
+        content gets 409 `line-reference-taken`. `If-Match` and `ETag` have the version of the reservation.
 
-        Scope: `hotel:manage`.
+        Scope: `folio:write` or `desk:write` or `refunds:write` or `hotel:manage`.
         """
         response = await self._transport.send(
             Call(
                 "POST",
                 path("/v1/reservations/{}/folio/lines", reservation_id),
                 body=body,
+                if_match=if_match,
                 idempotency_key=idempotency_key or new_key(),
             )
         )
-        return response.model(models.Folio)
+        return response.model(models.FolioLine)
 
-    async def reverse_folio_line(self, reservation_id: str, line_number: str) -> models.Folio:
+    async def reverse_folio_line(
+        self, reservation_id: str, line_number: int, *, if_match: str | None = None, idempotency_key: str | None = None
+    ) -> models.FolioLine:
         """Reverse a line of a folio.
 
-        Appends the opposite of a line that staff has posted; other lines get 409 `not-reversible`. Repeating it changes nothing.
+        Appends the opposite of a line that staff or a till has posted, and returns the new line; other lines get 409 `not-reversible`.
+        Without `desk:write`, only your own lines can be reversed. Repeating it changes nothing. `If-Match` and `ETag` have the version
+        of the reservation.
 
-        Scope: `hotel:manage`.
+        Scope: `folio:write` or `desk:write` or `refunds:write` or `hotel:manage`.
         """
         response = await self._transport.send(
-            Call("POST", path("/v1/reservations/{}/folio/lines/{}/reverse", reservation_id, line_number))
+            Call(
+                "POST",
+                path("/v1/reservations/{}/folio/lines/{}/reverse", reservation_id, line_number),
+                if_match=if_match,
+                idempotency_key=idempotency_key or new_key(),
+            )
         )
-        return response.model(models.Folio)
+        return response.model(models.FolioLine)
 
     async def get_guest_profile(self, reservation_id: str) -> models.GuestProfile:
         """Get the profile of a reservation's guest.
 
         The guest's stays at this property, and the notes that were added with `about_guest`.
 
-        Scope: `hotel:manage`.
+        Scope: `reservations:read` or `desk:write` or `billing:write` or `refunds:write` or `exports:read` or `hotel:manage`.
         """
         response = await self._transport.send(Call("GET", path("/v1/reservations/{}/guest-profile", reservation_id)))
         return response.model(models.GuestProfile)
 
-    def list_history(self, reservation_id: str) -> AsyncPages[models.HistoryEntryPage, models.HistoryEntry]:
+    def list_history(
+        self, reservation_id: str, *, limit: int | None = None
+    ) -> AsyncPages[models.HistoryEntryPage, models.HistoryEntry]:
         """Get the history of a reservation.
 
-        For staff: events, who caused them, and colleagues' notes, in chronological order. There is only one page.
+        For staff: events, who caused them, and colleagues' notes, in chronological order.
 
-        Scope: `hotel:manage`.
+        Scope: `reservations:read` or `desk:write` or `billing:write` or `refunds:write` or `exports:read` or `hotel:manage`.
+
+        - `limit`: The maximum number of items of the page. If omitted, the page has all items.
         """
-        call = Call("GET", path("/v1/reservations/{}/history", reservation_id))
+        call = Call("GET", path("/v1/reservations/{}/history", reservation_id), query={"limit": limit})
         return AsyncPages(self._transport, call, models.HistoryEntryPage)
 
-    def list_invoices(self, reservation_id: str) -> AsyncPages[models.InvoicePage, models.Invoice]:
+    def list_invoices(
+        self, reservation_id: str, *, limit: int | None = None
+    ) -> AsyncPages[models.InvoicePage, models.Invoice]:
         """List the invoices of a reservation.
 
-        With their credit notes, in the order of their issue. There is one page.
+        With their credit notes, in the order of their issue.
 
-        Scope: `reservations:read`.
+        Scope: `invoices:read` or `reservations:read` or `desk:write` or `billing:write` or `refunds:write` or `books:read` or `exports:read` or `hotel:manage`.
+
+        - `limit`: The maximum number of items of the page. If omitted, the page has all items.
         """
-        call = Call("GET", path("/v1/reservations/{}/invoices", reservation_id))
+        call = Call("GET", path("/v1/reservations/{}/invoices", reservation_id), query={"limit": limit})
         return AsyncPages(self._transport, call, models.InvoicePage)
 
     async def create_invoice(
-        self, reservation_id: str, body: models.InvoiceCreate, *, idempotency_key: str | None = None
+        self,
+        reservation_id: str,
+        body: models.InvoiceCreate,
+        *,
+        if_match: str | None = None,
+        idempotency_key: str | None = None,
     ) -> models.Invoice:
         """Issue an invoice.
 
         To split a bill, name the `lines` that a company pays. An open amount is then neither asked of the guest nor charged to the saved
         card; record its `bank_transfer` with `POST /v1/payments`. The property needs a `vat_id`.
 
-        Scope: `hotel:manage`.
+        Scope: `billing:write` or `hotel:manage`.
         """
         response = await self._transport.send(
             Call(
                 "POST",
                 path("/v1/reservations/{}/invoices", reservation_id),
                 body=body,
+                if_match=if_match,
                 idempotency_key=idempotency_key or new_key(),
             )
         )
@@ -1724,7 +2979,7 @@ class AsyncReservations(_Resource):
         Links and QR codes from all earlier mails and documents stop working. The next mail to the guest contains a new
         link. For the owner and staff.
 
-        Scope: `reservations:write`.
+        Scope: `reservations:write` or `desk:write` or `hotel:manage`.
         """
         await self._transport.send(Call("DELETE", path("/v1/reservations/{}/links", reservation_id), if_match=if_match))
 
@@ -1736,7 +2991,7 @@ class AsyncReservations(_Resource):
         Links and QR codes from earlier mails and documents stop working. The response does not contain the link. For the
         owner and staff, once the reservation was confirmed; at most once a minute.
 
-        Scope: `reservations:write`.
+        Scope: `reservations:write` or `desk:write` or `hotel:manage`.
         """
         response = await self._transport.send(
             Call(
@@ -1754,57 +3009,90 @@ class AsyncReservations(_Resource):
         Allowed until the hotel's day ends (`day_end_time`). The reservation is confirmed again, and nothing is kept or refunded. Its nights are
         taken again if they are free; otherwise 409 `sold-out` with the `night`, and nothing changes.
 
-        Scope: `hotel:manage`.
+        Scope: `desk:write` or `hotel:manage`.
         """
         response = await self._transport.send(
             Call("DELETE", path("/v1/reservations/{}/no-show", reservation_id), if_match=if_match)
         )
         return response.model(models.Reservation)
 
-    async def no_show(self, reservation_id: str) -> models.Reservation:
+    async def no_show(
+        self, reservation_id: str, *, if_match: str | None = None, idempotency_key: str | None = None
+    ) -> models.Reservation:
         """Mark a reservation as a no-show.
 
         Allowed from the time of the check-in date at which check-in begins. Incurs the cancellation fee at that time, and
         releases the rooms. The rest is refunded at the end of the day, because until then the no-show can be undone.
 
-        Scope: `hotel:manage`.
+        Scope: `desk:write` or `hotel:manage`.
         """
-        response = await self._transport.send(Call("POST", path("/v1/reservations/{}/no-show", reservation_id)))
+        response = await self._transport.send(
+            Call(
+                "POST",
+                path("/v1/reservations/{}/no-show", reservation_id),
+                if_match=if_match,
+                idempotency_key=idempotency_key or new_key(),
+            )
+        )
         return response.model(models.Reservation)
 
-    async def create_note(self, reservation_id: str, body: models.NoteCreate) -> None:
+    async def create_note(
+        self,
+        reservation_id: str,
+        body: models.NoteCreate,
+        *,
+        if_match: str | None = None,
+        idempotency_key: str | None = None,
+    ) -> models.ReservationNote:
         """Add a note to a reservation.
 
         For colleagues: guests do not see it. A reservation has at most 100 notes.
 
-        Scope: `hotel:manage`.
+        Scope: `desk:write` or `hotel:manage`.
         """
-        await self._transport.send(Call("POST", path("/v1/reservations/{}/notes", reservation_id), body=body))
+        response = await self._transport.send(
+            Call(
+                "POST",
+                path("/v1/reservations/{}/notes", reservation_id),
+                body=body,
+                if_match=if_match,
+                idempotency_key=idempotency_key or new_key(),
+            )
+        )
+        return response.model(models.ReservationNote)
 
-    async def delete_guest_note(self, reservation_id: str, note_id: str) -> None:
+    async def delete_guest_note(self, reservation_id: str, note_id: str, *, if_match: str | None = None) -> None:
         """Remove a note about a guest.
 
         Repeating it changes nothing.
 
-        Scope: `hotel:manage`.
+        Scope: `desk:write` or `hotel:manage`.
         """
-        await self._transport.send(Call("DELETE", path("/v1/reservations/{}/notes/{}", reservation_id, note_id)))
+        await self._transport.send(
+            Call("DELETE", path("/v1/reservations/{}/notes/{}", reservation_id, note_id), if_match=if_match)
+        )
 
     async def send_payment_link(
-        self, reservation_id: str, body: models.PaymentLinkCreate | None = None, *, idempotency_key: str | None = None
+        self,
+        reservation_id: str,
+        body: models.PaymentLinkCreate | None = None,
+        *,
+        if_match: str | None = None,
+        idempotency_key: str | None = None,
     ) -> models.Reservation:
         """Mail the guest a payment link.
 
         At most once a minute. Until it is paid, the reservation has a `payment.request`. 409 `not-payable` if nothing is due or a
         payment is open.
 
-        Scope: `hotel:manage`.
+        Scope: `billing:write` or `hotel:manage`.
         """
         response = await self._transport.send(
             Call(
                 "POST",
                 path("/v1/reservations/{}/payment-link", reservation_id),
                 body=body,
+                if_match=if_match,
                 idempotency_key=idempotency_key or new_key(),
             )
         )
@@ -1815,20 +3103,22 @@ class AsyncReservations(_Resource):
 
         404 until the guest has checked in online, or staff has entered it.
 
-        Scope: `reservations:read`.
+        Scope: `reservations:read` or `desk:write` or `billing:write` or `refunds:write` or `exports:read` or `hotel:manage`.
         """
         response = await self._transport.send(Call("GET", path("/v1/reservations/{}/registration", reservation_id)))
         return response.model(models.RegistrationForm)
 
-    async def set_registration(self, reservation_id: str, body: models.RegistrationForm) -> models.RegistrationForm:
+    async def set_registration(
+        self, reservation_id: str, body: models.RegistrationForm, *, if_match: str | None = None
+    ) -> models.RegistrationForm:
         """Fill in the registration form.
 
         Replaces the earlier one. Possible from the confirmation until check-out.
 
-        Scope: `reservations:write`.
+        Scope: `reservations:write` or `desk:write` or `hotel:manage`.
         """
         response = await self._transport.send(
-            Call("PUT", path("/v1/reservations/{}/registration", reservation_id), body=body)
+            Call("PUT", path("/v1/reservations/{}/registration", reservation_id), body=body, if_match=if_match)
         )
         return response.model(models.RegistrationForm)
 
@@ -1837,23 +3127,32 @@ class AsyncReservations(_Resource):
 
         The response says whether it is published. 404 if the stay has no review; a new one can take a second to appear.
 
-        Scope: `reservations:read`.
+        Scope: `reservations:read` or `desk:write` or `billing:write` or `refunds:write` or `exports:read` or `hotel:manage`.
         """
         response = await self._transport.send(Call("GET", path("/v1/reservations/{}/review", reservation_id)))
         return response.model(models.Review)
 
-    async def review_stay(self, reservation_id: str, body: models.ReviewCreate) -> None:
+    async def review_stay(self, reservation_id: str, body: models.ReviewCreate, *, if_match: str | None = None) -> None:
         """Review a stay.
 
         Once for each stay, from the check-out on. The review is published after an operator's decision. Repeating the same request
         changes nothing; another review is refused with 409.
 
-        Scope: `reservations:write`.
+        Scope: `reservations:write` or `desk:write` or `hotel:manage`.
         """
-        await self._transport.send(Call("PUT", path("/v1/reservations/{}/review", reservation_id), body=body))
+        await self._transport.send(
+            Call("PUT", path("/v1/reservations/{}/review", reservation_id), body=body, if_match=if_match)
+        )
 
     async def cancel_stay(
-        self, reservation_id: str, stay_id: str, body: models.StayCancel | None = None, *, if_match: str | None = None
+        self,
+        reservation_id: str,
+        stay_id: str,
+        body: models.StayCancel | None = None,
+        *,
+        dry_run: bool | None = None,
+        if_match: str | None = None,
+        idempotency_key: str | None = None,
     ) -> models.Reservation:
         """Cancel one room.
 
@@ -1861,14 +3160,18 @@ class AsyncReservations(_Resource):
         the fee and the refund; with `dry_run` nothing else happens. The last room cannot be cancelled alone (422): cancel the
         reservation. Repeating it changes nothing.
 
-        Scope: `reservations:write`.
+        Scope: `reservations:write` or `desk:write` or `hotel:manage`.
+
+        - `dry_run`: If true, nothing changes: the response shows the cost
         """
         response = await self._transport.send(
             Call(
                 "POST",
                 path("/v1/reservations/{}/stays/{}/cancel", reservation_id, stay_id),
                 body=body,
+                query={"dry_run": dry_run},
                 if_match=if_match,
+                idempotency_key=idempotency_key or new_key(),
             )
         )
         return response.model(models.Reservation)
@@ -1880,7 +3183,7 @@ class AsyncReservations(_Resource):
 
         Before check-in. The stay gets its room automatically again, and an upgrade ends.
 
-        Scope: `hotel:manage`.
+        Scope: `desk:write` or `hotel:manage`.
         """
         response = await self._transport.send(
             Call("DELETE", path("/v1/reservations/{}/stays/{}/room", reservation_id, stay_id), if_match=if_match)
@@ -1895,7 +3198,7 @@ class AsyncReservations(_Resource):
         The stay is then locked there. 409 `room-taken` with the `night` if another stay has the room or it is out of order; 409
         `sold-out` if the room type of an upgrade has no room left.
 
-        Scope: `hotel:manage`.
+        Scope: `desk:write` or `hotel:manage`.
         """
         response = await self._transport.send(
             Call(
@@ -1904,14 +3207,23 @@ class AsyncReservations(_Resource):
         )
         return response.model(models.Reservation)
 
-    async def waive_fees(self, reservation_id: str) -> models.Reservation:
+    async def waive_fees(
+        self, reservation_id: str, *, if_match: str | None = None, idempotency_key: str | None = None
+    ) -> models.Reservation:
         """Waive unpaid fees.
 
         The folio gets a negative fee for the part of cancellation and no-show fees that is not paid. Repeating it changes nothing.
 
-        Scope: `hotel:manage`.
+        Scope: `refunds:write` or `hotel:manage`.
         """
-        response = await self._transport.send(Call("POST", path("/v1/reservations/{}/waive-fees", reservation_id)))
+        response = await self._transport.send(
+            Call(
+                "POST",
+                path("/v1/reservations/{}/waive-fees", reservation_id),
+                if_match=if_match,
+                idempotency_key=idempotency_key or new_key(),
+            )
+        )
         return response.model(models.Reservation)
 
 
@@ -1923,7 +3235,7 @@ class AsyncReviews(_Resource):
 
         The oldest first. For operators and staff of all hotels.
 
-        Scope: `hotel:manage`.
+        Scope: `hotel:read` or `cluster:manage` or `hotel:write` or `exports:read` or `hotel:manage`.
 
         - `limit`: The maximum number of items of the page.
         """
@@ -1935,7 +3247,7 @@ class AsyncReviews(_Resource):
 
         The review stays on the hotel's page.
 
-        Scope: `hotel:manage`.
+        Scope: `hotel:write` or `cluster:manage` or `hotel:manage`.
         """
         response = await self._transport.send(Call("DELETE", path("/v1/reviews/{}/answer", review_id)))
         return response.model(models.Review)
@@ -1945,30 +3257,66 @@ class AsyncReviews(_Resource):
 
         The answer of the hotel is shown below the review, and replaces an earlier one. For staff of the hotel.
 
-        Scope: `hotel:manage`.
+        Scope: `hotel:write` or `cluster:manage` or `hotel:manage`.
         """
         response = await self._transport.send(Call("PUT", path("/v1/reviews/{}/answer", review_id), body=body))
         return response.model(models.Review)
 
-    async def publish(self, review_id: str) -> models.Review:
+    async def publish(self, review_id: str, *, idempotency_key: str | None = None) -> models.Review:
         """Publish a review.
 
         It counts for the rating of the hotel from then on. For operators and staff of all hotels.
 
-        Scope: `hotel:manage`.
+        Scope: `hotel:write` or `cluster:manage` or `hotel:manage`.
         """
-        response = await self._transport.send(Call("POST", path("/v1/reviews/{}/publish", review_id)))
+        response = await self._transport.send(
+            Call("POST", path("/v1/reviews/{}/publish", review_id), idempotency_key=idempotency_key or new_key())
+        )
         return response.model(models.Review)
 
-    async def reject(self, review_id: str, body: models.ReviewReject) -> models.Review:
+    async def reject(
+        self, review_id: str, body: models.ReviewReject, *, idempotency_key: str | None = None
+    ) -> models.Review:
         """Reject a review.
 
         It is not shown, also if it was published before. For operators and staff of all hotels.
 
-        Scope: `hotel:manage`.
+        Scope: `hotel:write` or `cluster:manage` or `hotel:manage`.
         """
-        response = await self._transport.send(Call("POST", path("/v1/reviews/{}/reject", review_id), body=body))
+        response = await self._transport.send(
+            Call(
+                "POST",
+                path("/v1/reviews/{}/reject", review_id),
+                body=body,
+                idempotency_key=idempotency_key or new_key(),
+            )
+        )
         return response.model(models.Review)
+
+
+class AsyncSecurityLog(_Resource):
+    """Operations on `security-log`."""
+
+    def list(
+        self, *, kind: str | None = None, actor: str | None = None, user_id: str | None = None, limit: int | None = None
+    ) -> AsyncPages[models.SecurityEntryPage, models.SecurityEntry]:
+        """Get the security log.
+
+        Sign-ins and their failures, changes of credentials, roles and clients, consents, exports, erasures, refunds and charges of saved cards, newest
+        first. Entries are kept for a year, and at most 100,000 of each kind. With filters, a page may have few items, or none, and
+        still have a next page.
+
+        Scope: `cluster:manage`.
+
+        - `kind`: Only entries of this kind
+        - `actor`: Only actions of this user, OAuth client or service
+        - `user_id`: Only entries about this account
+        - `limit`: The maximum number of items of the page.
+        """
+        call = Call(
+            "GET", path("/v1/security-log"), query={"kind": kind, "actor": actor, "user_id": user_id, "limit": limit}
+        )
+        return AsyncPages(self._transport, call, models.SecurityEntryPage)
 
 
 class AsyncSessions(_Resource):
@@ -1985,15 +3333,17 @@ class AsyncSessions(_Resource):
         """
         await self._transport.send(Call("DELETE", path("/v1/sessions"), query={"keep_current": keep_current}))
 
-    def list(self) -> AsyncPages[models.SessionList, models.Session]:
+    def list(self, *, limit: int | None = None) -> AsyncPages[models.SessionPage, models.Session]:
         """List your sessions.
 
-        Browsers that are signed in, and apps that have access. A user has at most 50.
+        Browsers that are signed in, and apps that have access, the latest first. A user has at most 50.
 
         Scope: `profile`.
+
+        - `limit`: The maximum number of items of the page. If omitted, the page has all items.
         """
-        call = Call("GET", path("/v1/sessions"))
-        return AsyncPages(self._transport, call, models.SessionList)
+        call = Call("GET", path("/v1/sessions"), query={"limit": limit})
+        return AsyncPages(self._transport, call, models.SessionPage)
 
     async def end(self, session_id: str) -> None:
         """Sign out of one session.
@@ -2063,7 +3413,7 @@ class AsyncTestClocks(_Resource):
 
         Sorted by the property's id.
 
-        Scope: `hotel:manage`.
+        Scope: `hotel:read` or `hotel:write` or `exports:read` or `hotel:manage`.
 
         - `limit`: The maximum number of items of the page.
         """
@@ -2077,47 +3427,47 @@ class AsyncTestClocks(_Resource):
         and events follow it; other properties, payments and tokens do not. 409 `sandbox-only` unless the bank is the sandbox
         bank, `test-clock-exists` if the property has one.
 
-        Scope: `hotel:manage`.
+        Scope: `hotel:write` or `hotel:manage`.
         """
         response = await self._transport.send(
             Call("POST", path("/v1/test-clocks"), body=body, idempotency_key=idempotency_key or new_key())
         )
         return response.model(models.TestClock)
 
-    async def delete(self, property_id: str) -> None:
+    async def delete(self, hotel_id: str) -> None:
         """Delete a test clock.
 
         The property is back at the server's time. Its open holds expire, and refunds that are due later are sent now. Other
         reservations stay, with times that may be in the future.
 
-        Scope: `hotel:manage`.
+        Scope: `hotel:write` or `hotel:manage`.
         """
-        await self._transport.send(Call("DELETE", path("/v1/test-clocks/{}", property_id)))
+        await self._transport.send(Call("DELETE", path("/v1/test-clocks/{}", hotel_id)))
 
-    async def get(self, property_id: str) -> models.TestClock:
+    async def get(self, hotel_id: str) -> models.TestClock:
         """Get the test clock of a property.
 
         Returns the present time at the property.
 
-        Scope: `hotel:manage`.
+        Scope: `hotel:read` or `hotel:write` or `exports:read` or `hotel:manage`.
         """
-        response = await self._transport.send(Call("GET", path("/v1/test-clocks/{}", property_id)))
+        response = await self._transport.send(Call("GET", path("/v1/test-clocks/{}", hotel_id)))
         return response.model(models.TestClock)
 
     async def advance(
-        self, property_id: str, body: models.TestClockAdvance, *, idempotency_key: str | None = None
+        self, hotel_id: str, body: models.TestClockAdvance, *, idempotency_key: str | None = None
     ) -> models.TestClock:
         """Advance a test clock.
 
         Everything due by then happens in order, each at its time: holds expire, and refunds of no-shows are sent. The response
         follows when this is done.
 
-        Scope: `hotel:manage`.
+        Scope: `hotel:write` or `hotel:manage`.
         """
         response = await self._transport.send(
             Call(
                 "POST",
-                path("/v1/test-clocks/{}/advance", property_id),
+                path("/v1/test-clocks/{}/advance", hotel_id),
                 body=body,
                 idempotency_key=idempotency_key or new_key(),
             )
@@ -2128,12 +3478,29 @@ class AsyncTestClocks(_Resource):
 class AsyncUsers(_Resource):
     """Operations on `users`."""
 
-    async def register(self, body: models.UserCreate) -> models.Registration:
+    def list(
+        self, *, updated_since: datetime | None = None, limit: int | None = None
+    ) -> AsyncPages[models.UserPage, models.User]:
+        """List accounts.
+
+        Sorted by email address. The first page needs a recent sign-in, and is in the security log.
+
+        Scope: `cluster:read` or `cluster:manage`.
+
+        - `updated_since`: Only if changed at or after this instant. A page may then have few items, or none, and still have a next page.
+        - `limit`: The maximum number of items of the page.
+        """
+        call = Call("GET", path("/v1/users"), query={"updated_since": updated_since, "limit": limit})
+        return AsyncPages(self._transport, call, models.UserPage)
+
+    async def register(self, body: models.UserCreate, *, idempotency_key: str | None = None) -> models.Registration:
         """Create an account.
 
         The response does not reveal whether the address has an account. If it has one, its owner is notified by email.
         """
-        response = await self._transport.send(Call("POST", path("/v1/users"), body=body))
+        response = await self._transport.send(
+            Call("POST", path("/v1/users"), body=body, idempotency_key=idempotency_key or new_key())
+        )
         return response.model(models.Registration)
 
     async def close_me(self, body: models.UserClose, *, if_match: str | None = None) -> None:
@@ -2179,7 +3546,7 @@ class AsyncUsers(_Resource):
         response = await self._transport.send(Call("GET", path("/v1/users/me/export")))
         return response.model(models.PrivacyExport)
 
-    async def accept_invitations(self) -> None:
+    async def accept_invitations(self, *, if_match: str | None = None, idempotency_key: str | None = None) -> None:
         """Accept invitations.
 
         For a user with a verified address: accepts all invitations to it. Ends the user's sessions, so that new access tokens have
@@ -2187,37 +3554,94 @@ class AsyncUsers(_Resource):
 
         Scope: `profile`.
         """
-        await self._transport.send(Call("POST", path("/v1/users/me/invitations/accept")))
+        await self._transport.send(
+            Call(
+                "POST",
+                path("/v1/users/me/invitations/accept"),
+                if_match=if_match,
+                idempotency_key=idempotency_key or new_key(),
+            )
+        )
 
-    async def resend_verification(self) -> None:
+    async def resend_verification(self, *, idempotency_key: str | None = None) -> None:
         """Send the verification mail again.
 
         Does nothing if the address is verified, or if a mail was sent recently.
 
         Scope: `profile`.
         """
-        await self._transport.send(Call("POST", path("/v1/users/me/verification")))
+        await self._transport.send(
+            Call("POST", path("/v1/users/me/verification"), idempotency_key=idempotency_key or new_key())
+        )
 
-    async def request_password_reset(self, body: models.PasswordResetCreate) -> None:
+    async def request_password_reset(
+        self, body: models.PasswordResetCreate, *, idempotency_key: str | None = None
+    ) -> None:
         """Request a password reset.
 
         The response does not reveal whether the address has an account.
         """
-        await self._transport.send(Call("POST", path("/v1/users/password-reset"), body=body))
+        await self._transport.send(
+            Call("POST", path("/v1/users/password-reset"), body=body, idempotency_key=idempotency_key or new_key())
+        )
 
-    async def confirm_password_reset(self, body: models.PasswordResetConfirm) -> None:
+    async def confirm_password_reset(
+        self, body: models.PasswordResetConfirm, *, idempotency_key: str | None = None
+    ) -> None:
         """Set a new password.
 
         Requires the token of a link from a mail. It works once.
         """
-        await self._transport.send(Call("POST", path("/v1/users/password-reset/confirm"), body=body))
+        await self._transport.send(
+            Call(
+                "POST",
+                path("/v1/users/password-reset/confirm"),
+                body=body,
+                idempotency_key=idempotency_key or new_key(),
+            )
+        )
 
-    async def verify_email(self, body: models.EmailVerify) -> None:
+    async def set_roles(self, body: models.UserRolesUpdate, *, if_match: str | None = None) -> models.User:
+        """Set roles.
+
+        Replaces all roles of an account and notifies its owner by mail. The account's address must be verified, unless all
+        roles are taken away.
+
+        Scope: `cluster:manage`.
+        """
+        response = await self._transport.send(Call("PUT", path("/v1/users/roles"), body=body, if_match=if_match))
+        return response.model(models.User)
+
+    async def reset_second_factor(self, body: models.SecondFactorReset, *, idempotency_key: str | None = None) -> None:
+        """Turn off two-step verification.
+
+        For a user who has lost the authenticator app and the recovery codes. Make sure that it is the user who asks. The owner
+        of the account is notified by email.
+
+        Scope: `cluster:manage`.
+        """
+        await self._transport.send(
+            Call("POST", path("/v1/users/second-factor-reset"), body=body, idempotency_key=idempotency_key or new_key())
+        )
+
+    async def verify_email(self, body: models.EmailVerify, *, idempotency_key: str | None = None) -> None:
         """Verify an email address.
 
         Requires the token of a link from a mail. It works once.
         """
-        await self._transport.send(Call("POST", path("/v1/users/verify-email"), body=body))
+        await self._transport.send(
+            Call("POST", path("/v1/users/verify-email"), body=body, idempotency_key=idempotency_key or new_key())
+        )
+
+    async def get(self, user_id: str) -> models.User:
+        """Get an account.
+
+        For operators, who find its id in the security log. A closed account is not found.
+
+        Scope: `cluster:read` or `cluster:manage`.
+        """
+        response = await self._transport.send(Call("GET", path("/v1/users/{}", user_id)))
+        return response.model(models.User)
 
 
 class AsyncWebhookEndpoints(_Resource):
@@ -2228,7 +3652,7 @@ class AsyncWebhookEndpoints(_Resource):
 
         Your own, oldest first.
 
-        Scope: `reservations:read`.
+        Scope: `reservations:read` or `payments:read` or `invoices:read` or `hotel:read` or `rates:read` or `rooms:read` or `profile` or `cluster:manage` or `hotel:write` or `rates:write` or `rooms:write` or `desk:write` or `billing:write` or `refunds:write` or `books:read` or `channel:write` or `exports:read` or `hotel:manage`.
 
         - `limit`: The maximum number of items of the page.
         """
@@ -2246,7 +3670,7 @@ class AsyncWebhookEndpoints(_Resource):
         posted again, after growing pauses, for three days; later events of the same object wait. Events can come more than once:
         ignore ids that you have processed. For OAuth clients only, with a token of their own.
 
-        Scope: `reservations:read`.
+        Scope: `reservations:read` or `payments:read` or `invoices:read` or `hotel:read` or `rates:read` or `rooms:read` or `profile` or `cluster:manage` or `hotel:write` or `rates:write` or `rooms:write` or `desk:write` or `billing:write` or `refunds:write` or `books:read` or `channel:write` or `exports:read` or `hotel:manage`.
         """
         response = await self._transport.send(
             Call("POST", path("/v1/webhook-endpoints"), body=body, idempotency_key=idempotency_key or new_key())
@@ -2258,7 +3682,7 @@ class AsyncWebhookEndpoints(_Resource):
 
         With its deliveries. The events stay in the feed.
 
-        Scope: `reservations:read`.
+        Scope: `reservations:read` or `payments:read` or `invoices:read` or `hotel:read` or `rates:read` or `rooms:read` or `profile` or `cluster:manage` or `hotel:write` or `rates:write` or `rooms:write` or `desk:write` or `billing:write` or `refunds:write` or `books:read` or `channel:write` or `exports:read` or `hotel:manage`.
         """
         await self._transport.send(Call("DELETE", path("/v1/webhook-endpoints/{}", endpoint_id), if_match=if_match))
 
@@ -2267,7 +3691,7 @@ class AsyncWebhookEndpoints(_Resource):
 
         Without its secret, which is only in the responses that create or rotate it.
 
-        Scope: `reservations:read`.
+        Scope: `reservations:read` or `payments:read` or `invoices:read` or `hotel:read` or `rates:read` or `rooms:read` or `profile` or `cluster:manage` or `hotel:write` or `rates:write` or `rooms:write` or `desk:write` or `billing:write` or `refunds:write` or `books:read` or `channel:write` or `exports:read` or `hotel:manage`.
         """
         response = await self._transport.send(Call("GET", path("/v1/webhook-endpoints/{}", endpoint_id)))
         return response.model(models.WebhookEndpoint)
@@ -2279,7 +3703,7 @@ class AsyncWebhookEndpoints(_Resource):
 
         Also enables and disables it. No event is lost while it is disabled, if it is enabled again within 30 days.
 
-        Scope: `reservations:read`.
+        Scope: `reservations:read` or `payments:read` or `invoices:read` or `hotel:read` or `rates:read` or `rooms:read` or `profile` or `cluster:manage` or `hotel:write` or `rates:write` or `rooms:write` or `desk:write` or `billing:write` or `refunds:write` or `books:read` or `channel:write` or `exports:read` or `hotel:manage`.
         """
         response = await self._transport.send(
             Call("PATCH", path("/v1/webhook-endpoints/{}", endpoint_id), body=body, if_match=if_match)
@@ -2290,14 +3714,14 @@ class AsyncWebhookEndpoints(_Resource):
         self,
         endpoint_id: str,
         *,
-        status: Literal["pending", "succeeded", "failed"] | None = None,
+        status: Literal["pending", "succeeded", "failed"] | str | None = None,
         limit: int | None = None,
     ) -> AsyncPages[models.WebhookDeliveryPage, models.WebhookDelivery]:
         """List deliveries to a webhook endpoint.
 
         Those of the newest events first, with their attempts, for 30 days.
 
-        Scope: `reservations:read`.
+        Scope: `reservations:read` or `payments:read` or `invoices:read` or `hotel:read` or `rates:read` or `rooms:read` or `profile` or `cluster:manage` or `hotel:write` or `rates:write` or `rooms:write` or `desk:write` or `billing:write` or `refunds:write` or `books:read` or `channel:write` or `exports:read` or `hotel:manage`.
 
         - `status`: Only with this status. A page may then have few items, or none, and still have a next page.
         - `limit`: The maximum number of items of the page.
@@ -2315,7 +3739,7 @@ class AsyncWebhookEndpoints(_Resource):
         For any event that you may see and that is in the feed, also if it was delivered before or the endpoint's filter excludes
         it. The id of a delivery is that of its event.
 
-        Scope: `reservations:read`.
+        Scope: `reservations:read` or `payments:read` or `invoices:read` or `hotel:read` or `rates:read` or `rooms:read` or `profile` or `cluster:manage` or `hotel:write` or `rates:write` or `rooms:write` or `desk:write` or `billing:write` or `refunds:write` or `books:read` or `channel:write` or `exports:read` or `hotel:manage`.
         """
         response = await self._transport.send(
             Call(
@@ -2326,18 +3750,21 @@ class AsyncWebhookEndpoints(_Resource):
         )
         return response.model(models.WebhookDelivery)
 
-    async def rotate_secret(self, endpoint_id: str, *, idempotency_key: str | None = None) -> models.WebhookEndpoint:
+    async def rotate_secret(
+        self, endpoint_id: str, *, if_match: str | None = None, idempotency_key: str | None = None
+    ) -> models.WebhookEndpoint:
         """Rotate the secret of a webhook endpoint.
 
         The response contains the new secret. For a day, deliveries are signed with both secrets (two `v1` in the header), so that
         you can change your installations one after another.
 
-        Scope: `reservations:read`.
+        Scope: `reservations:read` or `payments:read` or `invoices:read` or `hotel:read` or `rates:read` or `rooms:read` or `profile` or `cluster:manage` or `hotel:write` or `rates:write` or `rooms:write` or `desk:write` or `billing:write` or `refunds:write` or `books:read` or `channel:write` or `exports:read` or `hotel:manage`.
         """
         response = await self._transport.send(
             Call(
                 "POST",
                 path("/v1/webhook-endpoints/{}/rotate-secret", endpoint_id),
+                if_match=if_match,
                 idempotency_key=idempotency_key or new_key(),
             )
         )
@@ -2349,7 +3776,7 @@ class AsyncWebhookEndpoints(_Resource):
         Delivers an event of the type `webhook_endpoint.test`. The response has the delivery, whose attempts are in
         `GET /v1/webhook-endpoints/{endpoint_id}/deliveries`.
 
-        Scope: `reservations:read`.
+        Scope: `reservations:read` or `payments:read` or `invoices:read` or `hotel:read` or `rates:read` or `rooms:read` or `profile` or `cluster:manage` or `hotel:write` or `rates:write` or `rooms:write` or `desk:write` or `billing:write` or `refunds:write` or `books:read` or `channel:write` or `exports:read` or `hotel:manage`.
         """
         response = await self._transport.send(
             Call(
@@ -2365,17 +3792,22 @@ class AsyncResources:
     def __init__(self, transport: AsyncTransport) -> None:
         self.authorized_apps = AsyncAuthorizedApps(transport)
         self.cities = AsyncCities(transport)
+        self.clients = AsyncClients(transport)
+        self.cluster = AsyncCluster(transport)
         self.destinations = AsyncDestinations(transport)
         self.documents = AsyncDocuments(transport)
         self.events = AsyncEvents(transport)
         self.findings = AsyncFindings(transport)
         self.hotels = AsyncHotels(transport)
         self.invoices = AsyncInvoices(transport)
+        self.signing_keys = AsyncSigningKeys(transport)
+        self.payment_settings = AsyncPaymentSettings(transport)
         self.payments = AsyncPayments(transport)
         self.privacy = AsyncPrivacy(transport)
         self.properties = AsyncProperties(transport)
         self.reservations = AsyncReservations(transport)
         self.reviews = AsyncReviews(transport)
+        self.security_log = AsyncSecurityLog(transport)
         self.sessions = AsyncSessions(transport)
         self.templates = AsyncTemplates(transport)
         self.test_clocks = AsyncTestClocks(transport)

@@ -44,6 +44,7 @@ class ProblemCode:
     INVENTORY_BELOW_TAKEN = "inventory-below-taken"
     LAST_KEY = "last-key"
     LAST_OPERATOR = "last-operator"
+    LINE_REFERENCE_TAKEN = "line-reference-taken"
     LINK_REPLACED = "link-replaced"
     METHOD_NOT_ALLOWED = "method-not-allowed"
     NO_CLIENT_SECRET = "no-client-secret"

@@ -11,6 +11,56 @@ from auberge._model import Model
 from pydantic import ConfigDict, Field
 
 
+class AuditRecord(Model):
+    """
+    An entry of the audit log.
+    """
+
+    at: datetime
+    """
+    Time
+    """
+    by: str
+    """
+    The caller: an account, a client, or a service of the cluster
+    """
+    detail: str
+    """
+    Details
+    """
+    number: int
+    """
+    Sequence number
+    """
+    subject: str
+    """
+    The node, group or move that it concerns
+    """
+    verb: str
+    """
+    The action: `move`, `drain`, `lost`, …
+    """
+
+
+class AuditRecordPage(Model):
+    """
+    One page of a list.
+    """
+
+    items: list[AuditRecord]
+    """
+    The items of this page.
+    """
+    next_cursor: str | None = Field(...)
+    """
+    The cursor of the next page; null after the last page.
+    """
+    unreachable: list[str] | None = None
+    """
+    Present if shards did not answer, whose items are therefore missing: `reservations/3`. To get all items, list again later, from the first page.
+    """
+
+
 class AuthorizedApp(Model):
     """
     An app to which the user has granted access.
@@ -42,14 +92,65 @@ class AuthorizedApp(Model):
     """
 
 
-class AuthorizedAppList(Model):
+class AuthorizedAppPage(Model):
     """
-    The apps to which a user has granted access.
+    One page of a list.
     """
 
     items: list[AuthorizedApp]
     """
-    All apps, by client id.
+    The items of this page.
+    """
+    next_cursor: str | None = Field(...)
+    """
+    The cursor of the next page; null after the last page.
+    """
+    unreachable: list[str] | None = None
+    """
+    Present if shards did not answer, whose items are therefore missing: `reservations/3`. To get all items, list again later, from the first page.
+    """
+
+
+class BackupStatus(Model):
+    """
+    The state of scheduled backups.
+    """
+
+    age_seconds: int | None = None
+    """
+    Seconds since then
+    """
+    drilled_at: datetime | None = None
+    """
+    When a backup was last restored and checked in a drill
+    """
+    full_at: datetime | None = None
+    """
+    The time of the newest full backup
+    """
+    good_until: datetime | None = None
+    """
+    The last good backup: a restore would have everything that was acknowledged until then; absent if there is none
+    """
+    lost_from: datetime | None = None
+    """
+    For 30 days after a restore: the point that was restored. Later changes were lost
+    """
+    lost_until: datetime | None = None
+    """
+    The time of that restore
+    """
+    node: str
+    """
+    The node that makes them
+    """
+    off_site: bool
+    """
+    Whether they outlast the loss of that node's machine
+    """
+    target: str
+    """
+    A folder of that node, or `s3://BUCKET/PREFIX`
     """
 
 
@@ -89,7 +190,7 @@ class BookedExtra(Model):
     """
     Its name at the time of booking.
     """
-    nights: int | None = None
+    night_count: int | None = None
     """
     The number of nights. Absent if it is charged once.
     """
@@ -323,7 +424,7 @@ class City(Model):
     """
     A name that selects this city and no other, such as `Paris, Texas, United States`.
     """
-    hotels: int
+    hotel_count: int
     """
     The number of hotels that can be booked in this city.
     """
@@ -357,7 +458,130 @@ class City(Model):
     """
 
 
+class ClusterCheck(Model):
+    """
+    The result of a check
+    """
+
+    checking: str | None = None
+    """
+    The group that is being checked
+    """
+    groups: int
+    """
+    Number of groups that were checked
+    """
+    groups_total: int
+    """
+    Number of all groups
+    """
+    next_id: str | None = None
+    """
+    Present while the check is in progress: repeat the request with this `id`
+    """
+    not_checked: list[str]
+    """
+    Skipped checks, with the reason, one line each
+    """
+    replicas: int
+    """
+    Number of replicas that were compared
+    """
+    rows: int
+    """
+    Number of rows that were read on a replica of each group
+    """
+    seconds: float
+    """
+    Duration of the check in seconds
+    """
+    violations: list[str]
+    """
+    Violated invariants, damaged replicas, and differences between replicas, one line each
+    """
+
+
+class ClusterToken(Model):
+    """
+    A token for reading the cluster and for recovering groups.
+    """
+
+    access_token: str
+    """
+    The value for `Authorization: Bearer …`
+    """
+    expires_in: int
+    """
+    Seconds until the token expires
+    """
+    scope: str
+    """
+    Scopes of the token, separated by spaces
+    """
+    token_type: str
+    """
+    `Bearer`
+    """
+
+
+class ClusterTokenCreate(Model):
+    """
+    The credentials of a client that may read or manage the cluster.
+    """
+
+    model_config = ConfigDict(
+        extra="forbid",
+    )
+    client_id: str
+    """
+    The client's id
+    """
+    client_secret: str
+    """
+    The client's secret
+    """
+
+
+class ClusterVacuum(Model):
+    """
+    The progress of removing erased data from the disks
+    """
+
+    pending: list[str]
+    """
+    Nodes that are at work. Repeat the request until there are none
+    """
+    postponed: list[str]
+    """
+    Nodes and replicas that cannot do it now, with the reason, one line each. They catch up by themselves
+    """
+
+
 class Derivation(Model):
+    """
+    The difference of a rate plan's prices from those of another one. It has exactly one of `percent`, `amount` and
+    `amount_per_person`.
+    """
+
+    amount: int | None = None
+    """
+    Signed minor units for each room and night.
+    """
+    amount_per_person: int | None = None
+    """
+    Signed minor units for each night and each guest aged 2 and over.
+    """
+    percent: float | None = None
+    """
+    `-10` for 10 % less.
+    """
+    rate_plan: str
+    """
+    The reference or the name of a rate plan of the same room type. It may be off sale.
+    """
+
+
+class DerivationOrNull(Model):
     """
     The difference of a rate plan's prices from those of another one. It has exactly one of `percent`, `amount` and
     `amount_per_person`.
@@ -458,6 +682,56 @@ class EmailVerify(Model):
     token: str
     """
     The `token` of the link
+    """
+
+
+class EventFolioLine(Model):
+    """
+    A line of a folio, without its description.
+    """
+
+    amount: int
+    """
+    In minor units, with all taxes. Charges and refunds are positive; payments and discounts are negative.
+    """
+    date: date_aliased
+    """
+    The night that it is for, or else the hotel's business date when it was posted.
+    """
+    kind: str
+    """
+    As on the folio, such as `room_night` or `payment`.
+    """
+    net_amount: int
+    """
+    `amount` without its taxes.
+    """
+    number: int
+    """
+    Counts the lines of the folio, from 1.
+    """
+    payment_id: str | None = None
+    """
+    The payment, of a payment or a refund.
+    """
+    reverses: int | None = None
+    """
+    The number of the line that this one reverses.
+    """
+
+
+class EventOutage(Model):
+    """
+    A period in which a room is out of order, without its reason.
+    """
+
+    from_: date_aliased
+    """
+    The first night.
+    """
+    to: date_aliased
+    """
+    The last night, included.
     """
 
 
@@ -583,6 +857,52 @@ class ExtraTax(Model):
     """
 
 
+class ExtraTaxOrNull(Model):
+    """
+    The tax on an extra.
+    """
+
+    included: bool = False
+    """
+    Whether the price includes it.
+    """
+    name: str
+    """
+    The name on receipts.
+    """
+    percent: float
+    """
+    Percent, with at most four decimals.
+    """
+
+
+class ExtraUpdate(Model):
+    """
+    Changes. Absent members are unchanged.
+
+    - `per`: The unit.
+    - `tax`: Its tax. The hotel's taxes on rooms do not apply.
+    """
+
+    amount: int | None = None
+    """
+    The price of one, in minor units.
+    """
+    max_quantity: int | None = None
+    """
+    The most items or persons in one reservation. Absent: 9 items, or all guests.
+    """
+    name: str | None = None
+    """
+    The name that guests see; unique within the property.
+    """
+    per: Literal["stay", "night", "person", "person_night"] | str | None = None
+    """
+    The unit that the price of an extra is for.
+    """
+    tax: ExtraTaxOrNull | None = None
+
+
 class FieldProblem(Model):
     """
     An invalid field.
@@ -645,6 +965,11 @@ class FolioLineCreate(Model):
     """
     How many of the extra; 1 by default.
     """
+    reference: str | None = None
+    """
+    Your own name for the line, such as the number of a check. If you have posted it to this folio before, nothing is posted, and
+    the response is the first line: also after its reversal, and after the guest has left.
+    """
     tax_percent: float | None = None
     """
     The rate of the tax in `amount`; 0 for none.
@@ -671,6 +996,70 @@ class FolioTax(Model):
     taxable_amount: int | None = None
     """
     The amount on which `percent` is due, in minor units.
+    """
+
+
+class GroupAtRisk(Model):
+    """
+    A group that is left without a majority, or without a spare replica: one more failure would stop it.
+    """
+
+    group: str
+    """
+    `reservations/0`
+    """
+    live: int
+    """
+    Voters that could be reached then
+    """
+    needed: int
+    """
+    Voters needed for a quorum then
+    """
+    voters: int
+    """
+    Voters of the group then
+    """
+
+
+class GroupCheck(Model):
+    """
+    The result of the last check of a group. Each group is checked once a day
+    """
+
+    at: datetime
+    """
+    When it ended
+    """
+    not_checked: list[str]
+    """
+    Skipped checks, with the reason, one line each
+    """
+    violations: list[str]
+    """
+    Violated invariants, damaged replicas, and differences between replicas, one line each
+    """
+
+
+class GroupRecover(Model):
+    """
+    A request to recover a group.
+    """
+
+    model_config = ConfigDict(
+        extra="forbid",
+    )
+    accept_data_loss: bool
+    """
+    Confirms that entries which this replica does not have are lost permanently: must be true
+    """
+    force: bool = False
+    """
+    Whether to recover from this replica although another one that can be reached has more log entries
+    """
+    on: str
+    """
+    The node whose replica becomes the only voter
     """
 
 
@@ -881,36 +1270,6 @@ class InvoiceAddressOrNull(Model):
     """
 
 
-class InvoiceCreate(Model):
-    """
-    An invoice to issue.
-
-    - `buyer`: The company or person that it is addressed to.
-    """
-
-    model_config = ConfigDict(
-        extra="forbid",
-    )
-    buyer: Buyer
-    language: str | None = None
-    """
-    The language of the document, a tag of BCP 47; by default the guest's.
-    """
-    lines: list[int] | None = None
-    """
-    The numbers of charges on the folio; by default all that are on no valid invoice.
-    """
-    paid: int | None = None
-    """
-    The part of its total that is paid already, in minor units. By default its nights are paid as far as the stay is.
-    """
-    payment_days: int | None = None
-    """
-    The days until the rest is due; by default 0, or the property's `payment_days` for a buyer with a `vat_id`. With 0, it
-    stays the guest's balance: the saved card is charged on schedule, and check-out warns of it.
-    """
-
-
 class InvoiceLine(Model):
     """
     Equal charges at one rate of VAT.
@@ -1079,6 +1438,34 @@ class InvoicingOrNull(Model):
     """
 
 
+class LostGroup(Model):
+    """
+    A group without a majority.
+    """
+
+    group: str
+    """
+    `reservations/0`
+    """
+    needed: int
+    """
+    Number of voters needed for a majority
+    """
+    recover_on: str | None = None
+    """
+    The node of the reachable replica with the most log entries: the one to recover the group from, if the others are lost for
+    good. Absent if no replica can be reached
+    """
+    voters: int
+    """
+    Number of voters
+    """
+    voters_up: int
+    """
+    Number of voters that can be reached
+    """
+
+
 class Money(Model):
     """
     An amount of money.
@@ -1157,6 +1544,75 @@ class Nightly(Model):
     """
 
 
+class NodeDrain(Model):
+    """
+    Options for draining or decommissioning a node.
+    """
+
+    model_config = ConfigDict(
+        extra="forbid",
+    )
+    force: bool = False
+    """
+    Whether to do it although groups would be left without a majority or without a spare replica
+    """
+
+
+class NodeSample(Model):
+    """
+    A node's measurements over a few seconds.
+    """
+
+    at: datetime
+    """
+    When these seconds began
+    """
+    calls_in_flight: int
+    """
+    Calls of services in progress
+    """
+    cpu_cores: float
+    """
+    Processor time of the process per second: 1 is one busy core
+    """
+    disk_free_bytes: int
+    """
+    Free disk space in bytes
+    """
+    errors_per_second: float
+    """
+    HTTP requests per second that failed on the server's side (5xx)
+    """
+    latency_p50_seconds: float | None = None
+    """
+    Time in which half of the HTTP requests were answered; absent without requests
+    """
+    latency_p99_seconds: float | None = None
+    """
+    Time in which 99 of 100 HTTP requests were answered; absent without requests
+    """
+    log_write_p99_seconds: float | None = None
+    """
+    Time in which 99 of 100 writes to the log were on the disk; absent without writes
+    """
+    memory_bytes: int
+    """
+    Resident memory of the process in bytes
+    """
+    outbox_rows: int
+    """
+    Events and effects that wait in the outboxes of the groups that the node leads
+    """
+    requests_per_second: float
+    """
+    HTTP requests per second
+    """
+    stored_bytes: int
+    """
+    Size of the node's replicas in bytes
+    """
+
+
 class NoteCreate(Model):
     """
     A note for colleagues.
@@ -1172,6 +1628,59 @@ class NoteCreate(Model):
     text: str
     """
     The note. The guest does not see it.
+    """
+
+
+class OAuthClientRotateSecret(Model):
+    """
+    A rotation of a client's secret.
+    """
+
+    model_config = ConfigDict(
+        extra="forbid",
+    )
+    overlap_secs: int | None = None
+    """
+    How long the previous secret stays valid, in seconds: 0 to 2592000 (30 days). The default is 86400 (a day). Use 0 if
+    the previous secret may be known to others.
+    """
+
+
+class OAuthClientUpdate(Model):
+    """
+    Changes to a client. Lists are replaced as a whole. The client type cannot be changed: create another client.
+    """
+
+    grant_types: (
+        list[
+            Literal[
+                "authorization_code",
+                "refresh_token",
+                "client_credentials",
+                "urn:ietf:params:oauth:grant-type:device_code",
+            ]
+            | str
+        ]
+        | None
+    ) = None
+    """
+    Grant types that the client can use.
+    """
+    hotels: list[str] | None = None
+    """
+    Hotels (`htl_…`) at which the client's scopes apply, or only `*` for all hotels.
+    """
+    name: str | None = None
+    """
+    The name on the consent page.
+    """
+    redirect_uris: list[str] | None = None
+    """
+    Redirect URIs, compared exactly.
+    """
+    scope: str | None = None
+    """
+    All scopes that the client can have, separated by spaces.
     """
 
 
@@ -1218,21 +1727,21 @@ class OtherRoom(Model):
     A room of a combination.
     """
 
-    rate_plan: str
-    """
-    The name of the rate plan.
-    """
     rate_plan_id: str
     """
     The id of the rate plan.
     """
-    room_type: str
+    rate_plan_name: str
     """
-    The name of the room type.
+    The name of the rate plan.
     """
     room_type_id: str
     """
     The id of the room type.
+    """
+    room_type_name: str
+    """
+    The name of the room type.
     """
 
 
@@ -1252,6 +1761,21 @@ class Overbooking(Model):
     rooms_missing: int
     """
     The number of rooms that are missing.
+    """
+
+
+class ParkedRow(Model):
+    """
+    An event or effect that failed permanently.
+    """
+
+    row: int
+    """
+    Row number within the group's outbox
+    """
+    why: str
+    """
+    The error
     """
 
 
@@ -1383,6 +1907,45 @@ class PaymentRule(Model):
     """
 
 
+class PaymentRuleOrNull(Model):
+    """
+    The payment terms of a rate plan.
+
+    - `due`: The payment that is due when booking.
+    """
+
+    charge_days_before: int | None = None
+    """
+    The saved card is charged the rest so many days before arrival. Only for `deposit` and `guarantee`. If absent, the rest
+    of a deposit is charged on the day of arrival, and a guaranteed stay is paid at the hotel.
+    """
+    due: Literal["now", "deposit", "guarantee", "at_hotel"] | str
+    """
+    The payment that is due when booking: the total, a deposit, a saved card as guarantee, or nothing.
+    """
+    percent: int | None = None
+    """
+    The deposit, in percent of the total. Only for `deposit`, which requires it. 100 means `now`.
+    """
+
+
+class PaymentSettings(Model):
+    """
+    The settings for a card form of your own.
+
+    - `mode`: The bank. Money moves in the mode `live` only.
+    """
+
+    mode: Literal["sandbox", "test", "live", "none"] | str
+    """
+    The bank of a server: its `sandbox`, Stripe in `test` or `live` mode, or `none` if guests pay at the hotel.
+    """
+    publishable_key: str | None = None
+    """
+    The key with which Stripe.js turns a card into a `payment_method`. Present in the modes `test` and `live`. It is no secret.
+    """
+
+
 class PerformanceDay(Model):
     """
     The figures of a date. Revenue is without taxes.
@@ -1435,6 +1998,48 @@ class PerformanceDayPage(Model):
     unreachable: list[str] | None = None
     """
     Present if shards did not answer, whose items are therefore missing: `reservations/3`. To get all items, list again later, from the first page.
+    """
+
+
+class PlacementViolation(Model):
+    """
+    A replica that violates a placement rule.
+    """
+
+    group: str
+    """
+    `reservations/0`
+    """
+    node: str
+    """
+    Its node
+    """
+
+
+class PlannedMove(Model):
+    """
+    A planned move.
+    """
+
+    group: str
+    """
+    `reservations/0`
+    """
+    leader_only: bool
+    """
+    Whether only leadership moves
+    """
+    leave: list[str]
+    """
+    Nodes that a replica or leadership leaves
+    """
+    reason: str
+    """
+    Why it is planned
+    """
+    take: list[str]
+    """
+    Nodes that take a replica or leadership
     """
 
 
@@ -1557,9 +2162,6 @@ class PropertyPhotoUpdate(Model):
     Changes to a photo. Absent fields are unchanged.
     """
 
-    model_config = ConfigDict(
-        extra="forbid",
-    )
     alt_text: str | None = None
     """
     A description of the photo, for guests who cannot see it.
@@ -1598,7 +2200,7 @@ class RecordExtra(Model):
     """
     The price of one item and charge, as it was booked.
     """
-    charges: int
+    charge_count: int
     """
     The number of daily charges.
     """
@@ -1646,6 +2248,8 @@ class RecordGuest(Model):
 class RecordInvoice(Model):
     """
     An invoice of a reservation in an export.
+
+    - `open`: The amount that is not paid.
     """
 
     charge_indexes: list[int]
@@ -1664,10 +2268,7 @@ class RecordInvoice(Model):
     """
     Whether its buyer has time to pay.
     """
-    open_amount: int
-    """
-    The amount that is not paid.
-    """
+    open: Money
     room_nights: list[date_aliased]
     """
     The nights whose rooms are on it.
@@ -1750,6 +2351,8 @@ class RecordReview(Model):
 class RecordStay(Model):
     """
     One room of a reservation in an export.
+
+    - `total`: The price of all nights, with all taxes other than those that are paid at the hotel.
     """
 
     adults: int
@@ -1772,34 +2375,31 @@ class RecordStay(Model):
     """
     The name of its guest, if that is not the guest who has booked.
     """
-    night_prices: list[int]
+    night_amounts: list[int]
     """
     The price of each night, without the taxes that are added.
     """
-    night_room_types: list[str] | None = None
-    """
-    The name of the room type of each night, if any night is in another than the booked one.
-    """
-    night_rooms: list[str] | None = None
+    night_room_numbers: list[str] | None = None
     """
     The number of its room on each night, if it has changed rooms.
     """
-    rate_plan: str | None = None
+    night_room_type_names: list[str] | None = None
+    """
+    The name of the room type of each night, if any night is in another than the booked one.
+    """
+    rate_plan_name: str | None = None
     """
     The name of the rate plan; by default the first.
     """
-    room: str | None = None
+    room_number: str | None = None
     """
     The number of the room of its last night.
     """
-    room_type: str
+    room_type_name: str
     """
     The name of the room type that is booked.
     """
-    total: int
-    """
-    The price of all nights, with all taxes other than those that are paid at the hotel.
-    """
+    total: Money
 
 
 class RecordTax(Model):
@@ -1916,13 +2516,164 @@ class RegistrationForm(Model):
     """
     ISO 3166-1 alpha-2.
     """
-    guests: list[RegisteredGuest]
+    people: list[RegisteredGuest]
     """
     The people who stay; at most as many as are booked. The first signs the form.
     """
     postcode: str | None = None
     """
     Absent in places that have none.
+    """
+
+
+class RemainingReplica(Model):
+    """
+    A replica that remains on a drained node.
+    """
+
+    group: str
+    """
+    `reservations/0`
+    """
+    live: int
+    """
+    Voters that can be reached once the node has stopped
+    """
+    needed: int
+    """
+    Voters needed for a quorum
+    """
+    voters: int
+    """
+    Voters of the group
+    """
+    why: str
+    """
+    Why no other node can take it
+    """
+
+
+class ReplicaMove(Model):
+    """
+    A move.
+    """
+
+    bytes_done: int
+    """
+    Bytes that were transferred
+    """
+    bytes_total: int
+    """
+    Bytes to transfer, approximately
+    """
+    cancellable: bool
+    """
+    Whether it can still be cancelled
+    """
+    detail: str | None = None
+    """
+    The reason for its failure, cancellation or delay
+    """
+    ended_at: datetime | None = None
+    """
+    When it ended
+    """
+    from_: str | None = None
+    """
+    The node that the replica or leadership leaves; absent if a replica is only added
+    """
+    group: str
+    """
+    `reservations/0`
+    """
+    id: str
+    """
+    Its id
+    """
+    lag: int
+    """
+    Lag of the new replica, in log entries
+    """
+    leader_only: bool
+    """
+    Whether only leadership moves
+    """
+    leave: list[str]
+    """
+    All nodes that a replica or leadership leaves
+    """
+    phase: Literal["adding", "catching_up", "switching", "removing", "done", "failed", "cancelled"] | str
+    """
+    The phase of a move. The last three are final.
+    """
+    reason: str
+    """
+    Why it was created: a request, a drain, a lost node, …
+    """
+    requested_by: str
+    """
+    The caller that requested it
+    """
+    seconds_left: int | None = None
+    """
+    Estimated remaining time in seconds
+    """
+    started_at: datetime
+    """
+    When it was created
+    """
+    take: list[str]
+    """
+    All nodes that take a replica or leadership: a group that grows may get several replicas in one move
+    """
+    to: str | None = None
+    """
+    The node that the replica or leadership moves to; absent if a replica is only removed
+    """
+
+
+class ReplicaMoveCreate(Model):
+    """
+    A request to move a replica or leadership.
+    """
+
+    model_config = ConfigDict(
+        extra="forbid",
+    )
+    from_: str | None = None
+    """
+    The node that it leaves; chosen by the directory if absent
+    """
+    group: str
+    """
+    `reservations/0`
+    """
+    leader_only: bool = False
+    """
+    Whether only leadership moves
+    """
+    to: str
+    """
+    The node that takes the replica or leadership
+    """
+
+
+class ReplicaMovePage(Model):
+    """
+    One page of a list.
+    """
+
+    items: list[ReplicaMove]
+    """
+    The items of this page.
+    """
+    next_cursor: str | None = Field(...)
+    """
+    The cursor of the next page; null after the last page.
+    """
+    unreachable: list[str] | None = None
+    """
+    Present if shards did not answer, whose items are therefore missing: `reservations/3`. To get all items, list again later, from the first page.
     """
 
 
@@ -1950,33 +2701,30 @@ class ReportPayments(Model):
     The money that came in one way.
     """
 
-    paid_back: int
-    """
-    The sum of the refunds.
-    """
     paid_by: str
     """
     `card`, `cash`, `card_terminal`, `bank_transfer` or `paid_elsewhere`.
     """
-    received: int
+    received_amount: int
     """
-    The sum of the payments.
+    The sum of the payments, in minor units.
+    """
+    refunded_amount: int
+    """
+    The sum of the refunds, in minor units.
     """
 
 
 class ReportSource(Model):
     """
     The room nights of one source.
+
+    - `commission`: The commission for the reservations that begin in the period.
+    - `room_revenue`: Their price.
     """
 
-    commission: int
-    """
-    The commission for the reservations that begin in the period.
-    """
-    room_revenue: int
-    """
-    Their price.
-    """
+    commission: Balance
+    room_revenue: Balance
     rooms_sold: int
     """
     The number of room nights.
@@ -1992,6 +2740,10 @@ class ReportTax(Model):
     The sum of a tax at one rate. Refunds can make it negative.
     """
 
+    amount: int
+    """
+    The tax, in minor units.
+    """
     name: str
     """
     The name of the tax.
@@ -2000,13 +2752,9 @@ class ReportTax(Model):
     """
     The rate. Absent for a tax with an amount for each person.
     """
-    tax: int
+    taxable_amount: int
     """
-    The tax.
-    """
-    taxable_revenue: int
-    """
-    The revenue on which it is due.
+    The revenue on which it is due, in minor units.
     """
 
 
@@ -2035,10 +2783,6 @@ class ReservationChange(Model):
     model_config = ConfigDict(
         extra="forbid",
     )
-    dry_run: bool = False
-    """
-    If true, nothing changes: the response shows the cost of the change.
-    """
     keep_price: bool = False
     """
     Only for the hotel, in place of `penalty`: the guest pays the old price, and a fee or a discount makes up for the
@@ -2061,10 +2805,6 @@ class ReservationCheckOut(Model):
     model_config = ConfigDict(
         extra="forbid",
     )
-    dry_run: bool = False
-    """
-    If true, nothing changes: the response shows the reservation as it would be.
-    """
     keep_price: bool = False
     """
     In place of `penalty`: the guest pays for all nights, without the tourist taxes of those that are left. After the
@@ -2148,10 +2888,6 @@ class ReservationImport(Model):
     """
     The file: a line of headings and at most 2,000 rows, separated by commas, semicolons or tabs.
     """
-    dry_run: bool = False
-    """
-    If true, nothing changes: the response is the result that the import would have.
-    """
 
 
 class ReservationImportError(Model):
@@ -2197,6 +2933,37 @@ class ReservationImportResult(Model):
     unchanged: int
     """
     The number of rows whose reference was imported before.
+    """
+
+
+class ReservationNote(Model):
+    """
+    A note for colleagues.
+    """
+
+    about_guest: bool
+    """
+    Whether it is about the guest. Only such notes can be removed.
+    """
+    at: datetime
+    """
+    When it was written.
+    """
+    by: str
+    """
+    The user or client that wrote it.
+    """
+    id: str
+    """
+    Identifies it within the reservation.
+    """
+    reservation_id: str
+    """
+    The reservation.
+    """
+    text: str
+    """
+    The note.
     """
 
 
@@ -2266,9 +3033,6 @@ class ReviewCreate(Model):
     A review as the guest writes it.
     """
 
-    model_config = ConfigDict(
-        extra="forbid",
-    )
     author: str
     """
     The name under which it is published.
@@ -2412,9 +3176,6 @@ class RoomUpdate(Model):
     Changes to a room. Absent fields are unchanged.
     """
 
-    model_config = ConfigDict(
-        extra="forbid",
-    )
     number: str | None = None
     """
     As on the door.
@@ -2482,6 +3243,158 @@ class SeasonFactorsOrNull(Model):
     """
 
 
+class SecondFactorReset(Model):
+    """
+    The account whose two-step verification is turned off.
+    """
+
+    model_config = ConfigDict(
+        extra="forbid",
+    )
+    email: str
+    """
+    The account's email address
+    """
+
+
+class SecurityEntry(Model):
+    """
+    An entry of the security log. It has ids and amounts only, and no names or addresses.
+
+    - `amount`: The amount of the charge or the credit
+    """
+
+    actor: str | None = None
+    """
+    The id of the user or OAuth client who acted, or `svc:…` for a service. Absent for failed sign-ins.
+    """
+    amount: Money | None = None
+    backup_id: str | None = None
+    """
+    The backup, if a node keeps it
+    """
+    client_id: str | None = None
+    """
+    The OAuth client that it concerns; for a sign-in, the app or the website
+    """
+    created_at: datetime
+    """
+    When it happened
+    """
+    hotel_id: str | None = None
+    """
+    The hotel of a role, an invitation, an export, bank details, or money
+    """
+    id: str
+    """
+    `log_…`. Ids grow with time.
+    """
+    kind: str
+    """
+    The action, such as `sign_in.failed`. More kinds will be added.
+    """
+    occurrences: int
+    """
+    How often it happened: failed sign-ins of one account within ten minutes share an entry.
+    """
+    payment_id: str | None = None
+    """
+    The payment of a refund, or of a charge of a saved card
+    """
+    refund_id: str | None = None
+    """
+    The refund
+    """
+    reservation_id: str | None = None
+    """
+    The reservation of a charge or a credit
+    """
+    role: str | None = None
+    """
+    The role that was granted, revoked or offered
+    """
+    user_id: str | None = None
+    """
+    The account that it concerns
+    """
+
+
+class SecurityEntryPage(Model):
+    """
+    One page of a list.
+    """
+
+    items: list[SecurityEntry]
+    """
+    The items of this page.
+    """
+    next_cursor: str | None = Field(...)
+    """
+    The cursor of the next page; null after the last page.
+    """
+    unreachable: list[str] | None = None
+    """
+    Present if shards did not answer, whose items are therefore missing: `reservations/3`. To get all items, list again later, from the first page.
+    """
+
+
+class ServiceSettings(Model):
+    """
+    The settings of a service.
+    """
+
+    never_with: list[str]
+    """
+    Never on the same node as one of these services
+    """
+    only_on: list[str]
+    """
+    Only on nodes with one of these labels; on any node if empty
+    """
+    replicas: int
+    """
+    Replicas of each of its groups, if there are enough nodes
+    """
+    service: str
+    """
+    `reservations`
+    """
+    shards: int
+    """
+    Number of shards; fixed when the cluster was created
+    """
+
+
+class ServiceSettingsUpdate(Model):
+    """
+    New settings of a service. Omitted fields are unchanged.
+    """
+
+    model_config = ConfigDict(
+        extra="forbid",
+    )
+    never_with: list[str] | None = None
+    """
+    Never on the same node as one of these services
+    """
+    only_on: list[str] | None = None
+    """
+    Only on nodes with one of these labels; on any node if empty
+    """
+    replicas: int | None = None
+    """
+    Replicas of each of its groups: 1, 3, 5 or 7
+    """
+    service: str
+    """
+    `reservations`
+    """
+    shards: int | None = None
+    """
+    Number of shards: cannot change; a different value is refused
+    """
+
+
 class Session(Model):
     """
     A session: a browser that is signed in, or an app that has access.
@@ -2525,14 +3438,41 @@ class Session(Model):
     """
 
 
-class SessionList(Model):
+class SessionPage(Model):
     """
-    The sessions of a user.
+    One page of a list.
     """
 
     items: list[Session]
     """
-    All active sessions, the latest first.
+    The items of this page.
+    """
+    next_cursor: str | None = Field(...)
+    """
+    The cursor of the next page; null after the last page.
+    """
+    unreachable: list[str] | None = None
+    """
+    Present if shards did not answer, whose items are therefore missing: `reservations/3`. To get all items, list again later, from the first page.
+    """
+
+
+class SettingChange(Model):
+    """
+    A setting that changes.
+    """
+
+    from_: str
+    """
+    The old value
+    """
+    setting: str
+    """
+    `services.pdf.replicas`
+    """
+    to: str
+    """
+    The new value
     """
 
 
@@ -2547,10 +3487,6 @@ class StayCancel(Model):
     model_config = ConfigDict(
         extra="forbid",
     )
-    dry_run: bool = False
-    """
-    If true, nothing changes: the response shows the cost.
-    """
     penalty: Money | None = None
 
 
@@ -2619,9 +3555,6 @@ class StayUpdate(Model):
     A change to one room.
     """
 
-    model_config = ConfigDict(
-        extra="forbid",
-    )
     guest_name: str | None = None
     """
     Who sleeps there. Without it, the name is removed.
@@ -2793,9 +3726,6 @@ class TemplateCreate(Model):
     A template to store.
     """
 
-    model_config = ConfigDict(
-        extra="forbid",
-    )
     source: str
     """
     Markdown with Jinja values: `{{ hotel.name }}`, `{% for … %}`, `{{ total|money }}`; at most 64 KiB.
@@ -2853,13 +3783,13 @@ class TestClock(Model):
     """
     When it was created, by the server's time.
     """
+    hotel_id: str
+    """
+    The property.
+    """
     now: datetime
     """
     The time at the property.
-    """
-    property_id: str
-    """
-    The property.
     """
 
 
@@ -2885,13 +3815,13 @@ class TestClockCreate(Model):
     model_config = ConfigDict(
         extra="forbid",
     )
+    hotel_id: str
+    """
+    The property.
+    """
     now: datetime | None = None
     """
     Advances the clock to this time at once. If omitted, it shows the server's time.
-    """
-    property_id: str
-    """
-    The property.
     """
 
 
@@ -3032,6 +3962,53 @@ class UserCreate(Model):
     """
 
 
+class UserPage(Model):
+    """
+    One page of a list.
+    """
+
+    items: list[User]
+    """
+    The items of this page.
+    """
+    next_cursor: str | None = Field(...)
+    """
+    The cursor of the next page; null after the last page.
+    """
+    unreachable: list[str] | None = None
+    """
+    Present if shards did not answer, whose items are therefore missing: `reservations/3`. To get all items, list again later, from the first page.
+    """
+
+
+class UserRolesUpdate(Model):
+    """
+    The roles of an account.
+
+    - `role`: The role at these hotels. Without it, the user keeps the present role at each, and a new hotel is refused.
+    """
+
+    model_config = ConfigDict(
+        extra="forbid",
+    )
+    administrator: bool = False
+    """
+    Whether the user is an administrator
+    """
+    email: str
+    """
+    The account's email address
+    """
+    hotels: list[str] = []
+    """
+    All hotels (`htl_…`) of which the user is staff, or only `*` for a manager of all hotels
+    """
+    role: Literal["manager", "receptionist", "revenue_manager", "housekeeper"] | str | None = None
+    """
+    The role of a member of staff at a property.
+    """
+
+
 class UserUpdate(Model):
     """
     A change of an account.
@@ -3040,9 +4017,6 @@ class UserUpdate(Model):
     - `password`: A new password, with the current one
     """
 
-    model_config = ConfigDict(
-        extra="forbid",
-    )
     email: EmailUpdate | None = None
     language: str | None = None
     """
@@ -3097,7 +4071,8 @@ class WebhookEndpointCreate(Model):
     """
     event_types: list[str] | None = None
     """
-    The types of events to deliver, such as `reservation.confirmed`. All by default.
+    The types of events to deliver, such as `reservation.confirmed`. By default all that your token can see. A type or a hotel that
+    it can never see gets 403 with the missing scope.
     """
     hotel_id: str | None = None
     """
@@ -3116,9 +4091,6 @@ class WebhookEndpointUpdate(Model):
     - `status`: `enabled` delivers all events since the endpoint was disabled, then the new ones.
     """
 
-    model_config = ConfigDict(
-        extra="forbid",
-    )
     description: str | None = None
     """
     Your own description.
@@ -3142,6 +4114,56 @@ class WebhookEndpointUpdate(Model):
     url: str | None = None
     """
     The URL that events are posted to: `https`, at a public address.
+    """
+
+
+class Backup(Model):
+    """
+    An encrypted archive of all groups at one point in time, on the disk of a node.
+    """
+
+    bytes: int
+    """
+    Its size in bytes, or how much is written
+    """
+    created_at: datetime
+    """
+    When it was begun
+    """
+    id: str
+    """
+    Its id, and the name of its file (`….backup`) in the directory `backups` of the node
+    """
+    node: str
+    """
+    The node that has it
+    """
+    problem: str | None = None
+    """
+    Why it could not be created, is damaged, or lacks a group
+    """
+    state: Literal["creating", "created", "verifying", "verified", "damaged", "failed"] | str
+    """
+    The state of a backup.
+    """
+
+
+class BackupPage(Model):
+    """
+    One page of a list.
+    """
+
+    items: list[Backup]
+    """
+    The items of this page.
+    """
+    next_cursor: str | None = Field(...)
+    """
+    The cursor of the next page; null after the last page.
+    """
+    unreachable: list[str] | None = None
+    """
+    Present if shards did not answer, whose items are therefore missing: `reservations/3`. To get all items, list again later, from the first page.
     """
 
 
@@ -3282,6 +4304,29 @@ class CancellationRule(Model):
     """
 
 
+class CancellationRuleOrNull(Model):
+    """
+    The cancellation terms of a rate plan. A fee is in percent or in nights, and excludes tourist taxes and extras.
+    """
+
+    free_until_hours: int | None = None
+    """
+    Cancellation is free until this many hours before check-in begins on the day of arrival; absent: never free.
+    """
+    penalty_nights: int | None = None
+    """
+    The fee as the price of so many first nights.
+    """
+    penalty_percent: int | None = None
+    """
+    The fee in percent of the price. Required without `penalty_nights`, and 0 or absent with it.
+    """
+    steps: list[CancellationRuleStep] | None = None
+    """
+    Higher fees that begin later, the earliest first. The highest fee that has begun applies.
+    """
+
+
 class CancellationStep(Model):
     """
     A later cancellation fee.
@@ -3325,9 +4370,6 @@ class ChannelStay(Model):
     - `total`: The price of all nights, with all taxes other than those that are paid at the hotel.
     """
 
-    model_config = ConfigDict(
-        extra="forbid",
-    )
     adults: int
     """
     The number of adults.
@@ -3371,31 +4413,31 @@ class CheapestOffer(Model):
     """
     The meals that a rate plan includes: none, breakfast, breakfast and dinner, all three, or also snacks and drinks.
     """
-    nightly_total: Money
-    nights: int
+    night_count: int
     """
     The number of nights.
     """
+    nightly_total: Money
     other_rooms: list[OtherRoom] | None = None
     """
     If a combination of different rooms is cheapest: the rooms after the first, which the room type, the rate plan and the meals
     above describe. Combinations are searched for up to 4 rooms and 10 guests. Omitted for equal rooms.
     """
-    rate_plan: str
-    """
-    The name of the rate plan.
-    """
     rate_plan_id: str
     """
     The id of the rate plan.
     """
-    room_type: str
+    rate_plan_name: str
     """
-    The name of the room type.
+    The name of the rate plan.
     """
     room_type_id: str
     """
     The id of the room type.
+    """
+    room_type_name: str
+    """
+    The name of the room type.
     """
     rooms_left: int
     """
@@ -3426,7 +4468,7 @@ class CityMatch(Model):
     """
     A name that selects this city and no other, such as `Paris, Texas, United States`.
     """
-    hotels: int
+    hotel_count: int
     """
     The number of hotels that can be booked in this city.
     """
@@ -3487,6 +4529,215 @@ class CityMatchPage(Model):
     """
 
 
+class ClusterNode(Model):
+    """
+    A node.
+    """
+
+    address: str
+    """
+    Address of its HTTP server
+    """
+    bytes: int
+    """
+    Size of its replicas in bytes
+    """
+    calls_per_second: float
+    """
+    Calls answered per second by its groups
+    """
+    disk_free_bytes: int | None = None
+    """
+    Free disk space in bytes
+    """
+    groups: int
+    """
+    Number of replicas
+    """
+    labels: list[str]
+    """
+    Labels for placement rules
+    """
+    leaders: int
+    """
+    Number of groups that it leads
+    """
+    link_address: str | None = None
+    """
+    Address for other nodes
+    """
+    name: str
+    """
+    Its name
+    """
+    quorum: str
+    """
+    The smallest quorum margin of its groups without it: `quorum 2/3`, or that it has no voter
+    """
+    restarts: int
+    """
+    Restarts of its replicas after failures
+    """
+    safe_to_stop: bool
+    """
+    Whether it can be stopped without any group losing its quorum
+    """
+    since: datetime | None = None
+    """
+    When its state last changed
+    """
+    state: Literal["up", "down", "draining", "drained", "decommissioned"] | str
+    """
+    The state of a node, as operators see it.
+    """
+    unconnected: list[str]
+    """
+    Nodes that are up, and that it reaches only through another node
+    """
+    unsafe_because: str | None = None
+    """
+    Why it cannot be stopped safely, if so
+    """
+    version: str
+    """
+    Version of the program
+    """
+    zone: str
+    """
+    Its zone
+    """
+
+
+class ClusterNodePage(Model):
+    """
+    One page of a list.
+    """
+
+    items: list[ClusterNode]
+    """
+    The items of this page.
+    """
+    next_cursor: str | None = Field(...)
+    """
+    The cursor of the next page; null after the last page.
+    """
+    unreachable: list[str] | None = None
+    """
+    Present if shards did not answer, whose items are therefore missing: `reservations/3`. To get all items, list again later, from the first page.
+    """
+
+
+class ClusterOutage(Model):
+    """
+    Groups have lost their majority.
+    """
+
+    any_of: list[str]
+    """
+    Nodes of which a single one is enough: once it is started, every group has a majority. Empty if more than one is needed
+    """
+    groups: list[LostGroup]
+    """
+    The groups without a majority, in the order in which they would be recovered
+    """
+    missing_nodes: list[str]
+    """
+    Nodes that cannot be reached and have voters of these groups. Nothing is lost if they are started again. Empty if the groups
+    have quarantined replicas instead
+    """
+    not_working: list[str]
+    """
+    Services that do not work, or work for some keys only
+    """
+    working: list[str]
+    """
+    Services that work
+    """
+
+
+class ClusterRebalanceResult(Model):
+    """
+    The result of a rebalance, or of a dry run.
+    """
+
+    dry_run: bool
+    """
+    Whether this is a dry run: nothing was started
+    """
+    moves: list[ReplicaMove]
+    """
+    The moves that were created
+    """
+    plan: list[PlannedMove]
+    """
+    Planned moves, in the order in which they start; empty if the cluster is balanced
+    """
+
+
+class ClusterSettings(Model):
+    """
+    The settings of the cluster.
+    """
+
+    replace_after_seconds: int
+    """
+    The replicas of a node that is down for this long are replaced on other nodes, in seconds
+    """
+    services: list[ServiceSettings]
+    """
+    The services, by name
+    """
+
+
+class ClusterSettingsChange(Model):
+    """
+    The result of changing the settings, or of a dry run.
+    """
+
+    at_risk: list[GroupAtRisk]
+    """
+    Groups that are left without a spare replica. If there are any, the operation needs `force`
+    """
+    changes: list[SettingChange]
+    """
+    The settings that change; empty if all have the requested values already
+    """
+    dry_run: bool
+    """
+    Whether this is a dry run: nothing was changed
+    """
+    plan: list[PlannedMove]
+    """
+    The moves that follow and can start at once; the rest follows when these are done
+    """
+    violates_placement: list[PlacementViolation]
+    """
+    Replicas that violate a placement rule and remain where they are, because no other node may take them
+    """
+
+
+class ClusterSettingsUpdate(Model):
+    """
+    A request to change the settings. Omitted fields are unchanged.
+    """
+
+    model_config = ConfigDict(
+        extra="forbid",
+    )
+    force: bool = False
+    """
+    Whether groups may lose their last spare replica, if they get fewer replicas
+    """
+    replace_after_seconds: int | None = None
+    """
+    The replicas of a node that is down for this long are replaced on other nodes, in seconds
+    """
+    services: list[ServiceSettingsUpdate] = Field([], validate_default=True)
+    """
+    Services, by name
+    """
+
+
 class CreditNote(Model):
     """
     A credit note: it reduces the amount paid on the receipt. Receipts are never changed.
@@ -3536,16 +4787,14 @@ class DeskReservationCreate(Model):
     """
     A reservation that staff makes for a guest.
 
+    - `agreed_price`: The price of the rooms with all taxes, in place of that of the offer. Extras are added to it.
     - `payment`: How the guest pays.
     """
 
     model_config = ConfigDict(
         extra="forbid",
     )
-    agreed_price: int | None = None
-    """
-    The price of the rooms with all taxes, in minor units, in place of that of the offer. Extras are added to it.
-    """
+    agreed_price: Money | None = None
     day_use: bool = False
     """
     Whether the guests leave on the day of their arrival. The offer is for that night, and `payment` is `at_hotel`. The price is an
@@ -3600,7 +4849,7 @@ class Destination(Model):
     """
     The name with the place that contains it, such as `Zermatt, Switzerland`.
     """
-    hotels: int | None = None
+    hotel_count: int | None = None
     """
     The number of hotels that can be booked there. Omitted for a hotel.
     """
@@ -3682,11 +4931,13 @@ class EventObject(Model):
     personal data of guests. Which members are present depends on `object`.
 
     - `amount`: The amount of a payment or refund.
-    - `balance`: The balance of a reservation.
-    - `paid`: The amount paid for a reservation.
+    - `balance`: The balance of a reservation or a folio.
+    - `method`: How a payment is made.
+    - `open`: The part of an invoice that is still to be paid.
+    - `paid`: The amount paid for a reservation, or for an invoice when it was issued.
     - `payment_requested`: The amount of a reservation that the guest was mailed a payment link for, while it is unpaid.
     - `refunded`: The refunded amount of a payment; absent if nothing was refunded.
-    - `total`: The total price of a reservation.
+    - `total`: The total price of a reservation, or the total of an invoice.
     """
 
     active: bool | None = None
@@ -3695,6 +4946,14 @@ class EventObject(Model):
     """
     amount: Money | None = None
     balance: Balance | None = None
+    bank_reference: str | None = None
+    """
+    The bank's id of a payment by card.
+    """
+    cancels_id: str | None = None
+    """
+    Of a credit note: the invoice that it cancels.
+    """
     check_in: date_aliased | None = None
     """
     The check-in date of a reservation.
@@ -3703,17 +4962,33 @@ class EventObject(Model):
     """
     The check-out date of a reservation.
     """
+    condition: str | None = None
+    """
+    The condition of a room, as it was last set: `dirty`, `clean` or `inspected`.
+    """
     created_at: datetime | None = None
     """
     When the resource was created.
+    """
+    credit_note_id: str | None = None
+    """
+    Of an invoice: the credit note that has cancelled it.
     """
     currency: str | None = None
     """
     The currency of the prices of `rates`.
     """
+    due_on: date_aliased | None = None
+    """
+    The date by which an invoice is to be paid.
+    """
     failure_code: str | None = None
     """
     Why a payment failed: the `code` of its `failure`.
+    """
+    folio_lines: list[int] | None = None
+    """
+    The numbers of an invoice's charges on the folio.
     """
     guests: int | None = None
     """
@@ -3729,7 +5004,27 @@ class EventObject(Model):
     """
     id: str | None = None
     """
-    The id of the resource; absent for `availability`, `rates` and `feed`.
+    The id of the resource; absent for `folio`, `availability`, `rates` and `feed`.
+    """
+    invoice_id: str | None = None
+    """
+    The invoice that a payment was recorded for.
+    """
+    issued_on: date_aliased | None = None
+    """
+    The date of an invoice.
+    """
+    kind: str | None = None
+    """
+    Of an invoice: `invoice` or `credit_note`.
+    """
+    lines: list[EventFolioLine] | None = None
+    """
+    The new lines of a folio, in the currency of its `balance`.
+    """
+    method: Literal["card", "cash", "card_terminal", "bank_transfer"] | str | None = None
+    """
+    How a payment is made: by `card` through the bank, or to the hotel directly.
     """
     missing_since: datetime | None = None
     """
@@ -3739,9 +5034,19 @@ class EventObject(Model):
     """
     The nights of `availability` and `rates`.
     """
+    number: str | None = None
+    """
+    The number of an invoice or a room.
+    """
     object: str
     """
-    The kind of object: `reservation`, `payment`, `refund`, `availability`, `rates`, `hotel`, `user`, `webhook_endpoint` or `feed`.
+    The kind of object: `reservation`, `folio`, `invoice`, `payment`, `refund`, `room`, `availability`, `rates`, `hotel`, `user`,
+    `webhook_endpoint` or `feed`.
+    """
+    open: Money | None = None
+    outages: list[EventOutage] | None = None
+    """
+    The periods in which a room is out of order.
     """
     paid: Money | None = None
     payment_id: str | None = None
@@ -3760,7 +5065,7 @@ class EventObject(Model):
     refunded: Money | None = None
     reservation_id: str | None = None
     """
-    The reservation of a payment or refund.
+    The reservation of a folio, invoice, payment or refund.
     """
     room_type_id: str | None = None
     """
@@ -3781,7 +5086,7 @@ class EventObject(Model):
     total: Money | None = None
     updated_at: datetime | None = None
     """
-    When a reservation was last changed.
+    When a reservation, an invoice or a room was last changed.
     """
     version: int | None = None
     """
@@ -3792,9 +5097,15 @@ class EventObject(Model):
 class ExportedPayment(Model):
     """
     A payment in an export.
+
+    - `method`: How it was paid
     """
 
     amount: Money | None = None
+    bank_reference: str | None = None
+    """
+    The bank's id of a payment by card
+    """
     created_at: datetime
     """
     When it was started
@@ -3807,7 +5118,15 @@ class ExportedPayment(Model):
     """
     `pay_…`
     """
-    method: str | None = None
+    invoice_id: str | None = None
+    """
+    The invoice that it was recorded for
+    """
+    method: Literal["card", "cash", "card_terminal", "bank_transfer"] | str
+    """
+    How a payment is made: by `card` through the bank, or to the hotel directly.
+    """
+    method_name: str | None = None
     """
     The masked card, or the method at the hotel
     """
@@ -3975,9 +5294,6 @@ class ExtraCreate(Model):
     - `tax`: Its tax. The hotel's taxes on rooms do not apply.
     """
 
-    model_config = ConfigDict(
-        extra="forbid",
-    )
     amount: int
     """
     The price of one, in minor units.
@@ -3995,6 +5311,25 @@ class ExtraCreate(Model):
     The unit that the price of an extra is for.
     """
     tax: ExtraTax | None = None
+
+
+class ExtraPage(Model):
+    """
+    One page of a list.
+    """
+
+    items: list[Extra]
+    """
+    The items of this page.
+    """
+    next_cursor: str | None = Field(...)
+    """
+    The cursor of the next page; null after the last page.
+    """
+    unreachable: list[str] | None = None
+    """
+    Present if shards did not answer, whose items are therefore missing: `reservations/3`. To get all items, list again later, from the first page.
+    """
 
 
 class Finding(Model):
@@ -4121,6 +5456,10 @@ class FolioLine(Model):
     """
     In minor units, with all taxes. Charges and refunds are positive; payments and discounts are negative.
     """
+    currency: str | None = None
+    """
+    The currency of its amounts. Only in the list of a property's lines.
+    """
     date: date_aliased
     """
     The night that it is for, or else the hotel's business date when it was posted.
@@ -4160,6 +5499,14 @@ class FolioLine(Model):
     """
     When it was posted.
     """
+    reference: str | None = None
+    """
+    The reference with which it was posted.
+    """
+    reservation_id: str | None = None
+    """
+    The reservation. Only in the list of a property's lines.
+    """
     reverses: int | None = None
     """
     The number of the line that this one reverses.
@@ -4167,6 +5514,25 @@ class FolioLine(Model):
     taxes: list[FolioTax]
     """
     The taxes in `amount`.
+    """
+
+
+class FolioLinePage(Model):
+    """
+    One page of a list.
+    """
+
+    items: list[FolioLine]
+    """
+    The items of this page.
+    """
+    next_cursor: str | None = Field(...)
+    """
+    The cursor of the next page; null after the last page.
+    """
+    unreachable: list[str] | None = None
+    """
+    Present if shards did not answer, whose items are therefore missing: `reservations/3`. To get all items, list again later, from the first page.
     """
 
 
@@ -4356,15 +5722,15 @@ class ImportResult(Model):
     - `status`: The outcome.
     """
 
+    hotel_id: str | None = None
+    """
+    The property's id, if the item could be read.
+    """
     line: int
     """
     The number of the item, from 1: its position in the array, or its line.
     """
     problem: ImportProblem | None = None
-    property_id: str | None = None
-    """
-    The property's id, if the item could be read.
-    """
     reference: str | None = None
     """
     The property's reference, if the item could be read.
@@ -4455,6 +5821,7 @@ class Invoice(Model):
     - `kind`: A `credit_note` has the amounts of the invoice that it cancels, with the same sign.
     - `open`: The part that is still to be paid.
     - `paid`: The part that was paid when it was issued.
+    - `rounding`: The difference between `total` and the net amounts with their VAT.
     - `total`: The sum of its charges on the folio.
     """
 
@@ -4513,14 +5880,43 @@ class Invoice(Model):
     """
     The reservation.
     """
-    rounding: int
-    """
-    The difference between `total` and the net amounts with their VAT, in minor units.
-    """
+    rounding: Balance
     total: Money
+    updated_at: datetime
+    """
+    When it was issued or imported, or last changed.
+    """
     vat: list[InvoiceVat]
     """
     One for each rate.
+    """
+
+
+class InvoiceCreate(Model):
+    """
+    An invoice to issue.
+
+    - `buyer`: The company or person that it is addressed to.
+    - `paid`: The part of its total that is paid already. By default its nights are paid as far as the stay is.
+    """
+
+    model_config = ConfigDict(
+        extra="forbid",
+    )
+    buyer: Buyer
+    language: str | None = None
+    """
+    The language of the document, a tag of BCP 47; by default the guest's.
+    """
+    lines: list[int] | None = None
+    """
+    The numbers of charges on the folio; by default all that are on no valid invoice.
+    """
+    paid: Money | None = None
+    payment_days: int | None = None
+    """
+    The days until the rest is due; by default 0, or the property's `payment_days` for a buyer with a `vat_id`. With 0, it
+    stays the guest's balance: the saved card is charged on schedule, and check-out warns of it.
     """
 
 
@@ -4599,6 +5995,199 @@ class NightAuditTask(Model):
     """
 
 
+class NodeDrainResult(Model):
+    """
+    The result of draining or decommissioning a node, or of a dry run.
+    """
+
+    at_risk: list[GroupAtRisk]
+    """
+    Groups that are left without a majority or without a spare replica. If there are any, the operation needs `force`
+    """
+    detail: str
+    """
+    The same as text: `safe to stop, quorum 2/3`
+    """
+    dry_run: bool
+    """
+    Whether this is a dry run: nothing was started
+    """
+    moves: list[ReplicaMove]
+    """
+    The moves that were created
+    """
+    node: str
+    """
+    The node
+    """
+    plan: list[PlannedMove]
+    """
+    Planned moves, in the order in which they start
+    """
+    safe_to_stop: bool
+    """
+    Whether the node can be stopped with the replicas that remain on it
+    """
+    stays: list[RemainingReplica]
+    """
+    Replicas that remain on the node, because no other node can take them
+    """
+
+
+class NodeHistory(Model):
+    """
+    The last hours of a node.
+    """
+
+    node: str
+    """
+    Its name
+    """
+    samples: list[NodeSample]
+    """
+    Oldest first. While the node was down there are none
+    """
+
+
+class OAuthClient(Model):
+    """
+    A client.
+
+    - `kind`: The client type.
+    """
+
+    client_id: str
+    """
+    The client's id.
+    """
+    created_at: datetime
+    """
+    When the client was created.
+    """
+    grant_types: list[
+        Literal[
+            "authorization_code", "refresh_token", "client_credentials", "urn:ietf:params:oauth:grant-type:device_code"
+        ]
+        | str
+    ]
+    """
+    Grant types that the client can use.
+    """
+    hotels: list[str]
+    """
+    Hotels (`htl_…`) at which the client's scopes apply, or only `*` for all hotels.
+    """
+    kind: Literal["confidential", "public"] | str
+    """
+    The client type.
+    """
+    name: str
+    """
+    The name on the consent page.
+    """
+    previous_secret_expires_at: datetime | None = None
+    """
+    Until when the previous secret is valid, after a rotation.
+    """
+    redirect_uris: list[str]
+    """
+    Redirect URIs, compared exactly.
+    """
+    revoked_at: datetime | None = None
+    """
+    When the client was revoked.
+    """
+    scope: str
+    """
+    All scopes that the client can have, separated by spaces.
+    """
+
+
+class OAuthClientCreate(Model):
+    """
+    A client to create.
+
+    - `kind`: The default is `confidential`.
+    """
+
+    model_config = ConfigDict(
+        extra="forbid",
+    )
+    grant_types: (
+        list[
+            Literal[
+                "authorization_code",
+                "refresh_token",
+                "client_credentials",
+                "urn:ietf:params:oauth:grant-type:device_code",
+            ]
+            | str
+        ]
+        | None
+    ) = None
+    """
+    The default is `client_credentials` without redirect URIs, and `authorization_code` and `refresh_token` with
+    redirect URIs.
+    """
+    hotels: list[str] | None = None
+    """
+    Hotels (`htl_…`) at which the client's scopes apply, or only `*` for all hotels. Without any, a hotel's scopes allow nothing,
+    and `reservations:read` and `payments:read` cover the client's own bookings only. Staff who sign in to it keep their roles at
+    these hotels only.
+    """
+    kind: Literal["confidential", "public"] | str | None = None
+    """
+    The client type.
+    """
+    name: str
+    """
+    The name on the consent page.
+    """
+    redirect_uris: list[str] | None = None
+    """
+    Redirect URIs, compared exactly.
+    """
+    scope: str
+    """
+    All scopes that the client can have, separated by spaces.
+    """
+
+
+class OAuthClientCredentials(Model):
+    """
+    A created client.
+    """
+
+    client: OAuthClient
+    client_id: str
+    """
+    The client's id.
+    """
+    client_secret: str | None = None
+    """
+    The client's secret, which cannot be read again. Absent for public clients.
+    """
+
+
+class OAuthClientPage(Model):
+    """
+    One page of a list.
+    """
+
+    items: list[OAuthClient]
+    """
+    The items of this page.
+    """
+    next_cursor: str | None = Field(...)
+    """
+    The cursor of the next page; null after the last page.
+    """
+    unreachable: list[str] | None = None
+    """
+    Present if shards did not answer, whose items are therefore missing: `reservations/3`. To get all items, list again later, from the first page.
+    """
+
+
 class OfferPayment(Model):
     """
     When an offer is paid. Whatever is charged neither now nor later is paid at the hotel.
@@ -4616,6 +6205,88 @@ class OfferPayment(Model):
     The later charges of the saved card. Omitted if there are none.
     """
     now: Money
+
+
+class OutboxRow(Model):
+    """
+    A mail, a call to the bank or a message that waits or has failed.
+
+    - `kind`: Its purpose
+    """
+
+    failed_attempts: int
+    """
+    Number of attempts that have failed since the group has its current leader
+    """
+    group: str
+    """
+    Its group: `reservations/0`
+    """
+    kind: Literal["mail", "bank", "message", "other"] | str
+    """
+    The purpose of an outbox row.
+    """
+    name: str
+    """
+    Its action, such as `receipt` or `refund`; for a message, the receiving service
+    """
+    next_attempt_at: datetime | None = None
+    """
+    When it is tried again
+    """
+    recipient: str | None = None
+    """
+    The first letter and the domain of the address to which a mail goes
+    """
+    row: int
+    """
+    Row number within the group's outbox
+    """
+    state: Literal["parked", "retrying", "waiting"] | str
+    """
+    The state of a row of an outbox.
+    """
+    subject: str | None = None
+    """
+    Id of the reservation, payment or refund
+    """
+    why: str | None = None
+    """
+    Why the last attempt failed
+    """
+
+
+class OutboxRowPage(Model):
+    """
+    One page of a list.
+    """
+
+    items: list[OutboxRow]
+    """
+    The items of this page.
+    """
+    next_cursor: str | None = Field(...)
+    """
+    The cursor of the next page; null after the last page.
+    """
+    unreachable: list[str] | None = None
+    """
+    Present if shards did not answer, whose items are therefore missing: `reservations/3`. To get all items, list again later, from the first page.
+    """
+
+
+class ParkedRowRelease(Model):
+    """
+    The action to take on a parked row.
+    """
+
+    model_config = ConfigDict(
+        extra="forbid",
+    )
+    action: Literal["retry", "skip"] | str
+    """
+    The action to take on a parked row.
+    """
 
 
 class PaymentRequest(Model):
@@ -4651,15 +6322,15 @@ class PrivacyErasure(Model):
     """
     The data that stays
     """
-    payments: int
+    payment_count: int
     """
     The number of payments that were anonymised
     """
-    reservations: int
+    reservation_count: int
     """
     The number of reservations that were anonymised
     """
-    reviews: int
+    review_count: int
     """
     The number of reviews that were removed
     """
@@ -4679,6 +6350,73 @@ class Promotion(Model):
     The last day on which the code can be used, local to the hotel.
     """
     code: str
+    """
+    Letters, digits, `-` and `_`. Case does not matter.
+    """
+    max_uses: int | None = None
+    """
+    The most reservations that can have the code. Holds count, and those that are cancelled or expire give their use back.
+    """
+    min_stay: int | None = None
+    """
+    The fewest nights of the stay.
+    """
+    percent: float | None = None
+    """
+    The discount in percent.
+    """
+    valid_from: date_aliased | None = None
+    """
+    The first day or night.
+    """
+    valid_until: date_aliased | None = None
+    """
+    The last day or night.
+    """
+    weekdays: (
+        list[Literal["monday", "tuesday", "wednesday", "thursday", "friday", "saturday", "sunday"] | str] | None
+    ) = None
+    """
+    Only these days of the week, or the nights that begin on them. Absent: all.
+    """
+
+
+class PromotionPage(Model):
+    """
+    One page of a list.
+    """
+
+    items: list[Promotion]
+    """
+    The items of this page.
+    """
+    next_cursor: str | None = Field(...)
+    """
+    The cursor of the next page; null after the last page.
+    """
+    unreachable: list[str] | None = None
+    """
+    Present if shards did not answer, whose items are therefore missing: `reservations/3`. To get all items, list again later, from the first page.
+    """
+
+
+class PromotionUpdate(Model):
+    """
+    Changes. Absent members are unchanged.
+    """
+
+    model_config = ConfigDict(
+        extra="forbid",
+    )
+    amount: int | None = None
+    """
+    The discount for each room and night, in minor units.
+    """
+    book_until: date_aliased | None = None
+    """
+    The last day on which the code can be used, local to the hotel.
+    """
+    code: str | None = None
     """
     Letters, digits, `-` and `_`. Case does not matter.
     """
@@ -4765,6 +6503,10 @@ class RecordCharge(Model):
     """
     The number of items.
     """
+    reference: str | None = None
+    """
+    The `reference` with which it was posted. After an import, no caller can post it again.
+    """
     taxes: list[RecordTax]
     """
     The taxes in `amount`.
@@ -4793,7 +6535,7 @@ class Refund(Model):
     """
     `cancelled`, `too_late`, `bank_mismatch`, `booking_lost`, or the text entered by staff.
     """
-    retried_as: str | None = None
+    retry_id: str | None = None
     """
     The refund that replaces this one, which failed.
     """
@@ -4811,31 +6553,68 @@ class Refund(Model):
     """
 
 
+class Replica(Model):
+    """
+    A replica.
+
+    - `role`: Voter or learner
+    """
+
+    applied: int
+    """
+    Index of the last log entry that it has applied
+    """
+    bytes: int
+    """
+    Size on disk in bytes
+    """
+    lag: int
+    """
+    Lag behind the leader, in log entries
+    """
+    last_log: int
+    """
+    Index of the last log entry that it stores. Without a leader, the replica with the highest index has the most entries
+    """
+    node: str
+    """
+    Its node
+    """
+    restarts: int
+    """
+    Restarts after failures
+    """
+    role: Literal["voter", "learner"] | str
+    """
+    The role of a replica in its group.
+    """
+    up: bool
+    """
+    Whether it can be reached
+    """
+
+
 class ReportPeriod(Model):
     """
-    The sums of a period. Amounts are in minor units, and revenue is without taxes.
+    The sums of a period. Revenue is without taxes.
+
+    - `open_balance`: The amount that is still due for stays that ended in the period.
+    - `other_revenue`: Extras, incidentals and fees, less discounts.
+    - `room_revenue`: The price of these rooms.
+    - `untaxed_revenue`: The revenue that has no tax.
     """
 
     countries: list[ReportCountry]
     """
     By country of residence, the most nights first.
     """
-    open_balance: int
-    """
-    The amount that is still due for stays that ended in the period.
-    """
-    other_revenue: int
-    """
-    Extras, incidentals and fees, less discounts.
-    """
+    open_balance: Balance
+    other_revenue: Balance
     payments: list[ReportPayments]
     """
     By method.
     """
-    room_revenue: int
-    """
-    The price of these rooms.
-    """
+    room_revenue: Balance
     rooms_available: int
     """
     The inventory, without rooms that are out of order.
@@ -4856,10 +6635,7 @@ class ReportPeriod(Model):
     """
     The tourist taxes of the nights.
     """
-    untaxed_revenue: int
-    """
-    The revenue that has no tax.
-    """
+    untaxed_revenue: Balance
 
 
 class ReportSummary(Model):
@@ -4872,7 +6648,7 @@ class ReportSummary(Model):
 
     currency: str
     """
-    The currency of all amounts, which are in minor units.
+    The currency of all amounts.
     """
     last_year: ReportPeriod
     period: ReportPeriod
@@ -4910,6 +6686,10 @@ class ReservationCreate(Model):
     """
     Special requests of the guest.
     """
+    return_url: str | None = None
+    """
+    Your page to which the guest returns from the payment page at `payment.url`.
+    """
     stays: list[StayCreate] | None = None
     """
     In place of `offer`: several offers of one hotel, whose dates leave no night out. All are held, or none.
@@ -4945,12 +6725,18 @@ class ReservationPayment(Model):
     """
     now: Money
     request: PaymentRequest | None = None
+    url: str | None = None
+    """
+    The page on which the guest pays for the hold or gives a card, without an account. Present while the hold awaits `payment` or
+    `card`, for its owner with `reservations:write` or `payments:write`. Give it to the guest only.
+    """
 
 
 class ReservationRecord(Model):
     """
-    A reservation in an export. Amounts are in minor units of the property's currency.
+    A reservation in an export. All amounts are in the property's currency; those of nights and lines are minor units.
 
+    - `commission`: The portal's commission.
     - `registration`: The registration form.
     - `review`: The guest's review, unless it was rejected.
     - `status`: Neither `held` nor `expired`.
@@ -4964,10 +6750,7 @@ class ReservationRecord(Model):
     """
     The charges besides the nights.
     """
-    commission: int | None = None
-    """
-    The portal's commission.
-    """
+    commission: Money | None = None
     created_at: datetime
     """
     When it was made.
@@ -5048,10 +6831,6 @@ class ReservationRecords(Model):
     model_config = ConfigDict(
         extra="forbid",
     )
-    dry_run: bool = False
-    """
-    If true, they are only checked.
-    """
     items: list[ReservationRecord]
     """
     They are recorded all or none.
@@ -5116,9 +6895,6 @@ class ReservationUpdate(Model):
     - `invoice_address`: Who receives the invoice; null removes it. It cannot be changed once a payment has started, because receipts are never changed.
     """
 
-    model_config = ConfigDict(
-        extra="forbid",
-    )
     arrival_time: str | None = None
     """
     When the guest plans to arrive, in the hotel's time; null removes it.
@@ -5259,6 +7035,10 @@ class Room(Model):
     stayover: bool
     """
     Whether last night's guests stay tonight too.
+    """
+    updated_at: datetime
+    """
+    When it was last changed, or its condition set.
     """
 
 
@@ -5431,6 +7211,55 @@ class SeasonalAmount(Model):
     ) = None
     """
     Only these days of the week, or the nights that begin on them. Absent: all.
+    """
+
+
+class SigningKey(Model):
+    """
+    A key that signs tokens.
+
+    - `purpose`: The kind of token that the key signs.
+    - `state`: Where the key is in its life.
+    """
+
+    active_from: datetime
+    """
+    When the key starts to sign.
+    """
+    id: str
+    """
+    The key's id, which is in tokens: `k4.pid.…` for access tokens, a thumbprint for ID tokens.
+    """
+    purpose: Literal["access_token", "id_token"] | str
+    """
+    The kind of token that a key signs.
+    """
+    retired_at: datetime | None = None
+    """
+    When the key stops to sign.
+    """
+    state: Literal["announced", "active", "retired"] | str
+    """
+    Where a key is in its life.
+    """
+
+
+class SigningKeyPage(Model):
+    """
+    One page of a list.
+    """
+
+    items: list[SigningKey]
+    """
+    The items of this page.
+    """
+    next_cursor: str | None = Field(...)
+    """
+    The cursor of the next page; null after the last page.
+    """
+    unreachable: list[str] | None = None
+    """
+    Present if shards did not answer, whose items are therefore missing: `reservations/3`. To get all items, list again later, from the first page.
     """
 
 
@@ -5748,9 +7577,6 @@ class ChannelReservation(Model):
     - `status`: Its status there.
     """
 
-    model_config = ConfigDict(
-        extra="forbid",
-    )
     commission: Money | None = None
     guest: DeskGuest
     paid_at_channel: bool = False
@@ -5771,6 +7597,118 @@ class ChannelReservation(Model):
     """
 
 
+class ClusterGroup(Model):
+    """
+    A group.
+
+    - `last_check`: The result of its last check; absent before the first one
+    """
+
+    busy: int
+    """
+    Calls in progress
+    """
+    bytes: int
+    """
+    Size of its state on the leader, in bytes
+    """
+    calls_per_second: float
+    """
+    Calls answered per second
+    """
+    effects_held: bool
+    """
+    Whether its emails and payments are held back since a restore, until they are released
+    """
+    group: str
+    """
+    `reservations/0`
+    """
+    last_check: GroupCheck | None = None
+    leader: str | None = None
+    """
+    The leader's node; absent without a leader
+    """
+    outbox: int
+    """
+    Pending events and effects
+    """
+    parked: list[ParkedRow]
+    """
+    Events and effects that failed permanently and need an operator
+    """
+    quarantined: str | None = None
+    """
+    Why a replica was quarantined, if one was
+    """
+    replicas: list[Replica]
+    """
+    Its replicas
+    """
+    replicas_wanted: int
+    """
+    Number of replicas that it should have
+    """
+    service: str
+    """
+    `reservations`
+    """
+    shard: int
+    """
+    Shard number
+    """
+    state: Literal["healthy", "degraded", "unavailable"] | str
+    """
+    The state of a group.
+    """
+    term: int
+    """
+    The latest Raft term
+    """
+    voters: int
+    """
+    Number of voters
+    """
+    voters_up: int
+    """
+    Number of voters that can be reached
+    """
+
+
+class ClusterGroupPage(Model):
+    """
+    One page of a list.
+    """
+
+    items: list[ClusterGroup]
+    """
+    The items of this page.
+    """
+    next_cursor: str | None = Field(...)
+    """
+    The cursor of the next page; null after the last page.
+    """
+    unreachable: list[str] | None = None
+    """
+    Present if shards did not answer, whose items are therefore missing: `reservations/3`. To get all items, list again later, from the first page.
+    """
+
+
+class ClusterHistory(Model):
+    """
+    The last hours of all nodes.
+    """
+
+    nodes: list[NodeHistory]
+    """
+    Nodes, sorted by name
+    """
+    step_seconds: int
+    """
+    Seconds that one sample is for
+    """
+
+
 class EventData(Model):
     """
     The data of an event.
@@ -5786,13 +7724,11 @@ class Folio(Model):
     The account of a reservation.
 
     - `balance`: The sum of the lines.
+    - `due_on_account`: The part of the balance that the buyers of invoices pay later. The guest owes the rest.
     """
 
     balance: Balance
-    due_on_account: int
-    """
-    The part of the balance that the buyers of invoices pay later, in minor units. The guest owes the rest.
-    """
+    due_on_account: Balance
     lines: list[FolioLine]
     """
     In the order of their posting. Lines are only appended: a correction is a line that `reverses` another.
@@ -6107,6 +8043,7 @@ class Payment(Model):
 
     - `amount`: The amount; 0 for a payment that only saves a card. Absent until it is known.
     - `failure`: Why it failed.
+    - `method`: How it is paid.
     - `next_action`: The action that the guest has to take, while `requires_action`.
     - `refunded`: The refunded amount; absent if nothing was refunded.
     """
@@ -6115,6 +8052,10 @@ class Payment(Model):
     attention: list[Literal["refund_failed", "bank_mismatch"] | str]
     """
     Why staff has to act; empty if nothing is to be done.
+    """
+    bank_reference: str | None = None
+    """
+    The id by which the bank's dashboard and payout reports list it, `pi_…`. Absent for payments at the hotel.
     """
     created_at: datetime
     """
@@ -6133,9 +8074,17 @@ class Payment(Model):
     """
     `pay_…`
     """
-    method: str | None = None
+    invoice_id: str | None = None
     """
-    The masked card: `Visa •••• 4242`.
+    The invoice that it was recorded for.
+    """
+    method: Literal["card", "cash", "card_terminal", "bank_transfer"] | str
+    """
+    How a payment is made: by `card` through the bank, or to the hotel directly.
+    """
+    method_name: str | None = None
+    """
+    The method for display, in English: `Visa •••• 4242`, `Cash`. Absent until the card is known, and after an erasure.
     """
     next_action: NextAction | None = None
     receipt_number: str | None = None
@@ -6201,7 +8150,7 @@ class PrivacyExport(Model):
     """
     The reservations in which another address has replaced this one
     """
-    invited_to: list[str]
+    invited_hotel_ids: list[str]
     """
     The properties to whose staff the address is invited
     """
@@ -6332,9 +8281,6 @@ class PropertyRatePlanCreate(Model):
     - `payment`: The payment terms. Without them and `payment_terms`, the total is paid at once; with those, they can only repeat them. An import that lacks it keeps the stored value.
     """
 
-    model_config = ConfigDict(
-        extra="forbid",
-    )
     active: bool = True
     """
     Whether it is sold.
@@ -6403,6 +8349,106 @@ class PropertyRatePlanCreate(Model):
     stay_discounts: list[StayDiscount] | None = None
     """
     Discounts for the length of the stay. That of the longest minimum which a stay reaches applies. An import that lacks it keeps the stored value.
+    """
+
+
+class PropertyRatePlanPage(Model):
+    """
+    One page of a list.
+    """
+
+    items: list[PropertyRatePlan]
+    """
+    The items of this page.
+    """
+    next_cursor: str | None = Field(...)
+    """
+    The cursor of the next page; null after the last page.
+    """
+    unreachable: list[str] | None = None
+    """
+    Present if shards did not answer, whose items are therefore missing: `reservations/3`. To get all items, list again later, from the first page.
+    """
+
+
+class PropertyRatePlanUpdate(Model):
+    """
+    Changes. Absent members are unchanged.
+
+    - `cancellation`: The cancellation terms. Required without `cancellation_policy`; with it, they can only repeat its terms.
+    - `derived_from`: Another rate plan from which this one takes all its prices, in place of `amount` and its adult, child and seasonal prices.
+    - `meal_plan`: The meals in the price, if the hotel states them. If a request lacks it, the stored value is kept.
+    - `payment`: The payment terms. Without them and `payment_terms`, the total is paid at once; with those, they can only repeat them.
+    """
+
+    active: bool | None = None
+    """
+    Whether it is sold.
+    """
+    adult_amounts: dict[str, int] | None = Field(None, max_length=20)
+    """
+    The price of a room for a night by the number of adults, in minor units: `{"1": 8000, "3": 13000}`. Other numbers pay `amount`,
+    but never less than fewer adults.
+    """
+    amount: int | None = None
+    """
+    The price of a room for a night, in minor units. Required without `derived_from`; with it, it follows from the base.
+    """
+    cancellation: CancellationRuleOrNull | None = None
+    cancellation_policy: str | None = None
+    """
+    The name of one of the property's `cancellation_policies`. The rate plan's `cancellation` follows it.
+    """
+    child_amounts: list[ChildAmount] | None = None
+    """
+    The prices of children, the youngest first. Older children pay as adults. Children under 2 are free unless one applies.
+    """
+    derived_from: DerivationOrNull | None = None
+    excludes_promotions: bool | None = None
+    """
+    Whether promotion codes do not lower its prices. Absent: they do.
+    """
+    max_advance_days: int | None = None
+    """
+    The most days from booking to arrival.
+    """
+    meal_amount: int | None = None
+    """
+    The part of a night's price that is for the meals of each guest, in minor units. Only taxes depend on it.
+    """
+    meal_plan: Literal["room_only", "breakfast", "half_board", "full_board", "all_inclusive"] | str | None = None
+    """
+    The meals that a rate plan includes: none, breakfast, breakfast and dinner, all three, or also snacks and drinks.
+    """
+    min_advance_days: int | None = None
+    """
+    The fewest days from booking to arrival.
+    """
+    name: str | None = None
+    """
+    The name that guests see; unique within the room type.
+    """
+    payment: PaymentRuleOrNull | None = None
+    payment_terms: str | None = None
+    """
+    The name of one of the property's `payment_terms`. The rate plan's `payment` follows it.
+    """
+    reference: str | None = None
+    """
+    Your own reference, unique within the room type. Imports find the rate plan by it, else by its name.
+    """
+    restrictions: list[StayRestriction] | None = None
+    """
+    All of them apply, in addition to those of the calendar.
+    """
+    seasonal_amounts: list[SeasonalAmount] | None = None
+    """
+    Prices for seasons and weekdays. Of the named seasons that contain a night, that with the shortest period applies, and then
+    that with the fewest weekdays. Without one, the last price whose own dates contain the night applies.
+    """
+    stay_discounts: list[StayDiscount] | None = None
+    """
+    Discounts for the length of the stay. That of the longest minimum which a stay reaches applies.
     """
 
 
@@ -6529,6 +8575,25 @@ class PropertyRoomTypeCreate(Model):
     """
 
 
+class PropertyRoomTypePage(Model):
+    """
+    One page of a list.
+    """
+
+    items: list[PropertyRoomType]
+    """
+    The items of this page.
+    """
+    next_cursor: str | None = Field(...)
+    """
+    The cursor of the next page; null after the last page.
+    """
+    unreachable: list[str] | None = None
+    """
+    Present if shards did not answer, whose items are therefore missing: `reservations/3`. To get all items, list again later, from the first page.
+    """
+
+
 class PropertyRoomTypeUpdate(Model):
     """
     Changes. Absent members are unchanged.
@@ -6536,9 +8601,6 @@ class PropertyRoomTypeUpdate(Model):
     - `season`: Price factors by month and weekday.
     """
 
-    model_config = ConfigDict(
-        extra="forbid",
-    )
     active: bool | None = None
     """
     Whether it is sold.
@@ -6597,9 +8659,6 @@ class PropertyUpdate(Model):
     - `invoicing`: The settings for invoices. Issued invoices do not change with them.
     """
 
-    model_config = ConfigDict(
-        extra="forbid",
-    )
     active: bool | None = None
     """
     Whether the hotel can be booked.
@@ -6938,6 +8997,60 @@ class Staff(Model):
     members: list[StaffMember]
     """
     By name, without administrators and the staff of all properties
+    """
+
+
+class Cluster(Model):
+    """
+    The state of the whole cluster.
+
+    - `backup`: The state of scheduled backups; absent if they are turned off, and until a node has reported it
+    - `outage`: The impact of the outage, the parts that still work, and the nodes to start, while groups have no majority; absent
+    otherwise
+    - `state`: Overall state
+    """
+
+    answered_by: str
+    """
+    The node that answers
+    """
+    attention: list[str]
+    """
+    Conditions that need an operator, one sentence each; empty when there are none
+    """
+    backup: BackupStatus | None = None
+    can_kill_nodes: bool
+    """
+    Whether `auberge serve --nodes` runs the nodes, so that their processes can be killed and started to try out failures
+    """
+    epoch: int
+    """
+    1, incremented by each restore
+    """
+    groups: list[ClusterGroup]
+    """
+    Groups, sorted by name
+    """
+    moves: list[ReplicaMove]
+    """
+    Active moves, oldest first
+    """
+    name: str
+    """
+    Its name
+    """
+    nodes: list[ClusterNode]
+    """
+    Nodes, sorted by name
+    """
+    outage: ClusterOutage | None = None
+    state: Literal["healthy", "degraded", "unavailable"] | str
+    """
+    The state of a cluster.
+    """
+    version: str
+    """
+    Version of the program on the node that answers
     """
 
 

@@ -47,6 +47,7 @@ export type ProblemCode =
   | "inventory-below-taken"
   | "last-key"
   | "last-operator"
+  | "line-reference-taken"
   | "link-replaced"
   | "method-not-allowed"
   | "no-client-secret"
@@ -118,12 +119,12 @@ export class AuthorizedAppsResource extends Resource {
   /**
    * List authorized apps.
    *
-   * Apps to which you have granted access to your account.
+   * Apps to which you have granted access to your account, by client id.
    *
    * Scope: `profile`.
    */
-  list(options?: CallOptions): Pages<types.AuthorizedAppList> {
-    return this.transport.pages({ method: "GET", path: path`/v1/authorized-apps` }, options);
+  list(query?: types.ListAuthorizedAppsQuery, options?: CallOptions): Pages<types.AuthorizedAppPage> {
+    return this.transport.pages({ method: "GET", path: path`/v1/authorized-apps`, query }, options);
   }
 
   /**
@@ -146,10 +147,462 @@ export class CitiesResource extends Resource {
    * Returns the cities that a text can mean: whole names and beginnings of names in any language or script, regions, and
    * codes of airports. Names in English, in the local language, and in the languages of `Accept-Language` come before
    * names in other languages, and cities with hotels before others. Names with typing errors are found if nothing else
-   * matches. Smaller towns are listed while a hotel names them. There is only one page.
+   * matches. Smaller towns are listed while a hotel names them. The list ends after the best `limit` matches.
    */
   list(query?: types.ListCitiesQuery, options?: CallOptions): Pages<types.CityMatchPage> {
     return this.transport.pages({ method: "GET", path: path`/v1/cities`, query }, options);
+  }
+}
+
+/** Operations on `clients`. */
+export class ClientsResource extends Resource {
+  /**
+   * List clients.
+   *
+   * Sorted by id, including revoked clients.
+   *
+   * Scope: `cluster:read` or `cluster:manage`.
+   */
+  list(query?: types.ListClientsQuery, options?: CallOptions): Pages<types.OAuthClientPage> {
+    return this.transport.pages({ method: "GET", path: path`/v1/clients`, query }, options);
+  }
+
+  /**
+   * Create a client.
+   *
+   * The response contains the secret, which cannot be read again. If you create a client twice, revoke one of them.
+   *
+   * The reply is a secret, so `Idempotency-Key` is refused.
+   *
+   * Scope: `cluster:manage`.
+   */
+  create(body: types.OAuthClientCreate, options?: CallOptions): Promise<types.OAuthClientCredentials> {
+    return this.transport.json({ method: "POST", path: path`/v1/clients`, body }, options);
+  }
+
+  /**
+   * Revoke a client.
+   *
+   * This cannot be undone. The client's tokens become invalid within seconds. Refused for the client that the token of the
+   * request was issued to, and for the last client that can operate the cluster.
+   *
+   * Scope: `cluster:manage`.
+   */
+  revoke(clientId: string, options?: CallOptions & MatchOption): Promise<void> {
+    return this.transport.empty({ method: "DELETE", path: path`/v1/clients/${clientId}` }, options);
+  }
+
+  /**
+   * Get a client.
+   *
+   * Without its secret, which is stored as a hash only.
+   *
+   * Scope: `cluster:read` or `cluster:manage`.
+   */
+  get(clientId: string, options?: CallOptions): Promise<types.OAuthClient> {
+    return this.transport.json({ method: "GET", path: path`/v1/clients/${clientId}` }, options);
+  }
+
+  /**
+   * Change a client.
+   *
+   * Users need not consent again. If the client loses scopes or hotels, its access tokens are revoked, and its sessions, webhooks
+   * and invitations lose them too.
+   *
+   * Scope: `cluster:manage`.
+   */
+  update(clientId: string, body: types.OAuthClientUpdate, options?: CallOptions & MatchOption): Promise<types.OAuthClient> {
+    return this.transport.json({ method: "PATCH", path: path`/v1/clients/${clientId}`, body }, options);
+  }
+
+  /**
+   * Rotate a client's secret.
+   *
+   * The response contains the new secret, which cannot be read again. The previous secret stays valid for a while, so that
+   * the client's installations can be changed one after another. Tokens that were issued before stay valid until they
+   * expire, for at most 10 minutes.
+   *
+   * The reply is a secret, so `Idempotency-Key` is refused.
+   *
+   * Scope: `cluster:manage`.
+   */
+  rotateSecret(clientId: string, body?: types.OAuthClientRotateSecret, options?: CallOptions & MatchOption): Promise<types.OAuthClientCredentials> {
+    return this.transport.json({ method: "POST", path: path`/v1/clients/${clientId}/secret`, body }, options);
+  }
+}
+
+/** Operations on `cluster`. */
+export class ClusterResource extends Resource {
+  /**
+   * Get the cluster.
+   *
+   * The state of all nodes, groups and active moves, and the conditions that need an operator. Works as long as this node
+   * does: without the directory, the response shows the node's local view.
+   *
+   * Scope: `cluster:read` or `cluster:manage`.
+   */
+  get(options?: CallOptions): Promise<types.Cluster> {
+    return this.transport.json({ method: "GET", path: path`/v1/cluster` }, options);
+  }
+
+  /**
+   * Get the audit log.
+   *
+   * Newest first; the oldest entries are dropped. A single node has none.
+   *
+   * Scope: `cluster:read` or `cluster:manage`.
+   */
+  listAudit(query?: types.ListAuditQuery, options?: CallOptions): Pages<types.AuditRecordPage> {
+    return this.transport.pages({ method: "GET", path: path`/v1/cluster/audit`, query }, options);
+  }
+
+  /**
+   * List backups.
+   *
+   * Those of all nodes that can be reached, newest first.
+   *
+   * Scope: `cluster:read` or `cluster:manage`.
+   */
+  listBackups(query?: types.ListBackupsQuery, options?: CallOptions): Pages<types.BackupPage> {
+    return this.transport.pages({ method: "GET", path: path`/v1/cluster/backups`, query }, options);
+  }
+
+  /**
+   * Create a backup.
+   *
+   * One encrypted archive of every group, all as of the same time. The node that responds writes it to its disk in the background,
+   * one at a time. It can only be opened with the cluster key, which is not in it: keep a copy of `cluster.key` elsewhere.
+   *
+   * Scope: `cluster:manage`.
+   */
+  createBackup(options?: CallOptions & KeyOption): Promise<types.Backup> {
+    return this.transport.json({ method: "POST", path: path`/v1/cluster/backups`, takesKey: true }, options);
+  }
+
+  /**
+   * Delete a backup.
+   *
+   * Its file is deleted from the disk of its node.
+   *
+   * Scope: `cluster:manage`.
+   */
+  deleteBackup(backupId: string, options?: CallOptions): Promise<void> {
+    return this.transport.empty({ method: "DELETE", path: path`/v1/cluster/backups/${backupId}` }, options);
+  }
+
+  /**
+   * Get a backup.
+   *
+   * Any node has the state of it, as long as the node that made it can be reached.
+   *
+   * Scope: `cluster:read` or `cluster:manage`.
+   */
+  getBackup(backupId: string, options?: CallOptions): Promise<types.Backup> {
+    return this.transport.json({ method: "GET", path: path`/v1/cluster/backups/${backupId}` }, options);
+  }
+
+  /**
+   * Download a backup.
+   *
+   * `auberge restore` restores the file, with the cluster key.
+   *
+   * Scope: `cluster:manage`.
+   */
+  downloadBackup(backupId: string, options?: CallOptions): Promise<Uint8Array> {
+    return this.transport.bytes({ method: "GET", path: path`/v1/cluster/backups/${backupId}/archive` }, options);
+  }
+
+  /**
+   * Verify a backup.
+   *
+   * Decrypts it and reads it to its end, in the background, as a restore would. Read the backup again until its state is no longer
+   * `verifying`.
+   *
+   * Scope: `cluster:manage`.
+   */
+  verifyBackup(backupId: string, options?: CallOptions & KeyOption): Promise<types.Backup> {
+    return this.transport.json({ method: "POST", path: path`/v1/cluster/backups/${backupId}/verify`, takesKey: true }, options);
+  }
+
+  /**
+   * Check every invariant.
+   *
+   * Checks the invariants of every group, and compares the states of its replicas as of the same log entry. Calls are
+   * served meanwhile. If the response has a `next_id`, the check is in progress: repeat the request with it.
+   *
+   * Scope: `cluster:read` or `cluster:manage`.
+   */
+  check(query?: types.CheckClusterQuery, options?: CallOptions & KeyOption): Promise<types.ClusterCheck> {
+    return this.transport.json({ method: "POST", path: path`/v1/cluster/check`, query, takesKey: true }, options);
+  }
+
+  /**
+   * Change settings.
+   *
+   * Replicas, placement rules, and the time until a lost node is replaced. The moves that follow start in the background.
+   * Changes of settings that were fixed when the cluster was created are refused, and, unless it is forced, fewer replicas for
+   * groups that would be left without a spare one.
+   *
+   * Scope: `cluster:manage`.
+   */
+  configure(body: types.ClusterSettingsUpdate, query?: types.ConfigureClusterQuery, options?: CallOptions & KeyOption): Promise<types.ClusterSettingsChange> {
+    return this.transport.json({ method: "POST", path: path`/v1/cluster/configure`, body, query, takesKey: true }, options);
+  }
+
+  /**
+   * List groups.
+   *
+   * All groups with their replicas, sorted by name.
+   *
+   * Scope: `cluster:read` or `cluster:manage`.
+   */
+  listGroups(query?: types.ListGroupsQuery, options?: CallOptions): Pages<types.ClusterGroupPage> {
+    return this.transport.pages({ method: "GET", path: path`/v1/cluster/groups`, query }, options);
+  }
+
+  /**
+   * Get a group.
+   *
+   * Its leader, its replicas, and any problems.
+   *
+   * Scope: `cluster:read` or `cluster:manage`.
+   */
+  getGroup(service: string, shard: number, options?: CallOptions): Promise<types.ClusterGroup> {
+    return this.transport.json({ method: "GET", path: path`/v1/cluster/groups/${service}/${shard}` }, options);
+  }
+
+  /**
+   * Skip a log entry.
+   *
+   * For a group that has stopped because an entry causes a panic: all replicas skip the failing turn, and go on. A skipped
+   * command has no effect, a skipped timer does not fire, and a skipped message or result of an effect is parked. 404 unless a
+   * replica has stopped at this entry; 409 if another replica has applied it.
+   *
+   * Scope: `cluster:manage`.
+   */
+  skipEntry(service: string, shard: number, index: number, options?: CallOptions & KeyOption): Promise<void> {
+    return this.transport.empty({ method: "POST", path: path`/v1/cluster/groups/${service}/${shard}/entries/${index}/skip`, takesKey: true }, options);
+  }
+
+  /**
+   * Release a parked row.
+   *
+   * Retries a parked row of a group's outbox, or drops it permanently.
+   *
+   * Scope: `cluster:manage`.
+   */
+  releaseParked(service: string, shard: number, row: number, body: types.ParkedRowRelease, options?: CallOptions & KeyOption): Promise<void> {
+    return this.transport.empty({ method: "POST", path: path`/v1/cluster/groups/${service}/${shard}/parked/${row}`, body, takesKey: true }, options);
+  }
+
+  /**
+   * Recover a group from one replica.
+   *
+   * For a group whose majority is lost permanently: the replica on this node becomes the only voter, and the group grows
+   * from there. Entries that this replica does not have are lost. Refused while a majority can be reached, and, unless it is
+   * forced, while another replica that can be reached has more entries.
+   *
+   * Scope: `cluster:manage`.
+   */
+  recoverGroup(service: string, shard: number, body: types.GroupRecover, options?: CallOptions & KeyOption): Promise<types.ClusterGroup> {
+    return this.transport.json({ method: "POST", path: path`/v1/cluster/groups/${service}/${shard}/recover`, body, takesKey: true }, options);
+  }
+
+  /**
+   * Get the last hours of the nodes.
+   *
+   * Requests, durations, errors, queues, disk and memory of each node, for the last six hours at most. While a node is down it
+   * has no samples. Any node returns the samples of all, also without a majority.
+   *
+   * Scope: `cluster:read` or `cluster:manage`.
+   */
+  getHistory(query?: types.GetClusterHistoryQuery, options?: CallOptions): Promise<types.ClusterHistory> {
+    return this.transport.json({ method: "GET", path: path`/v1/cluster/history`, query }, options);
+  }
+
+  /**
+   * List moves.
+   *
+   * Newest first; old moves that have ended are dropped. A single node has none.
+   *
+   * Scope: `cluster:read` or `cluster:manage`.
+   */
+  listMoves(query?: types.ListMovesQuery, options?: CallOptions): Pages<types.ReplicaMovePage> {
+    return this.transport.pages({ method: "GET", path: path`/v1/cluster/moves`, query }, options);
+  }
+
+  /**
+   * Move a replica, or leadership.
+   *
+   * Starts the move; it continues in the background while the group serves. Repeating the request while the move is active
+   * returns the same move.
+   *
+   * Scope: `cluster:manage`.
+   */
+  createMove(body: types.ReplicaMoveCreate, options?: CallOptions & KeyOption): Promise<types.ReplicaMove> {
+    return this.transport.json({ method: "POST", path: path`/v1/cluster/moves`, body, takesKey: true }, options);
+  }
+
+  /**
+   * Get a move.
+   *
+   * Read it again until `phase` is `done`, `failed` or `cancelled`.
+   *
+   * Scope: `cluster:read` or `cluster:manage`.
+   */
+  getMove(moveId: string, options?: CallOptions): Promise<types.ReplicaMove> {
+    return this.transport.json({ method: "GET", path: path`/v1/cluster/moves/${moveId}` }, options);
+  }
+
+  /**
+   * Cancel a move.
+   *
+   * Possible until the move is switching. Added replicas are removed again.
+   *
+   * Scope: `cluster:manage`.
+   */
+  cancelMove(moveId: string, options?: CallOptions & KeyOption): Promise<types.ReplicaMove> {
+    return this.transport.json({ method: "POST", path: path`/v1/cluster/moves/${moveId}/cancel`, takesKey: true }, options);
+  }
+
+  /**
+   * List nodes.
+   *
+   * Sorted by name, without decommissioned nodes.
+   *
+   * Scope: `cluster:read` or `cluster:manage`.
+   */
+  listNodes(query?: types.ListNodesQuery, options?: CallOptions): Pages<types.ClusterNodePage> {
+    return this.transport.pages({ method: "GET", path: path`/v1/cluster/nodes`, query }, options);
+  }
+
+  /**
+   * Get a node.
+   *
+   * Also one that was decommissioned.
+   *
+   * Scope: `cluster:read` or `cluster:manage`.
+   */
+  getNode(node: string, options?: CallOptions): Promise<types.ClusterNode> {
+    return this.transport.json({ method: "GET", path: path`/v1/cluster/nodes/${node}` }, options);
+  }
+
+  /**
+   * Remove a node permanently.
+   *
+   * Its replicas move to other nodes first; then its certificate is denied. Refused unless it is forced if no other node can take
+   * the replicas and groups would be left without a spare one; a dry run lists these groups.
+   *
+   * Scope: `cluster:manage`.
+   */
+  decommissionNode(node: string, body?: types.NodeDrain, query?: types.DecommissionNodeQuery, options?: CallOptions & KeyOption): Promise<types.NodeDrainResult> {
+    return this.transport.json({ method: "POST", path: path`/v1/cluster/nodes/${node}/decommission`, body, query, takesKey: true }, options);
+  }
+
+  /**
+   * Drain a node.
+   *
+   * Leadership moves off the node at once, and replicas where another node can take them. The response lists the replicas
+   * that remain, and whether the node can be stopped with them. One node at a time. Refused unless it is forced if a group would
+   * lose its majority without the node, or the last spare replica while another one is missing; a dry run lists these groups.
+   *
+   * Scope: `cluster:manage`.
+   */
+  drainNode(node: string, body?: types.NodeDrain, query?: types.DrainNodeQuery, options?: CallOptions & KeyOption): Promise<types.NodeDrainResult> {
+    return this.transport.json({ method: "POST", path: path`/v1/cluster/nodes/${node}/drain`, body, query, takesKey: true }, options);
+  }
+
+  /**
+   * Kill a node to try out a failure.
+   *
+   * Ends its process at once, as `kill -9` does. Only where `auberge serve --nodes` runs the nodes. A node that kills itself does not
+   * respond.
+   *
+   * Scope: `cluster:manage`.
+   */
+  killNode(node: string, options?: CallOptions & KeyOption): Promise<void> {
+    return this.transport.empty({ method: "POST", path: path`/v1/cluster/nodes/${node}/kill`, takesKey: true }, options);
+  }
+
+  /**
+   * Start a node that was killed.
+   *
+   * Only where `auberge serve --nodes` runs the nodes. Returns when the process is started; it needs some seconds to take part again.
+   *
+   * Scope: `cluster:manage`.
+   */
+  startNode(node: string, options?: CallOptions & KeyOption): Promise<void> {
+    return this.transport.empty({ method: "POST", path: path`/v1/cluster/nodes/${node}/start`, takesKey: true }, options);
+  }
+
+  /**
+   * Let a node take replicas again.
+   *
+   * Ends a drain.
+   *
+   * Scope: `cluster:manage`.
+   */
+  uncordonNode(node: string, options?: CallOptions & KeyOption): Promise<types.ClusterNode> {
+    return this.transport.json({ method: "POST", path: path`/v1/cluster/nodes/${node}/uncordon`, takesKey: true }, options);
+  }
+
+  /**
+   * List pending and failed outbox rows.
+   *
+   * Mails, calls to the bank and messages between services that are not done yet: first the permanent failures, which
+   * `releaseParked` retries or drops. Rows of leaderless groups and unreachable nodes are omitted.
+   *
+   * Scope: `cluster:read` or `cluster:manage`.
+   */
+  listOutbox(query?: types.ListOutboxQuery, options?: CallOptions): Pages<types.OutboxRowPage> {
+    return this.transport.pages({ method: "GET", path: path`/v1/cluster/outbox`, query }, options);
+  }
+
+  /**
+   * Balance groups and leaders over the nodes.
+   *
+   * The moves start at once and continue in the background, unless this is a dry run.
+   *
+   * Scope: `cluster:manage`.
+   */
+  rebalance(query?: types.RebalanceClusterQuery, options?: CallOptions & KeyOption): Promise<types.ClusterRebalanceResult> {
+    return this.transport.json({ method: "POST", path: path`/v1/cluster/rebalance`, query, takesKey: true }, options);
+  }
+
+  /**
+   * Get the settings of the cluster.
+   *
+   * The settings in effect, which may differ from the settings files of the nodes.
+   *
+   * Scope: `cluster:read` or `cluster:manage`.
+   */
+  getSettings(options?: CallOptions): Promise<types.ClusterSettings> {
+    return this.transport.json({ method: "GET", path: path`/v1/cluster/settings` }, options);
+  }
+
+  /**
+   * Create a token for an outage.
+   *
+   * For clients that may read or manage the cluster. Any node issues the token by itself, also while `auth` and the directory
+   * have lost their majority. It is valid for ten minutes, for reading the cluster and for recovering groups only. For
+   * everything else use `/oauth/token`.
+   *
+   * The reply is a secret, so `Idempotency-Key` is refused.
+   */
+  createToken(body: types.ClusterTokenCreate, options?: CallOptions): Promise<types.ClusterToken> {
+    return this.transport.json({ method: "POST", path: path`/v1/cluster/token`, body }, options);
+  }
+
+  /**
+   * Remove erased data from the disks.
+   *
+   * Each node rewrites the stores in which personal data was erased, and its log, and deletes the mail files about that data. Without
+   * this request, that happens within 24 hours. Calls are served meanwhile. Repeat the request until `pending` is empty.
+   *
+   * Scope: `cluster:manage`.
+   */
+  vacuum(options?: CallOptions & KeyOption): Promise<types.ClusterVacuum> {
+    return this.transport.json({ method: "POST", path: path`/v1/cluster/vacuum`, takesKey: true }, options);
   }
 }
 
@@ -159,8 +612,8 @@ export class DestinationsResource extends Resource {
    * List destinations.
    *
    * Returns the cities, regions and hotels that a text can mean, the most likely one first: the suggestions of a search box.
-   * Case and accents are ignored. The words of a hotel's name may be in any order, and may be followed by its town. There is
-   * only one page.
+   * Case and accents are ignored. The words of a hotel's name may be in any order, and may be followed by its town. The list
+   * ends after the best `limit` matches.
    */
   list(query?: types.ListDestinationsQuery, options?: CallOptions): Pages<types.DestinationPage> {
     return this.transport.pages({ method: "GET", path: path`/v1/destinations`, query }, options);
@@ -178,8 +631,8 @@ export class DocumentsResource extends Resource {
    *
    * Scope: `documents`.
    */
-  create(body: types.DocumentCreate, options?: CallOptions): Promise<Uint8Array> {
-    return this.transport.bytes({ method: "POST", path: path`/v1/documents`, body }, options);
+  create(body: types.DocumentCreate, options?: CallOptions & KeyOption): Promise<Uint8Array> {
+    return this.transport.bytes({ method: "POST", path: path`/v1/documents`, body, takesKey: true }, options);
   }
 }
 
@@ -188,17 +641,16 @@ export class EventsResource extends Resource {
   /**
    * List events.
    *
-   * Events about the objects that you may see, oldest first and without gaps, for 30 days: your reservations and payments
-   * (`reservation.*`, `payment.*`, `refund.*`), your account (`user.*`), and all of the hotels whose bookings you handle, also
-   * `availability.updated`, `rates.updated`, `hotel.created` and `hotel.updated`. Events of one object are in the order in
-   * which they happened.
+   * Events about the objects that you may see, oldest first and without gaps, for 30 days: your reservations with their folios,
+   * invoices and payments, your account, and the objects of your hotels that your scopes read. Events of one object are in the order
+   * in which they happened. `types` or a `hotel_id` that your token can never see get 403 with the missing scope.
    *
    * To follow the feed, read pages until `next_cursor` is null, then ask again with `after` set to the `last_event_id` that
    * you got. Or send `Accept: text/event-stream`: new events are then sent as they happen (server-sent events), beginning
    * after `Last-Event-ID` or `after`, or now. The stream ends when the access token expires: connect again with a new token
    * and `Last-Event-ID`, and you miss nothing.
    *
-   * Scope: `reservations:read`.
+   * Scope: `reservations:read` or `payments:read` or `invoices:read` or `hotel:read` or `rates:read` or `rooms:read` or `profile` or `cluster:manage` or `hotel:write` or `rates:write` or `rooms:write` or `desk:write` or `billing:write` or `refunds:write` or `books:read` or `channel:write` or `exports:read` or `hotel:manage`.
    */
   list(query?: types.ListEventsQuery, options?: CallOptions): Pages<types.EventPage> {
     return this.transport.pages({ method: "GET", path: path`/v1/events`, query }, options);
@@ -213,7 +665,7 @@ export class FindingsResource extends Resource {
    * The bank, payments and reservations are compared every hour by default, and at once after a loss of data. They differ when a group was recovered from
    * a replica that lagged, or a backup was restored. Newest first: those of your hotels, or all for an administrator.
    *
-   * Scope: `hotel:manage`.
+   * Scope: `payments:read` or `cluster:manage` or `billing:write` or `refunds:write` or `books:read` or `hotel:manage`.
    */
   list(query?: types.ListFindingsQuery, options?: CallOptions): Pages<types.FindingPage> {
     return this.transport.pages({ method: "GET", path: path`/v1/findings`, query }, options);
@@ -224,7 +676,7 @@ export class FindingsResource extends Resource {
    *
    * With the stay and the guest. If the booking was lost, they are read from the bank.
    *
-   * Scope: `hotel:manage`.
+   * Scope: `payments:read` or `cluster:manage` or `billing:write` or `refunds:write` or `books:read` or `hotel:manage`.
    */
   get(paymentId: string, options?: CallOptions): Promise<types.Finding> {
     return this.transport.json({ method: "GET", path: path`/v1/findings/${paymentId}` }, options);
@@ -235,10 +687,10 @@ export class FindingsResource extends Resource {
    *
    * Tells a guest that their booking or payment was lost, in their language. Repeating it sends no second email.
    *
-   * Scope: `hotel:manage`.
+   * Scope: `billing:write` or `cluster:manage` or `hotel:manage`.
    */
-  mailGuest(paymentId: string, options?: CallOptions): Promise<types.Finding> {
-    return this.transport.json({ method: "POST", path: path`/v1/findings/${paymentId}/mail` }, options);
+  mailGuest(paymentId: string, options?: CallOptions & KeyOption): Promise<types.Finding> {
+    return this.transport.json({ method: "POST", path: path`/v1/findings/${paymentId}/mail`, takesKey: true }, options);
   }
 
   /**
@@ -247,10 +699,10 @@ export class FindingsResource extends Resource {
    * Records how staff resolved a finding that `needs_staff`. No money moves: to refund a lost booking, create a refund of its
    * payment instead, which ends the finding. Repeating it changes nothing.
    *
-   * Scope: `hotel:manage`.
+   * Scope: `billing:write` or `cluster:manage` or `hotel:manage`.
    */
-  resolve(paymentId: string, body: types.FindingResolve, options?: CallOptions): Promise<types.Finding> {
-    return this.transport.json({ method: "POST", path: path`/v1/findings/${paymentId}/resolve`, body }, options);
+  resolve(paymentId: string, body: types.FindingResolve, options?: CallOptions & KeyOption): Promise<types.Finding> {
+    return this.transport.json({ method: "POST", path: path`/v1/findings/${paymentId}/resolve`, body, takesKey: true }, options);
   }
 }
 
@@ -313,7 +765,9 @@ export class InvoicesResource extends Resource {
   /**
    * Get an invoice or a credit note.
    *
-   * Scope: `reservations:read`.
+   * Returns it as data. It is also available as PDF and as XML.
+   *
+   * Scope: `invoices:read` or `reservations:read` or `desk:write` or `billing:write` or `refunds:write` or `books:read` or `exports:read` or `hotel:manage`.
    */
   get(invoiceId: string, options?: CallOptions): Promise<types.Invoice> {
     return this.transport.json({ method: "GET", path: path`/v1/invoices/${invoiceId}` }, options);
@@ -325,10 +779,10 @@ export class InvoicesResource extends Resource {
    * Its charges can then be invoiced again, for example with another address. No money is refunded, and the folio does not change.
    * Repeating it returns the same credit note.
    *
-   * Scope: `hotel:manage`.
+   * Scope: `billing:write` or `hotel:manage`.
    */
-  cancel(invoiceId: string, options?: CallOptions): Promise<types.Invoice> {
-    return this.transport.json({ method: "POST", path: path`/v1/invoices/${invoiceId}/credit-note` }, options);
+  cancel(invoiceId: string, options?: CallOptions & KeyOption & MatchOption): Promise<types.Invoice> {
+    return this.transport.json({ method: "POST", path: path`/v1/invoices/${invoiceId}/credit-note`, takesKey: true }, options);
   }
 
   /**
@@ -336,7 +790,7 @@ export class InvoicesResource extends Resource {
    *
    * A PDF/A-3 with the XML inside (Factur-X, ZUGFeRD; profile EN 16931).
    *
-   * Scope: `reservations:read`.
+   * Scope: `invoices:read` or `reservations:read` or `desk:write` or `billing:write` or `refunds:write` or `books:read` or `exports:read` or `hotel:manage`.
    */
   getDocument(invoiceId: string, options?: CallOptions): Promise<Uint8Array> {
     return this.transport.bytes({ method: "GET", path: path`/v1/invoices/${invoiceId}/invoice.pdf` }, options);
@@ -347,10 +801,62 @@ export class InvoicesResource extends Resource {
    *
    * EN 16931, in the syntax UN/CEFACT Cross Industry Invoice.
    *
-   * Scope: `reservations:read`.
+   * Scope: `invoices:read` or `reservations:read` or `desk:write` or `billing:write` or `refunds:write` or `books:read` or `exports:read` or `hotel:manage`.
    */
   getXml(invoiceId: string, options?: CallOptions): Promise<string> {
     return this.transport.text({ method: "GET", path: path`/v1/invoices/${invoiceId}/invoice.xml` }, options);
+  }
+}
+
+/** Operations on `keys`. */
+export class SigningKeysResource extends Resource {
+  /**
+   * List signing keys.
+   *
+   * All keys whose tokens are accepted: those of access tokens first, oldest first. The keys themselves are at `GET /oauth/keys`.
+   *
+   * Scope: `cluster:read` or `cluster:manage`.
+   */
+  list(query?: types.ListSigningKeysQuery, options?: CallOptions): Pages<types.SigningKeyPage> {
+    return this.transport.pages({ method: "GET", path: path`/v1/keys`, query }, options);
+  }
+
+  /**
+   * Rotate signing keys.
+   *
+   * Generates a key for access tokens and one for ID tokens. They are announced at once and sign after a minute; the keys
+   * before them are then retired, and tokens that these signed stay valid until they expire. Nobody is signed out. While a key is announced, the request has no effect.
+   * Keys also rotate by themselves, every 30 days.
+   *
+   * Scope: `cluster:manage`.
+   */
+  rotate(options?: CallOptions & KeyOption): Promise<types.SigningKeyPage> {
+    return this.transport.json({ method: "POST", path: path`/v1/keys`, takesKey: true }, options);
+  }
+
+  /**
+   * Withdraw a signing key.
+   *
+   * For a key that may be known to others: tokens that it signed become invalid within seconds, and clients must sign in
+   * again. The only active key cannot be withdrawn: rotate keys first, and wait until the new one is active.
+   *
+   * Scope: `cluster:manage`.
+   */
+  withdraw(keyId: string, options?: CallOptions): Promise<void> {
+    return this.transport.empty({ method: "DELETE", path: path`/v1/keys/${keyId}` }, options);
+  }
+}
+
+/** Operations on `payment-settings`. */
+export class PaymentSettingsResource extends Resource {
+  /**
+   * Get the settings for a card form.
+   *
+   * It needs no token, because the server's own pages show the same key to every visitor. The operator can change the key, so read
+   * it when you show the form.
+   */
+  get(options?: CallOptions): Promise<types.PaymentSettings> {
+    return this.transport.json({ method: "GET", path: path`/v1/payment-settings` }, options);
   }
 }
 
@@ -361,7 +867,7 @@ export class PaymentsResource extends Resource {
    *
    * Newest first: your own, those of your hotels, or all for an administrator.
    *
-   * Scope: `payments:read`.
+   * Scope: `payments:read` or `payments:write` or `cluster:manage` or `billing:write` or `refunds:write` or `books:read` or `hotel:manage`.
    */
   list(query?: types.ListPaymentsQuery, options?: CallOptions): Pages<types.PaymentPage> {
     return this.transport.pages({ method: "GET", path: path`/v1/payments`, query }, options);
@@ -385,7 +891,7 @@ export class PaymentsResource extends Resource {
    * A confirmed reservation can have any number of payments, each up to the amount that is due. Staff of the hotel can record
    * payments made at the hotel, with the payment method `cash`, `card_terminal` or `bank_transfer`.
    *
-   * Scope: `payments:write`.
+   * Scope: `payments:write` or `billing:write` or `hotel:manage`.
    */
   create(body: types.PaymentCreate, options?: CallOptions & KeyOption): Promise<types.Payment> {
     return this.transport.json({ method: "POST", path: path`/v1/payments`, body, takesKey: true }, options);
@@ -396,7 +902,7 @@ export class PaymentsResource extends Resource {
    *
    * For its owner, staff of the hotel and administrators. Read it again while it is `processing`.
    *
-   * Scope: `payments:read`.
+   * Scope: `payments:read` or `payments:write` or `cluster:manage` or `billing:write` or `refunds:write` or `books:read` or `hotel:manage`.
    */
   get(paymentId: string, options?: CallOptions): Promise<types.Payment> {
     return this.transport.json({ method: "GET", path: path`/v1/payments/${paymentId}` }, options);
@@ -412,8 +918,8 @@ export class PaymentsResource extends Resource {
    *
    * Scope: `payments:write`.
    */
-  cancel(paymentId: string, options?: CallOptions): Promise<types.Payment> {
-    return this.transport.json({ method: "POST", path: path`/v1/payments/${paymentId}/cancel` }, options);
+  cancel(paymentId: string, options?: CallOptions & KeyOption & MatchOption): Promise<types.Payment> {
+    return this.transport.json({ method: "POST", path: path`/v1/payments/${paymentId}/cancel`, takesKey: true }, options);
   }
 
   /**
@@ -422,10 +928,10 @@ export class PaymentsResource extends Resource {
    * A refund that succeeds gets a credit note with a number of its own; the receipt is never changed. If the bank returns the
    * money of a refund later, another credit note `reverses` the first one.
    *
-   * Scope: `payments:read`.
+   * Scope: `payments:read` or `payments:write` or `cluster:manage` or `billing:write` or `refunds:write` or `books:read` or `hotel:manage`.
    */
-  listCreditNotes(paymentId: string, options?: CallOptions): Pages<types.CreditNotePage> {
-    return this.transport.pages({ method: "GET", path: path`/v1/payments/${paymentId}/credit-notes` }, options);
+  listCreditNotes(paymentId: string, query?: types.ListCreditNotesQuery, options?: CallOptions): Pages<types.CreditNotePage> {
+    return this.transport.pages({ method: "GET", path: path`/v1/payments/${paymentId}/credit-notes`, query }, options);
   }
 
   /**
@@ -433,7 +939,7 @@ export class PaymentsResource extends Resource {
    *
    * The document that the guest got with the mail about the refund.
    *
-   * Scope: `payments:read`.
+   * Scope: `payments:read` or `payments:write` or `cluster:manage` or `billing:write` or `refunds:write` or `books:read` or `hotel:manage`.
    */
   getCreditNote(paymentId: string, number: string, options?: CallOptions): Promise<Uint8Array> {
     return this.transport.bytes({ method: "GET", path: path`/v1/payments/${paymentId}/credit-notes/${number}/credit-note.pdf` }, options);
@@ -442,7 +948,9 @@ export class PaymentsResource extends Resource {
   /**
    * Get the receipt as PDF.
    *
-   * Scope: `payments:read`.
+   * A payment has a receipt once it has succeeded. Refunds do not change it: they get credit notes.
+   *
+   * Scope: `payments:read` or `payments:write` or `cluster:manage` or `billing:write` or `refunds:write` or `books:read` or `hotel:manage`.
    */
   getReceipt(paymentId: string, options?: CallOptions): Promise<Uint8Array> {
     return this.transport.bytes({ method: "GET", path: path`/v1/payments/${paymentId}/receipt.pdf` }, options);
@@ -454,9 +962,9 @@ export class PaymentsResource extends Resource {
    * For staff of the hotel and administrators. The folio gets a discount of the same amount, unless it is a `correction`.
    * Cancellations and changes are refunded automatically.
    *
-   * Scope: `hotel:manage`.
+   * Scope: `refunds:write` or `cluster:manage` or `hotel:manage`.
    */
-  createRefund(paymentId: string, body: types.RefundCreate, options?: CallOptions & KeyOption): Promise<types.Refund> {
+  createRefund(paymentId: string, body: types.RefundCreate, options?: CallOptions & KeyOption & MatchOption): Promise<types.Refund> {
     return this.transport.json({ method: "POST", path: path`/v1/payments/${paymentId}/refunds`, body, takesKey: true }, options);
   }
 
@@ -464,12 +972,12 @@ export class PaymentsResource extends Resource {
    * Retry a refund that failed.
    *
    * For staff of the hotel and administrators. Makes a new refund with the same amount and reason, and names it in
-   * `retried_as` of the one that failed. Retrying that one again returns the same new refund.
+   * `retry_id` of the one that failed. Retrying that one again returns the same new refund.
    *
-   * Scope: `hotel:manage`.
+   * Scope: `refunds:write` or `cluster:manage` or `hotel:manage`.
    */
-  retryRefund(paymentId: string, refundId: string, options?: CallOptions): Promise<types.Refund> {
-    return this.transport.json({ method: "POST", path: path`/v1/payments/${paymentId}/refunds/${refundId}/retry` }, options);
+  retryRefund(paymentId: string, refundId: string, options?: CallOptions & KeyOption & MatchOption): Promise<types.Refund> {
+    return this.transport.json({ method: "POST", path: path`/v1/payments/${paymentId}/refunds/${refundId}/retry`, takesKey: true }, options);
   }
 
   /**
@@ -478,10 +986,10 @@ export class PaymentsResource extends Resource {
    * For staff of the hotel and administrators, who have paid the guest in another way, for example by bank transfer. The
    * refund counts as succeeded from then on.
    *
-   * Scope: `hotel:manage`.
+   * Scope: `refunds:write` or `cluster:manage` or `hotel:manage`.
    */
-  settleRefund(paymentId: string, refundId: string, body: types.RefundSettle, options?: CallOptions): Promise<types.Payment> {
-    return this.transport.json({ method: "POST", path: path`/v1/payments/${paymentId}/refunds/${refundId}/settle`, body }, options);
+  settleRefund(paymentId: string, refundId: string, body: types.RefundSettle, options?: CallOptions & KeyOption & MatchOption): Promise<types.Payment> {
+    return this.transport.json({ method: "POST", path: path`/v1/payments/${paymentId}/refunds/${refundId}/settle`, body, takesKey: true }, options);
   }
 }
 
@@ -494,10 +1002,10 @@ export class PrivacyResource extends Resource {
    * undone. Amounts, dates and documents with a buyer's address stay. Refused while a stay is still to come. The old bytes leave the
    * disks within 24 hours, or with `vacuumCluster`. Safe to retry.
    *
-   * Scope: `hotel:manage`.
+   * Scope: `privacy:write` or `cluster:manage` or `hotel:manage`.
    */
-  erasePersonalData(body: types.PrivacyRequest, options?: CallOptions): Promise<types.PrivacyErasure> {
-    return this.transport.json({ method: "POST", path: path`/v1/privacy/erasures`, body }, options);
+  erasePersonalData(body: types.PrivacyRequest, options?: CallOptions & KeyOption): Promise<types.PrivacyErasure> {
+    return this.transport.json({ method: "POST", path: path`/v1/privacy/erasures`, body, takesKey: true }, options);
   }
 
   /**
@@ -506,10 +1014,10 @@ export class PrivacyResource extends Resource {
    * Managers get the reservations of their properties with this address, and their payments and reviews. Administrators get those of
    * all properties, and the account. People need a recent sign-in. An unknown address has an empty export.
    *
-   * Scope: `hotel:manage`.
+   * Scope: `exports:read` or `cluster:manage` or `hotel:manage`.
    */
-  exportPersonalData(body: types.PrivacyRequest, options?: CallOptions): Promise<types.PrivacyExport> {
-    return this.transport.json({ method: "POST", path: path`/v1/privacy/exports`, body }, options);
+  exportPersonalData(body: types.PrivacyRequest, options?: CallOptions & KeyOption): Promise<types.PrivacyExport> {
+    return this.transport.json({ method: "POST", path: path`/v1/privacy/exports`, body, takesKey: true }, options);
   }
 }
 
@@ -520,7 +1028,7 @@ export class PropertiesResource extends Resource {
    *
    * Sorted by id, including those that cannot be booked.
    *
-   * Scope: `hotel:manage`.
+   * Scope: `hotel:read` or `hotel:write` or `exports:read` or `hotel:manage`.
    */
   list(query?: types.ListPropertiesQuery, options?: CallOptions): Pages<types.PropertyPage> {
     return this.transport.pages({ method: "GET", path: path`/v1/properties`, query }, options);
@@ -532,7 +1040,7 @@ export class PropertiesResource extends Resource {
    * With its room types and rate plans. The id follows from the `reference`, which must be new: 409 `reference-taken`
    * otherwise.
    *
-   * Scope: `hotel:manage`.
+   * Scope: `hotel:write` or `hotel:manage`.
    */
   create(body: types.PropertyCreate, options?: CallOptions & KeyOption): Promise<types.Property> {
     return this.transport.json({ method: "POST", path: path`/v1/properties`, body, takesKey: true }, options);
@@ -545,10 +1053,10 @@ export class PropertiesResource extends Resource {
    * each; an item that fails does not affect the others and can be retried. Instead of an array, the body may have one JSON
    * object on each line (NDJSON, `application/x-ndjson`).
    *
-   * Scope: `hotel:manage`.
+   * Scope: `hotel:write` or `hotel:manage`.
    */
-  importAll(body: types.PropertyCreate[], options?: CallOptions): Promise<types.ImportResults> {
-    return this.transport.json({ method: "POST", path: path`/v1/properties/import`, body }, options);
+  importAll(body: types.PropertyCreate[], options?: CallOptions & KeyOption): Promise<types.ImportResults> {
+    return this.transport.json({ method: "POST", path: path`/v1/properties/import`, body, takesKey: true }, options);
   }
 
   /**
@@ -556,10 +1064,10 @@ export class PropertiesResource extends Resource {
    *
    * With all of its room types and rate plans, including those that are off sale.
    *
-   * Scope: `hotel:manage`.
+   * Scope: `hotel:read` or `hotel:write` or `exports:read` or `hotel:manage`.
    */
-  get(propertyId: string, options?: CallOptions): Promise<types.Property> {
-    return this.transport.json({ method: "GET", path: path`/v1/properties/${propertyId}` }, options);
+  get(hotelId: string, options?: CallOptions): Promise<types.Property> {
+    return this.transport.json({ method: "GET", path: path`/v1/properties/${hotelId}` }, options);
   }
 
   /**
@@ -567,21 +1075,21 @@ export class PropertiesResource extends Resource {
    *
    * Its reference and its currency cannot be changed. Rate plans follow the seasons and terms that they name.
    *
-   * Scope: `hotel:manage`.
+   * Scope: `hotel:write` or `hotel:manage`.
    */
-  update(propertyId: string, body: types.PropertyUpdate, options?: CallOptions & MatchOption): Promise<types.Property> {
-    return this.transport.json({ method: "PATCH", path: path`/v1/properties/${propertyId}`, body }, options);
+  update(hotelId: string, body: types.PropertyUpdate, options?: CallOptions & MatchOption): Promise<types.Property> {
+    return this.transport.json({ method: "PATCH", path: path`/v1/properties/${hotelId}`, body }, options);
   }
 
   /**
    * List the arrivals of a date.
    *
-   * Reservations with this check-in date that are held, confirmed, or checked in already. There is one page.
+   * Reservations with this check-in date that are held, confirmed, or checked in already.
    *
-   * Scope: `hotel:manage`.
+   * Scope: `reservations:read` or `desk:write` or `billing:write` or `refunds:write` or `exports:read` or `hotel:manage`.
    */
-  listArrivals(propertyId: string, query: types.ListArrivalsQuery, options?: CallOptions): Pages<types.ReservationPage> {
-    return this.transport.pages({ method: "GET", path: path`/v1/properties/${propertyId}/arrivals`, query }, options);
+  listArrivals(hotelId: string, query: types.ListArrivalsQuery, options?: CallOptions): Pages<types.ReservationPage> {
+    return this.transport.pages({ method: "GET", path: path`/v1/properties/${hotelId}/arrivals`, query }, options);
   }
 
   /**
@@ -589,10 +1097,10 @@ export class PropertiesResource extends Resource {
    *
    * Rates, availability and restrictions for at most 732 nights. There is one page.
    *
-   * Scope: `hotel:manage`.
+   * Scope: `rates:read` or `rates:write` or `channel:write` or `exports:read` or `hotel:manage`.
    */
-  getCalendars(propertyId: string, query: types.GetPropertyCalendarQuery, options?: CallOptions): Pages<types.RoomTypeCalendarPage> {
-    return this.transport.pages({ method: "GET", path: path`/v1/properties/${propertyId}/calendar`, query }, options);
+  getCalendars(hotelId: string, query: types.GetPropertyCalendarQuery, options?: CallOptions): Pages<types.RoomTypeCalendarPage> {
+    return this.transport.pages({ method: "GET", path: path`/v1/properties/${hotelId}/calendar`, query }, options);
   }
 
   /**
@@ -601,21 +1109,21 @@ export class PropertiesResource extends Resource {
    * All updates apply, or none. They are one change, which can be undone. Each room type gets one `rates.updated` event if its
    * prices or restrictions are set, and one `availability.updated` event if its inventory or its closed nights are.
    *
-   * Scope: `hotel:manage`.
+   * Scope: `rates:write` or `hotel:manage`.
    */
-  setCalendars(propertyId: string, body: types.PropertyCalendarUpdate, options?: CallOptions): Promise<void> {
-    return this.transport.empty({ method: "PUT", path: path`/v1/properties/${propertyId}/calendar`, body }, options);
+  setCalendars(hotelId: string, body: types.PropertyCalendarUpdate, options?: CallOptions): Promise<void> {
+    return this.transport.empty({ method: "PUT", path: path`/v1/properties/${hotelId}/calendar`, body }, options);
   }
 
   /**
    * List the latest changes of the calendars.
    *
-   * The latest 200 changes of rates, inventory and restrictions of all room types, the newest first. There is one page.
+   * The latest 200 changes of rates, inventory and restrictions of all room types, the newest first. Older ones are not kept.
    *
-   * Scope: `hotel:manage`.
+   * Scope: `rates:read` or `rates:write` or `channel:write` or `exports:read` or `hotel:manage`.
    */
-  listCalendarChanges(propertyId: string, options?: CallOptions): Pages<types.CalendarChangePage> {
-    return this.transport.pages({ method: "GET", path: path`/v1/properties/${propertyId}/calendar-changes` }, options);
+  listCalendarChanges(hotelId: string, query?: types.ListCalendarChangesQuery, options?: CallOptions): Pages<types.CalendarChangePage> {
+    return this.transport.pages({ method: "GET", path: path`/v1/properties/${hotelId}/calendar-changes`, query }, options);
   }
 
   /**
@@ -624,10 +1132,22 @@ export class PropertiesResource extends Resource {
    * Its nights get the values that they had before. 409 `changed-later` if a later change concerns the same nights: undo that
    * one first. Repeating it changes nothing.
    *
-   * Scope: `hotel:manage`.
+   * Scope: `rates:write` or `hotel:manage`.
    */
-  undoCalendarChange(propertyId: string, changeNumber: string, options?: CallOptions): Promise<void> {
-    return this.transport.empty({ method: "DELETE", path: path`/v1/properties/${propertyId}/calendar-changes/${changeNumber}` }, options);
+  undoCalendarChange(hotelId: string, changeNumber: number, options?: CallOptions): Promise<void> {
+    return this.transport.empty({ method: "DELETE", path: path`/v1/properties/${hotelId}/calendar-changes/${changeNumber}` }, options);
+  }
+
+  /**
+   * Get a portal's reservation.
+   *
+   * With `channel:write`, one that you have delivered; with `reservations:read`, any of the property's. The further parts of a long
+   * or large one have the ids `ID%2F2` and so on.
+   *
+   * Scope: `channel:write` or `reservations:read` or `desk:write` or `billing:write` or `refunds:write` or `exports:read` or `hotel:manage`.
+   */
+  getChannelReservation(hotelId: string, channel: string, externalId: string, options?: CallOptions): Promise<types.Reservation> {
+    return this.transport.json({ method: "GET", path: path`/v1/properties/${hotelId}/channel-reservations/${channel}/${externalId}` }, options);
   }
 
   /**
@@ -637,45 +1157,49 @@ export class PropertiesResource extends Resource {
    * no room is left, it is still recorded: `warnings` has `overbooked`, and the hotel is mailed. Once the guest has arrived, a
    * cancellation no longer changes the stay, and after the stay no revision does: `warnings` then has `not_applied`.
    *
-   * More than 60 nights or 10 rooms become several reservations, with the references `ID`, `ID/2` and so on. The response is the first.
+   * More than 60 nights or 10 rooms become several reservations, with the references `ID`, `ID/2` and so on. The response is the first,
+   * and `If-Match` takes its `ETag`.
    *
-   * Scope: `hotel:manage`.
+   * A reservation that another client or a calendar feed has delivered gets 403, unless the token also has `desk:write`.
+   *
+   * Scope: `channel:write` or `hotel:manage`.
    */
-  putChannelReservation(propertyId: string, channel: string, externalId: string, body: types.ChannelReservation, options?: CallOptions): Promise<types.Reservation> {
-    return this.transport.json({ method: "PUT", path: path`/v1/properties/${propertyId}/channel-reservations/${channel}/${externalId}`, body }, options);
+  putChannelReservation(hotelId: string, channel: string, externalId: string, body: types.ChannelReservation, options?: CallOptions & MatchOption): Promise<types.Reservation> {
+    return this.transport.json({ method: "PUT", path: path`/v1/properties/${hotelId}/channel-reservations/${channel}/${externalId}`, body }, options);
   }
 
   /**
    * List the departures of a date.
    *
-   * Reservations with this date of departure, early departures included. There is one page.
+   * Reservations with this date of departure, early departures included.
    *
-   * Scope: `hotel:manage`.
+   * Scope: `reservations:read` or `desk:write` or `billing:write` or `refunds:write` or `exports:read` or `hotel:manage`.
    */
-  listDepartures(propertyId: string, query: types.ListDeparturesQuery, options?: CallOptions): Pages<types.ReservationPage> {
-    return this.transport.pages({ method: "GET", path: path`/v1/properties/${propertyId}/departures`, query }, options);
+  listDepartures(hotelId: string, query: types.ListDeparturesQuery, options?: CallOptions): Pages<types.ReservationPage> {
+    return this.transport.pages({ method: "GET", path: path`/v1/properties/${hotelId}/departures`, query }, options);
   }
 
   /**
    * Export a property.
    *
-   * One line for `auberge import hotels`. Its invoices continue after the last number here.
+   * One line for `auberge import hotels`. Its invoices continue after the last number here. It needs a recent sign-in, and is in the security log.
    *
-   * Scope: `hotel:manage`.
+   * Scope: `exports:read` or `hotel:manage`.
    */
-  export(propertyId: string, options?: CallOptions): Promise<string> {
-    return this.transport.text({ method: "GET", path: path`/v1/properties/${propertyId}/export/hotel.jsonl` }, options);
+  export(hotelId: string, options?: CallOptions): Promise<string> {
+    return this.transport.text({ method: "GET", path: path`/v1/properties/${hotelId}/export/hotel.jsonl` }, options);
   }
 
   /**
    * Export invoices.
    *
-   * With their credit notes, the newest first, in the form that an import takes over unchanged.
+   * With their credit notes, the newest first, in the form that an import takes over unchanged. The first page needs a recent
+   * sign-in, and is in the security log.
    *
-   * Scope: `hotel:manage`.
+   * Scope: `exports:read` or `hotel:manage`.
    */
-  exportInvoices(propertyId: string, query?: types.ExportInvoicesQuery, options?: CallOptions): Pages<types.InvoiceRecordPage> {
-    return this.transport.pages({ method: "GET", path: path`/v1/properties/${propertyId}/export/invoices`, query }, options);
+  exportInvoices(hotelId: string, query?: types.ExportInvoicesQuery, options?: CallOptions): Pages<types.InvoiceRecordPage> {
+    return this.transport.pages({ method: "GET", path: path`/v1/properties/${hotelId}/export/invoices`, query }, options);
   }
 
   /**
@@ -683,21 +1207,22 @@ export class PropertiesResource extends Resource {
    *
    * For managers, after the reservations. Each must be unchanged, and follow the property's last one. Repeating it changes nothing.
    *
-   * Scope: `hotel:manage`.
+   * Scope: `imports:write` or `hotel:manage`.
    */
-  importInvoiceRecords(propertyId: string, body: types.InvoiceRecords, options?: CallOptions): Promise<void> {
-    return this.transport.empty({ method: "POST", path: path`/v1/properties/${propertyId}/export/invoices`, body }, options);
+  importInvoiceRecords(hotelId: string, body: types.InvoiceRecords, options?: CallOptions & KeyOption): Promise<void> {
+    return this.transport.empty({ method: "POST", path: path`/v1/properties/${hotelId}/export/invoices`, body, takesKey: true }, options);
   }
 
   /**
    * Export reservations.
    *
-   * All that were confirmed, by check-in date, with their guests, charges, payments and notes.
+   * All that were confirmed, by check-in date, with their guests, charges, payments and notes. The first page needs a recent sign-in, and
+   * is in the security log.
    *
-   * Scope: `hotel:manage`.
+   * Scope: `exports:read` or `hotel:manage`.
    */
-  exportReservations(propertyId: string, query?: types.ExportReservationsQuery, options?: CallOptions): Pages<types.ReservationRecordPage> {
-    return this.transport.pages({ method: "GET", path: path`/v1/properties/${propertyId}/export/reservations`, query }, options);
+  exportReservations(hotelId: string, query?: types.ExportReservationsQuery, options?: CallOptions): Pages<types.ReservationRecordPage> {
+    return this.transport.pages({ method: "GET", path: path`/v1/properties/${hotelId}/export/reservations`, query }, options);
   }
 
   /**
@@ -705,21 +1230,76 @@ export class PropertiesResource extends Resource {
    *
    * For managers. No mail is sent and nothing is charged. Repeating it changes nothing.
    *
-   * Scope: `hotel:manage`.
+   * Scope: `imports:write` or `hotel:manage`.
    */
-  importReservationRecords(propertyId: string, body: types.ReservationRecords, options?: CallOptions): Promise<types.ReservationRecordsResult> {
-    return this.transport.json({ method: "POST", path: path`/v1/properties/${propertyId}/export/reservations`, body }, options);
+  importReservationRecords(hotelId: string, body: types.ReservationRecords, query?: types.ImportReservationRecordsQuery, options?: CallOptions & KeyOption): Promise<types.ReservationRecordsResult> {
+    return this.transport.json({ method: "POST", path: path`/v1/properties/${hotelId}/export/reservations`, body, query, takesKey: true }, options);
+  }
+
+  /**
+   * List the extras.
+   *
+   * In the order in which guests see them.
+   *
+   * Scope: `hotel:read` or `hotel:write` or `exports:read` or `hotel:manage`.
+   */
+  listExtras(hotelId: string, query?: types.ListExtrasQuery, options?: CallOptions): Pages<types.ExtraPage> {
+    return this.transport.pages({ method: "GET", path: path`/v1/properties/${hotelId}/extras`, query }, options);
+  }
+
+  /**
+   * Add an extra.
+   *
+   * Its name must be new. A property has at most 20.
+   *
+   * Scope: `hotel:write` or `hotel:manage`.
+   */
+  createExtra(hotelId: string, body: types.ExtraCreate, options?: CallOptions & KeyOption & MatchOption): Promise<types.Extra> {
+    return this.transport.json({ method: "POST", path: path`/v1/properties/${hotelId}/extras`, body, takesKey: true }, options);
+  }
+
+  /**
+   * Remove an extra.
+   *
+   * Reservations that have it keep it.
+   *
+   * Scope: `hotel:write` or `hotel:manage`.
+   */
+  deleteExtra(hotelId: string, extraId: string, options?: CallOptions & MatchOption): Promise<void> {
+    return this.transport.empty({ method: "DELETE", path: path`/v1/properties/${hotelId}/extras/${extraId}` }, options);
+  }
+
+  /**
+   * Get an extra.
+   *
+   * The `ETag` is the version of the property.
+   *
+   * Scope: `hotel:read` or `hotel:write` or `exports:read` or `hotel:manage`.
+   */
+  getExtra(hotelId: string, extraId: string, options?: CallOptions): Promise<types.Extra> {
+    return this.transport.json({ method: "GET", path: path`/v1/properties/${hotelId}/extras/${extraId}` }, options);
+  }
+
+  /**
+   * Change an extra.
+   *
+   * With another name it gets another id. Reservations keep the price that they have booked.
+   *
+   * Scope: `hotel:write` or `hotel:manage`.
+   */
+  updateExtra(hotelId: string, extraId: string, body: types.ExtraUpdate, options?: CallOptions & MatchOption): Promise<types.Extra> {
+    return this.transport.json({ method: "PATCH", path: path`/v1/properties/${hotelId}/extras/${extraId}`, body }, options);
   }
 
   /**
    * List the portals' calendar feeds.
    *
-   * For managers. There is one page.
+   * For managers.
    *
-   * Scope: `hotel:manage`.
+   * Scope: `feeds:read` or `feeds:write` or `hotel:manage`.
    */
-  listCalendarFeeds(propertyId: string, options?: CallOptions): Pages<types.CalendarFeedPage> {
-    return this.transport.pages({ method: "GET", path: path`/v1/properties/${propertyId}/feeds` }, options);
+  listCalendarFeeds(hotelId: string, query?: types.ListCalendarFeedsQuery, options?: CallOptions): Pages<types.CalendarFeedPage> {
+    return this.transport.pages({ method: "GET", path: path`/v1/properties/${hotelId}/feeds`, query }, options);
   }
 
   /**
@@ -728,10 +1308,10 @@ export class PropertiesResource extends Resource {
    * It is fetched now and every 15 minutes. Its bookings become reservations without a guest or a price, and are cancelled when they
    * leave the feed. A file that cannot be read changes nothing. Repeating the request returns the same feed.
    *
-   * Scope: `hotel:manage`.
+   * Scope: `feeds:write` or `hotel:manage`.
    */
-  addCalendarFeed(propertyId: string, body: types.CalendarFeedCreate, options?: CallOptions): Promise<types.CalendarFeed> {
-    return this.transport.json({ method: "POST", path: path`/v1/properties/${propertyId}/feeds`, body }, options);
+  addCalendarFeed(hotelId: string, body: types.CalendarFeedCreate, options?: CallOptions & KeyOption): Promise<types.CalendarFeed> {
+    return this.transport.json({ method: "POST", path: path`/v1/properties/${hotelId}/feeds`, body, takesKey: true }, options);
   }
 
   /**
@@ -739,10 +1319,10 @@ export class PropertiesResource extends Resource {
    *
    * Its reservations stay.
    *
-   * Scope: `hotel:manage`.
+   * Scope: `feeds:write` or `hotel:manage`.
    */
-  deleteCalendarFeed(propertyId: string, feedId: string, options?: CallOptions): Promise<void> {
-    return this.transport.empty({ method: "DELETE", path: path`/v1/properties/${propertyId}/feeds/${feedId}` }, options);
+  deleteCalendarFeed(hotelId: string, feedId: string, options?: CallOptions): Promise<void> {
+    return this.transport.empty({ method: "DELETE", path: path`/v1/properties/${hotelId}/feeds/${feedId}` }, options);
   }
 
   /**
@@ -750,32 +1330,46 @@ export class PropertiesResource extends Resource {
    *
    * The result is in the list of feeds within some seconds.
    *
-   * Scope: `hotel:manage`.
+   * Scope: `feeds:write` or `hotel:manage`.
    */
-  refreshCalendarFeed(propertyId: string, feedId: string, options?: CallOptions): Promise<void> {
-    return this.transport.empty({ method: "POST", path: path`/v1/properties/${propertyId}/feeds/${feedId}/refresh` }, options);
+  refreshCalendarFeed(hotelId: string, feedId: string, options?: CallOptions & KeyOption): Promise<void> {
+    return this.transport.empty({ method: "POST", path: path`/v1/properties/${hotelId}/feeds/${feedId}/refresh`, takesKey: true }, options);
+  }
+
+  /**
+   * List the folio lines of a property.
+   *
+   * Charges, payments and refunds of all reservations, by `date`; with `updated_since`, in the order in which their reservations last
+   * changed. `reservation_id` and `number` identify a line. Only its `invoice_id` ever changes. A page can be short, even empty, and
+   * still have a next page.
+   *
+   * Scope: `invoices:read` or `billing:write` or `books:read` or `exports:read` or `hotel:manage`.
+   */
+  listFolioLines(hotelId: string, query?: types.ListFolioLinesQuery, options?: CallOptions): Pages<types.FolioLinePage> {
+    return this.transport.pages({ method: "GET", path: path`/v1/properties/${hotelId}/folio-lines`, query }, options);
   }
 
   /**
    * List the in-house guests of a date.
    *
-   * Reservations whose stay includes the night of this date. There is one page.
+   * For today, the guests who are checked in now: with those who leave today or stay past their departure, and without those who
+   * have not arrived. For another date, the reservations whose stay includes its night.
    *
-   * Scope: `hotel:manage`.
+   * Scope: `reservations:read` or `desk:write` or `billing:write` or `refunds:write` or `exports:read` or `hotel:manage`.
    */
-  listInHouse(propertyId: string, query: types.ListInHouseQuery, options?: CallOptions): Pages<types.ReservationPage> {
-    return this.transport.pages({ method: "GET", path: path`/v1/properties/${propertyId}/in-house`, query }, options);
+  listInHouse(hotelId: string, query: types.ListInHouseQuery, options?: CallOptions): Pages<types.ReservationPage> {
+    return this.transport.pages({ method: "GET", path: path`/v1/properties/${hotelId}/in-house`, query }, options);
   }
 
   /**
    * Invite somebody to the staff of a property.
    *
-   * By mail. The invitation is valid for 14 days; whoever accepts it gets the role.
+   * By mail. The invitation is valid for 14 days; whoever accepts it gets the role. Its address identifies it.
    *
-   * Scope: `hotel:manage`.
+   * Scope: `staff:write`.
    */
-  inviteStaff(propertyId: string, body: types.InvitationCreate, options?: CallOptions): Promise<void> {
-    return this.transport.empty({ method: "POST", path: path`/v1/properties/${propertyId}/invitations`, body }, options);
+  inviteStaff(hotelId: string, body: types.InvitationCreate, options?: CallOptions & KeyOption): Promise<types.Invitation> {
+    return this.transport.json({ method: "POST", path: path`/v1/properties/${hotelId}/invitations`, body, takesKey: true }, options);
   }
 
   /**
@@ -783,21 +1377,21 @@ export class PropertiesResource extends Resource {
    *
    * Without effect if there is none.
    *
-   * Scope: `hotel:manage`.
+   * Scope: `staff:write`.
    */
-  revokeInvitation(propertyId: string, email: string, options?: CallOptions): Promise<void> {
-    return this.transport.empty({ method: "DELETE", path: path`/v1/properties/${propertyId}/invitations/${email}` }, options);
+  revokeInvitation(hotelId: string, email: string, options?: CallOptions): Promise<void> {
+    return this.transport.empty({ method: "DELETE", path: path`/v1/properties/${hotelId}/invitations/${email}` }, options);
   }
 
   /**
    * List the invoices of a property.
    *
-   * With their credit notes, the newest first.
+   * With their credit notes, the newest first; with `updated_since`, the latest change first.
    *
-   * Scope: `hotel:manage`.
+   * Scope: `invoices:read` or `billing:write` or `books:read` or `exports:read` or `hotel:manage`.
    */
-  listInvoices(propertyId: string, query?: types.ListInvoicesQuery, options?: CallOptions): Pages<types.InvoicePage> {
-    return this.transport.pages({ method: "GET", path: path`/v1/properties/${propertyId}/invoices`, query }, options);
+  listInvoices(hotelId: string, query?: types.ListInvoicesQuery, options?: CallOptions): Pages<types.InvoicePage> {
+    return this.transport.pages({ method: "GET", path: path`/v1/properties/${hotelId}/invoices`, query }, options);
   }
 
   /**
@@ -806,10 +1400,10 @@ export class PropertiesResource extends Resource {
    * A business day ends by itself, at the property's `day_end_time`. This lists the decisions that are left: guests who have neither
    * arrived nor left, stays without a room, unpaid amounts and overbooked nights.
    *
-   * Scope: `hotel:manage`.
+   * Scope: `reservations:read` or `desk:write` or `billing:write` or `refunds:write` or `exports:read` or `hotel:manage`.
    */
-  getNightAudit(propertyId: string, options?: CallOptions): Promise<types.NightAudit> {
-    return this.transport.json({ method: "GET", path: path`/v1/properties/${propertyId}/night-audit` }, options);
+  getNightAudit(hotelId: string, options?: CallOptions): Promise<types.NightAudit> {
+    return this.transport.json({ method: "GET", path: path`/v1/properties/${hotelId}/night-audit` }, options);
   }
 
   /**
@@ -819,33 +1413,32 @@ export class PropertiesResource extends Resource {
    * checked in nor marked as no-shows. They stay confirmed until staff checks them in or, after the stay, out, marks them as
    * no-shows, or cancels them.
    *
-   * Scope: `hotel:manage`.
+   * Scope: `reservations:read` or `desk:write` or `billing:write` or `refunds:write` or `exports:read` or `hotel:manage`.
    */
-  listOverdueArrivals(propertyId: string, query: types.ListOverdueArrivalsQuery, options?: CallOptions): Pages<types.ReservationPage> {
-    return this.transport.pages({ method: "GET", path: path`/v1/properties/${propertyId}/overdue-arrivals`, query }, options);
+  listOverdueArrivals(hotelId: string, query: types.ListOverdueArrivalsQuery, options?: CallOptions): Pages<types.ReservationPage> {
+    return this.transport.pages({ method: "GET", path: path`/v1/properties/${hotelId}/overdue-arrivals`, query }, options);
   }
 
   /**
    * List unpaid payment links.
    *
    * Reservations with a `payment.request`, by check-in date: a charge has failed or needs the guest, or staff has sent a link.
-   * There is one page.
    *
-   * Scope: `hotel:manage`.
+   * Scope: `reservations:read` or `desk:write` or `billing:write` or `refunds:write` or `exports:read` or `hotel:manage`.
    */
-  listPaymentRequests(propertyId: string, options?: CallOptions): Pages<types.ReservationPage> {
-    return this.transport.pages({ method: "GET", path: path`/v1/properties/${propertyId}/payment-requests` }, options);
+  listPaymentRequests(hotelId: string, query?: types.ListPaymentRequestsQuery, options?: CallOptions): Pages<types.ReservationPage> {
+    return this.transport.pages({ method: "GET", path: path`/v1/properties/${hotelId}/payment-requests`, query }, options);
   }
 
   /**
    * List the photos of a property.
    *
-   * In their order, without those of other servers, which the property names itself. There is only one page.
+   * In their order, without those of other servers, which the property names itself.
    *
-   * Scope: `hotel:manage`.
+   * Scope: `hotel:read` or `hotel:write` or `exports:read` or `hotel:manage`.
    */
-  listPhotos(propertyId: string, options?: CallOptions): Pages<types.PropertyPhotoPage> {
-    return this.transport.pages({ method: "GET", path: path`/v1/properties/${propertyId}/photos` }, options);
+  listPhotos(hotelId: string, query?: types.ListPropertyPhotosQuery, options?: CallOptions): Pages<types.PropertyPhotoPage> {
+    return this.transport.pages({ method: "GET", path: path`/v1/properties/${hotelId}/photos`, query }, options);
   }
 
   /**
@@ -854,10 +1447,10 @@ export class PropertiesResource extends Resource {
    * It is stored as JPEG, in up to three widths and without metadata such as the place where it was taken. A property has at
    * most 60 photos, with those of its room types. A file that the property has already is not added again.
    *
-   * Scope: `hotel:manage`.
+   * Scope: `hotel:write` or `hotel:manage`.
    */
-  createPhoto(propertyId: string, body: types.PropertyPhotoCreate, options?: CallOptions & KeyOption): Promise<types.PropertyPhoto> {
-    return this.transport.json({ method: "POST", path: path`/v1/properties/${propertyId}/photos`, body, takesKey: true }, options);
+  createPhoto(hotelId: string, body: types.PropertyPhotoCreate, options?: CallOptions & KeyOption): Promise<types.PropertyPhoto> {
+    return this.transport.json({ method: "POST", path: path`/v1/properties/${hotelId}/photos`, body, takesKey: true }, options);
   }
 
   /**
@@ -865,10 +1458,21 @@ export class PropertiesResource extends Resource {
    *
    * Its files are deleted as well.
    *
-   * Scope: `hotel:manage`.
+   * Scope: `hotel:write` or `hotel:manage`.
    */
-  deletePhoto(propertyId: string, photoId: string, options?: CallOptions): Promise<void> {
-    return this.transport.empty({ method: "DELETE", path: path`/v1/properties/${propertyId}/photos/${photoId}` }, options);
+  deletePhoto(hotelId: string, photoId: string, options?: CallOptions & MatchOption): Promise<void> {
+    return this.transport.empty({ method: "DELETE", path: path`/v1/properties/${hotelId}/photos/${photoId}` }, options);
+  }
+
+  /**
+   * Get a photo.
+   *
+   * Its description and its size. The file is at `path`.
+   *
+   * Scope: `hotel:read` or `hotel:write` or `exports:read` or `hotel:manage`.
+   */
+  getPhoto(hotelId: string, photoId: string, options?: CallOptions): Promise<types.PropertyPhoto> {
+    return this.transport.json({ method: "GET", path: path`/v1/properties/${hotelId}/photos/${photoId}` }, options);
   }
 
   /**
@@ -876,10 +1480,65 @@ export class PropertiesResource extends Resource {
    *
    * Its description, its room type, or its place among the photos of the property.
    *
-   * Scope: `hotel:manage`.
+   * Scope: `hotel:write` or `hotel:manage`.
    */
-  updatePhoto(propertyId: string, photoId: string, body: types.PropertyPhotoUpdate, options?: CallOptions & MatchOption): Promise<types.PropertyPhoto> {
-    return this.transport.json({ method: "PATCH", path: path`/v1/properties/${propertyId}/photos/${photoId}`, body }, options);
+  updatePhoto(hotelId: string, photoId: string, body: types.PropertyPhotoUpdate, options?: CallOptions & MatchOption): Promise<types.PropertyPhoto> {
+    return this.transport.json({ method: "PATCH", path: path`/v1/properties/${hotelId}/photos/${photoId}`, body }, options);
+  }
+
+  /**
+   * List the promotion codes.
+   *
+   * Including those that have expired.
+   *
+   * Scope: `promotions:read` or `hotel:write` or `exports:read` or `hotel:manage`.
+   */
+  listPromotionCodes(hotelId: string, query?: types.ListPromotionCodesQuery, options?: CallOptions): Pages<types.PromotionPage> {
+    return this.transport.pages({ method: "GET", path: path`/v1/properties/${hotelId}/promotion-codes`, query }, options);
+  }
+
+  /**
+   * Add a promotion code.
+   *
+   * The code must be new, and is its id. A property has at most 100.
+   *
+   * Scope: `hotel:write` or `hotel:manage`.
+   */
+  createPromotionCode(hotelId: string, body: types.Promotion, options?: CallOptions & KeyOption & MatchOption): Promise<types.Promotion> {
+    return this.transport.json({ method: "POST", path: path`/v1/properties/${hotelId}/promotion-codes`, body, takesKey: true }, options);
+  }
+
+  /**
+   * Remove a promotion code.
+   *
+   * Reservations that have it keep their prices.
+   *
+   * Scope: `hotel:write` or `hotel:manage`.
+   */
+  deletePromotionCode(hotelId: string, promoCode: string, options?: CallOptions & MatchOption): Promise<void> {
+    return this.transport.empty({ method: "DELETE", path: path`/v1/properties/${hotelId}/promotion-codes/${promoCode}` }, options);
+  }
+
+  /**
+   * Get a promotion code.
+   *
+   * The `ETag` is the version of the property.
+   *
+   * Scope: `promotions:read` or `hotel:write` or `exports:read` or `hotel:manage`.
+   */
+  getPromotionCode(hotelId: string, promoCode: string, options?: CallOptions): Promise<types.Promotion> {
+    return this.transport.json({ method: "GET", path: path`/v1/properties/${hotelId}/promotion-codes/${promoCode}` }, options);
+  }
+
+  /**
+   * Change a promotion code.
+   *
+   * To replace `percent` by `amount`, or the other way round, set the old one to null.
+   *
+   * Scope: `hotel:write` or `hotel:manage`.
+   */
+  updatePromotionCode(hotelId: string, promoCode: string, body: types.PromotionUpdate, options?: CallOptions & MatchOption): Promise<types.Promotion> {
+    return this.transport.json({ method: "PATCH", path: path`/v1/properties/${hotelId}/promotion-codes/${promoCode}`, body }, options);
   }
 
   /**
@@ -887,10 +1546,10 @@ export class PropertiesResource extends Resource {
    *
    * At most 732 days, past or future, on one page. With `Accept: text/csv`, amounts have decimals.
    *
-   * Scope: `hotel:manage`.
+   * Scope: `reports:read` or `books:read` or `hotel:manage`.
    */
-  getPerformanceReport(propertyId: string, query: types.GetPerformanceReportQuery, options?: CallOptions): Pages<types.PerformanceDayPage> {
-    return this.transport.pages({ method: "GET", path: path`/v1/properties/${propertyId}/reports/performance`, query }, options);
+  getPerformanceReport(hotelId: string, query: types.GetPerformanceReportQuery, options?: CallOptions): Pages<types.PerformanceDayPage> {
+    return this.transport.pages({ method: "GET", path: path`/v1/properties/${hotelId}/reports/performance`, query }, options);
   }
 
   /**
@@ -899,19 +1558,21 @@ export class PropertiesResource extends Resource {
    * Revenue by source and tax rate, payments by method, tourist tax and guests by country, against last year. A night counts on its
    * date. Any other line of a folio counts on the business date of its posting, or on the check-out date if it was posted later.
    *
-   * Scope: `hotel:manage`.
+   * Scope: `reports:read` or `books:read` or `hotel:manage`.
    */
-  getSummaryReport(propertyId: string, query: types.GetSummaryReportQuery, options?: CallOptions): Promise<types.ReportSummary> {
-    return this.transport.json({ method: "GET", path: path`/v1/properties/${propertyId}/reports/summary`, query }, options);
+  getSummaryReport(hotelId: string, query: types.GetSummaryReportQuery, options?: CallOptions): Promise<types.ReportSummary> {
+    return this.transport.json({ method: "GET", path: path`/v1/properties/${hotelId}/reports/summary`, query }, options);
   }
 
   /**
    * Get the report of a period as PDF.
    *
-   * Scope: `hotel:manage`.
+   * The figures of the summary report, for printing.
+   *
+   * Scope: `reports:read` or `books:read` or `hotel:manage`.
    */
-  getReportDocument(propertyId: string, query: types.GetReportDocumentQuery, options?: CallOptions): Promise<Uint8Array> {
-    return this.transport.bytes({ method: "GET", path: path`/v1/properties/${propertyId}/reports/summary.pdf`, query }, options);
+  getReportDocument(hotelId: string, query: types.GetReportDocumentQuery, options?: CallOptions): Promise<Uint8Array> {
+    return this.transport.bytes({ method: "GET", path: path`/v1/properties/${hotelId}/reports/summary.pdf`, query }, options);
   }
 
   /**
@@ -921,10 +1582,10 @@ export class PropertiesResource extends Resource {
    * record the payment with `POST /v1/payments` and the payment method `cash`, `card_terminal` or `bank_transfer`. Refused like other
    * reservations: 409 `sold-out`, `stop-sell`, `stay-restricted` or `inactive`, 410 `offer-expired`.
    *
-   * Scope: `hotel:manage`.
+   * Scope: `desk:write` or `hotel:manage`.
    */
-  bookForGuest(propertyId: string, body: types.DeskReservationCreate, options?: CallOptions & KeyOption): Promise<types.Reservation> {
-    return this.transport.json({ method: "POST", path: path`/v1/properties/${propertyId}/reservations`, body, takesKey: true }, options);
+  bookForGuest(hotelId: string, body: types.DeskReservationCreate, options?: CallOptions & KeyOption): Promise<types.Reservation> {
+    return this.transport.json({ method: "POST", path: path`/v1/properties/${hotelId}/reservations`, body, takesKey: true }, options);
   }
 
   /**
@@ -934,21 +1595,43 @@ export class PropertiesResource extends Resource {
    * `status`, and optionally `children`, `name`, `email`, `phone`, `country`, `paid`, `source` and `room`. No mail is sent and
    * nothing is charged. A file with an error changes nothing, and neither does a second run.
    *
-   * Scope: `hotel:manage`.
+   * Scope: `imports:write` or `hotel:manage`.
    */
-  importReservations(propertyId: string, body: types.ReservationImport, options?: CallOptions): Promise<types.ReservationImportResult> {
-    return this.transport.json({ method: "POST", path: path`/v1/properties/${propertyId}/reservations/import`, body }, options);
+  importReservations(hotelId: string, body: types.ReservationImport, query?: types.ImportReservationsQuery, options?: CallOptions & KeyOption): Promise<types.ReservationImportResult> {
+    return this.transport.json({ method: "POST", path: path`/v1/properties/${hotelId}/reservations/import`, body, query, takesKey: true }, options);
+  }
+
+  /**
+   * List the room types.
+   *
+   * Including those that are off sale.
+   *
+   * Scope: `hotel:read` or `hotel:write` or `exports:read` or `hotel:manage`.
+   */
+  listRoomTypes(hotelId: string, query?: types.ListRoomTypesQuery, options?: CallOptions): Pages<types.PropertyRoomTypePage> {
+    return this.transport.pages({ method: "GET", path: path`/v1/properties/${hotelId}/room-types`, query }, options);
   }
 
   /**
    * Add a room type.
    *
-   * Returns the property. `Location` has the path of the room type.
+   * With its rate plans. The `ETag` is the version of the property.
    *
-   * Scope: `hotel:manage`.
+   * Scope: `hotel:write` or `hotel:manage`.
    */
-  createRoomType(propertyId: string, body: types.PropertyRoomTypeCreate, options?: CallOptions & KeyOption & MatchOption): Promise<types.Property> {
-    return this.transport.json({ method: "POST", path: path`/v1/properties/${propertyId}/room-types`, body, takesKey: true }, options);
+  createRoomType(hotelId: string, body: types.PropertyRoomTypeCreate, options?: CallOptions & KeyOption & MatchOption): Promise<types.PropertyRoomType> {
+    return this.transport.json({ method: "POST", path: path`/v1/properties/${hotelId}/room-types`, body, takesKey: true }, options);
+  }
+
+  /**
+   * Get a room type.
+   *
+   * With its rate plans. The `ETag` is the version of the property.
+   *
+   * Scope: `hotel:read` or `hotel:write` or `exports:read` or `hotel:manage`.
+   */
+  getRoomType(hotelId: string, roomTypeId: string, options?: CallOptions): Promise<types.PropertyRoomType> {
+    return this.transport.json({ method: "GET", path: path`/v1/properties/${hotelId}/room-types/${roomTypeId}` }, options);
   }
 
   /**
@@ -956,10 +1639,10 @@ export class PropertiesResource extends Resource {
    *
    * A number of rooms below the rooms held or sold on a night is refused; the problem names the night.
    *
-   * Scope: `hotel:manage`.
+   * Scope: `hotel:write` or `hotel:manage`.
    */
-  updateRoomType(propertyId: string, roomTypeId: string, body: types.PropertyRoomTypeUpdate, options?: CallOptions & MatchOption): Promise<types.Property> {
-    return this.transport.json({ method: "PATCH", path: path`/v1/properties/${propertyId}/room-types/${roomTypeId}`, body }, options);
+  updateRoomType(hotelId: string, roomTypeId: string, body: types.PropertyRoomTypeUpdate, options?: CallOptions & MatchOption): Promise<types.PropertyRoomType> {
+    return this.transport.json({ method: "PATCH", path: path`/v1/properties/${hotelId}/room-types/${roomTypeId}`, body }, options);
   }
 
   /**
@@ -967,10 +1650,10 @@ export class PropertiesResource extends Resource {
    *
    * One item for each night: rates, inventory, restrictions, and the rooms that are held or sold. At most 732 nights.
    *
-   * Scope: `hotel:manage`.
+   * Scope: `rates:read` or `rates:write` or `channel:write` or `exports:read` or `hotel:manage`.
    */
-  getCalendar(propertyId: string, roomTypeId: string, query: types.GetCalendarQuery, options?: CallOptions): Pages<types.CalendarNightPage> {
-    return this.transport.pages({ method: "GET", path: path`/v1/properties/${propertyId}/room-types/${roomTypeId}/calendar`, query }, options);
+  getCalendar(hotelId: string, roomTypeId: string, query: types.GetCalendarQuery, options?: CallOptions): Pages<types.CalendarNightPage> {
+    return this.transport.pages({ method: "GET", path: path`/v1/properties/${hotelId}/room-types/${roomTypeId}/calendar`, query }, options);
   }
 
   /**
@@ -978,22 +1661,77 @@ export class PropertiesResource extends Resource {
    *
    * Applies to all nights or to none. An inventory below the rooms held and sold is refused; the problem names the night.
    *
-   * Scope: `hotel:manage`.
+   * Scope: `rates:write` or `hotel:manage`.
    */
-  setCalendar(propertyId: string, roomTypeId: string, body: types.CalendarUpdate, options?: CallOptions): Promise<void> {
-    return this.transport.empty({ method: "PUT", path: path`/v1/properties/${propertyId}/room-types/${roomTypeId}/calendar`, body }, options);
+  setCalendar(hotelId: string, roomTypeId: string, body: types.CalendarUpdate, options?: CallOptions): Promise<void> {
+    return this.transport.empty({ method: "PUT", path: path`/v1/properties/${hotelId}/room-types/${roomTypeId}/calendar`, body }, options);
+  }
+
+  /**
+   * List the rate plans of a room type.
+   *
+   * Including those that are off sale.
+   *
+   * Scope: `hotel:read` or `hotel:write` or `exports:read` or `hotel:manage`.
+   */
+  listRatePlans(hotelId: string, roomTypeId: string, query?: types.ListRatePlansQuery, options?: CallOptions): Pages<types.PropertyRatePlanPage> {
+    return this.transport.pages({ method: "GET", path: path`/v1/properties/${hotelId}/room-types/${roomTypeId}/rate-plans`, query }, options);
+  }
+
+  /**
+   * Add a rate plan.
+   *
+   * Its name must differ from those of the other rate plans of the room type that are on sale.
+   *
+   * Scope: `hotel:write` or `hotel:manage`.
+   */
+  createRatePlan(hotelId: string, roomTypeId: string, body: types.PropertyRatePlanCreate, options?: CallOptions & KeyOption & MatchOption): Promise<types.PropertyRatePlan> {
+    return this.transport.json({ method: "POST", path: path`/v1/properties/${hotelId}/room-types/${roomTypeId}/rate-plans`, body, takesKey: true }, options);
+  }
+
+  /**
+   * Take a rate plan off sale.
+   *
+   * Its reservations stay valid, and it can still be read, with `active` false. Repeating it changes nothing.
+   *
+   * Scope: `hotel:write` or `hotel:manage`.
+   */
+  deleteRatePlan(hotelId: string, roomTypeId: string, ratePlanId: string, options?: CallOptions & MatchOption): Promise<void> {
+    return this.transport.empty({ method: "DELETE", path: path`/v1/properties/${hotelId}/room-types/${roomTypeId}/rate-plans/${ratePlanId}` }, options);
+  }
+
+  /**
+   * Get a rate plan.
+   *
+   * The `ETag` is the version of the property.
+   *
+   * Scope: `hotel:read` or `hotel:write` or `exports:read` or `hotel:manage`.
+   */
+  getRatePlan(hotelId: string, roomTypeId: string, ratePlanId: string, options?: CallOptions): Promise<types.PropertyRatePlan> {
+    return this.transport.json({ method: "GET", path: path`/v1/properties/${hotelId}/room-types/${roomTypeId}/rate-plans/${ratePlanId}` }, options);
+  }
+
+  /**
+   * Change a rate plan.
+   *
+   * It keeps its id, and the rate plans that are derived from it follow. Reservations keep their prices and terms.
+   *
+   * Scope: `hotel:write` or `hotel:manage`.
+   */
+  updateRatePlan(hotelId: string, roomTypeId: string, ratePlanId: string, body: types.PropertyRatePlanUpdate, options?: CallOptions & MatchOption): Promise<types.PropertyRatePlan> {
+    return this.transport.json({ method: "PATCH", path: path`/v1/properties/${hotelId}/room-types/${roomTypeId}/rate-plans/${ratePlanId}`, body }, options);
   }
 
   /**
    * List the rooms.
    *
    * By number, with their condition and today's arrivals and departures: the cleaning list. It has no data about guests, and all
-   * staff can read it. There is one page.
+   * staff can read it.
    *
-   * Scope: `hotel:manage`.
+   * Scope: `rooms:read` or `hotel:write` or `rooms:write` or `desk:write` or `exports:read` or `hotel:manage`.
    */
-  listRooms(propertyId: string, options?: CallOptions): Pages<types.RoomPage> {
-    return this.transport.pages({ method: "GET", path: path`/v1/properties/${propertyId}/rooms` }, options);
+  listRooms(hotelId: string, query?: types.ListRoomsQuery, options?: CallOptions): Pages<types.RoomPage> {
+    return this.transport.pages({ method: "GET", path: path`/v1/properties/${hotelId}/rooms`, query }, options);
   }
 
   /**
@@ -1001,10 +1739,10 @@ export class PropertiesResource extends Resource {
    *
    * Confirmed stays get rooms automatically. The inventory stays that of the room type, however many rooms have a number.
    *
-   * Scope: `hotel:manage`.
+   * Scope: `hotel:write` or `hotel:manage`.
    */
-  createRoom(propertyId: string, body: types.RoomCreate, options?: CallOptions & KeyOption): Promise<types.Room> {
-    return this.transport.json({ method: "POST", path: path`/v1/properties/${propertyId}/rooms`, body, takesKey: true }, options);
+  createRoom(hotelId: string, body: types.RoomCreate, options?: CallOptions & KeyOption): Promise<types.Room> {
+    return this.transport.json({ method: "POST", path: path`/v1/properties/${hotelId}/rooms`, body, takesKey: true }, options);
   }
 
   /**
@@ -1012,19 +1750,21 @@ export class PropertiesResource extends Resource {
    *
    * Its stays get other rooms. 409 `room-taken` while guests are in it, or staff has chosen it for a stay.
    *
-   * Scope: `hotel:manage`.
+   * Scope: `hotel:write` or `hotel:manage`.
    */
-  deleteRoom(propertyId: string, roomId: string, options?: CallOptions): Promise<void> {
-    return this.transport.empty({ method: "DELETE", path: path`/v1/properties/${propertyId}/rooms/${roomId}` }, options);
+  deleteRoom(hotelId: string, roomId: string, options?: CallOptions & MatchOption): Promise<void> {
+    return this.transport.empty({ method: "DELETE", path: path`/v1/properties/${hotelId}/rooms/${roomId}` }, options);
   }
 
   /**
    * Get a room.
    *
-   * Scope: `hotel:manage`.
+   * Returns a numbered room with its condition and its periods out of order.
+   *
+   * Scope: `rooms:read` or `hotel:write` or `rooms:write` or `desk:write` or `exports:read` or `hotel:manage`.
    */
-  getRoom(propertyId: string, roomId: string, options?: CallOptions): Promise<types.Room> {
-    return this.transport.json({ method: "GET", path: path`/v1/properties/${propertyId}/rooms/${roomId}` }, options);
+  getRoom(hotelId: string, roomId: string, options?: CallOptions): Promise<types.Room> {
+    return this.transport.json({ method: "GET", path: path`/v1/properties/${hotelId}/rooms/${roomId}` }, options);
   }
 
   /**
@@ -1032,19 +1772,21 @@ export class PropertiesResource extends Resource {
    *
    * Its type can change under the same conditions under which it can be removed.
    *
-   * Scope: `hotel:manage`.
+   * Scope: `hotel:write` or `hotel:manage`.
    */
-  updateRoom(propertyId: string, roomId: string, body: types.RoomUpdate, options?: CallOptions & MatchOption): Promise<types.Room> {
-    return this.transport.json({ method: "PATCH", path: path`/v1/properties/${propertyId}/rooms/${roomId}`, body }, options);
+  updateRoom(hotelId: string, roomId: string, body: types.RoomUpdate, options?: CallOptions & MatchOption): Promise<types.Room> {
+    return this.transport.json({ method: "PATCH", path: path`/v1/properties/${hotelId}/rooms/${roomId}`, body }, options);
   }
 
   /**
    * Get the address of a room's calendar feed.
    *
-   * Scope: `hotel:manage`.
+   * Portals read the nights on which the room is taken from this address. Keep it secret: it needs no access token.
+   *
+   * Scope: `feeds:read` or `feeds:write` or `hotel:manage`.
    */
-  getRoomCalendarLink(propertyId: string, roomId: string, options?: CallOptions): Promise<types.RoomCalendarLink> {
-    return this.transport.json({ method: "GET", path: path`/v1/properties/${propertyId}/rooms/${roomId}/calendar-link` }, options);
+  getRoomCalendarLink(hotelId: string, roomId: string, options?: CallOptions): Promise<types.RoomCalendarLink> {
+    return this.transport.json({ method: "GET", path: path`/v1/properties/${hotelId}/rooms/${roomId}/calendar-link` }, options);
   }
 
   /**
@@ -1052,10 +1794,10 @@ export class PropertiesResource extends Resource {
    *
    * The earlier address stops working.
    *
-   * Scope: `hotel:manage`.
+   * Scope: `feeds:write` or `hotel:manage`.
    */
-  replaceRoomCalendarLink(propertyId: string, roomId: string, options?: CallOptions): Promise<types.RoomCalendarLink> {
-    return this.transport.json({ method: "POST", path: path`/v1/properties/${propertyId}/rooms/${roomId}/calendar-link` }, options);
+  replaceRoomCalendarLink(hotelId: string, roomId: string, options?: CallOptions & KeyOption): Promise<types.RoomCalendarLink> {
+    return this.transport.json({ method: "POST", path: path`/v1/properties/${hotelId}/rooms/${roomId}/calendar-link`, takesKey: true }, options);
   }
 
   /**
@@ -1064,8 +1806,8 @@ export class PropertiesResource extends Resource {
    * iCalendar (RFC 5545), for portals: the room's stays, and the nights on which it is out of order or its type is closed or sold out.
    * It has no data about guests.
    */
-  getRoomCalendar(propertyId: string, roomId: string, query?: types.GetRoomCalendarQuery, options?: CallOptions): Promise<string> {
-    return this.transport.text({ method: "GET", path: path`/v1/properties/${propertyId}/rooms/${roomId}/calendar.ics`, query }, options);
+  getRoomCalendar(hotelId: string, roomId: string, query?: types.GetRoomCalendarQuery, options?: CallOptions): Promise<string> {
+    return this.transport.text({ method: "GET", path: path`/v1/properties/${hotelId}/rooms/${roomId}/calendar.ics`, query }, options);
   }
 
   /**
@@ -1073,22 +1815,23 @@ export class PropertiesResource extends Resource {
    *
    * For housekeepers, receptionists and managers.
    *
-   * Scope: `hotel:manage`.
+   * Scope: `rooms:write` or `hotel:manage`.
    */
-  setRoomCondition(propertyId: string, roomId: string, body: types.RoomConditionUpdate, options?: CallOptions): Promise<types.Room> {
-    return this.transport.json({ method: "PUT", path: path`/v1/properties/${propertyId}/rooms/${roomId}/condition`, body }, options);
+  setRoomCondition(hotelId: string, roomId: string, body: types.RoomConditionUpdate, options?: CallOptions & MatchOption): Promise<types.Room> {
+    return this.transport.json({ method: "PUT", path: path`/v1/properties/${hotelId}/rooms/${roomId}/condition`, body }, options);
   }
 
   /**
    * Take a room out of order.
    *
    * Each night takes one room of the inventory, and the room's stays get other rooms. 409 `sold-out` if a night has no room left;
-   * 409 `room-taken` if guests are in it, or staff has chosen it for a stay.
+   * 409 `room-taken` if guests are in it, or staff has chosen it for a stay. The response is the room, whose `outages` have the
+   * period; its first night identifies it.
    *
-   * Scope: `hotel:manage`.
+   * Scope: `desk:write` or `hotel:manage`.
    */
-  createRoomOutage(propertyId: string, roomId: string, body: types.RoomOutageCreate, options?: CallOptions): Promise<types.Room> {
-    return this.transport.json({ method: "POST", path: path`/v1/properties/${propertyId}/rooms/${roomId}/outages`, body }, options);
+  createRoomOutage(hotelId: string, roomId: string, body: types.RoomOutageCreate, options?: CallOptions & KeyOption & MatchOption): Promise<types.Room> {
+    return this.transport.json({ method: "POST", path: path`/v1/properties/${hotelId}/rooms/${roomId}/outages`, body, takesKey: true }, options);
   }
 
   /**
@@ -1096,10 +1839,10 @@ export class PropertiesResource extends Resource {
    *
    * Nights that are over stay out of order. Repeating it changes nothing.
    *
-   * Scope: `hotel:manage`.
+   * Scope: `desk:write` or `hotel:manage`.
    */
-  endRoomOutage(propertyId: string, roomId: string, firstNight: string, options?: CallOptions): Promise<types.Room> {
-    return this.transport.json({ method: "DELETE", path: path`/v1/properties/${propertyId}/rooms/${roomId}/outages/${firstNight}` }, options);
+  endRoomOutage(hotelId: string, roomId: string, firstNight: string, options?: CallOptions & MatchOption): Promise<types.Room> {
+    return this.transport.json({ method: "DELETE", path: path`/v1/properties/${hotelId}/rooms/${roomId}/outages/${firstNight}` }, options);
   }
 
   /**
@@ -1107,10 +1850,10 @@ export class PropertiesResource extends Resource {
    *
    * For managers of the property and administrators.
    *
-   * Scope: `hotel:manage`.
+   * Scope: `staff:read` or `staff:write`.
    */
-  getStaff(propertyId: string, options?: CallOptions): Promise<types.Staff> {
-    return this.transport.json({ method: "GET", path: path`/v1/properties/${propertyId}/staff` }, options);
+  getStaff(hotelId: string, options?: CallOptions): Promise<types.Staff> {
+    return this.transport.json({ method: "GET", path: path`/v1/properties/${hotelId}/staff` }, options);
   }
 
   /**
@@ -1118,10 +1861,10 @@ export class PropertiesResource extends Resource {
    *
    * The user is signed out. Nobody can remove themselves: 409 `own-role`.
    *
-   * Scope: `hotel:manage`.
+   * Scope: `staff:write`.
    */
-  removeStaffMember(propertyId: string, userId: string, options?: CallOptions): Promise<void> {
-    return this.transport.empty({ method: "DELETE", path: path`/v1/properties/${propertyId}/staff/${userId}` }, options);
+  removeStaffMember(hotelId: string, userId: string, options?: CallOptions): Promise<void> {
+    return this.transport.empty({ method: "DELETE", path: path`/v1/properties/${hotelId}/staff/${userId}` }, options);
   }
 
   /**
@@ -1129,10 +1872,10 @@ export class PropertiesResource extends Resource {
    *
    * The user is signed out, so that new access tokens have the new role. Nobody can change their own: 409 `own-role`.
    *
-   * Scope: `hotel:manage`.
+   * Scope: `staff:write`.
    */
-  updateStaffMember(propertyId: string, userId: string, body: types.StaffMemberUpdate, options?: CallOptions): Promise<void> {
-    return this.transport.empty({ method: "PATCH", path: path`/v1/properties/${propertyId}/staff/${userId}`, body }, options);
+  updateStaffMember(hotelId: string, userId: string, body: types.StaffMemberUpdate, options?: CallOptions): Promise<void> {
+    return this.transport.empty({ method: "PATCH", path: path`/v1/properties/${hotelId}/staff/${userId}`, body }, options);
   }
 
   /**
@@ -1140,10 +1883,10 @@ export class PropertiesResource extends Resource {
    *
    * The confirmed stays of at most 62 nights, in their rooms.
    *
-   * Scope: `hotel:manage`.
+   * Scope: `reservations:read` or `desk:write` or `billing:write` or `refunds:write` or `exports:read` or `hotel:manage`.
    */
-  getTapeChart(propertyId: string, query: types.GetTapeChartQuery, options?: CallOptions): Promise<types.TapeChart> {
-    return this.transport.json({ method: "GET", path: path`/v1/properties/${propertyId}/tape-chart`, query }, options);
+  getTapeChart(hotelId: string, query: types.GetTapeChartQuery, options?: CallOptions): Promise<types.TapeChart> {
+    return this.transport.json({ method: "GET", path: path`/v1/properties/${hotelId}/tape-chart`, query }, options);
   }
 }
 
@@ -1153,9 +1896,9 @@ export class ReservationsResource extends Resource {
    * List reservations.
    *
    * Your own reservations, newest first. With `hotel_id`, for staff of the hotel: its confirmed reservations by check-in
-   * date. A page can be short, even empty, and still have a next page.
+   * date. A client that only reads one hotel can omit `hotel_id`. A page can be short, even empty, and still have a next page.
    *
-   * Scope: `reservations:read`.
+   * Scope: `reservations:read` or `desk:write` or `billing:write` or `refunds:write` or `exports:read` or `hotel:manage`.
    */
   list(query?: types.ListReservationsQuery, options?: CallOptions): Pages<types.ReservationPage> {
     return this.transport.pages({ method: "GET", path: path`/v1/reservations`, query }, options);
@@ -1182,8 +1925,8 @@ export class ReservationsResource extends Resource {
    * If there is a booking with this number and mail address, the guest gets the link to it by mail, at most once a minute. The
    * response is the same if there is none. 422 if the number has a typing error.
    */
-  find(body: types.ReservationFind, options?: CallOptions): Promise<void> {
-    return this.transport.empty({ method: "POST", path: path`/v1/reservations/find`, body }, options);
+  find(body: types.ReservationFind, options?: CallOptions & KeyOption): Promise<void> {
+    return this.transport.empty({ method: "POST", path: path`/v1/reservations/find`, body, takesKey: true }, options);
   }
 
   /**
@@ -1191,7 +1934,7 @@ export class ReservationsResource extends Resource {
    *
    * The bearer of the secret link in a guest's mail needs no token: the link's `key` is enough.
    *
-   * Scope: `reservations:read`.
+   * Scope: `reservations:read` or `desk:write` or `billing:write` or `refunds:write` or `exports:read` or `hotel:manage`.
    */
   get(reservationId: string, query?: types.GetReservationQuery, options?: CallOptions): Promise<types.Reservation> {
     return this.transport.json({ method: "GET", path: path`/v1/reservations/${reservationId}`, query }, options);
@@ -1202,7 +1945,7 @@ export class ReservationsResource extends Resource {
    *
    * A new mail address gets a new secret link by mail, and the link that the old mailbox has stops working.
    *
-   * Scope: `reservations:write`.
+   * Scope: `reservations:write` or `desk:write` or `hotel:manage`.
    */
   update(reservationId: string, body: types.ReservationUpdate, options?: CallOptions & MatchOption): Promise<types.Reservation> {
     return this.transport.json({ method: "PATCH", path: path`/v1/reservations/${reservationId}`, body }, options);
@@ -1213,7 +1956,7 @@ export class ReservationsResource extends Resource {
    *
    * iCalendar (RFC 5545), for the guest's calendar.
    *
-   * Scope: `reservations:read`.
+   * Scope: `reservations:read` or `desk:write` or `billing:write` or `refunds:write` or `exports:read` or `hotel:manage`.
    */
   getCalendar(reservationId: string, query?: types.GetReservationCalendarQuery, options?: CallOptions): Promise<string> {
     return this.transport.text({ method: "GET", path: path`/v1/reservations/${reservationId}/calendar.ics`, query }, options);
@@ -1228,7 +1971,7 @@ export class ReservationsResource extends Resource {
    * `wrong-status` after check-in or a no-show. Cancelling again returns the same reservation. Staff who sign in as
    * people need a recent sign-in if money is refunded.
    *
-   * Scope: `reservations:write`.
+   * Scope: `reservations:write` or `desk:write` or `hotel:manage`.
    */
   cancel(reservationId: string, body?: types.ReservationCancel, options?: CallOptions & KeyOption & MatchOption): Promise<types.Reservation> {
     return this.transport.json({ method: "POST", path: path`/v1/reservations/${reservationId}/cancel`, body, takesKey: true }, options);
@@ -1239,9 +1982,9 @@ export class ReservationsResource extends Resource {
    *
    * The rooms of the new stay are released, and the reservation stays as it was. Does nothing if no change waits for a payment.
    *
-   * Scope: `reservations:write`.
+   * Scope: `reservations:write` or `desk:write` or `hotel:manage`.
    */
-  withdrawChange(reservationId: string, options?: CallOptions): Promise<types.Reservation> {
+  withdrawChange(reservationId: string, options?: CallOptions & MatchOption): Promise<types.Reservation> {
     return this.transport.json({ method: "DELETE", path: path`/v1/reservations/${reservationId}/change` }, options);
   }
 
@@ -1257,10 +2000,10 @@ export class ReservationsResource extends Resource {
    * cannot change any more, `sold-out`, `stop-sell` or `stay-restricted` if the new stay is not available, 410
    * `offer-expired`.
    *
-   * Scope: `reservations:write`.
+   * Scope: `reservations:write` or `desk:write` or `hotel:manage`.
    */
-  change(reservationId: string, body: types.ReservationChange, options?: CallOptions & KeyOption & MatchOption): Promise<types.Reservation> {
-    return this.transport.json({ method: "POST", path: path`/v1/reservations/${reservationId}/change`, body, takesKey: true }, options);
+  change(reservationId: string, body: types.ReservationChange, query?: types.ChangeReservationQuery, options?: CallOptions & KeyOption & MatchOption): Promise<types.Reservation> {
+    return this.transport.json({ method: "POST", path: path`/v1/reservations/${reservationId}/change`, body, query, takesKey: true }, options);
   }
 
   /**
@@ -1273,9 +2016,9 @@ export class ReservationsResource extends Resource {
    * property's `card_incidentals_max`. More is refused with 409 `not-payable`, which names the `chargeable` amount. Each charge is
    * in the security log.
    *
-   * Scope: `hotel:manage`.
+   * Scope: `billing:write` or `hotel:manage`.
    */
-  chargeSavedCard(reservationId: string, body?: types.SavedCardCharge, options?: CallOptions & KeyOption): Promise<types.Reservation> {
+  chargeSavedCard(reservationId: string, body?: types.SavedCardCharge, options?: CallOptions & KeyOption & MatchOption): Promise<types.Reservation> {
     return this.transport.json({ method: "POST", path: path`/v1/reservations/${reservationId}/charge`, body, takesKey: true }, options);
   }
 
@@ -1284,7 +2027,7 @@ export class ReservationsResource extends Resource {
    *
    * Allowed until the hotel's day ends (`day_end_time`). The reservation is confirmed again. Repeating it changes nothing.
    *
-   * Scope: `hotel:manage`.
+   * Scope: `desk:write` or `hotel:manage`.
    */
   undoCheckIn(reservationId: string, options?: CallOptions & MatchOption): Promise<types.Reservation> {
     return this.transport.json({ method: "DELETE", path: path`/v1/reservations/${reservationId}/check-in` }, options);
@@ -1296,10 +2039,10 @@ export class ReservationsResource extends Resource {
    * Allowed from the beginning of the check-in date to 11:00 on the check-out date, the hotel's local time; otherwise 409
    * `wrong-day` with `from` and `until`. `warnings` says if a room is dirty, still occupied or missing.
    *
-   * Scope: `hotel:manage`.
+   * Scope: `desk:write` or `hotel:manage`.
    */
-  checkIn(reservationId: string, options?: CallOptions): Promise<types.Reservation> {
-    return this.transport.json({ method: "POST", path: path`/v1/reservations/${reservationId}/check-in` }, options);
+  checkIn(reservationId: string, options?: CallOptions & KeyOption & MatchOption): Promise<types.Reservation> {
+    return this.transport.json({ method: "POST", path: path`/v1/reservations/${reservationId}/check-in`, takesKey: true }, options);
   }
 
   /**
@@ -1308,7 +2051,7 @@ export class ReservationsResource extends Resource {
    * Allowed until the hotel's day ends (`day_end_time`). The guest is checked in again. Nights that an early departure released are taken
    * again if they are free; otherwise 409 `sold-out` with the `night`, and nothing changes.
    *
-   * Scope: `hotel:manage`.
+   * Scope: `desk:write` or `hotel:manage`.
    */
   undoCheckOut(reservationId: string, options?: CallOptions & MatchOption): Promise<types.Reservation> {
     return this.transport.json({ method: "DELETE", path: path`/v1/reservations/${reservationId}/check-out` }, options);
@@ -1323,24 +2066,24 @@ export class ReservationsResource extends Resource {
    * out too: its check-in was not recorded. `warnings` has `open_balance` if an amount is still due. A guest who is still checked in after
    * the day of departure gets 409 `overstayed`: extend the stay first, or send `keep_price`.
    *
-   * Scope: `hotel:manage`.
+   * Scope: `desk:write` or `hotel:manage`.
    */
-  checkOut(reservationId: string, body?: types.ReservationCheckOut, options?: CallOptions): Promise<types.Reservation> {
-    return this.transport.json({ method: "POST", path: path`/v1/reservations/${reservationId}/check-out`, body }, options);
+  checkOut(reservationId: string, body?: types.ReservationCheckOut, query?: types.CheckOutQuery, options?: CallOptions & KeyOption & MatchOption): Promise<types.Reservation> {
+    return this.transport.json({ method: "POST", path: path`/v1/reservations/${reservationId}/check-out`, body, query, takesKey: true }, options);
   }
 
   /**
    * Confirm a reservation without a payment.
    *
    * For a hold for which nothing is due now. 409 `payment-required` if it needs a payment or a card, by its rate plan or because a
-   * limit of unpaid bookings is reached. A user whose account has no verified address is mailed a code, at most once a minute: 409
+   * limit of unpaid bookings is reached. Unless it is the verified address of the user's account, the guest is mailed a code, at most once a minute: 409
    * `email-code-required`, and 422 for a wrong code. 409 `too-many-holds` if a limit is reached and nothing can be paid.
    * Partners and staff have no limits and need no code. Confirming again returns the same reservation.
    *
-   * Scope: `reservations:write`.
+   * Scope: `reservations:write` or `desk:write` or `hotel:manage`.
    */
-  confirm(reservationId: string, body?: types.ReservationConfirm, options?: CallOptions): Promise<types.Reservation> {
-    return this.transport.json({ method: "POST", path: path`/v1/reservations/${reservationId}/confirm`, body }, options);
+  confirm(reservationId: string, body?: types.ReservationConfirm, options?: CallOptions & KeyOption & MatchOption): Promise<types.Reservation> {
+    return this.transport.json({ method: "POST", path: path`/v1/reservations/${reservationId}/confirm`, body, takesKey: true }, options);
   }
 
   /**
@@ -1349,7 +2092,7 @@ export class ReservationsResource extends Resource {
    * It contains the guest's secret link only for whoever has the guest's rights: the owner with the scope
    * `reservations:write`, or a caller with the link's `key`.
    *
-   * Scope: `reservations:read`.
+   * Scope: `reservations:read` or `desk:write` or `billing:write` or `refunds:write` or `exports:read` or `hotel:manage`.
    */
   getConfirmation(reservationId: string, query?: types.GetConfirmationQuery, options?: CallOptions): Promise<Uint8Array> {
     return this.transport.bytes({ method: "GET", path: path`/v1/reservations/${reservationId}/confirmation.pdf`, query }, options);
@@ -1361,7 +2104,7 @@ export class ReservationsResource extends Resource {
    * Its charges, payments and refunds. The folio is empty until the reservation is confirmed. The bearer of the secret link in a
    * guest's mail needs no token: the link's `key` is enough.
    *
-   * Scope: `reservations:read`.
+   * Scope: `reservations:read` or `desk:write` or `billing:write` or `refunds:write` or `exports:read` or `hotel:manage`.
    */
   getFolio(reservationId: string, query?: types.GetFolioQuery, options?: CallOptions): Promise<types.Folio> {
     return this.transport.json({ method: "GET", path: path`/v1/reservations/${reservationId}/folio`, query }, options);
@@ -1370,24 +2113,28 @@ export class ReservationsResource extends Resource {
   /**
    * Post a line to a folio.
    *
-   * A charge or an extra becomes an `incidental`: it is due at the hotel, and is no part of the reservation's `total`. The response
-   * is the folio, whose last line is the new one.
+   * A charge or an extra becomes an `incidental`: it is due at the hotel, and is no part of the reservation's `total`. With
+   * `folio:write` alone, only a reservation that is `checked_in` can be charged. With `desk:write`, so can one that is `confirmed` or
+   * `checked_out`. Any other gets 409 `wrong-status`. A discount needs `refunds:write`. A `reference` that you have used with other
+   * content gets 409 `line-reference-taken`. `If-Match` and `ETag` have the version of the reservation.
    *
-   * Scope: `hotel:manage`.
+   * Scope: `folio:write` or `desk:write` or `refunds:write` or `hotel:manage`.
    */
-  createFolioLine(reservationId: string, body: types.FolioLineCreate, options?: CallOptions & KeyOption): Promise<types.Folio> {
+  createFolioLine(reservationId: string, body: types.FolioLineCreate, options?: CallOptions & KeyOption & MatchOption): Promise<types.FolioLine> {
     return this.transport.json({ method: "POST", path: path`/v1/reservations/${reservationId}/folio/lines`, body, takesKey: true }, options);
   }
 
   /**
    * Reverse a line of a folio.
    *
-   * Appends the opposite of a line that staff has posted; other lines get 409 `not-reversible`. Repeating it changes nothing.
+   * Appends the opposite of a line that staff or a till has posted, and returns the new line; other lines get 409 `not-reversible`.
+   * Without `desk:write`, only your own lines can be reversed. Repeating it changes nothing. `If-Match` and `ETag` have the version
+   * of the reservation.
    *
-   * Scope: `hotel:manage`.
+   * Scope: `folio:write` or `desk:write` or `refunds:write` or `hotel:manage`.
    */
-  reverseFolioLine(reservationId: string, lineNumber: string, options?: CallOptions): Promise<types.Folio> {
-    return this.transport.json({ method: "POST", path: path`/v1/reservations/${reservationId}/folio/lines/${lineNumber}/reverse` }, options);
+  reverseFolioLine(reservationId: string, lineNumber: number, options?: CallOptions & KeyOption & MatchOption): Promise<types.FolioLine> {
+    return this.transport.json({ method: "POST", path: path`/v1/reservations/${reservationId}/folio/lines/${lineNumber}/reverse`, takesKey: true }, options);
   }
 
   /**
@@ -1395,7 +2142,7 @@ export class ReservationsResource extends Resource {
    *
    * The guest's stays at this property, and the notes that were added with `about_guest`.
    *
-   * Scope: `hotel:manage`.
+   * Scope: `reservations:read` or `desk:write` or `billing:write` or `refunds:write` or `exports:read` or `hotel:manage`.
    */
   getGuestProfile(reservationId: string, options?: CallOptions): Promise<types.GuestProfile> {
     return this.transport.json({ method: "GET", path: path`/v1/reservations/${reservationId}/guest-profile` }, options);
@@ -1404,23 +2151,23 @@ export class ReservationsResource extends Resource {
   /**
    * Get the history of a reservation.
    *
-   * For staff: events, who caused them, and colleagues' notes, in chronological order. There is only one page.
+   * For staff: events, who caused them, and colleagues' notes, in chronological order.
    *
-   * Scope: `hotel:manage`.
+   * Scope: `reservations:read` or `desk:write` or `billing:write` or `refunds:write` or `exports:read` or `hotel:manage`.
    */
-  listHistory(reservationId: string, options?: CallOptions): Pages<types.HistoryEntryPage> {
-    return this.transport.pages({ method: "GET", path: path`/v1/reservations/${reservationId}/history` }, options);
+  listHistory(reservationId: string, query?: types.ListReservationHistoryQuery, options?: CallOptions): Pages<types.HistoryEntryPage> {
+    return this.transport.pages({ method: "GET", path: path`/v1/reservations/${reservationId}/history`, query }, options);
   }
 
   /**
    * List the invoices of a reservation.
    *
-   * With their credit notes, in the order of their issue. There is one page.
+   * With their credit notes, in the order of their issue.
    *
-   * Scope: `reservations:read`.
+   * Scope: `invoices:read` or `reservations:read` or `desk:write` or `billing:write` or `refunds:write` or `books:read` or `exports:read` or `hotel:manage`.
    */
-  listInvoices(reservationId: string, options?: CallOptions): Pages<types.InvoicePage> {
-    return this.transport.pages({ method: "GET", path: path`/v1/reservations/${reservationId}/invoices` }, options);
+  listInvoices(reservationId: string, query?: types.ListReservationInvoicesQuery, options?: CallOptions): Pages<types.InvoicePage> {
+    return this.transport.pages({ method: "GET", path: path`/v1/reservations/${reservationId}/invoices`, query }, options);
   }
 
   /**
@@ -1429,9 +2176,9 @@ export class ReservationsResource extends Resource {
    * To split a bill, name the `lines` that a company pays. An open amount is then neither asked of the guest nor charged to the saved
    * card; record its `bank_transfer` with `POST /v1/payments`. The property needs a `vat_id`.
    *
-   * Scope: `hotel:manage`.
+   * Scope: `billing:write` or `hotel:manage`.
    */
-  createInvoice(reservationId: string, body: types.InvoiceCreate, options?: CallOptions & KeyOption): Promise<types.Invoice> {
+  createInvoice(reservationId: string, body: types.InvoiceCreate, options?: CallOptions & KeyOption & MatchOption): Promise<types.Invoice> {
     return this.transport.json({ method: "POST", path: path`/v1/reservations/${reservationId}/invoices`, body, takesKey: true }, options);
   }
 
@@ -1441,7 +2188,7 @@ export class ReservationsResource extends Resource {
    * Links and QR codes from all earlier mails and documents stop working. The next mail to the guest contains a new
    * link. For the owner and staff.
    *
-   * Scope: `reservations:write`.
+   * Scope: `reservations:write` or `desk:write` or `hotel:manage`.
    */
   revokeLinks(reservationId: string, options?: CallOptions & MatchOption): Promise<void> {
     return this.transport.empty({ method: "DELETE", path: path`/v1/reservations/${reservationId}/links` }, options);
@@ -1453,7 +2200,7 @@ export class ReservationsResource extends Resource {
    * Links and QR codes from earlier mails and documents stop working. The response does not contain the link. For the
    * owner and staff, once the reservation was confirmed; at most once a minute.
    *
-   * Scope: `reservations:write`.
+   * Scope: `reservations:write` or `desk:write` or `hotel:manage`.
    */
   sendLink(reservationId: string, options?: CallOptions & KeyOption & MatchOption): Promise<types.Reservation> {
     return this.transport.json({ method: "POST", path: path`/v1/reservations/${reservationId}/links`, takesKey: true }, options);
@@ -1465,7 +2212,7 @@ export class ReservationsResource extends Resource {
    * Allowed until the hotel's day ends (`day_end_time`). The reservation is confirmed again, and nothing is kept or refunded. Its nights are
    * taken again if they are free; otherwise 409 `sold-out` with the `night`, and nothing changes.
    *
-   * Scope: `hotel:manage`.
+   * Scope: `desk:write` or `hotel:manage`.
    */
   undoNoShow(reservationId: string, options?: CallOptions & MatchOption): Promise<types.Reservation> {
     return this.transport.json({ method: "DELETE", path: path`/v1/reservations/${reservationId}/no-show` }, options);
@@ -1477,10 +2224,10 @@ export class ReservationsResource extends Resource {
    * Allowed from the time of the check-in date at which check-in begins. Incurs the cancellation fee at that time, and
    * releases the rooms. The rest is refunded at the end of the day, because until then the no-show can be undone.
    *
-   * Scope: `hotel:manage`.
+   * Scope: `desk:write` or `hotel:manage`.
    */
-  noShow(reservationId: string, options?: CallOptions): Promise<types.Reservation> {
-    return this.transport.json({ method: "POST", path: path`/v1/reservations/${reservationId}/no-show` }, options);
+  noShow(reservationId: string, options?: CallOptions & KeyOption & MatchOption): Promise<types.Reservation> {
+    return this.transport.json({ method: "POST", path: path`/v1/reservations/${reservationId}/no-show`, takesKey: true }, options);
   }
 
   /**
@@ -1488,10 +2235,10 @@ export class ReservationsResource extends Resource {
    *
    * For colleagues: guests do not see it. A reservation has at most 100 notes.
    *
-   * Scope: `hotel:manage`.
+   * Scope: `desk:write` or `hotel:manage`.
    */
-  createNote(reservationId: string, body: types.NoteCreate, options?: CallOptions): Promise<void> {
-    return this.transport.empty({ method: "POST", path: path`/v1/reservations/${reservationId}/notes`, body }, options);
+  createNote(reservationId: string, body: types.NoteCreate, options?: CallOptions & KeyOption & MatchOption): Promise<types.ReservationNote> {
+    return this.transport.json({ method: "POST", path: path`/v1/reservations/${reservationId}/notes`, body, takesKey: true }, options);
   }
 
   /**
@@ -1499,9 +2246,9 @@ export class ReservationsResource extends Resource {
    *
    * Repeating it changes nothing.
    *
-   * Scope: `hotel:manage`.
+   * Scope: `desk:write` or `hotel:manage`.
    */
-  deleteGuestNote(reservationId: string, noteId: string, options?: CallOptions): Promise<void> {
+  deleteGuestNote(reservationId: string, noteId: string, options?: CallOptions & MatchOption): Promise<void> {
     return this.transport.empty({ method: "DELETE", path: path`/v1/reservations/${reservationId}/notes/${noteId}` }, options);
   }
 
@@ -1511,9 +2258,9 @@ export class ReservationsResource extends Resource {
    * At most once a minute. Until it is paid, the reservation has a `payment.request`. 409 `not-payable` if nothing is due or a
    * payment is open.
    *
-   * Scope: `hotel:manage`.
+   * Scope: `billing:write` or `hotel:manage`.
    */
-  sendPaymentLink(reservationId: string, body?: types.PaymentLinkCreate, options?: CallOptions & KeyOption): Promise<types.Reservation> {
+  sendPaymentLink(reservationId: string, body?: types.PaymentLinkCreate, options?: CallOptions & KeyOption & MatchOption): Promise<types.Reservation> {
     return this.transport.json({ method: "POST", path: path`/v1/reservations/${reservationId}/payment-link`, body, takesKey: true }, options);
   }
 
@@ -1522,7 +2269,7 @@ export class ReservationsResource extends Resource {
    *
    * 404 until the guest has checked in online, or staff has entered it.
    *
-   * Scope: `reservations:read`.
+   * Scope: `reservations:read` or `desk:write` or `billing:write` or `refunds:write` or `exports:read` or `hotel:manage`.
    */
   getRegistration(reservationId: string, options?: CallOptions): Promise<types.RegistrationForm> {
     return this.transport.json({ method: "GET", path: path`/v1/reservations/${reservationId}/registration` }, options);
@@ -1533,9 +2280,9 @@ export class ReservationsResource extends Resource {
    *
    * Replaces the earlier one. Possible from the confirmation until check-out.
    *
-   * Scope: `reservations:write`.
+   * Scope: `reservations:write` or `desk:write` or `hotel:manage`.
    */
-  setRegistration(reservationId: string, body: types.RegistrationForm, options?: CallOptions): Promise<types.RegistrationForm> {
+  setRegistration(reservationId: string, body: types.RegistrationForm, options?: CallOptions & MatchOption): Promise<types.RegistrationForm> {
     return this.transport.json({ method: "PUT", path: path`/v1/reservations/${reservationId}/registration`, body }, options);
   }
 
@@ -1544,7 +2291,7 @@ export class ReservationsResource extends Resource {
    *
    * The response says whether it is published. 404 if the stay has no review; a new one can take a second to appear.
    *
-   * Scope: `reservations:read`.
+   * Scope: `reservations:read` or `desk:write` or `billing:write` or `refunds:write` or `exports:read` or `hotel:manage`.
    */
   getReviewOfStay(reservationId: string, options?: CallOptions): Promise<types.Review> {
     return this.transport.json({ method: "GET", path: path`/v1/reservations/${reservationId}/review` }, options);
@@ -1556,9 +2303,9 @@ export class ReservationsResource extends Resource {
    * Once for each stay, from the check-out on. The review is published after an operator's decision. Repeating the same request
    * changes nothing; another review is refused with 409.
    *
-   * Scope: `reservations:write`.
+   * Scope: `reservations:write` or `desk:write` or `hotel:manage`.
    */
-  reviewStay(reservationId: string, body: types.ReviewCreate, options?: CallOptions): Promise<void> {
+  reviewStay(reservationId: string, body: types.ReviewCreate, options?: CallOptions & MatchOption): Promise<void> {
     return this.transport.empty({ method: "PUT", path: path`/v1/reservations/${reservationId}/review`, body }, options);
   }
 
@@ -1569,10 +2316,10 @@ export class ReservationsResource extends Resource {
    * the fee and the refund; with `dry_run` nothing else happens. The last room cannot be cancelled alone (422): cancel the
    * reservation. Repeating it changes nothing.
    *
-   * Scope: `reservations:write`.
+   * Scope: `reservations:write` or `desk:write` or `hotel:manage`.
    */
-  cancelStay(reservationId: string, stayId: string, body?: types.StayCancel, options?: CallOptions & MatchOption): Promise<types.Reservation> {
-    return this.transport.json({ method: "POST", path: path`/v1/reservations/${reservationId}/stays/${stayId}/cancel`, body }, options);
+  cancelStay(reservationId: string, stayId: string, body?: types.StayCancel, query?: types.CancelStayQuery, options?: CallOptions & KeyOption & MatchOption): Promise<types.Reservation> {
+    return this.transport.json({ method: "POST", path: path`/v1/reservations/${reservationId}/stays/${stayId}/cancel`, body, query, takesKey: true }, options);
   }
 
   /**
@@ -1580,7 +2327,7 @@ export class ReservationsResource extends Resource {
    *
    * Before check-in. The stay gets its room automatically again, and an upgrade ends.
    *
-   * Scope: `hotel:manage`.
+   * Scope: `desk:write` or `hotel:manage`.
    */
   unlockRoom(reservationId: string, stayId: string, options?: CallOptions & MatchOption): Promise<types.Reservation> {
     return this.transport.json({ method: "DELETE", path: path`/v1/reservations/${reservationId}/stays/${stayId}/room` }, options);
@@ -1592,7 +2339,7 @@ export class ReservationsResource extends Resource {
    * The stay is then locked there. 409 `room-taken` with the `night` if another stay has the room or it is out of order; 409
    * `sold-out` if the room type of an upgrade has no room left.
    *
-   * Scope: `hotel:manage`.
+   * Scope: `desk:write` or `hotel:manage`.
    */
   assignRoom(reservationId: string, stayId: string, body: types.RoomAssignment, options?: CallOptions & MatchOption): Promise<types.Reservation> {
     return this.transport.json({ method: "PUT", path: path`/v1/reservations/${reservationId}/stays/${stayId}/room`, body }, options);
@@ -1603,10 +2350,10 @@ export class ReservationsResource extends Resource {
    *
    * The folio gets a negative fee for the part of cancellation and no-show fees that is not paid. Repeating it changes nothing.
    *
-   * Scope: `hotel:manage`.
+   * Scope: `refunds:write` or `hotel:manage`.
    */
-  waiveFees(reservationId: string, options?: CallOptions): Promise<types.Reservation> {
-    return this.transport.json({ method: "POST", path: path`/v1/reservations/${reservationId}/waive-fees` }, options);
+  waiveFees(reservationId: string, options?: CallOptions & KeyOption & MatchOption): Promise<types.Reservation> {
+    return this.transport.json({ method: "POST", path: path`/v1/reservations/${reservationId}/waive-fees`, takesKey: true }, options);
   }
 }
 
@@ -1617,7 +2364,7 @@ export class ReviewsResource extends Resource {
    *
    * The oldest first. For operators and staff of all hotels.
    *
-   * Scope: `hotel:manage`.
+   * Scope: `hotel:read` or `cluster:manage` or `hotel:write` or `exports:read` or `hotel:manage`.
    */
   listPending(query?: types.ListPendingReviewsQuery, options?: CallOptions): Pages<types.ReviewPage> {
     return this.transport.pages({ method: "GET", path: path`/v1/reviews/pending`, query }, options);
@@ -1628,7 +2375,7 @@ export class ReviewsResource extends Resource {
    *
    * The review stays on the hotel's page.
    *
-   * Scope: `hotel:manage`.
+   * Scope: `hotel:write` or `cluster:manage` or `hotel:manage`.
    */
   removeAnswer(reviewId: string, options?: CallOptions): Promise<types.Review> {
     return this.transport.json({ method: "DELETE", path: path`/v1/reviews/${reviewId}/answer` }, options);
@@ -1639,7 +2386,7 @@ export class ReviewsResource extends Resource {
    *
    * The answer of the hotel is shown below the review, and replaces an earlier one. For staff of the hotel.
    *
-   * Scope: `hotel:manage`.
+   * Scope: `hotel:write` or `cluster:manage` or `hotel:manage`.
    */
   answer(reviewId: string, body: types.ReviewAnswerUpdate, options?: CallOptions): Promise<types.Review> {
     return this.transport.json({ method: "PUT", path: path`/v1/reviews/${reviewId}/answer`, body }, options);
@@ -1650,10 +2397,10 @@ export class ReviewsResource extends Resource {
    *
    * It counts for the rating of the hotel from then on. For operators and staff of all hotels.
    *
-   * Scope: `hotel:manage`.
+   * Scope: `hotel:write` or `cluster:manage` or `hotel:manage`.
    */
-  publish(reviewId: string, options?: CallOptions): Promise<types.Review> {
-    return this.transport.json({ method: "POST", path: path`/v1/reviews/${reviewId}/publish` }, options);
+  publish(reviewId: string, options?: CallOptions & KeyOption): Promise<types.Review> {
+    return this.transport.json({ method: "POST", path: path`/v1/reviews/${reviewId}/publish`, takesKey: true }, options);
   }
 
   /**
@@ -1661,10 +2408,26 @@ export class ReviewsResource extends Resource {
    *
    * It is not shown, also if it was published before. For operators and staff of all hotels.
    *
-   * Scope: `hotel:manage`.
+   * Scope: `hotel:write` or `cluster:manage` or `hotel:manage`.
    */
-  reject(reviewId: string, body: types.ReviewReject, options?: CallOptions): Promise<types.Review> {
-    return this.transport.json({ method: "POST", path: path`/v1/reviews/${reviewId}/reject`, body }, options);
+  reject(reviewId: string, body: types.ReviewReject, options?: CallOptions & KeyOption): Promise<types.Review> {
+    return this.transport.json({ method: "POST", path: path`/v1/reviews/${reviewId}/reject`, body, takesKey: true }, options);
+  }
+}
+
+/** Operations on `security-log`. */
+export class SecurityLogResource extends Resource {
+  /**
+   * Get the security log.
+   *
+   * Sign-ins and their failures, changes of credentials, roles and clients, consents, exports, erasures, refunds and charges of saved cards, newest
+   * first. Entries are kept for a year, and at most 100,000 of each kind. With filters, a page may have few items, or none, and
+   * still have a next page.
+   *
+   * Scope: `cluster:manage`.
+   */
+  list(query?: types.ListSecurityEntriesQuery, options?: CallOptions): Pages<types.SecurityEntryPage> {
+    return this.transport.pages({ method: "GET", path: path`/v1/security-log`, query }, options);
   }
 }
 
@@ -1684,12 +2447,12 @@ export class SessionsResource extends Resource {
   /**
    * List your sessions.
    *
-   * Browsers that are signed in, and apps that have access. A user has at most 50.
+   * Browsers that are signed in, and apps that have access, the latest first. A user has at most 50.
    *
    * Scope: `profile`.
    */
-  list(options?: CallOptions): Pages<types.SessionList> {
-    return this.transport.pages({ method: "GET", path: path`/v1/sessions` }, options);
+  list(query?: types.ListSessionsQuery, options?: CallOptions): Pages<types.SessionPage> {
+    return this.transport.pages({ method: "GET", path: path`/v1/sessions`, query }, options);
   }
 
   /**
@@ -1760,7 +2523,7 @@ export class TestClocksResource extends Resource {
    *
    * Sorted by the property's id.
    *
-   * Scope: `hotel:manage`.
+   * Scope: `hotel:read` or `hotel:write` or `exports:read` or `hotel:manage`.
    */
   list(query?: types.ListTestClocksQuery, options?: CallOptions): Pages<types.TestClockPage> {
     return this.transport.pages({ method: "GET", path: path`/v1/test-clocks`, query }, options);
@@ -1773,7 +2536,7 @@ export class TestClocksResource extends Resource {
    * and events follow it; other properties, payments and tokens do not. 409 `sandbox-only` unless the bank is the sandbox
    * bank, `test-clock-exists` if the property has one.
    *
-   * Scope: `hotel:manage`.
+   * Scope: `hotel:write` or `hotel:manage`.
    */
   create(body: types.TestClockCreate, options?: CallOptions & KeyOption): Promise<types.TestClock> {
     return this.transport.json({ method: "POST", path: path`/v1/test-clocks`, body, takesKey: true }, options);
@@ -1785,10 +2548,10 @@ export class TestClocksResource extends Resource {
    * The property is back at the server's time. Its open holds expire, and refunds that are due later are sent now. Other
    * reservations stay, with times that may be in the future.
    *
-   * Scope: `hotel:manage`.
+   * Scope: `hotel:write` or `hotel:manage`.
    */
-  delete(propertyId: string, options?: CallOptions): Promise<void> {
-    return this.transport.empty({ method: "DELETE", path: path`/v1/test-clocks/${propertyId}` }, options);
+  delete(hotelId: string, options?: CallOptions): Promise<void> {
+    return this.transport.empty({ method: "DELETE", path: path`/v1/test-clocks/${hotelId}` }, options);
   }
 
   /**
@@ -1796,10 +2559,10 @@ export class TestClocksResource extends Resource {
    *
    * Returns the present time at the property.
    *
-   * Scope: `hotel:manage`.
+   * Scope: `hotel:read` or `hotel:write` or `exports:read` or `hotel:manage`.
    */
-  get(propertyId: string, options?: CallOptions): Promise<types.TestClock> {
-    return this.transport.json({ method: "GET", path: path`/v1/test-clocks/${propertyId}` }, options);
+  get(hotelId: string, options?: CallOptions): Promise<types.TestClock> {
+    return this.transport.json({ method: "GET", path: path`/v1/test-clocks/${hotelId}` }, options);
   }
 
   /**
@@ -1808,22 +2571,33 @@ export class TestClocksResource extends Resource {
    * Everything due by then happens in order, each at its time: holds expire, and refunds of no-shows are sent. The response
    * follows when this is done.
    *
-   * Scope: `hotel:manage`.
+   * Scope: `hotel:write` or `hotel:manage`.
    */
-  advance(propertyId: string, body: types.TestClockAdvance, options?: CallOptions & KeyOption): Promise<types.TestClock> {
-    return this.transport.json({ method: "POST", path: path`/v1/test-clocks/${propertyId}/advance`, body, takesKey: true }, options);
+  advance(hotelId: string, body: types.TestClockAdvance, options?: CallOptions & KeyOption): Promise<types.TestClock> {
+    return this.transport.json({ method: "POST", path: path`/v1/test-clocks/${hotelId}/advance`, body, takesKey: true }, options);
   }
 }
 
 /** Operations on `users`. */
 export class UsersResource extends Resource {
   /**
+   * List accounts.
+   *
+   * Sorted by email address. The first page needs a recent sign-in, and is in the security log.
+   *
+   * Scope: `cluster:read` or `cluster:manage`.
+   */
+  list(query?: types.ListUsersQuery, options?: CallOptions): Pages<types.UserPage> {
+    return this.transport.pages({ method: "GET", path: path`/v1/users`, query }, options);
+  }
+
+  /**
    * Create an account.
    *
    * The response does not reveal whether the address has an account. If it has one, its owner is notified by email.
    */
-  register(body: types.UserCreate, options?: CallOptions): Promise<types.Registration> {
-    return this.transport.json({ method: "POST", path: path`/v1/users`, body }, options);
+  register(body: types.UserCreate, options?: CallOptions & KeyOption): Promise<types.Registration> {
+    return this.transport.json({ method: "POST", path: path`/v1/users`, body, takesKey: true }, options);
   }
 
   /**
@@ -1882,8 +2656,8 @@ export class UsersResource extends Resource {
    *
    * Scope: `profile`.
    */
-  acceptInvitations(options?: CallOptions): Promise<void> {
-    return this.transport.empty({ method: "POST", path: path`/v1/users/me/invitations/accept` }, options);
+  acceptInvitations(options?: CallOptions & KeyOption & MatchOption): Promise<void> {
+    return this.transport.empty({ method: "POST", path: path`/v1/users/me/invitations/accept`, takesKey: true }, options);
   }
 
   /**
@@ -1893,8 +2667,8 @@ export class UsersResource extends Resource {
    *
    * Scope: `profile`.
    */
-  resendVerification(options?: CallOptions): Promise<void> {
-    return this.transport.empty({ method: "POST", path: path`/v1/users/me/verification` }, options);
+  resendVerification(options?: CallOptions & KeyOption): Promise<void> {
+    return this.transport.empty({ method: "POST", path: path`/v1/users/me/verification`, takesKey: true }, options);
   }
 
   /**
@@ -1902,8 +2676,8 @@ export class UsersResource extends Resource {
    *
    * The response does not reveal whether the address has an account.
    */
-  requestPasswordReset(body: types.PasswordResetCreate, options?: CallOptions): Promise<void> {
-    return this.transport.empty({ method: "POST", path: path`/v1/users/password-reset`, body }, options);
+  requestPasswordReset(body: types.PasswordResetCreate, options?: CallOptions & KeyOption): Promise<void> {
+    return this.transport.empty({ method: "POST", path: path`/v1/users/password-reset`, body, takesKey: true }, options);
   }
 
   /**
@@ -1911,8 +2685,32 @@ export class UsersResource extends Resource {
    *
    * Requires the token of a link from a mail. It works once.
    */
-  confirmPasswordReset(body: types.PasswordResetConfirm, options?: CallOptions): Promise<void> {
-    return this.transport.empty({ method: "POST", path: path`/v1/users/password-reset/confirm`, body }, options);
+  confirmPasswordReset(body: types.PasswordResetConfirm, options?: CallOptions & KeyOption): Promise<void> {
+    return this.transport.empty({ method: "POST", path: path`/v1/users/password-reset/confirm`, body, takesKey: true }, options);
+  }
+
+  /**
+   * Set roles.
+   *
+   * Replaces all roles of an account and notifies its owner by mail. The account's address must be verified, unless all
+   * roles are taken away.
+   *
+   * Scope: `cluster:manage`.
+   */
+  setRoles(body: types.UserRolesUpdate, options?: CallOptions & MatchOption): Promise<types.User> {
+    return this.transport.json({ method: "PUT", path: path`/v1/users/roles`, body }, options);
+  }
+
+  /**
+   * Turn off two-step verification.
+   *
+   * For a user who has lost the authenticator app and the recovery codes. Make sure that it is the user who asks. The owner
+   * of the account is notified by email.
+   *
+   * Scope: `cluster:manage`.
+   */
+  resetSecondFactor(body: types.SecondFactorReset, options?: CallOptions & KeyOption): Promise<void> {
+    return this.transport.empty({ method: "POST", path: path`/v1/users/second-factor-reset`, body, takesKey: true }, options);
   }
 
   /**
@@ -1920,8 +2718,19 @@ export class UsersResource extends Resource {
    *
    * Requires the token of a link from a mail. It works once.
    */
-  verifyEmail(body: types.EmailVerify, options?: CallOptions): Promise<void> {
-    return this.transport.empty({ method: "POST", path: path`/v1/users/verify-email`, body }, options);
+  verifyEmail(body: types.EmailVerify, options?: CallOptions & KeyOption): Promise<void> {
+    return this.transport.empty({ method: "POST", path: path`/v1/users/verify-email`, body, takesKey: true }, options);
+  }
+
+  /**
+   * Get an account.
+   *
+   * For operators, who find its id in the security log. A closed account is not found.
+   *
+   * Scope: `cluster:read` or `cluster:manage`.
+   */
+  get(userId: string, options?: CallOptions): Promise<types.User> {
+    return this.transport.json({ method: "GET", path: path`/v1/users/${userId}` }, options);
   }
 }
 
@@ -1932,7 +2741,7 @@ export class WebhookEndpointsResource extends Resource {
    *
    * Your own, oldest first.
    *
-   * Scope: `reservations:read`.
+   * Scope: `reservations:read` or `payments:read` or `invoices:read` or `hotel:read` or `rates:read` or `rooms:read` or `profile` or `cluster:manage` or `hotel:write` or `rates:write` or `rooms:write` or `desk:write` or `billing:write` or `refunds:write` or `books:read` or `channel:write` or `exports:read` or `hotel:manage`.
    */
   list(query?: types.ListWebhookEndpointsQuery, options?: CallOptions): Pages<types.WebhookEndpointPage> {
     return this.transport.pages({ method: "GET", path: path`/v1/webhook-endpoints`, query }, options);
@@ -1947,7 +2756,7 @@ export class WebhookEndpointsResource extends Resource {
    * posted again, after growing pauses, for three days; later events of the same object wait. Events can come more than once:
    * ignore ids that you have processed. For OAuth clients only, with a token of their own.
    *
-   * Scope: `reservations:read`.
+   * Scope: `reservations:read` or `payments:read` or `invoices:read` or `hotel:read` or `rates:read` or `rooms:read` or `profile` or `cluster:manage` or `hotel:write` or `rates:write` or `rooms:write` or `desk:write` or `billing:write` or `refunds:write` or `books:read` or `channel:write` or `exports:read` or `hotel:manage`.
    */
   create(body: types.WebhookEndpointCreate, options?: CallOptions & KeyOption): Promise<types.WebhookEndpoint> {
     return this.transport.json({ method: "POST", path: path`/v1/webhook-endpoints`, body, takesKey: true }, options);
@@ -1958,7 +2767,7 @@ export class WebhookEndpointsResource extends Resource {
    *
    * With its deliveries. The events stay in the feed.
    *
-   * Scope: `reservations:read`.
+   * Scope: `reservations:read` or `payments:read` or `invoices:read` or `hotel:read` or `rates:read` or `rooms:read` or `profile` or `cluster:manage` or `hotel:write` or `rates:write` or `rooms:write` or `desk:write` or `billing:write` or `refunds:write` or `books:read` or `channel:write` or `exports:read` or `hotel:manage`.
    */
   delete(endpointId: string, options?: CallOptions & MatchOption): Promise<void> {
     return this.transport.empty({ method: "DELETE", path: path`/v1/webhook-endpoints/${endpointId}` }, options);
@@ -1969,7 +2778,7 @@ export class WebhookEndpointsResource extends Resource {
    *
    * Without its secret, which is only in the responses that create or rotate it.
    *
-   * Scope: `reservations:read`.
+   * Scope: `reservations:read` or `payments:read` or `invoices:read` or `hotel:read` or `rates:read` or `rooms:read` or `profile` or `cluster:manage` or `hotel:write` or `rates:write` or `rooms:write` or `desk:write` or `billing:write` or `refunds:write` or `books:read` or `channel:write` or `exports:read` or `hotel:manage`.
    */
   get(endpointId: string, options?: CallOptions): Promise<types.WebhookEndpoint> {
     return this.transport.json({ method: "GET", path: path`/v1/webhook-endpoints/${endpointId}` }, options);
@@ -1980,7 +2789,7 @@ export class WebhookEndpointsResource extends Resource {
    *
    * Also enables and disables it. No event is lost while it is disabled, if it is enabled again within 30 days.
    *
-   * Scope: `reservations:read`.
+   * Scope: `reservations:read` or `payments:read` or `invoices:read` or `hotel:read` or `rates:read` or `rooms:read` or `profile` or `cluster:manage` or `hotel:write` or `rates:write` or `rooms:write` or `desk:write` or `billing:write` or `refunds:write` or `books:read` or `channel:write` or `exports:read` or `hotel:manage`.
    */
   update(endpointId: string, body: types.WebhookEndpointUpdate, options?: CallOptions & MatchOption): Promise<types.WebhookEndpoint> {
     return this.transport.json({ method: "PATCH", path: path`/v1/webhook-endpoints/${endpointId}`, body }, options);
@@ -1991,7 +2800,7 @@ export class WebhookEndpointsResource extends Resource {
    *
    * Those of the newest events first, with their attempts, for 30 days.
    *
-   * Scope: `reservations:read`.
+   * Scope: `reservations:read` or `payments:read` or `invoices:read` or `hotel:read` or `rates:read` or `rooms:read` or `profile` or `cluster:manage` or `hotel:write` or `rates:write` or `rooms:write` or `desk:write` or `billing:write` or `refunds:write` or `books:read` or `channel:write` or `exports:read` or `hotel:manage`.
    */
   listDeliveries(endpointId: string, query?: types.ListWebhookDeliveriesQuery, options?: CallOptions): Pages<types.WebhookDeliveryPage> {
     return this.transport.pages({ method: "GET", path: path`/v1/webhook-endpoints/${endpointId}/deliveries`, query }, options);
@@ -2003,7 +2812,7 @@ export class WebhookEndpointsResource extends Resource {
    * For any event that you may see and that is in the feed, also if it was delivered before or the endpoint's filter excludes
    * it. The id of a delivery is that of its event.
    *
-   * Scope: `reservations:read`.
+   * Scope: `reservations:read` or `payments:read` or `invoices:read` or `hotel:read` or `rates:read` or `rooms:read` or `profile` or `cluster:manage` or `hotel:write` or `rates:write` or `rooms:write` or `desk:write` or `billing:write` or `refunds:write` or `books:read` or `channel:write` or `exports:read` or `hotel:manage`.
    */
   replayDelivery(endpointId: string, eventId: string, options?: CallOptions & KeyOption): Promise<types.WebhookDelivery> {
     return this.transport.json({ method: "POST", path: path`/v1/webhook-endpoints/${endpointId}/deliveries/${eventId}/replay`, takesKey: true }, options);
@@ -2015,9 +2824,9 @@ export class WebhookEndpointsResource extends Resource {
    * The response contains the new secret. For a day, deliveries are signed with both secrets (two `v1` in the header), so that
    * you can change your installations one after another.
    *
-   * Scope: `reservations:read`.
+   * Scope: `reservations:read` or `payments:read` or `invoices:read` or `hotel:read` or `rates:read` or `rooms:read` or `profile` or `cluster:manage` or `hotel:write` or `rates:write` or `rooms:write` or `desk:write` or `billing:write` or `refunds:write` or `books:read` or `channel:write` or `exports:read` or `hotel:manage`.
    */
-  rotateSecret(endpointId: string, options?: CallOptions & KeyOption): Promise<types.WebhookEndpoint> {
+  rotateSecret(endpointId: string, options?: CallOptions & KeyOption & MatchOption): Promise<types.WebhookEndpoint> {
     return this.transport.json({ method: "POST", path: path`/v1/webhook-endpoints/${endpointId}/rotate-secret`, takesKey: true }, options);
   }
 
@@ -2027,7 +2836,7 @@ export class WebhookEndpointsResource extends Resource {
    * Delivers an event of the type `webhook_endpoint.test`. The response has the delivery, whose attempts are in
    * `GET /v1/webhook-endpoints/{endpoint_id}/deliveries`.
    *
-   * Scope: `reservations:read`.
+   * Scope: `reservations:read` or `payments:read` or `invoices:read` or `hotel:read` or `rates:read` or `rooms:read` or `profile` or `cluster:manage` or `hotel:write` or `rates:write` or `rooms:write` or `desk:write` or `billing:write` or `refunds:write` or `books:read` or `channel:write` or `exports:read` or `hotel:manage`.
    */
   test(endpointId: string, options?: CallOptions & KeyOption): Promise<types.WebhookDelivery> {
     return this.transport.json({ method: "POST", path: path`/v1/webhook-endpoints/${endpointId}/test`, takesKey: true }, options);
@@ -2038,17 +2847,22 @@ export class WebhookEndpointsResource extends Resource {
 export class Resources {
   readonly authorizedApps: AuthorizedAppsResource;
   readonly cities: CitiesResource;
+  readonly clients: ClientsResource;
+  readonly cluster: ClusterResource;
   readonly destinations: DestinationsResource;
   readonly documents: DocumentsResource;
   readonly events: EventsResource;
   readonly findings: FindingsResource;
   readonly hotels: HotelsResource;
   readonly invoices: InvoicesResource;
+  readonly signingKeys: SigningKeysResource;
+  readonly paymentSettings: PaymentSettingsResource;
   readonly payments: PaymentsResource;
   readonly privacy: PrivacyResource;
   readonly properties: PropertiesResource;
   readonly reservations: ReservationsResource;
   readonly reviews: ReviewsResource;
+  readonly securityLog: SecurityLogResource;
   readonly sessions: SessionsResource;
   readonly templates: TemplatesResource;
   readonly testClocks: TestClocksResource;
@@ -2058,17 +2872,22 @@ export class Resources {
   constructor(transport: Transport) {
     this.authorizedApps = new AuthorizedAppsResource(transport);
     this.cities = new CitiesResource(transport);
+    this.clients = new ClientsResource(transport);
+    this.cluster = new ClusterResource(transport);
     this.destinations = new DestinationsResource(transport);
     this.documents = new DocumentsResource(transport);
     this.events = new EventsResource(transport);
     this.findings = new FindingsResource(transport);
     this.hotels = new HotelsResource(transport);
     this.invoices = new InvoicesResource(transport);
+    this.signingKeys = new SigningKeysResource(transport);
+    this.paymentSettings = new PaymentSettingsResource(transport);
     this.payments = new PaymentsResource(transport);
     this.privacy = new PrivacyResource(transport);
     this.properties = new PropertiesResource(transport);
     this.reservations = new ReservationsResource(transport);
     this.reviews = new ReviewsResource(transport);
+    this.securityLog = new SecurityLogResource(transport);
     this.sessions = new SessionsResource(transport);
     this.templates = new TemplatesResource(transport);
     this.testClocks = new TestClocksResource(transport);

@@ -5,6 +5,54 @@ export type ClientOptions = {
 };
 
 /**
+ * An entry of the audit log.
+ */
+export type AuditRecord = {
+    /**
+     * Time
+     */
+    at: string;
+    /**
+     * The caller: an account, a client, or a service of the cluster
+     */
+    by: string;
+    /**
+     * Details
+     */
+    detail: string;
+    /**
+     * Sequence number
+     */
+    number: number;
+    /**
+     * The node, group or move that it concerns
+     */
+    subject: string;
+    /**
+     * The action: `move`, `drain`, `lost`, …
+     */
+    verb: string;
+};
+
+/**
+ * One page of a list.
+ */
+export type AuditRecordPage = {
+    /**
+     * The items of this page.
+     */
+    items: Array<AuditRecord>;
+    /**
+     * The cursor of the next page; null after the last page.
+     */
+    next_cursor: string | null;
+    /**
+     * Present if shards did not answer, whose items are therefore missing: `reservations/3`. To get all items, list again later, from the first page.
+     */
+    unreachable?: Array<string>;
+};
+
+/**
  * An app to which the user has granted access.
  */
 export type AuthorizedApp = {
@@ -35,13 +83,113 @@ export type AuthorizedApp = {
 };
 
 /**
- * The apps to which a user has granted access.
+ * One page of a list.
  */
-export type AuthorizedAppList = {
+export type AuthorizedAppPage = {
     /**
-     * All apps, by client id.
+     * The items of this page.
      */
     items: Array<AuthorizedApp>;
+    /**
+     * The cursor of the next page; null after the last page.
+     */
+    next_cursor: string | null;
+    /**
+     * Present if shards did not answer, whose items are therefore missing: `reservations/3`. To get all items, list again later, from the first page.
+     */
+    unreachable?: Array<string>;
+};
+
+/**
+ * An encrypted archive of all groups at one point in time, on the disk of a node.
+ */
+export type Backup = {
+    /**
+     * Its size in bytes, or how much is written
+     */
+    bytes: number;
+    /**
+     * When it was begun
+     */
+    created_at: string;
+    /**
+     * Its id, and the name of its file (`….backup`) in the directory `backups` of the node
+     */
+    id: string;
+    /**
+     * The node that has it
+     */
+    node: string;
+    /**
+     * Why it could not be created, is damaged, or lacks a group
+     */
+    problem?: string;
+    state: BackupState;
+};
+
+/**
+ * One page of a list.
+ */
+export type BackupPage = {
+    /**
+     * The items of this page.
+     */
+    items: Array<Backup>;
+    /**
+     * The cursor of the next page; null after the last page.
+     */
+    next_cursor: string | null;
+    /**
+     * Present if shards did not answer, whose items are therefore missing: `reservations/3`. To get all items, list again later, from the first page.
+     */
+    unreachable?: Array<string>;
+};
+
+/**
+ * The state of a backup.
+ */
+export type BackupState = 'creating' | 'created' | 'verifying' | 'verified' | 'damaged' | 'failed' | (string & {});
+
+/**
+ * The state of scheduled backups.
+ */
+export type BackupStatus = {
+    /**
+     * Seconds since then
+     */
+    age_seconds?: number;
+    /**
+     * When a backup was last restored and checked in a drill
+     */
+    drilled_at?: string;
+    /**
+     * The time of the newest full backup
+     */
+    full_at?: string;
+    /**
+     * The last good backup: a restore would have everything that was acknowledged until then; absent if there is none
+     */
+    good_until?: string;
+    /**
+     * For 30 days after a restore: the point that was restored. Later changes were lost
+     */
+    lost_from?: string;
+    /**
+     * The time of that restore
+     */
+    lost_until?: string;
+    /**
+     * The node that makes them
+     */
+    node: string;
+    /**
+     * Whether they outlast the loss of that node's machine
+     */
+    off_site: boolean;
+    /**
+     * A folder of that node, or `s3://BUCKET/PREFIX`
+     */
+    target: string;
 };
 
 /**
@@ -61,7 +209,7 @@ export type Balance = {
 /**
  * A kind of bed.
  */
-export type Bed = 'king' | 'queen' | 'double' | 'single' | 'bunk' | 'sofa';
+export type Bed = 'king' | 'queen' | 'double' | 'single' | 'bunk' | 'sofa' | (string & {});
 
 /**
  * An extra of an offer or a reservation. One whose quantity has changed during the stay is listed once for each period.
@@ -86,7 +234,7 @@ export type BookedExtra = {
     /**
      * The number of nights. Absent if it is charged once.
      */
-    nights?: number;
+    night_count?: number;
     /**
      * The number of items or persons.
      */
@@ -386,6 +534,28 @@ export type CancellationRule = {
 };
 
 /**
+ * The cancellation terms of a rate plan. A fee is in percent or in nights, and excludes tourist taxes and extras.
+ */
+export type CancellationRuleOrNull = {
+    /**
+     * Cancellation is free until this many hours before check-in begins on the day of arrival; absent: never free.
+     */
+    free_until_hours?: number;
+    /**
+     * The fee as the price of so many first nights.
+     */
+    penalty_nights?: number;
+    /**
+     * The fee in percent of the price. Required without `penalty_nights`, and 0 or absent with it.
+     */
+    penalty_percent?: number;
+    /**
+     * Higher fees that begin later, the earliest first. The highest fee that has begun applies.
+     */
+    steps?: Array<CancellationRuleStep>;
+} | null;
+
+/**
  * A later cancellation fee of a rate plan.
  */
 export type CancellationRuleStep = {
@@ -440,7 +610,7 @@ export type CancellationTerms = {
 /**
  * Who cancelled a reservation.
  */
-export type CancelledBy = 'guest' | 'hotel' | 'partner';
+export type CancelledBy = 'guest' | 'hotel' | 'partner' | (string & {});
 
 /**
  * A reservation as a portal has it.
@@ -517,32 +687,32 @@ export type CheapestOffer = {
      */
     free_cancellation_until?: string;
     meal_plan?: MealPlan;
-    nightly_total: Money;
     /**
      * The number of nights.
      */
-    nights: number;
+    night_count: number;
+    nightly_total: Money;
     /**
      * If a combination of different rooms is cheapest: the rooms after the first, which the room type, the rate plan and the meals
      * above describe. Combinations are searched for up to 4 rooms and 10 guests. Omitted for equal rooms.
      */
     other_rooms?: Array<OtherRoom>;
     /**
-     * The name of the rate plan.
-     */
-    rate_plan: string;
-    /**
      * The id of the rate plan.
      */
     rate_plan_id: string;
     /**
-     * The name of the room type.
+     * The name of the rate plan.
      */
-    room_type: string;
+    rate_plan_name: string;
     /**
      * The id of the room type.
      */
     room_type_id: string;
+    /**
+     * The name of the room type.
+     */
+    room_type_name: string;
     /**
      * The number of rooms of this type that are available on every night.
      */
@@ -586,7 +756,7 @@ export type City = {
     /**
      * The number of hotels that can be booked in this city.
      */
-    hotels: number;
+    hotel_count: number;
     /**
      * The id: `cty_` and a number. For a city it is the GeoNames id.
      */
@@ -638,7 +808,7 @@ export type CityMatch = {
     /**
      * The number of hotels that can be booked in this city.
      */
-    hotels: number;
+    hotel_count: number;
     /**
      * The id: `cty_` and a number. For a city it is the GeoNames id.
      */
@@ -677,7 +847,7 @@ export type CityMatch = {
 /**
  * How a city matches a text.
  */
-export type CityMatchKind = 'name' | 'prefix' | 'word' | 'code' | 'area' | 'spelling';
+export type CityMatchKind = 'name' | 'prefix' | 'word' | 'code' | 'area' | 'spelling' | (string & {});
 
 /**
  * One page of a list.
@@ -695,6 +865,455 @@ export type CityMatchPage = {
      * Present if shards did not answer, whose items are therefore missing: `reservations/3`. To get all items, list again later, from the first page.
      */
     unreachable?: Array<string>;
+};
+
+/**
+ * The state of the whole cluster.
+ *
+ * - `backup`: The state of scheduled backups; absent if they are turned off, and until a node has reported it
+ * - `outage`: The impact of the outage, the parts that still work, and the nodes to start, while groups have no majority; absent
+ * otherwise
+ * - `state`: Overall state
+ */
+export type Cluster = {
+    /**
+     * The node that answers
+     */
+    answered_by: string;
+    /**
+     * Conditions that need an operator, one sentence each; empty when there are none
+     */
+    attention: Array<string>;
+    backup?: BackupStatus;
+    /**
+     * Whether `auberge serve --nodes` runs the nodes, so that their processes can be killed and started to try out failures
+     */
+    can_kill_nodes: boolean;
+    /**
+     * 1, incremented by each restore
+     */
+    epoch: number;
+    /**
+     * Groups, sorted by name
+     */
+    groups: Array<ClusterGroup>;
+    /**
+     * Active moves, oldest first
+     */
+    moves: Array<ReplicaMove>;
+    /**
+     * Its name
+     */
+    name: string;
+    /**
+     * Nodes, sorted by name
+     */
+    nodes: Array<ClusterNode>;
+    outage?: ClusterOutage;
+    state: ClusterState;
+    /**
+     * Version of the program on the node that answers
+     */
+    version: string;
+};
+
+/**
+ * The result of a check
+ */
+export type ClusterCheck = {
+    /**
+     * The group that is being checked
+     */
+    checking?: string;
+    /**
+     * Number of groups that were checked
+     */
+    groups: number;
+    /**
+     * Number of all groups
+     */
+    groups_total: number;
+    /**
+     * Present while the check is in progress: repeat the request with this `id`
+     */
+    next_id?: string;
+    /**
+     * Skipped checks, with the reason, one line each
+     */
+    not_checked: Array<string>;
+    /**
+     * Number of replicas that were compared
+     */
+    replicas: number;
+    /**
+     * Number of rows that were read on a replica of each group
+     */
+    rows: number;
+    /**
+     * Duration of the check in seconds
+     */
+    seconds: number;
+    /**
+     * Violated invariants, damaged replicas, and differences between replicas, one line each
+     */
+    violations: Array<string>;
+};
+
+/**
+ * A group.
+ *
+ * - `last_check`: The result of its last check; absent before the first one
+ */
+export type ClusterGroup = {
+    /**
+     * Calls in progress
+     */
+    busy: number;
+    /**
+     * Size of its state on the leader, in bytes
+     */
+    bytes: number;
+    /**
+     * Calls answered per second
+     */
+    calls_per_second: number;
+    /**
+     * Whether its emails and payments are held back since a restore, until they are released
+     */
+    effects_held: boolean;
+    /**
+     * `reservations/0`
+     */
+    group: string;
+    last_check?: GroupCheck;
+    /**
+     * The leader's node; absent without a leader
+     */
+    leader?: string;
+    /**
+     * Pending events and effects
+     */
+    outbox: number;
+    /**
+     * Events and effects that failed permanently and need an operator
+     */
+    parked: Array<ParkedRow>;
+    /**
+     * Why a replica was quarantined, if one was
+     */
+    quarantined?: string;
+    /**
+     * Its replicas
+     */
+    replicas: Array<Replica>;
+    /**
+     * Number of replicas that it should have
+     */
+    replicas_wanted: number;
+    /**
+     * `reservations`
+     */
+    service: string;
+    /**
+     * Shard number
+     */
+    shard: number;
+    state: GroupState;
+    /**
+     * The latest Raft term
+     */
+    term: number;
+    /**
+     * Number of voters
+     */
+    voters: number;
+    /**
+     * Number of voters that can be reached
+     */
+    voters_up: number;
+};
+
+/**
+ * One page of a list.
+ */
+export type ClusterGroupPage = {
+    /**
+     * The items of this page.
+     */
+    items: Array<ClusterGroup>;
+    /**
+     * The cursor of the next page; null after the last page.
+     */
+    next_cursor: string | null;
+    /**
+     * Present if shards did not answer, whose items are therefore missing: `reservations/3`. To get all items, list again later, from the first page.
+     */
+    unreachable?: Array<string>;
+};
+
+/**
+ * The last hours of all nodes.
+ */
+export type ClusterHistory = {
+    /**
+     * Nodes, sorted by name
+     */
+    nodes: Array<NodeHistory>;
+    /**
+     * Seconds that one sample is for
+     */
+    step_seconds: number;
+};
+
+/**
+ * A node.
+ */
+export type ClusterNode = {
+    /**
+     * Address of its HTTP server
+     */
+    address: string;
+    /**
+     * Size of its replicas in bytes
+     */
+    bytes: number;
+    /**
+     * Calls answered per second by its groups
+     */
+    calls_per_second: number;
+    /**
+     * Free disk space in bytes
+     */
+    disk_free_bytes?: number;
+    /**
+     * Number of replicas
+     */
+    groups: number;
+    /**
+     * Labels for placement rules
+     */
+    labels: Array<string>;
+    /**
+     * Number of groups that it leads
+     */
+    leaders: number;
+    /**
+     * Address for other nodes
+     */
+    link_address?: string;
+    /**
+     * Its name
+     */
+    name: string;
+    /**
+     * The smallest quorum margin of its groups without it: `quorum 2/3`, or that it has no voter
+     */
+    quorum: string;
+    /**
+     * Restarts of its replicas after failures
+     */
+    restarts: number;
+    /**
+     * Whether it can be stopped without any group losing its quorum
+     */
+    safe_to_stop: boolean;
+    /**
+     * When its state last changed
+     */
+    since?: string;
+    state: NodeState;
+    /**
+     * Nodes that are up, and that it reaches only through another node
+     */
+    unconnected: Array<string>;
+    /**
+     * Why it cannot be stopped safely, if so
+     */
+    unsafe_because?: string;
+    /**
+     * Version of the program
+     */
+    version: string;
+    /**
+     * Its zone
+     */
+    zone: string;
+};
+
+/**
+ * One page of a list.
+ */
+export type ClusterNodePage = {
+    /**
+     * The items of this page.
+     */
+    items: Array<ClusterNode>;
+    /**
+     * The cursor of the next page; null after the last page.
+     */
+    next_cursor: string | null;
+    /**
+     * Present if shards did not answer, whose items are therefore missing: `reservations/3`. To get all items, list again later, from the first page.
+     */
+    unreachable?: Array<string>;
+};
+
+/**
+ * Groups have lost their majority.
+ */
+export type ClusterOutage = {
+    /**
+     * Nodes of which a single one is enough: once it is started, every group has a majority. Empty if more than one is needed
+     */
+    any_of: Array<string>;
+    /**
+     * The groups without a majority, in the order in which they would be recovered
+     */
+    groups: Array<LostGroup>;
+    /**
+     * Nodes that cannot be reached and have voters of these groups. Nothing is lost if they are started again. Empty if the groups
+     * have quarantined replicas instead
+     */
+    missing_nodes: Array<string>;
+    /**
+     * Services that do not work, or work for some keys only
+     */
+    not_working: Array<string>;
+    /**
+     * Services that work
+     */
+    working: Array<string>;
+};
+
+/**
+ * The result of a rebalance, or of a dry run.
+ */
+export type ClusterRebalanceResult = {
+    /**
+     * Whether this is a dry run: nothing was started
+     */
+    dry_run: boolean;
+    /**
+     * The moves that were created
+     */
+    moves: Array<ReplicaMove>;
+    /**
+     * Planned moves, in the order in which they start; empty if the cluster is balanced
+     */
+    plan: Array<PlannedMove>;
+};
+
+/**
+ * The settings of the cluster.
+ */
+export type ClusterSettings = {
+    /**
+     * The replicas of a node that is down for this long are replaced on other nodes, in seconds
+     */
+    replace_after_seconds: number;
+    /**
+     * The services, by name
+     */
+    services: Array<ServiceSettings>;
+};
+
+/**
+ * The result of changing the settings, or of a dry run.
+ */
+export type ClusterSettingsChange = {
+    /**
+     * Groups that are left without a spare replica. If there are any, the operation needs `force`
+     */
+    at_risk: Array<GroupAtRisk>;
+    /**
+     * The settings that change; empty if all have the requested values already
+     */
+    changes: Array<SettingChange>;
+    /**
+     * Whether this is a dry run: nothing was changed
+     */
+    dry_run: boolean;
+    /**
+     * The moves that follow and can start at once; the rest follows when these are done
+     */
+    plan: Array<PlannedMove>;
+    /**
+     * Replicas that violate a placement rule and remain where they are, because no other node may take them
+     */
+    violates_placement: Array<PlacementViolation>;
+};
+
+/**
+ * A request to change the settings. Omitted fields are unchanged.
+ */
+export type ClusterSettingsUpdate = {
+    /**
+     * Whether groups may lose their last spare replica, if they get fewer replicas
+     */
+    force?: boolean;
+    /**
+     * The replicas of a node that is down for this long are replaced on other nodes, in seconds
+     */
+    replace_after_seconds?: number;
+    /**
+     * Services, by name
+     */
+    services?: Array<ServiceSettingsUpdate>;
+};
+
+/**
+ * The state of a cluster.
+ */
+export type ClusterState = 'healthy' | 'degraded' | 'unavailable' | (string & {});
+
+/**
+ * A token for reading the cluster and for recovering groups.
+ */
+export type ClusterToken = {
+    /**
+     * The value for `Authorization: Bearer …`
+     */
+    access_token: string;
+    /**
+     * Seconds until the token expires
+     */
+    expires_in: number;
+    /**
+     * Scopes of the token, separated by spaces
+     */
+    scope: string;
+    /**
+     * `Bearer`
+     */
+    token_type: string;
+};
+
+/**
+ * The credentials of a client that may read or manage the cluster.
+ */
+export type ClusterTokenCreate = {
+    /**
+     * The client's id
+     */
+    client_id: string;
+    /**
+     * The client's secret
+     */
+    client_secret: string;
+};
+
+/**
+ * The progress of removing erased data from the disks
+ */
+export type ClusterVacuum = {
+    /**
+     * Nodes that are at work. Repeat the request until there are none
+     */
+    pending: Array<string>;
+    /**
+     * Nodes and replicas that cannot do it now, with the reason, one line each. They catch up by themselves
+     */
+    postponed: Array<string>;
 };
 
 /**
@@ -764,6 +1383,29 @@ export type Derivation = {
 };
 
 /**
+ * The difference of a rate plan's prices from those of another one. It has exactly one of `percent`, `amount` and
+ * `amount_per_person`.
+ */
+export type DerivationOrNull = {
+    /**
+     * Signed minor units for each room and night.
+     */
+    amount?: number;
+    /**
+     * Signed minor units for each night and each guest aged 2 and over.
+     */
+    amount_per_person?: number;
+    /**
+     * `-10` for 10 % less.
+     */
+    percent?: number;
+    /**
+     * The reference or the name of a rate plan of the same room type. It may be off sale.
+     */
+    rate_plan: string;
+} | null;
+
+/**
  * A guest for whom staff books.
  */
 export type DeskGuest = {
@@ -797,13 +1439,11 @@ export type DeskPaymentPlace = 'card' | 'at_hotel' | 'link';
 /**
  * A reservation that staff makes for a guest.
  *
+ * - `agreed_price`: The price of the rooms with all taxes, in place of that of the offer. Extras are added to it.
  * - `payment`: How the guest pays.
  */
 export type DeskReservationCreate = {
-    /**
-     * The price of the rooms with all taxes, in minor units, in place of that of the offer. Extras are added to it.
-     */
-    agreed_price?: number;
+    agreed_price?: Money;
     /**
      * Whether the guests leave on the day of their arrival. The offer is for that night, and `payment` is `at_hotel`. The price is an
      * incidental on the folio. The rooms are taken until the guests are checked out, and reports count no night.
@@ -857,7 +1497,7 @@ export type Destination = {
     /**
      * The number of hotels that can be booked there. Omitted for a hotel.
      */
-    hotels?: number;
+    hotel_count?: number;
     /**
      * The id. Pass that of a city or a region as `city` to `GET /v1/hotels`.
      */
@@ -880,7 +1520,7 @@ export type Destination = {
 /**
  * The kind of a destination.
  */
-export type DestinationKind = 'city' | 'region' | 'hotel';
+export type DestinationKind = 'city' | 'region' | 'hotel' | (string & {});
 
 /**
  * One page of a list.
@@ -971,6 +1611,40 @@ export type EventData = {
 };
 
 /**
+ * A line of a folio, without its description.
+ */
+export type EventFolioLine = {
+    /**
+     * In minor units, with all taxes. Charges and refunds are positive; payments and discounts are negative.
+     */
+    amount: number;
+    /**
+     * The night that it is for, or else the hotel's business date when it was posted.
+     */
+    date: string;
+    /**
+     * As on the folio, such as `room_night` or `payment`.
+     */
+    kind: string;
+    /**
+     * `amount` without its taxes.
+     */
+    net_amount: number;
+    /**
+     * Counts the lines of the folio, from 1.
+     */
+    number: number;
+    /**
+     * The payment, of a payment or a refund.
+     */
+    payment_id?: string;
+    /**
+     * The number of the line that this one reverses.
+     */
+    reverses?: number;
+};
+
+/**
  * A night of `availability` or `rates`.
  */
 export type EventNight = {
@@ -1005,11 +1679,13 @@ export type EventNight = {
  * personal data of guests. Which members are present depends on `object`.
  *
  * - `amount`: The amount of a payment or refund.
- * - `balance`: The balance of a reservation.
- * - `paid`: The amount paid for a reservation.
+ * - `balance`: The balance of a reservation or a folio.
+ * - `method`: How a payment is made.
+ * - `open`: The part of an invoice that is still to be paid.
+ * - `paid`: The amount paid for a reservation, or for an invoice when it was issued.
  * - `payment_requested`: The amount of a reservation that the guest was mailed a payment link for, while it is unpaid.
  * - `refunded`: The refunded amount of a payment; absent if nothing was refunded.
- * - `total`: The total price of a reservation.
+ * - `total`: The total price of a reservation, or the total of an invoice.
  */
 export type EventObject = {
     /**
@@ -1019,6 +1695,14 @@ export type EventObject = {
     amount?: Money;
     balance?: Balance;
     /**
+     * The bank's id of a payment by card.
+     */
+    bank_reference?: string;
+    /**
+     * Of a credit note: the invoice that it cancels.
+     */
+    cancels_id?: string;
+    /**
      * The check-in date of a reservation.
      */
     check_in?: string;
@@ -1027,17 +1711,33 @@ export type EventObject = {
      */
     check_out?: string;
     /**
+     * The condition of a room, as it was last set: `dirty`, `clean` or `inspected`.
+     */
+    condition?: string;
+    /**
      * When the resource was created.
      */
     created_at?: string;
+    /**
+     * Of an invoice: the credit note that has cancelled it.
+     */
+    credit_note_id?: string;
     /**
      * The currency of the prices of `rates`.
      */
     currency?: string;
     /**
+     * The date by which an invoice is to be paid.
+     */
+    due_on?: string;
+    /**
      * Why a payment failed: the `code` of its `failure`.
      */
     failure_code?: string;
+    /**
+     * The numbers of an invoice's charges on the folio.
+     */
+    folio_lines?: Array<number>;
     /**
      * The number of guests of a reservation.
      */
@@ -1051,9 +1751,26 @@ export type EventObject = {
      */
     hotel_id?: string;
     /**
-     * The id of the resource; absent for `availability`, `rates` and `feed`.
+     * The id of the resource; absent for `folio`, `availability`, `rates` and `feed`.
      */
     id?: string;
+    /**
+     * The invoice that a payment was recorded for.
+     */
+    invoice_id?: string;
+    /**
+     * The date of an invoice.
+     */
+    issued_on?: string;
+    /**
+     * Of an invoice: `invoice` or `credit_note`.
+     */
+    kind?: string;
+    /**
+     * The new lines of a folio, in the currency of its `balance`.
+     */
+    lines?: Array<EventFolioLine>;
+    method?: PaymentMethodCode;
     /**
      * Of `feed`: events between this time and this event may be missing. If it is absent, any earlier event may be.
      */
@@ -1063,9 +1780,19 @@ export type EventObject = {
      */
     nights?: Array<EventNight>;
     /**
-     * The kind of object: `reservation`, `payment`, `refund`, `availability`, `rates`, `hotel`, `user`, `webhook_endpoint` or `feed`.
+     * The number of an invoice or a room.
+     */
+    number?: string;
+    /**
+     * The kind of object: `reservation`, `folio`, `invoice`, `payment`, `refund`, `room`, `availability`, `rates`, `hotel`, `user`,
+     * `webhook_endpoint` or `feed`.
      */
     object: string;
+    open?: Money;
+    /**
+     * The periods in which a room is out of order.
+     */
+    outages?: Array<EventOutage>;
     paid?: Money;
     /**
      * The payment of a refund; of a reservation the open payment, or the one that succeeded.
@@ -1082,7 +1809,7 @@ export type EventObject = {
     reference?: string;
     refunded?: Money;
     /**
-     * The reservation of a payment or refund.
+     * The reservation of a folio, invoice, payment or refund.
      */
     reservation_id?: string;
     /**
@@ -1103,13 +1830,27 @@ export type EventObject = {
     status?: string;
     total?: Money;
     /**
-     * When a reservation was last changed.
+     * When a reservation, an invoice or a room was last changed.
      */
     updated_at?: string;
     /**
      * The version of the resource, as in its `ETag`.
      */
     version?: number;
+};
+
+/**
+ * A period in which a room is out of order, without its reason.
+ */
+export type EventOutage = {
+    /**
+     * The first night.
+     */
+    from: string;
+    /**
+     * The last night, included.
+     */
+    to: string;
 };
 
 /**
@@ -1184,9 +1925,15 @@ export type ExportedAccount = {
 
 /**
  * A payment in an export.
+ *
+ * - `method`: How it was paid
  */
 export type ExportedPayment = {
     amount?: Money;
+    /**
+     * The bank's id of a payment by card
+     */
+    bank_reference?: string;
     /**
      * When it was started
      */
@@ -1200,9 +1947,14 @@ export type ExportedPayment = {
      */
     id: string;
     /**
+     * The invoice that it was recorded for
+     */
+    invoice_id?: string;
+    method: PaymentMethodCode;
+    /**
      * The masked card, or the method at the hotel
      */
-    method?: string;
+    method_name?: string;
     /**
      * The guest's name on the receipt
      */
@@ -1422,6 +2174,24 @@ export type ExtraCreate = {
 };
 
 /**
+ * One page of a list.
+ */
+export type ExtraPage = {
+    /**
+     * The items of this page.
+     */
+    items: Array<Extra>;
+    /**
+     * The cursor of the next page; null after the last page.
+     */
+    next_cursor: string | null;
+    /**
+     * Present if shards did not answer, whose items are therefore missing: `reservations/3`. To get all items, list again later, from the first page.
+     */
+    unreachable?: Array<string>;
+};
+
+/**
  * The tax on an extra.
  */
 export type ExtraTax = {
@@ -1440,9 +2210,50 @@ export type ExtraTax = {
 };
 
 /**
+ * The tax on an extra.
+ */
+export type ExtraTaxOrNull = {
+    /**
+     * Whether the price includes it.
+     */
+    included?: boolean;
+    /**
+     * The name on receipts.
+     */
+    name: string;
+    /**
+     * Percent, with at most four decimals.
+     */
+    percent: number;
+} | null;
+
+/**
  * The unit that the price of an extra is for.
  */
-export type ExtraUnit = 'stay' | 'night' | 'person' | 'person_night';
+export type ExtraUnit = 'stay' | 'night' | 'person' | 'person_night' | (string & {});
+
+/**
+ * Changes. Absent members are unchanged.
+ *
+ * - `per`: The unit.
+ * - `tax`: Its tax. The hotel's taxes on rooms do not apply.
+ */
+export type ExtraUpdate = {
+    /**
+     * The price of one, in minor units.
+     */
+    amount?: number;
+    /**
+     * The most items or persons in one reservation. Absent: 9 items, or all guests.
+     */
+    max_quantity?: number | null;
+    /**
+     * The name that guests see; unique within the property.
+     */
+    name?: string;
+    per?: ExtraUnit;
+    tax?: ExtraTaxOrNull;
+};
 
 /**
  * An invalid field.
@@ -1540,12 +2351,12 @@ export type Finding = {
 /**
  * The kind of difference.
  */
-export type FindingKind = 'payment_lost' | 'reservation_differs' | 'payment_missing' | 'charged_twice' | 'booking_lost' | 'cancellation_lost' | 'change_lost';
+export type FindingKind = 'payment_lost' | 'reservation_differs' | 'payment_missing' | 'charged_twice' | 'booking_lost' | 'cancellation_lost' | 'change_lost' | (string & {});
 
 /**
  * How a difference ended.
  */
-export type FindingOutcome = 'confirmed' | 'cancelled' | 'refunded' | 'updated' | 'agreed' | 'resolved';
+export type FindingOutcome = 'confirmed' | 'cancelled' | 'refunded' | 'updated' | 'agreed' | 'resolved' | (string & {});
 
 /**
  * One page of a list.
@@ -1579,13 +2390,11 @@ export type FindingResolve = {
  * The account of a reservation.
  *
  * - `balance`: The sum of the lines.
+ * - `due_on_account`: The part of the balance that the buyers of invoices pay later. The guest owes the rest.
  */
 export type Folio = {
     balance: Balance;
-    /**
-     * The part of the balance that the buyers of invoices pay later, in minor units. The guest owes the rest.
-     */
-    due_on_account: number;
+    due_on_account: Balance;
     /**
      * In the order of their posting. Lines are only appended: a correction is a line that `reverses` another.
      */
@@ -1603,6 +2412,10 @@ export type FolioLine = {
      * In minor units, with all taxes. Charges and refunds are positive; payments and discounts are negative.
      */
     amount: number;
+    /**
+     * The currency of its amounts. Only in the list of a property's lines.
+     */
+    currency?: string;
     /**
      * The night that it is for, or else the hotel's business date when it was posted.
      */
@@ -1636,6 +2449,14 @@ export type FolioLine = {
      * When it was posted.
      */
     posted_at: string;
+    /**
+     * The reference with which it was posted.
+     */
+    reference?: string;
+    /**
+     * The reservation. Only in the list of a property's lines.
+     */
+    reservation_id?: string;
     /**
      * The number of the line that this one reverses.
      */
@@ -1672,6 +2493,11 @@ export type FolioLineCreate = {
      */
     quantity?: number;
     /**
+     * Your own name for the line, such as the number of a check. If you have posted it to this folio before, nothing is posted, and
+     * the response is the first line: also after its reversal, and after the guest has left.
+     */
+    reference?: string;
+    /**
      * The rate of the tax in `amount`; 0 for none.
      */
     tax_percent?: number;
@@ -1680,7 +2506,25 @@ export type FolioLineCreate = {
 /**
  * The subject of a line.
  */
-export type FolioLineKind = 'room_night' | 'extra' | 'tax' | 'fee' | 'discount' | 'payment' | 'refund' | 'incidental' | 'paid_elsewhere';
+export type FolioLineKind = 'room_night' | 'extra' | 'tax' | 'fee' | 'discount' | 'payment' | 'refund' | 'incidental' | 'paid_elsewhere' | (string & {});
+
+/**
+ * One page of a list.
+ */
+export type FolioLinePage = {
+    /**
+     * The items of this page.
+     */
+    items: Array<FolioLine>;
+    /**
+     * The cursor of the next page; null after the last page.
+     */
+    next_cursor: string | null;
+    /**
+     * Present if shards did not answer, whose items are therefore missing: `reservations/3`. To get all items, list again later, from the first page.
+     */
+    unreachable?: Array<string>;
+};
 
 /**
  * A tax in a line of a folio.
@@ -1703,6 +2547,74 @@ export type FolioTax = {
      */
     taxable_amount?: number;
 };
+
+/**
+ * A grant type.
+ */
+export type GrantType = 'authorization_code' | 'refresh_token' | 'client_credentials' | 'urn:ietf:params:oauth:grant-type:device_code' | (string & {});
+
+/**
+ * A group that is left without a majority, or without a spare replica: one more failure would stop it.
+ */
+export type GroupAtRisk = {
+    /**
+     * `reservations/0`
+     */
+    group: string;
+    /**
+     * Voters that could be reached then
+     */
+    live: number;
+    /**
+     * Voters needed for a quorum then
+     */
+    needed: number;
+    /**
+     * Voters of the group then
+     */
+    voters: number;
+};
+
+/**
+ * The result of the last check of a group. Each group is checked once a day
+ */
+export type GroupCheck = {
+    /**
+     * When it ended
+     */
+    at: string;
+    /**
+     * Skipped checks, with the reason, one line each
+     */
+    not_checked: Array<string>;
+    /**
+     * Violated invariants, damaged replicas, and differences between replicas, one line each
+     */
+    violations: Array<string>;
+};
+
+/**
+ * A request to recover a group.
+ */
+export type GroupRecover = {
+    /**
+     * Confirms that entries which this replica does not have are lost permanently: must be true
+     */
+    accept_data_loss: boolean;
+    /**
+     * Whether to recover from this replica although another one that can be reached has more log entries
+     */
+    force?: boolean;
+    /**
+     * The node whose replica becomes the only voter
+     */
+    on: string;
+};
+
+/**
+ * The state of a group.
+ */
+export type GroupState = 'healthy' | 'degraded' | 'unavailable' | (string & {});
 
 /**
  * The guest of a reservation.
@@ -1862,7 +2774,7 @@ export type HistoryEntryPage = {
 /**
  * The next step of a hold.
  */
-export type HoldStep = 'payment' | 'card' | 'email_code' | 'confirmation';
+export type HoldStep = 'payment' | 'card' | 'email_code' | 'confirmation' | (string & {});
 
 /**
  * A hotel with its room types and rate plans.
@@ -2203,14 +3115,14 @@ export type ImportProblem = {
  */
 export type ImportResult = {
     /**
+     * The property's id, if the item could be read.
+     */
+    hotel_id?: string;
+    /**
      * The number of the item, from 1: its position in the array, or its line.
      */
     line: number;
     problem?: ImportProblem;
-    /**
-     * The property's id, if the item could be read.
-     */
-    property_id?: string;
     /**
      * The property's reference, if the item could be read.
      */
@@ -2251,7 +3163,7 @@ export type ImportResults = {
 /**
  * The outcome of an item.
  */
-export type ImportStatus = 'created' | 'updated' | 'unchanged' | 'failed';
+export type ImportStatus = 'created' | 'updated' | 'unchanged' | 'failed' | (string & {});
 
 /**
  * An invitation to the staff of a property.
@@ -2290,6 +3202,7 @@ export type InvitationCreate = {
  * - `kind`: A `credit_note` has the amounts of the invoice that it cancels, with the same sign.
  * - `open`: The part that is still to be paid.
  * - `paid`: The part that was paid when it was issued.
+ * - `rounding`: The difference between `total` and the net amounts with their VAT.
  * - `total`: The sum of its charges on the folio.
  */
 export type Invoice = {
@@ -2345,11 +3258,12 @@ export type Invoice = {
      * The reservation.
      */
     reservation_id: string;
-    /**
-     * The difference between `total` and the net amounts with their VAT, in minor units.
-     */
-    rounding: number;
+    rounding: Balance;
     total: Money;
+    /**
+     * When it was issued or imported, or last changed.
+     */
+    updated_at: string;
     /**
      * One for each rate.
      */
@@ -2396,6 +3310,7 @@ export type InvoiceAddressOrNull = {
  * An invoice to issue.
  *
  * - `buyer`: The company or person that it is addressed to.
+ * - `paid`: The part of its total that is paid already. By default its nights are paid as far as the stay is.
  */
 export type InvoiceCreate = {
     buyer: Buyer;
@@ -2407,10 +3322,7 @@ export type InvoiceCreate = {
      * The numbers of charges on the folio; by default all that are on no valid invoice.
      */
     lines?: Array<number>;
-    /**
-     * The part of its total that is paid already, in minor units. By default its nights are paid as far as the stay is.
-     */
-    paid?: number;
+    paid?: Money;
     /**
      * The days until the rest is due; by default 0, or the property's `payment_days` for a buyer with a `vat_id`. With 0, it
      * stays the guest's balance: the saved card is charged on schedule, and check-out warns of it.
@@ -2421,7 +3333,7 @@ export type InvoiceCreate = {
 /**
  * The kind of a document.
  */
-export type InvoiceKind = 'invoice' | 'credit_note';
+export type InvoiceKind = 'invoice' | 'credit_note' | (string & {});
 
 /**
  * Equal charges at one rate of VAT.
@@ -2600,9 +3512,46 @@ export type InvoicingOrNull = {
 } | null;
 
 /**
+ * Where a key is in its life.
+ */
+export type KeyState = 'announced' | 'active' | 'retired' | (string & {});
+
+/**
+ * A group without a majority.
+ */
+export type LostGroup = {
+    /**
+     * `reservations/0`
+     */
+    group: string;
+    /**
+     * Number of voters needed for a majority
+     */
+    needed: number;
+    /**
+     * The node of the reachable replica with the most log entries: the one to recover the group from, if the others are lost for
+     * good. Absent if no replica can be reached
+     */
+    recover_on?: string;
+    /**
+     * Number of voters
+     */
+    voters: number;
+    /**
+     * Number of voters that can be reached
+     */
+    voters_up: number;
+};
+
+/**
  * The meals that a rate plan includes: none, breakfast, breakfast and dinner, all three, or also snacks and drinks.
  */
-export type MealPlan = 'room_only' | 'breakfast' | 'half_board' | 'full_board' | 'all_inclusive';
+export type MealPlan = 'room_only' | 'breakfast' | 'half_board' | 'full_board' | 'all_inclusive' | (string & {});
+
+/**
+ * The meals that a rate plan includes: none, breakfast, breakfast and dinner, all three, or also snacks and drinks.
+ */
+export type MealPlanOrNull = 'room_only' | 'breakfast' | 'half_board' | 'full_board' | 'all_inclusive' | (string & {});
 
 /**
  * An amount of money.
@@ -2617,6 +3566,11 @@ export type Money = {
      */
     currency: string;
 };
+
+/**
+ * The phase of a move. The last three are final.
+ */
+export type MovePhase = 'adding' | 'catching_up' | 'switching' | 'removing' | 'done' | 'failed' | 'cancelled' | (string & {});
 
 /**
  * A cancellation policy that rate plans choose by its name.
@@ -2692,7 +3646,7 @@ export type NightAuditTask = {
 /**
  * Why a reservation needs a decision.
  */
-export type NightAuditTaskKind = 'overdue_arrival' | 'overdue_departure' | 'no_room' | 'payment_requested' | 'open_balance' | 'cancelled_at_portal' | 'owed_to_guest';
+export type NightAuditTaskKind = 'overdue_arrival' | 'overdue_departure' | 'no_room' | 'payment_requested' | 'open_balance' | 'cancelled_at_portal' | 'owed_to_guest' | (string & {});
 
 /**
  * A price of a rate plan.
@@ -2741,6 +3695,127 @@ export type Nightly = {
 };
 
 /**
+ * Options for draining or decommissioning a node.
+ */
+export type NodeDrain = {
+    /**
+     * Whether to do it although groups would be left without a majority or without a spare replica
+     */
+    force?: boolean;
+};
+
+/**
+ * The result of draining or decommissioning a node, or of a dry run.
+ */
+export type NodeDrainResult = {
+    /**
+     * Groups that are left without a majority or without a spare replica. If there are any, the operation needs `force`
+     */
+    at_risk: Array<GroupAtRisk>;
+    /**
+     * The same as text: `safe to stop, quorum 2/3`
+     */
+    detail: string;
+    /**
+     * Whether this is a dry run: nothing was started
+     */
+    dry_run: boolean;
+    /**
+     * The moves that were created
+     */
+    moves: Array<ReplicaMove>;
+    /**
+     * The node
+     */
+    node: string;
+    /**
+     * Planned moves, in the order in which they start
+     */
+    plan: Array<PlannedMove>;
+    /**
+     * Whether the node can be stopped with the replicas that remain on it
+     */
+    safe_to_stop: boolean;
+    /**
+     * Replicas that remain on the node, because no other node can take them
+     */
+    stays: Array<RemainingReplica>;
+};
+
+/**
+ * The last hours of a node.
+ */
+export type NodeHistory = {
+    /**
+     * Its name
+     */
+    node: string;
+    /**
+     * Oldest first. While the node was down there are none
+     */
+    samples: Array<NodeSample>;
+};
+
+/**
+ * A node's measurements over a few seconds.
+ */
+export type NodeSample = {
+    /**
+     * When these seconds began
+     */
+    at: string;
+    /**
+     * Calls of services in progress
+     */
+    calls_in_flight: number;
+    /**
+     * Processor time of the process per second: 1 is one busy core
+     */
+    cpu_cores: number;
+    /**
+     * Free disk space in bytes
+     */
+    disk_free_bytes: number;
+    /**
+     * HTTP requests per second that failed on the server's side (5xx)
+     */
+    errors_per_second: number;
+    /**
+     * Time in which half of the HTTP requests were answered; absent without requests
+     */
+    latency_p50_seconds?: number;
+    /**
+     * Time in which 99 of 100 HTTP requests were answered; absent without requests
+     */
+    latency_p99_seconds?: number;
+    /**
+     * Time in which 99 of 100 writes to the log were on the disk; absent without writes
+     */
+    log_write_p99_seconds?: number;
+    /**
+     * Resident memory of the process in bytes
+     */
+    memory_bytes: number;
+    /**
+     * Events and effects that wait in the outboxes of the groups that the node leads
+     */
+    outbox_rows: number;
+    /**
+     * HTTP requests per second
+     */
+    requests_per_second: number;
+    /**
+     * Size of the node's replicas in bytes
+     */
+    stored_bytes: number;
+};
+
+/**
+ * The state of a node, as operators see it.
+ */
+export type NodeState = 'up' | 'down' | 'draining' | 'drained' | 'decommissioned' | (string & {});
+
+/**
  * A note for colleagues.
  */
 export type NoteCreate = {
@@ -2752,6 +3827,158 @@ export type NoteCreate = {
      * The note. The guest does not see it.
      */
     text: string;
+};
+
+/**
+ * A client.
+ *
+ * - `kind`: The client type.
+ */
+export type OAuthClient = {
+    /**
+     * The client's id.
+     */
+    client_id: string;
+    /**
+     * When the client was created.
+     */
+    created_at: string;
+    /**
+     * Grant types that the client can use.
+     */
+    grant_types: Array<GrantType>;
+    /**
+     * Hotels (`htl_…`) at which the client's scopes apply, or only `*` for all hotels.
+     */
+    hotels: Array<string>;
+    kind: OAuthClientKind;
+    /**
+     * The name on the consent page.
+     */
+    name: string;
+    /**
+     * Until when the previous secret is valid, after a rotation.
+     */
+    previous_secret_expires_at?: string;
+    /**
+     * Redirect URIs, compared exactly.
+     */
+    redirect_uris: Array<string>;
+    /**
+     * When the client was revoked.
+     */
+    revoked_at?: string;
+    /**
+     * All scopes that the client can have, separated by spaces.
+     */
+    scope: string;
+};
+
+/**
+ * A client to create.
+ *
+ * - `kind`: The default is `confidential`.
+ */
+export type OAuthClientCreate = {
+    /**
+     * The default is `client_credentials` without redirect URIs, and `authorization_code` and `refresh_token` with
+     * redirect URIs.
+     */
+    grant_types?: Array<GrantType>;
+    /**
+     * Hotels (`htl_…`) at which the client's scopes apply, or only `*` for all hotels. Without any, a hotel's scopes allow nothing,
+     * and `reservations:read` and `payments:read` cover the client's own bookings only. Staff who sign in to it keep their roles at
+     * these hotels only.
+     */
+    hotels?: Array<string>;
+    kind?: OAuthClientKind;
+    /**
+     * The name on the consent page.
+     */
+    name: string;
+    /**
+     * Redirect URIs, compared exactly.
+     */
+    redirect_uris?: Array<string>;
+    /**
+     * All scopes that the client can have, separated by spaces.
+     */
+    scope: string;
+};
+
+/**
+ * A created client.
+ */
+export type OAuthClientCredentials = {
+    client: OAuthClient;
+    /**
+     * The client's id.
+     */
+    client_id: string;
+    /**
+     * The client's secret, which cannot be read again. Absent for public clients.
+     */
+    client_secret?: string;
+};
+
+/**
+ * The client type.
+ */
+export type OAuthClientKind = 'confidential' | 'public' | (string & {});
+
+/**
+ * One page of a list.
+ */
+export type OAuthClientPage = {
+    /**
+     * The items of this page.
+     */
+    items: Array<OAuthClient>;
+    /**
+     * The cursor of the next page; null after the last page.
+     */
+    next_cursor: string | null;
+    /**
+     * Present if shards did not answer, whose items are therefore missing: `reservations/3`. To get all items, list again later, from the first page.
+     */
+    unreachable?: Array<string>;
+};
+
+/**
+ * A rotation of a client's secret.
+ */
+export type OAuthClientRotateSecret = {
+    /**
+     * How long the previous secret stays valid, in seconds: 0 to 2592000 (30 days). The default is 86400 (a day). Use 0 if
+     * the previous secret may be known to others.
+     */
+    overlap_secs?: number;
+};
+
+/**
+ * Changes to a client. Lists are replaced as a whole. The client type cannot be changed: create another client.
+ */
+export type OAuthClientUpdate = {
+    /**
+     * Grant types that the client can use.
+     */
+    grant_types?: Array<GrantType>;
+    /**
+     * Hotels (`htl_…`) at which the client's scopes apply, or only `*` for all hotels.
+     */
+    hotels?: Array<string>;
+    /**
+     * The name on the consent page.
+     */
+    name?: string;
+    /**
+     * Redirect URIs, compared exactly.
+     */
+    redirect_uris?: Array<string>;
+    /**
+     * All scopes that the client can have, separated by spaces.
+     */
+    scope?: string;
 };
 
 /**
@@ -2931,22 +4158,92 @@ export type OfferPayment = {
  */
 export type OtherRoom = {
     /**
-     * The name of the rate plan.
-     */
-    rate_plan: string;
-    /**
      * The id of the rate plan.
      */
     rate_plan_id: string;
     /**
-     * The name of the room type.
+     * The name of the rate plan.
      */
-    room_type: string;
+    rate_plan_name: string;
     /**
      * The id of the room type.
      */
     room_type_id: string;
+    /**
+     * The name of the room type.
+     */
+    room_type_name: string;
 };
+
+/**
+ * A mail, a call to the bank or a message that waits or has failed.
+ *
+ * - `kind`: Its purpose
+ */
+export type OutboxRow = {
+    /**
+     * Number of attempts that have failed since the group has its current leader
+     */
+    failed_attempts: number;
+    /**
+     * Its group: `reservations/0`
+     */
+    group: string;
+    kind: OutboxRowKind;
+    /**
+     * Its action, such as `receipt` or `refund`; for a message, the receiving service
+     */
+    name: string;
+    /**
+     * When it is tried again
+     */
+    next_attempt_at?: string;
+    /**
+     * The first letter and the domain of the address to which a mail goes
+     */
+    recipient?: string;
+    /**
+     * Row number within the group's outbox
+     */
+    row: number;
+    state: OutboxRowState;
+    /**
+     * Id of the reservation, payment or refund
+     */
+    subject?: string;
+    /**
+     * Why the last attempt failed
+     */
+    why?: string;
+};
+
+/**
+ * The purpose of an outbox row.
+ */
+export type OutboxRowKind = 'mail' | 'bank' | 'message' | 'other' | (string & {});
+
+/**
+ * One page of a list.
+ */
+export type OutboxRowPage = {
+    /**
+     * The items of this page.
+     */
+    items: Array<OutboxRow>;
+    /**
+     * The cursor of the next page; null after the last page.
+     */
+    next_cursor: string | null;
+    /**
+     * Present if shards did not answer, whose items are therefore missing: `reservations/3`. To get all items, list again later, from the first page.
+     */
+    unreachable?: Array<string>;
+};
+
+/**
+ * The state of a row of an outbox.
+ */
+export type OutboxRowState = 'parked' | 'retrying' | 'waiting' | (string & {});
 
 /**
  * A night on which more rooms of a type are taken than exist.
@@ -2964,6 +4261,27 @@ export type Overbooking = {
      * The number of rooms that are missing.
      */
     rooms_missing: number;
+};
+
+/**
+ * An event or effect that failed permanently.
+ */
+export type ParkedRow = {
+    /**
+     * Row number within the group's outbox
+     */
+    row: number;
+    /**
+     * The error
+     */
+    why: string;
+};
+
+/**
+ * The action to take on a parked row.
+ */
+export type ParkedRowRelease = {
+    action: ReleaseAction;
 };
 
 /**
@@ -3009,6 +4327,7 @@ export type PasswordUpdate = {
  *
  * - `amount`: The amount; 0 for a payment that only saves a card. Absent until it is known.
  * - `failure`: Why it failed.
+ * - `method`: How it is paid.
  * - `next_action`: The action that the guest has to take, while `requires_action`.
  * - `refunded`: The refunded amount; absent if nothing was refunded.
  */
@@ -3018,6 +4337,10 @@ export type Payment = {
      * Why staff has to act; empty if nothing is to be done.
      */
     attention: Array<PaymentAttention>;
+    /**
+     * The id by which the bank's dashboard and payout reports list it, `pi_…`. Absent for payments at the hotel.
+     */
+    bank_reference?: string;
     /**
      * When it was created.
      */
@@ -3036,9 +4359,14 @@ export type Payment = {
      */
     id: string;
     /**
-     * The masked card: `Visa •••• 4242`.
+     * The invoice that it was recorded for.
      */
-    method?: string;
+    invoice_id?: string;
+    method: PaymentMethodCode;
+    /**
+     * The method for display, in English: `Visa •••• 4242`, `Cash`. Absent until the card is known, and after an erasure.
+     */
+    method_name?: string;
     next_action?: NextAction;
     /**
      * `R-000123`, consecutive for each hotel; present once succeeded, unless the booking was lost. After a restore or recovery a
@@ -3072,7 +4400,7 @@ export type Payment = {
 /**
  * Why staff has to act on a payment.
  */
-export type PaymentAttention = 'refund_failed' | 'bank_mismatch';
+export type PaymentAttention = 'refund_failed' | 'bank_mismatch' | (string & {});
 
 /**
  * A payment to start.
@@ -3105,7 +4433,7 @@ export type PaymentCreate = {
 /**
  * The payment that is due when booking: the total, a deposit, a saved card as guarantee, or nothing.
  */
-export type PaymentDue = 'now' | 'deposit' | 'guarantee' | 'at_hotel';
+export type PaymentDue = 'now' | 'deposit' | 'guarantee' | 'at_hotel' | (string & {});
 
 /**
  * Why a payment failed.
@@ -3125,6 +4453,16 @@ export type PaymentFailure = {
 export type PaymentLinkCreate = {
     amount?: Money;
 };
+
+/**
+ * How a payment is made: by `card` through the bank, or to the hotel directly.
+ */
+export type PaymentMethodCode = 'card' | 'cash' | 'card_terminal' | 'bank_transfer' | (string & {});
+
+/**
+ * The bank of a server: its `sandbox`, Stripe in `test` or `live` mode, or `none` if guests pay at the hotel.
+ */
+export type PaymentMode = 'sandbox' | 'test' | 'live' | 'none' | (string & {});
 
 /**
  * One page of a list.
@@ -3163,7 +4501,7 @@ export type PaymentRequest = {
  * Why a guest was asked to pay: staff has sent the link, no card is saved, its charge has failed, it needs 3-D Secure, or the guest has not agreed
  * to a charge of this amount.
  */
-export type PaymentRequestReason = 'staff' | 'no_card' | 'charge_failed' | 'authentication_required' | 'not_agreed';
+export type PaymentRequestReason = 'staff' | 'no_card' | 'charge_failed' | 'authentication_required' | 'not_agreed' | (string & {});
 
 /**
  * The payment terms of a rate plan.
@@ -3184,9 +4522,40 @@ export type PaymentRule = {
 };
 
 /**
+ * The payment terms of a rate plan.
+ *
+ * - `due`: The payment that is due when booking.
+ */
+export type PaymentRuleOrNull = {
+    /**
+     * The saved card is charged the rest so many days before arrival. Only for `deposit` and `guarantee`. If absent, the rest
+     * of a deposit is charged on the day of arrival, and a guaranteed stay is paid at the hotel.
+     */
+    charge_days_before?: number;
+    due: PaymentDue;
+    /**
+     * The deposit, in percent of the total. Only for `deposit`, which requires it. 100 means `now`.
+     */
+    percent?: number;
+} | null;
+
+/**
+ * The settings for a card form of your own.
+ *
+ * - `mode`: The bank. Money moves in the mode `live` only.
+ */
+export type PaymentSettings = {
+    mode: PaymentMode;
+    /**
+     * The key with which Stripe.js turns a card into a `payment_method`. Present in the modes `test` and `live`. It is no secret.
+     */
+    publishable_key?: string;
+};
+
+/**
  * The status of a payment.
  */
-export type PaymentStatus = 'processing' | 'requires_action' | 'succeeded' | 'failed' | 'partially_refunded' | 'refunded';
+export type PaymentStatus = 'processing' | 'requires_action' | 'succeeded' | 'failed' | 'partially_refunded' | 'refunded' | (string & {});
 
 /**
  * The figures of a date. Revenue is without taxes.
@@ -3242,9 +4611,49 @@ export type PerformanceDayPage = {
 };
 
 /**
+ * A replica that violates a placement rule.
+ */
+export type PlacementViolation = {
+    /**
+     * `reservations/0`
+     */
+    group: string;
+    /**
+     * Its node
+     */
+    node: string;
+};
+
+/**
+ * A planned move.
+ */
+export type PlannedMove = {
+    /**
+     * `reservations/0`
+     */
+    group: string;
+    /**
+     * Whether only leadership moves
+     */
+    leader_only: boolean;
+    /**
+     * Nodes that a replica or leadership leaves
+     */
+    leave: Array<string>;
+    /**
+     * Why it is planned
+     */
+    reason: string;
+    /**
+     * Nodes that take a replica or leadership
+     */
+    take: Array<string>;
+};
+
+/**
  * A part of the price of a night.
  */
-export type PricePart = 'all' | 'room' | 'meals';
+export type PricePart = 'all' | 'room' | 'meals' | (string & {});
 
 /**
  * The result of an erasure.
@@ -3261,15 +4670,15 @@ export type PrivacyErasure = {
     /**
      * The number of payments that were anonymised
      */
-    payments: number;
+    payment_count: number;
     /**
      * The number of reservations that were anonymised
      */
-    reservations: number;
+    reservation_count: number;
     /**
      * The number of reviews that were removed
      */
-    reviews: number;
+    review_count: number;
 };
 
 /**
@@ -3286,7 +4695,7 @@ export type PrivacyExport = {
     /**
      * The properties to whose staff the address is invited
      */
-    invited_to: Array<string>;
+    invited_hotel_ids: Array<string>;
     /**
      * Whether an account has requested the address as its new one
      */
@@ -3400,6 +4809,66 @@ export type Promotion = {
      * The last day or night.
      */
     valid_until?: string;
+    /**
+     * Only these days of the week, or the nights that begin on them. Absent: all.
+     */
+    weekdays?: Array<Weekday>;
+};
+
+/**
+ * One page of a list.
+ */
+export type PromotionPage = {
+    /**
+     * The items of this page.
+     */
+    items: Array<Promotion>;
+    /**
+     * The cursor of the next page; null after the last page.
+     */
+    next_cursor: string | null;
+    /**
+     * Present if shards did not answer, whose items are therefore missing: `reservations/3`. To get all items, list again later, from the first page.
+     */
+    unreachable?: Array<string>;
+};
+
+/**
+ * Changes. Absent members are unchanged.
+ */
+export type PromotionUpdate = {
+    /**
+     * The discount for each room and night, in minor units.
+     */
+    amount?: number | null;
+    /**
+     * The last day on which the code can be used, local to the hotel.
+     */
+    book_until?: string | null;
+    /**
+     * Letters, digits, `-` and `_`. Case does not matter.
+     */
+    code?: string;
+    /**
+     * The most reservations that can have the code. Holds count, and those that are cancelled or expire give their use back.
+     */
+    max_uses?: number | null;
+    /**
+     * The fewest nights of the stay.
+     */
+    min_stay?: number | null;
+    /**
+     * The discount in percent.
+     */
+    percent?: number | null;
+    /**
+     * The first day or night.
+     */
+    valid_from?: string | null;
+    /**
+     * The last day or night.
+     */
+    valid_until?: string | null;
     /**
      * Only these days of the week, or the nights that begin on them. Absent: all.
      */
@@ -3996,6 +5465,103 @@ export type PropertyRatePlanCreate = {
 };
 
 /**
+ * One page of a list.
+ */
+export type PropertyRatePlanPage = {
+    /**
+     * The items of this page.
+     */
+    items: Array<PropertyRatePlan>;
+    /**
+     * The cursor of the next page; null after the last page.
+     */
+    next_cursor: string | null;
+    /**
+     * Present if shards did not answer, whose items are therefore missing: `reservations/3`. To get all items, list again later, from the first page.
+     */
+    unreachable?: Array<string>;
+};
+
+/**
+ * Changes. Absent members are unchanged.
+ *
+ * - `cancellation`: The cancellation terms. Required without `cancellation_policy`; with it, they can only repeat its terms.
+ * - `derived_from`: Another rate plan from which this one takes all its prices, in place of `amount` and its adult, child and seasonal prices.
+ * - `meal_plan`: The meals in the price, if the hotel states them. If a request lacks it, the stored value is kept.
+ * - `payment`: The payment terms. Without them and `payment_terms`, the total is paid at once; with those, they can only repeat them.
+ */
+export type PropertyRatePlanUpdate = {
+    /**
+     * Whether it is sold.
+     */
+    active?: boolean;
+    /**
+     * The price of a room for a night by the number of adults, in minor units: `{"1": 8000, "3": 13000}`. Other numbers pay `amount`,
+     * but never less than fewer adults.
+     */
+    adult_amounts?: {
+        [key: string]: number;
+    };
+    /**
+     * The price of a room for a night, in minor units. Required without `derived_from`; with it, it follows from the base.
+     */
+    amount?: number | null;
+    cancellation?: CancellationRuleOrNull;
+    /**
+     * The name of one of the property's `cancellation_policies`. The rate plan's `cancellation` follows it.
+     */
+    cancellation_policy?: string | null;
+    /**
+     * The prices of children, the youngest first. Older children pay as adults. Children under 2 are free unless one applies.
+     */
+    child_amounts?: Array<ChildAmount>;
+    derived_from?: DerivationOrNull;
+    /**
+     * Whether promotion codes do not lower its prices. Absent: they do.
+     */
+    excludes_promotions?: boolean;
+    /**
+     * The most days from booking to arrival.
+     */
+    max_advance_days?: number | null;
+    /**
+     * The part of a night's price that is for the meals of each guest, in minor units. Only taxes depend on it.
+     */
+    meal_amount?: number;
+    meal_plan?: MealPlanOrNull;
+    /**
+     * The fewest days from booking to arrival.
+     */
+    min_advance_days?: number;
+    /**
+     * The name that guests see; unique within the room type.
+     */
+    name?: string;
+    payment?: PaymentRuleOrNull;
+    /**
+     * The name of one of the property's `payment_terms`. The rate plan's `payment` follows it.
+     */
+    payment_terms?: string | null;
+    /**
+     * Your own reference, unique within the room type. Imports find the rate plan by it, else by its name.
+     */
+    reference?: string | null;
+    /**
+     * All of them apply, in addition to those of the calendar.
+     */
+    restrictions?: Array<StayRestriction>;
+    /**
+     * Prices for seasons and weekdays. Of the named seasons that contain a night, that with the shortest period applies, and then
+     * that with the fewest weekdays. Without one, the last price whose own dates contain the night applies.
+     */
+    seasonal_amounts?: Array<SeasonalAmount>;
+    /**
+     * Discounts for the length of the stay. That of the longest minimum which a stay reaches applies.
+     */
+    stay_discounts?: Array<StayDiscount>;
+};
+
+/**
  * A room type. In an import, it updates the one with its reference, else with its name.
  *
  * - `season`: Price factors by month and weekday.
@@ -4111,6 +5677,24 @@ export type PropertyRoomTypeCreate = {
      * The maximum number of guests in one room.
      */
     sleeps: number;
+};
+
+/**
+ * One page of a list.
+ */
+export type PropertyRoomTypePage = {
+    /**
+     * The items of this page.
+     */
+    items: Array<PropertyRoomType>;
+    /**
+     * The cursor of the next page; null after the last page.
+     */
+    next_cursor: string | null;
+    /**
+     * Present if shards did not answer, whose items are therefore missing: `reservations/3`. To get all items, list again later, from the first page.
+     */
+    unreachable?: Array<string>;
 };
 
 /**
@@ -4362,6 +5946,10 @@ export type RecordCharge = {
      */
     quantity: number;
     /**
+     * The `reference` with which it was posted. After an import, no caller can post it again.
+     */
+    reference?: string;
+    /**
      * The taxes in `amount`.
      */
     taxes: Array<RecordTax>;
@@ -4370,7 +5958,7 @@ export type RecordCharge = {
 /**
  * The subject of a charge in an export.
  */
-export type RecordChargeKind = 'item' | 'extra' | 'discount' | 'change_fee' | 'cancellation_fee' | 'no_show_fee' | 'early_departure_fee';
+export type RecordChargeKind = 'item' | 'extra' | 'discount' | 'change_fee' | 'cancellation_fee' | 'no_show_fee' | 'early_departure_fee' | (string & {});
 
 /**
  * A booked extra in an export.
@@ -4383,7 +5971,7 @@ export type RecordExtra = {
     /**
      * The number of daily charges.
      */
-    charges: number;
+    charge_count: number;
     /**
      * The date of the first charge.
      */
@@ -4426,6 +6014,8 @@ export type RecordGuest = {
 
 /**
  * An invoice of a reservation in an export.
+ *
+ * - `open`: The amount that is not paid.
  */
 export type RecordInvoice = {
     /**
@@ -4444,10 +6034,7 @@ export type RecordInvoice = {
      * Whether its buyer has time to pay.
      */
     on_account: boolean;
-    /**
-     * The amount that is not paid.
-     */
-    open_amount: number;
+    open: Money;
     /**
      * The nights whose rooms are on it.
      */
@@ -4526,6 +6113,8 @@ export type RecordReview = {
 
 /**
  * One room of a reservation in an export.
+ *
+ * - `total`: The price of all nights, with all taxes other than those that are paid at the hotel.
  */
 export type RecordStay = {
     /**
@@ -4551,31 +6140,28 @@ export type RecordStay = {
     /**
      * The price of each night, without the taxes that are added.
      */
-    night_prices: Array<number>;
-    /**
-     * The name of the room type of each night, if any night is in another than the booked one.
-     */
-    night_room_types?: Array<string>;
+    night_amounts: Array<number>;
     /**
      * The number of its room on each night, if it has changed rooms.
      */
-    night_rooms?: Array<string>;
+    night_room_numbers?: Array<string>;
+    /**
+     * The name of the room type of each night, if any night is in another than the booked one.
+     */
+    night_room_type_names?: Array<string>;
     /**
      * The name of the rate plan; by default the first.
      */
-    rate_plan?: string;
+    rate_plan_name?: string;
     /**
      * The number of the room of its last night.
      */
-    room?: string;
+    room_number?: string;
     /**
      * The name of the room type that is booked.
      */
-    room_type: string;
-    /**
-     * The price of all nights, with all taxes other than those that are paid at the hotel.
-     */
-    total: number;
+    room_type_name: string;
+    total: Money;
 };
 
 /**
@@ -4628,7 +6214,7 @@ export type Refund = {
     /**
      * The refund that replaces this one, which failed.
      */
-    retried_as?: string;
+    retry_id?: string;
     /**
      * When it succeeded or failed.
      */
@@ -4671,7 +6257,7 @@ export type RefundSettle = {
 /**
  * The status of a refund.
  */
-export type RefundStatus = 'pending' | 'succeeded' | 'failed';
+export type RefundStatus = 'pending' | 'succeeded' | 'failed' | (string & {});
 
 /**
  * A person who stays.
@@ -4724,12 +6310,200 @@ export type RegistrationForm = {
     /**
      * The people who stay; at most as many as are booked. The first signs the form.
      */
-    guests: Array<RegisteredGuest>;
+    people: Array<RegisteredGuest>;
     /**
      * Absent in places that have none.
      */
     postcode?: string;
 };
+
+/**
+ * The action to take on a parked row.
+ */
+export type ReleaseAction = 'retry' | 'skip';
+
+/**
+ * A replica that remains on a drained node.
+ */
+export type RemainingReplica = {
+    /**
+     * `reservations/0`
+     */
+    group: string;
+    /**
+     * Voters that can be reached once the node has stopped
+     */
+    live: number;
+    /**
+     * Voters needed for a quorum
+     */
+    needed: number;
+    /**
+     * Voters of the group
+     */
+    voters: number;
+    /**
+     * Why no other node can take it
+     */
+    why: string;
+};
+
+/**
+ * A replica.
+ *
+ * - `role`: Voter or learner
+ */
+export type Replica = {
+    /**
+     * Index of the last log entry that it has applied
+     */
+    applied: number;
+    /**
+     * Size on disk in bytes
+     */
+    bytes: number;
+    /**
+     * Lag behind the leader, in log entries
+     */
+    lag: number;
+    /**
+     * Index of the last log entry that it stores. Without a leader, the replica with the highest index has the most entries
+     */
+    last_log: number;
+    /**
+     * Its node
+     */
+    node: string;
+    /**
+     * Restarts after failures
+     */
+    restarts: number;
+    role: ReplicaRole;
+    /**
+     * Whether it can be reached
+     */
+    up: boolean;
+};
+
+/**
+ * A move.
+ */
+export type ReplicaMove = {
+    /**
+     * Bytes that were transferred
+     */
+    bytes_done: number;
+    /**
+     * Bytes to transfer, approximately
+     */
+    bytes_total: number;
+    /**
+     * Whether it can still be cancelled
+     */
+    cancellable: boolean;
+    /**
+     * The reason for its failure, cancellation or delay
+     */
+    detail?: string;
+    /**
+     * When it ended
+     */
+    ended_at?: string;
+    /**
+     * The node that the replica or leadership leaves; absent if a replica is only added
+     */
+    from?: string;
+    /**
+     * `reservations/0`
+     */
+    group: string;
+    /**
+     * Its id
+     */
+    id: string;
+    /**
+     * Lag of the new replica, in log entries
+     */
+    lag: number;
+    /**
+     * Whether only leadership moves
+     */
+    leader_only: boolean;
+    /**
+     * All nodes that a replica or leadership leaves
+     */
+    leave: Array<string>;
+    phase: MovePhase;
+    /**
+     * Why it was created: a request, a drain, a lost node, …
+     */
+    reason: string;
+    /**
+     * The caller that requested it
+     */
+    requested_by: string;
+    /**
+     * Estimated remaining time in seconds
+     */
+    seconds_left?: number;
+    /**
+     * When it was created
+     */
+    started_at: string;
+    /**
+     * All nodes that take a replica or leadership: a group that grows may get several replicas in one move
+     */
+    take: Array<string>;
+    /**
+     * The node that the replica or leadership moves to; absent if a replica is only removed
+     */
+    to?: string;
+};
+
+/**
+ * A request to move a replica or leadership.
+ */
+export type ReplicaMoveCreate = {
+    /**
+     * The node that it leaves; chosen by the directory if absent
+     */
+    from?: string;
+    /**
+     * `reservations/0`
+     */
+    group: string;
+    /**
+     * Whether only leadership moves
+     */
+    leader_only?: boolean;
+    /**
+     * The node that takes the replica or leadership
+     */
+    to: string;
+};
+
+/**
+ * One page of a list.
+ */
+export type ReplicaMovePage = {
+    /**
+     * The items of this page.
+     */
+    items: Array<ReplicaMove>;
+    /**
+     * The cursor of the next page; null after the last page.
+     */
+    next_cursor: string | null;
+    /**
+     * Present if shards did not answer, whose items are therefore missing: `reservations/3`. To get all items, list again later, from the first page.
+     */
+    unreachable?: Array<string>;
+};
+
+/**
+ * The role of a replica in its group.
+ */
+export type ReplicaRole = 'voter' | 'learner' | (string & {});
 
 /**
  * The guests from one country.
@@ -4754,43 +6528,39 @@ export type ReportCountry = {
  */
 export type ReportPayments = {
     /**
-     * The sum of the refunds.
-     */
-    paid_back: number;
-    /**
      * `card`, `cash`, `card_terminal`, `bank_transfer` or `paid_elsewhere`.
      */
     paid_by: string;
     /**
-     * The sum of the payments.
+     * The sum of the payments, in minor units.
      */
-    received: number;
+    received_amount: number;
+    /**
+     * The sum of the refunds, in minor units.
+     */
+    refunded_amount: number;
 };
 
 /**
- * The sums of a period. Amounts are in minor units, and revenue is without taxes.
+ * The sums of a period. Revenue is without taxes.
+ *
+ * - `open_balance`: The amount that is still due for stays that ended in the period.
+ * - `other_revenue`: Extras, incidentals and fees, less discounts.
+ * - `room_revenue`: The price of these rooms.
+ * - `untaxed_revenue`: The revenue that has no tax.
  */
 export type ReportPeriod = {
     /**
      * By country of residence, the most nights first.
      */
     countries: Array<ReportCountry>;
-    /**
-     * The amount that is still due for stays that ended in the period.
-     */
-    open_balance: number;
-    /**
-     * Extras, incidentals and fees, less discounts.
-     */
-    other_revenue: number;
+    open_balance: Balance;
+    other_revenue: Balance;
     /**
      * By method.
      */
     payments: Array<ReportPayments>;
-    /**
-     * The price of these rooms.
-     */
-    room_revenue: number;
+    room_revenue: Balance;
     /**
      * The inventory, without rooms that are out of order.
      */
@@ -4811,24 +6581,18 @@ export type ReportPeriod = {
      * The tourist taxes of the nights.
      */
     tourist_taxes: Array<ReportTax>;
-    /**
-     * The revenue that has no tax.
-     */
-    untaxed_revenue: number;
+    untaxed_revenue: Balance;
 };
 
 /**
  * The room nights of one source.
+ *
+ * - `commission`: The commission for the reservations that begin in the period.
+ * - `room_revenue`: Their price.
  */
 export type ReportSource = {
-    /**
-     * The commission for the reservations that begin in the period.
-     */
-    commission: number;
-    /**
-     * Their price.
-     */
-    room_revenue: number;
+    commission: Balance;
+    room_revenue: Balance;
     /**
      * The number of room nights.
      */
@@ -4847,7 +6611,7 @@ export type ReportSource = {
  */
 export type ReportSummary = {
     /**
-     * The currency of all amounts, which are in minor units.
+     * The currency of all amounts.
      */
     currency: string;
     last_year: ReportPeriod;
@@ -4859,6 +6623,10 @@ export type ReportSummary = {
  */
 export type ReportTax = {
     /**
+     * The tax, in minor units.
+     */
+    amount: number;
+    /**
      * The name of the tax.
      */
     name: string;
@@ -4867,13 +6635,9 @@ export type ReportTax = {
      */
     percent?: number;
     /**
-     * The tax.
+     * The revenue on which it is due, in minor units.
      */
-    tax: number;
-    /**
-     * The revenue on which it is due.
-     */
-    taxable_revenue: number;
+    taxable_amount: number;
 };
 
 /**
@@ -5056,10 +6820,6 @@ export type ReservationCancel = {
  */
 export type ReservationChange = {
     /**
-     * If true, nothing changes: the response shows the cost of the change.
-     */
-    dry_run?: boolean;
-    /**
      * Only for the hotel, in place of `penalty`: the guest pays the old price, and a fee or a discount makes up for the
      * difference. Tourist taxes follow the new stay.
      */
@@ -5077,10 +6837,6 @@ export type ReservationChange = {
  * - `penalty`: The fee for the nights that are left, up to their price. 0 waives it. By default that of the cancellation policy.
  */
 export type ReservationCheckOut = {
-    /**
-     * If true, nothing changes: the response shows the reservation as it would be.
-     */
-    dry_run?: boolean;
     /**
      * In place of `penalty`: the guest pays for all nights, without the tourist taxes of those that are left. After the
      * booked departure: the nights since cost nothing.
@@ -5127,6 +6883,10 @@ export type ReservationCreate = {
      * Special requests of the guest.
      */
     requests?: string;
+    /**
+     * Your page to which the guest returns from the payment page at `payment.url`.
+     */
+    return_url?: string;
     /**
      * In place of `offer`: several offers of one hotel, whose dates leave no night out. All are held, or none.
      */
@@ -5187,10 +6947,6 @@ export type ReservationImport = {
      * The file: a line of headings and at most 2,000 rows, separated by commas, semicolons or tabs.
      */
     csv: string;
-    /**
-     * If true, nothing changes: the response is the result that the import would have.
-     */
-    dry_run?: boolean;
 };
 
 /**
@@ -5238,6 +6994,36 @@ export type ReservationImportResult = {
 };
 
 /**
+ * A note for colleagues.
+ */
+export type ReservationNote = {
+    /**
+     * Whether it is about the guest. Only such notes can be removed.
+     */
+    about_guest: boolean;
+    /**
+     * When it was written.
+     */
+    at: string;
+    /**
+     * The user or client that wrote it.
+     */
+    by: string;
+    /**
+     * Identifies it within the reservation.
+     */
+    id: string;
+    /**
+     * The reservation.
+     */
+    reservation_id: string;
+    /**
+     * The note.
+     */
+    text: string;
+};
+
+/**
  * One page of a list.
  */
 export type ReservationPage = {
@@ -5277,11 +7063,17 @@ export type ReservationPayment = {
     later?: Array<ScheduledCharge>;
     now: Money;
     request?: PaymentRequest;
+    /**
+     * The page on which the guest pays for the hold or gives a card, without an account. Present while the hold awaits `payment` or
+     * `card`, for its owner with `reservations:write` or `payments:write`. Give it to the guest only.
+     */
+    url?: string;
 };
 
 /**
- * A reservation in an export. Amounts are in minor units of the property's currency.
+ * A reservation in an export. All amounts are in the property's currency; those of nights and lines are minor units.
  *
+ * - `commission`: The portal's commission.
  * - `registration`: The registration form.
  * - `review`: The guest's review, unless it was rejected.
  * - `status`: Neither `held` nor `expired`.
@@ -5295,10 +7087,7 @@ export type ReservationRecord = {
      * The charges besides the nights.
      */
     charges: Array<RecordCharge>;
-    /**
-     * The portal's commission.
-     */
-    commission?: number;
+    commission?: Money;
     /**
      * When it was made.
      */
@@ -5372,10 +7161,6 @@ export type ReservationRecordPage = {
  */
 export type ReservationRecords = {
     /**
-     * If true, they are only checked.
-     */
-    dry_run?: boolean;
-    /**
      * They are recorded all or none.
      */
     items: Array<ReservationRecord>;
@@ -5414,7 +7199,7 @@ export type ReservationRefund = {
 /**
  * The status of a reservation in requests and responses.
  */
-export type ReservationStatus = 'held' | 'confirmed' | 'checked_in' | 'checked_out' | 'expired' | 'cancelled' | 'no_show';
+export type ReservationStatus = 'held' | 'confirmed' | 'checked_in' | 'checked_out' | 'expired' | 'cancelled' | 'no_show' | (string & {});
 
 /**
  * One room of a reservation.
@@ -5488,7 +7273,7 @@ export type ReservationUpdate = {
 /**
  * A circumstance that did not prevent a request.
  */
-export type ReservationWarning = 'no_room' | 'room_occupied' | 'room_dirty' | 'open_balance' | 'overbooked' | 'old_revision' | 'not_applied';
+export type ReservationWarning = 'no_room' | 'room_occupied' | 'room_dirty' | 'open_balance' | 'overbooked' | 'old_revision' | 'not_applied' | (string & {});
 
 /**
  * The review of a stay.
@@ -5618,7 +7403,7 @@ export type ReviewReject = {
 /**
  * Whether a review is published.
  */
-export type ReviewStatus = 'pending' | 'published' | 'rejected';
+export type ReviewStatus = 'pending' | 'published' | 'rejected' | (string & {});
 
 /**
  * A numbered room on the property's business date.
@@ -5667,6 +7452,10 @@ export type Room = {
      * Whether last night's guests stay tonight too.
      */
     stayover: boolean;
+    /**
+     * When it was last changed, or its condition set.
+     */
+    updated_at: string;
 };
 
 /**
@@ -5696,7 +7485,7 @@ export type RoomCalendarLink = {
 /**
  * The housekeeping state of a room.
  */
-export type RoomCondition = 'dirty' | 'clean' | 'inspected';
+export type RoomCondition = 'dirty' | 'clean' | 'inspected' | (string & {});
 
 /**
  * A room's new condition.
@@ -5982,6 +7771,147 @@ export type SeasonalAmount = {
 };
 
 /**
+ * The account whose two-step verification is turned off.
+ */
+export type SecondFactorReset = {
+    /**
+     * The account's email address
+     */
+    email: string;
+};
+
+/**
+ * An entry of the security log. It has ids and amounts only, and no names or addresses.
+ *
+ * - `amount`: The amount of the charge or the credit
+ */
+export type SecurityEntry = {
+    /**
+     * The id of the user or OAuth client who acted, or `svc:…` for a service. Absent for failed sign-ins.
+     */
+    actor?: string;
+    amount?: Money;
+    /**
+     * The backup, if a node keeps it
+     */
+    backup_id?: string;
+    /**
+     * The OAuth client that it concerns; for a sign-in, the app or the website
+     */
+    client_id?: string;
+    /**
+     * When it happened
+     */
+    created_at: string;
+    /**
+     * The hotel of a role, an invitation, an export, bank details, or money
+     */
+    hotel_id?: string;
+    /**
+     * `log_…`. Ids grow with time.
+     */
+    id: string;
+    /**
+     * The action, such as `sign_in.failed`. More kinds will be added.
+     */
+    kind: string;
+    /**
+     * How often it happened: failed sign-ins of one account within ten minutes share an entry.
+     */
+    occurrences: number;
+    /**
+     * The payment of a refund, or of a charge of a saved card
+     */
+    payment_id?: string;
+    /**
+     * The refund
+     */
+    refund_id?: string;
+    /**
+     * The reservation of a charge or a credit
+     */
+    reservation_id?: string;
+    /**
+     * The role that was granted, revoked or offered
+     */
+    role?: string;
+    /**
+     * The account that it concerns
+     */
+    user_id?: string;
+};
+
+/**
+ * One page of a list.
+ */
+export type SecurityEntryPage = {
+    /**
+     * The items of this page.
+     */
+    items: Array<SecurityEntry>;
+    /**
+     * The cursor of the next page; null after the last page.
+     */
+    next_cursor: string | null;
+    /**
+     * Present if shards did not answer, whose items are therefore missing: `reservations/3`. To get all items, list again later, from the first page.
+     */
+    unreachable?: Array<string>;
+};
+
+/**
+ * The settings of a service.
+ */
+export type ServiceSettings = {
+    /**
+     * Never on the same node as one of these services
+     */
+    never_with: Array<string>;
+    /**
+     * Only on nodes with one of these labels; on any node if empty
+     */
+    only_on: Array<string>;
+    /**
+     * Replicas of each of its groups, if there are enough nodes
+     */
+    replicas: number;
+    /**
+     * `reservations`
+     */
+    service: string;
+    /**
+     * Number of shards; fixed when the cluster was created
+     */
+    shards: number;
+};
+
+/**
+ * New settings of a service. Omitted fields are unchanged.
+ */
+export type ServiceSettingsUpdate = {
+    /**
+     * Never on the same node as one of these services
+     */
+    never_with?: Array<string>;
+    /**
+     * Only on nodes with one of these labels; on any node if empty
+     */
+    only_on?: Array<string>;
+    /**
+     * Replicas of each of its groups: 1, 3, 5 or 7
+     */
+    replicas?: number;
+    /**
+     * `reservations`
+     */
+    service: string;
+    /**
+     * Number of shards: cannot change; a different value is refused
+     */
+    shards?: number;
+};
+
+/**
  * A session: a browser that is signed in, or an app that has access.
  */
 export type Session = {
@@ -6024,14 +7954,86 @@ export type Session = {
 };
 
 /**
- * The sessions of a user.
+ * One page of a list.
  */
-export type SessionList = {
+export type SessionPage = {
     /**
-     * All active sessions, the latest first.
+     * The items of this page.
      */
     items: Array<Session>;
+    /**
+     * The cursor of the next page; null after the last page.
+     */
+    next_cursor: string | null;
+    /**
+     * Present if shards did not answer, whose items are therefore missing: `reservations/3`. To get all items, list again later, from the first page.
+     */
+    unreachable?: Array<string>;
 };
+
+/**
+ * A setting that changes.
+ */
+export type SettingChange = {
+    /**
+     * The old value
+     */
+    from: string;
+    /**
+     * `services.pdf.replicas`
+     */
+    setting: string;
+    /**
+     * The new value
+     */
+    to: string;
+};
+
+/**
+ * A key that signs tokens.
+ *
+ * - `purpose`: The kind of token that the key signs.
+ * - `state`: Where the key is in its life.
+ */
+export type SigningKey = {
+    /**
+     * When the key starts to sign.
+     */
+    active_from: string;
+    /**
+     * The key's id, which is in tokens: `k4.pid.…` for access tokens, a thumbprint for ID tokens.
+     */
+    id: string;
+    purpose: SigningKeyPurpose;
+    /**
+     * When the key stops to sign.
+     */
+    retired_at?: string;
+    state: KeyState;
+};
+
+/**
+ * One page of a list.
+ */
+export type SigningKeyPage = {
+    /**
+     * The items of this page.
+     */
+    items: Array<SigningKey>;
+    /**
+     * The cursor of the next page; null after the last page.
+     */
+    next_cursor: string | null;
+    /**
+     * Present if shards did not answer, whose items are therefore missing: `reservations/3`. To get all items, list again later, from the first page.
+     */
+    unreachable?: Array<string>;
+};
+
+/**
+ * The kind of token that a key signs.
+ */
+export type SigningKeyPurpose = 'access_token' | 'id_token' | (string & {});
 
 /**
  * The staff of a property.
@@ -6080,7 +8082,7 @@ export type StaffMemberUpdate = {
 /**
  * The role of a member of staff at a property.
  */
-export type StaffRole = 'manager' | 'receptionist' | 'revenue_manager' | 'housekeeper';
+export type StaffRole = 'manager' | 'receptionist' | 'revenue_manager' | 'housekeeper' | (string & {});
 
 /**
  * How to cancel one room.
@@ -6089,10 +8091,6 @@ export type StaffRole = 'manager' | 'receptionist' | 'revenue_manager' | 'housek
  * that the room's policy sets.
  */
 export type StayCancel = {
-    /**
-     * If true, nothing changes: the response shows the cost.
-     */
-    dry_run?: boolean;
     penalty?: Money;
 };
 
@@ -6152,7 +8150,7 @@ export type StayChange = {
 /**
  * How far a change is.
  */
-export type StayChangeStatus = 'preview' | 'awaiting_payment' | 'done';
+export type StayChangeStatus = 'preview' | 'awaiting_payment' | 'done' | (string & {});
 
 /**
  * An offer to book together with others.
@@ -6354,7 +8352,7 @@ export type TaxAtHotel = {
 /**
  * The amount on which a tax is due.
  */
-export type TaxBase = 'price' | 'net' | 'compound';
+export type TaxBase = 'price' | 'net' | 'compound' | (string & {});
 
 /**
  * A tax or service charge that is a percentage of the price.
@@ -6476,13 +8474,13 @@ export type TestClock = {
      */
     created_at: string;
     /**
+     * The property.
+     */
+    hotel_id: string;
+    /**
      * The time at the property.
      */
     now: string;
-    /**
-     * The property.
-     */
-    property_id: string;
 };
 
 /**
@@ -6500,13 +8498,13 @@ export type TestClockAdvance = {
  */
 export type TestClockCreate = {
     /**
+     * The property.
+     */
+    hotel_id: string;
+    /**
      * Advances the clock to this time at once. If omitted, it shows the server's time.
      */
     now?: string;
-    /**
-     * The property.
-     */
-    property_id: string;
 };
 
 /**
@@ -6569,7 +8567,7 @@ export type TouristTax = {
 /**
  * When a tax is paid.
  */
-export type TouristTaxDue = 'online' | 'at_hotel';
+export type TouristTaxDue = 'online' | 'at_hotel' | (string & {});
 
 /**
  * One of the hotel's texts in another language. It applies wherever the original occurs as a description, or as the name of a room
@@ -6665,6 +8663,45 @@ export type UserCreate = {
 };
 
 /**
+ * One page of a list.
+ */
+export type UserPage = {
+    /**
+     * The items of this page.
+     */
+    items: Array<User>;
+    /**
+     * The cursor of the next page; null after the last page.
+     */
+    next_cursor: string | null;
+    /**
+     * Present if shards did not answer, whose items are therefore missing: `reservations/3`. To get all items, list again later, from the first page.
+     */
+    unreachable?: Array<string>;
+};
+
+/**
+ * The roles of an account.
+ *
+ * - `role`: The role at these hotels. Without it, the user keeps the present role at each, and a new hotel is refused.
+ */
+export type UserRolesUpdate = {
+    /**
+     * Whether the user is an administrator
+     */
+    administrator?: boolean;
+    /**
+     * The account's email address
+     */
+    email: string;
+    /**
+     * All hotels (`htl_…`) of which the user is staff, or only `*` for a manager of all hotels
+     */
+    hotels?: Array<string>;
+    role?: StaffRole;
+};
+
+/**
  * A change of an account.
  *
  * - `email`: A new email address, with the current password. A link is mailed to it; the address changes when the link is opened
@@ -6754,7 +8791,7 @@ export type WebhookDeliveryPage = {
 /**
  * The status of a delivery.
  */
-export type WebhookDeliveryStatus = 'pending' | 'succeeded' | 'failed';
+export type WebhookDeliveryStatus = 'pending' | 'succeeded' | 'failed' | (string & {});
 
 /**
  * A webhook endpoint.
@@ -6822,7 +8859,8 @@ export type WebhookEndpointCreate = {
      */
     email: string;
     /**
-     * The types of events to deliver, such as `reservation.confirmed`. All by default.
+     * The types of events to deliver, such as `reservation.confirmed`. By default all that your token can see. A type or a hotel that
+     * it can never see gets 403 with the missing scope.
      */
     event_types?: Array<string>;
     /**
@@ -6856,7 +8894,7 @@ export type WebhookEndpointPage = {
 /**
  * Whether an endpoint gets events.
  */
-export type WebhookEndpointStatus = 'enabled' | 'disabled';
+export type WebhookEndpointStatus = 'enabled' | 'disabled' | (string & {});
 
 /**
  * Changes of a webhook endpoint. Absent members are unchanged.
@@ -6893,6 +8931,20 @@ export type WebhookEndpointUpdate = {
 export type Weekday = 'monday' | 'tuesday' | 'wednesday' | 'thursday' | 'friday' | 'saturday' | 'sunday';
 
 /**
+ * Query parameters of `authorizedApps.list`.
+ */
+export type ListAuthorizedAppsQuery = {
+    /**
+     * The maximum number of items of the page. If omitted, the page has all items.
+     */
+    limit?: number;
+    /**
+     * The `next_cursor` of the previous page. Valid for the same filters and order only.
+     */
+    cursor?: string;
+};
+
+/**
  * Query parameters of `cities.list`.
  */
 export type ListCitiesQuery = {
@@ -6905,6 +8957,190 @@ export type ListCitiesQuery = {
      * The maximum number of items of the page.
      */
     limit?: number;
+    /**
+     * The `next_cursor` of the previous page. Valid for the same filters and order only.
+     */
+    cursor?: string;
+};
+
+/**
+ * Query parameters of `clients.list`.
+ */
+export type ListClientsQuery = {
+    /**
+     * Only if created or revoked at or after this instant
+     */
+    updated_since?: string;
+    /**
+     * The maximum number of items of the page.
+     */
+    limit?: number;
+    /**
+     * The `next_cursor` of the previous page. Valid for the same filters and order only.
+     */
+    cursor?: string;
+};
+
+/**
+ * Query parameters of `cluster.listAudit`.
+ */
+export type ListAuditQuery = {
+    /**
+     * Only entries from this instant on
+     */
+    updated_since?: string;
+    /**
+     * The maximum number of items of the page.
+     */
+    limit?: number;
+    /**
+     * The `next_cursor` of the previous page. Valid for the same filters and order only.
+     */
+    cursor?: string;
+};
+
+/**
+ * Query parameters of `cluster.listBackups`.
+ */
+export type ListBackupsQuery = {
+    /**
+     * The maximum number of items of the page. If omitted, the page has all items.
+     */
+    limit?: number;
+    /**
+     * The `next_cursor` of the previous page. Valid for the same filters and order only.
+     */
+    cursor?: string;
+};
+
+/**
+ * Query parameters of `cluster.check`.
+ */
+export type CheckClusterQuery = {
+    /**
+     * Continues the check whose response had this `next_id`
+     */
+    id?: string;
+};
+
+/**
+ * Query parameters of `cluster.configure`.
+ */
+export type ConfigureClusterQuery = {
+    /**
+     * Return the changes without applying them
+     */
+    dry_run?: boolean;
+};
+
+/**
+ * Query parameters of `cluster.listGroups`.
+ */
+export type ListGroupsQuery = {
+    /**
+     * The maximum number of items of the page. If omitted, the page has all items.
+     */
+    limit?: number;
+    /**
+     * The `next_cursor` of the previous page. Valid for the same filters and order only.
+     */
+    cursor?: string;
+};
+
+/**
+ * Query parameters of `cluster.getHistory`.
+ */
+export type GetClusterHistoryQuery = {
+    /**
+     * Only samples from this instant on
+     */
+    since?: string;
+    /**
+     * Seconds that one sample is for. Of several measurements, it has the average of the rates, and otherwise the worst
+     */
+    step_seconds?: number;
+};
+
+/**
+ * Query parameters of `cluster.listMoves`.
+ */
+export type ListMovesQuery = {
+    /**
+     * Only moves that have not ended
+     */
+    active?: boolean;
+    /**
+     * Only if their phase changed at or after this instant. A page may then have few items, or none, and still have a next
+     * page.
+     */
+    updated_since?: string;
+    /**
+     * The maximum number of items of the page.
+     */
+    limit?: number;
+    /**
+     * The `next_cursor` of the previous page. Valid for the same filters and order only.
+     */
+    cursor?: string;
+};
+
+/**
+ * Query parameters of `cluster.listNodes`.
+ */
+export type ListNodesQuery = {
+    /**
+     * The maximum number of items of the page. If omitted, the page has all items.
+     */
+    limit?: number;
+    /**
+     * The `next_cursor` of the previous page. Valid for the same filters and order only.
+     */
+    cursor?: string;
+};
+
+/**
+ * Query parameters of `cluster.decommissionNode`.
+ */
+export type DecommissionNodeQuery = {
+    /**
+     * Only return the plan
+     */
+    dry_run?: boolean;
+};
+
+/**
+ * Query parameters of `cluster.drainNode`.
+ */
+export type DrainNodeQuery = {
+    /**
+     * Only return the plan
+     */
+    dry_run?: boolean;
+};
+
+/**
+ * Query parameters of `cluster.listOutbox`.
+ */
+export type ListOutboxQuery = {
+    kind?: OutboxRowKind;
+    /**
+     * The maximum number of items of the page.
+     */
+    limit?: number;
+    /**
+     * The `next_cursor` of the previous page. Valid for the same filters and order only.
+     */
+    cursor?: string;
+};
+
+/**
+ * Query parameters of `cluster.rebalance`.
+ */
+export type RebalanceClusterQuery = {
+    /**
+     * Only return the plan
+     */
+    dry_run?: boolean;
 };
 
 /**
@@ -6919,6 +9155,10 @@ export type ListDestinationsQuery = {
      * The maximum number of items of the page.
      */
     limit?: number;
+    /**
+     * The `next_cursor` of the previous page. Valid for the same filters and order only.
+     */
+    cursor?: string;
 };
 
 /**
@@ -6999,10 +9239,14 @@ export type ListHotelsQuery = {
      */
     check_out?: string;
     /**
-     * The number of guests in all rooms together, at least one for each room. If omitted, two, or one for each room if
+     * The number of guests in all rooms, with the children; at least one for each room. If omitted, two, or one for each room if
      * there are more rooms.
      */
     guests?: number;
+    /**
+     * In place of `guests`: the number of adults, to which the `children` are added.
+     */
+    adults?: number;
     /**
      * The age of each child among the guests, separated by commas: `4,9`. Tourist taxes can depend on it.
      */
@@ -7062,10 +9306,14 @@ export type ListOffersQuery = {
      */
     check_out: string;
     /**
-     * The number of guests in all rooms together, at least one for each room. If omitted, two, or one for each room if
+     * The number of guests in all rooms, with the children; at least one for each room. If omitted, two, or one for each room if
      * there are more rooms; with `reservation_id`, the booked adults and the children.
      */
     guests?: number;
+    /**
+     * In place of `guests`: the number of adults, to which the `children` are added.
+     */
+    adults?: number;
     /**
      * The age of each child among the guests, separated by commas: `4,9`. Prices and tourist taxes can depend on it. If omitted with
      * `reservation_id`, the children stay, unless `guests` leaves no adult beside them.
@@ -7100,6 +9348,14 @@ export type ListOffersQuery = {
      * For staff: also lists rooms that restrictions or closed nights exclude. They are booked with an `override_reason`.
      */
     override_restrictions?: boolean;
+    /**
+     * The maximum number of items of the page. If omitted, the page has all items.
+     */
+    limit?: number;
+    /**
+     * The `next_cursor` of the previous page. Valid for the same filters and order only.
+     */
+    cursor?: string;
 };
 
 /**
@@ -7115,10 +9371,14 @@ export type ListNightPricesQuery = {
      */
     to: string;
     /**
-     * The number of guests in all rooms together, at least one for each room. If omitted, two, or one for each room if
+     * The number of guests in all rooms, with the children; at least one for each room. If omitted, two, or one for each room if
      * there are more rooms.
      */
     guests?: number;
+    /**
+     * In place of `guests`: the number of adults, to which the `children` are added.
+     */
+    adults?: number;
     /**
      * The age of each child among the guests, separated by commas: `4,9`. Tourist taxes can depend on it.
      */
@@ -7135,6 +9395,20 @@ export type ListNightPricesQuery = {
 export type ListReviewsQuery = {
     /**
      * The maximum number of items of the page.
+     */
+    limit?: number;
+    /**
+     * The `next_cursor` of the previous page. Valid for the same filters and order only.
+     */
+    cursor?: string;
+};
+
+/**
+ * Query parameters of `signingKeys.list`.
+ */
+export type ListSigningKeysQuery = {
+    /**
+     * The maximum number of items of the page. If omitted, the page has all items.
      */
     limit?: number;
     /**
@@ -7175,6 +9449,20 @@ export type ListPaymentsQuery = {
 };
 
 /**
+ * Query parameters of `payments.listCreditNotes`.
+ */
+export type ListCreditNotesQuery = {
+    /**
+     * The maximum number of items of the page. If omitted, the page has all items.
+     */
+    limit?: number;
+    /**
+     * The `next_cursor` of the previous page. Valid for the same filters and order only.
+     */
+    cursor?: string;
+};
+
+/**
  * Query parameters of `properties.list`.
  */
 export type ListPropertiesQuery = {
@@ -7200,6 +9488,14 @@ export type ListArrivalsQuery = {
      * The hotel's local date
      */
     date: string;
+    /**
+     * The maximum number of items of the page. If omitted, the page has all items.
+     */
+    limit?: number;
+    /**
+     * The `next_cursor` of the previous page. Valid for the same filters and order only.
+     */
+    cursor?: string;
 };
 
 /**
@@ -7217,6 +9513,20 @@ export type GetPropertyCalendarQuery = {
 };
 
 /**
+ * Query parameters of `properties.listCalendarChanges`.
+ */
+export type ListCalendarChangesQuery = {
+    /**
+     * The maximum number of items of the page. If omitted, the page has all items.
+     */
+    limit?: number;
+    /**
+     * The `next_cursor` of the previous page. Valid for the same filters and order only.
+     */
+    cursor?: string;
+};
+
+/**
  * Query parameters of `properties.listDepartures`.
  */
 export type ListDeparturesQuery = {
@@ -7224,6 +9534,14 @@ export type ListDeparturesQuery = {
      * The hotel's local date
      */
     date: string;
+    /**
+     * The maximum number of items of the page. If omitted, the page has all items.
+     */
+    limit?: number;
+    /**
+     * The `next_cursor` of the previous page. Valid for the same filters and order only.
+     */
+    cursor?: string;
 };
 
 /**
@@ -7255,6 +9573,70 @@ export type ExportReservationsQuery = {
 };
 
 /**
+ * Query parameters of `properties.importReservationRecords`.
+ */
+export type ImportReservationRecordsQuery = {
+    /**
+     * If true, they are only checked
+     */
+    dry_run?: boolean;
+};
+
+/**
+ * Query parameters of `properties.listExtras`.
+ */
+export type ListExtrasQuery = {
+    /**
+     * The maximum number of items of the page. If omitted, the page has all items.
+     */
+    limit?: number;
+    /**
+     * The `next_cursor` of the previous page. Valid for the same filters and order only.
+     */
+    cursor?: string;
+};
+
+/**
+ * Query parameters of `properties.listCalendarFeeds`.
+ */
+export type ListCalendarFeedsQuery = {
+    /**
+     * The maximum number of items of the page. If omitted, the page has all items.
+     */
+    limit?: number;
+    /**
+     * The `next_cursor` of the previous page. Valid for the same filters and order only.
+     */
+    cursor?: string;
+};
+
+/**
+ * Query parameters of `properties.listFolioLines`.
+ */
+export type ListFolioLinesQuery = {
+    /**
+     * Only with this `date` or a later one
+     */
+    from?: string;
+    /**
+     * Only with this `date` or an earlier one
+     */
+    to?: string;
+    /**
+     * Only if posted at or after this instant, or if its invoice has changed since
+     */
+    updated_since?: string;
+    /**
+     * The maximum number of items of the page.
+     */
+    limit?: number;
+    /**
+     * The `next_cursor` of the previous page. Valid for the same filters and order only.
+     */
+    cursor?: string;
+};
+
+/**
  * Query parameters of `properties.listInHouse`.
  */
 export type ListInHouseQuery = {
@@ -7262,6 +9644,14 @@ export type ListInHouseQuery = {
      * The hotel's local date
      */
     date: string;
+    /**
+     * The maximum number of items of the page. If omitted, the page has all items.
+     */
+    limit?: number;
+    /**
+     * The `next_cursor` of the previous page. Valid for the same filters and order only.
+     */
+    cursor?: string;
 };
 
 /**
@@ -7272,6 +9662,18 @@ export type ListInvoicesQuery = {
      * Only those with an open amount
      */
     only_open?: boolean;
+    /**
+     * Only if issued on or after this date
+     */
+    from?: string;
+    /**
+     * Only if issued on or before this date
+     */
+    to?: string;
+    /**
+     * Only if issued, imported, paid, cancelled or otherwise changed at or after this instant
+     */
+    updated_since?: string;
     /**
      * The maximum number of items of the page.
      */
@@ -7290,6 +9692,56 @@ export type ListOverdueArrivalsQuery = {
      * The hotel's local date
      */
     date: string;
+    /**
+     * The maximum number of items of the page. If omitted, the page has all items.
+     */
+    limit?: number;
+    /**
+     * The `next_cursor` of the previous page. Valid for the same filters and order only.
+     */
+    cursor?: string;
+};
+
+/**
+ * Query parameters of `properties.listPaymentRequests`.
+ */
+export type ListPaymentRequestsQuery = {
+    /**
+     * The maximum number of items of the page. If omitted, the page has all items.
+     */
+    limit?: number;
+    /**
+     * The `next_cursor` of the previous page. Valid for the same filters and order only.
+     */
+    cursor?: string;
+};
+
+/**
+ * Query parameters of `properties.listPhotos`.
+ */
+export type ListPropertyPhotosQuery = {
+    /**
+     * The maximum number of items of the page. If omitted, the page has all items.
+     */
+    limit?: number;
+    /**
+     * The `next_cursor` of the previous page. Valid for the same filters and order only.
+     */
+    cursor?: string;
+};
+
+/**
+ * Query parameters of `properties.listPromotionCodes`.
+ */
+export type ListPromotionCodesQuery = {
+    /**
+     * The maximum number of items of the page. If omitted, the page has all items.
+     */
+    limit?: number;
+    /**
+     * The `next_cursor` of the previous page. Valid for the same filters and order only.
+     */
+    cursor?: string;
 };
 
 /**
@@ -7335,6 +9787,30 @@ export type GetReportDocumentQuery = {
 };
 
 /**
+ * Query parameters of `properties.importReservations`.
+ */
+export type ImportReservationsQuery = {
+    /**
+     * If true, nothing changes: the response is the result that the import would have
+     */
+    dry_run?: boolean;
+};
+
+/**
+ * Query parameters of `properties.listRoomTypes`.
+ */
+export type ListRoomTypesQuery = {
+    /**
+     * The maximum number of items of the page. If omitted, the page has all items.
+     */
+    limit?: number;
+    /**
+     * The `next_cursor` of the previous page. Valid for the same filters and order only.
+     */
+    cursor?: string;
+};
+
+/**
  * Query parameters of `properties.getCalendar`.
  */
 export type GetCalendarQuery = {
@@ -7346,6 +9822,38 @@ export type GetCalendarQuery = {
      * The last night, included
      */
     to: string;
+};
+
+/**
+ * Query parameters of `properties.listRatePlans`.
+ */
+export type ListRatePlansQuery = {
+    /**
+     * The maximum number of items of the page. If omitted, the page has all items.
+     */
+    limit?: number;
+    /**
+     * The `next_cursor` of the previous page. Valid for the same filters and order only.
+     */
+    cursor?: string;
+};
+
+/**
+ * Query parameters of `properties.listRooms`.
+ */
+export type ListRoomsQuery = {
+    /**
+     * Only if changed at or after this instant, or dirty from a night since its condition was set. Arrivals and departures do not count
+     */
+    updated_since?: string;
+    /**
+     * The maximum number of items of the page. If omitted, the page has all items.
+     */
+    limit?: number;
+    /**
+     * The `next_cursor` of the previous page. Valid for the same filters and order only.
+     */
+    cursor?: string;
 };
 
 /**
@@ -7394,7 +9902,7 @@ export type ListReservationsQuery = {
      */
     reference?: string;
     /**
-     * Only if changed at or after this instant
+     * Only if changed at or after this instant. With `hotel_id`, the list is then in the order of the last changes
      */
     updated_since?: string;
     /**
@@ -7433,6 +9941,26 @@ export type GetReservationCalendarQuery = {
 };
 
 /**
+ * Query parameters of `reservations.change`.
+ */
+export type ChangeReservationQuery = {
+    /**
+     * If true, nothing changes: the response shows the cost of the change
+     */
+    dry_run?: boolean;
+};
+
+/**
+ * Query parameters of `reservations.checkOut`.
+ */
+export type CheckOutQuery = {
+    /**
+     * If true, nothing changes: the response shows the reservation as it would be
+     */
+    dry_run?: boolean;
+};
+
+/**
  * Query parameters of `reservations.getConfirmation`.
  */
 export type GetConfirmationQuery = {
@@ -7453,9 +9981,73 @@ export type GetFolioQuery = {
 };
 
 /**
+ * Query parameters of `reservations.listHistory`.
+ */
+export type ListReservationHistoryQuery = {
+    /**
+     * The maximum number of items of the page. If omitted, the page has all items.
+     */
+    limit?: number;
+    /**
+     * The `next_cursor` of the previous page. Valid for the same filters and order only.
+     */
+    cursor?: string;
+};
+
+/**
+ * Query parameters of `reservations.listInvoices`.
+ */
+export type ListReservationInvoicesQuery = {
+    /**
+     * The maximum number of items of the page. If omitted, the page has all items.
+     */
+    limit?: number;
+    /**
+     * The `next_cursor` of the previous page. Valid for the same filters and order only.
+     */
+    cursor?: string;
+};
+
+/**
+ * Query parameters of `reservations.cancelStay`.
+ */
+export type CancelStayQuery = {
+    /**
+     * If true, nothing changes: the response shows the cost
+     */
+    dry_run?: boolean;
+};
+
+/**
  * Query parameters of `reviews.listPending`.
  */
 export type ListPendingReviewsQuery = {
+    /**
+     * The maximum number of items of the page.
+     */
+    limit?: number;
+    /**
+     * The `next_cursor` of the previous page. Valid for the same filters and order only.
+     */
+    cursor?: string;
+};
+
+/**
+ * Query parameters of `securityLog.list`.
+ */
+export type ListSecurityEntriesQuery = {
+    /**
+     * Only entries of this kind
+     */
+    kind?: string;
+    /**
+     * Only actions of this user, OAuth client or service
+     */
+    actor?: string;
+    /**
+     * Only entries about this account
+     */
+    user_id?: string;
     /**
      * The maximum number of items of the page.
      */
@@ -7474,6 +10066,20 @@ export type EndSessionsQuery = {
      * Whether the session of the request's access token stays
      */
     keep_current?: boolean;
+};
+
+/**
+ * Query parameters of `sessions.list`.
+ */
+export type ListSessionsQuery = {
+    /**
+     * The maximum number of items of the page. If omitted, the page has all items.
+     */
+    limit?: number;
+    /**
+     * The `next_cursor` of the previous page. Valid for the same filters and order only.
+     */
+    cursor?: string;
 };
 
 /**
@@ -7498,6 +10104,24 @@ export type ListTemplatesQuery = {
  * Query parameters of `testClocks.list`.
  */
 export type ListTestClocksQuery = {
+    /**
+     * The maximum number of items of the page.
+     */
+    limit?: number;
+    /**
+     * The `next_cursor` of the previous page. Valid for the same filters and order only.
+     */
+    cursor?: string;
+};
+
+/**
+ * Query parameters of `users.list`.
+ */
+export type ListUsersQuery = {
+    /**
+     * Only if changed at or after this instant. A page may then have few items, or none, and still have a next page.
+     */
+    updated_since?: string;
     /**
      * The maximum number of items of the page.
      */

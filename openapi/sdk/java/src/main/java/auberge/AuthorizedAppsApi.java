@@ -15,17 +15,27 @@ public final class AuthorizedAppsApi {
     /**
      * List authorized apps.
      *
-     * Apps to which you have granted access to your account.
+     * Apps to which you have granted access to your account, by client id.
      *
      * Scope: {@code profile}.
      */
-    public AuthorizedAppList list() {
-        return list(RequestOptions.NONE);
+    public AuthorizedAppPage list() {
+        return list(null, RequestOptions.NONE);
+    }
+
+    /** The same with parameters. */
+    public AuthorizedAppPage list(ListAuthorizedAppsParams params) {
+        return list(params, RequestOptions.NONE);
     }
 
     /** The same with options for this request. */
-    public AuthorizedAppList list(RequestOptions options) {
-        return transport.send(new Call("GET", "/v1/authorized-apps", List.of(), null, null, false), options, AuthorizedAppList.class);
+    public AuthorizedAppPage list(ListAuthorizedAppsParams params, RequestOptions options) {
+        return transport.send(new Call("GET", "/v1/authorized-apps", List.of(), params, null, false), options, AuthorizedAppPage.class);
+    }
+
+    /** Returns the items of all pages. Pages are read when they are needed. */
+    public Listing<AuthorizedApp> listAll(ListAuthorizedAppsParams params) {
+        return new Listing<>(transport, new Call("GET", "/v1/authorized-apps", List.of(), params, null, false), AuthorizedApp.class, false);
     }
 
     /**

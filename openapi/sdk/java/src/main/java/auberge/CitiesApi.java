@@ -18,8 +18,8 @@ public final class CitiesApi {
      * Returns the cities that a text can mean: whole names and beginnings of names in any language or script,
      * regions, and codes of airports. Names in English, in the local language, and in the languages of
      * {@code Accept-Language} come before names in other languages, and cities with hotels before others. Names with
-     * typing errors are found if nothing else matches. Smaller towns are listed while a hotel names them. There is
-     * only one page.
+     * typing errors are found if nothing else matches. Smaller towns are listed while a hotel names them. The list
+     * ends after the best {@code limit} matches.
      */
     public CityMatchPage list() {
         return list(null, RequestOptions.NONE);
@@ -33,5 +33,10 @@ public final class CitiesApi {
     /** The same with options for this request. */
     public CityMatchPage list(ListCitiesParams params, RequestOptions options) {
         return transport.send(new Call("GET", "/v1/cities", List.of(), params, null, false), options, CityMatchPage.class);
+    }
+
+    /** Returns the items of all pages. Pages are read when they are needed. */
+    public Listing<CityMatch> listAll(ListCitiesParams params) {
+        return new Listing<>(transport, new Call("GET", "/v1/cities", List.of(), params, null, false), CityMatch.class, false);
     }
 }

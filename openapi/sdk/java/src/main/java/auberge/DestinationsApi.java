@@ -17,7 +17,7 @@ public final class DestinationsApi {
      *
      * Returns the cities, regions and hotels that a text can mean, the most likely one first: the suggestions of a
      * search box. Case and accents are ignored. The words of a hotel's name may be in any order, and may be followed
-     * by its town. There is only one page.
+     * by its town. The list ends after the best {@code limit} matches.
      */
     public DestinationPage list() {
         return list(null, RequestOptions.NONE);
@@ -31,5 +31,10 @@ public final class DestinationsApi {
     /** The same with options for this request. */
     public DestinationPage list(ListDestinationsParams params, RequestOptions options) {
         return transport.send(new Call("GET", "/v1/destinations", List.of(), params, null, false), options, DestinationPage.class);
+    }
+
+    /** Returns the items of all pages. Pages are read when they are needed. */
+    public Listing<Destination> listAll(ListDestinationsParams params) {
+        return new Listing<>(transport, new Call("GET", "/v1/destinations", List.of(), params, null, false), Destination.class, false);
     }
 }

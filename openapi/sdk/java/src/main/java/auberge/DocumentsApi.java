@@ -27,6 +27,6 @@ public final class DocumentsApi {
 
     /** The same with options for this request. */
     public byte[] create(DocumentCreate body, RequestOptions options) {
-        return transport.sendForBytes(new Call("POST", "/v1/documents", List.of(), null, body, false), options);
+        return transport.sendForBytes(new Call("POST", "/v1/documents", List.of(), null, body, true), options);
     }
 }

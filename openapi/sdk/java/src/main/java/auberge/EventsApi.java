@@ -15,17 +15,22 @@ public final class EventsApi {
     /**
      * List events.
      *
-     * Events about the objects that you may see, oldest first and without gaps, for 30 days: your reservations and
-     * payments ({@code reservation.*}, {@code payment.*}, {@code refund.*}), your account ({@code user.*}), and all of the hotels whose
-     * bookings you handle, also {@code availability.updated}, {@code rates.updated}, {@code hotel.created} and {@code hotel.updated}.
-     * Events of one object are in the order in which they happened.
+     * Events about the objects that you may see, oldest first and without gaps, for 30 days: your reservations with
+     * their folios, invoices and payments, your account, and the objects of your hotels that your scopes read.
+     * Events of one object are in the order in which they happened. {@code types} or a {@code hotel_id} that your token can
+     * never see get 403 with the missing scope.
      *
      * To follow the feed, read pages until {@code next_cursor} is null, then ask again with {@code after} set to the
      * {@code last_event_id} that you got. Or send {@code Accept: text/event-stream}: new events are then sent as they happen
      * (server-sent events), beginning after {@code Last-Event-ID} or {@code after}, or now. The stream ends when the access
      * token expires: connect again with a new token and {@code Last-Event-ID}, and you miss nothing.
      *
-     * Scope: {@code reservations:read}.
+     * Scope: {@code reservations:read} or {@code payments:read} or {@code invoices:read} or {@code hotel:read} or {@code rates:read} or
+     * {@code rooms:read} or {@code profile} or {@code cluster:manage} or {@code hotel:write} or {@code rates:write} or {@code rooms:write}
+     * or
+     * {@code desk:write} or {@code billing:write} or {@code refunds:write} or {@code books:read} or {@code channel:write} or {@code
+     * exports:read} or
+     * {@code hotel:manage}.
      */
     public EventPage list() {
         return list(null, RequestOptions.NONE);
@@ -43,6 +48,6 @@ public final class EventsApi {
 
     /** Returns the items of all pages. Pages are read when they are needed. */
     public Listing<Event> listAll(ListEventsParams params) {
-        return new Listing<>(transport, new Call("GET", "/v1/events", List.of(), params, null, false), Event.class);
+        return new Listing<>(transport, new Call("GET", "/v1/events", List.of(), params, null, false), Event.class, false);
     }
 }

@@ -19,7 +19,8 @@ public final class FindingsApi {
      * differ when a group was recovered from a replica that lagged, or a backup was restored. Newest first: those of
      * your hotels, or all for an administrator.
      *
-     * Scope: {@code hotel:manage}.
+     * Scope: {@code payments:read} or {@code cluster:manage} or {@code billing:write} or {@code refunds:write} or {@code books:read} or
+     * {@code hotel:manage}.
      */
     public FindingPage list() {
         return list(null, RequestOptions.NONE);
@@ -37,7 +38,7 @@ public final class FindingsApi {
 
     /** Returns the items of all pages. Pages are read when they are needed. */
     public Listing<Finding> listAll(ListFindingsParams params) {
-        return new Listing<>(transport, new Call("GET", "/v1/findings", List.of(), params, null, false), Finding.class);
+        return new Listing<>(transport, new Call("GET", "/v1/findings", List.of(), params, null, false), Finding.class, false);
     }
 
     /**
@@ -45,7 +46,8 @@ public final class FindingsApi {
      *
      * With the stay and the guest. If the booking was lost, they are read from the bank.
      *
-     * Scope: {@code hotel:manage}.
+     * Scope: {@code payments:read} or {@code cluster:manage} or {@code billing:write} or {@code refunds:write} or {@code books:read} or
+     * {@code hotel:manage}.
      */
     public Finding get(String paymentId) {
         return get(paymentId, RequestOptions.NONE);
@@ -61,7 +63,7 @@ public final class FindingsApi {
      *
      * Tells a guest that their booking or payment was lost, in their language. Repeating it sends no second email.
      *
-     * Scope: {@code hotel:manage}.
+     * Scope: {@code billing:write} or {@code cluster:manage} or {@code hotel:manage}.
      */
     public Finding mailGuest(String paymentId) {
         return mailGuest(paymentId, RequestOptions.NONE);
@@ -70,7 +72,7 @@ public final class FindingsApi {
     /** The same with options for this request. */
     public Finding mailGuest(String paymentId, RequestOptions options) {
         return transport.send(
-                new Call("POST", "/v1/findings/{payment_id}/mail", List.of(paymentId), null, null, false), options, Finding.class);
+                new Call("POST", "/v1/findings/{payment_id}/mail", List.of(paymentId), null, null, true), options, Finding.class);
     }
 
     /**
@@ -79,7 +81,7 @@ public final class FindingsApi {
      * Records how staff resolved a finding that {@code needs_staff}. No money moves: to refund a lost booking, create a
      * refund of its payment instead, which ends the finding. Repeating it changes nothing.
      *
-     * Scope: {@code hotel:manage}.
+     * Scope: {@code billing:write} or {@code cluster:manage} or {@code hotel:manage}.
      */
     public Finding resolve(String paymentId, FindingResolve body) {
         return resolve(paymentId, body, RequestOptions.NONE);
@@ -88,6 +90,6 @@ public final class FindingsApi {
     /** The same with options for this request. */
     public Finding resolve(String paymentId, FindingResolve body, RequestOptions options) {
         return transport.send(
-                new Call("POST", "/v1/findings/{payment_id}/resolve", List.of(paymentId), null, body, false), options, Finding.class);
+                new Call("POST", "/v1/findings/{payment_id}/resolve", List.of(paymentId), null, body, true), options, Finding.class);
     }
 }

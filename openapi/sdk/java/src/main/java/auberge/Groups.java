@@ -23,6 +23,16 @@ abstract class Groups {
     }
 
     /** The operations of this resource. */
+    public ClientsApi clients() {
+        return new ClientsApi(transport);
+    }
+
+    /** The operations of this resource. */
+    public ClusterApi cluster() {
+        return new ClusterApi(transport);
+    }
+
+    /** The operations of this resource. */
     public DestinationsApi destinations() {
         return new DestinationsApi(transport);
     }
@@ -53,6 +63,11 @@ abstract class Groups {
     }
 
     /** The operations of this resource. */
+    public PaymentSettingsApi paymentSettings() {
+        return new PaymentSettingsApi(transport);
+    }
+
+    /** The operations of this resource. */
     public PaymentsApi payments() {
         return new PaymentsApi(transport);
     }
@@ -78,8 +93,18 @@ abstract class Groups {
     }
 
     /** The operations of this resource. */
+    public SecurityLogApi securityLog() {
+        return new SecurityLogApi(transport);
+    }
+
+    /** The operations of this resource. */
     public SessionsApi sessions() {
         return new SessionsApi(transport);
+    }
+
+    /** The operations of this resource. */
+    public SigningKeysApi signingKeys() {
+        return new SigningKeysApi(transport);
     }
 
     /** The operations of this resource. */

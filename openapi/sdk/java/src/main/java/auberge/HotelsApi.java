@@ -36,7 +36,7 @@ public final class HotelsApi {
 
     /** Returns the items of all pages. Pages are read when they are needed. */
     public Listing<HotelItem> listAll(ListHotelsParams params) {
-        return new Listing<>(transport, new Call("GET", "/v1/hotels", List.of(), params, null, false), HotelItem.class);
+        return new Listing<>(transport, new Call("GET", "/v1/hotels", List.of(), params, null, false), HotelItem.class, false);
     }
 
     /**
@@ -87,6 +87,12 @@ public final class HotelsApi {
                 new Call("GET", "/v1/hotels/{hotel_id}/offers", List.of(hotelId), params, null, false), options, OfferPage.class);
     }
 
+    /** Returns the items of all pages. Pages are read when they are needed. */
+    public Listing<Offer> listOffersAll(String hotelId, ListOffersParams params) {
+        return new Listing<>(
+                transport, new Call("GET", "/v1/hotels/{hotel_id}/offers", List.of(hotelId), params, null, false), Offer.class, false);
+    }
+
     /**
      * List the reviews of a hotel.
      *
@@ -111,6 +117,6 @@ public final class HotelsApi {
     /** Returns the items of all pages. Pages are read when they are needed. */
     public Listing<Review> listReviewsAll(String hotelId, ListReviewsParams params) {
         return new Listing<>(
-                transport, new Call("GET", "/v1/hotels/{hotel_id}/reviews", List.of(hotelId), params, null, false), Review.class);
+                transport, new Call("GET", "/v1/hotels/{hotel_id}/reviews", List.of(hotelId), params, null, false), Review.class, false);
     }
 }

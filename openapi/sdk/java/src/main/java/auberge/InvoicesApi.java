@@ -18,7 +18,7 @@ public final class InvoicesApi {
      * Its charges can then be invoiced again, for example with another address. No money is refunded, and the folio
      * does not change. Repeating it returns the same credit note.
      *
-     * Scope: {@code hotel:manage}.
+     * Scope: {@code billing:write} or {@code hotel:manage}.
      */
     public Invoice cancel(String invoiceId) {
         return cancel(invoiceId, RequestOptions.NONE);
@@ -27,13 +27,16 @@ public final class InvoicesApi {
     /** The same with options for this request. */
     public Invoice cancel(String invoiceId, RequestOptions options) {
         return transport.send(
-                new Call("POST", "/v1/invoices/{invoice_id}/credit-note", List.of(invoiceId), null, null, false), options, Invoice.class);
+                new Call("POST", "/v1/invoices/{invoice_id}/credit-note", List.of(invoiceId), null, null, true), options, Invoice.class);
     }
 
     /**
      * Get an invoice or a credit note.
      *
-     * Scope: {@code reservations:read}.
+     * Returns it as data. It is also available as PDF and as XML.
+     *
+     * Scope: {@code invoices:read} or {@code reservations:read} or {@code desk:write} or {@code billing:write} or {@code refunds:write} or
+     * {@code books:read} or {@code exports:read} or {@code hotel:manage}.
      */
     public Invoice get(String invoiceId) {
         return get(invoiceId, RequestOptions.NONE);
@@ -49,7 +52,8 @@ public final class InvoicesApi {
      *
      * A PDF/A-3 with the XML inside (Factur-X, ZUGFeRD; profile EN 16931).
      *
-     * Scope: {@code reservations:read}.
+     * Scope: {@code invoices:read} or {@code reservations:read} or {@code desk:write} or {@code billing:write} or {@code refunds:write} or
+     * {@code books:read} or {@code exports:read} or {@code hotel:manage}.
      */
     public byte[] getDocument(String invoiceId) {
         return getDocument(invoiceId, RequestOptions.NONE);
@@ -66,7 +70,8 @@ public final class InvoicesApi {
      *
      * EN 16931, in the syntax UN/CEFACT Cross Industry Invoice.
      *
-     * Scope: {@code reservations:read}.
+     * Scope: {@code invoices:read} or {@code reservations:read} or {@code desk:write} or {@code billing:write} or {@code refunds:write} or
+     * {@code books:read} or {@code exports:read} or {@code hotel:manage}.
      */
     public byte[] getXml(String invoiceId) {
         return getXml(invoiceId, RequestOptions.NONE);

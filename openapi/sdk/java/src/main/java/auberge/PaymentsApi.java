@@ -17,7 +17,8 @@ public final class PaymentsApi {
      *
      * Newest first: your own, those of your hotels, or all for an administrator.
      *
-     * Scope: {@code payments:read}.
+     * Scope: {@code payments:read} or {@code payments:write} or {@code cluster:manage} or {@code billing:write} or {@code refunds:write} or
+     * {@code books:read} or {@code hotel:manage}.
      */
     public PaymentPage list() {
         return list(null, RequestOptions.NONE);
@@ -35,7 +36,7 @@ public final class PaymentsApi {
 
     /** Returns the items of all pages. Pages are read when they are needed. */
     public Listing<Payment> listAll(ListPaymentsParams params) {
-        return new Listing<>(transport, new Call("GET", "/v1/payments", List.of(), params, null, false), Payment.class);
+        return new Listing<>(transport, new Call("GET", "/v1/payments", List.of(), params, null, false), Payment.class, false);
     }
 
     /**
@@ -55,7 +56,7 @@ public final class PaymentsApi {
     /** The same with options for this request. */
     public Payment cancel(String paymentId, RequestOptions options) {
         return transport.send(
-                new Call("POST", "/v1/payments/{payment_id}/cancel", List.of(paymentId), null, null, false), options, Payment.class);
+                new Call("POST", "/v1/payments/{payment_id}/cancel", List.of(paymentId), null, null, true), options, Payment.class);
     }
 
     /**
@@ -77,7 +78,7 @@ public final class PaymentsApi {
      * A confirmed reservation can have any number of payments, each up to the amount that is due. Staff of the hotel
      * can record payments made at the hotel, with the payment method {@code cash}, {@code card_terminal} or {@code bank_transfer}.
      *
-     * Scope: {@code payments:write}.
+     * Scope: {@code payments:write} or {@code billing:write} or {@code hotel:manage}.
      */
     public Payment create(PaymentCreate body) {
         return create(body, RequestOptions.NONE);
@@ -94,7 +95,7 @@ public final class PaymentsApi {
      * For staff of the hotel and administrators. The folio gets a discount of the same amount, unless it is a
      * {@code correction}. Cancellations and changes are refunded automatically.
      *
-     * Scope: {@code hotel:manage}.
+     * Scope: {@code refunds:write} or {@code cluster:manage} or {@code hotel:manage}.
      */
     public Refund createRefund(String paymentId, RefundCreate body) {
         return createRefund(paymentId, body, RequestOptions.NONE);
@@ -111,7 +112,8 @@ public final class PaymentsApi {
      *
      * For its owner, staff of the hotel and administrators. Read it again while it is {@code processing}.
      *
-     * Scope: {@code payments:read}.
+     * Scope: {@code payments:read} or {@code payments:write} or {@code cluster:manage} or {@code billing:write} or {@code refunds:write} or
+     * {@code books:read} or {@code hotel:manage}.
      */
     public Payment get(String paymentId) {
         return get(paymentId, RequestOptions.NONE);
@@ -127,7 +129,8 @@ public final class PaymentsApi {
      *
      * The document that the guest got with the mail about the refund.
      *
-     * Scope: {@code payments:read}.
+     * Scope: {@code payments:read} or {@code payments:write} or {@code cluster:manage} or {@code billing:write} or {@code refunds:write} or
+     * {@code books:read} or {@code hotel:manage}.
      */
     public byte[] getCreditNote(String paymentId, String number) {
         return getCreditNote(paymentId, number, RequestOptions.NONE);
@@ -143,7 +146,10 @@ public final class PaymentsApi {
     /**
      * Get the receipt as PDF.
      *
-     * Scope: {@code payments:read}.
+     * A payment has a receipt once it has succeeded. Refunds do not change it: they get credit notes.
+     *
+     * Scope: {@code payments:read} or {@code payments:write} or {@code cluster:manage} or {@code billing:write} or {@code refunds:write} or
+     * {@code books:read} or {@code hotel:manage}.
      */
     public byte[] getReceipt(String paymentId) {
         return getReceipt(paymentId, RequestOptions.NONE);
@@ -161,25 +167,37 @@ public final class PaymentsApi {
      * A refund that succeeds gets a credit note with a number of its own; the receipt is never changed. If the bank
      * returns the money of a refund later, another credit note {@code reverses} the first one.
      *
-     * Scope: {@code payments:read}.
+     * Scope: {@code payments:read} or {@code payments:write} or {@code cluster:manage} or {@code billing:write} or {@code refunds:write} or
+     * {@code books:read} or {@code hotel:manage}.
      */
     public CreditNotePage listCreditNotes(String paymentId) {
-        return listCreditNotes(paymentId, RequestOptions.NONE);
+        return listCreditNotes(paymentId, null, RequestOptions.NONE);
+    }
+
+    /** The same with parameters. */
+    public CreditNotePage listCreditNotes(String paymentId, ListCreditNotesParams params) {
+        return listCreditNotes(paymentId, params, RequestOptions.NONE);
     }
 
     /** The same with options for this request. */
-    public CreditNotePage listCreditNotes(String paymentId, RequestOptions options) {
-        return transport.send(new Call("GET", "/v1/payments/{payment_id}/credit-notes", List.of(paymentId), null, null, false), options,
+    public CreditNotePage listCreditNotes(String paymentId, ListCreditNotesParams params, RequestOptions options) {
+        return transport.send(new Call("GET", "/v1/payments/{payment_id}/credit-notes", List.of(paymentId), params, null, false), options,
                 CreditNotePage.class);
+    }
+
+    /** Returns the items of all pages. Pages are read when they are needed. */
+    public Listing<CreditNote> listCreditNotesAll(String paymentId, ListCreditNotesParams params) {
+        return new Listing<>(transport, new Call("GET", "/v1/payments/{payment_id}/credit-notes", List.of(paymentId), params, null, false),
+                CreditNote.class, false);
     }
 
     /**
      * Retry a refund that failed.
      *
      * For staff of the hotel and administrators. Makes a new refund with the same amount and reason, and names it in
-     * {@code retried_as} of the one that failed. Retrying that one again returns the same new refund.
+     * {@code retry_id} of the one that failed. Retrying that one again returns the same new refund.
      *
-     * Scope: {@code hotel:manage}.
+     * Scope: {@code refunds:write} or {@code cluster:manage} or {@code hotel:manage}.
      */
     public Refund retryRefund(String paymentId, String refundId) {
         return retryRefund(paymentId, refundId, RequestOptions.NONE);
@@ -188,7 +206,7 @@ public final class PaymentsApi {
     /** The same with options for this request. */
     public Refund retryRefund(String paymentId, String refundId, RequestOptions options) {
         return transport.send(
-                new Call("POST", "/v1/payments/{payment_id}/refunds/{refund_id}/retry", List.of(paymentId, refundId), null, null, false),
+                new Call("POST", "/v1/payments/{payment_id}/refunds/{refund_id}/retry", List.of(paymentId, refundId), null, null, true),
                 options, Refund.class);
     }
 
@@ -198,7 +216,7 @@ public final class PaymentsApi {
      * For staff of the hotel and administrators, who have paid the guest in another way, for example by bank
      * transfer. The refund counts as succeeded from then on.
      *
-     * Scope: {@code hotel:manage}.
+     * Scope: {@code refunds:write} or {@code cluster:manage} or {@code hotel:manage}.
      */
     public Payment settleRefund(String paymentId, String refundId, RefundSettle body) {
         return settleRefund(paymentId, refundId, body, RequestOptions.NONE);
@@ -207,7 +225,7 @@ public final class PaymentsApi {
     /** The same with options for this request. */
     public Payment settleRefund(String paymentId, String refundId, RefundSettle body, RequestOptions options) {
         return transport.send(
-                new Call("POST", "/v1/payments/{payment_id}/refunds/{refund_id}/settle", List.of(paymentId, refundId), null, body, false),
+                new Call("POST", "/v1/payments/{payment_id}/refunds/{refund_id}/settle", List.of(paymentId, refundId), null, body, true),
                 options, Payment.class);
     }
 }

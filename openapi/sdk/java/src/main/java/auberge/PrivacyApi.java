@@ -19,7 +19,7 @@ public final class PrivacyApi {
      * reviews. This cannot be undone. Amounts, dates and documents with a buyer's address stay. Refused while a stay
      * is still to come. The old bytes leave the disks within 24 hours, or with {@code vacuumCluster}. Safe to retry.
      *
-     * Scope: {@code hotel:manage}.
+     * Scope: {@code privacy:write} or {@code cluster:manage} or {@code hotel:manage}.
      */
     public PrivacyErasure erasePersonalData(PrivacyRequest body) {
         return erasePersonalData(body, RequestOptions.NONE);
@@ -27,7 +27,7 @@ public final class PrivacyApi {
 
     /** The same with options for this request. */
     public PrivacyErasure erasePersonalData(PrivacyRequest body, RequestOptions options) {
-        return transport.send(new Call("POST", "/v1/privacy/erasures", List.of(), null, body, false), options, PrivacyErasure.class);
+        return transport.send(new Call("POST", "/v1/privacy/erasures", List.of(), null, body, true), options, PrivacyErasure.class);
     }
 
     /**
@@ -37,7 +37,7 @@ public final class PrivacyApi {
      * Administrators get those of all properties, and the account. People need a recent sign-in. An unknown address
      * has an empty export.
      *
-     * Scope: {@code hotel:manage}.
+     * Scope: {@code exports:read} or {@code cluster:manage} or {@code hotel:manage}.
      */
     public PrivacyExport exportPersonalData(PrivacyRequest body) {
         return exportPersonalData(body, RequestOptions.NONE);
@@ -45,6 +45,6 @@ public final class PrivacyApi {
 
     /** The same with options for this request. */
     public PrivacyExport exportPersonalData(PrivacyRequest body, RequestOptions options) {
-        return transport.send(new Call("POST", "/v1/privacy/exports", List.of(), null, body, false), options, PrivacyExport.class);
+        return transport.send(new Call("POST", "/v1/privacy/exports", List.of(), null, body, true), options, PrivacyExport.class);
     }
 }

@@ -20,16 +20,16 @@ public final class PropertiesApi {
      * cancelled when they leave the feed. A file that cannot be read changes nothing. Repeating the request returns
      * the same feed.
      *
-     * Scope: {@code hotel:manage}.
+     * Scope: {@code feeds:write} or {@code hotel:manage}.
      */
-    public CalendarFeed addCalendarFeed(String propertyId, CalendarFeedCreate body) {
-        return addCalendarFeed(propertyId, body, RequestOptions.NONE);
+    public CalendarFeed addCalendarFeed(String hotelId, CalendarFeedCreate body) {
+        return addCalendarFeed(hotelId, body, RequestOptions.NONE);
     }
 
     /** The same with options for this request. */
-    public CalendarFeed addCalendarFeed(String propertyId, CalendarFeedCreate body, RequestOptions options) {
-        return transport.send(new Call("POST", "/v1/properties/{property_id}/feeds", List.of(propertyId), null, body, false), options,
-                CalendarFeed.class);
+    public CalendarFeed addCalendarFeed(String hotelId, CalendarFeedCreate body, RequestOptions options) {
+        return transport.send(
+                new Call("POST", "/v1/properties/{hotel_id}/feeds", List.of(hotelId), null, body, true), options, CalendarFeed.class);
     }
 
     /**
@@ -40,16 +40,16 @@ public final class PropertiesApi {
      * {@code bank_transfer}. Refused like other reservations: 409 {@code sold-out}, {@code stop-sell}, {@code stay-restricted} or
      * {@code inactive}, 410 {@code offer-expired}.
      *
-     * Scope: {@code hotel:manage}.
+     * Scope: {@code desk:write} or {@code hotel:manage}.
      */
-    public Reservation bookForGuest(String propertyId, DeskReservationCreate body) {
-        return bookForGuest(propertyId, body, RequestOptions.NONE);
+    public Reservation bookForGuest(String hotelId, DeskReservationCreate body) {
+        return bookForGuest(hotelId, body, RequestOptions.NONE);
     }
 
     /** The same with options for this request. */
-    public Reservation bookForGuest(String propertyId, DeskReservationCreate body, RequestOptions options) {
-        return transport.send(new Call("POST", "/v1/properties/{property_id}/reservations", List.of(propertyId), null, body, true), options,
-                Reservation.class);
+    public Reservation bookForGuest(String hotelId, DeskReservationCreate body, RequestOptions options) {
+        return transport.send(
+                new Call("POST", "/v1/properties/{hotel_id}/reservations", List.of(hotelId), null, body, true), options, Reservation.class);
     }
 
     /**
@@ -57,7 +57,7 @@ public final class PropertiesApi {
      *
      * Sorted by id, including those that cannot be booked.
      *
-     * Scope: {@code hotel:manage}.
+     * Scope: {@code hotel:read} or {@code hotel:write} or {@code exports:read} or {@code hotel:manage}.
      */
     public PropertyPage list() {
         return list(null, RequestOptions.NONE);
@@ -75,7 +75,7 @@ public final class PropertiesApi {
 
     /** Returns the items of all pages. Pages are read when they are needed. */
     public Listing<Property> listAll(ListPropertiesParams params) {
-        return new Listing<>(transport, new Call("GET", "/v1/properties", List.of(), params, null, false), Property.class);
+        return new Listing<>(transport, new Call("GET", "/v1/properties", List.of(), params, null, false), Property.class, false);
     }
 
     /**
@@ -84,7 +84,7 @@ public final class PropertiesApi {
      * With its room types and rate plans. The id follows from the {@code reference}, which must be new: 409
      * {@code reference-taken} otherwise.
      *
-     * Scope: {@code hotel:manage}.
+     * Scope: {@code hotel:write} or {@code hotel:manage}.
      */
     public Property create(PropertyCreate body) {
         return create(body, RequestOptions.NONE);
@@ -96,22 +96,74 @@ public final class PropertiesApi {
     }
 
     /**
+     * Add an extra.
+     *
+     * Its name must be new. A property has at most 20.
+     *
+     * Scope: {@code hotel:write} or {@code hotel:manage}.
+     */
+    public Extra createExtra(String hotelId, ExtraCreate body) {
+        return createExtra(hotelId, body, RequestOptions.NONE);
+    }
+
+    /** The same with options for this request. */
+    public Extra createExtra(String hotelId, ExtraCreate body, RequestOptions options) {
+        return transport.send(
+                new Call("POST", "/v1/properties/{hotel_id}/extras", List.of(hotelId), null, body, true), options, Extra.class);
+    }
+
+    /**
      * Add a photo to a property.
      *
      * It is stored as JPEG, in up to three widths and without metadata such as the place where it was taken. A
      * property has at most 60 photos, with those of its room types. A file that the property has already is not
      * added again.
      *
-     * Scope: {@code hotel:manage}.
+     * Scope: {@code hotel:write} or {@code hotel:manage}.
      */
-    public PropertyPhoto createPhoto(String propertyId, PropertyPhotoCreate body) {
-        return createPhoto(propertyId, body, RequestOptions.NONE);
+    public PropertyPhoto createPhoto(String hotelId, PropertyPhotoCreate body) {
+        return createPhoto(hotelId, body, RequestOptions.NONE);
     }
 
     /** The same with options for this request. */
-    public PropertyPhoto createPhoto(String propertyId, PropertyPhotoCreate body, RequestOptions options) {
-        return transport.send(new Call("POST", "/v1/properties/{property_id}/photos", List.of(propertyId), null, body, true), options,
-                PropertyPhoto.class);
+    public PropertyPhoto createPhoto(String hotelId, PropertyPhotoCreate body, RequestOptions options) {
+        return transport.send(
+                new Call("POST", "/v1/properties/{hotel_id}/photos", List.of(hotelId), null, body, true), options, PropertyPhoto.class);
+    }
+
+    /**
+     * Add a promotion code.
+     *
+     * The code must be new, and is its id. A property has at most 100.
+     *
+     * Scope: {@code hotel:write} or {@code hotel:manage}.
+     */
+    public Promotion createPromotionCode(String hotelId, Promotion body) {
+        return createPromotionCode(hotelId, body, RequestOptions.NONE);
+    }
+
+    /** The same with options for this request. */
+    public Promotion createPromotionCode(String hotelId, Promotion body, RequestOptions options) {
+        return transport.send(new Call("POST", "/v1/properties/{hotel_id}/promotion-codes", List.of(hotelId), null, body, true), options,
+                Promotion.class);
+    }
+
+    /**
+     * Add a rate plan.
+     *
+     * Its name must differ from those of the other rate plans of the room type that are on sale.
+     *
+     * Scope: {@code hotel:write} or {@code hotel:manage}.
+     */
+    public PropertyRatePlan createRatePlan(String hotelId, String roomTypeId, PropertyRatePlanCreate body) {
+        return createRatePlan(hotelId, roomTypeId, body, RequestOptions.NONE);
+    }
+
+    /** The same with options for this request. */
+    public PropertyRatePlan createRatePlan(String hotelId, String roomTypeId, PropertyRatePlanCreate body, RequestOptions options) {
+        return transport.send(new Call("POST", "/v1/properties/{hotel_id}/room-types/{room_type_id}/rate-plans",
+                                      List.of(hotelId, roomTypeId), null, body, true),
+                options, PropertyRatePlan.class);
     }
 
     /**
@@ -120,52 +172,52 @@ public final class PropertiesApi {
      * Confirmed stays get rooms automatically. The inventory stays that of the room type, however many rooms have a
      * number.
      *
-     * Scope: {@code hotel:manage}.
+     * Scope: {@code hotel:write} or {@code hotel:manage}.
      */
-    public Room createRoom(String propertyId, RoomCreate body) {
-        return createRoom(propertyId, body, RequestOptions.NONE);
+    public Room createRoom(String hotelId, RoomCreate body) {
+        return createRoom(hotelId, body, RequestOptions.NONE);
     }
 
     /** The same with options for this request. */
-    public Room createRoom(String propertyId, RoomCreate body, RequestOptions options) {
-        return transport.send(
-                new Call("POST", "/v1/properties/{property_id}/rooms", List.of(propertyId), null, body, true), options, Room.class);
+    public Room createRoom(String hotelId, RoomCreate body, RequestOptions options) {
+        return transport.send(new Call("POST", "/v1/properties/{hotel_id}/rooms", List.of(hotelId), null, body, true), options, Room.class);
     }
 
     /**
      * Take a room out of order.
      *
      * Each night takes one room of the inventory, and the room's stays get other rooms. 409 {@code sold-out} if a night
-     * has no room left; 409 {@code room-taken} if guests are in it, or staff has chosen it for a stay.
+     * has no room left; 409 {@code room-taken} if guests are in it, or staff has chosen it for a stay. The response is the
+     * room, whose {@code outages} have the period; its first night identifies it.
      *
-     * Scope: {@code hotel:manage}.
+     * Scope: {@code desk:write} or {@code hotel:manage}.
      */
-    public Room createRoomOutage(String propertyId, String roomId, RoomOutageCreate body) {
-        return createRoomOutage(propertyId, roomId, body, RequestOptions.NONE);
+    public Room createRoomOutage(String hotelId, String roomId, RoomOutageCreate body) {
+        return createRoomOutage(hotelId, roomId, body, RequestOptions.NONE);
     }
 
     /** The same with options for this request. */
-    public Room createRoomOutage(String propertyId, String roomId, RoomOutageCreate body, RequestOptions options) {
+    public Room createRoomOutage(String hotelId, String roomId, RoomOutageCreate body, RequestOptions options) {
         return transport.send(
-                new Call("POST", "/v1/properties/{property_id}/rooms/{room_id}/outages", List.of(propertyId, roomId), null, body, false),
-                options, Room.class);
+                new Call("POST", "/v1/properties/{hotel_id}/rooms/{room_id}/outages", List.of(hotelId, roomId), null, body, true), options,
+                Room.class);
     }
 
     /**
      * Add a room type.
      *
-     * Returns the property. {@code Location} has the path of the room type.
+     * With its rate plans. The {@code ETag} is the version of the property.
      *
-     * Scope: {@code hotel:manage}.
+     * Scope: {@code hotel:write} or {@code hotel:manage}.
      */
-    public Property createRoomType(String propertyId, PropertyRoomTypeCreate body) {
-        return createRoomType(propertyId, body, RequestOptions.NONE);
+    public PropertyRoomType createRoomType(String hotelId, PropertyRoomTypeCreate body) {
+        return createRoomType(hotelId, body, RequestOptions.NONE);
     }
 
     /** The same with options for this request. */
-    public Property createRoomType(String propertyId, PropertyRoomTypeCreate body, RequestOptions options) {
-        return transport.send(new Call("POST", "/v1/properties/{property_id}/room-types", List.of(propertyId), null, body, true), options,
-                Property.class);
+    public PropertyRoomType createRoomType(String hotelId, PropertyRoomTypeCreate body, RequestOptions options) {
+        return transport.send(new Call("POST", "/v1/properties/{hotel_id}/room-types", List.of(hotelId), null, body, true), options,
+                PropertyRoomType.class);
     }
 
     /**
@@ -173,17 +225,33 @@ public final class PropertiesApi {
      *
      * Its reservations stay.
      *
-     * Scope: {@code hotel:manage}.
+     * Scope: {@code feeds:write} or {@code hotel:manage}.
      */
-    public void deleteCalendarFeed(String propertyId, String feedId) {
-        deleteCalendarFeed(propertyId, feedId, RequestOptions.NONE);
+    public void deleteCalendarFeed(String hotelId, String feedId) {
+        deleteCalendarFeed(hotelId, feedId, RequestOptions.NONE);
     }
 
     /** The same with options for this request. */
-    public void deleteCalendarFeed(String propertyId, String feedId, RequestOptions options) {
+    public void deleteCalendarFeed(String hotelId, String feedId, RequestOptions options) {
         transport.sendForBytes(
-                new Call("DELETE", "/v1/properties/{property_id}/feeds/{feed_id}", List.of(propertyId, feedId), null, null, false),
-                options);
+                new Call("DELETE", "/v1/properties/{hotel_id}/feeds/{feed_id}", List.of(hotelId, feedId), null, null, false), options);
+    }
+
+    /**
+     * Remove an extra.
+     *
+     * Reservations that have it keep it.
+     *
+     * Scope: {@code hotel:write} or {@code hotel:manage}.
+     */
+    public void deleteExtra(String hotelId, String extraId) {
+        deleteExtra(hotelId, extraId, RequestOptions.NONE);
+    }
+
+    /** The same with options for this request. */
+    public void deleteExtra(String hotelId, String extraId, RequestOptions options) {
+        transport.sendForBytes(
+                new Call("DELETE", "/v1/properties/{hotel_id}/extras/{extra_id}", List.of(hotelId, extraId), null, null, false), options);
     }
 
     /**
@@ -191,16 +259,51 @@ public final class PropertiesApi {
      *
      * Its files are deleted as well.
      *
-     * Scope: {@code hotel:manage}.
+     * Scope: {@code hotel:write} or {@code hotel:manage}.
      */
-    public void deletePhoto(String propertyId, String photoId) {
-        deletePhoto(propertyId, photoId, RequestOptions.NONE);
+    public void deletePhoto(String hotelId, String photoId) {
+        deletePhoto(hotelId, photoId, RequestOptions.NONE);
     }
 
     /** The same with options for this request. */
-    public void deletePhoto(String propertyId, String photoId, RequestOptions options) {
+    public void deletePhoto(String hotelId, String photoId, RequestOptions options) {
         transport.sendForBytes(
-                new Call("DELETE", "/v1/properties/{property_id}/photos/{photo_id}", List.of(propertyId, photoId), null, null, false),
+                new Call("DELETE", "/v1/properties/{hotel_id}/photos/{photo_id}", List.of(hotelId, photoId), null, null, false), options);
+    }
+
+    /**
+     * Remove a promotion code.
+     *
+     * Reservations that have it keep their prices.
+     *
+     * Scope: {@code hotel:write} or {@code hotel:manage}.
+     */
+    public void deletePromotionCode(String hotelId, String promoCode) {
+        deletePromotionCode(hotelId, promoCode, RequestOptions.NONE);
+    }
+
+    /** The same with options for this request. */
+    public void deletePromotionCode(String hotelId, String promoCode, RequestOptions options) {
+        transport.sendForBytes(new Call("DELETE", "/v1/properties/{hotel_id}/promotion-codes/{promo_code}", List.of(hotelId, promoCode),
+                                       null, null, false),
+                options);
+    }
+
+    /**
+     * Take a rate plan off sale.
+     *
+     * Its reservations stay valid, and it can still be read, with {@code active} false. Repeating it changes nothing.
+     *
+     * Scope: {@code hotel:write} or {@code hotel:manage}.
+     */
+    public void deleteRatePlan(String hotelId, String roomTypeId, String ratePlanId) {
+        deleteRatePlan(hotelId, roomTypeId, ratePlanId, RequestOptions.NONE);
+    }
+
+    /** The same with options for this request. */
+    public void deleteRatePlan(String hotelId, String roomTypeId, String ratePlanId, RequestOptions options) {
+        transport.sendForBytes(new Call("DELETE", "/v1/properties/{hotel_id}/room-types/{room_type_id}/rate-plans/{rate_plan_id}",
+                                       List.of(hotelId, roomTypeId, ratePlanId), null, null, false),
                 options);
     }
 
@@ -209,17 +312,16 @@ public final class PropertiesApi {
      *
      * Its stays get other rooms. 409 {@code room-taken} while guests are in it, or staff has chosen it for a stay.
      *
-     * Scope: {@code hotel:manage}.
+     * Scope: {@code hotel:write} or {@code hotel:manage}.
      */
-    public void deleteRoom(String propertyId, String roomId) {
-        deleteRoom(propertyId, roomId, RequestOptions.NONE);
+    public void deleteRoom(String hotelId, String roomId) {
+        deleteRoom(hotelId, roomId, RequestOptions.NONE);
     }
 
     /** The same with options for this request. */
-    public void deleteRoom(String propertyId, String roomId, RequestOptions options) {
+    public void deleteRoom(String hotelId, String roomId, RequestOptions options) {
         transport.sendForBytes(
-                new Call("DELETE", "/v1/properties/{property_id}/rooms/{room_id}", List.of(propertyId, roomId), null, null, false),
-                options);
+                new Call("DELETE", "/v1/properties/{hotel_id}/rooms/{room_id}", List.of(hotelId, roomId), null, null, false), options);
     }
 
     /**
@@ -227,92 +329,94 @@ public final class PropertiesApi {
      *
      * Nights that are over stay out of order. Repeating it changes nothing.
      *
-     * Scope: {@code hotel:manage}.
+     * Scope: {@code desk:write} or {@code hotel:manage}.
      */
-    public Room endRoomOutage(String propertyId, String roomId, LocalDate firstNight) {
-        return endRoomOutage(propertyId, roomId, firstNight, RequestOptions.NONE);
+    public Room endRoomOutage(String hotelId, String roomId, LocalDate firstNight) {
+        return endRoomOutage(hotelId, roomId, firstNight, RequestOptions.NONE);
     }
 
     /** The same with options for this request. */
-    public Room endRoomOutage(String propertyId, String roomId, LocalDate firstNight, RequestOptions options) {
-        return transport.send(new Call("DELETE", "/v1/properties/{property_id}/rooms/{room_id}/outages/{first_night}",
-                                      List.of(propertyId, roomId, firstNight), null, null, false),
+    public Room endRoomOutage(String hotelId, String roomId, LocalDate firstNight, RequestOptions options) {
+        return transport.send(new Call("DELETE", "/v1/properties/{hotel_id}/rooms/{room_id}/outages/{first_night}",
+                                      List.of(hotelId, roomId, firstNight), null, null, false),
                 options, Room.class);
     }
 
     /**
      * Export a property.
      *
-     * One line for {@code auberge import hotels}. Its invoices continue after the last number here.
+     * One line for {@code auberge import hotels}. Its invoices continue after the last number here. It needs a recent
+     * sign-in, and is in the security log.
      *
-     * Scope: {@code hotel:manage}.
+     * Scope: {@code exports:read} or {@code hotel:manage}.
      */
-    public byte[] export(String propertyId) {
-        return export(propertyId, RequestOptions.NONE);
+    public byte[] export(String hotelId) {
+        return export(hotelId, RequestOptions.NONE);
     }
 
     /** The same with options for this request. */
-    public byte[] export(String propertyId, RequestOptions options) {
+    public byte[] export(String hotelId, RequestOptions options) {
         return transport.sendForBytes(
-                new Call("GET", "/v1/properties/{property_id}/export/hotel.jsonl", List.of(propertyId), null, null, false), options);
+                new Call("GET", "/v1/properties/{hotel_id}/export/hotel.jsonl", List.of(hotelId), null, null, false), options);
     }
 
     /**
      * Export invoices.
      *
-     * With their credit notes, the newest first, in the form that an import takes over unchanged.
+     * With their credit notes, the newest first, in the form that an import takes over unchanged. The first page
+     * needs a recent sign-in, and is in the security log.
      *
-     * Scope: {@code hotel:manage}.
+     * Scope: {@code exports:read} or {@code hotel:manage}.
      */
-    public InvoiceRecordPage exportInvoices(String propertyId) {
-        return exportInvoices(propertyId, null, RequestOptions.NONE);
+    public InvoiceRecordPage exportInvoices(String hotelId) {
+        return exportInvoices(hotelId, null, RequestOptions.NONE);
     }
 
     /** The same with parameters. */
-    public InvoiceRecordPage exportInvoices(String propertyId, ExportInvoicesParams params) {
-        return exportInvoices(propertyId, params, RequestOptions.NONE);
+    public InvoiceRecordPage exportInvoices(String hotelId, ExportInvoicesParams params) {
+        return exportInvoices(hotelId, params, RequestOptions.NONE);
     }
 
     /** The same with options for this request. */
-    public InvoiceRecordPage exportInvoices(String propertyId, ExportInvoicesParams params, RequestOptions options) {
-        return transport.send(new Call("GET", "/v1/properties/{property_id}/export/invoices", List.of(propertyId), params, null, false),
-                options, InvoiceRecordPage.class);
+    public InvoiceRecordPage exportInvoices(String hotelId, ExportInvoicesParams params, RequestOptions options) {
+        return transport.send(new Call("GET", "/v1/properties/{hotel_id}/export/invoices", List.of(hotelId), params, null, false), options,
+                InvoiceRecordPage.class);
     }
 
     /** Returns the items of all pages. Pages are read when they are needed. */
-    public Listing<InvoiceRecord> exportInvoicesAll(String propertyId, ExportInvoicesParams params) {
-        return new Listing<>(transport,
-                new Call("GET", "/v1/properties/{property_id}/export/invoices", List.of(propertyId), params, null, false),
-                InvoiceRecord.class);
+    public Listing<InvoiceRecord> exportInvoicesAll(String hotelId, ExportInvoicesParams params) {
+        return new Listing<>(transport, new Call("GET", "/v1/properties/{hotel_id}/export/invoices", List.of(hotelId), params, null, false),
+                InvoiceRecord.class, false);
     }
 
     /**
      * Export reservations.
      *
-     * All that were confirmed, by check-in date, with their guests, charges, payments and notes.
+     * All that were confirmed, by check-in date, with their guests, charges, payments and notes. The first page
+     * needs a recent sign-in, and is in the security log.
      *
-     * Scope: {@code hotel:manage}.
+     * Scope: {@code exports:read} or {@code hotel:manage}.
      */
-    public ReservationRecordPage exportReservations(String propertyId) {
-        return exportReservations(propertyId, null, RequestOptions.NONE);
+    public ReservationRecordPage exportReservations(String hotelId) {
+        return exportReservations(hotelId, null, RequestOptions.NONE);
     }
 
     /** The same with parameters. */
-    public ReservationRecordPage exportReservations(String propertyId, ExportReservationsParams params) {
-        return exportReservations(propertyId, params, RequestOptions.NONE);
+    public ReservationRecordPage exportReservations(String hotelId, ExportReservationsParams params) {
+        return exportReservations(hotelId, params, RequestOptions.NONE);
     }
 
     /** The same with options for this request. */
-    public ReservationRecordPage exportReservations(String propertyId, ExportReservationsParams params, RequestOptions options) {
-        return transport.send(new Call("GET", "/v1/properties/{property_id}/export/reservations", List.of(propertyId), params, null, false),
+    public ReservationRecordPage exportReservations(String hotelId, ExportReservationsParams params, RequestOptions options) {
+        return transport.send(new Call("GET", "/v1/properties/{hotel_id}/export/reservations", List.of(hotelId), params, null, false),
                 options, ReservationRecordPage.class);
     }
 
     /** Returns the items of all pages. Pages are read when they are needed. */
-    public Listing<ReservationRecord> exportReservationsAll(String propertyId, ExportReservationsParams params) {
+    public Listing<ReservationRecord> exportReservationsAll(String hotelId, ExportReservationsParams params) {
         return new Listing<>(transport,
-                new Call("GET", "/v1/properties/{property_id}/export/reservations", List.of(propertyId), params, null, false),
-                ReservationRecord.class);
+                new Call("GET", "/v1/properties/{hotel_id}/export/reservations", List.of(hotelId), params, null, false),
+                ReservationRecord.class, false);
     }
 
     /**
@@ -320,16 +424,15 @@ public final class PropertiesApi {
      *
      * With all of its room types and rate plans, including those that are off sale.
      *
-     * Scope: {@code hotel:manage}.
+     * Scope: {@code hotel:read} or {@code hotel:write} or {@code exports:read} or {@code hotel:manage}.
      */
-    public Property get(String propertyId) {
-        return get(propertyId, RequestOptions.NONE);
+    public Property get(String hotelId) {
+        return get(hotelId, RequestOptions.NONE);
     }
 
     /** The same with options for this request. */
-    public Property get(String propertyId, RequestOptions options) {
-        return transport.send(
-                new Call("GET", "/v1/properties/{property_id}", List.of(propertyId), null, null, false), options, Property.class);
+    public Property get(String hotelId, RequestOptions options) {
+        return transport.send(new Call("GET", "/v1/properties/{hotel_id}", List.of(hotelId), null, null, false), options, Property.class);
     }
 
     /**
@@ -338,16 +441,16 @@ public final class PropertiesApi {
      * One item for each night: rates, inventory, restrictions, and the rooms that are held or sold. At most 732
      * nights.
      *
-     * Scope: {@code hotel:manage}.
+     * Scope: {@code rates:read} or {@code rates:write} or {@code channel:write} or {@code exports:read} or {@code hotel:manage}.
      */
-    public CalendarNightPage getCalendar(String propertyId, String roomTypeId, GetCalendarParams params) {
-        return getCalendar(propertyId, roomTypeId, params, RequestOptions.NONE);
+    public CalendarNightPage getCalendar(String hotelId, String roomTypeId, GetCalendarParams params) {
+        return getCalendar(hotelId, roomTypeId, params, RequestOptions.NONE);
     }
 
     /** The same with options for this request. */
-    public CalendarNightPage getCalendar(String propertyId, String roomTypeId, GetCalendarParams params, RequestOptions options) {
-        return transport.send(new Call("GET", "/v1/properties/{property_id}/room-types/{room_type_id}/calendar",
-                                      List.of(propertyId, roomTypeId), params, null, false),
+    public CalendarNightPage getCalendar(String hotelId, String roomTypeId, GetCalendarParams params, RequestOptions options) {
+        return transport.send(new Call("GET", "/v1/properties/{hotel_id}/room-types/{room_type_id}/calendar", List.of(hotelId, roomTypeId),
+                                      params, null, false),
                 options, CalendarNightPage.class);
     }
 
@@ -356,16 +459,53 @@ public final class PropertiesApi {
      *
      * Rates, availability and restrictions for at most 732 nights. There is one page.
      *
-     * Scope: {@code hotel:manage}.
+     * Scope: {@code rates:read} or {@code rates:write} or {@code channel:write} or {@code exports:read} or {@code hotel:manage}.
      */
-    public RoomTypeCalendarPage getCalendars(String propertyId, GetPropertyCalendarParams params) {
-        return getCalendars(propertyId, params, RequestOptions.NONE);
+    public RoomTypeCalendarPage getCalendars(String hotelId, GetPropertyCalendarParams params) {
+        return getCalendars(hotelId, params, RequestOptions.NONE);
     }
 
     /** The same with options for this request. */
-    public RoomTypeCalendarPage getCalendars(String propertyId, GetPropertyCalendarParams params, RequestOptions options) {
-        return transport.send(new Call("GET", "/v1/properties/{property_id}/calendar", List.of(propertyId), params, null, false), options,
+    public RoomTypeCalendarPage getCalendars(String hotelId, GetPropertyCalendarParams params, RequestOptions options) {
+        return transport.send(new Call("GET", "/v1/properties/{hotel_id}/calendar", List.of(hotelId), params, null, false), options,
                 RoomTypeCalendarPage.class);
+    }
+
+    /**
+     * Get a portal's reservation.
+     *
+     * With {@code channel:write}, one that you have delivered; with {@code reservations:read}, any of the property's. The
+     * further parts of a long or large one have the ids {@code ID%2F2} and so on.
+     *
+     * Scope: {@code channel:write} or {@code reservations:read} or {@code desk:write} or {@code billing:write} or {@code refunds:write} or
+     * {@code exports:read} or {@code hotel:manage}.
+     */
+    public Reservation getChannelReservation(String hotelId, String channel, String externalId) {
+        return getChannelReservation(hotelId, channel, externalId, RequestOptions.NONE);
+    }
+
+    /** The same with options for this request. */
+    public Reservation getChannelReservation(String hotelId, String channel, String externalId, RequestOptions options) {
+        return transport.send(new Call("GET", "/v1/properties/{hotel_id}/channel-reservations/{channel}/{external_id}",
+                                      List.of(hotelId, channel, externalId), null, null, false),
+                options, Reservation.class);
+    }
+
+    /**
+     * Get an extra.
+     *
+     * The {@code ETag} is the version of the property.
+     *
+     * Scope: {@code hotel:read} or {@code hotel:write} or {@code exports:read} or {@code hotel:manage}.
+     */
+    public Extra getExtra(String hotelId, String extraId) {
+        return getExtra(hotelId, extraId, RequestOptions.NONE);
+    }
+
+    /** The same with options for this request. */
+    public Extra getExtra(String hotelId, String extraId, RequestOptions options) {
+        return transport.send(new Call("GET", "/v1/properties/{hotel_id}/extras/{extra_id}", List.of(hotelId, extraId), null, null, false),
+                options, Extra.class);
     }
 
     /**
@@ -374,16 +514,17 @@ public final class PropertiesApi {
      * A business day ends by itself, at the property's {@code day_end_time}. This lists the decisions that are left:
      * guests who have neither arrived nor left, stays without a room, unpaid amounts and overbooked nights.
      *
-     * Scope: {@code hotel:manage}.
+     * Scope: {@code reservations:read} or {@code desk:write} or {@code billing:write} or {@code refunds:write} or {@code exports:read} or
+     * {@code hotel:manage}.
      */
-    public NightAudit getNightAudit(String propertyId) {
-        return getNightAudit(propertyId, RequestOptions.NONE);
+    public NightAudit getNightAudit(String hotelId) {
+        return getNightAudit(hotelId, RequestOptions.NONE);
     }
 
     /** The same with options for this request. */
-    public NightAudit getNightAudit(String propertyId, RequestOptions options) {
-        return transport.send(new Call("GET", "/v1/properties/{property_id}/night-audit", List.of(propertyId), null, null, false), options,
-                NightAudit.class);
+    public NightAudit getNightAudit(String hotelId, RequestOptions options) {
+        return transport.send(
+                new Call("GET", "/v1/properties/{hotel_id}/night-audit", List.of(hotelId), null, null, false), options, NightAudit.class);
     }
 
     /**
@@ -391,47 +532,104 @@ public final class PropertiesApi {
      *
      * At most 732 days, past or future, on one page. With {@code Accept: text/csv}, amounts have decimals.
      *
-     * Scope: {@code hotel:manage}.
+     * Scope: {@code reports:read} or {@code books:read} or {@code hotel:manage}.
      */
-    public PerformanceDayPage getPerformanceReport(String propertyId, GetPerformanceReportParams params) {
-        return getPerformanceReport(propertyId, params, RequestOptions.NONE);
+    public PerformanceDayPage getPerformanceReport(String hotelId, GetPerformanceReportParams params) {
+        return getPerformanceReport(hotelId, params, RequestOptions.NONE);
     }
 
     /** The same with options for this request. */
-    public PerformanceDayPage getPerformanceReport(String propertyId, GetPerformanceReportParams params, RequestOptions options) {
-        return transport.send(new Call("GET", "/v1/properties/{property_id}/reports/performance", List.of(propertyId), params, null, false),
+    public PerformanceDayPage getPerformanceReport(String hotelId, GetPerformanceReportParams params, RequestOptions options) {
+        return transport.send(new Call("GET", "/v1/properties/{hotel_id}/reports/performance", List.of(hotelId), params, null, false),
                 options, PerformanceDayPage.class);
+    }
+
+    /**
+     * Get a photo.
+     *
+     * Its description and its size. The file is at {@code path}.
+     *
+     * Scope: {@code hotel:read} or {@code hotel:write} or {@code exports:read} or {@code hotel:manage}.
+     */
+    public PropertyPhoto getPhoto(String hotelId, String photoId) {
+        return getPhoto(hotelId, photoId, RequestOptions.NONE);
+    }
+
+    /** The same with options for this request. */
+    public PropertyPhoto getPhoto(String hotelId, String photoId, RequestOptions options) {
+        return transport.send(new Call("GET", "/v1/properties/{hotel_id}/photos/{photo_id}", List.of(hotelId, photoId), null, null, false),
+                options, PropertyPhoto.class);
+    }
+
+    /**
+     * Get a promotion code.
+     *
+     * The {@code ETag} is the version of the property.
+     *
+     * Scope: {@code promotions:read} or {@code hotel:write} or {@code exports:read} or {@code hotel:manage}.
+     */
+    public Promotion getPromotionCode(String hotelId, String promoCode) {
+        return getPromotionCode(hotelId, promoCode, RequestOptions.NONE);
+    }
+
+    /** The same with options for this request. */
+    public Promotion getPromotionCode(String hotelId, String promoCode, RequestOptions options) {
+        return transport.send(
+                new Call("GET", "/v1/properties/{hotel_id}/promotion-codes/{promo_code}", List.of(hotelId, promoCode), null, null, false),
+                options, Promotion.class);
+    }
+
+    /**
+     * Get a rate plan.
+     *
+     * The {@code ETag} is the version of the property.
+     *
+     * Scope: {@code hotel:read} or {@code hotel:write} or {@code exports:read} or {@code hotel:manage}.
+     */
+    public PropertyRatePlan getRatePlan(String hotelId, String roomTypeId, String ratePlanId) {
+        return getRatePlan(hotelId, roomTypeId, ratePlanId, RequestOptions.NONE);
+    }
+
+    /** The same with options for this request. */
+    public PropertyRatePlan getRatePlan(String hotelId, String roomTypeId, String ratePlanId, RequestOptions options) {
+        return transport.send(new Call("GET", "/v1/properties/{hotel_id}/room-types/{room_type_id}/rate-plans/{rate_plan_id}",
+                                      List.of(hotelId, roomTypeId, ratePlanId), null, null, false),
+                options, PropertyRatePlan.class);
     }
 
     /**
      * Get the report of a period as PDF.
      *
-     * Scope: {@code hotel:manage}.
+     * The figures of the summary report, for printing.
+     *
+     * Scope: {@code reports:read} or {@code books:read} or {@code hotel:manage}.
      */
-    public byte[] getReportDocument(String propertyId, GetReportDocumentParams params) {
-        return getReportDocument(propertyId, params, RequestOptions.NONE);
+    public byte[] getReportDocument(String hotelId, GetReportDocumentParams params) {
+        return getReportDocument(hotelId, params, RequestOptions.NONE);
     }
 
     /** The same with options for this request. */
-    public byte[] getReportDocument(String propertyId, GetReportDocumentParams params, RequestOptions options) {
+    public byte[] getReportDocument(String hotelId, GetReportDocumentParams params, RequestOptions options) {
         return transport.sendForBytes(
-                new Call("GET", "/v1/properties/{property_id}/reports/summary.pdf", List.of(propertyId), params, null, false), options);
+                new Call("GET", "/v1/properties/{hotel_id}/reports/summary.pdf", List.of(hotelId), params, null, false), options);
     }
 
     /**
      * Get a room.
      *
-     * Scope: {@code hotel:manage}.
+     * Returns a numbered room with its condition and its periods out of order.
+     *
+     * Scope: {@code rooms:read} or {@code hotel:write} or {@code rooms:write} or {@code desk:write} or {@code exports:read} or {@code
+     * hotel:manage}.
      */
-    public Room getRoom(String propertyId, String roomId) {
-        return getRoom(propertyId, roomId, RequestOptions.NONE);
+    public Room getRoom(String hotelId, String roomId) {
+        return getRoom(hotelId, roomId, RequestOptions.NONE);
     }
 
     /** The same with options for this request. */
-    public Room getRoom(String propertyId, String roomId, RequestOptions options) {
-        return transport.send(
-                new Call("GET", "/v1/properties/{property_id}/rooms/{room_id}", List.of(propertyId, roomId), null, null, false), options,
-                Room.class);
+    public Room getRoom(String hotelId, String roomId, RequestOptions options) {
+        return transport.send(new Call("GET", "/v1/properties/{hotel_id}/rooms/{room_id}", List.of(hotelId, roomId), null, null, false),
+                options, Room.class);
     }
 
     /**
@@ -440,31 +638,52 @@ public final class PropertiesApi {
      * iCalendar (RFC 5545), for portals: the room's stays, and the nights on which it is out of order or its type is
      * closed or sold out. It has no data about guests.
      */
-    public byte[] getRoomCalendar(String propertyId, String roomId) {
-        return getRoomCalendar(propertyId, roomId, RequestOptions.NONE);
+    public byte[] getRoomCalendar(String hotelId, String roomId) {
+        return getRoomCalendar(hotelId, roomId, RequestOptions.NONE);
     }
 
     /** The same with options for this request. */
-    public byte[] getRoomCalendar(String propertyId, String roomId, RequestOptions options) {
-        return transport.sendForBytes(new Call("GET", "/v1/properties/{property_id}/rooms/{room_id}/calendar.ics",
-                                              List.of(propertyId, roomId), null, null, false),
+    public byte[] getRoomCalendar(String hotelId, String roomId, RequestOptions options) {
+        return transport.sendForBytes(
+                new Call("GET", "/v1/properties/{hotel_id}/rooms/{room_id}/calendar.ics", List.of(hotelId, roomId), null, null, false),
                 options);
     }
 
     /**
      * Get the address of a room's calendar feed.
      *
-     * Scope: {@code hotel:manage}.
+     * Portals read the nights on which the room is taken from this address. Keep it secret: it needs no access
+     * token.
+     *
+     * Scope: {@code feeds:read} or {@code feeds:write} or {@code hotel:manage}.
      */
-    public RoomCalendarLink getRoomCalendarLink(String propertyId, String roomId) {
-        return getRoomCalendarLink(propertyId, roomId, RequestOptions.NONE);
+    public RoomCalendarLink getRoomCalendarLink(String hotelId, String roomId) {
+        return getRoomCalendarLink(hotelId, roomId, RequestOptions.NONE);
     }
 
     /** The same with options for this request. */
-    public RoomCalendarLink getRoomCalendarLink(String propertyId, String roomId, RequestOptions options) {
-        return transport.send(new Call("GET", "/v1/properties/{property_id}/rooms/{room_id}/calendar-link", List.of(propertyId, roomId),
-                                      null, null, false),
+    public RoomCalendarLink getRoomCalendarLink(String hotelId, String roomId, RequestOptions options) {
+        return transport.send(
+                new Call("GET", "/v1/properties/{hotel_id}/rooms/{room_id}/calendar-link", List.of(hotelId, roomId), null, null, false),
                 options, RoomCalendarLink.class);
+    }
+
+    /**
+     * Get a room type.
+     *
+     * With its rate plans. The {@code ETag} is the version of the property.
+     *
+     * Scope: {@code hotel:read} or {@code hotel:write} or {@code exports:read} or {@code hotel:manage}.
+     */
+    public PropertyRoomType getRoomType(String hotelId, String roomTypeId) {
+        return getRoomType(hotelId, roomTypeId, RequestOptions.NONE);
+    }
+
+    /** The same with options for this request. */
+    public PropertyRoomType getRoomType(String hotelId, String roomTypeId, RequestOptions options) {
+        return transport.send(
+                new Call("GET", "/v1/properties/{hotel_id}/room-types/{room_type_id}", List.of(hotelId, roomTypeId), null, null, false),
+                options, PropertyRoomType.class);
     }
 
     /**
@@ -472,16 +691,16 @@ public final class PropertiesApi {
      *
      * For managers of the property and administrators.
      *
-     * Scope: {@code hotel:manage}.
+     * Scope: {@code staff:read} or {@code staff:write}.
      */
-    public Staff getStaff(String propertyId) {
-        return getStaff(propertyId, RequestOptions.NONE);
+    public Staff getStaff(String hotelId) {
+        return getStaff(hotelId, RequestOptions.NONE);
     }
 
     /** The same with options for this request. */
-    public Staff getStaff(String propertyId, RequestOptions options) {
+    public Staff getStaff(String hotelId, RequestOptions options) {
         return transport.send(
-                new Call("GET", "/v1/properties/{property_id}/staff", List.of(propertyId), null, null, false), options, Staff.class);
+                new Call("GET", "/v1/properties/{hotel_id}/staff", List.of(hotelId), null, null, false), options, Staff.class);
     }
 
     /**
@@ -491,16 +710,16 @@ public final class PropertiesApi {
      * night counts on its date. Any other line of a folio counts on the business date of its posting, or on the
      * check-out date if it was posted later.
      *
-     * Scope: {@code hotel:manage}.
+     * Scope: {@code reports:read} or {@code books:read} or {@code hotel:manage}.
      */
-    public ReportSummary getSummaryReport(String propertyId, GetSummaryReportParams params) {
-        return getSummaryReport(propertyId, params, RequestOptions.NONE);
+    public ReportSummary getSummaryReport(String hotelId, GetSummaryReportParams params) {
+        return getSummaryReport(hotelId, params, RequestOptions.NONE);
     }
 
     /** The same with options for this request. */
-    public ReportSummary getSummaryReport(String propertyId, GetSummaryReportParams params, RequestOptions options) {
-        return transport.send(new Call("GET", "/v1/properties/{property_id}/reports/summary", List.of(propertyId), params, null, false),
-                options, ReportSummary.class);
+    public ReportSummary getSummaryReport(String hotelId, GetSummaryReportParams params, RequestOptions options) {
+        return transport.send(new Call("GET", "/v1/properties/{hotel_id}/reports/summary", List.of(hotelId), params, null, false), options,
+                ReportSummary.class);
     }
 
     /**
@@ -508,16 +727,17 @@ public final class PropertiesApi {
      *
      * The confirmed stays of at most 62 nights, in their rooms.
      *
-     * Scope: {@code hotel:manage}.
+     * Scope: {@code reservations:read} or {@code desk:write} or {@code billing:write} or {@code refunds:write} or {@code exports:read} or
+     * {@code hotel:manage}.
      */
-    public TapeChart getTapeChart(String propertyId, GetTapeChartParams params) {
-        return getTapeChart(propertyId, params, RequestOptions.NONE);
+    public TapeChart getTapeChart(String hotelId, GetTapeChartParams params) {
+        return getTapeChart(hotelId, params, RequestOptions.NONE);
     }
 
     /** The same with options for this request. */
-    public TapeChart getTapeChart(String propertyId, GetTapeChartParams params, RequestOptions options) {
-        return transport.send(new Call("GET", "/v1/properties/{property_id}/tape-chart", List.of(propertyId), params, null, false), options,
-                TapeChart.class);
+    public TapeChart getTapeChart(String hotelId, GetTapeChartParams params, RequestOptions options) {
+        return transport.send(
+                new Call("GET", "/v1/properties/{hotel_id}/tape-chart", List.of(hotelId), params, null, false), options, TapeChart.class);
     }
 
     /**
@@ -527,7 +747,7 @@ public final class PropertiesApi {
      * result for each; an item that fails does not affect the others and can be retried. Instead of an array, the
      * body may have one JSON object on each line (NDJSON, {@code application/x-ndjson}).
      *
-     * Scope: {@code hotel:manage}.
+     * Scope: {@code hotel:write} or {@code hotel:manage}.
      */
     public ImportResults importAll(List<PropertyCreate> body) {
         return importAll(body, RequestOptions.NONE);
@@ -535,7 +755,7 @@ public final class PropertiesApi {
 
     /** The same with options for this request. */
     public ImportResults importAll(List<PropertyCreate> body, RequestOptions options) {
-        return transport.send(new Call("POST", "/v1/properties/import", List.of(), null, body, false), options, ImportResults.class);
+        return transport.send(new Call("POST", "/v1/properties/import", List.of(), null, body, true), options, ImportResults.class);
     }
 
     /**
@@ -544,16 +764,15 @@ public final class PropertiesApi {
      * For managers, after the reservations. Each must be unchanged, and follow the property's last one. Repeating it
      * changes nothing.
      *
-     * Scope: {@code hotel:manage}.
+     * Scope: {@code imports:write} or {@code hotel:manage}.
      */
-    public void importInvoiceRecords(String propertyId, InvoiceRecords body) {
-        importInvoiceRecords(propertyId, body, RequestOptions.NONE);
+    public void importInvoiceRecords(String hotelId, InvoiceRecords body) {
+        importInvoiceRecords(hotelId, body, RequestOptions.NONE);
     }
 
     /** The same with options for this request. */
-    public void importInvoiceRecords(String propertyId, InvoiceRecords body, RequestOptions options) {
-        transport.sendForBytes(
-                new Call("POST", "/v1/properties/{property_id}/export/invoices", List.of(propertyId), null, body, false), options);
+    public void importInvoiceRecords(String hotelId, InvoiceRecords body, RequestOptions options) {
+        transport.sendForBytes(new Call("POST", "/v1/properties/{hotel_id}/export/invoices", List.of(hotelId), null, body, true), options);
     }
 
     /**
@@ -561,15 +780,22 @@ public final class PropertiesApi {
      *
      * For managers. No mail is sent and nothing is charged. Repeating it changes nothing.
      *
-     * Scope: {@code hotel:manage}.
+     * Scope: {@code imports:write} or {@code hotel:manage}.
      */
-    public ReservationRecordsResult importReservationRecords(String propertyId, ReservationRecords body) {
-        return importReservationRecords(propertyId, body, RequestOptions.NONE);
+    public ReservationRecordsResult importReservationRecords(String hotelId, ReservationRecords body) {
+        return importReservationRecords(hotelId, body, null, RequestOptions.NONE);
+    }
+
+    /** The same with parameters. */
+    public ReservationRecordsResult importReservationRecords(
+            String hotelId, ReservationRecords body, ImportReservationRecordsParams params) {
+        return importReservationRecords(hotelId, body, params, RequestOptions.NONE);
     }
 
     /** The same with options for this request. */
-    public ReservationRecordsResult importReservationRecords(String propertyId, ReservationRecords body, RequestOptions options) {
-        return transport.send(new Call("POST", "/v1/properties/{property_id}/export/reservations", List.of(propertyId), null, body, false),
+    public ReservationRecordsResult importReservationRecords(
+            String hotelId, ReservationRecords body, ImportReservationRecordsParams params, RequestOptions options) {
+        return transport.send(new Call("POST", "/v1/properties/{hotel_id}/export/reservations", List.of(hotelId), params, body, true),
                 options, ReservationRecordsResult.class);
     }
 
@@ -582,147 +808,256 @@ public final class PropertiesApi {
      * {@code source} and {@code room}. No mail is sent and nothing is charged. A file with an error changes nothing, and neither
      * does a second run.
      *
-     * Scope: {@code hotel:manage}.
+     * Scope: {@code imports:write} or {@code hotel:manage}.
      */
-    public ReservationImportResult importReservations(String propertyId, ReservationImport body) {
-        return importReservations(propertyId, body, RequestOptions.NONE);
+    public ReservationImportResult importReservations(String hotelId, ReservationImport body) {
+        return importReservations(hotelId, body, null, RequestOptions.NONE);
+    }
+
+    /** The same with parameters. */
+    public ReservationImportResult importReservations(String hotelId, ReservationImport body, ImportReservationsParams params) {
+        return importReservations(hotelId, body, params, RequestOptions.NONE);
     }
 
     /** The same with options for this request. */
-    public ReservationImportResult importReservations(String propertyId, ReservationImport body, RequestOptions options) {
-        return transport.send(new Call("POST", "/v1/properties/{property_id}/reservations/import", List.of(propertyId), null, body, false),
+    public ReservationImportResult importReservations(
+            String hotelId, ReservationImport body, ImportReservationsParams params, RequestOptions options) {
+        return transport.send(new Call("POST", "/v1/properties/{hotel_id}/reservations/import", List.of(hotelId), params, body, true),
                 options, ReservationImportResult.class);
     }
 
     /**
      * Invite somebody to the staff of a property.
      *
-     * By mail. The invitation is valid for 14 days; whoever accepts it gets the role.
+     * By mail. The invitation is valid for 14 days; whoever accepts it gets the role. Its address identifies it.
      *
-     * Scope: {@code hotel:manage}.
+     * Scope: {@code staff:write}.
      */
-    public void inviteStaff(String propertyId, InvitationCreate body) {
-        inviteStaff(propertyId, body, RequestOptions.NONE);
+    public Invitation inviteStaff(String hotelId, InvitationCreate body) {
+        return inviteStaff(hotelId, body, RequestOptions.NONE);
     }
 
     /** The same with options for this request. */
-    public void inviteStaff(String propertyId, InvitationCreate body, RequestOptions options) {
-        transport.sendForBytes(
-                new Call("POST", "/v1/properties/{property_id}/invitations", List.of(propertyId), null, body, false), options);
+    public Invitation inviteStaff(String hotelId, InvitationCreate body, RequestOptions options) {
+        return transport.send(
+                new Call("POST", "/v1/properties/{hotel_id}/invitations", List.of(hotelId), null, body, true), options, Invitation.class);
     }
 
     /**
      * List the arrivals of a date.
      *
-     * Reservations with this check-in date that are held, confirmed, or checked in already. There is one page.
+     * Reservations with this check-in date that are held, confirmed, or checked in already.
      *
-     * Scope: {@code hotel:manage}.
+     * Scope: {@code reservations:read} or {@code desk:write} or {@code billing:write} or {@code refunds:write} or {@code exports:read} or
+     * {@code hotel:manage}.
      */
-    public ReservationPage listArrivals(String propertyId, ListArrivalsParams params) {
-        return listArrivals(propertyId, params, RequestOptions.NONE);
+    public ReservationPage listArrivals(String hotelId, ListArrivalsParams params) {
+        return listArrivals(hotelId, params, RequestOptions.NONE);
     }
 
     /** The same with options for this request. */
-    public ReservationPage listArrivals(String propertyId, ListArrivalsParams params, RequestOptions options) {
-        return transport.send(new Call("GET", "/v1/properties/{property_id}/arrivals", List.of(propertyId), params, null, false), options,
+    public ReservationPage listArrivals(String hotelId, ListArrivalsParams params, RequestOptions options) {
+        return transport.send(new Call("GET", "/v1/properties/{hotel_id}/arrivals", List.of(hotelId), params, null, false), options,
                 ReservationPage.class);
+    }
+
+    /** Returns the items of all pages. Pages are read when they are needed. */
+    public Listing<Reservation> listArrivalsAll(String hotelId, ListArrivalsParams params) {
+        return new Listing<>(transport, new Call("GET", "/v1/properties/{hotel_id}/arrivals", List.of(hotelId), params, null, false),
+                Reservation.class, false);
     }
 
     /**
      * List the latest changes of the calendars.
      *
-     * The latest 200 changes of rates, inventory and restrictions of all room types, the newest first. There is one
-     * page.
+     * The latest 200 changes of rates, inventory and restrictions of all room types, the newest first. Older ones
+     * are not kept.
      *
-     * Scope: {@code hotel:manage}.
+     * Scope: {@code rates:read} or {@code rates:write} or {@code channel:write} or {@code exports:read} or {@code hotel:manage}.
      */
-    public CalendarChangePage listCalendarChanges(String propertyId) {
-        return listCalendarChanges(propertyId, RequestOptions.NONE);
+    public CalendarChangePage listCalendarChanges(String hotelId) {
+        return listCalendarChanges(hotelId, null, RequestOptions.NONE);
+    }
+
+    /** The same with parameters. */
+    public CalendarChangePage listCalendarChanges(String hotelId, ListCalendarChangesParams params) {
+        return listCalendarChanges(hotelId, params, RequestOptions.NONE);
     }
 
     /** The same with options for this request. */
-    public CalendarChangePage listCalendarChanges(String propertyId, RequestOptions options) {
-        return transport.send(new Call("GET", "/v1/properties/{property_id}/calendar-changes", List.of(propertyId), null, null, false),
-                options, CalendarChangePage.class);
+    public CalendarChangePage listCalendarChanges(String hotelId, ListCalendarChangesParams params, RequestOptions options) {
+        return transport.send(new Call("GET", "/v1/properties/{hotel_id}/calendar-changes", List.of(hotelId), params, null, false), options,
+                CalendarChangePage.class);
+    }
+
+    /** Returns the items of all pages. Pages are read when they are needed. */
+    public Listing<CalendarChange> listCalendarChangesAll(String hotelId, ListCalendarChangesParams params) {
+        return new Listing<>(transport,
+                new Call("GET", "/v1/properties/{hotel_id}/calendar-changes", List.of(hotelId), params, null, false), CalendarChange.class,
+                false);
     }
 
     /**
      * List the portals' calendar feeds.
      *
-     * For managers. There is one page.
+     * For managers.
      *
-     * Scope: {@code hotel:manage}.
+     * Scope: {@code feeds:read} or {@code feeds:write} or {@code hotel:manage}.
      */
-    public CalendarFeedPage listCalendarFeeds(String propertyId) {
-        return listCalendarFeeds(propertyId, RequestOptions.NONE);
+    public CalendarFeedPage listCalendarFeeds(String hotelId) {
+        return listCalendarFeeds(hotelId, null, RequestOptions.NONE);
+    }
+
+    /** The same with parameters. */
+    public CalendarFeedPage listCalendarFeeds(String hotelId, ListCalendarFeedsParams params) {
+        return listCalendarFeeds(hotelId, params, RequestOptions.NONE);
     }
 
     /** The same with options for this request. */
-    public CalendarFeedPage listCalendarFeeds(String propertyId, RequestOptions options) {
-        return transport.send(new Call("GET", "/v1/properties/{property_id}/feeds", List.of(propertyId), null, null, false), options,
-                CalendarFeedPage.class);
+    public CalendarFeedPage listCalendarFeeds(String hotelId, ListCalendarFeedsParams params, RequestOptions options) {
+        return transport.send(
+                new Call("GET", "/v1/properties/{hotel_id}/feeds", List.of(hotelId), params, null, false), options, CalendarFeedPage.class);
+    }
+
+    /** Returns the items of all pages. Pages are read when they are needed. */
+    public Listing<CalendarFeed> listCalendarFeedsAll(String hotelId, ListCalendarFeedsParams params) {
+        return new Listing<>(transport, new Call("GET", "/v1/properties/{hotel_id}/feeds", List.of(hotelId), params, null, false),
+                CalendarFeed.class, false);
     }
 
     /**
      * List the departures of a date.
      *
-     * Reservations with this date of departure, early departures included. There is one page.
+     * Reservations with this date of departure, early departures included.
      *
-     * Scope: {@code hotel:manage}.
+     * Scope: {@code reservations:read} or {@code desk:write} or {@code billing:write} or {@code refunds:write} or {@code exports:read} or
+     * {@code hotel:manage}.
      */
-    public ReservationPage listDepartures(String propertyId, ListDeparturesParams params) {
-        return listDepartures(propertyId, params, RequestOptions.NONE);
+    public ReservationPage listDepartures(String hotelId, ListDeparturesParams params) {
+        return listDepartures(hotelId, params, RequestOptions.NONE);
     }
 
     /** The same with options for this request. */
-    public ReservationPage listDepartures(String propertyId, ListDeparturesParams params, RequestOptions options) {
-        return transport.send(new Call("GET", "/v1/properties/{property_id}/departures", List.of(propertyId), params, null, false), options,
+    public ReservationPage listDepartures(String hotelId, ListDeparturesParams params, RequestOptions options) {
+        return transport.send(new Call("GET", "/v1/properties/{hotel_id}/departures", List.of(hotelId), params, null, false), options,
                 ReservationPage.class);
+    }
+
+    /** Returns the items of all pages. Pages are read when they are needed. */
+    public Listing<Reservation> listDeparturesAll(String hotelId, ListDeparturesParams params) {
+        return new Listing<>(transport, new Call("GET", "/v1/properties/{hotel_id}/departures", List.of(hotelId), params, null, false),
+                Reservation.class, false);
+    }
+
+    /**
+     * List the extras.
+     *
+     * In the order in which guests see them.
+     *
+     * Scope: {@code hotel:read} or {@code hotel:write} or {@code exports:read} or {@code hotel:manage}.
+     */
+    public ExtraPage listExtras(String hotelId) {
+        return listExtras(hotelId, null, RequestOptions.NONE);
+    }
+
+    /** The same with parameters. */
+    public ExtraPage listExtras(String hotelId, ListExtrasParams params) {
+        return listExtras(hotelId, params, RequestOptions.NONE);
+    }
+
+    /** The same with options for this request. */
+    public ExtraPage listExtras(String hotelId, ListExtrasParams params, RequestOptions options) {
+        return transport.send(
+                new Call("GET", "/v1/properties/{hotel_id}/extras", List.of(hotelId), params, null, false), options, ExtraPage.class);
+    }
+
+    /** Returns the items of all pages. Pages are read when they are needed. */
+    public Listing<Extra> listExtrasAll(String hotelId, ListExtrasParams params) {
+        return new Listing<>(
+                transport, new Call("GET", "/v1/properties/{hotel_id}/extras", List.of(hotelId), params, null, false), Extra.class, false);
+    }
+
+    /**
+     * List the folio lines of a property.
+     *
+     * Charges, payments and refunds of all reservations, by {@code date}; with {@code updated_since}, in the order in which
+     * their reservations last changed. {@code reservation_id} and {@code number} identify a line. Only its {@code invoice_id} ever
+     * changes. A page can be short, even empty, and still have a next page.
+     *
+     * Scope: {@code invoices:read} or {@code billing:write} or {@code books:read} or {@code exports:read} or {@code hotel:manage}.
+     */
+    public FolioLinePage listFolioLines(String hotelId) {
+        return listFolioLines(hotelId, null, RequestOptions.NONE);
+    }
+
+    /** The same with parameters. */
+    public FolioLinePage listFolioLines(String hotelId, ListFolioLinesParams params) {
+        return listFolioLines(hotelId, params, RequestOptions.NONE);
+    }
+
+    /** The same with options for this request. */
+    public FolioLinePage listFolioLines(String hotelId, ListFolioLinesParams params, RequestOptions options) {
+        return transport.send(new Call("GET", "/v1/properties/{hotel_id}/folio-lines", List.of(hotelId), params, null, false), options,
+                FolioLinePage.class);
+    }
+
+    /** Returns the items of all pages. Pages are read when they are needed. */
+    public Listing<FolioLine> listFolioLinesAll(String hotelId, ListFolioLinesParams params) {
+        return new Listing<>(transport, new Call("GET", "/v1/properties/{hotel_id}/folio-lines", List.of(hotelId), params, null, false),
+                FolioLine.class, false);
     }
 
     /**
      * List the in-house guests of a date.
      *
-     * Reservations whose stay includes the night of this date. There is one page.
+     * For today, the guests who are checked in now: with those who leave today or stay past their departure, and
+     * without those who have not arrived. For another date, the reservations whose stay includes its night.
      *
-     * Scope: {@code hotel:manage}.
+     * Scope: {@code reservations:read} or {@code desk:write} or {@code billing:write} or {@code refunds:write} or {@code exports:read} or
+     * {@code hotel:manage}.
      */
-    public ReservationPage listInHouse(String propertyId, ListInHouseParams params) {
-        return listInHouse(propertyId, params, RequestOptions.NONE);
+    public ReservationPage listInHouse(String hotelId, ListInHouseParams params) {
+        return listInHouse(hotelId, params, RequestOptions.NONE);
     }
 
     /** The same with options for this request. */
-    public ReservationPage listInHouse(String propertyId, ListInHouseParams params, RequestOptions options) {
-        return transport.send(new Call("GET", "/v1/properties/{property_id}/in-house", List.of(propertyId), params, null, false), options,
+    public ReservationPage listInHouse(String hotelId, ListInHouseParams params, RequestOptions options) {
+        return transport.send(new Call("GET", "/v1/properties/{hotel_id}/in-house", List.of(hotelId), params, null, false), options,
                 ReservationPage.class);
+    }
+
+    /** Returns the items of all pages. Pages are read when they are needed. */
+    public Listing<Reservation> listInHouseAll(String hotelId, ListInHouseParams params) {
+        return new Listing<>(transport, new Call("GET", "/v1/properties/{hotel_id}/in-house", List.of(hotelId), params, null, false),
+                Reservation.class, false);
     }
 
     /**
      * List the invoices of a property.
      *
-     * With their credit notes, the newest first.
+     * With their credit notes, the newest first; with {@code updated_since}, the latest change first.
      *
-     * Scope: {@code hotel:manage}.
+     * Scope: {@code invoices:read} or {@code billing:write} or {@code books:read} or {@code exports:read} or {@code hotel:manage}.
      */
-    public InvoicePage listInvoices(String propertyId) {
-        return listInvoices(propertyId, null, RequestOptions.NONE);
+    public InvoicePage listInvoices(String hotelId) {
+        return listInvoices(hotelId, null, RequestOptions.NONE);
     }
 
     /** The same with parameters. */
-    public InvoicePage listInvoices(String propertyId, ListInvoicesParams params) {
-        return listInvoices(propertyId, params, RequestOptions.NONE);
+    public InvoicePage listInvoices(String hotelId, ListInvoicesParams params) {
+        return listInvoices(hotelId, params, RequestOptions.NONE);
     }
 
     /** The same with options for this request. */
-    public InvoicePage listInvoices(String propertyId, ListInvoicesParams params, RequestOptions options) {
-        return transport.send(new Call("GET", "/v1/properties/{property_id}/invoices", List.of(propertyId), params, null, false), options,
-                InvoicePage.class);
+    public InvoicePage listInvoices(String hotelId, ListInvoicesParams params, RequestOptions options) {
+        return transport.send(
+                new Call("GET", "/v1/properties/{hotel_id}/invoices", List.of(hotelId), params, null, false), options, InvoicePage.class);
     }
 
     /** Returns the items of all pages. Pages are read when they are needed. */
-    public Listing<Invoice> listInvoicesAll(String propertyId, ListInvoicesParams params) {
-        return new Listing<>(transport, new Call("GET", "/v1/properties/{property_id}/invoices", List.of(propertyId), params, null, false),
-                Invoice.class);
+    public Listing<Invoice> listInvoicesAll(String hotelId, ListInvoicesParams params) {
+        return new Listing<>(transport, new Call("GET", "/v1/properties/{hotel_id}/invoices", List.of(hotelId), params, null, false),
+                Invoice.class, false);
     }
 
     /**
@@ -732,69 +1067,200 @@ public final class PropertiesApi {
      * neither checked in nor marked as no-shows. They stay confirmed until staff checks them in or, after the stay,
      * out, marks them as no-shows, or cancels them.
      *
-     * Scope: {@code hotel:manage}.
+     * Scope: {@code reservations:read} or {@code desk:write} or {@code billing:write} or {@code refunds:write} or {@code exports:read} or
+     * {@code hotel:manage}.
      */
-    public ReservationPage listOverdueArrivals(String propertyId, ListOverdueArrivalsParams params) {
-        return listOverdueArrivals(propertyId, params, RequestOptions.NONE);
+    public ReservationPage listOverdueArrivals(String hotelId, ListOverdueArrivalsParams params) {
+        return listOverdueArrivals(hotelId, params, RequestOptions.NONE);
     }
 
     /** The same with options for this request. */
-    public ReservationPage listOverdueArrivals(String propertyId, ListOverdueArrivalsParams params, RequestOptions options) {
-        return transport.send(new Call("GET", "/v1/properties/{property_id}/overdue-arrivals", List.of(propertyId), params, null, false),
-                options, ReservationPage.class);
+    public ReservationPage listOverdueArrivals(String hotelId, ListOverdueArrivalsParams params, RequestOptions options) {
+        return transport.send(new Call("GET", "/v1/properties/{hotel_id}/overdue-arrivals", List.of(hotelId), params, null, false), options,
+                ReservationPage.class);
+    }
+
+    /** Returns the items of all pages. Pages are read when they are needed. */
+    public Listing<Reservation> listOverdueArrivalsAll(String hotelId, ListOverdueArrivalsParams params) {
+        return new Listing<>(transport,
+                new Call("GET", "/v1/properties/{hotel_id}/overdue-arrivals", List.of(hotelId), params, null, false), Reservation.class,
+                false);
     }
 
     /**
      * List unpaid payment links.
      *
      * Reservations with a {@code payment.request}, by check-in date: a charge has failed or needs the guest, or staff has
-     * sent a link. There is one page.
+     * sent a link.
      *
-     * Scope: {@code hotel:manage}.
+     * Scope: {@code reservations:read} or {@code desk:write} or {@code billing:write} or {@code refunds:write} or {@code exports:read} or
+     * {@code hotel:manage}.
      */
-    public ReservationPage listPaymentRequests(String propertyId) {
-        return listPaymentRequests(propertyId, RequestOptions.NONE);
+    public ReservationPage listPaymentRequests(String hotelId) {
+        return listPaymentRequests(hotelId, null, RequestOptions.NONE);
+    }
+
+    /** The same with parameters. */
+    public ReservationPage listPaymentRequests(String hotelId, ListPaymentRequestsParams params) {
+        return listPaymentRequests(hotelId, params, RequestOptions.NONE);
     }
 
     /** The same with options for this request. */
-    public ReservationPage listPaymentRequests(String propertyId, RequestOptions options) {
-        return transport.send(new Call("GET", "/v1/properties/{property_id}/payment-requests", List.of(propertyId), null, null, false),
-                options, ReservationPage.class);
+    public ReservationPage listPaymentRequests(String hotelId, ListPaymentRequestsParams params, RequestOptions options) {
+        return transport.send(new Call("GET", "/v1/properties/{hotel_id}/payment-requests", List.of(hotelId), params, null, false), options,
+                ReservationPage.class);
+    }
+
+    /** Returns the items of all pages. Pages are read when they are needed. */
+    public Listing<Reservation> listPaymentRequestsAll(String hotelId, ListPaymentRequestsParams params) {
+        return new Listing<>(transport,
+                new Call("GET", "/v1/properties/{hotel_id}/payment-requests", List.of(hotelId), params, null, false), Reservation.class,
+                false);
     }
 
     /**
      * List the photos of a property.
      *
-     * In their order, without those of other servers, which the property names itself. There is only one page.
+     * In their order, without those of other servers, which the property names itself.
      *
-     * Scope: {@code hotel:manage}.
+     * Scope: {@code hotel:read} or {@code hotel:write} or {@code exports:read} or {@code hotel:manage}.
      */
-    public PropertyPhotoPage listPhotos(String propertyId) {
-        return listPhotos(propertyId, RequestOptions.NONE);
+    public PropertyPhotoPage listPhotos(String hotelId) {
+        return listPhotos(hotelId, null, RequestOptions.NONE);
+    }
+
+    /** The same with parameters. */
+    public PropertyPhotoPage listPhotos(String hotelId, ListPropertyPhotosParams params) {
+        return listPhotos(hotelId, params, RequestOptions.NONE);
     }
 
     /** The same with options for this request. */
-    public PropertyPhotoPage listPhotos(String propertyId, RequestOptions options) {
-        return transport.send(new Call("GET", "/v1/properties/{property_id}/photos", List.of(propertyId), null, null, false), options,
+    public PropertyPhotoPage listPhotos(String hotelId, ListPropertyPhotosParams params, RequestOptions options) {
+        return transport.send(new Call("GET", "/v1/properties/{hotel_id}/photos", List.of(hotelId), params, null, false), options,
                 PropertyPhotoPage.class);
+    }
+
+    /** Returns the items of all pages. Pages are read when they are needed. */
+    public Listing<PropertyPhoto> listPhotosAll(String hotelId, ListPropertyPhotosParams params) {
+        return new Listing<>(transport, new Call("GET", "/v1/properties/{hotel_id}/photos", List.of(hotelId), params, null, false),
+                PropertyPhoto.class, false);
+    }
+
+    /**
+     * List the promotion codes.
+     *
+     * Including those that have expired.
+     *
+     * Scope: {@code promotions:read} or {@code hotel:write} or {@code exports:read} or {@code hotel:manage}.
+     */
+    public PromotionPage listPromotionCodes(String hotelId) {
+        return listPromotionCodes(hotelId, null, RequestOptions.NONE);
+    }
+
+    /** The same with parameters. */
+    public PromotionPage listPromotionCodes(String hotelId, ListPromotionCodesParams params) {
+        return listPromotionCodes(hotelId, params, RequestOptions.NONE);
+    }
+
+    /** The same with options for this request. */
+    public PromotionPage listPromotionCodes(String hotelId, ListPromotionCodesParams params, RequestOptions options) {
+        return transport.send(new Call("GET", "/v1/properties/{hotel_id}/promotion-codes", List.of(hotelId), params, null, false), options,
+                PromotionPage.class);
+    }
+
+    /** Returns the items of all pages. Pages are read when they are needed. */
+    public Listing<Promotion> listPromotionCodesAll(String hotelId, ListPromotionCodesParams params) {
+        return new Listing<>(transport, new Call("GET", "/v1/properties/{hotel_id}/promotion-codes", List.of(hotelId), params, null, false),
+                Promotion.class, false);
+    }
+
+    /**
+     * List the rate plans of a room type.
+     *
+     * Including those that are off sale.
+     *
+     * Scope: {@code hotel:read} or {@code hotel:write} or {@code exports:read} or {@code hotel:manage}.
+     */
+    public PropertyRatePlanPage listRatePlans(String hotelId, String roomTypeId) {
+        return listRatePlans(hotelId, roomTypeId, null, RequestOptions.NONE);
+    }
+
+    /** The same with parameters. */
+    public PropertyRatePlanPage listRatePlans(String hotelId, String roomTypeId, ListRatePlansParams params) {
+        return listRatePlans(hotelId, roomTypeId, params, RequestOptions.NONE);
+    }
+
+    /** The same with options for this request. */
+    public PropertyRatePlanPage listRatePlans(String hotelId, String roomTypeId, ListRatePlansParams params, RequestOptions options) {
+        return transport.send(new Call("GET", "/v1/properties/{hotel_id}/room-types/{room_type_id}/rate-plans",
+                                      List.of(hotelId, roomTypeId), params, null, false),
+                options, PropertyRatePlanPage.class);
+    }
+
+    /** Returns the items of all pages. Pages are read when they are needed. */
+    public Listing<PropertyRatePlan> listRatePlansAll(String hotelId, String roomTypeId, ListRatePlansParams params) {
+        return new Listing<>(transport,
+                new Call("GET", "/v1/properties/{hotel_id}/room-types/{room_type_id}/rate-plans", List.of(hotelId, roomTypeId), params,
+                        null, false),
+                PropertyRatePlan.class, false);
+    }
+
+    /**
+     * List the room types.
+     *
+     * Including those that are off sale.
+     *
+     * Scope: {@code hotel:read} or {@code hotel:write} or {@code exports:read} or {@code hotel:manage}.
+     */
+    public PropertyRoomTypePage listRoomTypes(String hotelId) {
+        return listRoomTypes(hotelId, null, RequestOptions.NONE);
+    }
+
+    /** The same with parameters. */
+    public PropertyRoomTypePage listRoomTypes(String hotelId, ListRoomTypesParams params) {
+        return listRoomTypes(hotelId, params, RequestOptions.NONE);
+    }
+
+    /** The same with options for this request. */
+    public PropertyRoomTypePage listRoomTypes(String hotelId, ListRoomTypesParams params, RequestOptions options) {
+        return transport.send(new Call("GET", "/v1/properties/{hotel_id}/room-types", List.of(hotelId), params, null, false), options,
+                PropertyRoomTypePage.class);
+    }
+
+    /** Returns the items of all pages. Pages are read when they are needed. */
+    public Listing<PropertyRoomType> listRoomTypesAll(String hotelId, ListRoomTypesParams params) {
+        return new Listing<>(transport, new Call("GET", "/v1/properties/{hotel_id}/room-types", List.of(hotelId), params, null, false),
+                PropertyRoomType.class, false);
     }
 
     /**
      * List the rooms.
      *
      * By number, with their condition and today's arrivals and departures: the cleaning list. It has no data about
-     * guests, and all staff can read it. There is one page.
+     * guests, and all staff can read it.
      *
-     * Scope: {@code hotel:manage}.
+     * Scope: {@code rooms:read} or {@code hotel:write} or {@code rooms:write} or {@code desk:write} or {@code exports:read} or {@code
+     * hotel:manage}.
      */
-    public RoomPage listRooms(String propertyId) {
-        return listRooms(propertyId, RequestOptions.NONE);
+    public RoomPage listRooms(String hotelId) {
+        return listRooms(hotelId, null, RequestOptions.NONE);
+    }
+
+    /** The same with parameters. */
+    public RoomPage listRooms(String hotelId, ListRoomsParams params) {
+        return listRooms(hotelId, params, RequestOptions.NONE);
     }
 
     /** The same with options for this request. */
-    public RoomPage listRooms(String propertyId, RequestOptions options) {
+    public RoomPage listRooms(String hotelId, ListRoomsParams params, RequestOptions options) {
         return transport.send(
-                new Call("GET", "/v1/properties/{property_id}/rooms", List.of(propertyId), null, null, false), options, RoomPage.class);
+                new Call("GET", "/v1/properties/{hotel_id}/rooms", List.of(hotelId), params, null, false), options, RoomPage.class);
+    }
+
+    /** Returns the items of all pages. Pages are read when they are needed. */
+    public Listing<Room> listRoomsAll(String hotelId, ListRoomsParams params) {
+        return new Listing<>(
+                transport, new Call("GET", "/v1/properties/{hotel_id}/rooms", List.of(hotelId), params, null, false), Room.class, false);
     }
 
     /**
@@ -806,19 +1272,22 @@ public final class PropertiesApi {
      * {@code warnings} then has {@code not_applied}.
      *
      * More than 60 nights or 10 rooms become several reservations, with the references {@code ID}, {@code ID/2} and so on. The
-     * response is the first.
+     * response is the first, and {@code If-Match} takes its {@code ETag}.
      *
-     * Scope: {@code hotel:manage}.
+     * A reservation that another client or a calendar feed has delivered gets 403, unless the token also has
+     * {@code desk:write}.
+     *
+     * Scope: {@code channel:write} or {@code hotel:manage}.
      */
-    public Reservation putChannelReservation(String propertyId, String channel, String externalId, ChannelReservation body) {
-        return putChannelReservation(propertyId, channel, externalId, body, RequestOptions.NONE);
+    public Reservation putChannelReservation(String hotelId, String channel, String externalId, ChannelReservation body) {
+        return putChannelReservation(hotelId, channel, externalId, body, RequestOptions.NONE);
     }
 
     /** The same with options for this request. */
     public Reservation putChannelReservation(
-            String propertyId, String channel, String externalId, ChannelReservation body, RequestOptions options) {
-        return transport.send(new Call("PUT", "/v1/properties/{property_id}/channel-reservations/{channel}/{external_id}",
-                                      List.of(propertyId, channel, externalId), null, body, false),
+            String hotelId, String channel, String externalId, ChannelReservation body, RequestOptions options) {
+        return transport.send(new Call("PUT", "/v1/properties/{hotel_id}/channel-reservations/{channel}/{external_id}",
+                                      List.of(hotelId, channel, externalId), null, body, false),
                 options, Reservation.class);
     }
 
@@ -827,17 +1296,16 @@ public final class PropertiesApi {
      *
      * The result is in the list of feeds within some seconds.
      *
-     * Scope: {@code hotel:manage}.
+     * Scope: {@code feeds:write} or {@code hotel:manage}.
      */
-    public void refreshCalendarFeed(String propertyId, String feedId) {
-        refreshCalendarFeed(propertyId, feedId, RequestOptions.NONE);
+    public void refreshCalendarFeed(String hotelId, String feedId) {
+        refreshCalendarFeed(hotelId, feedId, RequestOptions.NONE);
     }
 
     /** The same with options for this request. */
-    public void refreshCalendarFeed(String propertyId, String feedId, RequestOptions options) {
+    public void refreshCalendarFeed(String hotelId, String feedId, RequestOptions options) {
         transport.sendForBytes(
-                new Call("POST", "/v1/properties/{property_id}/feeds/{feed_id}/refresh", List.of(propertyId, feedId), null, null, false),
-                options);
+                new Call("POST", "/v1/properties/{hotel_id}/feeds/{feed_id}/refresh", List.of(hotelId, feedId), null, null, true), options);
     }
 
     /**
@@ -845,17 +1313,16 @@ public final class PropertiesApi {
      *
      * The user is signed out. Nobody can remove themselves: 409 {@code own-role}.
      *
-     * Scope: {@code hotel:manage}.
+     * Scope: {@code staff:write}.
      */
-    public void removeStaffMember(String propertyId, String userId) {
-        removeStaffMember(propertyId, userId, RequestOptions.NONE);
+    public void removeStaffMember(String hotelId, String userId) {
+        removeStaffMember(hotelId, userId, RequestOptions.NONE);
     }
 
     /** The same with options for this request. */
-    public void removeStaffMember(String propertyId, String userId, RequestOptions options) {
+    public void removeStaffMember(String hotelId, String userId, RequestOptions options) {
         transport.sendForBytes(
-                new Call("DELETE", "/v1/properties/{property_id}/staff/{user_id}", List.of(propertyId, userId), null, null, false),
-                options);
+                new Call("DELETE", "/v1/properties/{hotel_id}/staff/{user_id}", List.of(hotelId, userId), null, null, false), options);
     }
 
     /**
@@ -863,16 +1330,16 @@ public final class PropertiesApi {
      *
      * The earlier address stops working.
      *
-     * Scope: {@code hotel:manage}.
+     * Scope: {@code feeds:write} or {@code hotel:manage}.
      */
-    public RoomCalendarLink replaceRoomCalendarLink(String propertyId, String roomId) {
-        return replaceRoomCalendarLink(propertyId, roomId, RequestOptions.NONE);
+    public RoomCalendarLink replaceRoomCalendarLink(String hotelId, String roomId) {
+        return replaceRoomCalendarLink(hotelId, roomId, RequestOptions.NONE);
     }
 
     /** The same with options for this request. */
-    public RoomCalendarLink replaceRoomCalendarLink(String propertyId, String roomId, RequestOptions options) {
-        return transport.send(new Call("POST", "/v1/properties/{property_id}/rooms/{room_id}/calendar-link", List.of(propertyId, roomId),
-                                      null, null, false),
+    public RoomCalendarLink replaceRoomCalendarLink(String hotelId, String roomId, RequestOptions options) {
+        return transport.send(
+                new Call("POST", "/v1/properties/{hotel_id}/rooms/{room_id}/calendar-link", List.of(hotelId, roomId), null, null, true),
                 options, RoomCalendarLink.class);
     }
 
@@ -881,17 +1348,16 @@ public final class PropertiesApi {
      *
      * Without effect if there is none.
      *
-     * Scope: {@code hotel:manage}.
+     * Scope: {@code staff:write}.
      */
-    public void revokeInvitation(String propertyId, String email) {
-        revokeInvitation(propertyId, email, RequestOptions.NONE);
+    public void revokeInvitation(String hotelId, String email) {
+        revokeInvitation(hotelId, email, RequestOptions.NONE);
     }
 
     /** The same with options for this request. */
-    public void revokeInvitation(String propertyId, String email, RequestOptions options) {
+    public void revokeInvitation(String hotelId, String email, RequestOptions options) {
         transport.sendForBytes(
-                new Call("DELETE", "/v1/properties/{property_id}/invitations/{email}", List.of(propertyId, email), null, null, false),
-                options);
+                new Call("DELETE", "/v1/properties/{hotel_id}/invitations/{email}", List.of(hotelId, email), null, null, false), options);
     }
 
     /**
@@ -900,16 +1366,16 @@ public final class PropertiesApi {
      * Applies to all nights or to none. An inventory below the rooms held and sold is refused; the problem names the
      * night.
      *
-     * Scope: {@code hotel:manage}.
+     * Scope: {@code rates:write} or {@code hotel:manage}.
      */
-    public void setCalendar(String propertyId, String roomTypeId, CalendarUpdate body) {
-        setCalendar(propertyId, roomTypeId, body, RequestOptions.NONE);
+    public void setCalendar(String hotelId, String roomTypeId, CalendarUpdate body) {
+        setCalendar(hotelId, roomTypeId, body, RequestOptions.NONE);
     }
 
     /** The same with options for this request. */
-    public void setCalendar(String propertyId, String roomTypeId, CalendarUpdate body, RequestOptions options) {
-        transport.sendForBytes(new Call("PUT", "/v1/properties/{property_id}/room-types/{room_type_id}/calendar",
-                                       List.of(propertyId, roomTypeId), null, body, false),
+    public void setCalendar(String hotelId, String roomTypeId, CalendarUpdate body, RequestOptions options) {
+        transport.sendForBytes(new Call("PUT", "/v1/properties/{hotel_id}/room-types/{room_type_id}/calendar", List.of(hotelId, roomTypeId),
+                                       null, body, false),
                 options);
     }
 
@@ -920,15 +1386,15 @@ public final class PropertiesApi {
      * event if its prices or restrictions are set, and one {@code availability.updated} event if its inventory or its
      * closed nights are.
      *
-     * Scope: {@code hotel:manage}.
+     * Scope: {@code rates:write} or {@code hotel:manage}.
      */
-    public void setCalendars(String propertyId, PropertyCalendarUpdate body) {
-        setCalendars(propertyId, body, RequestOptions.NONE);
+    public void setCalendars(String hotelId, PropertyCalendarUpdate body) {
+        setCalendars(hotelId, body, RequestOptions.NONE);
     }
 
     /** The same with options for this request. */
-    public void setCalendars(String propertyId, PropertyCalendarUpdate body, RequestOptions options) {
-        transport.sendForBytes(new Call("PUT", "/v1/properties/{property_id}/calendar", List.of(propertyId), null, body, false), options);
+    public void setCalendars(String hotelId, PropertyCalendarUpdate body, RequestOptions options) {
+        transport.sendForBytes(new Call("PUT", "/v1/properties/{hotel_id}/calendar", List.of(hotelId), null, body, false), options);
     }
 
     /**
@@ -936,16 +1402,16 @@ public final class PropertiesApi {
      *
      * For housekeepers, receptionists and managers.
      *
-     * Scope: {@code hotel:manage}.
+     * Scope: {@code rooms:write} or {@code hotel:manage}.
      */
-    public Room setRoomCondition(String propertyId, String roomId, RoomConditionUpdate body) {
-        return setRoomCondition(propertyId, roomId, body, RequestOptions.NONE);
+    public Room setRoomCondition(String hotelId, String roomId, RoomConditionUpdate body) {
+        return setRoomCondition(hotelId, roomId, body, RequestOptions.NONE);
     }
 
     /** The same with options for this request. */
-    public Room setRoomCondition(String propertyId, String roomId, RoomConditionUpdate body, RequestOptions options) {
+    public Room setRoomCondition(String hotelId, String roomId, RoomConditionUpdate body, RequestOptions options) {
         return transport.send(
-                new Call("PUT", "/v1/properties/{property_id}/rooms/{room_id}/condition", List.of(propertyId, roomId), null, body, false),
+                new Call("PUT", "/v1/properties/{hotel_id}/rooms/{room_id}/condition", List.of(hotelId, roomId), null, body, false),
                 options, Room.class);
     }
 
@@ -955,16 +1421,16 @@ public final class PropertiesApi {
      * Its nights get the values that they had before. 409 {@code changed-later} if a later change concerns the same
      * nights: undo that one first. Repeating it changes nothing.
      *
-     * Scope: {@code hotel:manage}.
+     * Scope: {@code rates:write} or {@code hotel:manage}.
      */
-    public void undoCalendarChange(String propertyId, Long changeNumber) {
-        undoCalendarChange(propertyId, changeNumber, RequestOptions.NONE);
+    public void undoCalendarChange(String hotelId, Long changeNumber) {
+        undoCalendarChange(hotelId, changeNumber, RequestOptions.NONE);
     }
 
     /** The same with options for this request. */
-    public void undoCalendarChange(String propertyId, Long changeNumber, RequestOptions options) {
-        transport.sendForBytes(new Call("DELETE", "/v1/properties/{property_id}/calendar-changes/{change_number}",
-                                       List.of(propertyId, changeNumber), null, null, false),
+    public void undoCalendarChange(String hotelId, Long changeNumber, RequestOptions options) {
+        transport.sendForBytes(new Call("DELETE", "/v1/properties/{hotel_id}/calendar-changes/{change_number}",
+                                       List.of(hotelId, changeNumber), null, null, false),
                 options);
     }
 
@@ -973,16 +1439,33 @@ public final class PropertiesApi {
      *
      * Its reference and its currency cannot be changed. Rate plans follow the seasons and terms that they name.
      *
-     * Scope: {@code hotel:manage}.
+     * Scope: {@code hotel:write} or {@code hotel:manage}.
      */
-    public Property update(String propertyId, PropertyUpdate body) {
-        return update(propertyId, body, RequestOptions.NONE);
+    public Property update(String hotelId, PropertyUpdate body) {
+        return update(hotelId, body, RequestOptions.NONE);
     }
 
     /** The same with options for this request. */
-    public Property update(String propertyId, PropertyUpdate body, RequestOptions options) {
+    public Property update(String hotelId, PropertyUpdate body, RequestOptions options) {
+        return transport.send(new Call("PATCH", "/v1/properties/{hotel_id}", List.of(hotelId), null, body, false), options, Property.class);
+    }
+
+    /**
+     * Change an extra.
+     *
+     * With another name it gets another id. Reservations keep the price that they have booked.
+     *
+     * Scope: {@code hotel:write} or {@code hotel:manage}.
+     */
+    public Extra updateExtra(String hotelId, String extraId, ExtraUpdate body) {
+        return updateExtra(hotelId, extraId, body, RequestOptions.NONE);
+    }
+
+    /** The same with options for this request. */
+    public Extra updateExtra(String hotelId, String extraId, ExtraUpdate body, RequestOptions options) {
         return transport.send(
-                new Call("PATCH", "/v1/properties/{property_id}", List.of(propertyId), null, body, false), options, Property.class);
+                new Call("PATCH", "/v1/properties/{hotel_id}/extras/{extra_id}", List.of(hotelId, extraId), null, body, false), options,
+                Extra.class);
     }
 
     /**
@@ -990,17 +1473,54 @@ public final class PropertiesApi {
      *
      * Its description, its room type, or its place among the photos of the property.
      *
-     * Scope: {@code hotel:manage}.
+     * Scope: {@code hotel:write} or {@code hotel:manage}.
      */
-    public PropertyPhoto updatePhoto(String propertyId, String photoId, PropertyPhotoUpdate body) {
-        return updatePhoto(propertyId, photoId, body, RequestOptions.NONE);
+    public PropertyPhoto updatePhoto(String hotelId, String photoId, PropertyPhotoUpdate body) {
+        return updatePhoto(hotelId, photoId, body, RequestOptions.NONE);
     }
 
     /** The same with options for this request. */
-    public PropertyPhoto updatePhoto(String propertyId, String photoId, PropertyPhotoUpdate body, RequestOptions options) {
+    public PropertyPhoto updatePhoto(String hotelId, String photoId, PropertyPhotoUpdate body, RequestOptions options) {
         return transport.send(
-                new Call("PATCH", "/v1/properties/{property_id}/photos/{photo_id}", List.of(propertyId, photoId), null, body, false),
-                options, PropertyPhoto.class);
+                new Call("PATCH", "/v1/properties/{hotel_id}/photos/{photo_id}", List.of(hotelId, photoId), null, body, false), options,
+                PropertyPhoto.class);
+    }
+
+    /**
+     * Change a promotion code.
+     *
+     * To replace {@code percent} by {@code amount}, or the other way round, set the old one to null.
+     *
+     * Scope: {@code hotel:write} or {@code hotel:manage}.
+     */
+    public Promotion updatePromotionCode(String hotelId, String promoCode, PromotionUpdate body) {
+        return updatePromotionCode(hotelId, promoCode, body, RequestOptions.NONE);
+    }
+
+    /** The same with options for this request. */
+    public Promotion updatePromotionCode(String hotelId, String promoCode, PromotionUpdate body, RequestOptions options) {
+        return transport.send(
+                new Call("PATCH", "/v1/properties/{hotel_id}/promotion-codes/{promo_code}", List.of(hotelId, promoCode), null, body, false),
+                options, Promotion.class);
+    }
+
+    /**
+     * Change a rate plan.
+     *
+     * It keeps its id, and the rate plans that are derived from it follow. Reservations keep their prices and terms.
+     *
+     * Scope: {@code hotel:write} or {@code hotel:manage}.
+     */
+    public PropertyRatePlan updateRatePlan(String hotelId, String roomTypeId, String ratePlanId, PropertyRatePlanUpdate body) {
+        return updateRatePlan(hotelId, roomTypeId, ratePlanId, body, RequestOptions.NONE);
+    }
+
+    /** The same with options for this request. */
+    public PropertyRatePlan updateRatePlan(
+            String hotelId, String roomTypeId, String ratePlanId, PropertyRatePlanUpdate body, RequestOptions options) {
+        return transport.send(new Call("PATCH", "/v1/properties/{hotel_id}/room-types/{room_type_id}/rate-plans/{rate_plan_id}",
+                                      List.of(hotelId, roomTypeId, ratePlanId), null, body, false),
+                options, PropertyRatePlan.class);
     }
 
     /**
@@ -1008,17 +1528,16 @@ public final class PropertiesApi {
      *
      * Its type can change under the same conditions under which it can be removed.
      *
-     * Scope: {@code hotel:manage}.
+     * Scope: {@code hotel:write} or {@code hotel:manage}.
      */
-    public Room updateRoom(String propertyId, String roomId, RoomUpdate body) {
-        return updateRoom(propertyId, roomId, body, RequestOptions.NONE);
+    public Room updateRoom(String hotelId, String roomId, RoomUpdate body) {
+        return updateRoom(hotelId, roomId, body, RequestOptions.NONE);
     }
 
     /** The same with options for this request. */
-    public Room updateRoom(String propertyId, String roomId, RoomUpdate body, RequestOptions options) {
-        return transport.send(
-                new Call("PATCH", "/v1/properties/{property_id}/rooms/{room_id}", List.of(propertyId, roomId), null, body, false), options,
-                Room.class);
+    public Room updateRoom(String hotelId, String roomId, RoomUpdate body, RequestOptions options) {
+        return transport.send(new Call("PATCH", "/v1/properties/{hotel_id}/rooms/{room_id}", List.of(hotelId, roomId), null, body, false),
+                options, Room.class);
     }
 
     /**
@@ -1026,17 +1545,17 @@ public final class PropertiesApi {
      *
      * A number of rooms below the rooms held or sold on a night is refused; the problem names the night.
      *
-     * Scope: {@code hotel:manage}.
+     * Scope: {@code hotel:write} or {@code hotel:manage}.
      */
-    public Property updateRoomType(String propertyId, String roomTypeId, PropertyRoomTypeUpdate body) {
-        return updateRoomType(propertyId, roomTypeId, body, RequestOptions.NONE);
+    public PropertyRoomType updateRoomType(String hotelId, String roomTypeId, PropertyRoomTypeUpdate body) {
+        return updateRoomType(hotelId, roomTypeId, body, RequestOptions.NONE);
     }
 
     /** The same with options for this request. */
-    public Property updateRoomType(String propertyId, String roomTypeId, PropertyRoomTypeUpdate body, RequestOptions options) {
-        return transport.send(new Call("PATCH", "/v1/properties/{property_id}/room-types/{room_type_id}", List.of(propertyId, roomTypeId),
-                                      null, body, false),
-                options, Property.class);
+    public PropertyRoomType updateRoomType(String hotelId, String roomTypeId, PropertyRoomTypeUpdate body, RequestOptions options) {
+        return transport.send(
+                new Call("PATCH", "/v1/properties/{hotel_id}/room-types/{room_type_id}", List.of(hotelId, roomTypeId), null, body, false),
+                options, PropertyRoomType.class);
     }
 
     /**
@@ -1045,15 +1564,15 @@ public final class PropertiesApi {
      * The user is signed out, so that new access tokens have the new role. Nobody can change their own: 409
      * {@code own-role}.
      *
-     * Scope: {@code hotel:manage}.
+     * Scope: {@code staff:write}.
      */
-    public void updateStaffMember(String propertyId, String userId, StaffMemberUpdate body) {
-        updateStaffMember(propertyId, userId, body, RequestOptions.NONE);
+    public void updateStaffMember(String hotelId, String userId, StaffMemberUpdate body) {
+        updateStaffMember(hotelId, userId, body, RequestOptions.NONE);
     }
 
     /** The same with options for this request. */
-    public void updateStaffMember(String propertyId, String userId, StaffMemberUpdate body, RequestOptions options) {
+    public void updateStaffMember(String hotelId, String userId, StaffMemberUpdate body, RequestOptions options) {
         transport.sendForBytes(
-                new Call("PATCH", "/v1/properties/{property_id}/staff/{user_id}", List.of(propertyId, userId), null, body, false), options);
+                new Call("PATCH", "/v1/properties/{hotel_id}/staff/{user_id}", List.of(hotelId, userId), null, body, false), options);
     }
 }

@@ -18,7 +18,7 @@ public final class ReservationsApi {
      * The stay is then locked there. 409 {@code room-taken} with the {@code night} if another stay has the room or it is out of
      * order; 409 {@code sold-out} if the room type of an upgrade has no room left.
      *
-     * Scope: {@code hotel:manage}.
+     * Scope: {@code desk:write} or {@code hotel:manage}.
      */
     public Reservation assignRoom(String reservationId, String stayId, RoomAssignment body) {
         return assignRoom(reservationId, stayId, body, RequestOptions.NONE);
@@ -35,9 +35,11 @@ public final class ReservationsApi {
      * List reservations.
      *
      * Your own reservations, newest first. With {@code hotel_id}, for staff of the hotel: its confirmed reservations by
-     * check-in date. A page can be short, even empty, and still have a next page.
+     * check-in date. A client that only reads one hotel can omit {@code hotel_id}. A page can be short, even empty, and
+     * still have a next page.
      *
-     * Scope: {@code reservations:read}.
+     * Scope: {@code reservations:read} or {@code desk:write} or {@code billing:write} or {@code refunds:write} or {@code exports:read} or
+     * {@code hotel:manage}.
      */
     public ReservationPage list() {
         return list(null, RequestOptions.NONE);
@@ -55,7 +57,7 @@ public final class ReservationsApi {
 
     /** Returns the items of all pages. Pages are read when they are needed. */
     public Listing<Reservation> listAll(ListReservationsParams params) {
-        return new Listing<>(transport, new Call("GET", "/v1/reservations", List.of(), params, null, false), Reservation.class);
+        return new Listing<>(transport, new Call("GET", "/v1/reservations", List.of(), params, null, false), Reservation.class, false);
     }
 
     /**
@@ -67,7 +69,7 @@ public final class ReservationsApi {
      * {@code cancellation-closed} afterwards, {@code wrong-status} after check-in or a no-show. Cancelling again returns the
      * same reservation. Staff who sign in as people need a recent sign-in if money is refunded.
      *
-     * Scope: {@code reservations:write}.
+     * Scope: {@code reservations:write} or {@code desk:write} or {@code hotel:manage}.
      */
     public Reservation cancel(String reservationId) {
         return cancel(reservationId, null, RequestOptions.NONE);
@@ -91,21 +93,26 @@ public final class ReservationsApi {
      * response shows the fee and the refund; with {@code dry_run} nothing else happens. The last room cannot be cancelled
      * alone (422): cancel the reservation. Repeating it changes nothing.
      *
-     * Scope: {@code reservations:write}.
+     * Scope: {@code reservations:write} or {@code desk:write} or {@code hotel:manage}.
      */
     public Reservation cancelStay(String reservationId, String stayId) {
-        return cancelStay(reservationId, stayId, null, RequestOptions.NONE);
+        return cancelStay(reservationId, stayId, null, null, RequestOptions.NONE);
     }
 
     /** The same with a body. */
     public Reservation cancelStay(String reservationId, String stayId, StayCancel body) {
-        return cancelStay(reservationId, stayId, body, RequestOptions.NONE);
+        return cancelStay(reservationId, stayId, body, null, RequestOptions.NONE);
+    }
+
+    /** The same with parameters. */
+    public Reservation cancelStay(String reservationId, String stayId, CancelStayParams params) {
+        return cancelStay(reservationId, stayId, null, params, RequestOptions.NONE);
     }
 
     /** The same with options for this request. */
-    public Reservation cancelStay(String reservationId, String stayId, StayCancel body, RequestOptions options) {
+    public Reservation cancelStay(String reservationId, String stayId, StayCancel body, CancelStayParams params, RequestOptions options) {
         return transport.send(new Call("POST", "/v1/reservations/{reservation_id}/stays/{stay_id}/cancel", List.of(reservationId, stayId),
-                                      null, body, false),
+                                      params, body, true),
                 options, Reservation.class);
     }
 
@@ -121,15 +128,20 @@ public final class ReservationsApi {
      * the part given up incurs the cancellation fee. 409 {@code change-closed} if the dates cannot change any more,
      * {@code sold-out}, {@code stop-sell} or {@code stay-restricted} if the new stay is not available, 410 {@code offer-expired}.
      *
-     * Scope: {@code reservations:write}.
+     * Scope: {@code reservations:write} or {@code desk:write} or {@code hotel:manage}.
      */
     public Reservation change(String reservationId, ReservationChange body) {
-        return change(reservationId, body, RequestOptions.NONE);
+        return change(reservationId, body, null, RequestOptions.NONE);
+    }
+
+    /** The same with parameters. */
+    public Reservation change(String reservationId, ReservationChange body, ChangeReservationParams params) {
+        return change(reservationId, body, params, RequestOptions.NONE);
     }
 
     /** The same with options for this request. */
-    public Reservation change(String reservationId, ReservationChange body, RequestOptions options) {
-        return transport.send(new Call("POST", "/v1/reservations/{reservation_id}/change", List.of(reservationId), null, body, true),
+    public Reservation change(String reservationId, ReservationChange body, ChangeReservationParams params, RequestOptions options) {
+        return transport.send(new Call("POST", "/v1/reservations/{reservation_id}/change", List.of(reservationId), params, body, true),
                 options, Reservation.class);
     }
 
@@ -143,7 +155,7 @@ public final class ReservationsApi {
      * incidentals up to the property's {@code card_incidentals_max}. More is refused with 409 {@code not-payable}, which names
      * the {@code chargeable} amount. Each charge is in the security log.
      *
-     * Scope: {@code hotel:manage}.
+     * Scope: {@code billing:write} or {@code hotel:manage}.
      */
     public Reservation chargeSavedCard(String reservationId) {
         return chargeSavedCard(reservationId, null, RequestOptions.NONE);
@@ -167,7 +179,7 @@ public final class ReservationsApi {
      * otherwise 409 {@code wrong-day} with {@code from} and {@code until}. {@code warnings} says if a room is dirty, still occupied or
      * missing.
      *
-     * Scope: {@code hotel:manage}.
+     * Scope: {@code desk:write} or {@code hotel:manage}.
      */
     public Reservation checkIn(String reservationId) {
         return checkIn(reservationId, RequestOptions.NONE);
@@ -175,7 +187,7 @@ public final class ReservationsApi {
 
     /** The same with options for this request. */
     public Reservation checkIn(String reservationId, RequestOptions options) {
-        return transport.send(new Call("POST", "/v1/reservations/{reservation_id}/check-in", List.of(reservationId), null, null, false),
+        return transport.send(new Call("POST", "/v1/reservations/{reservation_id}/check-in", List.of(reservationId), null, null, true),
                 options, Reservation.class);
     }
 
@@ -189,20 +201,25 @@ public final class ReservationsApi {
      * guest who is still checked in after the day of departure gets 409 {@code overstayed}: extend the stay first, or send
      * {@code keep_price}.
      *
-     * Scope: {@code hotel:manage}.
+     * Scope: {@code desk:write} or {@code hotel:manage}.
      */
     public Reservation checkOut(String reservationId) {
-        return checkOut(reservationId, null, RequestOptions.NONE);
+        return checkOut(reservationId, null, null, RequestOptions.NONE);
     }
 
     /** The same with a body. */
     public Reservation checkOut(String reservationId, ReservationCheckOut body) {
-        return checkOut(reservationId, body, RequestOptions.NONE);
+        return checkOut(reservationId, body, null, RequestOptions.NONE);
+    }
+
+    /** The same with parameters. */
+    public Reservation checkOut(String reservationId, CheckOutParams params) {
+        return checkOut(reservationId, null, params, RequestOptions.NONE);
     }
 
     /** The same with options for this request. */
-    public Reservation checkOut(String reservationId, ReservationCheckOut body, RequestOptions options) {
-        return transport.send(new Call("POST", "/v1/reservations/{reservation_id}/check-out", List.of(reservationId), null, body, false),
+    public Reservation checkOut(String reservationId, ReservationCheckOut body, CheckOutParams params, RequestOptions options) {
+        return transport.send(new Call("POST", "/v1/reservations/{reservation_id}/check-out", List.of(reservationId), params, body, true),
                 options, Reservation.class);
     }
 
@@ -210,12 +227,12 @@ public final class ReservationsApi {
      * Confirm a reservation without a payment.
      *
      * For a hold for which nothing is due now. 409 {@code payment-required} if it needs a payment or a card, by its rate
-     * plan or because a limit of unpaid bookings is reached. A user whose account has no verified address is mailed
-     * a code, at most once a minute: 409 {@code email-code-required}, and 422 for a wrong code. 409 {@code too-many-holds} if a
-     * limit is reached and nothing can be paid. Partners and staff have no limits and need no code. Confirming again
-     * returns the same reservation.
+     * plan or because a limit of unpaid bookings is reached. Unless it is the verified address of the user's
+     * account, the guest is mailed a code, at most once a minute: 409 {@code email-code-required}, and 422 for a wrong
+     * code. 409 {@code too-many-holds} if a limit is reached and nothing can be paid. Partners and staff have no limits
+     * and need no code. Confirming again returns the same reservation.
      *
-     * Scope: {@code reservations:write}.
+     * Scope: {@code reservations:write} or {@code desk:write} or {@code hotel:manage}.
      */
     public Reservation confirm(String reservationId) {
         return confirm(reservationId, null, RequestOptions.NONE);
@@ -228,7 +245,7 @@ public final class ReservationsApi {
 
     /** The same with options for this request. */
     public Reservation confirm(String reservationId, ReservationConfirm body, RequestOptions options) {
-        return transport.send(new Call("POST", "/v1/reservations/{reservation_id}/confirm", List.of(reservationId), null, body, false),
+        return transport.send(new Call("POST", "/v1/reservations/{reservation_id}/confirm", List.of(reservationId), null, body, true),
                 options, Reservation.class);
     }
 
@@ -257,18 +274,21 @@ public final class ReservationsApi {
      * Post a line to a folio.
      *
      * A charge or an extra becomes an {@code incidental}: it is due at the hotel, and is no part of the reservation's
-     * {@code total}. The response is the folio, whose last line is the new one.
+     * {@code total}. With {@code folio:write} alone, only a reservation that is {@code checked_in} can be charged. With {@code desk:write},
+     * so can one that is {@code confirmed} or {@code checked_out}. Any other gets 409 {@code wrong-status}. A discount needs
+     * {@code refunds:write}. A {@code reference} that you have used with other content gets 409 {@code line-reference-taken}.
+     * {@code If-Match} and {@code ETag} have the version of the reservation.
      *
-     * Scope: {@code hotel:manage}.
+     * Scope: {@code folio:write} or {@code desk:write} or {@code refunds:write} or {@code hotel:manage}.
      */
-    public Folio createFolioLine(String reservationId, FolioLineCreate body) {
+    public FolioLine createFolioLine(String reservationId, FolioLineCreate body) {
         return createFolioLine(reservationId, body, RequestOptions.NONE);
     }
 
     /** The same with options for this request. */
-    public Folio createFolioLine(String reservationId, FolioLineCreate body, RequestOptions options) {
+    public FolioLine createFolioLine(String reservationId, FolioLineCreate body, RequestOptions options) {
         return transport.send(new Call("POST", "/v1/reservations/{reservation_id}/folio/lines", List.of(reservationId), null, body, true),
-                options, Folio.class);
+                options, FolioLine.class);
     }
 
     /**
@@ -277,7 +297,7 @@ public final class ReservationsApi {
      * To split a bill, name the {@code lines} that a company pays. An open amount is then neither asked of the guest nor
      * charged to the saved card; record its {@code bank_transfer} with {@code POST /v1/payments}. The property needs a {@code vat_id}.
      *
-     * Scope: {@code hotel:manage}.
+     * Scope: {@code billing:write} or {@code hotel:manage}.
      */
     public Invoice createInvoice(String reservationId, InvoiceCreate body) {
         return createInvoice(reservationId, body, RequestOptions.NONE);
@@ -294,16 +314,16 @@ public final class ReservationsApi {
      *
      * For colleagues: guests do not see it. A reservation has at most 100 notes.
      *
-     * Scope: {@code hotel:manage}.
+     * Scope: {@code desk:write} or {@code hotel:manage}.
      */
-    public void createNote(String reservationId, NoteCreate body) {
-        createNote(reservationId, body, RequestOptions.NONE);
+    public ReservationNote createNote(String reservationId, NoteCreate body) {
+        return createNote(reservationId, body, RequestOptions.NONE);
     }
 
     /** The same with options for this request. */
-    public void createNote(String reservationId, NoteCreate body, RequestOptions options) {
-        transport.sendForBytes(
-                new Call("POST", "/v1/reservations/{reservation_id}/notes", List.of(reservationId), null, body, false), options);
+    public ReservationNote createNote(String reservationId, NoteCreate body, RequestOptions options) {
+        return transport.send(new Call("POST", "/v1/reservations/{reservation_id}/notes", List.of(reservationId), null, body, true),
+                options, ReservationNote.class);
     }
 
     /**
@@ -311,7 +331,7 @@ public final class ReservationsApi {
      *
      * Repeating it changes nothing.
      *
-     * Scope: {@code hotel:manage}.
+     * Scope: {@code desk:write} or {@code hotel:manage}.
      */
     public void deleteGuestNote(String reservationId, String noteId) {
         deleteGuestNote(reservationId, noteId, RequestOptions.NONE);
@@ -336,7 +356,7 @@ public final class ReservationsApi {
 
     /** The same with options for this request. */
     public void find(ReservationFind body, RequestOptions options) {
-        transport.sendForBytes(new Call("POST", "/v1/reservations/find", List.of(), null, body, false), options);
+        transport.sendForBytes(new Call("POST", "/v1/reservations/find", List.of(), null, body, true), options);
     }
 
     /**
@@ -344,7 +364,8 @@ public final class ReservationsApi {
      *
      * The bearer of the secret link in a guest's mail needs no token: the link's {@code key} is enough.
      *
-     * Scope: {@code reservations:read}.
+     * Scope: {@code reservations:read} or {@code desk:write} or {@code billing:write} or {@code refunds:write} or {@code exports:read} or
+     * {@code hotel:manage}.
      */
     public Reservation get(String reservationId) {
         return get(reservationId, RequestOptions.NONE);
@@ -361,7 +382,8 @@ public final class ReservationsApi {
      *
      * iCalendar (RFC 5545), for the guest's calendar.
      *
-     * Scope: {@code reservations:read}.
+     * Scope: {@code reservations:read} or {@code desk:write} or {@code billing:write} or {@code refunds:write} or {@code exports:read} or
+     * {@code hotel:manage}.
      */
     public byte[] getCalendar(String reservationId) {
         return getCalendar(reservationId, RequestOptions.NONE);
@@ -379,7 +401,8 @@ public final class ReservationsApi {
      * It contains the guest's secret link only for whoever has the guest's rights: the owner with the scope
      * {@code reservations:write}, or a caller with the link's {@code key}.
      *
-     * Scope: {@code reservations:read}.
+     * Scope: {@code reservations:read} or {@code desk:write} or {@code billing:write} or {@code refunds:write} or {@code exports:read} or
+     * {@code hotel:manage}.
      */
     public byte[] getConfirmation(String reservationId) {
         return getConfirmation(reservationId, RequestOptions.NONE);
@@ -397,7 +420,8 @@ public final class ReservationsApi {
      * Its charges, payments and refunds. The folio is empty until the reservation is confirmed. The bearer of the
      * secret link in a guest's mail needs no token: the link's {@code key} is enough.
      *
-     * Scope: {@code reservations:read}.
+     * Scope: {@code reservations:read} or {@code desk:write} or {@code billing:write} or {@code refunds:write} or {@code exports:read} or
+     * {@code hotel:manage}.
      */
     public Folio getFolio(String reservationId) {
         return getFolio(reservationId, RequestOptions.NONE);
@@ -414,7 +438,8 @@ public final class ReservationsApi {
      *
      * The guest's stays at this property, and the notes that were added with {@code about_guest}.
      *
-     * Scope: {@code hotel:manage}.
+     * Scope: {@code reservations:read} or {@code desk:write} or {@code billing:write} or {@code refunds:write} or {@code exports:read} or
+     * {@code hotel:manage}.
      */
     public GuestProfile getGuestProfile(String reservationId) {
         return getGuestProfile(reservationId, RequestOptions.NONE);
@@ -431,7 +456,8 @@ public final class ReservationsApi {
      *
      * 404 until the guest has checked in online, or staff has entered it.
      *
-     * Scope: {@code reservations:read}.
+     * Scope: {@code reservations:read} or {@code desk:write} or {@code billing:write} or {@code refunds:write} or {@code exports:read} or
+     * {@code hotel:manage}.
      */
     public RegistrationForm getRegistration(String reservationId) {
         return getRegistration(reservationId, RequestOptions.NONE);
@@ -449,7 +475,8 @@ public final class ReservationsApi {
      * The response says whether it is published. 404 if the stay has no review; a new one can take a second to
      * appear.
      *
-     * Scope: {@code reservations:read}.
+     * Scope: {@code reservations:read} or {@code desk:write} or {@code billing:write} or {@code refunds:write} or {@code exports:read} or
+     * {@code hotel:manage}.
      */
     public Review getReviewOfStay(String reservationId) {
         return getReviewOfStay(reservationId, RequestOptions.NONE);
@@ -464,35 +491,61 @@ public final class ReservationsApi {
     /**
      * Get the history of a reservation.
      *
-     * For staff: events, who caused them, and colleagues' notes, in chronological order. There is only one page.
+     * For staff: events, who caused them, and colleagues' notes, in chronological order.
      *
-     * Scope: {@code hotel:manage}.
+     * Scope: {@code reservations:read} or {@code desk:write} or {@code billing:write} or {@code refunds:write} or {@code exports:read} or
+     * {@code hotel:manage}.
      */
     public HistoryEntryPage listHistory(String reservationId) {
-        return listHistory(reservationId, RequestOptions.NONE);
+        return listHistory(reservationId, null, RequestOptions.NONE);
+    }
+
+    /** The same with parameters. */
+    public HistoryEntryPage listHistory(String reservationId, ListReservationHistoryParams params) {
+        return listHistory(reservationId, params, RequestOptions.NONE);
     }
 
     /** The same with options for this request. */
-    public HistoryEntryPage listHistory(String reservationId, RequestOptions options) {
-        return transport.send(new Call("GET", "/v1/reservations/{reservation_id}/history", List.of(reservationId), null, null, false),
+    public HistoryEntryPage listHistory(String reservationId, ListReservationHistoryParams params, RequestOptions options) {
+        return transport.send(new Call("GET", "/v1/reservations/{reservation_id}/history", List.of(reservationId), params, null, false),
                 options, HistoryEntryPage.class);
+    }
+
+    /** Returns the items of all pages. Pages are read when they are needed. */
+    public Listing<HistoryEntry> listHistoryAll(String reservationId, ListReservationHistoryParams params) {
+        return new Listing<>(transport,
+                new Call("GET", "/v1/reservations/{reservation_id}/history", List.of(reservationId), params, null, false),
+                HistoryEntry.class, false);
     }
 
     /**
      * List the invoices of a reservation.
      *
-     * With their credit notes, in the order of their issue. There is one page.
+     * With their credit notes, in the order of their issue.
      *
-     * Scope: {@code reservations:read}.
+     * Scope: {@code invoices:read} or {@code reservations:read} or {@code desk:write} or {@code billing:write} or {@code refunds:write} or
+     * {@code books:read} or {@code exports:read} or {@code hotel:manage}.
      */
     public InvoicePage listInvoices(String reservationId) {
-        return listInvoices(reservationId, RequestOptions.NONE);
+        return listInvoices(reservationId, null, RequestOptions.NONE);
+    }
+
+    /** The same with parameters. */
+    public InvoicePage listInvoices(String reservationId, ListReservationInvoicesParams params) {
+        return listInvoices(reservationId, params, RequestOptions.NONE);
     }
 
     /** The same with options for this request. */
-    public InvoicePage listInvoices(String reservationId, RequestOptions options) {
-        return transport.send(new Call("GET", "/v1/reservations/{reservation_id}/invoices", List.of(reservationId), null, null, false),
+    public InvoicePage listInvoices(String reservationId, ListReservationInvoicesParams params, RequestOptions options) {
+        return transport.send(new Call("GET", "/v1/reservations/{reservation_id}/invoices", List.of(reservationId), params, null, false),
                 options, InvoicePage.class);
+    }
+
+    /** Returns the items of all pages. Pages are read when they are needed. */
+    public Listing<Invoice> listInvoicesAll(String reservationId, ListReservationInvoicesParams params) {
+        return new Listing<>(transport,
+                new Call("GET", "/v1/reservations/{reservation_id}/invoices", List.of(reservationId), params, null, false), Invoice.class,
+                false);
     }
 
     /**
@@ -502,7 +555,7 @@ public final class ReservationsApi {
      * and releases the rooms. The rest is refunded at the end of the day, because until then the no-show can be
      * undone.
      *
-     * Scope: {@code hotel:manage}.
+     * Scope: {@code desk:write} or {@code hotel:manage}.
      */
     public Reservation noShow(String reservationId) {
         return noShow(reservationId, RequestOptions.NONE);
@@ -510,27 +563,28 @@ public final class ReservationsApi {
 
     /** The same with options for this request. */
     public Reservation noShow(String reservationId, RequestOptions options) {
-        return transport.send(new Call("POST", "/v1/reservations/{reservation_id}/no-show", List.of(reservationId), null, null, false),
+        return transport.send(new Call("POST", "/v1/reservations/{reservation_id}/no-show", List.of(reservationId), null, null, true),
                 options, Reservation.class);
     }
 
     /**
      * Reverse a line of a folio.
      *
-     * Appends the opposite of a line that staff has posted; other lines get 409 {@code not-reversible}. Repeating it
-     * changes nothing.
+     * Appends the opposite of a line that staff or a till has posted, and returns the new line; other lines get 409
+     * {@code not-reversible}. Without {@code desk:write}, only your own lines can be reversed. Repeating it changes nothing.
+     * {@code If-Match} and {@code ETag} have the version of the reservation.
      *
-     * Scope: {@code hotel:manage}.
+     * Scope: {@code folio:write} or {@code desk:write} or {@code refunds:write} or {@code hotel:manage}.
      */
-    public Folio reverseFolioLine(String reservationId, Long lineNumber) {
+    public FolioLine reverseFolioLine(String reservationId, Long lineNumber) {
         return reverseFolioLine(reservationId, lineNumber, RequestOptions.NONE);
     }
 
     /** The same with options for this request. */
-    public Folio reverseFolioLine(String reservationId, Long lineNumber, RequestOptions options) {
+    public FolioLine reverseFolioLine(String reservationId, Long lineNumber, RequestOptions options) {
         return transport.send(new Call("POST", "/v1/reservations/{reservation_id}/folio/lines/{line_number}/reverse",
-                                      List.of(reservationId, lineNumber), null, null, false),
-                options, Folio.class);
+                                      List.of(reservationId, lineNumber), null, null, true),
+                options, FolioLine.class);
     }
 
     /**
@@ -539,7 +593,7 @@ public final class ReservationsApi {
      * Once for each stay, from the check-out on. The review is published after an operator's decision. Repeating the
      * same request changes nothing; another review is refused with 409.
      *
-     * Scope: {@code reservations:write}.
+     * Scope: {@code reservations:write} or {@code desk:write} or {@code hotel:manage}.
      */
     public void reviewStay(String reservationId, ReviewCreate body) {
         reviewStay(reservationId, body, RequestOptions.NONE);
@@ -557,7 +611,7 @@ public final class ReservationsApi {
      * Links and QR codes from all earlier mails and documents stop working. The next mail to the guest contains a
      * new link. For the owner and staff.
      *
-     * Scope: {@code reservations:write}.
+     * Scope: {@code reservations:write} or {@code desk:write} or {@code hotel:manage}.
      */
     public void revokeLinks(String reservationId) {
         revokeLinks(reservationId, RequestOptions.NONE);
@@ -575,7 +629,7 @@ public final class ReservationsApi {
      * Links and QR codes from earlier mails and documents stop working. The response does not contain the link. For
      * the owner and staff, once the reservation was confirmed; at most once a minute.
      *
-     * Scope: {@code reservations:write}.
+     * Scope: {@code reservations:write} or {@code desk:write} or {@code hotel:manage}.
      */
     public Reservation sendLink(String reservationId) {
         return sendLink(reservationId, RequestOptions.NONE);
@@ -593,7 +647,7 @@ public final class ReservationsApi {
      * At most once a minute. Until it is paid, the reservation has a {@code payment.request}. 409 {@code not-payable} if nothing
      * is due or a payment is open.
      *
-     * Scope: {@code hotel:manage}.
+     * Scope: {@code billing:write} or {@code hotel:manage}.
      */
     public Reservation sendPaymentLink(String reservationId) {
         return sendPaymentLink(reservationId, null, RequestOptions.NONE);
@@ -615,7 +669,7 @@ public final class ReservationsApi {
      *
      * Replaces the earlier one. Possible from the confirmation until check-out.
      *
-     * Scope: {@code reservations:write}.
+     * Scope: {@code reservations:write} or {@code desk:write} or {@code hotel:manage}.
      */
     public RegistrationForm setRegistration(String reservationId, RegistrationForm body) {
         return setRegistration(reservationId, body, RequestOptions.NONE);
@@ -633,7 +687,7 @@ public final class ReservationsApi {
      * Allowed until the hotel's day ends ({@code day_end_time}). The reservation is confirmed again. Repeating it changes
      * nothing.
      *
-     * Scope: {@code hotel:manage}.
+     * Scope: {@code desk:write} or {@code hotel:manage}.
      */
     public Reservation undoCheckIn(String reservationId) {
         return undoCheckIn(reservationId, RequestOptions.NONE);
@@ -652,7 +706,7 @@ public final class ReservationsApi {
      * departure released are taken again if they are free; otherwise 409 {@code sold-out} with the {@code night}, and nothing
      * changes.
      *
-     * Scope: {@code hotel:manage}.
+     * Scope: {@code desk:write} or {@code hotel:manage}.
      */
     public Reservation undoCheckOut(String reservationId) {
         return undoCheckOut(reservationId, RequestOptions.NONE);
@@ -671,7 +725,7 @@ public final class ReservationsApi {
      * or refunded. Its nights are taken again if they are free; otherwise 409 {@code sold-out} with the {@code night}, and
      * nothing changes.
      *
-     * Scope: {@code hotel:manage}.
+     * Scope: {@code desk:write} or {@code hotel:manage}.
      */
     public Reservation undoNoShow(String reservationId) {
         return undoNoShow(reservationId, RequestOptions.NONE);
@@ -688,7 +742,7 @@ public final class ReservationsApi {
      *
      * Before check-in. The stay gets its room automatically again, and an upgrade ends.
      *
-     * Scope: {@code hotel:manage}.
+     * Scope: {@code desk:write} or {@code hotel:manage}.
      */
     public Reservation unlockRoom(String reservationId, String stayId) {
         return unlockRoom(reservationId, stayId, RequestOptions.NONE);
@@ -706,7 +760,7 @@ public final class ReservationsApi {
      *
      * A new mail address gets a new secret link by mail, and the link that the old mailbox has stops working.
      *
-     * Scope: {@code reservations:write}.
+     * Scope: {@code reservations:write} or {@code desk:write} or {@code hotel:manage}.
      */
     public Reservation update(String reservationId, ReservationUpdate body) {
         return update(reservationId, body, RequestOptions.NONE);
@@ -724,7 +778,7 @@ public final class ReservationsApi {
      * The folio gets a negative fee for the part of cancellation and no-show fees that is not paid. Repeating it
      * changes nothing.
      *
-     * Scope: {@code hotel:manage}.
+     * Scope: {@code refunds:write} or {@code hotel:manage}.
      */
     public Reservation waiveFees(String reservationId) {
         return waiveFees(reservationId, RequestOptions.NONE);
@@ -732,7 +786,7 @@ public final class ReservationsApi {
 
     /** The same with options for this request. */
     public Reservation waiveFees(String reservationId, RequestOptions options) {
-        return transport.send(new Call("POST", "/v1/reservations/{reservation_id}/waive-fees", List.of(reservationId), null, null, false),
+        return transport.send(new Call("POST", "/v1/reservations/{reservation_id}/waive-fees", List.of(reservationId), null, null, true),
                 options, Reservation.class);
     }
 
@@ -742,7 +796,7 @@ public final class ReservationsApi {
      * The rooms of the new stay are released, and the reservation stays as it was. Does nothing if no change waits
      * for a payment.
      *
-     * Scope: {@code reservations:write}.
+     * Scope: {@code reservations:write} or {@code desk:write} or {@code hotel:manage}.
      */
     public Reservation withdrawChange(String reservationId) {
         return withdrawChange(reservationId, RequestOptions.NONE);

@@ -17,7 +17,7 @@ public final class ReviewsApi {
      *
      * The answer of the hotel is shown below the review, and replaces an earlier one. For staff of the hotel.
      *
-     * Scope: {@code hotel:manage}.
+     * Scope: {@code hotel:write} or {@code cluster:manage} or {@code hotel:manage}.
      */
     public Review answer(String reviewId, ReviewAnswerUpdate body) {
         return answer(reviewId, body, RequestOptions.NONE);
@@ -34,7 +34,7 @@ public final class ReviewsApi {
      *
      * The oldest first. For operators and staff of all hotels.
      *
-     * Scope: {@code hotel:manage}.
+     * Scope: {@code hotel:read} or {@code cluster:manage} or {@code hotel:write} or {@code exports:read} or {@code hotel:manage}.
      */
     public ReviewPage listPending() {
         return listPending(null, RequestOptions.NONE);
@@ -52,7 +52,7 @@ public final class ReviewsApi {
 
     /** Returns the items of all pages. Pages are read when they are needed. */
     public Listing<Review> listPendingAll(ListPendingReviewsParams params) {
-        return new Listing<>(transport, new Call("GET", "/v1/reviews/pending", List.of(), params, null, false), Review.class);
+        return new Listing<>(transport, new Call("GET", "/v1/reviews/pending", List.of(), params, null, false), Review.class, false);
     }
 
     /**
@@ -60,7 +60,7 @@ public final class ReviewsApi {
      *
      * It counts for the rating of the hotel from then on. For operators and staff of all hotels.
      *
-     * Scope: {@code hotel:manage}.
+     * Scope: {@code hotel:write} or {@code cluster:manage} or {@code hotel:manage}.
      */
     public Review publish(String reviewId) {
         return publish(reviewId, RequestOptions.NONE);
@@ -69,7 +69,7 @@ public final class ReviewsApi {
     /** The same with options for this request. */
     public Review publish(String reviewId, RequestOptions options) {
         return transport.send(
-                new Call("POST", "/v1/reviews/{review_id}/publish", List.of(reviewId), null, null, false), options, Review.class);
+                new Call("POST", "/v1/reviews/{review_id}/publish", List.of(reviewId), null, null, true), options, Review.class);
     }
 
     /**
@@ -77,7 +77,7 @@ public final class ReviewsApi {
      *
      * It is not shown, also if it was published before. For operators and staff of all hotels.
      *
-     * Scope: {@code hotel:manage}.
+     * Scope: {@code hotel:write} or {@code cluster:manage} or {@code hotel:manage}.
      */
     public Review reject(String reviewId, ReviewReject body) {
         return reject(reviewId, body, RequestOptions.NONE);
@@ -86,7 +86,7 @@ public final class ReviewsApi {
     /** The same with options for this request. */
     public Review reject(String reviewId, ReviewReject body, RequestOptions options) {
         return transport.send(
-                new Call("POST", "/v1/reviews/{review_id}/reject", List.of(reviewId), null, body, false), options, Review.class);
+                new Call("POST", "/v1/reviews/{review_id}/reject", List.of(reviewId), null, body, true), options, Review.class);
     }
 
     /**
@@ -94,7 +94,7 @@ public final class ReviewsApi {
      *
      * The review stays on the hotel's page.
      *
-     * Scope: {@code hotel:manage}.
+     * Scope: {@code hotel:write} or {@code cluster:manage} or {@code hotel:manage}.
      */
     public Review removeAnswer(String reviewId) {
         return removeAnswer(reviewId, RequestOptions.NONE);

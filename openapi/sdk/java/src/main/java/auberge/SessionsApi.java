@@ -15,17 +15,27 @@ public final class SessionsApi {
     /**
      * List your sessions.
      *
-     * Browsers that are signed in, and apps that have access. A user has at most 50.
+     * Browsers that are signed in, and apps that have access, the latest first. A user has at most 50.
      *
      * Scope: {@code profile}.
      */
-    public SessionList list() {
-        return list(RequestOptions.NONE);
+    public SessionPage list() {
+        return list(null, RequestOptions.NONE);
+    }
+
+    /** The same with parameters. */
+    public SessionPage list(ListSessionsParams params) {
+        return list(params, RequestOptions.NONE);
     }
 
     /** The same with options for this request. */
-    public SessionList list(RequestOptions options) {
-        return transport.send(new Call("GET", "/v1/sessions", List.of(), null, null, false), options, SessionList.class);
+    public SessionPage list(ListSessionsParams params, RequestOptions options) {
+        return transport.send(new Call("GET", "/v1/sessions", List.of(), params, null, false), options, SessionPage.class);
+    }
+
+    /** Returns the items of all pages. Pages are read when they are needed. */
+    public Listing<Session> listAll(ListSessionsParams params) {
+        return new Listing<>(transport, new Call("GET", "/v1/sessions", List.of(), params, null, false), Session.class, false);
     }
 
     /**

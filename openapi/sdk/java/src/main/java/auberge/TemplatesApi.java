@@ -35,7 +35,7 @@ public final class TemplatesApi {
 
     /** Returns the items of all pages. Pages are read when they are needed. */
     public Listing<TemplateSummary> listAll(ListTemplatesParams params) {
-        return new Listing<>(transport, new Call("GET", "/v1/templates", List.of(), params, null, false), TemplateSummary.class);
+        return new Listing<>(transport, new Call("GET", "/v1/templates", List.of(), params, null, false), TemplateSummary.class, false);
     }
 
     /**

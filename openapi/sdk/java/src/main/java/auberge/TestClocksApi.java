@@ -18,16 +18,16 @@ public final class TestClocksApi {
      * Everything due by then happens in order, each at its time: holds expire, and refunds of no-shows are sent. The
      * response follows when this is done.
      *
-     * Scope: {@code hotel:manage}.
+     * Scope: {@code hotel:write} or {@code hotel:manage}.
      */
-    public TestClock advance(String propertyId, TestClockAdvance body) {
-        return advance(propertyId, body, RequestOptions.NONE);
+    public TestClock advance(String hotelId, TestClockAdvance body) {
+        return advance(hotelId, body, RequestOptions.NONE);
     }
 
     /** The same with options for this request. */
-    public TestClock advance(String propertyId, TestClockAdvance body, RequestOptions options) {
+    public TestClock advance(String hotelId, TestClockAdvance body, RequestOptions options) {
         return transport.send(
-                new Call("POST", "/v1/test-clocks/{property_id}/advance", List.of(propertyId), null, body, true), options, TestClock.class);
+                new Call("POST", "/v1/test-clocks/{hotel_id}/advance", List.of(hotelId), null, body, true), options, TestClock.class);
     }
 
     /**
@@ -35,7 +35,7 @@ public final class TestClocksApi {
      *
      * Sorted by the property's id.
      *
-     * Scope: {@code hotel:manage}.
+     * Scope: {@code hotel:read} or {@code hotel:write} or {@code exports:read} or {@code hotel:manage}.
      */
     public TestClockPage list() {
         return list(null, RequestOptions.NONE);
@@ -53,7 +53,7 @@ public final class TestClocksApi {
 
     /** Returns the items of all pages. Pages are read when they are needed. */
     public Listing<TestClock> listAll(ListTestClocksParams params) {
-        return new Listing<>(transport, new Call("GET", "/v1/test-clocks", List.of(), params, null, false), TestClock.class);
+        return new Listing<>(transport, new Call("GET", "/v1/test-clocks", List.of(), params, null, false), TestClock.class, false);
     }
 
     /**
@@ -63,7 +63,7 @@ public final class TestClocksApi {
      * desk, mails and events follow it; other properties, payments and tokens do not. 409 {@code sandbox-only} unless the
      * bank is the sandbox bank, {@code test-clock-exists} if the property has one.
      *
-     * Scope: {@code hotel:manage}.
+     * Scope: {@code hotel:write} or {@code hotel:manage}.
      */
     public TestClock create(TestClockCreate body) {
         return create(body, RequestOptions.NONE);
@@ -80,15 +80,15 @@ public final class TestClocksApi {
      * The property is back at the server's time. Its open holds expire, and refunds that are due later are sent now.
      * Other reservations stay, with times that may be in the future.
      *
-     * Scope: {@code hotel:manage}.
+     * Scope: {@code hotel:write} or {@code hotel:manage}.
      */
-    public void delete(String propertyId) {
-        delete(propertyId, RequestOptions.NONE);
+    public void delete(String hotelId) {
+        delete(hotelId, RequestOptions.NONE);
     }
 
     /** The same with options for this request. */
-    public void delete(String propertyId, RequestOptions options) {
-        transport.sendForBytes(new Call("DELETE", "/v1/test-clocks/{property_id}", List.of(propertyId), null, null, false), options);
+    public void delete(String hotelId, RequestOptions options) {
+        transport.sendForBytes(new Call("DELETE", "/v1/test-clocks/{hotel_id}", List.of(hotelId), null, null, false), options);
     }
 
     /**
@@ -96,15 +96,14 @@ public final class TestClocksApi {
      *
      * Returns the present time at the property.
      *
-     * Scope: {@code hotel:manage}.
+     * Scope: {@code hotel:read} or {@code hotel:write} or {@code exports:read} or {@code hotel:manage}.
      */
-    public TestClock get(String propertyId) {
-        return get(propertyId, RequestOptions.NONE);
+    public TestClock get(String hotelId) {
+        return get(hotelId, RequestOptions.NONE);
     }
 
     /** The same with options for this request. */
-    public TestClock get(String propertyId, RequestOptions options) {
-        return transport.send(
-                new Call("GET", "/v1/test-clocks/{property_id}", List.of(propertyId), null, null, false), options, TestClock.class);
+    public TestClock get(String hotelId, RequestOptions options) {
+        return transport.send(new Call("GET", "/v1/test-clocks/{hotel_id}", List.of(hotelId), null, null, false), options, TestClock.class);
     }
 }

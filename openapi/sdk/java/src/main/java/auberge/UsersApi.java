@@ -26,7 +26,33 @@ public final class UsersApi {
 
     /** The same with options for this request. */
     public void acceptInvitations(RequestOptions options) {
-        transport.sendForBytes(new Call("POST", "/v1/users/me/invitations/accept", List.of(), null, null, false), options);
+        transport.sendForBytes(new Call("POST", "/v1/users/me/invitations/accept", List.of(), null, null, true), options);
+    }
+
+    /**
+     * List accounts.
+     *
+     * Sorted by email address. The first page needs a recent sign-in, and is in the security log.
+     *
+     * Scope: {@code cluster:read} or {@code cluster:manage}.
+     */
+    public UserPage list() {
+        return list(null, RequestOptions.NONE);
+    }
+
+    /** The same with parameters. */
+    public UserPage list(ListUsersParams params) {
+        return list(params, RequestOptions.NONE);
+    }
+
+    /** The same with options for this request. */
+    public UserPage list(ListUsersParams params, RequestOptions options) {
+        return transport.send(new Call("GET", "/v1/users", List.of(), params, null, false), options, UserPage.class);
+    }
+
+    /** Returns the items of all pages. Pages are read when they are needed. */
+    public Listing<User> listAll(ListUsersParams params) {
+        return new Listing<>(transport, new Call("GET", "/v1/users", List.of(), params, null, false), User.class, false);
     }
 
     /**
@@ -58,7 +84,7 @@ public final class UsersApi {
 
     /** The same with options for this request. */
     public void confirmPasswordReset(PasswordResetConfirm body, RequestOptions options) {
-        transport.sendForBytes(new Call("POST", "/v1/users/password-reset/confirm", List.of(), null, body, false), options);
+        transport.sendForBytes(new Call("POST", "/v1/users/password-reset/confirm", List.of(), null, body, true), options);
     }
 
     /**
@@ -77,6 +103,22 @@ public final class UsersApi {
     /** The same with options for this request. */
     public PrivacyExport exportMe(RequestOptions options) {
         return transport.send(new Call("GET", "/v1/users/me/export", List.of(), null, null, false), options, PrivacyExport.class);
+    }
+
+    /**
+     * Get an account.
+     *
+     * For operators, who find its id in the security log. A closed account is not found.
+     *
+     * Scope: {@code cluster:read} or {@code cluster:manage}.
+     */
+    public User get(String userId) {
+        return get(userId, RequestOptions.NONE);
+    }
+
+    /** The same with options for this request. */
+    public User get(String userId, RequestOptions options) {
+        return transport.send(new Call("GET", "/v1/users/{user_id}", List.of(userId), null, null, false), options, User.class);
     }
 
     /**
@@ -107,7 +149,7 @@ public final class UsersApi {
 
     /** The same with options for this request. */
     public Registration register(UserCreate body, RequestOptions options) {
-        return transport.send(new Call("POST", "/v1/users", List.of(), null, body, false), options, Registration.class);
+        return transport.send(new Call("POST", "/v1/users", List.of(), null, body, true), options, Registration.class);
     }
 
     /**
@@ -121,7 +163,7 @@ public final class UsersApi {
 
     /** The same with options for this request. */
     public void requestPasswordReset(PasswordResetCreate body, RequestOptions options) {
-        transport.sendForBytes(new Call("POST", "/v1/users/password-reset", List.of(), null, body, false), options);
+        transport.sendForBytes(new Call("POST", "/v1/users/password-reset", List.of(), null, body, true), options);
     }
 
     /**
@@ -137,7 +179,41 @@ public final class UsersApi {
 
     /** The same with options for this request. */
     public void resendVerification(RequestOptions options) {
-        transport.sendForBytes(new Call("POST", "/v1/users/me/verification", List.of(), null, null, false), options);
+        transport.sendForBytes(new Call("POST", "/v1/users/me/verification", List.of(), null, null, true), options);
+    }
+
+    /**
+     * Turn off two-step verification.
+     *
+     * For a user who has lost the authenticator app and the recovery codes. Make sure that it is the user who asks.
+     * The owner of the account is notified by email.
+     *
+     * Scope: {@code cluster:manage}.
+     */
+    public void resetSecondFactor(SecondFactorReset body) {
+        resetSecondFactor(body, RequestOptions.NONE);
+    }
+
+    /** The same with options for this request. */
+    public void resetSecondFactor(SecondFactorReset body, RequestOptions options) {
+        transport.sendForBytes(new Call("POST", "/v1/users/second-factor-reset", List.of(), null, body, true), options);
+    }
+
+    /**
+     * Set roles.
+     *
+     * Replaces all roles of an account and notifies its owner by mail. The account's address must be verified,
+     * unless all roles are taken away.
+     *
+     * Scope: {@code cluster:manage}.
+     */
+    public User setRoles(UserRolesUpdate body) {
+        return setRoles(body, RequestOptions.NONE);
+    }
+
+    /** The same with options for this request. */
+    public User setRoles(UserRolesUpdate body, RequestOptions options) {
+        return transport.send(new Call("PUT", "/v1/users/roles", List.of(), null, body, false), options, User.class);
     }
 
     /**
@@ -169,6 +245,6 @@ public final class UsersApi {
 
     /** The same with options for this request. */
     public void verifyEmail(EmailVerify body, RequestOptions options) {
-        transport.sendForBytes(new Call("POST", "/v1/users/verify-email", List.of(), null, body, false), options);
+        transport.sendForBytes(new Call("POST", "/v1/users/verify-email", List.of(), null, body, true), options);
     }
 }

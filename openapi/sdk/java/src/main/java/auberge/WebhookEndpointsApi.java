@@ -17,7 +17,12 @@ public final class WebhookEndpointsApi {
      *
      * Your own, oldest first.
      *
-     * Scope: {@code reservations:read}.
+     * Scope: {@code reservations:read} or {@code payments:read} or {@code invoices:read} or {@code hotel:read} or {@code rates:read} or
+     * {@code rooms:read} or {@code profile} or {@code cluster:manage} or {@code hotel:write} or {@code rates:write} or {@code rooms:write}
+     * or
+     * {@code desk:write} or {@code billing:write} or {@code refunds:write} or {@code books:read} or {@code channel:write} or {@code
+     * exports:read} or
+     * {@code hotel:manage}.
      */
     public WebhookEndpointPage list() {
         return list(null, RequestOptions.NONE);
@@ -35,7 +40,8 @@ public final class WebhookEndpointsApi {
 
     /** Returns the items of all pages. Pages are read when they are needed. */
     public Listing<WebhookEndpoint> listAll(ListWebhookEndpointsParams params) {
-        return new Listing<>(transport, new Call("GET", "/v1/webhook-endpoints", List.of(), params, null, false), WebhookEndpoint.class);
+        return new Listing<>(
+                transport, new Call("GET", "/v1/webhook-endpoints", List.of(), params, null, false), WebhookEndpoint.class, false);
     }
 
     /**
@@ -48,7 +54,12 @@ public final class WebhookEndpointsApi {
      * wait. Events can come more than once: ignore ids that you have processed. For OAuth clients only, with a token
      * of their own.
      *
-     * Scope: {@code reservations:read}.
+     * Scope: {@code reservations:read} or {@code payments:read} or {@code invoices:read} or {@code hotel:read} or {@code rates:read} or
+     * {@code rooms:read} or {@code profile} or {@code cluster:manage} or {@code hotel:write} or {@code rates:write} or {@code rooms:write}
+     * or
+     * {@code desk:write} or {@code billing:write} or {@code refunds:write} or {@code books:read} or {@code channel:write} or {@code
+     * exports:read} or
+     * {@code hotel:manage}.
      */
     public WebhookEndpoint create(WebhookEndpointCreate body) {
         return create(body, RequestOptions.NONE);
@@ -64,7 +75,12 @@ public final class WebhookEndpointsApi {
      *
      * With its deliveries. The events stay in the feed.
      *
-     * Scope: {@code reservations:read}.
+     * Scope: {@code reservations:read} or {@code payments:read} or {@code invoices:read} or {@code hotel:read} or {@code rates:read} or
+     * {@code rooms:read} or {@code profile} or {@code cluster:manage} or {@code hotel:write} or {@code rates:write} or {@code rooms:write}
+     * or
+     * {@code desk:write} or {@code billing:write} or {@code refunds:write} or {@code books:read} or {@code channel:write} or {@code
+     * exports:read} or
+     * {@code hotel:manage}.
      */
     public void delete(String endpointId) {
         delete(endpointId, RequestOptions.NONE);
@@ -80,7 +96,12 @@ public final class WebhookEndpointsApi {
      *
      * Without its secret, which is only in the responses that create or rotate it.
      *
-     * Scope: {@code reservations:read}.
+     * Scope: {@code reservations:read} or {@code payments:read} or {@code invoices:read} or {@code hotel:read} or {@code rates:read} or
+     * {@code rooms:read} or {@code profile} or {@code cluster:manage} or {@code hotel:write} or {@code rates:write} or {@code rooms:write}
+     * or
+     * {@code desk:write} or {@code billing:write} or {@code refunds:write} or {@code books:read} or {@code channel:write} or {@code
+     * exports:read} or
+     * {@code hotel:manage}.
      */
     public WebhookEndpoint get(String endpointId) {
         return get(endpointId, RequestOptions.NONE);
@@ -97,7 +118,12 @@ public final class WebhookEndpointsApi {
      *
      * Those of the newest events first, with their attempts, for 30 days.
      *
-     * Scope: {@code reservations:read}.
+     * Scope: {@code reservations:read} or {@code payments:read} or {@code invoices:read} or {@code hotel:read} or {@code rates:read} or
+     * {@code rooms:read} or {@code profile} or {@code cluster:manage} or {@code hotel:write} or {@code rates:write} or {@code rooms:write}
+     * or
+     * {@code desk:write} or {@code billing:write} or {@code refunds:write} or {@code books:read} or {@code channel:write} or {@code
+     * exports:read} or
+     * {@code hotel:manage}.
      */
     public WebhookDeliveryPage listDeliveries(String endpointId) {
         return listDeliveries(endpointId, null, RequestOptions.NONE);
@@ -118,7 +144,7 @@ public final class WebhookEndpointsApi {
     public Listing<WebhookDelivery> listDeliveriesAll(String endpointId, ListWebhookDeliveriesParams params) {
         return new Listing<>(transport,
                 new Call("GET", "/v1/webhook-endpoints/{endpoint_id}/deliveries", List.of(endpointId), params, null, false),
-                WebhookDelivery.class);
+                WebhookDelivery.class, false);
     }
 
     /**
@@ -127,7 +153,12 @@ public final class WebhookEndpointsApi {
      * For any event that you may see and that is in the feed, also if it was delivered before or the endpoint's
      * filter excludes it. The id of a delivery is that of its event.
      *
-     * Scope: {@code reservations:read}.
+     * Scope: {@code reservations:read} or {@code payments:read} or {@code invoices:read} or {@code hotel:read} or {@code rates:read} or
+     * {@code rooms:read} or {@code profile} or {@code cluster:manage} or {@code hotel:write} or {@code rates:write} or {@code rooms:write}
+     * or
+     * {@code desk:write} or {@code billing:write} or {@code refunds:write} or {@code books:read} or {@code channel:write} or {@code
+     * exports:read} or
+     * {@code hotel:manage}.
      */
     public WebhookDelivery replayDelivery(String endpointId, String eventId) {
         return replayDelivery(endpointId, eventId, RequestOptions.NONE);
@@ -146,7 +177,12 @@ public final class WebhookEndpointsApi {
      * The response contains the new secret. For a day, deliveries are signed with both secrets (two {@code v1} in the
      * header), so that you can change your installations one after another.
      *
-     * Scope: {@code reservations:read}.
+     * Scope: {@code reservations:read} or {@code payments:read} or {@code invoices:read} or {@code hotel:read} or {@code rates:read} or
+     * {@code rooms:read} or {@code profile} or {@code cluster:manage} or {@code hotel:write} or {@code rates:write} or {@code rooms:write}
+     * or
+     * {@code desk:write} or {@code billing:write} or {@code refunds:write} or {@code books:read} or {@code channel:write} or {@code
+     * exports:read} or
+     * {@code hotel:manage}.
      */
     public WebhookEndpoint rotateSecret(String endpointId) {
         return rotateSecret(endpointId, RequestOptions.NONE);
@@ -164,7 +200,10 @@ public final class WebhookEndpointsApi {
      * Delivers an event of the type {@code webhook_endpoint.test}. The response has the delivery, whose attempts are in
      * `GET /v1/webhook-endpoints/{endpoint_id}/deliveries{@code .
      *
-     * Scope: }reservations:read`.
+     * Scope: }reservations:read{@code  or }payments:read{@code  or }invoices:read{@code  or }hotel:read{@code  or }rates:read{@code  or
+     * }rooms:read{@code  or }profile{@code  or }cluster:manage{@code  or }hotel:write{@code  or }rates:write{@code  or }rooms:write{@code
+     * or }desk:write{@code  or }billing:write{@code  or }refunds:write{@code  or }books:read{@code  or }channel:write{@code  or
+     * }exports:read{@code  or }hotel:manage`.
      */
     public WebhookDelivery test(String endpointId) {
         return test(endpointId, RequestOptions.NONE);
@@ -181,7 +220,12 @@ public final class WebhookEndpointsApi {
      *
      * Also enables and disables it. No event is lost while it is disabled, if it is enabled again within 30 days.
      *
-     * Scope: {@code reservations:read}.
+     * Scope: {@code reservations:read} or {@code payments:read} or {@code invoices:read} or {@code hotel:read} or {@code rates:read} or
+     * {@code rooms:read} or {@code profile} or {@code cluster:manage} or {@code hotel:write} or {@code rates:write} or {@code rooms:write}
+     * or
+     * {@code desk:write} or {@code billing:write} or {@code refunds:write} or {@code books:read} or {@code channel:write} or {@code
+     * exports:read} or
+     * {@code hotel:manage}.
      */
     public WebhookEndpoint update(String endpointId, WebhookEndpointUpdate body) {
         return update(endpointId, body, RequestOptions.NONE);

@@ -17,7 +17,7 @@ public final class BookedExtra {
 
     @JsonProperty("name") private String name;
 
-    @JsonProperty("nights") private Integer nights;
+    @JsonProperty("night_count") private Integer nightCount;
 
     @JsonProperty("quantity") private int quantity;
 
@@ -76,13 +76,13 @@ public final class BookedExtra {
     /**
      * The number of nights. Absent if it is charged once.
      */
-    public Integer nights() {
-        return nights;
+    public Integer nightCount() {
+        return nightCount;
     }
 
-    /** Sets {@link #nights()}. */
-    public BookedExtra nights(int nights) {
-        this.nights = nights;
+    /** Sets {@link #nightCount()}. */
+    public BookedExtra nightCount(int nightCount) {
+        this.nightCount = nightCount;
         return this;
     }
 

@@ -13,19 +13,19 @@ public final class CheapestOffer {
 
     @JsonProperty("meal_plan") private MealPlan mealPlan;
 
-    @JsonProperty("nightly_total") private Money nightlyTotal;
+    @JsonProperty("night_count") private int nightCount;
 
-    @JsonProperty("nights") private int nights;
+    @JsonProperty("nightly_total") private Money nightlyTotal;
 
     @JsonProperty("other_rooms") private List<OtherRoom> otherRooms;
 
-    @JsonProperty("rate_plan") private String ratePlan;
-
     @JsonProperty("rate_plan_id") private String ratePlanId;
 
-    @JsonProperty("room_type") private String roomType;
+    @JsonProperty("rate_plan_name") private String ratePlanName;
 
     @JsonProperty("room_type_id") private String roomTypeId;
+
+    @JsonProperty("room_type_name") private String roomTypeName;
 
     @JsonProperty("rooms_left") private int roomsLeft;
 
@@ -58,6 +58,19 @@ public final class CheapestOffer {
     }
 
     /**
+     * The number of nights.
+     */
+    public int nightCount() {
+        return nightCount;
+    }
+
+    /** Sets {@link #nightCount()}. */
+    public CheapestOffer nightCount(int nightCount) {
+        this.nightCount = nightCount;
+        return this;
+    }
+
+    /**
      * The price of all nights and rooms, without the taxes that are not included in the prices of nights.
      */
     public Money nightlyTotal() {
@@ -67,19 +80,6 @@ public final class CheapestOffer {
     /** Sets {@link #nightlyTotal()}. */
     public CheapestOffer nightlyTotal(Money nightlyTotal) {
         this.nightlyTotal = nightlyTotal;
-        return this;
-    }
-
-    /**
-     * The number of nights.
-     */
-    public int nights() {
-        return nights;
-    }
-
-    /** Sets {@link #nights()}. */
-    public CheapestOffer nights(int nights) {
-        this.nights = nights;
         return this;
     }
 
@@ -99,19 +99,6 @@ public final class CheapestOffer {
     }
 
     /**
-     * The name of the rate plan.
-     */
-    public String ratePlan() {
-        return ratePlan;
-    }
-
-    /** Sets {@link #ratePlan()}. */
-    public CheapestOffer ratePlan(String ratePlan) {
-        this.ratePlan = ratePlan;
-        return this;
-    }
-
-    /**
      * The id of the rate plan.
      */
     public String ratePlanId() {
@@ -125,15 +112,15 @@ public final class CheapestOffer {
     }
 
     /**
-     * The name of the room type.
+     * The name of the rate plan.
      */
-    public String roomType() {
-        return roomType;
+    public String ratePlanName() {
+        return ratePlanName;
     }
 
-    /** Sets {@link #roomType()}. */
-    public CheapestOffer roomType(String roomType) {
-        this.roomType = roomType;
+    /** Sets {@link #ratePlanName()}. */
+    public CheapestOffer ratePlanName(String ratePlanName) {
+        this.ratePlanName = ratePlanName;
         return this;
     }
 
@@ -147,6 +134,19 @@ public final class CheapestOffer {
     /** Sets {@link #roomTypeId()}. */
     public CheapestOffer roomTypeId(String roomTypeId) {
         this.roomTypeId = roomTypeId;
+        return this;
+    }
+
+    /**
+     * The name of the room type.
+     */
+    public String roomTypeName() {
+        return roomTypeName;
+    }
+
+    /** Sets {@link #roomTypeName()}. */
+    public CheapestOffer roomTypeName(String roomTypeName) {
+        this.roomTypeName = roomTypeName;
         return this;
     }
 

@@ -13,7 +13,7 @@ public final class City {
 
     @JsonProperty("full_name") private String fullName;
 
-    @JsonProperty("hotels") private int hotels;
+    @JsonProperty("hotel_count") private int hotelCount;
 
     @JsonProperty("id") private String id;
 
@@ -71,13 +71,13 @@ public final class City {
     /**
      * The number of hotels that can be booked in this city.
      */
-    public int hotels() {
-        return hotels;
+    public int hotelCount() {
+        return hotelCount;
     }
 
-    /** Sets {@link #hotels()}. */
-    public City hotels(int hotels) {
-        this.hotels = hotels;
+    /** Sets {@link #hotelCount()}. */
+    public City hotelCount(int hotelCount) {
+        this.hotelCount = hotelCount;
         return this;
     }
 

@@ -13,7 +13,7 @@ public final class CityMatch {
 
     @JsonProperty("full_name") private String fullName;
 
-    @JsonProperty("hotels") private int hotels;
+    @JsonProperty("hotel_count") private int hotelCount;
 
     @JsonProperty("id") private String id;
 
@@ -75,13 +75,13 @@ public final class CityMatch {
     /**
      * The number of hotels that can be booked in this city.
      */
-    public int hotels() {
-        return hotels;
+    public int hotelCount() {
+        return hotelCount;
     }
 
-    /** Sets {@link #hotels()}. */
-    public CityMatch hotels(int hotels) {
-        this.hotels = hotels;
+    /** Sets {@link #hotelCount()}. */
+    public CityMatch hotelCount(int hotelCount) {
+        this.hotelCount = hotelCount;
         return this;
     }
 

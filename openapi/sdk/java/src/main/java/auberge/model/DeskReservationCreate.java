@@ -8,7 +8,7 @@ import java.util.List;
  * A reservation that staff makes for a guest.
  */
 public final class DeskReservationCreate {
-    @JsonProperty("agreed_price") private Long agreedPrice;
+    @JsonProperty("agreed_price") private Money agreedPrice;
 
     @JsonProperty("day_use") private Boolean dayUse;
 
@@ -31,14 +31,14 @@ public final class DeskReservationCreate {
     @JsonProperty("stays") private List<StayCreate> stays;
 
     /**
-     * The price of the rooms with all taxes, in minor units, in place of that of the offer. Extras are added to it.
+     * The price of the rooms with all taxes, in place of that of the offer. Extras are added to it.
      */
-    public Long agreedPrice() {
+    public Money agreedPrice() {
         return agreedPrice;
     }
 
     /** Sets {@link #agreedPrice()}. */
-    public DeskReservationCreate agreedPrice(long agreedPrice) {
+    public DeskReservationCreate agreedPrice(Money agreedPrice) {
         this.agreedPrice = agreedPrice;
         return this;
     }

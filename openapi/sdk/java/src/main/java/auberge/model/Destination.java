@@ -11,7 +11,7 @@ public final class Destination {
 
     @JsonProperty("full_name") private String fullName;
 
-    @JsonProperty("hotels") private Integer hotels;
+    @JsonProperty("hotel_count") private Integer hotelCount;
 
     @JsonProperty("id") private String id;
 
@@ -52,13 +52,13 @@ public final class Destination {
     /**
      * The number of hotels that can be booked there. Omitted for a hotel.
      */
-    public Integer hotels() {
-        return hotels;
+    public Integer hotelCount() {
+        return hotelCount;
     }
 
-    /** Sets {@link #hotels()}. */
-    public Destination hotels(int hotels) {
-        this.hotels = hotels;
+    /** Sets {@link #hotelCount()}. */
+    public Destination hotelCount(int hotelCount) {
+        this.hotelCount = hotelCount;
         return this;
     }
 

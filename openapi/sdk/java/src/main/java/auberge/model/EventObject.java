@@ -17,15 +17,27 @@ public final class EventObject {
 
     @JsonProperty("balance") private Balance balance;
 
+    @JsonProperty("bank_reference") private String bankReference;
+
+    @JsonProperty("cancels_id") private String cancelsId;
+
     @JsonProperty("check_in") private LocalDate checkIn;
 
     @JsonProperty("check_out") private LocalDate checkOut;
 
+    @JsonProperty("condition") private String condition;
+
     @JsonProperty("created_at") private Instant createdAt;
+
+    @JsonProperty("credit_note_id") private String creditNoteId;
 
     @JsonProperty("currency") private String currency;
 
+    @JsonProperty("due_on") private LocalDate dueOn;
+
     @JsonProperty("failure_code") private String failureCode;
+
+    @JsonProperty("folio_lines") private List<Integer> folioLines;
 
     @JsonProperty("guests") private Integer guests;
 
@@ -35,11 +47,27 @@ public final class EventObject {
 
     @JsonProperty("id") private String id;
 
+    @JsonProperty("invoice_id") private String invoiceId;
+
+    @JsonProperty("issued_on") private LocalDate issuedOn;
+
+    @JsonProperty("kind") private String kind;
+
+    @JsonProperty("lines") private List<EventFolioLine> lines;
+
+    @JsonProperty("method") private PaymentMethodCode method;
+
     @JsonProperty("missing_since") private Instant missingSince;
 
     @JsonProperty("nights") private List<EventNight> nights;
 
+    @JsonProperty("number") private String number;
+
     @JsonProperty("object") private String object;
+
+    @JsonProperty("open") private Money open;
+
+    @JsonProperty("outages") private List<EventOutage> outages;
 
     @JsonProperty("paid") private Money paid;
 
@@ -96,7 +124,7 @@ public final class EventObject {
     }
 
     /**
-     * The balance of a reservation.
+     * The balance of a reservation or a folio.
      */
     public Balance balance() {
         return balance;
@@ -105,6 +133,32 @@ public final class EventObject {
     /** Sets {@link #balance()}. */
     public EventObject balance(Balance balance) {
         this.balance = balance;
+        return this;
+    }
+
+    /**
+     * The bank's id of a payment by card.
+     */
+    public String bankReference() {
+        return bankReference;
+    }
+
+    /** Sets {@link #bankReference()}. */
+    public EventObject bankReference(String bankReference) {
+        this.bankReference = bankReference;
+        return this;
+    }
+
+    /**
+     * Of a credit note: the invoice that it cancels.
+     */
+    public String cancelsId() {
+        return cancelsId;
+    }
+
+    /** Sets {@link #cancelsId()}. */
+    public EventObject cancelsId(String cancelsId) {
+        this.cancelsId = cancelsId;
         return this;
     }
 
@@ -135,6 +189,19 @@ public final class EventObject {
     }
 
     /**
+     * The condition of a room, as it was last set: {@code dirty}, {@code clean} or {@code inspected}.
+     */
+    public String condition() {
+        return condition;
+    }
+
+    /** Sets {@link #condition()}. */
+    public EventObject condition(String condition) {
+        this.condition = condition;
+        return this;
+    }
+
+    /**
      * When the resource was created.
      */
     public Instant createdAt() {
@@ -144,6 +211,19 @@ public final class EventObject {
     /** Sets {@link #createdAt()}. */
     public EventObject createdAt(Instant createdAt) {
         this.createdAt = createdAt;
+        return this;
+    }
+
+    /**
+     * Of an invoice: the credit note that has cancelled it.
+     */
+    public String creditNoteId() {
+        return creditNoteId;
+    }
+
+    /** Sets {@link #creditNoteId()}. */
+    public EventObject creditNoteId(String creditNoteId) {
+        this.creditNoteId = creditNoteId;
         return this;
     }
 
@@ -161,6 +241,19 @@ public final class EventObject {
     }
 
     /**
+     * The date by which an invoice is to be paid.
+     */
+    public LocalDate dueOn() {
+        return dueOn;
+    }
+
+    /** Sets {@link #dueOn()}. */
+    public EventObject dueOn(LocalDate dueOn) {
+        this.dueOn = dueOn;
+        return this;
+    }
+
+    /**
      * Why a payment failed: the {@code code} of its {@code failure}.
      */
     public String failureCode() {
@@ -170,6 +263,19 @@ public final class EventObject {
     /** Sets {@link #failureCode()}. */
     public EventObject failureCode(String failureCode) {
         this.failureCode = failureCode;
+        return this;
+    }
+
+    /**
+     * The numbers of an invoice's charges on the folio.
+     */
+    public List<Integer> folioLines() {
+        return folioLines;
+    }
+
+    /** Sets {@link #folioLines()}. */
+    public EventObject folioLines(List<Integer> folioLines) {
+        this.folioLines = folioLines;
         return this;
     }
 
@@ -213,7 +319,7 @@ public final class EventObject {
     }
 
     /**
-     * The id of the resource; absent for {@code availability}, {@code rates} and {@code feed}.
+     * The id of the resource; absent for {@code folio}, {@code availability}, {@code rates} and {@code feed}.
      */
     public String id() {
         return id;
@@ -222,6 +328,71 @@ public final class EventObject {
     /** Sets {@link #id()}. */
     public EventObject id(String id) {
         this.id = id;
+        return this;
+    }
+
+    /**
+     * The invoice that a payment was recorded for.
+     */
+    public String invoiceId() {
+        return invoiceId;
+    }
+
+    /** Sets {@link #invoiceId()}. */
+    public EventObject invoiceId(String invoiceId) {
+        this.invoiceId = invoiceId;
+        return this;
+    }
+
+    /**
+     * The date of an invoice.
+     */
+    public LocalDate issuedOn() {
+        return issuedOn;
+    }
+
+    /** Sets {@link #issuedOn()}. */
+    public EventObject issuedOn(LocalDate issuedOn) {
+        this.issuedOn = issuedOn;
+        return this;
+    }
+
+    /**
+     * Of an invoice: {@code invoice} or {@code credit_note}.
+     */
+    public String kind() {
+        return kind;
+    }
+
+    /** Sets {@link #kind()}. */
+    public EventObject kind(String kind) {
+        this.kind = kind;
+        return this;
+    }
+
+    /**
+     * The new lines of a folio, in the currency of its {@code balance}.
+     */
+    public List<EventFolioLine> lines() {
+        return lines;
+    }
+
+    /** Sets {@link #lines()}. */
+    public EventObject lines(List<EventFolioLine> lines) {
+        this.lines = lines;
+        return this;
+    }
+
+    /**
+     * How a payment is made.
+     */
+    public PaymentMethodCode method() {
+        return method;
+    }
+
+    /** Sets {@link #method()}. */
+    public EventObject method(PaymentMethodCode method) {
+        this.method = method;
         return this;
     }
 
@@ -252,9 +423,22 @@ public final class EventObject {
     }
 
     /**
-     * The kind of object: {@code reservation}, {@code payment}, {@code refund}, {@code availability}, {@code rates}, {@code hotel}, {@code
-     * user},
-     * {@code webhook_endpoint} or {@code feed}.
+     * The number of an invoice or a room.
+     */
+    public String number() {
+        return number;
+    }
+
+    /** Sets {@link #number()}. */
+    public EventObject number(String number) {
+        this.number = number;
+        return this;
+    }
+
+    /**
+     * The kind of object: {@code reservation}, {@code folio}, {@code invoice}, {@code payment}, {@code refund}, {@code room}, {@code
+     * availability}, {@code rates},
+     * {@code hotel}, {@code user}, {@code webhook_endpoint} or {@code feed}.
      */
     public String object() {
         return object;
@@ -267,7 +451,33 @@ public final class EventObject {
     }
 
     /**
-     * The amount paid for a reservation.
+     * The part of an invoice that is still to be paid.
+     */
+    public Money open() {
+        return open;
+    }
+
+    /** Sets {@link #open()}. */
+    public EventObject open(Money open) {
+        this.open = open;
+        return this;
+    }
+
+    /**
+     * The periods in which a room is out of order.
+     */
+    public List<EventOutage> outages() {
+        return outages;
+    }
+
+    /** Sets {@link #outages()}. */
+    public EventObject outages(List<EventOutage> outages) {
+        this.outages = outages;
+        return this;
+    }
+
+    /**
+     * The amount paid for a reservation, or for an invoice when it was issued.
      */
     public Money paid() {
         return paid;
@@ -345,7 +555,7 @@ public final class EventObject {
     }
 
     /**
-     * The reservation of a payment or refund.
+     * The reservation of a folio, invoice, payment or refund.
      */
     public String reservationId() {
         return reservationId;
@@ -410,7 +620,7 @@ public final class EventObject {
     }
 
     /**
-     * The total price of a reservation.
+     * The total price of a reservation, or the total of an invoice.
      */
     public Money total() {
         return total;
@@ -423,7 +633,7 @@ public final class EventObject {
     }
 
     /**
-     * When a reservation was last changed.
+     * When a reservation, an invoice or a room was last changed.
      */
     public Instant updatedAt() {
         return updatedAt;

@@ -11,13 +11,19 @@ import java.util.List;
 public final class ExportedPayment {
     @JsonProperty("amount") private Money amount;
 
+    @JsonProperty("bank_reference") private String bankReference;
+
     @JsonProperty("created_at") private Instant createdAt;
 
     @JsonProperty("email") private String email;
 
     @JsonProperty("id") private String id;
 
-    @JsonProperty("method") private String method;
+    @JsonProperty("invoice_id") private String invoiceId;
+
+    @JsonProperty("method") private PaymentMethodCode method;
+
+    @JsonProperty("method_name") private String methodName;
 
     @JsonProperty("name") private String name;
 
@@ -39,6 +45,19 @@ public final class ExportedPayment {
     /** Sets {@link #amount()}. */
     public ExportedPayment amount(Money amount) {
         this.amount = amount;
+        return this;
+    }
+
+    /**
+     * The bank's id of a payment by card
+     */
+    public String bankReference() {
+        return bankReference;
+    }
+
+    /** Sets {@link #bankReference()}. */
+    public ExportedPayment bankReference(String bankReference) {
+        this.bankReference = bankReference;
         return this;
     }
 
@@ -82,15 +101,41 @@ public final class ExportedPayment {
     }
 
     /**
-     * The masked card, or the method at the hotel
+     * The invoice that it was recorded for
      */
-    public String method() {
+    public String invoiceId() {
+        return invoiceId;
+    }
+
+    /** Sets {@link #invoiceId()}. */
+    public ExportedPayment invoiceId(String invoiceId) {
+        this.invoiceId = invoiceId;
+        return this;
+    }
+
+    /**
+     * How it was paid
+     */
+    public PaymentMethodCode method() {
         return method;
     }
 
     /** Sets {@link #method()}. */
-    public ExportedPayment method(String method) {
+    public ExportedPayment method(PaymentMethodCode method) {
         this.method = method;
+        return this;
+    }
+
+    /**
+     * The masked card, or the method at the hotel
+     */
+    public String methodName() {
+        return methodName;
+    }
+
+    /** Sets {@link #methodName()}. */
+    public ExportedPayment methodName(String methodName) {
+        this.methodName = methodName;
         return this;
     }
 

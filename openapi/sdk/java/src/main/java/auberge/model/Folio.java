@@ -10,7 +10,7 @@ import java.util.List;
 public final class Folio {
     @JsonProperty("balance") private Balance balance;
 
-    @JsonProperty("due_on_account") private long dueOnAccount;
+    @JsonProperty("due_on_account") private Balance dueOnAccount;
 
     @JsonProperty("lines") private List<FolioLine> lines;
 
@@ -28,14 +28,14 @@ public final class Folio {
     }
 
     /**
-     * The part of the balance that the buyers of invoices pay later, in minor units. The guest owes the rest.
+     * The part of the balance that the buyers of invoices pay later. The guest owes the rest.
      */
-    public long dueOnAccount() {
+    public Balance dueOnAccount() {
         return dueOnAccount;
     }
 
     /** Sets {@link #dueOnAccount()}. */
-    public Folio dueOnAccount(long dueOnAccount) {
+    public Folio dueOnAccount(Balance dueOnAccount) {
         this.dueOnAccount = dueOnAccount;
         return this;
     }

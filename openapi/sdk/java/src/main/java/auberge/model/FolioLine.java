@@ -12,6 +12,8 @@ import java.util.List;
 public final class FolioLine {
     @JsonProperty("amount") private long amount;
 
+    @JsonProperty("currency") private String currency;
+
     @JsonProperty("date") private LocalDate date;
 
     @JsonProperty("description") private String description;
@@ -30,6 +32,10 @@ public final class FolioLine {
 
     @JsonProperty("posted_at") private Instant postedAt;
 
+    @JsonProperty("reference") private String reference;
+
+    @JsonProperty("reservation_id") private String reservationId;
+
     @JsonProperty("reverses") private Integer reverses;
 
     @JsonProperty("taxes") private List<FolioTax> taxes;
@@ -44,6 +50,19 @@ public final class FolioLine {
     /** Sets {@link #amount()}. */
     public FolioLine amount(long amount) {
         this.amount = amount;
+        return this;
+    }
+
+    /**
+     * The currency of its amounts. Only in the list of a property's lines.
+     */
+    public String currency() {
+        return currency;
+    }
+
+    /** Sets {@link #currency()}. */
+    public FolioLine currency(String currency) {
+        this.currency = currency;
         return this;
     }
 
@@ -162,6 +181,32 @@ public final class FolioLine {
     /** Sets {@link #postedAt()}. */
     public FolioLine postedAt(Instant postedAt) {
         this.postedAt = postedAt;
+        return this;
+    }
+
+    /**
+     * The reference with which it was posted.
+     */
+    public String reference() {
+        return reference;
+    }
+
+    /** Sets {@link #reference()}. */
+    public FolioLine reference(String reference) {
+        this.reference = reference;
+        return this;
+    }
+
+    /**
+     * The reservation. Only in the list of a property's lines.
+     */
+    public String reservationId() {
+        return reservationId;
+    }
+
+    /** Sets {@link #reservationId()}. */
+    public FolioLine reservationId(String reservationId) {
+        this.reservationId = reservationId;
         return this;
     }
 

@@ -18,6 +18,8 @@ public final class FolioLineCreate {
 
     @JsonProperty("quantity") private Integer quantity;
 
+    @JsonProperty("reference") private String reference;
+
     @JsonProperty("tax_percent") private Double taxPercent;
 
     /**
@@ -83,6 +85,20 @@ public final class FolioLineCreate {
     /** Sets {@link #quantity()}. */
     public FolioLineCreate quantity(int quantity) {
         this.quantity = quantity;
+        return this;
+    }
+
+    /**
+     * Your own name for the line, such as the number of a check. If you have posted it to this folio before, nothing
+     * is posted, and the response is the first line: also after its reversal, and after the guest has left.
+     */
+    public String reference() {
+        return reference;
+    }
+
+    /** Sets {@link #reference()}. */
+    public FolioLineCreate reference(String reference) {
+        this.reference = reference;
         return this;
     }
 

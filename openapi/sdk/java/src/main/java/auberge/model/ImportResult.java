@@ -8,17 +8,30 @@ import java.util.List;
  * The result of an item.
  */
 public final class ImportResult {
+    @JsonProperty("hotel_id") private String hotelId;
+
     @JsonProperty("line") private int line;
 
     @JsonProperty("problem") private ImportProblem problem;
-
-    @JsonProperty("property_id") private String propertyId;
 
     @JsonProperty("reference") private String reference;
 
     @JsonProperty("status") private ImportStatus status;
 
     @JsonProperty("warnings") private List<PropertyWarning> warnings;
+
+    /**
+     * The property's id, if the item could be read.
+     */
+    public String hotelId() {
+        return hotelId;
+    }
+
+    /** Sets {@link #hotelId()}. */
+    public ImportResult hotelId(String hotelId) {
+        this.hotelId = hotelId;
+        return this;
+    }
 
     /**
      * The number of the item, from 1: its position in the array, or its line.
@@ -43,19 +56,6 @@ public final class ImportResult {
     /** Sets {@link #problem()}. */
     public ImportResult problem(ImportProblem problem) {
         this.problem = problem;
-        return this;
-    }
-
-    /**
-     * The property's id, if the item could be read.
-     */
-    public String propertyId() {
-        return propertyId;
-    }
-
-    /** Sets {@link #propertyId()}. */
-    public ImportResult propertyId(String propertyId) {
-        this.propertyId = propertyId;
         return this;
     }
 

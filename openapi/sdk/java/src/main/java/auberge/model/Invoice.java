@@ -2,6 +2,7 @@
 package auberge.model;
 
 import com.fasterxml.jackson.annotation.JsonProperty;
+import java.time.Instant;
 import java.time.LocalDate;
 import java.util.List;
 
@@ -41,9 +42,11 @@ public final class Invoice {
 
     @JsonProperty("reservation_id") private String reservationId;
 
-    @JsonProperty("rounding") private long rounding;
+    @JsonProperty("rounding") private Balance rounding;
 
     @JsonProperty("total") private Money total;
+
+    @JsonProperty("updated_at") private Instant updatedAt;
 
     @JsonProperty("vat") private List<InvoiceVat> vat;
 
@@ -256,14 +259,14 @@ public final class Invoice {
     }
 
     /**
-     * The difference between {@code total} and the net amounts with their VAT, in minor units.
+     * The difference between {@code total} and the net amounts with their VAT.
      */
-    public long rounding() {
+    public Balance rounding() {
         return rounding;
     }
 
     /** Sets {@link #rounding()}. */
-    public Invoice rounding(long rounding) {
+    public Invoice rounding(Balance rounding) {
         this.rounding = rounding;
         return this;
     }
@@ -278,6 +281,19 @@ public final class Invoice {
     /** Sets {@link #total()}. */
     public Invoice total(Money total) {
         this.total = total;
+        return this;
+    }
+
+    /**
+     * When it was issued or imported, or last changed.
+     */
+    public Instant updatedAt() {
+        return updatedAt;
+    }
+
+    /** Sets {@link #updatedAt()}. */
+    public Invoice updatedAt(Instant updatedAt) {
+        this.updatedAt = updatedAt;
         return this;
     }
 

@@ -14,7 +14,7 @@ public final class InvoiceCreate {
 
     @JsonProperty("lines") private List<Long> lines;
 
-    @JsonProperty("paid") private Long paid;
+    @JsonProperty("paid") private Money paid;
 
     @JsonProperty("payment_days") private Integer paymentDays;
 
@@ -58,15 +58,14 @@ public final class InvoiceCreate {
     }
 
     /**
-     * The part of its total that is paid already, in minor units. By default its nights are paid as far as the stay
-     * is.
+     * The part of its total that is paid already. By default its nights are paid as far as the stay is.
      */
-    public Long paid() {
+    public Money paid() {
         return paid;
     }
 
     /** Sets {@link #paid()}. */
-    public InvoiceCreate paid(long paid) {
+    public InvoiceCreate paid(Money paid) {
         this.paid = paid;
         return this;
     }

@@ -10,6 +10,10 @@ import java.time.LocalDate;
 public final class ListArrivalsParams {
     @JsonProperty("date") private LocalDate date;
 
+    @JsonProperty("limit") private Integer limit;
+
+    @JsonProperty("cursor") private String cursor;
+
     /**
      * The hotel's local date
      */
@@ -20,6 +24,32 @@ public final class ListArrivalsParams {
     /** Sets {@link #date()}. */
     public ListArrivalsParams date(LocalDate date) {
         this.date = date;
+        return this;
+    }
+
+    /**
+     * The maximum number of items of the page. If omitted, the page has all items.
+     */
+    public Integer limit() {
+        return limit;
+    }
+
+    /** Sets {@link #limit()}. */
+    public ListArrivalsParams limit(int limit) {
+        this.limit = limit;
+        return this;
+    }
+
+    /**
+     * The {@code next_cursor} of the previous page. Valid for the same filters and order only.
+     */
+    public String cursor() {
+        return cursor;
+    }
+
+    /** Sets {@link #cursor()}. */
+    public ListArrivalsParams cursor(String cursor) {
+        this.cursor = cursor;
         return this;
     }
 }

@@ -11,6 +11,8 @@ public final class ListCitiesParams {
 
     @JsonProperty("limit") private Integer limit;
 
+    @JsonProperty("cursor") private String cursor;
+
     /**
      * A name or the beginning of one, optionally followed by a region or a country, such as {@code Paris, Texas}. If
      * omitted, the most populous cities are returned.
@@ -35,6 +37,19 @@ public final class ListCitiesParams {
     /** Sets {@link #limit()}. */
     public ListCitiesParams limit(int limit) {
         this.limit = limit;
+        return this;
+    }
+
+    /**
+     * The {@code next_cursor} of the previous page. Valid for the same filters and order only.
+     */
+    public String cursor() {
+        return cursor;
+    }
+
+    /** Sets {@link #cursor()}. */
+    public ListCitiesParams cursor(String cursor) {
+        this.cursor = cursor;
         return this;
     }
 }

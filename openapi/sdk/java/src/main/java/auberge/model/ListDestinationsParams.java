@@ -11,6 +11,8 @@ public final class ListDestinationsParams {
 
     @JsonProperty("limit") private Integer limit;
 
+    @JsonProperty("cursor") private String cursor;
+
     /**
      * A name or the beginning of one. If omitted, large cities are returned.
      */
@@ -34,6 +36,19 @@ public final class ListDestinationsParams {
     /** Sets {@link #limit()}. */
     public ListDestinationsParams limit(int limit) {
         this.limit = limit;
+        return this;
+    }
+
+    /**
+     * The {@code next_cursor} of the previous page. Valid for the same filters and order only.
+     */
+    public String cursor() {
+        return cursor;
+    }
+
+    /** Sets {@link #cursor()}. */
+    public ListDestinationsParams cursor(String cursor) {
+        this.cursor = cursor;
         return this;
     }
 }

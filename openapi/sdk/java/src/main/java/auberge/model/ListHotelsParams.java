@@ -20,6 +20,8 @@ public final class ListHotelsParams {
 
     @JsonProperty("guests") private Integer guests;
 
+    @JsonProperty("adults") private Integer adults;
+
     @JsonProperty("children") private String children;
 
     @JsonProperty("rooms") private Integer rooms;
@@ -110,8 +112,8 @@ public final class ListHotelsParams {
     }
 
     /**
-     * The number of guests in all rooms together, at least one for each room. If omitted, two, or one for each room
-     * if there are more rooms.
+     * The number of guests in all rooms, with the children; at least one for each room. If omitted, two, or one for
+     * each room if there are more rooms.
      */
     public Integer guests() {
         return guests;
@@ -120,6 +122,19 @@ public final class ListHotelsParams {
     /** Sets {@link #guests()}. */
     public ListHotelsParams guests(int guests) {
         this.guests = guests;
+        return this;
+    }
+
+    /**
+     * In place of {@code guests}: the number of adults, to which the {@code children} are added.
+     */
+    public Integer adults() {
+        return adults;
+    }
+
+    /** Sets {@link #adults()}. */
+    public ListHotelsParams adults(int adults) {
+        this.adults = adults;
         return this;
     }
 

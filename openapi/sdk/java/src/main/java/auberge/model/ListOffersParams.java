@@ -14,6 +14,8 @@ public final class ListOffersParams {
 
     @JsonProperty("guests") private Integer guests;
 
+    @JsonProperty("adults") private Integer adults;
+
     @JsonProperty("children") private String children;
 
     @JsonProperty("rooms") private Integer rooms;
@@ -27,6 +29,10 @@ public final class ListOffersParams {
     @JsonProperty("extras") private String extras;
 
     @JsonProperty("override_restrictions") private Boolean overrideRestrictions;
+
+    @JsonProperty("limit") private Integer limit;
+
+    @JsonProperty("cursor") private String cursor;
 
     /**
      * The check-in date, local to the hotel
@@ -55,8 +61,8 @@ public final class ListOffersParams {
     }
 
     /**
-     * The number of guests in all rooms together, at least one for each room. If omitted, two, or one for each room
-     * if there are more rooms; with {@code reservation_id}, the booked adults and the children.
+     * The number of guests in all rooms, with the children; at least one for each room. If omitted, two, or one for
+     * each room if there are more rooms; with {@code reservation_id}, the booked adults and the children.
      */
     public Integer guests() {
         return guests;
@@ -65,6 +71,19 @@ public final class ListOffersParams {
     /** Sets {@link #guests()}. */
     public ListOffersParams guests(int guests) {
         this.guests = guests;
+        return this;
+    }
+
+    /**
+     * In place of {@code guests}: the number of adults, to which the {@code children} are added.
+     */
+    public Integer adults() {
+        return adults;
+    }
+
+    /** Sets {@link #adults()}. */
+    public ListOffersParams adults(int adults) {
+        this.adults = adults;
         return this;
     }
 
@@ -165,6 +184,32 @@ public final class ListOffersParams {
     /** Sets {@link #overrideRestrictions()}. */
     public ListOffersParams overrideRestrictions(boolean overrideRestrictions) {
         this.overrideRestrictions = overrideRestrictions;
+        return this;
+    }
+
+    /**
+     * The maximum number of items of the page. If omitted, the page has all items.
+     */
+    public Integer limit() {
+        return limit;
+    }
+
+    /** Sets {@link #limit()}. */
+    public ListOffersParams limit(int limit) {
+        this.limit = limit;
+        return this;
+    }
+
+    /**
+     * The {@code next_cursor} of the previous page. Valid for the same filters and order only.
+     */
+    public String cursor() {
+        return cursor;
+    }
+
+    /** Sets {@link #cursor()}. */
+    public ListOffersParams cursor(String cursor) {
+        this.cursor = cursor;
         return this;
     }
 }

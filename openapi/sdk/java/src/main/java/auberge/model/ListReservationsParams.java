@@ -93,7 +93,7 @@ public final class ListReservationsParams {
     }
 
     /**
-     * Only if changed at or after this instant
+     * Only if changed at or after this instant. With {@code hotel_id}, the list is then in the order of the last changes
      */
     public Instant updatedSince() {
         return updatedSince;

@@ -7,26 +7,13 @@ import com.fasterxml.jackson.annotation.JsonProperty;
  * A room of a combination.
  */
 public final class OtherRoom {
-    @JsonProperty("rate_plan") private String ratePlan;
-
     @JsonProperty("rate_plan_id") private String ratePlanId;
 
-    @JsonProperty("room_type") private String roomType;
+    @JsonProperty("rate_plan_name") private String ratePlanName;
 
     @JsonProperty("room_type_id") private String roomTypeId;
 
-    /**
-     * The name of the rate plan.
-     */
-    public String ratePlan() {
-        return ratePlan;
-    }
-
-    /** Sets {@link #ratePlan()}. */
-    public OtherRoom ratePlan(String ratePlan) {
-        this.ratePlan = ratePlan;
-        return this;
-    }
+    @JsonProperty("room_type_name") private String roomTypeName;
 
     /**
      * The id of the rate plan.
@@ -42,15 +29,15 @@ public final class OtherRoom {
     }
 
     /**
-     * The name of the room type.
+     * The name of the rate plan.
      */
-    public String roomType() {
-        return roomType;
+    public String ratePlanName() {
+        return ratePlanName;
     }
 
-    /** Sets {@link #roomType()}. */
-    public OtherRoom roomType(String roomType) {
-        this.roomType = roomType;
+    /** Sets {@link #ratePlanName()}. */
+    public OtherRoom ratePlanName(String ratePlanName) {
+        this.ratePlanName = ratePlanName;
         return this;
     }
 
@@ -64,6 +51,19 @@ public final class OtherRoom {
     /** Sets {@link #roomTypeId()}. */
     public OtherRoom roomTypeId(String roomTypeId) {
         this.roomTypeId = roomTypeId;
+        return this;
+    }
+
+    /**
+     * The name of the room type.
+     */
+    public String roomTypeName() {
+        return roomTypeName;
+    }
+
+    /** Sets {@link #roomTypeName()}. */
+    public OtherRoom roomTypeName(String roomTypeName) {
+        this.roomTypeName = roomTypeName;
         return this;
     }
 }

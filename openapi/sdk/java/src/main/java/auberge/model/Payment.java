@@ -13,6 +13,8 @@ public final class Payment {
 
     @JsonProperty("attention") private List<PaymentAttention> attention;
 
+    @JsonProperty("bank_reference") private String bankReference;
+
     @JsonProperty("created_at") private Instant createdAt;
 
     @JsonProperty("credit_notes") private List<CreditNote> creditNotes;
@@ -23,7 +25,11 @@ public final class Payment {
 
     @JsonProperty("id") private String id;
 
-    @JsonProperty("method") private String method;
+    @JsonProperty("invoice_id") private String invoiceId;
+
+    @JsonProperty("method") private PaymentMethodCode method;
+
+    @JsonProperty("method_name") private String methodName;
 
     @JsonProperty("next_action") private NextAction nextAction;
 
@@ -66,6 +72,19 @@ public final class Payment {
     /** Sets {@link #attention()}. */
     public Payment attention(List<PaymentAttention> attention) {
         this.attention = attention;
+        return this;
+    }
+
+    /**
+     * The id by which the bank's dashboard and payout reports list it, {@code pi_…}. Absent for payments at the hotel.
+     */
+    public String bankReference() {
+        return bankReference;
+    }
+
+    /** Sets {@link #bankReference()}. */
+    public Payment bankReference(String bankReference) {
+        this.bankReference = bankReference;
         return this;
     }
 
@@ -135,15 +154,42 @@ public final class Payment {
     }
 
     /**
-     * The masked card: {@code Visa •••• 4242}.
+     * The invoice that it was recorded for.
      */
-    public String method() {
+    public String invoiceId() {
+        return invoiceId;
+    }
+
+    /** Sets {@link #invoiceId()}. */
+    public Payment invoiceId(String invoiceId) {
+        this.invoiceId = invoiceId;
+        return this;
+    }
+
+    /**
+     * How it is paid.
+     */
+    public PaymentMethodCode method() {
         return method;
     }
 
     /** Sets {@link #method()}. */
-    public Payment method(String method) {
+    public Payment method(PaymentMethodCode method) {
         this.method = method;
+        return this;
+    }
+
+    /**
+     * The method for display, in English: {@code Visa •••• 4242}, {@code Cash}. Absent until the card is known, and after an
+     * erasure.
+     */
+    public String methodName() {
+        return methodName;
+    }
+
+    /** Sets {@link #methodName()}. */
+    public Payment methodName(String methodName) {
+        this.methodName = methodName;
         return this;
     }
 

@@ -12,11 +12,11 @@ public final class PrivacyErasure {
 
     @JsonProperty("kept") private List<PrivacyKept> kept;
 
-    @JsonProperty("payments") private long payments;
+    @JsonProperty("payment_count") private long paymentCount;
 
-    @JsonProperty("reservations") private long reservations;
+    @JsonProperty("reservation_count") private long reservationCount;
 
-    @JsonProperty("reviews") private long reviews;
+    @JsonProperty("review_count") private long reviewCount;
 
     /**
      * Whether an account was closed
@@ -47,39 +47,39 @@ public final class PrivacyErasure {
     /**
      * The number of payments that were anonymised
      */
-    public long payments() {
-        return payments;
+    public long paymentCount() {
+        return paymentCount;
     }
 
-    /** Sets {@link #payments()}. */
-    public PrivacyErasure payments(long payments) {
-        this.payments = payments;
+    /** Sets {@link #paymentCount()}. */
+    public PrivacyErasure paymentCount(long paymentCount) {
+        this.paymentCount = paymentCount;
         return this;
     }
 
     /**
      * The number of reservations that were anonymised
      */
-    public long reservations() {
-        return reservations;
+    public long reservationCount() {
+        return reservationCount;
     }
 
-    /** Sets {@link #reservations()}. */
-    public PrivacyErasure reservations(long reservations) {
-        this.reservations = reservations;
+    /** Sets {@link #reservationCount()}. */
+    public PrivacyErasure reservationCount(long reservationCount) {
+        this.reservationCount = reservationCount;
         return this;
     }
 
     /**
      * The number of reviews that were removed
      */
-    public long reviews() {
-        return reviews;
+    public long reviewCount() {
+        return reviewCount;
     }
 
-    /** Sets {@link #reviews()}. */
-    public PrivacyErasure reviews(long reviews) {
-        this.reviews = reviews;
+    /** Sets {@link #reviewCount()}. */
+    public PrivacyErasure reviewCount(long reviewCount) {
+        this.reviewCount = reviewCount;
         return this;
     }
 }

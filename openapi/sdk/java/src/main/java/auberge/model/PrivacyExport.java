@@ -12,7 +12,7 @@ public final class PrivacyExport {
 
     @JsonProperty("former_reservation_ids") private List<String> formerReservationIds;
 
-    @JsonProperty("invited_to") private List<String> invitedTo;
+    @JsonProperty("invited_hotel_ids") private List<String> invitedHotelIds;
 
     @JsonProperty("is_pending_address") private boolean isPendingAddress;
 
@@ -51,13 +51,13 @@ public final class PrivacyExport {
     /**
      * The properties to whose staff the address is invited
      */
-    public List<String> invitedTo() {
-        return invitedTo;
+    public List<String> invitedHotelIds() {
+        return invitedHotelIds;
     }
 
-    /** Sets {@link #invitedTo()}. */
-    public PrivacyExport invitedTo(List<String> invitedTo) {
-        this.invitedTo = invitedTo;
+    /** Sets {@link #invitedHotelIds()}. */
+    public PrivacyExport invitedHotelIds(List<String> invitedHotelIds) {
+        this.invitedHotelIds = invitedHotelIds;
         return this;
     }
 

@@ -19,6 +19,8 @@ public final class RecordCharge {
 
     @JsonProperty("quantity") private int quantity;
 
+    @JsonProperty("reference") private String reference;
+
     @JsonProperty("taxes") private List<RecordTax> taxes;
 
     /**
@@ -83,6 +85,19 @@ public final class RecordCharge {
     /** Sets {@link #quantity()}. */
     public RecordCharge quantity(int quantity) {
         this.quantity = quantity;
+        return this;
+    }
+
+    /**
+     * The {@code reference} with which it was posted. After an import, no caller can post it again.
+     */
+    public String reference() {
+        return reference;
+    }
+
+    /** Sets {@link #reference()}. */
+    public RecordCharge reference(String reference) {
+        this.reference = reference;
         return this;
     }
 

@@ -10,7 +10,7 @@ import java.time.LocalDate;
 public final class RecordExtra {
     @JsonProperty("amount") private long amount;
 
-    @JsonProperty("charges") private int charges;
+    @JsonProperty("charge_count") private int chargeCount;
 
     @JsonProperty("from") private LocalDate from;
 
@@ -34,13 +34,13 @@ public final class RecordExtra {
     /**
      * The number of daily charges.
      */
-    public int charges() {
-        return charges;
+    public int chargeCount() {
+        return chargeCount;
     }
 
-    /** Sets {@link #charges()}. */
-    public RecordExtra charges(int charges) {
-        this.charges = charges;
+    /** Sets {@link #chargeCount()}. */
+    public RecordExtra chargeCount(int chargeCount) {
+        this.chargeCount = chargeCount;
         return this;
     }
 

@@ -17,7 +17,7 @@ public final class RecordInvoice {
 
     @JsonProperty("on_account") private boolean onAccount;
 
-    @JsonProperty("open_amount") private long openAmount;
+    @JsonProperty("open") private Money open;
 
     @JsonProperty("room_nights") private List<LocalDate> roomNights;
 
@@ -78,13 +78,13 @@ public final class RecordInvoice {
     /**
      * The amount that is not paid.
      */
-    public long openAmount() {
-        return openAmount;
+    public Money open() {
+        return open;
     }
 
-    /** Sets {@link #openAmount()}. */
-    public RecordInvoice openAmount(long openAmount) {
-        this.openAmount = openAmount;
+    /** Sets {@link #open()}. */
+    public RecordInvoice open(Money open) {
+        this.open = open;
         return this;
     }
 

@@ -19,19 +19,19 @@ public final class RecordStay {
 
     @JsonProperty("guest_name") private String guestName;
 
-    @JsonProperty("night_prices") private List<Long> nightPrices;
+    @JsonProperty("night_amounts") private List<Long> nightAmounts;
 
-    @JsonProperty("night_room_types") private List<String> nightRoomTypes;
+    @JsonProperty("night_room_numbers") private List<String> nightRoomNumbers;
 
-    @JsonProperty("night_rooms") private List<String> nightRooms;
+    @JsonProperty("night_room_type_names") private List<String> nightRoomTypeNames;
 
-    @JsonProperty("rate_plan") private String ratePlan;
+    @JsonProperty("rate_plan_name") private String ratePlanName;
 
-    @JsonProperty("room") private String room;
+    @JsonProperty("room_number") private String roomNumber;
 
-    @JsonProperty("room_type") private String roomType;
+    @JsonProperty("room_type_name") private String roomTypeName;
 
-    @JsonProperty("total") private long total;
+    @JsonProperty("total") private Money total;
 
     /**
      * The number of adults.
@@ -101,90 +101,90 @@ public final class RecordStay {
     /**
      * The price of each night, without the taxes that are added.
      */
-    public List<Long> nightPrices() {
-        return nightPrices;
+    public List<Long> nightAmounts() {
+        return nightAmounts;
     }
 
-    /** Sets {@link #nightPrices()}. */
-    public RecordStay nightPrices(List<Long> nightPrices) {
-        this.nightPrices = nightPrices;
-        return this;
-    }
-
-    /**
-     * The name of the room type of each night, if any night is in another than the booked one.
-     */
-    public List<String> nightRoomTypes() {
-        return nightRoomTypes;
-    }
-
-    /** Sets {@link #nightRoomTypes()}. */
-    public RecordStay nightRoomTypes(List<String> nightRoomTypes) {
-        this.nightRoomTypes = nightRoomTypes;
+    /** Sets {@link #nightAmounts()}. */
+    public RecordStay nightAmounts(List<Long> nightAmounts) {
+        this.nightAmounts = nightAmounts;
         return this;
     }
 
     /**
      * The number of its room on each night, if it has changed rooms.
      */
-    public List<String> nightRooms() {
-        return nightRooms;
+    public List<String> nightRoomNumbers() {
+        return nightRoomNumbers;
     }
 
-    /** Sets {@link #nightRooms()}. */
-    public RecordStay nightRooms(List<String> nightRooms) {
-        this.nightRooms = nightRooms;
+    /** Sets {@link #nightRoomNumbers()}. */
+    public RecordStay nightRoomNumbers(List<String> nightRoomNumbers) {
+        this.nightRoomNumbers = nightRoomNumbers;
+        return this;
+    }
+
+    /**
+     * The name of the room type of each night, if any night is in another than the booked one.
+     */
+    public List<String> nightRoomTypeNames() {
+        return nightRoomTypeNames;
+    }
+
+    /** Sets {@link #nightRoomTypeNames()}. */
+    public RecordStay nightRoomTypeNames(List<String> nightRoomTypeNames) {
+        this.nightRoomTypeNames = nightRoomTypeNames;
         return this;
     }
 
     /**
      * The name of the rate plan; by default the first.
      */
-    public String ratePlan() {
-        return ratePlan;
+    public String ratePlanName() {
+        return ratePlanName;
     }
 
-    /** Sets {@link #ratePlan()}. */
-    public RecordStay ratePlan(String ratePlan) {
-        this.ratePlan = ratePlan;
+    /** Sets {@link #ratePlanName()}. */
+    public RecordStay ratePlanName(String ratePlanName) {
+        this.ratePlanName = ratePlanName;
         return this;
     }
 
     /**
      * The number of the room of its last night.
      */
-    public String room() {
-        return room;
+    public String roomNumber() {
+        return roomNumber;
     }
 
-    /** Sets {@link #room()}. */
-    public RecordStay room(String room) {
-        this.room = room;
+    /** Sets {@link #roomNumber()}. */
+    public RecordStay roomNumber(String roomNumber) {
+        this.roomNumber = roomNumber;
         return this;
     }
 
     /**
      * The name of the room type that is booked.
      */
-    public String roomType() {
-        return roomType;
+    public String roomTypeName() {
+        return roomTypeName;
     }
 
-    /** Sets {@link #roomType()}. */
-    public RecordStay roomType(String roomType) {
-        this.roomType = roomType;
+    /** Sets {@link #roomTypeName()}. */
+    public RecordStay roomTypeName(String roomTypeName) {
+        this.roomTypeName = roomTypeName;
         return this;
     }
 
     /**
      * The price of all nights, with all taxes other than those that are paid at the hotel.
      */
-    public long total() {
+    public Money total() {
         return total;
     }
 
     /** Sets {@link #total()}. */
-    public RecordStay total(long total) {
+    public RecordStay total(Money total) {
         this.total = total;
         return this;
     }

@@ -18,7 +18,7 @@ public final class Refund {
 
     @JsonProperty("reason") private String reason;
 
-    @JsonProperty("retried_as") private String retriedAs;
+    @JsonProperty("retry_id") private String retryId;
 
     @JsonProperty("settled_at") private Instant settledAt;
 
@@ -94,13 +94,13 @@ public final class Refund {
     /**
      * The refund that replaces this one, which failed.
      */
-    public String retriedAs() {
-        return retriedAs;
+    public String retryId() {
+        return retryId;
     }
 
-    /** Sets {@link #retriedAs()}. */
-    public Refund retriedAs(String retriedAs) {
-        this.retriedAs = retriedAs;
+    /** Sets {@link #retryId()}. */
+    public Refund retryId(String retryId) {
+        this.retryId = retryId;
         return this;
     }
 

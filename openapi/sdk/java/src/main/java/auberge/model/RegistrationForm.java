@@ -14,7 +14,7 @@ public final class RegistrationForm {
 
     @JsonProperty("country") private String country;
 
-    @JsonProperty("guests") private List<RegisteredGuest> guests;
+    @JsonProperty("people") private List<RegisteredGuest> people;
 
     @JsonProperty("postcode") private String postcode;
 
@@ -60,13 +60,13 @@ public final class RegistrationForm {
     /**
      * The people who stay; at most as many as are booked. The first signs the form.
      */
-    public List<RegisteredGuest> guests() {
-        return guests;
+    public List<RegisteredGuest> people() {
+        return people;
     }
 
-    /** Sets {@link #guests()}. */
-    public RegistrationForm guests(List<RegisteredGuest> guests) {
-        this.guests = guests;
+    /** Sets {@link #people()}. */
+    public RegistrationForm people(List<RegisteredGuest> people) {
+        this.people = people;
         return this;
     }
 

@@ -7,24 +7,11 @@ import com.fasterxml.jackson.annotation.JsonProperty;
  * The money that came in one way.
  */
 public final class ReportPayments {
-    @JsonProperty("paid_back") private long paidBack;
-
     @JsonProperty("paid_by") private String paidBy;
 
-    @JsonProperty("received") private long received;
+    @JsonProperty("received_amount") private long receivedAmount;
 
-    /**
-     * The sum of the refunds.
-     */
-    public long paidBack() {
-        return paidBack;
-    }
-
-    /** Sets {@link #paidBack()}. */
-    public ReportPayments paidBack(long paidBack) {
-        this.paidBack = paidBack;
-        return this;
-    }
+    @JsonProperty("refunded_amount") private long refundedAmount;
 
     /**
      * {@code card}, {@code cash}, {@code card_terminal}, {@code bank_transfer} or {@code paid_elsewhere}.
@@ -40,15 +27,28 @@ public final class ReportPayments {
     }
 
     /**
-     * The sum of the payments.
+     * The sum of the payments, in minor units.
      */
-    public long received() {
-        return received;
+    public long receivedAmount() {
+        return receivedAmount;
     }
 
-    /** Sets {@link #received()}. */
-    public ReportPayments received(long received) {
-        this.received = received;
+    /** Sets {@link #receivedAmount()}. */
+    public ReportPayments receivedAmount(long receivedAmount) {
+        this.receivedAmount = receivedAmount;
+        return this;
+    }
+
+    /**
+     * The sum of the refunds, in minor units.
+     */
+    public long refundedAmount() {
+        return refundedAmount;
+    }
+
+    /** Sets {@link #refundedAmount()}. */
+    public ReportPayments refundedAmount(long refundedAmount) {
+        this.refundedAmount = refundedAmount;
         return this;
     }
 }

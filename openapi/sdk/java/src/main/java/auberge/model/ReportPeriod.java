@@ -5,18 +5,18 @@ import com.fasterxml.jackson.annotation.JsonProperty;
 import java.util.List;
 
 /**
- * The sums of a period. Amounts are in minor units, and revenue is without taxes.
+ * The sums of a period. Revenue is without taxes.
  */
 public final class ReportPeriod {
     @JsonProperty("countries") private List<ReportCountry> countries;
 
-    @JsonProperty("open_balance") private long openBalance;
+    @JsonProperty("open_balance") private Balance openBalance;
 
-    @JsonProperty("other_revenue") private long otherRevenue;
+    @JsonProperty("other_revenue") private Balance otherRevenue;
 
     @JsonProperty("payments") private List<ReportPayments> payments;
 
-    @JsonProperty("room_revenue") private long roomRevenue;
+    @JsonProperty("room_revenue") private Balance roomRevenue;
 
     @JsonProperty("rooms_available") private long roomsAvailable;
 
@@ -28,7 +28,7 @@ public final class ReportPeriod {
 
     @JsonProperty("tourist_taxes") private List<ReportTax> touristTaxes;
 
-    @JsonProperty("untaxed_revenue") private long untaxedRevenue;
+    @JsonProperty("untaxed_revenue") private Balance untaxedRevenue;
 
     /**
      * By country of residence, the most nights first.
@@ -46,12 +46,12 @@ public final class ReportPeriod {
     /**
      * The amount that is still due for stays that ended in the period.
      */
-    public long openBalance() {
+    public Balance openBalance() {
         return openBalance;
     }
 
     /** Sets {@link #openBalance()}. */
-    public ReportPeriod openBalance(long openBalance) {
+    public ReportPeriod openBalance(Balance openBalance) {
         this.openBalance = openBalance;
         return this;
     }
@@ -59,12 +59,12 @@ public final class ReportPeriod {
     /**
      * Extras, incidentals and fees, less discounts.
      */
-    public long otherRevenue() {
+    public Balance otherRevenue() {
         return otherRevenue;
     }
 
     /** Sets {@link #otherRevenue()}. */
-    public ReportPeriod otherRevenue(long otherRevenue) {
+    public ReportPeriod otherRevenue(Balance otherRevenue) {
         this.otherRevenue = otherRevenue;
         return this;
     }
@@ -85,12 +85,12 @@ public final class ReportPeriod {
     /**
      * The price of these rooms.
      */
-    public long roomRevenue() {
+    public Balance roomRevenue() {
         return roomRevenue;
     }
 
     /** Sets {@link #roomRevenue()}. */
-    public ReportPeriod roomRevenue(long roomRevenue) {
+    public ReportPeriod roomRevenue(Balance roomRevenue) {
         this.roomRevenue = roomRevenue;
         return this;
     }
@@ -163,12 +163,12 @@ public final class ReportPeriod {
     /**
      * The revenue that has no tax.
      */
-    public long untaxedRevenue() {
+    public Balance untaxedRevenue() {
         return untaxedRevenue;
     }
 
     /** Sets {@link #untaxedRevenue()}. */
-    public ReportPeriod untaxedRevenue(long untaxedRevenue) {
+    public ReportPeriod untaxedRevenue(Balance untaxedRevenue) {
         this.untaxedRevenue = untaxedRevenue;
         return this;
     }

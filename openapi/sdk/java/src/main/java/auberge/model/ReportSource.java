@@ -7,9 +7,9 @@ import com.fasterxml.jackson.annotation.JsonProperty;
  * The room nights of one source.
  */
 public final class ReportSource {
-    @JsonProperty("commission") private long commission;
+    @JsonProperty("commission") private Balance commission;
 
-    @JsonProperty("room_revenue") private long roomRevenue;
+    @JsonProperty("room_revenue") private Balance roomRevenue;
 
     @JsonProperty("rooms_sold") private long roomsSold;
 
@@ -18,12 +18,12 @@ public final class ReportSource {
     /**
      * The commission for the reservations that begin in the period.
      */
-    public long commission() {
+    public Balance commission() {
         return commission;
     }
 
     /** Sets {@link #commission()}. */
-    public ReportSource commission(long commission) {
+    public ReportSource commission(Balance commission) {
         this.commission = commission;
         return this;
     }
@@ -31,12 +31,12 @@ public final class ReportSource {
     /**
      * Their price.
      */
-    public long roomRevenue() {
+    public Balance roomRevenue() {
         return roomRevenue;
     }
 
     /** Sets {@link #roomRevenue()}. */
-    public ReportSource roomRevenue(long roomRevenue) {
+    public ReportSource roomRevenue(Balance roomRevenue) {
         this.roomRevenue = roomRevenue;
         return this;
     }

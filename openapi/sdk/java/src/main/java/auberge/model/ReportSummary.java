@@ -14,7 +14,7 @@ public final class ReportSummary {
     @JsonProperty("period") private ReportPeriod period;
 
     /**
-     * The currency of all amounts, which are in minor units.
+     * The currency of all amounts.
      */
     public String currency() {
         return currency;

@@ -7,13 +7,26 @@ import com.fasterxml.jackson.annotation.JsonProperty;
  * The sum of a tax at one rate. Refunds can make it negative.
  */
 public final class ReportTax {
+    @JsonProperty("amount") private long amount;
+
     @JsonProperty("name") private String name;
 
     @JsonProperty("percent") private Double percent;
 
-    @JsonProperty("tax") private long tax;
+    @JsonProperty("taxable_amount") private long taxableAmount;
 
-    @JsonProperty("taxable_revenue") private long taxableRevenue;
+    /**
+     * The tax, in minor units.
+     */
+    public long amount() {
+        return amount;
+    }
+
+    /** Sets {@link #amount()}. */
+    public ReportTax amount(long amount) {
+        this.amount = amount;
+        return this;
+    }
 
     /**
      * The name of the tax.
@@ -42,28 +55,15 @@ public final class ReportTax {
     }
 
     /**
-     * The tax.
+     * The revenue on which it is due, in minor units.
      */
-    public long tax() {
-        return tax;
+    public long taxableAmount() {
+        return taxableAmount;
     }
 
-    /** Sets {@link #tax()}. */
-    public ReportTax tax(long tax) {
-        this.tax = tax;
-        return this;
-    }
-
-    /**
-     * The revenue on which it is due.
-     */
-    public long taxableRevenue() {
-        return taxableRevenue;
-    }
-
-    /** Sets {@link #taxableRevenue()}. */
-    public ReportTax taxableRevenue(long taxableRevenue) {
-        this.taxableRevenue = taxableRevenue;
+    /** Sets {@link #taxableAmount()}. */
+    public ReportTax taxableAmount(long taxableAmount) {
+        this.taxableAmount = taxableAmount;
         return this;
     }
 }

@@ -7,26 +7,11 @@ import com.fasterxml.jackson.annotation.JsonProperty;
  * How to change a stay.
  */
 public final class ReservationChange {
-    @JsonProperty("dry_run") private Boolean dryRun;
-
     @JsonProperty("keep_price") private Boolean keepPrice;
 
     @JsonProperty("offer") private String offer;
 
     @JsonProperty("penalty") private Money penalty;
-
-    /**
-     * If true, nothing changes: the response shows the cost of the change.
-     */
-    public Boolean dryRun() {
-        return dryRun;
-    }
-
-    /** Sets {@link #dryRun()}. */
-    public ReservationChange dryRun(boolean dryRun) {
-        this.dryRun = dryRun;
-        return this;
-    }
 
     /**
      * Only for the hotel, in place of {@code penalty}: the guest pays the old price, and a fee or a discount makes up for

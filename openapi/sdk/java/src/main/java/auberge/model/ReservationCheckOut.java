@@ -7,24 +7,9 @@ import com.fasterxml.jackson.annotation.JsonProperty;
  * The terms of an early departure.
  */
 public final class ReservationCheckOut {
-    @JsonProperty("dry_run") private Boolean dryRun;
-
     @JsonProperty("keep_price") private Boolean keepPrice;
 
     @JsonProperty("penalty") private Money penalty;
-
-    /**
-     * If true, nothing changes: the response shows the reservation as it would be.
-     */
-    public Boolean dryRun() {
-        return dryRun;
-    }
-
-    /** Sets {@link #dryRun()}. */
-    public ReservationCheckOut dryRun(boolean dryRun) {
-        this.dryRun = dryRun;
-        return this;
-    }
 
     /**
      * In place of {@code penalty}: the guest pays for all nights, without the tourist taxes of those that are left. After

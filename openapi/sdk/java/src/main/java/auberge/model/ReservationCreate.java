@@ -22,6 +22,8 @@ public final class ReservationCreate {
 
     @JsonProperty("requests") private String requests;
 
+    @JsonProperty("return_url") private String returnUrl;
+
     @JsonProperty("stays") private List<StayCreate> stays;
 
     /**
@@ -112,6 +114,19 @@ public final class ReservationCreate {
     /** Sets {@link #requests()}. */
     public ReservationCreate requests(String requests) {
         this.requests = requests;
+        return this;
+    }
+
+    /**
+     * Your page to which the guest returns from the payment page at {@code payment.url}.
+     */
+    public String returnUrl() {
+        return returnUrl;
+    }
+
+    /** Sets {@link #returnUrl()}. */
+    public ReservationCreate returnUrl(String returnUrl) {
+        this.returnUrl = returnUrl;
         return this;
     }
 

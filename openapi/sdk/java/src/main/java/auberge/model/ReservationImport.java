@@ -12,8 +12,6 @@ public final class ReservationImport {
 
     @JsonProperty("csv") private String csv;
 
-    @JsonProperty("dry_run") private Boolean dryRun;
-
     /**
      * The heading of each column that the file names differently, such as `{"check_in": "Arrival"}`.
      */
@@ -37,19 +35,6 @@ public final class ReservationImport {
     /** Sets {@link #csv()}. */
     public ReservationImport csv(String csv) {
         this.csv = csv;
-        return this;
-    }
-
-    /**
-     * If true, nothing changes: the response is the result that the import would have.
-     */
-    public Boolean dryRun() {
-        return dryRun;
-    }
-
-    /** Sets {@link #dryRun()}. */
-    public ReservationImport dryRun(boolean dryRun) {
-        this.dryRun = dryRun;
         return this;
     }
 }

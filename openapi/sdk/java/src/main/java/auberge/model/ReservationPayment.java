@@ -20,6 +20,8 @@ public final class ReservationPayment {
 
     @JsonProperty("request") private PaymentRequest request;
 
+    @JsonProperty("url") private String url;
+
     /**
      * The next step of a hold. {@code payment} and {@code card}: create a payment, which is for 0 if it only saves the card.
      * {@code confirmation} and {@code email_code}: confirm the reservation, the latter with the code that the guest was mailed.
@@ -96,6 +98,21 @@ public final class ReservationPayment {
     /** Sets {@link #request()}. */
     public ReservationPayment request(PaymentRequest request) {
         this.request = request;
+        return this;
+    }
+
+    /**
+     * The page on which the guest pays for the hold or gives a card, without an account. Present while the hold
+     * awaits {@code payment} or {@code card}, for its owner with {@code reservations:write} or {@code payments:write}. Give it to the guest
+     * only.
+     */
+    public String url() {
+        return url;
+    }
+
+    /** Sets {@link #url()}. */
+    public ReservationPayment url(String url) {
+        this.url = url;
         return this;
     }
 }

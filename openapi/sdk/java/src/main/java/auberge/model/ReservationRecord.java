@@ -6,14 +6,15 @@ import java.time.Instant;
 import java.util.List;
 
 /**
- * A reservation in an export. Amounts are in minor units of the property's currency.
+ * A reservation in an export. All amounts are in the property's currency; those of nights and lines are minor
+ * units.
  */
 public final class ReservationRecord {
     @JsonProperty("arrival_time") private String arrivalTime;
 
     @JsonProperty("charges") private List<RecordCharge> charges;
 
-    @JsonProperty("commission") private Long commission;
+    @JsonProperty("commission") private Money commission;
 
     @JsonProperty("created_at") private Instant createdAt;
 
@@ -74,12 +75,12 @@ public final class ReservationRecord {
     /**
      * The portal's commission.
      */
-    public Long commission() {
+    public Money commission() {
         return commission;
     }
 
     /** Sets {@link #commission()}. */
-    public ReservationRecord commission(long commission) {
+    public ReservationRecord commission(Money commission) {
         this.commission = commission;
         return this;
     }

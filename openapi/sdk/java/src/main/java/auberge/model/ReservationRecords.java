@@ -8,22 +8,7 @@ import java.util.List;
  * Reservations of an export.
  */
 public final class ReservationRecords {
-    @JsonProperty("dry_run") private Boolean dryRun;
-
     @JsonProperty("items") private List<ReservationRecord> items;
-
-    /**
-     * If true, they are only checked.
-     */
-    public Boolean dryRun() {
-        return dryRun;
-    }
-
-    /** Sets {@link #dryRun()}. */
-    public ReservationRecords dryRun(boolean dryRun) {
-        this.dryRun = dryRun;
-        return this;
-    }
 
     /**
      * They are recorded all or none.

@@ -31,6 +31,8 @@ public final class Room {
 
     @JsonProperty("stayover") private boolean stayover;
 
+    @JsonProperty("updated_at") private Instant updatedAt;
+
     /**
      * Whether new guests have it tonight.
      */
@@ -171,6 +173,19 @@ public final class Room {
     /** Sets {@link #stayover()}. */
     public Room stayover(boolean stayover) {
         this.stayover = stayover;
+        return this;
+    }
+
+    /**
+     * When it was last changed, or its condition set.
+     */
+    public Instant updatedAt() {
+        return updatedAt;
+    }
+
+    /** Sets {@link #updatedAt()}. */
+    public Room updatedAt(Instant updatedAt) {
+        this.updatedAt = updatedAt;
         return this;
     }
 }

@@ -7,22 +7,7 @@ import com.fasterxml.jackson.annotation.JsonProperty;
  * How to cancel one room.
  */
 public final class StayCancel {
-    @JsonProperty("dry_run") private Boolean dryRun;
-
     @JsonProperty("penalty") private Money penalty;
-
-    /**
-     * If true, nothing changes: the response shows the cost.
-     */
-    public Boolean dryRun() {
-        return dryRun;
-    }
-
-    /** Sets {@link #dryRun()}. */
-    public StayCancel dryRun(boolean dryRun) {
-        this.dryRun = dryRun;
-        return this;
-    }
 
     /**
      * The cancellation fee that the hotel keeps. Only for the hotel, which by default keeps nothing; guests and

@@ -10,9 +10,9 @@ import java.time.Instant;
 public final class TestClock {
     @JsonProperty("created_at") private Instant createdAt;
 
-    @JsonProperty("now") private Instant now;
+    @JsonProperty("hotel_id") private String hotelId;
 
-    @JsonProperty("property_id") private String propertyId;
+    @JsonProperty("now") private Instant now;
 
     /**
      * When it was created, by the server's time.
@@ -28,6 +28,19 @@ public final class TestClock {
     }
 
     /**
+     * The property.
+     */
+    public String hotelId() {
+        return hotelId;
+    }
+
+    /** Sets {@link #hotelId()}. */
+    public TestClock hotelId(String hotelId) {
+        this.hotelId = hotelId;
+        return this;
+    }
+
+    /**
      * The time at the property.
      */
     public Instant now() {
@@ -37,19 +50,6 @@ public final class TestClock {
     /** Sets {@link #now()}. */
     public TestClock now(Instant now) {
         this.now = now;
-        return this;
-    }
-
-    /**
-     * The property.
-     */
-    public String propertyId() {
-        return propertyId;
-    }
-
-    /** Sets {@link #propertyId()}. */
-    public TestClock propertyId(String propertyId) {
-        this.propertyId = propertyId;
         return this;
     }
 }

@@ -8,9 +8,22 @@ import java.time.Instant;
  * A test clock to create.
  */
 public final class TestClockCreate {
+    @JsonProperty("hotel_id") private String hotelId;
+
     @JsonProperty("now") private Instant now;
 
-    @JsonProperty("property_id") private String propertyId;
+    /**
+     * The property.
+     */
+    public String hotelId() {
+        return hotelId;
+    }
+
+    /** Sets {@link #hotelId()}. */
+    public TestClockCreate hotelId(String hotelId) {
+        this.hotelId = hotelId;
+        return this;
+    }
 
     /**
      * Advances the clock to this time at once. If omitted, it shows the server's time.
@@ -22,19 +35,6 @@ public final class TestClockCreate {
     /** Sets {@link #now()}. */
     public TestClockCreate now(Instant now) {
         this.now = now;
-        return this;
-    }
-
-    /**
-     * The property.
-     */
-    public String propertyId() {
-        return propertyId;
-    }
-
-    /** Sets {@link #propertyId()}. */
-    public TestClockCreate propertyId(String propertyId) {
-        this.propertyId = propertyId;
         return this;
     }
 }

@@ -1,0 +1,192 @@
+// Generated from the OpenAPI document by `make generate`. Do not edit.
+package auberge.model;
+
+import com.fasterxml.jackson.annotation.JsonProperty;
+import java.util.List;
+
+/**
+ * The state of the whole cluster.
+ */
+public final class Cluster {
+    @JsonProperty("answered_by") private String answeredBy;
+
+    @JsonProperty("attention") private List<String> attention;
+
+    @JsonProperty("backup") private BackupStatus backup;
+
+    @JsonProperty("can_kill_nodes") private boolean canKillNodes;
+
+    @JsonProperty("epoch") private long epoch;
+
+    @JsonProperty("groups") private List<ClusterGroup> groups;
+
+    @JsonProperty("moves") private List<ReplicaMove> moves;
+
+    @JsonProperty("name") private String name;
+
+    @JsonProperty("nodes") private List<ClusterNode> nodes;
+
+    @JsonProperty("outage") private ClusterOutage outage;
+
+    @JsonProperty("state") private ClusterState state;
+
+    @JsonProperty("version") private String version;
+
+    /**
+     * The node that answers
+     */
+    public String answeredBy() {
+        return answeredBy;
+    }
+
+    /** Sets {@link #answeredBy()}. */
+    public Cluster answeredBy(String answeredBy) {
+        this.answeredBy = answeredBy;
+        return this;
+    }
+
+    /**
+     * Conditions that need an operator, one sentence each; empty when there are none
+     */
+    public List<String> attention() {
+        return attention;
+    }
+
+    /** Sets {@link #attention()}. */
+    public Cluster attention(List<String> attention) {
+        this.attention = attention;
+        return this;
+    }
+
+    /**
+     * The state of scheduled backups; absent if they are turned off, and until a node has reported it
+     */
+    public BackupStatus backup() {
+        return backup;
+    }
+
+    /** Sets {@link #backup()}. */
+    public Cluster backup(BackupStatus backup) {
+        this.backup = backup;
+        return this;
+    }
+
+    /**
+     * Whether {@code auberge serve --nodes} runs the nodes, so that their processes can be killed and started to try out
+     * failures
+     */
+    public boolean canKillNodes() {
+        return canKillNodes;
+    }
+
+    /** Sets {@link #canKillNodes()}. */
+    public Cluster canKillNodes(boolean canKillNodes) {
+        this.canKillNodes = canKillNodes;
+        return this;
+    }
+
+    /**
+     * 1, incremented by each restore
+     */
+    public long epoch() {
+        return epoch;
+    }
+
+    /** Sets {@link #epoch()}. */
+    public Cluster epoch(long epoch) {
+        this.epoch = epoch;
+        return this;
+    }
+
+    /**
+     * Groups, sorted by name
+     */
+    public List<ClusterGroup> groups() {
+        return groups;
+    }
+
+    /** Sets {@link #groups()}. */
+    public Cluster groups(List<ClusterGroup> groups) {
+        this.groups = groups;
+        return this;
+    }
+
+    /**
+     * Active moves, oldest first
+     */
+    public List<ReplicaMove> moves() {
+        return moves;
+    }
+
+    /** Sets {@link #moves()}. */
+    public Cluster moves(List<ReplicaMove> moves) {
+        this.moves = moves;
+        return this;
+    }
+
+    /**
+     * Its name
+     */
+    public String name() {
+        return name;
+    }
+
+    /** Sets {@link #name()}. */
+    public Cluster name(String name) {
+        this.name = name;
+        return this;
+    }
+
+    /**
+     * Nodes, sorted by name
+     */
+    public List<ClusterNode> nodes() {
+        return nodes;
+    }
+
+    /** Sets {@link #nodes()}. */
+    public Cluster nodes(List<ClusterNode> nodes) {
+        this.nodes = nodes;
+        return this;
+    }
+
+    /**
+     * The impact of the outage, the parts that still work, and the nodes to start, while groups have no majority;
+     * absent otherwise
+     */
+    public ClusterOutage outage() {
+        return outage;
+    }
+
+    /** Sets {@link #outage()}. */
+    public Cluster outage(ClusterOutage outage) {
+        this.outage = outage;
+        return this;
+    }
+
+    /**
+     * Overall state
+     */
+    public ClusterState state() {
+        return state;
+    }
+
+    /** Sets {@link #state()}. */
+    public Cluster state(ClusterState state) {
+        this.state = state;
+        return this;
+    }
+
+    /**
+     * Version of the program on the node that answers
+     */
+    public String version() {
+        return version;
+    }
+
+    /** Sets {@link #version()}. */
+    public Cluster version(String version) {
+        this.version = version;
+        return this;
+    }
+}

@@ -1,0 +1,60 @@
+// Generated from the OpenAPI document by `make generate`. Do not edit.
+package auberge.model;
+
+import com.fasterxml.jackson.annotation.JsonProperty;
+import java.util.Optional;
+
+/**
+ * Changes. Absent members are unchanged.
+ */
+public final class ExtraUpdate {
+    @JsonProperty("amount") private Long amount;
+
+    @JsonProperty("max_quantity") private Optional<Integer> maxQuantity;
+
+    @JsonProperty("name") private String name;
+
+    @JsonProperty("per") private ExtraUnit per;
+
+    @JsonProperty("tax") private Optional<ExtraTax> tax;
+
+    /**
+     * The price of one, in minor units.
+     */
+    public ExtraUpdate amount(long amount) {
+        this.amount = amount;
+        return this;
+    }
+
+    /**
+     * The most items or persons in one reservation. Absent: 9 items, or all guests.
+     */
+    public ExtraUpdate maxQuantity(Integer maxQuantity) {
+        this.maxQuantity = Optional.ofNullable(maxQuantity);
+        return this;
+    }
+
+    /**
+     * The name that guests see; unique within the property.
+     */
+    public ExtraUpdate name(String name) {
+        this.name = name;
+        return this;
+    }
+
+    /**
+     * The unit.
+     */
+    public ExtraUpdate per(ExtraUnit per) {
+        this.per = per;
+        return this;
+    }
+
+    /**
+     * Its tax. The hotel's taxes on rooms do not apply.
+     */
+    public ExtraUpdate tax(ExtraTax tax) {
+        this.tax = Optional.ofNullable(tax);
+        return this;
+    }
+}

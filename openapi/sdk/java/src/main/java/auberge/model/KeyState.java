@@ -1,0 +1,29 @@
+// Generated from the OpenAPI document by `make generate`. Do not edit.
+package auberge.model;
+
+import com.fasterxml.jackson.annotation.JsonEnumDefaultValue;
+import com.fasterxml.jackson.annotation.JsonValue;
+
+/**
+ * Where a key is in its life.
+ */
+public enum KeyState {
+    ANNOUNCED("announced"),
+    ACTIVE("active"),
+    RETIRED("retired"),
+    /** A value that this version of the package does not know. */
+    @JsonEnumDefaultValue UNKNOWN("unknown");
+
+    private final String value;
+
+    KeyState(String value) {
+        this.value = value;
+    }
+
+    /** Returns the value as it is sent. */
+    @JsonValue
+    @Override
+    public String toString() {
+        return value;
+    }
+}

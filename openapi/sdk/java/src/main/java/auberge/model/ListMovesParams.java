@@ -1,0 +1,71 @@
+// Generated from the OpenAPI document by `make generate`. Do not edit.
+package auberge.model;
+
+import com.fasterxml.jackson.annotation.JsonProperty;
+import java.time.Instant;
+
+/**
+ * Query parameters.
+ */
+public final class ListMovesParams {
+    @JsonProperty("active") private Boolean active;
+
+    @JsonProperty("updated_since") private Instant updatedSince;
+
+    @JsonProperty("limit") private Integer limit;
+
+    @JsonProperty("cursor") private String cursor;
+
+    /**
+     * Only moves that have not ended
+     */
+    public Boolean active() {
+        return active;
+    }
+
+    /** Sets {@link #active()}. */
+    public ListMovesParams active(boolean active) {
+        this.active = active;
+        return this;
+    }
+
+    /**
+     * Only if their phase changed at or after this instant. A page may then have few items, or none, and still have
+     * a next page.
+     */
+    public Instant updatedSince() {
+        return updatedSince;
+    }
+
+    /** Sets {@link #updatedSince()}. */
+    public ListMovesParams updatedSince(Instant updatedSince) {
+        this.updatedSince = updatedSince;
+        return this;
+    }
+
+    /**
+     * The maximum number of items of the page.
+     */
+    public Integer limit() {
+        return limit;
+    }
+
+    /** Sets {@link #limit()}. */
+    public ListMovesParams limit(int limit) {
+        this.limit = limit;
+        return this;
+    }
+
+    /**
+     * The {@code next_cursor} of the previous page. Valid for the same filters and order only.
+     */
+    public String cursor() {
+        return cursor;
+    }
+
+    /** Sets {@link #cursor()}. */
+    public ListMovesParams cursor(String cursor) {
+        this.cursor = cursor;
+        return this;
+    }
+}

@@ -1,0 +1,31 @@
+// Generated from the OpenAPI document by `make generate`. Do not edit.
+package auberge.model;
+
+import com.fasterxml.jackson.annotation.JsonEnumDefaultValue;
+import com.fasterxml.jackson.annotation.JsonValue;
+
+/**
+ * The state of a node, as operators see it.
+ */
+public enum NodeState {
+    UP("up"),
+    DOWN("down"),
+    DRAINING("draining"),
+    DRAINED("drained"),
+    DECOMMISSIONED("decommissioned"),
+    /** A value that this version of the package does not know. */
+    @JsonEnumDefaultValue UNKNOWN("unknown");
+
+    private final String value;
+
+    NodeState(String value) {
+        this.value = value;
+    }
+
+    /** Returns the value as it is sent. */
+    @JsonValue
+    @Override
+    public String toString() {
+        return value;
+    }
+}

@@ -1,0 +1,28 @@
+// Generated from the OpenAPI document by `make generate`. Do not edit.
+package auberge.model;
+
+import com.fasterxml.jackson.annotation.JsonEnumDefaultValue;
+import com.fasterxml.jackson.annotation.JsonValue;
+
+/**
+ * The kind of token that a key signs.
+ */
+public enum SigningKeyPurpose {
+    ACCESS_TOKEN("access_token"),
+    ID_TOKEN("id_token"),
+    /** A value that this version of the package does not know. */
+    @JsonEnumDefaultValue UNKNOWN("unknown");
+
+    private final String value;
+
+    SigningKeyPurpose(String value) {
+        this.value = value;
+    }
+
+    /** Returns the value as it is sent. */
+    @JsonValue
+    @Override
+    public String toString() {
+        return value;
+    }
+}
