@@ -13,6 +13,7 @@ mod damage;
 mod disk;
 mod erasure;
 mod events;
+mod examples;
 mod guide;
 mod history;
 mod isolated_service;

@@ -30,7 +30,7 @@ async fn crawl(anyone: &Caller) -> BTreeMap<String, Page> {
 }
 
 fn links(html: &str) -> Vec<String> {
-    let link = Regex::new(r#" (?:href|src|action)="([^"]*)""#).unwrap();
+    let link = Regex::new(r#"<[a-z][^<>]* (?:href|src|action)="([^"]*)""#).unwrap();
     link.captures_iter(html).map(|found| found[1].replace("&amp;", "&").replace("&#x2f;", "/")).collect()
 }
 

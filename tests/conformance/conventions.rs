@@ -45,7 +45,9 @@ fn the_document_states_the_conventions() {
         }
         // The reply to a registration is the same for known and unknown addresses.
         if status == "201" && operation.name != "registerUser" {
-            let has_id = ["id", "number", "client_id", "hotel_id"].iter().any(|name| reply[name].is_object());
+            let has_id = ["id", "number", "code", "email", "client_id", "hotel_id"]
+                .iter()
+                .any(|name| reply[name].is_object());
             require(has_id, "what is created is returned with its id");
         }
         let creates = ["create", "add", "invite"].iter().any(|verb| operation.name.starts_with(verb));
@@ -113,7 +115,12 @@ async fn send(example: &Example, caller: &Caller, reader: &Caller, found: &mut F
     if let Some(why) = &example.step.impossible {
         let answer = example.request(caller).await;
         responses::check(operation, &answer, found);
-        found.expect(operation, [404, 409].contains(&answer.status), why, &answer);
+        found.expect(
+            operation,
+            example.step.status.map_or([404, 409].contains(&answer.status), |status| answer.status == status),
+            why,
+            &answer,
+        );
         return None;
     }
     let before = versions(example, reader).await;
@@ -133,7 +140,7 @@ async fn send(example: &Example, caller: &Caller, reader: &Caller, found: &mut F
     let key = format!("{:x}", protocol::codec::hash128(&[&token::random_bytes()]));
     let request = || {
         let request = if takes_key { example.request(caller).key(&key) } else { example.request(caller) };
-        match before.last().filter(|_| takes_version) {
+        match before.last().and_then(Option::as_ref).filter(|_| takes_version) {
             Some(version) => request.if_match(version),
             None => request,
         }
@@ -161,8 +168,8 @@ async fn send(example: &Example, caller: &Caller, reader: &Caller, found: &mut F
     Some(())
 }
 
-/// The versions of the resources on the path of an example, the outermost first.
-async fn versions(example: &Example, reader: &Caller) -> Vec<String> {
+/// The versions of the resources on the path of an example, the outermost first; `None` for one that does not exist.
+async fn versions(example: &Example, reader: &Caller) -> Vec<Option<String>> {
     let (template, mut found) = (example.operation.path, Vec::new());
     let is_on_path = |one: &Operation| {
         template.strip_prefix(one.path).is_some_and(|rest| rest.is_empty() || rest.starts_with('/'))
@@ -171,7 +178,7 @@ async fn versions(example: &Example, reader: &Caller) -> Vec<String> {
     {
         let segments = example.path.split(['/', '?']).take(resource.path.split('/').count());
         let answer = reader.get(&segments.collect::<Vec<_>>().join("/")).await;
-        found.extend((answer.status == 200).then(|| answer.header("etag").to_owned()));
+        found.push((answer.status == 200).then(|| answer.header("etag").to_owned()));
     }
     found
 }

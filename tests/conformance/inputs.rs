@@ -121,7 +121,7 @@ async fn a_null_in_a_change_is_refused_unless_the_member_is_nullable() {
     let changes =
         all.iter().filter(|operation| operation.method == "PATCH" || operation.name == "setCalendar");
     for operation in changes {
-        let example = walk.example(operation).await;
+        let example = walk.scene.arrange(operation).await.unwrap();
         let schema = &operation.documented["requestBody"]["content"]["application/json"]["schema"];
         let members = resolved(schema)["properties"].as_object().unwrap();
         for (name, member) in members {

@@ -12,7 +12,7 @@ mod documents;
 mod folders;
 mod inputs;
 mod links;
-mod operations;
+pub(crate) mod operations;
 mod responses;
 mod scene;
 mod security_claims;

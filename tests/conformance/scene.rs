@@ -46,9 +46,11 @@ pub struct Step {
     query: Option<String>,
     keep: BTreeMap<String, String>,
     mail: Option<String>,
+    until: Option<String>,
     pub by: Sender,
     pub reads: bool,
     pub impossible: Option<String>,
+    pub status: Option<u16>,
 }
 
 #[derive(Clone, Copy, Default, PartialEq, Eq, Deserialize)]
@@ -59,6 +61,7 @@ pub enum Sender {
     Owner,
     Person,
     Client,
+    Anyone,
 }
 
 /// An example with real values.
@@ -177,7 +180,7 @@ impl Scene {
     pub async fn sender(&mut self, step: &Step) -> Caller {
         match step.by {
             Sender::Staff | Sender::Owner => self.server.admin().await,
-            Sender::Client => self.server.anyone(),
+            Sender::Client | Sender::Anyone => self.server.anyone(),
             Sender::Person => {
                 if !self.values.contains_key("access_token") {
                     let person = Person::new(&self.user().await, PASSWORD);
@@ -200,7 +203,12 @@ impl Scene {
             if operation.method.is_safe() {
                 self.server.wait_until_outboxes_empty().await;
             }
-            let answer = example.request(&self.sender(&example.step).await).await;
+            let sender = self.sender(&example.step).await;
+            let answer = test_support::eventually(name, || async {
+                let answer = example.request(&sender).await;
+                example.step.until.as_ref().is_none_or(|text| answer.text().contains(text)).then_some(answer)
+            })
+            .await;
             if answer.status >= 300 {
                 return Err(format!("the step {name}: {} {}", answer.status, answer.text()));
             }

@@ -10,9 +10,20 @@ use syn::{Fields, GenericArgument, Item, PathArguments, Type};
 
 use crate::conformance::{folders, golden, goldens};
 
-/// Fields of refusals that hold names, which people have given. Versions of the program do not word them.
-const NAMES: [&str; 9] =
-    ["group", "labels", "name", "node", "other", "room_type", "service", "full_name", "address"];
+/// Fields of refusals that hold the names of scopes, or names which people have given. Versions of the program do not word them.
+const NAMES: &[&str] = &[
+    "scope",
+    "scopes",
+    "group",
+    "labels",
+    "name",
+    "node",
+    "other",
+    "room_type",
+    "service",
+    "full_name",
+    "address",
+];
 
 /// Other texts in refusals, each with the reason why it may stay.
 const TEXTS: [(&str, &str); 5] = [

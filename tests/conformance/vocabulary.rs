@@ -27,7 +27,7 @@ const UNITS: [&str; 6] = ["percent", "nights", "days", "hours", "seconds", "coun
 const COUNTED: [&str; 2] = ["bytes", "groups"];
 
 /// Members that break a rule, because scripts and import lines outside the project have them: a name, or `Schema.name`.
-const RELIED_ON: [&str; 7] = [
+const RELIED_ON: &[&str] = &[
     // Minor units.
     "card_incidentals_max",
     "FolioLineCreate.discount",
@@ -35,6 +35,7 @@ const RELIED_ON: [&str; 7] = [
     "hotels",
     // A reference or a name.
     "Derivation.rate_plan",
+    "DerivationOrNull.rate_plan",
     // Both counts and lists.
     "rooms",
     "groups",

@@ -122,7 +122,8 @@ async fn a_guest_pays_for_a_partners_hold_on_the_hosted_page() {
     let page = guest.pay(&page, "pm_card_visa_chargeDeclined").await;
     let page = guest.pay(&page, "pm_card_threeDSecure2Required").await;
     let bank = attribute(&page, "content=\"1;url=");
-    let approved = server.anyone().form(&bank, &[("outcome", "complete")]).await.expect(303);
+    let approved = server.anyone().form(&bank, &[("outcome", "complete")]).await;
+    assert_eq!(approved.status, 303);
     let page = guest.open(approved.header("location")).await.expect(200).text();
     assert_eq!(attribute(&page, "content=\"2;url="), "https://tours.example/paid?order=7");
     assert_eq!(partner.once(&held, "confirmed").await["payment"]["url"], Value::Null);

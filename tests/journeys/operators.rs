@@ -152,7 +152,7 @@ async fn commands_print_tables_and_json() {
 async fn events_begin_with_a_snapshot_and_end_when_the_server_stops() {
     let mut server = TestServer::plan().hotels(vec![]).open().await;
     let partner = server.partner("reservations:read").await;
-    partner.get("/v1/cluster/events").await.problem(403, "forbidden");
+    partner.get("/v1/cluster/events").await.problem(403, "insufficient-scope");
     let watcher = server.partner("cluster:read").await;
     let watching = tokio::spawn(async move {
         watcher.get("/v1/cluster/events").header("last-event-id", "n9-123").await.expect(200)

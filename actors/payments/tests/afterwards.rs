@@ -272,17 +272,23 @@ fn payments_are_visible_to_their_owner_and_to_staff() {
         (guest(), vec![mine]),
         (stranger(), vec![theirs]),
         (staff(hotel()), vec![theirs, mine]),
-        (staff(other), vec![]),
         (admin(), vec![theirs, mine]),
         // The owner of the reservations sees the payments that guests make with their links.
         (partner, vec![theirs, mine]),
     ] {
         assert_eq!(list(&who, None, None, None, 10), expect, "{}", who.subject);
         assert_eq!(list(&who, Some(hotel()), None, None, 10), expect, "{}", who.subject);
-        assert_eq!(list(&who, Some(other), None, None, 10), []);
         let found = bench.call(&who, GetPayment { payment: theirs }).is_ok();
         assert_eq!(found, expect.contains(&theirs), "{}", who.subject);
     }
+    for who in [guest(), admin(), staff(other)] {
+        assert_eq!(list(&who, Some(other), None, None, 10), []);
+    }
+    assert_eq!(list(&staff(other), None, None, None, 10), []);
+    assert!(bench.call(&staff(other), GetPayment { payment: theirs }).is_err());
+    let of_hotel =
+        ListPayments { hotel: Some(hotel()), status: None, after: None, limit: 10, needs_attention: false };
+    assert_eq!(bench.call(&staff(other), of_hotel), Err(Refusal::NotYourHotel), "not an empty list");
     assert_eq!(list(&admin(), None, Some(PaymentStatus::Succeeded), None, 10), [mine]);
     assert_eq!(list(&admin(), None, None, None, 1), [theirs]);
     let after = PaymentCursor { created_at: read(&bench, mine).created_at, payment: mine };

@@ -9,7 +9,6 @@ use hmac::{Hmac, Mac};
 use payments::WebhookSecret;
 use payments::rest::{ApiSettings, api};
 use poem::listener::{Acceptor, Listener, TcpListener};
-use poem_openapi::OpenApiService;
 use protocol::{Principal, Timestamp};
 use serde_json::{Value, json};
 use sha2::Sha256;
@@ -48,7 +47,9 @@ impl Served {
             publishable_key: String::new(),
             bank: None,
         };
-        let api = OpenApiService::new(api(world.services.client(), settings), "Payments", "1");
+        let api = api(world.services.client(), settings);
+        let api =
+            edge::Server::new(edge::Settings::default()).service("payments", "Payments", api).endpoint();
         let acceptor = TcpListener::bind("127.0.0.1:0").into_acceptor().await.expect("a port");
         let addr = acceptor.local_addr().remove(0).as_socket_addr().copied().expect("an address");
         let server = tokio::spawn(async move {

@@ -1,4 +1,4 @@
-//! Ownership of reservations, and the scopes of hotel staff at their hotels. The contract has checked the token's scopes.
+//! The preconditions of a request: ownership, the scopes of staff at their hotels, and versions. The contract has checked the token's scopes.
 
 use contracts::reservations::{BookingLink, Refusal, Reservation};
 use contracts::{role_at, scope, staff_may};
@@ -41,4 +41,9 @@ pub(crate) fn has_guest_rights(caller: &Principal, reservation: &Reservation) ->
 /// Whether the caller is a service, in its own name, that mails guests: `payments` receipts, `reservations` confirmations.
 pub(crate) fn mails_guests(caller: &Principal) -> bool {
     caller.on_behalf_of.is_none() && matches!(caller.as_service(), Some("payments" | "reservations"))
+}
+
+/// Refuses a request that is based on another version. Call it after the check of rights, and before those of the state.
+pub(crate) fn require_version<V: PartialEq>(version: V, expect: Option<V>) -> Result<(), Refusal> {
+    if expect.is_none_or(|expect| expect == version) { Ok(()) } else { Err(Refusal::Changed) }
 }

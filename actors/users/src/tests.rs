@@ -273,7 +273,7 @@ fn roles_determine_scopes() {
     assert!(scope::ALL.iter().all(|wanted| scope::grants(&held, wanted)), "{held:?}");
     assert_eq!(grants(&fixture).hotels, [ALL_HOTELS], "all hotels, explicitly");
     set(EMAIL, Roles { all_hotels: true, ..Roles::default() }).unwrap();
-    assert_eq!((grants(&fixture).hotels, grants(&fixture).scopes.len()), (vec![ALL_HOTELS.to_owned()], 9));
+    assert_eq!((grants(&fixture).hotels, grants(&fixture).scopes.len()), (vec![ALL_HOTELS.to_owned()], 11));
     set(EMAIL, Roles::default()).unwrap();
     assert_eq!((grants(&fixture).hotels, grants(&fixture).scopes.len()), (Vec::new(), 8));
 }

@@ -93,6 +93,9 @@ impl Idempotency {
         if values.next().is_some() {
             return invalid("repeated", "given more than once");
         }
+        if key.to_str().is_err() {
+            return invalid("invalid", "contains characters that are not visible ASCII");
+        }
         if !(1..=CHARS_MAX).contains(&key.len()) || !key.as_bytes().iter().all(u8::is_ascii_graphic) {
             return invalid("invalid", "must be 1–255 visible ASCII characters");
         }

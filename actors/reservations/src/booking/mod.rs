@@ -24,6 +24,7 @@ use domain::{Date, ReservationId};
 use group::Turn;
 use protocol::Timestamp;
 
+use crate::access::require_version;
 use crate::clock::HotelClock;
 use crate::folio::Posting;
 use crate::inventory::taken::{self, Taken};
@@ -68,11 +69,6 @@ fn find_expected(
 ) -> Result<Reservation, Refusal> {
     let reservation = find_visible(turn, id)?;
     require_version(reservation.version, expect).map(|()| reservation)
-}
-
-/// Refuses a request that is based on another version. Call it after the check of rights, and before those of the state.
-pub(crate) fn require_version<V: PartialEq>(version: V, expect: Option<V>) -> Result<(), Refusal> {
-    if expect.is_none_or(|expect| expect == version) { Ok(()) } else { Err(Refusal::Changed) }
 }
 
 /// Appends to the timeline. If the group's clock was ahead and was set back, the times before are in the future: the order stays

@@ -93,7 +93,7 @@ pub(crate) fn preview_cancel_room(
     request: &CancelRoom,
 ) -> Result<StayChange, Refusal> {
     let found = visible(view, caller, request.reservation)?;
-    super::require_version(found.version, request.expect)?;
+    crate::access::require_version(found.version, request.expect)?;
     let (hotel, now) = (hotel(view, found.hotel)?.hotel, clock::now_in(view, found.hotel));
     let today = hotel.times.business_date(&crate::zone::named(&hotel.time_zone), now);
     let found = split::for_change(found, Some(request.stay), &hotel)?;

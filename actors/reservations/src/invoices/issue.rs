@@ -11,9 +11,10 @@ use domain::{DocumentNumber, Hotel, InvoiceId};
 use group::Turn;
 
 use super::{chain, lines, status};
+use crate::access::require_version;
 use crate::booking::dues::collect;
 use crate::booking::guest::erase;
-use crate::booking::{find_with_scope, require_version, save};
+use crate::booking::{find_with_scope, save};
 use crate::state::{HOTELS, INVOICES, LETTERHEADS};
 use crate::{Reservations, clock, zone};
 

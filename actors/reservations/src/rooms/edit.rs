@@ -14,7 +14,7 @@ use group::Turn;
 use super::assignment::{fill_all, move_to, require_movable, stays_in};
 use super::segments::Row;
 use super::{count_change, delete, find, outages, save, save_all, signature};
-use crate::booking::require_version;
+use crate::access::require_version;
 use crate::state::{FEEDS, ROOM_TYPES, ROOMS};
 use crate::{Reservations, access};
 

@@ -9,7 +9,7 @@ use group::Turn;
 
 use super::assignment::{fill_all, fill_around, move_to, require_movable, stays_in};
 use super::{find, save, signature};
-use crate::booking::require_version;
+use crate::access::require_version;
 use crate::inventory::calendar::check_bounds;
 use crate::inventory::taken::{self, Taken};
 use crate::{Reservations, clock};

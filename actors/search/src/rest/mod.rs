@@ -8,6 +8,7 @@ mod list;
 mod photos;
 mod prices;
 mod reviews;
+mod suggestions;
 
 use std::collections::BTreeSet;
 
@@ -24,6 +25,8 @@ use poem_openapi::param::{Header, Path, Query};
 use poem_openapi::types::ToJSON as _;
 use poem_openapi::{OpenApi, Tags};
 use protocol::Variant;
+
+use self::suggestions::Suggestions;
 
 pub use city::{City, CityMatch, CityMatchKind};
 pub use destination::{Destination, DestinationKind};
@@ -179,13 +182,10 @@ impl Api {
         #[oai(name = "Accept-Language", validator(max_length = 8192))]
         accept_language: Header<Option<String>>,
     ) -> Result<Json<Page<CityMatch>>, ApiError> {
-        // Suggestions end with their first page, so every cursor is refused.
-        self.0.cursors.decode::<()>(&"listCities", cursor.0)?;
-        let limit = limit.0.get() as u8;
-        let languages = languages(&accept_language);
-        let request = SuggestCities { text: q.0.unwrap_or_default(), limit, languages };
-        let cities = self.0.call(&caller, request).await?;
-        Ok(Json(Page::single(cities.into_iter().map(CityMatch::from).collect())))
+        let (text, languages) = (q.0.unwrap_or_default(), languages(&accept_language));
+        let page = Suggestions::new(&self.0.cursors, &("listCities", &text, &languages), limit.0, cursor.0)?;
+        let cities = self.0.call(&caller, SuggestCities { text, limit: page.wanted(), languages }).await?;
+        Ok(Json(page.of(cities.into_iter().map(CityMatch::from), |found| &found.city.id)))
     }
 
     /// List destinations
@@ -206,12 +206,12 @@ impl Api {
         #[oai(name = "Accept-Language", validator(max_length = 8192))]
         accept_language: Header<Option<String>>,
     ) -> Result<Json<Page<Destination>>, ApiError> {
-        // Suggestions end with their first page, so every cursor is refused.
-        self.0.cursors.decode::<()>(&"listDestinations", cursor.0)?;
-        let (limit, languages) = (limit.0.get() as u8, languages(&accept_language));
-        let request = SuggestDestinations { text: q.0.unwrap_or_default(), limit, languages };
-        let found = self.0.call(&caller, request).await?;
-        Ok(Json(Page::single(found.into_iter().map(Destination::from).collect())))
+        let (text, languages) = (q.0.unwrap_or_default(), languages(&accept_language));
+        let page =
+            Suggestions::new(&self.0.cursors, &("listDestinations", &text, &languages), limit.0, cursor.0)?;
+        let found =
+            self.0.call(&caller, SuggestDestinations { text, limit: page.wanted(), languages }).await?;
+        Ok(Json(page.of(found.into_iter().map(Destination::from), |destination| &destination.id)))
     }
 
     /// List hotels of a place

@@ -1,4 +1,4 @@
-//! The table of rights: each OAuth scope once, with the narrower scopes that it includes. `docs/scopes.md` is generated from it.
+//! The table of rights: each OAuth scope once, with the narrower scopes that it includes. `openapi/guides/scopes.md` is generated from it.
 //!
 //! A hotel's scopes apply to the hotels that the token names, and for a person only as far as the [role](crate::HotelRole) there
 //! has them: see [`staff_may`](crate::staff_may). A scope for writing includes the scopes for the data in its replies.

@@ -27,7 +27,7 @@ pub(crate) struct Inputs {
     pub operation_id: &'static str,
     pub is_deprecated: bool,
     pub idempotency: Idempotency,
-    /// A token needs one of them; none if the operation can be used without a token.
+    /// A token needs one of them, also if the operation can be used without a token.
     scopes: Vec<&'static str>,
     /// Whether it is a write to something without a version.
     refuses_if_match: bool,
@@ -81,9 +81,7 @@ impl Inputs {
             is_deprecated: operation.deprecated,
             ..Self::default()
         };
-        if let Some(named) =
-            operation.security.iter().find_map(|way| way.get("oauth2")).filter(|_| inputs.needs_token)
-        {
+        if let Some(named) = operation.security.iter().find_map(|way| way.get("oauth2")) {
             let (granting, count) = scopes.granting(named);
             inputs.scopes = granting[..count].to_vec();
         }

@@ -15,9 +15,8 @@ use group::Turn;
 use protocol::Timestamp;
 
 use super::mandate;
-use crate::booking::{
-    cancel_open_payment, find, find_with_scope, mail, mail_guest, record, require_version, save,
-};
+use crate::access::require_version;
+use crate::booking::{cancel_open_payment, find, find_with_scope, mail, mail_guest, record, save};
 use crate::clock::{self, HotelClock};
 use crate::folio::{Posting, receipt};
 use crate::state::{HOTELS, OPEN_BALANCES, PAYMENT_REQUESTED, POSTPONED, RECONCILED, Timer};

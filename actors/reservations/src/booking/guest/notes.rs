@@ -6,7 +6,8 @@ use domain::text::is_blank;
 use group::Turn;
 
 use super::erase::require_guest;
-use crate::booking::{find_visible, require_version};
+use crate::access::require_version;
+use crate::booking::find_visible;
 use crate::state::RESERVATIONS;
 use crate::{Reservations, access, clock};
 

@@ -9,7 +9,8 @@ use group::Turn;
 use protocol::Timestamp;
 
 use super::erase::require_guest;
-use crate::booking::{find, find_visible, mail_guest, record, require_version, save};
+use crate::access::require_version;
+use crate::booking::{find, find_visible, mail_guest, record, save};
 use crate::clock::HotelClock;
 use crate::state::{RESERVATIONS, Timer};
 use crate::{Occasion, Reservations, clock, zone};

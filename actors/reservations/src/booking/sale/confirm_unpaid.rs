@@ -8,8 +8,9 @@ use group::Turn;
 use protocol::Timestamp;
 
 use super::unpaid;
+use crate::access::require_version;
 use crate::booking::{
-    cancel_open_payment, confirm, extend_hold, find, find_visible, mail_guest, record, require_version, save,
+    cancel_open_payment, confirm, extend_hold, find, find_visible, mail_guest, record, save,
 };
 use crate::{Occasion, Reservations, access, clock};
 

@@ -5,8 +5,9 @@ use contracts::search::{AddReview, ReviewText};
 use group::Turn;
 use protocol::{Timestamp, codec};
 
+use crate::access::require_version;
+use crate::booking::find_visible;
 use crate::booking::guest::erase::require_guest;
-use crate::booking::{find_visible, require_version};
 use crate::state::{RESERVATIONS, ROOM_TYPES};
 use crate::{Reservations, access, clock, zone};
 

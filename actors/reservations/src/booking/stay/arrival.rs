@@ -9,8 +9,9 @@ use group::Turn;
 use jiff::tz::TimeZone;
 use protocol::Timestamp;
 
+use crate::access::require_version;
 use crate::booking::dues::collect;
-use crate::booking::{find, find_visible, record, release_rooms, require_version, save};
+use crate::booking::{find, find_visible, record, release_rooms, save};
 use crate::clock::HotelClock;
 use crate::folio::Posting;
 use crate::folio::refund::refund_overpayment;

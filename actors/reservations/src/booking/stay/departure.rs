@@ -13,8 +13,9 @@ use protocol::{Principal, Timestamp};
 
 use super::arrival::refund_at;
 use super::invite_to_review;
+use crate::access::require_version;
 use crate::booking::cancel::checked_fee;
-use crate::booking::{find_visible, record, release_from, require_version, save};
+use crate::booking::{find_visible, record, release_from, save};
 use crate::folio::Posting;
 use crate::state::ROOM_TYPES;
 use crate::{Reservations, access, clock, zone};

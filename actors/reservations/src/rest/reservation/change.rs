@@ -156,7 +156,7 @@ impl Api {
             let call = caller.call();
             let change = self.0.call(&call, change).await?;
             let found = self.0.call(&call, GetReservation { reservation }).await?;
-            crate::booking::require_version(found.version, expect).map_err(problem)?;
+            crate::access::require_version(found.version, expect).map_err(problem)?;
             return Ok(self.response(&caller, found, change).await);
         }
         let call = caller.call();

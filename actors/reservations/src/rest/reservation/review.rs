@@ -39,7 +39,7 @@ impl Api {
     #[oai(path = "/reservations/:reservation_id/review", method = "put", operation_id = "reviewStay")]
     async fn put(
         &self,
-        #[oai(scope = "scope::RESERVATIONS_WRITE", scope = "scope::DESK_WRITE")] caller: SignedIn,
+        #[oai(scope = "scope::RESERVATIONS_WRITE")] caller: SignedIn,
         #[oai(name = "If-Match")] if_match: Header<Option<IfMatch>>,
         /// The reservation
         reservation_id: Path<String>,

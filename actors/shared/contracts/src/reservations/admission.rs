@@ -7,7 +7,6 @@ use domain::HotelId;
 use protocol::{Access, Request, Route, Slot, codec};
 use serde::{Deserialize, Serialize};
 
-use crate::scope;
 
 /// Identifies the admission of one hold among those of its owner. It has the slot in which the owner is counted.
 #[derive(Debug, Clone, Copy, PartialEq, Eq, Serialize, Deserialize)]
@@ -53,7 +52,7 @@ impl VisitorAddress {
 #[request(
     reply = Admission,
     route = Route::Slot(self.admission.slot()),
-    access = Access::scopes(&[scope::RESERVATIONS_WRITE]).or_services(&["ui"]),
+    access = crate::any_of!(RESERVATIONS_WRITE, DESK_WRITE).or_services(&["ui"]),
 )]
 pub struct AdmitHold {
     pub admission: AdmissionId,
@@ -67,7 +66,7 @@ pub struct AdmitHold {
 #[request(
     reply = Admission,
     route = Route::Slot(self.hold.address.slot()),
-    access = Access::scopes(&[scope::RESERVATIONS_WRITE]).or_services(&["ui"]),
+    access = crate::any_of!(RESERVATIONS_WRITE, DESK_WRITE).or_services(&["ui"]),
 )]
 pub struct AdmitRooms {
     pub hold: AdmitHold,
@@ -91,7 +90,7 @@ pub enum Admission {
 #[request(
     reply = (),
     route = Route::Slot(self.admission.slot()),
-    access = Access::scopes(&[scope::RESERVATIONS_WRITE]).or_services(&["ui", "reservations"]),
+    access = crate::any_of!(RESERVATIONS_WRITE, DESK_WRITE).or_services(&["ui", "reservations"]),
 )]
 pub struct EndAdmission {
     /// The owner of the hold; `None`: the caller.

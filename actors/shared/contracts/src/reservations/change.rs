@@ -38,7 +38,7 @@ pub struct ChangeOffer {
 
 /// Previews the result of [`ChangeStay`].
 #[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize, Request)]
-#[request(reply = StayChange, route = Route::Slot(self.reservation.slot()), access = super::list::READERS)]
+#[request(reply = StayChange, route = Route::Slot(self.reservation.slot()), access = super::hold::READERS_AND_OWNERS)]
 pub struct PreviewChange {
     pub reservation: ReservationId,
     pub quote: Quote,

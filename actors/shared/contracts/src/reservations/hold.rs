@@ -93,18 +93,25 @@ pub struct CancelRoom {
 
 /// Previews the result of [`CancelRoom`].
 #[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize, Request)]
-#[request(reply = StayChange, route = Route::Slot(self.cancel.reservation.slot()), access = super::list::READERS)]
+#[request(reply = StayChange, route = Route::Slot(self.cancel.reservation.slot()), access = READERS_AND_OWNERS)]
 pub struct PreviewCancelRoom {
     pub cancel: CancelRoom,
 }
 
 /// Callers who may change a reservation, if the state shows that it is theirs.
 pub(super) const OWNER_OR_STAFF: Access = crate::any_of!(RESERVATIONS_WRITE, DESK_WRITE).or_services(&["ui"]);
+/// Changing or paying one's own reservation begins with reading it. REST's operations for reading need their scope all the same.
+pub(super) const READERS_AND_OWNERS: Access =
+    crate::any_of!(RESERVATIONS_READ, RESERVATIONS_WRITE, PAYMENTS_WRITE).or_services(&[
+        "ui",
+        "payments",
+        "reservations",
+    ]);
 
 /// Reads one reservation, for callers who may see it: its owner, the bearer of its secret link, staff of its hotel,
 /// administrators; `payments` and `reservations` in their own name.
 #[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize, Request)]
-#[request(reply = Reservation, route = Route::Slot(self.reservation.slot()), access = super::list::READERS)]
+#[request(reply = Reservation, route = Route::Slot(self.reservation.slot()), access = READERS_AND_OWNERS)]
 pub struct GetReservation {
     pub reservation: ReservationId,
 }

@@ -10,8 +10,7 @@ use super::{Reservation, Status};
 
 /// Callers who may read reservations, as far as the state shows that these are theirs. `reservations` reads them for its own
 /// mails.
-pub(super) const READERS: Access =
-    crate::any_of!(RESERVATIONS_READ).or_services(&["ui", "payments", "reservations"]);
+const READERS: Access = crate::any_of!(RESERVATIONS_READ).or_services(&["ui", "payments", "reservations"]);
 
 /// The index that a list of reservations is read from.
 #[derive(Debug, Clone, Copy, PartialEq, Eq, Serialize, Deserialize)]

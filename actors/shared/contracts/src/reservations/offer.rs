@@ -159,7 +159,7 @@ pub struct Offer {
 #[request(
     reply = Offers,
     route = Route::Slot(self.hotel.slot()),
-    access = if self.change_of.is_some() { super::list::READERS } else { Access::ANYONE },
+    access = if self.change_of.is_some() { super::hold::READERS_AND_OWNERS } else { Access::ANYONE },
 )]
 pub struct GetOffers {
     pub hotel: HotelId,

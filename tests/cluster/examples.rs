@@ -1,0 +1,48 @@
+//! The examples of the OpenAPI document that need several nodes. `conformance::conventions` sends all others.
+
+use serde_json::Value;
+use test_support::{Answer, Caller, Cluster, eventually};
+
+use crate::cluster::text;
+use crate::conformance::operations::Operation;
+
+/// Sends an example twice with one key, after `change`. `node` is the parameter of its path.
+async fn send(admin: &Caller, name: &str, node: &str, change: impl FnOnce(&mut Value)) -> Answer {
+    let operation = Operation::named(name);
+    let mut body = operation.documented["requestBody"]["content"]["application/json"]["example"].clone();
+    change(&mut body);
+    let request = || {
+        let request =
+            admin.request(operation.method.clone(), &operation.path.replace("{node}", node)).key(name);
+        if body.is_null() { request } else { request.json(&body) }
+    };
+    let first = request().await.expect(operation.success().unwrap().0.parse().unwrap());
+    let second = request().await.expect(first.status);
+    assert_eq!(second.header("idempotency-replayed"), "true", "{name}");
+    first
+}
+
+#[tokio::test(flavor = "multi_thread")]
+async fn the_examples_of_the_cluster_succeed() {
+    let cluster = Cluster::plan(4).hotels(Vec::new()).open().await;
+    cluster.wait_until_healthy().await;
+    let admin = cluster.admin("n1").await;
+    send(&admin, "configureCluster", "", |_| {}).await;
+
+    let group = admin.get("/v1/cluster/groups/reservations/0").await.expect(200).json();
+    let nodes: Vec<&str> =
+        group["replicas"].as_array().unwrap().iter().map(|replica| text(&replica["node"])).collect();
+    let free = cluster.names().into_iter().find(|name| !nodes.contains(&name.as_str())).unwrap();
+    let between = |example: &mut Value| {
+        example["from"] = nodes[0].into();
+        example["to"] = free.into();
+    };
+    let begun = send(&admin, "createMove", "", between).await;
+    eventually("the move to end", || async {
+        (admin.get(begun.header("location")).await.json()["phase"] == "done").then_some(())
+    })
+    .await;
+    for name in ["drainNode", "uncordonNode", "rebalanceCluster", "decommissionNode"] {
+        send(&admin, name, "n4", |_| {}).await;
+    }
+}
