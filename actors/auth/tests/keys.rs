@@ -165,6 +165,19 @@ fn a_withdrawn_key_is_not_trusted_and_the_last_key_cannot_be_withdrawn() {
 }
 
 #[test]
+fn the_active_key_goes_on_signing_if_its_successor_is_withdrawn() {
+    let fixture = Fixture::with_clients();
+    let (grant, old) = (fixture.session("rt_0"), ids(&fixture)[0].clone());
+    fixture.command(&operator(), RotateKeys).unwrap();
+    make(&fixture);
+    let announced = ids(&fixture).into_iter().find(|id| *id != old && id.starts_with("k4.")).unwrap();
+    fixture.command(&operator(), WithdrawKey { id: announced }).unwrap();
+    fixture.bench.advance_secs(3600);
+    assert!(fixture.session_token(&grant).is_ok());
+    assert_eq!(fixture.bench.violations(), Vec::<String>::new());
+}
+
+#[test]
 fn tokens_are_signed_again_after_a_clock_that_was_ahead_is_set_back() {
     let service_token = |fixture: &Fixture| {
         let query = IssueServiceToken { service: "ui".into(), on_behalf_of: None, token_id: "tok_1".into() };

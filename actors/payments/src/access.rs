@@ -14,8 +14,9 @@ pub(crate) fn reads_a_hotel(caller: &Principal) -> bool {
     may(caller, None, scope::PAYMENTS_READ) || !hotels_of(caller, scope::PAYMENTS_READ).is_empty()
 }
 
-/// Whether the caller asks for another hotel than those that its token names, and cannot have payments of its own there.
+/// Whether the caller asks for the payments of a hotel as its staff, and may not read them. Guests and partners get their own.
 pub(crate) fn is_other_hotel(caller: &Principal, hotel: HotelId) -> bool {
     let books = caller.has_scope(scope::PAYMENTS_WRITE) || caller.has_scope(scope::RESERVATIONS_WRITE);
-    !books && !caller.resources.is_empty() && !may(caller, Some(hotel), scope::PAYMENTS_READ)
+    let is_staff = contracts::role_at(caller, hotel).is_some() || (!books && !caller.resources.is_empty());
+    is_staff && !may(caller, Some(hotel), scope::PAYMENTS_READ)
 }

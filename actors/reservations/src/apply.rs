@@ -4,6 +4,7 @@ use contracts::reservations::{AddRooms, Command, PutHotel, Refusal, Reply};
 use group::Turn;
 
 use crate::booking::bank::{payment, reconciliation};
+use crate::booking::dues::credit::within_rights;
 use crate::booking::dues::{collect, postings};
 use crate::booking::guest::{erase, links, notes, register};
 use crate::booking::sale::{admission, book_for_guest, confirm_unpaid, hold};
@@ -25,7 +26,9 @@ pub(crate) fn dispatch(turn: &mut Turn<'_, Reservations>, command: Command) -> R
         Command::RefundChanged(request) => payment::refund_changed(turn, request).into(),
         Command::Hold(request) => hold::hold(turn, request)?.into(),
         Command::Modify(request) => modify::modify(turn, request)?.into(),
-        Command::Cancel(request) => cancel::cancel(turn, request)?.into(),
+        Command::Cancel(request) => {
+            within_rights(turn, request.reservation, |turn| cancel::cancel(turn, request))?.into()
+        }
         Command::PutHotel(PutHotel { hotel, expect, rooms }) => {
             let stored = put::put(turn, hotel, expect)?;
             if !rooms.is_empty() {
@@ -36,8 +39,12 @@ pub(crate) fn dispatch(turn: &mut Turn<'_, Reservations>, command: Command) -> R
         }
         Command::SetCalendar(request) => set_calendar::set_calendar(turn, request)?.into(),
         Command::CheckIn(request) => arrival::check_in(turn, request)?.into(),
-        Command::CheckOut(request) => departure::check_out(turn, &request)?.into(),
-        Command::NoShow(request) => arrival::no_show(turn, request)?.into(),
+        Command::CheckOut(request) => {
+            within_rights(turn, request.reservation, |turn| departure::check_out(turn, &request))?.into()
+        }
+        Command::NoShow(request) => {
+            within_rights(turn, request.reservation, |turn| arrival::no_show(turn, request))?.into()
+        }
         Command::AdmitHold(request) => admission::admit_hold(turn, &request)?.into(),
         Command::AdmitRooms(request) => admission::admit_rooms(turn, &request.hold).into(),
         Command::EndRoomsAdmission(request) => admission::end_rooms_admission(turn, &request).into(),
@@ -63,13 +70,18 @@ pub(crate) fn dispatch(turn: &mut Turn<'_, Reservations>, command: Command) -> R
         Command::UndoCalendarChange(request) => calendar_history::undo(turn, &request)?.into(),
         Command::AddNote(request) => notes::add_note(turn, request)?.into(),
         Command::MarkReconciled(request) => reconciliation::mark_reconciled(turn, request).into(),
-        Command::ChangeStay(request) => change::change_stay(turn, request)?.into(),
+        Command::ChangeStay(request) => {
+            within_rights(turn, request.reservation, |turn| change::change_stay(turn, request))?.into()
+        }
         Command::MailLink(request) => links::mail_link(turn, request).into(),
         Command::ReviewStay(request) => accept_review::review_stay(turn, request)?.into(),
         Command::EraseGuest(request) => erase::erase_guest(turn, &request).into(),
         Command::Confirm(request) => confirm_unpaid::confirm_hold(turn, &request)?.into(),
         Command::CardSaved(request) => confirm_unpaid::card_saved(turn, request).into(),
-        Command::CancelRoom(request) => change::cancel_room::cancel_room(turn, &request)?.into(),
+        Command::CancelRoom(request) => {
+            within_rights(turn, request.reservation, |turn| change::cancel_room::cancel_room(turn, &request))?
+                .into()
+        }
         Command::RequestPayment(request) => collect::request_payment(turn, &request)?.into(),
         Command::RetryCharge(request) => collect::retry_charge(turn, &request)?.into(),
         Command::WaiveFees(request) => collect::waive_fees(turn, &request)?.into(),

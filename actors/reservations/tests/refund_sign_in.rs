@@ -41,3 +41,31 @@ fn a_guest_cancels_with_any_sign_in() {
     let reservation = confirmed(&bench, &ann, nights("2026-11-24", 3)).id;
     assert!(!bench.needs_recent_sign_in(&ann, Cancel { reservation, expect: None, penalty: None }));
 }
+
+#[test]
+fn the_desk_gives_no_money_back_without_the_scope_for_refunds() {
+    let (bench, ann) = (open(), user("ann"));
+    let booked = confirmed(&bench, &ann, nights("2026-11-24", 3));
+    let desk = protocol::Principal { scopes: vec![contracts::scope::DESK_WRITE.into()], ..staff(hotel().id) };
+    let cancel = |penalty| Cancel { reservation: booked.id, expect: None, penalty };
+    let lacking =
+        contracts::reservations::Refusal::MissingScope { scope: contracts::scope::REFUNDS_WRITE.into() };
+    assert_eq!(bench.call(&desk, cancel(None)), Err(lacking));
+    bench.call(&desk, cancel(Some(booked.total()))).expect("nothing is refunded");
+}
+
+#[test]
+fn an_old_session_cannot_have_the_link_of_a_paid_booking_mailed_to_itself() {
+    let bench = open();
+    let booked = confirmed(&bench, &user("ann"), nights("2026-11-24", 3));
+    let guest = Some(contracts::reservations::Guest { email: "thief@example.org".into(), ..booked.guest });
+    let modify = contracts::reservations::Modify {
+        reservation: booked.id,
+        expect: None,
+        guest,
+        requests: None,
+        details: Default::default(),
+        guest_names: Vec::new(),
+    };
+    assert!(bench.needs_recent_sign_in(&staff(hotel().id), modify));
+}

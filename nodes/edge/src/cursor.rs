@@ -20,7 +20,7 @@ use crate::problem::problem_types;
 pub struct Cursor(String);
 
 impl Cursor {
-    const CHARS_MAX: usize = 1024;
+    const CHARS_MAX: usize = 2048;
 }
 
 /// Encodes and decodes cursors. Cheap to clone.

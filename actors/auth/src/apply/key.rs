@@ -58,11 +58,18 @@ pub(crate) fn withdraw(turn: &mut Turn<'_, Auth>, WithdrawKey { id }: &WithdrawK
     if !turn.has(tree, id) {
         return Err(Refusal::NoSuchKey);
     }
-    let mut others = turn.first(tree, KEYS_MAX + 1).into_iter().filter(|(other, _)| other != id);
-    if !others.any(|(_, key)| key.is_active(now)) {
-        return Err(Refusal::LastKey);
-    }
+    let mut others = turn.first(tree, KEYS_MAX + 1);
+    others.retain(|(other, _)| other != id);
+    let has_successor = others.iter().any(|(_, key)| key.retired_at.is_none());
+    let (active_id, active) =
+        others.into_iter().find(|(_, key)| key.is_active(now)).ok_or(Refusal::LastKey)?;
     turn.remove(tree, id);
+    // The announced key is gone. If the active one retired as planned, nobody could get a token any more.
+    if !has_successor {
+        let rotation = active.active_from.plus_secs(KEY_SECS).max(now);
+        turn.put(tree, &active_id, &Key { retired_at: None, ..active });
+        turn.schedule(rotation, Timer::RotateKey(active_id));
+    }
     audit(turn, SecurityKind::SigningKeyWithdrawn, None);
     Ok(())
 }

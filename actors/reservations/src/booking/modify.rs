@@ -61,6 +61,7 @@ pub(crate) fn modify(turn: &mut Turn<'_, Reservations>, request: Modify) -> Resu
         let now = clock::now(turn, reservation.hotel);
         record(&mut reservation, now, TimelineEvent::Changed);
         if moves {
+            super::dues::credit::audit_new_address(turn, &reservation);
             replace_link(&mut reservation, now);
             super::dues::mandate::address_changed(turn, &mut reservation);
             (reservation.email_check.is_confirmed, reservation.email_check.code) = (false, None);

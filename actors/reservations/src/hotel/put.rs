@@ -92,10 +92,17 @@ fn check_unique(room_type: &RoomType, hotel: &Hotel) -> Result<(), Refusal> {
     Ok(())
 }
 
-/// Guests pay invoices to this account, so changing it has a scope of its own, and is logged.
-fn check_bank_details(turn: &mut Turn<'_, Reservations>, old: &Hotel, new: &Hotel) -> Result<(), Refusal> {
-    if (&old.invoicing.iban, &old.invoicing.bic) != (&new.invoicing.iban, &new.invoicing.bic) {
-        access::require(turn.caller(), new.id, scope::BANK_DETAILS_WRITE)?;
+/// Guests pay invoices to this account, so setting it is logged, and changing it has a scope of its own.
+fn check_bank_details(
+    turn: &mut Turn<'_, Reservations>,
+    old: Option<&Hotel>,
+    new: &Hotel,
+) -> Result<(), Refusal> {
+    let account = |hotel: &Hotel| (hotel.invoicing.iban.clone(), hotel.invoicing.bic.clone());
+    if old.map(account).unwrap_or_default() != account(new) {
+        if old.is_some() {
+            access::require(turn.caller(), new.id, scope::BANK_DETAILS_WRITE)?;
+        }
         let entry = RecordSecurityEntry::new(SecurityKind::BankDetailsChanged, turn.caller(), turn.now());
         turn.audit(new.id.0, RecordSecurityEntry { hotel: Some(new.id), ..entry });
     }
@@ -120,8 +127,8 @@ fn upsert(turn: &mut Turn<'_, Reservations>, mut hotel: Hotel) -> Result<(HotelR
             return Ok((row.clone(), Upserted::Unchanged));
         }
         currency::check_change(turn, &row.hotel, &hotel)?;
-        check_bank_details(turn, &row.hotel, &hotel)?;
     }
+    check_bank_details(turn, found.as_ref().map(|row| &row.hotel), &hotel)?;
     check_on_sale(&hotel)?;
     check_tourist_taxes(&hotel)?;
     for room_type in &hotel.room_types {

@@ -167,7 +167,7 @@ impl Api {
     /// Returns the cities that a text can mean: whole names and beginnings of names in any language or script, regions, and
     /// codes of airports. Names in English, in the local language, and in the languages of `Accept-Language` come before
     /// names in other languages, and cities with hotels before others. Names with typing errors are found if nothing else
-    /// matches. Smaller towns are listed while a hotel names them. The list ends after the best `limit` matches.
+    /// matches. Smaller towns are listed while a hotel names them. The list ends after the best 100 matches.
     #[oai(path = "/cities", method = "get", operation_id = "listCities")]
     async fn cities(
         &self,
@@ -192,7 +192,7 @@ impl Api {
     ///
     /// Returns the cities, regions and hotels that a text can mean, the most likely one first: the suggestions of a search box.
     /// Case and accents are ignored. The words of a hotel's name may be in any order, and may be followed by its town. The list
-    /// ends after the best `limit` matches.
+    /// ends after the best 100 matches.
     #[oai(path = "/destinations", method = "get", operation_id = "listDestinations")]
     async fn destinations(
         &self,

@@ -40,16 +40,15 @@ scopes! {
     ROOMS_READ = "rooms:read", "See numbered rooms and their condition, without guests";
     ROOMS_WRITE = "rooms:write", "Set the condition of rooms", includes ROOMS_READ;
     FOLIO_WRITE = "folio:write", "Post charges to guests in the house, and reverse your own";
-    DESK_WRITE = "desk:write", "Book for guests, change and cancel their bookings with the refunds that follow, check them in and \
-        out, and assign rooms", includes RESERVATIONS_READ ROOMS_READ FOLIO_WRITE;
+    DESK_WRITE = "desk:write", "Book for guests, change and cancel their bookings, check them in and out, and assign rooms", includes RESERVATIONS_READ ROOMS_READ FOLIO_WRITE;
     BILLING_WRITE = "billing:write", "Request and record payments, charge saved cards, and issue invoices and credit notes",
         includes RESERVATIONS_READ PAYMENTS_READ INVOICES_READ;
-    REFUNDS_WRITE = "refunds:write", "Refund payments, give discounts and waive fees",
+    REFUNDS_WRITE = "refunds:write", "Refund payments, give discounts and waive fees. The desk needs it for every action that gives money back",
         includes RESERVATIONS_READ PAYMENTS_READ FOLIO_WRITE;
     INVOICES_READ = "invoices:read", "See invoices, credit notes and folio lines";
     REPORTS_READ = "reports:read", "See occupancy and revenue, without guests";
     BOOKS_READ = "books:read", "See the books: invoices, payments and reports", includes INVOICES_READ PAYMENTS_READ REPORTS_READ;
-    CHANNEL_WRITE = "channel:write", "Deliver and read your own portal bookings", includes RATES_READ;
+    CHANNEL_WRITE = "channel:write", "Deliver and read your own portal bookings. Cancelling one refunds what its guest has overpaid", includes RATES_READ;
     FEEDS_READ = "feeds:read", "See calendar feeds and their secret addresses";
     FEEDS_WRITE = "feeds:write", "Add, refresh and remove calendar feeds", includes FEEDS_READ;
     EXPORTS_READ = "exports:read", "Export all of the hotel's data, or all data about one guest",

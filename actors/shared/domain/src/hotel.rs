@@ -104,8 +104,8 @@ pub struct Hotel {
     /// The services that guests can add to a stay.
     #[input(List<Extra, 0, 20>, default, kept)]
     pub extras: Vec<Extra>,
-    /// The promotion codes. Only managers and revenue managers can read them.
-    #[input(List<Via<PromotionRule>, 0, 100>, default, kept)]
+    /// The promotion codes. Omitted if there are none, and without the scope `promotions:read`.
+    #[input(List<Via<PromotionRule>, 0, 100>, sparse, kept)]
     pub promotions: Vec<Promotion>,
     /// The language of its own texts (ISO 639-1), if it is known.
     #[input(Option<Language>, kept)]

@@ -12,7 +12,7 @@ pub const CLUSTER_RECOVER: &str = "cluster:recover";
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
 pub struct Definition {
     pub name: &'static str,
-    /// One sentence without a full stop, for the OpenAPI documents.
+    /// Without a full stop at its end, for the OpenAPI documents.
     pub description: &'static str,
     /// The narrower scopes that this one grants, too.
     pub includes: &'static [&'static str],

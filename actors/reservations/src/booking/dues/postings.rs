@@ -103,6 +103,11 @@ pub(crate) fn reverse_line(
     if !is_posted || (line.item == FolioItem::Discount && folio.discount() < -line.amount) {
         return Err(Refusal::NotReversible);
     }
+    // After the departure the bill is settled, and only the desk corrects it.
+    if reservation.status() != Status::CheckedIn && !access::is_desk(turn.caller(), reservation.hotel) {
+        access::require(turn.caller(), reservation.hotel, scope::REFUNDS_WRITE)
+            .map_err(|_| Refusal::WrongStatus { status: reservation.status() })?;
+    }
     require_idle(&reservation)?;
     posting.reverse(&mut reservation.folio, |number, _| number == request.line);
     Ok(sign(turn, reservation, since, posting))

@@ -162,7 +162,7 @@ impl Api {
     /// List reservations
     ///
     /// Your own reservations, newest first. With `hotel_id`, for staff of the hotel: its confirmed reservations by check-in
-    /// date. A client that only reads one hotel can omit `hotel_id`. A page can be short, even empty, and still have a next page.
+    /// date. A client of one hotel that lacks `reservations:write` can omit `hotel_id`. A page can be short, even empty, and still have a next page.
     #[oai(path = "/reservations", method = "get", operation_id = "listReservations")]
     #[allow(clippy::too_many_arguments)]
     async fn list(
@@ -506,15 +506,15 @@ impl Api {
     }
 }
 
-/// The hotel of a client that reads hotels and cannot book: its own list would always be empty.
+/// The hotel of a client that works for hotels rather than as a partner: its own list would be empty, or nearly so.
 fn only_hotel(caller: &Caller) -> Result<Option<HotelId>, ApiError> {
-    let is_reader = |token: &protocol::Principal| {
-        let books = [scope::RESERVATIONS_WRITE, scope::DESK_WRITE]
-            .map(|scope| contracts::scope::grants(&token.scopes, scope.0));
-        token.subject == token.client_id && !token.resources.is_empty() && !books.contains(&true)
+    let is_of_hotels = |token: &protocol::Principal| {
+        token.subject == token.client_id
+            && !token.resources.is_empty()
+            && !token.has_scope(scope::RESERVATIONS_WRITE.0)
     };
-    let Some(token) = caller.unverified_principal().filter(is_reader) else { return Ok(None) };
-    match contracts::hotels_of(&token, contracts::scope::RESERVATIONS_READ)[..] {
+    let Some(token) = caller.unverified_principal().filter(is_of_hotels) else { return Ok(None) };
+    match contracts::hotels_of(&token, scope::RESERVATIONS_READ.0)[..] {
         [hotel] => Ok(Some(hotel)),
         _ => Err(ApiError::invalid("/hotel_id", "required, because the access token names several hotels")),
     }

@@ -89,6 +89,8 @@ kinds! {
     SettingsTested = "settings.tested",
     /// The mails that were written to files were listed, or one was opened.
     InboxRead = "inbox.read",
+    /// Staff has given a paid booking another address, and so its secret link another reader.
+    GuestEmailChanged = "guest_email.changed",
 }
 
 /// The role in an entry about a role or an invitation.

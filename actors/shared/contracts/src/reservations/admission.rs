@@ -7,7 +7,6 @@ use domain::HotelId;
 use protocol::{Access, Request, Route, Slot, codec};
 use serde::{Deserialize, Serialize};
 
-
 /// Identifies the admission of one hold among those of its owner. It has the slot in which the owner is counted.
 #[derive(Debug, Clone, Copy, PartialEq, Eq, Serialize, Deserialize)]
 pub struct AdmissionId(pub u128);
