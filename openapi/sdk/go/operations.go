@@ -159,7 +159,7 @@ func (params *ListCitiesParams) query() url.Values {
 // regions, and codes of airports. Names in English, in the local language, and in the languages of
 // `Accept-Language` come before names in other languages, and cities with hotels before others. Names with
 // typing errors are found if nothing else matches. Smaller towns are listed while a hotel names them. The list
-// ends after the best `limit` matches.
+// ends after the best 100 matches.
 func (group *CitiesAPI) List(ctx context.Context, params *ListCitiesParams, options ...Option) (*CityMatchPage, error) {
 	return send[CityMatchPage](ctx, group.client, call{
 		method: http.MethodGet,
@@ -1096,7 +1096,7 @@ func (params *ListDestinationsParams) query() url.Values {
 //
 // Returns the cities, regions and hotels that a text can mean, the most likely one first: the suggestions of a
 // search box. Case and accents are ignored. The words of a hotel's name may be in any order, and may be followed
-// by its town. The list ends after the best `limit` matches.
+// by its town. The list ends after the best 100 matches.
 func (group *DestinationsAPI) List(ctx context.Context, params *ListDestinationsParams, options ...Option) (*DestinationPage, error) {
 	return send[DestinationPage](ctx, group.client, call{
 		method: http.MethodGet,
@@ -4237,8 +4237,8 @@ func (params *ListReservationsParams) query() url.Values {
 // List: List reservations.
 //
 // Your own reservations, newest first. With `hotel_id`, for staff of the hotel: its confirmed reservations by
-// check-in date. A client that only reads one hotel can omit `hotel_id`. A page can be short, even empty, and
-// still have a next page.
+// check-in date. A client of one hotel that lacks `reservations:write` can omit `hotel_id`. A page can be short,
+// even empty, and still have a next page.
 //
 // Scope: `reservations:read` or `desk:write` or `billing:write` or `refunds:write` or `exports:read` or
 // `hotel:manage`.
@@ -4401,7 +4401,7 @@ func (group *ReservationsAPI) ReverseFolioLine(ctx context.Context, reservationI
 // Once for each stay, from the check-out on. The review is published after an operator's decision. Repeating the
 // same request changes nothing; another review is refused with 409.
 //
-// Scope: `reservations:write` or `desk:write` or `hotel:manage`.
+// Scope: `reservations:write`.
 func (group *ReservationsAPI) ReviewStay(ctx context.Context, reservationID string, body *ReviewCreate, options ...Option) error {
 	return sendForNothing(ctx, group.client, call{
 		method: http.MethodPut,

@@ -3095,8 +3095,8 @@ type Property struct {
 	Photos []string `json:"photos"`
 	// The postcode. An import with another city does not keep it.
 	Postcode string `json:"postcode,omitempty"`
-	// The promotion codes. Only managers and revenue managers can read them.
-	Promotions []Promotion `json:"promotions"`
+	// The promotion codes. Omitted if there are none, and without the scope `promotions:read`.
+	Promotions []Promotion `json:"promotions,omitempty"`
 	// The rating by guests, 0 to 10; 0 without a rating.
 	Rating float64 `json:"rating"`
 	// Your own reference of the property.
@@ -3185,8 +3185,8 @@ type PropertyCreate struct {
 	Photos []string `json:"photos,omitempty"`
 	// The postcode. An import with another city does not keep it. An import that lacks it keeps the stored value.
 	Postcode string `json:"postcode,omitempty"`
-	// The promotion codes. Only managers and revenue managers can read them. An import that lacks it keeps the
-	// stored value.
+	// The promotion codes. Omitted if there are none, and without the scope `promotions:read`. An import that lacks
+	// it keeps the stored value.
 	Promotions []Promotion `json:"promotions,omitempty"`
 	// Your own reference of the property.
 	Reference string `json:"reference"`
@@ -3597,7 +3597,7 @@ type PropertyUpdate struct {
 	Photos *[]string `json:"photos,omitempty"`
 	// The postcode. An import with another city does not keep it.
 	Postcode *Nullable[string] `json:"postcode,omitempty"`
-	// The promotion codes. Only managers and revenue managers can read them.
+	// The promotion codes. Omitted if there are none, and without the scope `promotions:read`.
 	Promotions *[]Promotion `json:"promotions,omitempty"`
 	// The region or island, by which guests can search. An import with another city does not keep it.
 	Region *Nullable[string] `json:"region,omitempty"`

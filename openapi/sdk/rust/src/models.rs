@@ -5141,9 +5141,9 @@ pub struct Property {
     /// The postcode. An import with another city does not keep it.
     #[serde(rename = "postcode", skip_serializing_if = "Option::is_none")]
     pub postcode: Option<String>,
-    /// The promotion codes. Only managers and revenue managers can read them.
-    #[serde(rename = "promotions")]
-    pub promotions: Vec<models::Promotion>,
+    /// The promotion codes. Omitted if there are none, and without the scope `promotions:read`.
+    #[serde(rename = "promotions", skip_serializing_if = "Option::is_none")]
+    pub promotions: Option<Vec<models::Promotion>>,
     /// The rating by guests, 0 to 10; 0 without a rating.
     #[serde(rename = "rating")]
     pub rating: f64,
@@ -5272,8 +5272,8 @@ pub struct PropertyCreate {
     /// The postcode. An import with another city does not keep it. An import that lacks it keeps the stored value.
     #[serde(rename = "postcode", skip_serializing_if = "Option::is_none")]
     pub postcode: Option<String>,
-    /// The promotion codes. Only managers and revenue managers can read them. An import that lacks it keeps the
-    /// stored value.
+    /// The promotion codes. Omitted if there are none, and without the scope `promotions:read`. An import that lacks
+    /// it keeps the stored value.
     #[serde(rename = "promotions", skip_serializing_if = "Option::is_none")]
     pub promotions: Option<Vec<models::Promotion>>,
     /// Your own reference of the property.
@@ -5856,7 +5856,7 @@ pub struct PropertyUpdate {
     /// The postcode. An import with another city does not keep it.
     #[serde(rename = "postcode", skip_serializing_if = "Option::is_none")]
     pub postcode: Option<Option<String>>,
-    /// The promotion codes. Only managers and revenue managers can read them.
+    /// The promotion codes. Omitted if there are none, and without the scope `promotions:read`.
     #[serde(rename = "promotions", skip_serializing_if = "Option::is_none")]
     pub promotions: Option<Vec<models::Promotion>>,
     /// The region or island, by which guests can search. An import with another city does not keep it.

@@ -166,7 +166,7 @@ impl Cities<'_> {
     /// regions, and codes of airports. Names in English, in the local language, and in the languages of
     /// `Accept-Language` come before names in other languages, and cities with hotels before others. Names with
     /// typing errors are found if nothing else matches. Smaller towns are listed while a hotel names them. The list
-    /// ends after the best `limit` matches.
+    /// ends after the best 100 matches.
     pub fn list(&self, params: &models::ListCitiesParams) -> Request<models::CityMatchPage> {
         Request::new(self.0, Method::GET, "/v1/cities", &[], json).query(params)
     }
@@ -673,7 +673,7 @@ impl Destinations<'_> {
     ///
     /// Returns the cities, regions and hotels that a text can mean, the most likely one first: the suggestions of a
     /// search box. Case and accents are ignored. The words of a hotel's name may be in any order, and may be followed
-    /// by its town. The list ends after the best `limit` matches.
+    /// by its town. The list ends after the best 100 matches.
     pub fn list(&self, params: &models::ListDestinationsParams) -> Request<models::DestinationPage> {
         Request::new(self.0, Method::GET, "/v1/destinations", &[], json).query(params)
     }
@@ -2992,8 +2992,8 @@ impl Reservations<'_> {
     /// List reservations.
     ///
     /// Your own reservations, newest first. With `hotel_id`, for staff of the hotel: its confirmed reservations by
-    /// check-in date. A client that only reads one hotel can omit `hotel_id`. A page can be short, even empty, and
-    /// still have a next page.
+    /// check-in date. A client of one hotel that lacks `reservations:write` can omit `hotel_id`. A page can be short,
+    /// even empty, and still have a next page.
     ///
     /// Scope: `reservations:read` or `desk:write` or `billing:write` or `refunds:write` or `exports:read` or
     /// `hotel:manage`.
@@ -3125,7 +3125,7 @@ impl Reservations<'_> {
     /// Once for each stay, from the check-out on. The review is published after an operator's decision. Repeating the
     /// same request changes nothing; another review is refused with 409.
     ///
-    /// Scope: `reservations:write` or `desk:write` or `hotel:manage`.
+    /// Scope: `reservations:write`.
     pub fn review_stay(&self, reservation_id: &str, body: &ReviewCreate) -> Request<()> {
         Request::new(
             self.0,

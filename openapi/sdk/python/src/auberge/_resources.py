@@ -49,7 +49,7 @@ class Cities(_Resource):
         Returns the cities that a text can mean: whole names and beginnings of names in any language or script, regions, and
         codes of airports. Names in English, in the local language, and in the languages of `Accept-Language` come before
         names in other languages, and cities with hotels before others. Names with typing errors are found if nothing else
-        matches. Smaller towns are listed while a hotel names them. The list ends after the best `limit` matches.
+        matches. Smaller towns are listed while a hotel names them. The list ends after the best 100 matches.
 
         - `q`: A name or the beginning of one, optionally followed by a region or a country, such as `Paris, Texas`. If omitted, the most populous cities are returned.
         - `limit`: The maximum number of items of the page.
@@ -619,7 +619,7 @@ class Destinations(_Resource):
 
         Returns the cities, regions and hotels that a text can mean, the most likely one first: the suggestions of a search box.
         Case and accents are ignored. The words of a hotel's name may be in any order, and may be followed by its town. The list
-        ends after the best `limit` matches.
+        ends after the best 100 matches.
 
         - `q`: A name or the beginning of one. If omitted, large cities are returned.
         - `limit`: The maximum number of items of the page.
@@ -2494,7 +2494,7 @@ class Reservations(_Resource):
         """List reservations.
 
         Your own reservations, newest first. With `hotel_id`, for staff of the hotel: its confirmed reservations by check-in
-        date. A client that only reads one hotel can omit `hotel_id`. A page can be short, even empty, and still have a next page.
+        date. A client of one hotel that lacks `reservations:write` can omit `hotel_id`. A page can be short, even empty, and still have a next page.
 
         Scope: `reservations:read` or `desk:write` or `billing:write` or `refunds:write` or `exports:read` or `hotel:manage`.
 
@@ -3110,7 +3110,7 @@ class Reservations(_Resource):
         Once for each stay, from the check-out on. The review is published after an operator's decision. Repeating the same request
         changes nothing; another review is refused with 409.
 
-        Scope: `reservations:write` or `desk:write` or `hotel:manage`.
+        Scope: `reservations:write`.
         """
         self._transport.send(
             Call("PUT", path("/v1/reservations/{}/review", reservation_id), body=body, if_match=if_match)

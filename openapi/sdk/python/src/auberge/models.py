@@ -8750,7 +8750,7 @@ class PropertyUpdate(Model):
     """
     promotions: list[Promotion] | None = None
     """
-    The promotion codes. Only managers and revenue managers can read them.
+    The promotion codes. Omitted if there are none, and without the scope `promotions:read`.
     """
     region: str | None = None
     """
@@ -9199,9 +9199,9 @@ class Property(Model):
     """
     The postcode. An import with another city does not keep it.
     """
-    promotions: list[Promotion]
+    promotions: list[Promotion] | None = None
     """
-    The promotion codes. Only managers and revenue managers can read them.
+    The promotion codes. Omitted if there are none, and without the scope `promotions:read`.
     """
     rating: float
     """
@@ -9362,7 +9362,7 @@ class PropertyCreate(Model):
     """
     promotions: list[Promotion] | None = None
     """
-    The promotion codes. Only managers and revenue managers can read them. An import that lacks it keeps the stored value.
+    The promotion codes. Omitted if there are none, and without the scope `promotions:read`. An import that lacks it keeps the stored value.
     """
     reference: str
     """

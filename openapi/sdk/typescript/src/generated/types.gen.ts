@@ -4979,9 +4979,9 @@ export type Property = {
      */
     postcode?: string;
     /**
-     * The promotion codes. Only managers and revenue managers can read them.
+     * The promotion codes. Omitted if there are none, and without the scope `promotions:read`.
      */
-    promotions: Array<Promotion>;
+    promotions?: Array<Promotion>;
     /**
      * The rating by guests, 0 to 10; 0 without a rating.
      */
@@ -5146,7 +5146,7 @@ export type PropertyCreate = {
      */
     postcode?: string;
     /**
-     * The promotion codes. Only managers and revenue managers can read them. An import that lacks it keeps the stored value.
+     * The promotion codes. Omitted if there are none, and without the scope `promotions:read`. An import that lacks it keeps the stored value.
      */
     promotions?: Array<Promotion>;
     /**
@@ -5850,7 +5850,7 @@ export type PropertyUpdate = {
      */
     postcode?: string | null;
     /**
-     * The promotion codes. Only managers and revenue managers can read them.
+     * The promotion codes. Omitted if there are none, and without the scope `promotions:read`.
      */
     promotions?: Array<Promotion>;
     /**

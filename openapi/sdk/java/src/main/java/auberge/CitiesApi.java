@@ -19,7 +19,7 @@ public final class CitiesApi {
      * regions, and codes of airports. Names in English, in the local language, and in the languages of
      * {@code Accept-Language} come before names in other languages, and cities with hotels before others. Names with
      * typing errors are found if nothing else matches. Smaller towns are listed while a hotel names them. The list
-     * ends after the best {@code limit} matches.
+     * ends after the best 100 matches.
      */
     public CityMatchPage list() {
         return list(null, RequestOptions.NONE);

@@ -17,7 +17,7 @@ public final class DestinationsApi {
      *
      * Returns the cities, regions and hotels that a text can mean, the most likely one first: the suggestions of a
      * search box. Case and accents are ignored. The words of a hotel's name may be in any order, and may be followed
-     * by its town. The list ends after the best {@code limit} matches.
+     * by its town. The list ends after the best 100 matches.
      */
     public DestinationPage list() {
         return list(null, RequestOptions.NONE);

@@ -35,8 +35,8 @@ public final class ReservationsApi {
      * List reservations.
      *
      * Your own reservations, newest first. With {@code hotel_id}, for staff of the hotel: its confirmed reservations by
-     * check-in date. A client that only reads one hotel can omit {@code hotel_id}. A page can be short, even empty, and
-     * still have a next page.
+     * check-in date. A client of one hotel that lacks {@code reservations:write} can omit {@code hotel_id}. A page can be short,
+     * even empty, and still have a next page.
      *
      * Scope: {@code reservations:read} or {@code desk:write} or {@code billing:write} or {@code refunds:write} or {@code exports:read} or
      * {@code hotel:manage}.
@@ -593,7 +593,7 @@ public final class ReservationsApi {
      * Once for each stay, from the check-out on. The review is published after an operator's decision. Repeating the
      * same request changes nothing; another review is refused with 409.
      *
-     * Scope: {@code reservations:write} or {@code desk:write} or {@code hotel:manage}.
+     * Scope: {@code reservations:write}.
      */
     public void reviewStay(String reservationId, ReviewCreate body) {
         reviewStay(reservationId, body, RequestOptions.NONE);

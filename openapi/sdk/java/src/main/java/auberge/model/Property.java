@@ -416,7 +416,7 @@ public final class Property {
     }
 
     /**
-     * The promotion codes. Only managers and revenue managers can read them.
+     * The promotion codes. Omitted if there are none, and without the scope {@code promotions:read}.
      */
     public List<Promotion> promotions() {
         return promotions;

@@ -395,8 +395,8 @@ public final class PropertyCreate {
     }
 
     /**
-     * The promotion codes. Only managers and revenue managers can read them. An import that lacks it keeps the
-     * stored value.
+     * The promotion codes. Omitted if there are none, and without the scope {@code promotions:read}. An import that lacks
+     * it keeps the stored value.
      */
     public List<Promotion> promotions() {
         return promotions;

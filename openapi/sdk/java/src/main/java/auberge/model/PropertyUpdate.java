@@ -261,7 +261,7 @@ public final class PropertyUpdate {
     }
 
     /**
-     * The promotion codes. Only managers and revenue managers can read them.
+     * The promotion codes. Omitted if there are none, and without the scope {@code promotions:read}.
      */
     public PropertyUpdate promotions(List<Promotion> promotions) {
         this.promotions = promotions;
