@@ -3,7 +3,7 @@
 
 use contracts::scope;
 use serde_json::Value;
-use test_support::{Caller, TestServer, WallClock};
+use test_support::{Caller, TestServer, WallClock, eventually};
 
 use crate::conformance::operations::operations;
 use crate::conformance::scene::{Findings, PASSWORD, Scene, Sender};
@@ -41,13 +41,11 @@ async fn what_needs_a_recent_sign_in_is_logged() {
             let admin = scene.server.admin().await;
             let before = newest_entry(&scene.server, &admin).await;
             let allowed = example.request(&admin).await;
-            let is_logged = newest_entry(&scene.server, &admin).await != before;
-            found.expect(
-                operation,
-                is_logged || example.step.impossible.is_some(),
-                "is not logged",
-                &allowed,
-            );
+            if found.expect(operation, allowed.status < 300, "by the administrator's client", &allowed) {
+                // Some entries are written in the background.
+                let logged = || async { (newest_entry(&scene.server, &admin).await != before).then_some(()) };
+                eventually(&format!("{} to be logged", operation.name), logged).await;
+            }
         }
         if !operation.method.is_safe() {
             scene.begin();
