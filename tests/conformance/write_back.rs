@@ -1,4 +1,6 @@
-//! What is read can be written back. The resources are found in the documents: each path with a `GET` and a `PATCH` or `PUT`.
+//! Round trips: a resource can be written back as it was read.
+//!
+//! The resources are found in the documents: each path with a `GET` and a `PATCH` or `PUT`.
 
 use std::collections::BTreeMap;
 

@@ -1,4 +1,4 @@
-//! What every operation gets from the edge: idempotency keys, the refusal of `If-Match`, and pages of short lists.
+//! The conventions that the edge gives every operation: idempotency keys, the refusal of `If-Match`, and pages of short lists.
 
 use crate::support::{Tag, ask};
 use edge::{ApiError, Caller, Cursors, Json, OptionalLimit, Page, Paging, Secret, SignedIn, Unread};

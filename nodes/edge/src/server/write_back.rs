@@ -1,4 +1,4 @@
-//! What is read can be written back: a `PATCH` or `PUT` accepts the body of the `GET` of its path.
+//! Round trips: a `PATCH` or `PUT` accepts the body of the `GET` of its path.
 //!
 //! A member is read-only if the schema of the `GET` has it, and that of the request does not. A body with such members is compared with
 //! the resource as it is now. If their values are the same, they are removed; otherwise the request is refused. The operation gets the
