@@ -3,13 +3,14 @@
 use std::sync::Arc;
 use std::time::Duration;
 
-use anyhow::{anyhow, bail};
+use anyhow::bail;
 use contracts::payments::{self, BankMode, GetBankMode};
 use contracts::reservations::{self, GetRehearsal};
 use group::{Call, Client, Credentials};
 use protocol::{Slot, Variant};
 
 use crate::data_dir::DataDir;
+use crate::first_start::error_of;
 
 const TIMEOUT: Duration = Duration::from_secs(30);
 
@@ -86,13 +87,10 @@ impl BankChoice {
     }
 
     async fn send<M: Variant>(&self, request: M) -> anyhow::Result<M::Reply> {
-        self.client.call(&self.call().await?, request).await.map_err(|failure| anyhow!("{failure}"))
+        self.client.call(&self.call().await?, request).await.map_err(error_of)
     }
 
     async fn every_shard<M: Variant>(&self, request: M) -> anyhow::Result<Vec<M::Reply>> {
-        self.client
-            .call_every_shard(&self.call().await?, request)
-            .await
-            .map_err(|failure| anyhow!("{failure}"))
+        self.client.call_every_shard(&self.call().await?, request).await.map_err(error_of)
     }
 }

@@ -3,7 +3,7 @@
 use std::sync::Arc;
 use std::time::Duration;
 
-use anyhow::{Context, anyhow};
+use anyhow::Context;
 use contracts::auth::{GetSealed, PutSealed, SealedValue};
 use group::{Call, Client};
 use protocol::Timestamp;
@@ -12,6 +12,7 @@ use serde::de::DeserializeOwned;
 use token::ClusterKey;
 
 use crate::data_dir::DataDir;
+use crate::first_start::error_of;
 
 const TIMEOUT: Duration = Duration::from_secs(5);
 
@@ -44,10 +45,7 @@ fn purpose(name: &str) -> String {
 impl SealedValues {
     /// The value, unless it has the known version.
     pub async fn newer(&self, name: &str, known: Option<u64>) -> anyhow::Result<Option<SealedValue>> {
-        self.client
-            .call(&self.call(), GetSealed { name: name.to_owned(), known })
-            .await
-            .map_err(|failure| anyhow!("{failure}"))
+        self.client.call(&self.call(), GetSealed { name: name.to_owned(), known }).await.map_err(error_of)
     }
 
     /// The version and the content.
@@ -67,7 +65,7 @@ impl SealedValues {
         self.client
             .call(&self.call(), PutSealed { name: name.to_owned(), sealed, expect })
             .await
-            .map_err(|failure| anyhow!("{failure}"))
+            .map_err(error_of)
     }
 
     /// Changes the current content, and returns the new one.

@@ -153,7 +153,7 @@ pub fn is_set_up_key(key: &ClusterKey, text: &str) -> bool {
     })
 }
 
-/// Retries while a group has no leader yet.
+/// Retries an idempotent request while its group has no leader yet, or is slow to answer.
 ///
 /// # Errors
 /// Any other failure, and a leader that is missing for too long.
@@ -164,9 +164,10 @@ pub async fn until_ready<T, R: std::error::Error, F: Future<Output = Result<T, F
     loop {
         match attempt().await {
             Ok(done) => return Ok(done),
-            Err(Failure::Unavailable(Unavailable { why: Why::NoLeader, .. }))
-                if begun.elapsed() < FIRST_START_MAX =>
-            {
+            Err(Failure::Unavailable(Unavailable {
+                why: Why::NoLeader | Why::Deadline | Why::Overloaded,
+                ..
+            })) if begun.elapsed() < FIRST_START_MAX => {
                 tokio::time::sleep(RETRY).await;
             }
             Err(Failure::Refused(refusal)) => return Err(anyhow!("refused: {refusal}")),

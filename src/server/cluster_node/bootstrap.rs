@@ -16,10 +16,10 @@ use group::Failure;
 use poem::{IntoResponse, Request, Response, handler};
 use protocol::Timestamp;
 
-use super::follow;
 use super::init::{InitRequest, InitResponse, PATH};
 use super::membership::ClusterNode;
 use crate::data_dir::groups_of;
+use crate::first_start::until_available;
 use crate::settings::Settings;
 use crate::{demo, first_start, restore, take_over, trust};
 
@@ -167,19 +167,19 @@ async fn initialise(node: &Arc<ClusterNode>, request: InitRequest) -> anyhow::Re
         Ok(_) => {}
         // An earlier attempt has created the record.
         Err(Failure::Refused(Refusal::AlreadyInitialized { name })) if name == node.identity.cluster => {}
-        Err(failure) => return Err(follow::error_of(failure)).context("the directory"),
+        Err(failure) => return Err(first_start::error_of(failure)).context("the directory"),
     }
     node.join(&metadata.shards, metadata.epoch)?;
     let groups = groups_of(&metadata.shards);
     let all_led = || groups.iter().all(|group| node.has_leader(group));
     wait_until(LEADERS_MAX, "every group to have a leader", all_led).await?;
     // The bank of a restored store may be among its stored settings, which this process gets when it starts again.
-    if !server.reload.is_due().await? {
-        server.bank_choice().adopt().await?;
+    if !until_available(|| server.reload.is_due()).await? {
+        until_available(|| async { server.bank_choice().adopt().await }).await?;
     }
-    first_start::configure(server).await?;
+    until_available(|| first_start::configure(server)).await?;
     if server.data.metadata().sessions_to_end {
-        first_start::end_sessions(server).await?;
+        until_available(|| first_start::end_sessions(server)).await?;
         server.data.update_metadata(|metadata| metadata.sessions_to_end = false)?;
     }
     if request.demo && !server.data.metadata().restored {

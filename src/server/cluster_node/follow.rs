@@ -223,11 +223,3 @@ pub async fn run_reconciler(node: Arc<ClusterNode>, stop: CancellationToken) {
     );
     stop.run_until_cancelled(running).await;
 }
-
-/// Converts a failure into an error.
-pub fn error_of<R: std::error::Error>(failure: Failure<R>) -> anyhow::Error {
-    match failure {
-        Failure::Refused(refusal) => anyhow::anyhow!("{refusal}"),
-        failure => anyhow::anyhow!("{failure}"),
-    }
-}
