@@ -55,7 +55,7 @@ fn new_lines(
 ) -> Option<Change> {
     let mut dates = BTreeSet::new();
     for line in reservation.folio.lines.iter_mut().skip(known) {
-        // The lines that split a group of rooms are prepared without a clock.
+        // The lines that split a part are prepared without a clock.
         line.posted_at = line.posted_at.max(now);
         dates.insert(line.date);
     }

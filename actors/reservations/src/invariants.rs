@@ -3,7 +3,7 @@
 use std::collections::BTreeMap;
 
 use contracts::reservations::{
-    FolioItem, ReceivedPayment, Reservation, RoomGroup, Status, Stay, TimelineEvent,
+    BookedPart, FolioItem, ReceivedPayment, Reservation, Status, Stay, TimelineEvent,
 };
 use domain::{Date, HotelId, RoomTypeId};
 use group::View;
@@ -166,7 +166,7 @@ fn stays_have_consecutive_nights(found: &Reservation) -> Option<String> {
         !stay.nights.is_empty() && stay.nights.is_sorted_by(|one, next| one.date.plus_days(1) == next.date)
     };
     let is_right = found.stays.iter().all(is_whole)
-        && found.stays.iter().all(|stay| found.group(stay.group).is_some())
+        && found.stays.iter().all(|stay| found.part(stay.part_number).is_some())
         && found.stays.is_sorted_by(|one, next| one.number < next.number)
         && found.dates().nights().all(|date| found.nights_on(date).next().is_some())
         && found.departure() >= found.dates().check_in();
@@ -197,18 +197,18 @@ fn the_folio_has_the_nights_of_the_stays(found: &Reservation) -> Option<String> 
     let has_nights = has_extras && difference.values().all(|sums| *sums == (0, 0));
     let totals = (found.folio.sum(FolioItem::is_in_total), found.folio.sum(FolioItem::is_tax_at_hotel));
     let quoted_at_hotel =
-        found.groups.iter().flat_map(|group| &group.taxes_at_hotel).map(|tax| tax.amount).sum();
+        found.parts.iter().flat_map(|part| &part.taxes_at_hotel).map(|tax| tax.amount).sum();
     let is_right = match found.status() {
         Status::Held => found.folio.lines.is_empty(),
         Status::CheckedOut if found.departure() < found.dates().check_out() => has_nights,
         Status::Confirmed | Status::CheckedIn | Status::CheckedOut => {
-            let is_posted = |group: &RoomGroup| {
-                found.folio.of_group(group.number).sum(FolioItem::is_in_room_price)
-                    == found.quote_of(group).total
+            let is_posted = |part: &BookedPart| {
+                found.folio.of_part(part.number).sum(FolioItem::is_in_room_price)
+                    == found.quote_of(part).total
             };
             has_nights
                 && totals == (found.booked_total(), quoted_at_hotel)
-                && found.groups.iter().all(is_posted)
+                && found.parts.iter().all(is_posted)
         }
         Status::Expired | Status::Cancelled | Status::NoShow => has_nights && totals == (0, 0),
     };

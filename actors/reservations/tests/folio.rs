@@ -328,7 +328,7 @@ fn the_receipts_of_part_payments_add_up_to_the_taxes_of_the_folio() {
         vat += taxes.iter().map(|tax| tax.base).sum::<i64>();
         pay_sum(&bench, &booked, number, money(amount));
     }
-    assert_eq!(vat, booked.groups[0].taxes[0].base);
+    assert_eq!(vat, booked.parts[0].taxes[0].base);
 }
 
 /// Four paid nights of 100, which staff has extended to six at the old price. The deadline has passed.

@@ -21,7 +21,7 @@ fn a_hold_takes_rooms_notifies_search_and_expires_after_fifteen_minutes() {
     // Two rooms, three nights, 100.00 each, and 5 % city tax on top.
     assert_eq!(held.as_quote().nightly, [20_000, 20_000, 20_000]);
     assert_eq!(held.total().amount, 63_000);
-    assert_eq!(held.groups[0].taxes.iter().map(|tax| tax.amount).collect::<Vec<_>>(), [3_925, 3_000]);
+    assert_eq!(held.parts[0].taxes.iter().map(|tax| tax.amount).collect::<Vec<_>>(), [3_925, 3_000]);
     assert_eq!(held.hold_expires_at(), Some(bench.now().plus_secs(900)));
     assert_eq!(held.id.slot(), hotel().id.slot());
     let rooms_taken = |taken: u32| {

@@ -153,7 +153,7 @@ fn search_offers_changes_and_documents_agree_to_the_cent() {
             let Some(new) = rng.pick(&offers(request.clone())).cloned() else { continue };
             // Different rooms change one by one, which the tests of `reservations` cover.
             let reservation =
-                match booked.as_ref().filter(|booked| booked.groups.len() == 1 && new.combined.is_empty()) {
+                match booked.as_ref().filter(|booked| booked.parts.len() == 1 && new.combined.is_empty()) {
                     None => {
                         let guest =
                             Guest { name: "Ann".into(), email: "ann@example.org".into(), phone: None };

@@ -64,7 +64,7 @@ impl Dues {
         }
         let amount = |minor| guest_texts::amount(locale, Money::new(minor, reservation.currency));
         let card = reservation.card.as_ref().map(|card| card.label.as_str());
-        let is_deposit = reservation.groups.iter().all(|group| group.payment.due == PaymentDue::Deposit)
+        let is_deposit = reservation.parts.iter().all(|part| part.payment.due == PaymentDue::Deposit)
             && reservation.accepted_payments().count() == 1;
         let paid = totals.charges - folio.sum(FolioItem::is_due_at_hotel) - totals.due_for_stay;
         let sums = [

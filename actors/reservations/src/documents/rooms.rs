@@ -31,7 +31,7 @@ pub(crate) struct Reader<'a> {
 
 /// Empty if the rooms are equal and have no guest names: the summary of the booking then describes them.
 pub(crate) fn list(reader: Reader<'_>, reservation: &Reservation) -> Vec<Room> {
-    if reservation.groups.len() == 1 && reservation.stays.iter().all(|stay| stay.guest_name.is_none()) {
+    if reservation.parts.len() == 1 && reservation.stays.iter().all(|stay| stay.guest_name.is_none()) {
         return Vec::new();
     }
     let left_early = reservation.departure() < reservation.dates().check_out();
@@ -70,10 +70,10 @@ pub(crate) fn room(reader: Reader<'_>, reservation: &Reservation, stay: &Stay) -
     }
 }
 
-/// The stay's share of the total of its group, whose taxes are rounded once.
+/// The stay's share of the total of its part, whose taxes are rounded once.
 fn price(reservation: &Reservation, stay: &Stay) -> Option<Money> {
-    let total = reservation.quote_of(reservation.group(stay.group)?).total;
-    let stays = || reservation.stays.iter().filter(|other| other.group == stay.group);
+    let total = reservation.quote_of(reservation.part(stay.part_number)?).total;
+    let stays = || reservation.stays.iter().filter(|other| other.part_number == stay.part_number);
     let mut weights: Vec<i64> =
         stays().map(|stay| stay.nights.iter().map(|night| night.price).sum()).collect();
     if weights.iter().all(|weight| *weight == 0) {

@@ -43,7 +43,7 @@ impl Posting {
                 amount,
                 taxes: tax.into_iter().collect(),
                 reverses: None,
-                group: 0,
+                part_number: 0,
                 by: None,
                 reference: None,
             }));

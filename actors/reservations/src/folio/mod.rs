@@ -48,7 +48,7 @@ impl Posting {
                 amount,
                 taxes,
                 reverses: None,
-                group: 0,
+                part_number: 0,
                 by: None,
                 reference: None,
             });
@@ -172,8 +172,8 @@ impl Posting {
 
     /// Opens the folio with the nights and extras of the reservation.
     pub fn open(self, reservation: &mut Reservation) {
-        for group in &reservation.groups {
-            self.nights(&reservation.quote_of(group), &mut reservation.folio, &[]);
+        for booked_part in &reservation.parts {
+            self.nights(&reservation.quote_of(booked_part), &mut reservation.folio, &[]);
         }
         self.extras(reservation);
     }
@@ -184,13 +184,17 @@ impl Posting {
         reservation.accept(&change.quote);
         let parts = change.quote.parts();
         self.reverse(&mut reservation.folio, |_, line| {
-            line.item.is_of_night() && parts.iter().all(|part| part.group != line.group)
+            line.item.is_of_night() && parts.iter().all(|part| part.part_number != line.part_number)
         });
-        for (part, group) in parts.iter().zip(reservation.groups.clone()).filter(|(part, _)| !part.is_kept) {
+        for (part, booked_part) in
+            parts.iter().zip(reservation.parts.clone()).filter(|(part, _)| !part.is_kept)
+        {
             // The stay may have changed since the offer.
             let is_as_before = |night: &(Date, i64)| {
-                let mut booked =
-                    before.parts().iter().filter(|old| (old.group, old.rooms) == (part.group, part.rooms));
+                let mut booked = before
+                    .parts()
+                    .iter()
+                    .filter(|old| (old.part_number, old.rooms) == (part.part_number, part.rooms));
                 booked.any(|old| old.priced_nights().any(|old| old == *night))
             };
             let untouched = part
@@ -202,7 +206,7 @@ impl Posting {
                 .take(part.nights_over.into())
                 .chain(untouched.map(|(date, _)| date))
                 .collect();
-            self.nights(&reservation.quote_of(&group), &mut reservation.folio, &kept);
+            self.nights(&reservation.quote_of(&booked_part), &mut reservation.folio, &kept);
         }
         self.extras(reservation);
         self.fee(&mut reservation.folio, change.fee_kind(), change.penalty, since);

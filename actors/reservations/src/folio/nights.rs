@@ -7,12 +7,13 @@ use domain::{Currency, Date, TaxAmount};
 use super::Posting;
 
 impl Posting {
-    /// Makes the folio's nights of a group those of its quote. The `fixed` nights keep their lines, and so do others that stay the same.
+    /// Makes the folio's nights of a part those of its quote. The `fixed` nights keep their lines, and so do others that stay the same.
     pub fn nights(self, quote: &Quote, folio: &mut Folio, fixed: &[Date]) {
         let is_open = |line: &FolioLine| {
-            line.item.is_of_night() && line.group == quote.group && !fixed.contains(&line.date)
+            line.item.is_of_night() && line.part_number == quote.part_number && !fixed.contains(&line.date)
         };
-        let (mut kept, mut new) = (Vec::new(), self.lines_of(quote, &folio.of_group(quote.group), fixed));
+        let (mut kept, mut new) =
+            (Vec::new(), self.lines_of(quote, &folio.of_part(quote.part_number), fixed));
         for (number, line) in folio.standing().filter(|(_, line)| is_open(line)) {
             if let Some(index) = new.iter().position(|wanted| is_same(line, wanted, quote.currency)) {
                 new.remove(index);
@@ -32,7 +33,7 @@ impl Posting {
             let mut missing = Vec::new();
             taxes.iter().for_each(|tax| tax.clone().add_to(&mut missing, 1));
             folio
-                .of_group(quote.group)
+                .of_part(quote.part_number)
                 .taxes(is_wanted)
                 .into_iter()
                 .for_each(|tax| tax.add_to(&mut missing, -1));
@@ -118,7 +119,7 @@ impl Posting {
             amount: 0,
             taxes: Vec::new(),
             reverses: None,
-            group: quote.group,
+            part_number: quote.part_number,
             by: None,
             reference: None,
         }

@@ -1,7 +1,7 @@
-//! Makes one of several equal rooms a group of its own, so that it can change alone. No total changes.
+//! Makes one of several equal rooms a part of its own, so that it can change alone. No total changes.
 
 use contracts::reservations::{
-    FolioItem, FolioLine, InvalidField, PARTS_MAX, Refusal, Reservation, RoomGroup, Stay,
+    BookedPart, FolioItem, FolioLine, InvalidField, PARTS_MAX, Refusal, Reservation, Stay,
 };
 use domain::pricing::allocate;
 use domain::tourist_tax::Occupancy;
@@ -9,7 +9,7 @@ use domain::{Date, Hotel, TaxAmount};
 
 use super::Posting;
 
-/// The reservation with the stay that has this number, if one is given, in a group of its own.
+/// The reservation with the stay that has this number, if one is given, in a part of its own.
 pub(crate) fn for_change(
     mut reservation: Reservation,
     number: Option<u16>,
@@ -18,15 +18,15 @@ pub(crate) fn for_change(
     let Some(number) = number else { return Ok(reservation) };
     let stay =
         reservation.current_stays().find(|stay| stay.number == number).ok_or(Refusal::NoSuchStay)?.clone();
-    let is_other = |other: &Stay| other.group == stay.group && other.number != number;
+    let is_other = |other: &Stay| other.part_number == stay.part_number && other.number != number;
     if !reservation.stays.iter().any(is_other) {
         return Ok(reservation);
     }
     // The rooms that are left would be those that were given up.
     if !reservation.current_stays().any(is_other) {
-        return if reservation.groups.len() == 1 { Ok(reservation) } else { Err(Refusal::NoSuchStay) };
+        return if reservation.parts.len() == 1 { Ok(reservation) } else { Err(Refusal::NoSuchStay) };
     }
-    if reservation.groups.len() >= PARTS_MAX {
+    if reservation.parts.len() >= PARTS_MAX {
         return Err(Refusal::Invalid(InvalidField::TooManyParts { max: PARTS_MAX as u32 }));
     }
     let posting = Posting { now: reservation.updated_at, today: stay.check_in() };
@@ -43,10 +43,10 @@ pub(crate) fn for_change(
 
 impl Posting {
     fn split(self, reservation: &mut Reservation, stay: &Stay, hotel: &Hotel) {
-        let used = reservation.stays.iter().chain(&reservation.cancelled_stays).map(|stay| stay.group);
+        let used = reservation.stays.iter().chain(&reservation.cancelled_stays).map(|stay| stay.part_number);
         let new = used.max().unwrap_or(0).wrapping_add(1);
         let is_shared = |line: &FolioLine| {
-            line.item.is_of_night() && line.group == stay.group && stay.night(line.date).is_some()
+            line.item.is_of_night() && line.part_number == stay.part_number && stay.night(line.date).is_some()
         };
         let shared: Vec<_> = reservation
             .folio
@@ -58,7 +58,7 @@ impl Posting {
         self.reverse(&mut reservation.folio, |_, line| is_shared(line));
         for mut rest in shared {
             rest.posted_at = self.now;
-            let mut own = FolioLine { group: new, amount: 0, taxes: Vec::new(), ..rest.clone() };
+            let mut own = FolioLine { part_number: new, amount: 0, taxes: Vec::new(), ..rest.clone() };
             if let (FolioItem::RoomNight { rooms: one, .. }, FolioItem::RoomNight { rooms, .. }) =
                 (&mut own.item, &mut rest.item)
             {
@@ -77,21 +77,25 @@ impl Posting {
             };
             reservation.folio.lines.extend([rest, own].into_iter().filter(is_left));
         }
-        let own = reservation.folio.of_group(new);
+        let own = reservation.folio.of_part(new);
         let (taxes, taxes_at_hotel) =
             (own.taxes(FolioItem::is_in_room_price), own.taxes(FolioItem::is_tax_at_hotel));
         let rest = reservation
-            .groups
+            .parts
             .iter_mut()
-            .find(|group| group.number == stay.group)
-            .expect("a stay has a group");
+            .find(|booked_part| booked_part.number == stay.part_number)
+            .expect("a stay has a part");
         for (sums, taken) in [(&mut rest.taxes, &taxes), (&mut rest.taxes_at_hotel, &taxes_at_hotel)] {
             taken.iter().for_each(|tax| tax.clone().add_to(sums, -1));
             sums.retain(|tax| (tax.amount, tax.base) != (0, 0));
         }
-        let group = RoomGroup { number: new, taxes, taxes_at_hotel, ..rest.clone() };
-        reservation.groups.push(group);
-        reservation.stays.iter_mut().filter(|own| own.number == stay.number).for_each(|own| own.group = new);
+        let booked_part = BookedPart { number: new, taxes, taxes_at_hotel, ..rest.clone() };
+        reservation.parts.push(booked_part);
+        reservation
+            .stays
+            .iter_mut()
+            .filter(|own| own.number == stay.number)
+            .for_each(|own| own.part_number = new);
     }
 }
 
@@ -107,7 +111,8 @@ fn share(tax: &TaxAmount, date: Date, stay: &Stay, reservation: &Reservation, ho
         ),
         (_, None) => stay.guests().into(),
     };
-    let all: i64 = reservation.stays.iter().filter(|other| other.group == stay.group).map(weight).sum();
+    let all: i64 =
+        reservation.stays.iter().filter(|other| other.part_number == stay.part_number).map(weight).sum();
     let weights = [weight(stay), all - weight(stay)];
     let increment = if tax.included { 1 } else { reservation.currency.rounding_increment() };
     TaxAmount {

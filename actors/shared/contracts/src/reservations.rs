@@ -19,7 +19,6 @@ mod feed;
 mod find;
 mod folio;
 mod going_live;
-mod group;
 mod hold;
 mod hotel;
 mod invalid;
@@ -32,6 +31,7 @@ mod mandate;
 mod number;
 mod offer;
 mod owner;
+mod part;
 mod payment;
 mod payment_page;
 mod policy;
@@ -95,7 +95,6 @@ pub use feed::{
 pub use find::{AddNote, FindReservations, ListNotes, NOTE_CHARS_MAX, NOTES_MAX, Note, RemoveNote};
 pub use folio::{Folio, FolioItem, FolioLine, LineReference, ReceivedPayment, Refund, RefundStatus, Totals};
 pub use going_live::{GetRehearsal, Rehearsal, SetBankMode, TEST_BOOKINGS_SHOWN, TestBooking};
-pub use group::RoomGroup;
 pub use hold::{Cancel, CancelRoom, GetReservation, GetReservationByLink, Hold, Modify, PreviewCancelRoom};
 pub use hotel::{
     AddRoomType, GetHotel, GetManagedHotel, IMPORT_MAX, ImportHotels, Imported, ListManagedHotels,
@@ -117,6 +116,7 @@ pub use offer::{
     GetOffers, LocalTime, OFFER_SECS, Offer, Offers, Quote, Restriction, RoomPrices, kept_children,
 };
 pub use owner::Owner;
+pub use part::BookedPart;
 pub use payment::{GetPayable, OpenPayment, PaymentAccepted, PaymentFailed, PaymentSucceeded, RefundChanged};
 pub use payment_page::{PAYMENT_PAGE, is_web_url};
 pub use policy::{BookedDiscounts, FeeStep, Policy, Share};

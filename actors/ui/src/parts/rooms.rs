@@ -60,7 +60,7 @@ impl RoomLine {
         let day = |date| format::near_day(locale, date, now);
         let mut lines = Vec::new();
         for part in parts {
-            let own: Vec<_> = stays.iter().filter(|stay| stay.group == part.group).collect();
+            let own: Vec<_> = stays.iter().filter(|stay| stay.part_number == part.part_number).collect();
             let weight = |stay: &&Stay| stay.nights.iter().map(|night| night.price).sum::<i64>().max(1);
             let weights: Vec<_> = own.iter().map(weight).collect();
             let prices =

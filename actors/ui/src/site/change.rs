@@ -184,7 +184,7 @@ pub(super) async fn page(mut context: PageContext, fields: Fields) -> Result<Res
         form: form.view(),
         room: room.and_then(|room| stay.rooms.iter().find(|line| line.number == room.number)).cloned(),
         stay,
-        keeps_rooms: room.is_none() && booking.groups.len() > 1,
+        keeps_rooms: room.is_none() && booking.parts.len() > 1,
         rule: rule(booking, room, opened.visitor, now),
         search,
         extras,
@@ -301,8 +301,8 @@ fn rule(
     now: protocol::Timestamp,
 ) -> &'static str {
     let mut changed =
-        booking.groups.iter().filter(|group| room.is_none_or(|room| room.group == group.number));
-    let is_free = booking.status() == Status::Held || changed.all(|group| group.policy.is_free_at(now));
+        booking.parts.iter().filter(|part| room.is_none_or(|room| room.part_number == part.number));
+    let is_free = booking.status() == Status::Held || changed.all(|part| part.policy.is_free_at(now));
     match visitor {
         Visitor::Staff if booking.is_on_credit() => "change-rule-staff-later",
         Visitor::Staff => "change-rule-staff",

@@ -37,7 +37,7 @@ impl World {
         let changed_room = one_room.filter(|_| self.rng.chance(50));
         let (guests, rooms) = match changed_room {
             Some(_) => (1, 1),
-            None if found.groups.len() > 1 => (found.guests(), found.rooms()),
+            None if found.parts.len() > 1 => (found.guests(), found.rooms()),
             None => (rooms, rooms),
         };
         let request = GetOffers {
@@ -63,9 +63,9 @@ impl World {
         let request =
             ChangeStay { reservation, expect: Some(found.version), quote, penalty, admission, keep_price };
         let changed = self.call::<Reservations, _>(&who, request)?;
-        // A room that leaves its group divides the lines of all nights.
+        // A room that leaves its part divides the lines of all nights.
         if let Some(changed) =
-            changed.as_ref().ok().filter(|changed| changed.reservation.groups.len() == found.groups.len())
+            changed.as_ref().ok().filter(|changed| changed.reservation.parts.len() == found.parts.len())
         {
             nights_that_are_over_stay(&found, &changed.reservation)?;
         }

@@ -63,7 +63,7 @@ pub(crate) fn cancel_room(
     Ok(ChangedReservation { reservation: save(turn, reservation, now), change })
 }
 
-/// The change that the cancellation is. The room is a group of its own: see [`split::for_change`].
+/// The change that the cancellation is. The room is a part of its own: see [`split::for_change`].
 pub(crate) fn terms(
     caller: Caller<'_>,
     reservation: &Reservation,
@@ -76,10 +76,10 @@ pub(crate) fn terms(
     let by = cancelled_by(caller, reservation, request.penalty)?;
     let (old, status) = (reservation.as_quote(), reservation.status());
     let (rooms, others): (Vec<_>, Vec<_>) = reservation
-        .groups
+        .parts
         .iter()
-        .map(|group| kept_nights::kept(reservation, group))
-        .partition(|part| part.group == stay.group);
+        .map(|booked_part| kept_nights::kept(reservation, booked_part))
+        .partition(|part| part.part_number == stay.part_number);
     let room = &rooms[0];
     match status {
         Status::Held => {}

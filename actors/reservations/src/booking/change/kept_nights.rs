@@ -2,7 +2,7 @@
 
 use std::collections::BTreeMap;
 
-use contracts::reservations::{FolioItem, Quote, Reservation, RoomGroup, Status};
+use contracts::reservations::{BookedPart, FolioItem, Quote, Reservation, Status};
 use domain::tourist_tax::{Occupancy, TaxDue, due};
 use domain::{Date, Hotel, StayDates, TaxAmount, pricing};
 
@@ -16,9 +16,9 @@ pub(crate) fn count_over(reservation: &Reservation, dates: StayDates, today: Dat
     dates.nights().take_while(|night| *night < today.min(booked.check_out())).count() as u8
 }
 
-/// The part of an offer for a group that the change leaves as it is.
-pub(crate) fn kept(reservation: &Reservation, group: &RoomGroup) -> Quote {
-    Quote { is_kept: true, ..reservation.quote_of(group) }
+/// The part of an offer for a part that the change leaves as it is.
+pub(crate) fn kept(reservation: &Reservation, part: &BookedPart) -> Quote {
+    Quote { is_kept: true, ..reservation.quote_of(part) }
 }
 
 /// Whether the nights that are over in `quote` are those of `booked`. They are not if the stay has changed since the offer.

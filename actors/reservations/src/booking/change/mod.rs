@@ -74,8 +74,8 @@ pub(crate) fn change_stay(
     }
     for part in change.quote.changed_parts() {
         let booked = reservation
-            .group(part.group)
-            .map_or(Cow::Borrowed(&reservation), |group| reservation.only(group));
+            .part(part.part_number)
+            .map_or(Cow::Borrowed(&reservation), |booked_part| reservation.only(booked_part));
         check_sold(turn, &booked, &before, part, now)?;
     }
     let after = if waits { taken::of_both(&taken::of_nights(reservation.nights()), &new) } else { new };

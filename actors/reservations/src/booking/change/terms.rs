@@ -42,13 +42,13 @@ pub(crate) fn terms(
     }
     let by_hotel = keep_price || cancelled_by(caller, reservation, penalty)? == CancelledBy::Hotel;
     let old = &reservation.as_quote();
-    match_groups(&mut quote, reservation, old)?;
+    match_parts(&mut quote, reservation, old)?;
     if is_same(old, &quote) {
         return Err(Refusal::NothingChanges);
     }
     for part in quote.parts_mut().iter_mut().filter(|part| !part.is_kept) {
-        let Some(group) = reservation.group(part.group) else { continue };
-        let booked = reservation.only(group);
+        let Some(booked_part) = reservation.part(part.part_number) else { continue };
+        let booked = reservation.only(booked_part);
         if !by_hotel {
             limit_discounts(part, &booked, now)?;
         }
@@ -119,13 +119,13 @@ pub(super) fn settle(
     }
 }
 
-/// Refuses a quote whose parts are not the groups of the reservation as they are now. A hold can get any rooms.
-fn match_groups(quote: &mut Quote, reservation: &Reservation, old: &Quote) -> Result<(), Refusal> {
+/// Refuses a quote whose parts are not the parts of the reservation as they are now. A hold can get any rooms.
+fn match_parts(quote: &mut Quote, reservation: &Reservation, old: &Quote) -> Result<(), Refusal> {
     if quote.combined.is_empty() && old.combined.is_empty() {
-        quote.group = old.group;
+        quote.part_number = old.part_number;
     }
-    let groups = |quote: &Quote| quote.parts().iter().map(|part| part.group).collect::<Vec<_>>();
-    if reservation.status() != Status::Held && groups(quote) != groups(old) {
+    let parts = |quote: &Quote| quote.parts().iter().map(|part| part.part_number).collect::<Vec<_>>();
+    if reservation.status() != Status::Held && parts(quote) != parts(old) {
         let is_for_change = quote.changed_room.is_some() || quote.parts().iter().any(|part| part.is_kept);
         return Err(if is_for_change {
             Refusal::OfferExpired
@@ -133,9 +133,9 @@ fn match_groups(quote: &mut Quote, reservation: &Reservation, old: &Quote) -> Re
             Refusal::Invalid(InvalidField::ChooseRoom)
         });
     }
-    let is_current = |part: &Quote| match reservation.group(part.group) {
-        Some(group) if part.is_kept => *part == kept_nights::kept(reservation, group),
-        Some(group) => kept_nights::are_kept(part, &reservation.quote_of(group)),
+    let is_current = |part: &Quote| match reservation.part(part.part_number) {
+        Some(booked_part) if part.is_kept => *part == kept_nights::kept(reservation, booked_part),
+        Some(booked_part) => kept_nights::are_kept(part, &reservation.quote_of(booked_part)),
         None => !part.is_kept,
     };
     let is_current =
@@ -174,7 +174,7 @@ fn guests_fee(
 /// A guest can also change to an offer for a new booking, whose prices ignore the [`BookedDiscounts`]. Refuses one that may have
 /// higher discounts than these.
 fn limit_discounts(quote: &mut Quote, booked: &Reservation, now: Timestamp) -> Result<(), Refusal> {
-    let old = &booked.groups[0];
+    let old = &booked.parts[0];
     if booked.status() == Status::Held || old.policy.is_free_at(now) || quote.policy.discounts.is_some() {
         return Ok(());
     }
@@ -223,7 +223,7 @@ pub(crate) fn keep_terms(quote: &mut Quote, booked: &Reservation, by_hotel: bool
     if booked.status() == Status::Held {
         return;
     }
-    let (old, is_same_plan) = (&booked.groups[0], quote.rate_plan == booked.rate_plan());
+    let (old, is_same_plan) = (&booked.parts[0], quote.rate_plan == booked.rate_plan());
     if keeps_fee(quote, booked, by_hotel, now) {
         quote.policy = stricter(&old.policy, &quote.policy);
     }
@@ -245,13 +245,13 @@ pub(crate) fn keep_terms(quote: &mut Quote, booked: &Reservation, by_hotel: bool
 /// Gives such a quote, once it has its final prices, the part of a fee in nights that the change does not charge.
 pub(crate) fn keep_fee(quote: &mut Quote, booked: &Reservation, by_hotel: bool, now: Timestamp) {
     if booked.status() != Status::Held && keeps_fee(quote, booked, by_hotel, now) {
-        fees::carry_over(&booked.quote_of(&booked.groups[0]), quote, now);
+        fees::carry_over(&booked.quote_of(&booked.parts[0]), quote, now);
     }
 }
 
 /// Once a fee is due, only the hotel can lift it, by choosing another rate plan.
 fn keeps_fee(quote: &Quote, booked: &Reservation, by_hotel: bool, now: Timestamp) -> bool {
-    !booked.groups[0].policy.is_free_at(now) && (quote.rate_plan == booked.rate_plan() || !by_hotel)
+    !booked.parts[0].policy.is_free_at(now) && (quote.rate_plan == booked.rate_plan() || !by_hotel)
 }
 
 /// A policy that is never free, and has the fees of both.

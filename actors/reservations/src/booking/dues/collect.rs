@@ -32,7 +32,7 @@ const LINK_INTERVAL_SECS: i64 = 60;
 pub(crate) fn schedule(turn: &mut Turn<'_, Reservations>, reservation: &Reservation, after: Timestamp) {
     let times: std::collections::BTreeSet<_> = match reservation.state {
         State::Confirmed | State::CheckedIn => {
-            reservation.groups.iter().filter_map(|group| group.payment.charge_at).collect()
+            reservation.parts.iter().filter_map(|part| part.payment.charge_at).collect()
         }
         // Until then it can be undone.
         State::NoShow { final_at, .. } if reservation.is_on_credit() && reservation.unpaid_fees() > 0 => {

@@ -16,7 +16,7 @@ pub(in crate::booking) fn agree(reservation: &mut Reservation) {
     let unpaid = if reservation.was_confirmed() {
         reservation.due_without_incidentals()
     } else {
-        let at_hotel = reservation.groups.iter().flat_map(|group| &group.taxes_at_hotel);
+        let at_hotel = reservation.parts.iter().flat_map(|part| &part.taxes_at_hotel);
         total + at_hotel.map(|tax| tax.amount).sum::<i64>()
     };
     reservation.mandate = Some(Box::new(Mandate {

@@ -123,7 +123,7 @@ fn of_stay(stay: &ExternalStay, hotel: &Hotel, zone: &TimeZone) -> Result<Quote,
         savings: 0,
         payment: PaymentSchedule::AT_HOTEL,
         combined: Vec::new(),
-        group: 0,
+        part_number: 0,
         is_kept: false,
         changed_room: None,
     };

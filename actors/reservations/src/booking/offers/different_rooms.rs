@@ -1,8 +1,8 @@
 //! Offers that combine different rooms: the cheapest for a party, those that a guest has chosen, and changes of such a booking.
 
 use contracts::reservations::{
-    GetOffers, InvalidField, Offer, PARTS_MAX, PartyError, Quote, Refusal, Reservation, RoomChoice,
-    RoomGroup, check_children, check_party,
+    BookedPart, GetOffers, InvalidField, Offer, PARTS_MAX, PartyError, Quote, Refusal, Reservation,
+    RoomChoice, check_children, check_party,
 };
 use domain::party::{CHILD_AGE_MAX, RoomParty};
 use domain::{StayDates, combination};
@@ -72,8 +72,8 @@ pub(super) fn for_change(
     found: &Reservation,
 ) -> Result<Vec<Offer>, Refusal> {
     let stay = request.changed_room.and_then(|number| found.stays.iter().find(|stay| stay.number == number));
-    let mut offers = match stay.and_then(|stay| found.group(stay.group)) {
-        Some(group) => for_one_room(shop, request, found, group)?,
+    let mut offers = match stay.and_then(|stay| found.part(stay.part_number)) {
+        Some(booked_part) => for_one_room(shop, request, found, booked_part)?,
         None => for_all_rooms(shop, request, found)?.into_iter().collect(),
     };
     for Offer { quote, .. } in &mut offers {
@@ -87,21 +87,22 @@ fn for_one_room(
     shop: &Shop<'_>,
     request: &GetOffers,
     found: &Reservation,
-    changed: &RoomGroup,
+    changed: &BookedPart,
 ) -> Result<Vec<Offer>, Refusal> {
     let children = super::children(request, Some(&found.quote_of(changed)));
     check_room(request.guests, &children, 1)?;
     let mut own = Own::new(shop, found, changed);
-    let others = found.stays.iter().filter(|stay| stay.group != changed.number).flat_map(|stay| &stay.nights);
+    let others =
+        found.stays.iter().filter(|stay| stay.part_number != changed.number).flat_map(|stay| &stay.nights);
     for (place, rooms) in taken::of_nights(others) {
         own.taken.entry(place).and_modify(|taken| *taken = taken.saturating_sub(rooms));
     }
     let mut offers = Vec::new();
     for offer in Sale::new(shop, request.stay, Some(&own))?.offers(request.guests, &children, 1) {
-        let part = |group: &RoomGroup| {
-            if group == changed { offer.quote.clone() } else { kept_nights::kept(found, group) }
+        let part = |booked_part: &BookedPart| {
+            if booked_part == changed { offer.quote.clone() } else { kept_nights::kept(found, booked_part) }
         };
-        let quote = Quote::of_parts(found.groups.iter().map(part).collect()).map_err(Refusal::Invalid)?;
+        let quote = Quote::of_parts(found.parts.iter().map(part).collect()).map_err(Refusal::Invalid)?;
         check_children(quote.guests, &quote.children).map_err(|error| Refusal::Invalid(error.into()))?;
         offers.push(Offer { quote, ..offer });
     }
@@ -123,8 +124,8 @@ fn for_all_rooms(
     let has_new_code = shop
         .promo_code
         .is_some_and(|code| !code.trim().eq_ignore_ascii_case(found.promo_code().unwrap_or_default()));
-    let offer = |group| {
-        let kept = kept_nights::kept(found, group);
+    let offer = |booked_part| {
+        let kept = kept_nights::kept(found, booked_part);
         let stay = follow(kept.stay, booked.stay, request.stay)?;
         if stay == kept.stay && !has_new_code {
             let room_type = shop.hotel.room_types.iter().find(|room_type| room_type.id == kept.room_type);
@@ -134,9 +135,13 @@ fn for_all_rooms(
                 quote: kept,
             }));
         }
-        offer_of(shop, &RoomChoice { stay, ..RoomChoice::from(&kept) }, Some(&Own::new(shop, found, group)))
+        offer_of(
+            shop,
+            &RoomChoice { stay, ..RoomChoice::from(&kept) },
+            Some(&Own::new(shop, found, booked_part)),
+        )
     };
-    let offers = found.groups.iter().map(offer).collect::<Result<Option<Vec<_>>, _>>()?;
+    let offers = found.parts.iter().map(offer).collect::<Result<Option<Vec<_>>, _>>()?;
     offers.map_or(Ok(None), |offers| together(offers, Quote::of_parts))
 }
 

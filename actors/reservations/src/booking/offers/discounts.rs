@@ -88,10 +88,10 @@ pub(super) fn after_change(
 
 /// The record of equal rooms that are `booked`. The first change after a fee has begun starts it.
 pub(super) fn before_change(booked: &Reservation, has_fee: bool) -> Option<BookedDiscounts> {
-    let (stay, group) = (booked.dates(), &booked.groups[0]);
+    let (stay, part) = (booked.dates(), &booked.parts[0]);
     let first =
-        || BookedDiscounts { stay, promo_code: group.promo_code.clone(), kept: Some(stay), unearned: None };
-    group.policy.discounts.clone().or_else(|| has_fee.then(first))
+        || BookedDiscounts { stay, promo_code: part.promo_code.clone(), kept: Some(stay), unearned: None };
+    part.policy.discounts.clone().or_else(|| has_fee.then(first))
 }
 
 fn has(stay: StayDates, night: Date) -> bool {

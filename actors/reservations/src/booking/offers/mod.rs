@@ -59,7 +59,7 @@ pub(crate) fn get_offers(
     let mut offers = match &found {
         None if request.chosen_rooms.is_empty() => for_new_booking(&shop, request)?,
         None => different_rooms::chosen(&shop, &request.chosen_rooms)?.into_iter().collect(),
-        Some(found) if found.groups.len() == 1 => for_change(&shop, request, found)?,
+        Some(found) if found.parts.len() == 1 => for_change(&shop, request, found)?,
         Some(found) => different_rooms::for_change(&shop, request, found)?,
     };
     let booked = found.filter(|found| found.currency == hotel.currency).map(|found| found.as_quote());
@@ -88,7 +88,7 @@ fn for_new_booking(shop: &Shop<'_>, request: &GetOffers) -> Result<Vec<Offer>, R
 fn for_change(shop: &Shop<'_>, request: &GetOffers, found: &Reservation) -> Result<Vec<Offer>, Refusal> {
     let children = children(request, Some(&found.as_quote()));
     check_children(request.guests, &children).map_err(|error| Refusal::Invalid(error.into()))?;
-    let own = Own::new(shop, found, &found.groups[0]);
+    let own = Own::new(shop, found, &found.parts[0]);
     Ok(Sale::new(shop, request.stay, Some(&own))?.offers(request.guests, &children, request.rooms))
 }
 

@@ -3,8 +3,8 @@
 use std::borrow::Cow;
 
 use contracts::reservations::{
-    BookedDiscounts, CancelledBy, InvalidField, Night, OFFER_SECS, Offer, PaymentSchedule, Policy, Quote,
-    ROOMS_MAX, Refusal, Reservation, RoomGroup, Share, Status, continued_stays,
+    BookedDiscounts, BookedPart, CancelledBy, InvalidField, Night, OFFER_SECS, Offer, PaymentSchedule,
+    Policy, Quote, ROOMS_MAX, Refusal, Reservation, Share, Status, continued_stays,
 };
 use domain::party::distribute;
 use domain::tourist_tax::{Occupancy, TaxDue, due};
@@ -42,7 +42,7 @@ pub(super) struct Shop<'a> {
 
 /// The rooms of a reservation that change.
 pub(super) struct Own<'a> {
-    /// [`Reservation::only`] their group.
+    /// [`Reservation::only`] their part.
     found: Cow<'a, Reservation>,
     /// The rooms that count as free.
     pub taken: Taken,
@@ -51,10 +51,10 @@ pub(super) struct Own<'a> {
 
 impl<'a> Own<'a> {
     /// All rooms of the reservation count as free.
-    pub fn new(shop: &Shop<'_>, found: &'a Reservation, group: &RoomGroup) -> Self {
+    pub fn new(shop: &Shop<'_>, found: &'a Reservation, part: &BookedPart) -> Self {
         let by_guest = cancelled_by(Caller::of(shop.caller, found), found, None)
             .is_ok_and(|by| by != CancelledBy::Hotel);
-        Self { found: found.only(group), taken: taken::of_reservation(found), by_guest }
+        Self { found: found.only(part), taken: taken::of_reservation(found), by_guest }
     }
 }
 
@@ -240,7 +240,7 @@ impl<'a> Sale<'a> {
                 PaymentSchedule::AT_HOTEL
             },
             combined: Vec::new(),
-            group: 0,
+            part_number: 0,
             is_kept: false,
             changed_room: None,
         })
@@ -249,7 +249,7 @@ impl<'a> Sale<'a> {
     /// Gives a quote the terms and the nights that a change keeps.
     fn as_change(&self, mut quote: Quote) -> Option<Quote> {
         let Some(Own { found, by_guest, .. }) = self.own else { return Some(quote) };
-        quote.group = found.groups[0].number;
+        quote.part_number = found.parts[0].number;
         terms::keep_terms(&mut quote, found, !by_guest, self.shop.now);
         if found.was_confirmed() && found.currency == quote.currency {
             // There is nothing to choose when no night is left.

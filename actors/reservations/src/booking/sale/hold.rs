@@ -119,7 +119,8 @@ pub(crate) fn check_quote(quote: &Quote, nights_over_max: u32) -> Result<(), Ref
     }
     for (index, part) in quote.combined.iter().enumerate() {
         check_amounts(part, nights_over_max)?;
-        let is_distinct = quote.combined[..index].iter().all(|earlier| earlier.group != part.group);
+        let is_distinct =
+            quote.combined[..index].iter().all(|earlier| earlier.part_number != part.part_number);
         if !is_distinct
             || !part.combined.is_empty()
             || !part.extras.is_empty()

@@ -14,7 +14,7 @@ pub(crate) fn used_by(reservation: &Reservation) -> BTreeSet<&str> {
     if matches!(reservation.status(), Status::Expired | Status::Cancelled) {
         return BTreeSet::new();
     }
-    let booked = reservation.groups.iter().filter_map(|group| group.promo_code.as_deref());
+    let booked = reservation.parts.iter().filter_map(|part| part.promo_code.as_deref());
     booked
         .chain(reservation.pending_change().into_iter().flat_map(|change| of_quote(&change.quote)))
         .collect()

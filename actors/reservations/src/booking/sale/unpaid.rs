@@ -98,7 +98,7 @@ fn unpaid_stays(reservation: &Reservation, paid: i64) -> impl Iterator<Item = &S
         }
     };
     let pays_later = |stay: &Stay| {
-        let terms = reservation.group(stay.group).map(|group| group.payment.due);
+        let terms = reservation.part(stay.part_number).map(|part| part.payment.due);
         matches!(terms, Some(PaymentDue::Guarantee | PaymentDue::AtHotel))
     };
     let stays = if reservation.owner.is_guest() { reservation.stays.as_slice() } else { &[] };

@@ -150,7 +150,7 @@ impl ReservationPayment {
         let money = |amount| Money::new(amount, reservation.currency);
         let is_held = reservation.status() == Status::Held;
         Self {
-            due: reservation.groups.iter().map(|group| group.payment.due).min().unwrap_or_default().into(),
+            due: reservation.parts.iter().map(|part| part.payment.due).min().unwrap_or_default().into(),
             now: money(if is_held { reservation.due_now() } else { reservation.overdue_at(now) }),
             later: later(&reservation.scheduled_charges(now), reservation.currency),
             awaits: reservation.awaited().map(|awaited| match awaited {

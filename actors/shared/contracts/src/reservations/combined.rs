@@ -41,7 +41,7 @@ impl Quote {
             extras.append(&mut quote.extras);
             parts.extend_from_slice(quote.parts());
         }
-        (0..).zip(&mut parts).for_each(|(number, part)| part.group = number);
+        (0..).zip(&mut parts).for_each(|(number, part)| part.part_number = number);
         Ok(Self::of_parts(parts)?.with_extras(extras))
     }
 
@@ -103,7 +103,7 @@ impl Quote {
                 .map(|part| part.payment)
                 .min_by_key(|payment| payment.due)
                 .unwrap_or_default(),
-            group: 0,
+            part_number: 0,
             is_kept: false,
             ..lead.clone()
         };

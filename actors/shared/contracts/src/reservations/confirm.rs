@@ -146,7 +146,7 @@ impl Reservation {
     /// Whether a hold needs a saved card, unless it is paid in full.
     pub fn needs_card(&self) -> bool {
         let is_asked = self.unpaid_limit == Some(UnpaidLimit::OfHotel)
-            || self.groups.iter().any(|group| group.payment.due.saves_card());
+            || self.parts.iter().any(|part| part.payment.due.saves_card());
         is_asked && self.booked_total() > 0
     }
 }

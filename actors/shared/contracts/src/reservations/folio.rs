@@ -30,8 +30,8 @@ pub struct FolioLine {
     pub taxes: Vec<TaxAmount>,
     /// The number of the line that this one reverses.
     pub reverses: Option<u32>,
-    /// For a night or its tax: the number of the [`RoomGroup`](super::RoomGroup).
-    pub group: u16,
+    /// For a night or its tax: the number of the [`BookedPart`](super::BookedPart).
+    pub part_number: u16,
     /// The user or client that posted it by hand. Only staff are shown it.
     pub by: Option<String>,
     #[serde(default)]
@@ -212,11 +212,16 @@ impl Folio {
         self.lines.iter().filter(|line| wanted(&line.item)).map(|line| line.amount).sum()
     }
 
-    /// The standing lines for the nights of a group.
+    /// The standing lines for the nights of a part.
     #[must_use]
-    pub fn of_group(&self, group: u16) -> Self {
+    pub fn of_part(&self, part_number: u16) -> Self {
         let lines = self.standing().map(|(_, line)| line);
-        Self { lines: lines.filter(|line| line.item.is_of_night() && line.group == group).cloned().collect() }
+        Self {
+            lines: lines
+                .filter(|line| line.item.is_of_night() && line.part_number == part)
+                .cloned()
+                .collect(),
+        }
     }
 
     /// The sum of all lines.
@@ -394,10 +399,9 @@ impl Reservation {
     /// The fee of the cancellation policies at `now` for the nights from `departure` on, in minor units. Unless the stay is
     /// [on credit](Self::is_on_credit), it is owed as far as it is paid, and payments cover the nights stayed first.
     pub fn departure_fee(&self, departure: Date, now: Timestamp) -> i64 {
-        let fee_of = |group| {
-            self.quote_of(group).fee_for(self.folio.of_group(group.number).nights_from(departure), now)
-        };
-        let (fee, totals): (i64, _) = (self.groups.iter().map(fee_of).sum(), self.totals());
+        let fee_of =
+            |part| self.quote_of(part).fee_for(self.folio.of_part(part.number).nights_from(departure), now);
+        let (fee, totals): (i64, _) = (self.parts.iter().map(fee_of).sum(), self.totals());
         if self.is_on_credit() {
             return fee;
         }

@@ -111,8 +111,8 @@ pub struct Quote {
     pub payment: PaymentSchedule,
     /// The quotes that it combines, without extras; empty for equal rooms. Read them with [`Self::parts`].
     pub combined: Vec<Self>,
-    /// The number of the [`RoomGroup`](super::RoomGroup) that equal rooms are, or become.
-    pub group: u16,
+    /// The number of the [`BookedPart`](super::BookedPart) that equal rooms are, or become.
+    pub part_number: u16,
     /// Only in an offer for a change: it leaves these rooms as they are.
     pub is_kept: bool,
     /// Only in an offer for a change of one room: the number of its stay.

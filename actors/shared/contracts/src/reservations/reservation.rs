@@ -7,9 +7,9 @@ use protocol::Timestamp;
 use serde::{Deserialize, Serialize};
 
 use super::{
-    BookingLink, CancelledBy, Changes, Collection, EmailCheck, Folio, FolioItem, GuestDetails, Hold,
-    Invoiced, Mandate, Night, Note, Owner, Quote, ReceivedPayment, Registration, RoomGroup, SavedCard,
-    Source, State, Status, Stay, StayChange, TimelineEntry, TimelineEvent, UnpaidLimit,
+    BookedPart, BookingLink, CancelledBy, Changes, Collection, EmailCheck, Folio, FolioItem, GuestDetails,
+    Hold, Invoiced, Mandate, Night, Note, Owner, Quote, ReceivedPayment, Registration, SavedCard, Source,
+    State, Status, Stay, StayChange, TimelineEntry, TimelineEvent, UnpaidLimit,
 };
 
 /// The guest who stays.
@@ -46,7 +46,7 @@ pub struct Reservation {
     /// One for each room, by number; at least one.
     pub stays: Vec<Stay>,
     /// The terms of the stays; at least one.
-    pub groups: Vec<RoomGroup>,
+    pub parts: Vec<BookedPart>,
     pub guest: Guest,
     /// The guest's earlier addresses since the confirmation, the oldest first. One that was erased is empty.
     pub former_emails: Vec<String>,
@@ -139,7 +139,7 @@ impl Reservation {
             source: Source::of(&owner),
             owner,
             stays,
-            groups: quote.parts().iter().map(RoomGroup::from).collect(),
+            parts: quote.parts().iter().map(BookedPart::from).collect(),
             hotel: quote.hotel,
             time_zone: quote.time_zone,
             currency: quote.currency,
@@ -184,7 +184,7 @@ impl Reservation {
     pub fn accept(&mut self, quote: &Quote) {
         self.had_credit = self.was_confirmed() && self.is_on_credit();
         self.stays = quote.stays(&self.stays, &self.cancelled_stays);
-        self.groups = quote.parts().iter().map(RoomGroup::from).collect();
+        self.parts = quote.parts().iter().map(BookedPart::from).collect();
         self.time_zone.clone_from(&quote.time_zone);
         self.extras.clone_from(&quote.extras);
     }
@@ -282,10 +282,10 @@ impl Reservation {
 
     /// The number and the name of the rooms of a night that was spent in other rooms than the last one.
     pub fn other_rooms_on(&self, date: Date) -> Option<(u32, &str)> {
-        let mut lines = self.folio.lines.iter().rev().filter(|_| self.groups.len() == 1);
+        let mut lines = self.folio.lines.iter().rev().filter(|_| self.parts.len() == 1);
         let line = lines.find_map(|line| match &line.item {
             FolioItem::RoomNight { room_name, rooms }
-                if (line.date, line.group) == (date, self.groups[0].number) =>
+                if (line.date, line.part_number) == (date, self.parts[0].number) =>
             {
                 Some((*rooms, room_name.as_str()))
             }
@@ -344,12 +344,8 @@ impl Reservation {
 
     /// The price of all nights and extras that were booked, with the taxes that are added, in minor units.
     pub fn booked_total(&self) -> i64 {
-        let added = self
-            .groups
-            .iter()
-            .flat_map(|group| &group.taxes)
-            .filter(|tax| !tax.included)
-            .map(|tax| tax.amount);
+        let added =
+            self.parts.iter().flat_map(|part| &part.taxes).filter(|tax| !tax.included).map(|tax| tax.amount);
         let extras = self.extras.iter().map(|extra| extra.total(self.currency));
         self.nights().map(|night| night.price).chain(added).chain(extras).sum()
     }

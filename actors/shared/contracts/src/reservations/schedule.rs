@@ -97,7 +97,7 @@ impl Reservation {
     /// Whether its rate plans let, or have let, the guest pay later. Then fees are owed in full, and not only as far as they are paid. A guest
     /// for whom staff has booked has agreed to no such terms.
     pub fn is_on_credit(&self) -> bool {
-        (self.had_credit || self.groups.iter().any(|group| group.payment.due != PaymentDue::Now))
+        (self.had_credit || self.parts.iter().any(|part| part.payment.due != PaymentDue::Now))
             && !self.has_event(TimelineEvent::PayAtHotel)
     }
 

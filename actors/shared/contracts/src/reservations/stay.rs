@@ -25,8 +25,8 @@ pub struct Stay {
     pub meal_amount: i64,
     /// Consecutive, and at least one. After an early departure, these are still the nights that were booked.
     pub nights: Vec<Night>,
-    /// The number of its [`RoomGroup`](super::RoomGroup).
-    pub group: u16,
+    /// The number of its [`BookedPart`](super::BookedPart).
+    pub part_number: u16,
     /// Who sleeps there, if that is not the guest who has booked.
     pub guest_name: Option<String>,
     /// Whether staff has chosen its numbered room. Automatic assignment then leaves it there.
@@ -108,7 +108,8 @@ impl Quote {
         let mut new_numbers = before.iter().chain(cancelled).map(|stay| stay.number).max().unwrap_or(0) + 1..;
         let mut stays = Vec::new();
         for part in self.parts() {
-            let own: Vec<_> = before.iter().filter(|stay| stay.group == part.group).cloned().collect();
+            let own: Vec<_> =
+                before.iter().filter(|stay| stay.part_number == part.part_number).cloned().collect();
             stays.extend(if part.is_kept { own } else { part.equal_stays(&own, &mut new_numbers) });
         }
         stays.sort_by_key(|stay| stay.number);
@@ -178,7 +179,7 @@ impl Quote {
             meal_plan: self.meal_plan,
             meal_amount: self.meal_amount,
             nights: Vec::new(),
-            group: self.group,
+            part_number: self.part_number,
             guest_name: None,
             is_room_locked: false,
         };

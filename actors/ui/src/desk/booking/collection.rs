@@ -1,7 +1,7 @@
 //! Money that is collected after the booking: payment terms, the saved card, payment links and unpaid fees.
 
 use contracts::reservations::{
-    Collection, PaymentRequest, RequestPayment, RequestReason, Reservation, RetryCharge, RoomGroup, Status,
+    BookedPart, Collection, PaymentRequest, RequestPayment, RequestReason, Reservation, RetryCharge, Status,
     WaiveFees,
 };
 use domain::{Hotel, PaymentDue};
@@ -19,7 +19,7 @@ pub(super) fn view(context: &PageContext, hotel: &Hotel, reservation: &Reservati
     let price = |minor| amount(context.locale, minor, reservation.currency);
     let time = |at| format::deadline(context.locale, at, &reservation.time_zone, now);
     let terms: std::collections::BTreeSet<_> =
-        reservation.groups.iter().map(|group| terms(context.locale, group)).collect();
+        reservation.parts.iter().map(|part| terms(context.locale, part)).collect();
     let request = |request: PaymentRequest| {
         let title = match request.reason {
             RequestReason::Staff => "desk-payment-requested",
@@ -51,10 +51,10 @@ pub(super) fn view(context: &PageContext, hotel: &Hotel, reservation: &Reservati
     })
 }
 
-fn terms(locale: Locale, group: &RoomGroup) -> String {
-    match group.payment.due {
+fn terms(locale: Locale, part: &BookedPart) -> String {
+    match part.payment.due {
         PaymentDue::Now => text!(locale, "desk-payment-when-booking"),
-        PaymentDue::Deposit => text!(locale, "desk-deposit-percent", percent = group.payment.percent),
+        PaymentDue::Deposit => text!(locale, "desk-deposit-percent", percent = part.payment.percent),
         PaymentDue::Guarantee => text!(locale, "desk-card-guarantee"),
         PaymentDue::AtHotel => text!(locale, "desk-payment-at-hotel"),
     }

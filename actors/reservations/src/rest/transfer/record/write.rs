@@ -96,14 +96,14 @@ fn stay(found: &Reservation, stay: &Stay, hotel: &Hotel, rooms: &[RoomStatus]) -
     if night_prices.is_empty() && (end > first_day || stay.check_in() > first_day) {
         return None;
     }
-    let of_group = if found.status().takes_rooms() {
-        found.folio.of_group(stay.group).sum(FolioItem::is_in_room_price)
+    let of_part = if found.status().takes_rooms() {
+        found.folio.of_part(stay.part_number).sum(FolioItem::is_in_room_price)
     } else {
-        found.quote_of(found.group(stay.group)?).total
+        found.quote_of(found.part(stay.part_number)?).total
     };
-    let group: Vec<_> = found.stays.iter().filter(|other| other.group == stay.group).collect();
-    let weights: Vec<i64> = group.iter().map(|other| prices(other).iter().sum()).collect();
-    let mut totals = group.iter().zip(allocate(of_group, &weights, found.currency.rounding_increment()));
+    let part: Vec<_> = found.stays.iter().filter(|other| other.part_number == stay.part_number).collect();
+    let weights: Vec<i64> = part.iter().map(|other| prices(other).iter().sum()).collect();
+    let mut totals = part.iter().zip(allocate(of_part, &weights, found.currency.rounding_increment()));
     let last = stay.nights[night_prices.len().saturating_sub(1)];
     let type_of = |id| hotel.room_types.iter().find(|known| known.id == id);
     let room_type = type_of(last.room_type)?;

@@ -1,4 +1,4 @@
-//! The groups of a reservation: rooms that were booked as equal rooms share their terms and the rounding of their taxes.
+//! The parts of a reservation: rooms that were booked as equal rooms share their terms and the rounding of their taxes.
 
 use std::borrow::Cow;
 
@@ -8,9 +8,9 @@ use serde::{Deserialize, Serialize};
 
 use super::{PaymentSchedule, Policy, Quote, Reservation, Stay};
 
-/// The terms of the [stays](Stay::group) of one [part](Quote::parts) of a booking.
+/// The terms of the [stays](Stay::part_number) of one [part](Quote::parts) of a booking.
 #[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize)]
-pub struct RoomGroup {
+pub struct BookedPart {
     /// From 0, and unique within the reservation.
     pub number: u16,
     /// The taxes of all its nights, each rounded once.
@@ -23,10 +23,10 @@ pub struct RoomGroup {
     pub promo_code: Option<String>,
 }
 
-impl From<&Quote> for RoomGroup {
+impl From<&Quote> for BookedPart {
     fn from(part: &Quote) -> Self {
         Self {
-            number: part.group,
+            number: part.part_number,
             taxes: part.taxes.clone(),
             taxes_at_hotel: part.taxes_at_hotel.clone(),
             policy: part.policy.clone(),
@@ -39,14 +39,14 @@ impl From<&Quote> for RoomGroup {
 impl Reservation {
     /// Its stays as booked, in the form of a quote that has expired. Pages and documents show both alike.
     pub fn as_quote(&self) -> Quote {
-        let parts = self.groups.iter().map(|group| self.quote_of(group)).collect();
-        Quote::of_parts(parts).expect("the groups were parts of one quote").with_extras(self.extras.clone())
+        let parts = self.parts.iter().map(|part| self.quote_of(part)).collect();
+        Quote::of_parts(parts).expect("the parts were parts of one quote").with_extras(self.extras.clone())
     }
 
-    /// The [part](Quote::parts) that a group is of [`Self::as_quote`], without extras.
-    pub fn quote_of(&self, group: &RoomGroup) -> Quote {
-        let stays = || self.stays.iter().filter(|stay| stay.group == group.number);
-        let lead = stays().rev().max_by_key(|stay| stay.check_out()).expect("a group has a stay");
+    /// The [part](Quote::parts) that a part is of [`Self::as_quote`], without extras.
+    pub fn quote_of(&self, part: &BookedPart) -> Quote {
+        let stays = || self.stays.iter().filter(|stay| stay.part_number == part.number);
+        let lead = stays().rev().max_by_key(|stay| stay.check_out()).expect("a part has a stay");
         let check_in = stays().map(Stay::check_in).fold(lead.check_in(), Ord::min);
         let dates =
             StayDates::new(check_in, lead.check_out()).expect("stays lie within the dates of a quote");
@@ -55,7 +55,7 @@ impl Reservation {
         children.sort_unstable();
         let price = |date| stays().filter_map(|stay| stay.night(date)).map(|night| night.price).sum();
         let nightly: Vec<i64> = dates.nights().map(price).collect();
-        let added = group.taxes.iter().filter(|tax| !tax.included).map(|tax| tax.amount);
+        let added = part.taxes.iter().filter(|tax| !tax.included).map(|tax| tax.amount);
         Quote {
             hotel: self.hotel,
             room_type: lead.last_night().room_type,
@@ -69,51 +69,51 @@ impl Reservation {
             currency: self.currency,
             total: nightly.iter().copied().chain(added).sum(),
             nightly,
-            taxes: group.taxes.clone(),
-            policy: group.policy.clone(),
+            taxes: part.taxes.clone(),
+            policy: part.policy.clone(),
             expires_at: Timestamp::default(),
             meal_plan: lead.meal_plan,
             meal_amount: lead.meal_amount,
-            taxes_at_hotel: group.taxes_at_hotel.clone(),
+            taxes_at_hotel: part.taxes_at_hotel.clone(),
             children,
             nights_over: 0,
             untouched_nights: Vec::new(),
             room_prices: Vec::new(),
             extras: Vec::new(),
-            promo_code: group.promo_code.clone(),
+            promo_code: part.promo_code.clone(),
             savings: 0,
-            payment: group.payment,
+            payment: part.payment,
             combined: Vec::new(),
-            group: group.number,
+            part_number: part.number,
             is_kept: false,
             changed_room: None,
         }
     }
 
-    /// The group with this number.
-    pub fn group(&self, number: u16) -> Option<&RoomGroup> {
-        self.groups.iter().find(|group| group.number == number)
+    /// The part with this number.
+    pub fn part(&self, number: u16) -> Option<&BookedPart> {
+        self.parts.iter().find(|part| part.number == number)
     }
 
-    /// The reservation as if it had only this group, to apply the rules for equal rooms to. Its money is not that of the booking.
-    pub fn only(&self, group: &RoomGroup) -> Cow<'_, Self> {
-        if self.groups.len() == 1 {
+    /// The reservation as if it had only this part, to apply the rules for equal rooms to. Its money is not that of the booking.
+    pub fn only(&self, part: &BookedPart) -> Cow<'_, Self> {
+        if self.parts.len() == 1 {
             return Cow::Borrowed(self);
         }
         let mut only = Self {
-            groups: vec![group.clone()],
-            folio: self.folio.of_group(group.number),
+            parts: vec![part.clone()],
+            folio: self.folio.of_part(part.number),
             extras: Vec::new(),
             ..self.clone()
         };
-        only.stays.retain(|stay| stay.group == group.number);
+        only.stays.retain(|stay| stay.part_number == part.number);
         only.changes.pending = None;
         Cow::Owned(only)
     }
 
     /// The policy whose fee begins first. [`Quote::fee_steps`] has the fees of all rooms.
     pub fn policy(&self) -> Policy {
-        match self.groups.as_slice() {
+        match self.parts.as_slice() {
             [only] => only.policy.clone(),
             _ => self.as_quote().policy,
         }
@@ -121,13 +121,15 @@ impl Reservation {
 
     /// The promotion code whose discount the prices have.
     pub fn promo_code(&self) -> Option<&str> {
-        self.groups.iter().find_map(|group| group.promo_code.as_deref())
+        self.parts.iter().find_map(|part| part.promo_code.as_deref())
     }
 
-    /// The stays without those that were given up before the check-out of their group.
+    /// The stays without those that were given up before the check-out of their part.
     pub fn current_stays(&self) -> impl Iterator<Item = &Stay> {
         let lasts = |stay: &&Stay| {
-            self.stays.iter().all(|other| other.group != stay.group || other.check_out() <= stay.check_out())
+            self.stays
+                .iter()
+                .all(|other| other.part_number != stay.part_number || other.check_out() <= stay.check_out())
         };
         self.stays.iter().filter(lasts)
     }
