@@ -3,7 +3,7 @@
 use std::collections::BTreeMap;
 
 use contracts::reservations::{
-    BookedPart, FolioItem, ReceivedPayment, Reservation, Status, Stay, TimelineEvent,
+    BookedPart, FolioItem, ReceivedPayment, Reservation, State, Status, Stay, StayState, TimelineEvent,
 };
 use domain::{Date, HotelId, RoomTypeId};
 use group::View;
@@ -12,6 +12,7 @@ use crate::booking::dues::collect::has_open_balance;
 use crate::booking::external;
 use crate::booking::lists::{audit_indices, day_list};
 use crate::booking::sale::promotions;
+use crate::folio::Posting;
 use crate::inventory::chunk::night_at;
 use crate::inventory::taken;
 use crate::invoices::invariants as invoices;
@@ -160,7 +161,7 @@ fn counters_are_the_sums_of_admissions(view: &View<'_>) -> Vec<String> {
         .collect()
 }
 
-/// Each stay has a number of its own and consecutive nights, and some stay has each night from check-in to check-out.
+/// Each stay has a number of its own and consecutive nights. Only the stays of a confirmed reservation have begun.
 fn stays_have_consecutive_nights(found: &Reservation) -> Option<String> {
     let is_whole = |stay: &Stay| {
         !stay.nights.is_empty() && stay.nights.is_sorted_by(|one, next| one.date.plus_days(1) == next.date)
@@ -168,43 +169,38 @@ fn stays_have_consecutive_nights(found: &Reservation) -> Option<String> {
     let is_right = found.stays.iter().all(is_whole)
         && found.stays.iter().all(|stay| found.part(stay.part_number).is_some())
         && found.stays.is_sorted_by(|one, next| one.number < next.number)
-        && found.dates().nights().all(|date| found.nights_on(date).next().is_some())
+        && (found.state == State::Confirmed
+            || found
+                .stays
+                .iter()
+                .all(|stay| matches!(stay.state, StayState::Expected | StayState::NoShow { .. })))
         && found.departure() >= found.dates().check_in();
     (!is_right).then(|| format!("{}: its stays have gaps or share a number", found.id))
 }
 
-/// A hold has no folio. The folio has each night that takes rooms, with their number and price, and no other.
+/// A hold has no folio. The folio has one line for each night of a stay that takes a room, with its price, and no other.
 /// Its extras and taxes are those that were quoted.
 fn the_folio_has_the_nights_of_the_stays(found: &Reservation) -> Option<String> {
-    let mut difference: BTreeMap<Date, (i64, i64)> = BTreeMap::new();
-    let mut add = |date, rooms, price| {
-        let sums = difference.entry(date).or_default();
-        *sums = (sums.0 + rooms, sums.1 + price);
-    };
-    found.taken_nights().for_each(|night| add(night.date, 1, night.price));
-    for (_, line) in found.folio.standing() {
-        if let FolioItem::RoomNight { rooms, .. } = line.item {
-            add(line.date, -i64::from(rooms), -crate::folio::nights::price(line));
-        }
-    }
-    let extras = found
-        .extras
-        .iter()
-        .filter(|_| found.status().takes_rooms())
-        .filter_map(|one| one.before(found.departure()));
+    let stays = found.stays.iter().filter(|_| found.status().takes_rooms());
+    let nights = stays
+        .flat_map(|stay| stay.kept_nights().iter().map(|night| (Some(stay.number), night.date, night.price)));
+    let lines = found.folio.standing().filter(|(_, line)| matches!(line.item, FolioItem::RoomNight { .. }));
+    let mut lines: Vec<_> =
+        lines.map(|(_, line)| (line.stay, line.date, crate::folio::nights::price(line))).collect();
+    lines.sort_unstable();
+    let extras = Posting { now: found.updated_at, today: found.departure() }.owed_extra_lines(found);
     let has_extras =
-        extras.map(|one| one.total(found.currency)).sum::<i64>() == found.folio.sum(FolioItem::is_extra);
-    let has_nights = has_extras && difference.values().all(|sums| *sums == (0, 0));
+        extras.iter().map(|line| line.amount).sum::<i64>() == found.folio.sum(FolioItem::is_extra);
+    let has_nights = has_extras && nights.eq(lines);
     let totals = (found.folio.sum(FolioItem::is_in_total), found.folio.sum(FolioItem::is_tax_at_hotel));
     let quoted_at_hotel =
         found.parts.iter().flat_map(|part| &part.taxes_at_hotel).map(|tax| tax.amount).sum();
     let is_right = match found.status() {
         Status::Held => found.folio.lines.is_empty(),
-        Status::CheckedOut if found.departure() < found.dates().check_out() => has_nights,
+        _ if found.is_shortened() => has_nights,
         Status::Confirmed | Status::CheckedIn | Status::CheckedOut => {
             let is_posted = |part: &BookedPart| {
-                found.folio.of_part(part.number).sum(FolioItem::is_in_room_price)
-                    == found.quote_of(part).total
+                found.folio_of(part).sum(FolioItem::is_in_room_price) == found.quote_of(part).total
             };
             has_nights
                 && totals == (found.booked_total(), quoted_at_hotel)

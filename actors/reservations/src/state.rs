@@ -5,7 +5,7 @@
 
 use contracts::payments::Reconciled;
 use contracts::reservations::{
-    CalendarEdit, Feed, Invoice, ManagedHotel, RecordedChange, Reservation, Room, Settings, Status,
+    CalendarEdit, Feed, Invoice, ManagedHotel, RecordedChange, Reservation, Room, Settings, StayStatus,
 };
 use domain::{
     Currency, Date, DocumentNumber, FeedId, Hotel, HotelId, HotelTimes, InvoiceId, RatePlanId, ReservationId,
@@ -160,17 +160,16 @@ pub(crate) struct Segment {
     /// The first night.
     pub from: Date,
     pub room: Option<RoomId>,
-    /// That of the reservation.
-    pub status: Status,
+    pub status: StayStatus,
     pub is_locked: bool,
-    /// Whether the reservation ends with it.
+    /// Whether the stay ends with it.
     pub is_last: bool,
 }
 
 impl Segment {
     /// Whether automatic assignment may give it another room.
     pub fn is_movable(&self) -> bool {
-        self.status == Status::Confirmed && !self.is_locked
+        self.status == StayStatus::Expected && !self.is_locked
     }
 }
 

@@ -90,7 +90,7 @@ fn a_stay_that_is_over_cannot_be_cancelled_by_anybody() {
         (overdue(DAY), overdue("2026-12-25"), overdue("2027-02-01")),
         (vec![], vec![late.id], vec![late.id])
     );
-    bench.call(&clerk, NoShow { reservation: late.id, expect: None }).unwrap();
+    bench.call(&clerk, NoShow::all(late.id)).unwrap();
     assert_eq!(overdue("2026-12-27"), []);
     assert_eq!(cancel(&bench, &ann, late.id), Err(Refusal::WrongStatus { status: Status::NoShow }));
     assert_eq!(cancel(&bench, &clerk, late.id), Err(Refusal::WrongStatus { status: Status::NoShow }));
@@ -103,17 +103,9 @@ fn a_guest_whose_check_in_was_not_recorded_is_checked_out_after_the_stay() {
     let stayed = paid(&bench, &ann);
     bench.set_now(at(CHECK_OUT).plus_secs(-1));
     let too_early = Err(Refusal::WrongStatus { status: Status::Confirmed });
-    assert_eq!(
-        bench.call(
-            &clerk,
-            CheckOut { reservation: stayed.id, penalty: None, keep_price: false, expect: None }
-        ),
-        too_early
-    );
+    assert_eq!(bench.call(&clerk, CheckOut::all(stayed.id)), too_early);
     bench.set_now(at(CHECK_OUT).plus_secs(30 * 86_400));
-    let departed = bench
-        .call(&clerk, CheckOut { reservation: stayed.id, penalty: None, keep_price: false, expect: None })
-        .unwrap();
+    let departed = bench.call(&clerk, CheckOut::all(stayed.id)).unwrap();
     assert_eq!((departed.status(), departed.departed_on()), (Status::CheckedOut, Some(date("2026-12-26"))));
     assert_eq!((departed.penalty(), departed.refund()), (0, None));
     assert_eq!(bench.sent::<Payments>(), [], "the stay stays paid");
@@ -220,7 +212,7 @@ fn a_guest_who_is_in_the_hotel_or_has_left_cannot_cancel() {
     let (ann, clerk) = (user("ann"), staff(hotel().id));
     let paid = paid(&bench, &ann);
     bench.set_now(at("2026-12-24T16:00:00Z"));
-    bench.call(&clerk, CheckIn { reservation: paid.id, expect: None }).unwrap();
+    bench.call(&clerk, CheckIn::all(paid.id)).unwrap();
     for caller in [&ann, &clerk] {
         assert_eq!(cancel(&bench, caller, paid.id), Err(Refusal::WrongStatus { status: Status::CheckedIn }));
     }

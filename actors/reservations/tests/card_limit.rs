@@ -53,7 +53,7 @@ fn requested(bench: &ReservationBench, of: &Reservation) -> Option<(i64, &'stati
 
 fn check_in(bench: &ReservationBench, of: &Reservation) {
     go_to(bench, "2026-12-24T16:00:00Z");
-    bench.call(&receptionist(), CheckIn { reservation: of.id, expect: None }).unwrap();
+    bench.call(&receptionist(), CheckIn::all(of.id)).unwrap();
 }
 
 #[test]
@@ -75,12 +75,7 @@ fn incidentals_are_charged_from_check_in_on_up_to_the_price_of_a_night() {
     // The limit is for all charges together.
     charge(&bench, &booked, 25_000).unwrap();
     go_to(&bench, "2026-12-26T09:00:00Z");
-    bench
-        .call(
-            &receptionist(),
-            CheckOut { reservation: booked.id, penalty: None, keep_price: false, expect: None },
-        )
-        .unwrap();
+    bench.call(&receptionist(), CheckOut::all(booked.id)).unwrap();
     assert_chargeable(&bench, &booked, 6_500);
     charge(&bench, &booked, 6_500).unwrap();
     assert_chargeable(&bench, &booked, 0);

@@ -31,7 +31,7 @@ fn in_house(bench: &ReservationBench) -> Reservation {
     let paid = confirmed(bench, &user("ann"), nights(DAY, 4));
     bench.set_now(at("2026-12-24T16:00:00Z"));
     bench.sent::<Payments>();
-    bench.call(&staff(hotel().id), CheckIn { reservation: paid.id, expect: None }).unwrap()
+    bench.call(&staff(hotel().id), CheckIn::all(paid.id)).unwrap()
 }
 
 #[test]
@@ -50,11 +50,11 @@ fn a_move_to_another_room_leaves_the_nights_that_are_over_as_they_were() {
     assert_eq!((taken_of(&bench, 0), taken_of(&bench, 1)), (vec![1, 1, 1, 0], vec![1, 0, 0, 1]));
     check(&bench);
 
-    bench
-        .call(&desk, CheckOut { reservation: stays.id, penalty: None, keep_price: false, expect: None })
-        .unwrap();
+    bench.call(&desk, CheckOut::all(stays.id)).unwrap();
     assert_eq!((taken_of(&bench, 0), taken_of(&bench, 1)), (vec![1, 1, 1, 0], vec![1, 0, 0, 0]));
-    bench.call(&desk, Undo { reservation: stays.id, expect: None, action: DeskAction::CheckOut }).unwrap();
+    bench
+        .call(&desk, Undo { reservation: stays.id, stay: None, expect: None, action: DeskAction::CheckOut })
+        .unwrap();
     check(&bench);
 
     let double = offer(&bench, &desk, &moved.reservation, nights(DAY, 4), 1, DOUBLE_FLEXIBLE).unwrap();

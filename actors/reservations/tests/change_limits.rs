@@ -175,7 +175,7 @@ fn staff_who_cut_a_week_take_its_discount_away_until_the_guest_has_arrived() {
     let total = || offer(&bench, &desk, &booked, nights(DAY, 2), 1, 0).unwrap().total;
     assert_eq!(total(), 20_000);
     bench.set_now(at("2026-12-24T16:00:00Z"));
-    bench.call(&desk, CheckIn { reservation: booked.id, expect: None }).unwrap();
+    bench.call(&desk, CheckIn::all(booked.id)).unwrap();
     assert_eq!(total(), 14_000);
 }
 

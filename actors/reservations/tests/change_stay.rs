@@ -402,7 +402,7 @@ fn the_hotel_extends_and_shortens_a_stay_while_the_guest_is_there() {
     bench.sent::<Payments>();
     let berlin = zone::named("Europe/Berlin");
     bench.set_now(TimeOfDay::hour(15).on(date(DAY), &berlin));
-    let stays = bench.call(&desk, CheckIn { reservation: paid.id, expect: None }).unwrap();
+    let stays = bench.call(&desk, CheckIn::all(paid.id)).unwrap();
     let status = Status::CheckedIn;
     assert_eq!(change(&bench, &ann, &stays, nights(DAY, 3), 1).unwrap_err(), Refusal::WrongStatus { status });
     let longer = change(&bench, &desk, &stays, nights(DAY, 4), 1).unwrap();

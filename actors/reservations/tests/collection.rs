@@ -199,10 +199,12 @@ fn a_guarantee_is_charged_for_a_late_cancellation_only() {
 fn the_fee_of_a_no_show_waits_until_it_cannot_be_undone() {
     let ((bench, booked), desk) = (booked_with(GUARANTEE), staff(hotel().id));
     go_to(&bench, "2026-12-24T22:00:00Z");
-    bench.call(&desk, NoShow { reservation: booked.id, expect: None }).unwrap();
-    bench.call(&desk, Undo { reservation: booked.id, expect: None, action: DeskAction::NoShow }).unwrap();
+    bench.call(&desk, NoShow::all(booked.id)).unwrap();
+    bench
+        .call(&desk, Undo { reservation: booked.id, stay: None, expect: None, action: DeskAction::NoShow })
+        .unwrap();
     go_to(&bench, "2026-12-25T08:00:00Z");
-    bench.call(&desk, NoShow { reservation: booked.id, expect: None }).unwrap();
+    bench.call(&desk, NoShow::all(booked.id)).unwrap();
     assert_eq!(
         bench.call(&desk, RetryCharge { reservation: booked.id, amount: None, expect: None }),
         Err(Refusal::WrongStatus { status: Status::NoShow })

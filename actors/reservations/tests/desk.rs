@@ -62,7 +62,7 @@ fn a_guest_who_pays_at_the_hotel_is_booked_at_once_and_pays_later() {
     assert_eq!(bench.violations(), [] as [String; 0]);
 
     bench.set_now(at("2026-11-24T14:00:00Z"));
-    bench.call(&clerk(), CheckIn { reservation: booked.id, expect: None }).unwrap();
+    bench.call(&clerk(), CheckIn::all(booked.id)).unwrap();
     assert_eq!(
         bench
             .call(&payments(), GetPayable { reservation: booked.id, amount: None, at_hotel: false })
@@ -133,7 +133,7 @@ fn of_an_unpaid_booking_nothing_can_be_kept() {
     let refused = bench.call(&clerk(), Cancel { reservation: booked.id, expect: None, penalty: fee });
     assert_eq!(refused, Err(Refusal::Invalid(InvalidField::FeeRange { paid: 0 })));
     bench.set_now(at("2026-11-24T15:00:00Z"));
-    let gone = bench.call(&clerk(), NoShow { reservation: booked.id, expect: None }).unwrap();
+    let gone = bench.call(&clerk(), NoShow::all(booked.id)).unwrap();
     assert_eq!((gone.status(), gone.penalty(), gone.refund_due_at()), (Status::NoShow, 0, None));
     assert_eq!(bench.violations(), [] as [String; 0]);
 }
@@ -212,7 +212,7 @@ fn the_history_names_who_did_what() {
     let bench = open();
     let paid = confirmed(&bench, &user("ann"), nights("2026-11-24", 1));
     bench.set_now(at("2026-11-24T14:00:00Z"));
-    bench.call(&clerk(), CheckIn { reservation: paid.id, expect: None }).unwrap();
+    bench.call(&clerk(), CheckIn::all(paid.id)).unwrap();
     let note = |text: &str| {
         bench.call(
             &clerk(),

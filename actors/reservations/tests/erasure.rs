@@ -36,8 +36,8 @@ fn an_erased_reservation_takes_no_personal_data_and_is_not_resumed() {
     assert_eq!(bench.call(&clerk, modify).map(drop), erased);
     let content = ReviewText { rating: 9, title: String::new(), text: "Calm".into(), author: "Ann".into() };
     assert_eq!(bench.call(&partner, ReviewStay { reservation, content, expect: None }), erased);
-    bench.call(&clerk, CheckOut { reservation, penalty: None, keep_price: false, expect: None }).unwrap();
-    let undo = Undo { reservation, expect: None, action: DeskAction::CheckOut };
+    bench.call(&clerk, CheckOut::all(reservation)).unwrap();
+    let undo = Undo { reservation, stay: None, expect: None, action: DeskAction::CheckOut };
     assert_eq!(bench.call(&clerk, undo).map(drop), erased);
     assert_eq!(bench.violations(), [] as [String; 0]);
 }

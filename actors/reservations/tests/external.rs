@@ -111,7 +111,7 @@ fn the_night_audit_lists_a_guest_in_the_house_whom_the_portal_has_cancelled() {
     };
     let reservation = deliver(1, ExternalStatus::Confirmed).reservation;
     bench.set_now(at("2026-11-24T15:00:00Z"));
-    bench.call(&clerk, CheckIn { reservation, expect: None }).unwrap();
+    bench.call(&clerk, CheckIn::all(reservation)).unwrap();
     let tasks = || bench.call(&clerk, GetNightAudit { hotel: hotel().id }).unwrap().tasks;
     deliver(2, ExternalStatus::Cancelled);
     assert_eq!(tasks(), [(AuditTask::CancelledAtPortal, reservation)]);

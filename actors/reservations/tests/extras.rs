@@ -155,7 +155,7 @@ fn charges_for_nights_that_are_over_stay() {
     let (bench, desk) = (open_with(of_line(&with_extras())), staff(hotel().id));
     let booked = book(&bench, request(4, 2, Some(&[("Parking", None), ("Dog", None)])));
     bench.set_now(at("2026-12-24T16:00:00Z"));
-    bench.call(&desk, CheckIn { reservation: booked.id, expect: None }).unwrap();
+    bench.call(&desk, CheckIn::all(booked.id)).unwrap();
     bench.set_now(at("2026-12-26T09:00:00Z"));
     let wanted = GetOffers {
         change_of: Some(booked.id),
@@ -176,9 +176,7 @@ fn charges_for_nights_that_are_over_stay() {
     check(&bench);
 
     bench.set_now(at("2026-12-27T09:00:00Z"));
-    let left = bench
-        .call(&desk, CheckOut { reservation: booked.id, penalty: None, keep_price: false, expect: None })
-        .unwrap();
+    let left = bench.call(&desk, CheckOut::all(booked.id)).unwrap();
     assert_eq!(
         (charges(&left), left.price().extras_total(), left.total().amount),
         (until_26th.to_vec(), 9_422, 39_422)

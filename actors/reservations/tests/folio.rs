@@ -70,7 +70,7 @@ fn unpaid(bench: &ReservationBench, length: i32) -> Reservation {
 fn check_in(bench: &ReservationBench, of: &Reservation) -> Reservation {
     bench.set_now(at("2026-12-24T16:00:00Z"));
     bench.sent::<Payments>();
-    bench.call(&staff(hotel().id), CheckIn { reservation: of.id, expect: None }).unwrap()
+    bench.call(&staff(hotel().id), CheckIn::all(of.id)).unwrap()
 }
 
 #[test]
@@ -242,7 +242,7 @@ fn a_cheaper_room_at_the_old_price_is_refunded_like_the_old_room() {
     let (bench, booked) = in_a_single_at_the_old_price();
     check_in(&bench, &booked);
     bench.set_now(at("2026-12-27T09:00:00Z"));
-    let check_out = CheckOut { reservation: booked.id, penalty: None, keep_price: false, expect: None };
+    let check_out = CheckOut::all(booked.id);
     let left = bench.call(&staff(hotel().id), check_out).unwrap();
     assert_eq!((left.penalty(), left.totals().charges), (8_400, 31_500 + 8_400));
     check(&bench);
@@ -286,7 +286,13 @@ fn a_credit_note_charges_the_tourist_tax_that_is_kept_from_its_refund() {
     bench
         .call(
             &desk,
-            CheckOut { reservation: stays.id, penalty: Some(money(10_000)), keep_price: false, expect: None },
+            CheckOut {
+                reservation: stays.id,
+                stay: None,
+                penalty: Some(money(10_000)),
+                keep_price: false,
+                expect: None,
+            },
         )
         .unwrap();
     bench.advance_secs(24 * 3600);
@@ -373,7 +379,7 @@ fn nights_that_staff_gave_for_free_incur_no_fee() {
     let (bench, booked) = with_two_free_nights();
     check_in(&bench, &booked);
     bench.set_now(at("2026-12-27T09:00:00Z"));
-    let check_out = CheckOut { reservation: booked.id, penalty: None, keep_price: false, expect: None };
+    let check_out = CheckOut::all(booked.id);
     let left = bench.call(&staff(hotel().id), check_out).unwrap();
     assert_eq!((left.penalty(), left.totals().charges), (8_000, 30_000 + 8_000 + 3 * 300));
     check(&bench);
@@ -410,11 +416,12 @@ fn a_no_show_that_is_refunded_and_undone_has_to_be_paid_again() {
     let (bench, desk) = (open(), staff(hotel().id));
     let paid = confirmed(&bench, &user("ann"), nights(DAY, 2));
     bench.set_now(at("2026-12-24T20:00:00Z"));
-    bench.call(&desk, NoShow { reservation: paid.id, expect: None }).unwrap();
+    bench.call(&desk, NoShow::all(paid.id)).unwrap();
     report_refunds(&bench, &paid, paid.id.0, refunded(21_000));
     assert_eq!(now(&bench, &paid).totals().balance, 0);
-    let undone =
-        bench.call(&desk, Undo { reservation: paid.id, expect: None, action: DeskAction::NoShow }).unwrap();
+    let undone = bench
+        .call(&desk, Undo { reservation: paid.id, stay: None, expect: None, action: DeskAction::NoShow })
+        .unwrap();
     assert_eq!((undone.paid(), undone.totals().balance, undone.penalty()), (0, 21_000, 0));
     assert_eq!(payable(&bench, &paid, None, false).unwrap().amount, money(21_000));
     pay_sum(&bench, &paid, 2, money(21_000));
@@ -431,7 +438,7 @@ fn an_early_departure_costs_a_fee_and_tourist_tax_for_the_nights_slept() {
         let (bench, desk) = (open_with(spa()), staff(hotel().id));
         let stays = check_in(&bench, &confirmed(&bench, &user("ann"), nights(DAY, 3)));
         bench.set_now(at("2026-12-25T09:00:00Z"));
-        let check_out = CheckOut { reservation: stays.id, penalty, keep_price, expect: None };
+        let check_out = CheckOut { reservation: stays.id, stay: None, penalty, keep_price, expect: None };
         let preview = bench.call(&desk, PreviewCheckOut { check_out: check_out.clone() }).unwrap();
         assert_eq!(now(&bench, &stays), stays);
         let left = bench.call(&desk, check_out.clone()).unwrap();
@@ -442,7 +449,10 @@ fn an_early_departure_costs_a_fee_and_tourist_tax_for_the_nights_slept() {
         check(&bench);
 
         let undone = bench
-            .call(&desk, Undo { reservation: stays.id, expect: None, action: DeskAction::CheckOut })
+            .call(
+                &desk,
+                Undo { reservation: stays.id, stay: None, expect: None, action: DeskAction::CheckOut },
+            )
             .unwrap();
         assert_eq!((undone.totals(), undone.refund()), (stays.totals(), None));
         bench.call(&desk, check_out).unwrap();
@@ -460,7 +470,10 @@ fn a_guest_who_has_not_paid_and_leaves_early_pays_for_the_nights_slept() {
     let stays = check_in(&bench, &unpaid(&bench, 3));
     bench.set_now(at("2026-12-25T09:00:00Z"));
     let check_out = |penalty| {
-        bench.call(&desk, CheckOut { reservation: stays.id, penalty, keep_price: false, expect: None })
+        bench.call(
+            &desk,
+            CheckOut { reservation: stays.id, stay: None, penalty, keep_price: false, expect: None },
+        )
     };
     let too_high = InvalidField::FeeAboveDifference { difference: 20_000 };
     assert_eq!(check_out(Some(money(20_001))), Err(Refusal::Invalid(too_high)));
@@ -476,8 +489,7 @@ fn an_early_departure_keeps_a_part_payment_up_to_the_fee() {
         let stays = check_in(&bench, &unpaid(&bench, 3));
         pay_sum(&bench, &stays, 1, money(paid));
         bench.set_now(at("2026-12-25T09:00:00Z"));
-        let left = bench
-            .call(&desk, CheckOut { reservation: stays.id, penalty: None, keep_price: false, expect: None });
+        let left = bench.call(&desk, CheckOut::all(stays.id));
         assert_eq!(left.unwrap().penalty(), fee, "{paid}");
     }
 }

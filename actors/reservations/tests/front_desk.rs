@@ -18,7 +18,7 @@ where
 }
 
 fn undo(bench: &ReservationBench, id: ReservationId, action: DeskAction) -> Result<Reservation, Refusal> {
-    desk(bench, Undo { reservation: id, expect: None, action })
+    desk(bench, Undo { reservation: id, stay: None, expect: None, action })
 }
 
 fn double() -> domain::RoomTypeId {
@@ -49,7 +49,7 @@ fn a_guest_is_checked_in_after_midnight_until_the_hour_of_check_out() {
         let bench = open();
         let paid = confirmed(&bench, &user("ann"), nights("2026-11-24", 1));
         bench.set_now(at(now));
-        let found = desk(&bench, CheckIn { reservation: paid.id, expect: None }).map(|found| found.status());
+        let found = desk(&bench, CheckIn::all(paid.id)).map(|found| found.status());
         let hour = |day: &str, hour| LocalTime { date: date(day), time: TimeOfDay::hour(hour) };
         let (from, until) = (hour("2026-11-24", 0), Some(hour("2026-11-25", 11)));
         let expected =
@@ -58,11 +58,7 @@ fn a_guest_is_checked_in_after_midnight_until_the_hour_of_check_out() {
         // The guest then departs on the next day as booked.
         if allowed {
             bench.set_now(at("2026-11-25T10:30:00Z"));
-            let departed = desk(
-                &bench,
-                CheckOut { reservation: paid.id, penalty: None, keep_price: false, expect: None },
-            )
-            .unwrap();
+            let departed = desk(&bench, CheckOut::all(paid.id)).unwrap();
             assert_eq!(departed.departed_on(), Some(date("2026-11-25")), "{case}");
             assert!(!events(&departed).contains(&TimelineEvent::DepartedEarly), "{case}");
         }
@@ -84,7 +80,7 @@ fn a_no_show_is_recorded_from_the_hour_of_check_in_on_also_after_the_stay() {
         let bench = open();
         let paid = confirmed(&bench, &user("ann"), nights("2026-11-24", 1));
         bench.set_now(at(now));
-        let found = desk(&bench, NoShow { reservation: paid.id, expect: None }).map(|found| found.status());
+        let found = desk(&bench, NoShow::all(paid.id)).map(|found| found.status());
         let from = LocalTime { date: date("2026-11-24"), time: TimeOfDay::hour(15) };
         let expected =
             if allowed { Ok(Status::NoShow) } else { Err(Refusal::OutsideHours { from, until: None }) };
@@ -100,7 +96,7 @@ fn in_house() -> (ReservationBench, Reservation) {
     let bench = open();
     let paid = confirmed(&bench, &user("ann"), nights(DAYS[0], 3));
     bench.set_now(at("2026-11-24T17:00:00Z"));
-    let arrived = desk(&bench, CheckIn { reservation: paid.id, expect: None }).unwrap();
+    let arrived = desk(&bench, CheckIn::all(paid.id)).unwrap();
     bench.sent::<Search>();
     bench.sent::<Payments>();
     (bench, arrived)
@@ -110,9 +106,7 @@ fn in_house() -> (ReservationBench, Reservation) {
 fn an_early_departure_releases_the_nights_that_are_left() {
     let (bench, guest) = in_house();
     bench.set_now(at("2026-11-25T08:00:00Z"));
-    let departed =
-        desk(&bench, CheckOut { reservation: guest.id, penalty: None, keep_price: false, expect: None })
-            .unwrap();
+    let departed = desk(&bench, CheckOut::all(guest.id)).unwrap();
     assert_eq!((departed.status(), departed.departed_on()), (Status::CheckedOut, Some(date(DAYS[1]))));
     assert_eq!(
         events(&departed),
@@ -146,9 +140,7 @@ fn an_early_departure_releases_the_nights_that_are_left() {
 #[test]
 fn a_departure_on_the_day_of_arrival_releases_all_nights() {
     let (bench, guest) = in_house();
-    let departed =
-        desk(&bench, CheckOut { reservation: guest.id, penalty: None, keep_price: false, expect: None })
-            .unwrap();
+    let departed = desk(&bench, CheckOut::all(guest.id)).unwrap();
     assert_eq!(departed.departed_on(), Some(date(DAYS[0])));
     assert_eq!(taken_on(&bench, DAYS), [0, 0, 0]);
     assert_eq!(bench.violations(), [] as [String; 0]);
@@ -163,7 +155,7 @@ fn a_check_in_is_undone_on_the_same_day() {
     // A retry returns the same reservation.
     assert_eq!(undo(&bench, guest.id, DeskAction::CheckIn), Ok(undone));
     assert_eq!(taken_on(&bench, DAYS), [1, 1, 1]);
-    desk(&bench, CheckIn { reservation: guest.id, expect: None }).unwrap();
+    desk(&bench, CheckIn::all(guest.id)).unwrap();
     bench.set_now(at("2026-11-25T04:00:00Z"));
     let today = date("2026-11-25");
     assert_eq!(undo(&bench, guest.id, DeskAction::CheckIn), Err(Refusal::WrongDay { today }));
@@ -173,7 +165,7 @@ fn a_check_in_is_undone_on_the_same_day() {
 #[test]
 fn undoing_is_for_staff_of_the_hotel_for_the_last_action_and_for_the_expected_version() {
     let (bench, guest) = in_house();
-    let request = |expect| Undo { reservation: guest.id, expect, action: DeskAction::CheckIn };
+    let request = |expect| Undo { reservation: guest.id, stay: None, expect, action: DeskAction::CheckIn };
     let other = staff(hotel_in("other", "UTC").id);
     assert_eq!(bench.call(&other, request(None)), Err(Refusal::NoSuchReservation));
     let status = Status::CheckedIn;
@@ -183,7 +175,7 @@ fn undoing_is_for_staff_of_the_hotel_for_the_last_action_and_for_the_expected_ve
     desk(&bench, request(Some(guest.version))).unwrap();
     // Undoing and repeating does not grow the timeline without bound.
     let refused = (0..200).find_map(|_| {
-        desk(&bench, CheckIn { reservation: guest.id, expect: None }).unwrap();
+        desk(&bench, CheckIn::all(guest.id)).unwrap();
         undo(&bench, guest.id, DeskAction::CheckIn).err()
     });
     assert_eq!(refused, Some(Refusal::WrongDay { today: date(DAYS[0]) }));
@@ -193,9 +185,7 @@ fn undoing_is_for_staff_of_the_hotel_for_the_last_action_and_for_the_expected_ve
 fn an_undone_departure_takes_its_nights_again_only_if_they_are_free() {
     let (bench, guest) = in_house();
     bench.set_now(at("2026-11-25T08:00:00Z"));
-    let departed =
-        desk(&bench, CheckOut { reservation: guest.id, penalty: None, keep_price: false, expect: None })
-            .unwrap();
+    let departed = desk(&bench, CheckOut::all(guest.id)).unwrap();
     // Two doubles exist. Others hold both of them on the last night.
     let other = hold(&bench, &user("bob"), quote(&bench, nights(DAYS[2], 1), 2)).unwrap();
     let night = date(DAYS[2]);
@@ -212,7 +202,7 @@ fn an_undone_departure_takes_its_nights_again_only_if_they_are_free() {
     assert_eq!(bench.violations(), [] as [String; 0]);
     // The next departure is the booked one, and is undone without taking a night.
     bench.set_now(at("2026-11-27T08:00:00Z"));
-    desk(&bench, CheckOut { reservation: guest.id, penalty: None, keep_price: false, expect: None }).unwrap();
+    desk(&bench, CheckOut::all(guest.id)).unwrap();
     assert_eq!(undo(&bench, guest.id, DeskAction::CheckOut).unwrap().status(), Status::CheckedIn);
     assert_eq!(bench.violations(), [] as [String; 0]);
 }
@@ -231,7 +221,7 @@ fn absent() -> (ReservationBench, Reservation) {
     let bench = open();
     let paid = confirmed(&bench, &user("ann"), nights(DAYS[0], 3));
     bench.set_now(at("2026-11-24T22:00:00Z"));
-    let marked = desk(&bench, NoShow { reservation: paid.id, expect: None }).unwrap();
+    let marked = desk(&bench, NoShow::all(paid.id)).unwrap();
     assert_eq!((marked.penalty(), marked.refund().unwrap().amount), (25_200, 6_300));
     assert_eq!(taken_on(&bench, DAYS), [0, 0, 0]);
     assert_eq!(refunds(&bench), [] as [i64; 0], "until the day ends it can be undone");
@@ -269,7 +259,7 @@ fn an_undone_no_show_is_confirmed_again_and_nothing_is_refunded() {
     assert_eq!(events(&undone), [TimelineEvent::NoShow, TimelineEvent::NoShowUndone]);
     assert_eq!(taken_on(&bench, DAYS), [1, 1, 1]);
     // Recorded again: the refund is sent once, although two timers fire.
-    desk(&bench, NoShow { reservation: marked.id, expect: None }).unwrap();
+    desk(&bench, NoShow::all(marked.id)).unwrap();
     bench.advance_secs(6 * 3_600);
     assert_eq!(refunds(&bench), [6_300]);
     assert_eq!(bench.violations(), [] as [String; 0]);
@@ -295,12 +285,9 @@ fn a_night_that_is_over_is_taken_again_whatever_its_inventory_is_now() {
     let bench = open();
     let paid = confirmed(&bench, &user("ann"), nights(DAYS[0], 1));
     bench.set_now(at("2026-11-24T23:30:00Z"));
-    desk(&bench, NoShow { reservation: paid.id, expect: None }).unwrap();
+    desk(&bench, NoShow::all(paid.id)).unwrap();
     undo(&bench, paid.id, DeskAction::NoShow).unwrap();
-    assert_eq!(
-        desk(&bench, CheckIn { reservation: paid.id, expect: None }).unwrap().status(),
-        Status::CheckedIn
-    );
+    assert_eq!(desk(&bench, CheckIn::all(paid.id)).unwrap().status(), Status::CheckedIn);
     let last: Date = date(DAYS[0]);
     assert_eq!(taken(&bench, double(), last), 1);
     assert_eq!(bench.violations(), [] as [String; 0]);
@@ -351,10 +338,7 @@ fn staff_sell_the_running_night_until_the_hotel_s_day_ends() {
         room: None,
     };
     let booked = bench.call(&desk_clerk(), booking).unwrap();
-    assert_eq!(
-        desk(&bench, CheckIn { reservation: booked.id, expect: None }).unwrap().status(),
-        Status::CheckedIn
-    );
+    assert_eq!(desk(&bench, CheckIn::all(booked.id)).unwrap().status(), Status::CheckedIn);
     assert_eq!(taken_on(&bench, DAYS), [1, 0, 0]);
 
     bench.set_now(at("2026-11-25T05:00:00+01:00"));

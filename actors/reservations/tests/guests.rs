@@ -107,10 +107,8 @@ fn a_day_use_has_no_night_and_frees_its_room_at_check_out() {
     let booked = book(1).unwrap();
     assert_eq!((booked.folio.balance(), taken(&bench, booked.room_type(), day)), (5_000, 1));
     bench.set_now(at("2026-12-24T09:00:00Z"));
-    bench.call(&clerk(), CheckIn { reservation: booked.id, expect: None }).unwrap();
-    let left = bench
-        .call(&clerk(), CheckOut { reservation: booked.id, penalty: None, keep_price: false, expect: None })
-        .unwrap();
+    bench.call(&clerk(), CheckIn::all(booked.id)).unwrap();
+    let left = bench.call(&clerk(), CheckOut::all(booked.id)).unwrap();
     assert_eq!((left.folio.balance(), taken(&bench, booked.room_type(), day)), (5_000, 0));
     let report = bench
         .call(&clerk(), GetReport { hotel: booked.hotel, nights: Nights { from: day, to: day } })

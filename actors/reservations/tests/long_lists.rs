@@ -49,9 +49,9 @@ fn the_lists_of_a_day_and_the_night_audit_are_complete_in_a_busy_hotel() {
     let (bench, clerk) = (large_hotel(), staff(hotel().id));
     let past = import(&bench, 1_001, ExternalStatus::CheckedOut, nights("2026-11-01", 2));
     let recent = import(&bench, 3, ExternalStatus::Confirmed, nights(TODAY, 1));
-    bench.call(&clerk, CheckIn { reservation: recent[0], expect: None }).unwrap();
+    bench.call(&clerk, CheckIn::all(recent[0])).unwrap();
     bench.advance_secs(2 * 86_400);
-    bench.call(&clerk, NoShow { reservation: recent[1], expect: None }).unwrap();
+    bench.call(&clerk, NoShow::all(recent[1])).unwrap();
     let audit = bench.call(&clerk, GetNightAudit { hotel: hotel().id }).unwrap();
     let tasks =
         |kind| audit.tasks.iter().filter(|(task, _)| *task == kind).map(|(_, id)| *id).collect::<Vec<_>>();

@@ -143,7 +143,7 @@ fn a_guest_who_has_cancelled_pays_no_fee_for_a_no_show() {
     let (bench, booked) = booked_with(GUARANTEE);
     bench.begin_generation();
     go_to(&bench, "2026-12-24T22:00:00Z");
-    bench.call(&staff(hotel().id), NoShow { reservation: booked.id, expect: None }).unwrap();
+    bench.call(&staff(hotel().id), NoShow::all(booked.id)).unwrap();
     assert_eq!(
         enter(&bench, &booked, MarkKind::Cancelled { fee: 0 }),
         (Some((FindingKind::CancellationLost, None)), 0)
@@ -195,11 +195,11 @@ fn an_undone_no_show_and_a_waived_fee_leave_a_mark_and_a_charge_of_the_card_none
     let ((bench, booked), desk) = (booked_with(GUARANTEE), staff(hotel().id));
     let reservation = booked.id;
     go_to(&bench, "2026-12-24T22:00:00Z");
-    bench.call(&desk, NoShow { reservation, expect: None }).unwrap();
+    bench.call(&desk, NoShow::all(reservation)).unwrap();
     marks(&bench);
-    bench.call(&desk, Undo { reservation, expect: None, action: DeskAction::NoShow }).unwrap();
+    bench.call(&desk, Undo { reservation, stay: None, expect: None, action: DeskAction::NoShow }).unwrap();
     assert_eq!(marks(&bench).len(), 1);
-    bench.call(&desk, NoShow { reservation, expect: None }).unwrap();
+    bench.call(&desk, NoShow::all(reservation)).unwrap();
     marks(&bench);
     bench.call(&desk, WaiveFees { reservation, expect: None }).unwrap();
     assert_eq!(marks(&bench).len(), 1);

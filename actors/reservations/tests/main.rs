@@ -35,6 +35,7 @@ mod long_lists;
 mod lost_period;
 mod model;
 mod night_audit;
+mod own_lives;
 mod owners;
 mod payments;
 mod price_rules;

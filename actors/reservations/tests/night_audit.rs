@@ -20,11 +20,11 @@ fn tasks(bench: &ReservationBench, of: &Reservation) -> Vec<AuditTask> {
 /// Checks in a stay from [`DAY`] on.
 fn arrive(bench: &ReservationBench, booked: &Reservation) {
     bench.set_now(at("2026-12-24T16:00:00Z"));
-    bench.call(&clerk(), CheckIn { reservation: booked.id, expect: None }).unwrap();
+    bench.call(&clerk(), CheckIn::all(booked.id)).unwrap();
 }
 
 fn check_out(bench: &ReservationBench, of: &Reservation, keep_price: bool) -> Result<Reservation, Refusal> {
-    bench.call(&clerk(), CheckOut { reservation: of.id, penalty: None, keep_price, expect: None })
+    bench.call(&clerk(), CheckOut { reservation: of.id, stay: None, penalty: None, keep_price, expect: None })
 }
 
 #[test]

@@ -253,42 +253,25 @@ fn the_front_desk_checks_guests_in_and_out_and_marks_no_shows() {
     let hour = |day: &str, hour| LocalTime { date: date(day), time: TimeOfDay::hour(hour) };
     let (from, until) = (hour("2026-11-24", 0), Some(hour("2026-11-26", 11)));
     let early = Err(Refusal::OutsideHours { from, until });
-    assert_eq!(step(bench, &clerk, CheckIn { reservation: paid.id, expect: None }), early);
+    assert_eq!(step(bench, &clerk, CheckIn::all(paid.id)), early);
     let early = Err(Refusal::OutsideHours { from: hour("2026-11-24", 15), until: None });
-    assert_eq!(step(bench, &clerk, NoShow { reservation: paid.id, expect: None }), early);
+    assert_eq!(step(bench, &clerk, NoShow::all(paid.id)), early);
     assert_eq!(
-        step(
-            bench,
-            &clerk,
-            CheckOut { reservation: paid.id, penalty: None, keep_price: false, expect: None }
-        ),
+        step(bench, &clerk, CheckOut::all(paid.id)),
         Err(Refusal::WrongStatus { status: Status::Confirmed })
     );
     bench.advance_secs(86_400);
     let other = staff(hotel_in("other", "UTC").id);
-    assert_eq!(
-        bench.call(&other, CheckIn { reservation: paid.id, expect: None }),
-        Err(Refusal::NoSuchReservation)
-    );
+    assert_eq!(bench.call(&other, CheckIn::all(paid.id)), Err(Refusal::NoSuchReservation));
     let guest_with_scope = principal("usr_ann", &[scope::HOTEL_MANAGE, scope::RESERVATIONS_WRITE]);
     let elsewhere = Principal { resources: other.resources.clone(), ..guest_with_scope };
-    assert_eq!(
-        bench.call(&elsewhere, CheckIn { reservation: paid.id, expect: None }),
-        Err(Refusal::NotYourHotel)
-    );
-    assert_eq!(step(bench, &clerk, CheckIn { reservation: paid.id, expect: None }), Ok(Status::CheckedIn));
+    assert_eq!(bench.call(&elsewhere, CheckIn::all(paid.id)), Err(Refusal::NotYourHotel));
+    assert_eq!(step(bench, &clerk, CheckIn::all(paid.id)), Ok(Status::CheckedIn));
     assert_eq!(cancel(bench, &user("ann"), paid.id), Err(Refusal::WrongStatus { status: Status::CheckedIn }));
-    assert_eq!(
-        step(
-            bench,
-            &clerk,
-            CheckOut { reservation: paid.id, penalty: None, keep_price: false, expect: None }
-        ),
-        Ok(Status::CheckedOut)
-    );
+    assert_eq!(step(bench, &clerk, CheckOut::all(paid.id)), Ok(Status::CheckedOut));
     let absent = confirmed(bench, &user("bob"), nights("2026-11-24", 1));
     bench.advance_secs(3 * 3_600);
-    assert_eq!(step(bench, &clerk, NoShow { reservation: absent.id, expect: None }), Ok(Status::NoShow));
+    assert_eq!(step(bench, &clerk, NoShow::all(absent.id)), Ok(Status::NoShow));
     let marked = read(bench, &clerk, absent.id).unwrap();
     // After the deadline 80 % are kept.
     assert_eq!((marked.penalty(), marked.refund().unwrap().amount), (8_400, 2_100));

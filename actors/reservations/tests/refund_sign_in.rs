@@ -18,13 +18,13 @@ fn whatever_gives_money_back_needs_a_recent_sign_in() {
     assert!(bench.needs_recent_sign_in(&clerk, discount.clone()));
 
     bench.set_now(at("2026-11-24T18:00:00Z"));
-    assert!(!bench.needs_recent_sign_in(&clerk, CheckIn { reservation, expect: None }));
+    assert!(!bench.needs_recent_sign_in(&clerk, CheckIn::all(reservation)));
     bench.set_now(at("2026-11-25T09:00:00Z"));
     let penalty = Some(Money::zero(booked.currency));
-    assert!(
-        bench
-            .needs_recent_sign_in(&clerk, CheckOut { reservation, penalty, keep_price: false, expect: None })
-    );
+    assert!(bench.needs_recent_sign_in(
+        &clerk,
+        CheckOut { reservation, stay: None, penalty, keep_price: false, expect: None }
+    ));
 
     bench.call(&clerk, discount).unwrap();
     let logged = bench.sent::<events::Events>().into_iter().filter_map(|command| match command {

@@ -59,7 +59,7 @@ fn who_has_not_stayed_or_has_reviewed_is_not_invited() {
     cancel(&bench, &ann, cancelled.id).unwrap();
     hold(&bench, &ann, quote(&bench, nights("2026-11-26", 1), 1)).unwrap();
     wait_until(&bench, "2026-11-24T18:00:00Z");
-    bench.call(&staff(hotel().id), NoShow { reservation: absent.id, expect: None }).unwrap();
+    bench.call(&staff(hotel().id), NoShow::all(absent.id)).unwrap();
     wait_until(&bench, "2026-11-25T12:00:00Z");
     bench.call(&ann, review(reviewed.id)).unwrap();
     bench.advance_secs(30 * DAY_SECS);
@@ -73,7 +73,7 @@ fn the_invitation_follows_the_stay() {
     let [early, longer] = [0, 1].map(|_| confirmed(&bench, &ann, nights("2026-11-24", 3)));
     wait_until(&bench, "2026-11-24T18:00:00Z");
     for reservation in [early.id, longer.id] {
-        bench.call(&desk, CheckIn { reservation, expect: None }).unwrap();
+        bench.call(&desk, CheckIn::all(reservation)).unwrap();
     }
     let stay = nights("2026-11-24", 5);
     let request = contracts::reservations::GetOffers {
@@ -100,9 +100,7 @@ fn the_invitation_follows_the_stay() {
     };
     bench.call(&desk, change).unwrap();
     wait_until(&bench, "2026-11-25T08:00:00Z");
-    bench
-        .call(&desk, CheckOut { reservation: early.id, penalty: None, keep_price: false, expect: None })
-        .unwrap();
+    bench.call(&desk, CheckOut::all(early.id)).unwrap();
     wait_until(&bench, "2026-11-26T10:00:00Z");
     assert_eq!(invited(&bench), [early.id]);
     wait_until(&bench, "2026-11-30T09:59:00Z");

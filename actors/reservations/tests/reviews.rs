@@ -31,14 +31,9 @@ fn a_guest_reviews_a_stay_once_and_after_it() {
     let early = bench.call(&user("ann"), review(paid.id, 9, "Calm"));
     assert_eq!(early, Err(Refusal::StayNotOver { from: date("2026-11-26") }));
     bench.set_now(at("2026-11-24T18:00:00Z"));
-    bench.call(&staff(hotel().id), CheckIn { reservation: paid.id, expect: None }).unwrap();
+    bench.call(&staff(hotel().id), CheckIn::all(paid.id)).unwrap();
     bench.set_now(at("2026-11-25T09:00:00Z"));
-    bench
-        .call(
-            &staff(hotel().id),
-            CheckOut { reservation: paid.id, penalty: None, keep_price: false, expect: None },
-        )
-        .unwrap();
+    bench.call(&staff(hotel().id), CheckOut::all(paid.id)).unwrap();
 
     assert_eq!(bench.call(&staff(hotel().id), review(paid.id, 10, "Best")), Err(Refusal::NotTheGuest));
     assert_eq!(bench.call(&user("bob"), review(paid.id, 1, "Bad")), Err(Refusal::NoSuchReservation));

@@ -68,7 +68,7 @@ fn guests_in_the_house_keep_their_room_when_they_stay_longer() {
     let (staying, next) = (book(&bench, nights("2026-11-24", 1)), book(&bench, nights("2026-11-25", 2)));
     assert_eq!(rooms_of(&bench, &rooms, &next), [0, 0]);
     bench.set_now(at("2026-11-24T15:00:00Z"));
-    let staying = bench.call(&clerk(), CheckIn { reservation: staying.id, expect: None }).unwrap();
+    let staying = bench.call(&clerk(), CheckIn::all(staying.id)).unwrap();
     change(&bench, &clerk(), &staying, nights("2026-11-24", 2), 1).unwrap();
     assert_eq!(
         (rooms_of(&bench, &rooms, &staying), rooms_of(&bench, &rooms, &next)),
@@ -81,9 +81,11 @@ fn a_no_show_that_is_undone_gets_a_free_room() {
     let (bench, rooms) = with_rooms();
     let late = book(&bench, nights("2026-11-24", 1));
     bench.set_now(at("2026-11-24T20:00:00Z"));
-    bench.call(&clerk(), NoShow { reservation: late.id, expect: None }).unwrap();
+    bench.call(&clerk(), NoShow::all(late.id)).unwrap();
     let walk_in = book(&bench, nights("2026-11-24", 1));
-    bench.call(&clerk(), Undo { reservation: late.id, expect: None, action: DeskAction::NoShow }).unwrap();
+    bench
+        .call(&clerk(), Undo { reservation: late.id, stay: None, expect: None, action: DeskAction::NoShow })
+        .unwrap();
     assert_eq!((rooms_of(&bench, &rooms, &walk_in), rooms_of(&bench, &rooms, &late)), (vec![0], vec![1]));
 }
 
@@ -119,7 +121,7 @@ fn nights_and_departures_make_a_room_dirty_and_housekeepers_see_no_guests() {
     let housekeeper = Principal { resources: vec![HotelRole::Housekeeper.in_token(hotel)], ..clerk() };
     let list = || bench.call(&housekeeper, ListRooms { hotel }).unwrap();
     bench.set_now(at("2026-11-24T15:00:00Z"));
-    bench.call(&clerk(), CheckIn { reservation: booked.id, expect: None }).unwrap();
+    bench.call(&clerk(), CheckIn::all(booked.id)).unwrap();
     assert_eq!(list()[0].condition, Condition::Clean);
     bench.set_now(at("2026-11-25T09:00:00Z"));
     assert_eq!((list()[0].condition, list()[0].has_stayover), (Condition::Dirty, true));
@@ -133,9 +135,7 @@ fn nights_and_departures_make_a_room_dirty_and_housekeepers_see_no_guests() {
     let next = book(&bench, nights("2026-11-26", 1));
     bench.set_now(at("2026-11-26T09:00:00Z"));
     assert_eq!(next.room_warnings(&list()), [RoomWarning::Occupied("1")]);
-    bench
-        .call(&clerk(), CheckOut { reservation: booked.id, penalty: None, keep_price: false, expect: None })
-        .unwrap();
+    bench.call(&clerk(), CheckOut::all(booked.id)).unwrap();
     assert_eq!(next.room_warnings(&list()), [RoomWarning::Dirty("1")]);
     let nights = Nights { from: date("2026-11-24"), to: date("2026-11-30") };
     assert_eq!(
@@ -150,12 +150,18 @@ fn a_check_out_is_undone_only_if_the_room_can_be_given_back() {
     let (bench, rooms) = with_rooms();
     let reservation = book(&bench, nights("2026-11-24", 3)).id;
     bench.set_now(at("2026-11-24T15:00:00Z"));
-    let first = bench.call(&clerk(), CheckIn { reservation, expect: None }).unwrap();
+    let first = bench.call(&clerk(), CheckIn::all(reservation)).unwrap();
     bench.set_now(at("2026-11-25T15:00:00Z"));
     let leave = || {
-        bench.call(&clerk(), CheckOut { reservation, penalty: None, keep_price: true, expect: None }).unwrap()
+        bench
+            .call(
+                &clerk(),
+                CheckOut { reservation, stay: None, penalty: None, keep_price: true, expect: None },
+            )
+            .unwrap()
     };
-    let undo = || bench.call(&clerk(), Undo { reservation, expect: None, action: DeskAction::CheckOut });
+    let undo =
+        || bench.call(&clerk(), Undo { reservation, stay: None, expect: None, action: DeskAction::CheckOut });
     leave();
     let next = book(&bench, nights("2026-11-25", 1));
     assert_eq!(rooms_of(&bench, &rooms, &next), [0]);

@@ -62,7 +62,7 @@ pub fn cancel_room(
     Ok(done)
 }
 
-fn for_change(
+pub fn for_change(
     bench: &ReservationBench,
     caller: &Principal,
     of: &Reservation,
@@ -72,7 +72,7 @@ fn for_change(
     Ok(offers.into_iter().map(|offer| offer.quote).collect())
 }
 
-fn one_room(stay: u16, dates: StayDates, guests: u32) -> GetOffers {
+pub fn one_room(stay: u16, dates: StayDates, guests: u32) -> GetOffers {
     GetOffers { changed_room: Some(stay), ..GetOffers::new(hotel().id, dates, guests, 1) }
 }
 
@@ -120,6 +120,9 @@ fn rooms_are_held_all_or_none() {
     bench.advance_secs(3600);
     assert_eq!(taken_on(&bench, "2026-12-25"), [0, 0]);
     let later = RoomChoice { stay: nights("2026-12-27", 1), ..single };
+    let apart = book(&bench, chosen(&bench, vec![double.clone(), later.clone()]).unwrap().unwrap());
+    assert_eq!((apart.dates().length(), apart.nights().count()), (4, 3));
+    let later = RoomChoice { stay: nights("2027-03-01", 1), ..later };
     assert_eq!(chosen(&bench, vec![double, later]), Err(Refusal::Invalid(InvalidField::RoomsApart)));
     check(&bench);
 }
@@ -141,7 +144,7 @@ fn a_teenager_can_have_a_room_but_not_a_booking() {
 }
 
 #[test]
-fn one_room_is_cancelled_on_its_own_terms() {
+pub fn one_room_is_cancelled_on_its_own_terms() {
     let (bench, ann) = (open(), user("ann"));
     let booked = double_and_single(&bench);
     assert_eq!(booked.penalty_at(bench.now()), 13_230);
@@ -201,7 +204,7 @@ fn one_of_equal_rooms_takes_its_own_guests_taxes_and_extras_with_it() {
 }
 
 #[test]
-fn one_room_changes_and_the_other_keeps_its_lines_and_price() {
+pub fn one_room_changes_and_the_other_keeps_its_lines_and_price() {
     let (bench, ann) = (open(), user("ann"));
     let booked = double_and_single(&bench);
     change_hotel(&bench, |hotel| hotel.room_types[SINGLE].rate_plans[SAVER].amount = 50_000).unwrap();
@@ -248,7 +251,7 @@ fn staff_changes_one_of_equal_rooms_during_the_stay() {
     let (bench, desk) = (open(), staff(hotel().id));
     let booked = book(&bench, quote(&bench, nights(DAY, 3), 2));
     bench.set_now(at("2026-12-24T16:00:00Z"));
-    bench.call(&desk, CheckIn { reservation: booked.id, expect: None }).unwrap();
+    bench.call(&desk, CheckIn::all(booked.id)).unwrap();
     bench.set_now(at("2026-12-25T10:00:00Z"));
     assert_eq!(
         cancel_room(&bench, &desk, &booked, 1),

@@ -25,7 +25,7 @@ fn in_house(bench: &ReservationBench, length: i32, rooms: u32) -> Reservation {
     let held = hold(bench, &user("ann"), quote(bench, nights(DAY, length), rooms)).unwrap();
     pay(bench, &held, 1);
     bench.set_now(at("2026-12-24T16:00:00Z"));
-    bench.call(&staff(hotel().id), CheckIn { reservation: held.id, expect: None }).unwrap()
+    bench.call(&staff(hotel().id), CheckIn::all(held.id)).unwrap()
 }
 
 #[test]

@@ -51,12 +51,12 @@ fn the_front_desk_works_by_the_hotel_s_hours() {
     let local = |day: &str, at: &str| LocalTime { date: date(day), time: time(at) };
     bench.set_now(at("2026-12-24T15:29:59Z"));
     let early = Refusal::OutsideHours { from: local("2026-12-24", "16:30"), until: None };
-    assert_eq!(bench.call(&desk, NoShow { reservation: absent.id, expect: None }), Err(early));
+    assert_eq!(bench.call(&desk, NoShow::all(absent.id)), Err(early));
     bench.set_now(at("2026-12-24T15:30:00Z"));
-    bench.call(&desk, NoShow { reservation: absent.id, expect: None }).unwrap();
+    bench.call(&desk, NoShow::all(absent.id)).unwrap();
     bench.set_now(at("2026-12-25T09:15:00Z"));
     let (from, until) = (local("2026-12-24", "00:00"), Some(local("2026-12-25", "10:15")));
-    let late = bench.call(&desk, CheckIn { reservation: guest.id, expect: None });
+    let late = bench.call(&desk, CheckIn::all(guest.id));
     assert_eq!(late, Err(Refusal::OutsideHours { from, until }));
 }
 

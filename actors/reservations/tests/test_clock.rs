@@ -109,7 +109,7 @@ fn deadlines_the_front_desk_and_refunds_follow_the_clock() {
     let (ann, desk) = (user("ann"), staff(hotel().id));
     create(&bench, None);
     let [late, absent] = [0, 1].map(|_| confirmed(&bench, &ann, nights("2026-12-24", 2)));
-    let check_in = CheckIn { reservation: late.id, expect: None };
+    let check_in = CheckIn::all(late.id);
     assert!(matches!(bench.call(&desk, check_in.clone()), Err(Refusal::OutsideHours { .. })));
 
     // Free cancellation has ended, and nobody has arrived yet.
@@ -120,18 +120,15 @@ fn deadlines_the_front_desk_and_refunds_follow_the_clock() {
         (late.as_quote().penalty(), at("2026-12-24T08:00:00Z"))
     );
     assert!(late.as_quote().penalty() > 0);
-    assert!(matches!(
-        bench.call(&desk, NoShow { reservation: absent.id, expect: None }),
-        Err(Refusal::OutsideHours { .. })
-    ));
+    assert!(matches!(bench.call(&desk, NoShow::all(absent.id)), Err(Refusal::OutsideHours { .. })));
 
     // The refund of a no-show is sent when the hotel's day ends.
     advance(&bench, at("2026-12-24T20:00:00Z"));
     bench.sent::<Payments>();
-    bench.call(&desk, NoShow { reservation: absent.id, expect: None }).unwrap();
-    let undo = Undo { reservation: absent.id, expect: None, action: DeskAction::NoShow };
+    bench.call(&desk, NoShow::all(absent.id)).unwrap();
+    let undo = Undo { reservation: absent.id, stay: None, expect: None, action: DeskAction::NoShow };
     bench.call(&desk, undo.clone()).unwrap();
-    bench.call(&desk, NoShow { reservation: absent.id, expect: None }).unwrap();
+    bench.call(&desk, NoShow::all(absent.id)).unwrap();
     advance(&bench, at("2026-12-25T03:59:59Z"));
     assert!(bench.sent::<Payments>().is_empty());
     advance(&bench, at("2026-12-25T12:00:00Z"));
@@ -147,7 +144,7 @@ fn a_no_show_from_before_the_clock_follows_it() {
     bench.set_now(at("2026-12-24T08:00:00Z"));
     let paid = confirmed(&bench, &user("ann"), nights("2026-12-24", 2));
     bench.set_now(at("2026-12-24T20:00:00Z"));
-    bench.call(&staff(hotel().id), NoShow { reservation: paid.id, expect: None }).unwrap();
+    bench.call(&staff(hotel().id), NoShow::all(paid.id)).unwrap();
     bench.sent::<Payments>();
     create(&bench, Some(at("2026-12-25T05:00:00Z")));
     assert_eq!(bench.sent::<Payments>().len(), 1);
@@ -215,7 +212,7 @@ fn a_deleted_clock_leaves_a_sound_hotel_at_the_time_of_the_server() {
     create(&bench, Some(at("2027-02-01T20:00:00Z")));
     let open_hold = hold(&bench, &ann, quote(&bench, nights("2027-02-01", 1), 1)).unwrap();
     let stays = confirmed(&bench, &ann, nights("2027-02-01", 3));
-    bench.call(&desk, CheckIn { reservation: stays.id, expect: None }).unwrap();
+    bench.call(&desk, CheckIn::all(stays.id)).unwrap();
     // The nights are past at the hotel, but will not be when it is back at the server's time.
     advance(&bench, at("2027-02-20T12:00:00Z"));
     let mut smaller = hotel();
@@ -227,12 +224,7 @@ fn a_deleted_clock_leaves_a_sound_hotel_at_the_time_of_the_server() {
     assert_eq!(time_at(&bench, hotel().id), bench.now());
     assert_eq!(status(&bench, open_hold.id), Status::Expired);
     // Later changes keep the order of the timeline.
-    let out = contracts::reservations::CheckOut {
-        reservation: stays.id,
-        penalty: None,
-        keep_price: false,
-        expect: None,
-    };
+    let out = contracts::reservations::CheckOut::all(stays.id);
     assert_eq!(bench.call(&desk, out).unwrap().status(), Status::CheckedOut);
     let now = hold(&bench, &ann, quote(&bench, nights("2026-12-24", 1), 1)).unwrap();
     bench.advance_secs(15 * 60);

@@ -22,12 +22,12 @@ fn dinner(to: &Reservation, amount: i64, reference: Option<&str>) -> PostLine {
 
 fn check_in(bench: &ReservationBench, booked: &Reservation) -> Reservation {
     bench.set_now(at("2026-11-24T17:00:00Z"));
-    bench.call(&staff(hotel().id), CheckIn { reservation: booked.id, expect: None }).unwrap()
+    bench.call(&staff(hotel().id), CheckIn::all(booked.id)).unwrap()
 }
 
 fn check_out(bench: &ReservationBench, booked: &Reservation) {
     bench.set_now(at("2026-11-26T09:00:00Z"));
-    let request = CheckOut { reservation: booked.id, penalty: None, keep_price: false, expect: None };
+    let request = CheckOut::all(booked.id);
     bench.call(&staff(hotel().id), request).unwrap();
 }
 

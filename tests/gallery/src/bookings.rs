@@ -46,21 +46,15 @@ impl Gallery {
             }
             Status::CheckedIn | Status::CheckedOut => {
                 self.advance_hotel_clock(hotel, arrival).await;
-                self.as_administrator(CheckIn { reservation, expect: None }).await;
+                self.as_administrator(CheckIn::all(reservation)).await;
                 if status == Status::CheckedOut {
                     self.advance_hotel_clock(hotel, arrival.plus_secs(2 * DAY_SECS + 12 * HOUR_SECS)).await;
-                    self.as_administrator(CheckOut {
-                        reservation,
-                        penalty: None,
-                        keep_price: false,
-                        expect: None,
-                    })
-                    .await;
+                    self.as_administrator(CheckOut::all(reservation)).await;
                 }
             }
             Status::NoShow => {
                 self.advance_hotel_clock(hotel, arrival).await;
-                self.as_administrator(NoShow { reservation, expect: None }).await;
+                self.as_administrator(NoShow::all(reservation)).await;
             }
         }
         assert_eq!(self.reservation(reservation).await.status(), status);

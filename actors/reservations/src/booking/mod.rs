@@ -20,7 +20,7 @@ use contracts::reservations::{
     TimelineEntry, TimelineEvent,
 };
 use contracts::{payments, scope};
-use domain::{Date, ReservationId};
+use domain::ReservationId;
 use group::Turn;
 use protocol::Timestamp;
 
@@ -71,9 +71,14 @@ fn find_expected(
     require_version(reservation.version, expect).map(|()| reservation)
 }
 
+/// Appends an event of the whole reservation to the timeline.
+fn record(reservation: &mut Reservation, now: Timestamp, event: TimelineEvent) {
+    record_for(reservation, None, now, event);
+}
+
 /// Appends to the timeline. If the group's clock was ahead and was set back, the times before are in the future: the order stays
 /// that of the events.
-fn record(reservation: &mut Reservation, now: Timestamp, event: TimelineEvent) {
+fn record_for(reservation: &mut Reservation, stay: Option<u16>, now: Timestamp, event: TimelineEvent) {
     let at = reservation.timeline.last().map_or(now, |last| now.max(last.at));
     let changes_status = match event {
         TimelineEvent::PaymentStarted
@@ -110,7 +115,7 @@ fn record(reservation: &mut Reservation, now: Timestamp, event: TimelineEvent) {
         | TimelineEvent::PayAtHotel => true,
     };
     if changes_status || reservation.timeline.len() < TIMELINE_MAX {
-        reservation.timeline.push(TimelineEntry { at, event, by: None });
+        reservation.timeline.push(TimelineEntry { at, event, by: None, stay });
     }
 }
 
@@ -233,13 +238,13 @@ fn extend_hold(turn: &mut Turn<'_, Reservations>, reservation: &mut Reservation,
 
 /// Releases the rooms of a reservation and notifies search.
 fn release_rooms(turn: &mut Turn<'_, Reservations>, reservation: &Reservation, now: Timestamp) {
-    release_from(turn, reservation, reservation.dates().check_in(), now);
-}
-
-/// Releases the rooms of a reservation from a night on, and notifies search and the feed of events.
-fn release_from(turn: &mut Turn<'_, Reservations>, reservation: &Reservation, from: Date, now: Timestamp) {
-    let released = taken::of_nights(reservation.nights().filter(|night| night.date >= from));
-    taken::exchange(turn, reservation.hotel, &released, &Taken::new(), now);
+    taken::exchange(
+        turn,
+        reservation.hotel,
+        &taken::of_nights(reservation.kept_nights()),
+        &Taken::new(),
+        now,
+    );
 }
 
 /// The hold has ended: its open payment is cancelled at the bank. If that is too late, payments reports the success.

@@ -82,8 +82,7 @@ pub(crate) fn preview_change(
 ) -> Result<StayChange, Refusal> {
     let found = visible(view, caller, request.reservation)?;
     let hotel = view.get(&HOTELS, &found.hotel).ok_or(Refusal::NoSuchHotel)?.hotel;
-    let found =
-        split::for_change(found, request.quote.changed_room, &hotel).map_err(|_| Refusal::OfferExpired)?;
+    let found = split::for_change(found, request.quote.changed_room).map_err(|_| Refusal::OfferExpired)?;
     terms(Caller::of(caller, &found), &found, &hotel, request, clock::now_in(view, found.hotel))
 }
 
@@ -96,7 +95,7 @@ pub(crate) fn preview_cancel_room(
     crate::access::require_version(found.version, request.expect)?;
     let (hotel, now) = (hotel(view, found.hotel)?.hotel, clock::now_in(view, found.hotel));
     let today = hotel.times.business_date(&crate::zone::named(&hotel.time_zone), now);
-    let found = split::for_change(found, Some(request.stay), &hotel)?;
+    let found = split::for_change(found, Some(request.stay))?;
     super::change::cancel_room::terms(
         Caller::of(caller, &found),
         &found,

@@ -124,6 +124,6 @@ impl Dues {
     }
 }
 
-const fn has_ended(reservation: &Reservation) -> bool {
+fn has_ended(reservation: &Reservation) -> bool {
     matches!(reservation.status(), Status::Cancelled | Status::NoShow)
 }

@@ -34,7 +34,7 @@ pub(crate) fn list(reader: Reader<'_>, reservation: &Reservation) -> Vec<Room> {
     if reservation.parts.len() == 1 && reservation.stays.iter().all(|stay| stay.guest_name.is_none()) {
         return Vec::new();
     }
-    let left_early = reservation.departure() < reservation.dates().check_out();
+    let left_early = reservation.is_shortened();
     let priced = |stay| {
         let price = price(reservation, stay).filter(|_| !left_early);
         let price = price.map(|price| guest_texts::amount(reader.locale, price)).unwrap_or_default();

@@ -1,20 +1,20 @@
-//! The lines for the extras of a reservation: one for each charge.
+//! The lines for the extras of a reservation: one for each charge, or for each stay if it is for persons.
 
 use contracts::reservations::{FolioItem, FolioLine, Reservation};
 use domain::BookedExtra;
 
-use super::Posting;
+use super::{Posting, post, shares};
 
 impl Posting {
-    /// Makes the folio's extras those of the reservation. Charges that stay the same keep their lines.
+    /// Makes the folio's extras those that the reservation owes. Charges that stay the same keep their lines.
     pub(super) fn extras(self, reservation: &mut Reservation) {
-        let mut new = self.extra_lines(reservation);
+        let mut new = self.owed_extra_lines(reservation);
         let folio = &mut reservation.folio;
         let mut kept = Vec::new();
         for (number, line) in folio.standing().filter(|(_, line)| line.item.is_extra()) {
             let is_same = |wanted: &FolioLine| {
-                (wanted.date, &wanted.item, wanted.amount, &wanted.taxes)
-                    == (line.date, &line.item, line.amount, &line.taxes)
+                (wanted.date, wanted.stay, &wanted.item, wanted.amount, &wanted.taxes)
+                    == (line.date, line.stay, &line.item, line.amount, &line.taxes)
             };
             if let Some(index) = new.iter().position(is_same) {
                 new.remove(index);
@@ -22,32 +22,34 @@ impl Posting {
             }
         }
         self.reverse(folio, |number, line| line.item.is_extra() && !kept.contains(&number));
-        folio.lines.extend(new);
+        post(folio, new);
     }
 
     /// Posts the charges of an extra that is no part of the reservation's total.
-    pub fn incidental(self, reservation: &mut Reservation, booked: &BookedExtra) {
+    pub fn incidental(self, reservation: &mut Reservation, booked: &BookedExtra, stay: Option<u16>) {
         let item = FolioItem::Incidental { name: booked.extra.name.clone(), quantity: booked.quantity };
         let (amount, tax) = (booked.total(reservation.currency), booked.tax(reservation.currency));
-        self.line(&mut reservation.folio, item, amount, tax.into_iter().collect());
+        let line = FolioLine { stay, ..self.line(item, amount, tax.into_iter().collect()) };
+        post(&mut reservation.folio, Some(line).filter(|_| amount != 0));
     }
 
-    /// A line for each charge of the reservation's extras.
+    /// The lines for the extras as they were booked.
     pub(super) fn extra_lines(self, reservation: &Reservation) -> Vec<FolioLine> {
-        let mut lines = Vec::new();
+        let (mut lines, currency) = (Vec::new(), reservation.currency);
         for booked @ BookedExtra { extra, quantity, .. } in &reservation.extras {
-            lines.extend(booked.each_charge(reservation.currency).map(|(date, amount, tax)| FolioLine {
-                posted_at: self.now,
-                date,
-                item: FolioItem::Extra { name: extra.name.clone(), quantity: *quantity },
-                amount,
-                taxes: tax.into_iter().collect(),
-                reverses: None,
-                part_number: 0,
-                by: None,
-                reference: None,
-            }));
+            for (date, amount, tax) in booked.each_charge(currency) {
+                let item = FolioItem::Extra { name: extra.name.clone(), quantity: *quantity };
+                let whole = FolioLine { date, ..self.line(item, amount, tax.into_iter().collect()) };
+                lines.extend(shares::of_extra(&whole, &reservation.shares_of(booked, date), currency));
+            }
         }
+        lines
+    }
+
+    /// Without those that have lapsed with their nights.
+    pub fn owed_extra_lines(self, reservation: &Reservation) -> Vec<FolioLine> {
+        let mut lines = self.extra_lines(reservation);
+        lines.retain(|line| reservation.owes_extra(line.stay, line.date));
         lines
     }
 }

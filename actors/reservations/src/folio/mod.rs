@@ -2,15 +2,19 @@
 
 pub(crate) mod agreement;
 mod extras;
+mod fees;
 pub(crate) mod nights;
 pub(crate) mod receipt;
 pub(crate) mod refund;
+mod shares;
 pub(crate) mod split;
+
+use std::collections::{BTreeMap, BTreeSet};
 
 use contracts::payments::RefundSums;
 use contracts::reservations::{
     ExternalCharge, FeeKind, Folio, FolioItem, FolioLine, LineReference, PaymentKind, ReceivedPayment,
-    Reservation, StayChange,
+    Reservation, Settlement, Stay, StayChange,
 };
 use domain::{Date, PaymentId, TaxAmount};
 use group::Turn;
@@ -19,8 +23,29 @@ use protocol::Timestamp;
 use crate::state::ROOM_TYPES;
 use crate::{Reservations, zone};
 
-/// The length of a folio after which its stay cannot be changed, so that a row does not grow without bound.
+/// The number of lines that a folio can have beside those of its nights.
 pub(crate) const LINES_MAX: usize = 2000;
+
+/// Whether a folio is so long that its stays cannot be changed any more, so that a row does not grow without bound.
+pub(crate) fn is_full(reservation: &Reservation) -> bool {
+    let of_nights = reservation.folio.standing().filter(|(_, line)| line.item.is_of_stay()).count();
+    // Each can be replaced once.
+    reservation.folio.lines.len() >= LINES_MAX + 3 * of_nights
+}
+
+/// Appends lines. A charge for a night gets the payer of the line that it replaces, and any other charge that of the folio's routing.
+pub(crate) fn post(folio: &mut Folio, lines: impl IntoIterator<Item = FolioLine>) {
+    let key = |line: &FolioLine| (line.stay, line.date, line.item.is_extra(), line.item.is_tax_at_hotel());
+    let of_stays = folio.lines.iter().filter(|line| line.item.is_of_stay() && line.reverses.is_none());
+    let payers: BTreeMap<_, _> = of_stays.map(|line| (key(line), line.payer)).collect();
+    for mut line in lines {
+        if line.item.is_charge() {
+            let former = payers.get(&key(&line)).filter(|_| line.item.is_of_stay());
+            line.payer = former.copied().unwrap_or_else(|| folio.routing.payer_of(&line));
+        }
+        folio.lines.push(line);
+    }
+}
 
 /// The time of postings, at the hotel.
 #[derive(Debug, Clone, Copy)]
@@ -38,27 +63,20 @@ impl Posting {
         Self { now, today: facts.times.business_date(&zone::in_turn(turn, &facts.time_zone), now) }
     }
 
-    /// Appends a line of today, unless the amount is 0.
-    fn line(self, folio: &mut Folio, item: FolioItem, amount: i64, taxes: Vec<TaxAmount>) {
-        if amount != 0 {
-            folio.lines.push(FolioLine {
-                posted_at: self.now,
-                date: self.today,
-                item,
-                amount,
-                taxes,
-                reverses: None,
-                part_number: 0,
-                by: None,
-                reference: None,
-            });
-        }
+    /// A line of today.
+    fn line(self, item: FolioItem, amount: i64, taxes: Vec<TaxAmount>) -> FolioLine {
+        FolioLine { taxes, ..FolioLine::new(self.now, self.today, item, amount) }
+    }
+
+    /// Appends a line of today for the whole booking, unless the amount is 0.
+    fn append(self, folio: &mut Folio, item: FolioItem, amount: i64, taxes: Vec<TaxAmount>) {
+        post(folio, (amount != 0).then(|| self.line(item, amount, taxes)));
     }
 
     /// Appends a charge or a payment with a date of its own, unless its amount is 0.
     pub fn charge(self, folio: &mut Folio, charge: ExternalCharge, by: Option<String>) {
         let since = folio.lines.len();
-        Self { today: charge.date, ..self }.line(folio, charge.item, charge.amount, charge.taxes);
+        Self { today: charge.date, ..self }.append(folio, charge.item, charge.amount, charge.taxes);
         if let Some(line) = folio.lines.get_mut(since) {
             line.by = by;
             line.reference = charge.reference.map(|text| Box::new(LineReference { text, is_imported: true }));
@@ -85,65 +103,6 @@ impl Posting {
         folio.lines.extend(reversals);
     }
 
-    /// Charges a fee for the nights that were reversed after the first `since` lines. It keeps its share of their taxes, so that
-    /// credit notes reverse those of the refund only.
-    pub fn fee(self, folio: &mut Folio, kind: FeeKind, amount: i64, since: usize) {
-        let is_given_up =
-            |line: &&FolioLine| line.reverses.is_some() && matches!(line.item, FolioItem::RoomNight { .. });
-        let given_up = Folio { lines: folio.lines[since..].iter().filter(is_given_up).cloned().collect() };
-        let (tourist, taxes): (Vec<_>, Vec<_>) =
-            given_up.taxes(|_| true).into_iter().partition(|tax| tax.is_tourist_tax);
-        let whole = tourist.iter().map(|tax| tax.amount).sum::<i64>() - given_up.balance();
-        let mut kept = Vec::new();
-        for tax in taxes {
-            // Rounded like the credit note for the rest.
-            tax.share(amount - whole, whole).add_to(&mut kept, -1);
-            tax.add_to(&mut kept, -1);
-        }
-        self.line(folio, FolioItem::Fee(kind), amount, kept);
-    }
-
-    /// Grants a discount. It lowers the taxes of the nights, extras and fees in proportion.
-    pub fn discount(self, folio: &mut Folio, amount: i64) {
-        self.discount_line(folio, amount, |item| {
-            matches!(item, FolioItem::RoomNight { .. } | FolioItem::Extra { .. } | FolioItem::Fee(_))
-        });
-    }
-
-    /// Takes `amount` off the fees, with its share of their taxes.
-    pub fn waive(self, folio: &mut Folio, amount: i64) {
-        let fees = folio.sum(|item| matches!(item, FolioItem::Fee(_)));
-        let Some(kind) = folio
-            .lines
-            .iter()
-            .rev()
-            .find_map(|line| if let FolioItem::Fee(kind) = line.item { Some(kind) } else { None })
-        else {
-            return;
-        };
-        let taxes = folio
-            .taxes(|item| matches!(item, FolioItem::Fee(_)))
-            .iter()
-            .map(|tax| tax.share(-amount, fees))
-            .collect();
-        self.line(folio, FolioItem::Fee(kind), -amount, taxes);
-    }
-
-    /// Sets the discounts off against the amount that a cheaper stay has `saved`. Tourist taxes are no part of that amount, but a
-    /// discount may have refunded them too: it never exceeds the charges.
-    fn use_up_discount(self, folio: &mut Folio, saved: i64) {
-        let excess = -folio.sum(|item| item.is_charge() && !item.is_due_at_hotel());
-        self.discount_line(folio, -saved.max(excess).min(folio.discount()).max(0), FolioItem::is_discount);
-    }
-
-    /// A line that takes `amount` off the lines of which it is a part, with its share of their taxes.
-    fn discount_line(self, folio: &mut Folio, amount: i64, is_base: fn(&FolioItem) -> bool) {
-        let whole = folio.sum(is_base).abs();
-        let taxes =
-            folio.taxes(is_base).iter().map(|tax| tax.share(-amount.abs().min(whole), whole)).collect();
-        self.line(folio, FolioItem::Discount, -amount, taxes);
-    }
-
     /// Enters a payment that is due. It pays for the stay first, and then for the charges that are due at the hotel.
     pub fn payment(self, reservation: &mut Reservation, id: PaymentId, captured: i64) {
         let for_due_at_hotel = (captured - reservation.totals().due_for_stay).max(0);
@@ -158,7 +117,7 @@ impl Posting {
             method: None,
             invoice: None,
         });
-        self.line(&mut reservation.folio, FolioItem::Payment(id), -captured, Vec::new());
+        self.append(&mut reservation.folio, FolioItem::Payment(id), -captured, Vec::new());
     }
 
     /// Makes the money that a portal has collected this amount.
@@ -166,14 +125,14 @@ impl Posting {
         let item = FolioItem::PaidElsewhere(PaymentKind::Elsewhere);
         if -folio.sum(|other| *other == item) != amount {
             self.reverse(folio, |_, line| line.item == item);
-            self.line(folio, item, -amount, Vec::new());
+            self.append(folio, item, -amount, Vec::new());
         }
     }
 
     /// Opens the folio with the nights and extras of the reservation.
     pub fn open(self, reservation: &mut Reservation) {
-        for booked_part in &reservation.parts {
-            self.nights(&reservation.quote_of(booked_part), &mut reservation.folio, &[]);
+        for part in reservation.parts.clone() {
+            self.nights(reservation, &part, &[]);
         }
         self.extras(reservation);
     }
@@ -183,9 +142,8 @@ impl Posting {
         let (before, since) = (reservation.as_quote(), reservation.folio.lines.len());
         reservation.accept(&change.quote);
         let parts = change.quote.parts();
-        self.reverse(&mut reservation.folio, |_, line| {
-            line.item.is_of_night() && parts.iter().all(|part| part.part_number != line.part_number)
-        });
+        let stays: Vec<_> = reservation.stays.iter().map(|stay| stay.number).collect();
+        self.reverse(&mut reservation.folio, |_, line| line.item.is_of_night() && !line.is_for(&stays));
         for (part, booked_part) in
             parts.iter().zip(reservation.parts.clone()).filter(|(part, _)| !part.is_kept)
         {
@@ -206,10 +164,10 @@ impl Posting {
                 .take(part.nights_over.into())
                 .chain(untouched.map(|(date, _)| date))
                 .collect();
-            self.nights(&reservation.quote_of(&booked_part), &mut reservation.folio, &kept);
+            self.nights(reservation, &booked_part, &kept);
         }
         self.extras(reservation);
-        self.fee(&mut reservation.folio, change.fee_kind(), change.penalty, since);
+        self.fee(reservation, change.fee_kind(), change.penalty, since);
         self.use_up_discount(&mut reservation.folio, change.discount_used);
     }
 
@@ -222,31 +180,51 @@ impl Posting {
                 || line.item.is_discount()
                 || (is_day_cancelled && line.item.is_incidental())
         });
-        self.fee(&mut reservation.folio, kind, fee, since);
+        self.fee(reservation, kind, fee, since);
         // Staff may have refunded the fee of an earlier change.
         let waived = reservation.totals().due.min(goodwill);
         self.discount(&mut reservation.folio, waived);
     }
 
-    /// The guest leaves on `departure`: a fee replaces the nights that are left, and their tourist taxes and extras lapse.
-    pub fn early_departure(self, reservation: &mut Reservation, departure: Date, fee: i64) {
+    /// Some stays have left early or have not come: a fee replaces their released nights, whose tourist taxes and extras lapse.
+    pub fn shorten(self, reservation: &mut Reservation, kind: FeeKind, fee: i64) {
+        let shortened = reservation.stays.iter().filter(|stay| stay.is_shortened());
+        let departures: BTreeMap<_, _> =
+            shortened.map(|stay: &Stay| (Some(stay.number), stay.departure())).collect();
         let (folio, increment) = (&mut reservation.folio, reservation.currency.rounding_increment());
         let (whole, since) = (folio.nights_from(Date(i32::MIN)), folio.lines.len());
-        let lapsing = folio.discount_lapsing(folio.nights_from(departure) - fee, whole, increment);
-        self.reverse(folio, |_, line| line.item.is_of_stay() && line.date >= departure);
-        self.fee(folio, FeeKind::EarlyDeparture, fee, since);
-        self.use_up_discount(folio, lapsing);
+        self.reverse(folio, |_, line| {
+            line.item.is_of_night() && departures.get(&line.stay).is_some_and(|from| line.date >= *from)
+        });
+        let lapsing =
+            folio.discount_lapsing(whole - folio.nights_from(Date(i32::MIN)) - fee, whole, increment);
+        self.extras(reservation);
+        self.fee(reservation, kind, fee, since);
+        self.use_up_discount(&mut reservation.folio, lapsing);
     }
 
-    /// Returns to the charges that the first `length` lines had. Payments, refunds and incidentals stay.
-    pub fn restore(self, folio: &mut Folio, length: u32) {
-        let before = Folio { lines: folio.lines[..length as usize].to_vec() };
-        let is_undone = |line: &FolioLine| line.item.is_charge() && !line.item.is_incidental();
-        let is_reversed = |number| folio.lines.iter().any(|line| line.reverses == Some(number));
-        let again = before.standing().filter(|(number, line)| is_undone(line) && is_reversed(*number));
-        let again: Vec<_> =
-            again.map(|(_, line)| FolioLine { posted_at: self.now, ..line.clone() }).collect();
-        self.reverse(folio, |number, line| number > length && is_undone(line));
+    /// Returns some stays, whose states are those from before again, to the charges that they had before a settlement. So it does with
+    /// the charges of the whole booking that the settlement has changed. Payments, refunds and incidentals stay.
+    pub fn restore(self, reservation: &mut Reservation, stays: &[u16], settlement: Settlement) {
+        let (folio, length) = (&mut reservation.folio, settlement.lines_before);
+        let last = if stays.len() == reservation.stays.len() { u32::MAX } else { settlement.lines_after };
+        let is_undone = |number: u32, line: &FolioLine| {
+            let is_own = line.is_for(stays) || (line.stay.is_none() && number <= last);
+            number > length
+                && is_own
+                && line.item.is_charge()
+                && !line.item.is_incidental()
+                && !line.item.is_extra()
+        };
+        let later = (1..).zip(&folio.lines).filter(|(number, line)| is_undone(*number, line));
+        let reversed: BTreeSet<u32> =
+            later.filter_map(|(_, line)| line.reverses).filter(|number| *number <= length).collect();
+        let again = reversed
+            .into_iter()
+            .map(|number| FolioLine { posted_at: self.now, ..folio.lines[number as usize - 1].clone() });
+        let again: Vec<_> = again.collect();
+        self.reverse(folio, is_undone);
         folio.lines.extend(again);
+        self.extras(reservation);
     }
 }

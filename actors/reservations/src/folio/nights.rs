@@ -1,63 +1,75 @@
-//! The lines for the nights of a reservation. Each tax is rounded once, and spread over the nights by largest remainder.
+//! The lines for the nights of a reservation. Each tax is rounded once, and spread over the nights and then over
+//! the rooms by largest remainder.
 
-use contracts::reservations::{Folio, FolioItem, FolioLine, Quote};
+use std::collections::{BTreeMap, BTreeSet};
+
+use contracts::reservations::{BookedPart, Folio, FolioItem, FolioLine, Quote, Reservation, Stay};
 use domain::pricing::allocate;
 use domain::{Currency, Date, TaxAmount};
 
-use super::Posting;
+use super::{Posting, post, shares};
 
 impl Posting {
-    /// Makes the folio's nights of a part those of its quote. The `fixed` nights keep their lines, and so do others that stay the same.
-    pub fn nights(self, quote: &Quote, folio: &mut Folio, fixed: &[Date]) {
+    /// Makes the folio's nights of a part those of its stays. The `fixed` nights keep their lines, and so do others that stay the same
+    /// for all its rooms.
+    pub fn nights(self, reservation: &mut Reservation, part: &BookedPart, fixed: &[Date]) {
+        let (quote, currency) = (reservation.quote_of(part), reservation.currency);
+        let stays: Vec<Stay> = reservation.stays_of(part).cloned().collect();
+        let (stays, numbers): (Vec<_>, Vec<_>) = stays.iter().map(|stay| (stay, stay.number)).unzip();
+        let folio = &mut reservation.folio;
+        let mut new = self.lines_of(&quote, &folio.nights_of(&numbers), fixed);
         let is_open = |line: &FolioLine| {
-            line.item.is_of_night() && line.part_number == quote.part_number && !fixed.contains(&line.date)
+            line.item.is_of_night() && line.is_for(&numbers) && !fixed.contains(&line.date)
         };
-        let (mut kept, mut new) =
-            (Vec::new(), self.lines_of(quote, &folio.of_part(quote.part_number), fixed));
-        for (number, line) in folio.standing().filter(|(_, line)| is_open(line)) {
-            if let Some(index) = new.iter().position(|wanted| is_same(line, wanted, quote.currency)) {
-                new.remove(index);
-                kept.push(number);
-            }
-        }
+        let mut posted: BTreeMap<Date, Vec<(u32, &FolioLine)>> = BTreeMap::new();
+        folio
+            .standing()
+            .filter(|(_, line)| is_open(line))
+            .for_each(|line| posted.entry(line.1.date).or_default().push(line));
+        let mut kept = BTreeSet::new();
+        new.retain(|wanted| {
+            let of_date = posted.get(&wanted.date).into_iter().flatten();
+            let (own, lines): (Vec<u32>, Vec<&FolioLine>) =
+                of_date.filter(|(_, line)| line.item == wanted.item).copied().unzip();
+            let is_posted = are_same(&lines, wanted, &stays, currency);
+            kept.extend(own.into_iter().filter(|_| is_posted));
+            !is_posted
+        });
         self.reverse(folio, |number, line| is_open(line) && !kept.contains(&number));
-        let first_new = folio.lines.len();
-        folio.lines.extend(new);
-        self.round_once(folio, quote, first_new);
+        self.round_once(&quote, folio.nights_of(&numbers), &mut new);
+        post(folio, new.iter().flat_map(|line| shares::of_night(line, &stays, currency)));
     }
 
-    /// Makes each tax add up to that of the quote. The difference goes to the last new line with this tax, or to a line of its own.
-    fn round_once(self, folio: &mut Folio, quote: &Quote, first_new: usize) {
+    /// Makes each tax of the `kept` and the `new` lines add up to that of the quote. The difference goes to the last new line with this
+    /// tax, or to a line of its own.
+    fn round_once(self, quote: &Quote, mut kept: Folio, new: &mut Vec<FolioLine>) {
+        kept.lines.extend_from_slice(new);
         for (at_hotel, taxes) in [(false, &quote.taxes), (true, &quote.taxes_at_hotel)] {
-            let is_wanted = |item: &FolioItem| item.is_of_night() && item.is_tax_at_hotel() == at_hotel;
+            let is_wanted = |item: &FolioItem| item.is_tax_at_hotel() == at_hotel;
             let mut missing = Vec::new();
             taxes.iter().for_each(|tax| tax.clone().add_to(&mut missing, 1));
-            folio
-                .of_part(quote.part_number)
-                .taxes(is_wanted)
-                .into_iter()
-                .for_each(|tax| tax.add_to(&mut missing, -1));
+            kept.taxes(is_wanted).into_iter().for_each(|tax| tax.add_to(&mut missing, -1));
             for tax in missing.into_iter().filter(|tax| (tax.amount, tax.base) != (0, 0)) {
                 let has_tax = |line: &&mut FolioLine| {
                     is_wanted(&line.item) && line.taxes.iter().any(|own| own.is_same_tax(&tax))
                 };
-                if let Some(line) = folio.lines[first_new..].iter_mut().rfind(has_tax) {
+                if let Some(line) = new.iter_mut().rfind(has_tax) {
                     add(line, tax);
                 } else if !tax.included && tax.amount != 0 {
                     let item = FolioItem::Tax { name: tax.name.clone(), at_hotel };
-                    let mut line = self.empty(quote, quote.stay.check_out(), item);
+                    let mut line = FolioLine::new(self.now, quote.stay.check_out(), item, 0);
                     add(&mut line, tax);
-                    folio.lines.push(line);
+                    new.push(line);
                 }
             }
         }
     }
 
-    /// A line for each night that is not fixed, followed by one for each of its tourist taxes. They share the taxes that the fixed nights
+    /// A line for all rooms of each night that is not fixed, followed by one for each of its tourist taxes. They share the taxes that the fixed nights
     /// do not have on the folio.
     fn lines_of(self, quote: &Quote, folio: &Folio, fixed: &[Date]) -> Vec<FolioLine> {
-        let item = FolioItem::RoomNight { room_name: quote.room_name.clone(), rooms: quote.rooms };
-        let room = |(night, amount)| FolioLine { amount, ..self.empty(quote, night, item.clone()) };
+        let item = FolioItem::RoomNight { room_name: quote.room_name.clone() };
+        let room = |(night, amount)| FolioLine::new(self.now, night, item.clone(), amount);
         let mut lines: Vec<FolioLine> =
             quote.priced_nights().filter(|(night, _)| !fixed.contains(night)).map(room).collect();
         for (at_hotel, taxes) in [(false, &quote.taxes), (true, &quote.taxes_at_hotel)] {
@@ -103,37 +115,28 @@ impl Posting {
                 let is_its =
                     |line: &FolioLine| line.date == night && (!has_own_line || line.item == own_item);
                 let index = lines.iter().position(is_its).unwrap_or_else(|| {
-                    lines.push(self.empty(quote, night, own_item.clone()));
+                    lines.push(FolioLine::new(self.now, night, own_item.clone(), 0));
                     lines.len() - 1
                 });
                 add(&mut lines[index], TaxAmount { amount, base, ..tax.clone() });
             }
         }
     }
-
-    fn empty(self, quote: &Quote, date: Date, item: FolioItem) -> FolioLine {
-        FolioLine {
-            posted_at: self.now,
-            date,
-            item,
-            amount: 0,
-            taxes: Vec::new(),
-            reverses: None,
-            part_number: quote.part_number,
-            by: None,
-            reference: None,
-        }
-    }
 }
 
-/// Whether a line can stand for the wanted one, whose taxes may be rounded differently.
-fn is_same(line: &FolioLine, wanted: &FolioLine, currency: Currency) -> bool {
+/// Whether the lines of a night's rooms can stand for the one that is wanted for all of them, whose taxes may be rounded differently.
+fn are_same(lines: &[&FolioLine], wanted: &FolioLine, stays: &[&Stay], currency: Currency) -> bool {
+    let prices = |lines: &mut dyn Iterator<Item = &FolioLine>| {
+        lines.map(|line| (line.stay, price(line))).collect::<BTreeSet<_>>()
+    };
+    let mut taxes = Vec::new();
+    lines.iter().flat_map(|line| &line.taxes).for_each(|tax| tax.clone().add_to(&mut taxes, 1));
     let is_close = |(one, other): (&TaxAmount, &TaxAmount)| {
         one.is_same_tax(other) && (one.amount - other.amount).abs() <= currency.rounding_increment()
     };
-    (line.date, &line.item, price(line), line.taxes.len())
-        == (wanted.date, &wanted.item, price(wanted), wanted.taxes.len())
-        && line.taxes.iter().zip(&wanted.taxes).all(is_close)
+    prices(&mut lines.iter().copied()) == prices(&mut shares::of_night(wanted, stays, currency).iter())
+        && taxes.len() == wanted.taxes.len()
+        && taxes.iter().zip(&wanted.taxes).all(is_close)
 }
 
 fn add(line: &mut FolioLine, tax: TaxAmount) {

@@ -113,8 +113,14 @@ fn of_folio(reservation: &Reservation, amount: i64, hotel: &Hotel) -> Payable {
     let (folio, totals) = (&reservation.folio, reservation.totals());
     // Discounts count as paid.
     let lines = folio.standing().map(|(_, line)| line);
-    let charges: Vec<_> =
-        lines.filter(|line| line.item.is_charge() && !line.item.is_discount() && line.amount > 0).collect();
+    let charges: Vec<_> = lines
+        .filter(|line| {
+            line.item.is_charge()
+                && !line.item.is_discount()
+                && line.amount > 0
+                && line.payer.company().is_none()
+        })
+        .collect();
     let (mut shares, mut left) = (Vec::new(), amount);
     for (at_hotel, due) in [(false, totals.due_for_stay), (true, totals.due - totals.due_for_stay)] {
         let lines = charges.iter().copied().filter(|line| line.item.is_due_at_hotel() == at_hotel);
@@ -161,7 +167,11 @@ fn itemize(reservation: &Reservation, lines: &[FolioLine], amount: i64, hotel: &
     for line in lines {
         match line.item {
             FolioItem::Extra { .. } | FolioItem::Incidental { .. } => {}
-            FolioItem::Fee(kind) => adjustments.push((Adjustment::Fee(kind), price(line))),
+            FolioItem::Fee(kind) => match adjustments.last_mut() {
+                // The fee of several rooms has a line for each.
+                Some((Adjustment::Fee(last), sum)) if *last == kind => *sum += price(line),
+                _ => adjustments.push((Adjustment::Fee(kind), price(line))),
+            },
             FolioItem::Discount => adjustments.push((Adjustment::Discount, price(line))),
             _ => *nights.entry(line.date).or_default() += price(line),
         }
@@ -218,13 +228,20 @@ fn of_quote(reservation: &Reservation, quote: &Quote, hotel: &Hotel) -> Payable 
 
 /// [`Payable::extras`] of these lines.
 fn extras(lines: &[FolioLine]) -> Vec<(Date, String, i64)> {
-    let mut sums = BTreeMap::<_, i64>::new();
+    // The lines of several rooms are added up.
+    let mut sums = BTreeMap::<_, (i64, i64)>::new();
     for line in lines {
         if let FolioItem::Extra { name, quantity } | FolioItem::Incidental { name, quantity } = &line.item {
-            *sums.entry((line.date, rooms_text(*quantity, name))).or_default() += price(line);
+            let sum = sums.entry((line.date, name, line.reverses.is_some())).or_default();
+            *sum = (sum.0 + i64::from(*quantity), sum.1 + price(line));
         }
     }
-    sums.into_iter()
+    let mut texts = BTreeMap::<_, i64>::new();
+    for ((date, name, _), (quantity, price)) in sums {
+        *texts.entry((date, rooms_text(quantity as u32, name))).or_default() += price;
+    }
+    texts
+        .into_iter()
         .filter(|(_, price)| *price != 0)
         .map(|((date, text), price)| (date, text, price))
         .collect()

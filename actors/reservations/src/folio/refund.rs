@@ -18,7 +18,8 @@ pub(crate) fn refund_overpayment(
     let amount = reservation.totals().refundable;
     let tax_paid: i64 = reservation.paid_for_due_at_hotel();
     // Taxes and incidentals go back the way they came, which is often in cash.
-    let mut tax_left = (tax_paid - reservation.folio.sum(FolioItem::is_due_at_hotel)).clamp(0, amount);
+    let mut tax_left =
+        (tax_paid - reservation.folio.sum_of_guests(FolioItem::is_due_at_hotel)).clamp(0, amount);
     let stay_amount = amount - tax_left;
     let has_ended = matches!(reservation.status(), Status::Cancelled | Status::NoShow);
     let reason = if has_ended { RefundReason::Cancelled } else { RefundReason::Changed };
@@ -61,7 +62,7 @@ pub(crate) fn refund_overpayment(
 /// refund, and the note charges them.
 fn taxes_of_refund(reservation: &Reservation, since: usize, amount: i64) -> Vec<TaxAmount> {
     let folio = &reservation.folio;
-    let owed = folio.sum(FolioItem::is_due_at_hotel);
+    let owed = folio.sum_of_guests(FolioItem::is_due_at_hotel);
     let paid: i64 = reservation.paid_for_due_at_hotel();
     let kept = if reservation.status() == Status::CheckedOut { (owed - paid).max(0) } else { 0 };
     let mut taxes = credited_taxes(folio, since, amount + kept);
@@ -73,7 +74,7 @@ fn taxes_of_refund(reservation: &Reservation, since: usize, amount: i64) -> Vec<
 
 /// The taxes in a refund of `amount` for the lines after the first `since`. Tourist taxes come first: they are no part of a fee.
 fn credited_taxes(folio: &Folio, since: usize, amount: i64) -> Vec<TaxAmount> {
-    let posted = Folio { lines: folio.lines[since..].to_vec() };
+    let posted = folio.lines[since..].iter().cloned().collect::<Folio>();
     let is_price = |item: &FolioItem| item.is_charge() && !item.is_due_at_hotel();
     let (given_up, taxes) = (-posted.sum(is_price), posted.taxes(is_price));
     let tourist = -taxes.iter().filter(|tax| tax.is_tourist_tax).map(|tax| tax.amount).sum::<i64>();
@@ -138,7 +139,7 @@ impl Posting {
             payment.promised = payment.given_back();
             self.discount(&mut reservation.folio, goodwill);
         }
-        self.line(
+        self.append(
             &mut reservation.folio,
             FolioItem::Refund(id),
             sums.sent() - before.refunds.sent(),

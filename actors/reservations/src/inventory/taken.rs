@@ -2,7 +2,7 @@
 
 use std::collections::{BTreeMap, BTreeSet};
 
-use contracts::reservations::{Night, Quote, Refusal, Reservation, Status};
+use contracts::reservations::{Night, Quote, Refusal, Reservation, Status, Stay};
 use domain::{Date, HotelId, RoomTypeId, StayDates};
 use group::Turn;
 use protocol::Timestamp;
@@ -23,7 +23,9 @@ pub(crate) fn of_nights<'a>(nights: impl Iterator<Item = &'a Night>) -> Taken {
 
 /// The rooms of a reservation after a change to `quote`.
 pub(crate) fn after_change(reservation: &Reservation, quote: &Quote) -> Taken {
-    of_nights(quote.stays(&reservation.stays, &[]).iter().flat_map(|stay| &stay.nights))
+    of_nights(
+        quote.stays(&reservation.stays, &reservation.cancelled_stays).iter().flat_map(Stay::kept_nights),
+    )
 }
 
 /// The rooms of two stays of which one will be given up: where both need the same rooms, they are taken once.

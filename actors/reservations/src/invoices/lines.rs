@@ -69,9 +69,9 @@ pub(super) fn vat(lines: &[InvoiceLine], currency: Currency) -> Vec<VatAmount> {
 fn parts(charge: &FolioLine) -> Vec<InvoiceLine> {
     let mut item = charge.item.clone();
     let quantity = match &mut item {
-        FolioItem::RoomNight { rooms: quantity, .. }
-        | FolioItem::Extra { quantity, .. }
-        | FolioItem::Incidental { quantity, .. } => std::mem::replace(quantity, 1),
+        FolioItem::Extra { quantity, .. } | FolioItem::Incidental { quantity, .. } => {
+            std::mem::replace(quantity, 1)
+        }
         _ => 1,
     };
     let whole = InvoiceLine {

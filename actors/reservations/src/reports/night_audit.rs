@@ -3,7 +3,7 @@
 use std::collections::BTreeSet;
 
 use contracts::reservations::{
-    AuditTask, CALENDAR_NIGHTS_MAX, GetNightAudit, NightAudit, Nights, Overbooking, Refusal, Status,
+    AuditTask, CALENDAR_NIGHTS_MAX, GetNightAudit, NightAudit, Nights, Overbooking, Refusal, StayStatus,
     TimelineEvent,
 };
 use contracts::scope;
@@ -32,13 +32,13 @@ pub(crate) fn get_night_audit(
         rooms::queries::rows(view, &hotel, today.plus_days(-StayDates::NIGHTS_MAX), today.plus_days(2))
     {
         let task = match segment.status {
-            Status::Confirmed if segment.from < today => AuditTask::OverdueArrival,
-            Status::Confirmed | Status::CheckedIn
+            StayStatus::Expected if segment.from < today => AuditTask::OverdueArrival,
+            StayStatus::Expected | StayStatus::InHouse
                 if segment.room.is_none() && until > today && numbered.contains(&room_type) =>
             {
                 AuditTask::NoRoom
             }
-            Status::CheckedIn if is_cancelled_at_portal(view, id) => AuditTask::CancelledAtPortal,
+            StayStatus::InHouse if is_cancelled_at_portal(view, id) => AuditTask::CancelledAtPortal,
             _ => continue,
         };
         tasks.insert((task, id));

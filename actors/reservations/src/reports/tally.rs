@@ -87,7 +87,7 @@ impl Tally {
 
     fn add_nights(&mut self, reservation: &Reservation) {
         let is_recent = |event| reservation.time_of(event).is_some_and(|at| at >= self.pick_up_since);
-        let (is_sold, departure) = (reservation.status().takes_rooms(), reservation.last_day());
+        let is_sold = reservation.status().takes_rooms();
         let pick_up = match (is_sold, is_recent(TimelineEvent::Confirmed)) {
             // The import is not when it was booked, unless it has brought that time along.
             (true, true) => {
@@ -103,6 +103,7 @@ impl Tally {
         };
         let period = self.nights;
         for stay in &reservation.stays {
+            let departure = if is_sold { reservation.last_day_of(stay) } else { reservation.last_day() };
             for night in
                 stay.nights.iter().filter(|night| night.date < departure && period.contains(night.date))
             {

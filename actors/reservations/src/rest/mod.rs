@@ -286,6 +286,9 @@ pub(crate) fn problem(refusal: Refusal) -> Problem {
         Refusal::UnpaidLimitReached => of(&problems::TOO_MANY_HOLDS),
         Refusal::NotAdmitted => of(&problem_types::FORBIDDEN),
         Refusal::Changed => of(&problem_types::PRECONDITION_FAILED),
+        Refusal::WrongStayStatus { status } => {
+            of(&problems::WRONG_STATUS).with("stay_status", &status.as_str())
+        }
         Refusal::WrongStatus { status } => {
             of(&problems::WRONG_STATUS).with("reservation_status", &status.as_str())
         }

@@ -1,7 +1,9 @@
 //! Automatic assignment. Guests see no room that can still change, so a move makes no new version of a reservation. But they
 //! see the room that a stay gets after their arrival, or in place of one that staff had chosen.
 
-use contracts::reservations::{NUMBERED_ROOMS_MAX, Refusal, Reservation, Room, Status};
+use contracts::reservations::{
+    NUMBERED_ROOMS_MAX, Night, Refusal, Reservation, Room, Stay, StayState, StayStatus,
+};
 use domain::{Date, HotelId, ReservationId, RoomId, RoomTypeId, StayDates};
 use group::Turn;
 
@@ -45,11 +47,11 @@ pub(crate) fn write(
     if !has_rooms || !is_changed {
         return after;
     }
-    if after.status() == Status::CheckedOut
-        && before.is_some_and(|before| before.status() == Status::CheckedIn)
-    {
-        let last = after.departure().plus_days(-1).max(after.dates().check_in());
-        after.nights_on(last).filter_map(|night| night.room).for_each(|room| mark_dirty(turn, hotel, room));
+    let was_in_house = |stay: &Stay| {
+        before.and_then(|before| before.stay(stay.number)).is_some_and(|old| old.state == StayState::InHouse)
+    };
+    for stay in after.stays.iter().filter(|stay| stay.state.has_ended() && was_in_house(stay)) {
+        stay.room_on(stay.departure()).into_iter().for_each(|room| mark_dirty(turn, hotel, room));
     }
     changed.extend(old.into_iter().chain(new));
     let today = today(turn, &after);
@@ -149,26 +151,28 @@ pub(crate) fn make_way(
     }
 }
 
-/// The stays that have got the rooms of a reservation since it has left them before the night of `from`.
+/// The stays that have got the rooms of a reservation for the nights that it has `released`.
 ///
 /// # Errors
 /// If one of them cannot be moved, or a room is out of order.
 pub(crate) fn successors(
     turn: &Turn<'_, Reservations>,
     reservation: &Reservation,
-    from: Date,
+    released: &[Night],
 ) -> Result<Vec<Row>, Refusal> {
     let mut found = Vec::new();
-    for night in reservation.nights().filter(|night| night.date >= from) {
+    for night in released {
         let Some(room) = night.room.and_then(|room| turn.get(&ROOMS, &(reservation.hotel, room))) else {
             continue;
         };
         let rows = others_in(turn, &room, night.date, night.date.plus_days(1));
         let mut rows = rows.map_err(|night| Refusal::RoomTaken { night })?;
+        // Another room of this reservation keeps it, and the returning guests get a free one.
         rows.retain(|row @ ((.., id, _), _)| *id != reservation.id && !found.contains(row));
         found.extend(rows);
     }
-    require_movable(&found, from).map(|()| found)
+    let first = released.iter().map(|night| night.date).min();
+    first.map_or(Ok(()), |from| require_movable(&found, from)).map(|()| found)
 }
 
 /// Gives a stored segment another room.
@@ -226,7 +230,7 @@ fn fill(
     let rows = segments::in_turn(turn, room_type, from, until);
     let is_waiting = |((_, end, ..), segment): &Row| {
         segment.room.is_none()
-            && segment.status != Status::CheckedOut
+            && segment.status != StayStatus::Departed
             && segment.from >= from
             && *end <= until
             && *end > today

@@ -4,7 +4,7 @@ use std::collections::BTreeMap;
 
 use contracts::reservations::{
     Bar, CHART_NIGHTS_MAX, Condition, GetChartRevision, GetTapeChart, InvalidField, ListRooms, Nights,
-    Refusal, Room, RoomStatus, Status, TapeChart,
+    Refusal, Room, RoomStatus, StayStatus, TapeChart,
 };
 use contracts::scope;
 use domain::{Date, Hotel};
@@ -104,8 +104,8 @@ fn statuses(view: &View<'_>, hotel: &Hotel) -> Vec<RoomStatus> {
     for ((_, until, ..), segment) in rows(view, hotel, today.plus_days(-PAST_DAYS), today.plus_days(1)) {
         let Some(status) = segment.room.and_then(|room| rooms.get_mut(&room)) else { continue };
         let (is_in_house, has_slept) = (
-            segment.status == Status::CheckedIn,
-            segment.status != Status::Confirmed && segment.from < today,
+            segment.status == StayStatus::InHouse,
+            segment.status != StayStatus::Expected && segment.from < today,
         );
         if has_slept && until.min(today) > status.room.condition_set.date {
             status.condition = Condition::Dirty;

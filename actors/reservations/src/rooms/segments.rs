@@ -1,6 +1,6 @@
 //! The index of stays by room type and night: [`SEGMENTS`].
 
-use contracts::reservations::{Night, Reservation, Status};
+use contracts::reservations::{Night, Reservation, State};
 use domain::{Date, ReservationId, RoomId, RoomTypeId, StayDates};
 use group::{Turn, View};
 
@@ -15,13 +15,12 @@ pub(crate) type Row = (SegmentKey, Segment);
 
 /// The rows of a reservation. A hold has none: it gets a room when it is confirmed.
 pub(crate) fn of_reservation(reservation: &Reservation) -> Vec<Row> {
-    let (status, departure) = (reservation.status(), reservation.departure());
-    if status == Status::Held || !status.takes_rooms() {
+    if reservation.state != State::Confirmed {
         return Vec::new();
     }
     let mut rows = Vec::new();
     for stay in &reservation.stays {
-        let nights = &stay.nights[..stay.nights.partition_point(|night| night.date < departure)];
+        let (nights, status, departure) = (stay.kept_nights(), stay.state.status(), stay.departure());
         let place = |night: &Night| (night.occupied_type(), night.room);
         for run in nights.chunk_by(|one, next| place(one) == place(next)) {
             let (first, until) = (run[0], run[0].date.plus_days(run.len() as i32));

@@ -32,10 +32,12 @@ mod number;
 mod offer;
 mod owner;
 mod part;
+mod payer;
 mod payment;
 mod payment_page;
 mod policy;
 mod privacy;
+mod progress;
 mod reconciliation;
 mod refusal;
 mod registration;
@@ -117,6 +119,7 @@ pub use offer::{
 };
 pub use owner::Owner;
 pub use part::BookedPart;
+pub use payer::{PaidBy, Payer, Routing};
 pub use payment::{GetPayable, OpenPayment, PaymentAccepted, PaymentFailed, PaymentSucceeded, RefundChanged};
 pub use payment_page::{PAYMENT_PAGE, is_web_url};
 pub use policy::{BookedDiscounts, FeeStep, Policy, Share};
@@ -145,7 +148,7 @@ pub use room::{
 };
 pub use schedule::{PaymentSchedule, ScheduledCharge};
 pub use settings::{Configure, Reindex, Settings};
-pub use state::{CancelledBy, Settlement, State, Status};
+pub use state::{CancelledBy, Settlement, State, Status, StayState, StayStatus};
 pub use stay::{Night, Stay, continued_stays};
 pub use tape_chart::{
     AssignRoom, Bar, CHART_NIGHTS_MAX, GetChartRevision, GetTapeChart, RoomWarning, TapeChart,

@@ -108,6 +108,12 @@ ids! {
     InvoiceId "inv_";
     /// A portal's calendar feed of a room.
     FeedId "fed_";
+    /// A guest's record at a hotel. Contains the hotel's slot.
+    GuestId "gst_";
+    /// A firm, travel agent or tour operator that a hotel bills. Contains the hotel's slot.
+    CompanyId "com_";
+    /// Rooms that are set aside for a group. Contains the hotel's slot.
+    BlockId "blk_";
 }
 
 const SLOT_BITS: u128 = 0xffff << 112;

@@ -38,8 +38,9 @@ pub use date::{Date, StayDates, StayError};
 pub use extra::{BookedExtra, Extra, ExtraTax, ExtraUnit};
 pub use hotel::{Hotel, HotelTimes, RatePlan, RoomType, SeasonFactors, with_postcode};
 pub use id::{
-    EndpointId, EventId, ExtraId, FeedId, HotelId, IdError, InvoiceId, PaymentId, PhotoId, RatePlanId,
-    RefundId, ReservationId, ReviewId, RoomId, RoomTypeId, SecurityEntryId, UserId,
+    BlockId, CompanyId, EndpointId, EventId, ExtraId, FeedId, GuestId, HotelId, IdError, InvoiceId,
+    PaymentId, PhotoId, RatePlanId, RefundId, ReservationId, ReviewId, RoomId, RoomTypeId, SecurityEntryId,
+    UserId,
 };
 pub use invoicing::{DocumentNumber, Invoicing, is_iban};
 pub use meal_plan::{MealPlan, MealPlanError};

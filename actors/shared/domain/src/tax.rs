@@ -115,6 +115,9 @@ pub struct TaxAmount {
     /// [`TaxRule::base`].
     pub due_on: TaxBase,
     pub applies_to: PricePart,
+    /// Children below this age owe no tax that has an amount for each person.
+    #[serde(default)]
+    pub exempt_below_age: u8,
 }
 
 /// The nights of a stay for which a tax is due. Stored: variants are only appended.
@@ -281,6 +284,7 @@ impl Line<'_> {
                 (first, last) => TaxedNights::Between(first, last),
             },
             due_on: self.rule.base,
+            exempt_below_age: 0,
             applies_to: self.rule.applies_to,
         }
     }

@@ -70,6 +70,7 @@ pub fn due(taxes: &[TouristTax], due: TaxDue, stay: Occupancy<'_>, currency: Cur
         amount: tax.amount_for(stay, currency),
         is_tourist_tax: true,
         nights: tax.nights_max.map_or(TaxedNights::All, TaxedNights::First),
+        exempt_below_age: tax.exempt_below_age.unwrap_or(0),
         ..TaxAmount::default()
     };
     taxes.iter().filter(|tax| tax.due == due).map(amount).filter(|tax| tax.amount > 0).collect()

@@ -10,7 +10,7 @@ use crate::{message, text};
 /// The description of a line with this item and amount.
 pub fn folio_text(locale: Locale, item: &FolioItem, amount: i64) -> String {
     match item {
-        FolioItem::RoomNight { room_name, rooms } => rooms_text(*rooms, room_name),
+        FolioItem::RoomNight { room_name } => room_name.clone(),
         FolioItem::Extra { name, quantity } | FolioItem::Incidental { name, quantity } => {
             rooms_text(*quantity, name)
         }

@@ -30,6 +30,9 @@ impl Coded for Refusal {
             Self::Invalid(why) | Self::InvalidItem { why, .. } => why.code(locale),
             Self::InvalidReview(why) => why.code(locale),
             Self::Changed => Code::new("refused-changed"),
+            Self::WrongStayStatus { status } => {
+                code!(locale, "refused-wrong-stay-status", status = status.as_str())
+            }
             Self::WrongStatus { status } => code!(locale, "refused-wrong-status", status = status.as_str()),
             Self::WrongDay { .. } => Code::new("refused-wrong-day"),
             Self::OutsideHours { from: time, until: Some(until) } => {

@@ -23,7 +23,7 @@ pub(super) async fn check_in(mut context: PageContext, fields: Fields) -> Result
     if let Some(warning) = warn(&mut context, &fields, Status::Confirmed).await? {
         return Ok(warning);
     }
-    act(context, fields, |reservation| CheckIn { reservation, expect: None }).await
+    act(context, fields, |reservation| CheckIn::all(reservation)).await
 }
 
 #[handler]
@@ -34,7 +34,7 @@ pub(super) async fn check_out(mut context: PageContext, fields: Fields) -> Resul
         fee.map(|(amount, currency)| Some(Money::new(amount.parse().ok()?, currency.parse().ok()?)));
     let penalty = penalty.map(|penalty| penalty.ok_or(PageError::BadRequest)).transpose()?;
     let keep_price = fields.get("action") == KEEP_PRICE;
-    let departure = |reservation| CheckOut { reservation, penalty, keep_price, expect: None };
+    let departure = |reservation| CheckOut { reservation, stay: None, penalty, keep_price, expect: None };
     if penalty.is_none()
         && let Some(warning) = warn(&mut context, &fields, Status::CheckedIn).await?
     {
@@ -45,7 +45,7 @@ pub(super) async fn check_out(mut context: PageContext, fields: Fields) -> Resul
 
 #[handler]
 pub(super) async fn no_show(context: PageContext, fields: Fields) -> Result<Response, PageError> {
-    act(context, fields, |reservation| NoShow { reservation, expect: None }).await
+    act(context, fields, |reservation| NoShow::all(reservation)).await
 }
 
 #[handler]
@@ -56,7 +56,7 @@ pub(super) async fn undo(context: PageContext, fields: Fields) -> Result<Respons
         "no-show" => DeskAction::NoShow,
         _ => return Err(PageError::BadRequest),
     };
-    act(context, fields, |reservation| Undo { reservation, expect: None, action }).await
+    act(context, fields, |reservation| Undo { reservation, stay: None, expect: None, action }).await
 }
 
 /// The action that can be undone in this status, as [`undo`] reads it.

@@ -1,7 +1,7 @@
 //! The tape chart: rooms down, nights across, a bar for each stay.
 
 use contracts::reservations::{
-    Bar, GetCalendar, GetChartRevision, GetTapeChart, Nights, Outage, RoomStatus, Status, TapeChart,
+    Bar, GetCalendar, GetChartRevision, GetTapeChart, Nights, Outage, RoomStatus, StayStatus, TapeChart,
 };
 use contracts::scope;
 use domain::{Date, RoomType};
@@ -177,8 +177,8 @@ fn group<'a>(
 
 fn stay<'a>(context: &PageContext, bar: &'a Bar) -> Cell<'a> {
     let kind = match bar.status {
-        Status::CheckedIn => "in-house",
-        Status::CheckedOut => "departed",
+        StayStatus::InHouse => "in-house",
+        StayStatus::Departed => "departed",
         _ => "expected",
     };
     let stay = Nights { to: bar.nights.to.plus_days(1), ..bar.nights };

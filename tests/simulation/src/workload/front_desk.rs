@@ -143,11 +143,16 @@ impl World {
     fn act(&mut self, reservation: ReservationId, action: DeskAction) -> Result<(), Violation> {
         let before = self.reservation(reservation)?;
         let command = match action {
-            DeskAction::CheckIn => CheckIn { reservation, expect: None }.into(),
-            DeskAction::CheckOut => {
-                CheckOut { reservation, penalty: None, keep_price: self.rng.chance(20), expect: None }.into()
+            DeskAction::CheckIn => CheckIn::all(reservation).into(),
+            DeskAction::CheckOut => CheckOut {
+                reservation,
+                stay: None,
+                penalty: None,
+                keep_price: self.rng.chance(20),
+                expect: None,
             }
-            DeskAction::NoShow => NoShow { reservation, expect: None }.into(),
+            .into(),
+            DeskAction::NoShow => NoShow::all(reservation).into(),
         };
         if let Ok(reply) = self.send::<Reservations>(&receptionist(before.hotel), command)? {
             self.known.before_actions.remove(&reservation);
@@ -173,7 +178,7 @@ impl World {
         };
         let done = self.reservation(reservation)?;
         let staff = receptionist(done.hotel);
-        let request = Undo { reservation, expect: Some(done.version), action };
+        let request = Undo { reservation, stay: None, expect: Some(done.version), action };
         // A repeated undo changes nothing.
         let undone =
             self.call::<Reservations, _>(&staff, request)?.ok().filter(|now| now.version != done.version);

@@ -199,7 +199,8 @@ fn confirm_paid(
 /// stay when it was held. The stay must not have begun before the business date.
 fn take_rooms_again(turn: &mut Turn<'_, Reservations>, reservation: &Reservation) -> bool {
     let now = clock::now(turn, reservation.hotel);
-    let (today, rooms) = (Posting::at(turn, reservation, now).today, taken::of_nights(reservation.nights()));
+    let (today, rooms) =
+        (Posting::at(turn, reservation, now).today, taken::of_nights(reservation.kept_nights()));
     let is_free =
         reservation.dates().check_in() >= today && taken::check(turn, &Taken::new(), &rooms, today).is_ok();
     if is_free {

@@ -2,7 +2,7 @@
 
 use contracts::reservations::{
     CancelRoom, CancelledBy, ChangeStatus, ChangedReservation, InvalidField, OFFER_SECS, Quote, Refusal,
-    Reservation, Status, StayChange, check_children,
+    Reservation, Status, StayChange, StayState, check_children,
 };
 use domain::Hotel;
 use group::Turn;
@@ -11,7 +11,7 @@ use super::{change_hold, kept_nights, pending, take_effect, terms};
 use crate::booking::cancel::{Caller, cancelled_by, checked_fee};
 use crate::booking::sale::unpaid;
 use crate::booking::{find_expected, find_visible, save};
-use crate::folio::{LINES_MAX, Posting, split};
+use crate::folio::{self, Posting, split};
 use crate::inventory::taken;
 use crate::state::HOTELS;
 use crate::{Reservations, access, clock};
@@ -29,11 +29,11 @@ pub(crate) fn cancel_room(
     }
     let hotel = turn.get(&HOTELS, &found.hotel).ok_or(Refusal::NoSuchHotel)?.hotel;
     let mut reservation =
-        split::for_change(find_expected(turn, found.id, request.expect)?, Some(request.stay), &hotel)?;
+        split::for_change(find_expected(turn, found.id, request.expect)?, Some(request.stay))?;
     let now = clock::now(turn, hotel.id);
     let caller = Caller { principal: turn.caller(), is_staff: access::is_desk(turn.caller(), hotel.id) };
     let mut change = terms(caller, &reservation, &hotel, request, Posting::at(turn, &reservation, now))?;
-    if reservation.folio.lines.len() >= LINES_MAX {
+    if folio::is_full(&reservation) {
         return Err(Refusal::TooManyChanges { limit: super::CHANGES_MAX });
     }
     // The room that has paid for the booking must not be a way around the limits.
@@ -87,7 +87,9 @@ pub(crate) fn terms(
             return Err(Refusal::TooLateToCancel { until: room.policy.guest_until, by });
         }
         Status::Confirmed => {}
-        Status::CheckedIn if by == CancelledBy::Hotel && stay.check_in() >= today => {}
+        Status::CheckedIn
+            if by == CancelledBy::Hotel
+                && (stay.state == StayState::Expected || stay.check_in() >= today) => {}
         status => return Err(Refusal::WrongStatus { status }),
     }
     if others.is_empty() {
@@ -95,7 +97,7 @@ pub(crate) fn terms(
     }
     let mut quote = Quote::of_parts(others).map_err(Refusal::Invalid)?;
     check_children(quote.guests, &quote.children).map_err(|error| Refusal::Invalid(error.into()))?;
-    if status == Status::CheckedIn && quote.stay.check_in() != old.stay.check_in() {
+    if stay.state == StayState::InHouse && quote.stay.check_in() != old.stay.check_in() {
         return Err(Refusal::WrongStatus { status });
     }
     (quote.nights_over, quote.expires_at) =

@@ -23,7 +23,7 @@ use super::stay::invite_to_review;
 use super::{cancel_open_payment, end_admission, find_expected, find_visible, mail, record, save};
 use crate::clock::HotelClock;
 use crate::folio::refund::refund_overpayment;
-use crate::folio::{LINES_MAX, Posting, split};
+use crate::folio::{self, Posting, split};
 use crate::inventory::booking_window::BookingWindow;
 use crate::inventory::calendar::Calendar;
 use crate::inventory::taken::{self, Taken};
@@ -45,8 +45,7 @@ pub(crate) fn change_stay(
     }
     let hotel = turn.get(&HOTELS, &found.hotel).ok_or(Refusal::NoSuchHotel)?.hotel;
     let found = find_expected(turn, id, expect)?;
-    let mut reservation =
-        split::for_change(found, quote.changed_room, &hotel).map_err(|_| Refusal::OfferExpired)?;
+    let mut reservation = split::for_change(found, quote.changed_room).map_err(|_| Refusal::OfferExpired)?;
     let clock = HotelClock::of(turn, reservation.hotel);
     let now = clock.now;
     let by_staff = access::is_desk(turn.caller(), reservation.hotel);
@@ -64,7 +63,7 @@ pub(crate) fn change_stay(
     if (waits || is_held) && admission.is_none() && !by_staff {
         return Err(Refusal::NotAdmitted);
     }
-    if reservation.changes.number >= CHANGES_MAX || reservation.folio.lines.len() >= LINES_MAX {
+    if reservation.changes.number >= CHANGES_MAX || folio::is_full(&reservation) {
         return Err(Refusal::TooManyChanges { limit: CHANGES_MAX });
     }
     let before = taken::of_reservation(&reservation);
@@ -78,7 +77,7 @@ pub(crate) fn change_stay(
             .map_or(Cow::Borrowed(&reservation), |booked_part| reservation.only(booked_part));
         check_sold(turn, &booked, &before, part, now)?;
     }
-    let after = if waits { taken::of_both(&taken::of_nights(reservation.nights()), &new) } else { new };
+    let after = if waits { taken::of_both(&taken::of_nights(reservation.kept_nights()), &new) } else { new };
     let today = Posting::at(turn, &reservation, now).today;
     // The hotel's day has ended since the offer was made.
     if change.quote.nights_over != kept_nights::count_over(&reservation, change.quote.stay, today) {

@@ -33,7 +33,7 @@ pub(super) fn begin(
 /// Ends the change that waits, if there is one, and releases the rooms that only the new stay needs.
 pub(crate) fn end(turn: &mut Turn<'_, Reservations>, reservation: &mut Reservation, now: Timestamp) {
     let Some(change) = reservation.pending_change() else { return };
-    let old = taken::of_nights(reservation.nights());
+    let old = taken::of_nights(reservation.kept_nights());
     let both = taken::of_both(&old, &taken::after_change(reservation, &change.quote));
     taken::exchange(turn, reservation.hotel, &both, &old, now);
     give_up(turn, reservation, now);
@@ -66,7 +66,7 @@ pub(crate) fn pay(
         return false;
     };
     let new = taken::after_change(reservation, &pending.change.quote);
-    let both = taken::of_both(&taken::of_nights(reservation.nights()), &new);
+    let both = taken::of_both(&taken::of_nights(reservation.kept_nights()), &new);
     taken::exchange(turn, reservation.hotel, &both, &new, now);
     if let Some((owner, admission)) = pending.admission {
         end_admission(turn, reservation.id, owner, admission, AdmissionEnd::Paid);

@@ -135,7 +135,10 @@ fn match_parts(quote: &mut Quote, reservation: &Reservation, old: &Quote) -> Res
     }
     let is_current = |part: &Quote| match reservation.part(part.part_number) {
         Some(booked_part) if part.is_kept => *part == kept_nights::kept(reservation, booked_part),
-        Some(booked_part) => kept_nights::are_kept(part, &reservation.quote_of(booked_part)),
+        Some(booked_part) => {
+            !reservation.has_ended(booked_part)
+                && kept_nights::are_kept(part, &reservation.quote_of(booked_part))
+        }
         None => !part.is_kept,
     };
     let is_current =

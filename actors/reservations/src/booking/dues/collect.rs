@@ -7,7 +7,7 @@
 use contracts::payments::{ChargeSavedCard, NotPayable};
 use contracts::reservations::{
     ChargePostponed, Collection, InvalidField, PaymentFailed, PaymentRequest, Refusal, RequestPayment,
-    RequestReason, Reservation, RetryCharge, State, Status, TimelineEvent, WaiveFees,
+    RequestReason, Reservation, RetryCharge, State, Status, Stay, StayState, TimelineEvent, WaiveFees,
 };
 use contracts::scope;
 use domain::{Money, PaymentId, ReservationId};
@@ -30,16 +30,13 @@ const LINK_INTERVAL_SECS: i64 = 60;
 
 /// Sets the timers for the collections of a reservation that are due after an instant.
 pub(crate) fn schedule(turn: &mut Turn<'_, Reservations>, reservation: &Reservation, after: Timestamp) {
-    let times: std::collections::BTreeSet<_> = match reservation.state {
-        State::Confirmed | State::CheckedIn => {
-            reservation.parts.iter().filter_map(|part| part.payment.charge_at).collect()
-        }
-        // Until then it can be undone.
-        State::NoShow { final_at, .. } if reservation.is_on_credit() && reservation.unpaid_fees() > 0 => {
-            [final_at].into()
-        }
-        _ => return,
-    };
+    let goes_on = matches!(reservation.status(), Status::Confirmed | Status::CheckedIn);
+    let mut times: std::collections::BTreeSet<_> =
+        reservation.parts.iter().filter_map(|part| part.payment.charge_at).filter(|_| goes_on).collect();
+    // A no-show can be undone until then.
+    if reservation.is_on_credit() && (goes_on || reservation.unpaid_fees() > 0) {
+        times.extend(no_shows_final_at(reservation));
+    }
     for at in times.into_iter().filter(|at| *at > after) {
         HotelClock::of(turn, reservation.hotel).schedule(
             turn,
@@ -137,7 +134,13 @@ pub(crate) fn postponed(turn: &mut Turn<'_, Reservations>, request: ChargePostpo
 }
 
 fn can_be_undone(reservation: &Reservation, now: Timestamp) -> bool {
-    matches!(reservation.state, State::NoShow { final_at, .. } if now < final_at)
+    no_shows_final_at(reservation).is_some_and(|at| now < at)
+}
+
+fn no_shows_final_at(reservation: &Reservation) -> Option<Timestamp> {
+    let final_at =
+        |stay: &Stay| if let StayState::NoShow { final_at, .. } = stay.state { Some(final_at) } else { None };
+    reservation.stays.iter().filter_map(final_at).max()
 }
 
 /// Begins anew after the charges have changed. A charge for the old ones is cancelled.
@@ -319,7 +322,7 @@ pub(crate) fn waive_fees(
     // No writes above this line, no refusals below it.
     cancel_open_payment(turn, &reservation);
     restart(turn, &mut reservation);
-    Posting::at(turn, &reservation, now).waive(&mut reservation.folio, fees);
+    Posting::at(turn, &reservation, now).waive(&mut reservation, fees);
     record(&mut reservation, now, TimelineEvent::FeesWaived);
     collect(turn, &mut reservation, now);
     Ok(save(turn, reservation, now))

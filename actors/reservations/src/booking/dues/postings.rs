@@ -2,7 +2,7 @@
 
 use contracts::reservations::{
     DESCRIPTION_CHARS_MAX, FolioItem, FolioLine, InvalidField, LINE_REFERENCE_CHARS_MAX, LineReference,
-    NewLine, PostLine, PostedLine, Refusal, Reservation, ReverseLine, Status,
+    NewLine, PostLine, PostedLine, Refusal, Reservation, ReverseLine, Status, StayState, StayStatus,
 };
 use contracts::scope;
 use domain::text::is_blank;
@@ -12,7 +12,7 @@ use group::Turn;
 use super::collect::require_idle;
 use crate::booking::guest::erase;
 use crate::booking::{author, find_with_scope, save};
-use crate::folio::{LINES_MAX, Posting};
+use crate::folio::{self, Posting};
 use crate::hotel::limits::{AMOUNT_MAX, QUANTITY_MAX};
 use crate::state::HOTELS;
 use crate::{Reservations, access, clock};
@@ -28,8 +28,9 @@ pub(crate) fn post_line(turn: &mut Turn<'_, Reservations>, request: PostLine) ->
         return Ok(PostedLine { reservation, number });
     }
     let posting = open(turn, &reservation)?;
+    let stay = stay_of(&reservation, request.stay)?;
     if !matches!(request.line, NewLine::Discount { .. }) {
-        require_chargeable(turn, &reservation)?;
+        require_chargeable(turn, &reservation, stay)?;
     }
     let (currency, since) = (reservation.currency, reservation.folio.lines.len());
     let check_amount = |amount: i64, max| {
@@ -57,7 +58,7 @@ pub(crate) fn post_line(turn: &mut Turn<'_, Reservations>, request: PostLine) ->
                 quantity_max: None,
                 tax,
             };
-            posting.incidental(&mut reservation, &once(extra, 1, posting.today));
+            posting.incidental(&mut reservation, &once(extra, 1, posting.today), stay);
         }
         NewLine::Extra { extra, quantity } => {
             let listed =
@@ -66,7 +67,7 @@ pub(crate) fn post_line(turn: &mut Turn<'_, Reservations>, request: PostLine) ->
             if !(1..=QUANTITY_MAX).contains(&quantity) {
                 return Err(Refusal::Invalid(InvalidField::Quantity { max: QUANTITY_MAX }));
             }
-            posting.incidental(&mut reservation, &once(extra, quantity, posting.today));
+            posting.incidental(&mut reservation, &once(extra, quantity, posting.today), stay);
         }
         NewLine::Discount { amount } => {
             access::require(turn.caller(), reservation.hotel, scope::REFUNDS_WRITE)?;
@@ -77,6 +78,7 @@ pub(crate) fn post_line(turn: &mut Turn<'_, Reservations>, request: PostLine) ->
     }
     // A folio has no lines of 0.
     let line = reservation.folio.lines.get_mut(since).ok_or(Refusal::Invalid(InvalidField::FreeExtra))?;
+    line.stay = line.stay.or(request.stay);
     line.reference = request.reference.map(|text| Box::new(LineReference { text, is_imported: false }));
     Ok(sign(turn, reservation, since, posting))
 }
@@ -104,7 +106,7 @@ pub(crate) fn reverse_line(
         return Err(Refusal::NotReversible);
     }
     // After the departure the bill is settled, and only the desk corrects it.
-    if reservation.status() != Status::CheckedIn && !access::is_desk(turn.caller(), reservation.hotel) {
+    if !is_in_house(&reservation, line.stay) && !access::is_desk(turn.caller(), reservation.hotel) {
         access::require(turn.caller(), reservation.hotel, scope::REFUNDS_WRITE)
             .map_err(|_| Refusal::WrongStatus { status: reservation.status() })?;
     }
@@ -131,22 +133,45 @@ fn open(turn: &Turn<'_, Reservations>, reservation: &Reservation) -> Result<Post
     if !reservation.was_confirmed() {
         return Err(Refusal::WrongStatus { status: reservation.status() });
     }
-    if reservation.folio.lines.len() >= LINES_MAX {
+    if folio::is_full(reservation) {
         return Err(Refusal::Invalid(InvalidField::FolioFull));
     }
     Ok(Posting::at(turn, reservation, clock::now(turn, reservation.hotel)))
 }
 
+/// The stay that a request names, or else the only one.
+fn stay_of(reservation: &Reservation, named: Option<u16>) -> Result<Option<u16>, Refusal> {
+    match (named, reservation.stays.as_slice()) {
+        (Some(number), _) => reservation.stay(number).map(|_| named).ok_or(Refusal::NoSuchStay),
+        (None, [only]) => Ok(Some(only.number)),
+        (None, _) => Ok(None),
+    }
+}
+
+/// Whether the guests of a stay are checked in; for the whole booking, those of any.
+fn is_in_house(reservation: &Reservation, number: Option<u16>) -> bool {
+    reservation
+        .stays
+        .iter()
+        .any(|stay| stay.state == StayState::InHouse && number.is_none_or(|number| number == stay.number))
+}
+
 /// A till does not see the booking, and so cannot tell whether its guests are there. The desk posts flowers before the arrival, and
 /// the minibar after the departure.
-fn require_chargeable(turn: &Turn<'_, Reservations>, reservation: &Reservation) -> Result<(), Refusal> {
-    let status = reservation.status();
-    let is_chargeable = match status {
-        Status::CheckedIn => true,
-        Status::Confirmed | Status::CheckedOut => access::is_desk(turn.caller(), reservation.hotel),
-        Status::Held | Status::Expired | Status::Cancelled | Status::NoShow => false,
-    };
-    if is_chargeable { Ok(()) } else { Err(Refusal::WrongStatus { status }) }
+fn require_chargeable(
+    turn: &Turn<'_, Reservations>,
+    reservation: &Reservation,
+    stay: Option<u16>,
+) -> Result<(), Refusal> {
+    let (status, own) =
+        (reservation.status(), stay.and_then(|stay| reservation.stay(stay)).map(|stay| stay.state.status()));
+    let takes_place = status != Status::Held && status.takes_rooms() && own != Some(StayStatus::NoShow);
+    if is_in_house(reservation, stay) || (takes_place && access::is_desk(turn.caller(), reservation.hotel)) {
+        return Ok(());
+    }
+    Err(own
+        .filter(|_| status == Status::CheckedIn)
+        .map_or(Refusal::WrongStatus { status }, |status| Refusal::WrongStayStatus { status }))
 }
 
 /// The number of the line that the caller has posted with the request's reference, even if it is reversed by now.
@@ -167,7 +192,12 @@ fn posted_before(
     };
     match (1..).zip(&reservation.folio.lines).find(|(_, line)| has_reference(line)) {
         None => Ok(None),
-        Some((number, line)) if is_same(line, &request.line, hotel) => Ok(Some(number)),
+        Some((number, line))
+            if is_same(line, &request.line, hotel)
+                && request.stay.is_none_or(|stay| line.stay == Some(stay)) =>
+        {
+            Ok(Some(number))
+        }
         Some((line, _)) => Err(Refusal::LineReferenceTaken { line }),
     }
 }

@@ -8,8 +8,8 @@ pub(crate) mod rights;
 use contracts::reservations::{
     BookingNumber, CancelledBy, ExternalReservation, ExternalReview, ExternalStatus, FeeKind, FolioItem,
     Hold, InvalidField, NUMBERED_ROOMS_MAX, Owner, Quote, RECORDED_MAX, RecordOutcome, RecordReservations,
-    Recorded, Refusal, Reservation, Room, Settlement, Source, State, Status, StayChange, TimelineEntry,
-    TimelineEvent,
+    Recorded, Refusal, Reservation, Room, Settlement, Source, State, Status, StayChange, StayState,
+    TimelineEntry, TimelineEvent,
 };
 use contracts::{scope, staff_may};
 use domain::text::lower_case;
@@ -23,7 +23,7 @@ use super::dues::collect;
 use super::stay::accept_review;
 use super::{author, find, list_for_owner, list_for_staff, record, save};
 use crate::folio::refund::refund_overpayment;
-use crate::folio::{LINES_MAX, Posting};
+use crate::folio::{self, Posting};
 use crate::inventory::taken::{self, Taken};
 use crate::state::{BY_EXTERNAL_ID, BY_HOTEL, BY_NUMBER, HOTELS, RESERVATIONS, ROOMS};
 use crate::{Effect, Occasion, Recipient, Reservations, access, clock, hotel, zone};
@@ -199,7 +199,7 @@ impl Recorder<'_> {
         };
         let kept = details.id.filter(|id| id.slot() == self.hotel.id.slot() && !turn.has(&RESERVATIONS, id));
         let id = kept.unwrap_or_else(|| ReservationId(turn.fresh_id(self.hotel.id.slot())));
-        let entry = TimelineEntry { at: booked_at, event: TimelineEvent::Held, by: None };
+        let entry = TimelineEntry { at: booked_at, event: TimelineEvent::Held, by: None, stay: None };
         let held = Reservation::held(id, Owner::Hotel(self.hotel.id), hold, entry, now);
         // Saving it makes the first version.
         let mut reservation = Reservation {
@@ -238,14 +238,20 @@ impl Recorder<'_> {
             ExternalStatus::Confirmed => posting.open(&mut reservation),
             ExternalStatus::CheckedIn => {
                 posting.open(&mut reservation);
-                reservation.state = State::CheckedIn;
+                reservation
+                    .stays
+                    .iter_mut()
+                    .filter(|stay| stay.check_in() <= self.posting.today.max(dates.check_in()))
+                    .for_each(|stay| stay.state = StayState::InHouse);
             }
             ExternalStatus::CheckedOut => {
                 if !details.is_day_use {
                     posting.open(&mut reservation);
                 }
-                reservation.state =
-                    State::CheckedOut { departed_on: reservation.last_day(), settlement: None };
+                for stay in &mut reservation.stays {
+                    let on = if details.is_day_use { stay.check_in() } else { stay.check_out() };
+                    stay.state = StayState::Departed { on, settlement: None };
+                }
                 if details.charges.is_none() && paid == reservation.booked_total() {
                     paid += reservation.folio.sum(FolioItem::is_tax_at_hotel);
                 }
@@ -256,9 +262,9 @@ impl Recorder<'_> {
                 keep_fee(posting, &mut reservation, FeeKind::Cancellation, fee);
             }
             ExternalStatus::NoShow => {
-                reservation.state =
-                    State::NoShow { final_at: now, settlement: Settlement::before(&reservation.folio) };
                 keep_fee(posting, &mut reservation, FeeKind::NoShow, fee);
+                let state = StayState::NoShow { final_at: now, settlement: Settlement::default() };
+                reservation.stays.iter_mut().for_each(|stay| stay.state = state);
             }
         }
         let mut positions = Vec::new();
@@ -293,7 +299,10 @@ impl Recorder<'_> {
     ) {
         let (posting, since) = (self.posting, reservation.folio.lines.len());
         reservation.source = external.source;
-        if reservation.erased_at.is_some() || since >= LINES_MAX || quote.currency != reservation.currency {
+        if reservation.erased_at.is_some()
+            || folio::is_full(reservation)
+            || quote.currency != reservation.currency
+        {
             return;
         }
         match (reservation.status(), external.status) {
@@ -309,7 +318,7 @@ impl Recorder<'_> {
             (
                 status @ (Status::Confirmed | Status::CheckedIn | Status::Cancelled),
                 ExternalStatus::Confirmed,
-            ) => {
+            ) if !reservation.stays.iter().any(|stay| stay.state.has_ended()) => {
                 turn.remove(&BY_HOTEL, &(reservation.hotel, reservation.dates().check_in(), reservation.id));
                 let is_inside = |extra: &domain::BookedExtra| extra.from >= quote.stay.check_in();
                 let extras = reservation

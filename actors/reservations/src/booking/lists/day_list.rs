@@ -3,7 +3,7 @@
 use std::collections::BTreeSet;
 
 use contracts::reservations::{
-    DayList, GetDayList, Refusal, Reservation, ReservationPage, Status, TimelineEvent,
+    DayList, GetDayList, Refusal, Reservation, ReservationPage, Status, StayStatus, TimelineEvent,
 };
 use contracts::scope;
 use domain::{Date, Hotel, HotelId, ReservationId, StayDates};
@@ -59,7 +59,7 @@ fn candidates(view: &View<'_>, hotel: &Hotel, date: Date, list: DayList) -> BTre
         DayList::Departures => &stays(date.plus_days(-1), date, &|end, _| end == date) | &arrivals(),
         DayList::InHouse => view.scan(&CHECKED_IN, &prefix).map(|((.., id), ())| id).collect(),
         DayList::Overnight => stays(date, date.plus_days(1), &|_, _| true),
-        DayList::Overdue => stays(earliest, date, &|_, segment| segment.status == Status::Confirmed),
+        DayList::Overdue => stays(earliest, date, &|_, segment| segment.status == StayStatus::Expected),
         DayList::OverdueDepartures => {
             let rows = view.scan(&CHECKED_IN, &prefix).take_while(|((_, last_day, _), ())| *last_day < date);
             rows.map(|((.., id), ())| id).collect()

@@ -2,7 +2,7 @@
 
 use contracts::reservations::{
     BookedPart, GetOffers, InvalidField, Offer, PARTS_MAX, PartyError, Quote, Refusal, Reservation,
-    RoomChoice, check_children, check_party,
+    RoomChoice, Stay, check_children, check_party,
 };
 use domain::party::{CHILD_AGE_MAX, RoomParty};
 use domain::{StayDates, combination};
@@ -93,7 +93,7 @@ fn for_one_room(
     check_room(request.guests, &children, 1)?;
     let mut own = Own::new(shop, found, changed);
     let others =
-        found.stays.iter().filter(|stay| stay.part_number != changed.number).flat_map(|stay| &stay.nights);
+        found.stays.iter().filter(|stay| stay.part_number != changed.number).flat_map(Stay::kept_nights);
     for (place, rooms) in taken::of_nights(others) {
         own.taken.entry(place).and_modify(|taken| *taken = taken.saturating_sub(rooms));
     }
@@ -126,8 +126,9 @@ fn for_all_rooms(
         .is_some_and(|code| !code.trim().eq_ignore_ascii_case(found.promo_code().unwrap_or_default()));
     let offer = |booked_part| {
         let kept = kept_nights::kept(found, booked_part);
-        let stay = follow(kept.stay, booked.stay, request.stay)?;
-        if stay == kept.stay && !has_new_code {
+        let has_ended = found.has_ended(booked_part);
+        let stay = if has_ended { kept.stay } else { follow(kept.stay, booked.stay, request.stay)? };
+        if has_ended || (stay == kept.stay && !has_new_code) {
             let room_type = shop.hotel.room_types.iter().find(|room_type| room_type.id == kept.room_type);
             return Ok(room_type.map(|room_type| Offer {
                 sleeps: room_type.sleeps,

@@ -55,7 +55,7 @@ pub(crate) fn get_offers(
         has_bank: view.get(&BANK, &0) != Some(contracts::payments::BankMode::None),
         is_overridden: request.overrides_restrictions && found.is_none() && access::is_desk(caller, hotel.id),
     };
-    let found = found.map(|found| split::for_change(found, request.changed_room, hotel)).transpose()?;
+    let found = found.map(|found| split::for_change(found, request.changed_room)).transpose()?;
     let mut offers = match &found {
         None if request.chosen_rooms.is_empty() => for_new_booking(&shop, request)?,
         None => different_rooms::chosen(&shop, &request.chosen_rooms)?.into_iter().collect(),

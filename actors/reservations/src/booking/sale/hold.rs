@@ -88,7 +88,7 @@ pub(crate) fn hold_for(
     let by = if owner.is(turn.caller().effective_subject()) { None } else { author(turn) };
     // No payment ends the admission of a stay for 0: it counts until the longest lifetime of a hold is over.
     request.admission.take_if(|_| total == 0);
-    let entry = TimelineEntry { at: now, event: TimelineEvent::Held, by };
+    let entry = TimelineEntry { at: now, event: TimelineEvent::Held, by, stay: None };
     let mut reservation = Reservation::held(id, owner, request, entry, expires_at);
     reservation.test_bank = turn.get(&BANK, &0).filter(|bank| bank.is_test());
     unpaid::require_possible(turn, &reservation, now)?;

@@ -1,85 +1,117 @@
 //! The front desk: check-in and no-show.
 
 use contracts::reservations::{
-    CheckIn, FeeKind, LocalTime, NoShow, Refusal, Reservation, Settlement, State, Status, TimelineEvent,
+    CheckIn, FeeKind, LocalTime, NoShow, Refusal, Reservation, Settlement, Status, Stay, StayState,
+    TimelineEvent,
 };
-use contracts::scope;
 use domain::{HotelTimes, ReservationId, TimeOfDay};
 use group::Turn;
 use jiff::tz::TimeZone;
 use protocol::Timestamp;
 
-use crate::access::require_version;
+use super::choice::{Hours, choose, each, find_for_desk, record_each};
+use super::invite_to_review;
+use crate::booking::change::pending;
 use crate::booking::dues::collect;
-use crate::booking::{find, find_visible, record, release_rooms, save};
+use crate::booking::{find, save};
 use crate::clock::HotelClock;
-use crate::folio::Posting;
 use crate::folio::refund::refund_overpayment;
+use crate::folio::{Posting, split};
+use crate::inventory::taken;
 use crate::state::{ROOM_TYPES, Timer};
-use crate::{Reservations, access, clock, zone};
+use crate::{Reservations, clock};
 
 /// Allowed from the beginning of the check-in date to the hotel's time of check-out on the check-out date. So the guests of a night
 /// can also be checked in after midnight.
 pub(crate) fn check_in(turn: &mut Turn<'_, Reservations>, request: CheckIn) -> Result<Reservation, Refusal> {
-    let (mut reservation, zone, now) =
-        find_for_staff(turn, request.reservation, request.expect, Status::Confirmed)?;
-    let stay = reservation.dates();
-    let from = LocalTime { date: stay.check_in(), time: TimeOfDay::MIDNIGHT };
-    let until = LocalTime { date: stay.check_out(), time: times(turn, &reservation).check_out };
-    check_time(now, &zone, from, Some(until))?;
+    let (mut reservation, Hours { now, zone, times }) =
+        find_for_desk(turn, request.reservation, request.expect)?;
+    let stays = choose(&reservation, request.stay, |stay| {
+        let from = LocalTime { date: stay.check_in(), time: TimeOfDay::MIDNIGHT };
+        let until = LocalTime { date: stay.check_out(), time: times.check_out };
+        (stay.state == StayState::Expected).then(|| check_time(now, &zone, from, Some(until)))
+    })?;
     // No writes above this line, no refusals below it.
-    reservation.state = State::CheckedIn;
-    record(&mut reservation, now, TimelineEvent::CheckedIn);
+    each(&mut reservation, &stays).for_each(|stay| stay.state = StayState::InHouse);
+    record_each(&mut reservation, &stays, now, TimelineEvent::CheckedIn);
     Ok(save(turn, reservation, now))
 }
 
 /// Allowed from the hotel's time of check-in on, without an end: a night audit may be late. Incurs the cancellation fee at that
 /// time, and releases the rooms. The rest is refunded, or an unpaid fee collected, when the hotel's day ends, because until then the no-show can be undone.
 pub(crate) fn no_show(turn: &mut Turn<'_, Reservations>, request: NoShow) -> Result<Reservation, Refusal> {
-    let (mut reservation, zone, now) =
-        find_for_staff(turn, request.reservation, request.expect, Status::Confirmed)?;
-    let from = LocalTime { date: reservation.dates().check_in(), time: times(turn, &reservation).check_in };
-    check_time(now, &zone, from, None)?;
+    let (mut reservation, Hours { now, zone, times }) =
+        find_for_desk(turn, request.reservation, request.expect)?;
+    let stays = choose(&reservation, request.stay, |stay| {
+        let from = LocalTime { date: stay.check_in(), time: times.check_in };
+        (stay.state == StayState::Expected).then(|| check_time(now, &zone, from, None))
+    })?;
     // No writes above this line, no refusals below it.
-    release_rooms(turn, &reservation, now);
-    let fee = reservation.penalty_at(now);
-    let final_at = times(turn, &reservation).end_of_day(&zone, now);
-    let settlement = Settlement::before(&reservation.folio);
-    Posting::at(turn, &reservation, now).void_stay(&mut reservation, FeeKind::NoShow, fee);
-    reservation.state = State::NoShow { final_at, settlement };
-    refund_at(turn, &mut reservation, final_at);
-    collect::restart(turn, &mut reservation);
+    pending::end(turn, &mut reservation, now);
+    split::before_ending(&mut reservation, &stays);
+    let (before, departure) = (taken::of_reservation(&reservation), reservation.departure());
+    let is_chosen = |stay: &Stay| stays.contains(&stay.number);
+    let parts = reservation.parts.iter().filter(|part| reservation.stays_of(part).any(is_chosen));
+    let fee =
+        parts.map(|part| reservation.quote_of(part).penalty_at(now)).sum::<i64>().min(reservation.fee_max());
+    let (final_at, lines_before) = (times.end_of_day(&zone, now), reservation.folio.lines.len());
+    each(&mut reservation, &stays)
+        .for_each(|stay| stay.state = StayState::NoShow { final_at, settlement: Settlement::default() });
+    taken::exchange(turn, reservation.hotel, &before, &taken::of_reservation(&reservation), now);
+    let posting = Posting::at(turn, &reservation, now);
+    if reservation.status() == Status::NoShow {
+        posting.void_stay(&mut reservation, FeeKind::NoShow, fee);
+        collect::restart(turn, &mut reservation);
+    } else {
+        posting.shorten(&mut reservation, FeeKind::NoShow, fee);
+    }
+    settle(&mut reservation, &stays, lines_before, final_at);
+    follow_settlement(turn, &reservation, departure);
     collect::schedule(turn, &reservation, now);
-    record(&mut reservation, now, TimelineEvent::NoShow);
+    record_each(&mut reservation, &stays, now, TimelineEvent::NoShow);
     Ok(save(turn, reservation, now))
 }
 
-/// Schedules the refund of an overpayment for the time when its cause can no longer be undone.
-pub(super) fn refund_at(turn: &mut Turn<'_, Reservations>, reservation: &mut Reservation, at: Timestamp) {
-    if reservation.totals().refundable > 0
-        && let Some(settlement) = reservation.state.settlement_mut()
-    {
-        settlement.refund_due_at = Some(at);
-        HotelClock::of(turn, reservation.hotel).schedule(
-            turn,
-            at,
-            reservation.id,
-            Timer::SendRefund(reservation.id),
-        );
+/// Completes the settlements of stays whose lines were posted after the first `lines_before`. An overpayment is refunded at `final_at`,
+/// when its cause can no longer be undone.
+pub(super) fn settle(reservation: &mut Reservation, stays: &[u16], lines_before: usize, final_at: Timestamp) {
+    let settled = Settlement {
+        lines_before: lines_before as u32,
+        lines_after: reservation.folio.lines.len() as u32,
+        refund_due_at: (reservation.totals().refundable > 0).then_some(final_at),
+    };
+    each(reservation, stays)
+        .filter_map(|stay| stay.state.settlement_mut())
+        .for_each(|settlement| *settlement = settled);
+}
+
+/// Sets the timers for the refund, and for the review of a reservation that no longer lasts until `departure`.
+pub(super) fn follow_settlement(
+    turn: &mut Turn<'_, Reservations>,
+    reservation: &Reservation,
+    departure: domain::Date,
+) {
+    let id = reservation.id;
+    if reservation.departure() < departure {
+        invite_to_review::schedule(turn, reservation);
+    }
+    let times = reservation.stays.iter().filter_map(|stay| stay.state.settlement()?.refund_due_at);
+    if let Some(at) = times.max() {
+        HotelClock::of(turn, reservation.hotel).schedule(turn, at, id, Timer::SendRefund(id));
     }
 }
 
-/// Sends the refund of a no-show or an early departure.
+/// Sends the refund of no-shows and early departures.
 pub(crate) fn send_refund(turn: &mut Turn<'_, Reservations>, id: ReservationId) {
     let Some(mut reservation) = find(turn, id) else { return };
-    // It may have been undone, and recorded again with a timer of its own.
+    // They may have been undone, and recorded again with a timer of their own.
     let now = clock::now(turn, reservation.hotel);
-    let Some(settlement) = reservation.state.settlement_mut() else { return };
-    if settlement.refund_due_at.take_if(|due_at| *due_at <= now).is_none() {
-        return;
-    }
-    let since = settlement.lines_before as usize;
-    refund_overpayment(turn, &mut reservation, since);
+    let settlements = reservation.stays.iter_mut().filter_map(|stay| stay.state.settlement_mut());
+    let due = settlements.filter_map(|settlement| {
+        settlement.refund_due_at.take_if(|at| *at <= now).map(|_| settlement.lines_before)
+    });
+    let Some(since) = due.min() else { return };
+    refund_overpayment(turn, &mut reservation, since as usize);
     save(turn, reservation, now);
 }
 
@@ -100,23 +132,4 @@ fn check_time(
 /// The times that the hotel states now.
 pub(crate) fn times(turn: &Turn<'_, Reservations>, reservation: &Reservation) -> HotelTimes {
     turn.get(&ROOM_TYPES, &reservation.room_type()).expect("a reservation's room type is never removed").times
-}
-
-/// The reservation, the hotel's time zone and the time there, for staff of the hotel. For guests the reservation does not exist.
-pub(crate) fn find_for_staff(
-    turn: &Turn<'_, Reservations>,
-    id: ReservationId,
-    expect: Option<u32>,
-    required: Status,
-) -> Result<(Reservation, TimeZone, Timestamp), Refusal> {
-    let reservation = find_visible(turn, id)?;
-    access::require(turn.caller(), reservation.hotel, scope::DESK_WRITE)?;
-    require_version(reservation.version, expect)?;
-    if reservation.status() != required {
-        return Err(Refusal::WrongStatus { status: reservation.status() });
-    }
-    let facts =
-        turn.get(&ROOM_TYPES, &reservation.room_type()).expect("a reservation's room type is never removed");
-    let now = clock::now(turn, reservation.hotel);
-    Ok((reservation, zone::in_turn(turn, &facts.time_zone), now))
 }

@@ -1,7 +1,7 @@
 //! Staff chooses the numbered room of a stay, for all its nights or from one of them on.
 
 use contracts::reservations::{
-    AssignRoom, InvalidField, Refusal, Reservation, Room, Status, Stay, TimelineEvent,
+    AssignRoom, InvalidField, Refusal, Reservation, Room, Status, Stay, StayState, TimelineEvent,
 };
 use contracts::scope;
 use domain::{Date, ReservationId};
@@ -21,8 +21,12 @@ pub(crate) fn assign_room(
     access::require(turn.caller(), find_visible(turn, request.reservation)?.hotel, scope::DESK_WRITE)?;
     let before = find_expected(turn, request.reservation, request.expect)?;
     let (id, hotel, status) = (before.id, before.hotel, before.status());
-    if status != Status::Confirmed && (status != Status::CheckedIn || request.room.is_none()) {
+    if !matches!(status, Status::Confirmed | Status::CheckedIn) {
         return Err(Refusal::WrongStatus { status });
+    }
+    let state = before.stay(request.stay).ok_or(Refusal::NoSuchStay)?.state;
+    if state.has_ended() || (state == StayState::InHouse && request.room.is_none()) {
+        return Err(Refusal::WrongStayStatus { status: state.status() });
     }
     let now = clock::now(turn, hotel);
     let today = Posting::at(turn, &before, now).today;
@@ -41,7 +45,7 @@ pub(crate) fn assign_room(
     let left = stay
         .night(today)
         .and_then(|night| night.room)
-        .filter(|_| status == Status::CheckedIn && from == today);
+        .filter(|_| state == StayState::InHouse && from == today);
     put_into(stay, room.as_ref(), from);
     // A retry, because the first reply was lost.
     if after == before {

@@ -3,20 +3,19 @@
 //! After the booked departure, staff first extends the stay, or states that the nights since cost nothing.
 
 use contracts::reservations::{
-    CheckOut, InvalidField, Refusal, Reservation, Settlement, State, Status, TimelineEvent,
+    CheckOut, FeeKind, InvalidField, Refusal, Reservation, Settlement, Status, StayState, TimelineEvent,
 };
 use contracts::scope;
-use domain::HotelTimes;
 use group::{Turn, View};
-use jiff::tz::TimeZone;
-use protocol::{Principal, Timestamp};
+use protocol::Principal;
 
-use super::arrival::refund_at;
-use super::invite_to_review;
+use super::arrival::{follow_settlement, settle};
+use super::choice::{Hours, choose, each, find_for_desk, record_each};
 use crate::access::require_version;
 use crate::booking::cancel::checked_fee;
-use crate::booking::{find_visible, record, release_from, save};
-use crate::folio::Posting;
+use crate::booking::save;
+use crate::folio::{Posting, split};
+use crate::inventory::taken;
 use crate::state::ROOM_TYPES;
 use crate::{Reservations, access, clock, zone};
 
@@ -24,18 +23,19 @@ pub(crate) fn check_out(
     turn: &mut Turn<'_, Reservations>,
     request: &CheckOut,
 ) -> Result<Reservation, Refusal> {
-    let found = find_visible(turn, request.reservation)?;
-    let facts =
-        turn.get(&ROOM_TYPES, &found.room_type()).expect("a reservation's room type is never removed");
-    let (zone, now) = (zone::in_turn(turn, &facts.time_zone), clock::now(turn, found.hotel));
-    let mut reservation = checked_out(turn.caller(), found, request, facts.times, &zone, now)?;
+    let (found, hours) = find_for_desk(turn, request.reservation, request.expect)?;
+    let (before, departure) = (taken::of_nights(found.kept_nights()), found.departure());
+    let reservation = checked_out(found, request, &hours)?;
     // No writes above this line, no refusals below it.
-    if reservation.departure() < reservation.dates().check_out() {
-        release_from(turn, &reservation, reservation.departure(), now);
-        invite_to_review::schedule(turn, &reservation);
-        refund_at(turn, &mut reservation, facts.times.end_of_day(&zone, now));
-    }
-    Ok(save(turn, reservation, now))
+    taken::exchange(
+        turn,
+        reservation.hotel,
+        &before,
+        &taken::of_nights(reservation.kept_nights()),
+        hours.now,
+    );
+    follow_settlement(turn, &reservation, departure);
+    Ok(save(turn, reservation, hours.now))
 }
 
 /// The reservation as it would be after the check-out.
@@ -45,39 +45,41 @@ pub(crate) fn preview(
     found: Reservation,
     request: &CheckOut,
 ) -> Result<Reservation, Refusal> {
+    access::require(caller, found.hotel, scope::DESK_WRITE)?;
+    require_version(found.version, request.expect)?;
     let facts = view.get(&ROOM_TYPES, &found.room_type()).ok_or(Refusal::NoSuchRoomType)?;
-    let (zone, now) = (zone::named(&facts.time_zone), clock::now_in(view, found.hotel));
-    let mut reservation = checked_out(caller, found, request, facts.times, &zone, now)?;
-    if let Some(settlement) = reservation.state.settlement_mut() {
-        settlement.refund_due_at = Some(facts.times.end_of_day(&zone, now));
-    }
-    Ok(reservation)
+    let hours = Hours {
+        now: clock::now_in(view, found.hotel),
+        zone: zone::named(&facts.time_zone),
+        times: facts.times,
+    };
+    checked_out(found, request, &hours)
 }
 
-/// After the stay, it is also allowed for a confirmed reservation, whose check-in was not recorded.
+/// After its last night, it is also allowed for a stay whose check-in was not recorded. If other rooms have checked in, it is more likely
+/// a no-show, so the request has to name it.
 fn checked_out(
-    caller: &Principal,
     mut reservation: Reservation,
     request: &CheckOut,
-    times: HotelTimes,
-    zone: &TimeZone,
-    now: Timestamp,
+    hours: &Hours,
 ) -> Result<Reservation, Refusal> {
-    access::require(caller, reservation.hotel, scope::DESK_WRITE)?;
-    require_version(reservation.version, request.expect)?;
-    let (stay, today) = (reservation.dates(), times.business_date(zone, now));
-    if reservation.nights_overstayed(today) > 0 && !request.keep_price {
-        return Err(Refusal::Overstayed { departure: reservation.last_day(), today });
+    let Hours { now, ref zone, times } = *hours;
+    let (today, date) = (times.business_date(zone, now), zone::today(zone, now));
+    let takes_expected = request.stay.is_some() || reservation.status() == Status::Confirmed;
+    let stays = choose(&reservation, request.stay, |stay| {
+        let is_over = takes_expected && now >= times.check_out.on(stay.check_out(), zone);
+        (stay.state == StayState::InHouse || (stay.state == StayState::Expected && is_over)).then_some(Ok(()))
+    })?;
+    let mut chosen = reservation.stays.iter().filter(|stay| stays.contains(&stay.number));
+    if let Some(late) =
+        chosen.find(|stay| reservation.nights_overstayed_by(stay, today) > 0 && !request.keep_price)
+    {
+        return Err(Refusal::Overstayed { departure: reservation.last_day_of(late), today });
     }
-    let departure = match reservation.status() {
-        // The time zone of the hotel may have been corrected since check-in.
-        Status::CheckedIn => zone::today(zone, now).max(stay.check_in()),
-        Status::Confirmed if now >= times.check_out.on(stay.check_out(), zone) => stay.check_out(),
-        status => return Err(Refusal::WrongStatus { status }),
-    };
-    let difference = reservation.folio.nights_from(departure);
+    split::before_ending(&mut reservation, &stays);
+    let difference = reservation.folio.nights_of(&stays).nights_from(date);
     let fee = match (request.penalty, request.keep_price) {
-        (None, false) => reservation.departure_fee(departure, now),
+        (None, false) => reservation.departure_fee(&stays, date, now),
         (None, true) => difference,
         (Some(_), false) => checked_fee(
             &reservation,
@@ -87,13 +89,21 @@ fn checked_out(
         )?,
         (Some(_), true) => return Err(Refusal::Invalid(InvalidField::KeepPrice)),
     };
-    let settlement = (departure < stay.check_out()).then(|| Settlement::before(&reservation.folio));
-    reservation.state = State::CheckedOut { departed_on: departure, settlement };
-    record(&mut reservation, now, TimelineEvent::CheckedOut);
-    if settlement.is_some() {
-        Posting { now, today }.early_departure(&mut reservation, departure, fee);
+    let mut early = Vec::new();
+    for stay in each(&mut reservation, &stays) {
+        // The time zone of the hotel may have been corrected since check-in.
+        let on = if stay.state == StayState::InHouse { date.max(stay.check_in()) } else { stay.check_out() };
+        stay.state =
+            StayState::Departed { on, settlement: (on < stay.check_out()).then(Settlement::default) };
+        early.extend(stay.is_shortened().then_some(stay.number));
+    }
+    record_each(&mut reservation, &stays, now, TimelineEvent::CheckedOut);
+    if !early.is_empty() {
+        let lines_before = reservation.folio.lines.len();
+        Posting { now, today }.shorten(&mut reservation, FeeKind::EarlyDeparture, fee);
+        settle(&mut reservation, &early, lines_before, times.end_of_day(zone, now));
         if !reservation.is_day_use {
-            record(&mut reservation, now, TimelineEvent::DepartedEarly);
+            record_each(&mut reservation, &early, now, TimelineEvent::DepartedEarly);
         }
     }
     Ok(reservation)

@@ -1,76 +1,105 @@
 //! Undoes a check-in, a check-out or a no-show on the same business day.
 
-use contracts::reservations::{DeskAction, Refusal, Reservation, State, Status, TimelineEvent, Undo};
-use contracts::scope;
+use std::cmp::Reverse;
+use std::collections::BTreeMap;
+
+use contracts::reservations::{
+    DeskAction, Refusal, Reservation, Settlement, Stay, StayState, StayStatus, TimelineEvent, Undo,
+};
 use group::Turn;
 
+use super::choice::{Hours, choose, each, find_for_desk, record_each};
+use crate::Reservations;
+use crate::booking::change::pending;
+use crate::booking::dues::collect;
 use crate::booking::guest::erase::require_guest;
-use crate::booking::{find_expected, find_visible, record, save};
-use crate::folio::{LINES_MAX, Posting};
-use crate::inventory::taken;
-use crate::inventory::taken::Taken;
+use crate::booking::save;
+use crate::folio::{self, Posting};
+use crate::inventory::taken::{self, Taken};
 use crate::rooms::assignment;
-use crate::state::ROOM_TYPES;
-use crate::{Reservations, access, clock, zone};
 
 /// The length of a timeline after which nothing is undone any more, so that undoing and repeating does not grow a row without
-/// bound.
+/// bound. Each further room adds the entries of an ordinary stay.
 const TIMELINE_MAX: usize = 200;
 
 pub(crate) fn undo(turn: &mut Turn<'_, Reservations>, request: &Undo) -> Result<Reservation, Refusal> {
-    access::require(turn.caller(), find_visible(turn, request.reservation)?.hotel, scope::DESK_WRITE)?;
-    let mut reservation = find_expected(turn, request.reservation, request.expect)?;
+    let (mut reservation, Hours { now, zone, times }) =
+        find_for_desk(turn, request.reservation, request.expect)?;
     require_guest(&reservation)?;
     let (done, undone, required, before) = match request.action {
         DeskAction::CheckIn => {
-            (TimelineEvent::CheckedIn, TimelineEvent::CheckInUndone, Status::CheckedIn, State::Confirmed)
+            (TimelineEvent::CheckedIn, TimelineEvent::CheckInUndone, StayStatus::InHouse, StayState::Expected)
         }
-        DeskAction::CheckOut => {
-            (TimelineEvent::CheckedOut, TimelineEvent::CheckOutUndone, Status::CheckedOut, State::CheckedIn)
-        }
+        DeskAction::CheckOut => (
+            TimelineEvent::CheckedOut,
+            TimelineEvent::CheckOutUndone,
+            StayStatus::Departed,
+            StayState::InHouse,
+        ),
         DeskAction::NoShow => {
-            (TimelineEvent::NoShow, TimelineEvent::NoShowUndone, Status::NoShow, State::Confirmed)
+            (TimelineEvent::NoShow, TimelineEvent::NoShowUndone, StayStatus::NoShow, StayState::Expected)
         }
     };
-    // A retry, because the first reply was lost.
-    if reservation.events().next_back() == Some(undone) {
-        return Ok(reservation);
-    }
-    if reservation.status() != required {
-        return Err(Refusal::WrongStatus { status: reservation.status() });
-    }
-    let facts =
-        turn.get(&ROOM_TYPES, &reservation.room_type()).expect("a reservation's room type is never removed");
-    let time_zone = zone::in_turn(turn, &facts.time_zone);
-    let now = clock::now(turn, reservation.hotel);
-    let today = facts.times.business_date(&time_zone, now);
-    let final_at = match reservation.state {
-        // Its refund is sent then, also if the hotel has moved the end of its day since.
-        State::NoShow { final_at, .. } => Some(final_at),
-        _ => reservation.time_of(done).map(|at| facts.times.end_of_day(&time_zone, at)),
+    let today = times.business_date(&zone, now);
+    let is_full = reservation.timeline.len() >= TIMELINE_MAX + 4 * (reservation.stays.len() - 1)
+        || folio::is_full(&reservation);
+    let chosen = choose(&reservation, request.stay, |stay| {
+        let final_at = match stay.state {
+            // Its refund is sent then, also if the hotel has moved the end of its day since.
+            StayState::NoShow { final_at, .. } => Some(final_at),
+            _ => reservation.time_for(stay.number, done).map(|at| times.end_of_day(&zone, at)),
+        };
+        let is_open = final_at.is_some_and(|at| now < at) && !is_full;
+        (stay.state.status() == required).then(|| is_open.then_some(()).ok_or(Refusal::WrongDay { today }))
+    });
+    let is_retry = reservation.timeline.last().is_some_and(|last| {
+        last.event == undone && (last.stay.is_none() || request.stay.is_none() || last.stay == request.stay)
+    });
+    let stays = match chosen {
+        // The first reply was lost.
+        Err(_) if is_retry => return Ok(reservation),
+        chosen => with_companions(&reservation, chosen?),
     };
-    let is_full = reservation.timeline.len() >= TIMELINE_MAX || reservation.folio.lines.len() >= LINES_MAX;
-    if final_at.is_none_or(|at| now >= at) || is_full {
-        return Err(Refusal::WrongDay { today });
-    }
-    let dates = reservation.dates();
-    let from = if request.action == DeskAction::NoShow { dates.check_in() } else { reservation.departure() };
-    let released = taken::of_nights(reservation.nights().filter(|night| night.date >= from));
+    let returning = reservation.stays.iter().filter(|stay| stays.contains(&stay.number));
+    let released: Vec<_> =
+        returning.clone().flat_map(|stay| &stay.nights[stay.kept_nights().len()..]).copied().collect();
+    let wanted = taken::of_nights(released.iter());
     // By the server's time, because a hotel can come back to it.
-    taken::check(turn, &Taken::new(), &released, facts.times.business_date(&time_zone, turn.now()))?;
+    taken::check(turn, &Taken::new(), &wanted, times.business_date(&zone, turn.now()))?;
     // Guests who return to their room must find it free.
     let is_return = request.action == DeskAction::CheckOut;
-    let successors = if is_return { assignment::successors(turn, &reservation, from)? } else { Vec::new() };
+    let successors =
+        if is_return { assignment::successors(turn, &reservation, &released)? } else { Vec::new() };
     // No writes above this line, no refusals below it.
-    successors.into_iter().for_each(|row| assignment::move_to(turn, row, None));
-    taken::exchange(turn, reservation.hotel, &Taken::new(), &released, now);
-    if let Some(settlement) = reservation.state.settlement() {
-        Posting { now, today }.restore(&mut reservation.folio, settlement.lines_before);
+    let mut settlements: BTreeMap<_, (Settlement, Vec<u16>)> = BTreeMap::new();
+    for (stay, settlement) in returning.filter_map(|stay| Some((stay.number, stay.state.settlement()?))) {
+        settlements.entry(Reverse(settlement.lines_before)).or_insert((settlement, Vec::new())).1.push(stay);
     }
-    reservation.state = before;
-    record(&mut reservation, now, undone);
+    pending::end(turn, &mut reservation, now);
+    successors.into_iter().for_each(|row| assignment::move_to(turn, row, None));
+    taken::exchange(turn, reservation.hotel, &Taken::new(), &wanted, now);
+    each(&mut reservation, &stays).for_each(|stay| stay.state = before);
+    for (settlement, stays) in settlements.into_values() {
+        Posting { now, today }.restore(&mut reservation, &stays, settlement);
+    }
+    record_each(&mut reservation, &stays, now, undone);
     if request.action == DeskAction::NoShow {
-        crate::booking::dues::collect::collect(turn, &mut reservation, now);
+        collect::collect(turn, &mut reservation, now);
     }
     Ok(save(turn, reservation, now))
+}
+
+/// These stays, and those that cannot stay behind: their common settlement has changed charges of the whole booking.
+fn with_companions(reservation: &Reservation, stays: Vec<u16>) -> Vec<u16> {
+    let lines = |stay: &Stay| {
+        stay.state.settlement().map(|settled| settled.lines_before as usize..settled.lines_after as usize)
+    };
+    let is_shared = |range: &std::ops::Range<usize>| {
+        reservation.folio.lines[range.clone()].iter().any(|line| line.stay.is_none() && !line.item.is_extra())
+    };
+    let shared: Vec<_> =
+        stays.iter().filter_map(|stay| lines(reservation.stay(*stay)?)).filter(is_shared).collect();
+    let returns =
+        |stay: &&Stay| stays.contains(&stay.number) || lines(stay).is_some_and(|own| shared.contains(&own));
+    reservation.stays.iter().filter(returns).map(|stay| stay.number).collect()
 }

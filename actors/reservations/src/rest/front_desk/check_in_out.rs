@@ -156,8 +156,9 @@ impl Api {
         // After the check-in, the guests occupy their own rooms.
         let warnings: Vec<_> = warnings.collect();
         let warnings = api_types::first_value(&self.0.client, &call, found.hotel.slot(), warnings).await?;
-        let done =
-            self.set_status(&caller, &reservation_id, |reservation| CheckIn { reservation, expect }).await?;
+        let done = self
+            .set_status(&caller, &reservation_id, |reservation| CheckIn { reservation, stay: None, expect })
+            .await?;
         Ok(WithETag { value: done.value.with_warnings(warnings), ..done })
     }
 
@@ -183,7 +184,7 @@ impl Api {
         let expect = expected_version(if_match.0.as_ref())?;
         let ReservationCheckOut { penalty, keep_price } = departure.0.unwrap_or_default();
         let penalty = penalty.map(|penalty| penalty.into_contract("/penalty")).transpose()?;
-        let check_out = |reservation| CheckOut { reservation, penalty, keep_price, expect };
+        let check_out = |reservation| CheckOut { reservation, stay: None, penalty, keep_price, expect };
         if dry_run.0 {
             return self
                 .set_status(&caller, &reservation_id, |id| PreviewCheckOut { check_out: check_out(id) })
@@ -205,7 +206,8 @@ impl Api {
         reservation_id: Path<String>,
     ) -> Result<WithETag<ReservationResponse>, ApiError> {
         let expect = expected_version(if_match.0.as_ref())?;
-        self.set_status(&caller, &reservation_id, |reservation| NoShow { reservation, expect }).await
+        self.set_status(&caller, &reservation_id, |reservation| NoShow { reservation, stay: None, expect })
+            .await
     }
 
     /// Undo a check-in
@@ -298,7 +300,7 @@ impl Api {
     ) -> Result<WithETag<ReservationResponse>, ApiError> {
         let reservation = api_types::id_in_path::<ReservationId>(reservation)?;
         let expect = expected_version(if_match)?;
-        let undone = self.0.call(&caller.call(), Undo { reservation, expect, action }).await?;
+        let undone = self.0.call(&caller.call(), Undo { reservation, stay: None, expect, action }).await?;
         Ok(WithETag::new(undone.version.into(), self.0.response(&caller.call(), undone).await))
     }
 }

@@ -338,7 +338,7 @@ pub(in crate::rest) fn checked_guest(
 }
 
 fn entries(reservation: Reservation, notes: Vec<Note>) -> Vec<HistoryEntry> {
-    let events = reservation.timeline.into_iter().map(|TimelineEntry { at, event, by }| HistoryEntry {
+    let events = reservation.timeline.into_iter().map(|TimelineEntry { at, event, by, .. }| HistoryEntry {
         at: at.into(),
         what: event.as_str().to_owned(),
         by,

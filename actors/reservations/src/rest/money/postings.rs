@@ -92,7 +92,7 @@ impl Api {
         let (reservation, mut new) = (api_types::id_in_path(&reservation_id)?, new.0);
         let (reference, expect) =
             (line(new.reference.take(), "/reference")?, expected_version(if_match.0.as_ref())?);
-        let request = PostLine { reservation, line: new.into_contract()?, reference, expect };
+        let request = PostLine { reservation, stay: None, line: new.into_contract()?, reference, expect };
         let (version, posted) = versioned(self.0.call(&caller.call(), request).await?);
         Ok(Created::new(format!("/v1/reservations/{reservation}/folio"), version, posted))
     }

@@ -1,22 +1,33 @@
 //! The rooms of a reservation or an offer, one by one.
 
 use api_types::Money;
-use contracts::reservations::{Night, Quote, Reservation, Status, Stay};
+use contracts::reservations::{self as contract, Night, Quote, Reservation, Stay, StayState};
 use edge::ApiError;
-use poem_openapi::Object;
+use poem_openapi::{Enum, Object};
 use serde::Serialize;
 
 use super::operations::line;
-use crate::rest::{ReservationStatus, Shared, now};
+use crate::rest::{Shared, now};
+
+/// The status of a stay. It is `expected` from the hold on, and `cancelled` if it was cancelled alone or with its reservation, or its
+/// hold has expired.
+#[derive(Debug, Clone, Copy, PartialEq, Eq, Enum)]
+#[oai(rename_all = "snake_case", remote = "contract::StayStatus")]
+pub enum StayStatus {
+    Expected,
+    InHouse,
+    Departed,
+    Cancelled,
+    NoShow,
+}
 
 /// One room of a reservation.
 #[derive(Debug, Clone, Object)]
 pub struct ReservationStay {
     /// Unique within the reservation. A change keeps the ids of the rooms that it keeps.
     pub id: String,
-    /// That of the reservation; `checked_out` for a room that was given up during the stay, and `cancelled` for one that was
-    /// cancelled alone.
-    pub status: ReservationStatus,
+    /// Its own status. That of the reservation follows from those of its stays.
+    pub status: StayStatus,
     /// The date of its first night.
     pub check_in: edge::Date,
     /// The day after its last night.
@@ -53,41 +64,40 @@ pub struct StayNight {
 }
 
 pub(in crate::rest) fn stays(reservation: &Reservation) -> Vec<ReservationStay> {
-    let departure = reservation.departure();
-    let is_current = |stay: &Stay| reservation.current_stays().any(|current| current.number == stay.number);
-    let has_arrived = matches!(reservation.status(), Status::CheckedIn | Status::CheckedOut);
     let night = |stay: &Stay, night: &Night| StayNight {
         date: api_types::date(night.date),
         room_type_id: night.room_type.to_string(),
         rate_plan_id: night.rate_plan.to_string(),
         amount: night.price,
-        room_id: night.room.filter(|_| has_arrived || stay.is_room_locked).map(|room| room.to_string()),
+        room_id: night
+            .room
+            .filter(|_| {
+                matches!(stay.state, StayState::InHouse | StayState::Departed { .. }) || stay.is_room_locked
+            })
+            .map(|room| room.to_string()),
     };
-    let stay = |stay: &Stay| ReservationStay {
-        id: stay.number.to_string(),
-        status: if is_current(stay) { reservation.status() } else { Status::CheckedOut }.into(),
-        check_in: api_types::date(stay.check_in()),
+    let stay = |(stay, status): (&Stay, contract::StayStatus)| {
         // A guest who leaves on the day of arrival has a room, and no night.
-        check_out: api_types::date(departure.clamp(stay.check_in(), stay.check_out())),
-        adults: stay.adults,
-        children: stay.children.clone(),
-        room_type_name: stay.room_name.clone(),
-        rate_plan_name: stay.plan_name.clone(),
-        guest_name: stay.guest_name.clone(),
-        nights: stay
+        let check_out =
+            if status == contract::StayStatus::Departed { stay.departure() } else { stay.check_out() };
+        let nights = stay
             .nights
             .iter()
-            .filter(|night| night.date < departure)
-            .map(|one| night(stay, one))
-            .collect(),
+            .filter(|night| night.date < check_out && reservation.stay(stay.number).is_some());
+        ReservationStay {
+            id: stay.number.to_string(),
+            status: status.into(),
+            check_in: api_types::date(stay.check_in()),
+            check_out: api_types::date(check_out),
+            adults: stay.adults,
+            children: stay.children.clone(),
+            room_type_name: stay.room_name.clone(),
+            rate_plan_name: stay.plan_name.clone(),
+            guest_name: stay.guest_name.clone(),
+            nights: nights.map(|one| night(stay, one)).collect(),
+        }
     };
-    let cancelled = |cancelled: &Stay| ReservationStay {
-        status: ReservationStatus::Cancelled,
-        check_out: api_types::date(cancelled.check_out()),
-        nights: Vec::new(),
-        ..stay(cancelled)
-    };
-    reservation.stays.iter().map(stay).chain(reservation.cancelled_stays.iter().map(cancelled)).collect()
+    reservation.all_stays().map(stay).collect()
 }
 
 /// Equal rooms in a combination.

@@ -8,7 +8,8 @@ use poem_openapi::{Object, OpenApi};
 
 use super::operations::Room;
 use crate::rest::reservation::response::ReservationResponse;
-use crate::rest::{ReservationStatus, Shared, Tag, expected_version};
+use crate::rest::reservation::stays::StayStatus;
+use crate::rest::{Shared, Tag, expected_version};
 
 pub(in crate::rest) struct Api(pub Shared);
 
@@ -39,7 +40,7 @@ struct TapeChartBar {
     /// The stay.
     stay_id: String,
     /// That of the reservation.
-    status: ReservationStatus,
+    status: StayStatus,
     /// Who sleeps there.
     guest_name: String,
     /// The type of the room.

@@ -19,6 +19,8 @@ pub const LINE_REFERENCE_CHARS_MAX: usize = 100;
 pub struct PostLine {
     pub reservation: ReservationId,
     pub line: NewLine,
+    /// The number of the stay. `None`: the only one, or else the whole booking.
+    pub stay: Option<u16>,
     /// If the caller has posted a line with this reference to the folio before, that line is returned.
     #[serde(default)]
     pub reference: Option<String>,
@@ -30,7 +32,7 @@ pub struct PostLine {
 impl PostLine {
     /// Without a reference, to any version.
     pub const fn new(reservation: ReservationId, line: NewLine) -> Self {
-        Self { reservation, line, reference: None, expect: None }
+        Self { reservation, line, stay: None, reference: None, expect: None }
     }
 }
 

@@ -1,12 +1,12 @@
 //! Different rooms in one booking: a quote that combines quotes for equal rooms.
 
-use domain::{Date, RatePlanId, RoomTypeId, StayDates, TaxAmount};
+use domain::{RatePlanId, RoomTypeId, StayDates, TaxAmount};
 use serde::{Deserialize, Serialize};
 
 use super::{InvalidField, PartyError, Quote, ROOMS_MAX};
 use crate::payments::rooms_text;
 
-/// The most quotes that one combines.
+/// The most different offers in a new booking. Later, each room can become a part of its own.
 pub const PARTS_MAX: usize = 10;
 
 /// Equal rooms that a guest has chosen as a part of a booking.
@@ -33,13 +33,16 @@ impl Quote {
     /// The quote for a new booking of all these. Its total is the sum of theirs, and its rooms are in their order.
     ///
     /// # Errors
-    /// If they are too many or of different hotels, or their dates are apart.
+    /// If they are too many or of different hotels, or their dates span too many nights.
     pub fn combine(quotes: Vec<Self>) -> Result<Self, InvalidField> {
         let (mut parts, mut extras) = (Vec::new(), Vec::new());
         for mut quote in quotes {
             quote.total -= quote.extras_total();
             extras.append(&mut quote.extras);
             parts.extend_from_slice(quote.parts());
+        }
+        if parts.len() > PARTS_MAX {
+            return Err(InvalidField::TooManyParts { max: PARTS_MAX as u32 });
         }
         (0..).zip(&mut parts).for_each(|(number, part)| part.part_number = number);
         Ok(Self::of_parts(parts)?.with_extras(extras))
@@ -53,7 +56,7 @@ impl Quote {
         if parts.len() == 1 {
             return Ok(parts.remove(0));
         }
-        let lead = parts.iter().min_by_key(|part| part.is_kept).filter(|_| parts.len() <= PARTS_MAX);
+        let lead = parts.iter().min_by_key(|part| part.is_kept);
         let lead = lead.ok_or(InvalidField::TooManyParts { max: PARTS_MAX as u32 })?;
         if parts.iter().any(|part| (part.hotel, part.currency) != (lead.hotel, lead.currency)) {
             return Err(InvalidField::OffersOfSeveralHotels);
@@ -149,13 +152,10 @@ impl Quote {
     }
 }
 
-/// From the first check-in to the last check-out. `None` if that is too long, or has a night without a room.
+/// From the first check-in to the last check-out; `None` if that is too long. Nights in between may be without a room.
 fn span(parts: &[Quote]) -> Option<StayDates> {
     let check_in = parts.iter().map(|part| part.stay.check_in()).min()?;
-    let span = StayDates::new(check_in, parts.iter().map(|part| part.stay.check_out()).max()?).ok()?;
-    let has_room =
-        |night: Date| parts.iter().any(|part| (part.stay.check_in()..part.stay.check_out()).contains(&night));
-    span.nights().all(has_room).then_some(span)
+    StayDates::new(check_in, parts.iter().map(|part| part.stay.check_out()).max()?).ok()
 }
 
 fn distinct(parts: &[Quote], name: fn(&Quote) -> &String) -> Vec<&str> {

@@ -15,6 +15,8 @@ use super::Reservation;
 )]
 pub struct CheckIn {
     pub reservation: ReservationId,
+    /// The number of the stay. `None`: all stays for which it is possible now.
+    pub stay: Option<u16>,
     /// Refused if the reservation has another version.
     #[serde(default)]
     pub expect: Option<u32>,
@@ -29,6 +31,8 @@ pub struct CheckIn {
 )]
 pub struct CheckOut {
     pub reservation: ReservationId,
+    /// The number of the stay. `None`: all stays for which it is possible now.
+    pub stay: Option<u16>,
     /// The fee for the nights that are left. `None`: that of the cancellation policy.
     pub penalty: Option<Money>,
     /// In place of `penalty`: the fee is the price of these nights. After the booked departure it charges nothing for the nights
@@ -59,6 +63,8 @@ pub struct PreviewCheckOut {
 )]
 pub struct NoShow {
     pub reservation: ReservationId,
+    /// The number of the stay. `None`: all stays for which it is possible now.
+    pub stay: Option<u16>,
     /// Refused if the reservation has another version.
     #[serde(default)]
     pub expect: Option<u32>,
@@ -73,7 +79,8 @@ pub enum DeskAction {
 }
 
 /// Front desk: an action was a mistake. Allowed until the hotel's day ends. Nights that the action released are taken again
-/// if they are still free; otherwise nothing changes.
+/// if they are still free; otherwise nothing changes. Stays whose common action has changed charges of the whole booking, such as a
+/// discount, return together.
 #[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize, Request)]
 #[request(
     reply = Reservation,
@@ -82,7 +89,30 @@ pub enum DeskAction {
 )]
 pub struct Undo {
     pub reservation: ReservationId,
+    /// The number of the stay. `None`: all stays for which it is possible now.
+    pub stay: Option<u16>,
     /// The version that the reservation must have.
     pub expect: Option<u32>,
     pub action: DeskAction,
+}
+
+impl CheckIn {
+    /// For all stays, in any version.
+    pub const fn all(reservation: ReservationId) -> Self {
+        Self { reservation, stay: None, expect: None }
+    }
+}
+
+impl CheckOut {
+    /// For all stays, in any version, with the fee of the cancellation policy.
+    pub const fn all(reservation: ReservationId) -> Self {
+        Self { reservation, stay: None, penalty: None, keep_price: false, expect: None }
+    }
+}
+
+impl NoShow {
+    /// For all stays, in any version.
+    pub const fn all(reservation: ReservationId) -> Self {
+        Self { reservation, stay: None, expect: None }
+    }
 }

@@ -5,9 +5,7 @@ use domain::{Adjustment, Date, FeeKind, PaymentId, TaxAmount};
 use protocol::Timestamp;
 use serde::{Deserialize, Serialize};
 
-use super::PaymentKind;
-
-use super::{Reservation, Status};
+use super::{Payer, PaymentKind, Reservation, Routing, Status};
 use crate::payments::{HotelMethod, RefundSums};
 
 /// Charges and payments, in the order of their posting. Lines are only appended: a correction is a reversing line.
@@ -15,6 +13,7 @@ use crate::payments::{HotelMethod, RefundSums};
 pub struct Folio {
     /// The first has the number 1. Empty until the reservation is confirmed.
     pub lines: Vec<FolioLine>,
+    pub routing: Routing,
 }
 
 /// A line of a folio.
@@ -30,8 +29,9 @@ pub struct FolioLine {
     pub taxes: Vec<TaxAmount>,
     /// The number of the line that this one reverses.
     pub reverses: Option<u32>,
-    /// For a night or its tax: the number of the [`BookedPart`](super::BookedPart).
-    pub part_number: u16,
+    /// The number of the stay that it is for; `None` if it is for the whole booking.
+    pub stay: Option<u16>,
+    pub payer: Payer,
     /// The user or client that posted it by hand. Only staff are shown it.
     pub by: Option<String>,
     #[serde(default)]
@@ -49,10 +49,9 @@ pub struct LineReference {
 /// The subject of a line. Stored: variants are only appended.
 #[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize)]
 pub enum FolioItem {
-    /// One night in these rooms, with its taxes other than tourist taxes.
+    /// One night in one room, with its taxes other than tourist taxes.
     RoomNight {
         room_name: String,
-        rooms: u32,
     },
     /// A tourist tax of one night, or the rounding difference of a tax after a change.
     Tax {
@@ -130,7 +129,7 @@ pub struct Refund {
     pub status: RefundStatus,
 }
 
-/// The money of a reservation, in minor units.
+/// The money of a reservation, in minor units, without the lines that a company pays.
 #[derive(Debug, Clone, Copy, Default, PartialEq, Eq)]
 pub struct Totals {
     /// Nights, extras, taxes and fees, less discounts. For a hold, its total.
@@ -206,27 +205,57 @@ impl FolioItem {
     }
 }
 
+impl FolioLine {
+    /// A line of the booker for the whole booking, without taxes.
+    pub const fn new(posted_at: Timestamp, date: Date, item: FolioItem, amount: i64) -> Self {
+        Self {
+            posted_at,
+            date,
+            item,
+            amount,
+            taxes: Vec::new(),
+            reverses: None,
+            stay: None,
+            payer: Payer::Booker,
+            by: None,
+            reference: None,
+        }
+    }
+
+    /// Whether it is for one of the stays with these numbers.
+    pub fn is_for(&self, stays: &[u16]) -> bool {
+        self.stay.is_some_and(|stay| stays.contains(&stay))
+    }
+}
+
+impl FromIterator<FolioLine> for Folio {
+    fn from_iter<T: IntoIterator<Item = FolioLine>>(lines: T) -> Self {
+        Self { lines: lines.into_iter().collect(), routing: Routing::default() }
+    }
+}
+
 impl Folio {
     /// The sum of the lines whose item is `wanted`.
     pub fn sum(&self, wanted: impl Fn(&FolioItem) -> bool) -> i64 {
         self.lines.iter().filter(|line| wanted(&line.item)).map(|line| line.amount).sum()
     }
 
-    /// The standing lines for the nights of a part.
-    #[must_use]
-    pub fn of_part(&self, part_number: u16) -> Self {
-        let lines = self.standing().map(|(_, line)| line);
-        Self {
-            lines: lines
-                .filter(|line| line.item.is_of_night() && line.part_number == part)
-                .cloned()
-                .collect(),
-        }
+    /// [`Self::sum`] without the lines that a company pays.
+    pub fn sum_of_guests(&self, wanted: impl Fn(&FolioItem) -> bool) -> i64 {
+        let lines = self.lines.iter().filter(|line| line.payer.company().is_none() && wanted(&line.item));
+        lines.map(|line| line.amount).sum()
     }
 
-    /// The sum of all lines.
+    /// The standing lines for the nights of the stays with these numbers.
+    #[must_use]
+    pub fn nights_of(&self, stays: &[u16]) -> Self {
+        let lines = self.standing().map(|(_, line)| line);
+        lines.filter(|line| line.item.is_of_night() && line.is_for(stays)).cloned().collect()
+    }
+
+    /// The sum of all lines that no company pays.
     pub fn balance(&self) -> i64 {
-        self.sum(|_| true)
+        self.sum_of_guests(|_| true)
     }
 
     /// The discounts that are left, as a positive amount.
@@ -308,11 +337,11 @@ impl Reservation {
                 ..Totals::default()
             };
         }
-        let charges = self.folio.sum(FolioItem::is_charge);
+        let charges = self.folio.sum_of_guests(FolioItem::is_charge);
         let paid_here: i64 =
             self.accepted_payments().map(|payment| payment.captured - payment.given_back()).sum();
         let paid = paid_here + self.folio.paid_elsewhere();
-        let at_hotel = self.folio.sum(FolioItem::is_due_at_hotel);
+        let at_hotel = self.folio.sum_of_guests(FolioItem::is_due_at_hotel);
         let paid_at_hotel = self.paid_for_due_at_hotel().min(at_hotel).min(paid);
         let (due, unpaid_stay) = (charges - paid, (charges - at_hotel) - (paid - paid_at_hotel));
         // Charges that are due at the hotel are not taken out of a refund, unless the guest has left without paying them.
@@ -324,7 +353,10 @@ impl Reservation {
             due: due.max(0),
             due_for_stay: unpaid_stay.min(due).max(0),
             refundable: overpaid.min(paid_here).max(0),
-            fee_max: (paid - paid_at_hotel - self.folio.sum(|item| matches!(item, FolioItem::Fee(_)))).max(0),
+            fee_max: (paid
+                - paid_at_hotel
+                - self.folio.sum_of_guests(|item| matches!(item, FolioItem::Fee(_))))
+            .max(0),
         }
     }
 
@@ -396,15 +428,19 @@ impl Reservation {
         self.refunds().next()
     }
 
-    /// The fee of the cancellation policies at `now` for the nights from `departure` on, in minor units. Unless the stay is
-    /// [on credit](Self::is_on_credit), it is owed as far as it is paid, and payments cover the nights stayed first.
-    pub fn departure_fee(&self, departure: Date, now: Timestamp) -> i64 {
-        let fee_of =
-            |part| self.quote_of(part).fee_for(self.folio.of_part(part.number).nights_from(departure), now);
+    /// The fee of the cancellation policies at `now` for the nights of some stays from `departure` on, in minor units. Unless the
+    /// reservation is [on credit](Self::is_on_credit), it is owed as far as it is paid, and payments cover the nights stayed first.
+    pub fn departure_fee(&self, stays: &[u16], departure: Date, now: Timestamp) -> i64 {
+        let fee_of = |part| {
+            let own: Vec<_> =
+                self.stays_of(part).map(|stay| stay.number).filter(|stay| stays.contains(stay)).collect();
+            self.quote_of(part).fee_for(self.folio.nights_of(&own).nights_from(departure), now)
+        };
         let (fee, totals): (i64, _) = (self.parts.iter().map(fee_of).sum(), self.totals());
         if self.is_on_credit() {
             return fee;
         }
-        fee.min(totals.fee_max).min((self.folio.nights_from(departure) - totals.due_for_stay).max(0))
+        let given_up = self.folio.nights_of(stays).nights_from(departure);
+        fee.min(totals.fee_max).min((given_up - totals.due_for_stay).max(0))
     }
 }

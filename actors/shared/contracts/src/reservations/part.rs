@@ -6,7 +6,7 @@ use domain::{StayDates, TaxAmount};
 use protocol::Timestamp;
 use serde::{Deserialize, Serialize};
 
-use super::{PaymentSchedule, Policy, Quote, Reservation, Stay};
+use super::{Folio, PaymentSchedule, Policy, Quote, Reservation, Status, Stay, StayStatus};
 
 /// The terms of the [stays](Stay::part_number) of one [part](Quote::parts) of a booking.
 #[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize)]
@@ -43,9 +43,40 @@ impl Reservation {
         Quote::of_parts(parts).expect("the parts were parts of one quote").with_extras(self.extras.clone())
     }
 
+    /// [`Self::as_quote`] without the rooms that have not come, unless none has.
+    pub fn standing_quote(&self) -> Quote {
+        let has_come =
+            |part: &&BookedPart| self.stays_of(part).any(|stay| stay.state.status() != StayStatus::NoShow);
+        let parts: Vec<_> = self.parts.iter().filter(has_come).map(|part| self.quote_of(part)).collect();
+        if parts.is_empty() || parts.len() == self.parts.len() {
+            return self.as_quote();
+        }
+        Quote::of_parts(parts).expect("the parts were those of one quote").with_extras(self.owed_extras())
+    }
+
+    /// A number that no part has had.
+    pub fn next_part_number(&self) -> u16 {
+        self.all_stays().map(|(stay, _)| stay.part_number).max().unwrap_or(0).wrapping_add(1)
+    }
+
+    pub fn stays_of(&self, part: &BookedPart) -> impl DoubleEndedIterator<Item = &Stay> {
+        let number = part.number;
+        self.stays.iter().filter(move |stay| stay.part_number == number)
+    }
+
+    /// Whether all stays of a part have ended. No change touches it then.
+    pub fn has_ended(&self, part: &BookedPart) -> bool {
+        self.stays_of(part).all(|stay| stay.state.has_ended())
+    }
+
+    /// The standing lines for the nights of a part.
+    pub fn folio_of(&self, part: &BookedPart) -> Folio {
+        self.folio.nights_of(&self.stays_of(part).map(|stay| stay.number).collect::<Vec<_>>())
+    }
+
     /// The [part](Quote::parts) that a part is of [`Self::as_quote`], without extras.
     pub fn quote_of(&self, part: &BookedPart) -> Quote {
-        let stays = || self.stays.iter().filter(|stay| stay.part_number == part.number);
+        let stays = || self.stays_of(part);
         let lead = stays().rev().max_by_key(|stay| stay.check_out()).expect("a part has a stay");
         let check_in = stays().map(Stay::check_in).fold(lead.check_in(), Ord::min);
         let dates =
@@ -102,7 +133,7 @@ impl Reservation {
         }
         let mut only = Self {
             parts: vec![part.clone()],
-            folio: self.folio.of_part(part.number),
+            folio: self.folio_of(part),
             extras: Vec::new(),
             ..self.clone()
         };
@@ -115,7 +146,7 @@ impl Reservation {
     pub fn policy(&self) -> Policy {
         match self.parts.as_slice() {
             [only] => only.policy.clone(),
-            _ => self.as_quote().policy,
+            _ => self.standing_quote().policy,
         }
     }
 
@@ -124,12 +155,13 @@ impl Reservation {
         self.parts.iter().find_map(|part| part.promo_code.as_deref())
     }
 
-    /// The stays without those that were given up before the check-out of their part.
+    /// The stays without those that were given up before the check-out of their part, and without no-shows beside others.
     pub fn current_stays(&self) -> impl Iterator<Item = &Stay> {
-        let lasts = |stay: &&Stay| {
-            self.stays
-                .iter()
-                .all(|other| other.part_number != stay.part_number || other.check_out() <= stay.check_out())
+        let has_guests = self.status() != Status::NoShow;
+        let lasts = move |stay: &&Stay| {
+            let outlasts =
+                |other: &Stay| other.part_number == stay.part_number && other.check_out() > stay.check_out();
+            !(self.stays.iter().any(outlasts) || (has_guests && stay.state.status() == StayStatus::NoShow))
         };
         self.stays.iter().filter(lasts)
     }

@@ -4,7 +4,7 @@ use domain::{Currency, Date, Money};
 use serde::{Deserialize, Serialize};
 
 use super::offer::Restriction;
-use super::{CancelledBy, InvalidField, LocalTime, Status};
+use super::{CancelledBy, InvalidField, LocalTime, Status, StayStatus};
 use crate::payments::NotPayable;
 use crate::search::InvalidReview;
 use protocol::Timestamp;
@@ -129,6 +129,7 @@ pub enum Refusal {
     MissingScope { scope: String },
     /// The line with this number has the reference, and other content.
     LineReferenceTaken { line: u32 },
+    WrongStayStatus { status: StayStatus },
 }
 
 /// Why a currency is in use.

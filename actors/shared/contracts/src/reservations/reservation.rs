@@ -189,18 +189,9 @@ impl Reservation {
         self.extras.clone_from(&quote.extras);
     }
 
-    pub const fn status(&self) -> Status {
-        self.state.status()
-    }
-
     /// When the hold ends; `None` unless it is held.
     pub const fn hold_expires_at(&self) -> Option<Timestamp> {
         if let State::Held { expires_at, .. } = self.state { Some(expires_at) } else { None }
-    }
-
-    /// The local date of check-out; `None` before it.
-    pub const fn departed_on(&self) -> Option<Date> {
-        if let State::CheckedOut { departed_on, .. } = self.state { Some(departed_on) } else { None }
     }
 
     /// Who cancelled it.
@@ -208,15 +199,15 @@ impl Reservation {
         if let State::Cancelled { by, .. } = self.state { by } else { None }
     }
 
-    /// When the refund of a no-show or an early departure is sent.
-    pub fn refund_due_at(&self) -> Option<Timestamp> {
-        self.state.settlement()?.refund_due_at
-    }
-
     /// From the first check-in to the last check-out, as booked.
     pub fn dates(&self) -> StayDates {
         let check_in = self.stays.iter().map(Stay::check_in).min().expect("a reservation has a stay");
         StayDates::new(check_in, self.lead_stay().check_out()).expect("stays lie within the dates of a quote")
+    }
+
+    /// The stay with this number, unless it was cancelled alone.
+    pub fn stay(&self, number: u16) -> Option<&Stay> {
+        self.stays.iter().find(|stay| stay.number == number)
     }
 
     /// The first of the stays that last until check-out. Summaries of the reservation name its room type and rate plan.
@@ -254,44 +245,19 @@ impl Reservation {
         self.stays.iter().filter_map(move |stay| stay.night(date))
     }
 
-    /// The date of departure: earlier than booked after an early check-out.
-    pub fn departure(&self) -> Date {
-        let booked = self.lead_stay().check_out();
-        self.departed_on().map_or(booked, |departed| departed.min(booked))
-    }
-
-    /// The day on which the guests leave. Unlike [`Self::departure`], it is the day of arrival for a day use that is not over.
-    pub fn last_day(&self) -> Date {
-        if self.is_day_use { self.dates().check_in() } else { self.departure() }
-    }
-
-    /// The nights since [`Self::last_day`] of guests who are still checked in on the business date `today`. They are not on the folio.
-    pub fn nights_overstayed(&self, today: Date) -> u32 {
-        if self.status() == Status::CheckedIn {
-            (today.0 - self.last_day().0).max(0).unsigned_abs()
-        } else {
-            0
-        }
-    }
-
-    /// The nights for which it takes rooms.
-    pub fn taken_nights(&self) -> impl Iterator<Item = &Night> {
-        let (end, takes_rooms) = (self.departure(), self.status().takes_rooms());
-        self.nights().filter(move |night| takes_rooms && night.date < end)
-    }
-
     /// The number and the name of the rooms of a night that was spent in other rooms than the last one.
     pub fn other_rooms_on(&self, date: Date) -> Option<(u32, &str)> {
         let mut lines = self.folio.lines.iter().rev().filter(|_| self.parts.len() == 1);
-        let line = lines.find_map(|line| match &line.item {
-            FolioItem::RoomNight { room_name, rooms }
-                if (line.date, line.part_number) == (date, self.parts[0].number) =>
+        let name = lines.find_map(|line| match &line.item {
+            FolioItem::RoomNight { room_name }
+                if line.date == date && line.stay.is_some_and(|stay| self.stay(stay).is_some()) =>
             {
-                Some((*rooms, room_name.as_str()))
+                Some(room_name.as_str())
             }
             _ => None,
-        });
-        line.filter(|rooms| *rooms != (self.rooms(), &self.lead_stay().room_name))
+        })?;
+        Some((self.nights_on(date).count() as u32, name))
+            .filter(|rooms| *rooms != (self.rooms(), &self.lead_stay().room_name))
     }
 
     /// The change of the stay that waits for its payment.
@@ -329,13 +295,16 @@ impl Reservation {
         self.has_event(TimelineEvent::Confirmed)
     }
 
-    /// [`Self::as_quote`]. After an early departure it has the prices and taxes of the nights stayed only.
+    /// [`Self::as_quote`]. If it [is shortened](Self::is_shortened), it has the prices and taxes of the remaining nights only.
     pub fn price(&self) -> Quote {
-        let (mut quote, departure) = (self.as_quote(), self.departure());
-        if departure < quote.stay.check_out() {
-            quote.nightly.truncate(departure.0.abs_diff(quote.stay.check_in().0) as usize);
+        let mut quote = self.as_quote();
+        if self.is_shortened() {
+            let price =
+                |date| self.kept_nights().filter(|night| night.date == date).map(|night| night.price).sum();
+            quote.nightly =
+                quote.stay.nights().take_while(|date| *date < self.departure()).map(price).collect();
             quote.taxes = self.folio.taxes(FolioItem::is_in_room_price);
-            quote.extras = quote.extras_before(departure);
+            quote.extras = self.owed_extras();
             quote.taxes_at_hotel = self.folio.taxes(FolioItem::is_tax_at_hotel);
             quote.total = self.total().amount;
         }
@@ -350,10 +319,10 @@ impl Reservation {
         self.nights().map(|night| night.price).chain(added).chain(extras).sum()
     }
 
-    /// [`Self::booked_total`]; after an early departure, that of the nights stayed.
+    /// [`Self::booked_total`]; if it [is shortened](Self::is_shortened), that of the remaining nights.
     pub fn total(&self) -> Money {
-        let left_early = self.departure() < self.lead_stay().check_out();
-        let total = if left_early { self.folio.sum(FolioItem::is_in_total) } else { self.booked_total() };
+        let total =
+            if self.is_shortened() { self.folio.sum(FolioItem::is_in_total) } else { self.booked_total() };
         Money::new(total, self.currency)
     }
 
@@ -380,7 +349,7 @@ impl Reservation {
 
     /// The fee of a cancellation by the guest at `now`, in minor units: [`Quote::penalty_at`], up to [`Self::fee_max`]. It is 0 for a hold.
     pub fn penalty_at(&self, now: Timestamp) -> i64 {
-        if self.was_confirmed() { self.as_quote().penalty_at(now).min(self.fee_max()) } else { 0 }
+        if self.was_confirmed() { self.standing_quote().penalty_at(now).min(self.fee_max()) } else { 0 }
     }
 
     /// The refund of a cancellation with this fee, in minor units. Fees of earlier changes and incidentals stay.

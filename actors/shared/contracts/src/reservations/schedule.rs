@@ -104,7 +104,7 @@ impl Reservation {
     /// The highest fee of a cancellation or change, in minor units.
     pub fn fee_max(&self) -> i64 {
         let paid = self.totals().fee_max;
-        if self.is_on_credit() { paid.max(self.as_quote().fee_base()) } else { paid }
+        if self.is_on_credit() { paid.max(self.standing_quote().fee_base()) } else { paid }
     }
 
     /// The amount that the schedule and the fees make due by `now`, and that is not paid, in minor units.
@@ -114,7 +114,7 @@ impl Reservation {
             Status::Held | Status::Expired => 0,
             Status::CheckedOut | Status::Cancelled | Status::NoShow => due,
             Status::Confirmed | Status::CheckedIn => {
-                (self.as_quote().due_by(now) - self.paid_for_total()).clamp(0, due)
+                (self.standing_quote().due_by(now) - self.paid_for_total()).clamp(0, due)
             }
         }
     }
@@ -125,7 +125,7 @@ impl Reservation {
             Status::Held => self.as_quote().charges_after(self.due_now(), BOOKING),
             Status::Confirmed | Status::CheckedIn if self.is_on_credit() => {
                 let mut charges =
-                    self.as_quote().charges_after(self.paid_for_total() + self.overdue_at(now), now);
+                    self.standing_quote().charges_after(self.paid_for_total() + self.overdue_at(now), now);
                 let mut left = self.totals().due_for_stay - self.due_on_account() - self.overdue_at(now);
                 charges.retain_mut(|charge| {
                     charge.amount = charge.amount.min(left);

@@ -1,10 +1,10 @@
-//! The states of a reservation, from the hold to check-out.
+//! The states of a reservation and of its stays.
 
 use domain::Date;
 use protocol::Timestamp;
 use serde::{Deserialize, Serialize};
 
-use super::{AdmissionId, Folio};
+use super::AdmissionId;
 
 /// The state of a reservation, with the data that only this state has. Stored: variants are only appended.
 #[derive(Debug, Clone, Copy, PartialEq, Eq, Serialize, Deserialize)]
@@ -16,20 +16,28 @@ pub enum State {
         /// Counts the hold against the limits of its owner. Holds of the hotel's staff have none.
         admission: Option<AdmissionId>,
     },
+    /// From here on each stay has a [state of its own](StayState).
     Confirmed,
-    CheckedIn,
-    CheckedOut {
-        /// The local date of check-out. The nights from this date on are released.
-        departed_on: Date,
-        /// Only after an early departure.
-        settlement: Option<Settlement>,
-    },
     Expired,
     Cancelled {
         /// `None` if reconciliation has restored a cancellation that was lost.
         by: Option<CancelledBy>,
         /// The refund that the cancellation has ordered, in minor units.
         refund: i64,
+    },
+}
+
+/// What the desk has recorded of a stay. Stored: variants are only appended.
+#[derive(Debug, Clone, Copy, Default, PartialEq, Eq, Serialize, Deserialize)]
+pub enum StayState {
+    #[default]
+    Expected,
+    InHouse,
+    Departed {
+        /// The local date of check-out. The nights from this date on are released.
+        on: Date,
+        /// Only after an early departure.
+        settlement: Option<Settlement>,
     },
     NoShow {
         /// The end of the business day on which it was recorded, as the hotel had set it then.
@@ -39,32 +47,29 @@ pub enum State {
 }
 
 /// The effect of a no-show or an early departure on the folio. Both can be undone until the hotel's day ends.
-#[derive(Debug, Clone, Copy, PartialEq, Eq, Serialize, Deserialize)]
+#[derive(Debug, Clone, Copy, Default, PartialEq, Eq, Serialize, Deserialize)]
 pub struct Settlement {
     /// The length of the folio before: undoing returns to these charges.
     pub lines_before: u32,
+    /// Its length afterwards.
+    pub lines_after: u32,
     /// When the refund is sent; `None` if there is none to send.
     pub refund_due_at: Option<Timestamp>,
 }
 
-impl Settlement {
-    /// A settlement that is about to be posted to `folio`.
-    pub const fn before(folio: &Folio) -> Self {
-        Self { lines_before: folio.lines.len() as u32, refund_due_at: None }
-    }
-}
-
-impl State {
-    pub const fn status(self) -> Status {
+impl StayState {
+    pub const fn status(self) -> StayStatus {
         match self {
-            Self::Held { .. } => Status::Held,
-            Self::Confirmed => Status::Confirmed,
-            Self::CheckedIn => Status::CheckedIn,
-            Self::CheckedOut { .. } => Status::CheckedOut,
-            Self::Expired => Status::Expired,
-            Self::Cancelled { .. } => Status::Cancelled,
-            Self::NoShow { .. } => Status::NoShow,
+            Self::Expected => StayStatus::Expected,
+            Self::InHouse => StayStatus::InHouse,
+            Self::Departed { .. } => StayStatus::Departed,
+            Self::NoShow { .. } => StayStatus::NoShow,
         }
+    }
+
+    /// Whether the guests have left, or have not come.
+    pub const fn has_ended(self) -> bool {
+        matches!(self, Self::Departed { .. } | Self::NoShow { .. })
     }
 
     /// The settlement of a no-show or an early departure.
@@ -75,30 +80,52 @@ impl State {
     /// See [`Self::settlement`].
     pub const fn settlement_mut(&mut self) -> Option<&mut Settlement> {
         match self {
-            Self::CheckedOut { settlement, .. } => settlement.as_mut(),
+            Self::Departed { settlement, .. } => settlement.as_mut(),
             Self::NoShow { settlement, .. } => Some(settlement),
-            Self::Held { .. }
-            | Self::Confirmed
-            | Self::CheckedIn
-            | Self::Expired
-            | Self::Cancelled { .. } => None,
+            Self::Expected | Self::InHouse => None,
         }
     }
 }
 
-/// The name of a [`State`], for filters, events and responses. The first four take rooms, see [`Status::takes_rooms`].
+/// The status of a stay, for filters, events and responses: see [`Reservation::all_stays`](super::Reservation::all_stays).
+#[derive(Debug, Clone, Copy, PartialEq, Eq, PartialOrd, Ord, Serialize, Deserialize)]
+pub enum StayStatus {
+    Expected,
+    InHouse,
+    Departed,
+    /// Alone or with its reservation, or its hold has expired.
+    Cancelled,
+    NoShow,
+}
+
+impl StayStatus {
+    /// The name in REST responses and on pages.
+    pub const fn as_str(self) -> &'static str {
+        match self {
+            Self::Expected => "expected",
+            Self::InHouse => "in_house",
+            Self::Departed => "departed",
+            Self::Cancelled => "cancelled",
+            Self::NoShow => "no_show",
+        }
+    }
+}
+
+/// The status of a reservation, which follows from its [`State`] and those of its stays. The first four take rooms, see [`Status::takes_rooms`].
 #[derive(Debug, Clone, Copy, PartialEq, Eq, PartialOrd, Ord, Serialize, Deserialize)]
 pub enum Status {
     /// Rooms are held for some minutes, unpaid.
     Held,
     /// Paid as far as its terms ask for it now.
     Confirmed,
+    /// The guests of a room have arrived, and not all stays have ended.
     CheckedIn,
+    /// All stays have ended, and not all as no-shows.
     CheckedOut,
     /// The hold ended without payment.
     Expired,
     Cancelled,
-    /// Confirmed, but the guest did not arrive.
+    /// Confirmed, but nobody arrived.
     NoShow,
 }
 

@@ -5,7 +5,7 @@ use domain::pricing::allocate;
 use domain::{Date, MealPlan, RatePlanId, RoomId, RoomTypeId};
 use serde::{Deserialize, Serialize};
 
-use super::{Quote, RoomPrices};
+use super::{Quote, RoomPrices, StayState};
 
 /// One room of a reservation.
 #[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize)]
@@ -31,6 +31,7 @@ pub struct Stay {
     pub guest_name: Option<String>,
     /// Whether staff has chosen its numbered room. Automatic assignment then leaves it there.
     pub is_room_locked: bool,
+    pub state: StayState,
 }
 
 /// A night in one room. Its taxes are on the folio.
@@ -64,6 +65,31 @@ impl Stay {
     /// The day after its last night.
     pub fn check_out(&self) -> Date {
         self.last_night().date.plus_days(1)
+    }
+
+    /// The day after its last night that is not released: earlier than booked after an early departure, and check-in for a no-show.
+    pub fn departure(&self) -> Date {
+        match self.state {
+            StayState::Expected | StayState::InHouse => self.check_out(),
+            StayState::Departed { on, .. } => on.clamp(self.check_in(), self.check_out()),
+            StayState::NoShow { .. } => self.check_in(),
+        }
+    }
+
+    /// The nights before [`Self::departure`].
+    pub fn kept_nights(&self) -> &[Night] {
+        &self.nights[..self.departure().0.abs_diff(self.check_in().0) as usize]
+    }
+
+    /// Whether a no-show or an early departure has released nights.
+    pub fn is_shortened(&self) -> bool {
+        self.departure() < self.check_out()
+    }
+
+    /// The numbered room in which its guests are on a date, or were last, or will be first.
+    pub fn room_on(&self, date: Date) -> Option<RoomId> {
+        let last = self.departure().plus_days(-1).max(self.check_in());
+        self.night(date.clamp(self.check_in(), last))?.room
     }
 
     pub fn last_night(&self) -> &Night {
@@ -128,10 +154,26 @@ impl Quote {
         let continued = continued_stays(before, from, rooms);
         let mut stays = self.empty_stays(rooms);
         for (index, stay) in stays.iter_mut().enumerate() {
-            stay.is_room_locked = continued.get(index).is_some_and(|old| old.is_room_locked);
-            (stay.number, stay.nights, stay.guest_name) = match continued.get(index) {
-                Some(old) => (old.number, slept(old), old.guest_name.clone()),
-                None => (new_numbers.next().unwrap_or_default(), Vec::new(), None),
+            let Some(old) = continued.get(index) else {
+                stay.number = new_numbers.next().unwrap_or_default();
+                continue;
+            };
+            let Stay { adults, children, room_name, plan_name, meal_plan, meal_amount, part_number, .. } =
+                stay.clone();
+            // A room that was given up today is taken again.
+            let state = if old.state.has_ended() { StayState::InHouse } else { old.state };
+            let nights = slept(old);
+            *stay = Stay {
+                adults,
+                children,
+                room_name,
+                plan_name,
+                meal_plan,
+                meal_amount,
+                nights,
+                part_number,
+                state,
+                ..(*old).clone()
             };
         }
         for (date, price) in self.priced_nights().skip(self.nights_over.into()) {
@@ -156,13 +198,16 @@ impl Quote {
         let ended = before.iter().filter(|old| continued.iter().all(|kept| kept.number != old.number));
         stays.extend(ended.map(|old| {
             let nights = slept(old);
+            // Its guests leave with the change, unless no room is left: then the desk checks them out.
+            let leaves = old.state == StayState::InHouse && rooms > 0;
+            let state = if leaves { StayState::Departed { on: from, settlement: None } } else { old.state };
             // The move to another room may have been for the nights that are now given up.
             if nights.last().is_some_and(|night| night.rate_plan == self.rate_plan) {
                 let (room_name, plan_name) = (self.room_name.clone(), self.plan_name.clone());
                 let Self { meal_plan, meal_amount, .. } = *self;
-                return Stay { room_name, plan_name, meal_plan, meal_amount, nights, ..old.clone() };
+                return Stay { room_name, plan_name, meal_plan, meal_amount, nights, state, ..old.clone() };
             }
-            Stay { nights, ..old.clone() }
+            Stay { nights, state, ..old.clone() }
         }));
         stays.retain(|stay| !stay.nights.is_empty());
         stays
@@ -182,6 +227,7 @@ impl Quote {
             part_number: self.part_number,
             guest_name: None,
             is_room_locked: false,
+            state: StayState::Expected,
         };
         distribute(self.guests, &self.children, rooms).into_iter().map(stay).collect()
     }

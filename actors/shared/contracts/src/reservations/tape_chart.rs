@@ -4,7 +4,7 @@ use domain::{Date, HotelId, ReservationId, RoomId, RoomTypeId};
 use protocol::{Request, Route};
 use serde::{Deserialize, Serialize};
 
-use super::{Condition, Nights, Reservation, RoomStatus, Status};
+use super::{Condition, Nights, Reservation, RoomStatus};
 
 /// The most nights of a tape chart.
 pub const CHART_NIGHTS_MAX: i32 = 62;
@@ -36,7 +36,7 @@ pub struct Bar {
     pub version: u32,
     /// The number of the stay.
     pub stay: u16,
-    pub status: Status,
+    pub status: super::StayStatus,
     pub guest_name: String,
     /// The type whose inventory it takes.
     pub room_type: RoomTypeId,

@@ -12,6 +12,8 @@ pub struct TimelineEntry {
     /// Who caused it: a user, a guest session, a client, or the bearer of the secret link. `None` for services and timers, and
     /// for the owner's own hold. Only staff are shown it.
     pub by: Option<String>,
+    /// The number of the stay, if it happened to one of several.
+    pub stay: Option<u16>,
 }
 
 /// Something that happened to a reservation.

@@ -2,6 +2,13 @@ refused-no-such-reservation = Diese Buchung gibt es nicht.
 refused-no-such-hotel = Dieses Hotel gibt es nicht.
 refused-no-such-room-type = Diese Zimmerkategorie gibt es nicht.
 refused-no-such-rate-plan = Diese Rate gibt es für die Zimmerkategorie nicht.
+refused-wrong-stay-status = { $status ->
+    [expected] Die Gäste dieses Zimmers sind noch nicht angereist.
+    [in_house] Die Gäste dieses Zimmers sind eingecheckt.
+    [departed] Die Gäste dieses Zimmers sind abgereist.
+    [no_show] Dieses Zimmer ist als No-Show erfasst.
+   *[cancelled] Dieses Zimmer ist storniert.
+}
 refused-wrong-status = { $status ->
     [held] Die Buchung ist noch nicht bezahlt.
     [confirmed] Das ist bei einer bestätigten Buchung ohne Check-in nicht möglich.

@@ -4,6 +4,13 @@ refused-no-such-reservation = There is no such booking.
 refused-no-such-hotel = There is no such hotel.
 refused-no-such-room-type = There is no such room type.
 refused-no-such-rate-plan = The room type has no such rate plan.
+refused-wrong-stay-status = { $status ->
+    [expected] The guests of this room have not arrived yet.
+    [in_house] The guests of this room are checked in.
+    [departed] The guests of this room have left.
+    [no_show] This room is recorded as a no-show.
+   *[cancelled] This room is cancelled.
+}
 refused-wrong-status = { $status ->
     [held] The booking is not paid yet.
     [confirmed] This is not possible for a booking that is confirmed and not checked in.

@@ -27,6 +27,7 @@ pub(super) async fn view(context: &PageContext, desk: &Desk, reservation: &Reser
         fees.push(fee);
         let check_out = CheckOut {
             reservation: reservation.id,
+            stay: None,
             penalty: Some(Money::new(fee, currency)),
             keep_price: false,
             expect: None,

@@ -97,7 +97,7 @@ fn stay(found: &Reservation, stay: &Stay, hotel: &Hotel, rooms: &[RoomStatus]) -
         return None;
     }
     let of_part = if found.status().takes_rooms() {
-        found.folio.of_part(stay.part_number).sum(FolioItem::is_in_room_price)
+        found.folio_of(found.part(stay.part_number)?).sum(FolioItem::is_in_room_price)
     } else {
         found.quote_of(found.part(stay.part_number)?).total
     };
