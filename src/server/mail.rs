@@ -109,15 +109,3 @@ pub fn address(text: &str) -> anyhow::Result<Address> {
     };
     Address::new(name.trim(), email.trim()).with_context(|| format!("mail.from, `{text}`"))
 }
-
-/// The host of a URL, as the domain of a mail address: `inn.example` of `https://inn.example:8443/x`. A host that is no
-/// domain gives `auberge.example`.
-pub fn host_of(url: &str) -> &str {
-    let host = url.split_once("://").map_or(url, |(_, rest)| rest);
-    let host = host.split(['/', ':']).next().unwrap_or_default();
-    if host.contains('.') && !host.starts_with(|c: char| c.is_ascii_digit()) {
-        host
-    } else {
-        "auberge.example"
-    }
-}

@@ -38,14 +38,7 @@ fn readable<T>(result: Result<T, Failure<Refusal>>) -> Result<Option<T>, Unavail
     match result {
         Ok(found) => Ok(Some(found)),
         Err(Failure::Unavailable(unavailable)) => Err(unavailable),
-        Err(
-            Failure::Refused(_)
-            | Failure::Unauthenticated(_)
-            | Failure::Forbidden(_)
-            | Failure::KeyReused
-            | Failure::StaleSignIn
-            | Failure::TooLarge(_),
-        ) => Ok(None),
+        Err(_) => Ok(None),
     }
 }
 

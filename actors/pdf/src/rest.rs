@@ -48,15 +48,8 @@ pub struct TemplateSummary {
 /// A template.
 #[derive(Debug, Clone, Object)]
 pub struct Template {
-    /// The name of the template.
-    name: String,
-    /// Whether a built-in template has this name.
-    built_in: bool,
-    /// Whether it overrides a built-in template.
-    overridden: bool,
-    /// When it was last changed; absent for an unchanged built-in template.
-    #[oai(skip_serializing_if_is_none)]
-    updated_at: Option<Instant>,
+    #[oai(flatten)]
+    summary: TemplateSummary,
     /// Markdown with Jinja values.
     source: String,
 }
@@ -259,14 +252,7 @@ fn document_problem(refusal: Refusal) -> Problem {
         Refusal::BadTemplate { line, reason } => {
             with_line(Problem::new(&BAD_TEMPLATE), "/template", line, reason)
         }
-        Refusal::BadName
-        | Refusal::BadData(_)
-        | Refusal::DataMismatch { .. }
-        | Refusal::TooLarge(_)
-        | Refusal::Changed { .. }
-        | Refusal::BuiltIn
-        | Refusal::TooMany
-        | Refusal::Reserved(_) => problem(refusal),
+        refusal => problem(refusal),
     }
 }
 
@@ -282,15 +268,10 @@ fn with_line(problem: Problem, pointer: &str, line: Option<u32>, reason: String)
 impl From<Summary> for TemplateSummary {
     fn from(template: Summary) -> Self {
         let Summary { name, version, built_in, updated_at } = template;
-        Self { name, built_in, overridden: built_in && version > 0, updated_at: updated_at.map(instant) }
+        Self { name, built_in, overridden: built_in && version > 0, updated_at: updated_at.map(Into::into) }
     }
 }
 
 fn with_source(template: Summary, source: String) -> Template {
-    let TemplateSummary { name, built_in, overridden, updated_at } = template.into();
-    Template { name, built_in, overridden, updated_at, source }
-}
-
-fn instant(at: protocol::Timestamp) -> Instant {
-    at.into()
+    Template { summary: template.into(), source }
 }

@@ -1,19 +1,19 @@
 //! The REST API: `/v1/users`, and the staff of properties.
 
+mod bodies;
 mod lookup;
 mod privacy;
+mod roles;
 mod staff;
 
-use std::collections::BTreeMap;
 use std::sync::Arc;
 
 use api_types::{invalid, scope};
 use contracts::privacy::Retention;
 use contracts::users::{
     Account, AccountEmail, GetOwnAccount, ListAccounts, MailLink, NewPassword, PersonName, Refusal,
-    ResendVerification, ResetSecondFactor, Roles, SetRoles, UpdateProfile, VerifyEmail,
+    ResendVerification, UpdateProfile, VerifyEmail,
 };
-use contracts::{ALL_HOTELS, HotelRole};
 use edge::{
     ApiError, ClientAddress, CreatedUnversioned, Cursors, IfMatch, Json, Limit, MergePatch, NoContent, Page,
     Problem, ProblemType, SignedIn, WithETag, problem_types,
@@ -24,10 +24,15 @@ use language::Locale;
 use personal_data::PersonalData;
 use poem::Request;
 use poem_openapi::param::{Header, Query as Parameter};
-use poem_openapi::{Object, OpenApi, Tags};
+use poem_openapi::{OpenApi, Tags};
 use protocol::Timestamp;
 use use_cases::accounts::{AccountError, Accounts, NewAccount, call_anonymously};
 use visitor::attempts::AttemptLimits;
+
+use self::bodies::{
+    EmailVerify, PasswordResetConfirm, PasswordResetCreate, PasswordUpdate, Registration, User, UserClose,
+    UserCreate, UserUpdate,
+};
 
 edge::problems! {
     /// A link from a mail has expired or was used.
@@ -84,184 +89,14 @@ impl Api {
     pub fn complete(
         self,
         retention: Retention,
-    ) -> (Self, staff::StaffApi, lookup::LookupApi, privacy::PrivacyApi) {
+    ) -> (Self, roles::RolesApi, staff::StaffApi, lookup::LookupApi, privacy::PrivacyApi) {
         let client = self.client.clone();
         let personal_data =
             PersonalData::new(client.clone(), Arc::clone(&self.credentials), "users", retention);
         let staff = staff::StaffApi { client: client.clone() };
-        (
-            self,
-            staff,
-            lookup::LookupApi { client: client.clone() },
-            privacy::PrivacyApi { client, personal_data },
-        )
-    }
-}
-
-/// An account to create.
-#[derive(Object)]
-struct UserCreate {
-    /// The email address
-    #[oai(validator(min_length = 3, max_length = 254))]
-    email: String,
-    /// 10 to 128 characters
-    #[oai(validator(min_length = 10, max_length = 128))]
-    password: String,
-    /// The user's name in mails and on pages
-    #[oai(validator(min_length = 1, max_length = 120))]
-    name: String,
-    /// The language of mails to the user, a tag of BCP 47 such as `ja`. English without one
-    #[oai(validator(min_length = 2, max_length = 35, pattern = "^[A-Za-z]{2,8}(-[A-Za-z0-9]{1,8})*$"))]
-    language: Option<String>,
-}
-
-/// The result of a registration. It does not reveal whether the address had an account.
-#[derive(Object)]
-struct Registration {
-    /// The email address
-    email: String,
-    /// Always `verification_sent`
-    status: String,
-}
-
-/// An account.
-#[derive(Object)]
-struct User {
-    /// `usr_…`
-    id: String,
-    /// The email address
-    email: String,
-    /// Whether the email address is verified
-    email_verified: bool,
-    /// The user's name
-    name: String,
-    /// Whether the user is an administrator
-    administrator: bool,
-    /// Hotels (`htl_…`) of which the user is staff, or only `*` for all hotels
-    hotels: Vec<String>,
-    /// When the account was created
-    created_at: edge::Instant,
-    /// The address that replaces `email` when the link in the mail to it is opened
-    #[oai(skip_serializing_if_is_none)]
-    pending_email: Option<String>,
-    /// The language of mails to the user. Only in your own account
-    #[oai(skip_serializing_if_is_none)]
-    language: Option<String>,
-}
-
-/// A change of an account.
-#[derive(Object)]
-struct UserUpdate {
-    /// A new name
-    #[oai(validator(min_length = 1, max_length = 120))]
-    name: Option<String>,
-    /// A new password, with the current one
-    password: Option<PasswordUpdate>,
-    /// A new email address, with the current password. A link is mailed to it; the address changes when the link is opened
-    email: Option<EmailUpdate>,
-    /// The language of mails to you, a tag of BCP 47 such as `ja`
-    #[oai(validator(min_length = 2, max_length = 35, pattern = "^[A-Za-z]{2,8}(-[A-Za-z0-9]{1,8})*$"))]
-    language: Option<String>,
-}
-
-/// A new email address.
-#[derive(Object)]
-struct EmailUpdate {
-    /// The current password
-    #[oai(validator(max_length = 128))]
-    password: String,
-    /// The new email address
-    #[oai(validator(min_length = 3, max_length = 254))]
-    new: String,
-}
-
-/// The confirmation that an account is to be closed.
-#[derive(Object)]
-struct UserClose {
-    /// The current password
-    #[oai(validator(max_length = 128))]
-    password: String,
-}
-
-/// A new password.
-#[derive(Object)]
-struct PasswordUpdate {
-    /// The current password
-    #[oai(validator(max_length = 128))]
-    current: String,
-    /// The new password, 10 to 128 characters
-    #[oai(validator(min_length = 10, max_length = 128))]
-    new: String,
-}
-
-/// The token of a link from a mail.
-#[derive(Object)]
-struct EmailVerify {
-    /// The `token` of the link
-    #[oai(validator(min_length = 1, max_length = 200))]
-    token: String,
-}
-
-/// A request to reset a password.
-#[derive(Object)]
-struct PasswordResetCreate {
-    /// The account's email address
-    #[oai(validator(min_length = 3, max_length = 254))]
-    email: String,
-}
-
-/// A new password, authorized by a link from a mail.
-#[derive(Object)]
-struct PasswordResetConfirm {
-    /// The `token` of the link
-    #[oai(validator(min_length = 1, max_length = 200))]
-    token: String,
-    /// 10 to 128 characters
-    #[oai(validator(min_length = 10, max_length = 128))]
-    password: String,
-}
-
-/// The account whose two-step verification is turned off.
-#[derive(Object)]
-#[oai(rename = "SecondFactorReset")]
-struct FactorReset {
-    /// The account's email address
-    #[oai(validator(min_length = 3, max_length = 254))]
-    email: String,
-}
-
-/// The roles of an account.
-#[derive(Object)]
-struct UserRolesUpdate {
-    /// The account's email address
-    #[oai(validator(min_length = 3, max_length = 254))]
-    email: String,
-    /// Whether the user is an administrator
-    #[oai(default)]
-    administrator: bool,
-    /// All hotels (`htl_…`) of which the user is staff, or only `*` for a manager of all hotels
-    #[oai(default, validator(max_items = 200, max_length = 30))]
-    hotels: Vec<String>,
-    /// The role at these hotels. Without it, the user keeps the present role at each, and a new hotel is refused.
-    role: Option<staff::StaffRole>,
-}
-
-impl From<Account> for User {
-    fn from(account: Account) -> Self {
-        Self {
-            id: account.id.to_string(),
-            email: account.email,
-            email_verified: account.verified,
-            name: account.name,
-            administrator: account.roles.administrator,
-            hotels: match account.roles.all_hotels {
-                true => vec![ALL_HOTELS.to_owned()],
-                false => account.roles.hotels.keys().map(ToString::to_string).collect(),
-            },
-            created_at: account.created_at.into(),
-            pending_email: account.pending_email,
-            language: Some(account.language).filter(|tag| !tag.is_empty()),
-        }
+        let (roles, lookup) =
+            (roles::RolesApi { client: client.clone() }, lookup::LookupApi { client: client.clone() });
+        (self, roles, staff, lookup, privacy::PrivacyApi { client, personal_data })
     }
 }
 
@@ -516,54 +351,6 @@ impl Api {
         let (found, next) = found.map_err(failed)?;
         let next_cursor = next.map(|next| cursors.encode(&list, &next));
         Ok(Json(Page::new(found.into_iter().map(User::from).collect(), next_cursor)))
-    }
-
-    /// Set roles
-    ///
-    /// Replaces all roles of an account and notifies its owner by mail. The account's address must be verified, unless all
-    /// roles are taken away.
-    #[oai(path = "/users/roles", method = "put", operation_id = "setUserRoles")]
-    async fn set_roles(
-        &self,
-        #[oai(scope = "scope::CLUSTER_MANAGE")] caller: SignedIn,
-        #[oai(name = "If-Match")] if_match: Header<Option<IfMatch>>,
-        grant: Json<UserRolesUpdate>,
-    ) -> Result<WithETag<User>, ApiError> {
-        let expect = edge::expected_version(if_match.0.as_ref())?;
-        let UserRolesUpdate { email, administrator, hotels, role } = grant.0;
-        let all_hotels = hotels == [ALL_HOTELS];
-        let parse = |(at, text): (usize, &String)| api_types::id_in_body(text, &format!("/hotels/{at}"));
-        let hotels = match all_hotels {
-            true => Vec::new(),
-            false => hotels.iter().enumerate().map(parse).collect::<Result<Vec<_>, _>>()?,
-        };
-        let role = role.map(HotelRole::from);
-        if all_hotels && role.is_some_and(|role| role != HotelRole::Manager) {
-            return Err(ApiError::invalid("/role", "must be `manager` for all hotels"));
-        }
-        let (hotels, kept_hotels) = match role {
-            Some(role) => (hotels.into_iter().map(|hotel| (hotel, role)).collect(), Vec::new()),
-            None => (BTreeMap::new(), hotels),
-        };
-        let request =
-            SetRoles { email, roles: Roles { administrator, hotels, all_hotels }, kept_hotels, expect };
-        let account = self.client.call(&caller.call(), request).await.map_err(failed)?;
-        Ok(WithETag::new(account.version, account.into()))
-    }
-
-    /// Turn off two-step verification
-    ///
-    /// For a user who has lost the authenticator app and the recovery codes. Make sure that it is the user who asks. The owner
-    /// of the account is notified by email.
-    #[oai(path = "/users/second-factor-reset", method = "post", operation_id = "resetSecondFactor")]
-    async fn reset_second_factor(
-        &self,
-        #[oai(scope = "scope::CLUSTER_MANAGE")] caller: SignedIn,
-        reset: Json<FactorReset>,
-    ) -> Result<NoContent, ApiError> {
-        let request = ResetSecondFactor { email: reset.0.email };
-        self.client.call(&caller.call(), request).await.map_err(failed)?;
-        Ok(NoContent)
     }
 }
 

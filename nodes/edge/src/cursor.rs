@@ -182,8 +182,7 @@ impl Default for Limit {
 
 impl Type for Limit {
     const IS_REQUIRED: bool = false;
-    type RawValueType = Self;
-    type RawElementValueType = Self;
+    crate::own_raw_value!();
 
     fn name() -> Cow<'static, str> {
         "limit".into()
@@ -197,14 +196,6 @@ impl Type for Limit {
             default: Some(Self::default().0.into()),
             ..MetaSchema::new_with_format("integer", "int32")
         }))
-    }
-
-    fn as_raw_value(&self) -> Option<&Self> {
-        Some(self)
-    }
-
-    fn raw_element_iter<'a>(&'a self) -> Box<dyn Iterator<Item = &'a Self> + 'a> {
-        Box::new(std::iter::once(self))
     }
 }
 
@@ -261,8 +252,7 @@ impl<T> Page<T> {
 
 impl<T: Type> Type for Page<T> {
     const IS_REQUIRED: bool = true;
-    type RawValueType = Self;
-    type RawElementValueType = Self;
+    crate::own_raw_value!();
 
     fn name() -> Cow<'static, str> {
         format!("{}Page", T::name()).into()
@@ -305,14 +295,6 @@ impl<T: Type> Type for Page<T> {
                 ..MetaSchema::new("object")
             }
         });
-    }
-
-    fn as_raw_value(&self) -> Option<&Self> {
-        Some(self)
-    }
-
-    fn raw_element_iter<'a>(&'a self) -> Box<dyn Iterator<Item = &'a Self> + 'a> {
-        Box::new(std::iter::once(self))
     }
 }
 

@@ -5,10 +5,10 @@ use std::borrow::Cow;
 use group::{Failure, Why};
 use poem::{IntoResponse, Response};
 use poem_openapi::ApiResponse;
-use poem_openapi::payload::Payload;
 use poem_openapi::registry::{
     MetaHeader, MetaMediaType, MetaResponse, MetaResponses, MetaSchema, MetaSchemaRef, Registry,
 };
+use poem_openapi::types::Type;
 
 use crate::problem::{Problem, ProblemJson, ProblemType, problem_types};
 
@@ -195,7 +195,7 @@ impl ApiResponse for ApiError {
             status_range: None,
             content: vec![MetaMediaType {
                 content_type: ProblemJson::MEDIA_TYPE,
-                schema: ProblemJson::schema_ref(),
+                schema: Problem::schema_ref(),
             }],
             headers: match status {
                 401 | 403 => vec![header(
@@ -213,7 +213,7 @@ impl ApiResponse for ApiError {
     }
 
     fn register(registry: &mut Registry) {
-        ProblemJson::register(registry);
+        Problem::register(registry);
     }
 }
 

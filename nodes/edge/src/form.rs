@@ -4,9 +4,9 @@ use std::collections::BTreeMap;
 use std::marker::PhantomData;
 
 use poem::{FromRequest, Request, RequestBody};
-use poem_openapi::registry::{MetaRequest, Registry};
+use poem_openapi::registry::MetaRequest;
 use poem_openapi::types::Type;
-use poem_openapi::{ApiExtractor, ApiExtractorType, ExtractParamOptions};
+use poem_openapi::{ApiExtractor, ExtractParamOptions};
 
 use crate::payload::{media_type, request_meta};
 
@@ -84,13 +84,7 @@ impl<T> Form<T> {
 }
 
 impl<'a, T: Type> ApiExtractor<'a> for Form<T> {
-    const TYPES: &'static [ApiExtractorType] = &[ApiExtractorType::RequestObject];
-    type ParamType = ();
-    type ParamRawType = ();
-
-    fn register(registry: &mut Registry) {
-        T::register(registry);
-    }
+    crate::request_body!(T);
 
     fn request_meta() -> Option<MetaRequest> {
         Some(request_meta(FORM, T::schema_ref()))

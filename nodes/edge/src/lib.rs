@@ -55,6 +55,7 @@ pub mod scope;
 mod server;
 mod string_type;
 pub mod text_file;
+mod trait_items;
 mod validate;
 mod versions;
 
@@ -74,17 +75,19 @@ pub use metrics::{count, install as install_metrics, recorded as recorded_metric
 pub use openapi::{DataDictionary, OpenApiDocuments, lint_document};
 pub use optional_json::OptionalJson;
 pub use paging::{OptionalLimit, Paging};
-pub use payload::{Json, MergePatch, Unchecked, Unread, WrittenJson, json_bytes};
+pub use payload::{
+    Json, MergePatch, Unchecked, Unread, WrittenJson, json_bytes, request_meta, response_meta,
+};
 pub use preference::{Prefer, PreferenceApplied};
 pub use problem::{FieldError, Problem, ProblemJson, ProblemType, problem_table, problem_types};
 pub use response::{
     Accepted, Calendar, Created, CreatedUnversioned, Csv, JsonLines, JsonOrCsv, NoContent, NoStore, Pdf,
     Secret, WithETag, Xml,
 };
-pub use scope::Scope;
+pub use scope::{AnyScope, Scope};
 pub use server::{
     BindError, BoundServer, CertificateError, ConnectionLimits, FastAnswer, FastPath, InProcess,
     OwnErrorFormat, PlainRequest, Redirect, Server, Settings, ShutdownSignal, Tls, WrittenBack, path_segment,
-    policy_with_form_actions, set_once,
+    set_once,
 };
 pub use versions::{ApiVersion, Deprecation};

@@ -1,9 +1,9 @@
 //! An optional JSON body, for operations that most clients call without one.
 
 use poem::{FromRequest, Request, RequestBody};
-use poem_openapi::registry::{MetaRequest, Registry};
+use poem_openapi::registry::MetaRequest;
 use poem_openapi::types::ParseFromJSON;
-use poem_openapi::{ApiExtractor, ApiExtractorType, ExtractParamOptions};
+use poem_openapi::{ApiExtractor, ExtractParamOptions};
 
 use crate::payload::{JSON, check_content_type, parse, request_meta};
 use crate::validate::Nulls;
@@ -13,13 +13,7 @@ use crate::validate::Nulls;
 pub struct OptionalJson<T>(pub Option<T>);
 
 impl<'a, T: ParseFromJSON> ApiExtractor<'a> for OptionalJson<T> {
-    const TYPES: &'static [ApiExtractorType] = &[ApiExtractorType::RequestObject];
-    type ParamType = ();
-    type ParamRawType = ();
-
-    fn register(registry: &mut Registry) {
-        T::register(registry);
-    }
+    crate::request_body!(T);
 
     fn request_meta() -> Option<MetaRequest> {
         Some(MetaRequest { required: false, ..request_meta(JSON, T::schema_ref()) })

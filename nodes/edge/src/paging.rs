@@ -105,8 +105,7 @@ pub struct OptionalLimit(Option<Limit>);
 
 impl Type for OptionalLimit {
     const IS_REQUIRED: bool = false;
-    type RawValueType = Self;
-    type RawElementValueType = Self;
+    crate::own_raw_value!();
 
     fn name() -> Cow<'static, str> {
         Limit::name()
@@ -118,14 +117,6 @@ impl Type for OptionalLimit {
             default: None,
             ..Limit::schema_ref().unwrap_inline().clone()
         }))
-    }
-
-    fn as_raw_value(&self) -> Option<&Self> {
-        Some(self)
-    }
-
-    fn raw_element_iter<'a>(&'a self) -> Box<dyn Iterator<Item = &'a Self> + 'a> {
-        Box::new(std::iter::once(self))
     }
 }
 

@@ -4,12 +4,11 @@ use std::marker::PhantomData;
 
 use poem::{FromRequest, IntoResponse, Request, RequestBody, Response};
 use poem_openapi::error::ContentTypeError;
-use poem_openapi::payload::{ParsePayload, Payload};
 use poem_openapi::registry::{
     MetaMediaType, MetaRequest, MetaResponse, MetaResponses, MetaSchemaRef, Registry,
 };
 use poem_openapi::types::{ParseFromJSON, ToJSON, Type};
-use poem_openapi::{ApiExtractor, ApiExtractorType, ApiResponse, ExtractParamOptions};
+use poem_openapi::{ApiExtractor, ApiResponse, ExtractParamOptions};
 
 use crate::error::ApiError;
 use crate::idempotency::RequestKey;
@@ -45,7 +44,7 @@ impl<T> WrittenJson<T> {
 }
 
 /// The documentation of a response with one media type.
-pub(crate) fn response_meta(
+pub fn response_meta(
     description: &'static str,
     status: u16,
     content_type: &'static str,
@@ -70,7 +69,7 @@ pub fn json_bytes<T: ToJSON>(value: &T) -> Vec<u8> {
 }
 
 /// The documentation of a request with one media type.
-pub(crate) fn request_meta(content_type: &'static str, schema: MetaSchemaRef) -> MetaRequest {
+pub fn request_meta(content_type: &'static str, schema: MetaSchemaRef) -> MetaRequest {
     MetaRequest { description: None, content: vec![MetaMediaType { content_type, schema }], required: true }
 }
 
@@ -90,31 +89,6 @@ fn is_json(content_type: &str) -> bool {
             && !value.trim().trim_matches('"').eq_ignore_ascii_case("utf-8")
     });
     json && !other_charset
-}
-
-impl<T: Type> Payload for Json<T> {
-    const CONTENT_TYPE: &'static str = JSON;
-
-    fn check_content_type(content_type: &str) -> bool {
-        is_json(content_type)
-    }
-
-    fn schema_ref() -> MetaSchemaRef {
-        T::schema_ref()
-    }
-
-    fn register(registry: &mut Registry) {
-        T::register(registry);
-    }
-}
-
-impl<T: ParseFromJSON> ParsePayload for Json<T> {
-    const IS_REQUIRED: bool = true;
-
-    async fn from_request(request: &Request, body: &mut RequestBody) -> poem::Result<Self> {
-        let bytes = <Vec<u8> as FromRequest>::from_request(request, body).await?;
-        Ok(Self(parse(&bytes, Nulls::Absent)?))
-    }
 }
 
 /// Parses a value. The error names each invalid field.
@@ -145,13 +119,7 @@ fn invalid(fields: Vec<FieldError>) -> ApiError {
 pub struct Unchecked<T, const IS_PATCH: bool = false>(pub serde_json::Value, PhantomData<fn() -> T>);
 
 impl<'a, T: ParseFromJSON, const IS_PATCH: bool> ApiExtractor<'a> for Unchecked<T, IS_PATCH> {
-    const TYPES: &'static [ApiExtractorType] = &[ApiExtractorType::RequestObject];
-    type ParamType = ();
-    type ParamRawType = ();
-
-    fn register(registry: &mut Registry) {
-        T::register(registry);
-    }
+    crate::request_body!(T);
 
     fn request_meta() -> Option<MetaRequest> {
         if IS_PATCH { MergePatch::<T>::request_meta() } else { Json::<T>::request_meta() }
@@ -181,13 +149,7 @@ pub(crate) fn check_patch_type(request: &Request) -> Result<(), ContentTypeError
 }
 
 impl<'a, T: ParseFromJSON> ApiExtractor<'a> for Json<T> {
-    const TYPES: &'static [ApiExtractorType] = &[ApiExtractorType::RequestObject];
-    type ParamType = ();
-    type ParamRawType = ();
-
-    fn register(registry: &mut Registry) {
-        T::register(registry);
-    }
+    crate::request_body!(T);
 
     fn request_meta() -> Option<MetaRequest> {
         Some(request_meta(JSON, T::schema_ref()))
@@ -199,7 +161,8 @@ impl<'a, T: ParseFromJSON> ApiExtractor<'a> for Json<T> {
         _options: ExtractParamOptions<()>,
     ) -> poem::Result<Self> {
         check_content_type(request)?;
-        <Self as ParsePayload>::from_request(request, body).await
+        let bytes = <Vec<u8> as FromRequest>::from_request(request, body).await?;
+        Ok(Self(parse(&bytes, Nulls::Absent)?))
     }
 }
 
@@ -224,13 +187,7 @@ impl<T: ParseFromJSON> Unread<T> {
 }
 
 impl<'a, T: ParseFromJSON> ApiExtractor<'a> for Unread<T> {
-    const TYPES: &'static [ApiExtractorType] = &[ApiExtractorType::RequestObject];
-    type ParamType = ();
-    type ParamRawType = ();
-
-    fn register(registry: &mut Registry) {
-        T::register(registry);
-    }
+    crate::request_body!(T);
 
     fn request_meta() -> Option<MetaRequest> {
         Some(request_meta(JSON, T::schema_ref()))
@@ -255,13 +212,7 @@ pub(crate) fn check_content_type(request: &Request) -> Result<(), ContentTypeErr
 }
 
 impl<'a, T: ParseFromJSON> ApiExtractor<'a> for MergePatch<T> {
-    const TYPES: &'static [ApiExtractorType] = &[ApiExtractorType::RequestObject];
-    type ParamType = ();
-    type ParamRawType = ();
-
-    fn register(registry: &mut Registry) {
-        T::register(registry);
-    }
+    crate::request_body!(T);
 
     fn request_meta() -> Option<MetaRequest> {
         let description =
@@ -289,18 +240,6 @@ impl<T: ToJSON> IntoResponse for Json<T> {
 impl<T: ToJSON> ApiResponse for Json<T> {
     fn meta() -> MetaResponses {
         response_meta("Success", 200, JSON, T::schema_ref())
-    }
-
-    fn register(registry: &mut Registry) {
-        T::register(registry);
-    }
-}
-
-impl<T: Type> Payload for WrittenJson<T> {
-    const CONTENT_TYPE: &'static str = JSON;
-
-    fn schema_ref() -> MetaSchemaRef {
-        T::schema_ref()
     }
 
     fn register(registry: &mut Registry) {

@@ -21,8 +21,7 @@ pub struct Prefer {
 
 impl Type for Prefer {
     const IS_REQUIRED: bool = false;
-    type RawValueType = Self;
-    type RawElementValueType = Self;
+    crate::own_raw_value!();
 
     fn name() -> Cow<'static, str> {
         "prefer".into()
@@ -37,14 +36,6 @@ impl Type for Prefer {
             max_length: Some(1024),
             ..MetaSchema::new("string")
         }))
-    }
-
-    fn as_raw_value(&self) -> Option<&Self> {
-        Some(self)
-    }
-
-    fn raw_element_iter<'a>(&'a self) -> Box<dyn Iterator<Item = &'a Self> + 'a> {
-        Box::new(std::iter::once(self))
     }
 }
 

@@ -3,7 +3,6 @@
 use std::borrow::Cow;
 
 use poem::{IntoResponse, Response, http::HeaderValue, http::StatusCode, http::header};
-use poem_openapi::payload::Payload;
 use poem_openapi::registry::{MetaSchema, MetaSchemaRef, Registry};
 use poem_openapi::types::ToJSON;
 use poem_openapi::types::Type;
@@ -250,8 +249,7 @@ impl Serialize for Problem {
 
 impl Type for Problem {
     const IS_REQUIRED: bool = true;
-    type RawValueType = Self;
-    type RawElementValueType = Self;
+    crate::own_raw_value!();
 
     fn name() -> Cow<'static, str> {
         "Problem".into()
@@ -299,14 +297,6 @@ impl Type for Problem {
             ..MetaSchema::new("object")
         });
     }
-
-    fn as_raw_value(&self) -> Option<&Self> {
-        Some(self)
-    }
-
-    fn raw_element_iter<'a>(&'a self) -> Box<dyn Iterator<Item = &'a Self> + 'a> {
-        Box::new(std::iter::once(self))
-    }
 }
 
 fn described(schema: MetaSchema, description: &'static str) -> MetaSchemaRef {
@@ -320,18 +310,6 @@ pub struct ProblemJson(pub Problem);
 impl ProblemJson {
     /// The media type.
     pub const MEDIA_TYPE: &'static str = "application/problem+json";
-}
-
-impl Payload for ProblemJson {
-    const CONTENT_TYPE: &'static str = Self::MEDIA_TYPE;
-
-    fn schema_ref() -> MetaSchemaRef {
-        Problem::schema_ref()
-    }
-
-    fn register(registry: &mut Registry) {
-        Problem::register(registry);
-    }
 }
 
 impl IntoResponse for ProblemJson {

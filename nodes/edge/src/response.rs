@@ -40,6 +40,21 @@ fn json<const N: usize>(
     response
 }
 
+/// Documents a response whose body is the JSON of its `T`.
+macro_rules! documented {
+    ($Response:ident, $description:expr, $status:expr, $headers:expr) => {
+        impl<T: ToJSON> ApiResponse for $Response<T> {
+            fn meta() -> MetaResponses {
+                with_headers(response_meta($description, $status, JSON, T::schema_ref()), &$headers)
+            }
+
+            fn register(registry: &mut Registry) {
+                T::register(registry);
+            }
+        }
+    };
+}
+
 /// 201: the resource was created. With its path and version.
 #[derive(Debug, Clone)]
 pub struct Created<T> {
@@ -55,32 +70,16 @@ impl<T> Created<T> {
     pub fn new(location: impl Into<String>, version: u64, value: T) -> Self {
         Self { location: location.into(), etag: ETag::version(version), value }
     }
-
-    fn with_body(self, body: Vec<u8>) -> Response {
-        json(
-            StatusCode::CREATED,
-            body,
-            [(header::LOCATION, self.location), (header::ETAG, self.etag.to_string())],
-        )
-    }
 }
 
 impl<T: ToJSON> IntoResponse for Created<T> {
     fn into_response(self) -> Response {
-        let body = json_bytes(&self.value);
-        self.with_body(body)
+        let headers = [(header::LOCATION, self.location), (header::ETAG, self.etag.to_string())];
+        json(StatusCode::CREATED, json_bytes(&self.value), headers)
     }
 }
 
-impl<T: ToJSON> ApiResponse for Created<T> {
-    fn meta() -> MetaResponses {
-        with_headers(response_meta("Created", 201, JSON, T::schema_ref()), &[LOCATION, ETAG])
-    }
-
-    fn register(registry: &mut Registry) {
-        T::register(registry);
-    }
-}
+documented!(Created, "Created", 201, [LOCATION, ETAG]);
 
 /// Like [`Created`], for a resource without a version. Writes to it take no `If-Match`.
 #[derive(Debug, Clone)]
@@ -97,15 +96,7 @@ impl<T: ToJSON> IntoResponse for CreatedUnversioned<T> {
     }
 }
 
-impl<T: ToJSON> ApiResponse for CreatedUnversioned<T> {
-    fn meta() -> MetaResponses {
-        with_headers(response_meta("Created", 201, JSON, T::schema_ref()), &[LOCATION])
-    }
-
-    fn register(registry: &mut Registry) {
-        T::register(registry);
-    }
-}
+documented!(CreatedUnversioned, "Created", 201, [LOCATION]);
 
 /// 202: the operation has begun. With the path of its state.
 #[derive(Debug, Clone)]
@@ -123,15 +114,7 @@ impl<T: ToJSON> IntoResponse for Accepted<T> {
     }
 }
 
-impl<T: ToJSON> ApiResponse for Accepted<T> {
-    fn meta() -> MetaResponses {
-        with_headers(response_meta("Accepted", 202, JSON, T::schema_ref()), &[LOCATION])
-    }
-
-    fn register(registry: &mut Registry) {
-        T::register(registry);
-    }
-}
+documented!(Accepted, "Accepted", 202, [LOCATION]);
 
 /// 200 with the version of the resource.
 #[derive(Debug, Clone)]
@@ -157,15 +140,7 @@ impl<T: ToJSON> IntoResponse for WithETag<T> {
     }
 }
 
-impl<T: ToJSON> ApiResponse for WithETag<T> {
-    fn meta() -> MetaResponses {
-        with_headers(response_meta("Success", 200, JSON, T::schema_ref()), &[ETAG])
-    }
-
-    fn register(registry: &mut Registry) {
-        T::register(registry);
-    }
-}
+documented!(WithETag, "Success", 200, [ETAG]);
 
 /// 200 with `Cache-Control: no-store`, because the response contains a secret or information about one.
 #[derive(Debug, Clone)]
@@ -179,15 +154,7 @@ impl<T: ToJSON> IntoResponse for NoStore<T> {
     }
 }
 
-impl<T: ToJSON> ApiResponse for NoStore<T> {
-    fn meta() -> MetaResponses {
-        response_meta("OK (must not be cached)", 200, JSON, T::schema_ref())
-    }
-
-    fn register(registry: &mut Registry) {
-        T::register(registry);
-    }
-}
+documented!(NoStore, "OK (must not be cached)", 200, []);
 
 /// The description of a [`Secret`], by which its operation is recognised.
 pub(crate) const SECRET: &str = "A secret (must not be cached)";
@@ -202,15 +169,7 @@ impl<T: ToJSON> IntoResponse for Secret<T> {
     }
 }
 
-impl<T: ToJSON> ApiResponse for Secret<T> {
-    fn meta() -> MetaResponses {
-        response_meta(SECRET, 200, JSON, T::schema_ref())
-    }
-
-    fn register(registry: &mut Registry) {
-        T::register(registry);
-    }
-}
+documented!(Secret, SECRET, 200, []);
 
 /// 204: success without a body.
 #[derive(Debug, Clone, Copy)]

@@ -11,6 +11,10 @@ use poem_openapi::registry::MetaOAuthScope;
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
 pub struct Scope(pub &'static str);
 
+/// Alternative scopes that several operations share. An operation names it in place of a [`Scope`].
+#[derive(Debug, Clone, Copy)]
+pub struct AnyScope(pub &'static [Scope]);
+
 /// Reading the cluster's state.
 pub const CLUSTER_READ: Scope = Scope(protocol::scope::CLUSTER_READ);
 /// Changing the cluster.
@@ -23,5 +27,16 @@ impl OAuthScopes for Scope {
 
     fn name(&self) -> &'static str {
         self.0
+    }
+}
+
+impl OAuthScopes for AnyScope {
+    fn meta() -> Vec<MetaOAuthScope> {
+        Vec::new()
+    }
+
+    /// The names, separated by spaces. The text has to be static, and is made only while a server is built.
+    fn name(&self) -> &'static str {
+        self.0.iter().map(|scope| scope.0).collect::<Vec<_>>().join(" ").leak()
     }
 }

@@ -8,19 +8,12 @@ macro_rules! __string_type {
     ($type:ty, $name:literal, $schema:expr) => {
         impl ::poem_openapi::types::Type for $type {
             const IS_REQUIRED: bool = true;
-            type RawValueType = Self;
-            type RawElementValueType = Self;
+            $crate::own_raw_value!();
             fn name() -> ::std::borrow::Cow<'static, str> {
                 ::std::borrow::Cow::Borrowed($name)
             }
             fn schema_ref() -> ::poem_openapi::registry::MetaSchemaRef {
                 ::poem_openapi::registry::MetaSchemaRef::Inline(::std::boxed::Box::new($schema))
-            }
-            fn as_raw_value(&self) -> Option<&Self> {
-                Some(self)
-            }
-            fn raw_element_iter<'a>(&'a self) -> ::std::boxed::Box<dyn Iterator<Item = &'a Self> + 'a> {
-                ::std::boxed::Box::new(::std::iter::once(self))
             }
         }
         impl ::poem_openapi::types::ParseFromJSON for $type {

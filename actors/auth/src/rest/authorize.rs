@@ -251,14 +251,7 @@ impl Authorize {
                 ("unauthorized_client", "The client cannot use the authorization code grant.")
             }
             Err(Failure::Refused(_)) => ("server_error", "The request could not be granted."),
-            Err(
-                Failure::Unavailable(_)
-                | Failure::Unauthenticated(_)
-                | Failure::Forbidden(_)
-                | Failure::KeyReused
-                | Failure::StaleSignIn
-                | Failure::TooLarge(_),
-            ) => return self.busy(http, &response, after_form),
+            Err(_) => return self.busy(http, &response, after_form),
         };
         self.error(http, &response, error, description, after_form)
     }
@@ -276,14 +269,7 @@ impl Authorize {
         match self.context.find_client(call, client_id).await {
             Ok(client) if client.revoked_at.is_none() => Ok(client),
             Ok(_) | Err(Failure::Refused(_)) => Err(self.error_page(request, unknown)),
-            Err(
-                Failure::Unavailable(_)
-                | Failure::Unauthenticated(_)
-                | Failure::Forbidden(_)
-                | Failure::KeyReused
-                | Failure::StaleSignIn
-                | Failure::TooLarge(_),
-            ) => Err(self.unavailable(request)),
+            Err(_) => Err(self.unavailable(request)),
         }
     }
 

@@ -76,13 +76,6 @@ fn available<T, R>(reply: Result<T, Failure<R>>) -> Result<Option<T>, Unavailabl
     match reply {
         Ok(found) => Ok(Some(found)),
         Err(Failure::Unavailable(unavailable)) => Err(unavailable),
-        Err(
-            Failure::Refused(_)
-            | Failure::Unauthenticated(_)
-            | Failure::Forbidden(_)
-            | Failure::KeyReused
-            | Failure::StaleSignIn
-            | Failure::TooLarge(_),
-        ) => Ok(None),
+        Err(_) => Ok(None),
     }
 }

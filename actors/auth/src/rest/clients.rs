@@ -42,7 +42,7 @@ pub(super) struct Clients {
 
 /// The client type.
 #[derive(Debug, Clone, Copy, PartialEq, Eq, Enum)]
-#[oai(rename_all = "snake_case", rename = "OAuthClientKind")]
+#[oai(rename_all = "snake_case", rename = "OAuthClientKind", remote = "ClientKind")]
 pub enum Kind {
     /// Has a secret.
     Confidential,
@@ -52,7 +52,7 @@ pub enum Kind {
 
 /// A grant type.
 #[derive(Debug, Clone, Copy, PartialEq, Eq, Enum)]
-#[oai(rename_all = "snake_case", rename = "GrantType")]
+#[oai(rename_all = "snake_case", rename = "GrantType", remote = "GrantType")]
 pub enum Grant {
     /// RFC 6749 §4.1, with PKCE.
     AuthorizationCode,
@@ -93,7 +93,7 @@ pub struct NewClientBody {
 
 /// A client.
 #[derive(Debug, Clone, Object)]
-#[oai(rename = "OAuthClient")]
+#[oai(rename = "OAuthClient", skip_serializing_if_is_none)]
 pub struct ClientBody {
     /// The client's id.
     pub client_id: String,
@@ -112,10 +112,8 @@ pub struct ClientBody {
     /// When the client was created.
     pub created_at: Instant,
     /// When the client was revoked.
-    #[oai(skip_serializing_if_is_none)]
     pub revoked_at: Option<Instant>,
     /// Until when the previous secret is valid, after a rotation.
-    #[oai(skip_serializing_if_is_none)]
     pub previous_secret_expires_at: Option<Instant>,
 }
 
@@ -152,12 +150,11 @@ pub struct SecretRotation {
 
 /// A created client.
 #[derive(Debug, Clone, Object)]
-#[oai(rename = "OAuthClientCredentials")]
+#[oai(rename = "OAuthClientCredentials", skip_serializing_if_is_none)]
 pub struct MadeClient {
     /// The client's id.
     pub client_id: String,
     /// The client's secret, which cannot be read again. Absent for public clients.
-    #[oai(skip_serializing_if_is_none)]
     pub client_secret: Option<String>,
     /// The client.
     pub client: ClientBody,
@@ -185,14 +182,11 @@ impl Clients {
         let request = CreateClient {
             id: None,
             name: body.name,
-            kind: match kind {
-                Kind::Confidential => ClientKind::Confidential,
-                Kind::Public => ClientKind::Public,
-            },
+            kind: kind.into(),
             secret_hash: secret.as_deref().map(client_secret_hash),
             redirect_uris,
             scopes: body.scope.split_ascii_whitespace().map(str::to_owned).collect(),
-            grant_types: body.grant_types.unwrap_or(default_grants).into_iter().map(grant_type).collect(),
+            grant_types: body.grant_types.unwrap_or(default_grants).into_iter().map(Into::into).collect(),
             hotels: body.hotels.unwrap_or_default(),
         };
         let created = self.client.call(&caller.call(), request).await;
@@ -264,7 +258,7 @@ impl Clients {
             name,
             redirect_uris,
             scopes: scope.map(|scope| scope.split_ascii_whitespace().map(str::to_owned).collect()),
-            grant_types: grant_types.map(|grants| grants.into_iter().map(grant_type).collect()),
+            grant_types: grant_types.map(|grants| grants.into_iter().map(GrantType::from).collect()),
             hotels,
             expected_version: edge::expected_version(if_match.0.as_ref())?,
         };
@@ -321,32 +315,14 @@ fn with_version(client: ClientProfile) -> WithETag<ClientBody> {
     WithETag::new(client.version(), client.into())
 }
 
-fn grant_type(grant: Grant) -> GrantType {
-    match grant {
-        Grant::AuthorizationCode => GrantType::AuthorizationCode,
-        Grant::RefreshToken => GrantType::RefreshToken,
-        Grant::ClientCredentials => GrantType::ClientCredentials,
-        Grant::DeviceCode => GrantType::DeviceCode,
-    }
-}
-
 impl From<ClientProfile> for ClientBody {
     fn from(profile: ClientProfile) -> Self {
-        let grant = |grant: GrantType| match grant {
-            GrantType::AuthorizationCode => Grant::AuthorizationCode,
-            GrantType::RefreshToken => Grant::RefreshToken,
-            GrantType::ClientCredentials => Grant::ClientCredentials,
-            GrantType::DeviceCode => Grant::DeviceCode,
-        };
         Self {
             client_id: profile.id,
             name: profile.name,
-            kind: match profile.kind {
-                ClientKind::Confidential => Kind::Confidential,
-                ClientKind::Public => Kind::Public,
-            },
+            kind: profile.kind.into(),
             scope: profile.scopes.join(" "),
-            grant_types: profile.grant_types.into_iter().map(grant).collect(),
+            grant_types: profile.grant_types.into_iter().map(Grant::from).collect(),
             redirect_uris: profile.redirect_uris,
             hotels: profile.hotels,
             created_at: profile.created_at.into(),

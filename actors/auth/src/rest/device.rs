@@ -122,14 +122,7 @@ impl Device {
                 self.notice(request, "device-not-signed-in", "device-permissions")
             }
             Err(Failure::Refused(_)) => self.no_such_code(request),
-            Err(
-                Failure::Unavailable(_)
-                | Failure::Unauthenticated(_)
-                | Failure::Forbidden(_)
-                | Failure::KeyReused
-                | Failure::StaleSignIn
-                | Failure::TooLarge(_),
-            ) => self.unavailable(request),
+            Err(_) => self.unavailable(request),
         }
     }
 
@@ -181,14 +174,7 @@ impl Device {
                 pages.render(StatusCode::OK, &page, None, cookie)
             }
             Err(Failure::Refused(_)) => self.no_such_code(request),
-            Err(
-                Failure::Unavailable(_)
-                | Failure::Unauthenticated(_)
-                | Failure::Forbidden(_)
-                | Failure::KeyReused
-                | Failure::StaleSignIn
-                | Failure::TooLarge(_),
-            ) => self.unavailable(request),
+            Err(_) => self.unavailable(request),
         }
     }
 

@@ -15,7 +15,6 @@ use poem_openapi::{ApiResponse, Object, OpenApi};
 
 use super::authorization_response::ResponseMode;
 use super::clients::problem;
-use super::responses::described;
 use super::{Context, Tag, token};
 
 pub(super) struct Discovery {
@@ -165,7 +164,7 @@ impl<T: ToJSON> IntoResponse for Cacheable<T> {
 
 impl<T: ToJSON + Type> ApiResponse for Cacheable<T> {
     fn meta() -> MetaResponses {
-        described("OK (can be cached for 30 seconds)", "application/json", T::schema_ref())
+        edge::response_meta("OK (can be cached for 30 seconds)", 200, "application/json", T::schema_ref())
     }
 
     fn register(registry: &mut Registry) {

@@ -46,7 +46,7 @@ pub enum Purpose {
 
 /// A key that signs tokens.
 #[derive(Debug, Clone, Object)]
-#[oai(rename = "SigningKey")]
+#[oai(rename = "SigningKey", skip_serializing_if_is_none)]
 pub struct SigningKeyBody {
     /// The key's id, which is in tokens: `k4.pid.…` for access tokens, a thumbprint for ID tokens.
     pub id: String,
@@ -57,7 +57,6 @@ pub struct SigningKeyBody {
     /// When the key starts to sign.
     pub active_from: Instant,
     /// When the key stops to sign.
-    #[oai(skip_serializing_if_is_none)]
     pub retired_at: Option<Instant>,
 }
 

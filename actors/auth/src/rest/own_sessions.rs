@@ -20,7 +20,7 @@ pub(super) struct Sessions {
 
 /// A session: a browser that is signed in, or an app that has access.
 #[derive(Debug, Clone, Object)]
-#[oai(rename = "Session")]
+#[oai(rename = "Session", skip_serializing_if_is_none)]
 pub struct SessionBody {
     /// `ses_…`
     pub id: String,
@@ -29,10 +29,8 @@ pub struct SessionBody {
     /// The client to which the session belongs; `ui` for the website.
     pub client_id: String,
     /// The name of the client. Absent for the website.
-    #[oai(skip_serializing_if_is_none)]
     pub client_name: Option<String>,
     /// The browser, as it describes itself: `Firefox on Linux`.
-    #[oai(skip_serializing_if_is_none)]
     pub browser: Option<String>,
     /// The scopes of its access tokens, separated by spaces.
     pub scope: String,

@@ -11,9 +11,9 @@ use edge::ClientAddress;
 use group::{Call, Failure};
 use poem::http::{StatusCode, header};
 use poem::{FromRequest, IntoResponse, Request, RequestBody, Response};
-use poem_openapi::registry::{MetaMediaType, MetaRequest, MetaResponse, MetaResponses, Registry};
+use poem_openapi::registry::{MetaRequest, MetaResponses, Registry};
 use poem_openapi::types::Type;
-use poem_openapi::{ApiExtractor, ApiExtractorType, ApiResponse, ExtractParamOptions, Object, OpenApi};
+use poem_openapi::{ApiExtractor, ApiResponse, ExtractParamOptions, Object, OpenApi};
 use protocol::{Timestamp, codec};
 use serde::Deserialize;
 
@@ -235,18 +235,10 @@ impl Register {
 struct Body(Result<Metadata, OAuthError>);
 
 impl<'a> ApiExtractor<'a> for Body {
-    const TYPES: &'static [ApiExtractorType] = &[ApiExtractorType::RequestObject];
-    type ParamType = ();
-    type ParamRawType = ();
-
-    fn register(registry: &mut Registry) {
-        Metadata::register(registry);
-    }
+    edge::request_body!(Metadata);
 
     fn request_meta() -> Option<MetaRequest> {
-        let content =
-            vec![MetaMediaType { content_type: "application/json", schema: Metadata::schema_ref() }];
-        Some(MetaRequest { description: None, content, required: true })
+        Some(edge::request_meta("application/json", Metadata::schema_ref()))
     }
 
     async fn from_request(
@@ -279,15 +271,7 @@ impl IntoResponse for Registered {
 
 impl ApiResponse for Registered {
     fn meta() -> MetaResponses {
-        let schema = RegisteredClient::schema_ref();
-        let response = MetaResponse {
-            description: "The app is registered",
-            status: Some(201),
-            status_range: None,
-            content: vec![MetaMediaType { content_type: "application/json", schema }],
-            headers: Vec::new(),
-        };
-        MetaResponses { responses: vec![response] }
+        edge::response_meta("The app is registered", 201, "application/json", RegisteredClient::schema_ref())
     }
 
     fn register(registry: &mut Registry) {

@@ -2,12 +2,12 @@
 
 use poem::http::header;
 use poem::{IntoResponse, Response};
-use poem_openapi::registry::{MetaMediaType, MetaResponse, MetaResponses, MetaSchemaRef, Registry};
+use poem_openapi::registry::{MetaResponse, MetaResponses, Registry};
 use poem_openapi::{ApiResponse, Object};
 
 /// An access token response (RFC 6749 §5.1).
 #[derive(Debug, Clone, Object)]
-#[oai(rename = "Token")]
+#[oai(rename = "Token", skip_serializing_if_is_none)]
 pub struct TokenResponse {
     /// The value for `Authorization: Bearer …`.
     pub access_token: String,
@@ -16,50 +16,38 @@ pub struct TokenResponse {
     /// Seconds until the access token expires.
     pub expires_in: i64,
     /// Can be used once to get the next pair of tokens. Absent for the client credentials grant.
-    #[oai(skip_serializing_if_is_none)]
     pub refresh_token: Option<String>,
     /// Scopes of the access token, separated by spaces.
     pub scope: String,
     /// Says who signed in, with the scope `openid`: a JSON Web Token (RS256). Absent when tokens are refreshed.
-    #[oai(skip_serializing_if_is_none)]
     pub id_token: Option<String>,
 }
 
 /// An introspection response (RFC 7662 §2.2). An inactive token has no other properties.
 #[derive(Debug, Clone, Object, Default)]
-#[oai(rename = "TokenIntrospection")]
+#[oai(rename = "TokenIntrospection", skip_serializing_if_is_none)]
 pub struct IntrospectionResponse {
     /// Whether the token is valid now.
     pub active: bool,
     /// Scopes, separated by spaces.
-    #[oai(skip_serializing_if_is_none)]
     pub scope: Option<String>,
     /// The client to which the token was issued.
-    #[oai(skip_serializing_if_is_none)]
     pub client_id: Option<String>,
     /// The subject.
-    #[oai(skip_serializing_if_is_none)]
     pub sub: Option<String>,
     /// `Bearer` or `refresh_token`.
-    #[oai(skip_serializing_if_is_none)]
     pub token_type: Option<String>,
     /// Expiry, in seconds since 1970.
-    #[oai(skip_serializing_if_is_none)]
     pub exp: Option<i64>,
     /// Time of issue, in seconds since 1970.
-    #[oai(skip_serializing_if_is_none)]
     pub iat: Option<i64>,
     /// The token's id.
-    #[oai(skip_serializing_if_is_none)]
     pub jti: Option<String>,
     /// The issuer.
-    #[oai(skip_serializing_if_is_none)]
     pub iss: Option<String>,
     /// The audience.
-    #[oai(skip_serializing_if_is_none)]
     pub aud: Option<String>,
     /// The user or guest on whose behalf a service acts.
-    #[oai(skip_serializing_if_is_none)]
     pub obo: Option<String>,
 }
 
@@ -79,17 +67,6 @@ pub struct DeviceAuthorizationResponse {
     pub expires_in: i64,
     /// Minimum number of seconds between two polls.
     pub interval: u32,
-}
-
-pub(super) fn described(
-    description: &'static str,
-    content_type: &'static str,
-    schema: MetaSchemaRef,
-) -> MetaResponses {
-    let content = vec![MetaMediaType { content_type, schema }];
-    let response =
-        MetaResponse { description, status: Some(200), status_range: None, content, headers: Vec::new() };
-    MetaResponses { responses: vec![response] }
 }
 
 /// An empty response with status 200 (RFC 7009 §2.2).

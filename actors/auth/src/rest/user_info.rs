@@ -14,18 +14,15 @@ pub(super) struct UserInfoEndpoint {
 
 /// Claims about the user, as the scopes of the access token permit.
 #[derive(Debug, Clone, Object)]
-#[oai(rename = "UserInfo")]
+#[oai(rename = "UserInfo", skip_serializing_if_is_none)]
 pub struct UserInfoBody {
     /// The user's id, `usr_…`: the same as `sub` of the ID token.
     pub sub: String,
     /// The user's name, with the scope `profile`.
-    #[oai(skip_serializing_if_is_none)]
     pub name: Option<String>,
     /// The email address, with the scope `email` or `profile`.
-    #[oai(skip_serializing_if_is_none)]
     pub email: Option<String>,
     /// Whether the email address is verified.
-    #[oai(skip_serializing_if_is_none)]
     pub email_verified: Option<bool>,
 }
 

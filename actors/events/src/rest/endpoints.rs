@@ -1,6 +1,5 @@
 //! Webhook endpoints and their deliveries.
 
-use api_types::scope;
 use contracts::events::{
     self, CreateEndpoint, DeleteEndpoint, Endpoint, EndpointChange, GetEndpoint, ListDeliveries,
     ListEndpoints, RotateSecret, SendTest, UpdateEndpoint,
@@ -12,14 +11,13 @@ use edge::{
 };
 use poem_openapi::OpenApi;
 use poem_openapi::param::{Header, Path, Query};
-use poem_openapi::types::MaybeUndefined;
 
 use super::feed::event_types;
 use super::webhook_types::{
     WebhookDelivery, WebhookDeliveryStatus, WebhookEndpoint, WebhookEndpointCreate, WebhookEndpointStatus,
     WebhookEndpointUpdate,
 };
-use super::{Shared, Tag};
+use super::{EVENT_READERS, Shared, Tag};
 use crate::webhook::{AddressRule, Keys, check_url};
 
 /// The operations.
@@ -41,17 +39,7 @@ impl Api {
     #[oai(path = "/webhook-endpoints", method = "post", operation_id = "createWebhookEndpoint")]
     async fn create(
         &self,
-        #[oai(
-            scope = "scope::RESERVATIONS_READ",
-            scope = "scope::PAYMENTS_READ",
-            scope = "scope::INVOICES_READ",
-            scope = "scope::HOTEL_READ",
-            scope = "scope::RATES_READ",
-            scope = "scope::ROOMS_READ",
-            scope = "scope::PROFILE",
-            scope = "scope::CLUSTER_MANAGE"
-        )]
-        caller: SignedIn,
+        #[oai(scope = "EVENT_READERS")] caller: SignedIn,
         endpoint: Json<WebhookEndpointCreate>,
     ) -> Result<Created<WebhookEndpoint>, ApiError> {
         let new = endpoint.0;
@@ -77,17 +65,7 @@ impl Api {
     #[oai(path = "/webhook-endpoints", method = "get", operation_id = "listWebhookEndpoints")]
     async fn list(
         &self,
-        #[oai(
-            scope = "scope::RESERVATIONS_READ",
-            scope = "scope::PAYMENTS_READ",
-            scope = "scope::INVOICES_READ",
-            scope = "scope::HOTEL_READ",
-            scope = "scope::RATES_READ",
-            scope = "scope::ROOMS_READ",
-            scope = "scope::PROFILE",
-            scope = "scope::CLUSTER_MANAGE"
-        )]
-        caller: SignedIn,
+        #[oai(scope = "EVENT_READERS")] caller: SignedIn,
         limit: Query<Limit>,
         cursor: Query<Option<Cursor>>,
     ) -> Result<Json<Page<WebhookEndpoint>>, ApiError> {
@@ -105,17 +83,7 @@ impl Api {
     #[oai(path = "/webhook-endpoints/:endpoint_id", method = "get", operation_id = "getWebhookEndpoint")]
     async fn get(
         &self,
-        #[oai(
-            scope = "scope::RESERVATIONS_READ",
-            scope = "scope::PAYMENTS_READ",
-            scope = "scope::INVOICES_READ",
-            scope = "scope::HOTEL_READ",
-            scope = "scope::RATES_READ",
-            scope = "scope::ROOMS_READ",
-            scope = "scope::PROFILE",
-            scope = "scope::CLUSTER_MANAGE"
-        )]
-        caller: SignedIn,
+        #[oai(scope = "EVENT_READERS")] caller: SignedIn,
         /// The endpoint's id
         #[oai(validator(max_length = 64))]
         endpoint_id: Path<String>,
@@ -131,17 +99,7 @@ impl Api {
     #[oai(path = "/webhook-endpoints/:endpoint_id", method = "patch", operation_id = "updateWebhookEndpoint")]
     async fn update(
         &self,
-        #[oai(
-            scope = "scope::RESERVATIONS_READ",
-            scope = "scope::PAYMENTS_READ",
-            scope = "scope::INVOICES_READ",
-            scope = "scope::HOTEL_READ",
-            scope = "scope::RATES_READ",
-            scope = "scope::ROOMS_READ",
-            scope = "scope::PROFILE",
-            scope = "scope::CLUSTER_MANAGE"
-        )]
-        caller: SignedIn,
+        #[oai(scope = "EVENT_READERS")] caller: SignedIn,
         #[oai(name = "If-Match")] if_match: Header<Option<IfMatch>>,
         /// The endpoint's id
         #[oai(validator(max_length = 64))]
@@ -151,12 +109,12 @@ impl Api {
         let (endpoint, expect) =
             (api_types::id_in_path(&endpoint_id.0)?, expected_version(if_match.0.as_ref())?);
         let new = change.0;
-        let hotel =
-            nullable(new.hotel_id).map(|id| id.map(|id| api_types::id_in_body(&id, "/hotel_id")).transpose());
+        let hotel: Option<Option<String>> = new.hotel_id.into();
+        let hotel = hotel.map(|id| id.map(|id| api_types::id_in_body(&id, "/hotel_id")).transpose());
         let change = EndpointChange {
             url: new.url.map(|url| self.checked(url)).transpose()?,
             email: new.email,
-            description: nullable(new.description),
+            description: new.description.into(),
             types: new.event_types.map(types).transpose()?,
             hotel: hotel.transpose()?,
             enabled: new.status.map(|status| status == WebhookEndpointStatus::Enabled),
@@ -175,17 +133,7 @@ impl Api {
     )]
     async fn delete(
         &self,
-        #[oai(
-            scope = "scope::RESERVATIONS_READ",
-            scope = "scope::PAYMENTS_READ",
-            scope = "scope::INVOICES_READ",
-            scope = "scope::HOTEL_READ",
-            scope = "scope::RATES_READ",
-            scope = "scope::ROOMS_READ",
-            scope = "scope::PROFILE",
-            scope = "scope::CLUSTER_MANAGE"
-        )]
-        caller: SignedIn,
+        #[oai(scope = "EVENT_READERS")] caller: SignedIn,
         #[oai(name = "If-Match")] if_match: Header<Option<IfMatch>>,
         /// The endpoint's id
         #[oai(validator(max_length = 64))]
@@ -208,17 +156,7 @@ impl Api {
     )]
     async fn rotate_secret(
         &self,
-        #[oai(
-            scope = "scope::RESERVATIONS_READ",
-            scope = "scope::PAYMENTS_READ",
-            scope = "scope::INVOICES_READ",
-            scope = "scope::HOTEL_READ",
-            scope = "scope::RATES_READ",
-            scope = "scope::ROOMS_READ",
-            scope = "scope::PROFILE",
-            scope = "scope::CLUSTER_MANAGE"
-        )]
-        caller: SignedIn,
+        #[oai(scope = "EVENT_READERS")] caller: SignedIn,
         #[oai(name = "If-Match")] if_match: Header<Option<IfMatch>>,
         /// The endpoint's id
         #[oai(validator(max_length = 64))]
@@ -226,11 +164,8 @@ impl Api {
     ) -> Result<NoStore<WebhookEndpoint>, ApiError> {
         let expect = expected_version(if_match.0.as_ref())?;
         let endpoint = api_types::id_in_path(&endpoint_id.0)?;
-        let call = caller.call();
-        let rotated = self
-            .shared
-            .call(&call, RotateSecret { endpoint, key_generation: self.keys.generation(), expect })
-            .await?;
+        let request = RotateSecret { endpoint, key_generation: self.keys.generation(), expect };
+        let rotated = self.shared.call(&caller.call(), request).await?;
         Ok(NoStore(self.with_secret(*rotated)))
     }
 
@@ -245,17 +180,7 @@ impl Api {
     )]
     async fn test(
         &self,
-        #[oai(
-            scope = "scope::RESERVATIONS_READ",
-            scope = "scope::PAYMENTS_READ",
-            scope = "scope::INVOICES_READ",
-            scope = "scope::HOTEL_READ",
-            scope = "scope::RATES_READ",
-            scope = "scope::ROOMS_READ",
-            scope = "scope::PROFILE",
-            scope = "scope::CLUSTER_MANAGE"
-        )]
-        caller: SignedIn,
+        #[oai(scope = "EVENT_READERS")] caller: SignedIn,
         /// The endpoint's id
         #[oai(validator(max_length = 64))]
         endpoint_id: Path<String>,
@@ -276,17 +201,7 @@ impl Api {
     )]
     async fn deliveries(
         &self,
-        #[oai(
-            scope = "scope::RESERVATIONS_READ",
-            scope = "scope::PAYMENTS_READ",
-            scope = "scope::INVOICES_READ",
-            scope = "scope::HOTEL_READ",
-            scope = "scope::RATES_READ",
-            scope = "scope::ROOMS_READ",
-            scope = "scope::PROFILE",
-            scope = "scope::CLUSTER_MANAGE"
-        )]
-        caller: SignedIn,
+        #[oai(scope = "EVENT_READERS")] caller: SignedIn,
         /// The endpoint's id
         #[oai(validator(max_length = 64))]
         endpoint_id: Path<String>,
@@ -316,17 +231,7 @@ impl Api {
     )]
     async fn replay(
         &self,
-        #[oai(
-            scope = "scope::RESERVATIONS_READ",
-            scope = "scope::PAYMENTS_READ",
-            scope = "scope::INVOICES_READ",
-            scope = "scope::HOTEL_READ",
-            scope = "scope::RATES_READ",
-            scope = "scope::ROOMS_READ",
-            scope = "scope::PROFILE",
-            scope = "scope::CLUSTER_MANAGE"
-        )]
-        caller: SignedIn,
+        #[oai(scope = "EVENT_READERS")] caller: SignedIn,
         /// The endpoint's id
         #[oai(validator(max_length = 64))]
         endpoint_id: Path<String>,
@@ -366,13 +271,4 @@ fn accepted(endpoint: EndpointId, delivery: events::Delivery) -> Accepted<Webhoo
 fn expected_version(if_match: Option<&IfMatch>) -> Result<Option<u32>, ApiError> {
     // No version is larger than u32::MAX, so a larger number never matches.
     Ok(edge::expected_version(if_match)?.map(|version| u32::try_from(version).unwrap_or(u32::MAX)))
-}
-
-/// `None`: unchanged; `Some(None)`: cleared.
-fn nullable<T>(value: MaybeUndefined<T>) -> Option<Option<T>> {
-    match value {
-        MaybeUndefined::Undefined => None,
-        MaybeUndefined::Null => Some(None),
-        MaybeUndefined::Value(value) => Some(Some(value)),
-    }
 }

@@ -3,7 +3,6 @@
 use std::collections::BTreeSet;
 use std::sync::Arc;
 
-use api_types::scope;
 use contracts::events::{EventType, Filter, ListEvents};
 use domain::EventId;
 use edge::{ApiError, Cursor, Limit, ShutdownSignal, SignedIn};
@@ -11,16 +10,14 @@ use futures::stream::{BoxStream, StreamExt};
 use poem::http::header;
 use poem::{Body, IntoResponse, Request, Response};
 use poem_openapi::param::{Header, Query};
-use poem_openapi::registry::{
-    MetaMediaType, MetaResponse, MetaResponses, MetaSchema, MetaSchemaRef, Registry,
-};
+use poem_openapi::registry::{MetaMediaType, MetaResponses, MetaSchema, MetaSchemaRef, Registry};
 use poem_openapi::types::{ToJSON, Type};
 use poem_openapi::{ApiResponse, Object, OpenApi};
 use tokio::sync::Semaphore;
 
 use super::follower::Follower;
 use super::stream::{self, Subscription};
-use super::{Shared, Tag};
+use super::{EVENT_READERS, Shared, Tag};
 use crate::event::Event;
 
 /// The largest number of concurrent streams on a node.
@@ -69,17 +66,7 @@ impl Api {
     #[allow(clippy::too_many_arguments)] // One argument for each parameter.
     async fn list(
         &self,
-        #[oai(
-            scope = "scope::RESERVATIONS_READ",
-            scope = "scope::PAYMENTS_READ",
-            scope = "scope::INVOICES_READ",
-            scope = "scope::HOTEL_READ",
-            scope = "scope::RATES_READ",
-            scope = "scope::ROOMS_READ",
-            scope = "scope::PROFILE",
-            scope = "scope::CLUSTER_MANAGE"
-        )]
-        caller: SignedIn,
+        #[oai(scope = "EVENT_READERS")] caller: SignedIn,
         /// Only events of these types, separated by commas, such as `reservation.confirmed,reservation.cancelled`
         #[oai(validator(max_length = 1000))]
         types: Query<Option<String>>,
@@ -188,19 +175,11 @@ impl ApiResponse for Feed {
             description: Some("Server-sent events; the data of each is an `Event` in JSON."),
             ..MetaSchema::new("string")
         };
-        let content = vec![
-            MetaMediaType { content_type: "application/json", schema: EventPage::schema_ref() },
-            MetaMediaType { content_type: EVENT_STREAM, schema: MetaSchemaRef::Inline(Box::new(stream)) },
-        ];
-        MetaResponses {
-            responses: vec![MetaResponse {
-                description: "A page of events, or a stream",
-                status: Some(200),
-                status_range: None,
-                content,
-                headers: Vec::new(),
-            }],
-        }
+        let page = EventPage::schema_ref();
+        let mut meta = edge::response_meta("A page of events, or a stream", 200, "application/json", page);
+        let schema = MetaSchemaRef::Inline(Box::new(stream));
+        meta.responses[0].content.push(MetaMediaType { content_type: EVENT_STREAM, schema });
+        meta
     }
 
     fn register(registry: &mut Registry) {

@@ -9,8 +9,9 @@ mod webhook_types;
 
 use std::sync::Arc;
 
+use api_types::scope;
 use contracts::events::{Events, Refusal};
-use edge::{ApiError, Cursors, Problem, problem_types};
+use edge::{AnyScope, ApiError, Cursors, Problem, problem_types};
 use group::{Call, Client, Credentials};
 use poem_openapi::{OpenApi, Tags};
 use protocol::Variant;
@@ -19,6 +20,18 @@ pub use crate::event::{Event, EventData, EventNight, EventObject, EventPrice};
 pub use crate::event_records::{EventFolioLine, EventOutage};
 use crate::webhook::{AddressRule, Keys};
 use follower::Follower;
+
+/// Each of these scopes shows some events.
+const EVENT_READERS: AnyScope = AnyScope(&[
+    scope::RESERVATIONS_READ,
+    scope::PAYMENTS_READ,
+    scope::INVOICES_READ,
+    scope::HOTEL_READ,
+    scope::RATES_READ,
+    scope::ROOMS_READ,
+    scope::PROFILE,
+    scope::CLUSTER_MANAGE,
+]);
 
 edge::problems! {
     /// Events after the requested position were removed, because they are too old.

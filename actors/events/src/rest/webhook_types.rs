@@ -92,7 +92,7 @@ pub struct WebhookEndpointUpdate {
 
 /// The status of a delivery.
 #[derive(Debug, Clone, Copy, PartialEq, Eq, Enum)]
-#[oai(rename_all = "snake_case")]
+#[oai(rename_all = "snake_case", remote = "events::DeliveryStatus")]
 pub enum WebhookDeliveryStatus {
     /// To be attempted, first or again.
     Pending,
@@ -159,26 +159,6 @@ impl From<Endpoint> for WebhookEndpoint {
             previous_secret_expires_at: endpoint.previous_key_until.map(Into::into),
             created_at: endpoint.created_at.into(),
             updated_at: endpoint.updated_at.into(),
-        }
-    }
-}
-
-impl From<WebhookDeliveryStatus> for events::DeliveryStatus {
-    fn from(status: WebhookDeliveryStatus) -> Self {
-        match status {
-            WebhookDeliveryStatus::Pending => Self::Pending,
-            WebhookDeliveryStatus::Succeeded => Self::Succeeded,
-            WebhookDeliveryStatus::Failed => Self::Failed,
-        }
-    }
-}
-
-impl From<events::DeliveryStatus> for WebhookDeliveryStatus {
-    fn from(status: events::DeliveryStatus) -> Self {
-        match status {
-            events::DeliveryStatus::Pending => Self::Pending,
-            events::DeliveryStatus::Succeeded => Self::Succeeded,
-            events::DeliveryStatus::Failed => Self::Failed,
         }
     }
 }

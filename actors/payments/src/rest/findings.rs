@@ -27,7 +27,7 @@ const FETCHES_MAX: usize = 8;
 
 /// The kind of difference.
 #[derive(Debug, Clone, Copy, PartialEq, Eq, Enum)]
-#[oai(rename_all = "snake_case")]
+#[oai(rename_all = "snake_case", remote = "payments::FindingKind")]
 pub enum FindingKind {
     /// The bank had charged a payment that was missing here. It was entered again.
     PaymentLost,
@@ -49,7 +49,7 @@ pub enum FindingKind {
 
 /// How a difference ended.
 #[derive(Debug, Clone, Copy, PartialEq, Eq, Enum)]
-#[oai(rename_all = "snake_case")]
+#[oai(rename_all = "snake_case", remote = "payments::FindingOutcome")]
 pub enum FindingOutcome {
     /// The reservation is confirmed.
     Confirmed,
@@ -67,13 +67,13 @@ pub enum FindingOutcome {
 
 /// A difference between the bank, payments and reservations.
 #[derive(Clone, PartialEq, Eq, Object)]
+#[oai(skip_serializing_if_is_none)]
 pub struct Finding {
     /// The payment. There is at most one finding of each.
     pub payment_id: String,
     /// The reservation that it is for.
     pub reservation_id: String,
     /// The hotel, if it is known.
-    #[oai(skip_serializing_if_is_none)]
     pub hotel_id: Option<String>,
     /// The kind of difference.
     pub kind: FindingKind,
@@ -82,41 +82,30 @@ pub struct Finding {
     /// When it was found.
     pub found_at: edge::Instant,
     /// How it ended; absent while it is open.
-    #[oai(skip_serializing_if_is_none)]
     pub outcome: Option<FindingOutcome>,
     /// When it ended. It is listed for another 30 days.
-    #[oai(skip_serializing_if_is_none)]
     pub ended_at: Option<edge::Instant>,
     /// The action that staff took.
-    #[oai(skip_serializing_if_is_none)]
     pub note: Option<String>,
     /// The number by which the guest knows the booking.
     pub booking_number: String,
     /// Whether the guest's paid booking or payment was lost.
     pub guest_affected: bool,
     /// When the email about that was queued.
-    #[oai(skip_serializing_if_is_none)]
     pub mailed_at: Option<edge::Instant>,
     /// The captured amount, if the payment is known.
-    #[oai(skip_serializing_if_is_none)]
     pub amount: Option<Money>,
     /// The part of it that is refunded, or being refunded.
-    #[oai(skip_serializing_if_is_none)]
     pub refunded: Option<Money>,
     /// The name of the hotel. Like the dates and the guest, it is absent while its source, which may be the bank, is unavailable.
-    #[oai(skip_serializing_if_is_none)]
     pub hotel_name: Option<String>,
     /// The day of arrival.
-    #[oai(skip_serializing_if_is_none)]
     pub check_in: Option<edge::Date>,
     /// The day of departure.
-    #[oai(skip_serializing_if_is_none)]
     pub check_out: Option<edge::Date>,
     /// The name of the guest.
-    #[oai(skip_serializing_if_is_none)]
     pub guest_name: Option<String>,
     /// The email address of the guest.
-    #[oai(skip_serializing_if_is_none)]
     pub guest_email: Option<String>,
 }
 
@@ -284,25 +273,10 @@ impl Finding {
             payment_id: finding.payment.to_string(),
             reservation_id: finding.reservation.to_string(),
             hotel_id: finding.hotel.map(|hotel| hotel.to_string()),
-            kind: match finding.kind {
-                payments::FindingKind::PaymentLost => FindingKind::PaymentLost,
-                payments::FindingKind::ReservationDiffers => FindingKind::ReservationDiffers,
-                payments::FindingKind::PaymentMissing => FindingKind::PaymentMissing,
-                payments::FindingKind::ChargedTwice => FindingKind::ChargedTwice,
-                payments::FindingKind::BookingLost => FindingKind::BookingLost,
-                payments::FindingKind::CancellationLost => FindingKind::CancellationLost,
-                payments::FindingKind::ChangeLost => FindingKind::ChangeLost,
-            },
+            kind: finding.kind.into(),
             needs_staff: finding.kind.needs_staff(),
             found_at: finding.found_at.into(),
-            outcome: finding.outcome.map(|outcome| match outcome {
-                payments::FindingOutcome::Confirmed => FindingOutcome::Confirmed,
-                payments::FindingOutcome::Cancelled => FindingOutcome::Cancelled,
-                payments::FindingOutcome::Refunded => FindingOutcome::Refunded,
-                payments::FindingOutcome::Updated => FindingOutcome::Updated,
-                payments::FindingOutcome::Agreed => FindingOutcome::Agreed,
-                payments::FindingOutcome::Resolved => FindingOutcome::Resolved,
-            }),
+            outcome: finding.outcome.map(Into::into),
             ended_at: finding.ended_at.map(Into::into),
             note: finding.note,
             booking_number: BookingNumber::from(finding.reservation).to_string(),

@@ -53,7 +53,7 @@ impl From<found::City> for City {
 
 /// How a city matches a text.
 #[derive(Debug, Clone, Copy, PartialEq, Eq, Enum)]
-#[oai(rename_all = "snake_case")]
+#[oai(rename_all = "snake_case", remote = "found::CityMatchKind")]
 pub enum CityMatchKind {
     /// The text is a name of the city.
     Name,
@@ -83,14 +83,7 @@ pub struct CityMatch {
 
 impl From<found::CityMatch> for CityMatch {
     fn from(found: found::CityMatch) -> Self {
-        let matched_by = match found.kind {
-            found::CityMatchKind::Name => CityMatchKind::Name,
-            found::CityMatchKind::Prefix => CityMatchKind::Prefix,
-            found::CityMatchKind::Word => CityMatchKind::Word,
-            found::CityMatchKind::Code => CityMatchKind::Code,
-            found::CityMatchKind::Area => CityMatchKind::Area,
-            found::CityMatchKind::Spelling => CityMatchKind::Spelling,
-        };
+        let matched_by = found.kind.into();
         Self { city: City::from(found.city), matched_name: (*found.name).to_owned(), matched_by }
     }
 }

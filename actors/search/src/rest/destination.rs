@@ -20,6 +20,7 @@ pub enum DestinationKind {
 
 /// A city, a region or a hotel.
 #[derive(Debug, Clone, PartialEq, Object, Serialize)]
+#[oai(skip_serializing_if_is_none)]
 pub struct Destination {
     /// The kind.
     pub kind: DestinationKind,
@@ -32,15 +33,12 @@ pub struct Destination {
     /// The country code (ISO 3166-1 alpha-2).
     pub country: String,
     /// The latitude, in degrees north. Omitted for a region.
-    #[oai(skip_serializing_if_is_none)]
     #[serde(skip_serializing_if = "Option::is_none")]
     pub latitude: Option<f64>,
     /// The longitude, in degrees east. Omitted for a region.
-    #[oai(skip_serializing_if_is_none)]
     #[serde(skip_serializing_if = "Option::is_none")]
     pub longitude: Option<f64>,
     /// The number of hotels that can be booked there. Omitted for a hotel.
-    #[oai(skip_serializing_if_is_none)]
     #[serde(skip_serializing_if = "Option::is_none")]
     pub hotel_count: Option<u32>,
 }

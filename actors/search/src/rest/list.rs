@@ -12,6 +12,7 @@ use super::{City, Destination};
 
 /// A page of hotels.
 #[derive(Debug, Clone, Object)]
+#[oai(skip_serializing_if_is_none)]
 pub struct HotelList {
     /// The hotels of this page.
     pub items: Vec<HotelItem>,
@@ -20,24 +21,20 @@ pub struct HotelList {
     /// The time of the newest change of availability, prices or hotels that this list includes.
     pub as_of: edge::Instant,
     /// The city that was searched. Omitted for a region and for `near`.
-    #[oai(skip_serializing_if_is_none)]
     pub city: Option<City>,
     /// The region that was searched, if `city` named one.
-    #[oai(skip_serializing_if_is_none)]
     pub region: Option<Destination>,
     /// If the city or the radius has no hotels at all: the nearest ones that match, up to 500 km away. Otherwise omitted.
-    #[oai(skip_serializing_if_is_none)]
     pub nearby: Option<Vec<HotelItem>>,
     /// The number of hotels on all pages. Omitted if the request has no `count=true`.
-    #[oai(skip_serializing_if_is_none)]
     pub count: Option<u32>,
     /// `true` if the region or the radius has more hotels than one search considers: search a smaller area. Otherwise omitted.
-    #[oai(skip_serializing_if_is_none)]
     pub incomplete: Option<bool>,
 }
 
 /// A hotel in a list. If the request has dates, it includes the cheapest offer.
 #[derive(Debug, Clone, PartialEq, Object, Serialize)]
+#[oai(skip_serializing_if_is_none)]
 pub struct HotelItem {
     /// The id.
     pub id: String,
@@ -46,7 +43,6 @@ pub struct HotelItem {
     /// The number of stars, from 0 (unrated) to 5.
     pub stars: u8,
     /// The guests' rating, from 0.1 to 10. Omitted if there is none.
-    #[oai(skip_serializing_if_is_none)]
     #[serde(skip_serializing_if = "Option::is_none")]
     pub rating: Option<f64>,
     /// The name of the city.
@@ -74,17 +70,16 @@ pub struct HotelItem {
     /// The lowest price of a night for the requested rooms in the cheapest season, including mandatory taxes.
     pub from: api_types::Money,
     /// The total of the cheapest offer, including mandatory taxes. Omitted if the request has no dates.
-    #[oai(skip_serializing_if_is_none)]
     #[serde(skip_serializing_if = "Option::is_none")]
     pub total: Option<api_types::Money>,
     /// The cheapest offer. Omitted if the request has no dates.
-    #[oai(skip_serializing_if_is_none)]
     #[serde(skip_serializing_if = "Option::is_none")]
     pub offer: Option<CheapestOffer>,
 }
 
 /// The cheapest offer of a hotel.
 #[derive(Debug, Clone, PartialEq, Object, Serialize)]
+#[oai(skip_serializing_if_is_none)]
 pub struct CheapestOffer {
     /// The id of the room type.
     pub room_type_id: String,
@@ -95,7 +90,6 @@ pub struct CheapestOffer {
     /// The name of the rate plan.
     pub rate_plan_name: String,
     /// The meals in the price. Omitted if the hotel does not state them.
-    #[oai(skip_serializing_if_is_none)]
     #[serde(skip_serializing_if = "Option::is_none")]
     pub meal_plan: Option<api_types::MealPlan>,
     /// The number of nights.
@@ -105,16 +99,13 @@ pub struct CheapestOffer {
     /// The number of rooms of this type that are available on every night.
     pub rooms_left: u32,
     /// The end of free cancellation. Omitted if cancellation is not free.
-    #[oai(skip_serializing_if_is_none)]
     #[serde(skip_serializing_if = "Option::is_none")]
     pub free_cancellation_until: Option<edge::Instant>,
     /// The taxes that guests pay at the hotel. They are not part of the total. Omitted if there are none.
-    #[oai(skip_serializing_if_is_none)]
     #[serde(skip_serializing_if = "Option::is_none")]
     pub taxes_at_hotel: Option<Vec<api_types::TaxAtHotel>>,
     /// If a combination of different rooms is cheapest: the rooms after the first, which the room type, the rate plan and the meals
     /// above describe. Combinations are searched for up to 4 rooms and 10 guests. Omitted for equal rooms.
-    #[oai(skip_serializing_if_is_none)]
     #[serde(skip_serializing_if = "Option::is_none")]
     pub other_rooms: Option<Vec<OtherRoom>>,
 }
@@ -148,8 +139,7 @@ pub struct Next(Option<Cursor>);
 
 impl Type for Next {
     const IS_REQUIRED: bool = true;
-    type RawValueType = Self;
-    type RawElementValueType = Self;
+    edge::own_raw_value!();
 
     fn name() -> Cow<'static, str> {
         "next_cursor".into()
@@ -157,14 +147,6 @@ impl Type for Next {
 
     fn schema_ref() -> MetaSchemaRef {
         MetaSchemaRef::Inline(Box::new(MetaSchema { nullable: true, ..MetaSchema::new("string") }))
-    }
-
-    fn as_raw_value(&self) -> Option<&Self> {
-        Some(self)
-    }
-
-    fn raw_element_iter<'a>(&'a self) -> Box<dyn Iterator<Item = &'a Self> + 'a> {
-        Box::new(std::iter::once(self))
     }
 }
 

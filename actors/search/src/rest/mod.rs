@@ -18,8 +18,7 @@ use contracts::search::{
 };
 use domain::{HotelId, StayDates};
 use edge::{
-    ApiError, Caller, Cursor, Cursors, ETag, Json, Limit, Page, Problem, SignedIn, WithETag, WrittenJson,
-    problem_types,
+    ApiError, Caller, Cursor, Cursors, ETag, Json, Limit, Page, Problem, WithETag, WrittenJson, problem_types,
 };
 use poem_openapi::param::{Header, Path, Query};
 use poem_openapi::types::ToJSON as _;
@@ -55,7 +54,7 @@ enum Tag {
 
 /// The order of a list of hotels.
 #[derive(Debug, Clone, Copy, PartialEq, Eq, poem_openapi::Enum)]
-#[oai(rename = "HotelSort", rename_all = "snake_case")]
+#[oai(rename = "HotelSort", rename_all = "snake_case", remote = "Sort")]
 pub enum Order {
     /// Hotels with a good rating, many stars and a central location first
     Recommended,
@@ -65,17 +64,6 @@ pub enum Order {
     Rating,
     /// Shortest distance to the centre of the city first
     Distance,
-}
-
-impl From<Order> for Sort {
-    fn from(order: Order) -> Self {
-        match order {
-            Order::Recommended => Self::Recommended,
-            Order::Price => Self::Price,
-            Order::Rating => Self::Rating,
-            Order::Distance => Self::Distance,
-        }
-    }
 }
 
 /// The dependencies of all operations.
@@ -119,16 +107,6 @@ fn problem(refusal: Refusal) -> Problem {
 }
 
 impl Shared {
-    /// A request of a caller with a token.
-    async fn call_as<M: Variant<Contract = Search>>(
-        &self,
-        caller: &SignedIn,
-        request: M,
-    ) -> Result<M::Reply, ApiError> {
-        let reply = self.client.call(&caller.call(), request).await;
-        reply.map_err(|failure| edge::api_error(failure, problem))
-    }
-
     async fn call<M: Variant<Contract = Search>>(
         &self,
         caller: &Caller,

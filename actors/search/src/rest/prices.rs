@@ -13,15 +13,14 @@ pub(super) struct Api(pub Shared);
 
 /// A night at a hotel with its lowest price.
 #[derive(Debug, Clone, PartialEq, Object)]
+#[oai(skip_serializing_if_is_none)]
 pub struct HotelNight {
     /// The date on which the night begins.
     pub date: edge::Date,
     /// The lowest price of this night for the requested rooms, including mandatory taxes. Omitted if not enough rooms of one type
     /// are available.
-    #[oai(skip_serializing_if_is_none)]
     pub price: Option<api_types::Money>,
     /// The shortest stay of guests who arrive on this day, in nights. Omitted if no stay can begin on it.
-    #[oai(skip_serializing_if_is_none)]
     pub min_stay: Option<u8>,
     /// Whether a stay can end on this day.
     pub departure: bool,

@@ -68,7 +68,7 @@ impl Api {
     ) -> Result<Json<Page<Review>>, ApiError> {
         let list = "listPendingReviews";
         let after = self.0.cursors.decode::<ReviewPosition>(&list, cursor.0)?;
-        let found = self.0.call_as(&caller, ListPendingReviews { after, limit: limit.0.get() as u8 }).await?;
+        let found = self.0.call(&caller, ListPendingReviews { after, limit: limit.0.get() as u8 }).await?;
         Ok(self.page(&list, found))
     }
 
@@ -83,7 +83,7 @@ impl Api {
         review_id: Path<String>,
     ) -> Result<Json<Review>, ApiError> {
         let review: ReviewId = api_types::id_in_path(&review_id)?;
-        let decided = self.0.call_as(&caller, ModerateReview { review, rejected_because: None }).await?;
+        let decided = self.0.call(&caller, ModerateReview { review, rejected_because: None }).await?;
         Ok(Json(Review::from(decided)))
     }
 
@@ -100,7 +100,7 @@ impl Api {
     ) -> Result<Json<Review>, ApiError> {
         let review: ReviewId = api_types::id_in_path(&review_id)?;
         let request = ModerateReview { review, rejected_because: Some(body.0.reason.0.trim().to_owned()) };
-        Ok(Json(Review::from(self.0.call_as(&caller, request).await?)))
+        Ok(Json(Review::from(self.0.call(&caller, request).await?)))
     }
 
     /// Answer a review
@@ -116,7 +116,7 @@ impl Api {
     ) -> Result<Json<Review>, ApiError> {
         let review: ReviewId = api_types::id_in_path(&review_id)?;
         let request = AnswerReview { review, text: Some(body.0.text.0.trim().to_owned()) };
-        Ok(Json(Review::from(self.0.call_as(&caller, request).await?)))
+        Ok(Json(Review::from(self.0.call(&caller, request).await?)))
     }
 
     /// Remove the answer to a review
@@ -130,7 +130,7 @@ impl Api {
         review_id: Path<String>,
     ) -> Result<Json<Review>, ApiError> {
         let review: ReviewId = api_types::id_in_path(&review_id)?;
-        Ok(Json(Review::from(self.0.call_as(&caller, AnswerReview { review, text: None }).await?)))
+        Ok(Json(Review::from(self.0.call(&caller, AnswerReview { review, text: None }).await?)))
     }
 }
 

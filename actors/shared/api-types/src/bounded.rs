@@ -12,8 +12,7 @@ pub struct Bounded<T, const MIN: usize, const MAX: usize>(pub T);
 
 impl<T: Type, const MIN: usize, const MAX: usize> Type for Bounded<T, MIN, MAX> {
     const IS_REQUIRED: bool = true;
-    type RawValueType = Self;
-    type RawElementValueType = Self;
+    edge::own_raw_value!();
 
     fn name() -> Cow<'static, str> {
         T::name()
@@ -25,14 +24,6 @@ impl<T: Type, const MIN: usize, const MAX: usize> Type for Bounded<T, MIN, MAX> 
             "string" => MetaSchema { min_length: (MIN > 0).then_some(MIN), max_length: Some(MAX), ..plain },
             _ => MetaSchema { minimum: Some(MIN as f64), maximum: Some(MAX as f64), ..plain },
         }))
-    }
-
-    fn as_raw_value(&self) -> Option<&Self> {
-        Some(self)
-    }
-
-    fn raw_element_iter<'a>(&'a self) -> Box<dyn Iterator<Item = &'a Self> + 'a> {
-        Box::new(std::iter::once(self))
     }
 }
 

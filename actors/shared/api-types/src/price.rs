@@ -19,6 +19,7 @@ pub struct Nightly {
 
 /// A tax or fee.
 #[derive(Debug, Clone, PartialEq, Object, Serialize)]
+#[oai(skip_serializing_if_is_none)]
 pub struct Tax {
     /// The name, as shown to guests.
     pub name: String,
@@ -27,11 +28,9 @@ pub struct Tax {
     /// Whether the amounts of the nights include this tax.
     pub included: bool,
     /// The rate. Absent for a tax with an amount for each person.
-    #[oai(skip_serializing_if_is_none)]
     #[serde(skip_serializing_if = "Option::is_none")]
     pub percent: Option<f64>,
     /// The amount on which `percent` is due, in minor units: the net price for an included tax.
-    #[oai(skip_serializing_if_is_none)]
     #[serde(skip_serializing_if = "Option::is_none")]
     pub taxable_amount: Option<i64>,
 }

@@ -5,6 +5,7 @@ use poem_openapi::{Enum, Object};
 
 /// The review of a stay.
 #[derive(Debug, Clone, PartialEq, Object)]
+#[oai(skip_serializing_if_is_none)]
 pub struct Review {
     /// The id.
     pub id: String,
@@ -15,10 +16,8 @@ pub struct Review {
     /// How the guest rates the stay, from 1 to 10.
     pub rating: u8,
     /// The title. Omitted if there is none.
-    #[oai(skip_serializing_if_is_none)]
     pub title: Option<String>,
     /// The text. Omitted if the guest only rated the stay.
-    #[oai(skip_serializing_if_is_none)]
     pub text: Option<String>,
     /// The name under which the guest writes.
     pub author: String,
@@ -29,10 +28,8 @@ pub struct Review {
     /// Whether it is published.
     pub status: ReviewStatus,
     /// Why it is not published. Only for rejected reviews.
-    #[oai(skip_serializing_if_is_none)]
     pub rejected_because: Option<String>,
     /// The hotel's answer. Omitted if there is no answer.
-    #[oai(skip_serializing_if_is_none)]
     pub answer: Option<ReviewAnswer>,
 }
 

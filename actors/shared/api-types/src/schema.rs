@@ -42,8 +42,7 @@ pub fn invalid(faults: Faults) -> ApiError {
 
 impl<T: Input + Send + Sync, const USE: u8> Type for Schema<T, USE> {
     const IS_REQUIRED: bool = true;
-    type RawValueType = Self;
-    type RawElementValueType = Self;
+    edge::own_raw_value!();
 
     fn name() -> Cow<'static, str> {
         name(&T::shape(), USE).unwrap_or_default().into()
@@ -55,14 +54,6 @@ impl<T: Input + Send + Sync, const USE: u8> Type for Schema<T, USE> {
 
     fn register(registry: &mut Registry) {
         schema(&T::shape(), USE, registry);
-    }
-
-    fn as_raw_value(&self) -> Option<&Self> {
-        Some(self)
-    }
-
-    fn raw_element_iter<'a>(&'a self) -> Box<dyn Iterator<Item = &'a Self> + 'a> {
-        Box::new(std::iter::once(self))
     }
 }
 

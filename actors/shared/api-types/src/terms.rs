@@ -5,7 +5,7 @@ use serde::{Deserialize, Serialize};
 
 /// The payment that is due when booking: the total, a deposit, a saved card as guarantee, or nothing.
 #[derive(Debug, Clone, Copy, Default, PartialEq, Eq, Enum, Serialize, Deserialize)]
-#[oai(rename_all = "snake_case")]
+#[oai(rename_all = "snake_case", remote = "domain::PaymentDue")]
 #[serde(rename_all = "snake_case")]
 pub enum PaymentDue {
     #[default]
@@ -13,15 +13,4 @@ pub enum PaymentDue {
     Deposit,
     Guarantee,
     AtHotel,
-}
-
-impl From<domain::PaymentDue> for PaymentDue {
-    fn from(due: domain::PaymentDue) -> Self {
-        match due {
-            domain::PaymentDue::Now => Self::Now,
-            domain::PaymentDue::Deposit => Self::Deposit,
-            domain::PaymentDue::Guarantee => Self::Guarantee,
-            domain::PaymentDue::AtHotel => Self::AtHotel,
-        }
-    }
 }

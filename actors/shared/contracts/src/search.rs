@@ -28,7 +28,7 @@ use std::sync::Arc;
 
 use domain::TaxAmount;
 use domain::{Currency, Date, Hotel, HotelId, MealPlan, RatePlanId, RoomTypeId, StayDates};
-use protocol::{Access, ReadConsistency, Request, Route, Timestamp};
+use protocol::{Access, Request, Route, Timestamp};
 use serde::{Deserialize, Serialize};
 
 /// The calendar entry of one night of a room type. A night without an entry has the room type's number of rooms, the
@@ -149,24 +149,14 @@ impl From<domain::party::PartyError> for Refusal {
 
 /// Reads one hotel.
 #[derive(Debug, Clone, PartialEq, Serialize, Deserialize, Request)]
-#[request(
-    reply = Box<HotelDetails>,
-    route = Route::SINGLE,
-    access = Access::ANYONE,
-    consistency = ReadConsistency::BoundedStaleness,
-)]
+#[request(reply = Box<HotelDetails>, route = Route::SINGLE, public)]
 pub struct GetHotel {
     pub hotel: HotelId,
 }
 
 /// Suggests cities for a name or the beginning of one, the most likely one first. Towns that only hotels name are included.
 #[derive(Debug, Clone, PartialEq, Serialize, Deserialize, Request)]
-#[request(
-    reply = Vec<CityMatch>,
-    route = Route::SINGLE,
-    access = Access::ANYONE,
-    consistency = ReadConsistency::BoundedStaleness,
-)]
+#[request(reply = Vec<CityMatch>, route = Route::SINGLE, public)]
 pub struct SuggestCities {
     /// In any script. When it is empty, the most populous cities are returned.
     pub text: String,
@@ -178,24 +168,14 @@ pub struct SuggestCities {
 
 /// Finds one place. The reply contains exactly one.
 #[derive(Debug, Clone, PartialEq, Serialize, Deserialize, Request)]
-#[request(
-    reply = Vec<City>,
-    route = Route::SINGLE,
-    access = Access::ANYONE,
-    consistency = ReadConsistency::BoundedStaleness,
-)]
+#[request(reply = Vec<City>, route = Route::SINGLE, public)]
 pub struct GetCity {
     pub city: CityName,
 }
 
 /// Lists cities by the number of their hotels, in descending order. Cities without hotels are omitted.
 #[derive(Debug, Clone, PartialEq, Serialize, Deserialize, Request)]
-#[request(
-    reply = Vec<City>,
-    route = Route::SINGLE,
-    access = Access::ANYONE,
-    consistency = ReadConsistency::BoundedStaleness,
-)]
+#[request(reply = Vec<City>, route = Route::SINGLE, public)]
 pub struct ListTopCities {
     /// The maximum number of cities.
     pub limit: u8,
@@ -247,12 +227,7 @@ pub enum Sort {
 
 /// Finds hotels in a place, page by page.
 #[derive(Debug, Clone, PartialEq, Serialize, Deserialize, Request)]
-#[request(
-    reply = FoundHotels,
-    route = Route::SINGLE,
-    access = Access::ANYONE,
-    consistency = ReadConsistency::BoundedStaleness,
-)]
+#[request(reply = FoundHotels, route = Route::SINGLE, public)]
 pub struct FindHotels {
     pub city: CityName,
     /// With a stay, only hotels with available rooms are found; without, all hotels.
@@ -285,12 +260,7 @@ pub struct FindHotels {
 /// Finds hotels as [`FindHotels`] does, as the body of a response of the REST API. The replica writes it once: nodes forward the
 /// bytes.
 #[derive(Debug, Clone, PartialEq, Serialize, Deserialize, Request)]
-#[request(
-    reply = HotelPage,
-    route = Route::SINGLE,
-    access = Access::ANYONE,
-    consistency = ReadConsistency::BoundedStaleness,
-)]
+#[request(reply = HotelPage, route = Route::SINGLE, public)]
 pub struct ListHotels {
     pub search: FindHotels,
     /// Whether the page has the number of all hotels that match. Each hotel of the city is priced for it.

@@ -20,7 +20,7 @@ pub struct StaffApi {
 
 /// The role of a member of staff at a property.
 #[derive(Debug, Clone, Copy, Enum)]
-#[oai(rename_all = "snake_case")]
+#[oai(rename_all = "snake_case", remote = "HotelRole")]
 pub(super) enum StaffRole {
     /// Everything
     Manager,
@@ -30,28 +30,6 @@ pub(super) enum StaffRole {
     RevenueManager,
     /// The condition of rooms, without guests' data
     Housekeeper,
-}
-
-impl From<HotelRole> for StaffRole {
-    fn from(role: HotelRole) -> Self {
-        match role {
-            HotelRole::Manager => Self::Manager,
-            HotelRole::Receptionist => Self::Receptionist,
-            HotelRole::RevenueManager => Self::RevenueManager,
-            HotelRole::Housekeeper => Self::Housekeeper,
-        }
-    }
-}
-
-impl From<StaffRole> for HotelRole {
-    fn from(role: StaffRole) -> Self {
-        match role {
-            StaffRole::Manager => Self::Manager,
-            StaffRole::Receptionist => Self::Receptionist,
-            StaffRole::RevenueManager => Self::RevenueManager,
-            StaffRole::Housekeeper => Self::Housekeeper,
-        }
-    }
 }
 
 /// An invitation to send.

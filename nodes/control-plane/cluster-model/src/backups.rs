@@ -6,7 +6,7 @@ use serde::{Deserialize, Serialize};
 
 /// An encrypted archive of all groups at one point in time, on the disk of a node.
 #[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize, Object)]
-#[oai(rename = "Backup")]
+#[oai(rename = "Backup", skip_serializing_if_is_none)]
 pub struct BackupResponse {
     /// Its id, and the name of its file (`….backup`) in the directory `backups` of the node
     pub id: String,
@@ -19,7 +19,6 @@ pub struct BackupResponse {
     /// Its size in bytes, or how much is written
     pub bytes: u64,
     /// Why it could not be created, is damaged, or lacks a group
-    #[oai(skip_serializing_if_is_none)]
     #[serde(skip_serializing_if = "Option::is_none")]
     pub problem: Option<String>,
 }
@@ -45,7 +44,7 @@ pub enum BackupState {
 
 /// The state of scheduled backups.
 #[derive(Debug, Clone, PartialEq, Serialize, Deserialize, Object)]
-#[oai(rename = "BackupStatus")]
+#[oai(rename = "BackupStatus", skip_serializing_if_is_none)]
 pub struct BackupStatusResponse {
     /// The node that makes them
     pub node: String,
@@ -54,27 +53,21 @@ pub struct BackupStatusResponse {
     /// Whether they outlast the loss of that node's machine
     pub off_site: bool,
     /// The last good backup: a restore would have everything that was acknowledged until then; absent if there is none
-    #[oai(skip_serializing_if_is_none)]
     #[serde(skip_serializing_if = "Option::is_none")]
     pub good_until: Option<Instant>,
     /// Seconds since then
-    #[oai(skip_serializing_if_is_none)]
     #[serde(skip_serializing_if = "Option::is_none")]
     pub age_seconds: Option<u64>,
     /// The time of the newest full backup
-    #[oai(skip_serializing_if_is_none)]
     #[serde(skip_serializing_if = "Option::is_none")]
     pub full_at: Option<Instant>,
     /// When a backup was last restored and checked in a drill
-    #[oai(skip_serializing_if_is_none)]
     #[serde(skip_serializing_if = "Option::is_none")]
     pub drilled_at: Option<Instant>,
     /// For 30 days after a restore: the point that was restored. Later changes were lost
-    #[oai(skip_serializing_if_is_none)]
     #[serde(skip_serializing_if = "Option::is_none")]
     pub lost_from: Option<Instant>,
     /// The time of that restore
-    #[oai(skip_serializing_if_is_none)]
     #[serde(skip_serializing_if = "Option::is_none")]
     pub lost_until: Option<Instant>,
 }

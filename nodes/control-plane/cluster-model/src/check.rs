@@ -6,7 +6,7 @@ use serde::{Deserialize, Serialize};
 
 /// The result of a check
 #[derive(Debug, Clone, PartialEq, Default, Serialize, Deserialize, Object)]
-#[oai(rename = "ClusterCheck")]
+#[oai(rename = "ClusterCheck", skip_serializing_if_is_none)]
 pub struct CheckResult {
     /// Violated invariants, damaged replicas, and differences between replicas, one line each
     pub violations: Vec<String>,
@@ -23,11 +23,9 @@ pub struct CheckResult {
     /// Duration of the check in seconds
     pub seconds: f64,
     /// Present while the check is in progress: repeat the request with this `id`
-    #[oai(skip_serializing_if_is_none)]
     #[serde(default, skip_serializing_if = "Option::is_none")]
     pub next_id: Option<String>,
     /// The group that is being checked
-    #[oai(skip_serializing_if_is_none)]
     #[serde(default, skip_serializing_if = "Option::is_none")]
     pub checking: Option<String>,
 }

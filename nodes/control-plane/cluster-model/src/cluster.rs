@@ -11,7 +11,7 @@ use crate::outage::OutageResponse;
 
 /// The state of the whole cluster.
 #[derive(Debug, Clone, PartialEq, Serialize, Deserialize, Object)]
-#[oai(rename = "Cluster")]
+#[oai(rename = "Cluster", skip_serializing_if_is_none)]
 pub struct ClusterResponse {
     /// Its name
     pub name: String,
@@ -21,13 +21,11 @@ pub struct ClusterResponse {
     pub state: ClusterState,
     /// The impact of the outage, the parts that still work, and the nodes to start, while groups have no majority; absent
     /// otherwise
-    #[oai(skip_serializing_if_is_none)]
     #[serde(skip_serializing_if = "Option::is_none")]
     pub outage: Option<OutageResponse>,
     /// Conditions that need an operator, one sentence each; empty when there are none
     pub attention: Vec<String>,
     /// The state of scheduled backups; absent if they are turned off, and until a node has reported it
-    #[oai(skip_serializing_if_is_none)]
     #[serde(skip_serializing_if = "Option::is_none")]
     pub backup: Option<BackupStatusResponse>,
     /// Version of the program on the node that answers

@@ -7,7 +7,7 @@ use crate::check::LastCheckResponse;
 
 /// A group.
 #[derive(Debug, Clone, PartialEq, Serialize, Deserialize, Object)]
-#[oai(rename = "ClusterGroup")]
+#[oai(rename = "ClusterGroup", skip_serializing_if_is_none)]
 pub struct GroupResponse {
     /// `reservations/0`
     pub group: String,
@@ -18,7 +18,6 @@ pub struct GroupResponse {
     /// State
     pub state: GroupState,
     /// The leader's node; absent without a leader
-    #[oai(skip_serializing_if_is_none)]
     #[serde(skip_serializing_if = "Option::is_none")]
     pub leader: Option<String>,
     /// The latest Raft term
@@ -44,11 +43,9 @@ pub struct GroupResponse {
     /// Whether its emails and payments are held back since a restore, until they are released
     pub effects_held: bool,
     /// Why a replica was quarantined, if one was
-    #[oai(skip_serializing_if_is_none)]
     #[serde(skip_serializing_if = "Option::is_none")]
     pub quarantined: Option<String>,
     /// The result of its last check; absent before the first one
-    #[oai(skip_serializing_if_is_none)]
     #[serde(default, skip_serializing_if = "Option::is_none")]
     pub last_check: Option<LastCheckResponse>,
 }

@@ -26,7 +26,7 @@ pub struct NodeHistoryResponse {
 
 /// A node's measurements over a few seconds.
 #[derive(Debug, Clone, PartialEq, Serialize, Deserialize, Object)]
-#[oai(rename = "NodeSample")]
+#[oai(rename = "NodeSample", skip_serializing_if_is_none)]
 pub struct SampleResponse {
     /// When these seconds began
     pub at: Instant,
@@ -35,11 +35,9 @@ pub struct SampleResponse {
     /// HTTP requests per second that failed on the server's side (5xx)
     pub errors_per_second: f64,
     /// Time in which half of the HTTP requests were answered; absent without requests
-    #[oai(skip_serializing_if_is_none)]
     #[serde(skip_serializing_if = "Option::is_none")]
     pub latency_p50_seconds: Option<f64>,
     /// Time in which 99 of 100 HTTP requests were answered; absent without requests
-    #[oai(skip_serializing_if_is_none)]
     #[serde(skip_serializing_if = "Option::is_none")]
     pub latency_p99_seconds: Option<f64>,
     /// Calls of services in progress
@@ -47,7 +45,6 @@ pub struct SampleResponse {
     /// Events and effects that wait in the outboxes of the groups that the node leads
     pub outbox_rows: u32,
     /// Time in which 99 of 100 writes to the log were on the disk; absent without writes
-    #[oai(skip_serializing_if_is_none)]
     #[serde(skip_serializing_if = "Option::is_none")]
     pub log_write_p99_seconds: Option<f64>,
     /// Free disk space in bytes

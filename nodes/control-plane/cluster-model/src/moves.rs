@@ -7,18 +7,16 @@ use serde::{Deserialize, Serialize};
 
 /// A move.
 #[derive(Debug, Clone, PartialEq, Serialize, Deserialize, Object)]
-#[oai(rename = "ReplicaMove")]
+#[oai(rename = "ReplicaMove", skip_serializing_if_is_none)]
 pub struct MoveResponse {
     /// Its id
     pub id: String,
     /// `reservations/0`
     pub group: String,
     /// The node that the replica or leadership leaves; absent if a replica is only added
-    #[oai(skip_serializing_if_is_none)]
     #[serde(skip_serializing_if = "Option::is_none")]
     pub from: Option<String>,
     /// The node that the replica or leadership moves to; absent if a replica is only removed
-    #[oai(skip_serializing_if_is_none)]
     #[serde(skip_serializing_if = "Option::is_none")]
     pub to: Option<String>,
     /// All nodes that a replica or leadership leaves
@@ -40,7 +38,6 @@ pub struct MoveResponse {
     /// Lag of the new replica, in log entries
     pub lag: u64,
     /// Estimated remaining time in seconds
-    #[oai(skip_serializing_if_is_none)]
     #[serde(skip_serializing_if = "Option::is_none")]
     pub seconds_left: Option<u64>,
     /// Whether it can still be cancelled
@@ -48,11 +45,9 @@ pub struct MoveResponse {
     /// When it was created
     pub started_at: Instant,
     /// When it ended
-    #[oai(skip_serializing_if_is_none)]
     #[serde(skip_serializing_if = "Option::is_none")]
     pub ended_at: Option<Instant>,
     /// The reason for its failure, cancellation or delay
-    #[oai(skip_serializing_if_is_none)]
     #[serde(skip_serializing_if = "Option::is_none")]
     pub detail: Option<String>,
 }

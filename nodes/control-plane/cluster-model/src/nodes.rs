@@ -9,14 +9,13 @@ use crate::moves::MoveResponse;
 
 /// A node.
 #[derive(Debug, Clone, PartialEq, Serialize, Deserialize, Object)]
-#[oai(rename = "ClusterNode")]
+#[oai(rename = "ClusterNode", skip_serializing_if_is_none)]
 pub struct NodeResponse {
     /// Its name
     pub name: String,
     /// Address of its HTTP server
     pub address: String,
     /// Address for other nodes
-    #[oai(skip_serializing_if_is_none)]
     #[serde(skip_serializing_if = "Option::is_none")]
     pub link_address: Option<String>,
     /// Its zone
@@ -33,13 +32,11 @@ pub struct NodeResponse {
     /// The smallest quorum margin of its groups without it: `quorum 2/3`, or that it has no voter
     pub quorum: String,
     /// Why it cannot be stopped safely, if so
-    #[oai(skip_serializing_if_is_none)]
     #[serde(skip_serializing_if = "Option::is_none")]
     pub unsafe_because: Option<String>,
     /// Version of the program
     pub version: String,
     /// When its state last changed
-    #[oai(skip_serializing_if_is_none)]
     #[serde(skip_serializing_if = "Option::is_none")]
     pub since: Option<Instant>,
     /// Number of replicas
@@ -49,7 +46,6 @@ pub struct NodeResponse {
     /// Size of its replicas in bytes
     pub bytes: u64,
     /// Free disk space in bytes
-    #[oai(skip_serializing_if_is_none)]
     #[serde(skip_serializing_if = "Option::is_none")]
     pub disk_free_bytes: Option<u64>,
     /// Calls answered per second by its groups

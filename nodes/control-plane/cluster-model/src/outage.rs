@@ -22,7 +22,7 @@ pub struct OutageResponse {
 
 /// A group without a majority.
 #[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize, Object)]
-#[oai(rename = "LostGroup")]
+#[oai(rename = "LostGroup", skip_serializing_if_is_none)]
 pub struct LostGroupResponse {
     /// `reservations/0`
     pub group: String,
@@ -34,7 +34,6 @@ pub struct LostGroupResponse {
     pub needed: u32,
     /// The node of the reachable replica with the most log entries: the one to recover the group from, if the others are lost for
     /// good. Absent if no replica can be reached
-    #[oai(skip_serializing_if_is_none)]
     #[serde(skip_serializing_if = "Option::is_none")]
     pub recover_on: Option<String>,
 }

@@ -6,7 +6,7 @@ use serde::{Deserialize, Serialize};
 
 /// A mail, a call to the bank or a message that waits or has failed.
 #[derive(Debug, Clone, PartialEq, Serialize, Deserialize, Object)]
-#[oai(rename = "OutboxRow")]
+#[oai(rename = "OutboxRow", skip_serializing_if_is_none)]
 pub struct OutboxRowResponse {
     /// Its group: `reservations/0`
     pub group: String,
@@ -17,11 +17,9 @@ pub struct OutboxRowResponse {
     /// Its action, such as `receipt` or `refund`; for a message, the receiving service
     pub name: String,
     /// The first letter and the domain of the address to which a mail goes
-    #[oai(skip_serializing_if_is_none)]
     #[serde(skip_serializing_if = "Option::is_none")]
     pub recipient: Option<String>,
     /// Id of the reservation, payment or refund
-    #[oai(skip_serializing_if_is_none)]
     #[serde(skip_serializing_if = "Option::is_none")]
     pub subject: Option<String>,
     /// State
@@ -29,11 +27,9 @@ pub struct OutboxRowResponse {
     /// Number of attempts that have failed since the group has its current leader
     pub failed_attempts: u32,
     /// Why the last attempt failed
-    #[oai(skip_serializing_if_is_none)]
     #[serde(skip_serializing_if = "Option::is_none")]
     pub why: Option<String>,
     /// When it is tried again
-    #[oai(skip_serializing_if_is_none)]
     #[serde(skip_serializing_if = "Option::is_none")]
     pub next_attempt_at: Option<Instant>,
 }

@@ -12,7 +12,8 @@ use crate::idempotency::{self, Idempotency};
 pub(super) fn list_wider_scopes(operation: &mut Value, table: Table) {
     let Some(ways) = operation.get_mut("security").and_then(Value::as_array_mut) else { return };
     let Some(at) = ways.iter().position(|way| way["oauth2"][0].is_string()) else { return };
-    let mut scopes: Vec<Value> = ways[at]["oauth2"].as_array().cloned().unwrap_or_default();
+    let named = ways[at]["oauth2"].as_array().into_iter().flatten().filter_map(Value::as_str);
+    let mut scopes: Vec<Value> = named.flat_map(|names| names.split(' ')).map(Value::from).collect();
     for row in table.0 {
         let is_wider = scopes.iter().filter_map(Value::as_str).any(|scope| table.covers(row.name, scope));
         if is_wider && !scopes.contains(&json!(row.name)) {

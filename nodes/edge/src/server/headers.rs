@@ -20,24 +20,6 @@ const SECURITY_HEADERS: [(HeaderName, HeaderValue); 4] = [
     ),
 ];
 
-/// The `Content-Security-Policy` of a page whose form redirects to other sites, such as consent pages (`redirect_uri`) and
-/// payments (3-D Secure): browsers apply `form-action` to redirects, too.
-///
-/// `targets` are URLs. Their origins are allowed; invalid ones are omitted.
-pub fn policy_with_form_actions(targets: &[&str]) -> HeaderValue {
-    let origins = targets.iter().map(|target| crate::csrf::origin_of(target));
-    let plain = origins.filter(|origin| {
-        (origin.starts_with("https://") || origin.starts_with("http://"))
-            && origin.bytes().all(|byte| byte.is_ascii_alphanumeric() || b":/.-[]_".contains(&byte))
-    });
-    let allowed: String = plain.flat_map(|origin| [" ", origin]).collect();
-    let policy = POLICY
-        .to_str()
-        .unwrap_or_default()
-        .replace("form-action 'self'", &format!("form-action 'self'{allowed}"));
-    HeaderValue::try_from(policy).unwrap_or(POLICY)
-}
-
 /// Adds the security headers. A header that the response has already is kept.
 pub(crate) fn add_security_headers(response: &mut Response, https: bool) {
     let page = response.content_type().is_some_and(|media_type| media_type.starts_with("text/html"));

@@ -82,7 +82,8 @@ impl Inputs {
             ..Self::default()
         };
         if let Some(named) = operation.security.iter().find_map(|way| way.get("oauth2")) {
-            let (granting, count) = scopes.granting(named);
+            let named: Vec<_> = named.iter().copied().flat_map(|names| names.split(' ')).collect();
+            let (granting, count) = scopes.granting(&named);
             inputs.scopes = granting[..count].to_vec();
         }
         for parameter in &operation.params {

@@ -30,7 +30,6 @@ pub use bind::{BindError, BoundServer};
 pub use connections::ConnectionLimits;
 pub use error_response::OwnErrorFormat;
 pub use fast_path::{FastAnswer, FastPath, PlainRequest, set_once};
-pub use headers::policy_with_form_actions;
 pub use in_process::{InProcess, path_segment};
 pub use redirect::Redirect;
 pub use shutdown::ShutdownSignal;

@@ -9,7 +9,8 @@ use crate::{Access, Contract, Message, ReadConsistency, Route};
 /// A command or a query of one service.
 ///
 /// Derive it: `#[request(reply = Reservation, route = Route::Slot(self.hotel.slot()), access = STAFF)]`. The optional keys are
-/// `consistency` and `since`. Then append the struct to a list of [`contract!`](crate::contract), and handle it in the service.
+/// `consistency` and `since`. `public` in place of `access` is a query that anyone may send, and that a nearby replica may answer.
+/// Then append the struct to a list of [`contract!`](crate::contract), and handle it in the service.
 pub trait Request: Message {
     /// The service's reply on success.
     type Reply: Send + 'static;

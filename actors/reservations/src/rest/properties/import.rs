@@ -37,22 +37,19 @@ pub enum ImportStatus {
 
 /// The result of an item.
 #[derive(Debug, Clone, Object)]
+#[oai(skip_serializing_if_is_none)]
 pub struct ImportResult {
     /// The number of the item, from 1: its position in the array, or its line.
     pub line: u32,
     /// The property's reference, if the item could be read.
-    #[oai(skip_serializing_if_is_none)]
     pub reference: Option<String>,
     /// The property's id, if the item could be read.
-    #[oai(skip_serializing_if_is_none)]
     pub hotel_id: Option<String>,
     /// The outcome.
     pub status: ImportStatus,
     /// Why it failed.
-    #[oai(skip_serializing_if_is_none)]
     pub problem: Option<ImportProblem>,
     /// Values of the location that do not fit the coordinates. They do not make the item fail. Omitted if there are none.
-    #[oai(skip_serializing_if_is_none)]
     pub warnings: Option<Vec<PropertyWarning>>,
 }
 

@@ -3,9 +3,9 @@
 
 use edge::{ApiError, Problem, problem_types};
 use poem::{Request, RequestBody, Result};
-use poem_openapi::registry::{MetaMediaType, MetaRequest, MetaSchema, MetaSchemaRef, Registry};
+use poem_openapi::registry::{MetaRequest, MetaSchema, MetaSchemaRef};
 use poem_openapi::types::Type;
-use poem_openapi::{ApiExtractor, ApiExtractorType, ExtractParamOptions};
+use poem_openapi::{ApiExtractor, ExtractParamOptions};
 use serde::de::IgnoredAny;
 
 use super::import::{BYTES_MAX, ITEMS_MAX};
@@ -16,13 +16,7 @@ type PropertyCreate = api_types::Creation<domain::input::HotelInput>;
 pub(in crate::rest) struct ImportItems(pub Vec<(u32, String)>);
 
 impl<'a> ApiExtractor<'a> for ImportItems {
-    const TYPES: &'static [ApiExtractorType] = &[ApiExtractorType::RequestObject];
-    type ParamType = ();
-    type ParamRawType = ();
-
-    fn register(registry: &mut Registry) {
-        PropertyCreate::register(registry);
-    }
+    edge::request_body!(PropertyCreate);
 
     /// NDJSON is not in the document: some generators refuse a document with a media type that they do not know.
     fn request_meta() -> Option<MetaRequest> {
@@ -33,9 +27,7 @@ impl<'a> ApiExtractor<'a> for ImportItems {
             max_items: Some(ITEMS_MAX),
             ..MetaSchema::new("array")
         };
-        let schema = MetaSchemaRef::Inline(Box::new(schema));
-        let content = vec![MetaMediaType { content_type: "application/json", schema }];
-        Some(MetaRequest { description: None, content, required: true })
+        Some(edge::request_meta("application/json", MetaSchemaRef::Inline(Box::new(schema))))
     }
 
     async fn from_request(

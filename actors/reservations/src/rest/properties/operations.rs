@@ -23,14 +23,13 @@ use crate::rest::{Shared, Tag, expected_version, problem};
 
 /// A property.
 #[derive(Debug, Clone, Object)]
-#[oai(rename = "Property")]
+#[oai(rename = "Property", skip_serializing_if_is_none)]
 struct HotelResponse {
     #[oai(flatten)]
     hotel: Members<HotelInput>,
     /// When it was last changed.
     updated_at: edge::Instant,
     /// Values of the location that do not fit the coordinates. Omitted if there are none.
-    #[oai(skip_serializing_if_is_none)]
     warnings: Option<Vec<PropertyWarning>>,
 }
 

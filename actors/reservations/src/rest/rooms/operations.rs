@@ -39,7 +39,7 @@ struct RoomUpdate {
 
 /// The housekeeping state of a room.
 #[derive(Debug, Clone, Copy, Enum)]
-#[oai(rename_all = "snake_case")]
+#[oai(rename_all = "snake_case", remote = "Condition")]
 enum RoomCondition {
     Dirty,
     Clean,
@@ -120,11 +120,7 @@ impl From<RoomStatus> for Room {
             id: id.to_string(),
             number,
             room_type_id: room_type.to_string(),
-            condition: match status.condition {
-                Condition::Dirty => RoomCondition::Dirty,
-                Condition::Clean => RoomCondition::Clean,
-                Condition::Inspected => RoomCondition::Inspected,
-            },
+            condition: status.condition.into(),
             condition_set_at: condition_set.at.into(),
             condition_set_by: condition_set.by,
             occupied: status.is_occupied,
@@ -260,11 +256,7 @@ impl Api {
     ) -> Result<WithETag<Room>, ApiError> {
         let expect = expected_version(if_match.0.as_ref())?;
         let (hotel, room) = (api_types::id_in_path(&hotel_id)?, api_types::id_in_path(&room_id)?);
-        let condition = match change.0.condition {
-            RoomCondition::Dirty => Condition::Dirty,
-            RoomCondition::Clean => Condition::Clean,
-            RoomCondition::Inspected => Condition::Inspected,
-        };
+        let condition = change.0.condition.into();
         self.0.call(&caller.call(), SetCondition { hotel, room, condition, expect }).await?;
         self.read(&caller, hotel, room).await
     }
@@ -321,12 +313,8 @@ impl Api {
     ) -> Result<WithETag<Room>, ApiError> {
         let expect = expected_version(if_match.0.as_ref())?;
         let (hotel, room) = (api_types::id_in_path(&hotel_id)?, api_types::id_in_path(&room_id)?);
-        self.0
-            .call(
-                &caller.call(),
-                EndOutage { hotel, room, from: api_types::contract_date(first_night.0), expect },
-            )
-            .await?;
+        let from = api_types::contract_date(first_night.0);
+        self.0.call(&caller.call(), EndOutage { hotel, room, from, expect }).await?;
         self.read(&caller, hotel, room).await
     }
 }

@@ -1,7 +1,7 @@
 //! A hotel's own site: its colour and logo, and the hotels of a server that has only a few.
 
 use domain::{Colour, HotelId};
-use protocol::{Access, ReadConsistency, Request, Route};
+use protocol::{Request, Route};
 use serde::{Deserialize, Serialize};
 
 use super::{HotelDetails, Photo, PhotoFile};
@@ -11,7 +11,7 @@ pub const FEW_HOTELS_MAX: u8 = 12;
 
 /// Reads the colour and the logo of a hotel, for mails and documents.
 #[derive(Debug, Clone, Copy, PartialEq, Eq, Serialize, Deserialize, Request)]
-#[request(reply = Brand, route = Route::SINGLE, access = Access::ANYONE, consistency = ReadConsistency::BoundedStaleness)]
+#[request(reply = Brand, route = Route::SINGLE, public)]
 pub struct GetBrand {
     pub hotel: HotelId,
 }
@@ -25,7 +25,7 @@ pub struct Brand {
 
 /// Lists all hotels that can be booked, by name. The list is empty if there are more than `limit`.
 #[derive(Debug, Clone, Copy, PartialEq, Eq, Serialize, Deserialize, Request)]
-#[request(reply = Vec<HotelDetails>, route = Route::SINGLE, access = Access::ANYONE, consistency = ReadConsistency::BoundedStaleness)]
+#[request(reply = Vec<HotelDetails>, route = Route::SINGLE, public)]
 pub struct ListFewHotels {
     /// At most [`FEW_HOTELS_MAX`].
     pub limit: u8,

@@ -3,7 +3,7 @@
 use std::sync::Arc;
 
 use domain::HotelId;
-use protocol::{Access, ReadConsistency, Request, Route};
+use protocol::{Request, Route};
 use serde::{Deserialize, Serialize};
 
 use super::{City, CityMatch, CityName};
@@ -38,12 +38,7 @@ impl PlaceKind {
 
 /// Suggests places and hotels for a name or the beginning of one, the most likely one first.
 #[derive(Debug, Clone, PartialEq, Serialize, Deserialize, Request)]
-#[request(
-    reply = Vec<Destination>,
-    route = Route::SINGLE,
-    access = Access::ANYONE,
-    consistency = ReadConsistency::BoundedStaleness,
-)]
+#[request(reply = Vec<Destination>, route = Route::SINGLE, public)]
 pub struct SuggestDestinations {
     pub text: String,
     /// The maximum number of destinations.

@@ -3,19 +3,14 @@
 use std::sync::Arc;
 
 use domain::{Currency, HotelId};
-use protocol::{Access, ReadConsistency, Request, Route};
+use protocol::{Request, Route};
 use serde::{Deserialize, Serialize};
 
 use super::FindHotels;
 
 /// Finds all hotels that match a search, for a map. Its limit, position and sort order are not used.
 #[derive(Debug, Clone, PartialEq, Serialize, Deserialize, Request)]
-#[request(
-    reply = HotelMap,
-    route = Route::SINGLE,
-    access = Access::ANYONE,
-    consistency = ReadConsistency::BoundedStaleness,
-)]
+#[request(reply = HotelMap, route = Route::SINGLE, public)]
 pub struct MapHotels(pub FindHotels);
 
 /// The maximum number of hotels on a map.

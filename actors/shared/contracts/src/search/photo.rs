@@ -1,7 +1,7 @@
 //! Photos that hotels have uploaded. They are stored in a few widths, as JPEG without metadata.
 
 use domain::{HotelId, PhotoId, RoomTypeId};
-use protocol::{Access, ReadConsistency, Request, Route};
+use protocol::{Access, Request, Route};
 use serde::{Deserialize, Serialize};
 
 /// The most photos of a hotel and its room types together.
@@ -116,12 +116,7 @@ pub struct ListPhotos {
 
 /// Reads the smallest file of a photo that is at least this wide, or else the largest.
 #[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize, Request)]
-#[request(
-    reply = PhotoFile,
-    route = Route::SINGLE,
-    access = Access::ANYONE,
-    consistency = ReadConsistency::BoundedStaleness,
-)]
+#[request(reply = PhotoFile, route = Route::SINGLE, public)]
 pub struct GetPhotoFile {
     pub photo: PhotoId,
     /// In pixels.

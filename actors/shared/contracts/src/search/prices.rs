@@ -1,7 +1,7 @@
 //! The lowest price of each night at a hotel.
 
 use domain::{Currency, Date, HotelId};
-use protocol::{Access, ReadConsistency, Request, Route};
+use protocol::{Request, Route};
 use serde::{Deserialize, Serialize};
 
 /// The most nights in one reply: two months.
@@ -9,12 +9,7 @@ pub const PRICED_NIGHTS_MAX: u32 = 62;
 
 /// Reads the lowest price of each night. Nights before the hotel's current date and beyond the booking horizon are closed.
 #[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize, Request)]
-#[request(
-    reply = NightPrices,
-    route = Route::SINGLE,
-    access = Access::ANYONE,
-    consistency = ReadConsistency::BoundedStaleness,
-)]
+#[request(reply = NightPrices, route = Route::SINGLE, public)]
 pub struct GetNightPrices {
     pub hotel: HotelId,
     /// The first night.

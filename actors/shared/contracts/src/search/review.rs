@@ -5,7 +5,7 @@
 
 use domain::text::is_blank;
 use domain::{Date, HotelId, ReservationId, ReviewId};
-use protocol::{Access, ReadConsistency, Request, Route, Timestamp};
+use protocol::{Access, Request, Route, Timestamp};
 use serde::{Deserialize, Serialize};
 
 /// The number of published reviews from which on they determine the rating of a hotel.
@@ -184,12 +184,7 @@ pub struct ListPendingReviews {
 
 /// Lists the published reviews of a hotel, the latest first.
 #[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize, Request)]
-#[request(
-    reply = ReviewPage,
-    route = Route::SINGLE,
-    access = Access::ANYONE,
-    consistency = ReadConsistency::BoundedStaleness,
-)]
+#[request(reply = ReviewPage, route = Route::SINGLE, public)]
 pub struct ListReviews {
     pub hotel: HotelId,
     pub after: Option<ReviewPosition>,

@@ -1,7 +1,7 @@
 //! The hotels that are listed for search engines.
 
 use domain::HotelId;
-use protocol::{Access, ReadConsistency, Request, Route};
+use protocol::{Request, Route};
 use serde::{Deserialize, Serialize};
 
 /// The most hotels in one part. The protocol of sitemaps permits 50,000 addresses.
@@ -9,12 +9,7 @@ pub const SITE_MAP_HOTELS_MAX: u32 = 10_000;
 
 /// Lists the hotels that can be booked, in parts of about equal size. A hotel is always in the same one of a number of parts.
 #[derive(Debug, Clone, Copy, PartialEq, Eq, Serialize, Deserialize, Request)]
-#[request(
-    reply = SiteMapPart,
-    route = Route::SINGLE,
-    access = Access::ANYONE,
-    consistency = ReadConsistency::BoundedStaleness,
-)]
+#[request(reply = SiteMapPart, route = Route::SINGLE, public)]
 pub struct ListSiteMap {
     /// From 0.
     pub part: u32,

@@ -69,9 +69,6 @@ impl Default for ServiceSettings {
     }
 }
 
-/// Default of [`Settings::replace_after_secs`].
-pub const REPLACE_AFTER_SECS: u32 = 300;
-
 /// The initial state of a cluster.
 #[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize)]
 pub struct ClusterInit {

@@ -59,19 +59,7 @@ impl EffectContext {
     /// # Errors
     /// When no token is available now.
     pub async fn call(&self, timeout: Duration) -> Result<Call, Unavailable> {
-        self.call_as(None, timeout).await
-    }
-
-    /// A call of the service on behalf of somebody.
-    ///
-    /// # Errors
-    /// When no token is available now.
-    pub async fn call_for(&self, on_behalf_of: &str, timeout: Duration) -> Result<Call, Unavailable> {
-        self.call_as(Some(on_behalf_of), timeout).await
-    }
-
-    async fn call_as(&self, on_behalf_of: Option<&str>, timeout: Duration) -> Result<Call, Unavailable> {
-        let token = self.credentials.service_token(self.service, on_behalf_of).await?;
+        let token = self.credentials.service_token(self.service, None).await?;
         Ok(Call { trace: Some(self.trace.clone()), ..Call::bearer(token, timeout) })
     }
 

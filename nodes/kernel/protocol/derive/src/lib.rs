@@ -2,7 +2,7 @@
 
 use proc_macro::TokenStream;
 use quote::quote;
-use syn::{DeriveInput, Error, Expr, Type, parse_macro_input};
+use syn::{DeriveInput, Error, Expr, Type, parse_macro_input, parse_quote};
 
 /// Implements `protocol::Request` from `#[request(reply = …, route = …, access = …)]`.
 #[proc_macro_derive(Request, attributes(request))]
@@ -22,7 +22,11 @@ fn implement(input: &DeriveInput) -> syn::Result<TokenStream> {
                 "access" => access = Some(key.value()?.parse()?),
                 "consistency" => consistency = Some(key.value()?.parse()?),
                 "since" => since = Some(key.value()?.parse()?),
-                _ => return Err(key.error("expected `reply`, `route`, `access`, `consistency` or `since`")),
+                "public" => {
+                    access = Some(parse_quote!(::protocol::Access::ANYONE));
+                    consistency = Some(parse_quote!(::protocol::ReadConsistency::BoundedStaleness));
+                }
+                _ => return Err(key.error("unknown key: see the trait `Request`")),
             }
             Ok(())
         })?;

@@ -1,0 +1,146 @@
+//! Accounts in requests and responses.
+
+use contracts::ALL_HOTELS;
+use contracts::users::Account;
+use poem_openapi::Object;
+
+/// An account to create.
+#[derive(Object)]
+pub(super) struct UserCreate {
+    /// The email address
+    #[oai(validator(min_length = 3, max_length = 254))]
+    pub email: String,
+    /// 10 to 128 characters
+    #[oai(validator(min_length = 10, max_length = 128))]
+    pub password: String,
+    /// The user's name in mails and on pages
+    #[oai(validator(min_length = 1, max_length = 120))]
+    pub name: String,
+    /// The language of mails to the user, a tag of BCP 47 such as `ja`. English without one
+    #[oai(validator(min_length = 2, max_length = 35, pattern = "^[A-Za-z]{2,8}(-[A-Za-z0-9]{1,8})*$"))]
+    pub language: Option<String>,
+}
+
+/// The result of a registration. It does not reveal whether the address had an account.
+#[derive(Object)]
+pub(super) struct Registration {
+    /// The email address
+    pub email: String,
+    /// Always `verification_sent`
+    pub status: String,
+}
+
+/// An account.
+#[derive(Object)]
+#[oai(skip_serializing_if_is_none)]
+pub(super) struct User {
+    /// `usr_…`
+    pub id: String,
+    /// The email address
+    pub email: String,
+    /// Whether the email address is verified
+    pub email_verified: bool,
+    /// The user's name
+    pub name: String,
+    /// Whether the user is an administrator
+    pub administrator: bool,
+    /// Hotels (`htl_…`) of which the user is staff, or only `*` for all hotels
+    pub hotels: Vec<String>,
+    /// When the account was created
+    pub created_at: edge::Instant,
+    /// The address that replaces `email` when the link in the mail to it is opened
+    pub pending_email: Option<String>,
+    /// The language of mails to the user. Only in your own account
+    pub language: Option<String>,
+}
+
+/// A change of an account.
+#[derive(Object)]
+pub(super) struct UserUpdate {
+    /// A new name
+    #[oai(validator(min_length = 1, max_length = 120))]
+    pub name: Option<String>,
+    /// A new password, with the current one
+    pub password: Option<PasswordUpdate>,
+    /// A new email address, with the current password. A link is mailed to it; the address changes when the link is opened
+    pub email: Option<EmailUpdate>,
+    /// The language of mails to you, a tag of BCP 47 such as `ja`
+    #[oai(validator(min_length = 2, max_length = 35, pattern = "^[A-Za-z]{2,8}(-[A-Za-z0-9]{1,8})*$"))]
+    pub language: Option<String>,
+}
+
+/// A new email address.
+#[derive(Object)]
+pub(super) struct EmailUpdate {
+    /// The current password
+    #[oai(validator(max_length = 128))]
+    pub password: String,
+    /// The new email address
+    #[oai(validator(min_length = 3, max_length = 254))]
+    pub new: String,
+}
+
+/// The confirmation that an account is to be closed.
+#[derive(Object)]
+pub(super) struct UserClose {
+    /// The current password
+    #[oai(validator(max_length = 128))]
+    pub password: String,
+}
+
+/// A new password.
+#[derive(Object)]
+pub(super) struct PasswordUpdate {
+    /// The current password
+    #[oai(validator(max_length = 128))]
+    pub current: String,
+    /// The new password, 10 to 128 characters
+    #[oai(validator(min_length = 10, max_length = 128))]
+    pub new: String,
+}
+
+/// The token of a link from a mail.
+#[derive(Object)]
+pub(super) struct EmailVerify {
+    /// The `token` of the link
+    #[oai(validator(min_length = 1, max_length = 200))]
+    pub token: String,
+}
+
+/// A request to reset a password.
+#[derive(Object)]
+pub(super) struct PasswordResetCreate {
+    /// The account's email address
+    #[oai(validator(min_length = 3, max_length = 254))]
+    pub email: String,
+}
+
+/// A new password, authorized by a link from a mail.
+#[derive(Object)]
+pub(super) struct PasswordResetConfirm {
+    /// The `token` of the link
+    #[oai(validator(min_length = 1, max_length = 200))]
+    pub token: String,
+    /// 10 to 128 characters
+    #[oai(validator(min_length = 10, max_length = 128))]
+    pub password: String,
+}
+
+impl From<Account> for User {
+    fn from(account: Account) -> Self {
+        Self {
+            id: account.id.to_string(),
+            email: account.email,
+            email_verified: account.verified,
+            name: account.name,
+            administrator: account.roles.administrator,
+            hotels: match account.roles.all_hotels {
+                true => vec![ALL_HOTELS.to_owned()],
+                false => account.roles.hotels.keys().map(ToString::to_string).collect(),
+            },
+            created_at: account.created_at.into(),
+            pending_email: account.pending_email,
+            language: Some(account.language).filter(|tag| !tag.is_empty()),
+        }
+    }
+}
