@@ -1,0 +1,309 @@
+//! Companies: the firms, travel agents and tour operators that a hotel has rates for, bills, or pays commission.
+
+use domain::input::{Country, Email, Language, PromotionCode, VatId};
+use domain::{CompanyId, HotelId, Percent, RatePlanId, ReservationId};
+use input::{Input, Int, List, Text};
+use protocol::{Access, Request, Route, Timestamp};
+use serde::{Deserialize, Serialize};
+
+use super::{Buyer, FolioItem, PaidBy, PostalAddress, Quote, Reservation, Routing, Status};
+
+/// The most companies of a hotel.
+pub const COMPANIES_MAX: usize = 2_000;
+
+/// The desk picks companies, and an accountant reads their names.
+const READERS: Access = crate::any_of!(RESERVATIONS_READ, INVOICES_READ);
+
+/// A company of a hotel. It is never removed, because reservations and invoices refer to it.
+#[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize)]
+pub struct Company {
+    /// Contains the hotel's slot.
+    pub id: CompanyId,
+    pub hotel: HotelId,
+    /// Grows with each change of the details: the entity tag.
+    pub version: u32,
+    pub details: CompanyDetails,
+    pub created_at: Timestamp,
+    pub updated_at: Timestamp,
+}
+
+/// A firm, travel agent or tour operator.
+#[derive(Clone, PartialEq, Eq, Serialize, Deserialize, Input)]
+pub struct CompanyDetails {
+    /// The name on its invoices.
+    #[input(Text<1, 200>)]
+    pub name: String,
+    /// The kind of its business.
+    #[input(default)]
+    pub kind: CompanyKind,
+    /// Street and number.
+    #[input(Text<1, 200>)]
+    pub address: String,
+    /// Absent in places that have none.
+    #[input(Option<Text<0, 20>>)]
+    pub postcode: Option<String>,
+    /// The city, town or village.
+    #[input(Text<1, 120>)]
+    pub city: String,
+    /// ISO 3166-1 alpha-2.
+    #[input(Country)]
+    pub country: String,
+    /// The VAT id with its country prefix, or another tax number.
+    #[input(Option<VatId>)]
+    pub vat_id: Option<String>,
+    /// The address of its accounts department. Nothing is mailed to it automatically.
+    #[input(Option<Email>)]
+    pub email: Option<String>,
+    /// The language of its invoices (ISO 639-1); by default the property's.
+    #[input(Option<Language>)]
+    pub language: Option<String>,
+    /// Its order number or cost centre, which its invoices state.
+    #[input(Option<Text<1, 100>>)]
+    pub buyer_reference: Option<String>,
+    /// The days from an invoice until it is due.
+    #[input(Int<0, 180>, default = 30)]
+    pub payment_days: u8,
+    /// Its commission on room nights that were stayed, without taxes. A reservation keeps the rate that it was booked with.
+    #[input(default)]
+    pub commission_percent: Percent,
+    /// The charges of new reservations that go to its account; by default `room`.
+    #[input(default = CompanyPays::Room)]
+    pub pays: CompanyPays,
+    /// The private rate plans that it can book, besides the public ones.
+    #[input(List<RatePlanId, 0, 200>, name = "rate_plan_ids", default)]
+    pub rate_plans: Vec<RatePlanId>,
+    /// The code with which guests book its rate plans. No promotion and no other company of the property has it.
+    #[input(Option<PromotionCode>, name = "promo_code")]
+    pub code: Option<String>,
+    /// Whether bookings by its code are billed as `pays` states. Then whoever knows the code can charge its account.
+    #[input(name = "promo_code_bills_account", default)]
+    pub code_bills_account: bool,
+    /// Whether it can get new reservations.
+    #[input(default = true)]
+    pub active: bool,
+}
+
+// A company can be a person, such as the organiser of a wedding.
+impl std::fmt::Debug for CompanyDetails {
+    fn fmt(&self, f: &mut std::fmt::Formatter<'_>) -> std::fmt::Result {
+        f.write_str("CompanyDetails")
+    }
+}
+
+/// Without a name or an address, and with the default of each term.
+impl Default for CompanyDetails {
+    fn default() -> Self {
+        <Self as Input>::blank()
+    }
+}
+
+/// The kind of a company. It is a label: all kinds have the same terms.
+///
+/// Stored: variants are only appended.
+#[derive(Debug, Clone, Copy, PartialEq, Eq, Serialize, Deserialize, Input)]
+pub enum CompanyKind {
+    Company,
+    Agent,
+    TourOperator,
+}
+
+/// The charges that a company pays: `all`; the `room` with its fees and the taxes in its price; or `nothing`.
+///
+/// Stored: variants are only appended.
+#[derive(Debug, Clone, Copy, PartialEq, Eq, Serialize, Deserialize, Input)]
+pub enum CompanyPays {
+    All,
+    Room,
+    Nothing,
+}
+
+impl CompanyKind {
+    pub const ALL: [Self; 3] = [Self::Company, Self::Agent, Self::TourOperator];
+
+    /// The name in REST and on pages.
+    pub const fn as_str(self) -> &'static str {
+        match self {
+            Self::Company => "company",
+            Self::Agent => "agent",
+            Self::TourOperator => "tour_operator",
+        }
+    }
+}
+
+impl CompanyPays {
+    pub const ALL: [Self; 3] = [Self::All, Self::Room, Self::Nothing];
+
+    /// The name in REST and on pages.
+    pub const fn as_str(self) -> &'static str {
+        match self {
+            Self::All => "all",
+            Self::Room => "room",
+            Self::Nothing => "nothing",
+        }
+    }
+
+    /// The booker pays the rest.
+    pub const fn routing(self, company: CompanyId) -> Routing {
+        let (company, booker) = (PaidBy::Company(company), PaidBy::Booker);
+        match self {
+            Self::All => Routing { rooms: company, others: company },
+            Self::Room => Routing { rooms: company, others: booker },
+            Self::Nothing => Routing { rooms: booker, others: booker },
+        }
+    }
+}
+
+impl Routing {
+    /// The new charges that go to the account of some company.
+    pub const fn company_pays(self) -> CompanyPays {
+        match (self.rooms, self.others) {
+            (PaidBy::Company(_), PaidBy::Company(_)) => CompanyPays::All,
+            (PaidBy::Company(_), _) => CompanyPays::Room,
+            _ => CompanyPays::Nothing,
+        }
+    }
+
+    /// Whether a company pays the nights and the fees.
+    pub const fn bills_rooms(self) -> bool {
+        matches!(self.rooms, PaidBy::Company(_))
+    }
+}
+
+impl CompanyDetails {
+    /// The company as the buyer on an invoice.
+    pub fn buyer(&self) -> Buyer {
+        Buyer {
+            name: self.name.clone(),
+            address: PostalAddress {
+                street: self.address.clone(),
+                postcode: self.postcode.clone().unwrap_or_default(),
+                city: self.city.clone(),
+                country: self.country.clone(),
+            },
+            vat_id: self.vat_id.clone(),
+            reference: self.buyer_reference.clone(),
+        }
+    }
+}
+
+impl Quote {
+    /// The part of the total that a company pays, in minor units.
+    pub fn company_total(&self) -> i64 {
+        let share = |paid_by, amount| if matches!(paid_by, PaidBy::Company(_)) { amount } else { 0 };
+        let extras = self.extras_total();
+        share(self.routing.rooms, self.total - extras) + share(self.routing.others, extras)
+    }
+}
+
+impl Reservation {
+    /// The part of [`Self::total`] that companies pay, in minor units.
+    pub fn company_total(&self) -> i64 {
+        match self.status() {
+            Status::Held if self.folio.routing != Routing::default() => self.as_quote().company_total(),
+            _ => self.folio.sum(FolioItem::is_in_total) - self.folio.sum_of_guests(FolioItem::is_in_total),
+        }
+    }
+}
+
+/// Why a request about a company or its account is refused. Stored: variants are only appended.
+#[derive(Debug, Clone, Copy, PartialEq, Eq, Serialize, Deserialize)]
+#[rustfmt::skip] // One line for each variant.
+pub enum CompanyRefusal {
+    NotFound,
+    /// The company that a booking or a search for offers names does not exist.
+    Unknown,
+    Inactive,
+    TooMany { max: u32 },
+    /// A promotion or a company has the code.
+    CodeTaken,
+    UnknownRatePlan,
+    /// The offers of one booking are for different companies.
+    MixedOffers,
+    /// The reversals of invoiced charges exceed the new charges.
+    OnlyReversals,
+    NoSuchEntry,
+    NotAPayment,
+    PaymentReference { chars_max: u32 },
+    /// The invoice is paid, cancelled, or not the company's.
+    InvoiceNotOpen,
+    /// The payment has no credit, or no invoice is open.
+    NothingToAllocate,
+    /// The entry is in an earlier currency, or is a test from before the bank was replaced.
+    EntryClosed,
+    PeriodTooLong { rows_max: u32 },
+}
+
+impl CompanyRefusal {
+    /// The JSON pointer of the field that causes it, without the first slash.
+    pub const fn field(self) -> Option<&'static str> {
+        Some(match self {
+            Self::Unknown | Self::Inactive => "company_id",
+            Self::TooMany { .. } => "name",
+            Self::CodeTaken => "promo_code",
+            Self::UnknownRatePlan => "rate_plan_ids",
+            Self::MixedOffers => "stays",
+            Self::PaymentReference { .. } => "reference",
+            Self::InvoiceNotOpen => "invoice_ids",
+            Self::PeriodTooLong { .. } => "to",
+            Self::NotFound
+            | Self::OnlyReversals
+            | Self::NoSuchEntry
+            | Self::NotAPayment
+            | Self::NothingToAllocate
+            | Self::EntryClosed => return None,
+        })
+    }
+}
+
+impl From<CompanyRefusal> for super::Refusal {
+    fn from(refusal: CompanyRefusal) -> Self {
+        Self::Company(refusal)
+    }
+}
+
+/// Adds a company to a hotel.
+#[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize, Request)]
+#[request(reply = Company, route = Route::Slot(self.hotel.slot()), access = crate::any_of!(BILLING_WRITE))]
+pub struct CreateCompany {
+    pub hotel: HotelId,
+    pub details: CompanyDetails,
+}
+
+/// Replaces the details of a company. Its reservations and invoices keep their terms.
+#[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize, Request)]
+#[request(reply = Company, route = Route::Slot(self.hotel.slot()), access = crate::any_of!(BILLING_WRITE))]
+pub struct UpdateCompany {
+    pub hotel: HotelId,
+    pub company: CompanyId,
+    pub details: CompanyDetails,
+    /// Refused if the company has another version.
+    pub expect: Option<u32>,
+}
+
+/// Reads a company.
+#[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize, Request)]
+#[request(reply = Company, route = Route::Slot(self.hotel.slot()), access = READERS)]
+pub struct GetCompany {
+    pub hotel: HotelId,
+    pub company: CompanyId,
+}
+
+/// Reads all companies of a hotel by name, also those that are not [active](CompanyDetails::active).
+#[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize, Request)]
+#[request(reply = Vec<Company>, route = Route::Slot(self.hotel.slot()), access = READERS)]
+pub struct ListCompanies {
+    pub hotel: HotelId,
+}
+
+/// Sets, changes or removes the company of a reservation that was confirmed. Its prices stay. The charges that are on no invoice move
+/// to the company's account or back, and so do later ones. A new company brings its present commission.
+#[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize, Request)]
+#[request(reply = Reservation, route = Route::Slot(self.reservation.slot()), access = crate::any_of!(DESK_WRITE))]
+pub struct SetCompany {
+    pub reservation: ReservationId,
+    pub company: Option<CompanyId>,
+    /// `None`: [`CompanyDetails::pays`].
+    pub pays: Option<CompanyPays>,
+    /// Refused if the reservation has another version.
+    pub expect: Option<u32>,
+}

@@ -1,0 +1,29 @@
+//! The codes of the refusals about companies and their accounts.
+
+use contracts::reservations::CompanyRefusal;
+use input::Code;
+use language::Locale;
+
+use crate::Coded;
+use crate::variable::code;
+
+impl Coded for CompanyRefusal {
+    fn code(&self, locale: Locale) -> Code {
+        match self {
+            Self::NotFound | Self::Unknown => Code::new("refused-no-such-company"),
+            Self::Inactive => Code::new("refused-company-inactive"),
+            Self::TooMany { max } => code!(locale, "refused-too-many-companies", max),
+            Self::CodeTaken => Code::new("refused-company-code-taken"),
+            Self::UnknownRatePlan => Code::new("refused-no-such-rate-plan"),
+            Self::MixedOffers => Code::new("refused-offers-of-several-companies"),
+            Self::OnlyReversals => Code::new("refused-only-reversals"),
+            Self::NoSuchEntry => Code::new("refused-no-such-account-entry"),
+            Self::NotAPayment => Code::new("refused-entry-is-no-payment"),
+            Self::PaymentReference { chars_max: max } => code!(locale, "invalid-line", max),
+            Self::InvoiceNotOpen => Code::new("refused-company-invoice-not-open"),
+            Self::NothingToAllocate => Code::new("refused-nothing-to-allocate"),
+            Self::EntryClosed => Code::new("refused-entry-closed"),
+            Self::PeriodTooLong { rows_max: max } => code!(locale, "refused-statement-too-long", max),
+        }
+    }
+}
