@@ -1,0 +1,56 @@
+//! Staff sets, changes or removes the company of a reservation.
+
+use contracts::reservations::{
+    CompanyRefusal, FolioLine, PaidBy, Payer, Refusal, Reservation, Routing, SetCompany,
+};
+use contracts::scope;
+use domain::Percent;
+use group::Turn;
+
+use super::collect::require_idle;
+use super::postings::open;
+use crate::access::require_version;
+use crate::booking::{author, find_with_scope, save};
+use crate::state::COMPANIES;
+use crate::{Reservations, companies};
+
+pub(crate) fn set_company(
+    turn: &mut Turn<'_, Reservations>,
+    request: &SetCompany,
+) -> Result<Reservation, Refusal> {
+    let before = find_with_scope(turn, request.reservation, scope::DESK_WRITE)?;
+    require_version(before.version, request.expect)?;
+    let posting = open(turn, &before)?;
+    let mut after =
+        Reservation { company: request.company, commission: Percent::default(), ..before.clone() };
+    let mut wanted = Routing::default();
+    if let Some(id) = request.company {
+        let (found, is_new) = (turn.get(&COMPANIES, &(before.hotel, id)), before.company != request.company);
+        let company =
+            if is_new { companies::bookable(found)? } else { found.ok_or(CompanyRefusal::Unknown)? };
+        after.commission = if is_new { company.details.commission_percent } else { before.commission };
+        wanted = request.pays.unwrap_or(company.details.pays).routing(id);
+    }
+    // Guests who pay for themselves go on doing so, unless the company takes over.
+    let is_company = |paid_by: PaidBy| matches!(paid_by, PaidBy::Company(_));
+    let choose = |old: PaidBy, new: PaidBy| if is_company(old) || is_company(new) { new } else { old };
+    let old = before.folio.routing;
+    let routing =
+        Routing { rooms: choose(old.rooms, wanted.rooms), others: choose(old.others, wanted.others) };
+    // A retry, because the first reply was lost. Lines that staff has moved by hand stay where they are.
+    if (after.company, routing) == (before.company, old) {
+        return Ok(before);
+    }
+    require_idle(&before)?;
+    // No writes above this line, no refusals below it.
+    after.folio.routing = routing;
+    let payer_of = |_: u32, line: &FolioLine| match (line.payer, routing.payer_of(line)) {
+        (Payer::Company(_), new) | (_, new @ Payer::Company(_)) => new,
+        (old, _) => old,
+    };
+    posting.move_lines(&mut after, &payer_of);
+    for line in after.folio.lines[before.folio.lines.len()..].iter_mut().filter(|line| line.is_moved_away()) {
+        line.by = author(turn);
+    }
+    Ok(save(turn, after, posting.now))
+}

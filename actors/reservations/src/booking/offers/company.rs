@@ -1,0 +1,80 @@
+//! The company that offers are for: its private rate plans, and the charges that go to its account.
+
+use contracts::reservations::{Company, GetOffers, Offer, Refusal, Reservation, Routing};
+use contracts::scope;
+use domain::{CompanyId, RatePlanId};
+use group::View;
+use protocol::Principal;
+
+use crate::state::{COMPANIES, COMPANY_CODES};
+use crate::{access, companies};
+
+/// The terms that a company adds to offers. By default there are none.
+#[derive(Default)]
+pub(super) struct CompanyTerms {
+    /// Only for a new booking, so that the offer for a change cannot be booked on the company's account.
+    pub company: Option<CompanyId>,
+    /// The company's code, if the request has it as `promo_code`.
+    pub code: Option<String>,
+    pub routing: Routing,
+    /// The private rate plans that are offered.
+    pub rate_plans: Vec<RatePlanId>,
+    /// The most that the company may pay after a guest's change, in minor units.
+    total_max: Option<i64>,
+}
+
+impl CompanyTerms {
+    /// `code` is the typed code in capitals, and `found` the reservation that changes.
+    pub fn of(
+        view: &View<'_>,
+        caller: &Principal,
+        request: &GetOffers,
+        code: &str,
+        found: Option<&Reservation>,
+    ) -> Result<Self, Refusal> {
+        let hotel = request.hotel;
+        let read = |id: CompanyId| view.get(&COMPANIES, &(hotel, id));
+        let is_active = |company: &Company| company.details.active;
+        if let Some(found) = found {
+            let company = found.company.and_then(read).filter(is_active);
+            return Ok(Self::of_change(found, company, access::is_desk(caller, hotel)));
+        }
+        let by_code =
+            (!code.is_empty()).then(|| view.get(&COMPANY_CODES, &(hotel, code.to_owned()))).flatten();
+        let company = match request.company {
+            Some(id) => {
+                access::require(caller, hotel, scope::DESK_WRITE)?;
+                Some(companies::bookable(read(id))?)
+            }
+            None => by_code.and_then(read).filter(is_active),
+        };
+        let Some(Company { id, details, .. }) = company else { return Ok(Self::default()) };
+        let is_billed = details.code_bills_account || access::is_desk(caller, hotel);
+        Ok(Self {
+            company: Some(id),
+            code: (by_code == Some(id)).then(|| code.to_owned()),
+            routing: if is_billed { details.pays.routing(id) } else { Routing::default() },
+            rate_plans: details.rate_plans,
+            total_max: None,
+        })
+    }
+
+    /// A booking keeps its rate plans, even if its company has lost them.
+    fn of_change(found: &Reservation, company: Option<Company>, is_staff: bool) -> Self {
+        let routing = found.folio.routing;
+        let may_charge =
+            is_staff || company.as_ref().is_some_and(|company| company.details.code_bills_account);
+        let mut rate_plans = company.map(|company| company.details.rate_plans).unwrap_or_default();
+        rate_plans.extend(found.nights().map(|night| night.rate_plan));
+        let is_limited = !may_charge && routing != Routing::default();
+        let total_max = is_limited.then(|| found.as_quote().company_total());
+        Self { company: None, code: None, routing, rate_plans, total_max }
+    }
+
+    /// Removes the offers by which a guest would raise the charges of a company that lets only staff do so.
+    pub fn limit(&self, offers: &mut Vec<Offer>) -> Result<(), Refusal> {
+        let Some(max) = self.total_max.filter(|_| !offers.is_empty()) else { return Ok(()) };
+        offers.retain(|offer| offer.quote.company_total() <= max);
+        if offers.is_empty() { Err(Refusal::UnpaidGrowsTooMuch) } else { Ok(()) }
+    }
+}

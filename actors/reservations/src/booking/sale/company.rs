@@ -1,0 +1,86 @@
+//! Links a new booking to its company.
+
+use contracts::reservations::{
+    Company, CompanyRefusal, DeskPayment, DeskTerms, Folio, Payer, PaymentSchedule, Quote, Refusal,
+    Reservation, Routing,
+};
+use domain::{CompanyId, Percent};
+use group::Turn;
+
+use crate::state::COMPANIES;
+use crate::{Reservations, access, companies};
+
+/// The terms of a company that a new reservation stores.
+#[derive(Debug, Clone, Copy)]
+pub(super) struct Agreement {
+    company: CompanyId,
+    commission: Percent,
+    routing: Routing,
+}
+
+impl Agreement {
+    /// `None` for a quote without a company. The code of a company gives its rates, but its account only if its record allows that.
+    pub fn of(turn: &Turn<'_, Reservations>, quote: &Quote) -> Result<Option<Self>, Refusal> {
+        if quote.combined.iter().any(|part| (part.company, part.routing) != (quote.company, quote.routing)) {
+            return Err(CompanyRefusal::MixedOffers.into());
+        }
+        let Some(company) = quote.company else { return Ok(None) };
+        let (found, is_staff) =
+            (turn.get(&COMPANIES, &(quote.hotel, company)), access::is_desk(turn.caller(), quote.hotel));
+        // The organiser of a block has agreed to its pick-ups.
+        let Company { details, .. } = match found {
+            Some(found) if quote.block.is_some() => found,
+            found => companies::bookable(found)
+                .map_err(|why| if is_staff { why } else { Refusal::OfferExpired })?,
+        };
+        let may_bill = is_staff || details.code_bills_account || quote.block.is_some();
+        if !may_bill && quote.routing != Routing::default() {
+            return Err(Refusal::OfferExpired);
+        }
+        Ok(Some(Self { company, commission: details.commission_percent, routing: quote.routing }))
+    }
+
+    pub fn store_in(self, hold: &mut Reservation) {
+        (hold.company, hold.commission, hold.folio.routing) =
+            (Some(self.company), self.commission, self.routing);
+    }
+}
+
+/// Gives the quote of a booking by staff the company that staff has named. If a company pays the rooms, nothing is asked of the
+/// guest in advance, whatever else was chosen.
+pub(super) fn choose(
+    turn: &Turn<'_, Reservations>,
+    quote: &mut Quote,
+    company: Option<CompanyId>,
+    payment: &mut DeskPayment,
+    terms: &mut DeskTerms,
+) -> Result<(), Refusal> {
+    if let Some(id) = company.filter(|id| quote.company != Some(*id)) {
+        // The offer may have a private rate of the other company.
+        if quote.company.is_some() {
+            return Err(CompanyRefusal::MixedOffers.into());
+        }
+        let routing = companies::bookable(turn.get(&COMPANIES, &(quote.hotel, id)))?.details.pays.routing(id);
+        (quote.company, quote.routing) = (company, routing);
+        for part in &mut quote.combined {
+            (part.company, part.routing) = (company, routing);
+        }
+    }
+    if quote.routing.bills_rooms() {
+        (terms.payment_terms, terms.deposit_due_on, quote.payment) = (None, None, PaymentSchedule::AT_HOTEL);
+        for part in &mut quote.combined {
+            part.payment = PaymentSchedule::AT_HOTEL;
+        }
+        if !matches!(payment, DeskPayment::Taken { .. }) {
+            *payment = DeskPayment::AtHotel;
+        }
+    }
+    Ok(())
+}
+
+/// The charge for day use, which was just posted, is an incidental. A company that pays the room pays it all the same.
+pub(super) fn bill_day_use(folio: &mut Folio) {
+    if let Some((company, line)) = folio.routing.rooms.company().zip(folio.lines.last_mut()) {
+        line.payer = Payer::Company(company);
+    }
+}

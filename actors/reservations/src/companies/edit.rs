@@ -1,0 +1,88 @@
+//! Adds and changes companies.
+
+use contracts::events::{Change, EventObject, EventType};
+use contracts::reservations::{
+    COMPANIES_MAX, Company, CompanyDetails, CompanyRefusal, CreateCompany, Refusal, UpdateCompany,
+};
+use contracts::scope;
+use domain::{CompanyId, HotelId, RatePlanId};
+use group::Turn;
+
+use crate::state::{COMPANIES, COMPANY_CODES, HOTELS};
+use crate::{Reservations, access, clock, publish};
+
+pub(crate) fn create(turn: &mut Turn<'_, Reservations>, request: CreateCompany) -> Result<Company, Refusal> {
+    access::require(turn.caller(), request.hotel, scope::BILLING_WRITE)?;
+    add(turn, request.hotel, request.details)
+}
+
+/// Adds a company for a caller whose rights are checked.
+pub(crate) fn add(
+    turn: &mut Turn<'_, Reservations>,
+    hotel: HotelId,
+    details: CompanyDetails,
+) -> Result<Company, Refusal> {
+    check(turn, hotel, &details, None)?;
+    if turn.scan(&COMPANIES, &(hotel,), COMPANIES_MAX).len() == COMPANIES_MAX {
+        return Err(CompanyRefusal::TooMany { max: COMPANIES_MAX as u32 }.into());
+    }
+    // No writes above this line, no refusals below it.
+    let (id, now) = (CompanyId(turn.fresh_id(hotel.slot())), clock::now(turn, hotel));
+    Ok(write(turn, Company { id, hotel, version: 1, details, created_at: now, updated_at: now }))
+}
+
+pub(crate) fn update(turn: &mut Turn<'_, Reservations>, request: UpdateCompany) -> Result<Company, Refusal> {
+    let UpdateCompany { hotel, company, details, expect } = request;
+    access::require(turn.caller(), hotel, scope::BILLING_WRITE)?;
+    let before = super::find(turn, hotel, company)?;
+    access::require_version(before.version, expect)?;
+    if before.details == details {
+        return Ok(before);
+    }
+    check(turn, hotel, &details, Some(&before.details))?;
+    // No writes above this line, no refusals below it.
+    if let Some(code) = &before.details.code {
+        turn.remove(&COMPANY_CODES, &(hotel, code.clone()));
+    }
+    let updated_at = clock::now(turn, hotel);
+    Ok(write(turn, Company { version: before.version + 1, details, updated_at, ..before }))
+}
+
+/// The type of the details has checked each value. These rules need the hotel.
+fn check(
+    turn: &Turn<'_, Reservations>,
+    hotel: HotelId,
+    details: &CompanyDetails,
+    before: Option<&CompanyDetails>,
+) -> Result<(), Refusal> {
+    let hotel = turn.get(&HOTELS, &hotel).ok_or(Refusal::NoSuchHotel)?.hotel;
+    // A rate plan that was removed since can stay in the list.
+    let is_known = |plan: &RatePlanId| {
+        hotel.room_types.iter().any(|room_type| room_type.rate_plan(*plan).is_some())
+            || before.is_some_and(|before| before.rate_plans.contains(plan))
+    };
+    if !details.rate_plans.iter().all(is_known) {
+        return Err(CompanyRefusal::UnknownRatePlan.into());
+    }
+    let is_taken = |code: &String| {
+        turn.has(&COMPANY_CODES, &(hotel.id, code.clone()))
+            || hotel.promotions.iter().any(|promotion| promotion.code == *code)
+    };
+    let is_new = before.is_none_or(|before| before.code != details.code);
+    if is_new && details.code.as_ref().is_some_and(is_taken) {
+        return Err(CompanyRefusal::CodeTaken.into());
+    }
+    Ok(())
+}
+
+fn write(turn: &mut Turn<'_, Reservations>, company: Company) -> Company {
+    let Company { id, hotel, version, updated_at, .. } = company;
+    turn.put(&COMPANIES, &(hotel, id), &company);
+    if let Some(code) = &company.details.code {
+        turn.put(&COMPANY_CODES, &(hotel, code.clone()), &id);
+    }
+    let kind = if version == 1 { EventType::CompanyCreated } else { EventType::CompanyUpdated };
+    let object = EventObject::Company { hotel, company: id, version, active: company.details.active };
+    publish::publish(turn, hotel, updated_at, vec![Change { kind, object }]);
+    company
+}

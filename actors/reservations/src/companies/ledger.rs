@@ -1,0 +1,237 @@
+//! Posts entries to an account, and sets payments off against invoices. Both entries record an allocation, so cancelling either finds
+//! the other.
+
+use contracts::events::{Change, CompanyPaymentChange, EventObject, EventType, InvoiceChange};
+use contracts::payments::BankMode;
+use contracts::reservations::{
+    ALLOCATIONS_MAX, AccountEntry, AccountItem, Allocation, CompanyRefusal, Invoice, InvoiceSubject, Refusal,
+    STATEMENT_ROWS_MAX,
+};
+use domain::{CompanyId, Currency, Date, Hotel, HotelId, InvoiceId};
+use group::Turn;
+use protocol::Timestamp;
+
+use super::counts;
+use crate::state::{
+    ACCOUNT_ENTRIES, BANK, COMPANY_PAYMENTS, ENTRIES_BY_INVOICE, HOTELS, INVOICES, INVOICES_BY_CHANGE,
+    LAST_ACCOUNT_ENTRY, OPEN_ITEMS,
+};
+use crate::{Reservations, clock, publish, zone};
+
+/// The account of a company during a turn.
+#[derive(Debug, Clone, Copy)]
+pub(crate) struct Ledger {
+    hotel: HotelId,
+    company: CompanyId,
+    currency: Currency,
+    bank: Option<BankMode>,
+    business_date: Date,
+    /// The time at the hotel.
+    pub now: Timestamp,
+    /// The local date.
+    pub today: Date,
+}
+
+impl Ledger {
+    pub fn of(turn: &Turn<'_, Reservations>, hotel: &Hotel, company: CompanyId) -> Self {
+        let (now, time_zone) = (clock::now(turn, hotel.id), zone::in_turn(turn, &hotel.time_zone));
+        Self {
+            hotel: hotel.id,
+            company,
+            currency: hotel.currency,
+            bank: turn.get(&BANK, &0),
+            business_date: hotel.times.business_date(&time_zone, now),
+            now,
+            today: zone::today(&time_zone, now),
+        }
+    }
+
+    /// Whether a record belongs to the present books.
+    pub fn includes(self, currency: Currency, test_bank: Option<BankMode>) -> bool {
+        currency == self.currency && counts(test_bank, self.bank)
+    }
+
+    /// The bank, if it is one for tests.
+    pub fn test_bank(self) -> Option<BankMode> {
+        self.bank.filter(|bank| bank.is_test())
+    }
+
+    /// An entry that can still be changed.
+    pub fn entry(self, turn: &Turn<'_, Reservations>, number: u32) -> Result<AccountEntry, Refusal> {
+        let entry = turn.get(&ACCOUNT_ENTRIES, &(self.company, number)).ok_or(CompanyRefusal::NoSuchEntry)?;
+        if self.includes(entry.currency, entry.test_bank) {
+            Ok(entry)
+        } else {
+            Err(CompanyRefusal::EntryClosed.into())
+        }
+    }
+
+    /// The oldest open invoices if `sign` is 1, and the oldest payments with credit if it is -1.
+    pub fn open_items(self, turn: &Turn<'_, Reservations>, sign: i64) -> Vec<AccountEntry> {
+        let rows = turn.scan(&OPEN_ITEMS, &(self.hotel, self.company), STATEMENT_ROWS_MAX);
+        let entries = rows.into_iter().filter_map(|((.., number), _)| self.entry(turn, number).ok());
+        entries.filter(|entry| entry.amount.signum() == sign).take(ALLOCATIONS_MAX).collect()
+    }
+
+    /// The next entry. [Store](Self::store) it before making another, which would have the same number.
+    pub fn next(self, turn: &Turn<'_, Reservations>, item: AccountItem, amount: i64) -> AccountEntry {
+        let (last, date) = turn.get(&LAST_ACCOUNT_ENTRY, &self.company).unwrap_or((0, self.today));
+        AccountEntry {
+            company: self.company,
+            number: last + 1,
+            // A clock can be set back, and statements rely on the order.
+            date: date.max(self.today),
+            item,
+            amount,
+            currency: self.currency,
+            allocations: Vec::new(),
+            cancels: None,
+            cancelled_by: None,
+            by: turn.caller().effective_subject().to_owned(),
+            updated_at: self.now,
+            test_bank: self.test_bank(),
+        }
+    }
+
+    /// Sets an entry off against `others` of the opposite sign, in their order, and stores all.
+    pub fn settle(
+        self,
+        turn: &mut Turn<'_, Reservations>,
+        entry: &mut AccountEntry,
+        others: Vec<AccountEntry>,
+    ) {
+        let mut changed = Vec::new();
+        for mut other in others {
+            let amount = entry.open().abs().min(other.open().abs());
+            let Some(invoice) = entry.document().or(other.document()).filter(|_| amount > 0).cloned() else {
+                continue;
+            };
+            entry.allocations.push(Allocation { entry: other.number, invoice: invoice.clone(), amount });
+            other.allocations.push(Allocation { entry: entry.number, invoice, amount });
+            changed.push(other);
+        }
+        self.store(turn, entry);
+        for other in &mut changed {
+            self.store(turn, other);
+        }
+    }
+
+    /// Posts the entry that cancels another, and returns it. The entries that the other one has settled are open again.
+    pub fn cancel(
+        self,
+        turn: &mut Turn<'_, Reservations>,
+        mut entry: AccountEntry,
+        item: AccountItem,
+    ) -> AccountEntry {
+        let next = self.next(turn, item, -entry.amount);
+        let mut cancelling = AccountEntry { cancels: Some(entry.number), test_bank: entry.test_bank, ..next };
+        self.store(turn, &mut cancelling);
+        if let AccountItem::Document { counterpart, .. } = &mut entry.item {
+            *counterpart = cancelling.document().cloned();
+        }
+        entry.cancelled_by = Some(cancelling.number);
+        let allocations = std::mem::take(&mut entry.allocations);
+        self.store(turn, &mut entry);
+        for allocation in allocations {
+            if let Some(mut other) = turn.get(&ACCOUNT_ENTRIES, &(self.company, allocation.entry)) {
+                other.allocations.retain(|own| own.entry != entry.number);
+                self.store(turn, &mut other);
+            }
+        }
+        cancelling
+    }
+
+    /// Writes an entry with its indexes, and publishes it.
+    pub fn store(self, turn: &mut Turn<'_, Reservations>, entry: &mut AccountEntry) {
+        let Self { hotel, company, .. } = self;
+        let (key, open_key) = ((company, entry.number), (hotel, company, entry.number));
+        let changed_at = turn.get(&ACCOUNT_ENTRIES, &key).map(|before| before.updated_at);
+        entry.updated_at = self.now;
+        turn.put(&ACCOUNT_ENTRIES, &key, &*entry);
+        if changed_at.is_none() {
+            turn.put(&LAST_ACCOUNT_ENTRY, &company, &(entry.number, entry.date));
+        }
+        if entry.open() == 0 {
+            turn.remove(&OPEN_ITEMS, &open_key);
+        } else {
+            turn.put(&OPEN_ITEMS, &open_key, &entry.test_bank);
+        }
+        match (&entry.item, changed_at) {
+            (AccountItem::Document { document, sequence, .. }, changed_at) => {
+                match changed_at {
+                    Some(at) => turn.remove(&INVOICES_BY_CHANGE, &(hotel, at, *sequence)),
+                    None => turn.put(&ENTRIES_BY_INVOICE, &document.id, &key),
+                }
+                turn.put(&INVOICES_BY_CHANGE, &(hotel, self.now, *sequence), &document.id);
+            }
+            (AccountItem::Payment { .. }, None) => {
+                turn.put(&COMPANY_PAYMENTS, &(hotel, self.business_date, company, entry.number), &());
+            }
+            (AccountItem::Payment { .. }, Some(_)) => {}
+        }
+        publish::publish(turn, hotel, self.now, vec![event(hotel, entry, changed_at.is_none())]);
+    }
+}
+
+/// The entry of a company's invoice or credit note. One that another server has issued may have none.
+pub(crate) fn entry_of(turn: &Turn<'_, Reservations>, invoice: InvoiceId) -> Option<AccountEntry> {
+    turn.get(&ACCOUNT_ENTRIES, &turn.get(&ENTRIES_BY_INVOICE, &invoice)?)
+}
+
+/// Removes the recipient of a company's document, with the names of all its guests.
+pub(crate) fn anonymise(turn: &mut Turn<'_, Reservations>, id: InvoiceId) {
+    let Some(invoice) = turn.get(&INVOICES, &id).filter(|invoice| invoice.recipient.is_some()) else {
+        return;
+    };
+    let hotel = turn.get(&HOTELS, &invoice.content.hotel);
+    turn.put(&INVOICES, &id, &Invoice { recipient: None, ..invoice });
+    if let Some((row, mut entry)) = hotel.zip(entry_of(turn, id)) {
+        let ledger = Ledger::of(turn, &row.hotel, entry.company);
+        ledger.store(turn, &mut entry);
+    }
+}
+
+fn event(hotel: HotelId, entry: &AccountEntry, is_new: bool) -> Change {
+    let AccountEntry { company, currency, updated_at, .. } = *entry;
+    match &entry.item {
+        AccountItem::Document { document, due_on, paid, counterpart, .. } => {
+            let other = counterpart.as_ref().map(|other| other.id);
+            let invoice = InvoiceChange {
+                id: document.id,
+                hotel,
+                subject: InvoiceSubject::Company(company),
+                owner: String::new(),
+                number: document.number.clone(),
+                issued_on: document.issued_on,
+                due_on: *due_on,
+                currency,
+                total: entry.amount.abs(),
+                paid: *paid,
+                open: entry.open(),
+                folio_lines: Vec::new(),
+                cancels: entry.cancels.and(other),
+                credit_note: entry.cancelled_by.and(other),
+                updated_at,
+            };
+            let kind = if is_new { EventType::InvoiceCreated } else { EventType::InvoiceUpdated };
+            Change { kind, object: EventObject::Invoice(Box::new(invoice)) }
+        }
+        AccountItem::Payment { method, .. } => {
+            let payment = CompanyPaymentChange {
+                hotel,
+                company,
+                entry: entry.number,
+                is_reversal: entry.cancels.is_some(),
+                method: *method,
+                currency,
+                amount: entry.amount.abs(),
+                credit: -entry.open(),
+                invoices: entry.allocations.iter().map(|one| one.invoice.id).collect(),
+                updated_at,
+            };
+            let kind =
+                if is_new { EventType::CompanyPaymentCreated } else { EventType::CompanyPaymentUpdated };
+            Change { kind, object: EventObject::CompanyPayment(Box::new(payment)) }
+        }
+    }
+}

@@ -1,0 +1,37 @@
+//! Companies and their accounts. `booking` links reservations to them, and `invoices` bills them.
+//!
+//! An account is a list of [entries](contracts::reservations::AccountEntry) that only grows. Its balance is the sum of its open items.
+
+pub(crate) mod edit;
+pub(crate) mod index;
+pub(crate) mod invariants;
+pub(crate) mod ledger;
+pub(crate) mod payments;
+pub(crate) mod queries;
+pub(crate) mod statement;
+
+use contracts::payments::BankMode;
+use contracts::reservations::{Company, CompanyRefusal, Refusal};
+use domain::{CompanyId, HotelId};
+use group::Turn;
+
+use crate::Reservations;
+use crate::state::COMPANIES;
+
+pub(crate) fn find(turn: &Turn<'_, Reservations>, hotel: HotelId, id: CompanyId) -> Result<Company, Refusal> {
+    turn.get(&COMPANIES, &(hotel, id)).ok_or(Refusal::Company(CompanyRefusal::NotFound))
+}
+
+/// The company that a booking names, if it can get new reservations.
+pub(crate) fn bookable(found: Option<Company>) -> Result<Company, Refusal> {
+    match found {
+        Some(company) if company.details.active => Ok(company),
+        Some(_) => Err(CompanyRefusal::Inactive.into()),
+        None => Err(CompanyRefusal::Unknown.into()),
+    }
+}
+
+/// Whether a record counts with the present `bank`. Tests count until their bank is replaced, so going live empties the accounts.
+pub(crate) fn counts(test_bank: Option<BankMode>, bank: Option<BankMode>) -> bool {
+    test_bank.is_none() || test_bank == bank
+}

@@ -1,0 +1,111 @@
+//! Records the payments of companies, allocates them to invoices, and reverses them.
+
+use contracts::reservations::{
+    ALLOCATIONS_MAX, AccountEntry, AccountItem, AllocateCompanyPayment, CompanyRefusal, EntryKind,
+    InvalidField, PAYMENT_REFERENCE_CHARS_MAX, RecordCompanyPayment, Refusal, ReverseCompanyPayment,
+};
+use contracts::scope;
+use domain::text::is_blank;
+use domain::{CompanyId, Hotel, HotelId, InvoiceId};
+use group::Turn;
+
+use super::ledger::{Ledger, entry_of};
+use crate::hotel::limits::AMOUNT_MAX;
+use crate::state::HOTELS;
+use crate::{Reservations, access};
+
+pub(crate) fn record(
+    turn: &mut Turn<'_, Reservations>,
+    request: RecordCompanyPayment,
+) -> Result<AccountEntry, Refusal> {
+    let RecordCompanyPayment { hotel, company, amount, method, reference, invoices } = request;
+    let (hotel, ledger) = open(turn, hotel, company)?;
+    let increment = hotel.currency.rounding_increment();
+    if !(1..=AMOUNT_MAX).contains(&amount) || amount % increment != 0 {
+        return Err(Refusal::Invalid(InvalidField::Amount { min: increment, max: AMOUNT_MAX, increment }));
+    }
+    let is_invalid = |text: &String| {
+        is_blank(text)
+            || text.chars().count() > PAYMENT_REFERENCE_CHARS_MAX
+            || text.contains(char::is_control)
+    };
+    if reference.as_ref().is_some_and(is_invalid) {
+        return Err(CompanyRefusal::PaymentReference { chars_max: PAYMENT_REFERENCE_CHARS_MAX as u32 }.into());
+    }
+    let invoices = open_invoices(turn, ledger, company, &invoices)?;
+    // No writes above this line, no refusals below it.
+    let mut payment = ledger.next(turn, AccountItem::Payment { method, reference }, -amount);
+    ledger.settle(turn, &mut payment, invoices);
+    Ok(payment)
+}
+
+pub(crate) fn allocate(
+    turn: &mut Turn<'_, Reservations>,
+    request: &AllocateCompanyPayment,
+) -> Result<AccountEntry, Refusal> {
+    let (_, ledger) = open(turn, request.hotel, request.company)?;
+    let mut payment = find_payment(turn, ledger, request.entry)?;
+    let invoices = open_invoices(turn, ledger, request.company, &request.invoices)?;
+    if payment.open() == 0 || invoices.is_empty() {
+        return Err(CompanyRefusal::NothingToAllocate.into());
+    }
+    // No writes above this line, no refusals below it.
+    ledger.settle(turn, &mut payment, invoices);
+    Ok(payment)
+}
+
+pub(crate) fn reverse(
+    turn: &mut Turn<'_, Reservations>,
+    request: &ReverseCompanyPayment,
+) -> Result<AccountEntry, Refusal> {
+    let (_, ledger) = open(turn, request.hotel, request.company)?;
+    let payment = find_payment(turn, ledger, request.entry)?;
+    // A retry, because the first reply was lost.
+    if let Some(reversal) = payment.cancelled_by {
+        return ledger.entry(turn, reversal);
+    }
+    // No writes above this line, no refusals below it.
+    let item = payment.item.clone();
+    Ok(ledger.cancel(turn, payment, item))
+}
+
+/// The hotel and the account, for a caller who may bill.
+pub(crate) fn open(
+    turn: &Turn<'_, Reservations>,
+    hotel: HotelId,
+    company: CompanyId,
+) -> Result<(Hotel, Ledger), Refusal> {
+    access::require(turn.caller(), hotel, scope::BILLING_WRITE)?;
+    super::find(turn, hotel, company)?;
+    let hotel = turn.get(&HOTELS, &hotel).ok_or(Refusal::NoSuchHotel)?.hotel;
+    let ledger = Ledger::of(turn, &hotel, company);
+    Ok((hotel, ledger))
+}
+
+fn find_payment(turn: &Turn<'_, Reservations>, ledger: Ledger, number: u32) -> Result<AccountEntry, Refusal> {
+    let entry = ledger.entry(turn, number)?;
+    if entry.kind() == EntryKind::Payment { Ok(entry) } else { Err(CompanyRefusal::NotAPayment.into()) }
+}
+
+/// The entries of the `named` invoices, each once, or else of the oldest open ones.
+fn open_invoices(
+    turn: &Turn<'_, Reservations>,
+    ledger: Ledger,
+    company: CompanyId,
+    named: &[InvoiceId],
+) -> Result<Vec<AccountEntry>, Refusal> {
+    if named.is_empty() {
+        return Ok(ledger.open_items(turn, 1));
+    }
+    let mut entries: Vec<AccountEntry> = Vec::new();
+    for invoice in named.iter().take(ALLOCATIONS_MAX) {
+        let is_open = |entry: &AccountEntry| {
+            entry.company == company && entry.open() > 0 && ledger.includes(entry.currency, entry.test_bank)
+        };
+        let entry = entry_of(turn, *invoice).filter(is_open).ok_or(CompanyRefusal::InvoiceNotOpen)?;
+        if !entries.contains(&entry) {
+            entries.push(entry);
+        }
+    }
+    Ok(entries)
+}

@@ -1,0 +1,123 @@
+//! Reads companies, and the present state of their accounts.
+
+use std::collections::BTreeMap;
+
+use contracts::reservations::{
+    Account, AccountEntry, Ages, Company, CompanyRefusal, GetAccount, GetAccountEntry, GetCompany,
+    GetReceivables, INVOICED_BOOKINGS_MAX, ListCompanies, Receivables, Refusal, STATEMENT_ROWS_MAX,
+    Uninvoiced,
+};
+use contracts::{scope, staff_may};
+use domain::{CompanyId, Date, Hotel, HotelId};
+use group::View;
+use protocol::Principal;
+
+use super::counts;
+use crate::state::{ACCOUNT_ENTRIES, BANK, COMPANIES, OPEN_ITEMS, UNINVOICED};
+use crate::{access, clock, hotel, zone};
+
+/// Refuses callers who may read neither the hotel's reservations nor its invoices.
+pub(crate) fn require_reader(caller: &Principal, hotel: HotelId) -> Result<(), Refusal> {
+    if staff_may(caller, hotel, scope::RESERVATIONS_READ) {
+        return Ok(());
+    }
+    access::require(caller, hotel, scope::INVOICES_READ)
+}
+
+pub(crate) fn get(view: &View<'_>, caller: &Principal, request: &GetCompany) -> Result<Company, Refusal> {
+    require_reader(caller, request.hotel)?;
+    view.get(&COMPANIES, &(request.hotel, request.company)).ok_or(Refusal::Company(CompanyRefusal::NotFound))
+}
+
+pub(crate) fn list(
+    view: &View<'_>,
+    caller: &Principal,
+    request: &ListCompanies,
+) -> Result<Vec<Company>, Refusal> {
+    require_reader(caller, request.hotel)?;
+    let mut companies: Vec<_> =
+        view.scan(&COMPANIES, &(request.hotel,)).map(|(_, company)| company).collect();
+    companies.sort_by_cached_key(|company| gazetteer::normalize(&company.details.name));
+    Ok(companies)
+}
+
+/// The hotel of an account, for a caller who may read that.
+pub(super) fn hotel_of(
+    view: &View<'_>,
+    caller: &Principal,
+    id: HotelId,
+    company: CompanyId,
+) -> Result<Hotel, Refusal> {
+    access::require(caller, id, scope::INVOICES_READ)?;
+    if !view.has(&COMPANIES, &(id, company)) {
+        return Err(CompanyRefusal::NotFound.into());
+    }
+    Ok(hotel::queries::hotel(view, id)?.hotel)
+}
+
+pub(crate) fn get_entry(
+    view: &View<'_>,
+    caller: &Principal,
+    request: &GetAccountEntry,
+) -> Result<AccountEntry, Refusal> {
+    hotel_of(view, caller, request.hotel, request.company)?;
+    let found = view.get(&ACCOUNT_ENTRIES, &(request.company, request.entry));
+    found.ok_or(Refusal::Company(CompanyRefusal::NoSuchEntry))
+}
+
+pub(crate) fn get_account(
+    view: &View<'_>,
+    caller: &Principal,
+    request: &GetAccount,
+) -> Result<Account, Refusal> {
+    let hotel = hotel_of(view, caller, request.hotel, request.company)?;
+    let (today, bank) = (today(view, &hotel), view.get(&BANK, &0));
+    let (mut ages, mut open_items) = (Ages::default(), open_items(view, hotel.id, request.company));
+    for entry in &open_items {
+        ages.count(entry, today);
+    }
+    open_items.truncate(STATEMENT_ROWS_MAX);
+    let (mut uninvoiced, mut uninvoiced_total) = (Vec::new(), 0);
+    for ((_, first, reservation), row) in view.scan(&UNINVOICED, &(request.company,)) {
+        if row.currency == hotel.currency && counts(row.test_bank, bank) {
+            uninvoiced_total += row.amount;
+            let one = Uninvoiced { reservation, dates: (first, row.last), amount: row.amount };
+            uninvoiced.extend((uninvoiced.len() < INVOICED_BOOKINGS_MAX).then_some(one));
+        }
+    }
+    Ok(Account { today, currency: hotel.currency, ages, open_items, uninvoiced, uninvoiced_total })
+}
+
+pub(crate) fn get_receivables(
+    view: &View<'_>,
+    caller: &Principal,
+    request: &GetReceivables,
+) -> Result<Receivables, Refusal> {
+    access::require(caller, request.hotel, scope::INVOICES_READ)?;
+    let hotel = hotel::queries::hotel(view, request.hotel)?.hotel;
+    let (today, bank) = (today(view, &hotel), view.get(&BANK, &0));
+    let (mut total, mut ages) = (Ages::default(), BTreeMap::<CompanyId, Ages>::new());
+    for ((_, company, number), test_bank) in view.scan(&OPEN_ITEMS, &(hotel.id,)) {
+        if let Some(entry) =
+            view.get(&ACCOUNT_ENTRIES, &(company, number)).filter(|_| counts(test_bank, bank))
+        {
+            total.count(&entry, today);
+            ages.entry(company).or_default().count(&entry, today);
+        }
+    }
+    let with_company = |(id, ages): (CompanyId, Ages)| Some((view.get(&COMPANIES, &(hotel.id, id))?, ages));
+    let mut companies: Vec<_> = ages.into_iter().filter_map(with_company).collect();
+    companies.sort_by_key(|(_, ages)| std::cmp::Reverse(ages.balance()));
+    Ok(Receivables { today, currency: hotel.currency, total, companies })
+}
+
+/// The open items of an account, the oldest first.
+pub(super) fn open_items(view: &View<'_>, hotel: HotelId, company: CompanyId) -> Vec<AccountEntry> {
+    let (prefix, bank) = ((hotel, company), view.get(&BANK, &0));
+    let rows = view.scan(&OPEN_ITEMS, &prefix).filter(|(_, test_bank)| counts(*test_bank, bank));
+    rows.filter_map(|((.., number), _)| view.get(&ACCOUNT_ENTRIES, &(company, number))).collect()
+}
+
+fn today(view: &View<'_>, hotel: &Hotel) -> Date {
+    zone::today(&zone::named(&hotel.time_zone), clock::now_in(view, hotel.id))
+}
