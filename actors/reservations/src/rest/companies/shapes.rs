@@ -1,0 +1,304 @@
+//! The account of a company in responses.
+
+use api_types::{Balance, Money, PaymentMethodCode, date};
+use contracts::reservations::{
+    Account, AccountEntry, AccountItem, Ages, Allocation, BookingCommission, Commission, Company, EntryKind,
+    Nights, Receivables, Statement, Uninvoiced,
+};
+use domain::Currency;
+use poem_openapi::{Enum, Object};
+
+/// The kind of an entry. A `credit_note` cancels an invoice, and a `reversal` a payment.
+#[derive(Debug, Clone, Copy, Enum)]
+#[oai(rename_all = "snake_case")]
+enum CompanyEntryKind {
+    Invoice,
+    CreditNote,
+    Payment,
+    Reversal,
+}
+
+/// An entry of a company's account.
+#[derive(Object)]
+#[oai(skip_serializing_if_is_none)]
+pub(super) struct CompanyEntry {
+    /// Counts the entries of the account, from 1.
+    number: u32,
+    /// The kind of the entry.
+    kind: CompanyEntryKind,
+    /// The local date of its posting.
+    date: edge::Date,
+    /// Positive if it raises the company's debt.
+    amount: Balance,
+    /// The part that is not settled: positive for an invoice, and negative for the credit of a payment.
+    open: Balance,
+    /// The invoice or the credit note.
+    invoice_id: Option<String>,
+    /// The number of that document.
+    invoice_number: Option<String>,
+    /// The date by which an invoice is to be paid.
+    due_on: Option<edge::Date>,
+    /// How a payment was made.
+    method: Option<PaymentMethodCode>,
+    /// The text of a transfer.
+    reference: Option<String>,
+    /// Of a payment the invoices that it settles, and of an invoice its payments.
+    allocations: Vec<CompanyAllocation>,
+    /// The `number` of the entry that this one cancels.
+    cancels_entry_number: Option<u32>,
+    /// The `number` of the entry that has cancelled this one.
+    cancelled_by_entry_number: Option<u32>,
+    /// The user or client that posted it.
+    by: String,
+}
+
+/// The part of a payment that settles an invoice.
+#[derive(Object)]
+struct CompanyAllocation {
+    /// The `number` of the other entry.
+    entry_number: u32,
+    /// The invoice.
+    invoice_id: String,
+    /// The part.
+    amount: Money,
+}
+
+/// The open amounts of invoices by the days since they were due.
+#[derive(Object)]
+struct OpenAmounts {
+    /// Due today or later.
+    not_due: Money,
+    /// Overdue by 1 to 30 days.
+    overdue_up_to_30_days: Money,
+    /// Overdue by 31 to 60 days.
+    overdue_up_to_60_days: Money,
+    /// Overdue by 61 to 90 days.
+    overdue_up_to_90_days: Money,
+    /// Overdue by more than 90 days.
+    overdue_over_90_days: Money,
+    /// The payments that settle no invoice.
+    credit: Money,
+    /// All open amounts, less the credit.
+    balance: Balance,
+}
+
+/// The present state of a company's account.
+#[derive(Object)]
+pub(super) struct CompanyAccount {
+    /// The local date today.
+    date: edge::Date,
+    /// Its open items by age.
+    ages: OpenAmounts,
+    /// The invoices that are not paid and the payments with credit, the oldest first; at most 5,000.
+    open_items: Vec<CompanyEntry>,
+    /// The reservations with charges that are on no invoice; the earliest 1,000.
+    uninvoiced_reservations: Vec<UninvoicedReservation>,
+    /// The sum of all charges that are on no invoice, also of nights to come.
+    uninvoiced_total: Balance,
+}
+
+/// The charges of a reservation that are on no invoice.
+#[derive(Object)]
+struct UninvoicedReservation {
+    /// The reservation.
+    reservation_id: String,
+    /// The date of the first charge.
+    from: edge::Date,
+    /// The date of the last charge.
+    to: edge::Date,
+    /// Their sum.
+    total: Balance,
+}
+
+/// The open items of all companies of a property.
+#[derive(Object)]
+pub(super) struct ReceivablesReport {
+    /// The local date today.
+    date: edge::Date,
+    /// The sums of all companies.
+    ages: OpenAmounts,
+    /// Those with open items, the highest balance first.
+    companies: Vec<CompanyReceivables>,
+}
+
+/// The open items of one company.
+#[derive(Object)]
+struct CompanyReceivables {
+    /// The company.
+    company_id: String,
+    /// Its name.
+    name: String,
+    /// Its open items by age.
+    ages: OpenAmounts,
+}
+
+/// The entries of an account in a period.
+#[derive(Object)]
+pub(super) struct CompanyStatement {
+    /// The first date.
+    from: edge::Date,
+    /// The last date, included.
+    to: edge::Date,
+    /// The company's debt before the period.
+    opening_balance: Balance,
+    /// In the order of their posting.
+    account_entries: Vec<CompanyEntry>,
+    /// The company's debt at the end of the period.
+    closing_balance: Balance,
+}
+
+/// The room nights of a period that a company's guests have stayed.
+#[derive(Object)]
+pub(super) struct CompanyCommission {
+    /// The first night.
+    from: edge::Date,
+    /// The last night, included.
+    to: edge::Date,
+    /// The number of room nights.
+    room_night_count: u32,
+    /// Their price without taxes, and before discounts on the folio.
+    room_revenue: Balance,
+    /// The sum of the commission of all reservations.
+    commission: Balance,
+    /// By check-out.
+    reservations: Vec<ReservationCommission>,
+}
+
+/// The room nights of one reservation in a period.
+#[derive(Object)]
+struct ReservationCommission {
+    /// The reservation.
+    reservation_id: String,
+    /// The number of room nights.
+    room_night_count: u32,
+    /// Their price without taxes.
+    room_revenue: Balance,
+    /// The rate that the reservation has stored.
+    commission_percent: f64,
+    /// Rounded once.
+    commission: Balance,
+}
+
+impl From<AccountEntry> for CompanyEntry {
+    fn from(entry: AccountEntry) -> Self {
+        let currency = entry.currency;
+        let (method, reference) = match &entry.item {
+            AccountItem::Payment { method, reference } => (Some(Some(*method).into()), reference.clone()),
+            AccountItem::Document { .. } => (None, None),
+        };
+        let allocation = |one: &Allocation| CompanyAllocation {
+            entry_number: one.entry,
+            invoice_id: one.invoice.id.to_string(),
+            amount: Money::new(one.amount, currency),
+        };
+        Self {
+            number: entry.number,
+            kind: match entry.kind() {
+                EntryKind::Invoice => CompanyEntryKind::Invoice,
+                EntryKind::CreditNote => CompanyEntryKind::CreditNote,
+                EntryKind::Payment => CompanyEntryKind::Payment,
+                EntryKind::Reversal => CompanyEntryKind::Reversal,
+            },
+            date: date(entry.date),
+            amount: Balance::new(entry.amount, currency),
+            open: Balance::new(entry.open(), currency),
+            invoice_id: entry.document().map(|document| document.id.to_string()),
+            invoice_number: entry.document().map(|document| document.number.clone()),
+            due_on: entry.due_on().map(date),
+            method,
+            reference,
+            allocations: entry.allocations.iter().map(allocation).collect(),
+            cancels_entry_number: entry.cancels,
+            cancelled_by_entry_number: entry.cancelled_by,
+            by: entry.by,
+        }
+    }
+}
+
+impl OpenAmounts {
+    fn new(ages: Ages, currency: Currency) -> Self {
+        let [
+            not_due,
+            overdue_up_to_30_days,
+            overdue_up_to_60_days,
+            overdue_up_to_90_days,
+            overdue_over_90_days,
+        ] = ages.open.map(|amount| Money::new(amount, currency));
+        Self {
+            not_due,
+            overdue_up_to_30_days,
+            overdue_up_to_60_days,
+            overdue_up_to_90_days,
+            overdue_over_90_days,
+            credit: Money::new(ages.credit, currency),
+            balance: Balance::new(ages.balance(), currency),
+        }
+    }
+}
+
+impl From<Account> for CompanyAccount {
+    fn from(account: Account) -> Self {
+        let Account { today, currency, ages, open_items, uninvoiced, uninvoiced_total } = account;
+        let reservation = |one: Uninvoiced| UninvoicedReservation {
+            reservation_id: one.reservation.to_string(),
+            from: date(one.dates.0),
+            to: date(one.dates.1),
+            total: Balance::new(one.amount, currency),
+        };
+        Self {
+            date: date(today),
+            ages: OpenAmounts::new(ages, currency),
+            open_items: open_items.into_iter().map(CompanyEntry::from).collect(),
+            uninvoiced_reservations: uninvoiced.into_iter().map(reservation).collect(),
+            uninvoiced_total: Balance::new(uninvoiced_total, currency),
+        }
+    }
+}
+
+impl From<Receivables> for ReceivablesReport {
+    fn from(Receivables { today, currency, total, companies }: Receivables) -> Self {
+        let one = |(company, ages): (Company, Ages)| CompanyReceivables {
+            company_id: company.id.to_string(),
+            name: company.details.name,
+            ages: OpenAmounts::new(ages, currency),
+        };
+        Self {
+            date: date(today),
+            ages: OpenAmounts::new(total, currency),
+            companies: companies.into_iter().map(one).collect(),
+        }
+    }
+}
+
+impl CompanyStatement {
+    pub fn new(period: Nights, statement: Statement) -> Self {
+        Self {
+            from: date(period.from),
+            to: date(period.to),
+            opening_balance: Balance::new(statement.opening_balance, statement.currency),
+            closing_balance: Balance::new(statement.closing_balance(), statement.currency),
+            account_entries: statement.entries.into_iter().map(CompanyEntry::from).collect(),
+        }
+    }
+}
+
+impl CompanyCommission {
+    pub fn new(period: Nights, found: &Commission) -> Self {
+        let balance = |amount| Balance::new(amount, found.currency);
+        let reservation = |one: &BookingCommission| ReservationCommission {
+            reservation_id: one.reservation.to_string(),
+            room_night_count: one.room_nights,
+            room_revenue: balance(one.room_revenue),
+            commission_percent: one.percent.to_f64(),
+            commission: balance(one.amount),
+        };
+        Self {
+            from: date(period.from),
+            to: date(period.to),
+            room_night_count: found.bookings.iter().map(|one| one.room_nights).sum(),
+            room_revenue: balance(found.sum(|one| one.room_revenue)),
+            commission: balance(found.sum(|one| one.amount)),
+            reservations: found.bookings.iter().map(reservation).collect(),
+        }
+    }
+}
