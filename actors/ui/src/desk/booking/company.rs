@@ -1,0 +1,107 @@
+//! The company of a booking, and the form that sets it.
+
+use contracts::reservations::{CompanyPays, GetCompany, Reservation, SetCompany};
+use domain::CompanyId;
+use input::Input;
+use poem::{Response, handler};
+use serde::Serialize;
+
+use super::{Link, Opened, outcome};
+use crate::desk::companies::{self, account::commission_rate};
+use crate::desk::frame::{Desk, Section};
+use crate::kit::form::Choice;
+use crate::kit::{Fields, Form, FormView, Locale, PageContext, PageError, template, text};
+
+#[derive(Serialize)]
+pub(super) struct CompanyView {
+    linked: Option<Linked>,
+    /// The number and the id of each valid invoice of a company.
+    invoices: Vec<(String, String)>,
+    can_change: bool,
+}
+
+#[derive(Serialize)]
+struct Linked {
+    href: String,
+    name: String,
+    terms: Vec<String>,
+    /// The address of the form that invoices its charges of this booking, while some are on no invoice.
+    invoice: Option<String>,
+}
+
+pub(super) async fn view(
+    context: &PageContext,
+    desk: &Desk,
+    reservation: &Reservation,
+) -> Result<CompanyView, PageError> {
+    let (locale, mut linked) = (context.locale, None);
+    if let Some(company) = reservation.company {
+        let found = context.find(&desk.call, GetCompany { hotel: reservation.hotel, company }).await?;
+        let (href, charges) =
+            (companies::href(desk, company), pays(locale, reservation.folio.routing.company_pays()));
+        let mut terms = vec![text!(locale, "desk-company-pays", charges = charges)];
+        terms.extend(
+            (reservation.commission.millionths() > 0)
+                .then(|| commission_rate(locale, reservation.commission)),
+        );
+        let open = reservation.lines_on_account().into_iter().filter(|(payer, ..)| *payer == company);
+        let until = open.map(|(.., line)| line.date).max();
+        let invoice =
+            until.map(|until| format!("{href}/invoice?until={until}&reservation={}", reservation.id));
+        linked = Some(Linked { href, name: found.details.name, terms, invoice });
+    }
+    let invoices = reservation
+        .valid_company_invoices()
+        .map(|one| (one.invoice.number.clone(), one.invoice.id.to_string()));
+    let can_change = reservation.was_confirmed() && reservation.erased_at.is_none();
+    Ok(CompanyView { linked, invoices: invoices.collect(), can_change })
+}
+
+fn pays(locale: Locale, pays: CompanyPays) -> String {
+    let key = format!("settings-company-choice-pays-{}", pays.as_str());
+    text!(locale, &key)
+}
+
+#[derive(Clone, Input)]
+struct Chosen {
+    company_id: Option<CompanyId>,
+    pays: Option<CompanyPays>,
+}
+
+#[derive(Serialize)]
+struct ChoosePage {
+    link: Link,
+    form: FormView,
+}
+
+template!(ChoosePage, "desk/booking/choose-company.html");
+
+#[handler]
+pub(in crate::desk) async fn choose(mut context: PageContext, fields: Fields) -> Result<Response, PageError> {
+    let opened = Opened::of(&mut context).await?;
+    let (Opened { desk, reservation }, link, locale) =
+        (&opened, opened.link(&context, &fields)?, context.locale);
+    let own = reservation.company.map(|_| reservation.folio.routing.company_pays());
+    let mut form = Form::<Chosen>::showing(&context, Chosen { company_id: reservation.company, pays: own });
+    form.set_version(reservation.version);
+    form.offer("/company_id", companies::choices(&context, desk, reservation.company).await?);
+    let usual = Choice::new("", text!(locale, "desk-company-pays-as-usual"));
+    form.offer(
+        "/pays",
+        [usual].into_iter().chain(CompanyPays::ALL.map(|one| Choice::new(one.as_str(), pays(locale, one)))),
+    );
+    if let Some(chosen) = form.submitted(&context, &fields)? {
+        let command = SetCompany {
+            reservation: reservation.id,
+            company: chosen.company_id,
+            pays: chosen.pays,
+            expect: form.opened_with(),
+        };
+        let result = context.client().call(&form.keyed(&context, &desk.call), command).await;
+        if outcome(&context, &mut form, result)?.is_some() {
+            return Ok(context.redirect_with(&link.way_back, "", text!(locale, "desk-company-set")));
+        }
+    }
+    let title = opened.title(&context, "desk-company", None).await?;
+    desk.show(&mut context, Section::Other, &title, &ChoosePage { link, form: form.view() })
+}

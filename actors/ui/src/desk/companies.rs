@@ -1,0 +1,232 @@
+//! The companies of a hotel: their list, their form, and the open items of all.
+
+pub(super) mod account;
+pub(super) mod billing;
+pub(super) mod statement;
+
+use contracts::reservations::{
+    Ages, Company, CompanyDetails, CompanyKind, CreateCompany, GetCompany, GetReceivables, ListCompanies,
+    UpdateCompany,
+};
+use contracts::scope;
+use domain::{CompanyId, Currency};
+use input::{Input, Int, Text};
+use language::Language;
+use poem::{Response, handler};
+use serde::Serialize;
+
+use super::frame::{Desk, Section};
+use super::words;
+use crate::kit::form::Choice;
+use crate::kit::{Fields, Form, FormView, Locale, PageContext, PageError, escape, format, template, text};
+use crate::parts::registration::countries;
+
+/// The companies on one page.
+const PAGE: usize = 50;
+
+#[derive(Clone, Input)]
+struct Search {
+    #[input(Text<0, 120>, default)]
+    name: String,
+    /// The number of companies on the pages before.
+    #[input(Int<0, 65_535>, default)]
+    skip: u16,
+}
+
+#[derive(Serialize)]
+struct CompaniesPage {
+    form: FormView,
+    rows: Vec<CompanyRow>,
+    /// The query of the next page.
+    next: Option<String>,
+    is_empty: bool,
+}
+
+template!(CompaniesPage, "desk/companies/list.html");
+
+#[derive(Serialize)]
+struct CompanyRow {
+    href: String,
+    name: String,
+    kind: String,
+    city: String,
+    code: Option<String>,
+    is_active: bool,
+    balance: Option<String>,
+    is_overdue: bool,
+}
+
+#[handler]
+pub(super) async fn list(mut context: PageContext, fields: Fields) -> Result<Response, PageError> {
+    let desk = Desk::of(&mut context, scope::INVOICES_READ).await?;
+    let (hotel, locale) = (desk.hotel.id, context.locale);
+    let mut form = Form::<Search>::new(&context);
+    let search = form.read(&fields).ok_or(PageError::BadRequest)?;
+    let (all, open) = futures::join!(
+        context.find(&desk.call, ListCompanies { hotel }),
+        context.find(&desk.call, GetReceivables { hotel }),
+    );
+    let (all, open, wanted) = (all?, open?, gazetteer::normalize(&search.name));
+    let row = |Company { id, details, .. }: &Company| {
+        let ages = open.companies.iter().find(|(company, _)| company.id == *id).map(|(_, ages)| *ages);
+        CompanyRow {
+            href: href(&desk, *id),
+            name: details.name.clone(),
+            kind: kind(locale, details.kind),
+            city: details.city.clone(),
+            code: details.code.clone(),
+            is_active: details.active,
+            balance: ages.map(|ages| format::amount(locale, ages.balance(), open.currency)),
+            is_overdue: ages.is_some_and(|ages| ages.open[1..].iter().any(|amount| *amount > 0)),
+        }
+    };
+    let found = all.iter().filter(|company| gazetteer::normalize(&company.details.name).contains(&wanted));
+    let mut rows: Vec<_> = found.skip(search.skip.into()).take(PAGE + 1).map(row).collect();
+    let next = (rows.len() > PAGE)
+        .then(|| format!("?name={}&skip={}", escape(&search.name), usize::from(search.skip) + PAGE));
+    rows.truncate(PAGE);
+    let page = CompaniesPage { form: form.view(), rows, next, is_empty: all.is_empty() };
+    desk.show(&mut context, Section::Companies, &text!(locale, "desk-companies"), &page)
+}
+
+#[derive(Serialize)]
+struct ReceivablesPage {
+    /// The address, the name and the [`ages`] of each company.
+    rows: Vec<(String, String, Vec<String>)>,
+    total: Vec<String>,
+    headings: Vec<String>,
+    today: String,
+}
+
+template!(ReceivablesPage, "desk/companies/receivables.html");
+
+#[handler]
+pub(super) async fn receivables(mut context: PageContext) -> Result<Response, PageError> {
+    let desk = Desk::of(&mut context, scope::INVOICES_READ).await?;
+    let (open, locale) =
+        (context.find(&desk.call, GetReceivables { hotel: desk.hotel.id }).await?, context.locale);
+    let row = |(company, own): &(Company, Ages)| {
+        (href(&desk, company.id), company.details.name.clone(), ages(locale, *own, open.currency))
+    };
+    let page = ReceivablesPage {
+        rows: open.companies.iter().map(row).collect(),
+        total: ages(locale, open.total, open.currency),
+        headings: age_headings(locale),
+        today: format::day(locale, open.today),
+    };
+    desk.show(&mut context, Section::Companies, &text!(locale, "desk-company-open-items"), &page)
+}
+
+#[derive(Serialize)]
+struct CompanyFormPage {
+    form: FormView,
+    way_back: String,
+}
+
+template!(CompanyFormPage, "desk/companies/form.html");
+
+#[handler]
+pub(super) async fn create(mut context: PageContext, fields: Fields) -> Result<Response, PageError> {
+    let desk = Desk::of(&mut context, scope::BILLING_WRITE).await?;
+    save(context, &desk, &fields, None).await
+}
+
+#[handler]
+pub(super) async fn edit(mut context: PageContext, fields: Fields) -> Result<Response, PageError> {
+    let (desk, company) = open(&mut context, scope::BILLING_WRITE).await?;
+    save(context, &desk, &fields, Some(company)).await
+}
+
+async fn save(
+    mut context: PageContext,
+    desk: &Desk,
+    fields: &Fields,
+    stored: Option<Company>,
+) -> Result<Response, PageError> {
+    let (hotel, locale) = (desk.hotel.id, context.locale);
+    let new = || CompanyDetails { country: desk.hotel.country.clone(), ..CompanyDetails::default() };
+    let details = stored.as_ref().map_or_else(new, |company| company.details.clone());
+    let mut rates = Vec::new();
+    for room in &desk.hotel.room_types {
+        for plan in &room.rate_plans {
+            let is_listed =
+                (plan.is_private && plan.active && room.active) || details.rate_plans.contains(&plan.id);
+            rates.extend(is_listed.then(|| Choice::new(plan.id, format!("{}: {}", room.name, plan.name))));
+        }
+    }
+    let mut form = Form::<CompanyDetails>::showing(&context, details);
+    form.set_scope("settings-company");
+    form.offer("/rate_plan_ids", rates);
+    form.offer("/country", countries(locale).into_iter().map(|(code, name)| Choice::new(code, name)));
+    form.offer("/language", Language::ALL.map(|one| Choice::new(one.code(), words::language(locale, one))));
+    if let Some(company) = &stored {
+        form.set_version(company.version);
+    }
+    if let Some(details) = form.submitted(&context, fields)? {
+        let saved = match &stored {
+            Some(company) => {
+                let command =
+                    UpdateCompany { hotel, company: company.id, details, expect: form.opened_with() };
+                form.send(&context, &desk.call, command).await?
+            }
+            None => form.send(&context, &desk.call, CreateCompany { hotel, details }).await?,
+        };
+        if let Some(saved) = saved {
+            return Ok(context.redirect_with(&href(desk, saved.id), "", text!(locale, "desk-company-saved")));
+        }
+    }
+    let (title, way_back) = match stored {
+        Some(company) => (company.details.name, href(desk, company.id)),
+        None => (text!(locale, "desk-company-new"), desk.href("/companies")),
+    };
+    desk.show(&mut context, Section::Companies, &title, &CompanyFormPage { form: form.view(), way_back })
+}
+
+/// The hotel and the company of the route.
+async fn open(context: &mut PageContext, scope: &str) -> Result<(Desk, Company), PageError> {
+    let desk = Desk::of(context, scope).await?;
+    let request = GetCompany { hotel: desk.hotel.id, company: context.param("company")? };
+    let company = context.find(&desk.call, request).await?;
+    Ok((desk, company))
+}
+
+/// The address of a company's account.
+pub(super) fn href(desk: &Desk, company: CompanyId) -> String {
+    desk.href(&format!("/companies/{company}"))
+}
+
+/// The companies that a booking can have: none, the active ones, and its `own`.
+pub(super) async fn choices(
+    context: &PageContext,
+    desk: &Desk,
+    own: Option<CompanyId>,
+) -> Result<Vec<Choice>, PageError> {
+    let mut all = context.find(&desk.call, ListCompanies { hotel: desk.hotel.id }).await?;
+    all.retain(|company| company.details.active || Some(company.id) == own);
+    let named = all.into_iter().map(|company| Choice::new(company.id, company.details.name));
+    Ok(std::iter::once(Choice::new("", text!(context.locale, "desk-none"))).chain(named).collect())
+}
+
+fn kind(locale: Locale, kind: CompanyKind) -> String {
+    let key = format!("settings-company-choice-kind-{}", kind.as_str().replace('_', "-"));
+    text!(locale, &key)
+}
+
+/// The amounts under the [`age_headings`].
+fn ages(locale: Locale, ages: Ages, currency: Currency) -> Vec<String> {
+    let amounts = ages.open.into_iter().chain([-ages.credit, ages.balance()]);
+    amounts.map(|amount| format::amount(locale, amount, currency)).collect()
+}
+
+fn age_headings(locale: Locale) -> Vec<String> {
+    let overdue = |from: u32| text!(locale, "desk-company-overdue-days", from = from, to = from + 29);
+    vec![
+        text!(locale, "desk-company-not-due"),
+        overdue(1),
+        overdue(31),
+        overdue(61),
+        text!(locale, "desk-company-overdue-longer"),
+        text!(locale, "desk-company-credit"),
+        text!(locale, "desk-company-balance"),
+    ]
+}

@@ -1,0 +1,183 @@
+//! The account of a company: its terms, its open items, and the buttons of its entries.
+
+use contracts::reservations::{
+    AccountEntry, AccountItem, AllocateCompanyPayment, EntryKind, GetAccount, IssueCreditNote,
+    ReverseCompanyPayment,
+};
+use contracts::scope;
+use domain::{Date, InvoiceId};
+use input::{Input, Int};
+use poem::{Response, handler};
+use serde::Serialize;
+
+use super::{age_headings, ages, href, kind, open};
+use crate::desk::frame::{Desk, Section};
+use crate::kit::{Fields, Form, Locale, PageContext, PageError, format, template, text};
+
+#[derive(Serialize)]
+struct AccountPage {
+    href: String,
+    /// The query of a new booking, unless the company is not active.
+    booking: Option<String>,
+    address: String,
+    email: Option<String>,
+    terms: Vec<String>,
+    headings: Vec<String>,
+    ages: Vec<String>,
+    entries: Vec<EntryRow>,
+    /// The sum of the charges that are on no invoice, if there are any.
+    uninvoiced: Option<String>,
+}
+
+template!(AccountPage, "desk/companies/account.html");
+
+/// An entry, for `desk/companies/entries.html`.
+#[derive(Serialize)]
+pub(super) struct EntryRow {
+    number: u32,
+    date: String,
+    text: String,
+    /// The invoices that a payment settles, or the day by which an invoice is due.
+    detail: String,
+    amount: String,
+    open: Option<String>,
+    is_overdue: bool,
+    /// The id of its document.
+    invoice: Option<String>,
+    can_cancel: bool,
+    can_allocate: bool,
+}
+
+impl EntryRow {
+    /// `has_debt`: an invoice of the account is open.
+    pub fn new(locale: Locale, entry: &AccountEntry, today: Date, has_debt: bool) -> Self {
+        let number = entry.document().map_or("", |document| document.number.as_str());
+        let settled =
+            || entry.allocations.iter().map(|one| one.invoice.number.as_str()).collect::<Vec<_>>().join(", ");
+        let (text, detail) = match (&entry.item, entry.kind()) {
+            (AccountItem::Document { due_on, .. }, EntryKind::Invoice) => (
+                text!(locale, "desk-company-entry-invoice", number = number),
+                match entry.credit_note() {
+                    Some(note) => text!(locale, "desk-cancelled-by-number", number = &note.number),
+                    None => text!(locale, "desk-company-due-on", date = format::day(locale, *due_on)),
+                },
+            ),
+            (AccountItem::Document { counterpart, .. }, _) => (
+                text!(locale, "desk-company-entry-credit-note", number = number),
+                counterpart
+                    .iter()
+                    .map(|one| text!(locale, "desk-cancels-number", number = &one.number))
+                    .collect(),
+            ),
+            (AccountItem::Payment { method, reference }, kind) => {
+                let key = format!("desk-method-{}", method.as_str());
+                let parts = [Some(text!(locale, &key)), reference.clone(), Some(settled())];
+                let detail: Vec<String> =
+                    parts.into_iter().flatten().filter(|part| !part.is_empty()).collect();
+                let name =
+                    if kind == EntryKind::Payment { "desk-payment" } else { "desk-company-entry-reversal" };
+                (text!(locale, name), detail.join(" · "))
+            }
+        };
+        let (open, amount) = (entry.open(), |minor| format::amount(locale, minor, entry.currency));
+        Self {
+            number: entry.number,
+            date: format::day(locale, entry.date),
+            text,
+            detail,
+            amount: amount(entry.amount),
+            open: (open != 0).then(|| amount(open)),
+            is_overdue: open > 0 && entry.due_on().is_some_and(|due_on| due_on < today),
+            invoice: entry.document().map(|document| document.id.to_string()),
+            can_cancel: entry.cancels.or(entry.cancelled_by).is_none(),
+            can_allocate: open < 0 && has_debt,
+        }
+    }
+}
+
+#[handler]
+pub(in crate::desk) async fn show(mut context: PageContext) -> Result<Response, PageError> {
+    let (desk, company) = open(&mut context, scope::INVOICES_READ).await?;
+    let account = context.find(&desk.call, GetAccount { hotel: company.hotel, company: company.id }).await?;
+    let (locale, details, address) = (context.locale, &company.details, company.details.buyer().address);
+    let (pays, percent) =
+        (format!("settings-company-choice-pays-{}", details.pays.as_str()), details.commission_percent);
+    let terms = [
+        Some(kind(locale, details.kind)),
+        Some(text!(locale, "desk-company-pays", charges = text!(locale, &pays))),
+        Some(text!(locale, "desk-company-days-to-pay", days = details.payment_days)),
+        (percent.millionths() > 0).then(|| commission_rate(locale, percent)),
+        details.code.as_ref().map(|code| text!(locale, "desk-company-code", code = code)),
+    ];
+    let has_debt = account.open_items.iter().any(|entry| entry.open() > 0);
+    let page = AccountPage {
+        href: href(&desk, company.id),
+        booking: details.active.then(|| format!("?company={}", company.id)),
+        address: format!("{}, {}", address.street, address.town()),
+        email: details.email.clone(),
+        terms: terms.into_iter().flatten().collect(),
+        headings: age_headings(locale),
+        ages: ages(locale, account.ages, account.currency),
+        entries: account
+            .open_items
+            .iter()
+            .map(|entry| EntryRow::new(locale, entry, account.today, has_debt))
+            .collect(),
+        uninvoiced: (!account.uninvoiced.is_empty())
+            .then(|| format::amount(locale, account.uninvoiced_total, account.currency)),
+    };
+    desk.show(&mut context, Section::Companies, &details.name, &page)
+}
+
+/// `Commission: 12.5 %`
+pub(in crate::desk) fn commission_rate(locale: Locale, rate: domain::Percent) -> String {
+    text!(locale, "desk-company-commission-rate", percent = percent(locale, rate))
+}
+
+pub(super) fn percent(locale: Locale, rate: domain::Percent) -> String {
+    rate.to_f64().to_string().replace('.', &language::decimal_separator(locale).to_string())
+}
+
+#[derive(Clone, Input)]
+struct EntryButton {
+    #[input(Int<1, { u32::MAX as i64 }>)]
+    entry: u32,
+    /// Cancels this invoice, in place of a payment.
+    invoice: Option<InvoiceId>,
+    /// Settles invoices with the payment, in place of reversing it.
+    #[input(default)]
+    allocate: bool,
+}
+
+/// Each of these commands can be repeated without harm.
+#[handler]
+pub(in crate::desk) async fn act(mut context: PageContext, fields: Fields) -> Result<Response, PageError> {
+    let (desk, found) = open(&mut context, scope::BILLING_WRITE).await?;
+    let EntryButton { entry, invoice, allocate } = Form::<EntryButton>::of_button(&context, &fields)?;
+    let (hotel, company, locale) = (found.hotel, found.id, context.locale);
+    let result = if let Some(invoice) = invoice {
+        let note = context.attempt(&desk.call, IssueCreditNote { invoice, expect: None }).await?;
+        note.map(|note| text!(locale, "desk-company-invoice-cancelled", number = note.invoice.content.number))
+    } else if allocate {
+        let command = AllocateCompanyPayment { hotel, company, entry, invoices: Vec::new() };
+        context.attempt(&desk.call, command).await?.map(|_| text!(locale, "desk-company-credit-used"))
+    } else {
+        let reversal = context.attempt(&desk.call, ReverseCompanyPayment { hotel, company, entry }).await?;
+        reversal.map(|_| text!(locale, "desk-company-payment-reversed"))
+    };
+    let (tone, message) = match result {
+        Ok(done) => ("", done),
+        Err(refusal) => ("failed", wording::for_staff(locale, &refusal)),
+    };
+    Ok(context.redirect_with(&href(&desk, company), tone, message))
+}
+
+/// The PDF of an invoice that belongs to no single booking.
+#[handler]
+pub(in crate::desk) async fn invoice_pdf(mut context: PageContext) -> Result<Response, PageError> {
+    let desk = Desk::of(&mut context, scope::INVOICES_READ).await?;
+    let wanted = context.file_param("document", ".pdf")?;
+    let file =
+        context.site.dependencies.documents.invoice(&desk.call, wanted).await?.ok_or(PageError::NotFound)?;
+    Ok(context.with_session(crate::kit::download::named("application/pdf", "inline", &file.name, file.bytes)))
+}

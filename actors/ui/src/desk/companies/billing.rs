@@ -1,0 +1,150 @@
+//! The forms that invoice a company and record its payments.
+
+use contracts::payments::HotelMethod;
+use contracts::reservations::{
+    ALLOCATIONS_MAX, BookingNumber, GetAccount, InvoiceCompany, PAYMENT_REFERENCE_CHARS_MAX,
+    RecordCompanyPayment, Uninvoiced,
+};
+use contracts::scope;
+use domain::{Date, InvoiceId, ReservationId};
+use input::{Input, List, Money, Text};
+use poem::{Response, handler};
+use serde::Serialize;
+
+use super::{href, open};
+use crate::desk::frame::Section;
+use crate::kit::form::Choice;
+use crate::kit::{Fields, Form, FormView, PageContext, PageError, format, template, text};
+
+#[derive(Clone, Input)]
+struct NewInvoice {
+    until: Date,
+    reservation: Option<ReservationId>,
+}
+
+#[derive(Serialize)]
+struct InvoicePage {
+    href: String,
+    form: FormView,
+    rows: Vec<UninvoicedRow>,
+}
+
+template!(InvoicePage, "desk/companies/invoice.html");
+
+#[derive(Serialize)]
+struct UninvoicedRow {
+    href: String,
+    number: String,
+    from: String,
+    to: String,
+    amount: String,
+}
+
+#[handler]
+pub(in crate::desk) async fn invoice(
+    mut context: PageContext,
+    fields: Fields,
+) -> Result<Response, PageError> {
+    let (desk, found) = open(&mut context, scope::BILLING_WRITE).await?;
+    let (hotel, company, locale) = (found.hotel, found.id, context.locale);
+    let mut form = Form::<NewInvoice>::showing(&context, NewInvoice { until: desk.today, reservation: None });
+    // The link on a booking's page names the booking and its last day.
+    if !context.is_posted() && fields.has("until") {
+        form.read(&fields).ok_or(PageError::BadRequest)?;
+    }
+    if let Some(NewInvoice { until, reservation }) = form.submitted(&context, &fields)? {
+        let letterhead = guest_texts::brand(context.client(), &context.anonymous(), hotel).await.to_string();
+        let is_test = context.site.dependencies.bank.mode.is_test();
+        let command = InvoiceCompany { hotel, company, until, reservation, is_test, letterhead };
+        if let Some(status) = form.send(&context, &desk.call, command).await? {
+            let content = status.invoice.content;
+            let (path, tone, message) = if content.has_more {
+                let message = text!(locale, "desk-company-invoice-full", number = content.number);
+                (format!("/invoice?until={until}"), "heed", message)
+            } else {
+                (String::new(), "", text!(locale, "desk-company-invoice-issued", number = content.number))
+            };
+            return Ok(context.redirect_with(&format!("{}{path}", href(&desk, company)), tone, message));
+        }
+    }
+    let account = context.find(&desk.call, GetAccount { hotel, company }).await?;
+    let row = |one: &Uninvoiced| UninvoicedRow {
+        href: desk.href(&format!("/bookings/{}", one.reservation)),
+        number: BookingNumber::from(one.reservation).to_string(),
+        from: format::day(locale, one.dates.0),
+        to: format::day(locale, one.dates.1),
+        amount: format::amount(locale, one.amount, account.currency),
+    };
+    let listed =
+        account.uninvoiced.iter().filter(|one| form.value.reservation.is_none_or(|id| id == one.reservation));
+    let page = InvoicePage { href: href(&desk, company), form: form.view(), rows: listed.map(row).collect() };
+    let title = format!("{} · {}", text!(locale, "desk-new-invoice"), found.details.name);
+    desk.show(&mut context, Section::Companies, &title, &page)
+}
+
+#[derive(Clone, Input)]
+struct NewPayment {
+    #[input(Money<1, 1_000_000_000_000>)]
+    amount: i64,
+    #[input(Text<1, 20>)]
+    method: String,
+    #[input(Option<Text<0, PAYMENT_REFERENCE_CHARS_MAX>>)]
+    reference: Option<String>,
+    #[input(List<InvoiceId, 0, ALLOCATIONS_MAX>, default)]
+    invoice_ids: Vec<InvoiceId>,
+}
+
+#[derive(Serialize)]
+struct PaymentPage {
+    href: String,
+    form: FormView,
+}
+
+template!(PaymentPage, "desk/companies/payment.html");
+
+#[handler]
+pub(in crate::desk) async fn payment(
+    mut context: PageContext,
+    fields: Fields,
+) -> Result<Response, PageError> {
+    let (desk, found) = open(&mut context, scope::BILLING_WRITE).await?;
+    let (hotel, company, locale) = (found.hotel, found.id, context.locale);
+    let account = context.find(&desk.call, GetAccount { hotel, company }).await?;
+    let amount = |minor| format::amount(locale, minor, account.currency);
+    let mut form = Form::<NewPayment>::new(&context);
+    let method = |method: HotelMethod| {
+        let key = format!("desk-method-{}", method.as_str());
+        Choice::new(method.as_str(), text!(locale, &key))
+    };
+    form.offer("/method", HotelMethod::ALL.map(method));
+    form.fill("/method", HotelMethod::BankTransfer.as_str());
+    let invoices = account.open_items.iter().filter_map(|entry| Some((entry.document()?, entry.open())));
+    let choices = invoices
+        .take(ALLOCATIONS_MAX)
+        .map(|(document, open)| Choice::new(document.id, format!("{} · {}", document.number, amount(open))));
+    form.offer("/invoice_ids", choices);
+    if let Some(new) = form.submitted(&context, &fields)? {
+        let command = RecordCompanyPayment {
+            hotel,
+            company,
+            amount: new.amount,
+            method: HotelMethod::named(&new.method).ok_or(PageError::BadRequest)?,
+            reference: new.reference,
+            invoices: new.invoice_ids,
+        };
+        if let Some(entry) = form.send(&context, &desk.call, command).await? {
+            let message = match -entry.open() {
+                0 => text!(locale, "desk-company-payment-recorded"),
+                credit => text!(locale, "desk-company-payment-with-credit", amount = amount(credit)),
+            };
+            return Ok(context.redirect_with(&href(&desk, company), "", message));
+        }
+    }
+    let title = format!("{} · {}", text!(locale, "desk-company-record-payment"), found.details.name);
+    desk.show(
+        &mut context,
+        Section::Companies,
+        &title,
+        &PaymentPage { href: href(&desk, company), form: form.view() },
+    )
+}
