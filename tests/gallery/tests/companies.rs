@@ -1,0 +1,77 @@
+//! Companies and their accounts at the desk.
+
+use gallery::STAFF_EMAIL;
+use poem::http::StatusCode;
+
+use crate::desk_booking::{open, submit};
+use crate::site::Site;
+use crate::steps::sign_in;
+
+#[tokio::test]
+async fn a_company_is_added_booked_invoiced_and_paid() {
+    let site = Site::start().await;
+    let (mut browser, desk) = (site.browser(), format!("/desk/{}", gallery::hotel(0)));
+    sign_in(&mut browser, STAFF_EMAIL, &desk).await;
+    assert!(open(&mut browser, &format!("{desk}/companies")).await.has("No companies yet."));
+    let new = format!("{desk}/companies/new");
+    let csrf = open(&mut browser, &new).await.hidden("csrf");
+    let mut fields = vec![
+        ("csrf", &*csrf),
+        ("name", "Nordwind AG"),
+        ("kind", "agent"),
+        ("country", "DE"),
+        ("active", "1"),
+    ];
+    fields.extend([
+        ("address", "Kai 1"),
+        ("pays", "room"),
+        ("payment_days", "14"),
+        ("commission_percent", "10"),
+    ]);
+    assert!(browser.post(&new, &fields).await.has("aria-invalid"));
+    fields.push(("city", "Hamburg"));
+    let account = browser.post(&new, &fields).await.location;
+    let id = account.rsplit('/').next().unwrap();
+    assert!(open(&mut browser, &account).await.has("The company is saved."));
+
+    let page =
+        open(&mut browser, &format!("{desk}/new?company={id}&check_in=2025-04-10&check_out=2025-04-12"))
+            .await;
+    assert!(page.has("billed to the company"), "{}", page.body);
+    let page = submit(
+        &mut browser,
+        &page.body,
+        "/new",
+        &[("company", id), ("name", "Ada Lovelace"), ("language", "en")],
+    )
+    .await;
+    assert!(page.has("Nordwind AG") && page.has("Pays: The room"), "{}", page.body);
+    let at = page.body.find("rsv_").expect("the page links to its booking");
+    let page = open(&mut browser, &format!("{desk}/bookings/{}/company", &page.body[at..at + 30])).await;
+    let page = submit(&mut browser, &page.body, "/company", &[("company_id", id), ("pays", "all")]).await;
+    assert!(page.has("Pays: Everything"), "{}", page.body);
+
+    let page = open(&mut browser, &format!("{account}/invoice")).await;
+    let page = submit(&mut browser, &page.body, "/invoice", &[("until", "2025-04-30")]).await;
+    assert!(page.has("is issued."), "{}", page.body);
+    let links = page.body.replace("&#x2f;", "/");
+    let file = links.split('"').find(|link| link.contains("/invoices/")).expect("the invoice is listed");
+    assert_eq!(browser.get(file).await.status, StatusCode::OK);
+
+    let page = open(&mut browser, &format!("{account}/payment")).await;
+    let page =
+        submit(&mut browser, &page.body, "/payment", &[("amount", "5000"), ("method", "bank_transfer")])
+            .await;
+    assert!(page.has("stays as credit"), "{}", page.body);
+    assert!(submit(&mut browser, &page.body, "/entries", &[]).await.has("The payment is reversed"));
+    assert!(open(&mut browser, &format!("{account}/statement")).await.has("Payment reversed"));
+
+    browser.language = "de";
+    let of_company = ["", "/edit", "/statement", "/commission"].map(|page| format!("{account}{page}"));
+    for path in of_company
+        .into_iter()
+        .chain(["companies", "receivables", "invoices"].map(|page| format!("{desk}/{page}")))
+    {
+        assert!(open(&mut browser, &path).await.has("Nordwind AG"), "{path}");
+    }
+}
