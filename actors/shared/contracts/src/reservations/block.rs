@@ -1,0 +1,333 @@
+//! Blocks: rooms that are set aside for a group, by room type and night, until a cut-off date.
+
+use std::collections::BTreeMap;
+
+use domain::input::Amount;
+use domain::{BlockId, CompanyId, Currency, Date, HotelId, RatePlanId, RoomTypeId, StayDates};
+use input::{Code, Faults, Input, Int, List, Text};
+use protocol::{Access, Request, Route, Timestamp};
+use serde::{Deserialize, Serialize};
+
+use super::{CompanyDetails, CompanyPays, Nights, ReservationPage};
+
+/// The longest name of a block, in characters.
+pub const BLOCK_NAME_CHARS_MAX: usize = 120;
+/// The most entries in [`BlockDetails::rooms`].
+pub const BLOCK_LINES_MAX: usize = 50;
+/// The most rooms of one entry.
+pub const BLOCK_ROOMS_MAX: u32 = 10_000;
+/// The most items of [`ListBlocks`] and [`ListBlockReservations`].
+pub const BLOCK_PAGE_MAX: u32 = 500;
+/// The start of each [`Block::code`]. No code that staff can choose has a full stop, so the two never collide.
+pub const BLOCK_CODE_PREFIX: &str = "G.";
+
+/// A number of rooms for each room type and night.
+pub type RoomNights = BTreeMap<(RoomTypeId, Date), u32>;
+
+/// Only a `definite` block takes rooms off sale. A `cancelled` one takes no bookings.
+#[derive(Debug, Clone, Copy, PartialEq, Eq, Serialize, Deserialize, Input)]
+pub enum BlockStatus {
+    Tentative,
+    Definite,
+    Cancelled,
+}
+
+impl BlockStatus {
+    /// The name in the REST API.
+    pub const fn as_str(self) -> &'static str {
+        match self {
+            Self::Tentative => "tentative",
+            Self::Definite => "definite",
+            Self::Cancelled => "cancelled",
+        }
+    }
+}
+
+/// Rooms that are set aside for a group.
+#[derive(Clone, PartialEq, Eq, Serialize, Deserialize, Input)]
+#[input(name = "Block")]
+pub struct BlockDetails {
+    /// The name of the group or the event. Guests who open the booking link see it.
+    #[input(Text<1, BLOCK_NAME_CHARS_MAX>)]
+    pub name: String,
+    /// The status.
+    pub status: BlockStatus,
+    /// When this business day ends, the rooms that are not picked up go back on sale. A new date sets them aside again.
+    pub cut_off: Date,
+    /// The organiser.
+    #[input(name = "company_id")]
+    pub company: Option<CompanyId>,
+    /// The charges that go to the organiser; by default as for its other bookings. A change applies to later pick-ups.
+    pub company_pays: Option<CompanyPays>,
+    /// The rooms, within 60 nights. Entries for the same room type and night add up.
+    #[input(List<BlockRooms, 1, BLOCK_LINES_MAX>)]
+    pub rooms: Vec<BlockRooms>,
+}
+
+impl std::fmt::Debug for BlockDetails {
+    // The name may be that of a person.
+    fn fmt(&self, f: &mut std::fmt::Formatter<'_>) -> std::fmt::Result {
+        f.debug_struct("BlockDetails").field("rooms", &self.rooms).finish_non_exhaustive()
+    }
+}
+
+/// Rooms of one type for some nights, at one rate.
+#[derive(Debug, Clone, Copy, PartialEq, Eq, Serialize, Deserialize, Input)]
+#[input(check = check_dates)]
+pub struct BlockRooms {
+    /// The rate plan, which can be a private one. Pick-ups have its meals and its terms.
+    #[input(name = "rate_plan_id")]
+    pub rate_plan: RatePlanId,
+    /// The room type of the rate plan.
+    #[input(name = "room_type_id", read_only)]
+    pub room_type: RoomTypeId,
+    /// The first night.
+    pub check_in: Date,
+    /// The day after the last night.
+    pub check_out: Date,
+    /// The number of rooms.
+    #[input(Int<1, { BLOCK_ROOMS_MAX as i64 }>)]
+    pub count: u32,
+    /// The agreed price of a room for each of these nights, for any number of guests, in minor units. Absent: the rate plan's prices.
+    #[input(Option<Amount>)]
+    pub amount: Option<i64>,
+}
+
+fn check_dates(rooms: &mut BlockRooms, faults: &mut Faults) {
+    faults.require("check_out", rooms.check_in < rooms.check_out, Code::new("invalid-stay-backwards"));
+}
+
+impl BlockRooms {
+    /// Whether a stay has one of its nights.
+    pub fn overlaps(&self, stay: StayDates) -> bool {
+        self.check_in < stay.check_out() && stay.check_in() < self.check_out
+    }
+}
+
+impl BlockDetails {
+    /// From the first check-in to the last check-out; `None` without rooms, and if that is longer than a stay can be.
+    pub fn span(&self) -> Option<StayDates> {
+        let check_in = self.rooms.iter().map(|rooms| rooms.check_in).min()?;
+        StayDates::new(check_in, self.rooms.iter().map(|rooms| rooms.check_out).max()?).ok()
+    }
+}
+
+/// A block. It is stored in this form.
+#[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize)]
+pub struct Block {
+    pub id: BlockId,
+    pub hotel: HotelId,
+    /// Grows when its details change, and when it is released. A pick-up does not count.
+    pub version: u32,
+    pub details: BlockDetails,
+    /// The currency of the agreed prices.
+    pub currency: Currency,
+    /// Guests enter it in place of a promotion code.
+    pub code: String,
+    /// The end of the cut-off date.
+    pub cut_off_at: Timestamp,
+    /// When its remaining rooms went back on sale.
+    pub released_at: Option<Timestamp>,
+    /// The rooms that its reservations take, also those beyond the block. It has no entry of 0.
+    pub picked_up: RoomNights,
+    pub created_at: Timestamp,
+    pub updated_at: Timestamp,
+}
+
+impl Block {
+    /// See [`BlockDetails::span`].
+    pub fn dates(&self) -> StayDates {
+        self.details.span().expect("the dates of a block are checked before it is stored")
+    }
+
+    /// Whether guests can book with its code.
+    pub fn is_open(&self) -> bool {
+        self.details.status != BlockStatus::Cancelled && self.released_at.is_none()
+    }
+
+    /// The organiser, and the charges that go to it.
+    pub fn organiser(&self) -> Option<(CompanyId, CompanyPays)> {
+        self.details.company.zip(self.details.company_pays)
+    }
+
+    /// Whether the organiser pays for the rooms.
+    pub fn is_paid_by_organiser(&self) -> bool {
+        self.organiser().is_some_and(|(_, pays)| pays != CompanyPays::Nothing)
+    }
+
+    /// The rooms that were agreed.
+    pub fn rooms(&self) -> RoomNights {
+        let mut all = RoomNights::new();
+        for rooms in &self.details.rooms {
+            for night in rooms.check_in.0..rooms.check_out.0 {
+                *all.entry((rooms.room_type, Date(night))).or_default() += rooms.count;
+            }
+        }
+        all
+    }
+
+    /// The rooms that can still be picked up. None are after its release.
+    pub fn remaining(&self) -> RoomNights {
+        let mut remaining = if self.is_open() { self.rooms() } else { RoomNights::new() };
+        remaining.retain(|place, rooms| {
+            *rooms = rooms.saturating_sub(self.picked_up.get(place).copied().unwrap_or(0));
+            *rooms > 0
+        });
+        remaining
+    }
+
+    /// The rooms that it keeps off sale: the [remaining](Self::remaining) ones, if it is definite.
+    pub fn blocked(&self) -> RoomNights {
+        if self.details.status == BlockStatus::Definite { self.remaining() } else { RoomNights::new() }
+    }
+
+    /// Counts a reservation that takes the rooms `after` in place of those `before`.
+    pub fn count_pick_up(&mut self, before: &RoomNights, after: &RoomNights) {
+        for (place, rooms) in after {
+            *self.picked_up.entry(*place).or_default() += rooms;
+        }
+        self.picked_up.retain(|place, rooms| {
+            *rooms = rooms.saturating_sub(before.get(place).copied().unwrap_or(0));
+            *rooms > 0
+        });
+    }
+
+    /// Whether it has rooms of a type on some night of a stay.
+    pub fn has_rooms(&self, room_type: RoomTypeId, stay: StayDates) -> bool {
+        self.details.rooms.iter().any(|rooms| rooms.room_type == room_type && rooms.overlaps(stay))
+    }
+
+    /// Whether it has rooms at a rate plan on some night of a stay.
+    pub fn has_rate(&self, plan: RatePlanId, stay: StayDates) -> bool {
+        self.details.rooms.iter().any(|rooms| rooms.rate_plan == plan && rooms.overlaps(stay))
+    }
+
+    /// The price that was agreed for a room, in minor units.
+    pub fn price(&self, plan: RatePlanId, night: Date) -> Option<i64> {
+        let lines = self.details.rooms.iter().filter(|rooms| rooms.rate_plan == plan);
+        lines
+            .filter(|rooms| (rooms.check_in..rooms.check_out).contains(&night))
+            .find_map(|rooms| rooms.amount)
+    }
+
+    /// The path of the page on which guests book from it.
+    pub fn booking_path(&self) -> String {
+        format!("/hotels/{}?promo_code={}#rooms", self.hotel, self.code)
+    }
+}
+
+/// The code as it is stored, if a typed text has the form of a block's code.
+pub fn block_code(typed: &str) -> Option<String> {
+    Some(typed.trim_ascii().to_ascii_uppercase()).filter(|code| code.starts_with(BLOCK_CODE_PREFIX))
+}
+
+/// Creates or changes a block. Refused if a night has too few rooms for it, or if it gets fewer rooms than are picked up.
+#[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize, Request)]
+#[request(reply = Block, route = Route::Slot(self.hotel.slot()), access = crate::any_of!(DESK_WRITE))]
+pub struct PutBlock {
+    pub hotel: HotelId,
+    /// `None` creates one.
+    pub block: Option<BlockId>,
+    /// The version that the block must have.
+    pub expect: Option<u32>,
+    /// Each [`BlockRooms::room_type`] is replaced by that of its rate plan.
+    pub details: BlockDetails,
+    /// A company that is created with it, and becomes its organiser.
+    pub new_company: Option<CompanyDetails>,
+}
+
+/// Puts the remaining rooms of a block back on sale before its cut-off. Its code stops working.
+#[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize, Request)]
+#[request(reply = Block, route = Route::Slot(self.hotel.slot()), access = crate::any_of!(DESK_WRITE))]
+pub struct ReleaseBlock {
+    pub hotel: HotelId,
+    pub block: BlockId,
+    /// The version that the block must have.
+    pub expect: Option<u32>,
+}
+
+/// Reads a block.
+#[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize, Request)]
+#[request(reply = Block, route = Route::Slot(self.hotel.slot()), access = crate::any_of!(RESERVATIONS_READ))]
+pub struct GetBlock {
+    pub hotel: HotelId,
+    pub block: BlockId,
+}
+
+/// Reads blocks by their last check-out.
+#[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize, Request)]
+#[request(reply = Vec<Block>, route = Route::Slot(self.hotel.slot()), access = crate::any_of!(RESERVATIONS_READ))]
+pub struct ListBlocks {
+    pub hotel: HotelId,
+    /// Only those whose last night is not before this one.
+    pub from: Option<Date>,
+    /// Only those whose first night is not after this one.
+    pub to: Option<Date>,
+    /// The last check-out and the id of the block after which the list continues.
+    pub after: Option<(Date, BlockId)>,
+    /// Whether it continues with earlier blocks, the latest first.
+    pub is_reversed: bool,
+    /// At most [`BLOCK_PAGE_MAX`].
+    pub limit: u32,
+}
+
+impl ListBlocks {
+    /// Those with one of these nights.
+    pub const fn on(hotel: HotelId, Nights { from, to }: Nights) -> Self {
+        Self { hotel, from: Some(from), to: Some(to), after: None, is_reversed: false, limit: BLOCK_PAGE_MAX }
+    }
+}
+
+/// Reads the pick-ups of a block, the oldest first, without holds that have ended. A page can be short and still have a next one.
+#[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize, Request)]
+#[request(
+    reply = ReservationPage,
+    route = Route::Slot(self.hotel.slot()),
+    access = crate::any_of!(RESERVATIONS_READ),
+)]
+pub struct ListBlockReservations {
+    pub hotel: HotelId,
+    pub block: BlockId,
+    pub after: Option<domain::ReservationId>,
+    /// At most [`BLOCK_PAGE_MAX`].
+    pub limit: u32,
+}
+
+/// Reads the rooms that all blocks [keep off sale](Block::blocked). The calendar counts them as taken.
+#[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize, Request)]
+#[request(reply = RoomNights, route = Route::Slot(self.hotel.slot()), access = crate::any_of!(RATES_READ))]
+pub struct GetBlockedRooms {
+    pub hotel: HotelId,
+    pub nights: Nights,
+}
+
+/// Reads the part of an open block that its guests may see.
+#[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize, Request)]
+#[request(
+    reply = BlockInvitation,
+    route = Route::Slot(self.hotel.slot()),
+    // The code is the credential. It is too long to be guessed.
+    access = Access::ANYONE,
+)]
+pub struct GetBlockInvitation {
+    pub hotel: HotelId,
+    pub code: String,
+}
+
+/// The reply to [`GetBlockInvitation`].
+#[derive(Clone, PartialEq, Eq, Serialize, Deserialize)]
+pub struct BlockInvitation {
+    pub name: String,
+    pub dates: StayDates,
+    pub cut_off: Date,
+    /// The dates and the number of guests to begin with: those of the first rooms that are left.
+    pub stay: StayDates,
+    pub guests: u32,
+}
+
+impl std::fmt::Debug for BlockInvitation {
+    // The name may be that of a person.
+    fn fmt(&self, f: &mut std::fmt::Formatter<'_>) -> std::fmt::Result {
+        f.write_str("BlockInvitation")
+    }
+}

@@ -1,0 +1,65 @@
+//! Rooming lists: the guests of a block, each of whom gets a reservation.
+
+use domain::{BlockId, Date, HotelId, ReservationId, RoomTypeId};
+use protocol::{Request, Route};
+use serde::{Deserialize, Serialize};
+
+use super::{BookForGuest, Guest, Refusal};
+
+/// The most lines of a rooming list. One turn books them all.
+pub const ROOMING_LINES_MAX: usize = 200;
+
+/// One room of a rooming list. The block provides the values that it lacks.
+#[derive(Clone, PartialEq, Eq, Serialize, Deserialize)]
+pub struct RoomingLine {
+    pub guest: Guest,
+    pub check_in: Option<Date>,
+    pub check_out: Option<Date>,
+    pub room_type: Option<RoomTypeId>,
+    pub adults: Option<u32>,
+    /// The age of each child.
+    pub children: Vec<u8>,
+    pub requests: Option<String>,
+}
+
+impl std::fmt::Debug for RoomingLine {
+    // Personal data is never logged.
+    fn fmt(&self, f: &mut std::fmt::Formatter<'_>) -> std::fmt::Result {
+        f.write_str("RoomingLine")
+    }
+}
+
+/// Prices the lines of a rooming list, each with the rooms that the lines before it leave.
+#[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize, Request)]
+#[request(reply = PricedRoomingList, route = Route::Slot(self.hotel.slot()), access = crate::any_of!(DESK_WRITE))]
+pub struct PriceRoomingList {
+    pub hotel: HotelId,
+    pub block: BlockId,
+    pub lines: Vec<RoomingLine>,
+    /// See [`GuestDetails::language`](super::GuestDetails::language).
+    pub language: String,
+}
+
+/// The reply to [`PriceRoomingList`].
+#[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize)]
+pub struct PricedRoomingList {
+    /// For each line its booking, or why it has none.
+    pub lines: Vec<Result<BookForGuest, Refusal>>,
+}
+
+/// Makes all these bookings, or none. [`Refusal::InLine`] names the first that is refused.
+#[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize, Request)]
+#[request(reply = BookedRoomingList, route = Route::Slot(self.hotel.slot()), access = crate::any_of!(DESK_WRITE))]
+pub struct BookRoomingList {
+    pub hotel: HotelId,
+    pub block: BlockId,
+    /// 1 to [`ROOMING_LINES_MAX`], with quotes of the block.
+    pub bookings: Vec<BookForGuest>,
+}
+
+/// The reply to [`BookRoomingList`].
+#[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize)]
+pub struct BookedRoomingList {
+    /// In the order of the lines.
+    pub reservations: Vec<ReservationId>,
+}

@@ -1,0 +1,221 @@
+//! Rooming lists: the guests of a block, one room on each line. Organisers write them, so the reader is lenient about their form.
+
+use contracts::reservations::{
+    BookForGuest, BookRoomingList, Guest, InvalidField, PriceRoomingList, ROOMING_LINES_MAX, Refusal,
+    RoomingLine,
+};
+use contracts::users::{check_email, check_name};
+use domain::{BlockId, Hotel, ReservationId, StayDates};
+use group::{Call, Client, Failure};
+use language::Locale;
+
+use crate::import::Mode;
+use crate::row::{CHILD_AGE, CHILDREN_MAX, date, room_type};
+use crate::sheet::{plain, records};
+use crate::{LineError, formula};
+
+/// Each column with its [plain] headings in English and German. Others are ignored. `docs/front-desk.md` describes them.
+const COLUMNS: [(&str, &[&str]); 11] = [
+    ("name", &["name", "guest", "guestname", "fullname", "participant", "gast", "gastname", "teilnehmer"]),
+    ("first_name", &["firstname", "givenname", "forename", "vorname"]),
+    ("last_name", &["lastname", "surname", "familyname", "nachname", "familienname"]),
+    ("email", &["email", "emailaddress", "mail", "emailadresse"]),
+    ("phone", &["phone", "phonenumber", "telephone", "mobile", "telefon", "telefonnummer", "handy"]),
+    (
+        "check_in",
+        &[
+            "checkin",
+            "checkindate",
+            "arrival",
+            "arrivaldate",
+            "from",
+            "anreise",
+            "anreisedatum",
+            "ankunft",
+            "von",
+        ],
+    ),
+    (
+        "check_out",
+        &["checkout", "checkoutdate", "departure", "departuredate", "to", "abreise", "abreisedatum", "bis"],
+    ),
+    (
+        "room_type",
+        &["roomtype", "room", "category", "zimmertyp", "zimmerart", "zimmerkategorie", "kategorie", "zimmer"],
+    ),
+    ("adults", &["adults", "persons", "guests", "pax", "erwachsene", "personen"]),
+    ("children", &["children", "kinder"]),
+    (
+        "requests",
+        &["requests", "notes", "remarks", "comments", "wünsche", "bemerkung", "bemerkungen", "notizen"],
+    ),
+];
+
+/// As for any reservation.
+const REQUESTS_CHARS_MAX: usize = 1_000;
+
+/// A rooming list, pasted or uploaded.
+pub struct RoomingList<'a> {
+    pub hotel: &'a Hotel,
+    pub block: BlockId,
+    /// Headings and rows that are separated by commas, semicolons or tabs; or only names, one on each line.
+    pub text: &'a str,
+    /// That of the errors.
+    pub locale: Locale,
+}
+
+/// The result of a rooming list, or the result that it would have.
+#[derive(Debug, Clone, Default)]
+pub struct Outcome {
+    /// The bookings of the valid lines, each with its line.
+    pub bookings: Vec<(u64, BookForGuest)>,
+    /// By line. If there is one, nothing was booked.
+    pub errors: Vec<LineError>,
+    /// Empty unless the list was booked.
+    pub reservations: Vec<ReservationId>,
+}
+
+impl RoomingList<'_> {
+    /// Checks all lines, and books them if none has an error.
+    ///
+    /// # Errors
+    /// If the block takes no bookings of the caller, or `reservations` is unavailable.
+    pub async fn run(&self, client: &Client, call: &Call, mode: Mode) -> Result<Outcome, Failure<Refusal>> {
+        let (hotel, block) = (self.hotel.id, self.block);
+        let (rows, mut errors) = self.read();
+        let (numbers, lines): (Vec<_>, Vec<_>) = rows.into_iter().unzip();
+        let language = self.hotel.language.clone().unwrap_or_default();
+        let priced = client.call(call, PriceRoomingList { hotel, block, lines, language }).await?;
+        let refused = |line, why: &Refusal| LineError::new(line, "", wording::for_staff(self.locale, why));
+        let mut bookings = Vec::new();
+        for (line, booking) in numbers.into_iter().zip(priced.lines) {
+            match booking {
+                Ok(booking) => bookings.push((line, booking)),
+                Err(why) => errors.push(refused(line, &why)),
+            }
+        }
+        errors.sort_by_key(|error| error.line);
+        let mut outcome = Outcome { bookings, errors, reservations: Vec::new() };
+        // The retry of a list that was booked finds its own guests in the way. An empty list is refused, or gets the first reply.
+        if mode == Mode::DryRun || (!outcome.errors.is_empty() && call.keyed.is_none()) {
+            return Ok(outcome);
+        }
+        let valid = outcome.bookings.iter().filter(|_| outcome.errors.is_empty());
+        let bookings = valid.map(|(_, booking)| booking.clone()).collect();
+        match client.call(call, BookRoomingList { hotel, block, bookings }).await {
+            Ok(booked) => (outcome.errors, outcome.reservations) = (Vec::new(), booked.reservations),
+            Err(Failure::Refused(_)) if !outcome.errors.is_empty() => {}
+            Err(Failure::Refused(Refusal::InLine { index, why })) => {
+                let line = outcome.bookings.get(index as usize).map_or(1, |(line, _)| *line);
+                outcome.errors.push(refused(line, &why));
+            }
+            Err(failure) => return Err(failure),
+        }
+        Ok(outcome)
+    }
+
+    /// The lines that can be read, and the errors of the others.
+    fn read(&self) -> (Vec<(u64, RoomingLine)>, Vec<LineError>) {
+        let mut rows = match records(self.text) {
+            Ok(rows) => rows,
+            Err(error) => return (Vec::new(), vec![error]),
+        };
+        let first = rows.first().map_or(1, |(line, _)| *line);
+        let column = |heading: &String| {
+            let heading = plain(heading);
+            COLUMNS
+                .iter()
+                .find(|(_, headings)| headings.contains(&heading.as_str()))
+                .map(|(column, _)| *column)
+        };
+        let mut columns: Vec<_> =
+            rows.iter().take(1).flat_map(|(_, headings)| headings).map(column).collect();
+        let has_only_names =
+            !self.text.contains(|letter: char| letter.is_ascii_digit() || "\t;@".contains(letter));
+        if columns.iter().any(|column| matches!(column, Some("name" | "last_name"))) {
+            rows.remove(0);
+        } else if has_only_names && columns.iter().all(Option::is_none) {
+            columns = vec![Some("name")];
+        } else {
+            return (Vec::new(), vec![self.error(first, "", "rooming-list-headings")]);
+        }
+        if !(1..=ROOMING_LINES_MAX).contains(&rows.len()) {
+            let why = InvalidField::RoomingLines { max: ROOMING_LINES_MAX as u32 };
+            let line = rows.get(ROOMING_LINES_MAX).map_or(first, |(line, _)| *line);
+            return (Vec::new(), vec![LineError::new(line, "", wording::for_staff(self.locale, &why))]);
+        }
+        let (mut lines, mut errors) = (Vec::new(), Vec::new());
+        for (line, mut values) in rows {
+            // `Smith, Ann` is one name.
+            if columns.len() == 1 {
+                values = vec![values.join(", ")];
+            }
+            match self.line(line, &columns, &values) {
+                Ok(read) => lines.push((line, read)),
+                Err(found) => errors.extend(found),
+            }
+        }
+        (lines, errors)
+    }
+
+    /// Reads one line, or finds all its errors.
+    fn line(
+        &self,
+        line: u64,
+        columns: &[Option<&str>],
+        values: &[String],
+    ) -> Result<RoomingLine, Vec<LineError>> {
+        if values.iter().skip(columns.len()).any(|value| !value.is_empty()) {
+            return Err(vec![self.error(line, "", "rooming-list-values")]);
+        }
+        let value = |column: &str| {
+            let at = columns.iter().position(|known| *known == Some(column))?;
+            values.get(at).filter(|value| !value.is_empty()).map(|value| formula::restored(value))
+        };
+        let mut errors = Vec::new();
+        let mut require = |is_valid: bool, column: &'static str, key: &str| {
+            errors.extend((!is_valid).then(|| self.error(line, column, key)));
+        };
+        // Beside a first name, German lists have the last name under `Name`.
+        let name = [value("first_name"), value("last_name").or_else(|| value("name"))];
+        let name = name.into_iter().flatten().collect::<Vec<_>>().join(" ");
+        require(check_name(&name).is_ok(), "name", "rooming-list-name");
+        let email = value("email").unwrap_or_default();
+        require(email.is_empty() || check_email(&email).is_ok(), "email", "rooming-list-email");
+        let phone = value("phone").map(|phone| domain::phone::parse(&phone));
+        require(phone != Some(None), "phone", "rooming-list-phone");
+        let [check_in, check_out] = ["check_in", "check_out"].map(|column| {
+            let day = value(column).map(|text| date(&text));
+            require(day != Some(None), column, "rooming-list-date");
+            day.flatten()
+        });
+        let is_stay = check_in.zip(check_out).is_none_or(|(from, to)| StayDates::new(from, to).is_ok());
+        require(is_stay, "check_out", "rooming-list-stay");
+        let kind = value("room_type").map(|wanted| room_type(self.hotel, &wanted).map(|known| known.id));
+        require(kind != Some(None), "room_type", "rooming-list-room-type");
+        let adults = value("adults").map(|text| text.parse::<u32>().ok().filter(|adults| *adults > 0));
+        require(adults != Some(None), "adults", "rooming-list-adults");
+        let children = value("children").map_or(Ok(0), |text| text.parse::<usize>());
+        let children = children.ok().filter(|children| *children <= CHILDREN_MAX);
+        require(children.is_some(), "children", "rooming-list-children");
+        let requests = value("requests").map(|text| text.replace(char::is_control, " "));
+        let is_short = requests.as_ref().is_none_or(|text| text.chars().count() <= REQUESTS_CHARS_MAX);
+        require(is_short, "requests", "rooming-list-requests");
+        if !errors.is_empty() {
+            return Err(errors);
+        }
+        Ok(RoomingLine {
+            guest: Guest { name, email: domain::email::readable(&email), phone: phone.flatten() },
+            check_in,
+            check_out,
+            room_type: kind.flatten(),
+            adults: adults.flatten(),
+            children: vec![CHILD_AGE; children.unwrap_or(0)],
+            requests,
+        })
+    }
+
+    fn error(&self, line: u64, column: &'static str, key: &str) -> LineError {
+        LineError::new(line, column, wording::messages().text(self.locale, key, &[]))
+    }
+}
