@@ -1,0 +1,241 @@
+//! Creates, changes and releases blocks.
+
+use contracts::events::{Change, EventObject, EventType};
+use contracts::reservations::{
+    BLOCK_CODE_PREFIX, BLOCK_LINES_MAX, BLOCK_NAME_CHARS_MAX, BLOCK_ROOMS_MAX, Block, BlockDetails,
+    BlockRooms, BlockStatus, CompanyPays, CreateCompany, InvalidField, Nights, PutBlock, Refusal,
+    ReleaseBlock, RoomNights,
+};
+use contracts::scope;
+use domain::{BlockId, Date, Hotel, HotelId, ReservationId, StayDates};
+use group::Turn;
+use protocol::Timestamp;
+
+use crate::clock::{self, HotelClock};
+use crate::hotel::limits::AMOUNT_MAX;
+use crate::inventory::calendar::check_bounds;
+use crate::inventory::taken;
+use crate::state::{BLOCK_CODES, BLOCKS, BLOCKS_BY_END, CHART_REVISIONS, COMPANIES, HOTELS, Timer};
+use crate::{Reservations, access, companies, publish, rooms, zone};
+
+/// The characters of a code. None can be mistaken for another.
+const ALPHABET: &[u8; 32] = b"23456789ABCDEFGHJKLMNPQRSTUVWXYZ";
+/// 50 bits: a code cannot be guessed, and no two blocks of a hotel get the same.
+const CODE_CHARS: u32 = 10;
+
+pub(crate) fn put(turn: &mut Turn<'_, Reservations>, request: PutBlock) -> Result<Block, Refusal> {
+    let PutBlock { hotel, block, expect, mut details, new_company } = request;
+    access::require(turn.caller(), hotel, scope::DESK_WRITE)?;
+    let before = block.map(|block| find(turn, hotel, block, expect)).transpose()?;
+    let hotel = turn.get(&HOTELS, &hotel).ok_or(Refusal::NoSuchHotel)?.hotel;
+    if let Some(company) = new_company {
+        // If the block is refused, the turn leaves nothing.
+        details.company =
+            Some(companies::edit::create(turn, CreateCompany { hotel: hotel.id, details: company })?.id);
+    }
+    let old = before.as_ref().map(|before| &before.details);
+    complete_organiser(turn, hotel.id, &mut details, old)?;
+    let dates = complete_rooms(&hotel, &mut details, old)?;
+    if let Some(same) = before.as_ref().filter(|before| before.details == details) {
+        return Ok(same.clone());
+    }
+    let (now, time_zone) = (clock::now(turn, hotel.id), zone::in_turn(turn, &hotel.time_zone));
+    let is_new_cut_off = old.is_none_or(|old| old.cut_off != details.cut_off);
+    if details.cut_off > dates.check_out()
+        || (is_new_cut_off && details.cut_off < hotel.times.business_date(&time_zone, now))
+    {
+        return Err(Refusal::Invalid(InvalidField::CutOff));
+    }
+    let mut block = match before.clone() {
+        Some(before) => Block { version: before.version + 1, details, currency: hotel.currency, ..before },
+        None => new_block(turn, &hotel, details, now),
+    };
+    if is_new_cut_off {
+        block.cut_off_at = hotel.times.day_end.on(block.details.cut_off.plus_days(1), &time_zone);
+        block.released_at = None;
+    }
+    if let Some(before) = &before {
+        keep_pick_up(before, &block)?;
+    }
+    // By the server's time, because a hotel with a test clock can come back to it.
+    let today = hotel.times.business_date(&time_zone, turn.now());
+    taken::check(turn, &before.as_ref().map(Block::blocked).unwrap_or_default(), &block.blocked(), today)?;
+    // No refusals below this line.
+    if is_new_cut_off {
+        schedule(turn, &block);
+    }
+    let kind = if before.is_some() { EventType::BlockUpdated } else { EventType::BlockCreated };
+    Ok(save(turn, before.as_ref(), block, kind, now))
+}
+
+pub(crate) fn release(turn: &mut Turn<'_, Reservations>, request: &ReleaseBlock) -> Result<Block, Refusal> {
+    access::require(turn.caller(), request.hotel, scope::DESK_WRITE)?;
+    let block = find(turn, request.hotel, request.block, request.expect)?;
+    Ok(if block.is_open() { end(turn, &block) } else { block })
+}
+
+/// The timer of a cut-off.
+pub(crate) fn cut_off(turn: &mut Turn<'_, Reservations>, id: BlockId) {
+    let Some(block) = turn.get(&BLOCKS, &id) else { return };
+    // A cancelled block is released too, or it would keep its rooms for ever if it became definite again.
+    if block.released_at.is_none() && block.cut_off_at <= clock::now(turn, block.hotel) {
+        end(turn, &block);
+    }
+}
+
+/// Lets the cut-offs of a hotel follow its new test clock. `today` is its date.
+pub(crate) fn schedule_all(turn: &mut Turn<'_, Reservations>, hotel: HotelId, today: Date) {
+    let first = (hotel, today.plus_days(-1), BlockId(0));
+    for ((.., id), _) in turn.scan_after(&BLOCKS_BY_END, &(hotel,), &first, usize::MAX) {
+        if let Some(block) = turn.get(&BLOCKS, &id).filter(|block| block.released_at.is_none()) {
+            schedule(turn, &block);
+        }
+    }
+}
+
+fn schedule(turn: &mut Turn<'_, Reservations>, block: &Block) {
+    // The id only tells apart the timers of one instant.
+    let (clock, key) = (HotelClock::of(turn, block.hotel), ReservationId(block.id.0));
+    clock.schedule(turn, block.cut_off_at, key, Timer::CutOffBlock(block.id));
+}
+
+fn find(
+    turn: &Turn<'_, Reservations>,
+    hotel: HotelId,
+    id: BlockId,
+    expect: Option<u32>,
+) -> Result<Block, Refusal> {
+    let block = turn.get(&BLOCKS, &id).filter(|block| block.hotel == hotel).ok_or(Refusal::NoSuchBlock)?;
+    access::require_version(block.version, expect).map(|()| block)
+}
+
+fn new_block(
+    turn: &mut Turn<'_, Reservations>,
+    hotel: &Hotel,
+    details: BlockDetails,
+    now: Timestamp,
+) -> Block {
+    let (random, mut code) = (turn.fresh_random(), BLOCK_CODE_PREFIX.to_owned());
+    code.extend((0..CODE_CHARS).map(|place| char::from(ALPHABET[(random >> (5 * place)) as usize % 32])));
+    Block {
+        id: BlockId(turn.fresh_id(hotel.id.slot())),
+        hotel: hotel.id,
+        version: 1,
+        details,
+        currency: hotel.currency,
+        code,
+        cut_off_at: now,
+        released_at: None,
+        picked_up: RoomNights::new(),
+        created_at: now,
+        updated_at: now,
+    }
+}
+
+/// Checks the organiser, and stores the charges that it pays, so that a change of the company does not alter them.
+fn complete_organiser(
+    turn: &Turn<'_, Reservations>,
+    hotel: HotelId,
+    details: &mut BlockDetails,
+    old: Option<&BlockDetails>,
+) -> Result<(), Refusal> {
+    let Some(id) = details.company else {
+        // Removing the organiser ends its part.
+        let is_kept = old.is_some_and(|old| old.company_pays == details.company_pays);
+        let pays = details.company_pays.take().filter(|pays| *pays != CompanyPays::Nothing);
+        return if pays.is_none() || is_kept {
+            Ok(())
+        } else {
+            Err(Refusal::Invalid(InvalidField::NoOrganiser))
+        };
+    };
+    let company = match turn.get(&COMPANIES, &(hotel, id)) {
+        Some(company) if old.is_some_and(|old| old.company == Some(id)) => company,
+        found => companies::bookable(found)?,
+    };
+    details.company_pays = details.company_pays.or(Some(company.details.pays));
+    Ok(())
+}
+
+/// Gives each entry the room type of its rate plan, and returns the dates of all. A bug in an API must not damage the state.
+fn complete_rooms(
+    hotel: &Hotel,
+    details: &mut BlockDetails,
+    old: Option<&BlockDetails>,
+) -> Result<StayDates, Refusal> {
+    if domain::text::is_blank(&details.name) || details.name.chars().count() > BLOCK_NAME_CHARS_MAX {
+        return Err(Refusal::Invalid(InvalidField::BlockName { chars_max: BLOCK_NAME_CHARS_MAX as u32 }));
+    }
+    let is_price =
+        |amount: i64| (0..=AMOUNT_MAX).contains(&amount) && amount % hotel.currency.rounding_increment() == 0;
+    let is_valid = |rooms: &BlockRooms| {
+        rooms.check_in < rooms.check_out
+            && (1..=BLOCK_ROOMS_MAX).contains(&rooms.count)
+            && rooms.amount.is_none_or(is_price)
+    };
+    let are_valid = details.rooms.len() <= BLOCK_LINES_MAX && details.rooms.iter().all(is_valid);
+    let invalid = InvalidField::BlockRooms { nights_max: StayDates::NIGHTS_MAX.unsigned_abs() };
+    let dates = details.span().filter(|_| are_valid).ok_or(Refusal::Invalid(invalid))?;
+    check_bounds(Nights { from: dates.check_in(), to: dates.check_out() })?;
+    for rooms in &mut details.rooms {
+        let plan = rooms.rate_plan;
+        // A rate plan that the block already has may have been removed since.
+        let known = old.and_then(|old| old.rooms.iter().find(|old| old.rate_plan == plan));
+        let sold =
+            hotel.room_types.iter().find(|room_type| room_type.active && room_type.rate_plan(plan).is_some());
+        let room_type = known.map(|known| known.room_type).or(sold.map(|room_type| room_type.id));
+        rooms.room_type = room_type.ok_or(Refusal::Invalid(InvalidField::BlockRatePlan))?;
+    }
+    Ok(dates)
+}
+
+/// Refuses a change that takes away rooms which are picked up.
+fn keep_pick_up(before: &Block, after: &Block) -> Result<(), Refusal> {
+    if after.details.status == BlockStatus::Cancelled
+        && before.details.status != BlockStatus::Cancelled
+        && !before.picked_up.is_empty()
+    {
+        return Err(Refusal::Invalid(InvalidField::BlockHasPickUps));
+    }
+    let (old, new) = (before.rooms(), after.rooms());
+    for (place, picked_up) in &before.picked_up {
+        // Rooms that were picked up beyond the block came from general inventory.
+        let picked_up = old.get(place).copied().unwrap_or(0).min(*picked_up);
+        if new.get(place).copied().unwrap_or(0) < picked_up {
+            return Err(Refusal::BelowPickUp { night: place.1, picked_up });
+        }
+    }
+    Ok(())
+}
+
+/// Puts the remaining rooms back on sale.
+fn end(turn: &mut Turn<'_, Reservations>, before: &Block) -> Block {
+    let now = clock::now(turn, before.hotel);
+    let block = Block { version: before.version + 1, released_at: Some(now), ..before.clone() };
+    save(turn, Some(before), block, EventType::BlockReleased, now)
+}
+
+/// Writes and publishes a block, with its indices and its rooms in the calendar. `now` is the time at the hotel.
+fn save(
+    turn: &mut Turn<'_, Reservations>,
+    before: Option<&Block>,
+    mut block: Block,
+    kind: EventType,
+    now: Timestamp,
+) -> Block {
+    block.updated_at = now;
+    let (hotel, id, dates) = (block.hotel, block.id, block.dates());
+    match before {
+        Some(before) => turn.remove(&BLOCKS_BY_END, &(hotel, before.dates().check_out(), id)),
+        None => turn.put(&BLOCK_CODES, &(hotel, block.code.clone()), &id),
+    }
+    turn.put(&BLOCKS_BY_END, &(hotel, dates.check_out(), id), &dates.check_in());
+    turn.put(&BLOCKS, &id, &block);
+    let object = EventObject::Block(Box::new((&block).into()));
+    publish::publish(turn, hotel, now, vec![Change { kind, object }]);
+    taken::replace(turn, hotel, &before.map(Block::blocked).unwrap_or_default(), &block.blocked(), now);
+    if turn.has(&CHART_REVISIONS, &hotel) {
+        rooms::count_change(turn, hotel);
+    }
+    block
+}

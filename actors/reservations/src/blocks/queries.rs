@@ -1,0 +1,119 @@
+//! Reads blocks and their pick-ups.
+
+use contracts::reservations::{
+    BLOCK_PAGE_MAX, Block, BlockInvitation, BlockRooms, GetBlock, GetBlockInvitation, GetBlockedRooms,
+    InvalidField, ListBlockReservations, ListBlocks, Position, Refusal, Reservation, ReservationPage,
+    RoomNights, Status, block_code,
+};
+use contracts::scope;
+use domain::{BlockId, Date, HotelId, ReservationId, StayDates};
+use group::View;
+use protocol::Principal;
+
+use super::pick_up;
+use crate::access;
+use crate::hotel::queries as hotels;
+use crate::inventory::calendar::check_bounds;
+use crate::inventory::taken;
+use crate::state::{BLOCK_CODES, BLOCKS, BLOCKS_BY_END, BY_BLOCK, RESERVATIONS};
+
+/// The most reservations that one page reads. Holds that have ended are skipped, and there can be many.
+const SCANNED_MAX: usize = 2_000;
+
+pub(crate) fn find(view: &View<'_>, hotel: HotelId, id: BlockId) -> Result<Block, Refusal> {
+    view.get(&BLOCKS, &id).filter(|block| block.hotel == hotel).ok_or(Refusal::NoSuchBlock)
+}
+
+/// The block whose code a guest has typed.
+pub(crate) fn by_code(view: &View<'_>, hotel: HotelId, typed: &str) -> Option<Block> {
+    view.get(&BLOCKS, &view.get(&BLOCK_CODES, &(hotel, block_code(typed)?))?)
+}
+
+pub(crate) fn get(view: &View<'_>, caller: &Principal, request: &GetBlock) -> Result<Block, Refusal> {
+    access::require(caller, request.hotel, scope::RESERVATIONS_READ)?;
+    find(view, request.hotel, request.block)
+}
+
+pub(crate) fn list(view: &View<'_>, caller: &Principal, request: &ListBlocks) -> Result<Vec<Block>, Refusal> {
+    access::require(caller, request.hotel, scope::RESERVATIONS_READ)?;
+    hotels::hotel(view, request.hotel)?;
+    Ok(listed(view, &ListBlocks { limit: request.limit.min(BLOCK_PAGE_MAX), ..*request }))
+}
+
+fn listed(view: &View<'_>, request: &ListBlocks) -> Vec<Block> {
+    let ListBlocks { hotel, from, to, after, is_reversed, limit } = *request;
+    let (from, to) = (from.unwrap_or(Date(0)), to.unwrap_or(Date(i32::MAX)));
+    // No block that ends after this date has begun by `to`.
+    let last_end = Date(to.0.saturating_add(StayDates::NIGHTS_MAX));
+    let (end, id) = match (after, is_reversed) {
+        (Some(after), true) => after,
+        (None, true) => (last_end, BlockId(u128::MAX)),
+        (after, false) => after.unwrap_or((from, BlockId(0))).max((from, BlockId(u128::MAX))),
+    };
+    let (prefix, start) = ((hotel,), (hotel, end, id));
+    view.scan_after(&BLOCKS_BY_END, &prefix, &start, is_reversed)
+        .take_while(|((_, end, _), _)| from < *end && *end <= last_end)
+        .filter(|(_, check_in)| *check_in <= to)
+        .filter_map(|((.., id), _)| view.get(&BLOCKS, &id))
+        .take(limit as usize)
+        .collect()
+}
+
+pub(crate) fn blocked_rooms(
+    view: &View<'_>,
+    caller: &Principal,
+    request: &GetBlockedRooms,
+) -> Result<RoomNights, Refusal> {
+    let GetBlockedRooms { hotel, nights } = *request;
+    access::require(caller, hotel, scope::RATES_READ)?;
+    check_bounds(nights)?;
+    let blocks = listed(view, &ListBlocks { limit: u32::MAX, ..ListBlocks::on(hotel, nights) });
+    let mut blocked = blocks.iter().fold(RoomNights::new(), |all, block| taken::sum(all, &block.blocked()));
+    blocked.retain(|(_, night), _| (nights.from..=nights.to).contains(night));
+    Ok(blocked)
+}
+
+pub(crate) fn list_reservations(
+    view: &View<'_>,
+    caller: &Principal,
+    request: &ListBlockReservations,
+) -> Result<ReservationPage, Refusal> {
+    let ListBlockReservations { hotel, block, after, limit } = *request;
+    get(view, caller, &GetBlock { hotel, block })?;
+    let (prefix, start) = ((block,), (block, after.unwrap_or(ReservationId(0))));
+    let (mut page, mut last) = (ReservationPage { items: Vec::new(), scanned_to: None }, None);
+    for (scanned, ((_, id), ())) in view.scan_after(&BY_BLOCK, &prefix, &start, false).enumerate() {
+        if scanned == SCANNED_MAX || page.items.len() == limit.clamp(1, BLOCK_PAGE_MAX) as usize {
+            page.scanned_to = last;
+            break;
+        }
+        let position = Position { rank: 0, reservation: id };
+        let is_listed = |found: &Reservation| found.was_confirmed() || found.status() == Status::Held;
+        page.items.extend(view.get(&RESERVATIONS, &id).filter(is_listed).map(|found| (position, found)));
+        last = Some(position);
+    }
+    Ok(page)
+}
+
+/// The pick-ups of a block that take rooms.
+pub(crate) fn live_pick_ups(view: &View<'_>, block: BlockId) -> Vec<Reservation> {
+    let prefix = (block,);
+    let all = view.scan(&BY_BLOCK, &prefix).filter_map(|((_, id), ())| view.get(&RESERVATIONS, &id));
+    all.filter(|found| found.status().takes_rooms()).collect()
+}
+
+pub(crate) fn invitation(view: &View<'_>, request: &GetBlockInvitation) -> Result<BlockInvitation, Refusal> {
+    let block = by_code(view, request.hotel, &request.code)
+        .ok_or(Refusal::Invalid(InvalidField::UnknownPromoCode))?;
+    pick_up::require_open(&block, false)?;
+    let hotel = hotels::hotel(view, block.hotel)?.hotel;
+    let (today, remaining, dates) = (hotels::business_date(view, &hotel), block.remaining(), block.dates());
+    let left = |rooms: &BlockRooms| {
+        let stay = StayDates::new(rooms.check_in.max(today), rooms.check_out).ok()?;
+        let room_type = hotel.room_types.iter().find(|room_type| room_type.id == rooms.room_type)?;
+        let has_rooms = stay.nights().all(|night| remaining.contains_key(&(room_type.id, night)));
+        has_rooms.then(|| (stay, room_type.usual_persons()))
+    };
+    let (stay, guests) = block.details.rooms.iter().find_map(left).unwrap_or((dates, 1));
+    Ok(BlockInvitation { name: block.details.name, dates, cut_off: block.details.cut_off, stay, guests })
+}

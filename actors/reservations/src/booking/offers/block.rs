@@ -1,0 +1,121 @@
+//! The offers of a block, by the [rules of pick-ups](crate::blocks::pick_up).
+
+use contracts::reservations::{
+    Block, BlockStatus, GetOffers, InvalidField, PaymentSchedule, Quote, Refusal, Reservation, RoomNights,
+};
+use contracts::scope;
+use domain::{Date, Hotel, Inventory, RatePlanId, RoomTypeId, StayDates};
+use group::View;
+use protocol::Principal;
+
+use crate::access;
+use crate::blocks::{pick_up, queries};
+use crate::inventory::calendar::Calendar;
+
+/// The block that offers are for.
+pub(super) struct PickUp {
+    pub block: Block,
+    /// Whether the request's promotion code is that of the block.
+    pub is_by_code: bool,
+    remaining: RoomNights,
+    /// The rate plans of the reservation that changes; none for a new one.
+    booked: Vec<RatePlanId>,
+    /// See [`pick_up::is_confined`].
+    is_confined: bool,
+    /// Whether closed nights count as open.
+    is_overridden: bool,
+}
+
+impl PickUp {
+    /// For a new booking by staff.
+    pub fn new(block: Block) -> Self {
+        let remaining = block.remaining();
+        Self {
+            block,
+            is_by_code: false,
+            remaining,
+            booked: Vec::new(),
+            is_confined: false,
+            is_overridden: false,
+        }
+    }
+
+    /// The block that a request names, or that of the reservation which it changes.
+    pub fn of_request(
+        view: &View<'_>,
+        caller: &Principal,
+        hotel: &Hotel,
+        request: &GetOffers,
+        found: Option<&Reservation>,
+    ) -> Result<Option<Self>, Refusal> {
+        if let Some(found) = found {
+            let Some(block) = found.block else { return Ok(None) };
+            let booked = found.stays.iter().map(|stay| stay.last_night().rate_plan).collect();
+            let is_confined = pick_up::is_confined(caller, found);
+            return Ok(Some(Self {
+                booked,
+                is_confined,
+                ..Self::new(queries::find(view, hotel.id, block)?)
+            }));
+        }
+        let block = match request.block {
+            Some(block) => {
+                access::require(caller, hotel.id, scope::DESK_WRITE)?;
+                Some(queries::find(view, hotel.id, block)?)
+            }
+            None => request.promo_code.as_deref().and_then(|code| queries::by_code(view, hotel.id, code)),
+        };
+        let Some(block) = block else { return Ok(None) };
+        let (is_staff, is_by_code) = (access::is_desk(caller, hotel.id), request.block.is_none());
+        pick_up::require_open(&block, is_staff)?;
+        if block.currency != hotel.currency {
+            return Err(Refusal::Inactive);
+        }
+        if request.chosen_rooms.is_empty()
+            && !block.details.rooms.iter().any(|rooms| rooms.overlaps(request.stay))
+        {
+            let why =
+                if is_by_code { InvalidField::PromoCodeForOtherStays } else { InvalidField::OutsideBlock };
+            return Err(Refusal::Invalid(why));
+        }
+        let is_confined = !is_staff && block.is_paid_by_organiser();
+        let is_overridden = is_staff && request.overrides_restrictions;
+        Ok(Some(Self { is_by_code, is_confined, is_overridden, ..Self::new(block) }))
+    }
+
+    /// The rooms that can still be picked up on a night.
+    pub fn remaining(&self, room_type: RoomTypeId, night: Date) -> u32 {
+        self.remaining.get(&(room_type, night)).copied().unwrap_or(0)
+    }
+
+    /// In place of [`Calendar::free`]. The calendar counts the `own` rooms of a reservation that changes as free.
+    pub fn free(&self, calendar: &Calendar, night: Date, inventory: Inventory, own: u32) -> u32 {
+        let remaining = self.remaining(calendar.room_type(), night);
+        let blocked = if self.block.details.status == BlockStatus::Definite { remaining } else { 0 };
+        let free = calendar.free(night, inventory).saturating_add(blocked);
+        let is_closed = !self.is_overridden && calendar.night(night).stop_sell;
+        if self.is_confined || is_closed { free.min(remaining + own) } else { free }
+    }
+
+    /// Whether a rate plan is offered; `None` if its own rules decide.
+    pub fn offers(&self, plan: RatePlanId, stay: StayDates) -> Option<bool> {
+        if self.block.has_rate(plan, stay) {
+            return Some(true);
+        }
+        (self.booked.is_empty() || (self.is_confined && !self.booked.contains(&plan))).then_some(false)
+    }
+
+    /// Makes a quote that of a pick-up. A change keeps the payers of its reservation.
+    pub fn mark(&self, quote: &mut Quote) {
+        quote.block = Some(self.block.id);
+        if self.is_by_code {
+            quote.promo_code = Some(self.block.code.clone());
+        }
+        if let Some((company, pays)) = self.block.organiser().filter(|_| self.booked.is_empty()) {
+            (quote.company, quote.routing) = (Some(company), pays.routing(company));
+            if quote.routing.bills_rooms() {
+                quote.payment = PaymentSchedule::AT_HOTEL;
+            }
+        }
+    }
+}
