@@ -1,0 +1,320 @@
+//! Blocks: rooms that are set aside for a group, their pick-ups, and rooming lists.
+
+use api_types::{Creation, Members, Update, scope};
+use contracts::reservations::{
+    Block, BlockDetails, GetBlock, GetHotel, ListBlockReservations, ListBlocks, PutBlock, Refusal,
+    ReleaseBlock, RoomNights,
+};
+use domain::ReservationId;
+use edge::{ApiError, Created, Cursor, IfMatch, Json, Limit, Page, SignedIn, Unchecked, WithETag};
+use group::Failure;
+use input::Faults;
+use poem_openapi::param::{Header, Path, Query as Parameter};
+use poem_openapi::{Object, OpenApi};
+use spreadsheets::import::Mode;
+use spreadsheets::rooming_list::{Outcome, RoomingList};
+
+use super::reservation::response::ReservationResponse;
+use super::transfer::external::ReservationImportError;
+use super::{Shared, Tag, expected_version, problem};
+
+/// How often a change without `If-Match` is applied to a block that others change at the same time.
+const CHANGE_ATTEMPTS: usize = 5;
+
+pub(super) struct Api(pub Shared);
+
+/// Rooms that are set aside for a group.
+#[derive(Object)]
+#[oai(rename = "Block", skip_serializing_if_is_none)]
+struct BlockResponse {
+    /// Its id.
+    id: String,
+    /// The property.
+    hotel_id: String,
+    #[oai(flatten)]
+    details: Members<BlockDetails>,
+    /// The currency of the agreed prices.
+    currency: String,
+    /// The code with which guests and partners book from it. It works until the block is released or cancelled.
+    promo_code: String,
+    /// The hotel's page with the block's dates and rooms, for its guests.
+    booking_url: String,
+    /// The pick-up, by room type and night.
+    nights: Vec<BlockNight>,
+    /// When its remaining rooms went back on sale.
+    released_at: Option<edge::Instant>,
+    /// When it was created.
+    created_at: edge::Instant,
+    /// When it was last changed or released. A pick-up does not count.
+    updated_at: edge::Instant,
+}
+
+/// The pick-up of a room type on one night.
+#[derive(Debug, Object)]
+struct BlockNight {
+    /// The room type.
+    room_type_id: String,
+    /// The date on which the night begins.
+    date: edge::Date,
+    /// The number of rooms in the block.
+    rooms: u32,
+    /// The number of rooms that its reservations hold or have booked. Those beyond `rooms` came from general inventory.
+    picked_up: u32,
+    /// The number of rooms that can still be picked up; 0 after the release.
+    rooms_left: u32,
+}
+
+/// The guests of a block.
+#[derive(Object)]
+#[oai(rename = "RoomingList")]
+struct RoomingListFile {
+    /// A line of headings and at most 200 rows, separated by commas, semicolons or tabs; or only names, one on each line.
+    #[oai(validator(min_length = 1, max_length = 500000))]
+    csv: String,
+}
+
+/// The result of a rooming list.
+#[derive(Debug, Object)]
+struct RoomingListResult {
+    /// Whether the rooms were booked: false for a dry run, and if there are `errors`.
+    imported: bool,
+    /// The number of valid rows.
+    created: u32,
+    /// The new reservations, in the order of the rows.
+    reservation_ids: Vec<String>,
+    /// The rows that cannot be booked.
+    errors: Vec<ReservationImportError>,
+}
+
+#[OpenApi(prefix_path = "/v1", tag = "Tag::Blocks")]
+impl Api {
+    /// Create a block
+    ///
+    /// A `definite` block takes its rooms off sale until its cut-off: 409 `sold-out` names the first `night` that has too few. To
+    /// book one of them, list the hotel's offers with `block_id`, or with the block's `promo_code`.
+    #[oai(path = "/properties/:hotel_id/blocks", method = "post", operation_id = "createBlock")]
+    async fn create(
+        &self,
+        #[oai(scope = "scope::DESK_WRITE")] caller: SignedIn,
+        /// The property
+        hotel_id: Path<String>,
+        new: Unchecked<Creation<BlockDetails>>,
+    ) -> Result<Created<BlockResponse>, ApiError> {
+        let details = input::read::<BlockDetails>(&new.0).map_err(api_types::invalid)?;
+        let hotel = api_types::id_in_path(&hotel_id)?;
+        let request = PutBlock { hotel, block: None, expect: None, details, new_company: None };
+        let block = self.0.call(&caller.call(), request).await?;
+        let location = format!("/v1/properties/{}/blocks/{}", block.hotel, block.id);
+        Ok(Created::new(location, block.version.into(), self.response(block)))
+    }
+
+    /// List the blocks of a property
+    ///
+    /// By their last check-out, also those that are released or cancelled.
+    #[oai(path = "/properties/:hotel_id/blocks", method = "get", operation_id = "listBlocks")]
+    async fn list(
+        &self,
+        #[oai(scope = "scope::RESERVATIONS_READ")] caller: SignedIn,
+        /// The property
+        hotel_id: Path<String>,
+        /// Only those whose last night is this one or a later one
+        from: Parameter<Option<edge::Date>>,
+        /// Only those whose first night is this one or an earlier one
+        to: Parameter<Option<edge::Date>>,
+        limit: Parameter<Limit>,
+        cursor: Parameter<Option<Cursor>>,
+    ) -> Result<Json<Page<BlockResponse>>, ApiError> {
+        let (hotel, limit) = (api_types::id_in_path(&hotel_id)?, limit.0.get());
+        let (from, to) = (from.0.map(api_types::contract_date), to.0.map(api_types::contract_date));
+        let (cursors, list) = (self.0.cursors.of(&caller), ("listBlocks", hotel, from, to));
+        let after = cursors.decode(&list, cursor.0)?;
+        let request = ListBlocks { hotel, from, to, after, is_reversed: false, limit: limit as u32 + 1 };
+        let mut blocks = self.0.call(&caller.call(), request).await?;
+        let has_more = blocks.len() > limit;
+        blocks.truncate(limit);
+        let last = blocks.last().filter(|_| has_more);
+        let next_cursor = last.map(|last| cursors.encode(&list, &(last.dates().check_out(), last.id)));
+        Ok(Json(Page::new(blocks, next_cursor).map(|block| self.response(block))))
+    }
+
+    /// Get a block
+    ///
+    /// With its pick-up and its booking link. The `ETag` is the version of its terms, which a pick-up does not change.
+    #[oai(path = "/properties/:hotel_id/blocks/:block_id", method = "get", operation_id = "getBlock")]
+    async fn get(
+        &self,
+        #[oai(scope = "scope::RESERVATIONS_READ")] caller: SignedIn,
+        /// The property
+        hotel_id: Path<String>,
+        /// The block
+        block_id: Path<String>,
+    ) -> Result<WithETag<BlockResponse>, ApiError> {
+        Ok(self.with_etag(self.0.call(&caller.call(), named(&hotel_id, &block_id)?).await?))
+    }
+
+    /// Change a block
+    ///
+    /// Makes it definite, cancels it, moves its cut-off, or replaces its `rooms`. It cannot have fewer rooms than are picked up:
+    /// 409 `inventory-below-taken` names the `night`. Its reservations keep their prices and payers.
+    #[oai(path = "/properties/:hotel_id/blocks/:block_id", method = "patch", operation_id = "updateBlock")]
+    async fn update(
+        &self,
+        #[oai(scope = "scope::DESK_WRITE")] caller: SignedIn,
+        #[oai(name = "If-Match")] if_match: Header<Option<IfMatch>>,
+        /// The property
+        hotel_id: Path<String>,
+        /// The block
+        block_id: Path<String>,
+        change: Unchecked<Update<BlockDetails>, true>,
+    ) -> Result<WithETag<BlockResponse>, ApiError> {
+        let (expected, call) = (expected_version(if_match.0.as_ref())?, caller.call());
+        for _ in 0..CHANGE_ATTEMPTS {
+            let Block { id, hotel, version, mut details, .. } =
+                self.0.call(&call, named(&hotel_id, &block_id)?).await?;
+            let mut faults = Faults::default();
+            input::patch(&mut details, &change.0, &mut faults);
+            if !faults.is_empty() {
+                return Err(api_types::invalid(faults));
+            }
+            let expect = expected.or(Some(version));
+            match self
+                .0
+                .client
+                .call(&call, PutBlock { hotel, block: Some(id), expect, details, new_company: None })
+                .await
+            {
+                Err(Failure::Refused(Refusal::Changed)) if expected.is_none() => {}
+                result => {
+                    return Ok(self.with_etag(result.map_err(|failure| edge::api_error(failure, problem))?));
+                }
+            }
+        }
+        Err(problem(Refusal::Changed).into())
+    }
+
+    /// Release a block
+    ///
+    /// Puts its remaining rooms back on sale before its cut-off, and ends its `promo_code`. Its reservations stay.
+    #[oai(
+        path = "/properties/:hotel_id/blocks/:block_id/release",
+        method = "post",
+        operation_id = "releaseBlock"
+    )]
+    async fn release(
+        &self,
+        #[oai(scope = "scope::DESK_WRITE")] caller: SignedIn,
+        #[oai(name = "If-Match")] if_match: Header<Option<IfMatch>>,
+        /// The property
+        hotel_id: Path<String>,
+        /// The block
+        block_id: Path<String>,
+    ) -> Result<WithETag<BlockResponse>, ApiError> {
+        let GetBlock { hotel, block } = named(&hotel_id, &block_id)?;
+        let request = ReleaseBlock { hotel, block, expect: expected_version(if_match.0.as_ref())? };
+        Ok(self.with_etag(self.0.call(&caller.call(), request).await?))
+    }
+
+    /// List the reservations of a block
+    ///
+    /// The oldest first, also cancelled ones, but without holds that have ended. A page can be short and still have a next page.
+    #[oai(
+        path = "/properties/:hotel_id/blocks/:block_id/reservations",
+        method = "get",
+        operation_id = "listBlockReservations"
+    )]
+    async fn reservations(
+        &self,
+        #[oai(scope = "scope::RESERVATIONS_READ")] caller: SignedIn,
+        /// The property
+        hotel_id: Path<String>,
+        /// The block
+        block_id: Path<String>,
+        limit: Parameter<Limit>,
+        cursor: Parameter<Option<Cursor>>,
+    ) -> Result<Json<Page<ReservationResponse>>, ApiError> {
+        let (GetBlock { hotel, block }, call) = (named(&hotel_id, &block_id)?, caller.call());
+        let (cursors, list) = (self.0.cursors.of(&caller), ("listBlockReservations", hotel, block));
+        let after: Option<ReservationId> = cursors.decode(&list, cursor.0)?;
+        let request = ListBlockReservations { hotel, block, after, limit: limit.0.get() as u32 };
+        let page = self.0.call(&call, request).await?;
+        let next_cursor = page.scanned_to.map(|last| cursors.encode(&list, &last.reservation));
+        let found = page.items.into_iter().map(|(_, reservation)| reservation).collect();
+        Ok(Json(Page::new(self.0.responses(&call, found).await, next_cursor)))
+    }
+
+    /// Book a rooming list
+    ///
+    /// Each row becomes a confirmed reservation of one room, with the columns `name`, or `first_name` and `last_name`, and optionally
+    /// `email`, `phone`, `check_in`, `check_out`, `room_type`, `adults`, `children` and `requests`. The block provides the dates and
+    /// the room type that a row lacks. Guests with an address are mailed their confirmation. A list with an error changes nothing.
+    #[oai(
+        path = "/properties/:hotel_id/blocks/:block_id/rooming-list",
+        method = "post",
+        operation_id = "importRoomingList"
+    )]
+    async fn rooming_list(
+        &self,
+        #[oai(scope = "scope::DESK_WRITE")] caller: SignedIn,
+        /// The property
+        hotel_id: Path<String>,
+        /// The block
+        block_id: Path<String>,
+        /// If true, nothing changes: the response is the result that the list would have
+        #[oai(default)]
+        dry_run: Parameter<bool>,
+        file: Json<RoomingListFile>,
+    ) -> Result<Json<RoomingListResult>, ApiError> {
+        let (GetBlock { hotel, block }, call) = (named(&hotel_id, &block_id)?, caller.call());
+        let hotel = self.0.call(&call, GetHotel { hotel }).await?;
+        let list = RoomingList { hotel: &hotel, block, text: &file.0.csv, locale: language::Locale::DEFAULT };
+        let outcome =
+            list.run(&self.0.client, &call, if dry_run.0 { Mode::DryRun } else { Mode::Import }).await;
+        let Outcome { bookings, errors, reservations } =
+            outcome.map_err(|failure| edge::api_error(failure, problem))?;
+        Ok(Json(RoomingListResult {
+            imported: !reservations.is_empty(),
+            created: (if reservations.is_empty() { bookings.len() } else { reservations.len() }) as u32,
+            reservation_ids: reservations.iter().map(ToString::to_string).collect(),
+            errors: errors.into_iter().map(Into::into).collect(),
+        }))
+    }
+}
+
+impl Api {
+    fn with_etag(&self, block: Block) -> WithETag<BlockResponse> {
+        WithETag::new(block.version.into(), self.response(block))
+    }
+
+    fn response(&self, block: Block) -> BlockResponse {
+        let (rooms, remaining) = (block.rooms(), block.remaining());
+        let night = |place: (domain::RoomTypeId, domain::Date)| {
+            let of = |counts: &RoomNights| counts.get(&place).copied().unwrap_or(0);
+            BlockNight {
+                room_type_id: place.0.to_string(),
+                date: api_types::date(place.1),
+                rooms: of(&rooms),
+                picked_up: of(&block.picked_up),
+                rooms_left: of(&remaining),
+            }
+        };
+        let places: std::collections::BTreeSet<_> =
+            rooms.keys().chain(block.picked_up.keys()).copied().collect();
+        let nights = places.into_iter().map(night).collect();
+        BlockResponse {
+            id: block.id.to_string(),
+            hotel_id: block.hotel.to_string(),
+            currency: block.currency.to_string(),
+            booking_url: format!("{}{}", self.0.links.root(), block.booking_path()),
+            nights,
+            released_at: block.released_at.map(Into::into),
+            created_at: block.created_at.into(),
+            updated_at: block.updated_at.into(),
+            promo_code: block.code,
+            details: block.details.into(),
+        }
+    }
+}
+
+fn named(hotel: &str, block: &str) -> Result<GetBlock, ApiError> {
+    Ok(GetBlock { hotel: api_types::id_in_path(hotel)?, block: api_types::id_in_path(block)? })
+}
