@@ -1,0 +1,71 @@
+desk-blocks = Kontingente
+desk-past-blocks = Frühere Kontingente
+desk-new-block = Neues Kontingent
+desk-no-blocks = Noch keine Kontingente. Ein Kontingent hält Zimmer für eine Hochzeit, eine Tagung oder eine Reisegruppe frei. Die Gäste buchen über einen Link, oder Sie tragen ihre Namen ein.
+desk-no-past-blocks = Noch ist kein Kontingent vorbei.
+desk-block-tentative = Vorläufig
+desk-block-definite = Fest
+desk-block-released = Freigegeben
+desk-block-pick-up = Abruf
+desk-block-picked-up =
+    { $picked } von { $nights ->
+        [one] { $nights } Zimmernacht
+       *[other] { $nights } Zimmernächten
+    }
+desk-block-grid = Gebucht / im Kontingent
+desk-block-is-definite = Die übrigen Zimmer gehen nach dem Stichtag ({ $date }) zurück in den Verkauf.
+desk-block-is-tentative = Die Zimmer bleiben für alle im Verkauf, bis Sie das Kontingent fest machen. Der Link gilt bis { $date }.
+desk-block-released-at = Die übrigen Zimmer gingen zurück in den Verkauf: { $at }. Eine neue Abruffrist hält sie wieder frei.
+desk-block-organiser = Veranstalter: { $name }. { $pays }.
+desk-block-guests-pay = Jeder Gast zahlt selbst
+desk-block-organiser-pays-rooms = Der Veranstalter zahlt die Zimmer
+desk-block-organiser-pays-all = Der Veranstalter zahlt alles
+desk-block-pays-as-usual = Wie bei anderen Buchungen des Veranstalters
+desk-block-release = Rest freigeben
+desk-block-release-done = Die übrigen Zimmer sind wieder im Verkauf.
+desk-block-book = Zimmer buchen
+desk-block-bookings = Buchungen
+desk-block-no-bookings = Noch hat niemand gebucht.
+desk-block-more-bookings = Weitere Buchungen
+desk-block-link = Link für Gäste
+desk-block-link-hint = Wer ihn hat, kann aus diesem Kontingent buchen. Auf der Seite des Hotels bewirkt der Code { $code } dasselbe.
+desk-block-new-organiser = Oder neuer Veranstalter
+desk-block-new-organiser-hint = Der Name genügt. Ergänzen Sie die Anschrift vor der Rechnung unter Firmen.
+desk-block-of-booking = Kontingent:
+desk-block-rooms-left = übrige Zimmer im Kontingent
+desk-blocked = In Kontingenten
+
+desk-block-form-field-name = Name
+desk-block-form-field-name-hint = Die Gäste sehen ihn.
+desk-block-form-field-status = Status
+desk-block-form-field-status-hint = Nur ein festes Kontingent nimmt Zimmer aus dem Verkauf.
+desk-block-form-field-cut-off = Abruffrist
+desk-block-form-field-cut-off-hint = Nach diesem Tag geht der Rest zurück in den Verkauf.
+desk-block-form-field-company-id = Veranstalter
+desk-block-form-field-company-pays = Wer zahlt
+desk-block-form-field-rooms = Zimmer
+desk-block-form-field-rooms-rate-plan-id = Zimmer und Rate
+desk-block-form-field-rooms-check-in = Anreise
+desk-block-form-field-rooms-check-out = Abreise
+desk-block-form-field-rooms-count = Anzahl
+desk-block-form-field-rooms-amount = Vereinbarter Preis pro Nacht
+desk-block-form-field-rooms-amount-hint = Leer: die Preise der Rate.
+
+desk-rooming-list = Zimmerliste
+desk-rooming-list-paste = Liste einfügen
+desk-rooming-list-upload = Oder CSV-Datei hochladen
+desk-rooming-list-hint = Ein Zimmer pro Zeile. Namen genügen. Für mehr beginnen Sie mit Überschriften: Name, E-Mail, Telefon, Anreise, Abreise, Zimmertyp, Erwachsene, Kinder, Wünsche.
+desk-rooming-list-unreadable = Diese Datei ist nicht lesbar. Speichern Sie sie als „CSV UTF-8“, oder fügen Sie ihre Zeilen ein.
+desk-rooming-list-not-booked = Solange eine Zeile einen Fehler hat, wird nichts gebucht
+desk-rooming-list-error = Zeile { $line }: { $why }
+desk-rooming-list-book =
+    { $rooms ->
+        [one] Ein Zimmer
+       *[other] { $rooms } Zimmer
+    } buchen
+desk-rooming-list-mails = Gäste mit E-Mail-Adresse erhalten ihre Bestätigung.
+desk-rooming-list-booked =
+    { $rooms ->
+        [one] Ein Zimmer ist gebucht.
+       *[other] { $rooms } Zimmer sind gebucht.
+    }

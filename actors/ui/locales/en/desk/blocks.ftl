@@ -1,0 +1,71 @@
+desk-blocks = Blocks
+desk-past-blocks = Past blocks
+desk-new-block = New block
+desk-no-blocks = No blocks yet. A block sets rooms aside for a wedding, a conference or a tour. Its guests book by a link, or you add their names.
+desk-no-past-blocks = No block is over yet.
+desk-block-tentative = Tentative
+desk-block-definite = Definite
+desk-block-released = Released
+desk-block-pick-up = Pick-up
+desk-block-picked-up =
+    { $picked } of { $nights ->
+        [one] { $nights } room night
+       *[other] { $nights } room nights
+    }
+desk-block-grid = Booked / in the block
+desk-block-is-definite = The rooms that are left go back on sale after { $date }.
+desk-block-is-tentative = Its rooms stay on sale to everyone until you make it definite. Its link works until { $date }.
+desk-block-released-at = The rooms that were left went back on sale: { $at }. A new cut-off sets them aside again.
+desk-block-organiser = Organiser: { $name }. { $pays }.
+desk-block-guests-pay = Each guest pays
+desk-block-organiser-pays-rooms = The organiser pays the rooms
+desk-block-organiser-pays-all = The organiser pays everything
+desk-block-pays-as-usual = As for the organiser's other bookings
+desk-block-release = Release the rest
+desk-block-release-done = The rooms that were left are on sale again.
+desk-block-book = Book a room
+desk-block-bookings = Bookings
+desk-block-no-bookings = Nobody has booked yet.
+desk-block-more-bookings = More bookings
+desk-block-link = Link for guests
+desk-block-link-hint = Anyone who has it can book from this block. On the hotel's page, the code { $code } does the same.
+desk-block-new-organiser = Or a new organiser
+desk-block-new-organiser-hint = A name is enough. Add the address under Companies before you invoice.
+desk-block-of-booking = Block:
+desk-block-rooms-left = rooms left in the block
+desk-blocked = Blocked
+
+desk-block-form-field-name = Name
+desk-block-form-field-name-hint = Guests see it.
+desk-block-form-field-status = Status
+desk-block-form-field-status-hint = Only a definite block takes rooms off sale.
+desk-block-form-field-cut-off = Cut-off
+desk-block-form-field-cut-off-hint = After this day, the rest goes back on sale.
+desk-block-form-field-company-id = Organiser
+desk-block-form-field-company-pays = Who pays
+desk-block-form-field-rooms = Rooms
+desk-block-form-field-rooms-rate-plan-id = Room and rate
+desk-block-form-field-rooms-check-in = Arrival
+desk-block-form-field-rooms-check-out = Departure
+desk-block-form-field-rooms-count = How many
+desk-block-form-field-rooms-amount = Agreed price a night
+desk-block-form-field-rooms-amount-hint = Empty: the rate's prices.
+
+desk-rooming-list = Rooming list
+desk-rooming-list-paste = Paste the list
+desk-rooming-list-upload = Or upload a CSV file
+desk-rooming-list-hint = One room on each line. Names are enough. For more, begin with headings: Name, Email, Phone, Arrival, Departure, Room type, Adults, Children, Requests.
+desk-rooming-list-unreadable = This file cannot be read. Save it as “CSV UTF-8”, or paste its rows.
+desk-rooming-list-not-booked = Nothing is booked while a line has an error
+desk-rooming-list-error = Line { $line }: { $why }
+desk-rooming-list-book =
+    Book { $rooms ->
+        [one] one room
+       *[other] { $rooms } rooms
+    }
+desk-rooming-list-mails = Guests with an email address get their confirmation.
+desk-rooming-list-booked =
+    { $rooms ->
+        [one] One room is booked.
+       *[other] { $rooms } rooms are booked.
+    }

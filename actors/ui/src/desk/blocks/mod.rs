@@ -1,0 +1,283 @@
+//! Blocks: their list, and the page of each with its pick-up, its link and its bookings.
+
+pub(super) mod edit;
+pub(super) mod rooming_list;
+
+use contracts::reservations::{
+    Block, BlockRooms, BlockStatus, CompanyPays, GetBlock, GetCompany, ListBlockReservations, ListBlocks,
+    Position, ReleaseBlock, Reservation, RoomNights, State, Stay, StayState,
+};
+use contracts::scope;
+use domain::{BlockId, Date, ReservationId, RoomType, StayDates};
+use input::Input;
+use poem::{Response, handler};
+use serde::Serialize;
+
+use super::frame::{Desk, Section};
+use super::{outcome, words};
+use crate::kit::{Fields, Form, Locale, PageContext, PageError, format, template, text};
+
+/// The blocks on a page.
+const BLOCKS_MAX: usize = 50;
+/// The bookings on a page.
+const BOOKINGS_MAX: u32 = 200;
+
+#[derive(Clone, Input)]
+struct ListStart {
+    #[input(default)]
+    past: bool,
+    /// The last check-out and the id of the last block on the page before.
+    end: Option<Date>,
+    after: Option<BlockId>,
+}
+
+#[derive(Serialize)]
+struct BlocksPage {
+    is_past: bool,
+    rows: Vec<BlockRow>,
+    next: Option<String>,
+}
+
+template!(BlocksPage, "desk/blocks/list.html");
+
+#[derive(Serialize)]
+struct BlockRow {
+    href: String,
+    name: String,
+    dates: String,
+    status: (String, &'static str),
+    cut_off: String,
+    pick_up: String,
+}
+
+/// Those that are not over, the next first; or the others, the latest first.
+#[handler]
+pub(super) async fn list(mut context: PageContext, fields: Fields) -> Result<Response, PageError> {
+    let desk = Desk::of(&mut context, scope::DESK_WRITE).await?;
+    let ListStart { past, end, after } =
+        Form::<ListStart>::new(&context).read(&fields).ok_or(PageError::BadRequest)?;
+    // A group that leaves today is still listed.
+    let (from, first) =
+        if past { (None, Some((desk.today, BlockId(0)))) } else { (Some(desk.today.plus_days(-1)), None) };
+    let (hotel, after, limit) = (desk.hotel.id, end.zip(after).or(first), BLOCKS_MAX as u32 + 1);
+    let found = context
+        .find(&desk.call, ListBlocks { hotel, from, to: None, after, is_reversed: past, limit })
+        .await?;
+    let next = found.get(BLOCKS_MAX - 1).filter(|_| found.len() > BLOCKS_MAX).map(|last| {
+        format!("?end={}&after={}{}", last.dates().check_out(), last.id, if past { "&past=1" } else { "" })
+    });
+    let rows = found.iter().take(BLOCKS_MAX).map(|block| row(context.locale, &desk, block)).collect();
+    let title = text!(context.locale, if past { "desk-past-blocks" } else { "desk-blocks" });
+    desk.show(&mut context, Section::Blocks, &title, &BlocksPage { is_past: past, rows, next })
+}
+
+fn row(locale: Locale, desk: &Desk, block: &Block) -> BlockRow {
+    let (picked, rooms) = (block.picked_up.values().sum::<u32>(), block.rooms().values().sum::<u32>());
+    BlockRow {
+        href: href(desk, block.id),
+        name: block.details.name.clone(),
+        dates: dates(locale, block.dates()),
+        status: match block.details.status {
+            BlockStatus::Cancelled => (status(locale, BlockStatus::Cancelled), "bad"),
+            _ if block.released_at.is_some() => (text!(locale, "desk-block-released"), ""),
+            BlockStatus::Tentative => (status(locale, BlockStatus::Tentative), "heed"),
+            BlockStatus::Definite => (status(locale, BlockStatus::Definite), "good"),
+        },
+        cut_off: format::day(locale, block.details.cut_off),
+        pick_up: text!(locale, "desk-block-picked-up", picked = picked, nights = rooms),
+    }
+}
+
+#[derive(Clone, Input)]
+struct BookingsStart {
+    after: Option<ReservationId>,
+}
+
+#[derive(Serialize)]
+struct BlockPage<'a> {
+    head: BlockRow,
+    is_open: bool,
+    /// The sentences about its cut-off and its organiser.
+    facts: Vec<String>,
+    entries: Vec<String>,
+    nights: Vec<NightHeading>,
+    grid: Vec<GridRow<'a>>,
+    link: String,
+    code: &'a str,
+    /// `None` if it takes no bookings.
+    new_booking: Option<String>,
+    bookings: Vec<BookingRow>,
+    next: Option<String>,
+}
+
+template!(BlockPage<'_>, "desk/blocks/block.html");
+
+#[derive(Serialize)]
+struct NightHeading {
+    weekday: String,
+    day: String,
+}
+
+#[derive(Serialize)]
+struct GridRow<'a> {
+    name: &'a str,
+    /// The rooms that are picked up on each night, and those of the block.
+    nights: Vec<(u32, u32)>,
+}
+
+#[derive(Serialize)]
+struct BookingRow {
+    href: String,
+    name: String,
+    rooms: String,
+    doors: String,
+    dates: String,
+    status: (String, &'static str),
+    can_check_in: bool,
+}
+
+#[handler]
+pub(super) async fn show(mut context: PageContext, fields: Fields) -> Result<Response, PageError> {
+    let (desk, block) = open(&mut context).await?;
+    let start = Form::<BookingsStart>::new(&context).read(&fields).ok_or(PageError::BadRequest)?;
+    let request = ListBlockReservations {
+        hotel: block.hotel,
+        block: block.id,
+        after: start.after,
+        limit: BOOKINGS_MAX,
+    };
+    let (found, doors) = futures::try_join!(context.find(&desk.call, request), desk.rooms(&context))?;
+    let facts = facts(&context, &desk, &block).await?;
+    let (locale, stay, rooms) = (context.locale, block.dates(), block.rooms());
+    let booking = |(_, one): &(Position, Reservation)| {
+        let is_due = |stay: &Stay| {
+            stay.state == StayState::Expected && (stay.check_in()..=stay.check_out()).contains(&desk.today)
+        };
+        BookingRow {
+            href: desk.href(&format!("/bookings/{}", one.id)),
+            name: one.guest.name.clone(),
+            rooms: words::rooms(one),
+            doors: words::room_numbers(&one.stays, &doors),
+            dates: dates(locale, one.dates()),
+            status: words::status(locale, one.status()),
+            can_check_in: one.state == State::Confirmed && one.stays.iter().any(is_due),
+        }
+    };
+    let mut bookings: Vec<_> = found.items.iter().map(booking).collect();
+    bookings.sort_by_cached_key(|booking| language::folded(&booking.name));
+    let grid = desk.hotel.room_types.iter().filter_map(|RoomType { id, name, .. }| {
+        let of = |counts: &RoomNights, night: Date| counts.get(&(*id, night)).copied().unwrap_or(0);
+        let nights: Vec<_> =
+            stay.nights().map(|night| (of(&block.picked_up, night), of(&rooms, night))).collect();
+        nights.iter().any(|night| *night != (0, 0)).then_some(GridRow { name, nights })
+    });
+    let heading = |night| NightHeading {
+        weekday: format::weekday(locale, night),
+        day: format::day_month(locale, night),
+    };
+    let (from, until) = (stay.check_in().max(desk.today), stay.check_out());
+    let page = BlockPage {
+        head: row(locale, &desk, &block),
+        is_open: block.is_open(),
+        facts,
+        entries: block.details.rooms.iter().map(|rooms| entry(locale, &desk, &block, rooms)).collect(),
+        nights: stay.nights().map(heading).collect(),
+        grid: grid.collect(),
+        link: format!("{}{}", context.site.dependencies.public_url, block.booking_path()),
+        code: &block.code,
+        new_booking: (block.details.status != BlockStatus::Cancelled && from < until)
+            .then(|| desk.href(&format!("/new?promo_code={}&check_in={from}&check_out={until}", block.code))),
+        bookings,
+        next: found.scanned_to.map(|last| last.reservation.to_string()),
+    };
+    desk.show(&mut context, Section::Blocks, &block.details.name, &page)
+}
+
+async fn facts(context: &PageContext, desk: &Desk, block: &Block) -> Result<Vec<String>, PageError> {
+    let (locale, mut facts) = (context.locale, Vec::new());
+    let cut_off = format::day(locale, block.details.cut_off);
+    facts.extend(match (block.details.status, block.released_at) {
+        (BlockStatus::Cancelled, _) => None,
+        (_, Some(at)) => Some(text!(
+            locale,
+            "desk-block-released-at",
+            at = format::instant(locale, at, &desk.hotel.time_zone)
+        )),
+        (BlockStatus::Tentative, None) => Some(text!(locale, "desk-block-is-tentative", date = cut_off)),
+        (BlockStatus::Definite, None) => Some(text!(locale, "desk-block-is-definite", date = cut_off)),
+    });
+    if let Some((company, charges)) = block.organiser() {
+        let company = context.find(&desk.call, GetCompany { hotel: block.hotel, company }).await?;
+        facts.push(text!(
+            locale,
+            "desk-block-organiser",
+            name = company.details.name,
+            pays = pays(locale, charges)
+        ));
+    }
+    Ok(facts)
+}
+
+/// `8 × Double, Flexible: 3 Jun to 5 Jun, €95 a night`
+fn entry(locale: Locale, desk: &Desk, block: &Block, rooms: &BlockRooms) -> String {
+    let plan = desk.hotel.room_types.iter().find_map(|room_type| room_type.rate_plan(rooms.rate_plan));
+    let (room, plan) = (desk.room_type_name(rooms.room_type), plan.map_or("", |plan| plan.name.as_str()));
+    let (from, to) = (format::day_month(locale, rooms.check_in), format::day_month(locale, rooms.check_out));
+    let dates = text!(locale, "desk-date-range", from = from, to = to);
+    let price = rooms.amount.map(|amount| format::amount(locale, amount, block.currency));
+    let price = price.map(|price| format!(", {}", text!(locale, "desk-nightly-price", per_night = price)));
+    format!("{} × {room}, {plan}: {dates}{}", rooms.count, price.unwrap_or_default())
+}
+
+#[handler]
+pub(super) async fn release(mut context: PageContext, fields: Fields) -> Result<Response, PageError> {
+    context.check_form(&fields)?;
+    let (desk, Block { hotel, id: block, .. }) = open(&mut context).await?;
+    let released = context.client().call(&desk.call, ReleaseBlock { hotel, block, expect: None }).await;
+    let done = released.map(|_| text!(context.locale, "desk-block-release-done"));
+    outcome::redirect(&mut context, done, &href(&desk, block))
+}
+
+/// The name and the page of the block that a reservation is a pick-up of.
+pub(super) async fn link(
+    context: &PageContext,
+    desk: &Desk,
+    reservation: &Reservation,
+) -> Result<Option<(String, String)>, PageError> {
+    let Some(block) = reservation.block else { return Ok(None) };
+    let found = context.find(&desk.call, GetBlock { hotel: reservation.hotel, block }).await?;
+    Ok(Some((found.details.name, href(desk, block))))
+}
+
+pub(super) fn href(desk: &Desk, block: BlockId) -> String {
+    desk.href(&format!("/blocks/{block}"))
+}
+
+/// Opens the block of the route.
+async fn open(context: &mut PageContext) -> Result<(Desk, Block), PageError> {
+    let desk = Desk::of(context, scope::DESK_WRITE).await?;
+    let request = GetBlock { hotel: desk.hotel.id, block: context.param("block")? };
+    let block = context.find(&desk.call, request).await?;
+    Ok((desk, block))
+}
+
+fn dates(locale: Locale, stay: StayDates) -> String {
+    let (from, to) = (format::day(locale, stay.check_in()), format::day(locale, stay.check_out()));
+    text!(locale, "desk-date-range", from = from, to = to)
+}
+
+fn status(locale: Locale, status: BlockStatus) -> String {
+    match status {
+        BlockStatus::Tentative => text!(locale, "desk-block-tentative"),
+        BlockStatus::Definite => text!(locale, "desk-block-definite"),
+        BlockStatus::Cancelled => text!(locale, "desk-cancelled"),
+    }
+}
+
+fn pays(locale: Locale, pays: CompanyPays) -> String {
+    match pays {
+        CompanyPays::Nothing => text!(locale, "desk-block-guests-pay"),
+        CompanyPays::Room => text!(locale, "desk-block-organiser-pays-rooms"),
+        CompanyPays::All => text!(locale, "desk-block-organiser-pays-all"),
+    }
+}

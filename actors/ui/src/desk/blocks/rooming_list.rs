@@ -1,0 +1,103 @@
+//! The rooming list of a block: it is pasted or uploaded, shown with its rooms and prices, and then booked.
+
+use std::time::Duration;
+
+use contracts::reservations::BookForGuest;
+use group::{Call, Failure};
+use input::Input;
+use poem::web::Multipart;
+use poem::{Response, handler};
+use serde::Serialize;
+use spreadsheets::import::Mode;
+use spreadsheets::rooming_list::{Outcome, RoomingList};
+
+use crate::desk::frame::Section;
+use crate::desk::words;
+use crate::kit::{Form, FormView, PageContext, PageError, download, format, template, text};
+
+/// How long the bookings of a list may take.
+const TIMEOUT: Duration = Duration::from_secs(25);
+
+/// The button that was pressed. The list itself comes as a file, because its tabs are no text of a field.
+#[derive(Clone, Input)]
+struct Pressed {
+    #[input(default)]
+    book: bool,
+}
+
+#[derive(Serialize)]
+struct RoomingListPage<'a> {
+    href: String,
+    name: &'a str,
+    form: FormView,
+    list: &'a str,
+    errors: Vec<String>,
+    rows: Vec<RoomingRow<'a>>,
+}
+
+template!(RoomingListPage<'_>, "desk/blocks/rooming-list.html");
+
+#[derive(Serialize)]
+struct RoomingRow<'a> {
+    line: u64,
+    name: &'a str,
+    email: &'a str,
+    room: &'a str,
+    dates: String,
+    guests: u32,
+    total: String,
+}
+
+/// The page has the list in a field, so that nothing is stored before it is booked. An upload replaces that text.
+#[handler]
+pub(in crate::desk) async fn send(mut context: PageContext, parts: Multipart) -> Result<Response, PageError> {
+    let (desk, block) = super::open(&mut context).await?;
+    let (fields, mut files) = download::uploads(parts).await?;
+    let (locale, href, mut form) =
+        (context.locale, super::href(&desk, block.id), Form::<Pressed>::new(&context));
+    let Pressed { book } = form.submitted(&context, &fields)?.ok_or(PageError::BadRequest)?;
+    let (file_name, file) = files.pop().unwrap_or_default();
+    let Ok(list) = edge::text_file::decode(&file) else {
+        return Ok(context.redirect_with(&href, "failed", text!(locale, "desk-rooming-list-unreadable")));
+    };
+    // Only a list that was shown is booked.
+    let mode = if book && file_name.is_empty() { Mode::Import } else { Mode::DryRun };
+    let call = Call { deadline: tokio::time::Instant::now() + TIMEOUT, ..form.keyed(&context, &desk.call) };
+    let rooming_list = RoomingList { hotel: &desk.hotel, block: block.id, text: &list, locale };
+    let result = rooming_list.run(context.client(), &call, mode).await;
+    let Outcome { bookings, errors, reservations } = match result {
+        Err(Failure::Refused(refusal)) => {
+            let why = words::refusal(&context, &refusal);
+            return Ok(context.redirect_with(&href, "failed", why));
+        }
+        Err(Failure::KeyReused) => {
+            return Ok(context.redirect_with(&href, "heed", text!(locale, "form-sent-before")));
+        }
+        result => result?,
+    };
+    if !reservations.is_empty() {
+        let done = text!(locale, "desk-rooming-list-booked", rooms = reservations.len() as i64);
+        return Ok(context.redirect_with(&href, "", done));
+    }
+    let rows = bookings.iter().map(|(line, BookForGuest { quote, guest, .. })| RoomingRow {
+        line: *line,
+        name: &guest.name,
+        email: &guest.email,
+        room: &quote.room_name,
+        dates: super::dates(locale, quote.stay),
+        guests: quote.guests,
+        total: format::amount(locale, quote.total, quote.currency),
+    });
+    let errors = errors.iter().map(|error| {
+        text!(locale, "desk-rooming-list-error", line = error.line.to_string(), why = &error.detail)
+    });
+    let page = RoomingListPage {
+        href,
+        name: &block.details.name,
+        form: form.view(),
+        list: &list,
+        errors: errors.collect(),
+        rows: rows.collect(),
+    };
+    desk.show(&mut context, Section::Blocks, &text!(locale, "desk-rooming-list"), &page)
+}
