@@ -1,0 +1,64 @@
+//! Blocks at the desk, and their link for guests.
+
+use contracts::reservations::{GetBlock, GetHotel, GetHotelTime};
+use gallery::STAFF_EMAIL;
+use poem::Request;
+use poem::http::Method;
+
+use crate::browser::{Browser, Seen, assert_well_formed};
+use crate::site::Site;
+use crate::steps::sign_in;
+
+/// Sends the form of a rooming list.
+async fn send_list(browser: &mut Browser, block: &str, fields: &[(&str, &str)]) -> Seen {
+    let part = |(name, value): &(&str, &str)| {
+        format!("--part\r\nContent-Disposition: form-data; name=\"{name}\"\r\n\r\n{value}\r\n")
+    };
+    let body = fields.iter().map(part).collect::<String>() + "--part--\r\n";
+    let request = Request::builder().method(Method::POST).uri_str(format!("{block}/rooming-list"));
+    browser.send(request.content_type("multipart/form-data; boundary=part"), body).await
+}
+
+#[tokio::test]
+async fn a_block_is_made_filled_by_a_list_and_released() {
+    let (site, hotel) = (Site::start().await, gallery::hotel(0));
+    let plan = site.as_partner(GetHotel { hotel }).await.room_types[0].rate_plans[0].id.to_string();
+    let today = domain::Date((site.as_partner(GetHotelTime { hotel }).await.seconds() / 86_400) as i32);
+    let [from, to] = [3, 5].map(|days| today.plus_days(days).to_string());
+    let (mut browser, desk) = (site.browser(), format!("/desk/{hotel}"));
+    sign_in(&mut browser, STAFF_EMAIL, &desk).await;
+    let new = format!("{desk}/blocks/new");
+    let form = browser.get(&new).await;
+    assert_well_formed(&form, &new);
+    let csrf = form.hidden("csrf");
+    let mut fields = vec![("csrf", &*csrf), ("name", "Choir"), ("status", "definite"), ("cut_off", &from)];
+    fields.extend([("new_organiser", "St Mary"), ("company_pays", "room"), ("rooms.0.rate_plan_id", &plan)]);
+    fields.extend([("rooms.0.check_in", &*from), ("rooms.0.check_out", &to), ("rooms.0.amount", "80")]);
+    let too_many = browser.post(&new, &[&fields[..], &[("rooms.0.count", "9000")]].concat()).await;
+    assert!(too_many.has("sold out for the night of"), "{}", too_many.body);
+    let path = browser.post(&new, &[&fields[..], &[("rooms.0.count", "2")]].concat()).await.location;
+
+    let wrong =
+        send_list(&mut browser, &path, &[("csrf", &csrf), ("file", "Name\tArrival\nAda\tsoon\nBo\t")]).await;
+    assert_well_formed(&wrong, "a rooming list");
+    assert!(wrong.has("Line 2: ") && !wrong.has("name=\"book\""), "{}", wrong.body);
+    let booked =
+        send_list(&mut browser, &path, &[("csrf", &csrf), ("file", "Ada Lovelace"), ("book", "1")]).await;
+    let page = browser.follow(&booked).await;
+    for part in ["One room is booked.", "Ada Lovelace", "2 of 4 room nights", "St Mary"] {
+        assert!(page.has(part), "{part}: {}", page.body);
+    }
+    for shown in [path.clone(), format!("{path}/change"), format!("{desk}/blocks"), format!("{desk}/chart")] {
+        let page = browser.get(&shown).await;
+        assert_well_formed(&page, &shown);
+        assert!(page.has("Choir"), "{shown}");
+    }
+    assert!(browser.get(&format!("{desk}/rates")).await.has("Blocked"));
+
+    let block = path.rsplit('/').next().unwrap().parse().unwrap();
+    let link = site.as_administrator(GetBlock { hotel, block }).await.booking_path().replace("#rooms", "");
+    let invited = site.browser().get(&link).await;
+    assert!(invited.has("Choir") && invited.has(&format!("value=\"{from}\"")), "{}", invited.body);
+    browser.post(&format!("{path}/release"), &[("csrf", &csrf)]).await;
+    assert!(site.browser().get(&link).await.has("can no longer be booked with its code"));
+}
