@@ -1,0 +1,260 @@
+//! The guest register: the people who sleep in each room. It is stored apart from the reservations, because it has its own retention
+//! and holds identity documents.
+
+use domain::input::Country;
+use domain::{Date, HotelId, RegisterSettings, ReservationId, TimeOfDay};
+use input::{Input, List, Text};
+use protocol::{Request, Route};
+use serde::{Deserialize, Serialize};
+
+use super::{Nights, PostalAddress, Reservation, StayStatus};
+
+/// The most people in the registration of one room.
+pub const REGISTERED_MAX: usize = 50;
+
+/// The most entries in one reply to [`ListRegister`].
+pub const REGISTER_PAGE_MAX: u32 = 1_000;
+
+/// Replaces the start of a document's number for callers who may not see it.
+const MASK: &str = "***";
+
+/// The people in one room.
+#[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize, Input)]
+#[input(name = "RegistrationForm")]
+pub struct Registration {
+    /// At most as many as the room is booked for. The first signs the form.
+    #[input(List<RegisteredPerson, 1, REGISTERED_MAX>)]
+    pub people: Vec<RegisteredPerson>,
+}
+
+/// A person in the guest register. The property's `guest_register` decides which details are required; the others are not stored.
+#[derive(Clone, Default, PartialEq, Eq, Serialize, Deserialize, Input)]
+pub struct RegisteredPerson {
+    /// All given names.
+    #[input(Text<1, 120>)]
+    pub given_name: String,
+    /// All family names.
+    #[input(Text<1, 120>)]
+    pub family_name: String,
+    /// The date of birth.
+    pub born_on: Option<Date>,
+    /// The country of the nationality, as a code of ISO 3166-1 alpha-2.
+    #[input(Option<Country>)]
+    pub nationality: Option<String>,
+    /// The home address. Absent: that of the first person.
+    pub home: Option<PostalAddress>,
+    /// The identity document.
+    pub identity_document: Option<IdentityDocument>,
+}
+
+/// A passport or a similar document.
+#[derive(Clone, PartialEq, Eq, Serialize, Deserialize, Input)]
+pub struct IdentityDocument {
+    /// Its kind.
+    pub kind: IdentityDocumentKind,
+    /// Its number. Without `desk:write` or `exports:read` at the property, it is read as `***` and at most its last three characters.
+    /// Sending that back keeps the stored number.
+    #[input(Text<1, 40>)]
+    pub number: String,
+    /// The country that has issued it (ISO 3166-1 alpha-2).
+    #[input(Option<Country>)]
+    pub country: Option<String>,
+}
+
+/// The kind of an identity document.
+///
+/// Stored: variants are only appended.
+#[derive(Debug, Clone, Copy, PartialEq, Eq, Serialize, Deserialize, Input)]
+pub enum IdentityDocumentKind {
+    Passport,
+    IdCard,
+    ResidencePermit,
+    DrivingLicence,
+    Other,
+}
+
+// Personal data is never logged.
+impl std::fmt::Debug for RegisteredPerson {
+    fn fmt(&self, f: &mut std::fmt::Formatter<'_>) -> std::fmt::Result {
+        f.write_str("RegisteredPerson")
+    }
+}
+
+impl IdentityDocumentKind {
+    pub const ALL: [Self; 5] =
+        [Self::Passport, Self::IdCard, Self::ResidencePermit, Self::DrivingLicence, Self::Other];
+
+    /// The name in REST and in files.
+    pub const fn as_str(self) -> &'static str {
+        match self {
+            Self::Passport => "passport",
+            Self::IdCard => "id_card",
+            Self::ResidencePermit => "residence_permit",
+            Self::DrivingLicence => "driving_licence",
+            Self::Other => "other",
+        }
+    }
+}
+
+impl IdentityDocument {
+    /// The number as callers without the scope see it. A short one shows none of its characters.
+    fn masked_number(&self) -> String {
+        let length = self.number.chars().count();
+        MASK.chars().chain(self.number.chars().skip(if length < 7 { length } else { length - 3 })).collect()
+    }
+}
+
+/// A detail of a person that a hotel can ask for. Stored: variants are only appended.
+#[derive(Debug, Clone, Copy, PartialEq, Eq, Serialize, Deserialize)]
+pub enum PersonDetail {
+    BirthDate,
+    Nationality,
+    Address,
+    Document,
+}
+
+impl PersonDetail {
+    /// The path of its first field within a person.
+    pub const fn path(self) -> &'static str {
+        match self {
+            Self::BirthDate => "born_on",
+            Self::Nationality => "nationality",
+            Self::Address => "home/address",
+            Self::Document => "identity_document/number",
+        }
+    }
+}
+
+impl RegisteredPerson {
+    /// Whether the date of birth is absent, or one that a living person can have.
+    pub fn can_be_born_by(&self, today: Date) -> bool {
+        self.born_on.is_none_or(|date| (today.plus_days(-130 * 365)..=today).contains(&date))
+    }
+}
+
+impl Registration {
+    /// The address of the person at an index: their own, or else that of the first.
+    pub fn home_of(&self, index: usize) -> Option<&PostalAddress> {
+        self.people.get(index)?.home.as_ref().or(self.people[0].home.as_ref())
+    }
+
+    /// The details that a hotel asks for and that are missing, each with the index of its person.
+    pub fn missing(&self, settings: RegisterSettings, check_in: Date) -> Vec<(usize, PersonDetail)> {
+        let mut missing = Vec::new();
+        for (index, person) in self.people.iter().enumerate() {
+            // 18 years have at least four leap days.
+            let is_adult = |born: Date| born.plus_days(18 * 365 + 4) <= check_in;
+            let needs_document = settings.asks_document && person.born_on.map_or(index == 0, is_adult);
+            let details = [
+                (PersonDetail::BirthDate, settings.asks_birth_date && person.born_on.is_none()),
+                (PersonDetail::Nationality, settings.asks_nationality && person.nationality.is_none()),
+                (PersonDetail::Address, settings.asks_address && index == 0 && person.home.is_none()),
+                (PersonDetail::Document, needs_document && person.identity_document.is_none()),
+            ];
+            missing
+                .extend(details.into_iter().filter(|(_, lacks)| *lacks).map(|(detail, _)| (index, detail)));
+        }
+        missing
+    }
+
+    /// Removes the details that a hotel does not ask for.
+    pub fn limit_to(&mut self, settings: RegisterSettings) {
+        for person in &mut self.people {
+            person.born_on.take_if(|_| !settings.asks_birth_date);
+            person.nationality.take_if(|_| !settings.asks_nationality);
+            person.home.take_if(|_| !settings.asks_address);
+            person.identity_document.take_if(|_| !settings.asks_document);
+        }
+    }
+
+    /// Hides the numbers of the documents.
+    pub fn mask(&mut self) {
+        for document in self.people.iter_mut().filter_map(|person| person.identity_document.as_mut()) {
+            document.number = document.masked_number();
+        }
+    }
+
+    /// Replaces the numbers that [`Self::mask`] has hidden by the `stored` ones, and removes the documents that have none there.
+    pub fn unmask(&mut self, stored: &[RegisteredPerson]) {
+        for (index, person) in self.people.iter_mut().enumerate() {
+            let Some(mut document) = person.identity_document.take_if(|own| own.number.starts_with(MASK))
+            else {
+                continue;
+            };
+            // People can be renamed or reordered, and two numbers can end alike.
+            let namesake = stored
+                .iter()
+                .find(|old| (&old.given_name, &old.family_name) == (&person.given_name, &person.family_name));
+            let likeliest = namesake.into_iter().chain(stored.get(index)).chain(stored);
+            let mut documents = likeliest.filter_map(|old| old.identity_document.as_ref());
+            if let Some(old) = documents.find(|old| old.masked_number() == document.number) {
+                document.number.clone_from(&old.number);
+                person.identity_document = Some(document);
+            }
+        }
+    }
+}
+
+/// A stay in the guest register.
+#[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize)]
+pub struct RegisterEntry {
+    pub reservation: ReservationId,
+    /// The number of the stay.
+    pub stay: u16,
+    pub check_in: Date,
+    /// The day on which its guests leave, or have left.
+    pub check_out: Date,
+    /// The door of its first night. Only [`ListRegister`] has it.
+    pub room_number: Option<String>,
+    pub registration: Registration,
+}
+
+/// The place of an entry in a hotel's register: its arrival, its reservation and its stay.
+pub type RegisterPosition = (Date, ReservationId, u16);
+
+impl RegisterEntry {
+    pub const fn position(&self) -> RegisterPosition {
+        (self.check_in, self.reservation, self.stay)
+    }
+}
+
+impl Reservation {
+    /// The first stay whose guests are still to come, and of whom nobody is registered.
+    pub fn unregistered_stay(&self) -> Option<u16> {
+        let lacks =
+            |stay: &&super::Stay| stay.registered_people == 0 && self.status_of(stay) == StayStatus::Expected;
+        self.stays.iter().find(lacks).map(|stay| stay.number)
+    }
+}
+
+/// Stores or replaces the registration of a stay of a confirmed reservation. Guests can until it is checked in, and staff also later.
+#[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize, Request)]
+#[request(reply = Reservation, route = Route::Slot(self.reservation.slot()), access = super::hold::OWNER_OR_STAFF)]
+pub struct Register {
+    pub reservation: ReservationId,
+    /// The number of the stay.
+    pub stay: u16,
+    pub registration: Registration,
+    /// `None` leaves [the time](super::GuestDetails::arrival) as it is.
+    pub arrival: Option<TimeOfDay>,
+    /// Refused if the reservation has another version.
+    pub expect: Option<u32>,
+}
+
+/// Reads the entries of a reservation, by stay. The numbers of documents are masked, unless the caller may [list](ListRegister) them.
+#[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize, Request)]
+#[request(reply = Vec<RegisterEntry>, route = Route::Slot(self.reservation.slot()), access = super::hold::READERS_AND_OWNERS)]
+pub struct GetRegistrations {
+    pub reservation: ReservationId,
+}
+
+/// Reads the entries of a hotel with an arrival in a period, in the order of their positions.
+#[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize, Request)]
+#[request(reply = Vec<RegisterEntry>, route = Route::Slot(self.hotel.slot()), access = crate::any_of!(DESK_WRITE, EXPORTS_READ))]
+pub struct ListRegister {
+    pub hotel: HotelId,
+    pub arrivals: Nights,
+    pub after: Option<RegisterPosition>,
+    /// At most [`REGISTER_PAGE_MAX`] are returned.
+    pub limit: u32,
+}
