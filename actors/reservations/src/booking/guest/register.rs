@@ -1,7 +1,12 @@
-//! Online check-in: the guest or the desk fills in the registration form. A mail invites the guest to, before arrival.
+//! Online check-in: the guest or the desk enters the people of a room into the guest register. A mail invites the guest to, before
+//! arrival.
+
+pub(crate) mod entries;
+pub(crate) mod invariants;
+pub(crate) mod queries;
 
 use contracts::reservations::{
-    InvalidField, PostalAddress, Refusal, Register, RegisteredGuest, Registration, Reservation, Status,
+    InvalidField, REGISTERED_MAX, Refusal, Register, Registration, Reservation, State, Status, StayState,
     TextField, TimelineEvent,
 };
 use domain::{Date, ReservationId, TimeOfDay};
@@ -9,56 +14,79 @@ use group::Turn;
 use protocol::Timestamp;
 
 use super::erase::require_guest;
-use crate::access::require_version;
-use crate::booking::{find, find_visible, mail_guest, record, save};
+use crate::access::{self, require_version};
+use crate::booking::{find, find_visible, mail_guest, record_for, save};
 use crate::clock::HotelClock;
-use crate::state::{RESERVATIONS, Timer};
+use crate::state::{HOTELS, REGISTER, RESERVATIONS, Timer};
 use crate::{Occasion, Reservations, clock, zone};
 
 /// How long before arrival the invitation is sent. Guests who book later find the form on their booking's page.
 const INVITATION_DAYS: i32 = 2;
 
 pub(crate) fn register(turn: &mut Turn<'_, Reservations>, request: Register) -> Result<Reservation, Refusal> {
-    let mut reservation = find_visible(turn, request.reservation)?;
-    require_version(reservation.version, request.expect)?;
+    let Register { reservation: id, stay: number, mut registration, arrival, expect } = request;
+    let mut reservation = find_visible(turn, id)?;
+    require_version(reservation.version, expect)?;
     require_guest(&reservation)?;
-    if !matches!(reservation.status(), Status::Confirmed | Status::CheckedIn) {
+    if reservation.state != State::Confirmed {
         return Err(Refusal::WrongStatus { status: reservation.status() });
     }
+    let stay = reservation.stay(number).ok_or(Refusal::NoSuchStay)?;
+    // The desk has seen the documents of guests who are checked in, so only it corrects them.
+    let is_open = stay.state == StayState::Expected
+        || (entries::takes_place(&reservation, stay) && access::is_desk(turn.caller(), reservation.hotel));
+    if !is_open {
+        return Err(Refusal::WrongStayStatus { status: stay.state.status() });
+    }
+    let settings = turn.get(&HOTELS, &reservation.hotel).ok_or(Refusal::NoSuchHotel)?.hotel.guest_register;
+    let stored = turn.get(&REGISTER, &entries::key(&reservation, stay)).map(|row| row.registration);
+    registration.unmask(stored.as_ref().map_or(&[], |stored| stored.people.as_slice()));
+    registration.limit_to(settings);
     let now = clock::now(turn, reservation.hotel);
     let today = zone::today(&zone::in_turn(turn, &reservation.time_zone), now);
-    check(&request.guests, &request.address, reservation.guests(), today).map_err(Refusal::Invalid)?;
-    let is_as_stored =
-        |stored: &Registration| stored.guests == request.guests && stored.address == request.address;
-    if request.arrival.is_none() && reservation.registration.as_ref().is_some_and(is_as_stored) {
+    check(&registration, stay.guests(), today).map_err(Refusal::Invalid)?;
+    if let Some((index, detail)) = registration.missing(settings, stay.check_in()).into_iter().next() {
+        return Err(Refusal::Invalid(InvalidField::RegisterLacks { person: index as u32 + 1, detail }));
+    }
+    let arrival = arrival.or(reservation.details.arrival);
+    if arrival == reservation.details.arrival && stored.as_ref() == Some(&registration) {
         return Ok(reservation);
     }
     // No writes above this line, no refusals below it.
-    let Register { guests, address, arrival, .. } = request;
-    reservation.details.country = Some(address.country.clone());
-    reservation.details.arrival = arrival.or(reservation.details.arrival);
-    reservation.registration = Some(Registration { guests, address, submitted_at: now });
-    record(&mut reservation, now, TimelineEvent::Registered);
+    let speaks_for_booking = reservation.details.country.is_none() || reservation.stays[0].number == number;
+    if let Some(home) = registration.home_of(0).filter(|_| speaks_for_booking) {
+        reservation.details.country = Some(home.country.clone());
+    }
+    reservation.details.arrival = arrival;
+    entries::put(turn, &mut reservation, number, registration);
+    let own = (reservation.stays.len() > 1).then_some(number);
+    record_for(&mut reservation, own, now, TimelineEvent::Registered);
     Ok(save(turn, reservation, now))
 }
 
+/// Refuses a registration that cannot be stored for a room of so many guests.
 pub(in crate::booking) fn check(
-    guests: &[RegisteredGuest],
-    address: &PostalAddress,
+    registration: &Registration,
     booked: u32,
     today: Date,
 ) -> Result<(), InvalidField> {
-    if !(1..=booked as usize).contains(&guests.len()) {
-        return Err(InvalidField::RegisteredGuests { max: booked });
+    let (field, max) = (TextField::Guests, booked.min(REGISTERED_MAX as u32));
+    if !(1..=max as usize).contains(&registration.people.len()) {
+        return Err(InvalidField::RegisteredGuests { max });
     }
-    for guest in guests {
-        TextField::Guests.check(&guest.name, 120)?;
-        guest.nationality.as_ref().map_or(Ok(()), |code| TextField::Guests.check_country(code))?;
-        if guest.born_on.is_some_and(|date| date > today || date < today.plus_days(-130 * 365)) {
+    for person in &registration.people {
+        field.check(&person.given_name, 120)?;
+        field.check(&person.family_name, 120)?;
+        if !person.can_be_born_by(today) {
             return Err(InvalidField::BirthDate);
         }
+        person.home.as_ref().map_or(Ok(()), |home| home.check([field; 4]))?;
+        let document = person.identity_document.as_ref();
+        document.map_or(Ok(()), |document| field.check(&document.number, 40))?;
+        let mut countries = person.nationality.iter().chain(document.and_then(|own| own.country.as_ref()));
+        countries.try_for_each(|code| field.check_country(code))?;
     }
-    address.check([TextField::Street, TextField::Postcode, TextField::City, TextField::Country])
+    Ok(())
 }
 
 /// Sets the timer of the invitation, if its time is still to come.
@@ -86,7 +114,7 @@ pub(crate) fn invite(turn: &mut Turn<'_, Reservations>, id: ReservationId) {
 fn is_invited(reservation: &Reservation) -> bool {
     reservation.status() == Status::Confirmed
         && reservation.source.external_id().is_none()
-        && reservation.registration.is_none()
+        && reservation.unregistered_stay().is_some()
         && !reservation.invited_to_register
 }
 

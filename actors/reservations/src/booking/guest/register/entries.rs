@@ -1,0 +1,107 @@
+//! The rows of the guest register: they follow their stays, and are removed after the hotel's retention.
+
+use contracts::reservations::{Registration, Reservation, Stay, StayStatus};
+use domain::{Date, HotelId, ReservationId};
+use group::Turn;
+
+use crate::Reservations;
+use crate::state::{HOTELS, REGISTER, REGISTER_PASSES, RegisterKey, RegisterRow, Timer};
+
+/// The entries that one turn of a pass reads.
+const BATCH: usize = 200;
+
+const DAY_SECS: i64 = 86_400;
+
+pub(super) fn key(reservation: &Reservation, stay: &Stay) -> RegisterKey {
+    (reservation.hotel, stay.check_in(), reservation.id, stay.number)
+}
+
+/// Whether the guests of a stay have come, or are expected.
+pub(super) fn takes_place(reservation: &Reservation, stay: &Stay) -> bool {
+    !matches!(reservation.status_of(stay), StayStatus::Cancelled | StayStatus::NoShow)
+}
+
+/// Stores the entry of the stay with this number, if that takes place. The caller saves the reservation.
+pub(in crate::booking) fn put(
+    turn: &mut Turn<'_, Reservations>,
+    reservation: &mut Reservation,
+    number: u16,
+    registration: Registration,
+) {
+    let Some(stay) = reservation.stay(number).filter(|stay| takes_place(reservation, stay)) else { return };
+    let (hotel, people) = (reservation.hotel, registration.people.len() as u32);
+    let row = RegisterRow { check_out: reservation.last_day_of(stay), registration };
+    turn.put(&REGISTER, &key(reservation, stay), &row);
+    set_count(reservation, number, people);
+    if !turn.has(&REGISTER_PASSES, &hotel) {
+        turn.put(&REGISTER_PASSES, &hotel, &None);
+        turn.schedule(turn.now().plus_secs(DAY_SECS), Timer::ExpireRegister(hotel));
+    }
+}
+
+/// Gives the entries of a reservation the new dates of their stays, and removes those of stays that do not take place any more.
+pub(in crate::booking) fn follow(
+    turn: &mut Turn<'_, Reservations>,
+    before: Option<&Reservation>,
+    after: &mut Reservation,
+) {
+    let Some(before) = before else { return };
+    for old in before.stays.iter().filter(|stay| stay.registered_people > 0) {
+        let was = (key(before, old), before.last_day_of(old));
+        let stay = after.stay(old.number).filter(|stay| takes_place(after, stay));
+        let is = stay.map(|stay| (key(after, stay), after.last_day_of(stay)));
+        if is == Some(was) {
+            continue;
+        }
+        let row = turn.get(&REGISTER, &was.0);
+        turn.remove(&REGISTER, &was.0);
+        match (is, row) {
+            (Some((key, check_out)), Some(row)) => {
+                turn.put(&REGISTER, &key, &RegisterRow { check_out, ..row })
+            }
+            (Some(_), None) => {}
+            (None, _) => {
+                set_count(after, old.number, 0);
+                turn.request_vacuum();
+            }
+        }
+    }
+}
+
+/// Removes the entries of a reservation whose guest has asked for erasure, unless the hotel keeps them. The caller requests the vacuum.
+pub(in crate::booking) fn erase(turn: &mut Turn<'_, Reservations>, reservation: &Reservation) {
+    if turn.get(&HOTELS, &reservation.hotel).is_some_and(|row| row.hotel.guest_register.outlives_erasure) {
+        return;
+    }
+    for stay in reservation.stays.iter().filter(|stay| stay.registered_people > 0) {
+        turn.remove(&REGISTER, &key(reservation, stay));
+    }
+}
+
+/// A turn of the daily pass. It reads the retention each time, so a change of it applies to existing entries. Months are counted in
+/// UTC and by the server's time, because a test clock must not remove real entries.
+pub(crate) fn expire(turn: &mut Turn<'_, Reservations>, hotel: HotelId) {
+    let settings = turn.get(&HOTELS, &hotel).map(|row| row.hotel.guest_register).unwrap_or_default();
+    let kept_from = settings.kept_from(Date(turn.now().seconds().div_euclid(DAY_SECS) as i32));
+    let start = (hotel, Date(i32::MIN), ReservationId(0), 0);
+    let after = turn.get(&REGISTER_PASSES, &hotel).flatten().unwrap_or(start);
+    let mut rows = turn.scan_after(&REGISTER, &(hotel,), &after, BATCH);
+    rows.retain(|((_, check_in, ..), _)| *check_in < kept_from);
+    for (key, _) in rows.iter().filter(|(_, row)| row.check_out < kept_from) {
+        turn.remove(&REGISTER, key);
+        turn.request_vacuum();
+    }
+    if turn.scan(&REGISTER, &(hotel,), 1).is_empty() {
+        turn.remove(&REGISTER_PASSES, &hotel);
+        return;
+    }
+    let last = rows.get(BATCH - 1).map(|(key, _)| *key);
+    turn.put(&REGISTER_PASSES, &hotel, &last);
+    let wait_secs = if last.is_some() { 0 } else { DAY_SECS };
+    turn.schedule(turn.now().plus_secs(wait_secs), Timer::ExpireRegister(hotel));
+}
+
+fn set_count(reservation: &mut Reservation, number: u16, people: u32) {
+    let stays = reservation.stays.iter_mut().chain(&mut reservation.cancelled_stays);
+    stays.filter(|stay| stay.number == number).for_each(|stay| stay.registered_people = people);
+}

@@ -1,0 +1,21 @@
+//! The invariant of the guest register.
+
+use group::View;
+
+use super::entries::{key, takes_place};
+use crate::state::{REGISTER, REGISTER_PASSES, RESERVATIONS, RegisterKey, RegisterRow};
+
+/// Each entry has the dates and the count of a stay that takes place, and its hotel has the timer that removes it.
+pub(crate) fn entries_follow_their_stays(view: &View<'_>) -> Vec<String> {
+    let is_right = |own: &RegisterKey, row: &RegisterRow| {
+        let Some(found) = view.get(&RESERVATIONS, &own.2) else { return false };
+        view.has(&REGISTER_PASSES, &own.0)
+            && found.stay(own.3).is_some_and(|stay| {
+                takes_place(&found, stay)
+                    && (key(&found, stay), found.last_day_of(stay)) == (*own, row.check_out)
+                    && stay.registered_people as usize == row.registration.people.len()
+            })
+    };
+    let wrong = view.all(&REGISTER).filter(|(own, row)| !is_right(own, row));
+    wrong.map(|((_, _, id, stay), _)| format!("{id}: the register does not match stay {stay}")).collect()
+}

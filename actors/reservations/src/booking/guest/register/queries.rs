@@ -1,0 +1,76 @@
+//! Reads the guest register, for a reservation and for a period.
+
+use contracts::reservations::{
+    GetRegistrations, ListRegister, REGISTER_PAGE_MAX, Refusal, RegisterEntry, Reservation,
+};
+use contracts::scope;
+use domain::{HotelId, ReservationId};
+use group::View;
+use protocol::Principal;
+
+use super::entries::key;
+use crate::access;
+use crate::inventory::calendar::check_bounds;
+use crate::state::{REGISTER, RESERVATIONS, ROOMS, RegisterKey, RegisterRow};
+
+pub(crate) fn get_registrations(
+    view: &View<'_>,
+    caller: &Principal,
+    request: &GetRegistrations,
+) -> Result<Vec<RegisterEntry>, Refusal> {
+    let is_visible = |found: &Reservation| access::may_reach(caller, found, scope::RESERVATIONS_READ);
+    let found = view.get(&RESERVATIONS, &request.reservation).filter(is_visible);
+    let found = found.ok_or(Refusal::NoSuchReservation)?;
+    Ok(if require_documents(caller, found.hotel).is_ok() {
+        whole(view, &found)
+    } else {
+        masked(view, &found)
+    })
+}
+
+pub(crate) fn list_register(
+    view: &View<'_>,
+    caller: &Principal,
+    request: &ListRegister,
+) -> Result<Vec<RegisterEntry>, Refusal> {
+    let ListRegister { hotel, arrivals, after, limit } = *request;
+    require_documents(caller, hotel)?;
+    check_bounds(arrivals)?;
+    // No stay has the number 0.
+    let first = (arrivals.from, ReservationId(0), 0);
+    let (date, reservation, stay) = after.map_or(first, |after| after.max(first));
+    let (prefix, after) = ((hotel,), (hotel, date, reservation, stay));
+    let rows = view.scan_after(&REGISTER, &prefix, &after, false);
+    let rows = rows.take_while(|((_, check_in, ..), _)| *check_in <= arrivals.to);
+    // Automatic assignment moves stays between doors, so an entry does not store its own.
+    let door = |entry: &RegisterEntry| {
+        let room = view.get(&RESERVATIONS, &entry.reservation)?.stay(entry.stay)?.room_on(entry.check_in)?;
+        Some(view.get(&ROOMS, &(hotel, room))?.number)
+    };
+    let entries = rows.take(limit.min(REGISTER_PAGE_MAX) as usize).map(entry);
+    Ok(entries.map(|entry| RegisterEntry { room_number: door(&entry), ..entry }).collect())
+}
+
+/// The entries of a reservation, with the numbers of documents masked.
+pub(in crate::booking) fn masked(view: &View<'_>, reservation: &Reservation) -> Vec<RegisterEntry> {
+    let mut entries = whole(view, reservation);
+    entries.iter_mut().for_each(|entry| entry.registration.mask());
+    entries
+}
+
+fn whole(view: &View<'_>, reservation: &Reservation) -> Vec<RegisterEntry> {
+    let registered = reservation.stays.iter().filter(|stay| stay.registered_people > 0);
+    let keys = registered.map(|stay| key(reservation, stay));
+    keys.filter_map(|key| Some(entry((key, view.get(&REGISTER, &key)?)))).collect()
+}
+
+fn entry(((_, check_in, reservation, stay), row): (RegisterKey, RegisterRow)) -> RegisterEntry {
+    let RegisterRow { check_out, registration } = row;
+    RegisterEntry { reservation, stay, check_in, check_out, room_number: None, registration }
+}
+
+/// Refuses callers who may not see the numbers of identity documents.
+fn require_documents(caller: &Principal, hotel: HotelId) -> Result<(), Refusal> {
+    access::require(caller, hotel, scope::EXPORTS_READ)
+        .or_else(|_| access::require(caller, hotel, scope::DESK_WRITE))
+}
