@@ -1,48 +1,38 @@
-//! The registration form, which the guest's online check-in and the front desk share.
+//! The registration form of one room, which the guest's online check-in and the front desk share.
 
-use contracts::reservations::{InvalidField, PostalAddress, Refusal, Register, RegisteredGuest, Reservation};
-use contracts::users::NAME_CHARS_MAX;
-use domain::input::Country;
-use domain::{Date, TimeOfDay};
-use group::{Call, Failure};
-use input::{Input, List, Text};
+use contracts::reservations::{
+    IdentityDocumentKind, REGISTERED_MAX, Register, RegisterEntry, RegisteredPerson, Registration,
+    Reservation, Stay,
+};
+use domain::{RegisterSettings, TimeOfDay};
+use group::Call;
+use input::Input;
 use serde::Serialize;
 
 use crate::kit::form::Choice;
-use crate::kit::{Fields, Form, FormView, Locale, PageContext, PageError, text};
-
-/// The most guests in the form. The API takes those of larger groups.
-const GUESTS_MAX: usize = 30;
+use crate::kit::{Fields, Form, FormView, Locale, PageContext, PageError, format, text};
 
 #[derive(Clone, Input)]
 pub(crate) struct RegistrationInput {
-    #[input(List<GuestInput, 1, GUESTS_MAX>)]
-    guests: Vec<GuestInput>,
-    #[input(Text<1, 200>)]
-    street: String,
-    #[input(Text<0, 20>, default)]
-    postcode: String,
-    #[input(Text<1, 120>)]
-    city: String,
-    #[input(Country)]
-    country: String,
+    #[input(flatten)]
+    registration: Registration,
     arrival: Option<TimeOfDay>,
-}
-
-#[derive(Clone, Default, Input)]
-struct GuestInput {
-    #[input(Text<1, NAME_CHARS_MAX>)]
-    name: String,
-    born_on: Option<Date>,
-    /// The name of a country.
-    #[input(Option<Text<1, 60>>)]
-    nationality: Option<String>,
 }
 
 /// The data of the macro `registration_fields`.
 #[derive(Serialize)]
 pub(crate) struct RegistrationView {
     form: FormView,
+    settings: RegisterSettings,
+    stay: u16,
+}
+
+/// The form of one stay.
+pub(crate) struct RoomForm<'a> {
+    pub form: Form<RegistrationInput>,
+    reservation: &'a Reservation,
+    stay: &'a Stay,
+    settings: RegisterSettings,
 }
 
 /// The codes and names of all countries, by name.
@@ -55,82 +45,83 @@ pub(crate) fn countries(locale: Locale) -> Vec<(&'static str, &'static str)> {
     countries
 }
 
-/// The form with the values that are stored, or else with the names that the booking has.
-pub(crate) fn form(context: &PageContext, reservation: &Reservation) -> Form<RegistrationInput> {
-    let named = |code: &String| language::country(context.locale, code).unwrap_or(code).to_owned();
-    let (guests, address): (Vec<_>, _) = match &reservation.registration {
-        Some(stored) => {
-            let guests = stored.guests.iter().map(|guest| GuestInput {
-                name: guest.name.clone(),
-                born_on: guest.born_on,
-                nationality: guest.nationality.as_ref().map(named),
-            });
-            (guests.take(GUESTS_MAX).collect(), stored.address.clone())
-        }
-        None => {
-            let booker = &reservation.guest.name;
-            let others = reservation.stays.iter().filter_map(|stay| stay.guest_name.as_ref());
-            let names =
-                std::iter::once(booker).chain(others.filter(|name| *name != booker)).take(rows(reservation));
-            let guests = names.map(|name| GuestInput { name: name.clone(), ..GuestInput::default() });
-            (guests.collect(), PostalAddress::default())
-        }
+pub(crate) fn document_name(locale: Locale, kind: IdentityDocumentKind) -> String {
+    let key = match kind {
+        IdentityDocumentKind::Passport => "register-passport",
+        IdentityDocumentKind::IdCard => "register-id-card",
+        IdentityDocumentKind::ResidencePermit => "register-residence-permit",
+        IdentityDocumentKind::DrivingLicence => "register-driving-licence",
+        IdentityDocumentKind::Other => "register-other-document",
     };
-    let (PostalAddress { street, postcode, city, .. }, details) = (address, &reservation.details);
-    let (country, arrival) = (details.country.clone().unwrap_or_default(), details.arrival);
-    Form::showing(context, RegistrationInput { guests, street, postcode, city, country, arrival })
+    text!(locale, key)
 }
 
-fn rows(reservation: &Reservation) -> usize {
-    GUESTS_MAX.min(reservation.guests() as usize)
-}
+impl<'a> RoomForm<'a> {
+    /// With the stay's entry among those of its reservation, or else with the name that the booking has for the room.
+    pub fn new(
+        context: &PageContext,
+        (reservation, stay): (&'a Reservation, &'a Stay),
+        entries: &[RegisterEntry],
+        settings: RegisterSettings,
+    ) -> Self {
+        let guessed = || {
+            let booker = (reservation.stays[0].number == stay.number).then_some(&reservation.guest.name);
+            let person = stay.guest_name.as_ref().or(booker).map(|name| {
+                let (given, family) = name.rsplit_once(' ').unwrap_or(("", name.as_str()));
+                RegisteredPerson {
+                    given_name: given.into(),
+                    family_name: family.into(),
+                    ..Default::default()
+                }
+            });
+            Registration { people: person.into_iter().collect() }
+        };
+        let stored = entries.iter().find(|entry| entry.stay == stay.number);
+        let registration = stored.map_or_else(guessed, |entry| entry.registration.clone());
+        let input = RegistrationInput { registration, arrival: reservation.details.arrival };
+        Self { form: Form::showing(context, input), reservation, stay, settings }
+    }
 
-/// The form with a row for each guest of the booking.
-pub(crate) fn view(
-    locale: Locale,
-    reservation: &Reservation,
-    mut form: Form<RegistrationInput>,
-) -> RegistrationView {
-    form.pad("/guests", rows(reservation));
-    form.offer("/country", countries(locale).into_iter().map(|(code, name)| Choice::new(code, name)));
-    RegistrationView { form: form.view() }
-}
-
-/// Saves the form if it was posted and is valid, and returns whether it has.
-pub(crate) async fn save(
-    context: &PageContext,
-    call: &Call,
-    reservation: &Reservation,
-    form: &mut Form<RegistrationInput>,
-    fields: &Fields,
-) -> Result<bool, PageError> {
-    let Some(input) = form.submitted(context, fields)? else { return Ok(false) };
-    let RegistrationInput { guests: typed, street, postcode, city, country, arrival } = input;
-    let (locale, mut guests) = (context.locale, Vec::new());
-    for (index, GuestInput { name, born_on, nationality }) in typed.into_iter().enumerate() {
-        let code = nationality.map(|name| country_named(locale, &name));
-        if code == Some(None) {
-            form.reject(&format!("/guests/{index}/nationality"), text!(locale, "register-nationality-wrong"));
+    /// Saves the form if it was posted and is valid, and then returns the reservation.
+    pub async fn save(
+        &mut self,
+        context: &PageContext,
+        call: &Call,
+        fields: &Fields,
+    ) -> Result<Option<Reservation>, PageError> {
+        if self.form.submitted(context, fields)?.is_none() && self.form.is_valid() {
+            return Ok(None);
         }
-        guests.push(RegisteredGuest { name, born_on, nationality: code.flatten().map(str::to_owned) });
-    }
-    if !form.is_valid() {
-        return Ok(false);
-    }
-    let address = PostalAddress { street, postcode, city, country };
-    let request = Register { reservation: reservation.id, guests, address, arrival, expect: None };
-    match context.client().call(call, request).await {
-        Err(Failure::Refused(Refusal::Invalid(InvalidField::BirthDate))) => {
-            form.fail(text!(locale, "register-wrong"), text!(locale, "register-born-wrong"));
-            Ok(false)
+        // Also with invalid fields, so that all errors are shown together.
+        let (RegistrationInput { registration, arrival }, locale) = (self.form.value.clone(), context.locale);
+        for (index, detail) in registration.missing(self.settings, self.stay.check_in()) {
+            self.form.reject(&format!("/people/{index}/{}", detail.path()), text!(locale, "form-missing"));
         }
-        result => Ok(form.outcome(result)?.is_some()),
+        let today = format::today_in(context.hotel_now, &self.reservation.time_zone);
+        for (index, _) in registration.people.iter().enumerate().filter(|(_, one)| !one.can_be_born_by(today))
+        {
+            self.form.reject(&format!("/people/{index}/born_on"), text!(locale, "register-born-wrong"));
+        }
+        if !self.form.is_valid() {
+            return Ok(None);
+        }
+        let (reservation, stay) = (self.reservation.id, self.stay.number);
+        let request = Register { reservation, stay, registration, arrival, expect: None };
+        let result = context.client().call(call, request).await;
+        self.form.outcome(result)
     }
-}
 
-/// The code of a country, by its name in the page's language or in the gazetteer.
-fn country_named(locale: Locale, typed: &str) -> Option<&'static str> {
-    let listed =
-        countries(locale).into_iter().find(|(_, name)| language::folded(name) == language::folded(typed));
-    listed.map(|(code, _)| code).or_else(|| Some(gazetteer::Cities::new().country_named(typed)?.code))
+    /// The form with a row for each guest of the room.
+    pub fn view(mut self, locale: Locale) -> RegistrationView {
+        self.form.pad("/people", REGISTERED_MAX.min(self.stay.guests() as usize));
+        let countries: Vec<_> =
+            countries(locale).into_iter().map(|(code, name)| Choice::new(code, name)).collect();
+        for path in ["/people/nationality", "/people/home/country", "/people/identity_document/country"] {
+            self.form.offer(path, countries.clone());
+        }
+        let kinds =
+            IdentityDocumentKind::ALL.map(|kind| Choice::new(kind.as_str(), document_name(locale, kind)));
+        self.form.offer("/people/identity_document/kind", kinds);
+        RegistrationView { form: self.form.view(), settings: self.settings, stay: self.stay.number }
+    }
 }

@@ -1,0 +1,15 @@
+# The guest register.
+
+desk-register = Gästeverzeichnis
+desk-register-arrivals-from = Anreisen vom
+desk-register-empty = Für diese Anreisetage ist niemand gemeldet. Gäste melden sich online, oder Sie tragen sie in ihrer Buchung ein.
+desk-register-more = Spätere Anreisen
+desk-register-settings = Angaben und Aufbewahrung
+desk-register-retention = Einträge werden { $months ->
+        [one] einen Monat
+       *[other] { $months } Monate
+    } nach der Abreise gelöscht.
+desk-register-missing = Meldeschein fehlt
+desk-register-count = { $people } von { $guests } gemeldet
+desk-register-edit = Gäste eintragen
+desk-register-all-rooms = Alle Zimmer

@@ -1,0 +1,15 @@
+# The guest register.
+
+desk-register = Guest register
+desk-register-arrivals-from = Arrivals from
+desk-register-empty = Nobody is registered with an arrival in these days. Guests register online, or you enter them from their booking.
+desk-register-more = Later arrivals
+desk-register-settings = Details and retention
+desk-register-retention = Entries are removed { $months ->
+        [one] one month
+       *[other] { $months } months
+    } after the departure.
+desk-register-missing = Not registered
+desk-register-count = { $people } of { $guests } registered
+desk-register-edit = Enter guests
+desk-register-all-rooms = All rooms

@@ -1,0 +1,93 @@
+//! The registration forms of a booking: a sheet to print for each room, and the fields to enter the guests of one.
+
+use contracts::reservations::{BookingNumber, GetRegistrations, State, Stay, StayStatus};
+use poem::{Response, handler};
+use serde::Serialize;
+
+use super::Opened;
+use crate::desk::frame::Section;
+use crate::desk::{register, words};
+use crate::kit::{Fields, PageContext, PageError, format, template, text};
+use crate::parts::registration::{RegistrationView, RoomForm};
+
+#[derive(Serialize)]
+struct RegistrationPage<'a> {
+    href: String,
+    guest: &'a str,
+    hotel_address: [String; 2],
+    number: String,
+    headings: Vec<String>,
+    papers: Vec<Paper>,
+    /// Whether it shows one room of several.
+    has_others: bool,
+    can_edit: bool,
+    registration: Option<RegistrationView>,
+}
+
+template!(RegistrationPage<'_>, "desk/registration.html");
+
+/// The sheet of one room.
+#[derive(Serialize)]
+struct Paper {
+    stay: u16,
+    room: String,
+    arrival: String,
+    departure: String,
+    /// With empty cells for the guests who are not entered.
+    people: Vec<Vec<String>>,
+}
+
+#[handler]
+pub(in crate::desk) async fn show(mut context: PageContext, fields: Fields) -> Result<Response, PageError> {
+    let opened = Opened::of(&mut context).await?;
+    let (Opened { desk, reservation }, link) = (&opened, opened.link(&context, &fields)?);
+    let (settings, locale) = (desk.hotel.guest_register, context.locale);
+    let comes =
+        |stay: &&Stay| !matches!(reservation.status_of(stay), StayStatus::Cancelled | StayStatus::NoShow);
+    let stays: Vec<_> = match opened.stay(&link)? {
+        Some(stay) => vec![stay],
+        None => reservation.stays.iter().filter(comes).collect(),
+    };
+    let entries = context.find(&desk.call, GetRegistrations { reservation: reservation.id }).await?;
+    let can_edit = reservation.state == State::Confirmed && reservation.erased_at.is_none();
+    let mut registration = None;
+    if let [stay] = stays[..]
+        && can_edit
+        && comes(&stay)
+    {
+        let mut room = RoomForm::new(&context, (reservation, stay), &entries, settings);
+        if room.save(&context, &desk.call, &fields).await?.is_some() {
+            let own = format!("{}/registration?stay={}", opened.href(), stay.number);
+            return Ok(context.redirect_with(&own, "", text!(locale, "desk-saved")));
+        }
+        registration = Some(room.view(locale));
+    }
+    let (doors, headings) = (desk.rooms(&context).await?, register::headings(locale, settings));
+    let paper = |stay: &&Stay| {
+        let entry = entries.iter().find(|entry| entry.stay == stay.number);
+        let mut people =
+            entry.map(|entry| register::rows(locale, settings, &entry.registration)).unwrap_or_default();
+        people.resize(people.len().max(stay.guests() as usize), vec![String::new(); headings.len()]);
+        Paper {
+            stay: stay.number,
+            room: words::room_name(locale, reservation, stay, &doors),
+            arrival: format::day(locale, stay.check_in()),
+            departure: format::day(locale, reservation.last_day_of(stay)),
+            people,
+        }
+    };
+    let papers = stays.iter().map(paper).collect();
+    let page = RegistrationPage {
+        href: opened.href(),
+        guest: &reservation.guest.name,
+        hotel_address: [desk.hotel.address.clone(), desk.hotel.with_postcode(&desk.hotel.city)],
+        number: BookingNumber::from(reservation.id).to_string(),
+        headings,
+        papers,
+        has_others: link.stay.is_some() && reservation.stays.len() > 1,
+        can_edit,
+        registration,
+    };
+    let title = text!(locale, "desk-registration-form");
+    desk.show(&mut context, Section::Other, &title, &page)
+}

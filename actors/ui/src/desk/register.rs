@@ -1,0 +1,142 @@
+//! The guest register of a period, as a page and as a file.
+
+use contracts::reservations::{
+    BookingNumber, ListRegister, Nights, RegisterEntry, RegisterPosition, Registration,
+};
+use contracts::scope;
+use domain::{Date, RegisterSettings, ReservationId};
+use edge::Csv;
+use input::{Input, Int};
+use poem::{IntoResponse, Response, handler};
+use serde::Serialize;
+
+use super::frame::{Desk, Section};
+use crate::kit::{Fields, Form, FormView, Locale, PageContext, PageError, format, template, text};
+use crate::parts::registration::document_name;
+
+/// The stays on one page.
+const PAGE: usize = 50;
+
+#[derive(Clone, Input)]
+struct Period {
+    from: Date,
+    to: Date,
+    /// The position of the last stay on the page before.
+    after: Option<Date>,
+    reservation: Option<ReservationId>,
+    #[input(Int<0, 65_535>, default)]
+    stay: u16,
+    #[input(default)]
+    csv: bool,
+}
+
+#[derive(Serialize)]
+struct RegisterPage {
+    form: FormView,
+    headings: Vec<String>,
+    stays: Vec<ListedEntry>,
+    /// The query of the file.
+    file: String,
+    /// The query of the next page.
+    next: Option<String>,
+    months: u8,
+}
+
+template!(RegisterPage, "desk/register.html");
+
+#[derive(Serialize)]
+struct ListedEntry {
+    href: String,
+    number: String,
+    room: String,
+    arrival: String,
+    departure: String,
+    people: Vec<Vec<String>>,
+}
+
+#[handler]
+pub(super) async fn show(mut context: PageContext, fields: Fields) -> Result<Response, PageError> {
+    let desk = Desk::of(&mut context, scope::DESK_WRITE).await?;
+    let (hotel, settings, locale) = (desk.hotel.id, desk.hotel.guest_register, context.locale);
+    let month =
+        Period { from: desk.today.civil().first_of_month().into(), to: desk.today, ..Period::blank() };
+    let mut form = Form::showing(&context, month.clone());
+    let period = if fields.has("from") { form.read(&fields) } else { Some(month) };
+    let (mut entries, mut query) = (Vec::new(), String::new());
+    if let Some(Period { from, to, after, reservation, stay, csv }) = period {
+        let arrivals = Nights { from, to };
+        query = format!("?from={from}&to={to}");
+        if csv {
+            let file = spreadsheets::register::csv(context.client(), &desk.call, hotel, arrivals).await;
+            if let Some((name, text)) = form.outcome(file)? {
+                return Ok(context.with_session(Csv { name, bytes: text.into() }.into_response()));
+            }
+        } else {
+            let after = after.zip(reservation).map(|(date, reservation)| (date, reservation, stay));
+            let request = ListRegister { hotel, arrivals, after, limit: PAGE as u32 + 1 };
+            let found = context.client().call(&desk.call, request).await;
+            entries = form.outcome(found)?.unwrap_or_default();
+        }
+    }
+    let next = |(date, reservation, stay): RegisterPosition| {
+        format!("{query}&after={date}&reservation={reservation}&stay={stay}")
+    };
+    let listed = |entry: &RegisterEntry| ListedEntry {
+        href: desk.href(&format!("/bookings/{}/registration?stay={}", entry.reservation, entry.stay)),
+        number: BookingNumber::from(entry.reservation).to_string(),
+        room: entry.room_number.clone().unwrap_or_default(),
+        arrival: format::day(locale, entry.check_in),
+        departure: format::day(locale, entry.check_out),
+        people: rows(locale, settings, &entry.registration),
+    };
+    let page = RegisterPage {
+        form: form.view(),
+        headings: headings(locale, settings),
+        stays: entries.iter().take(PAGE).map(listed).collect(),
+        file: format!("{query}&csv=1"),
+        next: (entries.len() > PAGE).then(|| next(entries[PAGE - 1].position())),
+        months: settings.retention_months,
+    };
+    let title = text!(locale, "desk-register");
+    desk.show(&mut context, Section::Register, &title, &page)
+}
+
+/// The headings of the details that a hotel asks for.
+pub(super) fn headings(locale: Locale, settings: RegisterSettings) -> Vec<String> {
+    let keys =
+        ["desk-name", "register-born", "register-nationality", "register-address", "register-document"];
+    asked(settings, keys.map(|key| text!(locale, key)))
+}
+
+/// The cells of each person under the [`headings`].
+pub(super) fn rows(
+    locale: Locale,
+    settings: RegisterSettings,
+    registration: &Registration,
+) -> Vec<Vec<String>> {
+    let country = |code: &String| language::country(locale, code).unwrap_or(code).to_owned();
+    let mut rows = Vec::new();
+    for (index, person) in registration.people.iter().enumerate() {
+        let home = registration.home_of(index);
+        let document = person.identity_document.as_ref().map(|own| {
+            let issuer = own.country.as_ref().map(|code| format!(", {}", country(code))).unwrap_or_default();
+            format!("{} {}{issuer}", document_name(locale, own.kind), own.number)
+        });
+        let cells = [
+            Some(format!("{} {}", person.given_name, person.family_name)),
+            person.born_on.map(|date| language::date(locale, date.civil(), language::DateStyle::Short)),
+            person.nationality.as_ref().map(country),
+            home.map(|home| [home.street.clone(), home.town(), country(&home.country)].join(", ")),
+            document,
+        ];
+        rows.push(asked(settings, cells.map(Option::unwrap_or_default)));
+    }
+    rows
+}
+
+/// Of the name, the date of birth, the nationality, the address and the document, those that a hotel asks for.
+fn asked(settings: RegisterSettings, cells: [String; 5]) -> Vec<String> {
+    let RegisterSettings { asks_birth_date, asks_nationality, asks_address, asks_document, .. } = settings;
+    let asks = [true, asks_birth_date, asks_nationality, asks_address, asks_document];
+    cells.into_iter().zip(asks).filter(|(_, asks)| *asks).map(|(cell, _)| cell).collect()
+}
