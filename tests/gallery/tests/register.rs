@@ -1,0 +1,75 @@
+//! The guest register: online check-in, the desk's form and sheets, and the list of a period.
+
+use contracts::reservations::{GetManagedHotel, Precondition, PutHotel};
+use gallery::STAFF_EMAIL;
+use poem::http::StatusCode;
+
+use crate::browser::{Browser, Seen, assert_well_formed};
+use crate::site::Site;
+use crate::steps::sign_in;
+
+async fn open(browser: &mut Browser, path: &str) -> Seen {
+    let page = browser.get(path).await;
+    assert_eq!(page.status, StatusCode::OK, "{path}: {}", page.body);
+    assert_well_formed(&page, path);
+    page
+}
+
+/// Posts one person in the form of `page`.
+async fn enter(browser: &mut Browser, path: &str, page: &Seen, nationality: &str, number: &str) -> Seen {
+    let (csrf, stay) = (page.hidden("csrf"), page.hidden("stay"));
+    let fields = [
+        ("csrf", &*csrf),
+        ("stay", &stay),
+        ("people.0.given_name", "Aoife"),
+        ("people.0.family_name", "Kelly"),
+        ("people.0.born_on", "1980-05-01"),
+        ("people.0.nationality", nationality),
+        ("people.0.home.address", "1 Quay St"),
+        ("people.0.home.city", "Galway"),
+        ("people.0.home.country", "IE"),
+        ("people.0.identity_document.kind", "passport"),
+        ("people.0.identity_document.number", number),
+    ];
+    browser.post(path, &fields).await
+}
+
+#[tokio::test]
+async fn a_guest_and_the_desk_register_the_rooms_of_a_party() {
+    let site = Site::start().await;
+    let party = site.book_party().await;
+    let mut hotel = site.as_administrator(GetManagedHotel { hotel: party.hotel }).await.hotel;
+    hotel.guest_register.asks_document = true;
+    site.as_administrator(PutHotel { hotel, expect: Precondition::None, rooms: Vec::new() }).await;
+
+    let (mut guest, check_in) = (site.browser(), format!("/bookings/{}/check-in", party.id));
+    let page = open(&mut guest, &format!("{check_in}?key={}", site.tag(party.id).await)).await;
+    assert!(
+        page.has("<option value=\"IE\">Ireland</option>") && page.has("Document number"),
+        "{}",
+        page.body
+    );
+    assert!(enter(&mut guest, &check_in, &page, "", "PA7654321").await.has("aria-invalid"));
+    let saved = enter(&mut guest, &check_in, &page, "IE", "PA7654321").await;
+    assert_eq!(saved.location, format!("{check_in}?stay=2"));
+    let again = open(&mut guest, &format!("{check_in}?stay=1")).await;
+    assert!(again.has("***321") && !again.has("PA7654321"), "{}", again.body);
+
+    let (mut clerk, desk) = (site.browser(), format!("/desk/{}", party.hotel));
+    let booking = format!("{desk}/bookings/{}", party.id);
+    sign_in(&mut clerk, STAFF_EMAIL, &booking).await;
+    assert_eq!(open(&mut clerk, &booking).await.body.matches("Not registered").count(), 2);
+    let form = format!("{booking}/registration");
+    let page = open(&mut clerk, &format!("{form}?stay=2")).await;
+    assert_eq!(enter(&mut clerk, &form, &page, "IE", "=PB1111111").await.status, StatusCode::SEE_OTHER);
+    let sheets = open(&mut clerk, &form).await;
+    assert!(sheets.has("Passport PA7654321") && sheets.body.matches("Date and signature").count() == 3);
+
+    let day = party.dates().check_in();
+    let period = format!("{desk}/register?from={day}&to={day}");
+    assert_eq!(open(&mut clerk, &period).await.body.matches("Aoife Kelly").count(), 2);
+    assert!(clerk.get(&format!("{period}&csv=1")).await.has(",passport,'=PB1111111,"));
+    let before = format!("{desk}/register?from=2020-01-01&to=2020-01-31");
+    assert!(open(&mut clerk, &before).await.has("Nobody is registered"));
+    assert!(open(&mut clerk, &format!("{desk}/hotel/register")).await.has("Months to keep entries"));
+}
