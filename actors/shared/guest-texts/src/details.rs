@@ -13,7 +13,9 @@ pub fn with_details(data_json: &str, details: &GuestDetails) -> String {
 /// Adds the details to the data of a receipt or a credit note.
 pub fn add_details(data: &mut Value, details: &GuestDetails) {
     data["language"] = crate::locale(&details.language).tag().into();
-    data["invoice"] = details.invoice.as_ref().map_or(Value::Null, |invoice| {
+    // The address is the booker's.
+    let invoice = details.invoice.as_ref().filter(|_| data["of_other_guest"] != true);
+    data["invoice"] = invoice.map_or(Value::Null, |invoice| {
         let address = invoice.address.split('\n').map(str::trim).filter(|line| !line.is_empty());
         json!({
             "name": invoice.name, "address": address.collect::<Vec<_>>().join(", "),

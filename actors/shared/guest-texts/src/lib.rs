@@ -10,6 +10,7 @@
 //! Deliberately absent: mails to hotels, which are in English; the texts of pages, which belong to `ui`.
 
 mod brand;
+mod deposit;
 mod details;
 mod folio;
 mod format;
@@ -18,6 +19,7 @@ mod taxes;
 mod texts;
 
 pub use brand::{brand, with_brand};
+pub use deposit::{deposit_rows, transfer_rows};
 pub use details::{add_details, with_details};
 pub use folio::{extra_text, folio_key, folio_text};
 pub use format::{amount, instant};

@@ -48,6 +48,7 @@ reversal-text = تعذّر صرف المبلغ المسترد في الإشعا�
 
 invoice = فاتورة
 banner-invoice = TEST – هذه ليست فاتورة صالحة
+invoice-period = الفترة
 invoice-reference = مرجعكم
 invoice-cancels = يلغي هذا الإشعار الدائن الفاتورة { $number } بتاريخ { $date } بالكامل.
 invoice-vat = ضريبة القيمة المضافة

@@ -48,6 +48,7 @@ reversal-text = Die Erstattung zur Gutschrift { $number } konnte nicht ausgezahl
 
 invoice = Rechnung
 banner-invoice = TEST – dies ist keine gültige Rechnung
+invoice-period = Leistungszeitraum
 invoice-reference = Ihr Zeichen
 invoice-cancels = Dieser Beleg storniert die Rechnung { $number } vom { $date } vollständig.
 invoice-vat = USt.

@@ -50,6 +50,7 @@ reversal-text = The refund in credit note { $number } could not be paid out, so 
 
 invoice = Invoice
 banner-invoice = TEST – this is not a valid invoice
+invoice-period = Period
 invoice-reference = Your reference
 invoice-cancels = This credit note cancels invoice { $number } of { $date } in full.
 invoice-vat = VAT

@@ -48,6 +48,7 @@ reversal-text = La devolución de la nota de crédito { $number } no se pudo abo
 
 invoice = Factura
 banner-invoice = TEST – esta factura no es válida
+invoice-period = Periodo
 invoice-reference = Su referencia
 invoice-cancels = Esta nota de crédito anula por completo la factura { $number } del { $date }.
 invoice-vat = IVA

@@ -48,6 +48,7 @@ reversal-text = Le remboursement de l’avoir { $number } n’a pas pu être ver
 
 invoice = Facture
 banner-invoice = TEST – ceci n’est pas une facture valable
+invoice-period = Période
 invoice-reference = Votre référence
 invoice-cancels = Cet avoir annule intégralement la facture { $number } du { $date }.
 invoice-vat = TVA

@@ -48,6 +48,7 @@ reversal-text = 返金明細書 { $number } の返金をお支払いできなか
 
 invoice = 請求書
 banner-invoice = TEST – 有効な請求書ではありません
+invoice-period = 対象期間
 invoice-reference = お客様参照番号
 invoice-cancels = 本書は{ $date }付の請求書 { $number } を全額取り消すものです。
 invoice-vat = 消費税

@@ -48,6 +48,7 @@ reversal-text = O reembolso da nota de crédito { $number } não pôde ser pago;
 
 invoice = Fatura
 banner-invoice = TEST – esta fatura não é válida
+invoice-period = Período
 invoice-reference = Sua referência
 invoice-cancels = Esta nota de crédito cancela integralmente a fatura { $number } de { $date }.
 invoice-vat = IVA

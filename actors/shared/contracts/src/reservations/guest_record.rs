@@ -1,0 +1,301 @@
+//! The guests of a hotel as records: their contact details, the notes about them, and the search for them.
+
+use domain::input::{Country, Email, Language, Phone};
+use domain::search_words::is_same_name;
+use domain::{GuestId, HotelId, ReservationId};
+use input::{Faults, Input, Text};
+use protocol::{Access, Request, Route, Timestamp};
+use serde::{Deserialize, Serialize};
+
+use super::{Guest, Position, Reservation, ReservationPage};
+use crate::users::NAME_CHARS_MAX;
+
+/// The most [aliases](GuestAlias) of a record.
+pub const ALIASES_MAX: usize = 20;
+/// The most reservations that one merge moves, and the most records that are merged into one.
+pub const MERGED_MAX: usize = 200;
+/// The name in an import's reservation that has none. It is no guest, and gets no record.
+pub const IMPORTED_NAME: &str = "Imported booking";
+
+const READERS: Access = crate::any_of!(RESERVATIONS_READ);
+const WRITERS: Access = crate::any_of!(DESK_WRITE);
+
+/// A guest of one hotel. Reservations refer to it, and keep the contact details with which they were made.
+#[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize)]
+pub struct GuestRecord {
+    /// Contains the hotel's slot.
+    pub id: GuestId,
+    pub hotel: HotelId,
+    /// Grows when its details or notes change, and with a merge: the entity tag.
+    pub version: u32,
+    pub details: ContactDetails,
+    /// The oldest first; at most [`super::NOTES_MAX`].
+    pub notes: Vec<GuestNote>,
+    /// The number of the latest note, which may have been removed.
+    pub last_note: u32,
+    /// The oldest first.
+    pub aliases: Vec<GuestAlias>,
+    /// The ids of the records that were merged into it.
+    pub merged: Vec<GuestId>,
+    /// Whether staff has made or changed it. Until then it follows its only reservation, and is removed without one.
+    pub is_edited: bool,
+    pub created_at: Timestamp,
+    pub updated_at: Timestamp,
+}
+
+/// The name of a guest, and the ways to reach them.
+#[derive(Clone, Default, PartialEq, Eq, Serialize, Deserialize, Input)]
+#[input(check = Self::decode_email)]
+pub struct ContactDetails {
+    /// The full name.
+    #[input(Text<1, NAME_CHARS_MAX>)]
+    pub name: String,
+    /// The email address. Reservations with it get this guest.
+    #[input(Option<Email>)]
+    pub email: Option<String>,
+    /// The phone number.
+    #[input(Option<Phone>)]
+    pub phone: Option<String>,
+    /// Street and number.
+    #[input(Option<Text<0, 200>>)]
+    pub address: Option<String>,
+    /// The postcode.
+    #[input(Option<Text<0, 20>>)]
+    pub postcode: Option<String>,
+    /// The city, town or village.
+    #[input(Option<Text<0, 120>>)]
+    pub city: Option<String>,
+    /// The country of residence (ISO 3166-1 alpha-2).
+    #[input(Option<Country>)]
+    pub country: Option<String>,
+    /// The guest's language (ISO 639-1).
+    #[input(Option<Language>)]
+    pub language: Option<String>,
+}
+
+/// Other contact details with which a guest has booked, or which a merged record had. Searches and later reservations find the record by
+/// them. Anybody can enter them on the website, so they are no proof of identity.
+#[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize)]
+pub struct GuestAlias {
+    pub guest: Guest,
+    /// The latest reservation with them. The alias is removed when that leaves the record.
+    pub reservation: Option<ReservationId>,
+}
+
+/// A note of staff about a guest.
+#[derive(Clone, PartialEq, Eq, Serialize, Deserialize)]
+pub struct GuestNote {
+    /// Unique within the record.
+    pub number: u32,
+    pub at: Timestamp,
+    /// The user or client that wrote it.
+    pub by: String,
+    pub text: String,
+}
+
+impl ContactDetails {
+    /// As a reservation has them.
+    pub fn guest(&self) -> Guest {
+        Guest {
+            name: self.name.clone(),
+            email: self.email.clone().unwrap_or_default(),
+            phone: self.phone.clone(),
+        }
+    }
+
+    /// Takes the values that it lacks from other details. The parts of two postal addresses are not mixed.
+    pub fn fill_gaps(&mut self, other: Self) {
+        let is_same_country = self.country.is_none() || self.country == other.country;
+        if self.address.is_none() && self.postcode.is_none() && self.city.is_none() {
+            (self.address, self.postcode, self.city) = (other.address, other.postcode, other.city);
+            if !is_same_country && self.city.is_some() {
+                self.country = None;
+            }
+            self.country = self.country.take().or(other.country);
+        }
+        self.email = self.email.take().or(other.email);
+        self.phone = self.phone.take().or(other.phone);
+        self.language = self.language.take().or(other.language);
+    }
+
+    fn decode_email(&mut self, _: &mut Faults) {
+        self.email = self.email.as_deref().map(domain::email::readable);
+    }
+}
+
+impl Guest {
+    /// Whether both have an email address, and it is the same.
+    pub fn has_email_of(&self, other: &Self) -> bool {
+        !self.email.is_empty() && domain::email::key(&self.email) == domain::email::key(&other.email)
+    }
+
+    /// Whether both have a phone number, and it is the same.
+    pub fn has_phone_of(&self, other: &Self) -> bool {
+        let both = self.phone.as_deref().zip(other.phone.as_deref());
+        both.is_some_and(|(own, other)| domain::phone::key(own) == domain::phone::key(other))
+    }
+
+    /// Whether the other details add nothing to these.
+    pub fn includes(&self, other: &Self) -> bool {
+        (other.email.is_empty() || self.has_email_of(other))
+            && (other.phone.is_none() || self.has_phone_of(other))
+            && is_same_name(&self.name, &other.name)
+    }
+}
+
+impl GuestRecord {
+    /// Its own contact details, and then its aliases.
+    pub fn contacts(&self) -> impl Iterator<Item = Guest> {
+        std::iter::once(self.details.guest()).chain(self.aliases.iter().map(|alias| alias.guest.clone()))
+    }
+
+    /// Whether a guest has one of its email addresses, or a name and a phone number of it.
+    pub fn matches(&self, guest: &Guest) -> bool {
+        self.contacts().any(|own| own.has_email_of(guest))
+            || (self.contacts().any(|own| own.has_phone_of(guest)) && self.has_name(&guest.name))
+    }
+
+    pub fn has_name(&self, name: &str) -> bool {
+        self.contacts().any(|own| is_same_name(&own.name, name))
+    }
+
+    /// Adds contact details that differ from its own. The oldest alias makes room.
+    pub fn add_alias(&mut self, alias: GuestAlias) {
+        if !self.details.guest().includes(&alias.guest) {
+            self.aliases.retain(|known| known.guest != alias.guest);
+            self.aliases.push(alias);
+            self.aliases.drain(..self.aliases.len().saturating_sub(ALIASES_MAX));
+        }
+    }
+}
+
+impl Reservation {
+    /// Removes its references to the records of guests.
+    pub fn detach_guests(&mut self) {
+        self.guest_id = None;
+        self.stays.iter_mut().chain(&mut self.cancelled_stays).for_each(|stay| stay.guest_id = None);
+    }
+}
+
+/// Adds a guest who has no reservation yet.
+#[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize, Request)]
+#[request(reply = GuestRecord, route = Route::Slot(self.hotel.slot()), access = WRITERS)]
+pub struct CreateGuest {
+    pub hotel: HotelId,
+    pub details: ContactDetails,
+}
+
+/// Replaces the details of a guest. The guest's reservations keep theirs.
+#[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize, Request)]
+#[request(reply = GuestRecord, route = Route::Slot(self.hotel.slot()), access = WRITERS)]
+pub struct UpdateGuest {
+    pub hotel: HotelId,
+    pub guest: GuestId,
+    pub details: ContactDetails,
+    /// Refused if the record has another version.
+    pub expect: Option<u32>,
+}
+
+/// Adds a note about a guest, as the last one. Repeating the last note adds nothing.
+#[derive(Clone, PartialEq, Eq, Serialize, Deserialize, Request)]
+#[request(reply = GuestRecord, route = Route::Slot(self.hotel.slot()), access = WRITERS)]
+pub struct AddGuestNote {
+    pub hotel: HotelId,
+    pub guest: GuestId,
+    /// 1 to [`super::NOTE_CHARS_MAX`] characters.
+    pub text: String,
+    /// Refused if the record has another version.
+    pub expect: Option<u32>,
+}
+
+/// Removes a note about a guest, if it is still there.
+#[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize, Request)]
+#[request(reply = GuestRecord, route = Route::Slot(self.hotel.slot()), access = WRITERS)]
+pub struct RemoveGuestNote {
+    pub hotel: HotelId,
+    pub guest: GuestId,
+    /// [`GuestNote::number`].
+    pub number: u32,
+    /// Refused if the record has another version.
+    pub expect: Option<u32>,
+}
+
+/// Moves the reservations and notes of a duplicate to a guest, and fills the gaps in the guest's details. The id of the duplicate then
+/// stands for the guest. Repeating it changes nothing.
+#[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize, Request)]
+#[request(reply = GuestRecord, route = Route::Slot(self.hotel.slot()), access = WRITERS)]
+pub struct MergeGuests {
+    pub hotel: HotelId,
+    pub guest: GuestId,
+    pub duplicate: GuestId,
+    /// Refused if the record that stays has another version.
+    pub expect: Option<u32>,
+}
+
+/// Reads a guest, also by the id of a record that was merged into theirs.
+#[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize, Request)]
+#[request(reply = GuestRecord, route = Route::Slot(self.hotel.slot()), access = READERS)]
+pub struct GetGuest {
+    pub hotel: HotelId,
+    pub guest: GuestId,
+}
+
+/// Reads the reservations that a guest has made or has a room in, the latest check-out first.
+#[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize, Request)]
+#[request(reply = ReservationPage, route = Route::Slot(self.hotel.slot()), access = READERS)]
+pub struct ListGuestReservations {
+    pub hotel: HotelId,
+    pub guest: GuestId,
+    /// The `scanned_to` of the previous page.
+    pub after: Option<Position>,
+    /// 1 to 100.
+    pub limit: u32,
+}
+
+/// Finds guests, or lists all by name. Those of a booking number, a reference or an occupied room come first, then those with the words in
+/// their names, and then the others.
+#[derive(Clone, PartialEq, Eq, Serialize, Deserialize, Request)]
+#[request(reply = GuestPage, route = Route::Slot(self.hotel.slot()), access = READERS)]
+pub struct ListGuests {
+    pub hotel: HotelId,
+    /// Beginnings of words of a name or a postal address, a phone number or its beginning, an email address or `@` and its domain, a
+    /// booking number, the hotel's or a portal's reference, or the number of a room. Empty for all guests.
+    pub text: String,
+    /// The `next` of the previous page.
+    pub after: Option<GuestPosition>,
+    /// 1 to 100.
+    pub limit: u32,
+    /// Whether the reply has [`GuestPage::reservations`].
+    pub with_reservations: bool,
+}
+
+/// The reply to [`ListGuests`]. A search reads a bounded number of rows, so a page may be short, even empty, and still have a next one.
+#[derive(Debug, Clone, PartialEq, Serialize, Deserialize)]
+pub struct GuestPage {
+    pub items: Vec<GuestRecord>,
+    pub next: Option<GuestPosition>,
+    /// Those that the text names, and the next few of each guest that are in house or expected.
+    pub reservations: Vec<Reservation>,
+}
+
+/// A position in [`ListGuests`]: a row of the index, and the word of the text whose rows are read.
+#[derive(Clone, PartialEq, Eq, Serialize, Deserialize)]
+pub struct GuestPosition {
+    pub word: u8,
+    pub kind: u8,
+    pub term: String,
+    pub guest: GuestId,
+}
+
+// Personal data is never logged.
+macro_rules! without_contents {
+    ($($Type:ident),+) => {$(
+        impl std::fmt::Debug for $Type {
+            fn fmt(&self, f: &mut std::fmt::Formatter<'_>) -> std::fmt::Result {
+                f.write_str(stringify!($Type))
+            }
+        }
+    )+};
+}
+
+without_contents!(ContactDetails, GuestNote, AddGuestNote, ListGuests, GuestPosition);

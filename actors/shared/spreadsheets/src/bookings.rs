@@ -1,0 +1,112 @@
+//! The list of all bookings as a table, with one row for each reservation.
+
+use std::collections::{BTreeMap, BTreeSet};
+use std::time::Duration;
+
+use contracts::reservations::{
+    BookingFilter, BookingNumber, GetBlock, GetManagedHotel, LISTED_MAX, ListCompanies,
+    ListHotelReservations, Refusal, Reservation,
+};
+use domain::{BlockId, CompanyId, HotelId};
+use group::{Call, Client, Failure};
+use jiff::tz::TimeZone;
+
+use crate::formula::harmless;
+use crate::report::decimal;
+use crate::{minor_digits, sheet};
+
+const HEADINGS: [&str; 20] = [
+    "booking_number",
+    "status",
+    "name",
+    "email",
+    "phone",
+    "country",
+    "check_in",
+    "check_out",
+    "room_type",
+    "source",
+    "reference",
+    "company",
+    "block",
+    "booked_on",
+    "currency",
+    "rooms",
+    "guests",
+    "total",
+    "paid",
+    "balance",
+];
+
+/// The time for each page. The bookings of years take longer than a request may.
+const PAGE_TIMEOUT: Duration = Duration::from_secs(10);
+
+/// The names that rows have besides those in a reservation.
+struct Names {
+    companies: BTreeMap<CompanyId, String>,
+    blocks: BTreeMap<BlockId, String>,
+}
+
+/// The name and the text of the file with all reservations that match a filter.
+///
+/// # Errors
+/// If the list cannot be read.
+pub async fn csv(
+    client: &Client,
+    call: &Call,
+    hotel: HotelId,
+    filter: &BookingFilter,
+) -> Result<(String, String), Failure<Refusal>> {
+    let companies = client.call(call, ListCompanies { hotel }).await?;
+    let companies = companies.into_iter().map(|company| (company.id, company.details.name)).collect();
+    let mut names = Names { companies, blocks: BTreeMap::new() };
+    let zone = client.call(call, GetManagedHotel { hotel }).await?.hotel.time_zone;
+    let zone = TimeZone::get(&zone).unwrap_or(TimeZone::UTC);
+    let mut text = sheet::write(std::iter::once(HEADINGS.map(str::to_owned).to_vec()));
+    let mut after = None;
+    loop {
+        let call = Call { deadline: Call::anonymous(PAGE_TIMEOUT).deadline, ..call.clone() };
+        let request = ListHotelReservations { hotel, filter: filter.clone(), after, limit: LISTED_MAX };
+        let page = client.call(&call, request).await?;
+        let mut unknown: BTreeSet<_> = page.items.iter().filter_map(|(_, found)| found.block).collect();
+        unknown.retain(|block| !names.blocks.contains_key(block));
+        for block in unknown {
+            names.blocks.insert(block, client.call(&call, GetBlock { hotel, block }).await?.details.name);
+        }
+        text.push_str(&sheet::write(page.items.iter().map(|(_, found)| row(found, &names, &zone))));
+        after = page.scanned_to;
+        if after.is_none() {
+            let dates = filter.from.into_iter().chain(filter.to).map(|date| date.to_string());
+            let parts: Vec<_> = std::iter::once("bookings".to_owned()).chain(dates).collect();
+            return Ok((parts.join("-") + ".csv", text));
+        }
+    }
+}
+
+fn row(found: &Reservation, names: &Names, zone: &TimeZone) -> Vec<String> {
+    let booked = jiff::Timestamp::from_millisecond(found.created_at.millis()).unwrap_or_default();
+    let room_types: BTreeSet<_> = found.stays.iter().map(|stay| stay.room_name.as_str()).collect();
+    let texts = [
+        BookingNumber::from(found.id).to_string(),
+        found.status().as_str().to_owned(),
+        found.guest.name.clone(),
+        found.guest.email.clone(),
+        found.guest.phone.clone().unwrap_or_default(),
+        found.details.country.clone().unwrap_or_default(),
+        found.dates().check_in().to_string(),
+        found.last_day().to_string(),
+        room_types.into_iter().collect::<Vec<_>>().join(", "),
+        found.source.name().to_owned(),
+        found.reference.clone().unwrap_or_default(),
+        found.company.and_then(|id| names.companies.get(&id)).cloned().unwrap_or_default(),
+        found.block.and_then(|id| names.blocks.get(&id)).cloned().unwrap_or_default(),
+        booked.to_zoned_datetime(zone.clone()).date().to_string(),
+        found.currency.code().to_owned(),
+        found.stays.len().to_string(),
+        found.guests().to_string(),
+    ];
+    // A negative amount is a number, and must stay one.
+    let (totals, digits) = (found.totals(), minor_digits(found.currency));
+    let amounts = [found.total().amount, totals.paid, totals.balance].map(|amount| decimal(amount, digits));
+    texts.iter().map(|text| harmless(text)).chain(amounts).collect()
+}
