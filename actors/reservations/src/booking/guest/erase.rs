@@ -12,9 +12,10 @@ use group::{Turn, View};
 use protocol::Timestamp;
 
 use super::links::replace_link;
+use super::register;
 use crate::booking::{find, save};
 use crate::state::{BY_OWNER, BY_REFERENCE, HOTELS, INVOICES, RESERVATIONS, rank, short_hash};
-use crate::{Reservations, clock, zone};
+use crate::{Reservations, clock, guests, zone};
 
 /// How much of a reservation is erased.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
@@ -36,7 +37,8 @@ pub(crate) fn find_reservations(
         let hotel_name = view.get(&HOTELS, &reservation.hotel).map(|row| row.hotel.name).unwrap_or_default();
         let invoices =
             reservation.invoices.iter().filter_map(|one| view.get(&INVOICES, &one.invoice.id)).collect();
-        Some(GuestReservation { reservation, hotel_name, is_former, obstacle, invoices })
+        let register = register::queries::masked(view, &reservation);
+        Some(GuestReservation { reservation, hotel_name, is_former, obstacle, invoices, register })
     })
 }
 
@@ -67,7 +69,7 @@ fn requested(
 }
 
 fn obstacle(reservation: &Reservation, today: Date) -> Option<ErasureObstacle> {
-    let check_out = reservation.dates().check_out();
+    let check_out = reservation.departure();
     let has_stay = match reservation.status() {
         Status::Held => true,
         // Not every hotel records the check-out.
@@ -130,6 +132,10 @@ pub(crate) fn erase_guest(turn: &mut Turn<'_, Reservations>, request: &EraseGues
             if extent == Extent::Everything {
                 anonymise_invoices(turn, &mut reservation);
             }
+            // The retention of reservations does not shorten that of the register.
+            if matches!(request.cause, ErasureCause::Request { .. }) {
+                register::entries::erase(turn, &reservation);
+            }
             disown(turn, &mut reservation);
             anonymise(&mut reservation, keeps_documents, now);
             turn.emit(id.0, ErasePayer { reservation: id, hotel, address: None, keeps_documents });
@@ -139,6 +145,9 @@ pub(crate) fn erase_guest(turn: &mut Turn<'_, Reservations>, request: &EraseGues
         }
     }
     save(turn, reservation, now);
+    if let ErasureCause::Request { address: Some(address), .. } = request.cause {
+        guests::erase::forget_address(turn, hotel, address, now);
+    }
     turn.request_vacuum();
 }
 
@@ -150,8 +159,10 @@ pub(crate) fn require_guest(reservation: &Reservation) -> Result<(), Refusal> {
 
 fn anonymise(reservation: &mut Reservation, keeps_invoice: bool, now: Timestamp) {
     reservation.guest = Guest { name: ERASED_NAME.to_owned(), email: String::new(), phone: None };
+    // Saving it removes the records that have no other reservation.
+    reservation.detach_guests();
     reservation.former_emails.clear();
-    (reservation.requests, reservation.registration) = (None, None);
+    reservation.requests = None;
     reservation.notes.clear();
     reservation.return_url = None;
     reservation
@@ -175,6 +186,13 @@ fn anonymise(reservation: &mut Reservation, keeps_invoice: bool, now: Timestamp)
 
 /// Removes the recipients of a reservation's documents.
 fn anonymise_invoices(turn: &mut Turn<'_, Reservations>, reservation: &mut Reservation) {
+    // The retention period of a company's invoice is over with that of its first reservation, which counts from the invoice's date.
+    for invoiced in &mut reservation.company_invoices {
+        invoiced.is_anonymised = true;
+        for document in std::iter::once(&invoiced.invoice).chain(&invoiced.credit_note) {
+            crate::companies::ledger::anonymise(turn, document.id);
+        }
+    }
     for invoiced in &mut reservation.invoices {
         invoiced.is_anonymised = true;
         for document in std::iter::once(&invoiced.invoice).chain(&invoiced.credit_note) {
@@ -214,8 +232,16 @@ pub(crate) fn redact(turn: &Turn<'_, Reservations>, reply: &mut Reply) {
                 turn.get(&INVOICES, &status.invoice.content.id).and_then(|present| present.recipient);
             return;
         }
+        Reply::Guest(record) => {
+            guests::erase::redact(turn, record);
+            return;
+        }
         Reply::Done(())
         | Reply::Feed(_)
+        | Reply::Block(_)
+        | Reply::RoomingList(_)
+        | Reply::Company(_)
+        | Reply::AccountEntry(_)
         | Reply::Kept(_)
         | Reply::Imported(_)
         | Reply::ManagedHotel(_)

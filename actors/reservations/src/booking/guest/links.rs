@@ -44,7 +44,7 @@ pub(crate) fn mail_link(turn: &mut Turn<'_, Reservations>, request: MailLink) {
     let server_now = turn.now();
     let is_too_early =
         reservation.link_sent_at.is_some_and(|sent_at| sent_at.plus_secs(SEND_INTERVAL_SECS) > server_now);
-    if is_too_early || !reservation.was_confirmed() {
+    if is_too_early || !(reservation.was_confirmed() || reservation.open_option().is_some()) {
         return;
     }
     reservation.link_sent_at = Some(server_now);

@@ -2,5 +2,6 @@
 
 pub(crate) mod erase;
 pub(crate) mod links;
+pub(crate) mod merge;
 pub(crate) mod notes;
 pub(crate) mod register;

@@ -1,10 +1,10 @@
-//! Staff book for a guest. Such a booking belongs to the hotel, so that it does not depend on who made it. If the guest pays
-//! at the hotel, it is confirmed at once.
+//! Staff book for a guest. Such a booking belongs to the hotel, so that it does not depend on who made it. It is confirmed at once,
+//! unless it is an option or waits for a card.
 
 use contracts::payments::{NotPayable, PaidAtBooking, RecordPayment};
 use contracts::reservations::{
-    BookForGuest, DeskPayment, Guest, Hold, InvalidField, Note, Owner, PaymentSchedule, Quote, Refusal,
-    RequestReason, Reservation, Room, Status, Stay, TimelineEvent,
+    BookForGuest, DeskPayment, Guest, Hold, InvalidField, Note, Owner, Quote, Refusal, RequestReason,
+    Reservation, Room, Stay, TimelineEvent,
 };
 use contracts::scope;
 use domain::{Money, PaymentId, RoomId};
@@ -12,15 +12,15 @@ use group::Turn;
 use protocol::Timestamp;
 
 use super::hold::Restrictions;
-use super::{agreed_price, hold, unpaid};
+use super::{agreed_price, desk_terms, hold};
 use crate::booking::dues::collect;
 use crate::booking::stay::assign_room;
-use crate::booking::{author, confirm, record, save};
+use crate::booking::{author, record, save};
 use crate::folio::Posting;
 use crate::inventory::taken::{self, Taken};
 use crate::rooms::outages::check_reason;
 use crate::state::{HOTELS, RESERVATIONS, ROOMS};
-use crate::{Reservations, access, clock};
+use crate::{Reservations, access, clock, guests};
 
 pub(crate) fn book_for_guest(
     turn: &mut Turn<'_, Reservations>,
@@ -29,30 +29,36 @@ pub(crate) fn book_for_guest(
     let BookForGuest {
         mut quote,
         guest,
+        guest_id,
         requests,
         reference,
-        payment,
-        details,
+        mut payment,
+        mut terms,
+        company,
+        mut details,
         guest_names,
         agreed_price,
         override_reason,
         is_day_use,
         room,
     } = request;
-    if payment != DeskPayment::Card {
-        quote.payment = PaymentSchedule::AT_HOTEL;
-        quote.parts_mut().iter_mut().for_each(|part| part.payment = PaymentSchedule::AT_HOTEL);
-    }
     access::require(turn.caller(), quote.hotel, scope::DESK_WRITE)?;
     override_reason.as_deref().map_or(Ok(()), check_reason)?;
-    if is_day_use && (quote.stay.length() > 1 || !quote.extras.is_empty() || payment == DeskPayment::Card) {
+    let picked =
+        guest_id.map(|id| guests::find(turn, quote.hotel, id).ok_or(Refusal::NoSuchGuest)).transpose()?;
+    details.country = details.country.take().or_else(|| picked.as_ref()?.details.country.clone());
+    super::company::choose(turn, &mut quote, company, &mut payment, &mut terms)?;
+    let is_held = payment == DeskPayment::Card || terms.option_until.is_some();
+    if is_day_use && (quote.stay.length() > 1 || !quote.current_extras().is_empty() || is_held) {
         return Err(Refusal::Invalid(InvalidField::DayUse));
     }
+    quote = desk_terms::choose(turn, quote, if is_day_use { DeskPayment::AtHotel } else { payment }, &terms)?;
     let mut day_charge = None;
     if let Some(price) = agreed_price.or(is_day_use.then_some(quote.total)) {
-        hold::check_quote(&quote, 0)?;
         let hotel = turn.get(&HOTELS, &quote.hotel).ok_or(Refusal::NoSuchHotel)?.hotel;
         if is_day_use {
+            // As for a night, compulsory charges come on top of an agreed price.
+            let price = price.saturating_add(agreed_price.map_or(0, |_| quote.extras_total()));
             day_charge = Some(agreed_price::of_day_use(&mut quote, price, &hotel).map_err(Refusal::Invalid)?);
         } else {
             quote = agreed_price::of_booking(quote, price, &hotel).map_err(Refusal::Invalid)?;
@@ -80,31 +86,28 @@ pub(crate) fn book_for_guest(
     let now = clock::now(turn, reservation.hotel);
     if let Some(text) = override_reason {
         let by = turn.caller().effective_subject().to_owned();
-        reservation.notes.push(Note { at: now, by, text, is_override: true, is_about_guest: false });
+        reservation.notes.push(Note { at: now, by, text, is_override: true });
         turn.put(&RESERVATIONS, &reservation.id, &reservation);
     }
     let held = reservation.clone();
+    reservation.guest_id = picked.map(|record| record.id).or(held.guest_id);
     if let Some(room) = &room {
         put_into(&mut reservation.stays, room);
         taken::exchange(
             turn,
-            held.hotel,
+            &held,
             &taken::of_reservation(&held),
             &taken::of_reservation(&reservation),
             now,
         );
         record(&mut reservation, now, TimelineEvent::RoomAssigned);
     }
-    // A stay with a total of 0 is confirmed already.
     if let Some(charge) = day_charge {
         reservation.is_day_use = true;
         Posting::at(turn, &reservation, now).charge(&mut reservation.folio, charge, author(turn));
-    } else if payment != DeskPayment::Card && reservation.status() == Status::Held {
-        let checked =
-            unpaid::check(turn, &reservation, 0, now).expect("the hotel's own bookings have no limit");
-        record(&mut reservation, now, TimelineEvent::PayAtHotel);
-        confirm(turn, &mut reservation, checked, now);
+        super::company::bill_day_use(&mut reservation.folio);
     }
+    desk_terms::conclude(turn, &mut reservation, payment, &terms, now);
     begin_payment(turn, &mut reservation, payment, now);
     Ok(if reservation == held { held } else { save(turn, reservation, now) })
 }
@@ -122,13 +125,12 @@ fn check_link(quote: &Quote, guest: &Guest) -> Result<(), Refusal> {
 
 /// The room, if the quote's stay can have it. A room of another type also has to be free for sale.
 fn free_room(turn: &Turn<'_, Reservations>, quote: &Quote, id: RoomId) -> Result<Room, Refusal> {
-    hold::check_quote(quote, 0)?;
     let room = turn.get(&ROOMS, &(quote.hotel, id)).ok_or(Refusal::NoSuchRoom)?;
     let mut stays = quote.stays(&[], &[]);
     let stay = put_into(&mut stays, &room).ok_or(Refusal::NoSuchStay)?;
     assign_room::require_free(turn, &room, stay.check_in(), stay.check_out(), None)?;
     let wanted = taken::of_nights(stays.iter().flat_map(|stay| &stay.nights));
-    taken::check(turn, &Taken::new(), &wanted, quote.stay.check_in())?;
+    taken::check(turn, &taken::with_block(turn, quote.block, &Taken::new()), &wanted, quote.stay.check_in())?;
     Ok(room)
 }
 
@@ -150,8 +152,9 @@ fn begin_payment(
 ) {
     let (id, totals) = (reservation.id, reservation.totals());
     match payment {
-        DeskPayment::Link if totals.due_for_stay > 0 => {
-            collect::request(turn, reservation, totals.due_for_stay, RequestReason::Staff, now);
+        DeskPayment::Link if reservation.was_confirmed() && totals.due_for_stay > 0 => {
+            let amount = collect::deposit_by_card(reservation).unwrap_or(totals.due_for_stay);
+            collect::request(turn, reservation, amount, RequestReason::Staff, now);
         }
         DeskPayment::Taken { method, mode } if totals.due > 0 => {
             let amount = Some(Money::new(totals.due, reservation.currency));
@@ -162,11 +165,16 @@ fn begin_payment(
                 amount,
                 mode,
                 invoice: None,
+                payer: None,
             };
             let (payment, by) =
                 (PaymentId(turn.fresh_id(id.slot())), turn.caller().effective_subject().to_owned());
             turn.emit(id.0, PaidAtBooking { payment, taken, by });
         }
-        DeskPayment::Card | DeskPayment::AtHotel | DeskPayment::Link | DeskPayment::Taken { .. } => {}
+        DeskPayment::Card
+        | DeskPayment::AtHotel
+        | DeskPayment::Link
+        | DeskPayment::Taken { .. }
+        | DeskPayment::Deposit => {}
     }
 }

@@ -1,0 +1,59 @@
+//! A guest, and the reservations of that guest.
+
+use contracts::reservations::{
+    GuestRecord, ListGuestReservations, Refusal, Reservation, ReservationPage, Status,
+};
+use contracts::scope;
+use domain::{Date, GuestId, HotelId, ReservationId};
+use group::View;
+use protocol::Principal;
+
+use super::pages::{check_in_of, position_by_check_in};
+use crate::access;
+use crate::booking::queries::reservation;
+use crate::state::{GUEST_RESERVATIONS, GUESTS, MERGED_GUESTS};
+
+/// How many of a guest's coming reservations a search shows.
+const COMING_MAX: usize = 3;
+
+pub(crate) fn get_guest(
+    view: &View<'_>,
+    caller: &Principal,
+    hotel: HotelId,
+    id: GuestId,
+) -> Result<GuestRecord, Refusal> {
+    access::require(caller, hotel, scope::RESERVATIONS_READ)?;
+    let id = view.get(&MERGED_GUESTS, &(hotel, id)).unwrap_or(id);
+    view.get(&GUESTS, &(hotel, id)).ok_or(Refusal::NoSuchGuest)
+}
+
+pub(crate) fn list(
+    view: &View<'_>,
+    caller: &Principal,
+    request: &ListGuestReservations,
+) -> Result<ReservationPage, Refusal> {
+    let guest = get_guest(view, caller, request.hotel, request.guest)?.id;
+    let end = (guest, Date(i32::MAX), ReservationId(u128::MAX));
+    let after = request.after.map_or(end, |at| (guest, check_in_of(at), at.reservation));
+    let prefix = (guest,);
+    let mut rows = view.scan_after(&GUEST_RESERVATIONS, &prefix, &after, true);
+    let page = rows.by_ref().take(request.limit.clamp(1, 100) as usize);
+    let items: Vec<_> = page
+        .filter_map(|((_, day, id), ())| Some((position_by_check_in(day, id), reservation(view, id)?)))
+        .collect();
+    let scanned_to = rows.next().and(items.last()).map(|(position, _)| *position);
+    Ok(ReservationPage { items, scanned_to })
+}
+
+/// The first of a guest's reservations that are in house or expected.
+pub(super) fn current(view: &View<'_>, guest: GuestId, today: Date) -> Vec<Reservation> {
+    let (prefix, start) = ((guest,), (guest, today, ReservationId(0)));
+    let read = |is_past: bool, count: usize| {
+        let rows = view.scan_after(&GUEST_RESERVATIONS, &prefix, &start, is_past).take(count);
+        rows.filter_map(|((.., id), ())| reservation(view, id)).collect::<Vec<_>>()
+    };
+    // Guests can stay past their check-out date.
+    let overstayed = read(true, 1).into_iter().filter(|found| found.status() == Status::CheckedIn);
+    let is_open = |found: &Reservation| matches!(found.status(), Status::Confirmed | Status::CheckedIn);
+    overstayed.chain(read(false, COMING_MAX).into_iter().filter(is_open)).collect()
+}

@@ -1,0 +1,106 @@
+//! Staff adds guests, and changes their details and the notes about them.
+
+use contracts::reservations::{
+    AddGuestNote, ContactDetails, CreateGuest, GuestNote, GuestRecord, InvalidField, NOTE_CHARS_MAX,
+    NOTES_MAX, Refusal, RemoveGuestNote, UpdateGuest,
+};
+use contracts::scope;
+use contracts::users::NAME_CHARS_MAX;
+use domain::text::is_blank;
+use domain::{GuestId, HotelId};
+use group::Turn;
+
+use super::{find, new_record, put};
+use crate::state::HOTELS;
+use crate::{Reservations, access, clock, publish};
+
+pub(crate) fn create(
+    turn: &mut Turn<'_, Reservations>,
+    request: CreateGuest,
+) -> Result<GuestRecord, Refusal> {
+    let CreateGuest { hotel, details } = request;
+    access::require(turn.caller(), hotel, scope::DESK_WRITE)?;
+    if !turn.has(&HOTELS, &hotel) {
+        return Err(Refusal::NoSuchHotel);
+    }
+    check_name(&details)?;
+    let now = clock::now(turn, hotel);
+    let record = new_record(turn, hotel, details, now);
+    Ok(save(turn, record))
+}
+
+pub(crate) fn update(
+    turn: &mut Turn<'_, Reservations>,
+    request: UpdateGuest,
+) -> Result<GuestRecord, Refusal> {
+    let record = find_expected(turn, request.hotel, request.guest, request.expect)?;
+    check_name(&request.details)?;
+    Ok(save(turn, GuestRecord { details: request.details, ..record }))
+}
+
+pub(crate) fn add_note(
+    turn: &mut Turn<'_, Reservations>,
+    request: AddGuestNote,
+) -> Result<GuestRecord, Refusal> {
+    let AddGuestNote { hotel, guest, text, expect } = request;
+    let mut record = find_expected(turn, hotel, guest, expect)?;
+    check_note(&text)?;
+    let by = turn.caller().effective_subject().to_owned();
+    // A retry, because the first reply was lost.
+    if record.notes.last().is_some_and(|last| last.text == text && last.by == by) {
+        return Ok(record);
+    }
+    check_note_count(record.notes.len() + 1)?;
+    record.last_note += 1;
+    record.notes.push(GuestNote { number: record.last_note, at: clock::now(turn, hotel), by, text });
+    Ok(save(turn, record))
+}
+
+pub(crate) fn remove_note(
+    turn: &mut Turn<'_, Reservations>,
+    request: &RemoveGuestNote,
+) -> Result<GuestRecord, Refusal> {
+    let mut record = find_expected(turn, request.hotel, request.guest, request.expect)?;
+    record.notes.retain(|note| note.number != request.number);
+    Ok(save(turn, record))
+}
+
+/// The record, if the caller may change it and it has the expected version.
+pub(crate) fn find_expected(
+    turn: &Turn<'_, Reservations>,
+    hotel: HotelId,
+    guest: GuestId,
+    expect: Option<u32>,
+) -> Result<GuestRecord, Refusal> {
+    access::require(turn.caller(), hotel, scope::DESK_WRITE)?;
+    let record = find(turn, hotel, guest).ok_or(Refusal::NoSuchGuest)?;
+    access::require_version(record.version, expect).map(|()| record)
+}
+
+/// Refuses the text of a note, about a guest or a reservation.
+pub(crate) fn check_note(text: &str) -> Result<(), Refusal> {
+    let is_valid = !is_blank(text) && text.chars().count() <= NOTE_CHARS_MAX;
+    is_valid.then_some(()).ok_or(Refusal::Invalid(InvalidField::Note { chars_max: NOTE_CHARS_MAX as u32 }))
+}
+
+pub(crate) fn check_note_count(count: usize) -> Result<(), Refusal> {
+    (count <= NOTES_MAX)
+        .then_some(())
+        .ok_or(Refusal::Invalid(InvalidField::TooManyNotes { max: NOTES_MAX as u32 }))
+}
+
+fn check_name(details: &ContactDetails) -> Result<(), Refusal> {
+    let is_valid = !is_blank(&details.name) && details.name.chars().count() <= NAME_CHARS_MAX;
+    is_valid
+        .then_some(())
+        .ok_or(Refusal::Invalid(InvalidField::GuestName { chars_max: NAME_CHARS_MAX as u32 }))
+}
+
+fn save(turn: &mut Turn<'_, Reservations>, record: GuestRecord) -> GuestRecord {
+    let (now, mut events) = (clock::now(turn, record.hotel), Vec::new());
+    let record = put(turn, GuestRecord { is_edited: true, ..record }, now, &mut events);
+    if !events.is_empty() {
+        publish::publish(turn, record.hotel, now, events);
+    }
+    record
+}

@@ -1,0 +1,46 @@
+//! The invariants of the records of guests.
+
+use contracts::reservations::Reservation;
+use group::View;
+
+use super::{link, terms};
+use crate::state::{GUEST_RESERVATIONS, GUEST_TERMS, GUESTS, MERGED_GUESTS};
+
+/// From its confirmation until its erasure, a reservation and each of its named rooms refer to a record of its hotel, and are in the
+/// index of that.
+pub(crate) fn a_reservation_has_its_guests(view: &View<'_>, found: &Reservation) -> Option<String> {
+    let is_linked = found.was_confirmed() && found.erased_at.is_none();
+    let is_picked = !found.was_confirmed() && found.erased_at.is_none();
+    let is_right = (is_picked || found.guest_id.is_some() == (is_linked && link::has_guest(found)))
+        && link::all_stays(found)
+            .all(|stay| stay.guest_id.is_some() == (is_linked && stay.guest_name.is_some()))
+        && link::rows(found)
+            .iter()
+            .all(|key| view.has(&GUEST_RESERVATIONS, key) && view.has(&GUESTS, &(found.hotel, key.0)));
+    (!is_right).then(|| format!("{} lacks the record of a guest, or has one too many", found.id))
+}
+
+/// The indices have the rows of the records, and no others. `linked` is the number of the rows of all reservations.
+pub(crate) fn records_are_indexed(view: &View<'_>, linked: usize) -> Vec<String> {
+    let (mut violations, mut with_terms, mut merged) = (Vec::new(), 0, 0);
+    for ((hotel, id), record) in view.all(&GUESTS) {
+        let own = terms::of_record(&record);
+        with_terms += own.len();
+        merged += record.merged.len();
+        let is_right = own.into_iter().all(|(kind, text)| view.has(&GUEST_TERMS, &(hotel, kind, text, id)))
+            && record.merged.iter().all(|old| view.get(&MERGED_GUESTS, &(hotel, *old)) == Some(id));
+        if !is_right {
+            violations.push(format!("{id} is missing in an index"));
+        }
+    }
+    let rows = [
+        view.all(&GUEST_TERMS).count(),
+        view.all(&MERGED_GUESTS).count(),
+        view.all(&GUEST_RESERVATIONS).count(),
+    ];
+    let expected = [with_terms, merged, linked];
+    if rows != expected {
+        violations.push(format!("the indices of guests have {rows:?} rows instead of {expected:?}"));
+    }
+    violations
+}

@@ -1,0 +1,221 @@
+//! Gives a confirmed reservation the record of its guest: the one that staff has picked, else the one with its email address, else the
+//! one with its name and phone number, else a new one. The named guest of a room gets a record of their own.
+//!
+//! Anybody can book with another person's address. So a reservation changes the details of a known guest only if staff has entered it, or
+//! the guest has confirmed the address, and then it only fills gaps. Details that differ become an alias.
+
+use std::collections::BTreeSet;
+
+use contracts::events::Change;
+use contracts::privacy::{AddressHash, ERASED_NAME};
+use contracts::reservations::{
+    ALIASES_MAX, ContactDetails, Guest, GuestAlias, GuestRecord, IMPORTED_NAME, Reservation, Source, Stay,
+};
+use domain::search_words::is_same_name;
+use domain::{Date, GuestId, HotelId, ReservationId};
+use group::Turn;
+use protocol::Timestamp;
+
+use super::{delete, find, has_reservation, new_record, put, terms, with_term};
+use crate::state::{GUEST_RESERVATIONS, GUESTS};
+use crate::{Reservations, access};
+
+/// Keeps the records in step with a reservation that is written, and adds their events to `events`. `before` is the stored one.
+pub(crate) fn update(
+    turn: &mut Turn<'_, Reservations>,
+    before: Option<&Reservation>,
+    after: &mut Reservation,
+    now: Timestamp,
+    events: &mut Vec<Change>,
+) {
+    if !after.was_confirmed() {
+        return;
+    }
+    let (before, is_erased) = (before.filter(|before| before.was_confirmed()), after.erased_at.is_some());
+    if !is_erased {
+        after.guest_id = has_guest(after).then(|| link_booker(turn, before, after, now, events));
+        link_rooms(turn, before, after, now, events);
+    }
+    let (old, new) = (before.map(rows).unwrap_or_default(), rows(after));
+    old.difference(&new).for_each(|key| turn.remove(&GUEST_RESERVATIONS, key));
+    new.difference(&old).for_each(|key| turn.put(&GUEST_RESERVATIONS, key, &()));
+    for (guest, ..) in old.iter().filter(|(guest, ..)| new.iter().all(|(kept, ..)| kept != guest)) {
+        let Some(mut record) = turn.get(&GUESTS, &(after.hotel, *guest)) else { continue };
+        if (is_erased || !record.is_edited) && !has_reservation(turn, *guest) {
+            delete(turn, &record, events);
+        } else {
+            record.aliases.retain(|alias| alias.reservation != Some(after.id));
+            put(turn, record, now, events);
+        }
+    }
+}
+
+/// The rows of a reservation in [`GUEST_RESERVATIONS`].
+pub(crate) fn rows(reservation: &Reservation) -> BTreeSet<(GuestId, Date, ReservationId)> {
+    if !reservation.was_confirmed() {
+        return BTreeSet::new();
+    }
+    let guests = all_stays(reservation).filter_map(|stay| stay.guest_id).chain(reservation.guest_id);
+    let check_out = reservation.dates().check_out();
+    guests.map(|guest| (guest, check_out, reservation.id)).collect()
+}
+
+/// Whether the name in a reservation is that of a guest. A calendar feed has only the portal's name, and an import may have none.
+pub(super) fn has_guest(reservation: &Reservation) -> bool {
+    let Guest { name, email, phone } = &reservation.guest;
+    let is_placeholder = [ERASED_NAME, IMPORTED_NAME, reservation.source.name()].contains(&name.as_str());
+    !is_placeholder || !email.is_empty() || phone.is_some()
+}
+
+pub(super) fn all_stays(reservation: &Reservation) -> impl Iterator<Item = &Stay> {
+    reservation.stays.iter().chain(&reservation.cancelled_stays)
+}
+
+fn link_booker(
+    turn: &mut Turn<'_, Reservations>,
+    before: Option<&Reservation>,
+    after: &Reservation,
+    now: Timestamp,
+    events: &mut Vec<Change>,
+) -> GuestId {
+    let (hotel, details) = (after.hotel, details_of(after));
+    // `None` at the confirmation, and if staff has chosen another record.
+    let linked = before.filter(|before| before.guest_id.is_some() && before.guest_id == after.guest_id);
+    if let Some(id) = after.guest_id
+        && linked.is_some_and(|before| details_of(before) == details)
+    {
+        return id;
+    }
+    let known = match (after.guest_id.and_then(|id| find(turn, hotel, id)), linked) {
+        (Some(record), Some(before)) => after_change(turn, record, &before.guest, after),
+        (Some(picked), None) => Some(picked),
+        (None, _) => matching(turn, hotel, &after.guest, None),
+    };
+    let Some(mut record) = known else {
+        let record = new_record(turn, hotel, details, now);
+        return put(turn, record, now, events).id;
+    };
+    let is_entered_by_staff = matches!(after.source, Source::FrontDesk | Source::Import { .. })
+        || (linked.is_some() && access::is_desk(turn.caller(), hotel));
+    let is_verified = after.email_check.is_confirmed && record.details.guest().has_email_of(&after.guest);
+    // A colleague may have booked with the guest's address.
+    if (is_entered_by_staff || is_verified) && is_same_name(&record.details.name, &details.name) {
+        record.details.fill_gaps(details);
+    }
+    record.add_alias(GuestAlias { guest: after.guest.clone(), reservation: Some(after.id) });
+    put(turn, record, now, events).id
+}
+
+/// The record of a reservation whose details were `old`, and have changed. `None` if it needs a new one.
+fn after_change(
+    turn: &Turn<'_, Reservations>,
+    mut record: GuestRecord,
+    old: &Guest,
+    after: &Reservation,
+) -> Option<GuestRecord> {
+    let (hotel, id, new) = (after.hotel, record.id, &after.guest);
+    record.aliases.retain(|alias| alias.reservation != Some(after.id));
+    let is_same_guest = old == new || old.has_email_of(new) || record.matches(new);
+    let other = || matching(turn, hotel, new, Some(id));
+    let reservations = turn.scan(&GUEST_RESERVATIONS, &(id,), 2);
+    if !record.is_edited && reservations.iter().all(|((.., own), ())| *own == after.id) {
+        // The record has nothing but the details of this reservation.
+        let known = if is_same_guest { None } else { other() };
+        return known.or_else(|| Some(GuestRecord { details: details_of(after), ..record }));
+    }
+    if access::is_desk(turn.caller(), hotel) && is_same_name(&record.details.name, &new.name) {
+        // Staff corrects the guest's address or number, whose new value then fills the gap.
+        let own = record.details.guest();
+        record
+            .details
+            .email
+            .take_if(|_| own.has_email_of(old) && !new.email.is_empty() && old.email != new.email);
+        record
+            .details
+            .phone
+            .take_if(|_| own.has_phone_of(old) && new.phone.is_some() && old.phone != new.phone);
+        return Some(record);
+    }
+    if is_same_guest { Some(record) } else { other() }
+}
+
+/// The record with the guest's email address, else with the name and the phone number. Of several, the one with the guest's name, and
+/// then the oldest. One without room for a further alias is passed over, because a search would not find the reservation.
+fn matching(
+    turn: &Turn<'_, Reservations>,
+    hotel: HotelId,
+    guest: &Guest,
+    except: Option<GuestId>,
+) -> Option<GuestRecord> {
+    let by_email = (!guest.email.is_empty()).then(|| terms::of_email(AddressHash::of(&guest.email)));
+    let fits = |record: &GuestRecord| {
+        Some(record.id) != except
+            && (record.aliases.len() < ALIASES_MAX
+                || record.aliases.iter().any(|alias| alias.guest == *guest)
+                || record.details.guest().includes(guest))
+            && record.matches(guest)
+    };
+    by_email.into_iter().chain(guest.phone.as_deref().map(terms::of_phone)).find_map(|term| {
+        let found = with_term(turn, hotel, term).into_iter().filter(fits);
+        found.min_by_key(|record| {
+            (!is_same_name(&record.details.name, &guest.name), !record.has_name(&guest.name))
+        })
+    })
+}
+
+/// A name alone does not identify a returning guest, so each new name gets a new record.
+fn link_rooms(
+    turn: &mut Turn<'_, Reservations>,
+    before: Option<&Reservation>,
+    after: &mut Reservation,
+    now: Timestamp,
+    events: &mut Vec<Change>,
+) {
+    if all_stays(after).all(|stay| stay.guest_name.is_none() && stay.guest_id.is_none()) {
+        return;
+    }
+    // The guests that the rooms had besides the booker. Their ids are those of `after`, which a merge has changed.
+    let mut known: Vec<(String, GuestId)> = Vec::new();
+    for stay in all_stays(after) {
+        let old = before.and_then(|before| {
+            let name = all_stays(before).find(|old| old.number == stay.number)?.guest_name.as_ref()?;
+            let is_booker = before.guest_id.is_some() && is_same_name(name, &before.guest.name);
+            (!is_booker).then(|| name.clone())
+        });
+        known.extend(old.zip(stay.guest_id));
+    }
+    for stay in after.stays.iter_mut().chain(&mut after.cancelled_stays) {
+        let Some(name) = &stay.guest_name else {
+            stay.guest_id = None;
+            continue;
+        };
+        let unchanged = known.iter().find(|(old, id)| old == name && Some(*id) == stay.guest_id);
+        let other = || known.iter().find(|(other, _)| is_same_name(other, name));
+        let booker = after.guest_id.filter(|_| is_same_name(name, &after.guest.name));
+        let found = booker.or_else(|| unchanged.or_else(other).map(|(_, id)| *id));
+        let id = found.unwrap_or_else(|| {
+            let details = ContactDetails { name: name.clone(), ..ContactDetails::default() };
+            let record = new_record(turn, after.hotel, details, now);
+            known.push((name.clone(), record.id));
+            put(turn, record, now, events).id
+        });
+        stay.guest_id = Some(id);
+    }
+}
+
+/// All that a reservation has about its guest.
+fn details_of(reservation: &Reservation) -> ContactDetails {
+    let Guest { name, email, phone } = &reservation.guest;
+    let language = reservation.details.language.split('-').next().filter(|code| code.len() == 2);
+    ContactDetails {
+        name: name.clone(),
+        email: (!email.is_empty()).then(|| email.clone()),
+        phone: phone.clone(),
+        // A copy of the address in the guest register would outlive its retention.
+        address: None,
+        postcode: None,
+        city: None,
+        country: reservation.details.country.clone(),
+        language: language.map(str::to_ascii_lowercase),
+    }
+}

@@ -1,0 +1,118 @@
+//! The records of guests. [`link`] gives each confirmed reservation its records, and [`edit`] has the changes by staff.
+//!
+//! Invariant: the [`terms`] of a record and its merged ids follow from the record alone, so [`unlist`] leaves nothing of it.
+
+pub(crate) mod edit;
+pub(crate) mod erase;
+pub(crate) mod invariants;
+pub(crate) mod link;
+pub(crate) mod terms;
+
+use contracts::events::{Change, EventObject, EventType};
+use contracts::reservations::{ContactDetails, GuestRecord};
+use domain::{GuestId, HotelId};
+use group::Turn;
+use protocol::Timestamp;
+
+use self::terms::Term;
+use crate::Reservations;
+use crate::state::{GUEST_RESERVATIONS, GUEST_TERMS, GUESTS, MERGED_GUESTS};
+
+/// The most records with one email address or phone number that a turn reads.
+const CANDIDATES_MAX: usize = 16;
+
+/// The record with this id, or the one that it was merged into.
+pub(crate) fn find(turn: &Turn<'_, Reservations>, hotel: HotelId, id: GuestId) -> Option<GuestRecord> {
+    let merged = || turn.get(&GUESTS, &(hotel, turn.get(&MERGED_GUESTS, &(hotel, id))?));
+    turn.get(&GUESTS, &(hotel, id)).or_else(merged)
+}
+
+/// The oldest records with a term.
+fn with_term(turn: &Turn<'_, Reservations>, hotel: HotelId, (kind, text): Term) -> Vec<GuestRecord> {
+    let rows = turn.scan(&GUEST_TERMS, &(hotel, kind, text), CANDIDATES_MAX);
+    rows.into_iter().filter_map(|((.., id), ())| turn.get(&GUESTS, &(hotel, id))).collect()
+}
+
+fn has_reservation(turn: &Turn<'_, Reservations>, id: GuestId) -> bool {
+    !turn.scan(&GUEST_RESERVATIONS, &(id,), 1).is_empty()
+}
+
+/// A record that is not stored yet.
+fn new_record(
+    turn: &mut Turn<'_, Reservations>,
+    hotel: HotelId,
+    details: ContactDetails,
+    now: Timestamp,
+) -> GuestRecord {
+    GuestRecord {
+        id: GuestId(turn.fresh_id(hotel.slot())),
+        hotel,
+        version: 0,
+        details,
+        notes: Vec::new(),
+        last_note: 0,
+        aliases: Vec::new(),
+        merged: Vec::new(),
+        is_edited: false,
+        created_at: now,
+        updated_at: now,
+    }
+}
+
+/// Writes a record with its rows in the indices. A change that the API shows makes a new version, and adds its event to `events`.
+pub(crate) fn put(
+    turn: &mut Turn<'_, Reservations>,
+    mut record: GuestRecord,
+    now: Timestamp,
+    events: &mut Vec<Change>,
+) -> GuestRecord {
+    let (hotel, id) = (record.hotel, record.id);
+    let before = turn.get(&GUESTS, &(hotel, id));
+    if before.as_ref() == Some(&record) {
+        return record;
+    }
+    let is_as_shown = |old: &GuestRecord| {
+        old.details == record.details && old.notes == record.notes && old.merged == record.merged
+    };
+    if !before.as_ref().is_some_and(is_as_shown) {
+        (record.version, record.updated_at) = (record.version + 1, now);
+        let kind = if before.is_some() { EventType::GuestUpdated } else { EventType::GuestCreated };
+        events.push(event(kind, &record, None));
+    }
+    let (old, new) = (before.as_ref().map(terms::of_record).unwrap_or_default(), terms::of_record(&record));
+    for (kind, text) in old.difference(&new) {
+        turn.remove(&GUEST_TERMS, &(hotel, *kind, text.clone(), id));
+    }
+    for (kind, text) in new.difference(&old) {
+        turn.put(&GUEST_TERMS, &(hotel, *kind, text.clone(), id), &());
+    }
+    // Merged ids are only appended.
+    for merged in record.merged.iter().skip(before.map_or(0, |before| before.merged.len())) {
+        turn.put(&MERGED_GUESTS, &(hotel, *merged), &id);
+    }
+    turn.put(&GUESTS, &(hotel, id), &record);
+    record
+}
+
+/// Removes a record with its rows in the indices. `stored` has to be as it is stored. The caller detaches its reservations.
+pub(crate) fn unlist(turn: &mut Turn<'_, Reservations>, stored: &GuestRecord) {
+    let (hotel, id) = (stored.hotel, stored.id);
+    for (kind, text) in terms::of_record(stored) {
+        turn.remove(&GUEST_TERMS, &(hotel, kind, text, id));
+    }
+    for merged in &stored.merged {
+        turn.remove(&MERGED_GUESTS, &(hotel, *merged));
+    }
+    turn.remove(&GUESTS, &(hotel, id));
+}
+
+/// [`unlist`], with the event.
+fn delete(turn: &mut Turn<'_, Reservations>, stored: &GuestRecord, events: &mut Vec<Change>) {
+    unlist(turn, stored);
+    events.push(event(EventType::GuestDeleted, stored, None));
+}
+
+pub(crate) fn event(kind: EventType, record: &GuestRecord, merged_into: Option<GuestId>) -> Change {
+    let (guest, hotel, version) = (record.id, record.hotel, record.version);
+    Change { kind, object: EventObject::Guest { guest, hotel, version, merged_into } }
+}
