@@ -1,20 +1,23 @@
-//! Operations of the front desk's pages: bookings that staff make, the history and notes of a reservation, and the changes of a
+//! Operations of the front desk's pages: bookings that staff make, the history of a reservation, and the changes of a
 //! calendar.
 
 use api_types::scope;
 use contracts::reservations::{
-    AddNote, BookForGuest, DeskPayment, GetReservation, Guest, GuestDetails, ListCalendarChanges, ListNotes,
-    Note, RecordedChange, Reservation, TimelineEntry, UndoCalendarChange,
+    BookForGuest, BookingFilter, DeskPayment, DeskTerms, GetReservation, Guest, GuestDetails,
+    ListCalendarChanges, ListNotes, Note, RecordedChange, Reservation, TimelineEntry, UndoCalendarChange,
 };
 use domain::HotelId;
-use edge::{ApiError, Created, IfMatch, Json, NoContent, OptionalLimit, Page, Paging, SignedIn};
-use poem_openapi::param::{Header, Path, Query as Parameter};
+use edge::{
+    ApiError, Created, Cursor, Json, JsonOrCsv, Limit, NoContent, OptionalLimit, Page, Paging, SignedIn,
+};
+use poem_openapi::param::{Path, Query as Parameter};
 use poem_openapi::{Enum, Object, OpenApi};
 
+use super::booking_list::{self, BookingDateType};
 use crate::rest::reservation::operations::{line, prose};
 use crate::rest::reservation::response::ReservationResponse;
 use crate::rest::reservation::stays::StayCreate;
-use crate::rest::{Shared, Tag, expected_version};
+use crate::rest::{ReservationStatus, Shared, Tag};
 
 pub(in crate::rest) struct Api(pub Shared);
 
@@ -44,10 +47,12 @@ pub(in crate::rest) struct DeskGuest {
 enum DeskPaymentPlace {
     /// By card: the rooms are held until `POST /v1/payments` has succeeded.
     Card,
-    /// At the hotel, now or later: the reservation is confirmed at once.
+    /// Nothing before the arrival, in place of the payment terms: the reservation is confirmed at once.
     AtHotel,
-    /// As `at_hotel`, and the guest is mailed a link to pay the stay. It needs `guest.email`.
+    /// As `deposit`, and the guest is mailed a link to pay the deposit, or the stay if there is none. It needs `guest.email`.
     Link,
+    /// By the payment terms: the reservation is confirmed at once, and its deposit is due by a date.
+    Deposit,
 }
 
 /// A reservation that staff makes for a guest.
@@ -64,14 +69,31 @@ struct DeskReservationCreate {
     extras: Option<Vec<api_types::ExtraChoice>>,
     /// The guest.
     guest: DeskGuest,
+    /// The record of a returning guest. By default the one with the email address, else with the name and the phone number, else a
+    /// new one.
+    #[oai(validator(max_length = 64))]
+    guest_id: Option<String>,
     /// Special requests of the guest.
     #[oai(validator(max_length = 1000))]
     requests: Option<String>,
     /// The hotel's own reference.
     #[oai(validator(min_length = 1, max_length = 100))]
     reference: Option<String>,
-    /// How the guest pays.
-    payment: DeskPaymentPlace,
+    /// How the guest pays. By default `deposit`, and for an option `card`. `deposit`: confirmed at once, and the amount that the terms
+    /// ask for in advance is due by a date, by transfer if the property has an IBAN. `link`: the same, with a payment link by mail.
+    /// `at_hotel`: confirmed at once, with nothing due before the arrival. `card`: held until it is paid.
+    payment: Option<DeskPaymentPlace>,
+    /// The name of one of the property's `cancellation_policies`, in place of the rate plan's.
+    #[oai(validator(min_length = 1, max_length = 200))]
+    cancellation_policy: Option<String>,
+    /// The name of one of the property's `payment_terms`, in place of the rate plan's. Not with `at_hotel`.
+    #[oai(validator(min_length = 1, max_length = 200))]
+    payment_terms: Option<String>,
+    /// The last day to pay the deposit, from today to the check-in date. By default after the property's `transfer_days`.
+    deposit_due_on: Option<edge::Date>,
+    /// Makes it an option: the rooms are held until the end of this day, from today to the check-in date. The guest is mailed an
+    /// offer, and accepts it as `payment` says. A reservation for 0 is confirmed all the same.
+    option_until: Option<edge::Date>,
     /// The price of the rooms with all taxes, in place of that of the offer. Extras are added to it.
     agreed_price: Option<api_types::Money>,
     /// Why restrictions and closed nights do not apply. Such offers are listed with `override_restrictions`.
@@ -85,49 +107,26 @@ struct DeskReservationCreate {
     /// `room-taken`. A reservation that is held gets it when it is paid, if it is still free.
     #[oai(validator(max_length = 64))]
     room_id: Option<String>,
-}
-
-/// A note for colleagues.
-#[derive(Object)]
-struct NoteCreate {
-    /// The note. The guest does not see it.
-    #[oai(validator(min_length = 1, max_length = 1000))]
-    text: String,
-    /// Whether it is about the guest, and not about this stay. The guest's profile lists such notes.
-    #[oai(default)]
-    about_guest: bool,
-}
-
-/// A note for colleagues.
-#[derive(Object)]
-struct ReservationNote {
-    /// Identifies it within the reservation.
-    id: String,
-    /// The reservation.
-    reservation_id: String,
-    /// When it was written.
-    at: edge::Instant,
-    /// The user or client that wrote it.
-    by: String,
-    /// The note.
-    text: String,
-    /// Whether it is about the guest. Only such notes can be removed.
-    about_guest: bool,
+    /// The company that it is for; by default that of the offer. If the company pays the room, the reservation is confirmed without
+    /// a payment or a deposit.
+    #[oai(validator(max_length = 64))]
+    company_id: Option<String>,
 }
 
 /// An entry in the history of a reservation.
 #[derive(Debug, Clone, Object)]
+#[oai(skip_serializing_if_is_none)]
 struct HistoryEntry {
     /// When it happened.
     at: edge::Instant,
-    /// The event, as in `timeline` of the reservation; `note` for a note; `restrictions_overridden` and `line_posted`.
+    /// The event, as in `timeline` of the reservation; `note` for a note; `restrictions_overridden`, `line_posted` and `line_moved`.
     what: String,
     /// Who did it: a user, a client, a guest's session or the bearer of the secret link. Absent if a service or a timer did it.
-    #[oai(skip_serializing_if_is_none)]
     by: Option<String>,
     /// The text of a note, the reason for an override, or the description of a line.
-    #[oai(skip_serializing_if_is_none)]
     text: Option<String>,
+    /// The room, if it happened to one of several, or if a line was posted to one.
+    stay_id: Option<String>,
 }
 
 /// A change of a calendar that was made.
@@ -167,8 +166,8 @@ impl From<RecordedChange> for CalendarChange {
 impl Api {
     /// Book for a guest
     ///
-    /// For staff, by phone or at the desk. The reservation belongs to the hotel. A guest who pays at the hotel is booked at once;
-    /// record the payment with `POST /v1/payments` and the payment method `cash`, `card_terminal` or `bank_transfer`. Refused like other
+    /// For staff, by phone or at the desk. The reservation belongs to the hotel, and has the deposit and the fees of its rate plan
+    /// unless the request names others. Record a payment with `POST /v1/payments` and the payment method `cash`, `card_terminal` or `bank_transfer`. Refused like other
     /// reservations: 409 `sold-out`, `stop-sell`, `stay-restricted` or `inactive`, 410 `offer-expired`.
     #[oai(path = "/properties/:hotel_id/reservations", method = "post", operation_id = "bookForGuest")]
     async fn book(
@@ -193,24 +192,83 @@ impl Api {
         let request = BookForGuest {
             quote: self.0.with_extras(&caller.call(), offer, new.extras).await?,
             guest: checked(new.guest)?,
+            guest_id: new.guest_id.map(|id| api_types::id_in_body(&id, "/guest_id")).transpose()?,
             requests: prose(new.requests, "/requests")?,
             reference: line(new.reference, "/reference")?,
             payment: match new.payment {
-                DeskPaymentPlace::Card => DeskPayment::Card,
-                DeskPaymentPlace::AtHotel => DeskPayment::AtHotel,
-                DeskPaymentPlace::Link => DeskPayment::Link,
+                Some(DeskPaymentPlace::Card) => DeskPayment::Card,
+                None if new.option_until.is_some() => DeskPayment::Card,
+                Some(DeskPaymentPlace::AtHotel) => DeskPayment::AtHotel,
+                Some(DeskPaymentPlace::Link) => DeskPayment::Link,
+                Some(DeskPaymentPlace::Deposit) | None => DeskPayment::Deposit,
+            },
+            terms: DeskTerms {
+                cancellation_policy: new.cancellation_policy,
+                payment_terms: new.payment_terms,
+                deposit_due_on: new.deposit_due_on.map(api_types::contract_date),
+                option_until: new.option_until.map(api_types::contract_date),
             },
             details,
             guest_names,
             agreed_price,
             override_reason: line(new.override_reason, "/override_reason")?,
             is_day_use: new.day_use,
+            company: new.company_id.map(|id| api_types::id_in_body(&id, "/company_id")).transpose()?,
             room: room.map_err(|_| ApiError::invalid("/room_id", "not the id of a room"))?,
         };
         let call = caller.call();
         let booked = self.0.call(&call, request).await?;
         let (location, version) = (format!("/v1/reservations/{}", booked.id), booked.version.into());
         Ok(Created::new(location, version, self.0.response(&caller.call(), booked).await))
+    }
+
+    /// List the reservations of a property
+    ///
+    /// All that were confirmed: by check-in date, or with `date_type=booking` in the order of their creation. A page can be short,
+    /// even empty, and still have a next page. With `Accept: text/csv` it is one file with all that match, and a row for each.
+    #[oai(
+        path = "/properties/:hotel_id/reservations",
+        method = "get",
+        operation_id = "listPropertyReservations"
+    )]
+    #[allow(clippy::too_many_arguments, reason = "each is a parameter of the operation")]
+    async fn list(
+        &self,
+        #[oai(scope = "scope::RESERVATIONS_READ")] caller: SignedIn,
+        request: &poem::Request,
+        /// The property
+        hotel_id: Path<String>,
+        /// The dates that `from` and `to` apply to: the arrival (the default), any night of the stay, or the day of the booking
+        date_type: Parameter<Option<BookingDateType>>,
+        /// The first date
+        from: Parameter<Option<edge::Date>>,
+        /// The last date, included
+        to: Parameter<Option<edge::Date>>,
+        /// Only with this status
+        status: Parameter<Option<ReservationStatus>>,
+        /// Only from `website`, `front_desk`, `partner`, `channel` or `import`, or from the channel with this name
+        #[oai(validator(min_length = 1, max_length = 100))]
+        source: Parameter<Option<String>>,
+        /// Only of this company
+        #[oai(validator(max_length = 64))]
+        company_id: Parameter<Option<String>>,
+        /// Only pick-ups of this block
+        #[oai(validator(max_length = 64))]
+        block_id: Parameter<Option<String>>,
+        limit: Parameter<Limit>,
+        cursor: Parameter<Option<Cursor>>,
+    ) -> Result<JsonOrCsv<Page<ReservationResponse>>, ApiError> {
+        let hotel = api_types::id_in_path(&hotel_id)?;
+        let filter = BookingFilter {
+            date_type: date_type.0.map(Into::into).unwrap_or_default(),
+            from: from.0.map(api_types::contract_date),
+            to: to.0.map(api_types::contract_date),
+            status: status.0.map(Into::into),
+            source: source.0,
+            company: company_id.0.map(|id| api_types::id_in_body(&id, "/company_id")).transpose()?,
+            block: block_id.0.map(|id| api_types::id_in_body(&id, "/block_id")).transpose()?,
+        };
+        booking_list::list(&self.0, &caller, request, hotel, filter, (limit.0, cursor.0)).await
     }
 
     /// Get the history of a reservation
@@ -234,41 +292,6 @@ impl Api {
         let found = self.0.call(&call, GetReservation { reservation }).await?;
         let key = |entry: &HistoryEntry| (entry.at.0, entry.what.clone());
         paging.page(&self.0.cursors, limit.0, entries(found, notes), key).map(Json)
-    }
-
-    /// Add a note to a reservation
-    ///
-    /// For colleagues: guests do not see it. A reservation has at most 100 notes.
-    #[oai(
-        path = "/reservations/:reservation_id/notes",
-        method = "post",
-        operation_id = "createReservationNote"
-    )]
-    async fn add_note(
-        &self,
-        #[oai(scope = "scope::DESK_WRITE")] caller: SignedIn,
-        #[oai(name = "If-Match")] if_match: Header<Option<IfMatch>>,
-        /// The reservation
-        reservation_id: Path<String>,
-        new: Json<NoteCreate>,
-    ) -> Result<edge::CreatedUnversioned<ReservationNote>, ApiError> {
-        let expect = expected_version(if_match.0.as_ref())?;
-        let reservation = api_types::id_in_path(&reservation_id)?;
-        let (is_about_guest, text) =
-            (new.0.about_guest, prose(Some(new.0.text), "/text")?.unwrap_or_default());
-        self.0
-            .call(&caller.call(), AddNote { reservation, text: text.clone(), is_about_guest, expect })
-            .await?;
-        let notes = self.0.call(&caller.call(), ListNotes { reservation }).await?;
-        let added =
-            notes.into_iter().rfind(|note| note.text == text && note.is_about_guest == is_about_guest);
-        let Note { at, by, .. } =
-            added.ok_or_else(|| ApiError::not_found("The note has been removed since."))?;
-        let (id, reservation_id) = (at.millis().to_string(), reservation.to_string());
-        let location = format!("/v1/reservations/{reservation_id}/notes/{id}");
-        let note =
-            ReservationNote { id, reservation_id, at: at.into(), by, text, about_guest: is_about_guest };
-        Ok(edge::CreatedUnversioned { location, value: note })
     }
 
     /// List the latest changes of the calendars
@@ -338,7 +361,8 @@ pub(in crate::rest) fn checked_guest(
 }
 
 fn entries(reservation: Reservation, notes: Vec<Note>) -> Vec<HistoryEntry> {
-    let events = reservation.timeline.into_iter().map(|TimelineEntry { at, event, by, .. }| HistoryEntry {
+    let events = reservation.timeline.into_iter().map(|TimelineEntry { at, event, by, stay }| HistoryEntry {
+        stay_id: stay.map(|stay| stay.to_string()),
         at: at.into(),
         what: event.as_str().to_owned(),
         by,
@@ -349,14 +373,18 @@ fn entries(reservation: Reservation, notes: Vec<Note>) -> Vec<HistoryEntry> {
         what: if is_override { "restrictions_overridden" } else { "note" }.to_owned(),
         by: Some(by),
         text: Some(text),
+        stay_id: None,
     });
+    // The copy of a line that has moved has the author of the first posting.
     let lines =
-        reservation.folio.lines.into_iter().filter(|line| line.by.is_some()).map(|line| HistoryEntry {
-            at: line.posted_at.into(),
-            what: "line_posted".to_owned(),
-            text: Some(guest_texts::folio_text(guest_texts::Locale::DEFAULT, &line.item, line.amount)),
-            by: line.by,
-        });
+        reservation.folio.lines.into_iter().filter(|line| line.moved_from.is_none() || line.is_moved_away());
+    let lines = lines.filter(|line| line.by.is_some()).map(|line| HistoryEntry {
+        at: line.posted_at.into(),
+        what: if line.is_moved_away() { "line_moved" } else { "line_posted" }.to_owned(),
+        text: Some(guest_texts::folio_text(guest_texts::Locale::DEFAULT, &line.item, line.amount)),
+        by: line.by,
+        stay_id: line.stay.map(|stay| stay.to_string()),
+    });
     let mut entries: Vec<_> = events.chain(notes).chain(lines).collect();
     // Stable: events of one instant keep their order.
     entries.sort_by_key(|entry| entry.at);
