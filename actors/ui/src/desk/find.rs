@@ -1,88 +1,89 @@
-//! Finding a booking by the guest's details: a name, a phone number, an email address or a number.
+//! The one search for guests and their bookings. Without a text it is the list of all guests.
 
-use contracts::reservations::{FindReservations, GetReservation, Position, Reservation, Status};
+use contracts::reservations::{BookingNumber, GetReservation, GuestPosition, ListGuests};
 use contracts::scope;
 use domain::ReservationId;
+use input::{Input, Text};
 use poem::{Response, handler};
 use serde::Serialize;
 
 use super::frame::{Desk, Section};
-use super::words;
-use crate::kit::{Fields, PageContext, PageError, format, template, text};
+use super::guests::rows::{BookingRow, GuestRow};
+use crate::kit::{Fields, Form, PageContext, PageError, escape, template, text};
 
-/// The most bookings on the page.
-const FOUND_MAX: u32 = 60;
-/// The longest text, in characters.
-const TEXT_MAX: usize = 120;
+/// The guests on a page.
+const FOUND_MAX: u32 = 30;
+
+#[derive(Clone, Input)]
+struct Search {
+    #[input(Text<0, 254>, default)]
+    q: String,
+    #[input(Text<0, 1_000>, default)]
+    after: String,
+}
 
 #[derive(Serialize)]
 struct FindPage {
     q: String,
-    /// Where the search goes on.
-    more: Option<String>,
-    now: Vec<Found>,
-    past: Vec<Found>,
+    bookings: Vec<BookingRow>,
+    guests: Vec<GuestRow>,
+    /// The query of the next page.
+    next: Option<String>,
+    /// Whether the search has stopped before the page was full.
+    has_stopped: bool,
 }
 
 template!(FindPage, "desk/find.html");
 
-/// A booking in a list.
-#[derive(Serialize)]
-struct Found {
-    id: String,
-    name: String,
-    contact: String,
-    room: String,
-    from: String,
-    nights: u32,
-    due: Option<String>,
-    word: String,
-    pill: &'static str,
-}
-
 #[handler]
 pub(super) async fn find(mut context: PageContext, fields: Fields) -> Result<Response, PageError> {
     let desk = Desk::of(&mut context, scope::DESK_WRITE).await?;
-    let text: String = fields.get("q").chars().take(TEXT_MAX).collect();
-    let client = context.client().clone();
-    // A number opens the booking, also one that was never confirmed.
-    if let Ok(reservation) = text.to_lowercase().parse::<ReservationId>()
-        && let Ok(found) = client.call(&desk.call, GetReservation { reservation }).await
-        && found.hotel == desk.hotel.id
+    let Search { q, after } = Form::<Search>::new(&context).read(&fields).ok_or(PageError::BadRequest)?;
+    let (hotel, locale) = (desk.hotel.id, context.locale);
+    // An id opens the booking, also one that was never confirmed.
+    if let Ok(reservation) = q.to_lowercase().parse::<ReservationId>()
+        && let Ok(found) = context.attempt(&desk.call, GetReservation { reservation }).await?
+        && found.hotel == hotel
     {
         return Ok(context.redirect(&desk.href(&format!("/bookings/{reservation}"))));
     }
-    let after = fields
-        .get("after")
-        .split_once('-')
-        .and_then(|(rank, id)| Some(Position { rank: rank.parse().ok()?, reservation: id.parse().ok()? }));
-    let request = FindReservations { hotel: desk.hotel.id, text: text.clone(), limit: FOUND_MAX, after };
-    let page = client.call(&desk.call, request).await?;
-    let more = page.scanned_to.map(|last| format!("{}-{}", last.rank, last.reservation));
-    let found = page.items.into_iter().map(|(_, one)| one);
-    // Guests who are here or expected come first.
-    let (mut now, past): (Vec<_>, Vec<_>) = found.partition(|one| {
-        matches!(one.status(), Status::CheckedIn | Status::Confirmed | Status::Held)
-            && one.departure() >= desk.today
-    });
-    now.reverse();
-    let rows = |list: Vec<_>| list.into_iter().map(|one| row(&context, one)).collect();
-    let page = FindPage { q: text, more, now: rows(now), past: rows(past) };
-    let title = text!(context.locale, "desk-search");
-    desk.show(&mut context, Section::Other, &title, &page)
+    let (after, with_reservations) = (position(&after), !q.is_empty());
+    let request = ListGuests { hotel, text: q.clone(), after, limit: FOUND_MAX, with_reservations };
+    let found = context.find(&desk.call, request).await?;
+    let number = q.parse::<BookingNumber>().ok();
+    let numbered: Vec<_> = found
+        .reservations
+        .iter()
+        .map(|one| one.id)
+        .filter(|id| number == Some(BookingNumber::from(*id)))
+        .collect();
+    if let [reservation] = numbered.as_slice() {
+        return Ok(context.redirect(&desk.href(&format!("/bookings/{reservation}"))));
+    }
+    let next = |GuestPosition { word, kind, term, guest }: GuestPosition| {
+        format!("?q={}&after={word}.{kind}.{guest}.{}", escape(&q), escape(&term))
+    };
+    let title = if q.is_empty() {
+        text!(locale, "desk-guests")
+    } else {
+        text!(locale, "desk-results-for-query", query = &q)
+    };
+    let page = FindPage {
+        bookings: found.reservations.iter().map(|one| BookingRow::new(&context, &desk, one)).collect(),
+        guests: found.items.iter().map(|record| GuestRow::new(locale, &desk, record)).collect(),
+        has_stopped: found.next.is_some() && found.items.len() < FOUND_MAX as usize,
+        next: found.next.map(next),
+        q,
+    };
+    desk.show(&mut context, Section::Guests, &title, &page)
 }
 
-fn row(context: &PageContext, one: Reservation) -> Found {
-    let (word, pill) = words::status(context.locale, one.status());
-    Found {
-        id: one.id.to_string(),
-        room: words::rooms(&one),
-        from: format::day(context.locale, one.dates().check_in()),
-        nights: one.dates().length(),
-        due: words::due(context, &one),
-        name: one.guest.name,
-        contact: one.guest.phone.unwrap_or(one.guest.email),
-        word,
-        pill,
-    }
+fn position(text: &str) -> Option<GuestPosition> {
+    let mut parts = text.splitn(4, '.');
+    Some(GuestPosition {
+        word: parts.next()?.parse().ok()?,
+        kind: parts.next()?.parse().ok()?,
+        guest: parts.next()?.parse().ok()?,
+        term: parts.next()?.to_owned(),
+    })
 }

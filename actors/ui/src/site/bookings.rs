@@ -72,7 +72,7 @@ pub(super) async fn bookings(mut context: PageContext, fields: Fields) -> Result
     sorted.sort_by_key(|one| (one.dates().check_in(), one.id));
     let with_hotels = sorted.iter().filter_map(|one| Some((one, hotels.get(&one.hotel)?)));
     let rows = with_hotels.map(async |(one, hotel)| {
-        (group(one.status(), one.dates().check_out(), today), row(&context, one, hotel).await)
+        (group(one.status(), one.departure(), today), row(&context, one, hotel).await)
     });
     for (group, row) in join_all(rows).await {
         groups[group].bookings.push(row);

@@ -1,0 +1,96 @@
+//! Guests and bookings as entries of lists. `desk/guests/rows.html` shows them.
+
+use contracts::reservations::{BookingNumber, ContactDetails, GuestRecord, Position, Reservation, Source};
+use serde::Serialize;
+
+use crate::desk::frame::Desk;
+use crate::desk::words;
+use crate::kit::{Locale, PageContext, format, text};
+
+#[derive(Serialize)]
+pub(in crate::desk) struct GuestRow {
+    id: String,
+    href: String,
+    name: String,
+    phone: String,
+    email: String,
+    address: String,
+}
+
+#[derive(Serialize)]
+pub(in crate::desk) struct BookingRow {
+    href: String,
+    number: String,
+    name: String,
+    room: String,
+    arrival: String,
+    nights: i32,
+    source: String,
+    total: String,
+    due: Option<String>,
+    /// The word and the class of its pill.
+    status: (String, &'static str),
+}
+
+impl GuestRow {
+    pub fn new(locale: Locale, desk: &Desk, record: &GuestRecord) -> Self {
+        let details = &record.details;
+        Self {
+            id: record.id.to_string(),
+            href: super::href(desk, record.id),
+            name: details.name.clone(),
+            phone: details.phone.clone().unwrap_or_default(),
+            email: details.email.clone().unwrap_or_default(),
+            address: address(locale, details),
+        }
+    }
+}
+
+impl BookingRow {
+    pub fn new(context: &PageContext, desk: &Desk, found: &Reservation) -> Self {
+        let (locale, check_in) = (context.locale, found.dates().check_in());
+        Self {
+            href: desk.href(&format!("/bookings/{}", found.id)),
+            number: BookingNumber::from(found.id).to_string(),
+            name: found.guest.name.clone(),
+            room: words::rooms(found),
+            arrival: format::day(locale, check_in),
+            nights: found.last_day().0 - check_in.0,
+            source: source(locale, &found.source),
+            total: format::money(locale, found.total()),
+            due: words::due(context, found),
+            status: words::status(locale, found.status()),
+        }
+    }
+}
+
+/// The postal address in one line.
+pub(in crate::desk) fn address(locale: Locale, details: &ContactDetails) -> String {
+    let town: Vec<_> = [&details.postcode, &details.city].into_iter().filter_map(Option::as_deref).collect();
+    let country = details.country.as_deref().map(|code| language::country(locale, code).unwrap_or(code));
+    let town = town.join(" ");
+    let parts = [details.address.as_deref(), Some(town.as_str()), country];
+    parts.into_iter().flatten().filter(|part| !part.is_empty()).collect::<Vec<_>>().join(", ")
+}
+
+fn source(locale: Locale, source: &Source) -> String {
+    match source {
+        Source::Website => text!(locale, "desk-source-website"),
+        Source::FrontDesk => text!(locale, "desk-source-front-desk"),
+        Source::Partner => text!(locale, "desk-source-partner"),
+        Source::Import { name: None, .. } => text!(locale, "desk-source-import"),
+        Source::Import { .. } | Source::Channel { .. } => source.name().to_owned(),
+    }
+}
+
+/// Where a list of bookings goes on: the parameter `after` of the page's address.
+pub(in crate::desk) fn start(context: &PageContext) -> Option<Position> {
+    let query = context.query();
+    let (rank, id) = query.get("after").split_once('-')?;
+    Some(Position { rank: rank.parse().ok()?, reservation: id.parse().ok()? })
+}
+
+/// The parameter that [`start`] reads.
+pub(in crate::desk) fn after(last: Position) -> String {
+    format!("after={}-{}", last.rank, last.reservation)
+}
