@@ -39,23 +39,26 @@ export async function guests(page, { desk, day, press, advance }) {
   await advance(`${day(1)}T10:00:00Z`);
   const phone = (await browser({ viewport: { width: 390, height: 800 } }, `${process.env.PROFILE}-guest`)).page;
   await phone.goto(await mailed("fiona@guest.example", `/bookings/${family.split("/").pop()}/check-in`));
-  await fill(phone, { "Street and number": "Hafenstraße 1", "Town or city": "Kiel", Nationality: "Germany" });
-  await phone.locator("#f-guests-1-name").fill("Finn Family");
-  await phone.getByLabel("Country").selectOption("Germany");
-  await shoot(phone, "check-in");
-  await press(phone, "Save");
-  await notice(phone, "The hotel has your details");
+  for (const [name, done] of [["Fiona", "go on with the next room"], ["Finn", "The hotel has your details"]]) {
+    await fill(phone, { "Given names": name, "Family name": "Family", "Date of birth": "1985-04-02", "Street and number": "Hafenstraße 1", "Town or city": "Kiel" });
+    for (const id of ["nationality", "home-country"]) await phone.locator(`#f-people-0-${id}`).selectOption("Germany");
+    if (name === "Fiona") await shoot(phone, "check-in");
+    await press(phone, "Save");
+    await notice(phone, done);
+  }
 
   await advance(`${day(2)}T08:00:00Z`);
   await page.goto(never);
   await press(page, "No-show");
-  await page.getByRole("row", { name: /No-show fee.*€200\.00/ }).waitFor();
+  await page.locator("#folio li", { hasText: /No-show fee.*€200\.00/s }).waitFor();
 
   await advance(`${day(3)}T15:00:00Z`);
   await page.goto(`${family}/registration`);
   await page.getByRole("cell", { name: "Finn Family" }).waitFor();
   await shoot(page, "desk-registration");
-  await page.goto(`${family}/profile`);
+  await page.goto(family);
+  await page.getByRole("link", { name: "Guest’s record" }).click();
+  await page.waitForURL(/\/guests\/gst_/);
   await fill(page, { "New note": "Likes the garden side" });
   await press(page, "Add");
   await shoot(page, "desk-profile");
@@ -75,7 +78,7 @@ export async function guests(page, { desk, day, press, advance }) {
   await download(page, "F-000001", "#invoices");
   assert.equal(await page.getByLabel("Amount received").inputValue(), "12");
   await press(page, "Paid in cash");
-  await press(page, /^Check out$/);
+  await press(page, /^Check out · 2 rooms$/);
   await shoot(page, "desk-split-bill");
   await page.keyboard.press("g");
   await page.keyboard.press("i");

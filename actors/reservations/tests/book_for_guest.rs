@@ -10,7 +10,7 @@ use crate::rooms::{clerk, rooms_of, with_rooms};
 
 const CASH: DeskPayment = DeskPayment::Taken { method: HotelMethod::Cash, mode: BankMode::Live };
 
-fn booking(bench: &ReservationBench, room: RoomId, payment: DeskPayment) -> BookForGuest {
+pub fn booking(bench: &ReservationBench, room: RoomId, payment: DeskPayment) -> BookForGuest {
     BookForGuest {
         quote: quote(bench, nights("2026-11-24", 2), 1),
         guest: guest(),
@@ -18,11 +18,14 @@ fn booking(bench: &ReservationBench, room: RoomId, payment: DeskPayment) -> Book
         reference: None,
         payment,
         details: Default::default(),
+        terms: Default::default(),
         guest_names: Vec::new(),
         agreed_price: None,
         override_reason: None,
         is_day_use: false,
+        guest_id: None,
         room: Some(room),
+        company: None,
     }
 }
 

@@ -2,9 +2,9 @@
 
 use contracts::payments::StartPayment;
 use contracts::reservations::{
-    AdmissionId, AdmitHold, AdvanceTestClock, Cancel, CheckIn, CheckOut, CreateTestClock, GetHotelTime,
-    GetOffers, GetReservation, Guest, GuestDetails, Hold, InvoiceAddress, ListTestClocks, NoShow,
-    Reservation, Status, VisitorAddress,
+    AddRooms, AdmissionId, AdmitHold, AdvanceTestClock, Cancel, CheckIn, CheckOut, CreateTestClock,
+    GetHotelTime, GetOffers, GetReservation, Guest, GuestDetails, Hold, InvoiceAddress, ListTestClocks,
+    NoShow, Reservation, Status, VisitorAddress,
 };
 use domain::{Date, HotelId, ReservationId, StayDates, TimeOfDay};
 use protocol::{Principal, Timestamp, codec};
@@ -13,6 +13,8 @@ use crate::{EMAIL, Gallery, hotel};
 
 const HOUR_SECS: i64 = 3_600;
 const DAY_SECS: i64 = 24 * HOUR_SECS;
+/// The index of a hotel that no other sample uses, because its clock is advanced.
+const PARTY_HOTEL: usize = 13;
 
 impl Gallery {
     /// Books three nights and takes the booking to this status. Each status has its own hotel, because some of them need the
@@ -61,6 +63,24 @@ impl Gallery {
         reservation
     }
 
+    /// A party has paid three rooms for three nights, and it is the evening of its arrival. No door has the number of a stay.
+    pub async fn book_party(&self) -> Reservation {
+        let held = self.hold_rooms(hotel(PARTY_HOTEL), 1, 3).await;
+        let rooms = (6..10).map(|door: u8| (door.to_string(), held.room_type())).collect();
+        self.as_administrator(AddRooms { hotel: held.hotel, rooms }).await;
+        self.pay(&held).await;
+        self.advance_hotel_clock(held.hotel, held.policy().guest_until.plus_secs(-2 * HOUR_SECS)).await;
+        self.reservation(held.id).await
+    }
+
+    /// Of [such a party](Self::book_party), one room is checked in, one has left, and one has not come.
+    pub(crate) async fn scattered_party(&self) -> Reservation {
+        let reservation = self.book_party().await.id;
+        self.as_administrator(NoShow { stay: Some(3), ..NoShow::all(reservation) }).await;
+        self.as_administrator(CheckIn::all(reservation)).await;
+        self.as_administrator(CheckOut { stay: Some(2), ..CheckOut::all(reservation) }).await
+    }
+
     /// The current state of a booking.
     pub async fn reservation(&self, reservation: ReservationId) -> Reservation {
         self.as_administrator(GetReservation { reservation }).await
@@ -84,14 +104,18 @@ impl Gallery {
 
     /// Holds the hotel's first offer.
     async fn hold(&self, hotel: HotelId, days_ahead: i32) -> Reservation {
+        self.hold_rooms(hotel, days_ahead, 1).await
+    }
+
+    async fn hold_rooms(&self, hotel: HotelId, days_ahead: i32, rooms: u32) -> Reservation {
         let now = self.as_partner(GetHotelTime { hotel }).await;
         let check_in = Date((now.seconds() / DAY_SECS) as i32).plus_days(days_ahead);
         let stay = StayDates::new(check_in, check_in.plus_days(3)).expect("three nights");
-        let offers = self.as_partner(GetOffers::new(hotel, stay, 2, 1)).await.offers;
+        let offers = self.as_partner(GetOffers::new(hotel, stay, 2 * rooms, rooms)).await.offers;
         let quote = offers.into_iter().next().expect("a free room").quote;
-        let admission = AdmissionId::new(codec::hash128(&[&token::random_bytes()]), "", hotel, 1);
+        let admission = AdmissionId::new(codec::hash128(&[&token::random_bytes()]), "", hotel, rooms);
         let address = VisitorAddress { address: 0, network: None };
-        self.as_partner(AdmitHold { admission, hotel, rooms: 1, address }).await;
+        self.as_partner(AdmitHold { admission, hotel, rooms, address }).await;
         let hold = Hold {
             quote,
             guest: Guest { name: "Ada Lovelace".into(), email: EMAIL.into(), phone: None },
@@ -112,6 +136,7 @@ impl Gallery {
             payment_method: "pm_card_visa".into(),
             return_url: "https://partner.example/paid".into(),
             amount: Some(held.total()),
+            payer: None,
         };
         self.as_partner(payment).await;
     }

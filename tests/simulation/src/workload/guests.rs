@@ -183,7 +183,9 @@ impl World {
             extras: crate::workload::fixtures::choose_extras(hotel_id(place), &mut self.rng),
             chosen_rooms: Vec::new(),
             changed_room: None,
+            block: None,
             overrides_restrictions: false,
+            company: None,
         };
         if let Ok(found) = self.call::<Reservations, _>(&Principal::anonymous(), request)?
             && let Some(offer) = self.rng.pick(&found.offers)
@@ -203,12 +205,12 @@ impl World {
     /// A guest pays. Like the API, this first queries reservations in the guest's name.
     pub fn pay(&mut self) -> Result<(), Violation> {
         let Some((reservation, who)) = self.some_reservation() else { return Ok(()) };
-        let request = GetPayable { reservation, amount: None, at_hotel: false };
+        let request = GetPayable { reservation, amount: None, at_hotel: false, payer: None };
         let Ok(payable) = self.call::<Reservations, _>(&who, request)? else { return Ok(()) };
         let amount = self.some_amount(payable.amount, 30);
         let payment_method = self.rng.pick(&CARDS).copied().unwrap_or_default().to_owned();
         let return_url = "https://auberge.example/back".to_owned();
-        let request = StartPayment { reservation, payment_method, return_url, amount };
+        let request = StartPayment { reservation, payment_method, return_url, amount, payer: None };
         if let Ok(payment) = self.call::<Payments, _>(&who, request)? {
             self.known.payments.push((payment, reservation, who));
         }
