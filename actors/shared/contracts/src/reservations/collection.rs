@@ -83,7 +83,7 @@ impl RequestReason {
 #[request(reply = Reservation, route = Route::Slot(self.reservation.slot()), access = crate::any_of!(BILLING_WRITE))]
 pub struct RequestPayment {
     pub reservation: ReservationId,
-    /// `None`: the amount that was requested before, or else all that is due without the taxes that are paid at the hotel.
+    /// `None`: the amount that was requested before, or the unpaid deposit, or else all that is due without the taxes that are paid at the hotel.
     pub amount: Option<Money>,
     /// Refused if the reservation has another version.
     #[serde(default)]
@@ -120,7 +120,14 @@ impl Reservation {
 
     /// The fees that are neither paid nor waived, in minor units. Payments and discounts cover fees first.
     pub fn unpaid_fees(&self) -> i64 {
-        let due = self.folio.sum(super::FolioItem::is_in_total);
-        if self.was_confirmed() { (self.totals().due_for_stay - due).max(0) } else { 0 }
+        self.unpaid_fees_by_payer().iter().map(|(_, fees)| fees).sum()
+    }
+
+    /// [`Self::unpaid_fees`] of the booker and of each guest.
+    pub fn unpaid_fees_by_payer(&self) -> Vec<(super::Payer, i64)> {
+        let unpaid = |(payer, totals): (super::Payer, super::Totals)| {
+            (payer, (totals.due_for_stay - self.folio.sum_of(payer, super::FolioItem::is_in_total)).max(0))
+        };
+        self.totals_by_payer().into_iter().filter(|_| self.was_confirmed()).map(unpaid).collect()
     }
 }

@@ -1,0 +1,78 @@
+//! A deposit that is due by a date. The reservation is confirmed before it is paid, usually by bank transfer. Terms that ask for the
+//! total in advance make that the deposit.
+
+use domain::{Date, Hotel};
+use serde::{Deserialize, Serialize};
+
+use super::schedule::BOOKING;
+use super::{Reservation, Status};
+
+/// The terms on which the guest of an offer can pay its deposit by bank transfer.
+#[derive(Debug, Clone, Copy, PartialEq, Eq, Serialize, Deserialize)]
+pub struct TransferTerms {
+    /// See [`Deposit::due_after`].
+    pub days: u8,
+    /// Whether there is no bank for cards, and so no other way.
+    pub is_required: bool,
+}
+
+/// The deadline and the account that the guest was given. [`Reservation::deposit_due`] is the amount.
+#[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize)]
+pub struct Deposit {
+    /// The last day to pay.
+    pub due_on: Date,
+    /// `None` if the hotel had no IBAN.
+    pub account: Option<BankAccount>,
+}
+
+impl Deposit {
+    /// The days to pay, unless the hotel has set [others](Hotel::transfer_days).
+    pub const DAYS: u8 = 7;
+
+    /// The due date: so many days after a date, but not after the arrival.
+    pub fn due_after(from: Date, days: u8, check_in: Date) -> Date {
+        from.plus_days(days.into()).min(check_in).max(from)
+    }
+}
+
+/// A hotel's account for transfers.
+#[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize)]
+pub struct BankAccount {
+    pub holder: String,
+    pub iban: String,
+    pub bic: Option<String>,
+}
+
+impl BankAccount {
+    pub fn of(hotel: &Hotel) -> Option<Self> {
+        let settings = &hotel.invoicing;
+        let holder = settings.legal_name.as_ref().unwrap_or(&hotel.name).clone();
+        Some(Self { holder, iban: settings.iban.clone()?, bic: settings.bic.clone() })
+    }
+}
+
+impl Reservation {
+    /// The unpaid part of its [`Deposit`], in minor units. From the arrival on, it is only a part of the balance.
+    pub fn deposit_due(&self) -> i64 {
+        match self.deposit.as_ref().map(|_| self.status()) {
+            Some(Status::Held) => self.due_in_advance(),
+            Some(Status::Confirmed) => self.overdue_at(BOOKING),
+            _ => 0,
+        }
+    }
+
+    /// The due date of a deposit that is unpaid.
+    pub fn deposit_due_on(&self) -> Option<Date> {
+        self.deposit.as_ref().filter(|_| self.deposit_due() > 0).map(|deposit| deposit.due_on)
+    }
+
+    /// The account that the guest was given for transfers.
+    pub fn transfer_account(&self) -> Option<&BankAccount> {
+        self.deposit.as_ref()?.account.as_ref()
+    }
+
+    /// The terms on which the guest of a hold can choose a transfer.
+    pub fn transfer_terms(&self) -> Option<TransferTerms> {
+        self.parts.iter().find_map(|part| part.payment.transfer)
+    }
+}
