@@ -6,8 +6,8 @@
 //! fee. [`fees`] has its amount.
 
 use contracts::reservations::{
-    BookedDiscounts, CancelledBy, ChangeStatus, InvalidField, PaymentSchedule, Policy, PreviewChange, Quote,
-    Refusal, Reservation, Status, StayChange, TimelineEvent,
+    BookedDiscounts, CancelledBy, ChangeStatus, InvalidField, Owner, PaymentSchedule, Policy, PreviewChange,
+    Quote, Refusal, Reservation, Status, StayChange,
 };
 use domain::{Hotel, Penalty};
 use protocol::Timestamp;
@@ -18,7 +18,7 @@ use crate::booking::cancel::{Caller, cancelled_by, checked_fee};
 use crate::booking::sale::hold::check_quote;
 use crate::folio::Posting;
 
-/// The factor by which a guest's changes can raise the total of a booking that staff has made for payment at the hotel.
+/// The factor by which a guest's changes can raise the total of a booking that [is paid later](pays_later).
 const UNPAID_GROWTH_MAX: i64 = 2;
 
 /// The change of `reservation` at `now`, the time at the hotel.
@@ -37,12 +37,19 @@ pub(crate) fn terms(
     if reservation.is_day_use {
         return Err(Refusal::Invalid(InvalidField::DayUseFixed));
     }
+    // The hotel has offered these very rooms, for longer than visitors can hold any.
+    if reservation.open_option().is_some() && !caller.is_staff {
+        return Err(Refusal::WrongStatus { status: Status::Held });
+    }
     if keep_price && (!caller.is_staff || penalty.is_some() || reservation.status() == Status::Held) {
         return Err(Refusal::Invalid(InvalidField::KeepPrice));
     }
     let by_hotel = keep_price || cancelled_by(caller, reservation, penalty)? == CancelledBy::Hotel;
     let old = &reservation.as_quote();
     match_parts(&mut quote, reservation, old)?;
+    if !quote.has_charges_for(reservation) {
+        return Err(Refusal::OfferExpired);
+    }
     if is_same(old, &quote) {
         return Err(Refusal::NothingChanges);
     }
@@ -61,8 +68,7 @@ pub(crate) fn terms(
     let quote = quote.added_up().map_err(Refusal::Invalid)?;
     let cheaper = old.fee_base() - quote.fee_base();
     let has_open_night = quote.changed_parts().any(|part| part.first_open_night() < part.stay.check_out());
-    let pays_later =
-        reservation.has_event(TimelineEvent::PayAtHotel) && reservation.totals().due_for_stay > 0;
+    let pays_later = pays_later(reservation);
     let fee = match reservation.status() {
         Status::Held if penalty.is_some_and(|fee| fee.amount != 0) => {
             return Err(Refusal::Invalid(InvalidField::FeeOfHold));
@@ -88,6 +94,13 @@ pub(crate) fn terms(
     Ok(settle(reservation, quote, fee, !by_hotel && !pays_later, now))
 }
 
+/// Whether a guest's change takes effect without a payment by card: the deposit is due by a date, or the hotel has booked without a card.
+fn pays_later(reservation: &Reservation) -> bool {
+    let is_open = reservation.is_on_credit() || reservation.totals().due_for_stay > 0;
+    reservation.deposit.is_some()
+        || (matches!(reservation.owner, Owner::Hotel(_)) && reservation.card.is_none() && is_open)
+}
+
 /// The change to `quote` with this fee, and the money that follows. `pays_first`: it waits for the amount that it makes due.
 pub(super) fn settle(
     reservation: &Reservation,
@@ -102,12 +115,21 @@ pub(super) fn settle(
     let change = StayChange { penalty: fee, discount_used, ..preview(old.total, quote) };
     let mut changed = reservation.clone();
     Posting { now, today: old.stay.check_in() }.change(&mut changed, &change);
+    // The booker is not asked for the nights that a company or another guest pays.
+    let of_others = |of: &Reservation| {
+        let lines = of.folio.lines.iter().filter(|line| line.payer != contracts::reservations::Payer::Booker);
+        lines
+            .filter(|line| line.item.is_charge() && !line.item.is_due_at_hotel())
+            .map(|line| line.amount)
+            .sum::<i64>()
+    };
+    let difference = change.difference() - (of_others(&changed) - of_others(reservation));
     let due = if changed.is_on_credit() {
         // Stricter terms or an earlier arrival make more due than the difference. The fee is collected afterwards.
         let overdue = changed.overdue_at(now);
-        change.difference().min(overdue).max(overdue - reservation.overdue_at(now) - fee)
+        difference.min(overdue).max(overdue - reservation.overdue_at(now) - fee)
     } else {
-        change.difference()
+        difference
     };
     let payable = if pays_first && due >= *old.currency.charge_limits().start() { due } else { 0 };
     let totals = changed.totals();
@@ -223,11 +245,15 @@ pub(crate) fn is_same(one: &Quote, other: &Quote) -> bool {
 
 /// Gives the quote for a change of equal rooms the terms that they have afterwards.
 pub(crate) fn keep_terms(quote: &mut Quote, booked: &Reservation, by_hotel: bool, now: Timestamp) {
-    if booked.status() == Status::Held {
+    let is_held = booked.status() == Status::Held;
+    if is_held && booked.option_until.is_none() {
         return;
     }
     let (old, is_same_plan) = (&booked.parts[0], quote.rate_plan == booked.rate_plan());
-    if keeps_fee(quote, booked, by_hotel, now) {
+    if is_same_plan && booked.has_own_policy {
+        quote.policy = moved(&old.policy, &quote.policy);
+    }
+    if !is_held && keeps_fee(quote, booked, by_hotel, now) {
         quote.policy = stricter(&old.policy, &quote.policy);
     }
     // The hotel cannot make a guest pay earlier than agreed, nor can a guest pay later once a fee applies.
@@ -236,7 +262,8 @@ pub(crate) fn keep_terms(quote: &mut Quote, booked: &Reservation, by_hotel: bool
     } else {
         quote.payment.due > old.payment.due && !old.policy.is_free_at(now)
     };
-    if is_same_plan || keeps_payment || booked.has_event(TimelineEvent::PayAtHotel) {
+    let is_agreed = matches!(booked.owner, Owner::Hotel(_)) || booked.deposit.is_some();
+    if is_same_plan || keeps_payment || is_agreed || quote.payment.needs_transfer() {
         let moved_secs = i64::from(quote.stay.check_in().0 - booked.dates().check_in().0) * 86_400;
         let charge_at = old.payment.charge_at.map(|at| at.plus_secs(moved_secs));
         quote.payment = PaymentSchedule { charge_at, ..old.payment };
@@ -255,6 +282,13 @@ pub(crate) fn keep_fee(quote: &mut Quote, booked: &Reservation, by_hotel: bool, 
 /// Once a fee is due, only the hotel can lift it, by choosing another rate plan.
 fn keeps_fee(quote: &Quote, booked: &Reservation, by_hotel: bool, now: Timestamp) -> bool {
     !booked.parts[0].policy.is_free_at(now) && (quote.rate_plan == booked.rate_plan() || !by_hotel)
+}
+
+/// The fees of the `old` policy, for the arrival of the `new` one.
+fn moved(old: &Policy, new: &Policy) -> Policy {
+    let later = |at: Timestamp| at.plus_secs(new.guest_until.seconds() - old.guest_until.seconds());
+    let steps = old.steps.iter().map(|(after, penalty)| (later(*after), *penalty)).collect();
+    Policy { free_until: old.free_until.map(later), penalty: old.penalty, steps, ..new.clone() }
 }
 
 /// A policy that is never free, and has the fees of both.

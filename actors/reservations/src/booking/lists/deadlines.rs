@@ -1,0 +1,71 @@
+//! Open options and unpaid deposits by their deadlines: [`DEADLINES`].
+
+use contracts::reservations::{Deadline, ListDeadlines, Position, Refusal, Reservation, ReservationPage};
+use contracts::scope;
+use domain::{Date, HotelId, ReservationId};
+use group::{Turn, View};
+use protocol::Principal;
+
+use super::pages::{check_in_of, position_by_check_in};
+use crate::booking::queries::reservation;
+use crate::hotel::queries::{business_date, hotel};
+use crate::state::{DEADLINES, DeadlineKey};
+use crate::{Reservations, access};
+
+pub(crate) fn list(
+    view: &View<'_>,
+    caller: &Principal,
+    request: &ListDeadlines,
+) -> Result<ReservationPage, Refusal> {
+    access::require(caller, request.hotel, scope::RESERVATIONS_READ)?;
+    let today = business_date(view, &hotel(view, request.hotel)?.hotel);
+    let (prefix, limit) = ((request.hotel, request.deadline as u8), request.limit.clamp(1, 100) as usize);
+    let (date, id) =
+        request.after.map_or((Date(i32::MIN), ReservationId(0)), |at| (check_in_of(at), at.reservation));
+    let after = (prefix.0, prefix.1, date, id);
+    let rows = view.scan_after(&DEADLINES, &prefix, &after, false);
+    let rows = rows.take_while(|((_, _, date, _), ())| !request.only_overdue || *date < today);
+    let mut positions: Vec<Position> =
+        rows.take(limit + 1).map(|((_, _, date, id), ())| position_by_check_in(date, id)).collect();
+    let scanned_to = (positions.len() > limit).then(|| positions[limit - 1]);
+    positions.truncate(limit);
+    let items = positions.into_iter().filter_map(|at| Some((at, reservation(view, at.reservation)?)));
+    Ok(ReservationPage { items: items.collect(), scanned_to })
+}
+
+/// The reservations whose deposit was due before the business date `today`.
+pub(crate) fn overdue_deposits(view: &View<'_>, hotel: HotelId, today: Date) -> Vec<ReservationId> {
+    let prefix = (hotel, Deadline::OfDeposit as u8);
+    let rows = view.scan(&DEADLINES, &prefix).take_while(|((_, _, date, _), ())| *date < today);
+    rows.map(|((.., id), ())| id).collect()
+}
+
+/// Keeps the index in step with a reservation that is written.
+pub(in crate::booking) fn update(
+    turn: &mut Turn<'_, Reservations>,
+    before: Option<&Reservation>,
+    after: &Reservation,
+) {
+    let (old, new) = (before.and_then(key), key(after));
+    if old != new {
+        old.iter().for_each(|key| turn.remove(&DEADLINES, key));
+        new.iter().for_each(|key| turn.put(&DEADLINES, key, &()));
+    }
+}
+
+/// Whether a reservation with a deadline is in the index.
+pub(crate) fn is_indexed(view: &View<'_>, found: &Reservation) -> bool {
+    key(found).is_none_or(|key| view.has(&DEADLINES, &key))
+}
+
+/// The index has no other rows.
+pub(crate) fn rows_have_their_deadlines(view: &View<'_>) -> Vec<String> {
+    let is_stale = |row: &DeadlineKey| reservation(view, row.3).as_ref().and_then(key) != Some(*row);
+    let stale = view.all(&DEADLINES).map(|(row, ())| row).filter(is_stale);
+    stale.map(|(_, _, date, id)| format!("{id} has no deadline on {date}")).collect()
+}
+
+fn key(of: &Reservation) -> Option<DeadlineKey> {
+    let row = |deadline: Deadline| Some((of.hotel, deadline as u8, of.deadline(deadline)?, of.id));
+    row(Deadline::OfOption).or_else(|| row(Deadline::OfDeposit))
+}

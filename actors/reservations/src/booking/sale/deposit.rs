@@ -1,0 +1,69 @@
+//! Deposits that are due by a date: the offers that allow one, and the deadline and the account that a hold gets.
+
+use contracts::reservations::{BankAccount, Deposit, PaymentSchedule, Reservation, TransferTerms};
+use domain::{Date, Hotel, PaymentDue, PaymentTerms};
+use group::Turn;
+use protocol::Timestamp;
+
+use crate::state::HOTELS;
+use crate::{Reservations, zone};
+
+/// The facts of a stay from which payment terms become a schedule.
+#[derive(Clone, Copy)]
+pub(in crate::booking) struct Booking<'a> {
+    pub hotel: &'a Hotel,
+    pub has_bank: bool,
+    pub check_in: zone::CheckIn,
+    /// The days until the arrival.
+    pub days_ahead: i32,
+    pub now: Timestamp,
+}
+
+impl Booking<'_> {
+    /// Without a bank, a deposit is still due. No card can be a guarantee then, and the total can be asked for only with an IBAN.
+    pub fn schedule(self, terms: PaymentTerms) -> PaymentSchedule {
+        let (hotel, schedule) = (self.hotel, self.check_in.payment(terms, self.now));
+        let has_account = hotel.invoicing.iban.is_some();
+        let days = if self.has_bank {
+            let is_offered = has_account && matches!(schedule.due, PaymentDue::Now | PaymentDue::Deposit);
+            hotel.transfer_days.filter(|days| is_offered && i32::from(*days) <= self.days_ahead)
+        } else if terms.due == PaymentDue::Deposit || (terms.due == PaymentDue::Now && has_account) {
+            hotel.transfer_days.or(Some(Deposit::DAYS))
+        } else {
+            return PaymentSchedule::AT_HOTEL;
+        };
+        PaymentSchedule {
+            // As `PaymentSchedule::without_card`.
+            charge_at: schedule.charge_at.filter(|_| self.has_bank || terms.charge_days() != Some(0)),
+            transfer: days.map(|days| TransferTerms { days, is_required: !self.has_bank }),
+            ..schedule
+        }
+    }
+}
+
+/// Makes the deposit of a hold due by a date, so that it can be confirmed without a card.
+pub(in crate::booking) fn defer(turn: &Turn<'_, Reservations>, hold: &mut Reservation, now: Timestamp) {
+    let Some(row) = turn.get(&HOTELS, &hold.hotel) else { return };
+    let today = zone::today(&zone::in_turn(turn, &hold.time_zone), now);
+    let deposit =
+        Deposit { due_on: due_after(&row.hotel, hold, today), account: BankAccount::of(&row.hotel) };
+    (hold.deposit, hold.unpaid_limit) = (Some(Box::new(deposit)), None);
+    hold.parts.iter_mut().for_each(|part| part.payment = part.payment.without_card(&part.policy));
+}
+
+/// [`defer`] for a new or changed hold that no card can pay.
+pub(in crate::booking) fn defer_if_required(
+    turn: &Turn<'_, Reservations>,
+    hold: &mut Reservation,
+    now: Timestamp,
+) {
+    if hold.deposit.is_none() && hold.parts.iter().any(|part| part.payment.needs_transfer()) {
+        defer(turn, hold, now);
+    }
+}
+
+/// The due date of a deposit that is agreed on a date.
+pub(super) fn due_after(hotel: &Hotel, hold: &Reservation, from: Date) -> Date {
+    let days = hold.transfer_terms().map(|terms| terms.days).or(hotel.transfer_days);
+    Deposit::due_after(from, days.unwrap_or(Deposit::DAYS), hold.dates().check_in())
+}
