@@ -15,7 +15,7 @@ pub(in crate::rest) struct Api(pub Shared);
 #[derive(Debug, Object)]
 #[oai(deny_unknown_fields)]
 struct PaymentLinkCreate {
-    /// By default the amount that was requested before, or else all that is due without `taxes_at_hotel`.
+    /// By default the amount that was requested before, or the unpaid deposit, or else all that is due without `taxes_at_hotel`.
     amount: Option<api_types::Money>,
 }
 

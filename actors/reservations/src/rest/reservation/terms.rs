@@ -1,7 +1,7 @@
 //! The cancellation and payment terms of offers and reservations in responses.
 
 use api_types::{Money, PaymentDue};
-use contracts::reservations::{self, Awaited, Quote, RequestReason, Reservation, Status};
+use contracts::reservations::{self, Awaited, BookingNumber, Quote, RequestReason, Reservation, Status};
 use domain::Currency;
 use poem_openapi::{Enum, Object};
 use protocol::Timestamp;
@@ -49,15 +49,22 @@ impl From<&Quote> for CancellationTerms {
 
 /// When an offer is paid. Whatever is charged neither now nor later is paid at the hotel.
 #[derive(Debug, Clone, Object, Serialize)]
+#[oai(skip_serializing_if_is_none)]
 pub struct OfferPayment {
     /// What confirms the booking; for different rooms, the most that one of them asks for.
     pub due: PaymentDue,
     /// The amount that confirms the booking.
     pub now: Money,
     /// The later charges of the saved card. Omitted if there are none.
-    #[oai(skip_serializing_if_is_none)]
     #[serde(skip_serializing_if = "Option::is_none")]
     pub later: Option<Vec<ScheduledCharge>>,
+    /// Present if `now` can be paid by bank transfer instead, within so many days and before the arrival: confirm the hold with
+    /// `by_transfer`.
+    #[serde(skip_serializing_if = "Option::is_none")]
+    pub transfer_days: Option<u8>,
+    /// Present and true if no cards are taken. The hold then has a `payment.deposit`, and only awaits its confirmation.
+    #[serde(skip_serializing_if = "Option::is_none")]
+    pub by_transfer: Option<bool>,
 }
 
 /// A later charge of the saved card. Without a card, the guest is mailed a payment link then.
@@ -82,34 +89,66 @@ impl From<&Quote> for OfferPayment {
             due: quote.payment.due.into(),
             now: Money::new(quote.due_now(), quote.currency),
             later: later(&quote.scheduled_charges(), quote.currency),
+            transfer_days: quote.payment.transfer.map(|transfer| transfer.days),
+            by_transfer: quote.payment.needs_transfer().then_some(true),
         }
     }
 }
 
 /// When a reservation is paid. Whatever is charged neither now nor later is paid at the hotel.
 #[derive(Debug, Clone, Object)]
+#[oai(skip_serializing_if_is_none)]
 pub struct ReservationPayment {
-    /// The terms of its rate plan; for different rooms, the most that one of them asks for.
+    /// The terms of its rate plan, or those that staff has chosen; for different rooms, the most that one of them asks for.
     pub due: PaymentDue,
     /// The amount that confirms a hold. Afterwards, the amount that is due by now and not paid.
     pub now: Money,
     /// The later charges of the saved card. Omitted if there are none.
-    #[oai(skip_serializing_if_is_none)]
     pub later: Option<Vec<ScheduledCharge>>,
     /// The next step of a hold. `payment` and `card`: create a payment, which is for 0 if it only saves the card. `confirmation` and
     /// `email_code`: confirm the reservation, the latter with the code that the guest was mailed.
-    #[oai(skip_serializing_if_is_none)]
     pub awaits: Option<HoldStep>,
     /// The page on which the guest pays for the hold or gives a card, without an account. Present while the hold awaits `payment` or
     /// `card`, for its owner with `reservations:write` or `payments:write`. Give it to the guest only.
-    #[oai(skip_serializing_if_is_none)]
     pub url: Option<String>,
     /// The saved card, masked: `Visa •••• 4242`.
-    #[oai(skip_serializing_if_is_none)]
     pub card: Option<String>,
     /// Present while a payment link that the guest was mailed is unpaid.
-    #[oai(skip_serializing_if_is_none)]
     pub request: Option<PaymentRequest>,
+    /// Present while a deposit that is due by a date is unpaid, until the arrival. After the confirmation it is a part of `now`.
+    pub deposit: Option<UnpaidDeposit>,
+}
+
+/// A deposit that is due by a date.
+#[derive(Debug, Clone, Object)]
+#[oai(skip_serializing_if_is_none)]
+pub struct UnpaidDeposit {
+    /// The part that is still unpaid.
+    pub amount: Money,
+    /// The last day to pay.
+    pub due_on: edge::Date,
+    /// The reference for the transfer: the booking number.
+    pub reference: String,
+    /// The holder of the hotel's account. Absent, like `iban`, if the hotel had not entered one.
+    pub account_holder: Option<String>,
+    /// The account.
+    pub iban: Option<String>,
+    /// Its bank.
+    pub bic: Option<String>,
+}
+
+impl UnpaidDeposit {
+    fn of(reservation: &Reservation) -> Option<Self> {
+        let (due_on, account) = (reservation.deposit_due_on()?, reservation.transfer_account());
+        Some(Self {
+            amount: Money::new(reservation.deposit_due(), reservation.currency),
+            due_on: api_types::date(due_on),
+            reference: BookingNumber::from(reservation.id).to_string(),
+            account_holder: account.map(|account| account.holder.clone()),
+            iban: account.map(|account| account.iban.clone()),
+            bic: account.and_then(|account| account.bic.clone()),
+        })
+    }
 }
 
 /// The next step of a hold.
@@ -160,6 +199,7 @@ impl ReservationPayment {
                 Awaited::Confirmation => HoldStep::Confirmation,
             }),
             url: None,
+            deposit: UnpaidDeposit::of(reservation),
             card: reservation.card.as_ref().map(|card| card.label.clone()),
             request: reservation.payment_request().map(|request| PaymentRequest {
                 amount: money(request.amount),
