@@ -137,8 +137,13 @@ pub(crate) async fn start_at(
 ) -> Result<Attempt, PageError> {
     let (dependencies, Due { reservation, amount }) = (&context.site.dependencies, due);
     let return_url = format!("{}{href}/paying?back=1", dependencies.public_url);
-    let start =
-        StartPayment { reservation, payment_method: card.to_owned(), return_url, amount: Some(amount) };
+    let start = StartPayment {
+        reservation,
+        payment_method: card.to_owned(),
+        return_url,
+        amount: Some(amount),
+        payer: None,
+    };
     let call = call.with_key("ui pay", &reservation.to_string(), once);
     let payer = (&dependencies.card_limits, context.address);
     let refusal = match pay_by_card(context.client(), &call, payer, start, false).await {

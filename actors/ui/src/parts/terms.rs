@@ -15,7 +15,7 @@ pub(crate) fn of_offer(quote: &Quote, locale: Locale, now: Timestamp) -> String 
 
 /// See [`of_offer`].
 pub(crate) fn of_booking(reservation: &Reservation, locale: Locale, now: Timestamp) -> String {
-    sentences(&reservation.as_quote(), reservation.is_on_credit(), locale, now)
+    sentences(&reservation.standing_quote(), reservation.is_on_credit(), locale, now)
 }
 
 /// `is_owed`: a fee is charged even if nothing was paid from which the hotel could keep it.

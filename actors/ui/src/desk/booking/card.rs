@@ -1,58 +1,80 @@
 //! A payment with a card whose details the guest gives over the phone.
 
 use contracts::payments::PaymentStatus;
-use contracts::reservations::{Reservation, Status};
+use contracts::reservations::{Payer, Reservation, Status};
 use domain::Money;
-use poem::web::Path;
+use input::{Input, Text};
 use poem::{Response, handler};
-use serde_json::json;
+use serde::Serialize;
 
 use super::Opened;
 use super::money::await_report;
 use crate::desk::frame::Section;
 use crate::kit::format::money;
-use crate::kit::{Fields, PageContext, PageError, text};
-use crate::parts::card::{self, Attempt, Due};
+use crate::kit::{Fields, Form, FormView, PageContext, PageError, template, text};
+use crate::parts::card::{self, Attempt, CardFields, Due};
 
-/// The amount that the card is charged; `None` if there is none that a card can pay.
+#[derive(Clone, Input)]
+struct CardEntry {
+    /// The amount that the page has shown, in minor units.
+    #[input(Text<0, 20>, default)]
+    expected: String,
+    /// The bank's token.
+    #[input(Text<0, 200>, default)]
+    payment_method: String,
+    /// The idempotency key.
+    #[input(Text<0, 200>, default)]
+    once: String,
+}
+
+#[derive(Serialize)]
+struct CardPage<'a> {
+    href: String,
+    guest: &'a str,
+    amount: String,
+    expected: i64,
+    saves_card: bool,
+    form: FormView,
+    bank: CardFields,
+}
+
+template!(CardPage<'_>, "desk/card.html");
+
+/// The amount that the card is charged: the deposit, or else all that the booker owes. `None` if there is none that a card can pay.
 pub(super) fn payable(reservation: &Reservation) -> Option<Money> {
-    let due = if reservation.status() == Status::Held {
-        reservation.booked_total()
-    } else {
-        reservation.due_from_guest()
+    let (deposit, all) = match reservation.status() {
+        Status::Held => (reservation.due_in_advance(), reservation.booked_total()),
+        _ => (reservation.deposit_due(), reservation.due_from(Payer::Booker)),
     };
-    reservation.currency.charge_limits().contains(&due).then(|| Money::new(due, reservation.currency))
+    let due = [deposit, all].into_iter().find(|due| reservation.currency.charge_limits().contains(due))?;
+    Some(Money::new(due, reservation.currency))
 }
 
 #[handler]
-pub(in crate::desk) async fn show(
-    mut context: PageContext,
-    Path((hotel, id)): Path<(String, String)>,
-) -> Result<Response, PageError> {
-    let opened = Opened::read(&mut context, &hotel, &id).await?;
-    let Some(due) = payable(&opened.reservation) else { return Ok(context.redirect(&opened.href())) };
-    let view = json!({
-        "href": opened.href(), "guest": opened.reservation.guest.name, "amount": money(context.locale, due), "expected": due.amount,
-        "once": token::random_secret("once_"),
-        "bank": card::form(context.locale, &context.site.dependencies.bank),
-    });
-    opened.desk.page(&mut context, "desk/card.html", Section::Other, "desk-card-payment", view)
-}
-
-#[handler]
-pub(in crate::desk) async fn pay(
-    mut context: PageContext,
-    path: Path<(String, String)>,
-    fields: Fields,
-) -> Result<Response, PageError> {
-    let opened = Opened::of_form(&mut context, path, &fields).await?;
-    let Some(amount) = payable(&opened.reservation) else { return Ok(context.redirect(&opened.href())) };
-    let (tone, text, page) = match charge(&context, &opened, amount, &fields).await? {
-        Ok(done) => ("", done, ""),
-        Err(why) => ("failed", why, "/card"),
+pub(in crate::desk) async fn show(mut context: PageContext, fields: Fields) -> Result<Response, PageError> {
+    let opened = Opened::of(&mut context).await?;
+    let (Opened { desk, reservation }, href) = (&opened, opened.href());
+    let Some(due) = payable(reservation) else { return Ok(context.redirect(&href)) };
+    if context.is_posted() {
+        let entry = Form::<CardEntry>::of_button(&context, &fields)?;
+        return Ok(match charge(&context, &opened, due, &entry).await? {
+            Ok(done) => context.redirect_with(&href, "", done),
+            Err(why) => context.redirect_with(&format!("{href}/card"), "failed", why),
+        });
+    }
+    let page = CardPage {
+        href,
+        guest: &reservation.guest.name,
+        amount: money(context.locale, due),
+        expected: due.amount,
+        saves_card: reservation.status() == Status::Held
+            && reservation.needs_card()
+            && due != reservation.total(),
+        form: Form::<CardEntry>::new(&context).view(),
+        bank: card::form(context.locale, &context.site.dependencies.bank),
     };
-    context.flash(tone, text);
-    Ok(context.redirect(&format!("{}{page}", opened.href())))
+    let title = text!(context.locale, "desk-card-payment");
+    desk.show(&mut context, Section::Other, &title, &page)
 }
 
 /// The inner error says why the card was not charged.
@@ -60,17 +82,17 @@ async fn charge(
     context: &PageContext,
     opened: &Opened,
     amount: Money,
-    fields: &Fields,
+    entry: &CardEntry,
 ) -> Result<Result<String, String>, PageError> {
     let (locale, call, reservation) = (context.locale, &opened.desk.call, opened.reservation.id);
-    if fields.get("expected") != amount.amount.to_string() {
+    if entry.expected != amount.amount.to_string() {
         return Ok(Err(text!(context.locale, "desk-amount-conflict")));
     }
-    let token = match card::token(locale, fields.get("payment_method")) {
+    let token = match card::token(locale, &entry.payment_method) {
         Ok(token) => token,
         Err(why) => return Ok(Err(why)),
     };
-    match card::start(context, call, Due { reservation, amount }, token, fields.get("once")).await? {
+    match card::start(context, call, Due { reservation, amount }, token, &entry.once).await? {
         Attempt::Started => {}
         Attempt::BadCard => return Ok(Err(text!(locale, "pay-bad-card"))),
         Attempt::TooLate => return Ok(Err(text!(context.locale, "desk-nothing-due"))),

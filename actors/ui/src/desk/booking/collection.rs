@@ -1,116 +1,250 @@
-//! Money that is collected after the booking: payment terms, the saved card, payment links and unpaid fees.
+//! The terms of a booking, and the money that follows from them: its option, its deposit, the saved card, payment links and unpaid fees.
 
+use std::collections::BTreeSet;
+
+use contracts::payments::BankMode;
 use contracts::reservations::{
-    BookedPart, Collection, PaymentRequest, RequestPayment, RequestReason, Reservation, RetryCharge, Status,
-    WaiveFees,
+    Collection, Confirm, ExtendOption, Payer, PaymentRequest, RequestPayment, RequestReason, Reservation,
+    RetryCharge, Status, WaiveFees,
 };
-use domain::{Hotel, PaymentDue};
-use poem::web::Path;
+use domain::input::Amount;
+use domain::{Date, Money};
+use input::Input;
 use poem::{Response, handler};
-use serde_json::{Value, json};
+use serde::Serialize;
 
 use super::Opened;
-use super::money::typed_amount;
+use crate::desk::frame::Desk;
+use crate::desk::words;
 use crate::kit::format::{self, amount};
-use crate::kit::{Fields, Locale, PageContext, PageError, text};
+use crate::kit::{Fields, Form, PageContext, PageError, text};
+use crate::parts::terms;
 
-pub(super) fn view(context: &PageContext, hotel: &Hotel, reservation: &Reservation) -> Value {
-    let now = context.hotel_now;
-    let price = |minor| amount(context.locale, minor, reservation.currency);
-    let time = |at| format::deadline(context.locale, at, &reservation.time_zone, now);
-    let terms: std::collections::BTreeSet<_> =
-        reservation.parts.iter().map(|part| terms(context.locale, part)).collect();
-    let request = |request: PaymentRequest| {
-        let title = match request.reason {
-            RequestReason::Staff => "desk-payment-requested",
-            RequestReason::NoCard => "desk-due-without-card",
-            RequestReason::ChargeFailed => "desk-charge-failed",
-            RequestReason::AuthenticationRequired => "desk-authentication-required",
-            RequestReason::NotAgreed => "desk-due-beyond-mandate",
-        };
-        json!({ "title": text!(context.locale, title), "amount": price(request.amount), "at": time(request.at) })
+/// The variable `terms` of `desk/booking/terms.html`.
+#[derive(Serialize)]
+pub(super) struct TermsView {
+    /// The names of the payment terms.
+    payment: Vec<String>,
+    /// As the guest reads them, until the arrival.
+    cancellation: Option<String>,
+    option: Option<OpenOption>,
+    deposit: Option<UnpaidDeposit>,
+    request: Option<Request>,
+    card: Option<String>,
+    /// The amount that the card is being charged.
+    charging: Option<String>,
+    next: Option<NextCharge>,
+    can_charge: bool,
+    /// The limit of the card, if more is due.
+    chargeable: Option<String>,
+    can_link: bool,
+    /// The amount of a charge that has failed.
+    overdue: Option<String>,
+    fees: Option<String>,
+    /// The idempotency key of the forms.
+    once: String,
+    version: u32,
+}
+
+#[derive(Serialize)]
+struct OpenOption {
+    until: String,
+    /// The value and the limits of the date's field.
+    value: String,
+    min: String,
+    max: String,
+}
+
+#[derive(Serialize)]
+struct UnpaidDeposit {
+    rows: Vec<(String, String)>,
+    is_overdue: bool,
+    amount: String,
+    /// The amount as it is typed.
+    field: String,
+}
+
+#[derive(Serialize)]
+struct Request {
+    title: String,
+    amount: String,
+    /// When the link was mailed, if the guest has an address.
+    at: Option<String>,
+}
+
+#[derive(Serialize)]
+struct NextCharge {
+    amount: String,
+    at: String,
+}
+
+#[allow(
+    clippy::unused_async,
+    clippy::unnecessary_wraps,
+    reason = "the parts of the booking's page have one signature"
+)]
+pub(super) async fn view(
+    context: &PageContext,
+    desk: &Desk,
+    reservation: &Reservation,
+) -> Result<TermsView, PageError> {
+    let (locale, now, status) = (context.locale, context.hotel_now, reservation.status());
+    let price = |minor| amount(locale, minor, reservation.currency);
+    let time = |at| format::deadline(locale, at, &reservation.time_zone, now);
+    let has_email = !reservation.guest.email.is_empty();
+    let request = |request: PaymentRequest| Request {
+        title: text!(locale, request_title(request.reason)),
+        amount: price(request.amount),
+        at: has_email.then(|| time(request.at)),
     };
-    let next = reservation.scheduled_charges(now).into_iter().next();
+    let today = format::today_in(now, &reservation.time_zone);
+    let option = |until: Date| OpenOption {
+        until: format::day(locale, until),
+        value: until.to_string(),
+        min: today.to_string(),
+        max: reservation.dates().check_in().max(today).to_string(),
+    };
+    let deposit = |due_on: Date| UnpaidDeposit {
+        rows: guest_texts::deposit_rows(locale, reservation),
+        is_overdue: due_on < desk.today,
+        amount: price(reservation.deposit_due()),
+        field: format::amount_field(locale, reservation.deposit_due(), reservation.currency),
+    };
     let charging = match reservation.collection {
         Some(Collection::Charging { amount, .. }) => Some(price(amount)),
         Some(Collection::Requested(_)) | None => None,
     };
     let is_idle = reservation.was_confirmed() && reservation.erased_at.is_none() && charging.is_none();
-    let chargeable = reservation.chargeable(hotel);
+    let (has_card, chargeable) = (is_idle && reservation.card.is_some(), reservation.chargeable(&desk.hotel));
     let (overdue, fees) = (reservation.overdue_at(now).min(chargeable), reservation.unpaid_fees());
-    let is_limited = is_idle && reservation.card.is_some() && chargeable < reservation.totals().due;
-    let can_charge = is_idle && reservation.card.is_some() && reservation.payment_request().is_some();
-    let has_arrived = matches!(reservation.status(), Status::CheckedIn | Status::CheckedOut);
-    let is_owed = reservation.totals().due_for_stay > 0 || (has_arrived && reservation.due_from_guest() > 0);
-    json!({
-        "terms": terms, "card": reservation.card.as_ref().map(|card| &card.label), "charging": charging,
-        "next": next.map(|charge| json!({ "amount": price(charge.amount), "at": time(charge.at) })),
-        "can_charge": is_idle && chargeable > 0, "chargeable": is_limited.then(|| price(chargeable)), "request": reservation.payment_request().map(request),
-        "can_link": is_idle && is_owed && !reservation.guest.email.is_empty(),
-        "overdue": (can_charge && overdue > 0).then(|| price(overdue)), "fees": (fees > 0).then(|| price(fees)),
+    let has_arrived = matches!(status, Status::CheckedIn | Status::CheckedOut);
+    let is_owed =
+        reservation.totals().due_for_stay > 0 || (has_arrived && reservation.due_from(Payer::Booker) > 0);
+    let names: BTreeSet<_> =
+        reservation.parts.iter().map(|part| words::payment_terms(locale, part.payment)).collect();
+    let has_terms = matches!(status, Status::Held | Status::Confirmed) && !reservation.is_day_use;
+    let next = reservation.scheduled_charges(now).into_iter().next();
+    Ok(TermsView {
+        payment: names.into_iter().collect(),
+        cancellation: has_terms.then(|| terms::of_booking(reservation, locale, now)),
+        option: reservation.open_option().map(option),
+        deposit: reservation.deposit_due_on().map(deposit),
+        request: reservation.payment_request().map(request),
+        card: reservation.card.as_ref().map(|card| card.label.clone()),
+        charging,
+        next: next.map(|charge| NextCharge { amount: price(charge.amount), at: time(charge.at) }),
+        can_charge: is_idle && chargeable > 0,
+        chargeable: (has_card && chargeable < reservation.booker_totals().due).then(|| price(chargeable)),
+        can_link: is_idle && is_owed && has_email && context.site.dependencies.bank.mode != BankMode::None,
+        overdue: (has_card && reservation.payment_request().is_some() && overdue > 0).then(|| price(overdue)),
+        fees: (fees > 0).then(|| price(fees)),
+        once: token::random_secret("once_"),
+        version: reservation.version,
     })
 }
 
-fn terms(locale: Locale, part: &BookedPart) -> String {
-    match part.payment.due {
-        PaymentDue::Now => text!(locale, "desk-payment-when-booking"),
-        PaymentDue::Deposit => text!(locale, "desk-deposit-percent", percent = part.payment.percent),
-        PaymentDue::Guarantee => text!(locale, "desk-card-guarantee"),
-        PaymentDue::AtHotel => text!(locale, "desk-payment-at-hotel"),
+const fn request_title(reason: RequestReason) -> &'static str {
+    match reason {
+        RequestReason::Staff => "desk-payment-requested",
+        RequestReason::NoCard => "desk-due-without-card",
+        RequestReason::ChargeFailed => "desk-charge-failed",
+        RequestReason::AuthenticationRequired => "desk-authentication-required",
+        RequestReason::NotAgreed => "desk-due-beyond-mandate",
     }
+}
+
+#[derive(Clone, Input)]
+struct Collect {
+    /// `None`: the amount that the terms ask for.
+    #[input(Option<Amount>)]
+    amount: Option<i64>,
 }
 
 #[handler]
 pub(in crate::desk) async fn send_link(
     mut context: PageContext,
-    path: Path<(String, String)>,
     fields: Fields,
 ) -> Result<Response, PageError> {
-    let opened = Opened::of_form(&mut context, path, &fields).await?;
-    let amount = typed_amount(&context, &fields, &opened.reservation);
-    if amount.is_none() && !fields.get("amount").is_empty() {
-        context.flash("failed", text!(context.locale, "desk-link-amount-invalid"));
-        return Ok(context.redirect(&opened.href()));
-    }
+    let opened = Opened::of(&mut context).await?;
+    let Some(Collect { amount }) = Form::<Collect>::new(&context).submitted(&context, &fields)? else {
+        return Ok(context.redirect_with(
+            &opened.href(),
+            "failed",
+            text!(context.locale, "desk-link-amount-invalid"),
+        ));
+    };
+    let amount = amount.map(|amount| Money::new(amount, opened.reservation.currency));
     let request = RequestPayment { reservation: opened.reservation.id, amount, expect: None };
     let sent = context.client().call(&opened.desk.call, request).await;
-    let text =
-        |sent: Reservation| text!(context.locale, "desk-payment-link-sent-to", email = &sent.guest.email);
-    let result = sent.map(text);
+    let result =
+        sent.map(|sent| text!(context.locale, "desk-payment-link-sent-to", email = &sent.guest.email));
     opened.show_result(context, result, "")
 }
 
 #[handler]
 pub(in crate::desk) async fn charge_again(
     mut context: PageContext,
-    path: Path<(String, String)>,
     fields: Fields,
 ) -> Result<Response, PageError> {
-    let opened = Opened::of_form(&mut context, path, &fields).await?;
-    let amount = typed_amount(&context, &fields, &opened.reservation);
-    if amount.is_none() && !fields.get("amount").is_empty() {
-        context.flash("failed", text!(context.locale, "desk-charge-amount-invalid"));
-        return Ok(context.redirect(&opened.href()));
-    }
-    let request = RetryCharge { reservation: opened.reservation.id, amount, expect: None };
-    let call = match fields.get("once") {
-        "" => opened.desk.call.clone(),
-        once => opened.desk.call.with_key("desk charge", &opened.href(), once),
+    let opened = Opened::of(&mut context).await?;
+    let mut form = Form::<Collect>::new(&context);
+    let Some(Collect { amount }) = form.submitted(&context, &fields)? else {
+        return Ok(context.redirect_with(
+            &opened.href(),
+            "failed",
+            text!(context.locale, "desk-charge-amount-invalid"),
+        ));
     };
-    let started = context.client().call(&call, request).await;
-    let text = text!(context.locale, "desk-charge-pending");
-    opened.show_result(context, started.map(|_| text), "")
+    let amount = amount.map(|amount| Money::new(amount, opened.reservation.currency));
+    let request = RetryCharge { reservation: opened.reservation.id, amount, expect: None };
+    let started = context.client().call(&form.keyed(&context, &opened.desk.call), request).await;
+    let result = started.map(|_| text!(context.locale, "desk-charge-pending"));
+    opened.show_result(context, result, "")
 }
 
 #[handler]
-pub(in crate::desk) async fn waive(
-    mut context: PageContext,
-    path: Path<(String, String)>,
-    fields: Fields,
-) -> Result<Response, PageError> {
-    let opened = Opened::of_form(&mut context, path, &fields).await?;
+pub(in crate::desk) async fn waive(mut context: PageContext, fields: Fields) -> Result<Response, PageError> {
+    context.check_form(&fields)?;
+    let opened = Opened::of(&mut context).await?;
     let request = WaiveFees { reservation: opened.reservation.id, expect: None };
     let waived = context.client().call(&opened.desk.call, request).await;
     let result = waived.map(|_| text!(context.locale, "desk-fee-waived"));
+    opened.show_result(context, result, "")
+}
+
+#[derive(Clone, Input)]
+struct OptionChange {
+    until: Date,
+    /// The button that accepts the option for the guest.
+    #[input(default)]
+    confirm: bool,
+}
+
+/// Extends or confirms an option. It is released like any other hold.
+#[handler]
+pub(in crate::desk) async fn change_option(
+    mut context: PageContext,
+    fields: Fields,
+) -> Result<Response, PageError> {
+    let opened = Opened::of(&mut context).await?;
+    let mut form = Form::<OptionChange>::new(&context);
+    let Some(OptionChange { until, confirm }) = form.submitted(&context, &fields)? else {
+        return Ok(context.redirect_with(
+            &opened.href(),
+            "failed",
+            text!(context.locale, "invalid-deadline"),
+        ));
+    };
+    let (reservation, expect, locale) = (opened.reservation.id, form.opened_with::<u32>(), context.locale);
+    let result = if confirm {
+        let command =
+            Confirm { reservation, code: None, has_verified_account: false, by_transfer: false, expect };
+        let confirmed = context.client().call(&opened.desk.call, command).await;
+        confirmed.map(|booked| text!(locale, "desk-booking-made", name = &booked.guest.name))
+    } else {
+        let extended =
+            context.client().call(&opened.desk.call, ExtendOption { reservation, until, expect }).await;
+        extended.map(|_| text!(locale, "desk-option-until", date = format::day(locale, until)))
+    };
     opened.show_result(context, result, "")
 }

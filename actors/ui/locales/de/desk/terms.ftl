@@ -1,0 +1,30 @@
+# The terms of a booking, deposits and options.
+
+desk-booking-terms = Bedingungen
+desk-terms-of-rate = Wie in der Rate
+desk-own-policy = Stornobedingungen
+desk-own-payment-terms = Zahlungsbedingungen
+desk-option-or-other-terms = Option oder andere Bedingungen
+desk-pay-by-terms = Nach den Zahlungsbedingungen
+desk-pay-by-terms-hint = Eine Anzahlung ist bis zu einem Datum fällig. Für Überweisungen tragen Sie in den Einstellungen eine IBAN ein.
+desk-pay-by-transfer-hint = Eine Anzahlung ist bis zu einem Datum per Überweisung fällig.
+desk-deposit-due-field = Anzahlung fällig bis
+desk-deposit-overdue = Überfällig
+desk-record-deposit = Überweisung von { $amount } erfassen
+desk-unpaid-deposits = Offene Anzahlungen
+desk-no-unpaid-deposits = Keine Anzahlung ist offen.
+desk-overdue-deposits = Überfällige Anzahlungen
+desk-overdue-deposits-hint = Erfassen Sie die Überweisung, erinnern Sie den Gast, oder stornieren Sie. Nichts wird automatisch storniert.
+desk-option-field = Option bis
+desk-option-field-hint = Hält die Zimmer bis zum Ende dieses Tages frei und sendet dem Gast ein Angebot.
+desk-option-until = Die Zimmer sind als Option bis einschließlich { $date } reserviert.
+desk-confirm-option = Für den Gast bestätigen
+desk-extend-option = Verlängern und Angebot erneut senden
+desk-release-option = Zimmer freigeben
+desk-option-offered = Als Option angeboten
+desk-offer-mail = Angebot
+desk-open-options = Offene Optionen
+desk-no-open-options = Keine Option ist offen. Für eine Option tragen Sie bei einer neuen Buchung ihren letzten Tag ein.
+desk-last-day = Letzter Tag
+desk-later-deadlines = Spätere
+desk-card-is-saved = Die Karte wird für den Rest und für Gebühren hinterlegt. Bitte holen Sie die Zustimmung des Gastes ein.

@@ -1,0 +1,30 @@
+# The terms of a booking, deposits and options.
+
+desk-booking-terms = Terms
+desk-terms-of-rate = Those of the rate
+desk-own-policy = Cancellation policy
+desk-own-payment-terms = Payment terms
+desk-option-or-other-terms = Option, or other terms
+desk-pay-by-terms = By the payment terms
+desk-pay-by-terms-hint = Any deposit is due by a date. Enter an IBAN in the settings to take transfers.
+desk-pay-by-transfer-hint = Any deposit is due by a date, by bank transfer.
+desk-deposit-due-field = Deposit due by
+desk-deposit-overdue = Overdue
+desk-record-deposit = Record the transfer of { $amount }
+desk-unpaid-deposits = Unpaid deposits
+desk-no-unpaid-deposits = No deposit is unpaid.
+desk-overdue-deposits = Overdue deposits
+desk-overdue-deposits-hint = Record the transfer, remind the guest, or cancel the booking. Nothing is cancelled automatically.
+desk-option-field = Option until
+desk-option-field-hint = Holds the rooms until the end of this day, and emails the guest an offer.
+desk-option-until = The rooms are held as an option until the end of { $date }.
+desk-confirm-option = Confirm for the guest
+desk-extend-option = Extend and send the offer again
+desk-release-option = Release the rooms
+desk-option-offered = Offered as an option
+desk-offer-mail = Offer
+desk-open-options = Open options
+desk-no-open-options = No option is open. To make one, enter its last day in a new booking.
+desk-last-day = Last day
+desk-later-deadlines = Later ones
+desk-card-is-saved = The card is saved for the rest and for fees. Ask the guest to agree to that.

@@ -1,0 +1,86 @@
+//! The open options and the unpaid deposits of a hotel, the earliest deadline first.
+
+use contracts::reservations::{BookingNumber, Deadline, ListDeadlines, Position, Reservation};
+use contracts::scope;
+use input::{Input, Text};
+use poem::{Response, handler};
+use serde::Serialize;
+
+use super::frame::{Desk, Section};
+use super::words;
+use crate::kit::{Fields, Form, PageContext, PageError, format, template, text};
+
+/// The rows of a page.
+const ROWS_MAX: u32 = 50;
+
+#[derive(Clone, Input)]
+struct Start {
+    /// `RANK.ID` of the last row of the page before.
+    #[input(Text<0, 60>, default)]
+    after: String,
+}
+
+#[derive(Serialize)]
+struct DeadlinesPage {
+    lists_options: bool,
+    rows: Vec<DeadlineRow>,
+    next: Option<String>,
+}
+
+template!(DeadlinesPage, "desk/deadlines.html");
+
+#[derive(Serialize)]
+struct DeadlineRow {
+    href: String,
+    name: String,
+    number: String,
+    dates: String,
+    rooms: String,
+    amount: String,
+    deadline: String,
+    is_overdue: bool,
+}
+
+#[handler]
+pub(super) async fn options(context: PageContext, fields: Fields) -> Result<Response, PageError> {
+    show(context, &fields, Deadline::OfOption).await
+}
+
+#[handler]
+pub(super) async fn deposits(context: PageContext, fields: Fields) -> Result<Response, PageError> {
+    show(context, &fields, Deadline::OfDeposit).await
+}
+
+async fn show(mut context: PageContext, fields: &Fields, deadline: Deadline) -> Result<Response, PageError> {
+    let desk = Desk::of(&mut context, scope::DESK_WRITE).await?;
+    let start = Form::<Start>::new(&context).read(fields).ok_or(PageError::BadRequest)?;
+    let position =
+        |(rank, id): (&str, &str)| Some(Position { rank: rank.parse().ok()?, reservation: id.parse().ok()? });
+    let after = start.after.split_once('.').and_then(position);
+    let request =
+        ListDeadlines { hotel: desk.hotel.id, deadline, only_overdue: false, after, limit: ROWS_MAX };
+    let found = context.find(&desk.call, request).await?;
+    let (locale, lists_options) = (context.locale, deadline == Deadline::OfOption);
+    let row = |(_, one): &(Position, Reservation)| {
+        let (date, stay) = (one.deadline(deadline)?, one.dates());
+        let (from, to) = (format::day(locale, stay.check_in()), format::day(locale, stay.check_out()));
+        let amount = if lists_options { one.booked_total() } else { one.deposit_due() };
+        Some(DeadlineRow {
+            href: desk.href(&format!("/bookings/{}", one.id)),
+            name: one.guest.name.clone(),
+            number: BookingNumber::from(one.id).to_string(),
+            dates: text!(locale, "desk-date-range", from = from, to = to),
+            rooms: words::rooms(one),
+            amount: format::amount(locale, amount, one.currency),
+            deadline: format::day(locale, date),
+            is_overdue: date < desk.today,
+        })
+    };
+    let page = DeadlinesPage {
+        lists_options,
+        rows: found.items.iter().filter_map(row).collect(),
+        next: found.scanned_to.map(|last| format!("{}.{}", last.rank, last.reservation)),
+    };
+    let title = text!(locale, if lists_options { "desk-open-options" } else { "desk-unpaid-deposits" });
+    desk.show(&mut context, Section::Today, &title, &page)
+}
