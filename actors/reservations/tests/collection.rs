@@ -2,7 +2,7 @@
 
 use contracts::payments::{self, ChargeSavedCard, NotPayable, Payments};
 use contracts::reservations::{
-    AdvanceTestClock, Awaited, CardSaved, CreateTestClock, DayList, DeskAction, GetDayList, GetPayable,
+    AdvanceTestClock, Awaited, CardSaved, CreateTestClock, DeskAction, GetPayable, ListPaymentRequests,
     NoShow, PaymentFailed, Refusal, RequestPayment, RequestReason, Reservation, RetryCharge, SavedCard,
     Status, Undo, WaiveFees,
 };
@@ -43,8 +43,9 @@ pub fn go_to(bench: &ReservationBench, time: &str) {
 
 /// Pays what is due now, with a card that is saved.
 pub fn give_card(bench: &ReservationBench, held: &Reservation) -> Reservation {
-    let payable =
-        bench.call(&payments(), GetPayable { reservation: held.id, amount: None, at_hotel: false }).unwrap();
+    let payable = bench
+        .call(&payments(), GetPayable { reservation: held.id, amount: None, at_hotel: false, payer: None })
+        .unwrap();
     assert!(payable.saves_card);
     open_payment(bench, held.id, 1);
     let card =
@@ -83,7 +84,7 @@ pub fn charged(bench: &ReservationBench, amount: i64) -> ChargeSavedCard {
 }
 
 fn listed(bench: &ReservationBench) -> usize {
-    let request = GetDayList { hotel: hotel().id, date: date(DAY), list: DayList::PaymentRequested };
+    let request = ListPaymentRequests { hotel: hotel().id };
     bench.call(&staff(hotel().id), request).unwrap().items.len()
 }
 
@@ -138,6 +139,7 @@ fn a_hold_takes_its_deposit_or_its_total() {
             reservation: held.id,
             amount: Some(Money::new(amount, held.currency)),
             at_hotel: false,
+            payer: None,
         };
         bench.call(&agency(), request).map(|payable| (payable.saves_card, payable.remaining))
     };
@@ -306,7 +308,7 @@ fn staff_asks_for_a_part_by_link() {
     assert_eq!(requested(&ask(5_000).unwrap()), Some((5_000, RequestReason::Staff)));
     assert_eq!(ask(6_000), Err(Refusal::LinkJustSent { wait_secs: 60 }));
     let amount = bench
-        .call(&agency(), GetPayable { reservation: booked.id, amount: None, at_hotel: false })
+        .call(&agency(), GetPayable { reservation: booked.id, amount: None, at_hotel: false, payer: None })
         .unwrap()
         .amount;
     pay_sum(&bench, &booked, 2, amount);

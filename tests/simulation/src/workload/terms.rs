@@ -18,6 +18,7 @@ impl World {
                 reservation,
                 code: found.email_check.code,
                 has_verified_account: self.rng.chance(60),
+                by_transfer: false,
                 expect: None,
             };
             return self.call::<Reservations, _>(&guest, request).map(|_| ());
