@@ -4,7 +4,7 @@ use domain::{ExtraId, Percent, ReservationId};
 use protocol::{Request, Route};
 use serde::{Deserialize, Serialize};
 
-use super::Reservation;
+use super::{Payer, Reservation};
 
 /// The longest description of an incidental, in characters.
 pub const DESCRIPTION_CHARS_MAX: usize = 100;
@@ -27,12 +27,14 @@ pub struct PostLine {
     /// The version that the reservation must have.
     #[serde(default)]
     pub expect: Option<u32>,
+    /// `None`: that of the folio's routing. Naming one needs the right to [move lines](super::MoveLines).
+    pub payer: Option<Payer>,
 }
 
 impl PostLine {
     /// Without a reference, to any version.
     pub const fn new(reservation: ReservationId, line: NewLine) -> Self {
-        Self { reservation, line, stay: None, reference: None, expect: None }
+        Self { reservation, line, stay: None, reference: None, expect: None, payer: None }
     }
 }
 
@@ -60,7 +62,7 @@ pub enum NewLine {
 #[request(reply = PostedLine, route = Route::Slot(self.reservation.slot()), access = crate::any_of!(FOLIO_WRITE))]
 pub struct ReverseLine {
     pub reservation: ReservationId,
-    /// The number of the line.
+    /// The number of the line. A charge that has moved to another payer can be named by any number that it has had.
     pub line: u32,
     /// The version that the reservation must have.
     #[serde(default)]

@@ -5,7 +5,7 @@ use domain::{Adjustment, Date, FeeKind, PaymentId, TaxAmount};
 use protocol::Timestamp;
 use serde::{Deserialize, Serialize};
 
-use super::{Payer, PaymentKind, Reservation, Routing, Status};
+use super::{Payer, PaymentKind, Reservation, Routing};
 use crate::payments::{HotelMethod, RefundSums};
 
 /// Charges and payments, in the order of their posting. Lines are only appended: a correction is a reversing line.
@@ -14,6 +14,9 @@ pub struct Folio {
     /// The first has the number 1. Empty until the reservation is confirmed.
     pub lines: Vec<FolioLine>,
     pub routing: Routing,
+    /// What each payer had paid for charges that have moved to another one, in minor units. Only staff refunds it: a change or a
+    /// cancellation does not.
+    pub withheld: Vec<(Payer, i64)>,
 }
 
 /// A line of a folio.
@@ -36,6 +39,8 @@ pub struct FolioLine {
     pub by: Option<String>,
     #[serde(default)]
     pub reference: Option<Box<LineReference>>,
+    /// Of the reversal and the copy by which a charge has moved to another payer: the number of the charge's first line.
+    pub moved_from: Option<u32>,
 }
 
 /// The poster's own name for a line, such as the number of a till's check. It prevents a second posting.
@@ -96,6 +101,8 @@ pub struct ReceivedPayment {
     pub method: Option<HotelMethod>,
     /// The invoice that it settles, if staff has named one.
     pub invoice: Option<domain::InvoiceId>,
+    /// Its refunds have this payer, and so have its lines, except the [shares](Reservation::shares_of_payment) for other guests.
+    pub payer: Payer,
 }
 
 /// The status of a reservation's refunds.
@@ -127,25 +134,6 @@ pub struct Refund {
     /// In minor units.
     pub amount: i64,
     pub status: RefundStatus,
-}
-
-/// The money of a reservation, in minor units, without the lines that a company pays.
-#[derive(Debug, Clone, Copy, Default, PartialEq, Eq)]
-pub struct Totals {
-    /// Nights, extras, taxes and fees, less discounts. For a hold, its total.
-    pub charges: i64,
-    /// Payments, less the refunds that were made or ordered.
-    pub paid: i64,
-    /// The sum of the folio; for a hold, its total. Negative if the guest is owed money that is not on its way.
-    pub balance: i64,
-    /// The amount that the guest still has to pay.
-    pub due: i64,
-    /// The part of `due` that is not for charges which [are due at the hotel](FolioItem::is_due_at_hotel).
-    pub due_for_stay: i64,
-    /// The overpayment for which no refund is ordered yet.
-    pub refundable: i64,
-    /// The part of `paid` from which a cancellation fee can be kept: neither earlier fees nor taxes paid at the hotel.
-    pub fee_max: i64,
 }
 
 impl From<Adjustment> for FolioItem {
@@ -219,7 +207,13 @@ impl FolioLine {
             payer: Payer::Booker,
             by: None,
             reference: None,
+            moved_from: None,
         }
+    }
+
+    /// Whether it takes a charge from the payer that it has moved from. No stay has changed then.
+    pub const fn is_moved_away(&self) -> bool {
+        self.moved_from.is_some() && self.reverses.is_some()
     }
 
     /// Whether it is for one of the stays with these numbers.
@@ -230,7 +224,7 @@ impl FolioLine {
 
 impl FromIterator<FolioLine> for Folio {
     fn from_iter<T: IntoIterator<Item = FolioLine>>(lines: T) -> Self {
-        Self { lines: lines.into_iter().collect(), routing: Routing::default() }
+        Self { lines: lines.into_iter().collect(), ..Self::default() }
     }
 }
 
@@ -244,6 +238,32 @@ impl Folio {
     pub fn sum_of_guests(&self, wanted: impl Fn(&FolioItem) -> bool) -> i64 {
         let lines = self.lines.iter().filter(|line| line.payer.company().is_none() && wanted(&line.item));
         lines.map(|line| line.amount).sum()
+    }
+
+    /// [`Self::sum`] of the lines of one payer.
+    pub fn sum_of(&self, payer: Payer, wanted: impl Fn(&FolioItem) -> bool) -> i64 {
+        let lines = self.lines.iter().filter(|line| line.payer == payer && wanted(&line.item));
+        lines.map(|line| line.amount).sum()
+    }
+
+    /// The sum of the lines of each payer. The booker is always among them.
+    pub fn balances(&self) -> std::collections::BTreeMap<Payer, i64> {
+        let mut balances = std::collections::BTreeMap::from([(Payer::Booker, 0)]);
+        self.lines.iter().for_each(|line| *balances.entry(line.payer).or_default() += line.amount);
+        balances
+    }
+
+    /// The line with this number.
+    pub fn line(&self, number: u32) -> Option<&FolioLine> {
+        self.lines.get((number as usize).checked_sub(1)?)
+    }
+
+    /// The number of the latest copy of a charge that has moved, and otherwise `number`.
+    pub fn latest_copy(&self, number: u32) -> u32 {
+        let Some(line) = self.line(number).filter(|line| line.reverses.is_none()) else { return number };
+        let first = line.moved_from.or(Some(number));
+        let copy = self.lines.iter().rposition(|line| line.moved_from == first && line.reverses.is_none());
+        copy.map_or(number, |index| index as u32 + 1)
     }
 
     /// The standing lines for the nights of the stays with these numbers.
@@ -325,46 +345,15 @@ impl ReceivedPayment {
 }
 
 impl Reservation {
-    /// The amounts that are paid, due and refundable.
-    pub fn totals(&self) -> Totals {
-        if self.status() == Status::Held {
-            let total = self.total().amount;
-            return Totals {
-                charges: total,
-                balance: total,
-                due: total,
-                due_for_stay: total,
-                ..Totals::default()
-            };
-        }
-        let charges = self.folio.sum_of_guests(FolioItem::is_charge);
-        let paid_here: i64 =
-            self.accepted_payments().map(|payment| payment.captured - payment.given_back()).sum();
-        let paid = paid_here + self.folio.paid_elsewhere();
-        let at_hotel = self.folio.sum_of_guests(FolioItem::is_due_at_hotel);
-        let paid_at_hotel = self.paid_for_due_at_hotel().min(at_hotel).min(paid);
-        let (due, unpaid_stay) = (charges - paid, (charges - at_hotel) - (paid - paid_at_hotel));
-        // Charges that are due at the hotel are not taken out of a refund, unless the guest has left without paying them.
-        let overpaid = if self.status() == Status::CheckedOut { -due } else { -unpaid_stay };
-        Totals {
-            charges,
-            paid,
-            balance: self.folio.balance(),
-            due: due.max(0),
-            due_for_stay: unpaid_stay.min(due).max(0),
-            refundable: overpaid.min(paid_here).max(0),
-            fee_max: (paid
-                - paid_at_hotel
-                - self.folio.sum_of_guests(|item| matches!(item, FolioItem::Fee(_))))
-            .max(0),
-        }
-    }
-
-    /// The money that is owed to the guest and not on its way, in minor units: a negative balance, and failed refunds of payments
+    /// The money that is owed to guests and not on its way, in minor units: negative balances, and failed refunds of payments
     /// that are not on the folio.
     pub fn owed_to_guest(&self) -> i64 {
         let rejected = self.payments.iter().filter(|payment| !payment.is_accepted);
-        (-self.folio.balance()).max(0) + rejected.map(|payment| payment.refunds.failed).sum::<i64>()
+        let of_guests = self.folio.balances().into_iter().filter(|(payer, _)| payer.company().is_none());
+        of_guests
+            .map(|(_, balance)| (-balance).max(0))
+            .chain(rejected.map(|payment| payment.refunds.failed))
+            .sum()
     }
 
     /// The sum of [`ReceivedPayment::for_due_at_hotel`].
@@ -428,8 +417,8 @@ impl Reservation {
         self.refunds().next()
     }
 
-    /// The fee of the cancellation policies at `now` for the nights of some stays from `departure` on, in minor units. Unless the
-    /// reservation is [on credit](Self::is_on_credit), it is owed as far as it is paid, and payments cover the nights stayed first.
+    /// The fee of the cancellation policies at `now` for the nights of some stays from `departure` on, in minor units. Unless it
+    /// is [owed in full](Self::owes_fees_in_full), it is owed as far as it is paid, and payments cover the nights stayed first.
     pub fn departure_fee(&self, stays: &[u16], departure: Date, now: Timestamp) -> i64 {
         let fee_of = |part| {
             let own: Vec<_> =
@@ -437,7 +426,7 @@ impl Reservation {
             self.quote_of(part).fee_for(self.folio.nights_of(&own).nights_from(departure), now)
         };
         let (fee, totals): (i64, _) = (self.parts.iter().map(fee_of).sum(), self.totals());
-        if self.is_on_credit() {
+        if self.owes_fees_in_full() {
             return fee;
         }
         let given_up = self.folio.nights_of(stays).nights_from(departure);

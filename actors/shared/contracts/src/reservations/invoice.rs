@@ -1,6 +1,8 @@
 //! Invoices, and the credit notes that cancel them. Amounts are in minor units. The terms are those of EN 16931.
 
-use domain::{Currency, Date, DocumentNumber, HotelId, InvoiceId, Invoicing, Percent, ReservationId};
+use domain::{
+    CompanyId, Currency, Date, DocumentNumber, HotelId, InvoiceId, Invoicing, Percent, ReservationId,
+};
 use protocol::{Access, Request, Route, Timestamp, codec};
 use serde::{Deserialize, Serialize};
 
@@ -29,7 +31,7 @@ pub struct InvoiceContent {
     /// Contains the hotel's slot.
     pub id: InvoiceId,
     pub hotel: HotelId,
-    pub reservation: ReservationId,
+    pub subject: InvoiceSubject,
     /// Counts the hotel's invoices and credit notes over all series, from 1.
     pub sequence: u64,
     pub position: DocumentNumber,
@@ -46,7 +48,7 @@ pub struct InvoiceContent {
     pub seller: Seller,
     /// A tag of BCP 47; empty for English.
     pub language: String,
-    /// The days of arrival and departure.
+    /// The days of arrival and departure; for a company, the dates of the first and the last charge.
     pub stay: (Date, Date),
     pub currency: Currency,
     pub lines: Vec<InvoiceLine>,
@@ -64,6 +66,45 @@ pub struct InvoiceContent {
     pub recipient_hash: [u8; 32],
     /// [`Invoice::hash`] of the hotel's previous document; zeros for the first.
     pub previous_hash: [u8; 32],
+    /// For a company: its reservations, in the order of their lines.
+    pub bookings: Vec<InvoicedBooking>,
+    /// For a company: whether the limits of an invoice have left charges of the requested dates for another one.
+    pub has_more: bool,
+}
+
+/// The source of an invoice's charges. Stored: variants are only appended.
+#[derive(Debug, Clone, Copy, PartialEq, Eq, Serialize, Deserialize)]
+pub enum InvoiceSubject {
+    Reservation(ReservationId),
+    /// The account of a company, with charges of any number of reservations.
+    Company(CompanyId),
+}
+
+impl InvoiceSubject {
+    pub const fn reservation(self) -> Option<ReservationId> {
+        if let Self::Reservation(reservation) = self { Some(reservation) } else { None }
+    }
+
+    pub const fn company(self) -> Option<CompanyId> {
+        if let Self::Company(company) = self { Some(company) } else { None }
+    }
+}
+
+/// A reservation on the invoice of a company.
+#[derive(Debug, Clone, Copy, PartialEq, Eq, Serialize, Deserialize)]
+pub struct InvoicedBooking {
+    pub reservation: ReservationId,
+    /// The number of its consecutive lines.
+    pub lines: u32,
+}
+
+/// The personal data of an [`InvoicedBooking`].
+#[derive(Clone, PartialEq, Eq, Serialize, Deserialize)]
+pub struct InvoicedGuests {
+    /// Of the first few rooms.
+    pub names: Vec<String>,
+    /// The booker's reference, such as the number of an agent's voucher.
+    pub reference: Option<String>,
 }
 
 /// The id, the number and the date of an invoice.
@@ -102,7 +143,10 @@ pub struct Buyer {
 #[derive(Clone, PartialEq, Eq, Serialize, Deserialize)]
 pub struct Recipient {
     pub buyer: Buyer,
+    /// Empty for a company.
     pub guest_name: String,
+    /// One for each of [`InvoiceContent::bookings`].
+    pub guests: Vec<InvoicedGuests>,
     /// Random, so that the hash does not confirm a guessed name.
     pub salt: u128,
 }
@@ -169,7 +213,7 @@ impl InvoiceContent {
 #[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize)]
 pub struct InvoiceStatus {
     pub invoice: Invoice,
-    /// The numbers of its lines on the folio.
+    /// The numbers of its lines on the folio; empty for a company.
     pub folio_lines: Vec<u32>,
     /// The amount that is still to be paid.
     pub open: i64,
@@ -178,6 +222,8 @@ pub struct InvoiceStatus {
     /// See [`Invoiced::updated_at`](super::Invoiced::updated_at).
     #[serde(default)]
     pub updated_at: Timestamp,
+    /// The payer of its lines.
+    pub payer: super::Payer,
 }
 
 impl InvoiceStatus {
@@ -189,13 +235,15 @@ impl InvoiceStatus {
     }
 }
 
-/// Issues an invoice for charges that are on no valid one.
+/// Issues an invoice for charges of one payer that are on no valid one. A company is [invoiced on its account](super::InvoiceCompany).
 #[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize, Request)]
 #[request(reply = InvoiceStatus, route = Route::Slot(self.reservation.slot()), access = crate::any_of!(BILLING_WRITE))]
 pub struct IssueInvoice {
     pub reservation: ReservationId,
     pub buyer: Buyer,
-    /// The numbers of lines of the folio; `None` for [all](super::Reservation::lines_to_invoice).
+    /// `None`: that of the `lines`, or else the booker.
+    pub payer: Option<super::Payer>,
+    /// The numbers of lines of the folio; `None` for [all](super::Reservation::lines_to_invoice) of the payer.
     pub lines: Option<Vec<u32>>,
     /// [`InvoiceContent::paid`]; `None` for [the usual share](super::Reservation::paid_of_lines).
     pub paid: Option<i64>,

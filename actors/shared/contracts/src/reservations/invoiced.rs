@@ -5,7 +5,7 @@ use std::collections::BTreeSet;
 use protocol::Timestamp;
 use serde::{Deserialize, Serialize};
 
-use super::{FolioItem, FolioLine, InvoiceReference, Reservation};
+use super::{FolioItem, FolioLine, InvoiceReference, Payer, Reservation};
 use crate::payments::HotelMethod;
 
 /// An invoice on its reservation. Amounts are in minor units.
@@ -47,7 +47,18 @@ impl Reservation {
     /// The valid invoice that a line of the folio is on.
     pub fn invoice_of_line(&self, number: u32) -> Option<domain::InvoiceId> {
         let invoiced = self.valid_invoices().find(|invoiced| invoiced.lines.binary_search(&number).is_ok());
-        invoiced.map(|invoiced| invoiced.invoice.id)
+        let of_company =
+            || self.valid_company_invoices().find(|one| one.lines.binary_search(&number).is_ok());
+        invoiced.map(|invoiced| invoiced.invoice.id).or_else(|| Some(of_company()?.invoice.id))
+    }
+
+    /// The payer of all lines of an invoice. An imported one that names none is the booker's.
+    pub fn payer_of_invoice(&self, invoiced: &Invoiced) -> Payer {
+        invoiced
+            .lines
+            .first()
+            .and_then(|number| self.folio.line(*number))
+            .map_or(Payer::Booker, |line| line.payer)
     }
 
     /// The charges that are on no valid invoice, with their numbers. A charge that was reversed before it was invoiced is left out.
@@ -57,6 +68,8 @@ impl Reservation {
         let mut lines: Vec<_> = (1..).zip(&self.folio.lines).collect();
         lines
             .retain(|(number, line)| line.item.is_charge() && line.amount != 0 && !invoiced.contains(number));
+        // Those of companies are invoiced from their accounts: see `lines_on_account`.
+        lines.retain(|(_, line)| line.payer.company().is_none());
         let pairs = lines.iter().filter_map(|(number, line)| Some([*number, line.reverses?]));
         let void: BTreeSet<u32> =
             pairs.filter(|[_, reversed]| !invoiced.contains(reversed)).flatten().collect();
@@ -65,7 +78,7 @@ impl Reservation {
     }
 
     /// The valid invoices with their open amounts. A payment settles the invoice that it names, and a bank transfer the one with
-    /// exactly its amount. Other payments cover the charges without an invoice first, and the invoices on account last.
+    /// exactly its amount. Other payments cover their payer's charges without an invoice first, and the invoices on account last.
     pub fn open_invoices(&self) -> Vec<(&Invoiced, i64)> {
         let mut open: Vec<_> = self.valid_invoices().map(|invoiced| (invoiced, invoiced.due)).collect();
         if open.is_empty() {
@@ -88,15 +101,19 @@ impl Reservation {
                     payment.method == Some(HotelMethod::BankTransfer)
                         && one.payments_before <= index
                         && *amount == paid
+                        && self.payer_of_invoice(one) == payment.payer
                 }
             };
             if let Some((_, amount)) = open.iter_mut().find(is_meant) {
                 *amount = (*amount - paid).max(0);
             }
         }
-        let mut excess = open.iter().map(|(_, amount)| amount).sum::<i64>() - self.totals().due;
-        for on_account in [false, true] {
-            for (_, amount) in open.iter_mut().filter(|(one, _)| one.is_on_account == on_account) {
+        for (payer, totals) in self.totals_by_payer() {
+            let mut own: Vec<_> =
+                open.iter_mut().filter(|(one, _)| self.payer_of_invoice(one) == payer).collect();
+            let mut excess = own.iter().map(|(_, amount)| *amount).sum::<i64>() - totals.due;
+            own.sort_by_key(|(one, _)| one.is_on_account);
+            for (_, amount) in own {
                 let part = excess.clamp(0, *amount);
                 (*amount, excess) = (*amount - part, excess - part);
             }
@@ -104,23 +121,31 @@ impl Reservation {
         open
     }
 
-    /// The part of the balance that the buyers of invoices pay later.
+    /// [`Self::open_invoices`] of one payer.
+    pub fn open_invoices_of(&self, payer: Payer) -> Vec<(&Invoiced, i64)> {
+        let mut open = self.open_invoices();
+        open.retain(|(invoiced, _)| self.payer_of_invoice(invoiced) == payer);
+        open
+    }
+
+    /// The part of the booker's balance that the buyers of invoices pay later.
     pub fn due_on_account(&self) -> i64 {
-        self.open_invoices()
-            .into_iter()
-            .filter(|(invoiced, _)| invoiced.is_on_account)
-            .map(|(_, open)| open)
-            .sum()
+        on_account(&self.open_invoices_of(Payer::Booker))
     }
 
-    /// The part of the balance that the guest pays.
+    /// The amount that the booker and all guests still have to pay, without invoices that are paid later.
     pub fn due_from_guest(&self) -> i64 {
-        self.totals().due - self.due_on_account()
+        self.totals().due - on_account(&self.open_invoices())
     }
 
-    /// The least and the most that a new invoice with this total can state as paid.
-    pub fn paid_range(&self, total: i64) -> (i64, i64) {
-        let (totals, invoices) = (self.totals(), self.open_invoices());
+    /// [`Self::due_from_guest`] of one payer.
+    pub fn due_from(&self, payer: Payer) -> i64 {
+        self.totals_of(payer).due - on_account(&self.open_invoices_of(payer))
+    }
+
+    /// The least and the most that a payer's new invoice with this total can state as paid.
+    pub fn paid_range(&self, payer: Payer, total: i64) -> (i64, i64) {
+        let (totals, invoices) = (self.totals_of(payer), self.open_invoices_of(payer));
         let open: i64 = invoices.iter().map(|(_, open)| open).sum();
         let settled = invoices.iter().map(|(invoiced, _)| invoiced.total).sum::<i64>() - open;
         let most = (totals.paid - settled).clamp(0, total.max(0));
@@ -128,14 +153,19 @@ impl Reservation {
     }
 
     /// The part of some charges that is paid: the stay as far as it is, and the charges that are due at the hotel as far as they are.
-    pub fn paid_of_lines(&self, lines: &[&FolioLine]) -> i64 {
+    pub fn paid_of_lines(&self, payer: Payer, lines: &[&FolioLine]) -> i64 {
         let sum = |wanted: fn(&FolioItem) -> bool| -> i64 {
             lines.iter().filter(|line| wanted(&line.item)).map(|line| line.amount).sum()
         };
-        let (total, at_hotel, totals) = (sum(|_| true), sum(FolioItem::is_due_at_hotel), self.totals());
+        let (total, at_hotel, totals) =
+            (sum(|_| true), sum(FolioItem::is_due_at_hotel), self.totals_of(payer));
         let due =
             (total - at_hotel).min(totals.due_for_stay) + at_hotel.min(totals.due - totals.due_for_stay);
-        let (least, most) = self.paid_range(total);
+        let (least, most) = self.paid_range(payer, total);
         (total - due).clamp(least, most)
     }
+}
+
+fn on_account(open: &[(&Invoiced, i64)]) -> i64 {
+    open.iter().filter(|(invoiced, _)| invoiced.is_on_account).map(|(_, open)| open).sum()
 }

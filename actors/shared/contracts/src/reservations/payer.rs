@@ -1,9 +1,16 @@
 //! Who pays a line of a folio.
 
-use domain::CompanyId;
+use std::fmt::{self, Display, Formatter};
+
+use domain::{CompanyId, ReservationId};
+use input::{Code, Shape, text_form};
+use protocol::{Request, Route};
 use serde::{Deserialize, Serialize};
 
-use super::{FolioItem, FolioLine};
+use super::{FolioItem, FolioLine, Reservation, Stay};
+
+/// The most lines that one request names.
+pub const NAMED_LINES_MAX: usize = 4_000;
 
 /// The payer of a line. Stored: variants are only appended.
 #[derive(Debug, Clone, Copy, Default, PartialEq, Eq, PartialOrd, Ord, Serialize, Deserialize)]
@@ -21,6 +28,11 @@ impl Payer {
     pub const fn company(self) -> Option<CompanyId> {
         if let Self::Company(company) = self { Some(company) } else { None }
     }
+
+    /// The number of a guest's stay.
+    pub const fn stay(self) -> Option<u16> {
+        if let Self::Guest(stay) = self { Some(stay) } else { None }
+    }
 }
 
 /// The payer of new charges of one kind. Stored: variants are only appended.
@@ -33,10 +45,16 @@ pub enum PaidBy {
     Company(CompanyId),
 }
 
+impl PaidBy {
+    pub const fn company(self) -> Option<CompanyId> {
+        if let Self::Company(company) = self { Some(company) } else { None }
+    }
+}
+
 /// The payers of new charges. Lines that are posted keep theirs.
 #[derive(Debug, Clone, Copy, Default, PartialEq, Eq, Serialize, Deserialize)]
 pub struct Routing {
-    /// Nights with the taxes in their price, fees and discounts.
+    /// Nights with the taxes in their price. Fees and discounts go to the payer of the nights that they concern.
     pub rooms: PaidBy,
     /// Extras, incidentals, and taxes that are paid at the hotel.
     pub others: PaidBy,
@@ -51,5 +69,84 @@ impl Routing {
             PaidBy::Guests => line.stay.map_or(Payer::Booker, Payer::Guest),
             PaidBy::Company(company) => Payer::Company(company),
         }
+    }
+}
+
+// The texts are the values of forms and of the addresses of pages.
+impl Display for Payer {
+    fn fmt(&self, f: &mut Formatter<'_>) -> fmt::Result {
+        match self {
+            Self::Booker => f.write_str("booker"),
+            Self::Guest(stay) => write!(f, "guest-{stay}"),
+            Self::Company(company) => write!(f, "{company}"),
+        }
+    }
+}
+
+impl Display for PaidBy {
+    fn fmt(&self, f: &mut Formatter<'_>) -> fmt::Result {
+        match self {
+            Self::Booker => f.write_str("booker"),
+            Self::Guests => f.write_str("guests"),
+            Self::Company(company) => write!(f, "{company}"),
+        }
+    }
+}
+
+text_form!(Payer, Self, Shape::line(1, 64), Code::new("not-listed"), Self::Booker, |text| {
+    match text.strip_prefix("guest-") {
+        Some(stay) => stay.parse().ok().map(Self::Guest),
+        None if text == "booker" => Some(Self::Booker),
+        None => text.parse().ok().map(Self::Company),
+    }
+});
+
+text_form!(PaidBy, Self, Shape::line(1, 64), Code::new("not-listed"), Self::Booker, |text| match text {
+    "booker" => Some(Self::Booker),
+    "guests" => Some(Self::Guests),
+    _ => text.parse().ok().map(Self::Company),
+});
+
+/// Moves charges that are on no valid invoice to another payer: each gets a reversal and a copy. Payments stay with their payer, who
+/// is then owed what was paid for these charges: see [`Folio::withheld`](super::Folio::withheld). Repeating it changes nothing.
+#[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize, Request)]
+#[request(reply = Reservation, route = Route::Slot(self.reservation.slot()), access = crate::any_of!(BILLING_WRITE))]
+pub struct MoveLines {
+    pub reservation: ReservationId,
+    /// At most [`NAMED_LINES_MAX`]. A charge that has moved can be named by any number that it has had.
+    pub lines: Vec<u32>,
+    pub payer: Payer,
+    /// The version that the reservation must have.
+    pub expect: Option<u32>,
+}
+
+/// Sets the payers of new charges.
+#[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize, Request)]
+#[request(reply = Reservation, route = Route::Slot(self.reservation.slot()), access = crate::any_of!(BILLING_WRITE))]
+pub struct SetRouting {
+    pub reservation: ReservationId,
+    pub routing: Routing,
+    /// Whether the charges that are on no valid invoice [move](MoveLines) to these payers.
+    pub moves_lines: bool,
+    /// The version that the reservation must have.
+    pub expect: Option<u32>,
+}
+
+impl Reservation {
+    /// The stay of a payer who is a guest, even if it was cancelled.
+    pub fn stay_of_payer(&self, payer: Payer) -> Option<&Stay> {
+        self.stays.iter().chain(&self.cancelled_stays).find(|stay| Some(stay.number) == payer.stay())
+    }
+
+    /// The name of a guest who pays, if it is known, and otherwise the booker's.
+    pub fn name_of_payer(&self, payer: Payer) -> &str {
+        self.stay_of_payer(payer).and_then(|stay| stay.guest_name.as_deref()).unwrap_or(&self.guest.name)
+    }
+
+    /// The standing charges that are on no valid invoice, with their numbers.
+    pub fn movable_lines(&self) -> impl Iterator<Item = (u32, &FolioLine)> {
+        self.folio
+            .standing()
+            .filter(|(number, line)| line.item.is_charge() && self.invoice_of_line(*number).is_none())
     }
 }
