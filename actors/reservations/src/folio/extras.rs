@@ -1,4 +1,4 @@
-//! The lines for the extras of a reservation: one for each charge, or for each stay if it is for persons.
+//! The lines for the extras of a reservation: one for each charge, or for each stay if it is for persons or compulsory.
 
 use contracts::reservations::{FolioItem, FolioLine, Reservation};
 use domain::BookedExtra;
@@ -36,11 +36,11 @@ impl Posting {
     /// The lines for the extras as they were booked.
     pub(super) fn extra_lines(self, reservation: &Reservation) -> Vec<FolioLine> {
         let (mut lines, currency) = (Vec::new(), reservation.currency);
-        for booked @ BookedExtra { extra, quantity, .. } in &reservation.extras {
+        for booked in reservation.extras.iter().flat_map(BookedExtra::each_stay) {
             for (date, amount, tax) in booked.each_charge(currency) {
-                let item = FolioItem::Extra { name: extra.name.clone(), quantity: *quantity };
+                let item = FolioItem::Extra { name: booked.extra.name.clone(), quantity: booked.quantity };
                 let whole = FolioLine { date, ..self.line(item, amount, tax.into_iter().collect()) };
-                lines.extend(shares::of_extra(&whole, &reservation.shares_of(booked, date), currency));
+                lines.extend(shares::of_extra(&whole, &reservation.shares_of(&booked, date), currency));
             }
         }
         lines

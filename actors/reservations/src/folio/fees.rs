@@ -1,14 +1,14 @@
 //! Fees for nights that are given up, and discounts.
 
-use std::collections::BTreeMap;
+use std::collections::{BTreeMap, BTreeSet};
 
 use contracts::reservations::{FeeKind, Folio, FolioItem, FolioLine, Payer, Reservation};
 use domain::pricing::allocate;
 
-use super::{Posting, post, shares};
+use super::{Posting, shares};
 
 impl Posting {
-    /// Charges a fee for the nights that were reversed after the first `since` lines, to their stays. It keeps its share of their taxes,
+    /// Charges a fee for the nights that were reversed after the first `since` lines, to their stays and payers. It keeps its share of their taxes,
     /// so that credit notes reverse those of the refund only.
     pub(super) fn fee(self, reservation: &mut Reservation, kind: FeeKind, amount: i64, since: usize) {
         let is_given_up =
@@ -25,7 +25,11 @@ impl Posting {
         }
         let fee = self.line(FolioItem::Fee(kind), amount, kept);
         let lines = shares::in_proportion(&fee, &self.fee_shares(reservation, since), reservation.currency);
-        post(&mut reservation.folio, lines.into_iter().filter(|line| line.amount != 0));
+        for line in lines.into_iter().filter(|line| line.amount != 0) {
+            let night = given_up.lines.iter().rfind(|night| night.stay == line.stay);
+            let payer = night.map_or_else(|| reservation.folio.routing.payer_of(&line), |night| night.payer);
+            reservation.folio.lines.push(FolioLine { payer, ..line });
+        }
     }
 
     /// The stays that have become cheaper after the first `since` lines, weighted by the fees of their policies, or else by their savings.
@@ -49,18 +53,16 @@ impl Posting {
         }
     }
 
-    /// Takes `amount` off the fees that guests owe, in proportion, with its share of their taxes.
-    pub fn waive(self, reservation: &mut Reservation, amount: i64) {
-        let mut fees: BTreeMap<(Option<u16>, Payer), Folio> = BTreeMap::new();
-        let is_fee =
-            |line: &&FolioLine| matches!(line.item, FolioItem::Fee(_)) && line.payer.company().is_none();
+    /// Takes `amount` off the fees of a payer, in proportion, with its share of their taxes.
+    pub fn waive(self, reservation: &mut Reservation, payer: Payer, amount: i64) {
+        let mut fees: BTreeMap<Option<u16>, Folio> = BTreeMap::new();
+        let is_fee = |line: &&FolioLine| matches!(line.item, FolioItem::Fee(_)) && line.payer == payer;
         for line in reservation.folio.lines.iter().filter(is_fee) {
-            fees.entry((line.stay, line.payer)).or_default().lines.push(line.clone());
+            fees.entry(line.stay).or_default().lines.push(line.clone());
         }
         let sums: Vec<_> = fees.values().map(|own| own.balance().max(0)).collect();
         let waived = allocate(amount, &sums, reservation.currency.rounding_increment());
-        for (((stay, payer), own), amount) in fees.into_iter().zip(waived).filter(|(_, amount)| *amount != 0)
-        {
+        for ((stay, own), amount) in fees.into_iter().zip(waived).filter(|(_, amount)| *amount != 0) {
             let taxes = own.taxes(|_| true).iter().map(|tax| tax.share(-amount, own.balance())).collect();
             let item = own.lines[own.lines.len() - 1].item.clone();
             reservation.folio.lines.push(FolioLine { stay, payer, ..self.line(item, -amount, taxes) });
@@ -68,8 +70,8 @@ impl Posting {
     }
 
     /// Grants a discount. It lowers the taxes of the nights, extras and fees in proportion.
-    pub fn discount(self, folio: &mut Folio, amount: i64) {
-        self.discount_line(folio, amount, |item| {
+    pub fn discount(self, folio: &mut Folio, amount: i64, payer: Payer) {
+        self.discount_line(folio, amount, payer, |item| {
             matches!(item, FolioItem::RoomNight { .. } | FolioItem::Extra { .. } | FolioItem::Fee(_))
         });
     }
@@ -78,14 +80,21 @@ impl Posting {
     /// discount may have refunded them too: it never exceeds the charges.
     pub(super) fn use_up_discount(self, folio: &mut Folio, saved: i64) {
         let excess = -folio.sum(|item| item.is_charge() && !item.is_due_at_hotel());
-        self.discount_line(folio, -saved.max(excess).min(folio.discount()).max(0), FolioItem::is_discount);
+        let mut left = saved.max(excess).min(folio.discount()).max(0);
+        let discounts = folio.lines.iter().filter(|line| line.item.is_discount());
+        for payer in discounts.map(|line| line.payer).collect::<BTreeSet<_>>() {
+            let amount = left.min(-folio.sum_of(payer, FolioItem::is_discount)).max(0);
+            self.discount_line(folio, -amount, payer, FolioItem::is_discount);
+            left -= amount;
+        }
     }
 
     /// A line that takes `amount` off the lines of which it is a part, with its share of their taxes.
-    fn discount_line(self, folio: &mut Folio, amount: i64, is_base: fn(&FolioItem) -> bool) {
+    fn discount_line(self, folio: &mut Folio, amount: i64, payer: Payer, is_base: fn(&FolioItem) -> bool) {
         let whole = folio.sum(is_base).abs();
         let taxes =
             folio.taxes(is_base).iter().map(|tax| tax.share(-amount.abs().min(whole), whole)).collect();
-        self.append(folio, FolioItem::Discount, -amount, taxes);
+        let line = FolioLine { payer, ..self.line(FolioItem::Discount, -amount, taxes) };
+        folio.lines.extend((amount != 0).then_some(line));
     }
 }

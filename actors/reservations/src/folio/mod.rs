@@ -3,7 +3,9 @@
 pub(crate) mod agreement;
 mod extras;
 mod fees;
+mod moves;
 pub(crate) mod nights;
+mod payment;
 pub(crate) mod receipt;
 pub(crate) mod refund;
 mod shares;
@@ -11,12 +13,11 @@ pub(crate) mod split;
 
 use std::collections::{BTreeMap, BTreeSet};
 
-use contracts::payments::RefundSums;
 use contracts::reservations::{
-    ExternalCharge, FeeKind, Folio, FolioItem, FolioLine, LineReference, PaymentKind, ReceivedPayment,
-    Reservation, Settlement, Stay, StayChange,
+    ExternalCharge, FeeKind, Folio, FolioItem, FolioLine, LineReference, Payer, PaymentKind, Reservation,
+    Settlement, Stay, StayChange,
 };
-use domain::{Date, PaymentId, TaxAmount};
+use domain::{Date, TaxAmount};
 use group::Turn;
 use protocol::Timestamp;
 
@@ -35,7 +36,10 @@ pub(crate) fn is_full(reservation: &Reservation) -> bool {
 
 /// Appends lines. A charge for a night gets the payer of the line that it replaces, and any other charge that of the folio's routing.
 pub(crate) fn post(folio: &mut Folio, lines: impl IntoIterator<Item = FolioLine>) {
-    let key = |line: &FolioLine| (line.stay, line.date, line.item.is_extra(), line.item.is_tax_at_hotel());
+    let key = |line: &FolioLine| match &line.item {
+        FolioItem::Extra { name, .. } | FolioItem::Tax { name, .. } => (line.stay, line.date, name.clone()),
+        _ => (line.stay, line.date, String::new()),
+    };
     let of_stays = folio.lines.iter().filter(|line| line.item.is_of_stay() && line.reverses.is_none());
     let payers: BTreeMap<_, _> = of_stays.map(|line| (key(line), line.payer)).collect();
     for mut line in lines {
@@ -83,41 +87,26 @@ impl Posting {
         }
     }
 
-    /// Reverses the standing lines that are `wanted`, by their number and content.
-    pub fn reverse(self, folio: &mut Folio, wanted: impl Fn(u32, &FolioLine) -> bool) {
-        let reversal = |(number, line): (u32, &FolioLine)| FolioLine {
+    /// The line that reverses the one with this number.
+    fn reversal(self, number: u32, line: &FolioLine) -> FolioLine {
+        let negative = |tax: &TaxAmount| TaxAmount { amount: -tax.amount, base: -tax.base, ..tax.clone() };
+        FolioLine {
             posted_at: self.now,
             amount: -line.amount,
-            taxes: line
-                .taxes
-                .iter()
-                .map(|tax| TaxAmount { amount: -tax.amount, base: -tax.base, ..tax.clone() })
-                .collect(),
+            taxes: line.taxes.iter().map(negative).collect(),
             reverses: Some(number),
             by: None,
             reference: None,
+            moved_from: None,
             ..line.clone()
-        };
-        let reversals: Vec<_> =
-            folio.standing().filter(|(number, line)| wanted(*number, line)).map(reversal).collect();
-        folio.lines.extend(reversals);
+        }
     }
 
-    /// Enters a payment that is due. It pays for the stay first, and then for the charges that are due at the hotel.
-    pub fn payment(self, reservation: &mut Reservation, id: PaymentId, captured: i64) {
-        let for_due_at_hotel = (captured - reservation.totals().due_for_stay).max(0);
-        let refunds = RefundSums::default();
-        reservation.payments.push(ReceivedPayment {
-            id,
-            is_accepted: true,
-            captured,
-            for_due_at_hotel,
-            promised: 0,
-            refunds,
-            method: None,
-            invoice: None,
-        });
-        self.append(&mut reservation.folio, FolioItem::Payment(id), -captured, Vec::new());
+    /// Reverses the standing lines that are `wanted`, by their number and content.
+    pub fn reverse(self, folio: &mut Folio, wanted: impl Fn(u32, &FolioLine) -> bool) {
+        let lines = folio.standing().filter(|(number, line)| wanted(*number, line));
+        let reversals: Vec<_> = lines.map(|(number, line)| self.reversal(number, line)).collect();
+        folio.lines.extend(reversals);
     }
 
     /// Makes the money that a portal has collected this amount.
@@ -173,7 +162,8 @@ impl Posting {
 
     /// The stay does not take place: a fee replaces its nights, extras and discounts.
     pub fn void_stay(self, reservation: &mut Reservation, kind: FeeKind, fee: i64) {
-        let (goodwill, since) = (reservation.folio.discount(), reservation.folio.lines.len());
+        let goodwill = -reservation.folio.sum_of(Payer::Booker, FolioItem::is_discount);
+        let since = reservation.folio.lines.len();
         let is_day_cancelled = reservation.is_day_use && kind == FeeKind::Cancellation;
         self.reverse(&mut reservation.folio, |_, line| {
             line.item.is_of_stay()
@@ -182,8 +172,8 @@ impl Posting {
         });
         self.fee(reservation, kind, fee, since);
         // Staff may have refunded the fee of an earlier change.
-        let waived = reservation.totals().due.min(goodwill);
-        self.discount(&mut reservation.folio, waived);
+        let waived = reservation.booker_totals().due.min(goodwill);
+        self.discount(&mut reservation.folio, waived, Payer::Booker);
     }
 
     /// Some stays have left early or have not come: a fee replaces their released nights, whose tourist taxes and extras lapse.
@@ -204,24 +194,26 @@ impl Posting {
     }
 
     /// Returns some stays, whose states are those from before again, to the charges that they had before a settlement. So it does with
-    /// the charges of the whole booking that the settlement has changed. Payments, refunds and incidentals stay.
+    /// the charges of the whole booking that the settlement has changed. Payments, refunds, incidentals and moves stay.
     pub fn restore(self, reservation: &mut Reservation, stays: &[u16], settlement: Settlement) {
         let (folio, length) = (&mut reservation.folio, settlement.lines_before);
         let last = if stays.len() == reservation.stays.len() { u32::MAX } else { settlement.lines_after };
         let is_undone = |number: u32, line: &FolioLine| {
+            let number = line.moved_from.unwrap_or(number);
             let is_own = line.is_for(stays) || (line.stay.is_none() && number <= last);
             number > length
                 && is_own
+                && !line.is_moved_away()
                 && line.item.is_charge()
                 && !line.item.is_incidental()
                 && !line.item.is_extra()
         };
         let later = (1..).zip(&folio.lines).filter(|(number, line)| is_undone(*number, line));
-        let reversed: BTreeSet<u32> =
-            later.filter_map(|(_, line)| line.reverses).filter(|number| *number <= length).collect();
-        let again = reversed
-            .into_iter()
-            .map(|number| FolioLine { posted_at: self.now, ..folio.lines[number as usize - 1].clone() });
+        let reversed: BTreeSet<u32> = later.filter_map(|(_, line)| line.reverses).collect();
+        let again = reversed.into_iter().filter_map(|number| {
+            let line = folio.line(number).filter(|line| line.moved_from.unwrap_or(number) <= length)?;
+            Some(FolioLine { posted_at: self.now, moved_from: None, ..line.clone() })
+        });
         let again: Vec<_> = again.collect();
         self.reverse(folio, is_undone);
         folio.lines.extend(again);

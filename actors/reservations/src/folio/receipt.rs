@@ -3,7 +3,7 @@
 use std::collections::BTreeMap;
 
 use contracts::payments::{NotPayable, Payable, rooms_text};
-use contracts::reservations::{FolioItem, FolioLine, Quote, Reservation, State, Status, StayChange};
+use contracts::reservations::{FolioItem, FolioLine, Payer, Quote, Reservation, State, Status, StayChange};
 use domain::{Adjustment, Date, Hotel, Money, PaymentId};
 
 use super::Posting;
@@ -12,9 +12,13 @@ use super::nights::price;
 /// The number of payments after which only the whole balance can be paid, so that a row does not grow without bound.
 const PARTS_MAX: usize = 200;
 
-/// The change that a payment is for: one that waits, unless staff takes the money.
-pub(crate) fn change_to_pay(reservation: &Reservation, at_hotel: bool) -> Option<&StayChange> {
-    reservation.pending_change().filter(|_| !at_hotel)
+/// The change that a payment is for: one that waits, unless staff takes the money, or another guest pays.
+pub(crate) fn change_to_pay(
+    reservation: &Reservation,
+    at_hotel: bool,
+    payer: Option<Payer>,
+) -> Option<&StayChange> {
+    reservation.pending_change().filter(|_| !at_hotel && payer.unwrap_or_default() == Payer::Booker)
 }
 
 /// The subject of a new payment: see [`GetPayable`](contracts::reservations::GetPayable).
@@ -23,8 +27,9 @@ pub(crate) fn payable(
     hotel: &Hotel,
     amount: Option<Money>,
     at_hotel: bool,
+    payer: Option<Payer>,
 ) -> Result<Payable, NotPayable> {
-    let payable = subject(reservation, hotel, amount, at_hotel)?;
+    let payable = subject(reservation, hotel, amount, at_hotel, payer)?;
     let Money { amount, currency } = payable.amount;
     let is_possible =
         at_hotel || (amount == 0 && payable.saves_card) || currency.charge_limits().contains(&amount);
@@ -36,18 +41,27 @@ fn subject(
     hotel: &Hotel,
     amount: Option<Money>,
     at_hotel: bool,
+    payer: Option<Payer>,
 ) -> Result<Payable, NotPayable> {
-    let (totals, currency) = (reservation.totals(), reservation.currency);
-    if let Some(change) = change_to_pay(reservation, at_hotel) {
+    let totals = payer.map_or_else(|| reservation.totals(), |payer| reservation.totals_of(payer));
+    // Only the booker is asked to pay before the bill is due at the hotel.
+    let (currency, is_early) =
+        (reservation.currency, !at_hotel && payer.unwrap_or_default() == Payer::Booker);
+    if let Some(change) = change_to_pay(reservation, at_hotel, payer) {
         let due = Money::new(change.payable, currency);
         let is_whole = amount.is_none_or(|amount| amount == due);
         return is_whole
             .then(|| of_change(reservation, change, hotel))
             .ok_or(NotPayable::WrongAmount { due, in_full: true });
     }
+    // The guest pays the rest once the booking is confirmed.
+    if reservation.status() == Status::Held && reservation.company_total() > 0 {
+        return Err(NotPayable::NothingDue);
+    }
     if reservation.status() == Status::Held && totals.due > 0 {
         // The desk cannot save a card.
-        let due = Some(reservation.due_now()).filter(|due| *due > 0 || !at_hotel).unwrap_or(totals.due);
+        let due =
+            Some(reservation.due_in_advance()).filter(|due| *due > 0 || !at_hotel).unwrap_or(totals.due);
         let (due, total) = (Money::new(due, currency), reservation.total());
         let amount = amount.unwrap_or(due);
         if amount != due && amount != total {
@@ -58,10 +72,10 @@ fn subject(
     }
     let requested = reservation
         .payment_request()
-        .filter(|_| !at_hotel)
+        .filter(|_| is_early)
         .map(|request| Money::new(request.amount, currency));
     let amount = amount.or(requested);
-    let all = if at_hotel || amount.is_some() { totals.due } else { totals.due_for_stay };
+    let all = if is_early && amount.is_none() { totals.due_for_stay } else { totals.due };
     if all == 0 {
         return Err(match reservation.status() {
             _ if reservation.booked_total() == 0 => NotPayable::NothingDue,
@@ -77,7 +91,7 @@ fn subject(
     if amount != due && (in_full || !is_part) {
         return Err(NotPayable::WrongAmount { due, in_full });
     }
-    Ok(of_folio(reservation, amount.amount, hotel))
+    Ok(of_folio(reservation, amount.amount, payer, hotel))
 }
 
 /// A payment of the total of a hold, or of a deposit: the first part of the folio that it opens.
@@ -87,7 +101,7 @@ fn of_hold(reservation: &Reservation, amount: i64, hotel: &Hotel) -> Payable {
     }
     let mut confirmed = Reservation { state: State::Confirmed, ..reservation.clone() };
     Posting { now: reservation.updated_at, today: reservation.dates().check_in() }.open(&mut confirmed);
-    of_folio(&confirmed, amount, hotel)
+    of_folio(&confirmed, amount, None, hotel)
 }
 
 /// The subject of a payment of `amount` that payments has lost.
@@ -104,21 +118,44 @@ pub(crate) fn of_lost_payment(
     if !reservation.was_confirmed() || (earlier == 0 && amount == reservation.booked_total()) {
         return of_hold(&reservation, amount, hotel);
     }
-    reservation.payments.truncate(earlier);
-    of_folio(&reservation, amount, hotel)
+    let later = reservation.payments.split_off(earlier);
+    for line in &mut reservation.folio.lines {
+        if later.iter().any(|payment| line.item == FolioItem::Payment(payment.id)) {
+            line.amount = 0;
+        }
+    }
+    let payer = later.first().map(|payment| payment.payer).filter(|payer| *payer != Payer::Booker);
+    of_folio(&reservation, amount, payer, hotel)
 }
 
-/// A payment of the folio's oldest charges that are unpaid: first those of the stay, then those that are due at the hotel.
-fn of_folio(reservation: &Reservation, amount: i64, hotel: &Hotel) -> Payable {
-    let (folio, totals) = (&reservation.folio, reservation.totals());
+/// A payment for charges on the folio. The receipt of a guest has the name and the room of that guest.
+fn of_folio(reservation: &Reservation, amount: i64, payer: Option<Payer>, hotel: &Hotel) -> Payable {
+    let shares = reservation.shares_of_payment(amount, payer).into_iter();
+    let lines: Vec<_> = shares.flat_map(|(payer, share)| paid_lines(reservation, payer, share)).collect();
+    let payer = payer.unwrap_or_default();
+    let remaining = (reservation.totals_of(payer).due_for_stay - amount).max(0);
+    let payable = Payable { remaining, ..itemize(reservation, &lines, amount, hotel) };
+    let Some(stay) = reservation.stay_of_payer(payer) else { return payable };
+    Payable {
+        guest_name: reservation.name_of_payer(payer).to_owned(),
+        rooms: 1,
+        room_name: stay.room_name.clone(),
+        plan_name: stay.plan_name.clone(),
+        check_in: stay.check_in(),
+        check_out: stay.check_out(),
+        other_rooms: Vec::new(),
+        ..payable
+    }
+}
+
+/// The parts of a payer's oldest unpaid charges that `amount` pays: first those of the stay, then those that are due at the hotel.
+fn paid_lines(reservation: &Reservation, payer: Payer, amount: i64) -> Vec<FolioLine> {
+    let (folio, totals) = (&reservation.folio, reservation.totals_of(payer));
     // Discounts count as paid.
     let lines = folio.standing().map(|(_, line)| line);
     let charges: Vec<_> = lines
         .filter(|line| {
-            line.item.is_charge()
-                && !line.item.is_discount()
-                && line.amount > 0
-                && line.payer.company().is_none()
+            line.item.is_charge() && !line.item.is_discount() && line.amount > 0 && line.payer == payer
         })
         .collect();
     let (mut shares, mut left) = (Vec::new(), amount);
@@ -142,10 +179,7 @@ fn of_folio(reservation: &Reservation, amount: i64, hotel: &Hotel) -> Payable {
             shares.push(FolioLine { amount: part, taxes, ..line.clone() });
         }
     }
-    Payable {
-        remaining: (totals.due_for_stay - amount).max(0),
-        ..itemize(reservation, &shares, amount, hotel)
-    }
+    shares
 }
 
 /// The amount that is owed for a change. The receipt has the difference that it makes to the folio.
@@ -154,7 +188,7 @@ fn of_change(reservation: &Reservation, change: &StayChange, hotel: &Hotel) -> P
     let posting = Posting { now: reservation.updated_at, today: reservation.dates().check_in() };
     posting.change(&mut changed, change);
     if change.payable != change.difference() {
-        return of_folio(&changed, change.payable, hotel);
+        return of_folio(&changed, change.payable, None, hotel);
     }
     let mut lines = changed.folio.lines[reservation.folio.lines.len()..].to_vec();
     lines.retain(|line| !line.item.is_due_at_hotel());

@@ -1,34 +1,45 @@
 //! Refunds: orders to payments, and its reports. A refund is on the folio from when payments has sent the money.
 
 use contracts::payments::{RefundPayment, RefundReason, RefundSums};
-use contracts::reservations::{Folio, FolioItem, ReceivedPayment, Reservation, Status};
+use contracts::reservations::{Folio, FolioItem, FolioLine, Payer, ReceivedPayment, Reservation, Status};
 use domain::{Money, PaymentId, ReservationId, TaxAmount};
 use group::Turn;
 
 use super::Posting;
-use crate::Reservations;
+use crate::{Reservations, clock};
 
-/// Orders the refund of the guest's overpayment, from the latest payments first, and returns its amount. `since` is the length
-/// of the folio before the postings that cause it.
+/// Orders the refund of each payer's overpayment, and returns their sum. `since` is the length of the folio before the postings that
+/// cause it.
 pub(crate) fn refund_overpayment(
     turn: &mut Turn<'_, Reservations>,
     reservation: &mut Reservation,
     since: usize,
 ) -> i64 {
-    let amount = reservation.totals().refundable;
-    let tax_paid: i64 = reservation.paid_for_due_at_hotel();
+    Posting::at(turn, reservation, clock::now(turn, reservation.hotel))
+        .take_back_overpaid_shares(reservation);
+    let overpaid = reservation.totals_by_payer().into_iter().filter(|(_, totals)| totals.refundable > 0);
+    overpaid.map(|(payer, totals)| refund_payer(turn, reservation, since, payer, totals.refundable)).sum()
+}
+
+/// Orders the refund of `amount` from a payer's payments, the latest first, and returns it.
+fn refund_payer(
+    turn: &mut Turn<'_, Reservations>,
+    reservation: &mut Reservation,
+    since: usize,
+    payer: Payer,
+    amount: i64,
+) -> i64 {
     // Taxes and incidentals go back the way they came, which is often in cash.
-    let mut tax_left =
-        (tax_paid - reservation.folio.sum_of_guests(FolioItem::is_due_at_hotel)).clamp(0, amount);
+    let mut tax_left = (-unpaid_at_hotel(reservation, payer)).clamp(0, amount);
     let stay_amount = amount - tax_left;
     let has_ended = matches!(reservation.status(), Status::Cancelled | Status::NoShow);
     let reason = if has_ended { RefundReason::Cancelled } else { RefundReason::Changed };
     // The credit note of a cancellation has a share of the receipt's taxes, unless extras are refunded, which are no part of the fee.
     let names_taxes = !has_ended || !reservation.extras.is_empty();
-    let taxes = names_taxes.then(|| taxes_of_refund(reservation, since, stay_amount));
+    let taxes = names_taxes.then(|| taxes_of_refund(reservation, payer, since, stay_amount));
     let (id, currency, mut stay_left) = (reservation.id, reservation.currency, stay_amount);
-    let mut payments: Vec<_> =
-        reservation.payments.iter_mut().rev().filter(|payment| payment.is_accepted).collect();
+    let accepted = reservation.payments.iter_mut().rev().filter(|payment| payment.is_accepted);
+    let mut payments: Vec<_> = accepted.filter(|payment| payment.payer == payer).collect();
     let mut parts = Vec::new();
     for payment in &mut payments {
         let left = payment.captured - payment.given_back();
@@ -58,23 +69,32 @@ pub(crate) fn refund_overpayment(
     amount
 }
 
+/// The part of a payer's charges that are due at the hotel for which no payment was made; negative if they have lapsed since.
+fn unpaid_at_hotel(reservation: &Reservation, payer: Payer) -> i64 {
+    let payments = reservation.accepted_payments().filter(|payment| payment.payer == payer);
+    let paid: i64 = payments.map(|payment| payment.for_due_at_hotel).sum();
+    reservation.folio.sum_of(payer, FolioItem::is_due_at_hotel) - paid
+}
+
 /// The taxes for the credit note. If the guest has left without paying the taxes that are due at the hotel, these are kept from the
 /// refund, and the note charges them.
-fn taxes_of_refund(reservation: &Reservation, since: usize, amount: i64) -> Vec<TaxAmount> {
-    let folio = &reservation.folio;
-    let owed = folio.sum_of_guests(FolioItem::is_due_at_hotel);
-    let paid: i64 = reservation.paid_for_due_at_hotel();
-    let kept = if reservation.status() == Status::CheckedOut { (owed - paid).max(0) } else { 0 };
-    let mut taxes = credited_taxes(folio, since, amount + kept);
+fn taxes_of_refund(reservation: &Reservation, payer: Payer, since: usize, amount: i64) -> Vec<TaxAmount> {
+    let (lines, is_own) = (&reservation.folio.lines, |line: &&FolioLine| line.payer == payer);
+    let kept =
+        if reservation.status() == Status::CheckedOut { unpaid_at_hotel(reservation, payer) } else { 0 };
+    let posted: Folio =
+        lines[since..].iter().filter(is_own).filter(|line| line.moved_from.is_none()).cloned().collect();
+    let mut taxes = credited_taxes(&posted, amount + kept.max(0));
     if kept > 0 {
-        taxes.extend(folio.taxes(FolioItem::is_due_at_hotel).iter().map(|tax| tax.share(-kept, owed)));
+        let own: Folio = lines.iter().filter(is_own).cloned().collect();
+        let owed = own.sum(FolioItem::is_due_at_hotel);
+        taxes.extend(own.taxes(FolioItem::is_due_at_hotel).iter().map(|tax| tax.share(-kept, owed)));
     }
     taxes
 }
 
-/// The taxes in a refund of `amount` for the lines after the first `since`. Tourist taxes come first: they are no part of a fee.
-fn credited_taxes(folio: &Folio, since: usize, amount: i64) -> Vec<TaxAmount> {
-    let posted = folio.lines[since..].iter().cloned().collect::<Folio>();
+/// The taxes in a refund of `amount` for the lines that were `posted`. Tourist taxes come first: they are no part of a fee.
+fn credited_taxes(posted: &Folio, amount: i64) -> Vec<TaxAmount> {
     let is_price = |item: &FolioItem| item.is_charge() && !item.is_due_at_hotel();
     let (given_up, taxes) = (-posted.sum(is_price), posted.taxes(is_price));
     let tourist = -taxes.iter().filter(|tax| tax.is_tourist_tax).map(|tax| tax.amount).sum::<i64>();
@@ -116,6 +136,7 @@ pub(crate) fn reject(
         refunds,
         method: None,
         invoice: None,
+        payer: Payer::Booker,
     });
     order(turn, reservation.id, id, amount, RefundReason::TooLate);
 }
@@ -124,26 +145,34 @@ impl Posting {
     /// Records the totals of a payment's refunds. A staff refund beyond the amount owed to the guest is a discount, unless it
     /// corrects the payment.
     pub fn refunds(self, reservation: &mut Reservation, id: PaymentId, sums: RefundSums) {
-        let owed = reservation.totals().refundable;
-        let Some(payment) = reservation.payments.iter_mut().find(|payment| payment.id == id) else { return };
-        let before = *payment;
-        payment.refunds = sums;
-        if !payment.is_accepted {
+        let Some(index) = reservation.payments.iter().position(|payment| payment.id == id) else { return };
+        let before = reservation.payments[index];
+        if !before.is_accepted {
+            reservation.payments[index].refunds = sums;
             return;
         }
-        let corrected = (sums.corrections - before.refunds.corrections).max(0);
+        self.take_back_overpaid_shares(reservation);
+        let (payer, corrected) = (before.payer, (sums.corrections - before.refunds.corrections).max(0));
+        let owed = reservation.totals_of(payer).overpaid;
+        self.take_back_shares(reservation, id, corrected);
+        let payment = &mut reservation.payments[index];
+        payment.refunds = sums;
         payment.for_due_at_hotel = (payment.for_due_at_hotel - corrected).max(0);
         let goodwill = payment.given_back() - before.given_back() - corrected - owed;
         if goodwill > 0 {
             // If `payments` loses the refund in a recovery, reconciliation orders it again.
             payment.promised = payment.given_back();
-            self.discount(&mut reservation.folio, goodwill);
+            self.discount(&mut reservation.folio, goodwill, payer);
         }
-        self.append(
+        self.append_money(
             &mut reservation.folio,
             FolioItem::Refund(id),
             sums.sent() - before.refunds.sent(),
-            Vec::new(),
+            payer,
         );
+        let left = reservation.totals_of(payer).overpaid;
+        for (_, withheld) in reservation.folio.withheld.iter_mut().filter(|(own, _)| *own == payer) {
+            *withheld = left.min(*withheld);
+        }
     }
 }

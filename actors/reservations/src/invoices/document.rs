@@ -5,7 +5,7 @@ use contracts::privacy::ERASED_NAME;
 use contracts::reservations::{
     BookingNumber, Buyer, Invoice, InvoiceDocument, InvoiceLine, PostalAddress, VatAmount,
 };
-use domain::Percent;
+use domain::{Percent, ReservationId};
 use group::{Call, Client, Failure};
 use guest_texts::{Locale, text};
 use serde_json::{Value, json};
@@ -31,11 +31,11 @@ pub fn invoice_file_name(invoice: &Invoice) -> String {
 /// The data for the template.
 fn data(document: &InvoiceDocument) -> Value {
     let invoice @ Invoice { content, recipient, .. } = &document.status.invoice;
-    let (locale, seller, buyer) = (guest_texts::locale(&content.language), &content.seller, buyer(invoice));
+    let (seller, buyer) = (&content.seller, buyer(invoice));
     let address = |address: &PostalAddress| json!({ "street": address.street, "town": address.town(), "country": address.country });
-    let line = |line: &InvoiceLine| {
+    let line = |Described { line, text, .. }: Described<'_>| {
         json!({
-            "text": description(locale, line), "from": line.dates.0.to_string(), "to": line.dates.1.to_string(),
+            "text": text, "from": line.dates.0.to_string(), "to": line.dates.1.to_string(),
             "quantity": line.quantity, "net": line.net, "percent": line.rate.map(Percent::to_f64),
         })
     };
@@ -49,15 +49,15 @@ fn data(document: &InvoiceDocument) -> Value {
         "seller": {
             "name": terms.legal_name.as_ref().unwrap_or(&seller.trading_name), "trading_name": seller.trading_name,
             "address": address(&seller.address), "vat_id": seller.vat_id, "email": seller.email, "phone": seller.phone,
-            "iban": terms.iban.as_deref().map(in_groups), "bic": terms.bic, "footer": terms.footer,
+            "iban": terms.iban.as_deref().map(domain::iban_in_groups), "bic": terms.bic, "footer": terms.footer,
         },
         "buyer": { "name": buyer.name, "address": address(&buyer.address), "vat_id": buyer.vat_id, "reference": buyer.reference },
         "guest_name": recipient.as_ref().map_or(ERASED_NAME, |recipient| &recipient.guest_name),
         "booking": {
-            "number": BookingNumber::from(content.reservation).to_string(),
+            "number": content.subject.reservation().map(|id| BookingNumber::from(id).to_string()),
             "check_in": content.stay.0.to_string(), "check_out": content.stay.1.to_string(),
         },
-        "currency": content.currency.code(), "lines": content.lines.iter().map(line).collect::<Vec<_>>(),
+        "currency": content.currency.code(), "lines": described(invoice).into_iter().map(line).collect::<Vec<_>>(),
         "vat": content.vat.iter().map(vat).collect::<Vec<_>>(), "net": content.net(), "rounding": content.rounding(),
         "total": content.total, "paid": content.paid, "due": content.total - content.paid,
         "brand": serde_json::from_str::<Value>(&document.letterhead).unwrap_or_default(),
@@ -79,13 +79,42 @@ pub(super) fn buyer(invoice: &Invoice) -> Buyer {
     invoice.recipient.as_ref().map_or_else(erased, |recipient| recipient.buyer.clone())
 }
 
-/// The text of a line.
-pub(crate) fn description(locale: Locale, line: &InvoiceLine) -> String {
-    let item = guest_texts::folio_text(locale, &line.item, line.net);
-    if line.is_meals { text!(locale, "line", label = item, value = text!(locale, "meals")) } else { item }
+/// A line with its text.
+pub(crate) struct Described<'a> {
+    pub line: &'a InvoiceLine,
+    pub text: String,
+    /// Only on the invoice of a company.
+    pub reservation: Option<ReservationId>,
 }
 
-/// An IBAN as it is printed.
-fn in_groups(iban: &str) -> String {
-    iban.as_bytes().chunks(4).map(String::from_utf8_lossy).collect::<Vec<_>>().join(" ")
+/// The lines of an invoice. Those for a company name their guests, their booking and its reference.
+pub(crate) fn described(invoice: &Invoice) -> Vec<Described<'_>> {
+    let (content, locale) = (&invoice.content, guest_texts::locale(&invoice.content.language));
+    let mut bookings = content
+        .bookings
+        .iter()
+        .enumerate()
+        .flat_map(|booking| std::iter::repeat_n(booking, booking.1.lines as usize));
+    let mut all = Vec::new();
+    for line in &content.lines {
+        let (booking, mut parts) = (bookings.next(), Vec::new());
+        if let Some((index, booking)) = booking {
+            let guests = invoice.recipient.as_ref().and_then(|recipient| recipient.guests.get(index));
+            parts.extend(guests.map(|guests| guests.names.join(", ")));
+            parts.push(BookingNumber::from(booking.reservation).to_string());
+            parts.extend(guests.and_then(|guests| guests.reference.clone()));
+        }
+        parts.push(description(locale, line));
+        all.push(Described {
+            line,
+            text: parts.join(" · "),
+            reservation: booking.map(|(_, one)| one.reservation),
+        });
+    }
+    all
+}
+
+fn description(locale: Locale, line: &InvoiceLine) -> String {
+    let item = guest_texts::folio_text(locale, &line.item, line.net);
+    if line.is_meals { text!(locale, "line", label = item, value = text!(locale, "meals")) } else { item }
 }

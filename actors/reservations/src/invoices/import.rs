@@ -3,8 +3,8 @@
 use std::collections::{BTreeMap, BTreeSet};
 
 use contracts::reservations::{
-    INVOICE_LINES_MAX, INVOICES_MAX, ImportInvoices, InvalidField, Invoice, InvoiceContent, InvoiceOriginal,
-    Invoiced, Refusal, Reservation,
+    COMPANY_INVOICE_LINES_MAX, INVOICE_LINES_MAX, INVOICES_MAX, ImportInvoices, InvalidField, Invoice,
+    InvoiceContent, InvoiceOriginal, Invoiced, Refusal, Reservation,
 };
 use contracts::scope;
 use group::Turn;
@@ -12,7 +12,7 @@ use group::Turn;
 use super::chain;
 use crate::booking::{find, save};
 use crate::hotel::limits::AMOUNT_MAX;
-use crate::state::{INVOICES, LAST_INVOICE, LETTERHEADS};
+use crate::state::{INVOICES, INVOICES_BY_CHANGE, LAST_INVOICE, LETTERHEADS};
 use crate::{Reservations, access, clock};
 
 pub(crate) fn import_invoices(
@@ -40,14 +40,16 @@ pub(crate) fn import_invoices(
         if known.is_some() || !ids.insert(content.id) || !is_of_hotel || !chain::follows(content, last) {
             return refuse(InvalidField::InvoiceOutOfOrder);
         }
-        let found = reservations.remove(&content.reservation).or_else(|| find(turn, content.reservation));
-        let Some(mut reservation) = found.filter(|found| found.hotel == hotel) else {
-            return refuse(InvalidField::InvoiceWithoutReservation);
-        };
-        if let Err(why) = mark(&mut reservation, &invoice) {
-            return refuse(why);
+        if let Some(id) = content.subject.reservation() {
+            let found = reservations.remove(&id).or_else(|| find(turn, id));
+            let Some(mut reservation) = found.filter(|found| found.hotel == hotel) else {
+                return refuse(InvalidField::InvoiceWithoutReservation);
+            };
+            if let Err(why) = mark(&mut reservation, &invoice) {
+                return refuse(why);
+            }
+            reservations.insert(reservation.id, reservation);
         }
-        reservations.insert(reservation.id, reservation);
         last = Some((content.sequence, content.position, invoice.hash));
         new.push(invoice);
     }
@@ -58,6 +60,11 @@ pub(crate) fn import_invoices(
             turn.put(&LETTERHEADS, &(hotel, hash), &text);
         }
         chain::store(turn, invoice);
+        // Saving its reservation lists any other document.
+        let InvoiceContent { id, subject, issued_at, sequence, .. } = invoice.content;
+        if subject.company().is_some() {
+            turn.put(&INVOICES_BY_CHANGE, &(hotel, issued_at, sequence), &id);
+        }
     }
     let now = clock::now(turn, hotel);
     for reservation in reservations.into_values() {
@@ -71,7 +78,10 @@ fn is_within_limits(content: &InvoiceContent) -> bool {
     let vat = content.vat.iter().flat_map(|vat| [vat.net, vat.amount]);
     let mut amounts =
         content.lines.iter().map(|line| line.net).chain(vat).chain([content.total, content.paid]);
-    content.lines.len().max(content.vat.len()) <= INVOICE_LINES_MAX
+    // The first reservation on a company's invoice is taken whole, whatever its lines.
+    let lines_max =
+        if content.subject.company().is_some() { 2 * COMPANY_INVOICE_LINES_MAX } else { INVOICE_LINES_MAX };
+    content.lines.len().max(content.vat.len()).max(content.bookings.len()) <= lines_max
         && content.lines.iter().all(|line| line.quantity > 0)
         && amounts.all(|amount| (-AMOUNT_MAX..=AMOUNT_MAX).contains(&amount))
 }

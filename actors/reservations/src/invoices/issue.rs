@@ -2,8 +2,8 @@
 
 use contracts::reservations::{
     Buyer, FolioLine, INVOICE_LINES_MAX, INVOICE_NAME_CHARS_MAX, INVOICES_MAX, InvalidField, InvoiceContent,
-    InvoiceStatus, Invoiced, IssueCreditNote, IssueInvoice, PostalAddress, Recipient, Refusal, Reservation,
-    Seller, TextField, VAT_ID_CHARS_MAX,
+    InvoiceStatus, InvoiceSubject, Invoiced, IssueCreditNote, IssueInvoice, Payer, PostalAddress, Recipient,
+    Refusal, Reservation, Seller, TextField, VAT_ID_CHARS_MAX,
 };
 use contracts::scope;
 use domain::text::is_language_tag;
@@ -27,7 +27,8 @@ pub(crate) fn issue_invoice(
     erase::require_guest(&reservation)?;
     let hotel = turn.get(&HOTELS, &reservation.hotel).ok_or(Refusal::NoSuchHotel)?.hotel;
     check(&request, &reservation).map_err(Refusal::Invalid)?;
-    let (numbers, charges) = charges(&reservation, request.lines.as_deref())?;
+    let payer = payer(&request, &reservation)?;
+    let (numbers, charges) = charges(&reservation, payer, request.lines.as_deref())?;
     let (total, currency) = (charges.iter().map(|charge| charge.amount).sum(), reservation.currency);
     let lines = lines::of_charges(&charges, currency);
     if total < 0 || lines.is_empty() {
@@ -36,8 +37,8 @@ pub(crate) fn issue_invoice(
     if lines.len() > INVOICE_LINES_MAX {
         return Err(Refusal::Invalid(InvalidField::TooManyInvoiceLines { max: INVOICE_LINES_MAX as u32 }));
     }
-    let (paid, (min, max)) =
-        (request.paid.unwrap_or_else(|| reservation.paid_of_lines(&charges)), reservation.paid_range(total));
+    let paid = request.paid.unwrap_or_else(|| reservation.paid_of_lines(payer, &charges));
+    let (min, max) = reservation.paid_range(payer, total);
     if !(min..=max).contains(&paid) || (request.paid.is_some() && paid % currency.rounding_increment() != 0) {
         return Err(Refusal::Invalid(InvalidField::InvoicePaid { min, max }));
     }
@@ -55,7 +56,7 @@ pub(crate) fn issue_invoice(
     let content = InvoiceContent {
         id: InvoiceId(turn.fresh_id(hotel.id.slot())),
         hotel: hotel.id,
-        reservation: reservation.id,
+        subject: InvoiceSubject::Reservation(reservation.id),
         sequence: 0,
         position: DocumentNumber::default(),
         number: String::new(),
@@ -66,7 +67,10 @@ pub(crate) fn issue_invoice(
         by: turn.caller().effective_subject().to_owned(),
         seller,
         language: request.language.unwrap_or_else(|| reservation.details.language.clone()),
-        stay: (reservation.dates().check_in(), reservation.last_day()),
+        stay: match reservation.stay_of_payer(payer) {
+            Some(stay) => (stay.check_in(), reservation.last_day_of(stay)),
+            None => (reservation.dates().check_in(), reservation.last_day()),
+        },
         currency,
         vat: lines::vat(&lines, currency),
         lines,
@@ -76,10 +80,13 @@ pub(crate) fn issue_invoice(
         letterhead,
         recipient_hash: [0; 32],
         previous_hash: [0; 32],
+        bookings: Vec::new(),
+        has_more: false,
     };
     let recipient = Recipient {
         buyer: request.buyer,
-        guest_name: reservation.guest.name.clone(),
+        guest_name: reservation.name_of_payer(payer).to_owned(),
+        guests: Vec::new(),
         salt: turn.fresh_random(),
     };
     let invoice = chain::append(turn, &hotel, content, recipient);
@@ -103,7 +110,13 @@ pub(crate) fn issue_credit_note(
     request: &IssueCreditNote,
 ) -> Result<InvoiceStatus, Refusal> {
     let invoice = turn.get(&INVOICES, &request.invoice).ok_or(Refusal::NoSuchInvoice)?;
-    let mut reservation = match find_with_scope(turn, invoice.content.reservation, scope::BILLING_WRITE) {
+    let id = match invoice.content.subject {
+        InvoiceSubject::Reservation(id) => id,
+        InvoiceSubject::Company(company) => {
+            return super::account::issue_credit_note(turn, invoice, company, request.expect);
+        }
+    };
+    let mut reservation = match find_with_scope(turn, id, scope::BILLING_WRITE) {
         Err(Refusal::NoSuchReservation) => return Err(Refusal::NoSuchInvoice),
         found => found?,
     };
@@ -160,15 +173,27 @@ fn check(request: &IssueInvoice, reservation: &Reservation) -> Result<(), Invali
     Ok(())
 }
 
-/// The `wanted` charges with their numbers.
+/// The payer that the request names, or else that of its lines, or else the booker.
+fn payer(request: &IssueInvoice, reservation: &Reservation) -> Result<Payer, Refusal> {
+    let mut named = request.lines.iter().flatten().filter_map(|number| reservation.folio.line(*number));
+    let of_lines = named.find(|line| line.amount != 0).map(|line| line.payer);
+    match request.payer.or(of_lines).unwrap_or_default() {
+        Payer::Company(_) => Err(Refusal::Invalid(InvalidField::PayerIsCompany)),
+        payer => Ok(payer),
+    }
+}
+
+/// The `wanted` charges of a payer, with their numbers.
 fn charges<'a>(
     reservation: &'a Reservation,
+    payer: Payer,
     wanted: Option<&[u32]>,
 ) -> Result<(Vec<u32>, Vec<&'a FolioLine>), Refusal> {
     if !reservation.was_confirmed() {
         return Err(Refusal::WrongStatus { status: reservation.status() });
     }
     let mut open = reservation.lines_to_invoice();
+    open.retain(|(_, line)| line.payer == payer);
     if let Some(wanted) = wanted {
         // A line without an amount is on no invoice, but naming it is no mistake.
         let is_free = |number: u32| {
@@ -184,7 +209,7 @@ fn charges<'a>(
     Ok(open.into_iter().unzip())
 }
 
-fn seller(hotel: &Hotel) -> Result<Seller, Refusal> {
+pub(super) fn seller(hotel: &Hotel) -> Result<Seller, Refusal> {
     Ok(Seller {
         trading_name: hotel.name.clone(),
         address: PostalAddress {

@@ -2,6 +2,7 @@
 //!
 //! [`lines`] turns charges into net amounts and VAT, [`chain`] numbers and links the documents, and [`xml`] and [`document`] write them.
 
+pub(crate) mod account;
 mod chain;
 pub(crate) mod document;
 pub(crate) mod import;
@@ -19,6 +20,7 @@ fn status(invoice: Invoice, reservation: &Reservation) -> InvoiceStatus {
     let invoiced = reservation.invoices.iter().find(|invoiced| invoiced.invoice.id == original);
     let open = reservation.open_invoices().into_iter().find(|(invoiced, _)| invoiced.invoice.id == id);
     InvoiceStatus {
+        payer: invoiced.map(|invoiced| reservation.payer_of_invoice(invoiced)).unwrap_or_default(),
         updated_at: invoiced.map_or(invoice.content.issued_at, |invoiced| invoiced.updated_at),
         invoice,
         folio_lines: invoiced.map(|invoiced| invoiced.lines.clone()).unwrap_or_default(),

@@ -1,7 +1,8 @@
 //! Reads invoices.
 
 use contracts::reservations::{
-    GetInvoice, InvoiceDocument, InvoiceStatus, ListInvoices, ListReservationInvoices, Refusal,
+    GetInvoice, Invoice, InvoiceDocument, InvoiceStatus, InvoiceSubject, ListInvoices,
+    ListReservationInvoices, Payer, Refusal,
 };
 use contracts::scope;
 use domain::{Date, InvoiceId};
@@ -10,8 +11,10 @@ use protocol::{Principal, Timestamp};
 
 use super::status;
 use crate::access;
+use crate::companies::queries::require_reader;
 use crate::state::{
-    INVOICE_SEQUENCE, INVOICES, INVOICES_BY_CHANGE, INVOICES_BY_DATE, LETTERHEADS, RESERVATIONS,
+    ACCOUNT_ENTRIES, ENTRIES_BY_INVOICE, INVOICE_SEQUENCE, INVOICES, INVOICES_BY_CHANGE, INVOICES_BY_DATE,
+    LETTERHEADS, RESERVATIONS,
 };
 
 pub(crate) fn get_invoice(
@@ -20,11 +23,26 @@ pub(crate) fn get_invoice(
     request: &GetInvoice,
 ) -> Result<InvoiceDocument, Refusal> {
     let invoice = view.get(&INVOICES, &request.invoice).ok_or(Refusal::NoSuchInvoice)?;
-    let reservation =
-        invoiced(view, caller, invoice.content.reservation).map_err(|_| Refusal::NoSuchInvoice)?;
-    let letterhead =
-        view.get(&LETTERHEADS, &(reservation.hotel, invoice.content.letterhead)).unwrap_or_default();
-    Ok(InvoiceDocument { status: status(invoice, &reservation), letterhead })
+    let hotel = invoice.content.hotel;
+    let letterhead = view.get(&LETTERHEADS, &(hotel, invoice.content.letterhead)).unwrap_or_default();
+    let found = match invoice.content.subject {
+        InvoiceSubject::Reservation(id) => invoiced(view, caller, id).map(|found| status(invoice, &found)),
+        // It names other guests, so none of them may read it.
+        InvoiceSubject::Company(_) => require_reader(caller, hotel).map(|()| of_company(view, invoice)),
+    };
+    let status = found.ok().filter(|status| is_shown_to(caller, status)).ok_or(Refusal::NoSuchInvoice)?;
+    Ok(InvoiceDocument { status, letterhead })
+}
+
+/// The invoice of another guest has that guest's address and charges, so the booker does not get it.
+fn is_shown_to(caller: &Principal, status: &InvoiceStatus) -> bool {
+    let is_staff = access::require_staff(caller, status.invoice.content.hotel).is_ok();
+    !matches!(status.payer, Payer::Guest(_)) || is_staff || access::mails_guests(caller)
+}
+
+fn of_company(view: &View<'_>, invoice: Invoice) -> InvoiceStatus {
+    let key = view.get(&ENTRIES_BY_INVOICE, &invoice.content.id);
+    super::account::status(invoice, key.and_then(|key| view.get(&ACCOUNT_ENTRIES, &key)).as_ref())
 }
 
 pub(crate) fn list_of_reservation(
@@ -36,7 +54,8 @@ pub(crate) fn list_of_reservation(
     let documents = reservation.invoices.iter().flat_map(|one| one.documents());
     let mut found: Vec<_> = documents.filter_map(|document| view.get(&INVOICES, &document.id)).collect();
     found.sort_by_key(|invoice| invoice.content.sequence);
-    Ok(found.into_iter().map(|invoice| status(invoice, &reservation)).collect())
+    let found = found.into_iter().map(|invoice| status(invoice, &reservation));
+    Ok(found.filter(|status| is_shown_to(caller, status)).collect())
 }
 
 pub(crate) fn list_of_hotel(
@@ -50,9 +69,17 @@ pub(crate) fn list_of_hotel(
         let invoice = view
             .get(&INVOICES, &id)
             .filter(|found| filter.has_date(found.content.issued_on))
-            .filter(|found| !only_open || found.content.paid < found.content.total)?;
-        let reservation = view.get(&RESERVATIONS, &invoice.content.reservation)?;
-        Some(status(invoice, &reservation)).filter(|status| !only_open || status.open > 0)
+            // The reversal of a payment opens a company's invoice again, even if that was paid when it was issued.
+            .filter(|found| {
+                !only_open
+                    || found.content.paid < found.content.total
+                    || found.content.subject.company().is_some()
+            })?;
+        let found = match invoice.content.subject {
+            InvoiceSubject::Reservation(id) => status(invoice, &view.get(&RESERVATIONS, &id)?),
+            InvoiceSubject::Company(_) => of_company(view, invoice),
+        };
+        Some(found).filter(|status| !only_open || status.open > 0)
     };
     let page = |ids: &mut dyn Iterator<Item = InvoiceId>| -> Vec<InvoiceStatus> {
         ids.filter_map(read).take(limit.clamp(1, 101) as usize).collect()

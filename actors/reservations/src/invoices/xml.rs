@@ -6,7 +6,7 @@ use domain::{Currency, Date, Percent};
 use guest_texts::{Locale, text};
 use quick_xml::escape::escape;
 
-use super::document::{buyer, description};
+use super::document::{buyer, described};
 
 const ROOT: &str = r#"<?xml version="1.0" encoding="UTF-8"?>
 <rsm:CrossIndustryInvoice xmlns:rsm="urn:un:unece:uncefact:data:standard:CrossIndustryInvoice:100" xmlns:ram="urn:un:unece:uncefact:data:standard:ReusableAggregateBusinessInformationEntity:100" xmlns:qdt="urn:un:unece:uncefact:data:standard:QualifiedDataType:100" xmlns:udt="urn:un:unece:uncefact:data:standard:UnqualifiedDataType:100">"#;
@@ -15,14 +15,15 @@ const ROOT: &str = r#"<?xml version="1.0" encoding="UTF-8"?>
 pub(crate) fn of(invoice: &Invoice) -> String {
     let content = &invoice.content;
     let (locale, booking) =
-        (guest_texts::locale(&content.language), BookingNumber::from(content.reservation));
-    let guest = invoice
-        .recipient
-        .as_ref()
+        (guest_texts::locale(&content.language), content.subject.reservation().map(BookingNumber::from));
+    let guest = booking
+        .and(invoice.recipient.as_ref())
         .map(|to| text!(locale, "line", label = text!(locale, "guest"), value = &to.guest_name));
     let notes = [
         content.is_test.then(|| text!(locale, "banner-invoice")),
-        Some(text!(locale, "line", label = text!(locale, "booking"), value = booking.to_string())),
+        booking.map(|booking| {
+            text!(locale, "line", label = text!(locale, "booking"), value = booking.to_string())
+        }),
         guest,
         content.seller.invoicing.footer.clone(),
     ];
@@ -33,8 +34,10 @@ pub(crate) fn of(invoice: &Invoice) -> String {
         date("IssueDateTime", "udt", content.issued_on),
         notes.iter().flatten().map(|note| node("IncludedNote", [leaf("Content", note)])).collect(),
     ];
-    let lines: String =
-        (1..).zip(&content.lines).map(|(number, one)| line(number, one, locale, content.currency)).collect();
+    let lines: String = (1..)
+        .zip(described(invoice))
+        .map(|(number, one)| line(number, one.line, &one.text, content.currency))
+        .collect();
     let delivery =
         node("ActualDeliverySupplyChainEvent", [date("OccurrenceDateTime", "udt", content.stay.1)]);
     format!(
@@ -48,7 +51,7 @@ pub(crate) fn of(invoice: &Invoice) -> String {
     )
 }
 
-fn line(number: u32, line: &InvoiceLine, locale: Locale, currency: Currency) -> String {
+fn line(number: u32, line: &InvoiceLine, text: &str, currency: Currency) -> String {
     // The price is that of the whole quantity, so that nothing is rounded. It is never negative (BR-27); the quantity can be.
     let quantity = |name: &str, sign: i64| {
         with(name, r#" unitCode="C62""#, &(i64::from(line.quantity) * sign).to_string())
@@ -67,7 +70,7 @@ fn line(number: u32, line: &InvoiceLine, locale: Locale, currency: Currency) -> 
         "IncludedSupplyChainTradeLineItem",
         [
             node("AssociatedDocumentLineDocument", [leaf("LineID", &number.to_string())]),
-            node("SpecifiedTradeProduct", [leaf("Name", &description(locale, line))]),
+            node("SpecifiedTradeProduct", [leaf("Name", text)]),
             node("SpecifiedLineTradeAgreement", [node("NetPriceProductTradePrice", price)]),
             node(
                 "SpecifiedLineTradeDelivery",
@@ -167,6 +170,8 @@ fn settlement(content: &InvoiceContent, locale: Locale) -> String {
                 terms.iban.as_ref().filter(|_| cancelled.is_none()).map(transfer),
             ),
             breakdown.collect(),
+            // The invoicing period (BG-14).
+            content.subject.company().map(|_| period(content.stay)).unwrap_or_default(),
             node("SpecifiedTradePaymentTerms", [date("DueDateDateTime", "udt", content.due_on)]),
             node("SpecifiedTradeSettlementHeaderMonetarySummation", totals),
             node("InvoiceReferencedDocument", cancelled),

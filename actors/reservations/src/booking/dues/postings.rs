@@ -2,7 +2,7 @@
 
 use contracts::reservations::{
     DESCRIPTION_CHARS_MAX, FolioItem, FolioLine, InvalidField, LINE_REFERENCE_CHARS_MAX, LineReference,
-    NewLine, PostLine, PostedLine, Refusal, Reservation, ReverseLine, Status, StayState, StayStatus,
+    NewLine, Payer, PostLine, PostedLine, Refusal, Reservation, ReverseLine, Status, StayState, StayStatus,
 };
 use contracts::scope;
 use domain::text::is_blank;
@@ -10,6 +10,7 @@ use domain::{BookedExtra, Date, Extra, ExtraId, ExtraTax, ExtraUnit, Hotel, Perc
 use group::Turn;
 
 use super::collect::require_idle;
+use super::payers::require_known;
 use crate::booking::guest::erase;
 use crate::booking::{author, find_with_scope, save};
 use crate::folio::{self, Posting};
@@ -29,6 +30,10 @@ pub(crate) fn post_line(turn: &mut Turn<'_, Reservations>, request: PostLine) ->
     }
     let posting = open(turn, &reservation)?;
     let stay = stay_of(&reservation, request.stay)?;
+    if let Some(payer) = request.payer {
+        access::require(turn.caller(), reservation.hotel, scope::BILLING_WRITE)?;
+        require_known(turn, &reservation, payer)?;
+    }
     if !matches!(request.line, NewLine::Discount { .. }) {
         require_chargeable(turn, &reservation, stay)?;
     }
@@ -56,6 +61,8 @@ pub(crate) fn post_line(turn: &mut Turn<'_, Reservations>, request: PostLine) ->
                 amount,
                 per: ExtraUnit::Stay,
                 quantity_max: None,
+                is_compulsory: false,
+                room_type_names: Vec::new(),
                 tax,
             };
             posting.incidental(&mut reservation, &once(extra, 1, posting.today), stay);
@@ -73,12 +80,13 @@ pub(crate) fn post_line(turn: &mut Turn<'_, Reservations>, request: PostLine) ->
             access::require(turn.caller(), reservation.hotel, scope::REFUNDS_WRITE)?;
             require_idle(&reservation)?;
             let max = reservation.folio.sum(|item| item.is_in_total() || item.is_discount());
-            posting.discount(&mut reservation.folio, check_amount(amount, max)?);
+            let payer = payer_of_nights(&reservation, request.stay);
+            posting.discount(&mut reservation.folio, check_amount(amount, max)?, payer);
         }
     }
     // A folio has no lines of 0.
     let line = reservation.folio.lines.get_mut(since).ok_or(Refusal::Invalid(InvalidField::FreeExtra))?;
-    line.stay = line.stay.or(request.stay);
+    (line.stay, line.payer) = (line.stay.or(request.stay), request.payer.unwrap_or(line.payer));
     line.reference = request.reference.map(|text| Box::new(LineReference { text, is_imported: false }));
     Ok(sign(turn, reservation, since, posting))
 }
@@ -90,19 +98,22 @@ pub(crate) fn reverse_line(
     let mut reservation = find(turn, request.reservation, request.expect)?;
     let posting = open(turn, &reservation)?;
     let (folio, since) = (&reservation.folio, reservation.folio.lines.len());
-    let line =
-        (1..).zip(&folio.lines).find(|(number, _)| *number == request.line).ok_or(Refusal::NoSuchLine)?.1;
+    let reversed = folio.latest_copy(request.line);
+    let line = folio.line(reversed).ok_or(Refusal::NoSuchLine)?;
     // A till corrects its own charges only.
     if line.by != author(turn) {
         access::require(turn.caller(), reservation.hotel, scope::DESK_WRITE)?;
     }
     let is_posted = line.reverses.is_none() && line.by.is_some() && line.item.is_charge();
-    let reversal = (1..).zip(&folio.lines).find(|(_, other)| other.reverses == Some(request.line));
+    let reversal = (1..).zip(&folio.lines).find(|(_, other)| other.reverses == Some(reversed));
     // A retry, because the first reply was lost.
     if is_posted && let Some((number, _)) = reversal {
         return Ok(PostedLine { reservation, number });
     }
-    if !is_posted || (line.item == FolioItem::Discount && folio.discount() < -line.amount) {
+    if !is_posted
+        || (line.item == FolioItem::Discount
+            && folio.sum_of(line.payer, FolioItem::is_discount) > line.amount)
+    {
         return Err(Refusal::NotReversible);
     }
     // After the departure the bill is settled, and only the desk corrects it.
@@ -111,7 +122,7 @@ pub(crate) fn reverse_line(
             .map_err(|_| Refusal::WrongStatus { status: reservation.status() })?;
     }
     require_idle(&reservation)?;
-    posting.reverse(&mut reservation.folio, |number, _| number == request.line);
+    posting.reverse(&mut reservation.folio, |number, _| number == reversed);
     Ok(sign(turn, reservation, since, posting))
 }
 
@@ -128,7 +139,7 @@ fn find(
 }
 
 /// Refuses a reservation whose folio takes no further lines.
-fn open(turn: &Turn<'_, Reservations>, reservation: &Reservation) -> Result<Posting, Refusal> {
+pub(super) fn open(turn: &Turn<'_, Reservations>, reservation: &Reservation) -> Result<Posting, Refusal> {
     erase::require_guest(reservation)?;
     if !reservation.was_confirmed() {
         return Err(Refusal::WrongStatus { status: reservation.status() });
@@ -146,6 +157,14 @@ fn stay_of(reservation: &Reservation, named: Option<u16>) -> Result<Option<u16>,
         (None, [only]) => Ok(Some(only.number)),
         (None, _) => Ok(None),
     }
+}
+
+/// The payer of all nights of a stay, or of the whole booking. If they have several, it is the booker.
+fn payer_of_nights(reservation: &Reservation, stay: Option<u16>) -> Payer {
+    let lines = reservation.folio.standing().map(|(_, line)| line);
+    let nights = lines.filter(|line| line.item.is_in_room_price() && (stay.is_none() || line.stay == stay));
+    let payers = nights.map(|line| line.payer);
+    payers.reduce(|one, other| if one == other { one } else { Payer::Booker }).unwrap_or_default()
 }
 
 /// Whether the guests of a stay are checked in; for the whole booking, those of any.
@@ -230,7 +249,7 @@ fn sign(
 }
 
 const fn once(extra: Extra, quantity: u32, from: Date) -> BookedExtra {
-    BookedExtra { extra, quantity, from, charges: 1 }
+    BookedExtra { extra, quantity, from, charges: 1, stays: Vec::new() }
 }
 
 /// The tax in a gross amount. It has the name of the hotel's tax with this rate, so that reports add them up.

@@ -74,5 +74,8 @@ fn page(
 fn changed_at(reservation: &Reservation, number: u32, line: &FolioLine) -> Timestamp {
     let invoices =
         reservation.invoices.iter().filter(|invoiced| invoiced.lines.binary_search(&number).is_ok());
-    invoices.map(|invoiced| invoiced.updated_at).fold(line.posted_at, Timestamp::max)
+    let to_companies =
+        reservation.company_invoices.iter().filter(|invoiced| invoiced.lines.binary_search(&number).is_ok());
+    let changes = to_companies.map(|invoiced| invoiced.updated_at);
+    invoices.map(|invoiced| invoiced.updated_at).chain(changes).fold(line.posted_at, Timestamp::max)
 }

@@ -1,0 +1,123 @@
+//! Staff moves charges to other payers, and sets the payers of new ones.
+
+use std::collections::BTreeSet;
+
+use contracts::reservations::{
+    FolioItem, FolioLine, InvalidField, MoveLines, NAMED_LINES_MAX, PaidBy, Payer, Refusal, Reservation,
+    SetRouting,
+};
+use contracts::scope;
+use domain::ReservationId;
+use group::Turn;
+
+use super::collect::require_idle;
+use super::postings::open;
+use crate::Reservations;
+use crate::access::require_version;
+use crate::booking::{author, find_with_scope, save};
+use crate::folio::Posting;
+use crate::state::COMPANIES;
+
+pub(crate) fn move_lines(
+    turn: &mut Turn<'_, Reservations>,
+    request: &MoveLines,
+) -> Result<Reservation, Refusal> {
+    let (before, posting) = find_open(turn, request.reservation, request.expect)?;
+    require_known(turn, &before, request.payer)?;
+    let charges = before.folio.standing().filter(|(_, line)| line.item.is_charge());
+    let (charges, mut chosen): (BTreeSet<_>, _) =
+        (charges.map(|(number, _)| number).collect(), BTreeSet::new());
+    for (index, &number) in request.lines.iter().enumerate() {
+        let latest = before.folio.latest_copy(number);
+        if !charges.contains(&latest) || index >= NAMED_LINES_MAX {
+            return Err(Refusal::Invalid(InvalidField::LineNotMovable { number }));
+        }
+        if before.invoice_of_line(latest).is_some() {
+            return Err(Refusal::Invalid(InvalidField::LineInvoiced { number }));
+        }
+        chosen.insert(latest);
+    }
+    let mut after = before.clone();
+    posting.move_lines(&mut after, &|number, line| {
+        if chosen.contains(&number) { request.payer } else { line.payer }
+    });
+    finish(turn, &before, after, posting)
+}
+
+pub(crate) fn set_routing(
+    turn: &mut Turn<'_, Reservations>,
+    request: &SetRouting,
+) -> Result<Reservation, Refusal> {
+    let (before, posting) = find_open(turn, request.reservation, request.expect)?;
+    for paid_by in [request.routing.rooms, request.routing.others] {
+        if let PaidBy::Company(company) = paid_by {
+            require_known(turn, &before, Payer::Company(company))?;
+        }
+    }
+    let mut after = before.clone();
+    after.folio.routing = request.routing;
+    if request.moves_lines {
+        posting.reroute(&mut after, request.routing);
+    }
+    finish(turn, &before, after, posting)
+}
+
+/// Refuses the guest of a stay that the reservation has never had, and a company of another hotel.
+pub(super) fn require_known(
+    turn: &Turn<'_, Reservations>,
+    reservation: &Reservation,
+    payer: Payer,
+) -> Result<(), Refusal> {
+    let is_known = match payer {
+        Payer::Booker => true,
+        Payer::Guest(_) => reservation.stay_of_payer(payer).is_some(),
+        Payer::Company(company) => turn.has(&COMPANIES, &(reservation.hotel, company)),
+    };
+    is_known.then_some(()).ok_or(Refusal::Invalid(InvalidField::UnknownPayer))
+}
+
+fn find_open(
+    turn: &Turn<'_, Reservations>,
+    id: ReservationId,
+    expect: Option<u32>,
+) -> Result<(Reservation, Posting), Refusal> {
+    let reservation = find_with_scope(turn, id, scope::BILLING_WRITE)?;
+    require_version(reservation.version, expect)?;
+    let posting = open(turn, &reservation)?;
+    Ok((reservation, posting))
+}
+
+/// Saves a folio that has changed, with the caller as the author of its moves.
+fn finish(
+    turn: &mut Turn<'_, Reservations>,
+    before: &Reservation,
+    mut after: Reservation,
+    posting: Posting,
+) -> Result<Reservation, Refusal> {
+    // A retry, because the first reply was lost.
+    if after.folio == before.folio {
+        return Ok(after);
+    }
+    // The amount and the receipt of a payment in progress are for the lines as they were.
+    require_idle(before)?;
+    // No writes above this line, no refusals below it.
+    let new = after.folio.lines[before.folio.lines.len()..].iter_mut();
+    new.filter(|line| line.is_moved_away()).for_each(|line| line.by = author(turn));
+    Ok(save(turn, after, posting.now))
+}
+
+/// Each move is a reversal and a copy for another payer, and no company has a payment or a refund on a folio.
+pub(crate) fn moves_change_only_the_payer(found: &Reservation) -> Option<String> {
+    let lines = &found.folio.lines;
+    let is_right = |(index, line): (usize, &FolioLine)| {
+        let is_copy = |copy: &FolioLine| {
+            (&copy.item, copy.date, copy.stay, -copy.amount, copy.moved_from)
+                == (&line.item, line.date, line.stay, line.amount, line.moved_from)
+                && copy.payer != line.payer
+        };
+        let is_money = matches!(line.item, FolioItem::Payment(_) | FolioItem::Refund(_));
+        (!line.is_moved_away() || lines.get(index + 1).is_some_and(is_copy))
+            && !(is_money && line.payer.company().is_some())
+    };
+    (!lines.iter().enumerate().all(is_right)).then(|| format!("{}: a line has the wrong payer", found.id))
+}

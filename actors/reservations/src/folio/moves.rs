@@ -1,0 +1,39 @@
+//! Moves charges to other payers. A move is a reversal and a copy with the same date, so it changes no sum of the whole folio, no tax
+//! and no report. It refunds nothing.
+
+use contracts::reservations::{FolioLine, Payer, Reservation, Routing, Totals};
+
+use super::Posting;
+
+impl Posting {
+    /// Sets the payers of new charges, and moves the charges that are on no valid invoice to them.
+    pub fn reroute(self, reservation: &mut Reservation, routing: Routing) {
+        reservation.folio.routing = routing;
+        self.move_lines(reservation, &|_, line| routing.payer_of(line));
+    }
+
+    /// Gives each [line that can move](Reservation::movable_lines) the payer that `payer_of` returns for its number and content.
+    pub fn move_lines(self, reservation: &mut Reservation, payer_of: &dyn Fn(u32, &FolioLine) -> Payer) {
+        let mut new = Vec::new();
+        for (number, line) in reservation.movable_lines() {
+            let (payer, moved_from) = (payer_of(number, line), line.moved_from.or(Some(number)));
+            if payer != line.payer {
+                new.push(FolioLine { moved_from, ..self.reversal(number, line) });
+                // The copy keeps its author and its reference, so that a till can still reverse it.
+                new.push(FolioLine { posted_at: self.now, payer, moved_from, ..line.clone() });
+            }
+        }
+        if new.is_empty() {
+            return;
+        }
+        let before = reservation.totals_by_payer();
+        reservation.folio.lines.extend(new);
+        self.take_back_overpaid_shares(reservation);
+        // Otherwise the next change or cancellation would refund it, and moving a line needs no right to refund.
+        let withheld = |(payer, after): (Payer, Totals)| {
+            let amount = after.overpaid - before.get(&payer).map_or(0, |before| before.refundable);
+            (amount > 0).then_some((payer, amount))
+        };
+        reservation.folio.withheld = reservation.totals_by_payer().into_iter().filter_map(withheld).collect();
+    }
+}

@@ -1,0 +1,239 @@
+//! The invoices of companies: one for the charges of many reservations. Each reservation records its lines, as for its own invoices.
+
+use contracts::reservations::{
+    AccountEntry, AccountItem, COMPANY_INVOICE_LINES_MAX, CompanyInvoiced, CompanyRefusal, FolioLine,
+    INVOICED_BOOKINGS_MAX, Invoice, InvoiceCompany, InvoiceContent, InvoiceLine, InvoiceStatus,
+    InvoiceSubject, InvoicedBooking, InvoicedGuests, Recipient, Refusal, Reservation,
+};
+use domain::{CompanyId, DocumentNumber, InvoiceId, ReservationId};
+use group::Turn;
+
+use super::issue::seller;
+use super::{chain, lines};
+use crate::Reservations;
+use crate::access::{require_staff, require_version};
+use crate::booking::{find, save};
+use crate::companies::ledger::{Ledger, entry_of};
+use crate::companies::{self, payments};
+use crate::state::{INVOICES, LETTERHEADS, UNINVOICED};
+
+/// The most rows of the index that are read. Those of tests from before going live are skipped.
+const ROWS_MAX: usize = 10 * INVOICED_BOOKINGS_MAX;
+/// The most folio lines of the reservations that one turn writes.
+const FOLIO_LINES_MAX: usize = 200_000;
+/// The most guests that are named for a reservation.
+const NAMES_MAX: usize = 3;
+
+/// The charges of a new invoice.
+#[derive(Default)]
+struct Charges {
+    bookings: Vec<InvoicedBooking>,
+    /// For each reservation, the numbers of the charges on its folio.
+    folio_lines: Vec<Vec<u32>>,
+    guests: Vec<InvoicedGuests>,
+    lines: Vec<InvoiceLine>,
+    total: i64,
+    has_more: bool,
+}
+
+pub(crate) fn invoice_company(
+    turn: &mut Turn<'_, Reservations>,
+    request: &InvoiceCompany,
+) -> Result<InvoiceStatus, Refusal> {
+    let (hotel, ledger) = payments::open(turn, request.hotel, request.company)?;
+    let details = companies::find(turn, hotel.id, request.company)?.details;
+    let Charges { bookings, folio_lines, guests, lines, total, has_more } = charges(turn, ledger, request);
+    let (first, last) =
+        (lines.iter().map(|line| line.dates.0).min(), lines.iter().map(|line| line.dates.1).max());
+    let stay = first.zip(last).ok_or(Refusal::NothingToInvoice)?;
+    if total < 0 {
+        return Err(CompanyRefusal::OnlyReversals.into());
+    }
+    let seller = seller(&hotel)?;
+    // No writes above this line, no refusals below it.
+    let credits = ledger.open_items(turn, -1);
+    let paid = credits.iter().map(|credit| -credit.open()).sum::<i64>().min(total);
+    let letterhead = chain::letterhead_hash(&request.letterhead);
+    if !turn.has(&LETTERHEADS, &(hotel.id, letterhead)) {
+        turn.put(&LETTERHEADS, &(hotel.id, letterhead), &request.letterhead);
+    }
+    let content = InvoiceContent {
+        id: InvoiceId(turn.fresh_id(hotel.id.slot())),
+        hotel: hotel.id,
+        subject: InvoiceSubject::Company(request.company),
+        sequence: 0,
+        position: DocumentNumber::default(),
+        number: String::new(),
+        cancels: None,
+        issued_at: ledger.now,
+        issued_on: ledger.today,
+        due_on: ledger.today.plus_days(details.payment_days.into()),
+        by: turn.caller().effective_subject().to_owned(),
+        seller,
+        language: details.language.clone().or_else(|| hotel.language.clone()).unwrap_or_default(),
+        stay,
+        currency: hotel.currency,
+        vat: lines::vat(&lines, hotel.currency),
+        lines,
+        total,
+        paid,
+        is_test: request.is_test || hotel.demo || ledger.test_bank().is_some(),
+        letterhead,
+        recipient_hash: [0; 32],
+        previous_hash: [0; 32],
+        bookings,
+        has_more,
+    };
+    let recipient =
+        Recipient { buyer: details.buyer(), guest_name: String::new(), guests, salt: turn.fresh_random() };
+    let invoice = chain::append(turn, &hotel, content, recipient);
+    for (booking, numbers) in invoice.content.bookings.iter().zip(folio_lines) {
+        // Read again: saving the one before may have given it another room.
+        let Some(mut reservation) = find(turn, booking.reservation) else { continue };
+        reservation.company_invoices.push(CompanyInvoiced {
+            company: request.company,
+            invoice: invoice.content.reference(),
+            lines: numbers,
+            credit_note: None,
+            is_anonymised: false,
+            updated_at: ledger.now,
+        });
+        save(turn, reservation, ledger.now);
+    }
+    let mut entry = ledger.next(turn, item(&invoice.content), total);
+    ledger.settle(turn, &mut entry, credits);
+    Ok(status(invoice, Some(&entry)))
+}
+
+/// Cancels the invoice of a company. Its payments become credit, which the next invoice takes.
+pub(super) fn issue_credit_note(
+    turn: &mut Turn<'_, Reservations>,
+    invoice: Invoice,
+    company: CompanyId,
+    expect: Option<u64>,
+) -> Result<InvoiceStatus, Refusal> {
+    require_staff(turn.caller(), invoice.content.hotel).map_err(|_| Refusal::NoSuchInvoice)?;
+    let (hotel, ledger) = payments::open(turn, invoice.content.hotel, company)?;
+    let entry = entry_of(turn, invoice.content.id);
+    let InvoiceStatus { invoice, credit_note, .. } = {
+        let present = status(invoice, entry.as_ref());
+        require_version(present.version(), expect)?;
+        present
+    };
+    if invoice.content.cancels.is_some() {
+        return Err(Refusal::IsCreditNote);
+    }
+    // A retry, because the first reply was lost.
+    if let Some(note) = credit_note.and_then(|note| turn.get(&INVOICES, &note.id)) {
+        let entry = entry_of(turn, note.content.id);
+        return Ok(status(note, entry.as_ref()));
+    }
+    let entry = entry.filter(|entry| ledger.includes(entry.currency, entry.test_bank));
+    let entry = entry.ok_or(CompanyRefusal::EntryClosed)?;
+    let recipient = invoice.recipient.ok_or(Refusal::GuestErased)?;
+    // No writes above this line, no refusals below it.
+    let cancelled = invoice.content.reference();
+    let content = InvoiceContent {
+        id: InvoiceId(turn.fresh_id(hotel.id.slot())),
+        cancels: Some(cancelled.clone()),
+        issued_at: ledger.now,
+        issued_on: ledger.today,
+        due_on: ledger.today,
+        by: turn.caller().effective_subject().to_owned(),
+        paid: 0,
+        has_more: false,
+        ..invoice.content
+    };
+    let note = chain::append(turn, &hotel, content, recipient);
+    for booking in &note.content.bookings {
+        let Some(mut reservation) = find(turn, booking.reservation) else { continue };
+        for invoiced in reservation.company_invoices.iter_mut().filter(|one| one.invoice.id == cancelled.id) {
+            (invoiced.credit_note, invoiced.updated_at) = (Some(note.content.reference()), ledger.now);
+        }
+        save(turn, reservation, ledger.now);
+    }
+    let entry = ledger.cancel(turn, entry, item(&note.content));
+    Ok(status(note, Some(&entry)))
+}
+
+/// A company's document with the state of its entry.
+pub(super) fn status(invoice: Invoice, entry: Option<&AccountEntry>) -> InvoiceStatus {
+    InvoiceStatus {
+        payer: invoice
+            .content
+            .subject
+            .company()
+            .map(contracts::reservations::Payer::Company)
+            .unwrap_or_default(),
+        updated_at: entry.map_or(invoice.content.issued_at, |entry| entry.updated_at),
+        invoice,
+        folio_lines: Vec::new(),
+        open: entry.map_or(0, AccountEntry::open),
+        credit_note: entry.and_then(AccountEntry::credit_note).cloned(),
+    }
+}
+
+fn item(content: &InvoiceContent) -> AccountItem {
+    let InvoiceContent { sequence, due_on, paid, .. } = *content;
+    AccountItem::Document {
+        document: content.reference(),
+        sequence,
+        due_on,
+        paid,
+        counterpart: content.cancels.clone(),
+    }
+}
+
+/// The earliest reservations, as far as they fit. Each has its charges until the date, or none.
+fn charges(turn: &Turn<'_, Reservations>, ledger: Ledger, request: &InvoiceCompany) -> Charges {
+    let ids: Vec<ReservationId> = match request.reservation {
+        Some(id) => vec![id],
+        None => {
+            let rows = turn.scan(&UNINVOICED, &(request.company,), ROWS_MAX).into_iter();
+            rows.filter(|((_, first, _), row)| {
+                *first <= request.until && ledger.includes(row.currency, row.test_bank)
+            })
+            .map(|((.., id), _)| id)
+            .collect()
+        }
+    };
+    let (mut all, mut written) = (Charges::default(), 0);
+    for reservation in ids.into_iter().filter_map(|id| find(turn, id)) {
+        let own = reservation.lines_on_account().into_iter();
+        let (numbers, charges): (Vec<u32>, Vec<&FolioLine>) = own
+            .filter(|(company, _, line)| *company == request.company && line.date <= request.until)
+            .map(|(_, number, line)| (number, line))
+            .unzip();
+        if numbers.is_empty() || !ledger.includes(reservation.currency, reservation.test_bank) {
+            continue;
+        }
+        let lines = lines::of_charges(&charges, reservation.currency);
+        written += reservation.folio.lines.len();
+        let is_full = all.bookings.len() == INVOICED_BOOKINGS_MAX
+            || all.lines.len() + lines.len() > COMPANY_INVOICE_LINES_MAX
+            || written > FOLIO_LINES_MAX;
+        if is_full && !all.bookings.is_empty() {
+            all.has_more = true;
+            break;
+        }
+        all.total += charges.iter().map(|charge| charge.amount).sum::<i64>();
+        all.guests.push(guests(&reservation, &charges));
+        all.bookings.push(InvoicedBooking { reservation: reservation.id, lines: lines.len() as u32 });
+        all.lines.extend(lines);
+        all.folio_lines.push(numbers);
+    }
+    all
+}
+
+/// The guests of the rooms that these charges are for.
+fn guests(reservation: &Reservation, charges: &[&FolioLine]) -> InvoicedGuests {
+    let mut names: Vec<String> = Vec::new();
+    for charge in charges {
+        let stay = reservation.all_stays().find(|(stay, _)| Some(stay.number) == charge.stay);
+        let name = stay.and_then(|(stay, _)| stay.guest_name.as_ref()).unwrap_or(&reservation.guest.name);
+        if names.len() < NAMES_MAX && !names.contains(name) {
+            names.push(name.clone());
+        }
+    }
+    InvoicedGuests { names, reference: reservation.reference.clone() }
+}
