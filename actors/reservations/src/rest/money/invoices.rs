@@ -1,6 +1,6 @@
 //! Operations on invoices and credit notes.
 
-use api_types::{Balance, Buyer, Money, scope};
+use api_types::{Balance, Buyer, Money, Payer, scope};
 use contracts::reservations::{
     self, GetInvoice, GetReservation, InvoiceDocument, InvoiceStatus, IssueCreditNote, IssueInvoice,
     ListInvoices, ListReservationInvoices,
@@ -15,7 +15,7 @@ use poem_openapi::{Enum, Object, OpenApi};
 use protocol::Timestamp;
 
 use super::folio_lines::books_filter;
-use crate::invoices::document::{description, invoice_file_name, invoice_pdf};
+use crate::invoices::document::{Described, described, invoice_file_name, invoice_pdf};
 use crate::invoices::xml;
 use crate::rest::{Shared, Tag, expected_version};
 
@@ -26,7 +26,10 @@ pub(in crate::rest) struct Api(pub Shared);
 struct InvoiceCreate {
     /// The company or person that it is addressed to.
     buyer: Buyer,
-    /// The numbers of charges on the folio; by default all that are on no valid invoice.
+    /// The booker or a guest, whose charges it has; by default the payer of the `lines`, or else the booker. The charges of a company
+    /// are invoiced on its account.
+    payer: Option<Payer>,
+    /// The numbers of charges on the folio; by default all of the payer that are on no valid invoice.
     #[oai(validator(min_items = 1, max_items = 4000))]
     lines: Option<Vec<u32>>,
     /// The part of its total that is paid already. By default its nights are paid as far as the stay is.
@@ -51,15 +54,19 @@ enum InvoiceKind {
 /// An invoice, or the credit note that cancels one. Only `open` and `credit_note_id` ever change.
 #[derive(Object)]
 #[oai(skip_serializing_if_is_none)]
-struct Invoice {
+pub(in crate::rest) struct Invoice {
     /// `inv_…`
     id: String,
     /// Consecutive for each property, with its prefix. After a restore, a new series begins.
     number: String,
     /// A `credit_note` has the amounts of the invoice that it cancels, with the same sign.
     kind: InvoiceKind,
-    /// The reservation.
-    reservation_id: String,
+    /// The reservation; absent on the invoice of a company.
+    reservation_id: Option<String>,
+    /// The company whose account it is on.
+    company_id: Option<String>,
+    /// Of a company's invoice: whether charges of the requested dates were left for another invoice, because this one was full.
+    incomplete: Option<bool>,
     /// The local date of its issue.
     issued_on: edge::Date,
     /// The date by which it is to be paid.
@@ -68,9 +75,11 @@ struct Invoice {
     by: String,
     /// Absent once its retention period is over.
     buyer: Option<Buyer>,
+    /// The payer of its charges.
+    payer: Payer,
     /// Equal charges share a line.
     lines: Vec<InvoiceLine>,
-    /// The numbers of its charges on the folio.
+    /// The numbers of its charges on the folio. For a company it is empty: each folio line names its invoice.
     folio_lines: Vec<u32>,
     /// One for each rate.
     vat: Vec<InvoiceVat>,
@@ -100,6 +109,8 @@ struct Invoice {
 struct InvoiceLine {
     /// As on the document.
     description: String,
+    /// The reservation, on the invoice of a company.
+    reservation_id: Option<String>,
     /// The date of the first charge.
     from: edge::Date,
     /// The date of the last charge.
@@ -125,10 +136,13 @@ struct InvoiceVat {
 }
 
 impl From<InvoiceStatus> for Invoice {
-    fn from(InvoiceStatus { invoice, folio_lines, open, credit_note, updated_at }: InvoiceStatus) -> Self {
-        let (content, locale) = (&invoice.content, guest_texts::locale(&invoice.content.language));
-        let line = |line: &reservations::InvoiceLine| InvoiceLine {
-            description: description(locale, line),
+    fn from(
+        InvoiceStatus { invoice, folio_lines, open, credit_note, updated_at, payer }: InvoiceStatus,
+    ) -> Self {
+        let content = &invoice.content;
+        let line = |Described { line, text, reservation }: Described<'_>| InvoiceLine {
+            description: text,
+            reservation_id: reservation.map(|id| id.to_string()),
             from: api_types::date(line.dates.0),
             to: api_types::date(line.dates.1),
             quantity: line.quantity,
@@ -145,12 +159,15 @@ impl From<InvoiceStatus> for Invoice {
             id: content.id.to_string(),
             number: content.number.clone(),
             kind: if content.cancels.is_some() { InvoiceKind::CreditNote } else { InvoiceKind::Invoice },
-            reservation_id: content.reservation.to_string(),
+            reservation_id: content.subject.reservation().map(|id| id.to_string()),
+            company_id: content.subject.company().map(|id| id.to_string()),
+            incomplete: content.subject.company().map(|_| content.has_more),
             issued_on: api_types::date(content.issued_on),
             due_on: api_types::date(content.due_on),
             by: content.by.clone(),
-            lines: content.lines.iter().map(line).collect(),
+            lines: described(&invoice).into_iter().map(line).collect(),
             folio_lines,
+            payer: payer.into(),
             vat: content.vat.iter().map(vat).collect(),
             rounding: Balance::new(content.rounding(), content.currency),
             total: Money::new(content.total, content.currency),
@@ -170,7 +187,7 @@ impl From<InvoiceStatus> for Invoice {
 impl Api {
     /// Issue an invoice
     ///
-    /// To split a bill, name the `lines` that a company pays. An open amount is then neither asked of the guest nor charged to the saved
+    /// It has the charges of one `payer`, or some of them. With days to pay, its open amount is neither asked of the guest nor charged to the saved
     /// card; record its `bank_transfer` with `POST /v1/payments`. The property needs a `vat_id`.
     #[oai(path = "/reservations/:reservation_id/invoices", method = "post", operation_id = "createInvoice")]
     async fn create(
@@ -182,7 +199,7 @@ impl Api {
         new: Json<InvoiceCreate>,
     ) -> Result<Created<Invoice>, ApiError> {
         let expect = expected_version(if_match.0.as_ref())?;
-        let (reservation, InvoiceCreate { buyer, lines, paid, payment_days, language }) =
+        let (reservation, InvoiceCreate { buyer, payer, lines, paid, payment_days, language }) =
             (api_types::id_in_path(&reservation_id)?, new.0);
         let buyer = buyer.into_contract()?;
         let reservations::Reservation { hotel, currency, .. } =
@@ -192,6 +209,7 @@ impl Api {
         let request = IssueInvoice {
             reservation,
             buyer,
+            payer: payer.map(Payer::into_contract).transpose()?,
             lines,
             paid,
             payment_days,
@@ -343,6 +361,6 @@ impl Api {
     }
 }
 
-fn created(status: InvoiceStatus) -> Created<Invoice> {
+pub(in crate::rest) fn created(status: InvoiceStatus) -> Created<Invoice> {
     Created::new(format!("/v1/invoices/{}", status.invoice.content.id), status.version(), status.into())
 }

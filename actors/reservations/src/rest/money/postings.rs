@@ -1,7 +1,8 @@
-//! Staff and tills post lines to a folio, and reverse them. Replies have the one line, because a till may not read the folio.
+//! Staff and tills post lines to a folio, and reverse them. Replies have the one line, because a till may not read the folio. Staff also
+//! moves lines to other payers.
 
-use api_types::scope;
-use contracts::reservations::{NewLine, PostLine, PostedLine, ReverseLine};
+use api_types::{Payer, scope};
+use contracts::reservations::{MoveLines, NewLine, PostLine, PostedLine, ReverseLine, Routing, SetRouting};
 use domain::Percent;
 use edge::{ApiError, Created, IfMatch, Json, SignedIn, WithETag};
 use poem_openapi::param::{Header, Path};
@@ -9,6 +10,7 @@ use poem_openapi::{Object, OpenApi};
 
 use crate::rest::reservation::folio::{Folio, FolioLine};
 use crate::rest::reservation::operations::line;
+use crate::rest::reservation::stays;
 use crate::rest::{Shared, Tag, expected_version};
 
 pub(in crate::rest) struct Api(pub Shared);
@@ -39,6 +41,33 @@ struct FolioLineCreate {
     /// the response is the first line: also after its reversal, and after the guest has left.
     #[oai(validator(min_length = 1, max_length = 100))]
     reference: Option<String>,
+    /// The stay that it is for. By default the only one, or else the whole booking.
+    #[oai(validator(min_length = 1, max_length = 5))]
+    stay_id: Option<String>,
+    /// By default that of the folio's `routing`. Naming one needs `billing:write`.
+    payer: Option<Payer>,
+}
+
+/// Charges to move to another payer.
+#[derive(Debug, Object)]
+struct FolioLinesMove {
+    /// Their numbers. A charge that has moved before can be named by any number that it has had.
+    #[oai(validator(min_items = 1, max_items = 4000))]
+    lines: Vec<u32>,
+    /// The new payer.
+    payer: Payer,
+}
+
+/// The payers of new charges. A `guest`, without `stay_id`, is the guest of each charge's stay.
+#[derive(Debug, Object)]
+struct FolioRoutingCreate {
+    /// Nights with the taxes in their price. Fees and discounts go to the payer of the nights that they concern.
+    room_charges: Payer,
+    /// Extras, incidentals, and taxes that are paid at the hotel.
+    other_charges: Payer,
+    /// Whether the charges that are on no valid invoice move to these payers too.
+    #[oai(default)]
+    move_lines: bool,
 }
 
 impl FolioLineCreate {
@@ -73,7 +102,7 @@ impl Api {
     /// Post a line to a folio
     ///
     /// A charge or an extra becomes an `incidental`: it is due at the hotel, and is no part of the reservation's `total`. With
-    /// `folio:write` alone, only a reservation that is `checked_in` can be charged. With `desk:write`, so can one that is `confirmed` or
+    /// `folio:write` alone, only guests who are checked in can be charged. With `desk:write`, so can one that is `confirmed` or
     /// `checked_out`. Any other gets 409 `wrong-status`. A discount needs `refunds:write`. A `reference` that you have used with other
     /// content gets 409 `line-reference-taken`. `If-Match` and `ETag` have the version of the reservation.
     #[oai(
@@ -92,7 +121,9 @@ impl Api {
         let (reservation, mut new) = (api_types::id_in_path(&reservation_id)?, new.0);
         let (reference, expect) =
             (line(new.reference.take(), "/reference")?, expected_version(if_match.0.as_ref())?);
-        let request = PostLine { reservation, stay: None, line: new.into_contract()?, reference, expect };
+        let stay = new.stay_id.take().map(|id| stays::number(&id, "/stay_id")).transpose()?;
+        let payer = new.payer.take().map(Payer::into_contract).transpose()?;
+        let request = PostLine { reservation, stay, line: new.into_contract()?, reference, expect, payer };
         let (version, posted) = versioned(self.0.call(&caller.call(), request).await?);
         Ok(Created::new(format!("/v1/reservations/{reservation}/folio"), version, posted))
     }
@@ -121,6 +152,60 @@ impl Api {
             ReverseLine { reservation, line: line_number.0, expect: expected_version(if_match.0.as_ref())? };
         let (version, reversal) = versioned(self.0.call(&caller.call(), request).await?);
         Ok(WithETag::new(version, reversal))
+    }
+
+    /// Move charges to another payer
+    ///
+    /// Each gets a reversal and a copy with `moved_from`. Payments, and charges on a valid invoice, cannot move. A payer who has paid
+    /// for the charges is then owed that money: it is refunded only when staff refunds the payment. 409 `not-payable` while a payment
+    /// is open. Repeating it changes nothing. `If-Match` and `ETag` have the version of the reservation.
+    #[oai(
+        path = "/reservations/:reservation_id/folio/move-lines",
+        method = "post",
+        operation_id = "moveFolioLines"
+    )]
+    async fn move_lines(
+        &self,
+        #[oai(scope = "scope::BILLING_WRITE")] caller: SignedIn,
+        #[oai(name = "If-Match")] if_match: Header<Option<IfMatch>>,
+        /// The reservation
+        reservation_id: Path<String>,
+        moved: Json<FolioLinesMove>,
+    ) -> Result<WithETag<Folio>, ApiError> {
+        let (reservation, FolioLinesMove { lines, payer }) =
+            (api_types::id_in_path(&reservation_id)?, moved.0);
+        let expect = expected_version(if_match.0.as_ref())?;
+        let request = MoveLines { reservation, lines, payer: payer.into_contract()?, expect };
+        let changed = self.0.call(&caller.call(), request).await?;
+        Ok(WithETag::new(changed.version.into(), changed.into()))
+    }
+
+    /// Set the payers of new charges
+    ///
+    /// For example, the booker pays the rooms, and each guest their own minibar. With `move_lines`, the charges so far are moved as by
+    /// `moveFolioLines`. `If-Match` and `ETag` have the version of the reservation.
+    #[oai(
+        path = "/reservations/:reservation_id/folio/routing",
+        method = "put",
+        operation_id = "setFolioRouting"
+    )]
+    async fn set_routing(
+        &self,
+        #[oai(scope = "scope::BILLING_WRITE")] caller: SignedIn,
+        #[oai(name = "If-Match")] if_match: Header<Option<IfMatch>>,
+        /// The reservation
+        reservation_id: Path<String>,
+        new: Json<FolioRoutingCreate>,
+    ) -> Result<WithETag<Folio>, ApiError> {
+        let (reservation, new) = (api_types::id_in_path(&reservation_id)?, new.0);
+        let expect = expected_version(if_match.0.as_ref())?;
+        let routing = Routing {
+            rooms: new.room_charges.into_paid_by("/room_charges")?,
+            others: new.other_charges.into_paid_by("/other_charges")?,
+        };
+        let request = SetRouting { reservation, routing, moves_lines: new.move_lines, expect };
+        let changed = self.0.call(&caller.call(), request).await?;
+        Ok(WithETag::new(changed.version.into(), changed.into()))
     }
 }
 

@@ -1,6 +1,6 @@
 //! Folios in responses.
 
-use api_types::{Balance, Tax};
+use api_types::{Balance, Payer, Tax};
 use contracts::reservations::{self, FolioItem, Reservation};
 use guest_texts::Locale;
 use poem_openapi::{Enum, Object};
@@ -10,10 +10,32 @@ use poem_openapi::{Enum, Object};
 pub struct Folio {
     /// In the order of their posting. Lines are only appended: a correction is a line that `reverses` another.
     pub lines: Vec<FolioLine>,
-    /// The sum of the lines.
+    /// The sum of the lines that no company pays.
     pub balance: Balance,
     /// The part of the balance that the buyers of invoices pay later. The guest owes the rest.
     pub due_on_account: Balance,
+    /// The booker, and each other payer who has a line.
+    pub payers: Vec<FolioPayer>,
+    /// The payers of new charges.
+    pub routing: FolioRouting,
+}
+
+/// One payer's part of a folio.
+#[derive(Debug, Clone, Object)]
+pub struct FolioPayer {
+    /// The payer.
+    pub payer: Payer,
+    /// The sum of the payer's lines; negative if the payer is owed money. A company's payments are on its account, not here.
+    pub balance: Balance,
+}
+
+/// The payers of new charges. A `guest` is the guest of the charge's stay; the booker then pays the charges without a stay.
+#[derive(Debug, Clone, Object)]
+pub struct FolioRouting {
+    /// Nights with the taxes in their price. Fees and discounts go to the payer of the nights that they concern.
+    pub room_charges: Payer,
+    /// Extras, incidentals, and taxes that are paid at the hotel.
+    pub other_charges: Payer,
 }
 
 /// The subject of a line.
@@ -33,6 +55,7 @@ pub enum FolioLineKind {
 
 /// A line of a folio.
 #[derive(Debug, Clone, Object)]
+#[oai(skip_serializing_if_is_none)]
 pub struct FolioLine {
     /// Counts the lines, from 1.
     pub number: u32,
@@ -49,28 +72,27 @@ pub struct FolioLine {
     pub net_amount: i64,
     /// The taxes in `amount`.
     pub taxes: Vec<FolioTax>,
+    /// The stay that it is for; absent if it is for the whole booking.
+    pub stay_id: Option<String>,
+    /// Who pays the charge, or for whom the payment or refund is.
+    pub payer: Payer,
+    /// Of the reversal and the copy by which a charge has moved to another payer: the number of the charge's first line.
+    pub moved_from: Option<u32>,
     /// Of a tax: whether it is paid at the hotel, outside the reservation's `total`.
-    #[oai(skip_serializing_if_is_none)]
     pub paid_at_hotel: Option<bool>,
     /// The payment, of a payment or a refund.
-    #[oai(skip_serializing_if_is_none)]
     pub payment_id: Option<String>,
     /// The number of the line that this one reverses.
-    #[oai(skip_serializing_if_is_none)]
     pub reverses: Option<u32>,
     /// The reference with which it was posted.
-    #[oai(skip_serializing_if_is_none)]
     pub reference: Option<String>,
     /// The valid invoice that it is on.
-    #[oai(skip_serializing_if_is_none)]
     pub invoice_id: Option<String>,
     /// When it was posted.
     pub posted_at: edge::Instant,
     /// The reservation. Only in the list of a property's lines.
-    #[oai(skip_serializing_if_is_none)]
     pub reservation_id: Option<String>,
     /// The currency of its amounts. Only in the list of a property's lines.
-    #[oai(skip_serializing_if_is_none)]
     pub currency: Option<String>,
 }
 
@@ -80,11 +102,42 @@ impl From<Reservation> for Folio {
         let line = |(number, line): (u32, &reservations::FolioLine)| {
             FolioLine::new(number, line.clone(), reservation.invoice_of_line(number).map(|id| id.to_string()))
         };
+        let payer = |(payer, sum): (reservations::Payer, i64)| FolioPayer {
+            payer: payer.into(),
+            balance: Balance::new(sum, reservation.currency),
+        };
+        let routing = reservation.folio.routing;
+        let on_account = reservation.totals().due - reservation.due_from_guest();
         Self {
             lines: (1..).zip(&reservation.folio.lines).map(line).collect(),
             balance,
-            due_on_account: Balance::new(reservation.due_on_account(), reservation.currency),
+            due_on_account: Balance::new(on_account, reservation.currency),
+            payers: reservation.folio.balances().into_iter().map(payer).collect(),
+            routing: FolioRouting {
+                room_charges: routing.rooms.into(),
+                other_charges: routing.others.into(),
+            },
         }
+    }
+}
+
+impl Folio {
+    /// The folio for a caller whose token the query has verified. Only staff reads what the other guests have consumed.
+    pub(in crate::rest) fn shown_to(
+        caller: Option<protocol::Principal>,
+        mut reservation: Reservation,
+    ) -> Self {
+        let is_staff = caller.is_some_and(|caller| {
+            contracts::staff_may(&caller, reservation.hotel, contracts::scope::RESERVATIONS_READ)
+        });
+        for line in reservation.folio.lines.iter_mut().filter(|line| !is_staff && line.payer.stay().is_some())
+        {
+            if line.item.is_incidental() {
+                line.item = FolioItem::Incidental { name: "Incidental".to_owned(), quantity: 1 };
+                line.reference = None;
+            }
+        }
+        reservation.into()
     }
 }
 
@@ -114,6 +167,9 @@ impl FolioLine {
                 _ => None,
             },
             taxes: line.taxes.into_iter().map(FolioTax::from).collect(),
+            stay_id: line.stay.map(|stay| stay.to_string()),
+            payer: line.payer.into(),
+            moved_from: line.moved_from,
             reverses: line.reverses,
             reference: line.reference.map(|reference| reference.text),
             invoice_id,
@@ -136,16 +192,15 @@ impl From<reservations::ListedLine> for FolioLine {
 
 /// A tax in a line of a folio.
 #[derive(Debug, Clone, Object)]
+#[oai(skip_serializing_if_is_none)]
 pub struct FolioTax {
     /// The name, as shown to guests.
     pub name: String,
     /// In minor units, with the sign of the line.
     pub amount: i64,
     /// The rate. Absent for a tax with an amount for each person.
-    #[oai(skip_serializing_if_is_none)]
     pub percent: Option<f64>,
     /// The amount on which `percent` is due, in minor units.
-    #[oai(skip_serializing_if_is_none)]
     pub taxable_amount: Option<i64>,
 }
 
