@@ -1,10 +1,11 @@
 //! The invoices of the hotel.
 
-use contracts::reservations::{InvoiceStatus, ListInvoices};
+use contracts::reservations::{InvoiceStatus, InvoiceSubject, ListInvoices};
 use contracts::scope;
 use poem::{Response, handler};
 use serde_json::{Value, json};
 
+use super::companies;
 use super::frame::{Desk, Section};
 use crate::kit::format::{self, amount};
 use crate::kit::{Fields, PageContext, PageError, text};
@@ -53,12 +54,20 @@ pub(super) fn row(context: &PageContext, desk: &Desk, status: &InvoiceStatus) ->
             "heed",
         ),
     };
+    let (file, source) = match content.subject {
+        InvoiceSubject::Reservation(id) => {
+            let tab = desk.href(&format!("/bookings/{id}?payer={}#invoices", status.payer));
+            (format!("/bookings/{id}/invoices/{}.pdf", content.id), tab)
+        }
+        InvoiceSubject::Company(id) => {
+            (desk.href(&format!("/invoices/{}.pdf", content.id)), companies::href(desk, id))
+        }
+    };
     json!({
         "id": content.id.to_string(), "number": content.number, "date": format::day(context.locale, content.issued_on),
         "buyer": status.invoice.recipient.as_ref().map(|recipient| &recipient.buyer.name), "word": word, "pill": pill,
         "total": price(if content.cancels.is_some() { -content.total } else { content.total }),
-        "file": format!("/bookings/{}/invoices/{}.pdf", content.reservation, content.id),
-        "booking": desk.href(&format!("/bookings/{}#invoices", content.reservation)),
+        "file": file, "source": source,
         "can_cancel": content.cancels.is_none() && status.credit_note.is_none() && status.invoice.recipient.is_some(),
     })
 }

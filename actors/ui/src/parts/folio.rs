@@ -1,7 +1,8 @@
 //! A folio on the pages of guests.
 
-use contracts::reservations::{FolioItem, Reservation};
-use domain::Money;
+use contracts::payments::rooms_text;
+use contracts::reservations::{FolioItem, Payer, Reservation};
+use domain::{Date, Money};
 use serde::Serialize;
 
 use crate::kit::format::{self, money};
@@ -22,7 +23,7 @@ struct FolioRow {
     amount: String,
 }
 
-/// `None` if the reservation has no folio. Reversed lines are left out.
+/// The booker's lines without those that are reversed; `None` if the booker has none. Equal charges of several rooms share a row.
 pub(crate) fn view(
     locale: Locale,
     reservation: &Reservation,
@@ -30,21 +31,34 @@ pub(crate) fn view(
 ) -> Option<FolioView> {
     let folio = &reservation.folio;
     let price = |amount| money(locale, Money::new(amount, reservation.currency));
-    let lines = folio.standing().map(|(_, line)| {
+    let mut rows: Vec<(Date, FolioItem, u32, i64)> = Vec::new();
+    for (_, line) in folio.standing().filter(|(_, line)| line.payer == Payer::Booker) {
         let mut item = line.item.clone();
+        let count = match &mut item {
+            FolioItem::RoomNight { .. } => 1,
+            FolioItem::Extra { quantity, .. } => std::mem::replace(quantity, 1),
+            _ => 0,
+        };
+        let is_shared = item.is_of_stay() || (matches!(item, FolioItem::Fee(_)) && line.amount > 0);
+        match rows.iter_mut().find(|(date, own, ..)| is_shared && (*date, own) == (line.date, &item)) {
+            Some((_, _, all, amount)) => (*all, *amount) = (*all + count, *amount + line.amount),
+            None => rows.push((line.date, item, count, line.amount)),
+        }
+    }
+    let lines = rows.into_iter().map(|(date, mut item, count, amount)| {
         if let FolioItem::RoomNight { room_name: name, .. } | FolioItem::Extra { name, .. } = &mut item {
             *name = domain::translate(translations, locale.language.code(), name).to_owned();
         }
-        let text = guest_texts::folio_text(locale, &item, line.amount);
-        FolioRow { date: format::day(locale, line.date), text, amount: price(line.amount) }
+        let text = rooms_text(count.max(1), &guest_texts::folio_text(locale, &item, amount));
+        FolioRow { date: format::day(locale, date), text, amount: price(amount) }
     });
-    let balance = folio.balance();
+    let balance = folio.sum_of(Payer::Booker, |_| true);
     let label = match balance {
         1.. => "folio-due",
         0 => "folio-balance",
         _ => "folio-credit",
     };
-    (!folio.lines.is_empty()).then(|| FolioView {
+    folio.lines.iter().any(|line| line.payer == Payer::Booker).then(|| FolioView {
         lines: lines.collect(),
         label: text!(locale, label),
         balance: price(balance.abs()),

@@ -1,6 +1,6 @@
 # Invoices and their settings.
 
-desk-all-invoiced = Alle Leistungen dieser Buchung sind abgerechnet.
+desk-all-invoiced = Alle Leistungen dieses Zahlers sind abgerechnet.
 desk-amount-due-by-date = { $amount } fällig bis { $date }
 desk-amount-overdue = { $amount } überfällig
 desk-anonymised = Anonymisiert
@@ -20,7 +20,7 @@ desk-no-invoice-open = Keine Rechnung ist offen.
 desk-no-invoices = Noch keine Rechnungen. Öffnen Sie eine Buchung, um eine zu erstellen.
 desk-older-invoices = Ältere Rechnungen
 desk-order-number = Bestellnummer
-desk-paid-so-far = Für diese Buchung bisher bezahlt: { $paid }
+desk-paid-so-far = Bisher bezahlt: { $paid }
 desk-part-paid = Bereits bezahlter Teil
 desk-show-all = Alle anzeigen
 desk-show-only-open-invoices = Nur offene Rechnungen anzeigen

@@ -1,6 +1,6 @@
 # Invoices and their settings.
 
-desk-all-invoiced = All charges of this booking are on an invoice.
+desk-all-invoiced = All charges of this payer are on an invoice.
 desk-amount-due-by-date = { $amount } due by { $date }
 desk-amount-overdue = { $amount } overdue
 desk-anonymised = Anonymised
@@ -20,7 +20,7 @@ desk-no-invoice-open = No invoice is open.
 desk-no-invoices = No invoices yet. Open a booking to write one.
 desk-older-invoices = Older invoices
 desk-order-number = Order number
-desk-paid-so-far = Paid for this booking so far: { $paid }
+desk-paid-so-far = Paid so far: { $paid }
 desk-part-paid = Part that is paid
 desk-show-all = Show all
 desk-show-only-open-invoices = Show only open invoices

@@ -1,125 +1,258 @@
-//! The folio at the desk: all its lines, and those that staff posts.
+//! The bill on the page of a booking: a tab for each payer, with that payer's lines, payments and invoices.
 
-use contracts::reservations::{FolioItem, NewLine, PostLine, Reservation, ReverseLine};
-use domain::Percent;
-use group::Failure;
-use poem::web::Path;
-use poem::{Response, handler};
-use serde_json::{Value, json};
+use std::collections::{BTreeMap, BTreeSet};
 
-use super::Opened;
-use super::history::Names;
-use super::money::typed_amount;
+use contracts::payments::ListReservationPayments;
+use contracts::reservations::{
+    Company, FolioItem, FolioLine, GetCompany, Nights, Payer, Reservation, RoomStatus,
+};
+use input::{Input, List, Text};
+use poem::Response;
+use serde::Serialize;
+
+use super::history::{self, Names};
+use super::{Opened, invoice, money, postings};
 use crate::desk::frame::Desk;
-use crate::kit::format::{self, amount};
-use crate::kit::{Fields, PageContext, PageError, text};
+use crate::desk::words;
+use crate::kit::form::FormState;
+use crate::kit::{Form, PageContext, PageError, format, text};
 
-/// `None` until the reservation is confirmed.
-pub(super) fn view(
+/// The [values](Row::value) of the rows that are ticked.
+pub(super) type Ticked = List<Text<1, 10_000>, 1, 4_000>;
+
+/// The tab that the address of the page, or of one of its forms, selects.
+#[derive(Clone, Input)]
+pub(super) struct Tab {
+    #[input(default)]
+    pub payer: Payer,
+    /// The name of the form that is shown again with its errors.
+    #[input(Text<0, 64>, default)]
+    open: String,
+}
+
+impl Tab {
+    pub fn of(context: &PageContext) -> Result<Self, PageError> {
+        Form::<Self>::new(context).read(&context.query()).ok_or(PageError::NotFound)
+    }
+
+    /// Returns to the tab, where the form with this name has what was typed.
+    pub fn again(
+        &self,
+        context: &mut PageContext,
+        opened: &Opened,
+        name: &str,
+        form: &FormState,
+    ) -> Response {
+        let address = format!("{}?payer={}&open={name}", opened.href(), self.payer);
+        form.redirect(context, &address).unwrap_or_else(|| context.redirect(&address))
+    }
+
+    /// The other end of [`Self::again`].
+    pub fn restore(&self, context: &PageContext, name: &str, form: &mut FormState) {
+        if self.open == name {
+            form.restore(context, &context.query());
+        }
+    }
+}
+
+impl Opened {
+    /// The address of a payer's tab.
+    pub(super) fn tab_href(&self, payer: Payer) -> String {
+        self.href() + &query(payer)
+    }
+}
+
+/// The end of the address of a payer's tab.
+pub(super) fn query(payer: Payer) -> String {
+    if payer == Payer::Booker { String::new() } else { format!("?payer={payer}") }
+}
+
+/// The numbers of the lines in some [`Ticked`] rows.
+pub(super) fn numbers(ticked: &[String]) -> Vec<u32> {
+    ticked.iter().flat_map(|row| row.split(',')).filter_map(|number| number.parse().ok()).collect()
+}
+
+#[derive(Serialize)]
+pub(super) struct BillView {
+    query: String,
+    /// None if the booker pays everything.
+    tabs: Vec<TabLink>,
+    has_folio: bool,
+    rows: Vec<Row>,
+    /// The reversals, of which those of moves are a part.
+    reversals: Vec<Row>,
+    label: String,
+    balance: String,
+    forms: Option<postings::Forms>,
+    /// A company's payments are on its account.
+    money: Option<money::MoneyView>,
+    invoices: invoice::Invoices,
+}
+
+#[derive(Serialize)]
+struct TabLink {
+    query: String,
+    name: String,
+    due: Option<String>,
+    is_current: bool,
+}
+
+/// A line, or the nights, taxes and extras of one room with each line as a part.
+#[derive(Serialize)]
+pub(super) struct Row {
+    /// The numbers of its lines, separated by commas.
+    pub value: String,
+    room: Option<String>,
+    text: String,
+    dates: String,
+    by: Option<String>,
+    amount: String,
+    is_charge: bool,
+    is_invoiced: bool,
+    is_moved: bool,
+    can_reverse: bool,
+    parts: Vec<Row>,
+}
+
+/// The tab of a booking that is shown, with the names of its rooms, companies and authors.
+pub(super) struct Bill<'a> {
+    pub context: &'a PageContext,
+    pub desk: &'a Desk,
+    pub reservation: &'a Reservation,
+    pub tab: Tab,
+    pub doors: Vec<RoomStatus>,
+    /// That of the booking, and any other that has a line or is in the routing.
+    pub companies: Vec<Company>,
+    names: Names,
+}
+
+pub(super) async fn view(
     context: &PageContext,
     desk: &Desk,
     reservation: &Reservation,
-    names: &Names,
-) -> Option<Value> {
-    let (locale, folio, hotel) = (context.locale, &reservation.folio, &desk.hotel);
-    let price = |minor| amount(locale, minor, reservation.currency);
-    let (standing, is_open): (Vec<_>, _) =
-        (folio.standing().map(|(number, _)| number).collect(), reservation.erased_at.is_none());
-    let lines = (1..).zip(&folio.lines).map(|(number, line)| {
-        let stands = standing.contains(&number);
-        json!({
-            "number": number, "date": format::day_month(locale, line.date), "text": guest_texts::folio_text(locale, &line.item, line.amount),
-            "amount": price(line.amount), "stands": stands, "is_reversal": line.reverses.is_some(),
-            "by": line.by.as_ref().and_then(|by| names.get(by)), "can_reverse": is_open && stands && line.by.is_some() && line.item.is_charge(),
-        })
-    });
-    let extras = hotel.extras.iter().map(|extra| {
-        (extra.id.to_string(), format!("{}, {}", extra.name, amount(locale, extra.amount, hotel.currency)))
-    });
-    let of_extras = hotel.extras.iter().filter_map(|extra| Some(extra.tax.as_ref()?.rate));
-    let mut rates: Vec<_> = of_extras.chain(hotel.taxes.iter().map(|tax| tax.rate)).collect();
-    rates.sort_by_key(|rate| std::cmp::Reverse(rate.millionths()));
-    rates.dedup();
-    let label = match folio.balance() {
+) -> Result<BillView, PageError> {
+    let (bill, payments, issued) = futures::join!(
+        Bill::read(context, desk, reservation),
+        context.client().call(&desk.call, ListReservationPayments { reservation: reservation.id }),
+        invoice::issued(context, desk, reservation),
+    );
+    let (bill, folio) = (bill?, &reservation.folio);
+    let (payer, mut balances) = (bill.tab.payer, folio.balances());
+    let balance = *balances.entry(payer).or_default();
+    let has_lines: BTreeSet<_> =
+        folio.standing().map(|(_, line)| line.payer).chain([payer, Payer::Booker]).collect();
+    let tab = |own: &Payer| TabLink {
+        query: query(*own),
+        name: bill.name_of(*own),
+        due: balances
+            .get(own)
+            .filter(|sum| **sum != 0 && own.company().is_none())
+            .map(|sum| bill.price(*sum)),
+        is_current: *own == payer,
+    };
+    let label = match balance {
+        _ if payer.company().is_some() => "desk-bill-on-account",
         1.. => "desk-balance-due",
         0 => "desk-balance",
         _ => "desk-owed-to-guest",
     };
-    reservation.was_confirmed().then(|| {
-        json!({
-            "lines": lines.collect::<Vec<_>>(), "label": text!(locale, label), "balance": price(folio.balance().abs()), "is_open": is_open && reservation.status().takes_rooms(),
-            "extras": extras.collect::<Vec<_>>(), "rates": rates.iter().map(|rate| rate.to_f64().to_string()).collect::<Vec<_>>(),
-            "can_discount": folio.sum(FolioItem::is_in_total) > folio.discount(), "once": token::random_secret("once_"),
-        })
+    let reversals =
+        (1..).zip(&folio.lines).filter(|(_, line)| line.payer == payer && line.reverses.is_some());
+    Ok(BillView {
+        query: query(payer),
+        tabs: has_lines.iter().filter(|_| has_lines.len() > 1).map(tab).collect(),
+        has_folio: reservation.was_confirmed(),
+        rows: bill.rows(folio.standing().filter(|(_, line)| line.payer == payer).collect(), true),
+        reversals: bill.rows(reversals.collect(), false),
+        label: text!(context.locale, label),
+        balance: bill.price(if payer.company().is_some() { balance } else { balance.abs() }),
+        forms: (reservation.was_confirmed() && reservation.erased_at.is_none())
+            .then(|| postings::forms(&bill)),
+        // The page is shown without payments while their service is unavailable.
+        money: payer.company().is_none().then(|| money::view(&bill, payments.ok())),
+        invoices: invoice::list(&bill, &issued?),
     })
 }
 
-#[handler]
-pub(in crate::desk) async fn post_line(
-    mut context: PageContext,
-    path: Path<(String, String)>,
-    fields: Fields,
-) -> Result<Response, PageError> {
-    let opened = Opened::of_form(&mut context, path, &fields).await?;
-    let line = match read(&context, &fields, &opened.reservation) {
-        Ok(line) => line,
-        Err(why) => {
-            context.flash(
-                "failed",
-                text!(context.locale, "desk-line-invalid", why = text!(context.locale, why)),
-            );
-            return Ok(context.redirect(&opened.href()));
+impl<'a> Bill<'a> {
+    pub async fn read(
+        context: &'a PageContext,
+        desk: &'a Desk,
+        reservation: &'a Reservation,
+    ) -> Result<Self, PageError> {
+        let (tab, folio) = (Tab::of(context)?, &reservation.folio);
+        let routed = [folio.routing.rooms, folio.routing.others].map(|paid_by| paid_by.company());
+        let mut ids: BTreeSet<_> = folio.lines.iter().filter_map(|line| line.payer.company()).collect();
+        ids.extend(routed.into_iter().chain([reservation.company, tab.payer.company()]).flatten());
+        let mut companies = Vec::new();
+        for company in ids {
+            companies.push(context.find(&desk.call, GetCompany { hotel: reservation.hotel, company }).await?);
         }
-    };
-    let reservation = opened.reservation.id;
-    let call = opened.desk.call.with_key("desk line", &reservation.to_string(), fields.get("once"));
-    let posted = context.client().call(&call, PostLine::new(reservation, line)).await;
-    if let Err(Failure::KeyReused) = posted {
-        context.flash("failed", text!(context.locale, "desk-line-repeated"));
-        return Ok(context.redirect(&opened.href()));
+        let (doors, names) =
+            futures::join!(desk.rooms(context), history::names(context, desk, reservation, &[]));
+        Ok(Self { context, desk, reservation, tab, doors: doors?, companies, names })
     }
-    let result = posted.map(|_| text!(context.locale, "desk-posted-to-folio"));
-    opened.show_result(context, result, "")
-}
 
-/// # Errors
-/// The value that is missing.
-fn read(context: &PageContext, fields: &Fields, reservation: &Reservation) -> Result<NewLine, &'static str> {
-    let amount =
-        || typed_amount(context, fields, reservation).map(|money| money.amount).ok_or("desk-expected-amount");
-    Ok(match fields.get("kind") {
-        "discount" => NewLine::Discount { amount: amount()? },
-        "extra" => NewLine::Extra {
-            extra: fields.get("extra").parse().map_err(|_| "desk-an-extra")?,
-            quantity: fields.get("quantity").parse().map_err(|_| "desk-expected-quantity")?,
-        },
-        _ => NewLine::Charge {
-            description: fields.get("description").replace(char::is_control, " "),
-            amount: amount()?,
-            tax: fields
-                .get("tax")
-                .replace(',', ".")
-                .parse()
-                .ok()
-                .and_then(Percent::from_f64)
-                .ok_or("desk-expected-tax-rate")?,
-        },
-    })
-}
+    pub fn price(&self, minor: i64) -> String {
+        format::amount(self.context.locale, minor, self.reservation.currency)
+    }
 
-#[handler]
-pub(in crate::desk) async fn reverse(
-    mut context: PageContext,
-    path: Path<(String, String)>,
-    fields: Fields,
-) -> Result<Response, PageError> {
-    let opened = Opened::of_form(&mut context, path, &fields).await?;
-    let request = ReverseLine {
-        reservation: opened.reservation.id,
-        line: fields.get("action").parse().map_err(|_| PageError::BadRequest)?,
-        expect: None,
-    };
-    let reversed = context.client().call(&opened.desk.call, request).await;
-    let result = reversed.map(|_| text!(context.locale, "desk-line-reversed"));
-    opened.show_result(context, result, "")
+    /// A guest is called by the door.
+    pub fn name_of(&self, payer: Payer) -> String {
+        let company = self.companies.iter().find(|company| Some(company.id) == payer.company());
+        match (self.reservation.stay_of_payer(payer), company) {
+            (Some(stay), _) => words::room_name(self.context.locale, self.reservation, stay, &self.doors),
+            (_, Some(company)) => company.details.name.clone(),
+            (None, None) => self.reservation.guest.name.clone(),
+        }
+    }
+
+    /// With `collapses`, the nights, taxes and extras of each room share a row, and these come first.
+    pub fn rows(&self, lines: Vec<(u32, &FolioLine)>, collapses: bool) -> Vec<Row> {
+        let mut groups: BTreeMap<_, Vec<_>> = BTreeMap::new();
+        for (number, line) in lines {
+            let own = if collapses && line.item.is_of_stay() && line.reverses.is_none() { 0 } else { number };
+            let key = (own, line.stay, self.reservation.invoice_of_line(number).is_none());
+            groups.entry(key).or_default().push((number, line));
+        }
+        groups.values().map(|lines| self.row(lines)).collect()
+    }
+
+    fn row(&self, lines: &[(u32, &FolioLine)]) -> Row {
+        let (locale, reservation, (number, first)) = (self.context.locale, self.reservation, lines[0]);
+        let dates = || lines.iter().map(|(_, line)| line.date);
+        let dates =
+            Nights { from: dates().fold(first.date, Ord::min), to: dates().fold(first.date, Ord::max) };
+        let (mut nights, mut others) = (0_u32, BTreeSet::new());
+        for (_, line) in lines {
+            match &line.item {
+                FolioItem::Extra { name, .. } | FolioItem::Tax { name, .. } => {
+                    _ = others.insert(name.clone())
+                }
+                _ => nights += 1,
+            }
+        }
+        let nights = (nights > 0).then(|| text!(locale, "nights", nights = nights));
+        let (text, parts) = match lines {
+            [_] => (guest_texts::folio_text(locale, &first.item, first.amount), Vec::new()),
+            _ => (
+                nights.into_iter().chain(others).collect::<Vec<_>>().join(", "),
+                lines.chunks(1).map(|line| Row { room: None, ..self.row(line) }).collect(),
+            ),
+        };
+        let has_rooms = reservation.all_stays().count() > 1;
+        Row {
+            value: lines.iter().map(|(number, _)| number.to_string()).collect::<Vec<_>>().join(","),
+            room: first.stay.filter(|_| has_rooms).map(|stay| self.name_of(Payer::Guest(stay))),
+            text,
+            dates: words::nights(self.context, dates),
+            by: first.by.as_ref().and_then(|by| self.names.get(by)).cloned(),
+            amount: self.price(lines.iter().map(|(_, line)| line.amount).sum()),
+            is_charge: first.item.is_charge(),
+            is_invoiced: reservation.invoice_of_line(number).is_some(),
+            is_moved: first.is_moved_away(),
+            can_reverse: first.by.is_some() && first.item.is_charge() && !first.item.is_of_stay(),
+            parts,
+        }
+    }
 }

@@ -1,27 +1,82 @@
-//! The invoices of a booking. An invoice for some of its charges splits the bill.
+//! The invoices of one payer. An invoice can have some of the payer's charges only.
 
 use contracts::reservations::{
-    Buyer, FolioLine, InvalidField, InvoiceStatus, IssueCreditNote, IssueInvoice, ListReservationInvoices,
-    PostalAddress, Refusal, Reservation,
+    Buyer, GetRegistrations, INVOICE_NAME_CHARS_MAX, InvalidField, InvoiceStatus, IssueCreditNote,
+    IssueInvoice, ListReservationInvoices, Payer, PostalAddress, Refusal, Reservation, VAT_ID_CHARS_MAX,
 };
+use domain::InvoiceId;
+use domain::input::{Amount, Country};
 use group::Failure;
+use input::{Input, Int, Text};
 use language::Language;
-use poem::web::Path;
 use poem::{Response, handler};
-use serde_json::{Value, json};
+use serde::Serialize;
+use serde_json::Value;
 
 use super::Opened;
+use super::bill::{self, Bill, Row, Tab, Ticked};
 use crate::desk::frame::{Desk, Section};
-use crate::desk::{invoices, words};
-use crate::kit::format::{self, amount, parse_amount};
-use crate::kit::{Fields, PageContext, PageError, text};
+use crate::desk::invoices;
+use crate::desk::outcome::redirect;
+use crate::kit::form::{Choice, FormState};
+use crate::kit::{Fields, Form, FormView, PageContext, PageError, template, text};
 use crate::parts::registration::countries;
-use crate::parts::view::Form;
 
-const FIELDS: [&str; 10] =
-    ["name", "street", "postcode", "city", "country", "vat_id", "reference", "paid", "days", "language"];
+#[derive(Clone, Input)]
+struct NewInvoice {
+    #[input(Ticked)]
+    lines: Vec<String>,
+    #[input(Text<1, INVOICE_NAME_CHARS_MAX>)]
+    name: String,
+    #[input(Text<1, 200>)]
+    street: String,
+    #[input(Text<0, 20>, default)]
+    postcode: String,
+    #[input(Text<1, 120>)]
+    city: String,
+    #[input(Country)]
+    country: String,
+    #[input(Option<Text<0, VAT_ID_CHARS_MAX>>)]
+    vat_id: Option<String>,
+    #[input(Option<Text<0, 100>>)]
+    reference: Option<String>,
+    #[input(Option<Amount>)]
+    paid: Option<i64>,
+    #[input(Option<Int<0, 180>>)]
+    days: Option<u8>,
+    #[input(domain::input::Language)]
+    language: String,
+}
 
-async fn issued(
+#[derive(Clone, Input)]
+struct InvoiceToCancel {
+    action: InvoiceId,
+}
+
+/// The section of a payer's tab.
+#[derive(Serialize)]
+pub(super) struct Invoices {
+    issued: Vec<Value>,
+    can_issue: bool,
+    is_outdated: bool,
+}
+
+#[derive(Serialize)]
+struct InvoicePage {
+    href: String,
+    query: String,
+    payer: String,
+    rows: Vec<Row>,
+    /// The values of the rows that are not ticked.
+    unticked: Vec<String>,
+    paid: String,
+    has_tax_number: bool,
+    company_days: Option<u8>,
+    form: FormView,
+}
+template!(InvoicePage, "desk/booking/invoice.html");
+
+pub(super) async fn issued(
     context: &PageContext,
     desk: &Desk,
     reservation: &Reservation,
@@ -29,189 +84,137 @@ async fn issued(
     if reservation.invoices.is_empty() {
         return Ok(Vec::new());
     }
-    Ok(context.client().call(&desk.call, ListReservationInvoices { reservation: reservation.id }).await?)
+    context.find(&desk.call, ListReservationInvoices { reservation: reservation.id }).await
 }
 
-/// The section on the booking's page.
-pub(super) async fn view(
-    context: &PageContext,
-    desk: &Desk,
-    reservation: &Reservation,
-) -> Result<Value, PageError> {
-    let (open, on_account) = (reservation.lines_to_invoice(), reservation.due_on_account());
-    Ok(json!({
-        "issued": issued(context, desk, reservation).await?.iter().map(|status| invoices::row(context, desk, status)).collect::<Vec<_>>(),
-        "can_issue": !open.is_empty() && reservation.erased_at.is_none(), "is_outdated": open.iter().any(|(_, line)| line.reverses.is_some()),
-        "on_account": (on_account > 0).then(|| amount(context.locale, on_account, reservation.currency)),
-    }))
-}
-
-#[handler]
-pub(in crate::desk) async fn show(
-    mut context: PageContext,
-    Path((hotel, id)): Path<(String, String)>,
-) -> Result<Response, PageError> {
-    let opened = Opened::read(&mut context, &hotel, &id).await?;
-    let (desk, reservation) = (&opened.desk, &opened.reservation);
-    // An invoice that was just cancelled is usually issued again with a correction.
-    let cancelled = issued(&context, desk, reservation)
-        .await?
-        .pop()
-        .filter(|last| last.invoice.content.cancels.is_some());
-    let lines = cancelled.as_ref().map(|note| note.folio_lines.clone());
-    let buyer = cancelled
-        .and_then(|note| note.invoice.recipient)
-        .map_or_else(|| usual_buyer(desk, reservation), |to| to.buyer);
-    let PostalAddress { street, postcode, city, country } = buyer.address;
-    let language =
-        Language::of_tag(&reservation.details.language).unwrap_or(context.locale.language).code().to_owned();
-    let (vat_id, reference) = (buyer.vat_id.unwrap_or_default(), buyer.reference.unwrap_or_default());
-    let mut form = Form::of(&FIELDS);
-    form.values.extend(FIELDS.into_iter().zip([
-        buyer.name,
-        street,
-        postcode,
-        city,
-        country,
-        vat_id,
-        reference,
-        String::new(),
-        String::new(),
-        language,
-    ]));
-    page(&mut context, &opened, form, lines.as_deref())
-}
-
-/// The company that the guest has named, or else the guest.
-fn usual_buyer(desk: &Desk, reservation: &Reservation) -> Buyer {
-    let country = reservation.details.country.clone().unwrap_or_else(|| desk.hotel.country.clone());
-    let unknown = PostalAddress { country, ..PostalAddress::default() };
-    match reservation.details.invoice.clone() {
-        Some(company) => {
-            let street = company.address.lines().collect::<Vec<_>>().join(", ");
-            Buyer {
-                name: company.name,
-                address: PostalAddress { street, ..unknown },
-                vat_id: company.vat_id,
-                reference: None,
-            }
-        }
-        None => {
-            let address = reservation.registration.as_ref().map_or(unknown, |form| form.address.clone());
-            Buyer { name: reservation.guest.name.clone(), address, vat_id: None, reference: None }
-        }
+pub(super) fn list(bill: &Bill<'_>, issued: &[InvoiceStatus]) -> Invoices {
+    let (payer, mut open) = (bill.tab.payer, bill.reservation.lines_to_invoice());
+    open.retain(|(_, line)| line.payer == payer && payer.company().is_none());
+    let own = issued.iter().filter(|status| status.payer == payer);
+    Invoices {
+        issued: own.map(|status| invoices::row(bill.context, bill.desk, status)).collect(),
+        can_issue: !open.is_empty() && bill.reservation.erased_at.is_none(),
+        is_outdated: open.iter().any(|(_, line)| line.reverses.is_some()),
     }
 }
 
-/// `chosen`: the lines that are ticked; `None` for all.
-fn page(
-    context: &mut PageContext,
-    opened: &Opened,
-    form: Form,
-    chosen: Option<&[u32]>,
-) -> Result<Response, PageError> {
-    let (locale, reservation) = (context.locale, &opened.reservation);
-    let line = |(number, line): (u32, &FolioLine)| {
-        json!({
-            "number": number, "date": format::day_month(locale, line.date), "text": guest_texts::folio_text(locale, &line.item, line.amount),
-            "amount": amount(locale, line.amount, reservation.currency), "checked": chosen.is_none_or(|chosen| chosen.contains(&number)),
+#[handler]
+pub(in crate::desk) async fn show(mut context: PageContext, fields: Fields) -> Result<Response, PageError> {
+    let opened = Opened::of(&mut context).await?;
+    let (desk, reservation, locale) = (&opened.desk, &opened.reservation, context.locale);
+    let bill = Bill::read(&context, desk, reservation).await?;
+    let payer = bill.tab.payer;
+    // An invoice that was just cancelled is usually issued again with a correction.
+    let last = issued(&context, desk, reservation).await?.into_iter().rfind(|status| status.payer == payer);
+    let cancelled = last.filter(|last| last.invoice.content.cancels.is_some());
+    let mut ticked = cancelled.as_ref().map(|note| note.folio_lines.clone());
+    let Buyer { name, address, vat_id, reference } = match cancelled.and_then(|note| note.invoice.recipient) {
+        Some(recipient) => recipient.buyer,
+        None => usual_buyer(&bill).await?,
+    };
+    let PostalAddress { street, postcode, city, country } = address;
+    let language =
+        Language::of_tag(&reservation.details.language).unwrap_or(locale.language).code().to_owned();
+    let (lines, paid, days) = (Vec::new(), None, None);
+    let usual =
+        NewInvoice { lines, name, street, postcode, city, country, vat_id, reference, paid, days, language };
+    let mut form = Form::<NewInvoice>::showing(&context, usual);
+    if let Some(new) = form.submitted(&context, &fields)?
+        && let Some(status) = issue(&bill, new, &mut form).await?
+    {
+        let done = text!(locale, "desk-invoice-issued", number = &status.invoice.content.number);
+        return Ok(context.redirect_with(&opened.tab_href(payer), "", done));
+    }
+    if context.is_posted() {
+        ticked = Some(bill::numbers(&form.value.lines));
+    }
+    form.offer("/country", countries(locale).into_iter().map(|(code, name)| Choice::new(code, name)));
+    form.offer("/language", Language::ALL.map(|language| Choice::new(language.code(), language.name())));
+    let mut lines = reservation.lines_to_invoice();
+    lines.retain(|(_, line)| line.payer == payer);
+    let rows = bill.rows(lines, reservation.stays.len() > 1);
+    let is_unticked = |value: &String| {
+        ticked.as_ref().is_some_and(|ticked| {
+            bill::numbers(std::slice::from_ref(value)).iter().all(|line| !ticked.contains(line))
         })
     };
-    let view = json!({
-        "href": opened.href(), "guest": reservation.guest.name, "form": form, "countries": countries(locale),
-        "lines": reservation.lines_to_invoice().into_iter().map(line).collect::<Vec<_>>(),
-        "paid": amount(locale, reservation.paid(), reservation.currency), "has_tax_number": opened.desk.hotel.vat_id.is_some(),
-        "company_days": opened.desk.hotel.invoicing.payment_days.filter(|days| *days > 0),
-        "languages": Language::ALL.map(|language| (language.code(), language.name())),
-    });
-    opened.desk.page(context, "desk/invoice.html", Section::Other, "desk-new-invoice", view)
+    let page = InvoicePage {
+        href: opened.href(),
+        query: bill::query(payer),
+        payer: bill.name_of(payer),
+        unticked: rows.iter().map(|row| row.value.clone()).filter(is_unticked).collect(),
+        rows,
+        paid: bill.price(reservation.totals_of(payer).paid),
+        has_tax_number: desk.hotel.vat_id.is_some(),
+        company_days: desk.hotel.invoicing.payment_days.filter(|days| *days > 0),
+        form: form.view(),
+    };
+    desk.show(&mut context, Section::Other, &text!(locale, "desk-new-invoice"), &page)
 }
 
-#[handler]
-pub(in crate::desk) async fn issue(
-    mut context: PageContext,
-    path: Path<(String, String)>,
-    fields: Fields,
-) -> Result<Response, PageError> {
-    let opened = Opened::of_form(&mut context, path, &fields).await?;
-    let (mut form, currency) = (Form::typed(&FIELDS, &fields), opened.reservation.currency);
-    let lines: Vec<u32> = fields.all("line").filter_map(|number| number.parse().ok()).collect();
-    for name in ["name", "street", "city", "country"].into_iter().filter(|name| fields.get(name).is_empty()) {
-        form.field_error(name, text!(context.locale, "desk-required-for-invoice"));
+/// The company that the booker has named, or else the payer, with the address from the guest register.
+async fn usual_buyer(bill: &Bill<'_>) -> Result<Buyer, PageError> {
+    let (reservation, payer) = (bill.reservation, bill.tab.payer);
+    let country = reservation.details.country.clone().unwrap_or_else(|| bill.desk.hotel.country.clone());
+    let unknown = PostalAddress { country, ..PostalAddress::default() };
+    if let (Payer::Booker, Some(company)) = (payer, reservation.details.invoice.clone()) {
+        let address =
+            PostalAddress { street: company.address.lines().collect::<Vec<_>>().join(", "), ..unknown };
+        return Ok(Buyer { name: company.name, address, vat_id: company.vat_id, reference: None });
     }
-    let [name, street, postcode, city, country, vat_id, reference, paid, days, language] =
-        FIELDS.map(|name| fields.get(name).to_owned());
-    let typed = parse_amount(context.locale, &paid, format::minor_digits(currency))
-        .filter(|typed| typed.at_least == typed.at_most);
-    if typed.is_none() && !paid.is_empty() {
-        form.field_error("paid", text!(context.locale, "desk-optional-amount-invalid"));
-    }
-    let payment_days = days.parse().ok().filter(|days| *days <= 180);
-    if payment_days.is_none() && !days.is_empty() {
-        form.field_error("days", text!(context.locale, "desk-days-to-pay-invalid"));
-    }
-    if !form.is_valid() {
-        return page(&mut context, &opened, form, Some(&lines));
-    }
-    let (dependencies, filled) =
-        (&context.site.dependencies, |text: String| Some(text).filter(|text| !text.is_empty()));
+    // The booker usually sleeps in the first room.
+    let stay = payer.stay().unwrap_or(reservation.stays[0].number);
+    let entries =
+        bill.context.find(&bill.desk.call, GetRegistrations { reservation: reservation.id }).await?;
+    let home =
+        entries.iter().find(|entry| entry.stay == stay).and_then(|entry| entry.registration.home_of(0));
+    let name = reservation.name_of_payer(payer).to_owned();
+    Ok(Buyer { name, address: home.cloned().unwrap_or(unknown), vat_id: None, reference: None })
+}
+
+/// `None` if the form has the reason for a refusal.
+async fn issue(
+    bill: &Bill<'_>,
+    new: NewInvoice,
+    form: &mut FormState,
+) -> Result<Option<InvoiceStatus>, PageError> {
+    let NewInvoice { lines, name, street, postcode, city, country, vat_id, reference, paid, days, language } =
+        new;
+    let (context, desk, locale) = (bill.context, bill.desk, bill.context.locale);
     let request = IssueInvoice {
-        reservation: opened.reservation.id,
-        buyer: Buyer {
-            name,
-            address: PostalAddress { street, postcode, city, country },
-            vat_id: filled(vat_id),
-            reference: filled(reference),
-        },
-        lines: Some(lines.clone()),
-        paid: typed.map(|typed| typed.at_most),
-        payment_days,
-        language: filled(language),
-        is_test: dependencies.bank.test,
-        letterhead: guest_texts::brand(&dependencies.client, &opened.desk.call, opened.desk.hotel.id)
-            .await
-            .to_string(),
+        reservation: bill.reservation.id,
+        buyer: Buyer { name, address: PostalAddress { street, postcode, city, country }, vat_id, reference },
+        payer: Some(bill.tab.payer),
+        lines: Some(bill::numbers(&lines)),
+        paid,
+        payment_days: days,
+        language: Some(language),
+        is_test: context.site.dependencies.bank.test,
+        letterhead: guest_texts::brand(context.client(), &desk.call, desk.hotel.id).await.to_string(),
         expect: None,
     };
-    match dependencies.client.call(&opened.desk.call, request).await {
+    match context.client().call(&form.keyed(context, &desk.call), request).await {
         Err(Failure::Refused(Refusal::Invalid(InvalidField::InvoicePaid { min, max }))) => {
-            let [min, max] = [min, max].map(|minor| amount(context.locale, minor, currency));
-            form.field_error("paid", text!(context.locale, "desk-amount-range", min = &min, max = &max));
-        }
-        Err(Failure::Refused(Refusal::Invalid(InvalidField::InvoiceLine { .. }))) => {
-            form.fail(
-                &text!(context.locale, "desk-no-invoice-issued"),
-                &text!(context.locale, "desk-charges-conflict"),
+            form.reject(
+                "/paid",
+                text!(locale, "desk-amount-range", min = bill.price(min), max = bill.price(max)),
             );
         }
-        Err(Failure::Refused(refusal)) => {
-            form.fail(&text!(context.locale, "desk-no-invoice-issued"), &words::refusal(&context, &refusal));
+        Err(Failure::Refused(Refusal::Invalid(InvalidField::InvoiceLine { .. }))) => {
+            form.fail(text!(locale, "desk-no-invoice-issued"), text!(locale, "desk-charges-conflict"));
         }
-        issued => {
-            let done = issued.map(|status| {
-                text!(context.locale, "desk-invoice-issued", number = &status.invoice.content.number)
-            });
-            return opened.show_result(context, done, "");
-        }
+        issued => return super::outcome(context, form, issued),
     }
-    page(&mut context, &opened, form, Some(&lines))
+    Ok(None)
 }
 
 #[handler]
-pub(in crate::desk) async fn cancel(
-    mut context: PageContext,
-    path: Path<(String, String)>,
-    fields: Fields,
-) -> Result<Response, PageError> {
-    let opened = Opened::of_form(&mut context, path, &fields).await?;
-    let request = IssueCreditNote {
-        invoice: fields.get("action").parse().map_err(|_| PageError::BadRequest)?,
-        expect: None,
-    };
-    let issued = context.client().call(&opened.desk.call, request).await;
-    let text = |note: InvoiceStatus| {
-        text!(context.locale, "desk-credit-note-issued", number = &note.invoice.content.number)
-    };
-    let result = issued.map(text);
-    opened.show_result(context, result, "")
+pub(in crate::desk) async fn cancel(mut context: PageContext, fields: Fields) -> Result<Response, PageError> {
+    let opened = Opened::of(&mut context).await?;
+    let (InvoiceToCancel { action: invoice }, tab) =
+        (Form::of_button(&context, &fields)?, Tab::of(&context)?);
+    let issued = context.client().call(&opened.desk.call, IssueCreditNote { invoice, expect: None }).await;
+    let done = issued
+        .map(|note| text!(context.locale, "desk-credit-note-issued", number = &note.invoice.content.number));
+    redirect(&mut context, done, &opened.tab_href(tab.payer))
 }

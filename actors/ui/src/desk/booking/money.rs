@@ -1,4 +1,4 @@
-//! The guest's payments and balance: payments at the hotel, refunds, and refunds that staff pays out.
+//! The payments of one payer: payments at the hotel, refunds, and refunds that staff pays out.
 
 use std::time::Duration;
 
@@ -6,93 +6,134 @@ use contracts::payments::{
     AwaitPayment, HotelMethod, Payment, PaymentStatus, RecordPayment, Refund, RefundStatus, RequestRefund,
     SettleRefund,
 };
-use contracts::reservations::{GetReservation, Reservation, Status};
-use domain::{Money, PaymentId};
-use group::{Call, Failure};
-use poem::web::Path;
+use contracts::reservations::{GetPayable, GetReservation, Payer, Reservation};
+use domain::{InvoiceId, Money, PaymentId, RefundId};
+use group::Call;
+use input::{Input, Text};
 use poem::{Response, handler};
-use serde_json::{Value, json};
+use serde::Serialize;
+use use_cases::payments::check_payable;
 
 use super::Opened;
-use crate::desk::frame::Desk;
-use crate::kit::format::{self, money, parse_amount};
-use crate::kit::{Fields, PageContext, PageError, text};
+use super::bill::{Bill, Tab};
+use crate::desk::outcome::redirect;
+use crate::kit::form::FormState;
+use crate::kit::{Fields, Form, FormView, PageContext, PageError, format, text};
 
 /// How long a page waits until a payment is recorded.
 const WAIT: Duration = Duration::from_secs(5);
 /// The pause before a reservation is read again.
 const REPORT_PAUSE: Duration = Duration::from_millis(50);
 
-pub(super) fn view(
-    context: &PageContext,
-    desk: &Desk,
-    reservation: &Reservation,
-    payments: Option<&[Payment]>,
-) -> Value {
-    let price = |amount| money(context.locale, Money::new(amount, reservation.currency));
-    let is_held = reservation.status() == Status::Held;
-    let (due, from_guest) = (reservation.totals().due, reservation.due_from_guest());
-    let open = reservation.open_invoices().into_iter().map(|(_, open)| open);
-    let first_due = [from_guest].into_iter().chain(open).find(|amount| *amount > 0).unwrap_or(0);
-    let methods = HotelMethod::ALL.map(
-        |method| json!({ "name": method.as_str(), "label": text!(context.locale, method_label(method)) }),
-    );
-    let paid = payments.unwrap_or_default().iter().filter(|payment| is_money(payment));
-    let refundable = payments.unwrap_or_default().iter().filter(|payment| left(payment) > 0);
-    let invoices =
-        reservation.open_invoices().into_iter().filter(|(one, open)| one.is_on_account && *open > 0);
-    let invoices: Vec<_> = invoices.map(|(one, open)| json!({ "id": one.invoice.id.to_string(), "number": one.invoice.number, "open": price(open), "field": format::amount_field(context.locale, open, reservation.currency) })).collect();
-    json!({
-        "invoices": invoices, "is_guest_due": from_guest > 0,
-        "missing": payments.is_none(), "due_field": format::amount_field(context.locale, first_due, reservation.currency),
-        "due": (due > 0).then(|| price(due)), "methods": methods, "once": token::random_secret("once_"),
-        "is_held": is_held, "takes_card": super::card::payable(reservation).is_some(),
-        "payments": paid.map(|payment| payment_view(context, desk, payment)).collect::<Vec<_>>(),
-        "refundable": refundable.map(|payment| json!({
-            "once": token::random_secret("once_"), "payment": payment.id.to_string(), "left": price(left(payment)),
-            "amount": format::amount_field(context.locale, left(payment), reservation.currency),
-            "at_hotel": is_at_hotel(payment), "receipt": payment.receipt_number,
-        })).collect::<Vec<_>>(),
-    })
+pub(super) type PositiveAmount = input::Money<1, 1_000_000_000_000>;
+
+#[derive(Clone, Input)]
+struct NewPayment {
+    #[input(PositiveAmount)]
+    amount: i64,
+    #[input(Text<1, 20>)]
+    method: String,
+    invoice: Option<InvoiceId>,
 }
 
-/// A payment of 0 only saves a card.
-fn is_money(payment: &Payment) -> bool {
-    payment.amount.is_some_and(|amount| amount.amount > 0)
+#[derive(Clone, Input)]
+struct NewRefund {
+    payment: PaymentId,
+    #[input(PositiveAmount)]
+    amount: i64,
+    #[input(Text<0, 200>, default)]
+    reason: String,
+    #[input(default)]
+    is_correction: bool,
 }
 
-fn method_label(method: HotelMethod) -> &'static str {
-    match method {
-        HotelMethod::Cash => "desk-paid-in-cash",
-        HotelMethod::CardTerminal => "desk-paid-with-card-terminal",
-        HotelMethod::BankTransfer => "desk-paid-by-bank-transfer",
+#[derive(Clone, Input)]
+struct Payout {
+    payment: PaymentId,
+    refund: RefundId,
+    #[input(Text<1, 200>)]
+    note: String,
+}
+
+#[derive(Serialize)]
+pub(super) struct MoneyView {
+    is_missing: bool,
+    due: Option<String>,
+    on_account: Option<String>,
+    /// The guest's part and the invoices that are paid later: the id, the label and the typed amount of each.
+    subjects: Vec<(String, String, String)>,
+    form: FormView,
+    takes_card: bool,
+    payments: Vec<PaymentRow>,
+}
+
+#[derive(Serialize)]
+struct PaymentRow {
+    id: String,
+    amount: String,
+    method: String,
+    at: String,
+    status: (String, &'static str),
+    /// The address of the booking's files.
+    files: String,
+    receipt: Option<String>,
+    credit_notes: Vec<String>,
+    refunds: Vec<RefundRow>,
+    is_at_hotel: bool,
+    /// The amount that can be refunded, and the form for it.
+    left: String,
+    refund: Option<FormView>,
+}
+
+#[derive(Serialize)]
+struct RefundRow {
+    id: String,
+    amount: String,
+    status: String,
+    how: Option<String>,
+    is_to_pay_out: bool,
+}
+
+pub(super) fn view(bill: &Bill<'_>, payments: Option<Vec<Payment>>) -> MoneyView {
+    let (reservation, payer, locale) = (bill.reservation, bill.tab.payer, bill.context.locale);
+    let (due, own) = (reservation.totals_of(payer).due, reservation.due_from(payer));
+    let typed = |minor| format::amount_field(locale, minor, reservation.currency);
+    let mut subjects =
+        Vec::from_iter((own > 0).then(|| (String::new(), text!(locale, "desk-guest-part"), typed(own))));
+    for (one, open) in
+        reservation.open_invoices_of(payer).into_iter().filter(|(one, open)| one.is_on_account && *open > 0)
+    {
+        subjects.push((
+            one.invoice.id.to_string(),
+            format!("{} ({})", one.invoice.number, bill.price(open)),
+            typed(open),
+        ));
+    }
+    let mut form = Form::<NewPayment>::new(bill.context);
+    form.fill("/amount", subjects.first().map_or("", |first| first.2.as_str()));
+    bill.tab.restore(bill.context, "payment", &mut form);
+    // A payment of 0 only saves a card.
+    let is_shown = |payment: &&Payment| {
+        payment.payer.unwrap_or_default() == payer && payment.amount.is_some_and(|amount| amount.amount > 0)
+    };
+    MoneyView {
+        is_missing: payments.is_none(),
+        due: (due > 0).then(|| bill.price(due)),
+        on_account: (due > own).then(|| bill.price(due - own)),
+        subjects,
+        form: form.view_for("payment"),
+        takes_card: payer == Payer::Booker && super::card::payable(reservation).is_some(),
+        payments: payments
+            .iter()
+            .flatten()
+            .filter(is_shown)
+            .map(|payment| payment_row(bill, payment))
+            .collect(),
     }
 }
 
-/// How a payment was made: `Cash`, `Visa ···· 4242`.
-fn method_name(context: &PageContext, payment: &Payment) -> String {
-    let Some(name) = &payment.method else { return text!(context.locale, "desk-card") };
-    let at_hotel = HotelMethod::ALL.into_iter().find(|method| method.label() == name);
-    at_hotel.map_or_else(
-        || name.clone(),
-        |method| text!(context.locale, &format!("desk-method-{}", method.as_str())),
-    )
-}
-
-/// The amount that can still be refunded, in minor units.
-fn left(payment: &Payment) -> i64 {
-    let is_paid = matches!(payment.status, PaymentStatus::Succeeded | PaymentStatus::PartiallyRefunded);
-    let refunds = payment.refunds.iter().filter(|refund| refund.status != RefundStatus::Failed);
-    let refunded: i64 = refunds.map(|refund| refund.amount.amount).sum();
-    payment.amount.filter(|_| is_paid).map_or(0, |amount| amount.amount - refunded)
-}
-
-/// Whether the hotel took the payment itself, so that it pays refunds itself too.
-fn is_at_hotel(payment: &Payment) -> bool {
-    HotelMethod::ALL.iter().any(|method| payment.method.as_deref() == Some(method.label()))
-}
-
-fn payment_view(context: &PageContext, desk: &Desk, payment: &Payment) -> Value {
+fn payment_row(bill: &Bill<'_>, payment: &Payment) -> PaymentRow {
+    let (context, reservation, locale) = (bill.context, bill.reservation, bill.context.locale);
     let (word, pill) = match payment.status {
         PaymentStatus::Processing => ("desk-in-progress", "heed"),
         PaymentStatus::RequiresAction => ("desk-waiting-for-guest-bank", "heed"),
@@ -101,108 +142,108 @@ fn payment_view(context: &PageContext, desk: &Desk, payment: &Payment) -> Value 
         PaymentStatus::PartiallyRefunded => ("desk-partly-refunded", ""),
         PaymentStatus::Refunded => ("desk-refunded", ""),
     };
-    let at = payment.succeeded_at.unwrap_or(payment.created_at);
-    json!({
-        "amount": payment.amount.map(|amount| money(context.locale, amount)), "word": text!(context.locale, word), "pill": pill,
-        "method": method_name(context, payment), "receipt": payment.receipt_number,
-        "at": format::deadline(context.locale, at, &desk.hotel.time_zone, context.hotel_now),
-        "refunds": payment.refunds.iter().map(|refund| refund_view(context, payment, refund)).collect::<Vec<_>>(),
-        "credit_notes": payment.credit_notes.iter().map(|note| note.number.clone()).collect::<Vec<_>>(),
-    })
-}
-
-fn refund_view(context: &PageContext, payment: &Payment, refund: &Refund) -> Value {
-    let is_open = refund.status == RefundStatus::Failed && refund.retried_as.is_none();
-    let word = match refund.status {
-        RefundStatus::Pending => "desk-refund-pending",
-        RefundStatus::Succeeded => "desk-refund-done",
-        RefundStatus::Failed if is_open => "desk-payout-due",
-        RefundStatus::Failed => "desk-replaced-by-another-refund",
+    let method_name = |method: HotelMethod| text!(locale, &format!("desk-method-{}", method.as_str()));
+    let refund_row = |refund: &Refund| {
+        let is_to_pay_out = refund.status == RefundStatus::Failed && refund.retried_as.is_none();
+        let word = match refund.status {
+            RefundStatus::Pending => "desk-refund-pending",
+            RefundStatus::Succeeded => "desk-refund-done",
+            RefundStatus::Failed if is_to_pay_out => "desk-payout-due",
+            RefundStatus::Failed => "desk-replaced-by-another-refund",
+        };
+        let how =
+            refund.settled_otherwise.clone().map(|how| HotelMethod::named(&how).map_or(how, method_name));
+        let (id, amount) = (refund.id.to_string(), format::money(locale, refund.amount));
+        RefundRow { id, amount, status: text!(locale, word), how, is_to_pay_out }
     };
-    json!({
-        "amount": money(context.locale, refund.amount), "word": text!(context.locale, word), "how": refund.settled_otherwise,
-        "settle": is_open.then(|| json!({ "payment": payment.id.to_string(), "refund": refund.id.to_string() })),
-    })
+    let (id, amount) = (payment.id.to_string(), payment.amount.map_or(0, |amount| amount.amount));
+    let refunds = payment.refunds.iter().filter(|refund| refund.status != RefundStatus::Failed);
+    let left = amount - refunds.map(|refund| refund.amount.amount).sum::<i64>();
+    let is_paid = matches!(payment.status, PaymentStatus::Succeeded | PaymentStatus::PartiallyRefunded);
+    let owed = Some(reservation.totals_of(bill.tab.payer).overpaid).filter(|owed| (1..left).contains(owed));
+    let new = NewRefund {
+        payment: payment.id,
+        amount: owed.unwrap_or(left),
+        reason: String::new(),
+        is_correction: false,
+    };
+    let mut form = Form::<NewRefund>::showing(context, new);
+    bill.tab.restore(context, &id, &mut form);
+    let method = payment.hotel_method.map(method_name).or_else(|| payment.method.clone());
+    let at = payment.succeeded_at.unwrap_or(payment.created_at);
+    PaymentRow {
+        refund: (is_paid && left > 0).then(|| form.view_for(&id)),
+        id,
+        amount: bill.price(amount),
+        method: method.unwrap_or_else(|| text!(locale, "desk-card")),
+        at: format::deadline(locale, at, &reservation.time_zone, context.hotel_now),
+        status: (text!(locale, word), pill),
+        files: format!("/bookings/{}", reservation.id),
+        receipt: payment.receipt_number.clone(),
+        credit_notes: payment.credit_notes.iter().map(|note| note.number.clone()).collect(),
+        refunds: payment.refunds.iter().map(refund_row).collect(),
+        is_at_hotel: payment.hotel_method.is_some(),
+        left: bill.price(left),
+    }
 }
 
-/// Records the guest's payment at the hotel.
+/// Records a payment at the hotel.
 #[handler]
 pub(in crate::desk) async fn take_payment(
     mut context: PageContext,
-    path: Path<(String, String)>,
     fields: Fields,
 ) -> Result<Response, PageError> {
-    let method = HotelMethod::named(fields.get("method")).ok_or(PageError::BadRequest)?;
-    let opened = Opened::of_form(&mut context, path, &fields).await?;
-    let Some(paid) = typed_amount(&context, &fields, &opened.reservation) else {
-        context.flash("failed", text!(context.locale, "desk-payment-amount-invalid"));
-        return Ok(context.redirect(&opened.href()));
-    };
-    let step = Money::new(paid.currency.rounding_increment(), paid.currency);
-    if paid.amount % step.amount != 0 && paid.amount != opened.reservation.totals().due {
-        let step = money(context.locale, step);
-        context.flash("failed", text!(context.locale, "desk-amount-step-invalid", step = &step));
-        return Ok(context.redirect(&opened.href()));
+    let opened = Opened::of(&mut context).await?;
+    let (tab, mut form) = (Tab::of(&context)?, Form::<NewPayment>::new(&context));
+    if let Some(new) = form.submitted(&context, &fields)?
+        && let Some(done) = record(&context, &opened, tab.payer, new, &mut form).await?
+    {
+        return Ok(context.redirect_with(&opened.tab_href(tab.payer), "", done));
     }
-    match record(&context, &opened.desk.call, &opened.reservation, method, paid, &fields).await? {
-        Ok(()) => {
-            let paid = money(context.locale, paid);
-            context.flash("", text!(context.locale, "desk-payment-recorded", amount = &paid));
-        }
-        Err(why) => context.flash("failed", why),
-    }
-    Ok(context.redirect(&opened.href()))
+    Ok(tab.again(&mut context, &opened, "payment", &form))
 }
 
-/// The positive amount in the field `amount`.
-pub(super) fn typed_amount(
-    context: &PageContext,
-    fields: &Fields,
-    reservation: &Reservation,
-) -> Option<Money> {
-    let currency = reservation.currency;
-    let typed = parse_amount(context.locale, fields.get("amount"), format::minor_digits(currency))?;
-    (typed.at_least == typed.at_most && typed.at_most > 0).then(|| Money::new(typed.at_most, currency))
-}
-
-/// Records a payment, and waits until it has a receipt. The error says why there is none. A form that is sent twice
-/// records one payment.
+/// Waits until the payment has a receipt, and returns the notice. Otherwise the form has the reason.
 async fn record(
     context: &PageContext,
-    call: &Call,
-    reservation: &Reservation,
-    method: HotelMethod,
-    amount: Money,
-    fields: &Fields,
-) -> Result<Result<(), String>, PageError> {
-    let mode = context.site.dependencies.bank.mode;
-    let client = &context.site.dependencies.client;
-    let request = RecordPayment {
-        hotel: reservation.hotel,
-        reservation: reservation.id,
-        method,
-        amount: Some(amount),
-        mode,
-        invoice: fields.get("invoice").parse().ok(),
-    };
-    let keyed = call.with_key("desk payment", &reservation.id.to_string(), fields.get("once"));
-    let payment = match client.call(&keyed, request).await {
-        Ok(payment) => payment,
-        Err(Failure::Refused(refusal)) => return Ok(Err(wording::for_staff(context.locale, &refusal))),
-        Err(Failure::KeyReused) => {
-            return Ok(Err(text!(context.locale, "desk-payment-repeated")));
+    Opened { desk, reservation: found }: &Opened,
+    payer: Payer,
+    NewPayment { amount, method, invoice }: NewPayment,
+    form: &mut FormState,
+) -> Result<Option<String>, PageError> {
+    let (locale, client, call) = (context.locale, context.client(), form.keyed(context, &desk.call));
+    let (reservation, paid, step) =
+        (found.id, Money::new(amount, found.currency), found.currency.rounding_increment());
+    if amount % step != 0 && amount != found.totals_of(payer).due {
+        form.reject(
+            "/amount",
+            text!(locale, "desk-amount-step-invalid", step = format::amount(locale, step, found.currency)),
+        );
+        return Ok(None);
+    }
+    // The booker can pay for the other guests too.
+    let (amount, payer) =
+        (Some(paid), Some(payer).filter(|payer| *payer != Payer::Booker || invoice.is_some()));
+    let checked =
+        check_payable(client, &call, GetPayable { reservation, amount, at_hotel: true, payer }, true).await;
+    if form.outcome(checked)?.is_none() {
+        return Ok(None);
+    }
+    let (method, mode) =
+        (HotelMethod::named(&method).ok_or(PageError::BadRequest)?, context.site.dependencies.bank.mode);
+    let request = RecordPayment { hotel: found.hotel, reservation, method, amount, mode, invoice, payer };
+    let Some(payment) = form.outcome(client.call(&call, request).await)? else { return Ok(None) };
+    let call =
+        Call { deadline: desk.call.deadline.min(tokio::time::Instant::now() + WAIT), ..desk.call.clone() };
+    Ok(match client.call(&call, AwaitPayment { payment, refund: None }).await?.status {
+        PaymentStatus::Failed => {
+            form.reject("/amount", text!(locale, "desk-amount-not-due"));
+            None
         }
-        Err(failure) => return Err(failure.into()),
-    };
-    let deadline = call.deadline.min(tokio::time::Instant::now() + WAIT);
-    let call = Call { deadline, ..call.clone() };
-    let recorded = client.call(&call, AwaitPayment { payment, refund: None }).await?;
-    Ok(match recorded.status {
-        PaymentStatus::Failed => Err(text!(context.locale, "desk-amount-not-due")),
-        PaymentStatus::Processing => Err(text!(context.locale, "desk-slow-answer")),
+        PaymentStatus::Processing => Some(text!(locale, "desk-slow-answer")),
         _ => {
-            await_report(context, &call, reservation, payment).await?;
-            Ok(())
+            await_report(context, &call, found, payment).await?;
+            Some(text!(locale, "desk-payment-recorded", amount = format::money(locale, paid)))
         }
     })
 }
@@ -229,42 +270,28 @@ pub(super) async fn await_report(
 #[handler]
 pub(in crate::desk) async fn give_refund(
     mut context: PageContext,
-    path: Path<(String, String)>,
     fields: Fields,
 ) -> Result<Response, PageError> {
-    let opened = Opened::of_form(&mut context, path, &fields).await?;
-    let Some(amount) = typed_amount(&context, &fields, &opened.reservation) else {
-        context.flash("failed", text!(context.locale, "desk-refund-amount-invalid"));
-        return Ok(context.redirect(&opened.href()));
-    };
-    let call = opened.desk.call.with_key("desk refund", fields.get("payment"), fields.get("once"));
-    let payment = fields.get("payment").parse().map_err(|_| PageError::BadRequest)?;
-    let (reason, is_correction) = (fields.get("reason").to_owned(), !fields.get("correction").is_empty());
-    let request = RequestRefund { payment, amount: Some(amount.amount), reason, is_correction, expect: None };
-    let refunded = context.client().call(&call, request).await;
-    if let Err(Failure::KeyReused) = refunded {
-        context.flash("failed", text!(context.locale, "desk-refund-repeated"));
-        return Ok(context.redirect(&opened.href()));
+    let opened = Opened::of(&mut context).await?;
+    let (tab, locale, mut form) = (Tab::of(&context)?, context.locale, Form::<NewRefund>::new(&context));
+    if let Some(NewRefund { payment, amount, reason, is_correction }) = form.submitted(&context, &fields)? {
+        let request = RequestRefund { payment, amount: Some(amount), reason, is_correction, expect: None };
+        if form.send(&context, &opened.desk.call, request).await?.is_some() {
+            let amount = format::amount(locale, amount, opened.reservation.currency);
+            let done = text!(locale, "desk-amount-refunded", amount = amount);
+            return Ok(context.redirect_with(&opened.tab_href(tab.payer), "", done));
+        }
     }
-    let text = text!(context.locale, "desk-amount-refunded", amount = money(context.locale, amount));
-    opened.show_result(context, refunded.map(|_| text), "")
+    Ok(tab.again(&mut context, &opened, &form.value.payment.to_string(), &form))
 }
 
 /// Staff has paid out a refund that the bank could not make, or that was never the bank's.
 #[handler]
-pub(in crate::desk) async fn settle(
-    mut context: PageContext,
-    path: Path<(String, String)>,
-    fields: Fields,
-) -> Result<Response, PageError> {
-    let opened = Opened::of_form(&mut context, path, &fields).await?;
-    let request = SettleRefund {
-        payment: fields.get("payment").parse().map_err(|_| PageError::BadRequest)?,
-        refund: fields.get("refund").parse().map_err(|_| PageError::BadRequest)?,
-        note: fields.get("note").to_owned(),
-        expect: None,
-    };
-    let settled = context.client().call(&opened.desk.call, request).await;
-    let result = settled.map(|()| text!(context.locale, "desk-payout-recorded"));
-    opened.show_result(context, result, "")
+pub(in crate::desk) async fn settle(mut context: PageContext, fields: Fields) -> Result<Response, PageError> {
+    let opened = Opened::of(&mut context).await?;
+    let (Payout { payment, refund, note }, tab) = (Form::of_button(&context, &fields)?, Tab::of(&context)?);
+    let settled =
+        context.client().call(&opened.desk.call, SettleRefund { payment, refund, note, expect: None }).await;
+    let done = settled.map(|()| text!(context.locale, "desk-payout-recorded"));
+    redirect(&mut context, done, &opened.tab_href(tab.payer))
 }

@@ -1,145 +1,130 @@
-//! The numbered rooms of a booking, and the page that moves a stay to another.
+//! The page that gives a stay a numbered room, or moves it to another.
 
-use contracts::reservations::{
-    AssignRoom, GetTapeChart, Nights, Refusal, Reservation, RoomStatus, Status, Stay,
-};
-use domain::{Date, RoomId};
+use contracts::reservations::{AssignRoom, GetTapeChart, Nights, Refusal, RoomStatus, StayState};
+use domain::{Date, RoomId, RoomType};
 use group::Failure;
-use poem::web::Path;
+use input::Input;
 use poem::{Response, handler};
-use serde_json::{Value, json};
+use serde::Serialize;
 
-use super::Opened;
-use crate::desk::frame::{Desk, Section};
+use super::{Link, Opened, outcome};
+use crate::desk::frame::Section;
 use crate::desk::words;
-use crate::kit::{Fields, PageContext, PageError, format, text};
+use crate::kit::form::Choice;
+use crate::kit::{Fields, Form, FormView, PageContext, PageError, format, template, text};
 
-/// One line for each stay; empty if the hotel has no numbered rooms.
-pub(super) fn view(desk: &Desk, reservation: &Reservation, rooms: &[RoomStatus]) -> Vec<Value> {
-    let is_open = matches!(reservation.status(), Status::Confirmed | Status::CheckedIn);
-    let is_shown = !rooms.is_empty() && (is_open || reservation.status() == Status::CheckedOut);
-    let line = |stay: &Stay| {
-        json!({
-            "stay": stay.number, "numbers": words::room_numbers([stay], rooms), "name": stay.room_name, "is_locked": stay.is_room_locked,
-            "upgrade": stay.nights.iter().find_map(|night| night.upgrade).map(|room_type| desk.room_type_name(room_type)),
-            "is_partial": stay.nights.iter().any(|night| night.room.is_none()), "can_move": is_open && stay.check_out() > desk.today,
-        })
-    };
-    reservation.stays.iter().filter(|_| is_shown).map(line).collect()
+#[derive(Clone, Input)]
+struct Move {
+    room: Option<RoomId>,
+    from: Option<Date>,
+    /// Leaves the choice to automatic assignment.
+    #[input(default)]
+    unlock: bool,
+}
+
+#[derive(Serialize)]
+struct MovePage<'a> {
+    link: Link,
+    form: FormView,
+    booked: String,
+    numbers: String,
+    groups: Vec<DoorGroup<'a>>,
+    /// The first night in the new room, and its bounds.
+    nights: [String; 3],
+    can_unlock: bool,
+}
+
+template!(MovePage<'_>, "desk/booking/move.html");
+
+#[derive(Serialize)]
+struct DoorGroup<'a> {
+    name: &'a str,
+    is_upgrade: bool,
+    rooms: Vec<Choice>,
 }
 
 #[handler]
-pub(in crate::desk) async fn show(
-    mut context: PageContext,
-    Path((hotel, id)): Path<(String, String)>,
-    fields: Fields,
-) -> Result<Response, PageError> {
-    let opened = Opened::read(&mut context, &hotel, &id).await?;
-    page(&mut context, &opened, &fields, None).await
-}
-
-async fn page(
-    context: &mut PageContext,
-    opened: &Opened,
-    fields: &Fields,
-    failure: Option<String>,
-) -> Result<Response, PageError> {
-    let Opened { desk, reservation } = opened;
-    let stay = reservation
-        .stays
-        .iter()
-        .find(|stay| fields.get("stay").parse() == Ok(stay.number))
-        .ok_or(PageError::NotFound)?;
-    let (last, booked_type) = (stay.last_night().date, stay.last_night().room_type);
+pub(in crate::desk) async fn show(mut context: PageContext, fields: Fields) -> Result<Response, PageError> {
+    let opened = Opened::of(&mut context).await?;
+    let (Opened { desk, reservation }, link) = (&opened, opened.link(&context, &fields)?);
+    let (locale, stay) = (context.locale, opened.stay(&link)?.ok_or(PageError::NotFound)?);
+    let mut form = Form::<Move>::new(&context);
+    form.set_version(reservation.version);
+    // A link of the tape chart proposes the room and the night.
+    form.read(&fields);
+    if form.submitted(&context, &fields)?.is_some()
+        && let Some(done) = send(&context, &opened, &mut form, stay.number).await?
+    {
+        return Ok(context.redirect_with(&link.way_back, "", done));
+    }
+    let last = stay.last_night().date;
     let first = stay.check_in().max(desk.today).min(last);
-    let from = fields.get("from").parse().map_or(first, |from: Date| from.clamp(first, last));
+    let from = form.value.from.map_or(first, |from| from.clamp(first, last));
     let nights = Nights { from, to: last };
     let chart = context.client().call(&desk.call, GetTapeChart { hotel: desk.hotel.id, nights }).await?;
-    let chosen = fields.get("room").parse().ok().or(stay.night(from).and_then(|night| night.room));
+    let chosen = form.value.room.or(stay.room_on(from));
     let option = |RoomStatus { room, condition, .. }: &RoomStatus| {
         let others = chart.bars.iter().filter(|bar| {
             bar.room == Some(room.id) && (bar.reservation, bar.stay) != (reservation.id, stay.number)
         });
         let closed = nights.each().find(|night| room.outage_on(*night).is_some());
         let state = match others.map(|bar| bar.nights.from.max(from)).chain(closed).min() {
-            Some(night) => {
-                text!(context.locale, "desk-taken-on-date", date = format::day_month(context.locale, night))
-            }
+            Some(night) => text!(locale, "desk-taken-on-date", date = format::day_month(locale, night)),
             None if from == desk.today => {
-                let condition = text!(context.locale, &format!("desk-condition-{}", condition.as_str()));
-                format!("{}, {condition}", text!(context.locale, "desk-room-free"))
+                let condition = text!(locale, &format!("desk-condition-{}", condition.as_str()));
+                format!("{}, {condition}", text!(locale, "desk-room-free"))
             }
-            None => text!(context.locale, "desk-room-free"),
+            None => text!(locale, "desk-room-free"),
         };
-        json!({ "id": room.id.to_string(), "text": format!("{}: {state}", room.number), "is_chosen": chosen == Some(room.id) })
+        Choice {
+            is_chosen: chosen == Some(room.id),
+            ..Choice::new(room.id, format!("{}: {state}", room.number))
+        }
     };
-    let groups = desk.hotel.room_types.iter().map(|room_type| {
-        let rooms: Vec<_> =
-            chart.rooms.iter().filter(|status| status.room.room_type == room_type.id).map(option).collect();
-        json!({ "name": room_type.name, "is_upgrade": room_type.id != booked_type, "rooms": rooms })
+    let groups = desk.hotel.room_types.iter().map(|RoomType { id, name, .. }| DoorGroup {
+        name,
+        is_upgrade: *id != stay.last_night().room_type,
+        rooms: chart.rooms.iter().filter(|status| status.room.room_type == *id).map(option).collect(),
     });
-    let view = json!({
-        "failure": failure, "href": opened.href(), "way_back": opened.way_back(fields), "back": fields.get("back"), "version": reservation.version,
-        "stay": stay.number, "booked": stay.room_name, "numbers": words::room_numbers([stay], &chart.rooms),
-        "dates": text!(context.locale, "desk-date-range", from = format::day(context.locale, stay.check_in()), to = format::day(context.locale, stay.check_out())),
-        "groups": groups.collect::<Vec<_>>(), "from": from.to_string(), "first": first.to_string(), "last": last.to_string(),
-        "can_unlock": stay.is_room_locked && reservation.status() == Status::Confirmed,
-    });
-    desk.titled_page(
-        context,
-        "desk/move.html",
-        Section::Other,
-        &text!(context.locale, "desk-move-name", name = &reservation.guest.name),
-        view,
-    )
+    let groups = groups.collect();
+    let [arrival, departure] = [stay.check_in(), stay.check_out()].map(|date| format::day(locale, date));
+    let title = opened.title(&context, "desk-move", link.stay).await?;
+    let page = MovePage {
+        link,
+        form: form.view(),
+        booked: format!(
+            "{}, {}",
+            stay.room_name,
+            text!(locale, "desk-date-range", from = arrival, to = departure)
+        ),
+        numbers: words::room_numbers([stay], &chart.rooms),
+        groups,
+        nights: [from, first, last].map(|night| night.to_string()),
+        can_unlock: stay.is_room_locked && stay.state == StayState::Expected,
+    };
+    desk.show(&mut context, Section::Other, &title, &page)
 }
 
-#[handler]
-pub(in crate::desk) async fn assign(
-    mut context: PageContext,
-    path: Path<(String, String)>,
-    fields: Fields,
-) -> Result<Response, PageError> {
-    let opened = Opened::of_form(&mut context, path, &fields).await?;
-    let room: Option<RoomId> = fields.get("room").parse().ok().filter(|_| fields.get("action") != "unlock");
-    let request = AssignRoom {
-        reservation: opened.reservation.id,
-        expect: fields.get("version").parse().ok(),
-        stay: fields.get("stay").parse().map_err(|_| PageError::BadRequest)?,
-        room,
-        from: fields.get("from").parse().ok().filter(|_| room.is_some()),
-    };
-    let (number, rooms) = (request.stay, opened.desk.rooms(&context).await?);
-    let numbers =
-        |of: &Reservation| words::room_numbers(of.stays.iter().filter(|stay| stay.number == number), &rooms);
-    let failure = match context.client().call(&opened.desk.call, request).await {
-        Ok(moved) => {
-            let text = match numbers(&moved) {
-                numbers if numbers.is_empty() => text!(context.locale, "desk-stay-awaits-room"),
-                numbers => {
-                    text!(context.locale, "desk-room-assigned", name = &moved.guest.name, numbers = &numbers)
-                }
-            };
-            context.flash("", text);
-            return Ok(context.redirect(&opened.way_back(&fields)));
-        }
-        Err(Failure::Refused(Refusal::Changed)) => {
-            let chosen = rooms
-                .iter()
-                .find(|status| Some(status.room.id) == room)
-                .map_or("automatic", |status| &status.room.number);
-            text!(
-                context.locale,
-                "desk-assignment-conflict",
-                numbers = numbers(&opened.reservation),
-                chosen = chosen
-            )
-        }
-        Err(Failure::Refused(Refusal::SoldOut { night })) => {
-            text!(context.locale, "desk-room-type-full", date = format::day(context.locale, night))
-        }
-        Err(Failure::Refused(refusal)) => words::refusal(&context, &refusal),
-        Err(failure) => return Err(failure.into()),
-    };
-    page(&mut context, &opened, &fields, Some(failure)).await
+/// Returns the notice of the move. `None` after a refusal, which the form then shows.
+async fn send(
+    context: &PageContext,
+    Opened { desk, reservation }: &Opened,
+    form: &mut Form<Move>,
+    stay: u16,
+) -> Result<Option<String>, PageError> {
+    let (locale, room) = (context.locale, form.value.room.filter(|_| !form.value.unlock));
+    let from = room.and(form.value.from);
+    let command = AssignRoom { reservation: reservation.id, expect: form.opened_with(), stay, room, from };
+    let result = context.client().call(&form.keyed(context, &desk.call), command).await;
+    if let Err(Failure::Refused(Refusal::SoldOut { night })) = &result {
+        form.reject("/room", text!(locale, "desk-room-type-full", date = format::day(locale, *night)));
+        return Ok(None);
+    }
+    let Some(moved) = outcome(context, form, result)? else { return Ok(None) };
+    let doors = desk.rooms(context).await?;
+    let name = moved.stay(stay).and_then(|stay| stay.guest_name.as_ref()).unwrap_or(&moved.guest.name);
+    Ok(Some(match words::room_numbers(moved.stay(stay), &doors) {
+        numbers if numbers.is_empty() => text!(locale, "desk-stay-awaits-room"),
+        numbers => text!(locale, "desk-room-assigned", name = name, numbers = numbers),
+    }))
 }

@@ -1,0 +1,229 @@
+//! Staff changes a bill: posts and reverses lines, moves them, and sets the payers of new ones.
+
+use contracts::reservations::{
+    DESCRIPTION_CHARS_MAX, FolioItem, MoveLines, NewLine, PaidBy, Payer, PostLine, Reservation, ReverseLine,
+    Routing, SetRouting, StayStatus,
+};
+use domain::{ExtraId, Percent};
+use input::{Input, Int, Text};
+use poem::{Response, handler};
+use serde::Serialize;
+
+use super::bill::{self, Bill, Tab, Ticked};
+use super::money::PositiveAmount;
+use super::{Opened, StayNumber};
+use crate::desk::outcome::redirect;
+use crate::kit::form::{Choice, FormState};
+use crate::kit::{Fields, Form, FormView, PageContext, PageError, format, text};
+
+#[derive(Clone, Input)]
+struct NewCharge {
+    #[input(Option<StayNumber>)]
+    stay: Option<u16>,
+    #[input(Text<1, DESCRIPTION_CHARS_MAX>)]
+    description: String,
+    #[input(PositiveAmount)]
+    amount: i64,
+    tax: Percent,
+}
+
+#[derive(Clone, Input)]
+struct NewExtra {
+    #[input(Option<StayNumber>)]
+    stay: Option<u16>,
+    extra: ExtraId,
+    #[input(Int<1, 1_000>, default = 1)]
+    quantity: u32,
+}
+
+#[derive(Clone, Input)]
+struct NewDiscount {
+    #[input(Option<StayNumber>)]
+    stay: Option<u16>,
+    #[input(PositiveAmount)]
+    amount: i64,
+}
+
+#[derive(Clone, Input)]
+struct LineToReverse {
+    #[input(Int<1, 1_000_000>)]
+    line: u32,
+}
+
+#[derive(Clone, Input)]
+struct LinesToMove {
+    #[input(Ticked)]
+    lines: Vec<String>,
+    to: Payer,
+}
+
+#[derive(Clone, Input)]
+struct NewRouting {
+    rooms: PaidBy,
+    others: PaidBy,
+    #[input(default)]
+    moves_lines: bool,
+}
+
+#[derive(Serialize)]
+pub(super) struct Forms {
+    charge: Option<FormView>,
+    extra: Option<FormView>,
+    discount: Option<FormView>,
+    has_rooms: bool,
+    /// The payers to whom lines can move.
+    targets: Vec<Choice>,
+    routing: FormView,
+}
+
+pub(super) fn forms(bill: &Bill<'_>) -> Forms {
+    let (context, reservation, hotel, tab) = (bill.context, bill.reservation, &bill.desk.hotel, &bill.tab);
+    let (locale, folio, is_open) = (context.locale, &reservation.folio, reservation.status().takes_rooms());
+    let stays = reservation.stays.iter().filter(|stay| stay.state.status() != StayStatus::NoShow);
+    let rooms = stays.map(|stay| Choice::new(stay.number, bill.name_of(Payer::Guest(stay.number))));
+    let rooms: Vec<_> =
+        std::iter::once(Choice::new("", text!(locale, "desk-bill-whole-booking"))).chain(rooms).collect();
+    let (mut charge, mut extra, mut discount) =
+        (Form::<NewCharge>::new(context), Form::<NewExtra>::new(context), Form::<NewDiscount>::new(context));
+    let of_extras = hotel.extras.iter().filter_map(|extra| Some(extra.tax.as_ref()?.rate));
+    let rate = of_extras.chain(hotel.taxes.iter().map(|tax| tax.rate)).max_by_key(|rate| rate.millionths());
+    charge.fill("/tax", rate.unwrap_or_default().to_f64().to_string());
+    let price = |minor| format::amount(locale, minor, hotel.currency);
+    extra.offer(
+        "/extra",
+        hotel.extras.iter().map(|one| Choice::new(one.id, format!("{}, {}", one.name, price(one.amount)))),
+    );
+    for (name, form) in [("charge", &mut *charge), ("extra", &mut *extra), ("discount", &mut *discount)] {
+        form.offer("/stay", rooms.clone());
+        form.fill("/stay", tab.payer.stay().map(|stay| stay.to_string()).unwrap_or_default());
+        tab.restore(context, name, form);
+    }
+    let booker =
+        Choice::new(Payer::Booker, text!(locale, "desk-bill-booker", name = &reservation.guest.name));
+    let companies = bill.companies.iter().map(|company| Choice::new(company.id, &company.details.name));
+    let guest =
+        |payer: Payer| Choice::new(payer, text!(locale, "desk-bill-guest", room = bill.name_of(payer)));
+    let guests = reservation.stays.iter().map(|stay| guest(Payer::Guest(stay.number)));
+    let targets = std::iter::once(booker.clone()).chain(guests).chain(companies.clone());
+    let Routing { rooms, others } = folio.routing;
+    let mut routing = Form::showing(context, NewRouting { rooms, others, moves_lines: true });
+    let paid_by = [booker, Choice::new(PaidBy::Guests, text!(locale, "desk-bill-each-guest"))];
+    for path in ["/rooms", "/others"] {
+        routing.offer(path, paid_by.iter().cloned().chain(companies.clone()));
+    }
+    let can_discount = is_open && folio.sum(FolioItem::is_in_total) > folio.discount();
+    Forms {
+        charge: is_open.then(|| charge.view_for("charge")),
+        extra: (is_open && !hotel.extras.is_empty()).then(|| extra.view_for("extra")),
+        discount: can_discount.then(|| discount.view_for("discount")),
+        has_rooms: reservation.stays.len() > 1,
+        targets: targets.filter(|choice| choice.value != tab.payer.to_string()).collect(),
+        routing: routing.view_for("routing"),
+    }
+}
+
+/// A line from the booker's tab follows the routing. On another tab it is that payer's.
+#[handler]
+pub(in crate::desk) async fn post_line(
+    mut context: PageContext,
+    fields: Fields,
+) -> Result<Response, PageError> {
+    let opened = Opened::of(&mut context).await?;
+    let (tab, kind) = (Tab::of(&context)?, context.param::<String>("kind")?);
+    let (mut charge, mut extra, mut discount) = (
+        Form::<NewCharge>::new(&context),
+        Form::<NewExtra>::new(&context),
+        Form::<NewDiscount>::new(&context),
+    );
+    let (new, form): (_, &mut FormState) = match kind.as_str() {
+        "charge" => {
+            let new =
+                charge.submitted(&context, &fields)?.map(|NewCharge { stay, description, amount, tax }| {
+                    (stay, NewLine::Charge { description, amount, tax })
+                });
+            (new, &mut *charge)
+        }
+        "extra" => {
+            let new = extra.submitted(&context, &fields)?;
+            (
+                new.map(|new| (new.stay, NewLine::Extra { extra: new.extra, quantity: new.quantity })),
+                &mut *extra,
+            )
+        }
+        "discount" => {
+            let new = discount.submitted(&context, &fields)?;
+            (new.map(|new| (new.stay, NewLine::Discount { amount: new.amount })), &mut *discount)
+        }
+        _ => return Err(PageError::NotFound),
+    };
+    if let Some((stay, line)) = new {
+        let payer = Some(tab.payer).filter(|payer| *payer != Payer::Booker);
+        let request = PostLine { stay, payer, ..PostLine::new(opened.reservation.id, line) };
+        let posted = context.client().call(&form.keyed(&context, &opened.desk.call), request).await;
+        if let Some(posted) = super::outcome(&context, form, posted)? {
+            let payer = posted.reservation.folio.line(posted.number).map_or(tab.payer, |line| line.payer);
+            let done = text!(context.locale, "desk-posted-to-folio");
+            return Ok(context.redirect_with(&opened.tab_href(payer), "", done));
+        }
+    }
+    Ok(tab.again(&mut context, &opened, &kind, form))
+}
+
+#[handler]
+pub(in crate::desk) async fn reverse(
+    mut context: PageContext,
+    fields: Fields,
+) -> Result<Response, PageError> {
+    let opened = Opened::of(&mut context).await?;
+    let (LineToReverse { line }, back) =
+        (Form::of_button(&context, &fields)?, opened.tab_href(Tab::of(&context)?.payer));
+    let request = ReverseLine { reservation: opened.reservation.id, line, expect: None };
+    let reversed = context.client().call(&opened.desk.call, request).await;
+    let done = reversed.map(|_| text!(context.locale, "desk-line-reversed"));
+    redirect(&mut context, done, &back)
+}
+
+#[handler]
+pub(in crate::desk) async fn move_lines(
+    mut context: PageContext,
+    fields: Fields,
+) -> Result<Response, PageError> {
+    let opened = Opened::of(&mut context).await?;
+    let back = opened.tab_href(Tab::of(&context)?.payer);
+    let Some(LinesToMove { lines, to }) = Form::<LinesToMove>::new(&context).submitted(&context, &fields)?
+    else {
+        let why = text!(context.locale, "desk-bill-tick-lines");
+        return Ok(context.redirect_with(&back, "failed", why));
+    };
+    let request = MoveLines {
+        reservation: opened.reservation.id,
+        lines: bill::numbers(&lines),
+        payer: to,
+        expect: None,
+    };
+    let moved = context.client().call(&opened.desk.call, request).await;
+    let done = moved.map(|after| with_credit(&context, &opened, &after, "desk-bill-moved"));
+    redirect(&mut context, done, &back)
+}
+
+#[handler]
+pub(in crate::desk) async fn set_routing(
+    mut context: PageContext,
+    fields: Fields,
+) -> Result<Response, PageError> {
+    let opened = Opened::of(&mut context).await?;
+    let NewRouting { rooms, others, moves_lines } = Form::of_button(&context, &fields)?;
+    let routing = Routing { rooms, others };
+    let request = SetRouting { reservation: opened.reservation.id, routing, moves_lines, expect: None };
+    let saved = context.client().call(&opened.desk.call, request).await;
+    let done = saved.map(|after| with_credit(&context, &opened, &after, "desk-bill-routing-saved"));
+    redirect(&mut context, done, &opened.href())
+}
+
+/// The message `done`, and the amount that was paid for lines that have moved.
+fn with_credit(context: &PageContext, before: &Opened, after: &Reservation, done: &str) -> String {
+    let (locale, credit) = (context.locale, after.owed_to_guest() - before.reservation.owed_to_guest());
+    let amount = format::amount(locale, credit, after.currency);
+    let hint = (credit > 0).then(|| format!(" {}", text!(locale, "desk-bill-credit", amount = amount)));
+    text!(locale, done) + &hint.unwrap_or_default()
+}
