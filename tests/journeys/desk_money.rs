@@ -45,13 +45,13 @@ async fn the_desk_shows_money_that_would_be_lost_or_forgotten() {
         );
     }
     send("payment-link", &[("amount", "30%")]).await;
-    send("folio", &[("kind", "discount"), ("amount", "10%"), ("once", "first")]).await;
+    send("folio/post/discount", &[("amount", "10%"), ("once", "first")]).await;
     assert!(inn.partner.reservation(&booked).await["payment"]["request"].is_null());
     assert!(balance().await == 30_000);
-    assert!(page(&format!("{booking}/invoice")).await.contains(r#"name="days" type="text" value="""#));
+    assert!(page(&format!("{booking}/invoice")).await.contains(r#"aria-describedby="f-days-note" value="""#));
 
     send("payments", &[("method", "cash"), ("amount", "300"), ("once", "second")]).await;
-    send("folio", &[("kind", "discount"), ("amount", "30"), ("once", "third")]).await;
+    send("folio/post/discount", &[("amount", "30"), ("once", "third")]).await;
     for path in [today.clone(), format!("{today}/audit")] {
         assert!(page(&path).await.contains("Owed to the guest: PLN\u{a0}30.00"), "{path}");
     }

@@ -79,11 +79,14 @@ fn staff_books_a_closed_night_at_an_agreed_price() {
             reference: None,
             payment: DeskPayment::AtHotel,
             details: Default::default(),
+            terms: Default::default(),
             guest_names: Vec::new(),
             agreed_price: Some(25_003),
             override_reason: reason.map(str::to_owned),
             is_day_use: false,
+            guest_id: None,
             room: None,
+            company: None,
         };
         bench.call(&clerk, request)
     };

@@ -46,7 +46,10 @@ fn payable(
     amount: Option<i64>,
     at_hotel: bool,
 ) -> Result<Payable, Refusal> {
-    bench.call(&payments(), GetPayable { reservation: of.id, amount: amount.map(money), at_hotel })
+    bench.call(
+        &payments(),
+        GetPayable { reservation: of.id, amount: amount.map(money), at_hotel, payer: None },
+    )
 }
 
 fn unpaid(bench: &ReservationBench, length: i32) -> Reservation {
@@ -58,11 +61,14 @@ fn unpaid(bench: &ReservationBench, length: i32) -> Reservation {
         reference: None,
         payment,
         details: Default::default(),
+        terms: Default::default(),
         guest_names: Vec::new(),
         agreed_price: None,
         override_reason: None,
         is_day_use: false,
+        guest_id: None,
         room: None,
+        company: None,
     };
     bench.call(&staff(hotel().id), request).unwrap()
 }
@@ -465,7 +471,7 @@ fn an_early_departure_costs_a_fee_and_tourist_tax_for_the_nights_slept() {
 }
 
 #[test]
-fn a_guest_who_has_not_paid_and_leaves_early_pays_for_the_nights_slept() {
+fn a_guest_who_has_not_paid_and_leaves_early_owes_the_nights_slept_and_the_fee() {
     let (bench, desk) = (open_with(spa()), staff(hotel().id));
     let stays = check_in(&bench, &unpaid(&bench, 3));
     bench.set_now(at("2026-12-25T09:00:00Z"));
@@ -477,20 +483,20 @@ fn a_guest_who_has_not_paid_and_leaves_early_pays_for_the_nights_slept() {
     };
     let too_high = InvalidField::FeeAboveDifference { difference: 20_000 };
     assert_eq!(check_out(Some(money(20_001))), Err(Refusal::Invalid(too_high)));
-    assert_eq!(check_out(None).unwrap().totals().due, 10_600);
-    assert_eq!(payable(&bench, &stays, None, true).unwrap().amount, money(10_600));
+    assert_eq!(check_out(None).unwrap().totals().due, 26_600);
+    assert_eq!(payable(&bench, &stays, None, true).unwrap().amount, money(26_600));
 }
 
 #[test]
-fn an_early_departure_keeps_a_part_payment_up_to_the_fee() {
+fn the_fee_of_an_early_departure_does_not_depend_on_part_payments() {
     // Of 300, one night is stayed. The fee for the others is 160.
-    for (paid, fee) in [(5_000, 0), (15_000, 5_000), (28_000, 16_000)] {
+    for paid in [5_000, 15_000, 28_000] {
         let (bench, desk) = (open_with(spa()), staff(hotel().id));
         let stays = check_in(&bench, &unpaid(&bench, 3));
         pay_sum(&bench, &stays, 1, money(paid));
         bench.set_now(at("2026-12-25T09:00:00Z"));
         let left = bench.call(&desk, CheckOut::all(stays.id));
-        assert_eq!(left.unwrap().penalty(), fee, "{paid}");
+        assert_eq!(left.unwrap().penalty(), 16_000, "{paid}");
     }
 }
 

@@ -45,11 +45,14 @@ fn unpaid(bench: &ReservationBench) -> Reservation {
         reference: None,
         payment: DeskPayment::AtHotel,
         details: Default::default(),
+        terms: Default::default(),
         guest_names: Vec::new(),
         agreed_price: None,
         override_reason: None,
         is_day_use: false,
+        guest_id: None,
         room: None,
+        company: None,
     };
     with_minibar(bench, &bench.call(&clerk(), request).unwrap())
 }
@@ -93,6 +96,7 @@ fn to_company(booked: &Reservation, lines: Option<&[u32]>) -> IssueInvoice {
         is_test: false,
         letterhead: "{}".into(),
         expect: None,
+        payer: None,
     }
 }
 
@@ -114,6 +118,7 @@ pub fn receive(
                 method: Some(method),
                 by: None,
                 invoice: None,
+                payer: None,
             },
         )
         .unwrap();
@@ -315,6 +320,7 @@ fn the_guest_and_the_company_each_pay_their_own_part() {
         method: Some(HotelMethod::Cash),
         by: Some("usr_clerk".into()),
         invoice: Some(invoice),
+        payer: None,
     };
     bench.call(&payments(), named).unwrap();
     let paid = read(&bench, &clerk(), booked.id).unwrap();
