@@ -29,9 +29,13 @@ pub struct Stay {
     pub part_number: u16,
     /// Who sleeps there, if that is not the guest who has booked.
     pub guest_name: Option<String>,
+    /// The record of `guest_name`, like [`Reservation::guest_id`](super::Reservation::guest_id).
+    pub guest_id: Option<domain::GuestId>,
     /// Whether staff has chosen its numbered room. Automatic assignment then leaves it there.
     pub is_room_locked: bool,
     pub state: StayState,
+    /// The number of people who were entered into the guest register for it. It outlasts the retention of their entry.
+    pub registered_people: u32,
 }
 
 /// A night in one room. Its taxes are on the folio.
@@ -86,10 +90,20 @@ impl Stay {
         self.departure() < self.check_out()
     }
 
-    /// The numbered room in which its guests are on a date, or were last, or will be first.
-    pub fn room_on(&self, date: Date) -> Option<RoomId> {
+    /// The check-out date that lists and documents show: as booked, unless the guests have left early.
+    pub fn leaves_on(&self) -> Date {
+        if matches!(self.state, StayState::Departed { .. }) { self.departure() } else { self.check_out() }
+    }
+
+    /// The night that its guests spend on a date, or have spent last, or will spend first.
+    pub fn night_around(&self, date: Date) -> &Night {
         let last = self.departure().plus_days(-1).max(self.check_in());
-        self.night(date.clamp(self.check_in(), last))?.room
+        self.night(date.clamp(self.check_in(), last)).unwrap_or(&self.nights[0])
+    }
+
+    /// The numbered room of [`Self::night_around`] a date.
+    pub fn room_on(&self, date: Date) -> Option<RoomId> {
+        self.night_around(date).room
     }
 
     pub fn last_night(&self) -> &Night {
@@ -226,8 +240,10 @@ impl Quote {
             nights: Vec::new(),
             part_number: self.part_number,
             guest_name: None,
+            guest_id: None,
             is_room_locked: false,
             state: StayState::Expected,
+            registered_people: 0,
         };
         distribute(self.guests, &self.children, rooms).into_iter().map(stay).collect()
     }
