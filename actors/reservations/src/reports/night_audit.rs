@@ -3,20 +3,21 @@
 use std::collections::BTreeSet;
 
 use contracts::reservations::{
-    AuditTask, CALENDAR_NIGHTS_MAX, GetNightAudit, NightAudit, Nights, Overbooking, Refusal, StayStatus,
-    TimelineEvent,
+    AuditTask, CALENDAR_NIGHTS_MAX, Day, DayList, GetDay, GetNightAudit, ListedStay, Night, NightAudit,
+    Nights, Overbooking, Refusal, Reservation, StayStatus, TASKS_LISTED_MAX, TimelineEvent,
 };
 use contracts::scope;
-use domain::{ReservationId, StayDates};
+use domain::{Date, Hotel, ReservationId};
 use group::View;
 use protocol::Principal;
 
+use crate::access;
+use crate::booking::lists::day_list::{self, Reader};
+use crate::booking::lists::deadlines;
+use crate::booking::lists::stay_index::{ANY_DATE, with_status};
 use crate::hotel::queries::{business_date, hotel};
 use crate::inventory::calendar::Calendar;
-use crate::state::{
-    CHECKED_IN, FEEDS, OPEN_BALANCES, OWED_TO_GUESTS, PAYMENT_REQUESTED, RESERVATIONS, ROOMS,
-};
-use crate::{access, rooms};
+use crate::state::{FEEDS, OPEN_BALANCES, OWED_TO_GUESTS, PAYMENT_REQUESTED, ROOMS};
 
 pub(crate) fn get_night_audit(
     view: &View<'_>,
@@ -25,32 +26,79 @@ pub(crate) fn get_night_audit(
 ) -> Result<NightAudit, Refusal> {
     access::require(caller, request.hotel, scope::RESERVATIONS_READ)?;
     let hotel = hotel(view, request.hotel)?.hotel;
-    let (today, prefix) = (business_date(view, &hotel), (hotel.id,));
-    let numbered: BTreeSet<_> = view.scan(&ROOMS, &prefix).map(|(_, room)| room.room_type).collect();
-    let mut tasks = BTreeSet::new();
-    for ((room_type, until, id, _), segment) in
-        rooms::queries::rows(view, &hotel, today.plus_days(-StayDates::NIGHTS_MAX), today.plus_days(2))
-    {
-        let task = match segment.status {
-            StayStatus::Expected if segment.from < today => AuditTask::OverdueArrival,
-            StayStatus::Expected | StayStatus::InHouse
-                if segment.room.is_none() && until > today && numbered.contains(&room_type) =>
-            {
-                AuditTask::NoRoom
-            }
-            StayStatus::InHouse if is_cancelled_at_portal(view, id) => AuditTask::CancelledAtPortal,
-            _ => continue,
-        };
-        tasks.insert((task, id));
+    Ok(audit(view, &hotel, &mut Reader::new(view, &hotel)))
+}
+
+pub(crate) fn get_day(view: &View<'_>, caller: &Principal, request: &GetDay) -> Result<Day, Refusal> {
+    access::require(caller, request.hotel, scope::RESERVATIONS_READ)?;
+    let hotel = hotel(view, request.hotel)?.hotel;
+    let mut reader = Reader::new(view, &hotel);
+    let mut lists: Vec<(DayList, Vec<ListedStay>)> = Vec::new();
+    for &list in &request.lists {
+        if lists.iter().all(|(known, _)| *known != list) {
+            lists.push((list, reader.list(request.date, list)));
+        }
     }
+    let (audit, mut task_stays) = (audit(view, &hotel, &mut reader), Vec::new());
+    let kinds =
+        audit.tasks.chunk_by(|one, next| one.0 == next.0).filter(|tasks| request.tasks.contains(&tasks[0].0));
+    for &(task, id, stay) in kinds.flat_map(|tasks| tasks.iter().take(TASKS_LISTED_MAX)) {
+        let stays = reader.reservation(id).into_iter().flat_map(|found| &found.stays);
+        let numbers: Vec<_> =
+            stays.map(|own| own.number).filter(|number| stay.is_none_or(|stay| stay == *number)).collect();
+        for number in numbers {
+            task_stays.extend(reader.stay((id, number), audit.today).map(|listed| (task, listed)));
+        }
+    }
+    Ok(Day { lists, audit, task_stays })
+}
+
+/// The tasks about stays that should have begun or ended, are in house, or begin soon.
+fn tasks_of_stays(
+    view: &View<'_>,
+    hotel: &Hotel,
+    today: Date,
+    reader: &mut Reader<'_>,
+) -> BTreeSet<(AuditTask, ReservationId, Option<u16>)> {
+    let mut tasks = BTreeSet::new();
+    for (task, list) in [
+        (AuditTask::OverdueArrival, DayList::Overdue),
+        (AuditTask::OverdueDeparture, DayList::OverdueDepartures),
+    ] {
+        tasks.extend(
+            day_list::ids(view, hotel, today, list).into_iter().map(|(id, stay)| (task, id, Some(stay))),
+        );
+    }
+    let (prefix, soon) = ((hotel.id,), today..=today.plus_days(1));
+    let numbered: BTreeSet<_> = view.scan(&ROOMS, &prefix).map(|(_, room)| room.room_type).collect();
+    let lacks_room = |night: &Night| {
+        night.room.is_none() && soon.contains(&night.date) && numbered.contains(&night.occupied_type())
+    };
+    let mut rows = with_status(view, hotel.id, StayStatus::InHouse, ANY_DATE);
+    rows.extend(with_status(view, hotel.id, StayStatus::Expected, soon.clone()));
+    for ((.., id, number), row) in rows {
+        let Some(found) = reader.reservation(id) else { continue };
+        if found.stay(number).is_some_and(|stay| stay.nights.iter().any(lacks_room)) {
+            tasks.insert((AuditTask::NoRoom, id, Some(number)));
+        }
+        if row.status == StayStatus::InHouse && is_cancelled_at_portal(found) {
+            tasks.insert((AuditTask::CancelledAtPortal, id, None));
+        }
+    }
+    tasks
+}
+
+fn audit(view: &View<'_>, hotel: &Hotel, reader: &mut Reader<'_>) -> NightAudit {
+    let (today, prefix) = (business_date(view, hotel), (hotel.id,));
+    let mut tasks = tasks_of_stays(view, hotel, today, reader);
     for (task, index) in
         [(AuditTask::PaymentRequested, &PAYMENT_REQUESTED), (AuditTask::OpenBalance, &OPEN_BALANCES)]
     {
-        tasks.extend(view.scan_back(index, &prefix).map(|((_, id), ())| (task, id)));
+        tasks.extend(view.scan_back(index, &prefix).map(|((_, id), ())| (task, id, None)));
     }
-    let overstayed = view.scan(&CHECKED_IN, &prefix).take_while(|((_, last_day, _), ())| *last_day < today);
-    tasks.extend(overstayed.map(|((_, _, id), ())| (AuditTask::OverdueDeparture, id)));
-    tasks.extend(view.scan(&OWED_TO_GUESTS, &prefix).map(|((_, id), ())| (AuditTask::OwedToGuest, id)));
+    tasks.extend(view.scan(&OWED_TO_GUESTS, &prefix).map(|((_, id), ())| (AuditTask::OwedToGuest, id, None)));
+    let unpaid = deadlines::overdue_deposits(view, hotel.id, today);
+    tasks.extend(unpaid.into_iter().map(|id| (AuditTask::OverdueDeposit, id, None)));
     let nights = Nights { from: today, to: today.plus_days(CALENDAR_NIGHTS_MAX) };
     let mut overbookings = Vec::new();
     for room_type in &hotel.room_types {
@@ -65,13 +113,12 @@ pub(crate) fn get_night_audit(
     overbookings.sort_by_key(|overbooking| overbooking.night);
     let stale = view.scan(&FEEDS, &prefix).map(|(_, feed)| feed).filter(|feed| feed.is_stale(view.now()));
     let stale_feeds = stale.map(|feed| (feed.room, feed.channel)).collect();
-    Ok(NightAudit { today, tasks: tasks.into_iter().collect(), overbookings, stale_feeds })
+    NightAudit { today, tasks: tasks.into_iter().collect(), overbookings, stale_feeds }
 }
 
 /// Until a later revision, or a change by staff, shows that the stay goes on.
-fn is_cancelled_at_portal(view: &View<'_>, id: ReservationId) -> bool {
+fn is_cancelled_at_portal(found: &Reservation) -> bool {
     use TimelineEvent::{Changed, RevisionNotApplied, StayChanged};
     let is_decisive = |event: &TimelineEvent| matches!(event, Changed | RevisionNotApplied | StayChanged);
-    view.get(&RESERVATIONS, &id)
-        .is_some_and(|found| found.events().rfind(is_decisive) == Some(RevisionNotApplied))
+    found.events().rfind(is_decisive) == Some(RevisionNotApplied)
 }

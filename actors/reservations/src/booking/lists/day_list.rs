@@ -1,113 +1,178 @@
-//! The arrivals, departures and in-house guests of a hotel on a date.
+//! The stays of a hotel on a date. The index decides which are listed, so that a list reads only its own reservations.
 
-use std::collections::BTreeSet;
+use std::collections::BTreeMap;
 
 use contracts::reservations::{
-    DayList, GetDayList, Refusal, Reservation, ReservationPage, Status, StayStatus, TimelineEvent,
+    DayList, FoundStays, GetDayList, ListPaymentRequests, ListStays, ListedStay, Refusal, Reservation,
+    ReservationPage, StayStatus,
 };
-use contracts::scope;
-use domain::{Date, Hotel, HotelId, ReservationId, StayDates};
-use group::{Tree, Turn, View};
-use protocol::{Principal, Timestamp};
+use contracts::{scope, staff_may};
+use domain::{Date, Hotel, ReservationId, StayDates};
+use group::View;
+use protocol::Principal;
 
 use super::pages::position_by_check_in;
-use crate::booking::queries::reservation;
-use crate::state::{BY_HOTEL, CHECKED_IN, NO_SHOWS, OPEN_BALANCES, PAYMENT_REQUESTED, Segment};
-use crate::{Reservations, access, clock, rooms, zone};
+use super::stay_index::{ANY_DATE, Row, with_status};
+use crate::hotel::queries::{business_date, hotel};
+use crate::state::{NO_SHOWS, OCCUPIED_ROOMS, PAYMENT_REQUESTED, RESERVATIONS, ROOMS, StayRow};
+use crate::{access, clock, zone};
+
+/// A reservation, and the number of one of its stays.
+pub(crate) type StayId = (ReservationId, u16);
 
 pub(crate) fn get_day_list(
     view: &View<'_>,
     caller: &Principal,
     request: &GetDayList,
+) -> Result<Vec<ListedStay>, Refusal> {
+    access::require(caller, request.hotel, scope::RESERVATIONS_READ)?;
+    let hotel = hotel(view, request.hotel)?.hotel;
+    Ok(Reader::new(view, &hotel).list(request.date, request.list))
+}
+
+pub(crate) fn list_stays(
+    view: &View<'_>,
+    caller: &Principal,
+    request: &ListStays,
+) -> Result<FoundStays, Refusal> {
+    let ListStays { status, date, .. } = *request;
+    let (is_desk, is_in_house) =
+        (staff_may(caller, request.hotel, scope::RESERVATIONS_READ), status == StayStatus::InHouse);
+    // A till cannot read dates, so it cannot filter by them either.
+    let is_for_till = !is_desk && is_in_house && date.is_none();
+    access::require(
+        caller,
+        request.hotel,
+        if is_for_till { scope::FOLIO_WRITE } else { scope::RESERVATIONS_READ },
+    )?;
+    let hotel = hotel(view, request.hotel)?.hotel;
+    let (today, prefix) = (business_date(view, &hotel), (hotel.id,));
+    let day = date.unwrap_or(today);
+    let is_wanted = |number: &str| {
+        request.room_number.as_deref().is_some_and(|wanted| wanted.trim().eq_ignore_ascii_case(number))
+    };
+    let mut ids = Vec::new();
+    if !is_in_house || date.is_some() {
+        ids.extend(with_status(view, hotel.id, status, day..=day).iter().map(id_of));
+    } else if request.room_number.is_none() {
+        ids.extend(with_status(view, hotel.id, status, ANY_DATE).iter().map(id_of));
+    } else {
+        for ((_, room), _) in view.scan(&ROOMS, &prefix).filter(|(_, room)| is_wanted(&room.number)) {
+            ids.extend(view.scan(&OCCUPIED_ROOMS, &(room,)).map(|((_, id, stay, _), ())| (id, stay)));
+        }
+    }
+    let mut stays = Reader::new(view, &hotel).stays(ids, if is_in_house { today } else { day });
+    // A stay that moves is also in the index for the rooms of its other nights.
+    stays.retain(|stay| {
+        request.room_number.is_none() || stay.occupant.room_number.as_deref().is_some_and(is_wanted)
+    });
+    Ok(if is_desk {
+        FoundStays::ForDesk(stays)
+    } else {
+        FoundStays::ForTill(stays.into_iter().map(|stay| stay.occupant).collect())
+    })
+}
+
+pub(crate) fn list_payment_requests(
+    view: &View<'_>,
+    caller: &Principal,
+    request: &ListPaymentRequests,
 ) -> Result<ReservationPage, Refusal> {
-    let GetDayList { hotel, date, list } = *request;
-    access::require(caller, hotel, scope::RESERVATIONS_READ)?;
-    let hotel = crate::hotel::queries::hotel(view, hotel)?.hotel;
-    let list =
-        if list == DayList::InHouse && !is_today(view, &hotel, date) { DayList::Overnight } else { list };
-    let ids = candidates(view, &hotel, date, list);
-    let found = ids.into_iter().filter_map(|id| reservation(view, id));
+    access::require(caller, request.hotel, scope::RESERVATIONS_READ)?;
+    let prefix = (hotel(view, request.hotel)?.hotel.id,);
+    let found =
+        view.scan(&PAYMENT_REQUESTED, &prefix).filter_map(|((_, id), ())| view.get(&RESERVATIONS, &id));
     let positioned = |found: Reservation| (position_by_check_in(found.dates().check_in(), found.id), found);
-    let mut items: Vec<_> = found.filter(|found| is_listed(found, date, list)).map(positioned).collect();
+    let mut items: Vec<_> = found.map(positioned).collect();
     items.sort_by_key(|(position, _)| *position);
     Ok(ReservationPage { items, scanned_to: None })
+}
+
+/// Reads the stays of a hotel, and each reservation once.
+pub(crate) struct Reader<'a> {
+    view: &'a View<'a>,
+    hotel: &'a Hotel,
+    known: BTreeMap<ReservationId, Option<Reservation>>,
+}
+
+impl<'a> Reader<'a> {
+    pub fn new(view: &'a View<'a>, hotel: &'a Hotel) -> Self {
+        Self { view, hotel, known: BTreeMap::new() }
+    }
+
+    pub fn reservation(&mut self, id: ReservationId) -> Option<&Reservation> {
+        let view = self.view;
+        self.known.entry(id).or_insert_with(|| view.get(&RESERVATIONS, &id)).as_ref()
+    }
+
+    pub fn list(&mut self, date: Date, list: DayList) -> Vec<ListedStay> {
+        let ids = ids(self.view, self.hotel, date, list);
+        self.stays(ids, date)
+    }
+
+    /// A stay with its room on a date.
+    pub fn stay(&mut self, (id, number): StayId, date: Date) -> Option<ListedStay> {
+        let found = self.reservation(id)?;
+        let (stay, status) = found.all_stays().find(|(stay, _)| stay.number == number)?;
+        let mut listed = ListedStay::new(found, stay, status, date);
+        let room = listed.room.and_then(|room| self.view.get(&ROOMS, &(self.hotel.id, room)));
+        listed.occupant.room_number = room.map(|room| room.number);
+        Some(listed)
+    }
+
+    /// Each once, by check-in date and booking.
+    fn stays(&mut self, ids: Vec<StayId>, date: Date) -> Vec<ListedStay> {
+        let mut stays: Vec<_> = ids.into_iter().filter_map(|id| self.stay(id, date)).collect();
+        stays.sort_by_key(|stay| (stay.check_in, stay.occupant.reservation, stay.occupant.stay));
+        stays.dedup_by_key(|stay| (stay.occupant.reservation, stay.occupant.stay));
+        stays
+    }
+}
+
+/// The stays of a list. Today's lists read few rows besides their own, and those of other dates at most the rows of the longest stay.
+pub(crate) fn ids(view: &View<'_>, hotel: &Hotel, date: Date, list: DayList) -> Vec<StayId> {
+    use StayStatus::{Departed, Expected, InHouse};
+    let (earliest, latest) = (date.plus_days(-StayDates::NIGHTS_MAX), date.plus_days(StayDates::NIGHTS_MAX));
+    let (before, after) = (date.plus_days(-1), date.plus_days(1));
+    let read = |ranges: Vec<(StayStatus, std::ops::RangeInclusive<Date>)>,
+                is_listed: &dyn Fn(StayRow) -> bool| {
+        let rows = ranges.into_iter().flat_map(|(status, dates)| with_status(view, hotel.id, status, dates));
+        rows.filter(|(_, row)| is_listed(*row)).map(|row| id_of(&row)).collect::<Vec<_>>()
+    };
+    match list {
+        DayList::Arrivals => {
+            read(vec![(Expected, date..=date), (InHouse, date..=latest), (Departed, date..=latest)], &|row| {
+                row.check_in == date
+            })
+        }
+        DayList::Departures => {
+            read(vec![(Expected, earliest..=date), (InHouse, date..=date), (Departed, date..=date)], &|row| {
+                row.last_day == date
+            })
+        }
+        DayList::InHouse if is_today(view, hotel, date) => read(vec![(InHouse, ANY_DATE)], &|_| true),
+        DayList::InHouse | DayList::Overnight => read(
+            vec![(Expected, earliest..=date), (InHouse, after..=latest), (Departed, after..=latest)],
+            &|row| row.check_in <= date && date < row.last_day,
+        ),
+        DayList::Overdue => read(vec![(Expected, earliest..=before)], &|_| true),
+        DayList::OverdueDepartures => read(vec![(InHouse, Date(i32::MIN)..=before)], &|_| true),
+        DayList::NoShows => {
+            let (zone, prefix) = (zone::named(&hotel.time_zone), (hotel.id,));
+            let [from, until] = [date, after].map(|day| hotel.times.day_end.on(day, &zone));
+            let first = (hotel.id, from, ReservationId(0), 0);
+            let rows = view.scan_after(&NO_SHOWS, &prefix, &first, false);
+            rows.take_while(|((_, at, ..), ())| *at < until).map(|((.., id, stay), ())| (id, stay)).collect()
+        }
+    }
+}
+
+const fn id_of(&((.., id, stay), _): &Row) -> StayId {
+    (id, stay)
 }
 
 /// Between midnight and the end of the business day, both dates are today.
 fn is_today(view: &View<'_>, hotel: &Hotel, date: Date) -> bool {
     let (zone, now) = (zone::named(&hotel.time_zone), clock::now_in(view, hotel.id));
     date == hotel.times.business_date(&zone, now) || date == zone::today(&zone, now)
-}
-
-/// The reservations that the indexes have for a list. Few of them are not [listed](is_listed), so that a list costs as much as it is long.
-fn candidates(view: &View<'_>, hotel: &Hotel, date: Date, list: DayList) -> BTreeSet<ReservationId> {
-    let prefix = (hotel.id,);
-    let arrivals =
-        || view.scan(&BY_HOTEL, &(hotel.id, date)).map(|((.., id), ())| id).collect::<BTreeSet<_>>();
-    let stays = |from: Date, until: Date, is_wanted: &dyn Fn(Date, Segment) -> bool| {
-        let rows = rooms::queries::rows(view, hotel, from, until);
-        let rows = rows.filter(|((_, end, ..), segment)| is_wanted(*end, *segment));
-        rows.map(|((.., id, _), _)| id).collect::<BTreeSet<_>>()
-    };
-    let all = |index: &'static Tree<(HotelId, ReservationId), ()>| {
-        view.scan(index, &prefix).map(|((_, id), ())| id).collect()
-    };
-    let earliest = date.plus_days(-StayDates::NIGHTS_MAX);
-    match list {
-        DayList::Arrivals => arrivals(),
-        // Guests who have left on the day of their arrival have no night.
-        DayList::Departures => &stays(date.plus_days(-1), date, &|end, _| end == date) | &arrivals(),
-        DayList::InHouse => view.scan(&CHECKED_IN, &prefix).map(|((.., id), ())| id).collect(),
-        DayList::Overnight => stays(date, date.plus_days(1), &|_, _| true),
-        DayList::Overdue => stays(earliest, date, &|_, segment| segment.status == StayStatus::Expected),
-        DayList::OverdueDepartures => {
-            let rows = view.scan(&CHECKED_IN, &prefix).take_while(|((_, last_day, _), ())| *last_day < date);
-            rows.map(|((.., id), ())| id).collect()
-        }
-        DayList::PaymentRequested => all(&PAYMENT_REQUESTED),
-        DayList::OpenBalance => all(&OPEN_BALANCES),
-        DayList::NoShows => {
-            let zone = zone::named(&hotel.time_zone);
-            let [from, until] = [date, date.plus_days(1)].map(|day| hotel.times.day_end.on(day, &zone));
-            let first = (hotel.id, from, ReservationId(0));
-            let rows = view.scan_after(&NO_SHOWS, &prefix, &first, false);
-            rows.take_while(|((_, at, _), ())| *at < until).map(|((.., id), ())| id).collect()
-        }
-    }
-}
-
-fn is_listed(reservation: &Reservation, date: Date, list: DayList) -> bool {
-    let (check_in, departure) = (reservation.dates().check_in(), reservation.departure());
-    let status = reservation.status();
-    match list {
-        DayList::Arrivals => status.takes_rooms() && check_in == date,
-        DayList::Departures => status.takes_rooms() && departure == date,
-        DayList::InHouse => status == Status::CheckedIn,
-        DayList::Overnight => check_in <= date && date < departure,
-        DayList::Overdue => check_in < date && status == Status::Confirmed,
-        DayList::OverdueDepartures => departure < date && status == Status::CheckedIn,
-        DayList::NoShows => status == Status::NoShow,
-        DayList::PaymentRequested => reservation.payment_request().is_some(),
-        DayList::OpenBalance => crate::booking::dues::collect::has_open_balance(reservation),
-    }
-}
-
-/// The key in [`NO_SHOWS`]. An imported no-show has none.
-pub(crate) fn no_show_key(reservation: &Reservation) -> Option<(HotelId, Timestamp, ReservationId)> {
-    let at =
-        (reservation.status() == Status::NoShow).then(|| reservation.time_of(TimelineEvent::NoShow))??;
-    Some((reservation.hotel, at, reservation.id))
-}
-
-/// Keeps [`NO_SHOWS`] in step with a reservation that is written.
-pub(in crate::booking) fn update_index(
-    turn: &mut Turn<'_, Reservations>,
-    before: Option<&Reservation>,
-    after: &Reservation,
-) {
-    let (old, new) = (before.and_then(no_show_key), no_show_key(after));
-    if old != new {
-        old.inspect(|key| turn.remove(&NO_SHOWS, key));
-        new.inspect(|key| turn.put(&NO_SHOWS, key, &()));
-    }
 }

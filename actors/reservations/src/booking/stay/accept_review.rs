@@ -32,7 +32,7 @@ pub(crate) fn review_stay(turn: &mut Turn<'_, Reservations>, request: ReviewStay
     let time_zone = turn.get(&ROOM_TYPES, &reservation.room_type()).map(|facts| facts.time_zone);
     let today = zone::today(&zone::in_turn(turn, &time_zone.unwrap_or_default()), now);
     if !reservation.is_stay_over(today) {
-        return Err(Refusal::StayNotOver { from: reservation.dates().check_out() });
+        return Err(Refusal::StayNotOver { from: reservation.departure() });
     }
     // No writes above this line, no refusals below it.
     // Not a new version: no response shows it.

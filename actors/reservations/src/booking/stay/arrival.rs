@@ -57,7 +57,7 @@ pub(crate) fn no_show(turn: &mut Turn<'_, Reservations>, request: NoShow) -> Res
     let (final_at, lines_before) = (times.end_of_day(&zone, now), reservation.folio.lines.len());
     each(&mut reservation, &stays)
         .for_each(|stay| stay.state = StayState::NoShow { final_at, settlement: Settlement::default() });
-    taken::exchange(turn, reservation.hotel, &before, &taken::of_reservation(&reservation), now);
+    taken::exchange(turn, &reservation, &before, &taken::of_reservation(&reservation), now);
     let posting = Posting::at(turn, &reservation, now);
     if reservation.status() == Status::NoShow {
         posting.void_stay(&mut reservation, FeeKind::NoShow, fee);

@@ -7,7 +7,7 @@ use contracts::scope;
 use domain::{Date, ReservationId};
 use group::Turn;
 
-use crate::booking::{find_expected, find_visible, record, save};
+use crate::booking::{find_expected, find_visible, save};
 use crate::folio::Posting;
 use crate::inventory::taken;
 use crate::rooms::assignment::stays_in;
@@ -52,13 +52,13 @@ pub(crate) fn assign_room(
         return Ok(before);
     }
     let (released, wanted) = (taken::of_reservation(&before), taken::of_reservation(&after));
-    taken::check(turn, &released, &wanted, today)?;
+    taken::check(turn, &taken::with_block(turn, before.block, &released), &wanted, today)?;
     // No writes above this line, no refusals below it.
-    taken::exchange(turn, hotel, &released, &wanted, now);
+    taken::exchange(turn, &before, &released, &wanted, now);
     if let Some(left) = left.filter(|left| Some(*left) != request.room) {
         rooms::mark_dirty(turn, hotel, left);
     }
-    record(&mut after, now, TimelineEvent::RoomAssigned);
+    super::choice::record_each(&mut after, &[request.stay], now, TimelineEvent::RoomAssigned);
     Ok(save(turn, after, now))
 }
 

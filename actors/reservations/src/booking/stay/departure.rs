@@ -27,13 +27,7 @@ pub(crate) fn check_out(
     let (before, departure) = (taken::of_nights(found.kept_nights()), found.departure());
     let reservation = checked_out(found, request, &hours)?;
     // No writes above this line, no refusals below it.
-    taken::exchange(
-        turn,
-        reservation.hotel,
-        &before,
-        &taken::of_nights(reservation.kept_nights()),
-        hours.now,
-    );
+    taken::exchange(turn, &reservation, &before, &taken::of_nights(reservation.kept_nights()), hours.now);
     follow_settlement(turn, &reservation, departure);
     Ok(save(turn, reservation, hours.now))
 }

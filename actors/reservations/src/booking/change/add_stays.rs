@@ -1,0 +1,110 @@
+//! Adds rooms to a reservation: a change that keeps all its parts, and has those of an offer for a new booking besides.
+
+use contracts::reservations::{AddStays, InvalidField, PaymentSchedule, Quote, Refusal, Reservation, Status};
+use contracts::scope;
+use group::Turn;
+
+use super::{CHANGES_MAX, check_sold, kept_nights, pending, take_effect, terms};
+use crate::access::require_version;
+use crate::blocks::pick_up;
+use crate::booking::guest::erase::require_guest;
+use crate::booking::sale::hold::{check_guest_name, check_quote};
+use crate::booking::sale::promotions;
+use crate::booking::{find_with_scope, save};
+use crate::folio::{self, Posting};
+use crate::inventory::taken;
+use crate::{Reservations, clock};
+
+pub(crate) fn add_stays(
+    turn: &mut Turn<'_, Reservations>,
+    request: AddStays,
+) -> Result<Reservation, Refusal> {
+    let AddStays { reservation: id, quote: added, guest_names, expect } = request;
+    let mut reservation = find_with_scope(turn, id, scope::DESK_WRITE)?;
+    // A retry, because the first reply was lost. A caller who has the present version wants the same rooms once more.
+    if expect != Some(reservation.version) && was_added(&reservation, &added) {
+        return Ok(reservation);
+    }
+    require_version(reservation.version, expect)?;
+    check(&reservation, &added)?;
+    for (room, name) in (0..).zip(&guest_names) {
+        check_guest_name(name.as_deref(), room < added.rooms)?;
+    }
+    let now = clock::now(turn, reservation.hotel);
+    if now > added.expires_at || added.currency != reservation.currency {
+        return Err(Refusal::OfferExpired);
+    }
+    let before = taken::of_reservation(&reservation);
+    for part in added.parts() {
+        check_sold(turn, None, &before, part, now)?;
+    }
+    promotions::require_uses(turn, &added, Some(&reservation))?;
+    let last = reservation.all_stays().map(|(stay, _)| stay.number).max().unwrap_or(0);
+    let quote = together(&reservation, added, last).map_err(Refusal::Invalid)?;
+    let after = taken::after_change(&reservation, &quote);
+    let today = Posting::at(turn, &reservation, now).today;
+    pick_up::check_change(turn, &reservation, &quote, (&before, &after), today)?;
+    // No writes above this line, no refusals below it.
+    taken::exchange(turn, &reservation, &before, &after, now);
+    pending::give_up(turn, &mut reservation, now);
+    reservation.changes.number += 1;
+    // The total with the new rooms is the baseline for later changes by the guest.
+    reservation.changes.agreed_total = None;
+    let change = terms::settle(&reservation, quote, 0, false, now);
+    take_effect(turn, &mut reservation, change, now);
+    let new = reservation.stays.iter_mut().filter(|stay| stay.number > last);
+    new.zip(guest_names).for_each(|(stay, name)| stay.guest_name = name);
+    Ok(save(turn, reservation, now))
+}
+
+fn check(reservation: &Reservation, added: &Quote) -> Result<(), Refusal> {
+    let status = reservation.status();
+    if !matches!(status, Status::Confirmed | Status::CheckedIn) {
+        return Err(Refusal::WrongStatus { status });
+    }
+    require_guest(reservation)?;
+    check_quote(added, 0)?;
+    if added.parts().iter().any(|part| part.is_kept) {
+        return Err(Refusal::Invalid(InvalidField::OfferPrices));
+    }
+    if added.hotel != reservation.hotel {
+        return Err(Refusal::Invalid(InvalidField::OfferOfOtherHotel));
+    }
+    if reservation.is_day_use {
+        return Err(Refusal::Invalid(InvalidField::DayUseFixed));
+    }
+    if reservation.changes.number >= CHANGES_MAX || folio::is_full(reservation) {
+        return Err(Refusal::TooManyChanges { limit: CHANGES_MAX });
+    }
+    Ok(())
+}
+
+/// The quote of the whole reservation with the added rooms, whose stays are numbered after `last`. Its total is the sum of both.
+fn together(reservation: &Reservation, added: Quote, last: u16) -> Result<Quote, InvalidField> {
+    let extras = [reservation.extras.clone(), added.extras_after(last)].concat();
+    let added = added.with_extras(Vec::new());
+    let mut parts: Vec<_> =
+        reservation.parts.iter().map(|part| kept_nights::kept(reservation, part)).collect();
+    let numbered = (reservation.next_part_number()..).zip(added.parts());
+    // A guest who pays at the hotel does so for the new rooms too.
+    let is_at_hotel = reservation.parts.iter().all(|part| part.payment.due == domain::PaymentDue::AtHotel);
+    let payment = |part: &Quote| match reservation.deposit {
+        _ if is_at_hotel => PaymentSchedule::AT_HOTEL,
+        Some(_) => part.payment.without_card(&part.policy),
+        None => part.payment,
+    };
+    parts.extend(numbered.map(|(part_number, part)| Quote {
+        part_number,
+        changed_room: None,
+        payment: payment(part),
+        ..part.clone()
+    }));
+    Ok(Quote::of_parts(parts)?.with_extras(extras))
+}
+
+/// Whether the latest change has added the rooms of this very offer.
+fn was_added(reservation: &Reservation, added: &Quote) -> bool {
+    let of = |part: &Quote| (part.expires_at, part.rate_plan, part.stay, part.rooms, part.guests);
+    let latest = reservation.changes.latest.as_ref().filter(|latest| !latest.quote.combined.is_empty());
+    latest.is_some_and(|latest| latest.quote.changed_parts().map(of).eq(added.parts().iter().map(of)))
+}

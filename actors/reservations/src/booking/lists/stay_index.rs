@@ -1,0 +1,63 @@
+//! The indices of stays by status: [`STAYS`] and [`NO_SHOWS`].
+
+use std::ops::RangeInclusive;
+
+use contracts::reservations::{Reservation, Stay, StayStatus, TimelineEvent};
+use domain::{Date, HotelId, ReservationId};
+use group::{Turn, View};
+use protocol::Timestamp;
+
+use crate::Reservations;
+use crate::state::{NO_SHOWS, STAYS, StayKey, StayRow};
+
+/// A row of [`STAYS`].
+pub(crate) type Row = (StayKey, StayRow);
+
+/// All dates, for [`with_status`].
+pub(crate) const ANY_DATE: RangeInclusive<Date> = Date(i32::MIN)..=Date(i32::MAX);
+
+/// The rows of a reservation. A hold has none.
+pub(super) fn of_reservation(found: &Reservation) -> Vec<Row> {
+    let row = |(stay, status): (&Stay, StayStatus)| {
+        let (check_in, last_day) = (stay.check_in(), found.last_day_of(stay));
+        let date =
+            if matches!(status, StayStatus::InHouse | StayStatus::Departed) { last_day } else { check_in };
+        ((found.hotel, status as u8, date, found.id, stay.number), StayRow { status, check_in, last_day })
+    };
+    if found.was_confirmed() { found.all_stays().map(row).collect() } else { Vec::new() }
+}
+
+/// Its keys in [`NO_SHOWS`]. An imported no-show has none.
+pub(super) fn no_shows(found: &Reservation) -> Vec<(HotelId, Timestamp, ReservationId, u16)> {
+    let absent = found.stays.iter().filter(|stay| stay.state.status() == StayStatus::NoShow);
+    let key = |stay: &Stay| {
+        Some((found.hotel, found.time_for(stay.number, TimelineEvent::NoShow)?, found.id, stay.number))
+    };
+    absent.filter_map(key).collect()
+}
+
+/// Keeps both in step with a reservation that is written.
+pub(in crate::booking) fn update(
+    turn: &mut Turn<'_, Reservations>,
+    before: Option<&Reservation>,
+    after: &Reservation,
+) {
+    let (old, new) = (before.map(of_reservation).unwrap_or_default(), of_reservation(after));
+    old.iter().filter(|row| !new.contains(row)).for_each(|(key, _)| turn.remove(&STAYS, key));
+    new.iter().filter(|row| !old.contains(row)).for_each(|(key, row)| turn.put(&STAYS, key, row));
+    let (old, new) = (before.map(no_shows).unwrap_or_default(), no_shows(after));
+    old.iter().filter(|key| !new.contains(key)).for_each(|key| turn.remove(&NO_SHOWS, key));
+    new.iter().filter(|key| !old.contains(key)).for_each(|key| turn.put(&NO_SHOWS, key, &()));
+}
+
+/// The stays of a hotel with a status whose keys have these dates.
+pub(crate) fn with_status(
+    view: &View<'_>,
+    hotel: HotelId,
+    status: StayStatus,
+    dates: RangeInclusive<Date>,
+) -> Vec<Row> {
+    let (prefix, first) = ((hotel, status as u8), (hotel, status as u8, *dates.start(), ReservationId(0), 0));
+    let rows = view.scan_after(&STAYS, &prefix, &first, false);
+    rows.take_while(|((_, _, date, ..), _)| date <= dates.end()).collect()
+}
