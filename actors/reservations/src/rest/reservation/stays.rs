@@ -23,6 +23,7 @@ pub enum StayStatus {
 
 /// One room of a reservation.
 #[derive(Debug, Clone, Object)]
+#[oai(skip_serializing_if_is_none)]
 pub struct ReservationStay {
     /// Unique within the reservation. A change keeps the ids of the rooms that it keeps.
     pub id: String,
@@ -41,8 +42,9 @@ pub struct ReservationStay {
     /// The name of the rate plan at the time of booking.
     pub rate_plan_name: String,
     /// Who sleeps there, if that is not the guest who has booked.
-    #[oai(skip_serializing_if_is_none)]
     pub guest_name: Option<String>,
+    /// The record of `guest_name` at the property, like `guest_id` of the reservation.
+    pub guest_id: Option<String>,
     /// Its nights; after an early departure, the nights stayed. A room that was cancelled alone has none.
     pub nights: Vec<StayNight>,
 }
@@ -78,8 +80,7 @@ pub(in crate::rest) fn stays(reservation: &Reservation) -> Vec<ReservationStay> 
     };
     let stay = |(stay, status): (&Stay, contract::StayStatus)| {
         // A guest who leaves on the day of arrival has a room, and no night.
-        let check_out =
-            if status == contract::StayStatus::Departed { stay.departure() } else { stay.check_out() };
+        let check_out = stay.leaves_on();
         let nights = stay
             .nights
             .iter()
@@ -94,6 +95,7 @@ pub(in crate::rest) fn stays(reservation: &Reservation) -> Vec<ReservationStay> 
             room_type_name: stay.room_name.clone(),
             rate_plan_name: stay.plan_name.clone(),
             guest_name: stay.guest_name.clone(),
+            guest_id: stay.guest_id.map(|guest| guest.to_string()),
             nights: nights.map(|one| night(stay, one)).collect(),
         }
     };
