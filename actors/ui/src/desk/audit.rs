@@ -1,27 +1,22 @@
 //! The night audit: the decisions that the past business days have left.
 
-use contracts::reservations::{
-    AuditTask, GetNightAudit, GetReservation, NightAudit, Overbooking, Reservation,
-};
+use contracts::reservations::{AuditTask, GetDay, Overbooking};
 use contracts::scope;
-use futures::future::try_join_all;
 use poem::{Response, handler};
 use serde::Serialize;
 
+use super::day_rows::{Lists, StayList};
 use super::frame::{Desk, Section};
-use super::today;
 use crate::kit::{PageContext, PageError, format, template, text};
 
-/// The most reservations that are shown of one kind.
-const SHOWN_MAX: usize = 50;
-
 /// The kinds of tasks, with their titles and the decisions to take.
-const KINDS: [(AuditTask, &str, &str); 7] = [
+const KINDS: [(AuditTask, &str, &str); 8] = [
     (AuditTask::CancelledAtPortal, "desk-cancelled-at-portal", "desk-cancelled-at-portal-hint"),
     (AuditTask::OverdueArrival, "desk-overdue-arrivals", "desk-audit-arrivals-hint"),
     (AuditTask::OverdueDeparture, "desk-overdue-departures", "desk-audit-departures-hint"),
     (AuditTask::NoRoom, "desk-without-room", "desk-without-room-hint"),
     (AuditTask::PaymentRequested, "desk-waiting-for-payment", "desk-payment-requests-hint"),
+    (AuditTask::OverdueDeposit, "desk-overdue-deposits", "desk-overdue-deposits-hint"),
     (AuditTask::OpenBalance, "desk-open-balances", "desk-open-balances-hint"),
     (AuditTask::OwedToGuest, "desk-owed-to-guests", "desk-owed-to-guests-hint"),
 ];
@@ -34,7 +29,7 @@ struct AuditPage<'a> {
     day_end: String,
     overbookings: Vec<OverbookedNight<'a>>,
     stale_feeds: Vec<StaleFeed<'a>>,
-    lists: Vec<Tasks>,
+    lists: Vec<StayList>,
 }
 
 template!(AuditPage<'_>, "desk/audit.html");
@@ -55,28 +50,16 @@ struct StaleFeed<'a> {
     channel: &'a str,
 }
 
-#[derive(Serialize)]
-struct Tasks {
-    title: String,
-    hint: String,
-    count: usize,
-    rows: Vec<today::Row>,
-}
-
 #[handler]
 pub(super) async fn show(mut context: PageContext) -> Result<Response, PageError> {
     let desk = Desk::of(&mut context, scope::DESK_WRITE).await?;
     let locale = context.locale;
-    let audit = context.client().call(&desk.call, GetNightAudit { hotel: desk.hotel.id }).await?;
-    let mut lists = Vec::new();
-    for (kind, title, hint) in KINDS {
-        let (found, count) = reservations(&context, &desk, &audit, kind).await?;
-        if count == 0 {
-            continue;
-        }
-        let rows = found.iter().map(|one| today::Row::of(&context, &desk, one)).collect();
-        lists.push(Tasks { title: text!(locale, title), hint: text!(locale, hint), count, rows });
-    }
+    let tasks = KINDS.iter().map(|(kind, ..)| *kind).collect();
+    let request = GetDay { hotel: desk.hotel.id, date: desk.today, lists: Vec::new(), tasks };
+    let day = context.client().call(&desk.call, request).await?;
+    let (audit, rows) = (&day.audit, Lists { context: &context, desk: &desk, doors: None });
+    let lists = KINDS.into_iter().map(|(kind, title, hint)| rows.of_tasks(title, &day, kind, title, hint));
+    let lists: Vec<_> = lists.filter(|list| list.count > 0).collect();
     let overbooking = |&Overbooking { night, room_type, rooms }: &Overbooking| OverbookedNight {
         night: format::day(locale, night),
         room_type: desk.room_type_name(room_type),
@@ -97,18 +80,4 @@ pub(super) async fn show(mut context: PageContext) -> Result<Response, PageError
         lists,
     };
     desk.show(&mut context, Section::Today, &text!(locale, "desk-night-audit"), &page)
-}
-
-/// The first reservations with a task of this kind, and the number of all.
-pub(super) async fn reservations(
-    context: &PageContext,
-    desk: &Desk,
-    audit: &NightAudit,
-    kind: AuditTask,
-) -> Result<(Vec<Reservation>, usize), PageError> {
-    let ids: Vec<_> = audit.tasks.iter().filter(|(task, _)| *task == kind).map(|(_, id)| *id).collect();
-    let client = context.client();
-    let read =
-        ids.iter().take(SHOWN_MAX).map(|id| client.call(&desk.call, GetReservation { reservation: *id }));
-    Ok((try_join_all(read).await?, ids.len()))
 }

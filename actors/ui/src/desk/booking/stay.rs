@@ -1,203 +1,255 @@
-//! Staff changes a stay: dates, guests, rooms, rate and extras. Each offer shows its difference in price first.
+//! Staff changes a stay, or adds rooms to a booking. Each offer shows its difference in price first.
+//!
+//! It is one form, which acts only on the values that it shows. For that, an offer is sealed with the request that it answers.
 
 use contracts::reservations::{
-    AssignRoom, ChangeOffer, ChangeStay, GetOffers, Offer, PreviewChange, Quote, Refusal, Reservation,
-    Status, StayChange,
+    AddStays, AssignRoom, CHANGE_OFFER_CHARS_MAX, ChangeStay, GetOffers, PreviewChange, Quote, ROOMS_MAX,
+    Status,
 };
-use domain::{Date, StayDates, StayError};
+use domain::{Date, RatePlanId, RoomId, StayDates};
 use futures::future::join_all;
-use group::Failure;
-use poem::web::Path;
+use input::{Input, Int, Lines, Text};
 use poem::{Response, handler};
-use serde_json::{Value, json};
+use serde::Serialize;
 
-use super::Opened;
+use super::{Link, Opened, outcome};
 use crate::desk::frame::Section;
 use crate::desk::words::{self, read_ages};
 use crate::kit::format::{self, amount};
-use crate::kit::{Fields, PageContext, PageError, text};
-use crate::parts::extras;
+use crate::kit::{Fields, Form, FormView, PageContext, PageError, template, text};
+use crate::parts::extras::{self, ExtraField};
+
+/// An offer, its request, and the version of the reservation for which it was priced.
+type Sealed = (Quote, GetOffers, u32);
+
+#[derive(Clone, Input)]
+struct Wanted {
+    check_in: Date,
+    check_out: Date,
+    #[input(Int<1, 1_000>)]
+    guests: u32,
+    /// `4, 9`
+    #[input(Text<0, 400>, default)]
+    children: String,
+    #[input(Int<1, { ROOMS_MAX as i64 }>)]
+    rooms: u32,
+    #[input(Text<0, CHANGE_OFFER_CHARS_MAX>, default)]
+    offer: String,
+    #[input(default)]
+    keep_price: bool,
+    /// A line for each new room.
+    #[input(Lines<0, 6_000>, default)]
+    guest_names: String,
+    /// The door to which the bar of the tape chart was dragged.
+    room: Option<RoomId>,
+}
+
+#[derive(Serialize)]
+struct ChangePage {
+    link: Link,
+    form: FormView,
+    adds: bool,
+    booked: String,
+    is_one_room: bool,
+    /// Different rooms change their guests one by one.
+    is_combined: bool,
+    can_keep_price: bool,
+    extras: Vec<ExtraField>,
+    offers: Vec<OfferRow>,
+}
+
+template!(ChangePage, "desk/booking/change.html");
+
+#[derive(Serialize)]
+struct OfferRow {
+    sealed: String,
+    room: String,
+    plan: String,
+    /// The total of the booking after a change.
+    total: Option<String>,
+    difference: String,
+    refund: Option<String>,
+    is_booked_rate: bool,
+    is_chosen: bool,
+    #[serde(skip)]
+    rate_plan: RatePlanId,
+}
 
 #[handler]
-pub(in crate::desk) async fn show(
-    mut context: PageContext,
-    Path((hotel, id)): Path<(String, String)>,
+pub(in crate::desk) async fn change_stay(
+    context: PageContext,
     fields: Fields,
 ) -> Result<Response, PageError> {
-    let opened = Opened::read(&mut context, &hotel, &id).await?;
-    page(&mut context, &opened, &fields, None).await
+    page(context, fields, false).await
 }
 
-/// The request for the stay that the form describes, and why its dates are impossible. Empty fields keep the booked values.
-fn wanted(opened: &Opened, booked: &Quote, fields: &Fields) -> (GetOffers, Option<StayError>) {
-    let Opened { desk, reservation } = opened;
-    let one = reservation
-        .stays
-        .iter()
-        .find(|stay| reservation.stays.len() > 1 && fields.get("stay").parse() == Ok(stay.number));
-    let children =
-        fields.0.iter().any(|(name, _)| name == "children").then(|| read_ages(fields.get("children")));
-    let request = GetOffers::as_booked(reservation, one.map(|stay| stay.number)).with_party(
-        fields.get("guests").parse().ok(),
-        fields.get("rooms").parse().ok(),
-        children,
-    );
-    let (dates, guests) = (request.stay, if one.is_some() { booked.guests } else { request.guests });
-    let extras = extras::chosen(fields, &desk.hotel.extras, &booked.current_extras(), guests);
-    let request = GetOffers { extras, ..request };
-    let date = |name, otherwise: Date| fields.get(name).parse().unwrap_or(otherwise);
-    match StayDates::new(date("check_in", dates.check_in()), date("check_out", dates.check_out())) {
-        Ok(stay) => (GetOffers { stay, ..request }, None),
-        Err(why) => (request, Some(why)),
-    }
+#[handler]
+pub(in crate::desk) async fn add_room(context: PageContext, fields: Fields) -> Result<Response, PageError> {
+    page(context, fields, true).await
 }
 
-async fn page(
-    context: &mut PageContext,
-    opened: &Opened,
-    fields: &Fields,
-    failure: Option<String>,
-) -> Result<Response, PageError> {
-    let (Opened { desk, reservation }, client) = (opened, context.client().clone());
-    let booked = reservation.as_quote();
-    let (request, found) = match wanted(opened, &booked, fields) {
-        (request, None) => match client.call(&desk.call, request.clone()).await {
-            Ok(found) => (request, Ok(found.offers)),
-            Err(Failure::Refused(refusal)) => (request, Err(words::refusal(context, &refusal))),
-            Err(failure) => return Err(failure.into()),
-        },
-        (request, Some(why)) => (request, Err(wording::for_staff(context.locale, &why))),
+async fn page(mut context: PageContext, mut fields: Fields, adds: bool) -> Result<Response, PageError> {
+    let opened = Opened::of(&mut context).await?;
+    let (Opened { desk, reservation }, link) = (&opened, opened.link(&context, &fields)?);
+    let own = opened.stay(&link)?.filter(|_| reservation.stays.len() > 1);
+    let (locale, booked) = (context.locale, reservation.as_quote());
+    let start = if adds {
+        new_room(&opened)?
+    } else {
+        GetOffers::as_booked(reservation, own.map(|stay| stay.number))
     };
-    let preview = async |Offer { quote, .. }: &Offer| {
-        let request = PreviewChange {
+    let (price_list, current) = ((&desk.hotel.extras[..], desk.hotel.currency), booked.current_extras());
+    let mut extra_fields =
+        if adds { Vec::new() } else { extras::fields(locale, price_list, &current, None, booked.guests) };
+    add_defaults(&mut fields, &start, &extra_fields);
+    let mut form = Form::<Wanted>::new(&context);
+    let is_submitted = form.submitted(&context, &fields)?.is_some();
+    let mut request = form.read(&fields).and_then(|wanted| {
+        let dates = StayDates::new(wanted.check_in, wanted.check_out);
+        let stay = dates.map_err(|why| form.reject("/check_out", wording::for_staff(locale, &why))).ok()?;
+        let children = Some(read_ages(&wanted.children));
+        Some(GetOffers { stay, guests: wanted.guests, rooms: wanted.rooms, children, ..start.clone() })
+    });
+    if let Some(request) = request.as_mut().filter(|_| !adds) {
+        let guests = if own.is_some() { booked.guests } else { request.guests };
+        request.extras = extras::chosen(&fields, price_list.0, &current, guests);
+        extra_fields = extras::fields(locale, price_list, &current, request.extras.as_deref(), guests);
+    }
+    let shown = context.site.dependencies.offers.open::<Sealed>(&form.value.offer, context.now).ok();
+    let plan = own.map_or(booked.rate_plan, |stay| stay.last_night().rate_plan);
+    let chosen = shown.as_ref().map_or(plan, |(quote, ..)| quote.rate_plan);
+    let mut offers: Vec<OfferRow> = Vec::new();
+    if let Some(request) = request {
+        match shown.filter(|_| is_submitted) {
+            Some(sealed) if sealed.1 == request => {
+                if let Some((tone, done)) = send(&context, &opened, &mut form, sealed).await? {
+                    return Ok(context.redirect_with(&link.way_back, tone, done));
+                }
+            }
+            Some(_) => form.fail(text!(locale, "desk-nothing-saved"), text!(locale, "desk-check-new-offers")),
+            None if is_submitted => {
+                form.fail(text!(locale, "form-failed"), text!(locale, "desk-rate-required"))
+            }
+            None => {}
+        }
+        let found = context.client().call(&desk.call, request.clone()).await;
+        let found = outcome(&context, &mut form, found)?.map(|found| found.offers).unwrap_or_default();
+        let rows = found.iter().map(|offer| row(&context, &opened, &request, &offer.quote));
+        offers.extend(join_all(rows).await.into_iter().flatten());
+    }
+    for offer in &mut offers {
+        (offer.is_booked_rate, offer.is_chosen) =
+            (!adds && offer.rate_plan == plan, offer.rate_plan == chosen);
+    }
+    offers.sort_by_key(|offer| !offer.is_booked_rate);
+    let action = if adds { "desk-add-room" } else { "desk-change-stay" };
+    let title = opened.title(&context, action, own.map(|stay| stay.number)).await?;
+    let rooms = own.map_or_else(|| booked.rooms_text(), |stay| stay.room_name.clone());
+    let [from, to] = [start.stay.check_in(), start.stay.check_out()].map(|date| format::day(locale, date));
+    let guests = text!(locale, "guests", guests = start.guests);
+    let page = ChangePage {
+        link,
+        form: form.view(),
+        adds,
+        booked: format!("{rooms}, {}, {guests}", text!(locale, "desk-date-range", from = from, to = to)),
+        is_one_room: own.is_some(),
+        is_combined: !adds && own.is_none() && !booked.combined.is_empty(),
+        can_keep_price: !adds && reservation.status() != Status::Held,
+        extras: extra_fields,
+        offers,
+    };
+    desk.show(&mut context, Section::Other, &title, &page)
+}
+
+/// One room for two, on the nights of the booking that are not over, also at the rates of its company.
+fn new_room(Opened { desk, reservation }: &Opened) -> Result<GetOffers, PageError> {
+    let first = reservation.dates().check_in().max(desk.today);
+    let dates = StayDates::new(first, reservation.departure().max(first.plus_days(1)));
+    let request = GetOffers::new(desk.hotel.id, dates.map_err(|_| PageError::BadRequest)?, 2, 1);
+    Ok(GetOffers { company: reservation.company, ..request })
+}
+
+/// A link names only the values that change, and the form lacks the fields that cannot.
+fn add_defaults(fields: &mut Fields, start: &GetOffers, extras: &[ExtraField]) {
+    let ages: Vec<_> = start.children.iter().flatten().map(u8::to_string).collect();
+    let defaults = [
+        ("check_in", start.stay.check_in().to_string()),
+        ("check_out", start.stay.check_out().to_string()),
+        ("guests", start.guests.to_string()),
+        ("children", ages.join(", ")),
+        ("rooms", start.rooms.to_string()),
+    ];
+    fields.0.extend(defaults.map(|(name, value)| (name.to_owned(), value)));
+    fields.0.extend(extras.iter().map(|extra| (extra.name.clone(), extra.quantity.to_string())));
+}
+
+/// `None` for a change that would be refused.
+async fn row(
+    context: &PageContext,
+    Opened { desk, reservation }: &Opened,
+    request: &GetOffers,
+    quote: &Quote,
+) -> Option<OfferRow> {
+    let price = |minor: i64| amount(context.locale, minor.abs(), quote.currency);
+    let (total, difference, refund) = if request.change_of.is_some() {
+        let preview = PreviewChange {
             reservation: reservation.id,
             quote: quote.clone(),
             penalty: None,
             keep_price: false,
         };
-        Some((quote.clone(), client.call(&desk.call, request).await.ok()?))
+        let change = context.client().call(&desk.call, preview).await.ok()?;
+        (Some(price(change.quote.total)), change.difference(), change.refund)
+    } else {
+        (None, quote.total, 0)
     };
-    let changes: Vec<_> = join_all(found.iter().flatten().map(preview)).await.into_iter().flatten().collect();
-    let own = reservation.stays.iter().find(|stay| Some(stay.number) == request.changed_room);
-    let plan = own.map_or(booked.rate_plan, |stay| stay.last_night().rate_plan);
-    let mut offers: Vec<_> = changes
-        .iter()
-        .map(|(quote, change)| offer_view(context, reservation, quote, change, quote.rate_plan == plan))
-        .collect();
-    offers.sort_by_key(|offer| offer["is_booked_rate"] != true);
-    let ages: Vec<_> = request.children.iter().flatten().map(u8::to_string).collect();
-    let current = booked.current_extras();
-    let view = json!({
-        "failure": failure.or(found.err()), "href": opened.href(), "way_back": opened.way_back(fields), "back": fields.get("back"),
-        "booked": summary(context, &booked), "stay": request.changed_room, "room": fields.get("room"), "version": reservation.version,
-        "check_in": request.stay.check_in().to_string(), "check_out": request.stay.check_out().to_string(),
-        "guests": request.guests, "rooms": request.rooms, "children": ages.join(", "), "offers": offers,
-        "is_combined": request.changed_room.is_none() && !booked.combined.is_empty(), "can_keep_price": reservation.status() != Status::Held,
-        "extras": extras::fields(context.locale, (&desk.hotel.extras, desk.hotel.currency), &current, request.extras.as_deref(), booked.guests),
-        "has_extras": request.extras.is_some(), "once": token::random_secret("once_"),
-    });
-    desk.titled_page(
-        context,
-        "desk/change.html",
-        Section::Other,
-        &text!(context.locale, "desk-change-stay-title", name = &reservation.guest.name),
-        view,
-    )
-}
-
-/// `Double, Thu 3 Jun to Sat 5 Jun, 2 guests, €210.00`
-fn summary(context: &PageContext, quote: &Quote) -> String {
-    let [from, to] =
-        [quote.stay.check_in(), quote.stay.check_out()].map(|date| format::day(context.locale, date));
-    text!(
-        context.locale,
-        "desk-booking-summary",
-        rooms_text = quote.rooms_text(),
-        from = &from,
-        to = &to,
-        guests = text!(context.locale, "guests", guests = quote.guests),
-        amount = amount(context.locale, quote.total, quote.currency)
-    )
-}
-
-fn offer_view(
-    context: &PageContext,
-    reservation: &Reservation,
-    quote: &Quote,
-    change: &StayChange,
-    is_booked_rate: bool,
-) -> Value {
-    let price = |minor: i64| amount(context.locale, minor.abs(), quote.currency);
-    let difference = match change.difference() {
-        0 => text!(context.locale, "desk-same-price"),
-        more @ 1.. => format!("+ {}", price(more)),
-        less => format!("− {}", price(less)),
-    };
-    let offer = ChangeOffer { change_of: reservation.id, new_stay: quote.clone() };
-    json!({
-        "room": quote.rooms_text(), "plan": quote.plan_name, "total": price(change.quote.total), "difference": difference,
-        "refund": (change.refund > 0).then(|| price(change.refund)), "is_booked_rate": is_booked_rate,
-        "offer": context.site.dependencies.offers.seal(&offer, None),
+    let changed = quote.changed_room.and(quote.changed_parts().next()).unwrap_or(quote);
+    Some(OfferRow {
+        sealed: context.site.dependencies.offers.seal(&(quote, request, reservation.version), None),
+        room: changed.rooms_text(),
+        plan: changed.plan_name.clone(),
+        total,
+        difference: match difference {
+            0 => text!(context.locale, "desk-same-price"),
+            1.. => format!("+ {}", price(difference)),
+            _ => format!("− {}", price(difference)),
+        },
+        refund: (refund > 0).then(|| price(refund)),
+        is_booked_rate: false,
+        is_chosen: false,
+        rate_plan: quote.rate_plan,
     })
 }
 
-#[handler]
-pub(in crate::desk) async fn submit(
-    mut context: PageContext,
-    path: Path<(String, String)>,
-    fields: Fields,
-) -> Result<Response, PageError> {
-    let opened = Opened::of_form(&mut context, path, &fields).await?;
-    let (reservation, client, call) = (opened.reservation.id, context.client().clone(), &opened.desk.call);
-    let sealed = context.site.dependencies.offers.open::<ChangeOffer>(fields.get("offer"), context.hotel_now);
-    let Some(ChangeOffer { new_stay: quote, .. }) =
-        sealed.ok().filter(|offer| offer.change_of == reservation)
-    else {
-        let why = text!(context.locale, "desk-rate-required");
-        return page(&mut context, &opened, &fields, Some(why)).await;
-    };
-    let (keep_price, yours) = (!fields.get("keep_price").is_empty(), summary(&context, &quote));
-    let stay = quote.changed_room.unwrap_or(opened.reservation.lead_stay().number);
-    let request = ChangeStay {
-        reservation,
-        expect: fields.get("version").parse().ok(),
-        quote,
-        penalty: None,
-        admission: None,
-        keep_price,
-    };
-    let failure = match client
-        .call(&call.with_key("desk change", &reservation.to_string(), fields.get("once")), request)
-        .await
-    {
-        Ok(_) => None,
-        Err(Failure::KeyReused) => Some(text!(context.locale, "desk-form-repeated")),
-        Err(Failure::Refused(Refusal::Changed)) => Some(text!(
-            context.locale,
-            "desk-stay-conflict",
-            summary = summary(&context, &opened.reservation.as_quote()),
-            yours = &yours
-        )),
-        Err(Failure::Refused(refusal)) => Some(words::refusal(&context, &refusal)),
-        Err(failure) => return Err(failure.into()),
-    };
-    if failure.is_some() {
-        return page(&mut context, &opened, &fields, failure).await;
+/// Returns the tone and the text of the notice. `None` after a refusal, which the form then shows.
+async fn send(
+    context: &PageContext,
+    Opened { desk, reservation: before }: &Opened,
+    form: &mut Form<Wanted>,
+    (quote, request, version): Sealed,
+) -> Result<Option<(&'static str, String)>, PageError> {
+    let (locale, reservation, call) = (context.locale, before.id, form.keyed(context, &desk.call));
+    let expect = Some(version);
+    if request.change_of.is_none() {
+        let name = |line: &str| Some(line.trim().to_owned()).filter(|name| !name.is_empty());
+        let guest_names = form.value.guest_names.lines().map(name).collect();
+        let result = context.client().call(&call, AddStays { reservation, quote, guest_names, expect }).await;
+        return Ok(outcome(context, form, result)?.map(|_| ("", text!(locale, "desk-room-added"))));
     }
-    context.flash("", text!(context.locale, "desk-stay-change-done"));
+    let (stay, keep_price) = (quote.changed_room.unwrap_or(before.lead_stay().number), form.value.keep_price);
+    let command = ChangeStay { reservation, expect, quote, penalty: None, admission: None, keep_price };
+    let result = context.client().call(&call, command).await;
+    if outcome(context, form, result)?.is_none() {
+        return Ok(None);
+    }
     // The bar was dragged to other dates and to another room at once.
-    if let Ok(room) = fields.get("room").parse() {
-        match client
-            .call(call, AssignRoom { reservation, expect: None, stay, room: Some(room), from: None })
-            .await
-        {
-            Ok(_) => {}
-            Err(Failure::Refused(refusal)) => {
-                let why = words::refusal(&context, &refusal);
-                context.flash("heed", text!(context.locale, "desk-stay-changed-unmoved", why = &why));
-            }
-            Err(failure) => return Err(failure.into()),
-        }
+    if let room @ Some(_) = form.value.room
+        && let Err(refusal) = context
+            .attempt(&desk.call, AssignRoom { reservation, expect: None, stay, room, from: None })
+            .await?
+    {
+        let why = words::refusal(context, &refusal);
+        return Ok(Some(("heed", text!(locale, "desk-stay-changed-unmoved", why = why))));
     }
-    Ok(context.redirect(&opened.way_back(&fields)))
+    Ok(Some(("", text!(locale, "desk-stay-change-done"))))
 }

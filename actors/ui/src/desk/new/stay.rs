@@ -3,7 +3,7 @@
 use contracts::reservations::{
     CHILD_AGE_MAX, ExtraChoice, GetOffers, PARTS_MAX, REASON_CHARS_MAX, ROOMS_MAX, RoomChoice,
 };
-use domain::{Date, Extra, Hotel, RatePlan, RatePlanId, RoomType, StayDates};
+use domain::{CompanyId, Date, Extra, Hotel, RatePlan, RatePlanId, RoomType, StayDates};
 use input::{Input, Int, List, Text};
 
 use crate::desk::frame::Desk;
@@ -28,6 +28,7 @@ pub(super) struct Stay {
     rooms: u32,
     #[input(Option<Text<0, 30>>)]
     promo_code: Option<String>,
+    company: Option<CompanyId>,
     #[input(Option<Text<0, REASON_CHARS_MAX>>)]
     pub override_reason: Option<String>,
     /// Different rooms, in place of the guests and rooms above.
@@ -57,8 +58,14 @@ pub(super) fn add_defaults(fields: &mut Fields, today: Date) {
 }
 
 /// The form, and the request for its offers if it is valid.
-pub(super) fn read(context: &PageContext, desk: &Desk, fields: &Fields) -> (Form<Stay>, Option<GetOffers>) {
+pub(super) fn read(
+    context: &PageContext,
+    desk: &Desk,
+    fields: &Fields,
+    companies: Vec<Choice>,
+) -> (Form<Stay>, Option<GetOffers>) {
     let mut form = Form::<Stay>::new(context);
+    form.offer("/company", companies);
     let choice =
         |(room, plan): (&RoomType, &RatePlan)| Choice::new(plan.id, format!("{}: {}", room.name, plan.name));
     let none = Choice::new("", text!(context.locale, "desk-none"));
@@ -119,9 +126,11 @@ impl Stay {
             children: Some(read_ages(&self.children)),
             change_of: None,
             promo_code: self.promo_code,
-            extras: Some(desk.hotel.extras.iter().map(extra).collect::<Result<_, _>>()?),
+            extras: Some(desk.hotel.optional_extras().map(extra).collect::<Result<_, _>>()?),
             chosen_rooms,
             changed_room: None,
+            company: self.company,
+            block: None,
             overrides_restrictions: self.override_reason.is_some(),
         })
     }

@@ -1,0 +1,253 @@
+//! The lists of Today and of the night audit: a row for each room, below one for its booking if that has several in the list.
+
+use contracts::reservations::{
+    AuditTask, Day, DeskAction, ListedStay, RoomStatus, RoomWarning, StayStatus, TASKS_LISTED_MAX,
+};
+use serde::Serialize;
+
+use super::frame::Desk;
+use super::{actions, words};
+use crate::kit::format::{self, amount, business_date};
+use crate::kit::{PageContext, text};
+
+/// The variable `list` of `desk/day-list.html`.
+#[derive(Default, Serialize)]
+pub(super) struct StayList {
+    pub id: &'static str,
+    pub title: String,
+    pub hint: Option<String>,
+    /// Without this text, an empty list is left out.
+    pub empty: Option<String>,
+    pub count: usize,
+    /// The number of entries that are shown, if there are more.
+    pub cut_to: Option<usize>,
+    pub rows: Vec<StayRow>,
+}
+
+#[derive(Default, Serialize)]
+pub(super) struct StayRow {
+    /// Whether it is below the row of its booking.
+    is_member: bool,
+    href: String,
+    name: String,
+    /// Only if that is not the guest of the room.
+    booker: Option<String>,
+    requests: Option<String>,
+    door: Option<String>,
+    room: String,
+    people: String,
+    until: String,
+    due: Option<String>,
+    owed: Option<String>,
+    overstay: Option<String>,
+    warning: Option<String>,
+    /// Empty while a button shows the next step.
+    word: String,
+    pill: &'static str,
+    buttons: Vec<RowButton>,
+}
+
+/// The argument of the macro `act`.
+#[derive(Serialize)]
+struct RowButton {
+    href: String,
+    label: String,
+    kind: &'static str,
+    action: &'static str,
+    stay: Option<u16>,
+    who: String,
+}
+
+pub(super) struct Lists<'a> {
+    pub context: &'a PageContext,
+    pub desk: &'a Desk,
+    /// The rooms of the hotel, for a page with buttons.
+    pub doors: Option<&'a [RoomStatus]>,
+}
+
+impl Lists<'_> {
+    /// `title` is the key of a message.
+    pub fn of_stays(&self, id: &'static str, title: &str, stays: Vec<&ListedStay>) -> StayList {
+        let title = text!(self.context.locale, title);
+        StayList { id, title, count: stays.len(), rows: self.rows(stays, true), ..StayList::default() }
+    }
+
+    /// The tasks of one kind. `title` and `hint` are keys of messages.
+    pub fn of_tasks(
+        &self,
+        id: &'static str,
+        day: &Day,
+        kind: AuditTask,
+        title: &str,
+        hint: &str,
+    ) -> StayList {
+        let tasks = || day.audit.tasks.iter().filter(|(task, ..)| *task == kind);
+        let stays = day.task_stays.iter().filter(|(task, _)| *task == kind).map(|(_, stay)| stay);
+        let (count, locale) = (tasks().count(), self.context.locale);
+        StayList {
+            id,
+            title: text!(locale, title),
+            hint: Some(text!(locale, hint)),
+            empty: None,
+            count,
+            cut_to: (count > TASKS_LISTED_MAX).then_some(TASKS_LISTED_MAX),
+            rows: self.rows(stays.collect(), tasks().any(|(.., stay)| stay.is_some())),
+        }
+    }
+
+    /// By the name of the booker, and then by door.
+    fn rows(&self, mut stays: Vec<&ListedStay>, lists_rooms: bool) -> Vec<StayRow> {
+        stays.sort_by_cached_key(|stay| {
+            let door = stay.occupant.room_number.clone().unwrap_or_default();
+            (language::folded(&stay.booking.guest_name), stay.occupant.reservation, door.len(), door)
+        });
+        let mut rows = Vec::new();
+        for own in stays.chunk_by(|one, next| one.occupant.reservation == next.occupant.reservation) {
+            if let [only] = own {
+                rows.push(self.with_booking(self.room(only), only));
+                continue;
+            }
+            rows.push(self.with_booking(self.booking(own, lists_rooms), own[0]));
+            let member = |stay: &&ListedStay| StayRow { is_member: true, ..self.room(stay) };
+            rows.extend(own.iter().filter(|_| lists_rooms).map(member));
+        }
+        rows
+    }
+
+    fn with_booking(&self, row: StayRow, ListedStay { booking, .. }: &ListedStay) -> StayRow {
+        let money = |sum: i64| (sum > 0).then(|| amount(self.context.locale, sum, booking.currency));
+        StayRow {
+            booker: (row.name != booking.guest_name).then(|| booking.guest_name.clone()),
+            requests: booking.requests.clone(),
+            due: money(booking.due),
+            owed: money(booking.owed),
+            ..row
+        }
+    }
+
+    /// The row above several rooms. Its buttons act on all rooms of the booking that they can.
+    fn booking(&self, own: &[&ListedStay], lists_rooms: bool) -> StayRow {
+        let (locale, first) = (self.context.locale, own[0]);
+        let (href, name) = (self.href(first), &first.booking.guest_name);
+        let for_all = |action: DeskAction| {
+            let due: Vec<_> = own.iter().filter(|stay| self.next(stay).contains(&action)).collect();
+            let wanted =
+                if action == DeskAction::CheckOut { StayStatus::InHouse } else { StayStatus::Expected };
+            // Only a check-in leaves out the rooms whose time has not come.
+            let takes_no_others = action == DeskAction::CheckIn
+                || due.iter().all(|stay| stay.occupant.status == wanted && stay.same_status == due.len());
+            (lists_rooms && due.len() > 1 && takes_no_others).then(|| {
+                let button = self.button(&href, action, None, name);
+                let rooms = text!(locale, "rooms", rooms = due.len());
+                RowButton { label: format!("{} · {rooms}", button.label), ..button }
+            })
+        };
+        let has_one_period =
+            own.iter().all(|stay| (stay.check_in, stay.last_day) == (first.check_in, first.last_day));
+        StayRow {
+            buttons: actions::ALL.into_iter().filter_map(for_all).collect(),
+            name: name.clone(),
+            room: text!(locale, "rooms", rooms = own.len()),
+            people: text!(locale, "guests", guests = own.iter().map(|stay| stay.guests).sum::<u32>()),
+            until: if has_one_period { self.until(first) } else { String::new() },
+            href,
+            ..StayRow::default()
+        }
+    }
+
+    fn room(&self, stay: &ListedStay) -> StayRow {
+        let (locale, today, occupant) = (self.context.locale, self.desk.today, &stay.occupant);
+        let (href, number) = (self.href(stay), Some(occupant.stay).filter(|_| stay.booking.stays > 1));
+        let who = match occupant.room_number.as_deref().filter(|_| number.is_some()) {
+            Some(door) => text!(locale, "desk-room-number", number = door),
+            None => occupant.guest_name.clone(),
+        };
+        let next = self.next(stay);
+        let mut buttons: Vec<_> =
+            next.iter().map(|action| self.button(&href, *action, number, &who)).collect();
+        let (word, pill) =
+            if next.is_empty() { words::stay_status(locale, occupant.status) } else { (String::new(), "") };
+        buttons.extend(self.reversible(stay).filter(|_| next.is_empty()).map(|action| RowButton {
+            href: format!("{href}/undo"),
+            label: text!(locale, "desk-undo"),
+            kind: "quiet",
+            action: actions::name(action),
+            stay: number,
+            who,
+        }));
+        let doors = self.doors.filter(|_| next.contains(&DeskAction::CheckIn));
+        let warning = doors.and_then(|doors| RoomWarning::of(stay.room_type, stay.room, doors));
+        let overstay = (occupant.status == StayStatus::InHouse && stay.last_day < today).then(|| {
+            let nights = text!(locale, "nights", nights = today.0.abs_diff(stay.last_day.0));
+            text!(locale, "desk-overstay", nights = nights)
+        });
+        StayRow {
+            href,
+            name: occupant.guest_name.clone(),
+            door: occupant.room_number.clone(),
+            room: stay.room_name.clone(),
+            people: text!(locale, "guests", guests = stay.guests),
+            until: self.until(stay),
+            overstay,
+            warning: warning.map(|warning| words::room_warning(locale, warning)),
+            word,
+            pill,
+            buttons,
+            ..StayRow::default()
+        }
+    }
+
+    /// A no-show on the day of arrival is left to the page of the booking, so that nobody presses it for a guest who is only late.
+    fn next(&self, stay: &ListedStay) -> &'static [DeskAction] {
+        use DeskAction::{CheckIn, CheckOut, NoShow};
+        let today = self.desk.today;
+        match stay.occupant.status {
+            _ if self.doors.is_none() => &[],
+            StayStatus::Expected if today > stay.last_day => &[NoShow, CheckOut],
+            StayStatus::Expected if today > stay.check_in => &[NoShow, CheckIn],
+            StayStatus::Expected if today == stay.check_in => &[CheckIn],
+            StayStatus::InHouse if today >= stay.last_day => &[CheckOut],
+            _ => &[],
+        }
+    }
+
+    /// The action that has given a stay its status, if that was on this business date.
+    fn reversible(&self, stay: &ListedStay) -> Option<DeskAction> {
+        let action = match stay.occupant.status {
+            StayStatus::InHouse => DeskAction::CheckIn,
+            StayStatus::Departed => DeskAction::CheckOut,
+            StayStatus::NoShow => DeskAction::NoShow,
+            StayStatus::Expected | StayStatus::Cancelled => return None,
+        };
+        let date = business_date(&self.desk.hotel, stay.recorded_at?);
+        (self.doors.is_some() && date == self.desk.today).then_some(action)
+    }
+
+    fn button(&self, href: &str, action: DeskAction, stay: Option<u16>, who: &str) -> RowButton {
+        let (key, kind) = match action {
+            DeskAction::CheckIn => ("desk-check-in", ""),
+            DeskAction::CheckOut => ("desk-check-out", ""),
+            DeskAction::NoShow => ("desk-no-show", "quiet"),
+        };
+        let (href, label) = (format!("{href}/{}", actions::name(action)), text!(self.context.locale, key));
+        RowButton { href, label, kind, action: "", stay, who: who.to_owned() }
+    }
+
+    fn until(&self, stay: &ListedStay) -> String {
+        let (locale, nights) = (self.context.locale, stay.last_day.0.abs_diff(stay.check_in.0));
+        let last_day = format::day_month(locale, stay.last_day);
+        if stay.booking.is_day_use {
+            return text!(locale, "desk-day-use-date", arrive = last_day);
+        }
+        text!(
+            locale,
+            "desk-nights-until",
+            nights = text!(locale, "nights", nights = nights),
+            last_day = last_day
+        )
+    }
+
+    fn href(&self, stay: &ListedStay) -> String {
+        self.desk.href(&format!("/bookings/{}", stay.occupant.reservation))
+    }
+}
