@@ -33,8 +33,9 @@ class TodayPage(Comparison):
             ("the hotel", "#in-house"): sum(one.stay.guests for one in lists["in-house"]),
             ("the hotel", "guests who are owed money"): len(listed(ledger, "owed to guest")),
         }
-        # The page does not repeat the arrivals further down.
-        arriving = {one.booking.reference for one in lists["arrivals"] + lists["overdue"]}
+        # The page does not repeat the arrivals further down, unless they have left again.
+        arrivals = lists["arrivals"] + lists["overdue"]
+        arriving = {one.booking.reference for one in arrivals if one.status != "checked_out"}
         for section in ("departures", "in-house"):
             lists[section] = [one for one in lists[section] if one.booking.reference not in arriving]
         accounts = ledger.accounts.values()

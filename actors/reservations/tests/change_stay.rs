@@ -34,7 +34,9 @@ pub fn offer(
         extras: None,
         chosen_rooms: Vec::new(),
         changed_room: None,
+        block: None,
         overrides_restrictions: false,
+        company: None,
     };
     let mut offers = bench.call(caller, request)?.offers;
     if offers.len() <= at {
@@ -100,6 +102,7 @@ pub fn pay_change(bench: &ReservationBench, reservation: ReservationId, change: 
                 method: None,
                 by: None,
                 invoice: None,
+                payer: None,
             },
         )
         .unwrap();
@@ -204,8 +207,9 @@ fn a_dearer_stay_waits_for_its_payment_and_both_stays_are_held() {
     // The night that both stays have is taken once.
     assert_eq!(taken_on(&bench, DAY, 5), [1, 1, 1, 1, 0]);
     check(&bench);
-    let payable =
-        bench.call(&ann, GetPayable { reservation: paid.id, amount: None, at_hotel: false }).unwrap();
+    let payable = bench
+        .call(&ann, GetPayable { reservation: paid.id, amount: None, at_hotel: false, payer: None })
+        .unwrap();
     assert_eq!(payable.amount, money(10_500));
     assert_eq!(
         payable.nights,
@@ -282,6 +286,7 @@ fn a_change_that_is_not_paid_ends_and_the_old_stay_stands() {
         method: None,
         by: None,
         invoice: None,
+        payer: None,
     };
     bench.call(&payments(), late).unwrap();
     let refund = RefundPayment {
@@ -568,6 +573,7 @@ fn a_payment_is_applied_when_its_success_has_arrived() {
                     method: None,
                     by: None,
                     invoice: None,
+                    payer: None,
                 },
             )
             .unwrap();

@@ -14,7 +14,7 @@ const DAY: &str = "2026-12-24";
 fn tasks(bench: &ReservationBench, of: &Reservation) -> Vec<AuditTask> {
     check(bench);
     let tasks = bench.call(&clerk(), GetNightAudit { hotel: hotel().id }).unwrap().tasks;
-    tasks.into_iter().filter(|(_, id)| *id == of.id).map(|(task, _)| task).collect()
+    tasks.into_iter().filter(|(_, id, _)| *id == of.id).map(|(task, ..)| task).collect()
 }
 
 /// Checks in a stay from [`DAY`] on.
@@ -94,7 +94,7 @@ fn a_check_out_that_was_forgotten_stays_listed_and_keeps_the_price() {
     bench.advance_secs(100 * 86_400);
     assert_eq!(tasks(&bench, &forgotten), [AuditTask::OverdueDeparture]);
     let today = GetDayList { hotel: hotel().id, date: date("2027-04-05"), list: DayList::OverdueDepartures };
-    assert_eq!(bench.call(&clerk(), today).unwrap().items[0].1.id, forgotten.id);
+    assert_eq!(bench.call(&clerk(), today).unwrap()[0].occupant.reservation, forgotten.id);
     assert_eq!(check_out(&bench, &forgotten, true).unwrap().totals().balance, 0);
     assert_eq!(tasks(&bench, &forgotten), []);
 }

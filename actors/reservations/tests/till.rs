@@ -77,7 +77,7 @@ fn the_guests_in_the_house_today_are_those_who_are_checked_in() {
     bench.set_now(at("2026-11-26T08:00:00Z"));
     let listed = |list, day| {
         let page = bench.call(&staff(hotel().id), GetDayList { hotel: hotel().id, date: date(day), list });
-        page.unwrap().items.into_iter().map(|(_, found)| found.id).collect::<Vec<_>>()
+        page.unwrap().into_iter().map(|stay| stay.occupant.reservation).collect::<Vec<_>>()
     };
     assert_eq!(listed(DayList::InHouse, "2026-11-26"), [leaving.id]);
     assert_eq!(listed(DayList::Overnight, "2026-11-26"), [arriving.id]);

@@ -1,0 +1,140 @@
+//! The lists of a day, the night audit, a till and the events follow each room of a booking.
+
+use contracts::events::{Command, EventObject, Events};
+use contracts::reservations::{
+    AssignRoom, AuditTask, CheckIn, CheckOut, DayList, DeskAction, FoundStays, GetDay, GetDayList, ListStays,
+    NoShow, Refusal, Reservation, StayStatus, Undo,
+};
+use contracts::scope;
+use domain::RoomId;
+use protocol::Principal;
+
+use crate::common::*;
+use crate::rooms::{clerk, with_rooms};
+use crate::several_rooms::{chosen, room};
+
+const DAYS: [&str; 3] = ["2026-12-24", "2026-12-25", "2026-12-26"];
+
+/// Two doubles for three nights, and the single from the second on. The first double is checked in.
+fn party() -> (ReservationBench, Vec<RoomId>, Reservation) {
+    let (bench, rooms) = with_rooms();
+    let double = room(0, 0, nights(DAYS[0], 3), 2);
+    let quote = chosen(&bench, vec![double.clone(), double, room(1, 0, nights(DAYS[1], 2), 1)]);
+    let held = hold(&bench, &user("ann"), quote.unwrap().unwrap()).unwrap();
+    pay(&bench, &held, 1);
+    bench.set_now(at("2026-12-24T16:00:00Z"));
+    let arrived = bench.call(&clerk(), CheckIn { stay: Some(1), ..CheckIn::all(held.id) }).unwrap();
+    (bench, rooms, arrived)
+}
+
+fn listed(bench: &ReservationBench, day: &str, list: DayList) -> Vec<u16> {
+    assert_eq!(bench.violations(), [] as [String; 0]);
+    let stays = bench.call(&clerk(), GetDayList { hotel: hotel().id, date: date(day), list }).unwrap();
+    stays.iter().map(|stay| stay.occupant.stay).collect()
+}
+
+/// The number on the door of a stay's first night.
+fn door(rooms: &[RoomId], of: &Reservation, stay: usize) -> String {
+    (rooms.iter().position(|room| Some(*room) == of.stays[stay - 1].nights[0].room).unwrap() + 1).to_string()
+}
+
+#[test]
+fn one_room_has_left_one_has_not_come_and_one_arrives_later() {
+    let (bench, _, booked) = party();
+    assert_eq!(DAYS.map(|day| listed(&bench, day, DayList::Arrivals)), [vec![1, 2], vec![3], vec![]]);
+    assert_eq!(listed(&bench, DAYS[0], DayList::InHouse), [1]);
+
+    bench.set_now(at("2026-12-25T09:00:00Z"));
+    let request = GetDay {
+        hotel: hotel().id,
+        date: date(DAYS[1]),
+        lists: vec![DayList::Overnight],
+        tasks: vec![AuditTask::OverdueArrival],
+    };
+    let day = bench.call(&clerk(), request).unwrap();
+    assert_eq!(day.audit.tasks, [(AuditTask::OverdueArrival, booked.id, Some(2))]);
+    assert_eq!((day.lists[0].1.len(), day.task_stays.len(), day.task_stays[0].1.same_status), (3, 1, 2));
+
+    bench.call(&clerk(), NoShow { stay: Some(2), ..NoShow::all(booked.id) }).unwrap();
+    bench.call(&clerk(), CheckOut { stay: Some(1), ..CheckOut::all(booked.id) }).unwrap();
+    for (list, stays) in [
+        (DayList::Departures, vec![1]),
+        (DayList::NoShows, vec![2]),
+        (DayList::Arrivals, vec![3]),
+        (DayList::Overnight, vec![3]),
+        (DayList::InHouse, vec![]),
+        (DayList::Overdue, vec![]),
+    ] {
+        assert_eq!(listed(&bench, DAYS[1], list), stays, "{list:?}");
+    }
+    assert_eq!(listed(&bench, "2026-12-27", DayList::Departures), [3]);
+
+    bench.call(&clerk(), CheckIn::all(booked.id)).unwrap();
+    assert_eq!(listed(&bench, "2026-12-28", DayList::OverdueDepartures), [3]);
+}
+
+#[test]
+fn a_till_finds_the_guests_of_a_room_while_they_are_in_it() {
+    let (bench, rooms, booked) = party();
+    let till =
+        Principal { resources: vec![hotel().id.to_string()], ..principal("bar", &[scope::FOLIO_WRITE]) };
+    let all = ListStays { hotel: hotel().id, status: StayStatus::InHouse, date: None, room_number: None };
+    let in_room = |number: &str| {
+        let request = ListStays { room_number: Some(number.to_owned()), ..all.clone() };
+        let Ok(FoundStays::ForTill(found)) = bench.call(&till, request) else {
+            panic!("a till sees no more")
+        };
+        found.iter().map(|one| one.stay).collect::<Vec<_>>()
+    };
+    let [own, other] = [1, 2].map(|stay| door(&rooms, &booked, stay));
+    assert_eq!([own.as_str(), other.as_str(), "99"].map(in_room), [vec![1], vec![], vec![]]);
+
+    let missing = Err(Refusal::MissingScope { scope: scope::RESERVATIONS_READ.into() });
+    let expected = ListStays { status: StayStatus::Expected, ..all.clone() };
+    assert_eq!(bench.call(&till, expected.clone()), missing);
+    assert_eq!(bench.call(&till, ListStays { date: Some(date(DAYS[0])), ..all.clone() }), missing);
+    assert_eq!(bench.call(&staff(hotel_in("other", "UTC").id), all.clone()), Err(Refusal::NotYourHotel));
+    assert!(matches!(bench.call(&clerk(), expected), Ok(FoundStays::ForDesk(found)) if found.len() == 1));
+
+    // The guests move into the other double on the second night.
+    bench.call(&clerk(), NoShow { stay: Some(2), ..NoShow::all(booked.id) }).unwrap();
+    let room = booked.stays[1].nights[0].room;
+    let moved = AssignRoom { reservation: booked.id, expect: None, stay: 1, room, from: Some(date(DAYS[1])) };
+    bench.call(&clerk(), moved).unwrap();
+    assert_eq!([own.as_str(), other.as_str()].map(in_room), [vec![1], vec![]]);
+    bench.set_now(at("2026-12-25T09:00:00Z"));
+    assert_eq!([own.as_str(), other.as_str()].map(in_room), [vec![], vec![1]]);
+    bench.call(&clerk(), CheckOut::all(booked.id)).unwrap();
+    assert!(in_room(&other).is_empty());
+    assert_eq!(bench.violations(), [] as [String; 0]);
+}
+
+#[test]
+fn events_name_the_room_that_has_changed() {
+    let (bench, rooms, booked) = party();
+    let events = || {
+        let changes = bench.sent::<Events>().into_iter().flat_map(|command| match command {
+            Command::Publish(publish) => publish.changes,
+            _ => Vec::new(),
+        });
+        let of_stays = changes.filter_map(|change| match change.object {
+            EventObject::Stay(one) => {
+                Some((change.kind.as_str(), one.stay.number, one.room.map(|room| room.1)))
+            }
+            _ => None,
+        });
+        of_stays.collect::<Vec<_>>()
+    };
+    let own = Some(door(&rooms, &booked, 1));
+    assert_eq!(events(), [("stay.checked_in", 1, own.clone())]);
+    let undo = Undo { reservation: booked.id, stay: Some(1), expect: None, action: DeskAction::CheckIn };
+    bench.call(&clerk(), undo).unwrap();
+    assert_eq!(events(), [("stay.updated", 1, own.clone())]);
+    bench.call(&clerk(), NoShow { stay: Some(2), ..NoShow::all(booked.id) }).unwrap();
+    bench.call(&clerk(), CheckIn::all(booked.id)).unwrap();
+    bench.call(&clerk(), CheckOut::all(booked.id)).unwrap();
+    assert_eq!(
+        events(),
+        [("stay.no_show", 2, None), ("stay.checked_in", 1, own.clone()), ("stay.checked_out", 1, own)]
+    );
+}
