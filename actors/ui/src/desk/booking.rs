@@ -1,80 +1,234 @@
-//! One booking for staff: stay, guest, notes, payments, emails and history.
+//! One booking for staff, on one screen: its rooms, its bill, and its history. Forms that need more than a line have pages of their own.
 
 pub(super) mod bill;
+pub(super) mod cancel;
 pub(super) mod card;
-mod changes;
+pub(super) mod changes;
 mod collection;
-mod departure;
-pub(super) mod guest;
+pub(super) mod company;
+pub(super) mod departure;
+mod guest;
 mod history;
 pub(super) mod invoice;
 mod money;
 pub(super) mod moves;
-mod rooms;
+pub(super) mod next;
+pub(super) mod postings;
+pub(super) mod registration;
+pub(super) mod rooms;
 pub(super) mod stay;
 
-pub(super) use changes::{add_note, cancel, change_guest, send_mail};
-pub(super) use collection::{charge_again, send_link, waive};
+pub(super) use collection::{change_option, charge_again, send_link, waive};
 pub(super) use money::{give_refund, settle, take_payment};
-pub(super) use rooms::{cancel_room, name_guest};
 
-use contracts::payments::ListReservationPayments;
-use contracts::reservations::{BookingNumber, GetReservation, GuestDetails, Reservation, Source, Status};
+use contracts::reservations::{BookingNumber, GetReservation, Refusal, Reservation, Source, Status, Stay};
 use contracts::scope;
-use domain::ReservationId;
 use group::Failure;
-use poem::web::Path;
+use input::{Input, Int, Text};
 use poem::{Response, handler};
-use serde_json::{Value, json};
+use serde::Serialize;
 
 use super::frame::{Desk, Section};
-use super::{actions, today, words};
-use crate::kit::escape;
-use crate::kit::{Fields, PageContext, PageError, format, text};
+use super::words;
+use crate::kit::form::FormState;
+use crate::kit::{Fields, Form, Locale, PageContext, PageError, escape, format, template, text};
 use crate::parts::prose::invoice_text;
-use crate::parts::view::{Form, HotelView, StaySummary};
+use crate::parts::view::{HotelView, StaySummary};
 
-/// The fields of the guest's details.
-const GUEST_FIELDS: [&str; 4] = ["name", "email", "phone", "requests"];
+/// The number of a stay in a form. Pages never show it: see [`words::room_name`].
+pub(super) type StayNumber = Int<1, 65_535>;
+/// An amount that a page has shown, and that its form passes on without formatting.
+pub(super) type MinorUnits = Int<0, { i64::MAX }>;
+
+#[derive(Serialize)]
+struct BookingPage<'a> {
+    href: String,
+    head: Head,
+    /// The name and the page of its block.
+    of_block: Option<(String, String)>,
+    next: next::NextActions,
+    rooms: Vec<rooms::RoomRow>,
+    requests: Option<&'a str>,
+    details: Details<'a>,
+    history: history::History,
+    bill: bill::BillView,
+    terms: collection::TermsView,
+    guest: guest::GuestView,
+    company: company::CompanyView,
+}
+
+template!(BookingPage<'_>, "desk/booking.html");
+
+#[derive(Serialize)]
+struct Head {
+    status: (String, &'static str),
+    dates: String,
+    party: String,
+    number: String,
+    balance_label: String,
+    balance: String,
+    is_settled: bool,
+    can_change: bool,
+    can_change_stay: bool,
+    can_add: bool,
+    can_leave_early: bool,
+    can_cancel: bool,
+}
+
+/// The tab with the price, the cancellation terms and the origin.
+#[derive(Serialize)]
+struct Details<'a> {
+    /// A day use has no price of nights.
+    stay: Option<StaySummary>,
+    has_terms: bool,
+    lines: Vec<String>,
+    reference: Option<&'a str>,
+}
 
 #[handler]
-pub(super) async fn show(
-    mut context: PageContext,
-    Path((hotel, reservation)): Path<(String, String)>,
-    fields: Fields,
-) -> Result<Response, PageError> {
-    let opened = Opened::read(&mut context, &hotel, &reservation).await?;
-    let done = today::done(&context, &opened.desk, fields.get("done")).await;
-    let form = guest_form(&opened.reservation);
-    page(&mut context, opened, done, form).await
+pub(super) async fn show(mut context: PageContext, fields: Fields) -> Result<Response, PageError> {
+    let opened = Opened::of(&mut context).await?;
+    let Opened { desk, reservation } = &opened;
+    let (doors, history, bill, terms, guest, company) = futures::join!(
+        desk.rooms(&context),
+        history::read(&context, &opened),
+        bill::view(&context, desk, reservation),
+        collection::view(&context, desk, reservation),
+        guest::view(&context, desk, reservation),
+        company::view(&context, desk, reservation),
+    );
+    let doors = doors?;
+    let actions = next::Actions { context: &context, opened: &opened, doors: &doors };
+    let page = BookingPage {
+        href: opened.href(),
+        head: head(&context, &opened),
+        of_block: super::blocks::link(&context, desk, reservation).await?,
+        next: actions.of_booking(fields.has("done").then_some(opened.link(&context, &fields)?.stay)),
+        rooms: rooms::rows(&actions),
+        requests: reservation.requests.as_deref(),
+        details: details(&context, &opened),
+        history: history::view(&context, &opened, &doors, &history),
+        bill: bill?,
+        terms: terms?,
+        guest: guest?,
+        company: company?,
+    };
+    desk.show(&mut context, Section::Other, &reservation.guest.name, &page)
+}
+
+fn head(context: &PageContext, opened: &Opened) -> Head {
+    let (Opened { desk, reservation }, locale) = (opened, context.locale);
+    let (status, check_in) = (reservation.status(), reservation.dates().check_in());
+    let (label, balance) = match (reservation.due_from_guest(), reservation.owed_to_guest()) {
+        (0, 0) => ("desk-balance", 0),
+        (0, owed) => ("desk-owed-to-guest", owed),
+        (due, _) => ("desk-balance-due", due),
+    };
+    let (from, to) = (format::day(locale, check_in), format::day(locale, reservation.departure()));
+    let dates = if reservation.is_day_use {
+        text!(locale, "desk-day-use-date", arrive = from)
+    } else {
+        let nights = text!(locale, "nights", nights = reservation.departure().0 - check_in.0);
+        text!(locale, "desk-date-range-with-nights", from = from, to = to, nights = nights)
+    };
+    let can_change_stay = opened.can_change() && !reservation.is_day_use;
+    Head {
+        status: words::status(locale, status),
+        dates,
+        party: text!(locale, "party", guests = reservation.guests(), rooms = reservation.rooms()),
+        number: BookingNumber::from(reservation.id).to_string(),
+        balance_label: text!(locale, label),
+        balance: format::amount(locale, balance, reservation.currency),
+        is_settled: balance == 0,
+        can_change: opened.can_change(),
+        can_change_stay,
+        can_add: can_change_stay && status != Status::Held,
+        can_leave_early: departure::is_early(context, reservation, None),
+        can_cancel: status == Status::Held
+            || (status == Status::Confirmed && desk.today <= reservation.dates().check_out()),
+    }
+}
+
+fn details<'a>(context: &PageContext, Opened { desk, reservation }: &'a Opened) -> Details<'a> {
+    let (locale, details) = (context.locale, &reservation.details);
+    let hotel = HotelView {
+        locale,
+        profile: desk.hotel.clone(),
+        population: 0,
+        city: desk.hotel.city.clone(),
+        city_search: desk.hotel.city.clone(),
+        country: desk.hotel.country.clone(),
+        distance_metres: None,
+        found_city: None,
+        logo: None,
+    };
+    let stay = StaySummary::booked(reservation, &hotel, locale, context.hotel_now);
+    let arrival =
+        details.arrival.map(|time| text!(locale, "desk-arrival-time", time = format::time(locale, time)));
+    let name = language::Language::of_tag(&details.language).map(|known| words::language(locale, known));
+    let language = Some(name.unwrap_or(&details.language)).filter(|language| !language.is_empty());
+    let language = language.map(|language| text!(locale, "desk-guest-language", language = language));
+    let invoice = details.invoice.as_ref().map(invoice_text);
+    let invoice = invoice.map(|invoice| text!(locale, "desk-invoice-recipient", invoice_text = invoice));
+    Details {
+        stay: Some(stay.without_paid_taxes(reservation)).filter(|_| !reservation.is_day_use),
+        has_terms: matches!(reservation.status(), Status::Held | Status::Confirmed),
+        lines: [arrival, invoice, language, Some(booked(locale, reservation))]
+            .into_iter()
+            .flatten()
+            .collect(),
+        reference: reservation.reference.as_deref(),
+    }
+}
+
+/// When and how it was booked.
+fn booked(locale: Locale, reservation: &Reservation) -> String {
+    let at = format::instant(locale, reservation.created_at, &reservation.time_zone);
+    match &reservation.source {
+        Source::FrontDesk => text!(locale, "desk-booked-at-front-desk", at = &at),
+        Source::Website => text!(locale, "desk-booked-online", at = &at),
+        Source::Partner => text!(locale, "desk-booked-through-partner", at = &at),
+        Source::Import { .. } => text!(locale, "desk-imported-on", at = &at),
+        Source::Channel { name, commission, .. } => {
+            let commission = format::amount(locale, *commission, reservation.currency);
+            text!(locale, "desk-booked-at-portal", name = name, at = &at, commission = &commission)
+        }
+    }
 }
 
 /// A booking of the hotel in the URL.
-struct Opened {
-    desk: Desk,
-    reservation: Reservation,
+pub(super) struct Opened {
+    pub desk: Desk,
+    pub reservation: Reservation,
+}
+
+/// The parameters of a link to one of the booking's forms, which `desk/booking/form.html` passes on.
+#[derive(Clone, Input, Serialize)]
+struct Link {
+    #[input(Option<StayNumber>)]
+    stay: Option<u16>,
+    /// `FROM_DAYS` of the tape chart, if the form leads back there.
+    #[input(Text<0, 40>, default)]
+    back: String,
+    #[input(skip)]
+    booking: String,
+    #[input(skip)]
+    way_back: String,
 }
 
 impl Opened {
-    async fn read(context: &mut PageContext, hotel: &str, reservation: &str) -> Result<Self, PageError> {
-        let desk = Desk::open(context, hotel, scope::DESK_WRITE).await?;
-        let id: ReservationId = reservation.parse().map_err(|_| PageError::NotFound)?;
-        let client = &context.site.dependencies.client;
-        match client.call(&desk.call, GetReservation { reservation: id }).await {
-            Ok(reservation) if reservation.hotel == desk.hotel.id => Ok(Self { desk, reservation }),
-            Ok(_) | Err(Failure::Refused(_)) => Err(PageError::NotFound),
-            Err(failure) => Err(failure.into()),
-        }
+    /// Opens the booking of the route. The amounts in forms are then in its currency.
+    pub async fn of(context: &mut PageContext) -> Result<Self, PageError> {
+        let (hotel, reservation): (String, String) = (context.param("hotel")?, context.param("reservation")?);
+        Self::read(context, &hotel, &reservation).await
     }
 
-    /// Opens the booking to which a form was sent.
-    async fn of_form(
-        context: &mut PageContext,
-        Path((hotel, reservation)): Path<(String, String)>,
-        fields: &Fields,
-    ) -> Result<Self, PageError> {
-        context.check_form(fields)?;
-        Self::read(context, &hotel, &reservation).await
+    async fn read(context: &mut PageContext, hotel: &str, reservation: &str) -> Result<Self, PageError> {
+        let desk = Desk::open(context, hotel, scope::DESK_WRITE).await?;
+        let reservation = reservation.parse().map_err(|_| PageError::NotFound)?;
+        let reservation = context.find(&desk.call, GetReservation { reservation }).await?;
+        context.currency = reservation.currency;
+        (reservation.hotel == desk.hotel.id).then_some(Self { desk, reservation }).ok_or(PageError::NotFound)
     }
 
     /// Returns to the booking, which shows the result, or the reason for a refusal. `section` follows its path.
@@ -96,165 +250,54 @@ impl Opened {
         Ok(context.redirect(&format!("{}{section}", self.href())))
     }
 
-    /// The page that a form leads back to: the tape chart that `back` has the query of, or else the booking.
-    fn way_back(&self, fields: &Fields) -> String {
-        match fields.get("back").split_once('_') {
-            Some((from, days)) => {
-                self.desk.href(&format!("/chart?from={}&days={}", escape(from), escape(days)))
-            }
-            None => self.href(),
-        }
-    }
-
-    fn href(&self) -> String {
+    pub fn href(&self) -> String {
         self.desk.href(&format!("/bookings/{}", self.reservation.id))
     }
-}
 
-/// The guest's details as they are.
-fn guest_form(reservation: &Reservation) -> Form {
-    let guest = &reservation.guest;
-    let mut form = Form::of(&GUEST_FIELDS);
-    form.values.insert("name", guest.name.clone());
-    form.values.insert("email", guest.email.clone());
-    form.values.insert("phone", guest.phone.clone().unwrap_or_default());
-    form.values.insert("requests", reservation.requests.clone().unwrap_or_default());
-    form
-}
-
-async fn page(
-    context: &mut PageContext,
-    opened: Opened,
-    done: Option<Value>,
-    form: Form,
-) -> Result<Response, PageError> {
-    let client = context.client().clone();
-    let (href, Opened { desk, reservation }) = (opened.href(), opened);
-    let id = reservation.id;
-    // The page is shown without payments while their service is unavailable.
-    let payments = client.call(&desk.call, ListReservationPayments { reservation: id }).await.ok();
-    let names = history::names(context, &desk, &reservation, &reservation.notes).await;
-    let (locale, now) = (context.locale, context.hotel_now);
-    let hotel = HotelView {
-        locale: context.locale,
-        profile: desk.hotel.clone(),
-        population: 0,
-        city: desk.hotel.city.clone(),
-        city_search: desk.hotel.city.clone(),
-        country: desk.hotel.country.clone(),
-        distance_metres: None,
-        found_city: None,
-        logo: None,
-    };
-    let stay = StaySummary::booked(&reservation, &hotel, locale, now).without_paid_taxes(&reservation);
-    let (word, pill) = words::status(context.locale, reservation.status());
-    let mut row = today::row(context, &desk, &reservation);
-    if let (Some((name, label)), Some(actions)) =
-        (rare_action(&desk, &reservation, now), row["actions"].as_array_mut())
-    {
-        actions.insert(0, json!({ "href": format!("{href}/{name}"), "label": text!(context.locale, label), "kind": "quiet" }));
+    fn link(&self, context: &PageContext, fields: &Fields) -> Result<Link, PageError> {
+        let link = Form::<Link>::new(context).read(fields).ok_or(PageError::BadRequest)?;
+        let chart = |(from, days): (&str, &str)| {
+            self.desk.href(&format!("/chart?from={}&days={}", escape(from), escape(days)))
+        };
+        let way_back = link.back.split_once('_').map_or_else(|| self.href(), chart);
+        Ok(Link { booking: self.href(), way_back, ..link })
     }
-    let numbered = desk.rooms(context).await?;
-    let warnings =
-        warn(locale, &mut row, words::warnings(context, &reservation, &numbered), reservation.status());
-    // Its notice has the check-out.
-    if reservation.nights_overstayed(desk.today) > 0 {
-        row["actions"] = Value::Array(Vec::new());
+
+    /// The stay that a link names, if it names one.
+    fn stay(&self, link: &Link) -> Result<Option<&Stay>, PageError> {
+        link.stay.map(|number| self.reservation.stay(number).ok_or(PageError::NotFound)).transpose()
     }
-    let is_confirmed = reservation.was_confirmed();
-    let departure = departure::view(context, &desk, &reservation).await.filter(|_| !reservation.is_day_use);
-    let rooms = rooms::view(context, &desk, &reservation).await;
-    let view = json!({
-        "done": done, "href": href, "number": id.to_string(), "booking_number": BookingNumber::from(id).to_string(), "word": word, "pill": pill, "stay": stay, "form": form,
-        "guest": { "seen": changes::guest_tag(&reservation), "name": reservation.guest.name, "email": reservation.guest.email, "phone": reservation.guest.phone,
-            "requests": reservation.requests, "dial": reservation.guest.phone.as_deref().map(format::dialled) },
-        "details": guest_details(locale, &reservation.details),
-        "reference": reservation.reference, "booked": booked(context, &reservation),
-        "is_day_use": reservation.is_day_use, "invoices": invoice::view(context, &desk, &reservation).await?,
-        "profile": guest::summary(context, &desk, &reservation).await?,
-        "left_early": (!reservation.is_day_use && reservation.departure() < reservation.dates().check_out()).then(|| format::day(locale, reservation.dates().check_out())),
-        "has_terms": matches!(reservation.status(), Status::Held | Status::Confirmed),
-        "row": row, "warnings": warnings, "today": desk.today.to_string(), "bill": bill::view(context, &desk, &reservation, &names),
-        "assigned": moves::view(&desk, &reservation, &numbered), "country": reservation.details.country,
-        "departure": departure, "rooms": rooms, "collection": collection::view(context, &desk.hotel, &reservation),
-        "money": money::view(context, &desk, &reservation, payments.as_deref()),
-        "can_change": reservation.erased_at.is_none()
-            && matches!(reservation.status(), Status::Held | Status::Confirmed | Status::CheckedIn),
-        "is_erased": reservation.erased_at.is_some(),
-        "cancel": changes::cancel_view(context, &desk, &reservation),
-        "mails": history::mails(context, &reservation, payments.as_deref().unwrap_or_default()),
-        "can_mail": is_confirmed && !reservation.guest.email.is_empty(),
-        "files": is_confirmed.then(|| format!("/bookings/{id}/confirmation.pdf")),
-        "notes": history::notes(context, &desk, &reservation.notes, &names),
-        "timeline": history::timeline(context, &desk, &reservation, &names),
-    });
-    let title = reservation.guest.name.clone();
-    desk.titled_page(context, "desk/booking.html", Section::Other, &title, view)
-}
 
-/// Returns the warnings if the row has the action that they are about. Its button then says so.
-fn warn(locale: format::Locale, row: &mut Value, warnings: Vec<String>, status: Status) -> Vec<String> {
-    let path = if status == Status::Confirmed { "/check-in" } else { "/check-out" };
-    let mut actions = row["actions"].as_array_mut().into_iter().flatten().filter(|_| !warnings.is_empty());
-    let Some(action) =
-        actions.find(|action| action["href"].as_str().is_some_and(|href| href.ends_with(path)))
-    else {
-        return Vec::new();
-    };
-    action["label"] =
-        text!(locale, "desk-action-anyway", action = action["label"].as_str().unwrap_or_default()).into();
-    (action["kind"], action["action"]) = ("second".into(), actions::ANYWAY.into());
-    warnings
-}
+    /// The title of a form for one room or for the booking: `Move · Room 12`. `action` is the key of a message.
+    async fn title(
+        &self,
+        context: &PageContext,
+        action: &str,
+        stay: Option<u16>,
+    ) -> Result<String, PageError> {
+        let doors = if stay.is_some() { self.desk.rooms(context).await? } else { Vec::new() };
+        let subject = words::subject(context.locale, &self.reservation, stay, &doors);
+        Ok(format!("{} · {subject}", text!(context.locale, action)))
+    }
 
-/// Actions that are possible but not in the day's list, so that nobody presses it for a guest who is only late or goes out: a
-/// no-show on the day of arrival, and a check-out before the last night's business day has ended.
-fn rare_action(
-    desk: &Desk,
-    reservation: &Reservation,
-    now: protocol::Timestamp,
-) -> Option<(&'static str, &'static str)> {
-    let zone = &desk.hotel.time_zone;
-    let (date, arrival) = (format::today_in(now, zone), reservation.dates().check_in());
-    let is_expected = (date, format::local_time(now, zone)) >= (arrival, desk.hotel.times.check_in.parts());
-    match reservation.status() {
-        Status::Confirmed if desk.today == arrival && is_expected => Some(("no-show", "desk-no-show")),
-        // The guest arrives for the coming night, before the last one's business day has ended.
-        Status::Confirmed if desk.today < arrival && date == arrival => {
-            Some(("check-in", "desk-check-in-early"))
-        }
-        Status::CheckedIn if desk.today < reservation.departure() && date >= reservation.departure() => {
-            Some(("check-out", "desk-check-out"))
-        }
-        _ => None,
+    fn can_change(&self) -> bool {
+        let is_open =
+            matches!(self.reservation.status(), Status::Held | Status::Confirmed | Status::CheckedIn);
+        is_open && self.reservation.erased_at.is_none()
     }
 }
 
-/// Guest details other than special requests, one per line.
-fn guest_details(locale: format::Locale, details: &GuestDetails) -> Vec<String> {
-    let arrival =
-        details.arrival.map(|time| text!(locale, "desk-arrival-time", time = format::time(locale, time)));
-    let name = language::Language::of_tag(&details.language).map(|known| words::language(locale, known));
-    let language = Some(name.unwrap_or(&details.language)).filter(|language| !language.is_empty());
-    let language = language.map(|language| text!(locale, "desk-guest-language", language = language));
-    let invoice = details
-        .invoice
-        .as_ref()
-        .map(|invoice| text!(locale, "desk-invoice-recipient", invoice_text = invoice_text(invoice)));
-    [arrival, invoice, language].into_iter().flatten().collect()
-}
-
-/// When and how it was booked.
-fn booked(context: &PageContext, reservation: &Reservation) -> String {
-    let at = format::instant(context.locale, reservation.created_at, &reservation.time_zone);
-    match &reservation.source {
-        Source::FrontDesk => text!(context.locale, "desk-booked-at-front-desk", at = &at),
-        Source::Website => text!(context.locale, "desk-booked-online", at = &at),
-        Source::Partner => text!(context.locale, "desk-booked-through-partner", at = &at),
-        Source::Import { .. } => text!(context.locale, "desk-imported-on", at = &at),
-        Source::Channel { name, commission, .. } => {
-            let commission = format::amount(context.locale, *commission, reservation.currency);
-            text!(context.locale, "desk-booked-at-portal", name = name, at = &at, commission = &commission)
+/// As [`FormState::outcome`], with the words for staff.
+fn outcome<T>(
+    context: &PageContext,
+    form: &mut FormState,
+    result: Result<T, Failure<Refusal>>,
+) -> Result<Option<T>, PageError> {
+    match result {
+        Err(Failure::Refused(refusal)) if refusal != Refusal::Changed => {
+            form.fail(text!(context.locale, "form-failed"), words::refusal(context, &refusal));
+            Ok(None)
         }
+        result => form.outcome(result),
     }
 }

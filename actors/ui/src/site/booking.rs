@@ -2,7 +2,7 @@
 
 use contracts::payments::{ListReservationPayments, Payment};
 use contracts::reservations::{
-    Awaited, BookingNumber, CancelledBy, Guest, RefundStatus, Reservation, Status, StayChange,
+    Awaited, BookingNumber, CancelledBy, Guest, Payer, RefundStatus, Reservation, Status, StayChange,
 };
 use domain::Money;
 use poem::{Response, handler};
@@ -12,7 +12,7 @@ use super::lookup::{self, OpenedBooking, Visitor};
 use super::{balance, booked_rooms, change, check_in, confirm, review, timeline};
 use crate::kit::format::{self, money};
 use crate::kit::{Fields, Locale, PageContext, PageError, template, text};
-use crate::parts::countdown::{Countdown, countdown};
+use crate::parts::countdown::{self, Countdown};
 use crate::parts::schedule::Schedule;
 use crate::parts::view::{HotelView, StaySummary};
 use crate::parts::{folio, prose, terms};
@@ -50,6 +50,7 @@ struct BookingPage<'a> {
     can_change: bool,
     change_waits: bool,
     can_cancel: bool,
+    is_option: bool,
 }
 template!(BookingPage<'_>, "site/booking.html");
 
@@ -103,7 +104,6 @@ pub(super) async fn show(mut context: PageContext, fields: Fields) -> Result<Res
     let hotel = lookup::hotel(&mut context, booking.hotel).await?;
     let (change, guest) = (booking.pending_change(), &booking.guest);
     let (is_staff, is_held) = (visitor == Visitor::Staff, booking.status() == Status::Held);
-    let until = booking.hold_expires_at().filter(|_| is_held).or_else(|| change?.expires_at);
     let link = opened.link().filter(|_| booking.status().takes_rooms() && !is_held);
     let view = BookingPage {
         href: opened.href(),
@@ -121,7 +121,7 @@ pub(super) async fn show(mut context: PageContext, fields: Fields) -> Result<Res
         requests: booking.requests.as_deref(),
         arrival: booking.details.arrival.map(|time| format::time(locale, time)),
         invoice: booking.details.invoice.as_ref().map(prose::invoice_text),
-        hold: until.map(|until| countdown(locale, "hold-room", until, now, "hold-room-expired")),
+        hold: countdown::of_booking(&context, booking, "hold-room-expired"),
         refund: refund(locale, booking),
         next: if is_staff { Vec::new() } else { next(&context, booking, &hotel) },
         timeline: timeline::view(locale, booking),
@@ -135,18 +135,21 @@ pub(super) async fn show(mut context: PageContext, fields: Fields) -> Result<Res
         cancellation_terms: cancellation_terms(&context, booking, &hotel),
         visitor,
         can_register: check_in::is_open(booking) && !is_staff,
-        is_registered: booking.registration.is_some(),
+        is_registered: booking.unregistered_stay().is_none(),
         was_confirmed: booking.was_confirmed(),
         can_change: change::can_change(booking, visitor, now),
         change_waits: change.is_some(),
         can_cancel: booking.guest_can_cancel_at(now),
+        is_option: booking.open_option().is_some(),
     };
     context.show_form(&view.state.title, &view)
 }
 
 pub(super) fn status_label(reservation: &Reservation) -> StatusLabel {
     let (key, pill) = match reservation.status() {
-        Status::Held if reservation.due_now() == 0 => ("booking-unconfirmed", "heed"),
+        Status::Held if reservation.due_now() == 0 || reservation.option_until.is_some() => {
+            ("booking-unconfirmed", "heed")
+        }
         Status::Held => ("booking-held", "heed"),
         Status::Confirmed => ("booking-confirmed", "good"),
         Status::CheckedIn => ("booking-checked-in", "good"),
@@ -190,13 +193,17 @@ fn state(context: &PageContext, reservation: &Reservation, hotel: &HotelView) ->
         }
         (Status::Held, _) => {
             let (text, label) = held_texts(locale, reservation);
+            let title = if reservation.option_until.is_some() { "offer-title" } else { "booking-unpaid" };
             let next = NextStep { href: confirm::next_step(reservation), label };
-            ("heed", "clock", text!(locale, "booking-unpaid"), text, Some(next))
+            ("heed", "clock", text!(locale, title), text, Some(next))
         }
         (Status::Confirmed, _) if is_over(context, reservation, hotel) => {
             ("", "check", text!(locale, "booking-over"), come_again(), search())
         }
         (Status::Confirmed, _) if !Schedule::of_booking(reservation, context.hotel_now).is_all_at_hotel() => {
+            ("", "check", booked(), text!(locale, "booking-booked-later", email = email), None)
+        }
+        (Status::Confirmed, _) if reservation.company_total() > 0 => {
             ("", "check", booked(), text!(locale, "booking-booked-later", email = email), None)
         }
         (Status::Confirmed, _) if due > 0 => {
@@ -212,7 +219,9 @@ fn state(context: &PageContext, reservation: &Reservation, hotel: &HotelView) ->
             let title = text!(locale, "booking-welcome", hotel = &hotel.profile.name);
             ("", "key", title, text!(locale, "booking-welcome-text"), None)
         }
-        (Status::CheckedOut, _) if reservation.departure() < reservation.dates().check_out() => {
+        (Status::CheckedOut, _)
+            if reservation.departure() < reservation.standing_quote().stay.check_out() =>
+        {
             let date = format::day(locale, reservation.departure());
             let text = text!(locale, "booking-left-early", date = date, city = city);
             ("", "check", text!(locale, "booking-thanks"), text, search())
@@ -221,7 +230,7 @@ fn state(context: &PageContext, reservation: &Reservation, hotel: &HotelView) ->
         (Status::Expired, _) => {
             let key = if reservation.first_payment().is_some() {
                 "booking-paid-late"
-            } else if reservation.due_now() == 0 {
+            } else if reservation.due_now() == 0 || reservation.option_until.is_some() {
                 "booking-hold-unconfirmed-text"
             } else {
                 "booking-hold-expired-text"
@@ -241,6 +250,12 @@ fn state(context: &PageContext, reservation: &Reservation, hotel: &HotelView) ->
 
 /// The step that confirms a hold, and the label of its button.
 fn held_texts(locale: Locale, hold: &Reservation) -> (String, String) {
+    if let Some(until) = hold.option_until {
+        return (
+            text!(locale, "offer-text", date = format::day(locale, until)),
+            text!(locale, "offer-accept"),
+        );
+    }
     match hold.awaited() {
         Some(Awaited::Card) => (text!(locale, "booking-needs-card"), text!(locale, "pay-card-title")),
         Some(Awaited::EmailCode | Awaited::Confirmation) => {
@@ -255,7 +270,7 @@ fn held_texts(locale: Locale, hold: &Reservation) -> (String, String) {
 
 /// Whether the check-out day has begun at the hotel.
 fn is_over(context: &PageContext, reservation: &Reservation, hotel: &HotelView) -> bool {
-    format::today_in(context.hotel_now, &hotel.profile.time_zone) >= reservation.dates().check_out()
+    format::today_in(context.hotel_now, &hotel.profile.time_zone) >= reservation.departure()
 }
 
 /// The text that staff see in place of the guest's.
@@ -289,7 +304,7 @@ fn cancelled_text(locale: Locale, reservation: &Reservation) -> String {
         Some(CancelledBy::Guest) | None => None,
     };
     let kept = || money(locale, Money::new(reservation.paid(), reservation.currency));
-    let fee = reservation.totals().charges;
+    let fee = reservation.booker_totals().charges;
     let what = if reservation.is_on_credit() && fee > 0 {
         let fee = money(locale, Money::new(fee, reservation.currency));
         text!(locale, "cancelled-fee", fee = fee)
@@ -356,7 +371,11 @@ fn files(locale: Locale, reservation: &Reservation, payments: &[Payment], query:
         files.push(file("confirmation.pdf", "paper", text!(locale, "booking-confirmation-file")));
         files.push(file("calendar.ics", "calendar", text!(locale, "booking-calendar-file")));
     }
-    let (first, label) = (reservation.first_payment(), text!(locale, "booking-receipt-file"));
+    // The documents of other guests are theirs.
+    let is_own = |id| reservation.payments.iter().all(|known| known.id != id || known.payer == Payer::Booker);
+    let payments: Vec<_> = payments.iter().filter(|payment| is_own(payment.id)).collect();
+    let (first, label) =
+        (reservation.first_payment().filter(|id| is_own(*id)), text!(locale, "booking-receipt-file"));
     if first.is_some() {
         files.insert(files.len().min(1), file("receipt.pdf", "sum", label.clone()));
     }
@@ -372,7 +391,9 @@ fn files(locale: Locale, reservation: &Reservation, payments: &[Payment], query:
         let label = text!(locale, "booking-credit-note-file", number = number);
         files.push(file(&format!("credit-notes/{number}.pdf"), "sum", label));
     }
-    for invoiced in &reservation.invoices {
+    for invoiced in
+        reservation.invoices.iter().filter(|one| reservation.payer_of_invoice(one) == Payer::Booker)
+    {
         let note = invoiced.credit_note.iter().map(|note| (note, "booking-credit-note-file"));
         for (document, key) in std::iter::once((&invoiced.invoice, "booking-invoice-file")).chain(note) {
             let label = text!(locale, key, number = &document.number);
@@ -385,7 +406,7 @@ fn files(locale: Locale, reservation: &Reservation, payments: &[Payment], query:
 fn cancellation_terms(context: &PageContext, booking: &Reservation, hotel: &HotelView) -> Option<String> {
     let locale = context.locale;
     match (booking.guest_can_cancel_at(context.hotel_now), booking.status()) {
-        (true, Status::Held) => Some(text!(locale, "booking-release-free")),
+        (true, Status::Held) if booking.option_until.is_none() => Some(text!(locale, "booking-release-free")),
         (true, _) => Some(terms::of_booking(booking, locale, context.hotel_now)),
         (false, Status::Confirmed) if !is_over(context, booking, hotel) => {
             Some(text!(locale, "refused-late-cancellation"))

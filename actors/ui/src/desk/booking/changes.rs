@@ -1,178 +1,102 @@
-//! Changes by staff: the guest's details, notes, emails, and cancelling.
+//! Changes by staff: the guest's details, notes and emails.
 
-use contracts::reservations::{AddNote, Cancel, DetailsChange, Guest, Modify, Reservation, SendLink, Status};
-use contracts::users::{check_email, check_name};
-use domain::Money;
-use poem::web::Path;
+use contracts::reservations::{AddNote, DetailsChange, Guest, Modify, NOTE_CHARS_MAX, Reservation, SendLink};
+use contracts::users::NAME_CHARS_MAX;
+use domain::input::{Country, Email, Phone};
+use input::{Input, Lines, Text};
 use poem::{Response, handler};
-use serde_json::{Value, json};
+use serde::Serialize;
 
-use super::{GUEST_FIELDS, Opened, page};
-use crate::desk::frame::Desk;
-use crate::kit::format::{self, money, parse_amount};
-use crate::kit::{Fields, Locale, PageContext, PageError, text};
-use crate::parts::view::Form;
+use super::{Link, Opened, outcome};
+use crate::desk::frame::Section;
+use crate::kit::form::Choice;
+use crate::kit::{Fields, Form, FormView, PageContext, PageError, template, text};
+use crate::parts::registration::countries;
 
-/// The longest special requests, in characters.
-const REQUESTS_MAX: usize = 1_000;
+#[derive(Clone, Input)]
+struct Contact {
+    #[input(Text<1, NAME_CHARS_MAX>)]
+    name: String,
+    #[input(Option<Phone>)]
+    phone: Option<String>,
+    #[input(Option<Email>)]
+    email: Option<String>,
+    #[input(Option<Country>)]
+    country: Option<String>,
+    #[input(Option<Lines<0, 1_000>>)]
+    requests: Option<String>,
+}
+
+#[derive(Serialize)]
+struct ContactPage {
+    link: Link,
+    form: FormView,
+}
+
+template!(ContactPage, "desk/booking/contact.html");
 
 #[handler]
 pub(in crate::desk) async fn change_guest(
     mut context: PageContext,
-    path: Path<(String, String)>,
     fields: Fields,
 ) -> Result<Response, PageError> {
-    let opened = Opened::of_form(&mut context, path, &fields).await?;
-    let (mut form, guest, requests) = read_guest(context.locale, &fields);
-    let (stored, seen) = (&opened.reservation, fields.get("seen"));
-    if !seen.is_empty() && seen != guest_tag(stored) {
-        let theirs = [
-            Some(&stored.guest.name),
-            stored.guest.phone.as_ref(),
-            Some(&stored.guest.email),
-            stored.requests.as_ref(),
-        ];
-        let theirs = theirs
-            .into_iter()
-            .flatten()
-            .filter(|text| !text.is_empty())
-            .cloned()
-            .collect::<Vec<_>>()
-            .join(" · ");
-        form.fail(
-            &text!(context.locale, "desk-details-conflict"),
-            &text!(context.locale, "desk-details-conflict-text", theirs = &theirs),
-        );
-    }
-    if !form.is_valid() {
-        return page(&mut context, opened, None, form).await;
-    }
-    let (reservation, guest, requests) = (opened.reservation.id, Some(guest), Some(requests));
-    let typed = fields.get("country");
-    let country = gazetteer::Cities::new().country_named(typed).map(|country| country.code.to_owned());
-    if country.is_none() && !typed.is_empty() {
-        context.flash("failed", text!(context.locale, "desk-country-invalid"));
-        return Ok(context.redirect(&opened.href()));
-    }
-    let details = DetailsChange { country: Some(country), ..DetailsChange::default() };
-    let request = Modify { guest, requests, details, ..Modify::new(reservation) };
-    let changed = context.client().call(&opened.desk.call, request).await;
-    let result = changed.map(|_| text!(context.locale, "desk-guest-details-saved"));
-    opened.show_result(context, result, "")
-}
-
-/// Changes with the guest's details. The version of the reservation would also change with each payment.
-pub(super) fn guest_tag(reservation: &Reservation) -> String {
-    let details = protocol::codec::encode(&(&reservation.guest, &reservation.requests));
-    format!("{:x}", protocol::codec::hash128(&[&details]))
-}
-
-/// Reads and checks the guest's details. Only the name is required.
-fn read_guest(locale: Locale, fields: &Fields) -> (Form, Guest, Option<String>) {
-    let mut form = Form::typed(&GUEST_FIELDS, fields);
-    let (name, email, phone) = (fields.get("name"), fields.get("email"), fields.get("phone"));
-    if let Err(why) = check_name(name) {
-        form.field_error("name", crate::kit::text::invalid(locale, why));
-    }
-    if !email.is_empty()
-        && let Err(why) = check_email(email)
+    let opened = Opened::of(&mut context).await?;
+    let (Opened { desk, reservation }, link) = (&opened, opened.link(&context, &fields)?);
+    let Guest { name, email, phone } = reservation.guest.clone();
+    let (country, requests) = (reservation.details.country.clone(), reservation.requests.clone());
+    let mut form = Form::showing(&context, Contact { name, phone, email: Some(email), country, requests });
+    form.offer("/country", countries(context.locale).into_iter().map(|(code, name)| Choice::new(code, name)));
+    // The version of the reservation would also change with each payment.
+    let stored = form.snapshot();
+    if let Some(Contact { name, phone, email, country, requests }) = form.submitted(&context, &fields)?
+        && form.is_based_on(&stored)
     {
-        form.field_error("email", crate::kit::text::invalid(locale, why));
+        let email = email.as_deref().map(domain::email::readable).unwrap_or_default();
+        let command = Modify {
+            guest: Some(Guest { name, email, phone }),
+            requests: Some(requests),
+            details: DetailsChange { country: Some(country), ..DetailsChange::default() },
+            ..Modify::new(reservation.id)
+        };
+        let result = context.client().call(&desk.call, command).await;
+        if outcome(&context, &mut form, result)?.is_some() {
+            let done = text!(context.locale, "desk-guest-details-saved");
+            return Ok(context.redirect_with(&link.way_back, "", done));
+        }
     }
-    let number = domain::phone::parse(phone);
-    if !phone.is_empty() && number.is_none() {
-        form.field_error("phone", text!(locale, "desk-phone-invalid"));
-    }
-    let requests = fields.get("requests").to_owned();
-    if requests.chars().count() > REQUESTS_MAX {
-        form.field_error("requests", text!(locale, "desk-text-too-long", max = REQUESTS_MAX));
-    }
-    let guest = Guest { name: name.to_owned(), email: domain::email::readable(email), phone: number };
-    (form, guest, Some(requests).filter(|requests| !requests.is_empty()))
+    let title = opened.title(&context, "desk-edit-details", None).await?;
+    desk.show(&mut context, Section::Other, &title, &ContactPage { link, form: form.view() })
+}
+
+#[derive(Clone, Input)]
+struct NewNote {
+    #[input(Text<0, NOTE_CHARS_MAX>, default)]
+    note: String,
 }
 
 #[handler]
 pub(in crate::desk) async fn add_note(
     mut context: PageContext,
-    path: Path<(String, String)>,
     fields: Fields,
 ) -> Result<Response, PageError> {
-    let opened = Opened::of_form(&mut context, path, &fields).await?;
-    let text = fields.get("note").to_owned();
-    let request = AddNote { reservation: opened.reservation.id, text, is_about_guest: false, expect: None };
-    let added = context.client().call(&opened.desk.call, request).await;
-    opened.show_result(context, added.map(|()| String::new()), "#notes")
+    let NewNote { note } = Form::<NewNote>::of_button(&context, &fields)?;
+    let opened = Opened::of(&mut context).await?;
+    let command = AddNote { reservation: opened.reservation.id, text: note, expect: None };
+    let added = context.client().call(&opened.desk.call, command).await;
+    opened.show_result(context, added.map(|()| String::new()), "")
 }
 
 /// Mails the confirmation again, with a new link.
 #[handler]
 pub(in crate::desk) async fn send_mail(
     mut context: PageContext,
-    path: Path<(String, String)>,
     fields: Fields,
 ) -> Result<Response, PageError> {
-    let opened = Opened::of_form(&mut context, path, &fields).await?;
-    let request = SendLink { reservation: opened.reservation.id, expect: None };
-    let sent = context.client().call(&opened.desk.call, request).await;
+    context.check_form(&fields)?;
+    let opened = Opened::of(&mut context).await?;
+    let command = SendLink { reservation: opened.reservation.id, expect: None };
+    let sent = context.client().call(&opened.desk.call, command).await;
     let text = |sent: Reservation| text!(context.locale, "desk-confirmation-sent", email = &sent.guest.email);
     let result = sent.map(text);
-    opened.show_result(context, result, "")
-}
-
-/// The cancellation form: the amount paid, and the fee that the policy allows. On credit, a fee can exceed the amount paid.
-pub(super) fn cancel_view(context: &PageContext, desk: &Desk, reservation: &Reservation) -> Option<Value> {
-    let is_open = match reservation.status() {
-        Status::Held => true,
-        Status::Confirmed => desk.today <= reservation.dates().check_out(),
-        _ => false,
-    };
-    let price = |amount| money(context.locale, Money::new(amount, reservation.currency));
-    let paid = reservation.refund_with(0);
-    let fee = reservation.penalty_at(context.hotel_now);
-    is_open.then(|| {
-        json!({
-            "paid": (paid > 0).then(|| price(paid)), "fee": (fee > 0).then(|| price(fee)), "fee_minor": fee,
-            "version": reservation.version, "on_credit": reservation.was_confirmed() && reservation.is_on_credit(),
-        })
-    })
-}
-
-#[handler]
-pub(in crate::desk) async fn cancel(
-    mut context: PageContext,
-    path: Path<(String, String)>,
-    fields: Fields,
-) -> Result<Response, PageError> {
-    let opened = Opened::of_form(&mut context, path, &fields).await?;
-    let currency = opened.reservation.currency;
-    let kept = match fields.get("keep") {
-        "fee" => fields.get("fee").parse().map_err(|_| PageError::BadRequest)?,
-        "other" => match parse_amount(context.locale, fields.get("amount"), format::minor_digits(currency)) {
-            Some(bounds) if bounds.at_least == bounds.at_most => bounds.at_most,
-            _ => {
-                context.flash("failed", text!(context.locale, "desk-cancel-fee-invalid"));
-                return Ok(context.redirect(&format!("{}#cancel", opened.href())));
-            }
-        },
-        _ => 0,
-    };
-    let request = Cancel {
-        reservation: opened.reservation.id,
-        expect: fields.get("version").parse().ok(),
-        penalty: Some(Money::new(kept, currency)),
-    };
-    let cancelled = context.client().call(&opened.desk.call, request).await;
-    let locale = context.locale;
-    let text = |cancelled: Reservation| {
-        let back = opened.reservation.refund_with(cancelled.penalty());
-        match back {
-            0 => text!(context.locale, "desk-booking-cancelled"),
-            back => {
-                let back = money(locale, Money::new(back, currency));
-                text!(context.locale, "desk-booking-cancelled-with-refund", back = &back)
-            }
-        }
-    };
-    let result = cancelled.map(text);
     opened.show_result(context, result, "")
 }

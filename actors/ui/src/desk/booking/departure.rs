@@ -1,55 +1,90 @@
-//! The choices of an early departure, each with the amount that it leaves to pay or to refund.
+//! An early departure: its fees to choose from, each with the amount that it leaves to pay or to refund.
 
-use contracts::reservations::{CheckOut, PreviewCheckOut, Reservation, Status};
+use contracts::reservations::{CheckOut, FolioItem, PreviewCheckOut, Reservation, Stay, StayState};
 use domain::Money;
-use serde_json::{Value, json};
+use poem::{Response, handler};
+use serde::Serialize;
 
-use crate::desk::frame::Desk;
-use crate::kit::format::{self, money};
-use crate::kit::{PageContext, text};
+use super::{Link, Opened};
+use crate::desk::frame::Section;
+use crate::desk::words;
+use crate::kit::{Fields, Form, FormView, PageContext, PageError, format, template, text};
 
-/// `None` unless the guest is in the house and has nights left.
-pub(super) async fn view(context: &PageContext, desk: &Desk, reservation: &Reservation) -> Option<Value> {
-    let today =
-        format::today_in(context.hotel_now, &desk.hotel.time_zone).max(reservation.dates().check_in());
-    if reservation.status() != Status::CheckedIn || today >= reservation.departure() {
-        return None;
+#[derive(Serialize)]
+struct DeparturePage {
+    link: Link,
+    form: FormView,
+    rooms: Vec<String>,
+    nights_left: String,
+    /// Each fee in minor units, with its words. That of the policy is the first.
+    choices: Vec<(i64, String)>,
+}
+
+template!(DeparturePage, "desk/booking/departure.html");
+
+/// Whether a check-out now would give up nights: of one stay, or of any.
+pub(in crate::desk) fn is_early(context: &PageContext, reservation: &Reservation, stay: Option<u16>) -> bool {
+    let date = format::today_in(context.hotel_now, &reservation.time_zone);
+    !reservation.is_day_use && leaving(reservation, stay).iter().any(|stay| date < stay.check_out())
+}
+
+fn leaving(reservation: &Reservation, named: Option<u16>) -> Vec<&Stay> {
+    let leaves =
+        |stay: &&Stay| stay.state == StayState::InHouse && named.is_none_or(|own| own == stay.number);
+    reservation.stays.iter().filter(leaves).collect()
+}
+
+#[handler]
+pub(in crate::desk) async fn show(mut context: PageContext, fields: Fields) -> Result<Response, PageError> {
+    let opened = Opened::of(&mut context).await?;
+    let (Opened { desk, reservation }, link) = (&opened, opened.link(&context, &fields)?);
+    if !is_early(&context, reservation, link.stay) {
+        return Ok(context.redirect(&link.way_back));
     }
-    let currency = reservation.currency;
-    let price = |amount| money(context.locale, Money::new(amount, currency));
-    let whole = reservation.folio.nights_from(today);
-    let by_policy = reservation.departure_fee(today, context.hotel_now);
-    let (mut fees, mut choices) = (Vec::new(), Vec::new());
-    for fee in [by_policy, 0, whole] {
-        if fees.contains(&fee) {
+    let (locale, stays) = (context.locale, leaving(reservation, link.stay));
+    let price = |minor: i64| format::amount(locale, minor, reservation.currency);
+    let fees = |of: &Reservation| of.folio.sum(|item| matches!(item, FolioItem::Fee(_)));
+    let date = format::today_in(context.hotel_now, &reservation.time_zone);
+    let numbers: Vec<_> = stays.iter().map(|stay| stay.number).collect();
+    let whole = reservation.folio.nights_of(&numbers).nights_from(date);
+    let mut choices: Vec<(i64, String)> = Vec::new();
+    for fee in [None, Some(0), Some(whole)] {
+        if choices.iter().any(|(known, _)| Some(*known) == fee) {
             continue;
         }
-        fees.push(fee);
-        let check_out = CheckOut {
-            reservation: reservation.id,
-            stay: None,
-            penalty: Some(Money::new(fee, currency)),
-            keep_price: false,
-            expect: None,
+        let penalty = fee.map(|fee| Money::new(fee, reservation.currency));
+        let check_out = CheckOut { stay: link.stay, penalty, ..CheckOut::all(reservation.id) };
+        let after = match context.attempt(&desk.call, PreviewCheckOut { check_out }).await? {
+            Ok(after) => after,
+            // Such as a fee above the amount that may be kept.
+            Err(_) if fee.is_some() => continue,
+            Err(refusal) => {
+                let why = words::refusal(&context, &refusal);
+                return Ok(context.redirect_with(&link.way_back, "failed", why));
+            }
         };
-        let after = context.client().call(&desk.call, PreviewCheckOut { check_out }).await.ok()?.totals();
+        let (fee, totals) = (fees(&after) - fees(reservation), after.totals());
         let terms = match fee {
-            0 => text!(context.locale, "desk-no-fee"),
-            _ if fee == whole => text!(context.locale, "desk-charge-remaining-nights"),
-            _ => text!(context.locale, "desk-rate-fee", amount = price(fee)),
+            0 => text!(locale, "desk-no-fee"),
+            _ if fee == whole => text!(locale, "desk-charge-remaining-nights"),
+            _ => text!(locale, "desk-rate-fee", amount = price(fee)),
         };
-        let outcome = match (after.refundable, after.due) {
-            (0, 0) => text!(context.locale, "desk-balance-settled"),
-            (0, due) => text!(context.locale, "desk-amount-to-pay", amount = price(due)),
-            (refund, _) => text!(context.locale, "desk-refund-at-day-end", amount = price(refund)),
+        let result = match (totals.refundable, totals.due) {
+            (0, 0) => text!(locale, "desk-balance-settled"),
+            (0, due) => text!(locale, "desk-amount-to-pay", amount = price(due)),
+            (refund, _) => text!(locale, "desk-refund-at-day-end", amount = price(refund)),
         };
-        choices.push(json!({ "fee": format!("{fee} {currency}"), "text": format!("{terms}: {outcome}") }));
+        choices.push((fee, format!("{terms}: {result}")));
     }
-    let left = text!(
-        context.locale,
-        "desk-remaining-nights-cost",
-        date = format::day(context.locale, today),
-        amount = price(whole)
-    );
-    Some(json!({ "left": left, "choices": choices }))
+    let doors = desk.rooms(&context).await?;
+    let title = opened.title(&context, "desk-early-departure", link.stay).await?;
+    let day = format::day(locale, date);
+    let page = DeparturePage {
+        link: Link { back: "booking".to_owned(), ..link },
+        form: Form::<Link>::new(&context).view(),
+        rooms: stays.iter().map(|stay| words::room_name(locale, reservation, stay, &doors)).collect(),
+        nights_left: text!(locale, "desk-remaining-nights-cost", date = day, amount = price(whole)),
+        choices,
+    };
+    desk.show(&mut context, Section::Other, &title, &page)
 }

@@ -1,14 +1,17 @@
-//! The history of a booking: events, who caused them, and mails sent.
+//! The history of a booking: events, who caused them, notes, and mails sent.
 
 use std::collections::BTreeMap;
 
-use contracts::payments::{Payment, RefundStatus};
-use contracts::reservations::{CancelledBy, Note, Reservation, TimelineEntry, TimelineEvent};
+use contracts::payments::{ListReservationPayments, Payment, RefundStatus};
+use contracts::reservations::{CancelledBy, Note, Reservation, RoomStatus, TimelineEntry, TimelineEvent};
 use contracts::users::GetStaffNames;
 use domain::UserId;
-use serde_json::{Value, json};
+use protocol::Timestamp;
+use serde::Serialize;
 
+use super::Opened;
 use crate::desk::frame::Desk;
+use crate::desk::words;
 use crate::kit::{PageContext, format, text};
 
 /// The names of the people and clients in a history, by subject.
@@ -42,27 +45,68 @@ pub(super) async fn names(
     subjects.into_iter().map(|subject| (subject.clone(), name(&subject))).collect()
 }
 
-fn at(context: &PageContext, desk: &Desk, at: protocol::Timestamp) -> String {
-    format::deadline(context.locale, at, &desk.hotel.time_zone, context.hotel_now)
+/// The tabs. Their entries are the newest first.
+#[derive(Serialize)]
+pub(super) struct History {
+    notes: Vec<Entry>,
+    takes_notes: bool,
+    mails: Vec<Entry>,
+    has_email: bool,
+    /// The address of the PDF.
+    confirmation: Option<String>,
+    timeline: Vec<Entry>,
 }
 
-pub(super) fn notes(context: &PageContext, desk: &Desk, notes: &[Note], names: &Names) -> Vec<Value> {
-    let note = |note: &Note| json!({ "text": note.text, "is_override": note.is_override, "by": names.get(&note.by), "at": at(context, desk, note.at) });
-    notes.iter().rev().map(note).collect()
+#[derive(Serialize)]
+struct Entry {
+    text: String,
+    at: String,
+    by: Option<String>,
 }
 
-pub(super) fn timeline(
+/// The page is shown without the mails about payments while their service is unavailable.
+pub(super) async fn read(
     context: &PageContext,
-    desk: &Desk,
-    reservation: &Reservation,
-    names: &Names,
-) -> Vec<Value> {
-    let entry = |entry: &TimelineEntry| {
-        let by = entry.by.as_ref().and_then(|author| names.get(author));
-        json!({ "at": at(context, desk, entry.at), "what": text!(context.locale, message(entry.event, reservation)), "by": by })
+    Opened { desk, reservation }: &Opened,
+) -> (Names, Vec<Payment>) {
+    let payments = context.client().call(&desk.call, ListReservationPayments { reservation: reservation.id });
+    let (names, payments) = futures::join!(names(context, desk, reservation, &reservation.notes), payments);
+    (names, payments.unwrap_or_default())
+}
+
+pub(super) fn view(
+    context: &PageContext,
+    Opened { reservation, .. }: &Opened,
+    doors: &[RoomStatus],
+    (names, payments): &(Names, Vec<Payment>),
+) -> History {
+    let locale = context.locale;
+    let entry = |text: String, at: Timestamp, by: Option<&String>| Entry {
+        text,
+        at: format::deadline(locale, at, &reservation.time_zone, context.hotel_now),
+        by: by.and_then(|subject| names.get(subject)).cloned(),
     };
-    // The newest first.
-    reservation.timeline.iter().rev().map(entry).collect()
+    let note = |note: &Note| {
+        let mark = note.is_override.then(|| text!(locale, "desk-restrictions-overridden") + " ");
+        entry(mark.unwrap_or_default() + &note.text, note.at, Some(&note.by))
+    };
+    let event = |event: &TimelineEntry| {
+        let stay = reservation.all_stays().find(|(stay, _)| Some(stay.number) == event.stay);
+        let room = stay.map(|(stay, _)| words::room_name(locale, reservation, stay, doors) + ": ");
+        let text = room.unwrap_or_default() + &text!(locale, message(event.event, reservation));
+        entry(text, event.at, event.by.as_ref())
+    };
+    let sent = mails(context, reservation, payments).into_iter();
+    History {
+        notes: reservation.notes.iter().rev().map(note).collect(),
+        takes_notes: reservation.erased_at.is_none(),
+        mails: sent.map(|(at, text)| entry(text, at, None)).collect(),
+        has_email: !reservation.guest.email.is_empty(),
+        confirmation: reservation
+            .was_confirmed()
+            .then(|| format!("/bookings/{}/confirmation.pdf", reservation.id)),
+        timeline: reservation.timeline.iter().rev().map(event).collect(),
+    }
 }
 
 /// The key of the message for an event.
@@ -101,6 +145,7 @@ fn message(event: TimelineEvent, reservation: &Reservation) -> &'static str {
             "desk-recorded-from-another-system"
         }
         TimelineEvent::PayAtHotel => "desk-due-at-hotel",
+        TimelineEvent::Offered => "desk-option-offered",
         TimelineEvent::PaidLater => "desk-paid",
         TimelineEvent::CardSaved => "desk-card-saved",
         TimelineEvent::PaymentRequested => "desk-payment-requested-from-guest",
@@ -110,11 +155,11 @@ fn message(event: TimelineEvent, reservation: &Reservation) -> &'static str {
 }
 
 /// The emails to the guest, the newest first. Each follows from an event.
-pub(super) fn mails(context: &PageContext, reservation: &Reservation, payments: &[Payment]) -> Vec<Value> {
+fn mails(context: &PageContext, reservation: &Reservation, payments: &[Payment]) -> Vec<(Timestamp, String)> {
     if reservation.guest.email.is_empty() {
         return Vec::new();
     }
-    let mut mails: Vec<(protocol::Timestamp, String)> = Vec::new();
+    let mut mails: Vec<(Timestamp, String)> = Vec::new();
     for TimelineEntry { at: when, event, .. } in &reservation.timeline {
         match event {
             // The other system has confirmed it.
@@ -126,6 +171,7 @@ pub(super) fn mails(context: &PageContext, reservation: &Reservation, payments: 
             TimelineEvent::Cancelled if reservation.was_confirmed() => {
                 mails.push((*when, text!(context.locale, "desk-cancellation")));
             }
+            TimelineEvent::Offered => mails.push((*when, text!(context.locale, "desk-offer-mail"))),
             TimelineEvent::PaymentRequested => {
                 mails.push((*when, text!(context.locale, "desk-payment-link")));
             }
@@ -149,7 +195,5 @@ pub(super) fn mails(context: &PageContext, reservation: &Reservation, payments: 
         reservation.link_sent_at.map(|when| (when, text!(context.locale, "desk-confirmation-with-new-link"))),
     );
     mails.sort_by_key(|(when, _)| std::cmp::Reverse(*when));
-    let zone = &reservation.time_zone;
-    let mail = |(when, what): (protocol::Timestamp, String)| json!({ "what": what, "at": format::deadline(context.locale, when, zone, context.hotel_now) });
-    mails.into_iter().map(mail).collect()
+    mails
 }

@@ -1,109 +1,136 @@
-//! The rooms of a booking one by one: their guests' names, and cancelling one of them.
+//! The table of a booking's rooms, and the name of the guest in each.
 
-use contracts::reservations::{
-    CancelRoom, ChangedReservation, Modify, PreviewCancelRoom, Reservation, Status, Stay,
-};
-use domain::Money;
-use poem::web::Path;
+use contracts::reservations::{Modify, State, Stay, StayStatus};
+use contracts::users::NAME_CHARS_MAX;
+use input::{Input, Text};
 use poem::{Response, handler};
-use serde_json::{Value, json};
+use serde::Serialize;
 
-use super::Opened;
-use crate::desk::frame::Desk;
-use crate::kit::format::{self, amount, parse_amount};
-use crate::kit::{Fields, PageContext, PageError, text};
+use super::next::{Actions, Button};
+use super::{Link, Opened, departure, outcome};
+use crate::desk::frame::Section;
+use crate::desk::words;
+use crate::kit::{Fields, Form, FormView, PageContext, PageError, format, template, text};
 use crate::parts::party;
 
-/// Empty for a booking of one room without a guest of its own.
-pub(super) async fn view(context: &PageContext, desk: &Desk, reservation: &Reservation) -> Vec<Value> {
-    let (locale, stays) = (context.locale, &reservation.stays);
-    if stays.len() + reservation.cancelled_stays.len() == 1 && stays[0].guest_name.is_none() {
-        return Vec::new();
-    }
-    let room = |stay: &Stay, is_cancelled: bool, cancel: Option<Value>| {
-        json!({
-            "number": stay.number, "name": stay.room_name, "plan": stay.plan_name, "guest": stay.guest_name,
-            "people": text!(context.locale, "guests", guests = stay.guests()), "ages": party::ages(locale, &stay.children),
-            "dates": text!(context.locale, "desk-date-range", from = format::day_month(locale, stay.check_in()), to = format::day_month(locale, stay.check_out())),
-            "price": amount(locale, price(stay), reservation.currency), "is_cancelled": is_cancelled, "cancel": cancel,
-        })
+#[derive(Serialize)]
+pub(super) struct RoomRow {
+    stay: u16,
+    name: String,
+    has_door: bool,
+    /// A night that is not over has no door.
+    lacks_door: bool,
+    room_type: String,
+    rate: String,
+    upgrade: Option<String>,
+    guest: String,
+    party: String,
+    dates: String,
+    length: String,
+    status: (String, &'static str),
+    /// The text of the link to its registration form.
+    register: Option<String>,
+    can_move: bool,
+    can_name: bool,
+    can_change: bool,
+    can_cancel: bool,
+    can_leave_early: bool,
+    buttons: Vec<Button>,
+}
+
+pub(super) fn rows(actions: &Actions<'_>) -> Vec<RoomRow> {
+    actions.opened.reservation.all_stays().map(|(stay, status)| row(actions, stay, status)).collect()
+}
+
+fn row(actions: &Actions<'_>, stay: &Stay, status: StayStatus) -> RoomRow {
+    let Actions { context, opened, doors } = *actions;
+    let (Opened { desk, reservation }, locale) = (opened, context.locale);
+    let is_open = opened.can_change() && matches!(status, StayStatus::Expected | StayStatus::InHouse);
+    let is_confirmed = reservation.state == State::Confirmed;
+    let can_move = is_open && is_confirmed && !doors.is_empty() && stay.check_out() > desk.today;
+    // The only room of a booking has these actions in the header.
+    let has_others = reservation.stays.len() > 1;
+    let last = if status == StayStatus::Departed { stay.departure() } else { stay.check_out() };
+    let [from, to, booked] =
+        [stay.check_in(), last, stay.check_out()].map(|day| format::day_month(locale, day));
+    let (dates, length) = if reservation.is_day_use {
+        (text!(locale, "desk-day-use-date", arrive = from), String::new())
+    } else {
+        let length = if last < stay.check_out() {
+            text!(locale, "desk-departed-early", left_early = booked)
+        } else {
+            text!(locale, "nights", nights = stay.nights.len())
+        };
+        (text!(locale, "desk-date-range", from = from, to = to), length)
     };
-    let cancellations = stays.iter().map(|stay| cancel_view(context, desk, reservation, stay));
-    let cancellations = futures::future::join_all(cancellations).await;
-    let booked = stays.iter().zip(cancellations).map(|(stay, cancel)| room(stay, false, cancel));
-    booked.chain(reservation.cancelled_stays.iter().map(|stay| room(stay, true, None))).collect()
+    let meals = stay.meal_plan.map(|meals| format!(" · {}", guest_texts::meals(locale, meals)));
+    let upgrade = stay.nights.iter().find_map(|night| night.upgrade);
+    RoomRow {
+        stay: stay.number,
+        name: words::room_name(locale, reservation, stay, doors),
+        has_door: !words::room_numbers(reservation.stay(stay.number), doors).is_empty(),
+        lacks_door: can_move
+            && stay.nights.iter().any(|night| night.date >= desk.today && night.room.is_none()),
+        room_type: stay.room_name.clone(),
+        rate: format!("{}{}", stay.plan_name, meals.unwrap_or_default()),
+        upgrade: upgrade.map(|room_type| desk.room_type_name(room_type).to_owned()),
+        guest: stay.guest_name.as_ref().unwrap_or(&reservation.guest.name).clone(),
+        party: party::of_room(locale, &stay.party()),
+        dates,
+        length,
+        status: if is_confirmed || reservation.stay(stay.number).is_none() {
+            words::stay_status(locale, status)
+        } else {
+            words::status(locale, reservation.status())
+        },
+        register: (is_confirmed && !matches!(status, StayStatus::Cancelled | StayStatus::NoShow)).then(
+            || match stay.registered_people {
+                0 => text!(locale, "desk-register-missing"),
+                people => text!(locale, "desk-register-count", people = people, guests = stay.guests()),
+            },
+        ),
+        can_move,
+        can_name: opened.can_change() && status != StayStatus::Cancelled,
+        can_change: is_open && has_others && !reservation.is_day_use,
+        can_cancel: is_open && has_others && status == StayStatus::Expected,
+        can_leave_early: has_others && departure::is_early(context, reservation, Some(stay.number)),
+        buttons: if has_others { actions.of_room(stay) } else { Vec::new() },
+    }
 }
 
-/// Without the taxes that are added.
-fn price(stay: &Stay) -> i64 {
-    stay.nights.iter().map(|night| night.price).sum()
+#[derive(Clone, Input)]
+struct RoomGuest {
+    #[input(Option<Text<0, NAME_CHARS_MAX>>)]
+    guest_name: Option<String>,
 }
 
-/// The result of cancelling a room without a fee; `None` if it cannot be cancelled alone.
-async fn cancel_view(
-    context: &PageContext,
-    desk: &Desk,
-    reservation: &Reservation,
-    stay: &Stay,
-) -> Option<Value> {
-    let cancel = CancelRoom { reservation: reservation.id, expect: None, stay: stay.number, penalty: None };
-    let change = context.client().call(&desk.call, PreviewCancelRoom { cancel }).await.ok()?;
-    let (now, money) = (context.hotel_now, |minor| amount(context.locale, minor, reservation.currency));
-    let fee = reservation.as_quote().penalty_at(now) - change.quote.penalty_at(now);
-    let fee = fee.min(reservation.fee_max());
-    Some(json!({
-        "version": reservation.version, "total": money(change.quote.total),
-        "refund": (change.refund > 0).then(|| money(change.refund)),
-        "takes_fee": reservation.status() != Status::Held && reservation.fee_max() > 0,
-        "fee": (fee > 0).then(|| money(fee)),
-    }))
+#[derive(Serialize)]
+struct RoomGuestPage<'a> {
+    link: Link,
+    form: FormView,
+    booker: &'a str,
 }
+
+template!(RoomGuestPage<'_>, "desk/booking/name.html");
 
 #[handler]
 pub(in crate::desk) async fn name_guest(
     mut context: PageContext,
-    path: Path<(String, String)>,
     fields: Fields,
 ) -> Result<Response, PageError> {
-    let opened = Opened::of_form(&mut context, path, &fields).await?;
-    let stay = fields.get("stay").parse().map_err(|_| PageError::BadRequest)?;
-    let name = Some(fields.get("guest_name").to_owned()).filter(|name| !name.is_empty());
-    let request = Modify { guest_names: vec![(stay, name)], ..Modify::new(opened.reservation.id) };
-    let changed = context.client().call(&opened.desk.call, request).await;
-    let result = changed.map(|_| text!(context.locale, "desk-guest-name-saved"));
-    opened.show_result(context, result, "")
-}
-
-#[handler]
-pub(in crate::desk) async fn cancel_room(
-    mut context: PageContext,
-    path: Path<(String, String)>,
-    fields: Fields,
-) -> Result<Response, PageError> {
-    let opened = Opened::of_form(&mut context, path, &fields).await?;
-    let (locale, currency) = (context.locale, opened.reservation.currency);
-    let fee = match parse_amount(locale, fields.get("fee"), format::minor_digits(currency)) {
-        _ if fields.get("fee").is_empty() => 0,
-        Some(bounds) if bounds.at_least == bounds.at_most => bounds.at_most,
-        _ => {
-            context.flash("failed", text!(context.locale, "desk-room-fee-invalid"));
-            return Ok(context.redirect(&opened.href()));
+    let opened = Opened::of(&mut context).await?;
+    let (Opened { desk, reservation }, link) = (&opened, opened.link(&context, &fields)?);
+    let stay = opened.stay(&link)?.ok_or(PageError::NotFound)?;
+    let mut form = Form::showing(&context, RoomGuest { guest_name: stay.guest_name.clone() });
+    if let Some(RoomGuest { guest_name }) = form.submitted(&context, &fields)? {
+        let command = Modify { guest_names: vec![(stay.number, guest_name)], ..Modify::new(reservation.id) };
+        let result = context.client().call(&desk.call, command).await;
+        if outcome(&context, &mut form, result)?.is_some() {
+            let done = text!(context.locale, "desk-guest-name-saved");
+            return Ok(context.redirect_with(&link.way_back, "", done));
         }
-    };
-    let request = CancelRoom {
-        reservation: opened.reservation.id,
-        expect: fields.get("version").parse().ok(),
-        stay: fields.get("stay").parse().map_err(|_| PageError::BadRequest)?,
-        penalty: Some(Money::new(fee, currency)),
-    };
-    let cancelled = context.client().call(&opened.desk.call, request).await;
-    let text = |cancelled: ChangedReservation| match cancelled.change.refund {
-        0 => text!(context.locale, "desk-room-cancelled"),
-        refund => {
-            let refund = amount(locale, refund, currency);
-            text!(context.locale, "desk-room-cancelled-with-refund", refund = &refund)
-        }
-    };
-    let result = cancelled.map(text);
-    opened.show_result(context, result, "")
+    }
+    let title = opened.title(&context, "desk-guest", link.stay).await?;
+    let page = RoomGuestPage { link, form: form.view(), booker: &reservation.guest.name };
+    desk.show(&mut context, Section::Other, &title, &page)
 }

@@ -1,0 +1,126 @@
+//! Staff cancels a booking or one of its rooms, and chooses the fee.
+
+use contracts::reservations::{Cancel, CancelRoom, PreviewCancelRoom, Status};
+use domain::Money;
+use domain::input::Amount;
+use input::Input;
+use poem::{Response, handler};
+use serde::Serialize;
+
+use super::{Link, MinorUnits, Opened, outcome};
+use crate::desk::frame::Section;
+use crate::desk::words;
+use crate::kit::{Fields, Form, FormView, PageContext, PageError, format, template, text};
+
+#[derive(Clone, Input)]
+struct Cancellation {
+    #[input(default)]
+    keep: Keep,
+    /// The fee of the policy, as the page has shown it.
+    #[input(MinorUnits, default)]
+    fee: i64,
+    #[input(Option<Amount>)]
+    amount: Option<i64>,
+}
+
+#[derive(Clone, Copy, Input)]
+enum Keep {
+    Nothing,
+    Fee,
+    Other,
+}
+
+#[derive(Serialize)]
+struct CancelPage {
+    link: Link,
+    form: FormView,
+    /// The total without the room, if only one is cancelled.
+    total: Option<String>,
+    /// The refund without a fee.
+    refund: Option<String>,
+    fee: Option<String>,
+    takes_fee: bool,
+    /// The fee can exceed the amount paid.
+    is_on_credit: bool,
+    has_card: bool,
+}
+
+template!(CancelPage, "desk/booking/cancel.html");
+
+#[handler]
+pub(in crate::desk) async fn show(mut context: PageContext, fields: Fields) -> Result<Response, PageError> {
+    let opened = Opened::of(&mut context).await?;
+    let (Opened { desk, reservation }, link) = (&opened, opened.link(&context, &fields)?);
+    let (locale, now) = (context.locale, context.hotel_now);
+    let mut form = Form::<Cancellation>::new(&context);
+    form.set_version(reservation.version);
+    if form.submitted(&context, &fields)?.is_some()
+        && let Some(done) = send(&context, &opened, &mut form, link.stay).await?
+    {
+        return Ok(context.redirect_with(&link.way_back, "", done));
+    }
+    let (total, refund, fee) = if let Some(stay) = link.stay {
+        let cancel = CancelRoom { reservation: reservation.id, expect: None, stay, penalty: None };
+        let change = match context.attempt(&desk.call, PreviewCancelRoom { cancel }).await? {
+            Ok(change) => change,
+            Err(refusal) => {
+                let why = words::refusal(&context, &refusal);
+                return Ok(context.redirect_with(&link.way_back, "failed", why));
+            }
+        };
+        let fee = reservation.as_quote().penalty_at(now) - change.quote.penalty_at(now);
+        (Some(change.quote.total), change.refund, fee.clamp(0, reservation.fee_max().max(0)))
+    } else {
+        (None, reservation.refund_with(0), reservation.penalty_at(now))
+    };
+    form.fill("/fee", fee.to_string());
+    let price = |minor: i64| format::amount(locale, minor, reservation.currency);
+    let action = if link.stay.is_some() { "desk-cancel-room" } else { "desk-cancel-booking" };
+    let title = opened.title(&context, action, link.stay).await?;
+    let page = CancelPage {
+        link,
+        form: form.view(),
+        total: total.map(price),
+        refund: (refund > 0).then(|| price(refund)),
+        fee: (fee > 0).then(|| price(fee)),
+        takes_fee: reservation.status() != Status::Held && (refund > 0 || reservation.fee_max() > 0),
+        is_on_credit: reservation.owes_fees_in_full(),
+        has_card: reservation.card.is_some(),
+    };
+    desk.show(&mut context, Section::Other, &title, &page)
+}
+
+/// Returns the notice of the cancellation. `None` after a refusal, which the form then shows.
+async fn send(
+    context: &PageContext,
+    Opened { desk, reservation: before }: &Opened,
+    form: &mut Form<Cancellation>,
+    stay: Option<u16>,
+) -> Result<Option<String>, PageError> {
+    let (locale, Cancellation { keep, fee, amount }) = (context.locale, form.value.clone());
+    let kept = match (keep, amount) {
+        (Keep::Nothing, None) => 0,
+        (Keep::Fee, None) => fee,
+        (Keep::Other, Some(amount)) => amount,
+        _ => {
+            form.reject("/amount", text!(locale, "desk-other-amount-unclear"));
+            return Ok(None);
+        }
+    };
+    let (reservation, penalty) = (before.id, Some(Money::new(kept, before.currency)));
+    let (call, expect): (_, Option<u32>) = (form.keyed(context, &desk.call), form.opened_with());
+    let refund = if let Some(stay) = stay {
+        let result = context.client().call(&call, CancelRoom { reservation, expect, stay, penalty }).await;
+        result.map(|cancelled| cancelled.change.refund)
+    } else {
+        let result = context.client().call(&call, Cancel { reservation, expect, penalty }).await;
+        result.map(|cancelled| before.refund_with(cancelled.penalty()))
+    };
+    let notice = |refund: i64| match (stay, refund, format::amount(locale, refund, before.currency)) {
+        (None, 0, _) => text!(locale, "desk-booking-cancelled"),
+        (None, _, back) => text!(locale, "desk-booking-cancelled-with-refund", back = back),
+        (Some(_), 0, _) => text!(locale, "desk-room-cancelled"),
+        (Some(_), _, back) => text!(locale, "desk-room-cancelled-with-refund", refund = back),
+    };
+    Ok(outcome(context, form, refund)?.map(notice))
+}

@@ -1,0 +1,185 @@
+//! The buttons of a booking and of its rooms, and the notice of the last one that was pressed.
+
+use contracts::reservations::{DeskAction, RoomStatus, Status, Stay, StayState, TimelineEvent};
+use serde::Serialize;
+
+use super::Opened;
+use crate::desk::{actions, words};
+use crate::kit::{PageContext, text};
+
+pub(in crate::desk) struct Actions<'a> {
+    pub context: &'a PageContext,
+    pub opened: &'a Opened,
+    pub doors: &'a [RoomStatus],
+}
+
+#[derive(Serialize)]
+pub(super) struct NextActions {
+    done: Option<Done>,
+    buttons: Vec<Button>,
+    warnings: Vec<String>,
+    overstays: Vec<Overstay>,
+}
+
+/// The argument of the macro `act`.
+#[derive(Default, Serialize)]
+pub(super) struct Button {
+    href: String,
+    label: String,
+    kind: &'static str,
+    action: &'static str,
+    stay: Option<u16>,
+    /// Follows the label for screen readers.
+    who: String,
+    warnings: Vec<String>,
+}
+
+#[derive(Serialize)]
+pub(in crate::desk) struct Done {
+    text: String,
+    undo: Option<Button>,
+}
+
+#[derive(Serialize)]
+struct Overstay {
+    text: String,
+    /// The query of the change that ends the stay today. A day use has none.
+    extend: Option<String>,
+    check_out: Button,
+}
+
+impl Actions<'_> {
+    /// `pressed` has the stay of the button that has led here, if one has.
+    pub(super) fn of_booking(&self, pressed: Option<Option<u16>>) -> NextActions {
+        let (all, done) = (&self.opened.reservation.stays, pressed.and_then(|stay| self.done(stay)));
+        let reversible = |stay: &Stay| actions::reversible(self.opened, stay);
+        let common =
+            reversible(&all[0]).filter(|first| all.iter().all(|stay| reversible(stay) == Some(*first)));
+        let undo = common.filter(|_| done.is_none()).map(|action| self.undo(action, None));
+        let next = actions::ALL.into_iter().filter_map(|action| self.of_all(action));
+        let buttons: Vec<_> = undo.into_iter().chain(next).collect();
+        let warnings = buttons.iter().flat_map(|button| button.warnings.clone()).collect();
+        NextActions { done, buttons, warnings, overstays: self.overstays() }
+    }
+
+    /// The buttons in the row of a room. The primary one of the page is in its header.
+    pub(super) fn of_room(&self, stay: &Stay) -> Vec<Button> {
+        let number = Some(stay.number);
+        let is_due =
+            |action: &DeskAction| !actions::due(self.context, self.opened, *action, number).is_empty();
+        let next = actions::ALL.into_iter().filter(is_due).map(|action| self.button(action, &[stay], number));
+        let undo = actions::reversible(self.opened, stay).map(|action| self.undo(action, number));
+        let in_row = |button: Button| {
+            let kind = if button.kind.is_empty() { "second" } else { button.kind };
+            Button { kind, who: self.name(number), ..button }
+        };
+        undo.into_iter().chain(next).map(in_row).collect()
+    }
+
+    /// One button for all rooms that are due. Of several rooms, it says which or how many.
+    fn of_all(&self, action: DeskAction) -> Option<Button> {
+        let reservation = &self.opened.reservation;
+        let stays = actions::due(self.context, self.opened, action, None);
+        // A check-out of all is that of the rooms in house, also of those that have nights left.
+        let takes_others = action == DeskAction::CheckOut
+            && reservation.status() == Status::CheckedIn
+            && reservation
+                .stays
+                .iter()
+                .any(|stay| (stay.state == StayState::InHouse) != stays.contains(&stay));
+        let (stay, rooms) = match stays.as_slice() {
+            [] => return None,
+            [_] if reservation.stays.len() == 1 => return Some(self.button(action, &stays, None)),
+            [one] => (Some(one.number), self.name(Some(one.number))),
+            _ if takes_others => return None,
+            _ => (None, text!(self.context.locale, "rooms", rooms = stays.len())),
+        };
+        let button = self.button(action, &stays, stay);
+        Some(Button { label: format!("{} · {rooms}", button.label), ..button })
+    }
+
+    fn button(&self, wanted: DeskAction, stays: &[&Stay], stay: Option<u16>) -> Button {
+        let key = match wanted {
+            DeskAction::CheckIn if self.opened.desk.today < stays[0].check_in() => "desk-check-in-early",
+            DeskAction::CheckIn => "desk-check-in",
+            DeskAction::CheckOut => "desk-check-out",
+            DeskAction::NoShow => "desk-no-show",
+        };
+        let (locale, href) = (self.context.locale, self.href(actions::name(wanted)));
+        let warnings = actions::warnings(self.context, self.opened, wanted, stays, self.doors);
+        let (label, kind, action) = match text!(locale, key) {
+            label if wanted == DeskAction::NoShow => (label, "quiet", ""),
+            label if warnings.is_empty() => (label, "", ""),
+            label => (text!(locale, "desk-action-anyway", action = label), "second", actions::ANYWAY),
+        };
+        Button { href, label, kind, action, stay, who: String::new(), warnings }
+    }
+
+    fn undo(&self, action: DeskAction, stay: Option<u16>) -> Button {
+        let action = actions::name(action);
+        let label = text!(self.context.locale, &format!("desk-undo-{action}"));
+        Button { href: self.href("undo"), label, kind: "quiet", action, stay, ..Button::default() }
+    }
+
+    /// The notice of the last action, which was for this stay or for all. Today shows it too.
+    pub fn done(&self, stay: Option<u16>) -> Option<Done> {
+        let (locale, reservation) = (self.context.locale, &self.opened.reservation);
+        let entry = reservation.timeline.iter().rfind(|entry| entry.event != TimelineEvent::DepartedEarly)?;
+        let one =
+            stay.or(entry.stay).map_or(Some(reservation.lead_stay()), |number| reservation.stay(number))?;
+        let key = match entry.event {
+            TimelineEvent::CheckedIn => "desk-check-in-done",
+            TimelineEvent::CheckedOut if one.is_shortened() && !reservation.is_day_use => {
+                "desk-early-check-out-done"
+            }
+            TimelineEvent::CheckedOut => "desk-check-out-done",
+            TimelineEvent::NoShow => "desk-no-show-done",
+            TimelineEvent::CheckInUndone | TimelineEvent::CheckOutUndone | TimelineEvent::NoShowUndone => {
+                let (status, _) = words::stay_status(locale, one.state.status());
+                let text = text!(locale, "desk-status-restored", name = self.name(stay), status = status);
+                return Some(Done { text, undo: None });
+            }
+            _ => return None,
+        };
+        // After an action for some of the rooms, an undo for all would also undo earlier ones.
+        let action = actions::reversible(self.opened, one).filter(|_| stay.is_some() || entry.stay.is_none());
+        let undo = action.map(|action| self.undo(action, stay));
+        Some(Done { text: text!(locale, key, name = self.name(stay)), undo })
+    }
+
+    /// One for the booking if all its rooms have overstayed, and else one for each.
+    fn overstays(&self) -> Vec<Overstay> {
+        let (Opened { desk, reservation }, locale) = (self.opened, self.context.locale);
+        let nights = |stay: &Stay| reservation.nights_overstayed_by(stay, desk.today);
+        let overstay = |stay: Option<u16>, count: u32| {
+            let late = text!(locale, "desk-overstay", nights = text!(locale, "nights", nights = count));
+            let own = stay.map(|stay| format!("&stay={stay}")).unwrap_or_default();
+            let (href, label) = (self.href("check-out"), text!(locale, "desk-overstay-keep-price"));
+            Overstay {
+                text: format!("{}: {late}", self.name(stay)),
+                extend: (!reservation.is_day_use).then(|| format!("check_out={}{own}", desk.today)),
+                check_out: Button {
+                    href,
+                    label,
+                    kind: "second",
+                    action: actions::KEEP_PRICE,
+                    stay,
+                    ..Button::default()
+                },
+            }
+        };
+        let late: Vec<_> = reservation.stays.iter().filter(|stay| nights(stay) > 0).collect();
+        if late.len() == reservation.stays.len() {
+            return vec![overstay(None, reservation.nights_overstayed(desk.today))];
+        }
+        late.into_iter().map(|stay| overstay(Some(stay.number), nights(stay))).collect()
+    }
+
+    fn name(&self, stay: Option<u16>) -> String {
+        words::subject(self.context.locale, &self.opened.reservation, stay, self.doors)
+    }
+
+    fn href(&self, path: &str) -> String {
+        format!("{}/{path}", self.opened.href())
+    }
+}
