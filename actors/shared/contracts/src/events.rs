@@ -8,6 +8,7 @@ mod endpoint;
 mod event;
 mod records;
 mod security;
+mod stay;
 mod viewer;
 
 use domain::{EventId, HotelId};
@@ -26,11 +27,13 @@ pub use event::{
     AvailabilityChange, Change, Event, EventObject, EventType, PaymentChange, RatesChange, RatesNight,
     RefundChange, ReservationChange,
 };
-pub use records::{FolioChange, InvoiceChange, LineKind, PostedLine, RoomChange};
+pub use records::CompanyPaymentChange;
+pub use records::{BlockChange, FolioChange, InvoiceChange, LineKind, PostedLine, RoomChange};
 pub use security::{
     ListSecurityEntries, LoggedCharge, LoggedRole, RecordSecurityEntry, SecurityEntry, SecurityFilter,
     SecurityKind, SecurityPage,
 };
+pub use stay::{StayOutline, StayProgress};
 pub use viewer::{Viewer, audiences};
 
 /// Callers who may read events, as far as these are theirs: see [`Viewer`].

@@ -1,24 +1,32 @@
 //! The messages of `reservations`: hotels with their rates and inventory, offers, and reservations.
 
+mod account;
+mod address;
 mod admission;
 mod applied;
 mod bill;
+mod block;
 mod book_for_guest;
+mod booking_filter;
 mod books;
 mod calendar;
 mod calendar_history;
 mod change;
 mod collection;
 mod combined;
+mod company;
+mod compulsory;
 mod confirm;
+mod day;
+mod deposit;
 mod desk;
 mod details;
 mod external;
 mod extras;
 mod feed;
-mod find;
 mod folio;
 mod going_live;
+mod guest_record;
 mod hold;
 mod hotel;
 mod invalid;
@@ -28,8 +36,10 @@ mod kept_reply;
 mod link;
 mod list;
 mod mandate;
+mod note;
 mod number;
 mod offer;
+mod option;
 mod owner;
 mod part;
 mod payer;
@@ -40,11 +50,12 @@ mod privacy;
 mod progress;
 mod reconciliation;
 mod refusal;
-mod registration;
+mod register;
 mod report;
 mod reservation;
 mod review;
 mod room;
+mod rooming_list;
 mod schedule;
 mod settings;
 mod state;
@@ -53,15 +64,30 @@ mod tape_chart;
 mod test_clock;
 mod text_field;
 mod timeline;
+mod totals;
 mod translated;
 
+pub use account::{
+    ALLOCATIONS_MAX, Account, AccountEntry, AccountItem, Ages, AllocateCompanyPayment, Allocation,
+    BookingCommission, COMPANY_INVOICE_LINES_MAX, Commission, CompanyInvoiced, EntryKind, GetAccount,
+    GetAccountEntry, GetCommission, GetReceivables, GetStatement, INVOICED_BOOKINGS_MAX, InvoiceCompany,
+    PAYMENT_REFERENCE_CHARS_MAX, Receivables, RecordCompanyPayment, ReverseCompanyPayment,
+    STATEMENT_ROWS_MAX, Statement, Uninvoiced,
+};
+pub use address::PostalAddress;
 pub use admission::{
     Admission, AdmissionEnd, AdmissionId, AdmitHold, AdmitRooms, EndAdmission, EndRoomsAdmission,
     VisitorAddress,
 };
 pub use applied::AwaitPaymentApplied;
 pub use bill::{DESCRIPTION_CHARS_MAX, LINE_REFERENCE_CHARS_MAX, NewLine, PostLine, PostedLine, ReverseLine};
-pub use book_for_guest::{BookForGuest, DeskPayment};
+pub use block::{
+    BLOCK_CODE_PREFIX, BLOCK_LINES_MAX, BLOCK_NAME_CHARS_MAX, BLOCK_PAGE_MAX, BLOCK_ROOMS_MAX, Block,
+    BlockDetails, BlockInvitation, BlockRooms, BlockStatus, GetBlock, GetBlockInvitation, GetBlockedRooms,
+    ListBlockReservations, ListBlocks, PutBlock, ReleaseBlock, RoomNights, block_code,
+};
+pub use book_for_guest::{BookForGuest, DeskPayment, DeskTerms};
+pub use booking_filter::{BookingFilter, DateType, LISTED_MAX, ListHotelReservations};
 pub use books::{BooksFilter, FolioLinePage, LinePosition, ListFolioLines, ListedLine};
 pub use calendar::{
     CALENDAR_EDITS_MAX, CALENDAR_NIGHTS_MAX, CALENDAR_ROOMS_MAX, CalendarChange, CalendarEdit, CalendarNight,
@@ -69,14 +95,23 @@ pub use calendar::{
 };
 pub use calendar_history::{CALENDAR_CHANGES_KEPT, ListCalendarChanges, RecordedChange, UndoCalendarChange};
 pub use change::{
-    ChangeOffer, ChangeStatus, ChangeStay, ChangedReservation, Changes, PendingChange, PreviewChange,
-    StayChange, WithdrawChange,
+    AddStays, CHANGE_OFFER_CHARS_MAX, ChangeOffer, ChangeStatus, ChangeStay, ChangedReservation, Changes,
+    PendingChange, PreviewChange, StayChange, WithdrawChange,
 };
 pub use collection::{
     CardSaved, Collection, PaymentRequest, RequestPayment, RequestReason, RetryCharge, SavedCard, WaiveFees,
 };
 pub use combined::{PARTS_MAX, RoomChoice};
+pub use company::{
+    COMPANIES_MAX, Company, CompanyDetails, CompanyKind, CompanyPays, CompanyRefusal, CreateCompany,
+    GetCompany, ListCompanies, SetCompany, UpdateCompany,
+};
 pub use confirm::{Awaited, Confirm, EmailCheck, EmailCode, NotAnEmailCode, UnpaidLimit};
+pub use day::{
+    BookingSummary, Day, DayList, FoundStays, GetDay, GetDayList, ListPaymentRequests, ListStays, ListedStay,
+    Occupant, TASKS_LISTED_MAX,
+};
+pub use deposit::{BankAccount, Deposit, TransferTerms};
 pub use desk::{CheckIn, CheckOut, DeskAction, NoShow, PreviewCheckOut, Undo};
 pub use details::{
     DetailsChange, GuestDetails, INVOICE_ADDRESS_CHARS_MAX, INVOICE_NAME_CHARS_MAX, InvoiceAddress,
@@ -94,9 +129,13 @@ pub use feed::{
     Feed, FeedError, FeedEvent, FeedFetched, FeedKey, GetFeedKey, ListBusyPeriods, ListFeeds, RefreshFeed,
     RemoveFeed, ReplaceFeedKey,
 };
-pub use find::{AddNote, FindReservations, ListNotes, NOTE_CHARS_MAX, NOTES_MAX, Note, RemoveNote};
-pub use folio::{Folio, FolioItem, FolioLine, LineReference, ReceivedPayment, Refund, RefundStatus, Totals};
+pub use folio::{Folio, FolioItem, FolioLine, LineReference, ReceivedPayment, Refund, RefundStatus};
 pub use going_live::{GetRehearsal, Rehearsal, SetBankMode, TEST_BOOKINGS_SHOWN, TestBooking};
+pub use guest_record::{
+    ALIASES_MAX, AddGuestNote, ContactDetails, CreateGuest, GetGuest, GuestAlias, GuestNote, GuestPage,
+    GuestPosition, GuestRecord, IMPORTED_NAME, ListGuestReservations, ListGuests, MERGED_MAX, MergeGuests,
+    RemoveGuestNote, UpdateGuest,
+};
 pub use hold::{Cancel, CancelRoom, GetReservation, GetReservationByLink, Hold, Modify, PreviewCancelRoom};
 pub use hotel::{
     AddRoomType, GetHotel, GetManagedHotel, IMPORT_MAX, ImportHotels, Imported, ListManagedHotels,
@@ -105,21 +144,24 @@ pub use hotel::{
 pub use invalid::InvalidField;
 pub use invoice::{
     Buyer, GetInvoice, INVOICE_LINES_MAX, INVOICES_MAX, ImportInvoices, Invoice, InvoiceContent,
-    InvoiceDocument, InvoiceLine, InvoiceOriginal, InvoiceReference, InvoiceStatus, IssueCreditNote,
-    IssueInvoice, ListInvoices, ListReservationInvoices, Recipient, Seller, VatAmount,
+    InvoiceDocument, InvoiceLine, InvoiceOriginal, InvoiceReference, InvoiceStatus, InvoiceSubject,
+    InvoicedBooking, InvoicedGuests, IssueCreditNote, IssueInvoice, ListInvoices, ListReservationInvoices,
+    Recipient, Seller, VatAmount,
 };
 pub use invoiced::Invoiced;
 pub use kept_reply::KeepReply;
 pub use link::{BookingLink, GetGuestContact, GuestContact, RevokeLinks, SendLink, booking_path};
-pub use list::{DayList, GetDayList, ListBy, ListReservations, Position, ReservationPage, merge_pages};
+pub use list::{ListBy, ListReservations, Position, ReservationPage, merge_pages};
 pub use mandate::Mandate;
+pub use note::{AddNote, ListNotes, NOTE_CHARS_MAX, NOTES_MAX, Note};
 pub use number::{BookingNumber, FindBooking, MailLink, NotABookingNumber};
 pub use offer::{
     GetOffers, LocalTime, OFFER_SECS, Offer, Offers, Quote, Restriction, RoomPrices, kept_children,
 };
+pub use option::{Deadline, ExtendOption, ListDeadlines};
 pub use owner::Owner;
 pub use part::BookedPart;
-pub use payer::{PaidBy, Payer, Routing};
+pub use payer::{MoveLines, NAMED_LINES_MAX, PaidBy, Payer, Routing, SetRouting};
 pub use payment::{GetPayable, OpenPayment, PaymentAccepted, PaymentFailed, PaymentSucceeded, RefundChanged};
 pub use payment_page::{PAYMENT_PAGE, is_web_url};
 pub use policy::{BookedDiscounts, FeeStep, Policy, Share};
@@ -133,8 +175,9 @@ pub use reconciliation::{
     ResumeCharges,
 };
 pub use refusal::{CurrencyUse, Refusal};
-pub use registration::{
-    GetGuestProfile, GuestProfile, PROFILE_STAYS_MAX, PostalAddress, Register, RegisteredGuest, Registration,
+pub use register::{
+    GetRegistrations, IdentityDocument, IdentityDocumentKind, ListRegister, PersonDetail, REGISTER_PAGE_MAX,
+    REGISTERED_MAX, Register, RegisterEntry, RegisterPosition, RegisteredPerson, Registration,
 };
 pub use report::{
     AuditTask, Comparison, CountryFigures, GetNightAudit, GetReport, NightAudit, Overbooking, PICK_UP_DAYS,
@@ -145,6 +188,9 @@ pub use review::ReviewStay;
 pub use room::{
     AddOutage, AddRooms, Condition, EndOutage, ListRooms, NUMBERED_ROOMS_MAX, Outage, REASON_CHARS_MAX,
     ROOM_NUMBER_CHARS_MAX, RemoveRoom, Room, RoomStatus, SetCondition, Signature, UpdateRoom,
+};
+pub use rooming_list::{
+    BookRoomingList, BookedRoomingList, PriceRoomingList, PricedRoomingList, ROOMING_LINES_MAX, RoomingLine,
 };
 pub use schedule::{PaymentSchedule, ScheduledCharge};
 pub use settings::{Configure, Reindex, Settings};
@@ -159,6 +205,7 @@ pub use test_clock::{
 };
 pub use text_field::TextField;
 pub use timeline::{TimelineEntry, TimelineEvent};
+pub use totals::Totals;
 
 pub use domain::party::{CHILD_AGE_MAX, PartyError, ROOMS_MAX, check_children, check_party, default_guests};
 use domain::{Hotel, ReservationId};
@@ -236,7 +283,11 @@ protocol::contract! {
         IssueInvoice,
         IssueCreditNote,
         Register,
-        RemoveNote,
+        CreateGuest,
+        UpdateGuest,
+        AddGuestNote,
+        RemoveGuestNote,
+        MergeGuests,
         AddFeed,
         RemoveFeed,
         RefreshFeed,
@@ -250,6 +301,20 @@ protocol::contract! {
         Reindex,
         KeepReply,
         BeginExport,
+        MoveLines,
+        SetRouting,
+        ExtendOption,
+        CreateCompany,
+        UpdateCompany,
+        SetCompany,
+        InvoiceCompany,
+        RecordCompanyPayment,
+        ReverseCompanyPayment,
+        AllocateCompanyPayment,
+        AddStays,
+        PutBlock,
+        ReleaseBlock,
+        BookRoomingList,
     }
 
     /// The replies to commands.
@@ -271,6 +336,11 @@ protocol::contract! {
         Feed(Feed),
         Kept(String),
         Posted(PostedLine),
+        Guest(GuestRecord),
+        Company(Company),
+        AccountEntry(AccountEntry),
+        Block(Block),
+        RoomingList(BookedRoomingList),
     }
 
     /// Queries.
@@ -296,7 +366,7 @@ protocol::contract! {
         GetHotelTime,
         PreviewChange,
         FindBooking,
-        FindReservations,
+        ListHotelReservations,
         ListNotes,
         ListCalendarChanges,
         PreviewCheckOut,
@@ -313,7 +383,9 @@ protocol::contract! {
         GetInvoice,
         ListInvoices,
         ListReservationInvoices,
-        GetGuestProfile,
+        GetGuest,
+        ListGuests,
+        ListGuestReservations,
         ListFeeds,
         GetFeedKey,
         ListBusyPeriods,
@@ -321,6 +393,25 @@ protocol::contract! {
         GetBookingStates,
         ListFolioLines,
         GetChannelReservation,
+        GetRegistrations,
+        ListRegister,
+        ListDeadlines,
+        GetCompany,
+        ListCompanies,
+        GetAccount,
+        GetAccountEntry,
+        GetReceivables,
+        GetStatement,
+        GetCommission,
+        GetDay,
+        ListStays,
+        ListPaymentRequests,
+        GetBlock,
+        ListBlocks,
+        ListBlockReservations,
+        GetBlockedRooms,
+        GetBlockInvitation,
+        PriceRoomingList,
     }
 
     /// The replies to queries.
@@ -358,12 +449,29 @@ protocol::contract! {
         RecordOutcomes(Vec<Result<RecordOutcome, InvalidField>>),
         Invoice(InvoiceDocument),
         Invoices(Vec<InvoiceStatus>),
-        GuestProfile(GuestProfile),
+        Guest(GuestRecord),
+        Guests(GuestPage),
         Feeds(Vec<Feed>),
         FeedKey(FeedKey),
         BusyPeriods(Vec<BusyPeriod>),
         Rehearsal(Rehearsal),
         BookingStates(Vec<Option<BookingState>>),
         FolioLines(FolioLinePage),
+        Register(Vec<RegisterEntry>),
+        Company(Company),
+        Companies(Vec<Company>),
+        Account(Account),
+        AccountEntry(AccountEntry),
+        Receivables(Receivables),
+        Statement(Statement),
+        Commission(Commission),
+        Block(Block),
+        Blocks(Vec<Block>),
+        BlockedRooms(RoomNights),
+        BlockInvitation(BlockInvitation),
+        RoomingList(PricedRoomingList),
+        ListedStays(Vec<ListedStay>),
+        Day(Day),
+        FoundStays(FoundStays),
     }
 }

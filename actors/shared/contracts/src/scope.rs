@@ -39,7 +39,7 @@ scopes! {
     PROMOTIONS_READ = "promotions:read", "See promotion codes";
     ROOMS_READ = "rooms:read", "See numbered rooms and their condition, without guests";
     ROOMS_WRITE = "rooms:write", "Set the condition of rooms", includes ROOMS_READ;
-    FOLIO_WRITE = "folio:write", "Post charges to guests in the house, and reverse your own";
+    FOLIO_WRITE = "folio:write", "See the names and rooms of guests in the house, post charges to them, and reverse your own";
     DESK_WRITE = "desk:write", "Book for guests, change and cancel their bookings, check them in and out, and assign rooms", includes RESERVATIONS_READ ROOMS_READ FOLIO_WRITE;
     BILLING_WRITE = "billing:write", "Request and record payments, charge saved cards, and issue invoices and credit notes",
         includes RESERVATIONS_READ PAYMENTS_READ INVOICES_READ;

@@ -43,6 +43,7 @@ fn changes() -> Vec<Change> {
             balance: 0,
             payment_requested: None,
             room_types: Vec::new(),
+            stays: Vec::new(),
         })),
         EventObject::Payment(Box::new(PaymentChange {
             id: payment,

@@ -8,7 +8,7 @@ use domain::{
 use protocol::Timestamp;
 use serde::{Deserialize, Serialize};
 
-use super::{FolioChange, InvoiceChange, RoomChange};
+use super::{FolioChange, InvoiceChange, RoomChange, StayOutline, StayProgress};
 use crate::payments::{self, HotelMethod, PaymentStatus};
 use crate::reservations::{Reservation, Status};
 
@@ -81,6 +81,32 @@ event_types! {
     /// Its number, type, condition or periods out of order.
     RoomUpdated = "room.updated",
     RoomDeleted = "room.deleted",
+    GuestCreated = "guest.created",
+    /// The guest's details or notes, or a duplicate was merged into the record.
+    GuestUpdated = "guest.updated",
+    /// The record was a duplicate, and is now a part of another one.
+    GuestMerged = "guest.merged",
+    /// It was erased, or its only reservation has another guest now.
+    GuestDeleted = "guest.deleted",
+    BlockCreated = "block.created",
+    /// Its details, such as its status, its rooms or its cut-off. A pick-up has the events of its reservation.
+    BlockUpdated = "block.updated",
+    /// Its remaining rooms went back on sale, at its cut-off or earlier.
+    BlockReleased = "block.released",
+    CompanyCreated = "company.created",
+    CompanyUpdated = "company.updated",
+    /// A payment of a company, or the reversal of one.
+    CompanyPaymentCreated = "company_payment.created",
+    /// It settles other invoices, or was reversed.
+    CompanyPaymentUpdated = "company_payment.updated",
+    /// Also when a check-out is undone.
+    StayCheckedIn = "stay.checked_in",
+    StayCheckedOut = "stay.checked_out",
+    StayNoShow = "stay.no_show",
+    /// Alone, or while its guests were in the house.
+    StayCancelled = "stay.cancelled",
+    /// It is expected again, or its dates or its room have changed while its guests are in the house.
+    StayUpdated = "stay.updated",
 }
 
 impl std::str::FromStr for EventType {
@@ -132,6 +158,21 @@ pub enum EventObject {
     Folio(Box<FolioChange>),
     Invoice(Box<InvoiceChange>),
     Room(Box<RoomChange>),
+    Guest {
+        guest: domain::GuestId,
+        hotel: HotelId,
+        version: u32,
+        merged_into: Option<domain::GuestId>,
+    },
+    Block(Box<super::BlockChange>),
+    Company {
+        hotel: HotelId,
+        company: domain::CompanyId,
+        version: u32,
+        active: bool,
+    },
+    CompanyPayment(Box<super::CompanyPaymentChange>),
+    Stay(Box<StayProgress>),
 }
 
 impl EventObject {
@@ -143,16 +184,20 @@ impl EventObject {
             Self::Refund(refund) => refund.hotel,
             Self::Availability(availability) => Some(availability.hotel),
             Self::Rates(rates) => Some(rates.hotel),
-            Self::Hotel { hotel, .. } => Some(*hotel),
+            Self::Hotel { hotel, .. } | Self::Guest { hotel, .. } => Some(*hotel),
             Self::Folio(folio) => Some(folio.hotel),
             Self::Invoice(invoice) => Some(invoice.hotel),
             Self::Room(room) => Some(room.hotel),
+            Self::Block(block) => Some(block.hotel),
+            Self::Stay(stay) => Some(stay.hotel),
+            Self::Company { hotel, .. } => Some(*hotel),
+            Self::CompanyPayment(payment) => Some(payment.hotel),
             Self::User(_) | Self::Endpoint(_) | Self::Gap { .. } => None,
         }
     }
 
-    /// Events with the same key are delivered in order. Refunds are ordered with their payment, and folio lines and invoices
-    /// with their reservation.
+    /// Events with the same key are delivered in order. Refunds are ordered with their payment, and stays, folio lines and invoices
+    /// with their reservation or their company.
     pub fn order_key(&self) -> u128 {
         match self {
             Self::Reservation(reservation) => reservation.id.0,
@@ -165,8 +210,16 @@ impl EventObject {
             Self::Endpoint(endpoint) => endpoint.0,
             Self::Gap { .. } => 0,
             Self::Folio(folio) => folio.reservation.0,
-            Self::Invoice(invoice) => invoice.reservation.0,
+            Self::Invoice(invoice) => match invoice.subject {
+                crate::reservations::InvoiceSubject::Reservation(reservation) => reservation.0,
+                crate::reservations::InvoiceSubject::Company(company) => company.0,
+            },
+            Self::Company { company, .. } => company.0,
+            Self::CompanyPayment(payment) => payment.company.0,
             Self::Room(room) => room.id.0,
+            Self::Guest { guest, .. } => guest.0,
+            Self::Block(block) => block.id.0,
+            Self::Stay(stay) => stay.reservation.0,
         }
     }
 }
@@ -201,6 +254,8 @@ pub struct ReservationChange {
     pub payment_requested: Option<i64>,
     /// The type of each room, if they differ.
     pub room_types: Vec<RoomTypeId>,
+    /// With those that were cancelled alone.
+    pub stays: Vec<StayOutline>,
 }
 
 impl From<&Reservation> for ReservationChange {
@@ -232,6 +287,7 @@ impl From<&Reservation> for ReservationChange {
             balance: totals.balance,
             payment_requested: reservation.payment_request().map(|request| request.amount),
             room_types,
+            stays: reservation.all_stays().map(StayOutline::from).collect(),
         }
     }
 }

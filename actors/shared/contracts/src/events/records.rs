@@ -4,7 +4,7 @@ use domain::{Currency, Date, HotelId, InvoiceId, Money, PaymentId, ReservationId
 use protocol::Timestamp;
 use serde::{Deserialize, Serialize};
 
-use crate::reservations::{Condition, FolioItem, FolioLine, Nights, Room};
+use crate::reservations::{Block, BlockStatus, Condition, FolioItem, FolioLine, Nights, Payer, Room};
 
 /// The lines that one change has added to a folio.
 #[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize)]
@@ -13,7 +13,7 @@ pub struct FolioChange {
     pub hotel: HotelId,
     /// The owner of the reservation.
     pub owner: String,
-    /// The sum of all lines of the folio.
+    /// The sum of all lines of the folio that no company pays.
     pub balance: Money,
     pub lines: Vec<PostedLine>,
 }
@@ -30,6 +30,9 @@ pub struct PostedLine {
     /// Of a payment or a refund.
     pub payment: Option<PaymentId>,
     pub reverses: Option<u32>,
+    pub stay: Option<u16>,
+    pub payer: Payer,
+    pub moved_from: Option<u32>,
 }
 
 /// A [`FolioItem`] without its names. Stored: variants are only appended.
@@ -77,7 +80,8 @@ impl PostedLine {
             FolioItem::PaidElsewhere(_) => (LineKind::PaidElsewhere, None),
         };
         let tax = line.taxes.iter().map(|tax| tax.amount).sum();
-        Self { number, kind, date: line.date, amount: line.amount, tax, payment, reverses: line.reverses }
+        let FolioLine { date, amount, reverses, stay, payer, moved_from, .. } = *line;
+        Self { number, kind, date, amount, tax, payment, reverses, stay, payer, moved_from }
     }
 }
 
@@ -86,8 +90,8 @@ impl PostedLine {
 pub struct InvoiceChange {
     pub id: InvoiceId,
     pub hotel: HotelId,
-    pub reservation: ReservationId,
-    /// The owner of the reservation.
+    pub subject: crate::reservations::InvoiceSubject,
+    /// The owner of the reservation; empty for a company.
     pub owner: String,
     pub number: String,
     pub issued_on: Date,
@@ -103,6 +107,24 @@ pub struct InvoiceChange {
     pub cancels: Option<InvoiceId>,
     /// Of an invoice: the credit note that has cancelled it.
     pub credit_note: Option<InvoiceId>,
+    pub updated_at: Timestamp,
+}
+
+/// A company's payment or its reversal, without its reference. Amounts are in minor units.
+#[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize)]
+pub struct CompanyPaymentChange {
+    pub hotel: HotelId,
+    pub company: domain::CompanyId,
+    /// The number of its entry.
+    pub entry: u32,
+    pub is_reversal: bool,
+    pub method: crate::payments::HotelMethod,
+    pub currency: Currency,
+    /// Positive.
+    pub amount: i64,
+    /// The part that settles no invoice.
+    pub credit: i64,
+    pub invoices: Vec<InvoiceId>,
     pub updated_at: Timestamp,
 }
 
@@ -131,6 +153,32 @@ impl From<&Room> for RoomChange {
             condition: room.condition,
             outages: room.outages.iter().map(|outage| outage.nights).collect(),
             updated_at: room.updated_at,
+        }
+    }
+}
+
+/// A block without its name, its code and its rooms.
+#[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize)]
+pub struct BlockChange {
+    pub id: domain::BlockId,
+    pub hotel: HotelId,
+    pub version: u32,
+    pub status: BlockStatus,
+    pub dates: domain::StayDates,
+    pub cut_off: Date,
+    pub updated_at: Timestamp,
+}
+
+impl From<&Block> for BlockChange {
+    fn from(block: &Block) -> Self {
+        Self {
+            id: block.id,
+            hotel: block.hotel,
+            version: block.version,
+            status: block.details.status,
+            dates: block.dates(),
+            cut_off: block.details.cut_off,
+            updated_at: block.updated_at,
         }
     }
 }

@@ -50,6 +50,9 @@ enum Topic {
     Calendar,
     Hotel,
     Rooms,
+    Guests,
+    Companies,
+    CompanyPayments,
     Account,
 }
 
@@ -66,6 +69,7 @@ impl Topic {
             | ReservationCheckedOut
             | ReservationNoShow
             | ReservationUpdated => Self::Reservations,
+            StayCheckedIn | StayCheckedOut | StayNoShow | StayCancelled | StayUpdated => Self::Reservations,
             FolioLinesPosted | InvoiceCreated | InvoiceUpdated => Self::Billing,
             PaymentCreated
             | PaymentRequiresAction
@@ -78,6 +82,10 @@ impl Topic {
             AvailabilityUpdated | RatesUpdated => Self::Calendar,
             HotelCreated | HotelUpdated => Self::Hotel,
             RoomCreated | RoomUpdated | RoomDeleted => Self::Rooms,
+            BlockCreated | BlockUpdated | BlockReleased => Self::Reservations,
+            CompanyCreated | CompanyUpdated => Self::Companies,
+            CompanyPaymentCreated | CompanyPaymentUpdated => Self::CompanyPayments,
+            GuestCreated | GuestUpdated | GuestMerged | GuestDeleted => Self::Guests,
             UserCreated | UserUpdated | UserDeleted => Self::Account,
             EndpointTest | FeedGap => return None,
         })
@@ -86,8 +94,9 @@ impl Topic {
     /// Each of these reads it.
     const fn scopes(self) -> &'static [&'static str] {
         match self {
-            Self::Reservations => &[scope::RESERVATIONS_READ],
-            Self::Billing => &[scope::INVOICES_READ, scope::RESERVATIONS_READ],
+            Self::Reservations | Self::Guests => &[scope::RESERVATIONS_READ],
+            Self::Billing | Self::Companies => &[scope::INVOICES_READ, scope::RESERVATIONS_READ],
+            Self::CompanyPayments => &[scope::INVOICES_READ],
             Self::Payments => &[scope::PAYMENTS_READ],
             Self::Calendar => &[scope::RATES_READ],
             Self::Hotel => &[scope::HOTEL_READ],
@@ -179,6 +188,7 @@ impl Viewer {
         let owns = |owner: &String| !self.subject.is_empty() && *owner == self.subject;
         let (topic, is_own) = match object {
             EventObject::Reservation(reservation) => (Topic::Reservations, owns(&reservation.owner)),
+            EventObject::Stay(stay) => (Topic::Reservations, owns(&stay.owner)),
             EventObject::Folio(folio) => (Topic::Billing, owns(&folio.owner)),
             EventObject::Invoice(invoice) => (Topic::Billing, owns(&invoice.owner)),
             EventObject::Payment(payment) => (Topic::Payments, payment.owners.iter().any(owns)),
@@ -187,6 +197,10 @@ impl Viewer {
             EventObject::Availability(_) | EventObject::Rates(_) => (Topic::Calendar, false),
             EventObject::Hotel { .. } => (Topic::Hotel, false),
             EventObject::Room(_) => (Topic::Rooms, false),
+            EventObject::Block(_) => (Topic::Reservations, false),
+            EventObject::Company { .. } => (Topic::Companies, false),
+            EventObject::CompanyPayment(_) => (Topic::CompanyPayments, false),
+            EventObject::Guest { .. } => (Topic::Guests, false),
             EventObject::Endpoint(_) => return false,
             EventObject::Gap { .. } => return true,
         };
@@ -199,7 +213,8 @@ impl Viewer {
             Topic::Reservations | Topic::Billing => self.reservations,
             Topic::Payments => self.payments,
             Topic::Account => self.profile,
-            Topic::Calendar | Topic::Hotel | Topic::Rooms => false,
+            Topic::Companies | Topic::CompanyPayments => false,
+            Topic::Calendar | Topic::Guests | Topic::Hotel | Topic::Rooms => false,
         }
     }
 
@@ -223,11 +238,16 @@ pub fn audiences(object: &EventObject) -> Vec<u64> {
         EventObject::Reservation(reservation) => vec![subject(&reservation.owner)],
         EventObject::Payment(payment) => payment.owners.iter().map(|owner| subject(owner)).collect(),
         EventObject::Refund(refund) => refund.owners.iter().map(|owner| subject(owner)).collect(),
+        EventObject::Stay(stay) => vec![subject(&stay.owner)],
         EventObject::Folio(folio) => vec![subject(&folio.owner)],
         EventObject::Invoice(invoice) => vec![subject(&invoice.owner)],
         EventObject::User(user) => vec![subject(&user.to_string())],
         EventObject::Availability(_)
         | EventObject::Room(_)
+        | EventObject::Block(_)
+        | EventObject::Company { .. }
+        | EventObject::CompanyPayment(_)
+        | EventObject::Guest { .. }
         | EventObject::Rates(_)
         | EventObject::Hotel { .. }
         | EventObject::Endpoint(_)

@@ -81,6 +81,8 @@ pub struct Payment {
     pub bank_reference: Option<String>,
     /// When it was last written.
     pub changed_at: Timestamp,
+    /// See [`GetPayable::payer`](crate::reservations::GetPayable::payer).
+    pub payer: Option<crate::reservations::Payer>,
 }
 
 impl Payment {
@@ -124,6 +126,8 @@ pub struct StartPayment {
     pub return_url: String,
     /// `None`: all that is due. If `reservations` does not accept the amount, nothing is charged.
     pub amount: Option<Money>,
+    /// See [`GetPayable::payer`](crate::reservations::GetPayable::payer).
+    pub payer: Option<crate::reservations::Payer>,
 }
 
 /// Charges a saved card while its holder is away. It becomes a payment like any other, from

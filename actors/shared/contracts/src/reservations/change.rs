@@ -36,6 +36,30 @@ pub struct ChangeOffer {
     pub new_stay: Quote,
 }
 
+/// The longest sealed [`ChangeOffer`], in characters. It has each part of its reservation, and each of 50 rooms can be one.
+pub const CHANGE_OFFER_CHARS_MAX: usize = 400_000;
+
+/// Staff adds rooms to a reservation that is confirmed or checked in. They have the prices and terms of their offer, and the other
+/// rooms stay as they are. No payment is awaited.
+#[derive(Clone, PartialEq, Eq, Serialize, Deserialize, Request)]
+#[request(reply = Reservation, route = Route::Slot(self.reservation.slot()), access = crate::any_of!(DESK_WRITE))]
+pub struct AddStays {
+    pub reservation: ReservationId,
+    /// From an offer for a new booking at the same hotel.
+    pub quote: Quote,
+    /// Who sleeps in each new room, in the order of the quote's rooms.
+    pub guest_names: Vec<Option<String>>,
+    /// The version that the reservation must have. Without it, the offer of the latest change counts as a retry, and adds nothing.
+    pub expect: Option<u32>,
+}
+
+impl std::fmt::Debug for AddStays {
+    // Personal data is never logged.
+    fn fmt(&self, f: &mut std::fmt::Formatter<'_>) -> std::fmt::Result {
+        f.debug_struct("AddStays").field("reservation", &self.reservation).finish_non_exhaustive()
+    }
+}
+
 /// Previews the result of [`ChangeStay`].
 #[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize, Request)]
 #[request(reply = StayChange, route = Route::Slot(self.reservation.slot()), access = super::hold::READERS_AND_OWNERS)]

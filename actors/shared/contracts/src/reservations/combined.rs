@@ -33,16 +33,20 @@ impl Quote {
     /// The quote for a new booking of all these. Its total is the sum of theirs, and its rooms are in their order.
     ///
     /// # Errors
-    /// If they are too many or of different hotels, or their dates span too many nights.
+    /// If they are too many or of different hotels or blocks, or their dates span too many nights.
     pub fn combine(quotes: Vec<Self>) -> Result<Self, InvalidField> {
-        let (mut parts, mut extras) = (Vec::new(), Vec::new());
+        let (mut parts, mut extras, mut rooms) = (Vec::new(), Vec::new(), 0u16);
         for mut quote in quotes {
-            quote.total -= quote.extras_total();
-            extras.append(&mut quote.extras);
+            extras.extend(quote.extras_after(rooms));
+            rooms = rooms.saturating_add(quote.rooms as u16);
+            quote = quote.with_extras(Vec::new());
             parts.extend_from_slice(quote.parts());
         }
         if parts.len() > PARTS_MAX {
             return Err(InvalidField::TooManyParts { max: PARTS_MAX as u32 });
+        }
+        if parts.iter().any(|part| part.block != parts[0].block) {
+            return Err(InvalidField::OfferOfOtherBlock);
         }
         (0..).zip(&mut parts).for_each(|(number, part)| part.part_number = number);
         Ok(Self::of_parts(parts)?.with_extras(extras))
@@ -133,6 +137,12 @@ impl Quote {
     /// See [`Self::parts`] and [`Self::added_up`].
     pub fn parts_mut(&mut self) -> &mut [Self] {
         if self.combined.is_empty() { std::slice::from_mut(self) } else { &mut self.combined }
+    }
+
+    /// [`Self::priced_nights`] without those between its rooms.
+    pub fn nights_with_rooms(&self) -> impl Iterator<Item = (domain::Date, i64)> {
+        let has = |part: &Self, night| (part.stay.check_in()..part.stay.check_out()).contains(&night);
+        self.priced_nights().filter(move |(night, _)| self.parts().iter().any(|part| has(part, *night)))
     }
 
     /// The parts that are new or change.

@@ -17,6 +17,8 @@ pub struct Confirm {
     pub code: Option<EmailCode>,
     /// See [`super::Hold::has_verified_account`]. It counts only while the hold has its first address.
     pub has_verified_account: bool,
+    /// The deposit follows by bank transfer: see [`super::Deposit`]. Staff can allow that for any hold, and does when it confirms an option.
+    pub by_transfer: bool,
     /// Refused if the reservation has another version.
     #[serde(default)]
     pub expect: Option<u32>,
@@ -147,6 +149,6 @@ impl Reservation {
     pub fn needs_card(&self) -> bool {
         let is_asked = self.unpaid_limit == Some(UnpaidLimit::OfHotel)
             || self.parts.iter().any(|part| part.payment.due.saves_card());
-        is_asked && self.booked_total() > 0
+        is_asked && self.booked_total() > 0 && self.deposit.is_none() && !self.is_billed_to_company()
     }
 }

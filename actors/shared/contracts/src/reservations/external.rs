@@ -100,7 +100,8 @@ pub struct ExternalDetails {
     pub arrival: Option<TimeOfDay>,
     pub requests: Option<String>,
     pub notes: Vec<Note>,
-    pub registration: Option<Registration>,
+    /// For each stay, its entry in the guest register.
+    pub registrations: Vec<Option<Registration>>,
     /// The charges besides the nights. `None`: they are unknown, so the money of a cancellation is its fee, and a past stay that is
     /// paid has paid its tourist tax too.
     pub charges: Option<Vec<ExternalCharge>>,

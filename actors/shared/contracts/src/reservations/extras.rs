@@ -4,6 +4,7 @@ use domain::party::persons;
 use domain::{BookedExtra, Date, Extra, ExtraId, ExtraUnit, TaxAmount};
 use serde::{Deserialize, Serialize};
 
+use super::compulsory::in_order;
 use super::{InvalidField, Quote};
 
 /// An extra that a guest wants.
@@ -15,7 +16,8 @@ pub struct ExtraChoice {
 }
 
 impl Quote {
-    /// Replaces the extras of a quote for a new reservation, and updates its total. `price_list` has those of the hotel.
+    /// Replaces the extras of a quote for a new reservation, and updates its total. `price_list` has those of the hotel. Its
+    /// compulsory charges stay, and a choice of one is ignored.
     ///
     /// # Errors
     /// If an extra is unknown or chosen twice, or its quantity is too large. Then nothing changes.
@@ -58,21 +60,38 @@ impl Quote {
             }
         };
         self.set_extras(&booked.extras, wanted);
+        if !booked.combined.is_empty() {
+            self.keep_shorter_extras(booked);
+        }
         Ok(())
     }
 
-    /// The extras that the guests have until check-out, each once with its quantity.
+    /// Rooms that leave before the others keep their nightly extras, which are no [current](Self::current_extras) ones of the
+    /// booking. A choice of the same extra for all nights replaces them.
+    fn keep_shorter_extras(&mut self, booked: &Self) {
+        let current = [booked.current_extras(), self.current_extras()].concat();
+        let is_shorter = |one: &BookedExtra| {
+            !one.is_compulsory() && current.iter().all(|(extra, _)| extra.id != one.extra.id)
+        };
+        let kept = booked.extras.iter().filter(|one| is_shorter(one) && one.from >= self.stay.check_in());
+        let kept = kept.filter_map(|one| one.before(self.stay.check_out()));
+        let extras = self.extras.iter().filter(|one| !is_shorter(one)).cloned().chain(kept).collect();
+        self.replace_extras(extras);
+    }
+
+    /// The chosen extras that the guests have until check-out, each once with its quantity.
     pub fn current_extras(&self) -> Vec<(&Extra, u32)> {
         let lasts = |one: &&BookedExtra| !one.extra.per.is_nightly() || one.end() == self.stay.check_out();
         let mut current: Vec<(&Extra, u32)> = Vec::new();
-        for one in self.extras.iter().filter(lasts) {
+        let chosen = || self.extras.iter().filter(|one| !one.is_compulsory());
+        for one in chosen().filter(lasts) {
             match current.iter_mut().find(|(extra, _)| extra.id == one.extra.id) {
                 Some((_, quantity)) => *quantity += one.quantity,
                 None => current.push((&one.extra, one.quantity)),
             }
         }
         for (extra, quantity) in current.iter_mut().filter(|(extra, _)| extra.per == ExtraUnit::PersonNight) {
-            let own = || self.extras.iter().filter(|one| one.extra.id == extra.id);
+            let own = || chosen().filter(|one| one.extra.id == extra.id);
             let on = |night| {
                 own()
                     .filter(|one| (one.from..one.end()).contains(&night))
@@ -96,7 +115,7 @@ impl Quote {
 
     /// The charges of its extras before a date.
     pub fn extras_before(&self, date: Date) -> Vec<BookedExtra> {
-        self.extras.iter().filter_map(|one| one.before(date)).collect()
+        in_order(self.extras.iter().filter_map(|one| one.before(date)).collect())
     }
 
     /// The price of its extras with their taxes, in minor units.
@@ -138,6 +157,9 @@ impl Quote {
                         .iter()
                         .find(|extra| extra.id == choice.extra)
                         .ok_or(InvalidField::UnknownExtra)?;
+                    if listed.is_compulsory {
+                        continue;
+                    }
                     (listed, listed.most_for(self.guests))
                 }
             };
@@ -160,6 +182,7 @@ impl Quote {
     fn set_extras(&mut self, booked: &[BookedExtra], wanted: Vec<(Extra, u32)>) {
         let (from, check_out) = (self.first_open_night(), self.stay.check_out());
         let is_any_over = self.nights_over > 0;
+        let booked: Vec<_> = booked.iter().filter(|one| !one.is_compulsory()).cloned().collect();
         let mut extras: Vec<_> =
             booked.iter().filter(|_| is_any_over).filter_map(|one| one.before(from)).collect();
         for (extra, mut quantity) in wanted.into_iter().filter(|_| from < check_out) {
@@ -193,13 +216,13 @@ impl Quote {
                             quantity,
                             from: date,
                             charges: 1,
+                            stays: Vec::new(),
                         }),
                     }
                 }
             }
         }
-        // The same choices in another order are no change.
-        extras.sort_by(|one, other| (one.from, &one.extra.name).cmp(&(other.from, &other.extra.name)));
+        extras.extend(self.extras.iter().filter(|one| one.is_compulsory()).cloned());
         self.replace_extras(extras);
     }
 
@@ -212,14 +235,17 @@ impl Quote {
 
     fn replace_extras(&mut self, extras: Vec<BookedExtra>) {
         let without = self.total.saturating_sub(self.extras_total());
-        self.extras = extras;
+        // The same extras in another order are no change.
+        self.extras = in_order(extras);
         self.total = without.saturating_add(self.extras_total());
     }
 }
 
-/// A booked extra as it is on the price list now, unless it was withdrawn or has another unit.
+/// A booked extra as it is on the price list now, unless it was withdrawn, has another unit or has become compulsory.
 fn current_terms<'a>(price_list: &'a [Extra], booked: &Extra) -> Option<&'a Extra> {
-    price_list.iter().find(|listed| (listed.id, listed.per) == (booked.id, booked.per))
+    price_list
+        .iter()
+        .find(|listed| !listed.is_compulsory && (listed.id, listed.per) == (booked.id, booked.per))
 }
 
 /// Divides a quantity among its terms: those of the `agreed` items as far as these go, and the `current` ones for the rest.

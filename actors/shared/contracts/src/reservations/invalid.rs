@@ -118,6 +118,8 @@ pub enum InvalidField {
     InvoicePaid { min: i64, max: i64 },
     RegisteredGuests { max: u32 },
     BirthDate,
+    /// `person` counts from 1.
+    RegisterLacks { person: u32, detail: super::PersonDetail },
     DayUse,
     DayUseFixed,
     CalendarEdits { max: u32 },
@@ -129,7 +131,36 @@ pub enum InvalidField {
     OfferForNewBooking,
     LineReference { chars_max: u32 },
     FreeExtra,
+    LineNotMovable { number: u32 },
+    LineInvoiced { number: u32 },
+    /// The reservation has no such stay, or the hotel no such company.
+    UnknownPayer,
+    /// Of a payment or an invoice of a reservation.
+    PayerIsCompany,
     ReturnUrl,
+    UnknownCancellationPolicy,
+    UnknownPaymentTerms,
+    PaymentTermsAtHotel,
+    DepositDate,
+    OptionDate,
+    OptionPaid,
+    NotAnOption,
+    /// The hotel does not offer it for these rooms, or a limit of unpaid bookings is reached.
+    NoTransfer,
+    /// A block's code does not work after its release, and a cancelled block takes no bookings at all.
+    BlockClosed,
+    OutsideBlock,
+    OfferOfOtherBlock,
+    BlockName { chars_max: u32 },
+    BlockRooms { nights_max: u32 },
+    BlockRatePlan,
+    BlockHasPickUps,
+    CutOff,
+    NoOrganiser,
+    RoomingLines { max: u32 },
+    /// Of a line of a rooming list.
+    RoomTooSmall,
+    AlreadyInBlock,
 }
 
 impl InvalidField {
@@ -160,7 +191,14 @@ impl InvalidField {
             Self::NameTaken => "name",
             Self::ReferenceTaken | Self::LineReference { .. } => "reference",
             Self::FreeExtra => "extra_id",
+            Self::LineNotMovable { .. } | Self::LineInvoiced { .. } => "lines",
+            Self::UnknownPayer | Self::PayerIsCompany => "payer",
             Self::ReturnUrl => "return_url",
+            Self::UnknownCancellationPolicy => "cancellation_policy",
+            Self::UnknownPaymentTerms | Self::PaymentTermsAtHotel => "payment_terms",
+            Self::DepositDate => "deposit_due_on",
+            Self::OptionDate | Self::OptionPaid | Self::NotAnOption => "option_until",
+            Self::NoTransfer => "by_transfer",
             Self::RatePlans
             | Self::TooManyRatePlans { .. }
             | Self::RatePlanNames
@@ -201,13 +239,23 @@ impl InvalidField {
             }
             Self::InvoicePaid { .. } => "paid",
             Self::InvoiceChanged | Self::InvoiceOutOfOrder | Self::InvoiceWithoutReservation => "original",
-            Self::RegisteredGuests { .. } | Self::BirthDate => "people",
+            Self::RegisteredGuests { .. } | Self::BirthDate | Self::RegisterLacks { .. } => "people",
             Self::DayUse => "day_use",
             Self::DayUseFixed => "offer",
             Self::CalendarEdits { .. } => "room_types",
             Self::TooManyFeeds { .. } => "url",
             Self::ExternalDetails { .. } => "charges",
             Self::UnknownExtra | Self::ExtraQuantity { .. } => "extras",
+            Self::BlockClosed => "promo_code",
+            Self::OutsideBlock => "check_in",
+            Self::OfferOfOtherBlock => "offer",
+            Self::BlockName { .. } | Self::AlreadyInBlock => "name",
+            Self::BlockRooms { .. } | Self::BlockRatePlan => "rooms",
+            Self::BlockHasPickUps => "status",
+            Self::CutOff => "cut_off",
+            Self::NoOrganiser => "company_pays",
+            Self::RoomingLines { .. } => "csv",
+            Self::RoomTooSmall => "guests",
         }
     }
 }

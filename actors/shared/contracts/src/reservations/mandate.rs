@@ -1,12 +1,13 @@
 //! The mandate of a saved card: how much it may be charged without its guest.
 //!
 //! Staff can write the folio, change the stay and set fees, so the balance is no limit. The mandate grows only when the guest agrees.
+//! The card is the booker's, and pays only the booker's lines.
 
 use domain::{Hotel, PaymentId};
 use protocol::Timestamp;
 use serde::{Deserialize, Serialize};
 
-use super::{FeeStep, FolioItem, Reservation, Status};
+use super::{FeeStep, FolioItem, FolioLine, Payer, Reservation, Status};
 
 /// The terms that the guest agreed to with the card, or with a later change. Amounts are in minor units.
 #[derive(Debug, Clone, Default, PartialEq, Eq, Serialize, Deserialize)]
@@ -45,9 +46,10 @@ impl Reservation {
             }
             Status::Held | Status::Expired | Status::Confirmed | Status::Cancelled | Status::NoShow => 0,
         };
-        let left = self.folio.sum(FolioItem::is_incidental).min(limit) - mandate.incidentals;
-        let amount =
-            self.chargeable_for_stay() + left.min(self.totals().due - self.due_without_incidentals()).max(0);
+        let left =
+            self.folio.sum_of(Payer::Booker, FolioItem::is_incidental).min(limit) - mandate.incidentals;
+        let unpaid = self.booker_totals().due - self.due_without_incidentals();
+        let amount = self.chargeable_for_stay() + left.min(unpaid).max(0);
         amount - amount % self.currency.rounding_increment()
     }
 
@@ -55,15 +57,20 @@ impl Reservation {
     pub fn chargeable_for_stay(&self) -> i64 {
         let Some(mandate) = &self.mandate else { return 0 };
         let is_fee = |item: &FolioItem| matches!(item, FolioItem::Fee(_));
-        let latest = self.folio.standing().filter(|(_, line)| is_fee(&line.item) && line.amount > 0).last();
-        let agreed = mandate.fees + latest.map_or(0, |(_, line)| mandate.fee_at(line.posted_at));
-        let excess = (self.folio.sum(is_fee) - agreed).max(0);
+        // Moving a fee does not make it a later one.
+        let incurred_at = |(_, line): (u32, &FolioLine)| {
+            line.moved_from.and_then(|first| self.folio.line(first)).unwrap_or(line).posted_at
+        };
+        let fees = self.folio.standing().filter(|(_, line)| is_fee(&line.item) && line.amount > 0);
+        let agreed = mandate.fees + fees.map(incurred_at).max().map_or(0, |at| mandate.fee_at(at));
+        let excess = (self.folio.sum_of(Payer::Booker, is_fee) - agreed).max(0);
         (self.due_without_incidentals() - excess).min(mandate.unpaid).max(0)
     }
 
     /// The amount that is due for the stay, its taxes and its fees, in minor units. Payments cover incidentals last.
     pub fn due_without_incidentals(&self) -> i64 {
-        let totals = self.totals();
-        (totals.due - self.folio.sum(FolioItem::is_incidental).max(0)).max(totals.due_for_stay)
+        let (totals, incidentals) =
+            (self.booker_totals(), self.folio.sum_of(Payer::Booker, FolioItem::is_incidental));
+        (totals.due - incidentals.max(0)).max(totals.due_for_stay)
     }
 }

@@ -117,6 +117,12 @@ pub struct Quote {
     pub is_kept: bool,
     /// Only in an offer for a change of one room: the number of its stay.
     pub changed_room: Option<u16>,
+    /// The company that a new booking is for.
+    pub company: Option<domain::CompanyId>,
+    /// The payers that the guest is told. See [`Self::company_total`].
+    pub routing: super::Routing,
+    /// The block whose rooms and prices it has.
+    pub block: Option<domain::BlockId>,
 }
 
 /// The prices of consecutive rooms of a quote that cost the same.
@@ -182,8 +188,12 @@ pub struct GetOffers {
     /// it, a reservation of different rooms has one offer: the same rooms and guests, with these dates and extras. A room
     /// that arrives later or leaves earlier than the others keeps that date, or moves with the whole stay.
     pub changed_room: Option<u16>,
-    /// For a new booking by staff: restrictions and closed nights do not apply. Rooms are still not oversold.
+    /// For a new booking by staff: restrictions and closed nights do not apply. The limit of rooms still does.
     pub overrides_restrictions: bool,
+    /// For a new booking by staff: adds the company's private rate plans. Guests name it by its code, as `promo_code`.
+    pub company: Option<domain::CompanyId>,
+    /// For a new booking by staff: asks for the rooms of a block only. Guests name it by its code, as `promo_code`.
+    pub block: Option<domain::BlockId>,
 }
 
 impl GetOffers {
@@ -201,6 +211,8 @@ impl GetOffers {
             chosen_rooms: Vec::new(),
             changed_room: None,
             overrides_restrictions: false,
+            company: None,
+            block: None,
         }
     }
 
@@ -249,6 +261,8 @@ impl GetOffers {
             promo_code: quote.promo_code.clone(),
             extras: Some(quote.current_extras().into_iter().map(choice).collect()),
             chosen_rooms: quote.combined.iter().map(RoomChoice::from).collect(),
+            block: quote.block.filter(|_| quote.promo_code.is_none()),
+            company: quote.company.filter(|_| quote.promo_code.is_none() && quote.block.is_none()),
             ..Self::new(quote.hotel, quote.stay, quote.guests, quote.rooms)
         }
     }

@@ -118,6 +118,9 @@ impl Reservation {
             part_number: part.number,
             is_kept: false,
             changed_room: None,
+            company: self.company,
+            routing: self.folio.routing,
+            block: self.block,
         }
     }
 

@@ -4,6 +4,7 @@ use domain::{Money, PaymentId, RefundId, ReservationId};
 use protocol::{Access, Request, Route};
 use serde::{Deserialize, Serialize};
 
+use super::Payer;
 use crate::payments::RefundSums;
 use crate::payments::{Payable, RefundStatus};
 
@@ -16,6 +17,7 @@ pub struct OpenPayment {
     /// See [`GetPayable`].
     pub amount: Option<Money>,
     pub at_hotel: bool,
+    pub payer: Option<Payer>,
 }
 
 /// The money was received.
@@ -31,6 +33,8 @@ pub struct PaymentSucceeded {
     pub by: Option<String>,
     /// See [`crate::payments::RecordPayment::invoice`].
     pub invoice: Option<domain::InvoiceId>,
+    /// See [`GetPayable::payer`].
+    pub payer: Option<Payer>,
 }
 
 /// The payment failed. Another attempt is allowed.
@@ -81,4 +85,7 @@ pub struct GetPayable {
     /// Whether staff takes the money. Then it is not for a change that waits, and all that is due includes the taxes that are paid
     /// at the hotel.
     pub at_hotel: bool,
+    /// The booker or a guest, for whose lines alone it is. `None`: see
+    /// [`Reservation::shares_of_payment`](super::Reservation::shares_of_payment).
+    pub payer: Option<Payer>,
 }

@@ -28,6 +28,8 @@ pub struct GuestReservation {
     pub obstacle: Option<ErasureObstacle>,
     /// Without their credit notes, which have the same recipients.
     pub invoices: Vec<super::Invoice>,
+    /// Its entries in the guest register, with the numbers of documents masked.
+    pub register: Vec<super::RegisterEntry>,
 }
 
 /// Why a guest's data is still needed.
@@ -91,7 +93,9 @@ pub struct BeginExport {
 impl Reservation {
     /// Whether it has documents with a buyer's address. Tax law has them kept unchanged.
     pub fn has_invoice(&self) -> bool {
-        self.has_buyer_on_receipts() || self.invoices.iter().any(|invoiced| !invoiced.is_anonymised)
+        self.has_buyer_on_receipts()
+            || self.invoices.iter().any(|invoiced| !invoiced.is_anonymised)
+            || self.company_invoices.iter().any(|invoiced| !invoiced.is_anonymised)
     }
 
     pub fn has_buyer_on_receipts(&self) -> bool {
@@ -103,6 +107,12 @@ impl Reservation {
         let posted = self.folio.lines.iter().map(|line| line.posted_at).max().unwrap_or(self.created_at);
         let issued =
             self.invoices.iter().map(|one| one.credit_note.as_ref().unwrap_or(&one.invoice).issued_on);
-        issued.fold(Date(i32::try_from(posted.seconds() / 86_400).unwrap_or(i32::MAX)), Date::max)
+        let to_companies = self
+            .company_invoices
+            .iter()
+            .map(|one| one.credit_note.as_ref().unwrap_or(&one.invoice).issued_on);
+        issued
+            .chain(to_companies)
+            .fold(Date(i32::try_from(posted.seconds() / 86_400).unwrap_or(i32::MAX)), Date::max)
     }
 }

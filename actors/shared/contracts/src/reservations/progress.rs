@@ -102,10 +102,24 @@ impl Reservation {
         self.kept_nights().filter(move |_| takes_rooms)
     }
 
-    /// Divides the quantity of an extra on a date among the stays of that night, if it is for persons. Others belong to the booking.
+    /// Divides the quantity of an extra on a date among the stays of that night, if it is for persons. A compulsory charge names
+    /// its stays. Others belong to the booking.
     pub fn shares_of(&self, booked: &BookedExtra, date: Date) -> Vec<(Option<u16>, u32)> {
+        if booked.is_compulsory() {
+            return booked.stays.iter().map(|(stay, quantity)| (Some(*stay), *quantity)).collect();
+        }
         let has_share = |stay: &&Stay| booked.extra.per.is_per_person() && stay.night(date).is_some();
-        let stays: Vec<_> = self.stays.iter().filter(has_share).collect();
+        // The first stays that have enough persons, so that a room which is added takes no share from the others.
+        let is_same =
+            |one: &&BookedExtra| one.extra.id == booked.extra.id && (one.from..one.end()).contains(&date);
+        let mut left =
+            self.extras.iter().filter(is_same).map(|one| one.quantity).fold(0, u32::saturating_add);
+        let is_needed = |stay: &&Stay| {
+            let wanted = left;
+            left = left.saturating_sub(persons(stay.guests(), &stay.children));
+            wanted > 0
+        };
+        let stays: Vec<_> = self.stays.iter().filter(has_share).take_while(is_needed).collect();
         if stays.is_empty() {
             return vec![(None, booked.quantity)];
         }
@@ -128,7 +142,7 @@ impl Reservation {
     /// The extras without the shares that have lapsed.
     pub fn owed_extras(&self) -> Vec<BookedExtra> {
         let mut owed = Vec::new();
-        for booked in &self.extras {
+        for booked in &self.extras.iter().flat_map(BookedExtra::each_stay).collect::<Vec<_>>() {
             let quantity = |date| {
                 let shares = self.shares_of(booked, date).into_iter();
                 shares.filter(|(stay, _)| self.owes_extra(*stay, date)).map(|(_, share)| share).sum::<u32>()
@@ -140,6 +154,6 @@ impl Reservation {
                 owed.push(BookedExtra { quantity, from, charges: run.len() as u8, ..booked.clone() });
             }
         }
-        owed
+        super::compulsory::in_order(owed)
     }
 }

@@ -130,6 +130,17 @@ pub enum Refusal {
     /// The line with this number has the reference, and other content.
     LineReferenceTaken { line: u32 },
     WrongStayStatus { status: StayStatus },
+    NoSuchGuest,
+    /// A guest cannot be its own duplicate.
+    SameGuest,
+    /// The duplicate has more reservations than one merge moves, or too many records were merged into the two.
+    TooManyToMerge { max: u32 },
+    Company(super::CompanyRefusal),
+    NoSuchBlock,
+    /// A block would have fewer rooms of a type on `night` than are picked up.
+    BelowPickUp { night: Date, picked_up: u32 },
+    /// A line of a rooming list is refused; `index` counts from 0.
+    InLine { index: u32, why: Box<Refusal> },
 }
 
 /// Why a currency is in use.
@@ -144,4 +155,6 @@ pub enum CurrencyUse {
     Reserved {
         night: Date,
     },
+    /// A company has open items, or charges that are on no invoice.
+    Accounts,
 }

@@ -166,31 +166,33 @@ pub struct GetNightAudit {
 pub struct NightAudit {
     /// The present business date.
     pub today: Date,
-    /// By kind.
-    pub tasks: Vec<(AuditTask, ReservationId)>,
+    /// By kind. A task of one stay has its number.
+    pub tasks: Vec<(AuditTask, ReservationId, Option<u16>)>,
     /// By night, from today on.
     pub overbookings: Vec<Overbooking>,
     /// The room and the portal of each feed that [is stale](super::Feed::is_stale).
     pub stale_feeds: Vec<(domain::RoomId, String)>,
 }
 
-/// A decision about a reservation.
+/// A decision about a stay or a reservation.
 #[derive(Debug, Clone, Copy, PartialEq, Eq, PartialOrd, Ord, Serialize, Deserialize)]
 pub enum AuditTask {
     /// The guest is neither checked in nor a no-show.
     OverdueArrival,
-    /// See [`Reservation::nights_overstayed`](super::Reservation::nights_overstayed).
+    /// See [`Reservation::nights_overstayed_by`](super::Reservation::nights_overstayed_by).
     OverdueDeparture,
     /// A stay has no numbered room for tonight or tomorrow.
     NoRoom,
-    /// [`DayList::PaymentRequested`](super::DayList::PaymentRequested).
+    /// See [`Reservation::payment_request`](super::Reservation::payment_request).
     PaymentRequested,
-    /// [`DayList::OpenBalance`](super::DayList::OpenBalance).
+    /// The reservation has ended, and an amount is still due.
     OpenBalance,
     /// The portal has cancelled the stay of a guest who is checked in.
     CancelledAtPortal,
     /// See [`Reservation::owed_to_guest`](super::Reservation::owed_to_guest).
     OwedToGuest,
+    /// The due date of its [deposit](super::Deposit) has passed.
+    OverdueDeposit,
 }
 
 /// A night on which more rooms of a type are taken than exist.

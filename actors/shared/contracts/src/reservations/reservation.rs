@@ -7,8 +7,8 @@ use protocol::Timestamp;
 use serde::{Deserialize, Serialize};
 
 use super::{
-    BookedPart, BookingLink, CancelledBy, Changes, Collection, EmailCheck, Folio, FolioItem, GuestDetails,
-    Hold, Invoiced, Mandate, Night, Note, Owner, Quote, ReceivedPayment, Registration, SavedCard, Source,
+    BookedPart, BookingLink, CancelledBy, Changes, Collection, Deposit, EmailCheck, Folio, FolioItem,
+    GuestDetails, Hold, Invoiced, Mandate, Night, Note, Owner, Quote, ReceivedPayment, SavedCard, Source,
     State, Status, Stay, StayChange, TimelineEntry, TimelineEvent, UnpaidLimit,
 };
 
@@ -48,6 +48,9 @@ pub struct Reservation {
     /// The terms of the stays; at least one.
     pub parts: Vec<BookedPart>,
     pub guest: Guest,
+    /// The [record](super::GuestRecord) of the guest, from the confirmation until an erasure. A hold has it only if staff has picked it.
+    /// It shows that the hotel knows the guest, so only staff may see it.
+    pub guest_id: Option<domain::GuestId>,
     /// The guest's earlier addresses since the confirmation, the oldest first. One that was erased is empty.
     pub former_emails: Vec<String>,
     pub created_at: Timestamp,
@@ -85,12 +88,18 @@ pub struct Reservation {
     pub email_check: EmailCheck,
     pub unpaid_limit: Option<UnpaidLimit>,
     pub collection: Option<Collection>,
-    /// Whether rooms that could be paid later were cancelled or changed after the confirmation. See [`Self::is_on_credit`].
+    /// Whether it was confirmed for a company to pay, or rooms that could be paid later were cancelled or changed since. See
+    /// [`Self::is_on_credit`].
     pub had_credit: bool,
+    /// Its deadline and account, if the reservation does not wait for it to be confirmed.
+    pub deposit: Option<Box<Deposit>>,
+    /// The last day of an option, also after it has ended. See [`Self::open_option`].
+    pub option_until: Option<Date>,
+    /// Whether staff has chosen the cancellation policy. Changes of the stay then keep it.
+    pub has_own_policy: bool,
     pub source: Source,
     /// In the order of their issue.
     pub invoices: Vec<Invoiced>,
-    pub registration: Option<Registration>,
     /// Whether the guest was invited to check in online.
     pub invited_to_register: bool,
     /// The guests leave on the day of their arrival. The price is an incidental, and the stays have one night without a price, which
@@ -108,6 +117,14 @@ pub struct Reservation {
     /// The booker's page, to which the hosted payment page leads back.
     #[serde(default)]
     pub return_url: Option<String>,
+    /// The company that has booked, or whose rate it has. [`Folio::routing`] has the charges that it pays.
+    pub company: Option<domain::CompanyId>,
+    /// The commission of `company`, as it was agreed.
+    pub commission: domain::Percent,
+    /// The invoices of companies that have some of its charges, in the order of their issue. Guests are not shown them.
+    pub company_invoices: Vec<super::CompanyInvoiced>,
+    /// The block that it is a pick-up of. It never changes.
+    pub block: Option<domain::BlockId>,
 }
 
 impl Reservation {
@@ -144,6 +161,7 @@ impl Reservation {
             time_zone: quote.time_zone,
             currency: quote.currency,
             guest,
+            guest_id: None,
             former_emails: Vec::new(),
             created_at: entry.at,
             updated_at: entry.at,
@@ -168,14 +186,20 @@ impl Reservation {
             unpaid_limit: None,
             collection: None,
             had_credit: false,
+            deposit: None,
+            option_until: None,
+            has_own_policy: false,
             invoices: Vec::new(),
-            registration: None,
             invited_to_register: false,
             is_day_use: false,
             test_bank: None,
             marked_changes: 0,
             lost_change: 0,
             mandate: None,
+            company: None,
+            commission: domain::Percent::default(),
+            company_invoices: Vec::new(),
+            block: quote.block,
             return_url,
         }
     }
@@ -295,10 +319,12 @@ impl Reservation {
         self.has_event(TimelineEvent::Confirmed)
     }
 
-    /// [`Self::as_quote`]. If it [is shortened](Self::is_shortened), it has the prices and taxes of the remaining nights only.
+    /// [`Self::as_quote`]. If it [is shortened](Self::is_shortened), it has the rooms that take place, and the prices and taxes of
+    /// their remaining nights only.
     pub fn price(&self) -> Quote {
-        let mut quote = self.as_quote();
-        if self.is_shortened() {
+        let is_shortened = self.is_shortened();
+        let mut quote = if is_shortened { self.standing_quote() } else { self.as_quote() };
+        if is_shortened {
             let price =
                 |date| self.kept_nights().filter(|night| night.date == date).map(|night| night.price).sum();
             quote.nightly =
@@ -326,9 +352,9 @@ impl Reservation {
         Money::new(total, self.currency)
     }
 
-    /// [`Totals::paid`](super::Totals::paid).
+    /// The booker's [`Totals::paid`](super::Totals::paid).
     pub fn paid(&self) -> i64 {
-        self.totals().paid
+        self.booker_totals().paid
     }
 
     /// Whether the guest or partner can cancel at `now`. A hold can be released until it ends.
@@ -354,9 +380,15 @@ impl Reservation {
 
     /// The refund of a cancellation with this fee, in minor units. Fees of earlier changes and incidentals stay.
     pub fn refund_with(&self, fee: i64) -> i64 {
-        let incidentals = self.paid_for_due_at_hotel().min(self.folio.sum(FolioItem::is_incidental));
-        let fees = self.folio.sum(|item| matches!(item, FolioItem::Fee(_))) + fee;
-        (self.paid() - incidentals - fees.max(self.folio.paid_elsewhere())).max(0)
+        let (folio, totals) = (&self.folio, self.totals());
+        let incidentals = self.paid_for_due_at_hotel().min(folio.sum_of_guests(FolioItem::is_incidental));
+        // A company that pays all nights pays their fee too.
+        let is_of_company = folio.sum_of_guests(FolioItem::is_in_room_price) == 0
+            && folio.sum(FolioItem::is_in_room_price) > 0;
+        let fees = folio.sum_of_guests(|item| matches!(item, FolioItem::Fee(_)))
+            + if is_of_company { 0 } else { fee };
+        let withheld = totals.overpaid - totals.refundable;
+        (totals.paid - withheld - incidentals - fees.max(folio.paid_elsewhere())).max(0)
     }
 
     /// The refund of a cancellation by the guest at `now`: 0 if nothing is paid or the guest cannot cancel any more.

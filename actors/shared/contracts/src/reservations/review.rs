@@ -25,7 +25,7 @@ impl Reservation {
     pub fn is_stay_over(&self, today: Date) -> bool {
         match self.status() {
             Status::CheckedOut => true,
-            Status::Confirmed | Status::CheckedIn => today >= self.dates().check_out(),
+            Status::Confirmed | Status::CheckedIn => today >= self.departure(),
             Status::Held | Status::Expired | Status::Cancelled | Status::NoShow => false,
         }
     }

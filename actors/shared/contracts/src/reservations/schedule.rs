@@ -5,7 +5,7 @@ use domain::pricing::share;
 use protocol::Timestamp;
 use serde::{Deserialize, Serialize};
 
-use super::{FolioItem, Quote, Reservation, Status, TimelineEvent, UnpaidLimit};
+use super::{FolioItem, PaidBy, Policy, Quote, Reservation, Status, TransferTerms, UnpaidLimit};
 
 /// The [payment terms](domain::PaymentTerms) of equal rooms, with the date of their stay.
 #[derive(Debug, Clone, Copy, Default, PartialEq, Eq, Serialize, Deserialize)]
@@ -15,6 +15,8 @@ pub struct PaymentSchedule {
     pub percent: u8,
     /// When the saved card is charged the rest. `None`: any rest is paid at the hotel.
     pub charge_at: Option<Timestamp>,
+    /// `None`: the guest cannot choose to pay the deposit by transfer.
+    pub transfer: Option<TransferTerms>,
 }
 
 /// An amount that the saved card will be charged.
@@ -26,10 +28,22 @@ pub struct ScheduledCharge {
 }
 
 /// The time of the booking: before every charge.
-const BOOKING: Timestamp = Timestamp(i64::MIN);
+pub(super) const BOOKING: Timestamp = Timestamp(i64::MIN);
 
 impl PaymentSchedule {
-    pub const AT_HOTEL: Self = Self { due: PaymentDue::AtHotel, percent: 0, charge_at: None };
+    pub const AT_HOTEL: Self = Self { due: PaymentDue::AtHotel, percent: 0, charge_at: None, transfer: None };
+
+    /// The same for rooms with this policy and no saved card: a rest that is due on the day of arrival is paid at the hotel.
+    #[must_use]
+    pub fn without_card(self, policy: &Policy) -> Self {
+        let day_before = policy.guest_until.plus_secs(-86_400);
+        Self { charge_at: self.charge_at.filter(|at| *at <= day_before), ..self }
+    }
+
+    /// Whether no bank takes cards, so that its deposit is transferred.
+    pub fn needs_transfer(self) -> bool {
+        self.transfer.is_some_and(|transfer| transfer.is_required)
+    }
 
     fn percent_by(self, at: Timestamp) -> u8 {
         let is_whole = self.due == PaymentDue::Now || self.charge_at.is_some_and(|charge_at| charge_at <= at);
@@ -50,6 +64,11 @@ impl Quote {
         due.min(max)
     }
 
+    /// The amount that is due in advance, without the limits of cards, in minor units.
+    pub fn deposit(&self) -> i64 {
+        self.due_by(BOOKING)
+    }
+
     /// The later charges of the saved card, in the order of time. Whatever is left of the total is paid at the hotel.
     pub fn scheduled_charges(&self) -> Vec<ScheduledCharge> {
         self.charges_after(self.due_now(), BOOKING)
@@ -57,7 +76,7 @@ impl Quote {
 
     /// Whether the card is saved, unless the total is paid at once.
     pub fn saves_card(&self) -> bool {
-        self.parts().iter().any(|part| part.payment.due.saves_card())
+        self.parts().iter().any(|part| part.payment.due.saves_card() && !part.payment.needs_transfer())
     }
 
     fn charges_after(&self, mut paid: i64, now: Timestamp) -> Vec<ScheduledCharge> {
@@ -88,23 +107,43 @@ impl Quote {
 }
 
 impl Reservation {
-    /// The amount that confirms a hold, in minor units. The guest may always pay the total instead.
+    /// The amount without which a hold is not confirmed, in minor units. The guest may always pay the total instead.
     pub fn due_now(&self) -> i64 {
-        let quote = self.as_quote();
-        if self.unpaid_limit == Some(UnpaidLimit::OfGuest) { quote.total } else { quote.due_now() }
+        if self.deposit.is_some() { 0 } else { self.due_in_advance() }
     }
 
-    /// Whether its rate plans let, or have let, the guest pay later. Then fees are owed in full, and not only as far as they are paid. A guest
-    /// for whom staff has booked has agreed to no such terms.
+    /// The first payment of a hold, in minor units: [`Self::due_now`], or the deposit that is due by a date.
+    pub fn due_in_advance(&self) -> i64 {
+        match self.as_quote() {
+            _ if self.is_billed_to_company() => 0,
+            quote if self.deposit.is_some() => quote.deposit(),
+            quote if self.unpaid_limit == Some(UnpaidLimit::OfGuest) => quote.total,
+            quote => quote.due_now(),
+        }
+    }
+
+    /// Whether a company pays its new nights and fees. The guest is then asked for neither a deposit nor a card.
+    pub const fn is_billed_to_company(&self) -> bool {
+        matches!(self.folio.routing.rooms, PaidBy::Company(_))
+    }
+
+    /// Whether its terms let, or have let, the guest pay later. Then fees are owed in full, and not only as far as they are paid. The
+    /// guest of a portal or of an import has agreed to terms that are unknown here.
     pub fn is_on_credit(&self) -> bool {
-        (self.had_credit || self.parts.iter().any(|part| part.payment.due != PaymentDue::Now))
-            && !self.has_event(TimelineEvent::PayAtHotel)
+        let pays_later = self.parts.iter().any(|part| part.payment.due != PaymentDue::Now);
+        (pays_later || self.had_credit || self.deposit.is_some()) && self.source.external_id().is_none()
+    }
+
+    /// Whether fees can exceed the payments: it is [on credit](Self::is_on_credit), or a company pays for nights.
+    pub fn owes_fees_in_full(&self) -> bool {
+        let of_nights = FolioItem::is_in_room_price;
+        self.is_on_credit() || self.folio.sum(of_nights) != self.folio.sum_of_guests(of_nights)
     }
 
     /// The highest fee of a cancellation or change, in minor units.
     pub fn fee_max(&self) -> i64 {
         let paid = self.totals().fee_max;
-        if self.is_on_credit() { paid.max(self.standing_quote().fee_base()) } else { paid }
+        if self.owes_fees_in_full() { paid.max(self.standing_quote().fee_base()) } else { paid }
     }
 
     /// The amount that the schedule and the fees make due by `now`, and that is not paid, in minor units.
@@ -122,7 +161,9 @@ impl Reservation {
     /// The charges of the saved card after `now`. Without a card, the guest gets a payment link at these times.
     pub fn scheduled_charges(&self, now: Timestamp) -> Vec<ScheduledCharge> {
         match self.status() {
-            Status::Held => self.as_quote().charges_after(self.due_now(), BOOKING),
+            Status::Held if !self.is_billed_to_company() => {
+                self.as_quote().charges_after(self.due_in_advance(), BOOKING)
+            }
             Status::Confirmed | Status::CheckedIn if self.is_on_credit() => {
                 let mut charges =
                     self.standing_quote().charges_after(self.paid_for_total() + self.overdue_at(now), now);

@@ -112,9 +112,9 @@ impl StayStatus {
 }
 
 /// The status of a reservation, which follows from its [`State`] and those of its stays. The first four take rooms, see [`Status::takes_rooms`].
-#[derive(Debug, Clone, Copy, PartialEq, Eq, PartialOrd, Ord, Serialize, Deserialize)]
+#[derive(Debug, Clone, Copy, PartialEq, Eq, PartialOrd, Ord, Serialize, Deserialize, input::Input)]
 pub enum Status {
-    /// Rooms are held for some minutes, unpaid.
+    /// Rooms are held unpaid: for some minutes, or as an option until a date.
     Held,
     /// Paid as far as its terms ask for it now.
     Confirmed,

@@ -4,7 +4,7 @@ use domain::{Date, HotelId, ReservationId, RoomId, RoomTypeId};
 use protocol::{Request, Route};
 use serde::{Deserialize, Serialize};
 
-use super::{Condition, Nights, Reservation, RoomStatus};
+use super::{Condition, Nights, Reservation, RoomStatus, Stay, StayState};
 
 /// The most nights of a tape chart.
 pub const CHART_NIGHTS_MAX: i32 = 62;
@@ -88,20 +88,32 @@ pub enum RoomWarning<'a> {
     Dirty(&'a str),
 }
 
+impl<'a> RoomWarning<'a> {
+    /// The warning about the room of a stay that is expected. `rooms` are those of the hotel.
+    pub fn of(room_type: RoomTypeId, room: Option<RoomId>, rooms: &'a [RoomStatus]) -> Option<Self> {
+        match rooms.iter().find(|status| Some(status.room.id) == room) {
+            None => rooms.iter().any(|status| status.room.room_type == room_type).then_some(Self::NoRoom),
+            Some(status) if status.is_occupied => Some(Self::Occupied(&status.room.number)),
+            Some(status) => {
+                (status.condition == Condition::Dirty).then_some(Self::Dirty(&status.room.number))
+            }
+        }
+    }
+}
+
 impl Reservation {
-    /// The warnings about the rooms of the guests who arrive first. `rooms` are those of the hotel.
+    /// The warnings about the rooms of the guests who are expected first. `rooms` are those of the hotel.
     pub fn room_warnings<'a>(&self, rooms: &'a [RoomStatus]) -> Vec<RoomWarning<'a>> {
-        let night = self.dates().check_in();
-        let is_numbered = |room_type| rooms.iter().any(|status| status.room.room_type == room_type);
-        let nights = self.nights_on(night).filter(|night| is_numbered(night.occupied_type()));
-        let warnings =
-            nights.filter_map(|night| match rooms.iter().find(|status| Some(status.room.id) == night.room) {
-                None => Some(RoomWarning::NoRoom),
-                Some(status) if status.is_occupied => Some(RoomWarning::Occupied(&status.room.number)),
-                Some(status) => {
-                    (status.condition == Condition::Dirty).then_some(RoomWarning::Dirty(&status.room.number))
-                }
-            });
-        warnings.collect()
+        let expected = || self.stays.iter().filter(|stay| stay.state == StayState::Expected);
+        let first = expected().map(Stay::check_in).min();
+        let arriving = expected().filter(|stay| Some(stay.check_in()) == first);
+        arriving.filter_map(|stay| stay.room_warning(rooms)).collect()
+    }
+}
+
+impl Stay {
+    /// The warning about the room of its first night. `rooms` are those of the hotel.
+    pub fn room_warning<'a>(&self, rooms: &'a [RoomStatus]) -> Option<RoomWarning<'a>> {
+        RoomWarning::of(self.nights[0].occupied_type(), self.nights[0].room, rooms)
     }
 }

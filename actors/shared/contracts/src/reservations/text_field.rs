@@ -15,10 +15,6 @@ pub enum TextField {
     BuyerVatId,
     BuyerReference,
     Guests,
-    Street,
-    Postcode,
-    City,
-    Country,
     Channel,
     Url,
 }
@@ -34,10 +30,6 @@ impl TextField {
             Self::BuyerVatId => "buyer/vat_id",
             Self::BuyerReference => "buyer/reference",
             Self::Guests => "people",
-            Self::Street => "address",
-            Self::Postcode => "postcode",
-            Self::City => "city",
-            Self::Country => "country",
             Self::Channel => "channel",
             Self::Url => "url",
         }

@@ -54,7 +54,7 @@ pub enum TimelineEvent {
     ChangeEnded,
     /// The reservation has other dates, rooms, guests or another rate.
     StayChanged,
-    /// Staff booked for the guest, who pays at the hotel. [`Self::Confirmed`] follows.
+    /// Staff booked for a guest who pays at the hotel, or another system has the booking. [`Self::Confirmed`] follows.
     PayAtHotel,
     /// A payment of a booking that was confirmed before it.
     PaidLater,
@@ -71,6 +71,8 @@ pub enum TimelineEvent {
     Registered,
     /// The portal has cancelled or changed a stay after the desk had recorded its arrival or its end. The desk's record stands.
     RevisionNotApplied,
+    /// Staff made or extended an option, and the guest was mailed its offer.
+    Offered,
 }
 
 impl TimelineEvent {
@@ -109,6 +111,7 @@ impl TimelineEvent {
             Self::RoomAssigned => "room_assigned",
             Self::Registered => "registered",
             Self::RevisionNotApplied => "revision_not_applied",
+            Self::Offered => "offered",
         }
     }
 }

@@ -14,6 +14,10 @@ impl Quote {
             *name = hotel.translate(language, name).to_owned();
         }
         quote.combined = self.combined.iter().map(|part| part.translated(hotel, language)).collect();
-        quote.clone().added_up().unwrap_or(quote)
+        // Only the names follow from the parts: after an early departure, the amounts are not their sums.
+        match quote.clone().added_up() {
+            Ok(Self { room_name, plan_name, .. }) => Self { room_name, plan_name, ..quote },
+            Err(_) => quote,
+        }
     }
 }

@@ -1,0 +1,386 @@
+//! The account of a company: its invoices, the payments that settle them, and its commission. Amounts are in minor units.
+
+use std::collections::BTreeSet;
+
+use domain::{CompanyId, Currency, Date, HotelId, Percent, ReservationId};
+use protocol::{Request, Route, Timestamp};
+use serde::{Deserialize, Serialize};
+
+use super::{FolioLine, InvoiceReference, InvoiceStatus, Nights};
+use crate::payments::{BankMode, HotelMethod};
+
+/// The most reservations on one invoice.
+pub const INVOICED_BOOKINGS_MAX: usize = 1_000;
+/// The most lines of such an invoice. It takes fewer reservations if these have more.
+pub const COMPANY_INVOICE_LINES_MAX: usize = 6_000;
+/// The most invoices that one request settles, and the most payments that a new invoice takes credit from.
+pub const ALLOCATIONS_MAX: usize = 200;
+/// The most entries of a statement, and the most reservations of a report of commission.
+pub const STATEMENT_ROWS_MAX: usize = 5_000;
+/// The longest reference of a payment, in characters.
+pub const PAYMENT_REFERENCE_CHARS_MAX: usize = 100;
+
+/// An entry of an account. Entries are only appended: a correction is an entry that cancels another.
+#[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize)]
+pub struct AccountEntry {
+    pub company: CompanyId,
+    /// From 1.
+    pub number: u32,
+    /// The local date of its posting. It is never before that of the previous entry.
+    pub date: Date,
+    pub item: AccountItem,
+    /// Positive if it raises the company's debt.
+    pub amount: i64,
+    pub currency: Currency,
+    /// Of an invoice its payments, and of a payment its invoices. An entry that is cancelled has none.
+    pub allocations: Vec<Allocation>,
+    /// The number of the entry that this one cancels.
+    pub cancels: Option<u32>,
+    pub cancelled_by: Option<u32>,
+    /// The user or client that posted it.
+    pub by: String,
+    pub updated_at: Timestamp,
+    /// The bank for tests that was in use. The entry counts only until that is replaced.
+    pub test_bank: Option<BankMode>,
+}
+
+/// The subject of an entry. Stored: variants are only appended.
+#[derive(Clone, PartialEq, Eq, Serialize, Deserialize)]
+pub enum AccountItem {
+    /// An invoice or a credit note, with the fields of its [content](super::InvoiceContent) that lists and events need.
+    Document {
+        document: InvoiceReference,
+        sequence: u64,
+        due_on: Date,
+        paid: i64,
+        /// Of an invoice its credit note, and of a credit note its invoice.
+        counterpart: Option<InvoiceReference>,
+    },
+    /// A payment, or its reversal.
+    Payment { method: HotelMethod, reference: Option<String> },
+}
+
+// The reference of a transfer can name a person.
+impl std::fmt::Debug for AccountItem {
+    fn fmt(&self, f: &mut std::fmt::Formatter<'_>) -> std::fmt::Result {
+        match self {
+            Self::Document { document, .. } => f.write_str(&document.number),
+            Self::Payment { method, .. } => f.write_str(method.as_str()),
+        }
+    }
+}
+
+/// The part of a payment that settles an invoice.
+#[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize)]
+pub struct Allocation {
+    /// The number of the other entry.
+    pub entry: u32,
+    pub invoice: InvoiceReference,
+    /// Positive.
+    pub amount: i64,
+}
+
+/// The kind of an entry, for responses and pages.
+#[derive(Debug, Clone, Copy, PartialEq, Eq)]
+pub enum EntryKind {
+    Invoice,
+    CreditNote,
+    Payment,
+    Reversal,
+}
+
+impl EntryKind {
+    /// The name in REST responses and on pages.
+    pub const fn as_str(self) -> &'static str {
+        match self {
+            Self::Invoice => "invoice",
+            Self::CreditNote => "credit_note",
+            Self::Payment => "payment",
+            Self::Reversal => "reversal",
+        }
+    }
+}
+
+impl AccountEntry {
+    pub const fn kind(&self) -> EntryKind {
+        match (&self.item, self.cancels) {
+            (AccountItem::Document { .. }, None) => EntryKind::Invoice,
+            (AccountItem::Document { .. }, Some(_)) => EntryKind::CreditNote,
+            (AccountItem::Payment { .. }, None) => EntryKind::Payment,
+            (AccountItem::Payment { .. }, Some(_)) => EntryKind::Reversal,
+        }
+    }
+
+    /// The part of the amount that is neither settled nor cancelled: positive for an invoice, and negative for the credit of a payment.
+    pub fn open(&self) -> i64 {
+        if self.cancels.or(self.cancelled_by).is_some() {
+            return 0;
+        }
+        self.amount - self.amount.signum() * self.allocations.iter().map(|one| one.amount).sum::<i64>()
+    }
+
+    /// The invoice or the credit note.
+    pub const fn document(&self) -> Option<&InvoiceReference> {
+        if let AccountItem::Document { document, .. } = &self.item { Some(document) } else { None }
+    }
+
+    /// The credit note that has cancelled an invoice.
+    pub fn credit_note(&self) -> Option<&InvoiceReference> {
+        match (&self.item, self.cancels) {
+            (AccountItem::Document { counterpart, .. }, None) => counterpart.as_ref(),
+            _ => None,
+        }
+    }
+
+    /// The date by which an invoice is to be paid.
+    pub const fn due_on(&self) -> Option<Date> {
+        match (&self.item, self.cancels) {
+            (AccountItem::Document { due_on, .. }, None) => Some(*due_on),
+            _ => None,
+        }
+    }
+}
+
+/// A company's invoice on one of its reservations.
+#[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize)]
+pub struct CompanyInvoiced {
+    pub company: CompanyId,
+    pub invoice: InvoiceReference,
+    /// The numbers of its lines on the folio, ascending.
+    pub lines: Vec<u32>,
+    pub credit_note: Option<InvoiceReference>,
+    /// Whether its recipient, with the names of all its guests, was removed.
+    pub is_anonymised: bool,
+    /// When it was issued or cancelled.
+    pub updated_at: Timestamp,
+}
+
+impl super::Reservation {
+    /// The invoices of companies that no credit note has cancelled.
+    pub fn valid_company_invoices(&self) -> impl Iterator<Item = &CompanyInvoiced> {
+        self.company_invoices.iter().filter(|invoiced| invoiced.credit_note.is_none())
+    }
+
+    /// The charges of companies that are on no valid invoice, each with its company and its number. A charge that was reversed before
+    /// it was invoiced is left out.
+    pub fn lines_on_account(&self) -> Vec<(CompanyId, u32, &FolioLine)> {
+        let mut lines: Vec<_> = (1..)
+            .zip(&self.folio.lines)
+            .filter_map(|(number, line)| Some((line.payer.company()?, number, line)))
+            .filter(|(_, number, line)| {
+                line.item.is_charge() && line.amount != 0 && self.invoice_of_line(*number).is_none()
+            })
+            .collect();
+        let pairs = lines.iter().filter_map(|(_, number, line)| Some([*number, line.reverses?]));
+        let void: BTreeSet<u32> =
+            pairs.filter(|[_, reversed]| self.invoice_of_line(*reversed).is_none()).flatten().collect();
+        lines.retain(|(_, number, _)| !void.contains(number));
+        lines
+    }
+}
+
+/// Issues one invoice for a company's charges that are on none. It takes the company's credit as paid. Of more than
+/// [`INVOICED_BOOKINGS_MAX`] reservations it takes the earliest: see [`InvoiceContent::has_more`](super::InvoiceContent::has_more).
+#[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize, Request)]
+#[request(reply = InvoiceStatus, route = Route::Slot(self.hotel.slot()), access = crate::any_of!(BILLING_WRITE))]
+pub struct InvoiceCompany {
+    pub hotel: HotelId,
+    pub company: CompanyId,
+    /// The last date of its charges. A night has the date on which it begins.
+    pub until: Date,
+    /// Only the charges of this reservation.
+    pub reservation: Option<ReservationId>,
+    pub is_test: bool,
+    /// [`IssueInvoice::letterhead`](super::IssueInvoice::letterhead).
+    pub letterhead: String,
+}
+
+/// Records money that a company has paid to the hotel. The part that settles no invoice stays as credit.
+#[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize, Request)]
+#[request(reply = AccountEntry, route = Route::Slot(self.hotel.slot()), access = crate::any_of!(BILLING_WRITE))]
+pub struct RecordCompanyPayment {
+    pub hotel: HotelId,
+    pub company: CompanyId,
+    /// Positive, in the hotel's currency.
+    pub amount: i64,
+    pub method: HotelMethod,
+    /// The text of the transfer.
+    pub reference: Option<String>,
+    /// The open invoices that it settles, in this order. Empty: all, the oldest first.
+    pub invoices: Vec<domain::InvoiceId>,
+}
+
+/// Cancels a payment that was recorded by mistake, and opens its invoices again. No money moves. Repeating it returns the same reversal.
+#[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize, Request)]
+#[request(reply = AccountEntry, route = Route::Slot(self.hotel.slot()), access = crate::any_of!(BILLING_WRITE))]
+pub struct ReverseCompanyPayment {
+    pub hotel: HotelId,
+    pub company: CompanyId,
+    /// The number of its entry.
+    pub entry: u32,
+}
+
+/// Settles open invoices with the credit of a payment, and returns that.
+#[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize, Request)]
+#[request(reply = AccountEntry, route = Route::Slot(self.hotel.slot()), access = crate::any_of!(BILLING_WRITE))]
+pub struct AllocateCompanyPayment {
+    pub hotel: HotelId,
+    pub company: CompanyId,
+    /// The number of its entry.
+    pub entry: u32,
+    /// See [`RecordCompanyPayment::invoices`].
+    pub invoices: Vec<domain::InvoiceId>,
+}
+
+/// Reads one entry of an account.
+#[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize, Request)]
+#[request(reply = AccountEntry, route = Route::Slot(self.hotel.slot()), access = crate::any_of!(INVOICES_READ))]
+pub struct GetAccountEntry {
+    pub hotel: HotelId,
+    pub company: CompanyId,
+    pub entry: u32,
+}
+
+/// Reads the present state of a company's account.
+#[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize, Request)]
+#[request(reply = Account, route = Route::Slot(self.hotel.slot()), access = crate::any_of!(INVOICES_READ))]
+pub struct GetAccount {
+    pub hotel: HotelId,
+    pub company: CompanyId,
+}
+
+/// The reply to [`GetAccount`].
+#[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize)]
+pub struct Account {
+    /// The local date.
+    pub today: Date,
+    pub currency: Currency,
+    /// Of all open items.
+    pub ages: Ages,
+    /// The invoices that are not paid and the payments with credit, the oldest first; at most [`STATEMENT_ROWS_MAX`].
+    pub open_items: Vec<AccountEntry>,
+    /// The reservations with charges that are on no invoice, by the first of these; at most [`INVOICED_BOOKINGS_MAX`].
+    pub uninvoiced: Vec<Uninvoiced>,
+    /// The sum of all such charges, also of nights to come.
+    pub uninvoiced_total: i64,
+}
+
+/// The charges of a reservation that a company has not been invoiced.
+#[derive(Debug, Clone, Copy, PartialEq, Eq, Serialize, Deserialize)]
+pub struct Uninvoiced {
+    pub reservation: ReservationId,
+    /// The dates of the first and the last charge.
+    pub dates: (Date, Date),
+    pub amount: i64,
+}
+
+/// The open amounts of invoices by the days since they were due, and the credit.
+#[derive(Debug, Clone, Copy, Default, PartialEq, Eq, Serialize, Deserialize)]
+pub struct Ages {
+    /// Not overdue, and overdue by 1 to 30, 31 to 60, 61 to 90 and more days.
+    pub open: [i64; 5],
+    /// The payments that settle no invoice, as a positive amount.
+    pub credit: i64,
+}
+
+impl Ages {
+    /// Counts the open amount of an entry on the local date `today`.
+    pub fn count(&mut self, entry: &AccountEntry, today: Date) {
+        match entry.due_on() {
+            Some(due_on) => {
+                let age = [0, 30, 60, 90].into_iter().filter(|days| today.0 - due_on.0 > *days).count();
+                self.open[age] += entry.open();
+            }
+            None => self.credit -= entry.open(),
+        }
+    }
+
+    /// The company's debt; negative if it has paid more than it was invoiced.
+    pub fn balance(&self) -> i64 {
+        self.open.iter().sum::<i64>() - self.credit
+    }
+}
+
+/// Reads the open items of all companies of a hotel, by age.
+#[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize, Request)]
+#[request(reply = Receivables, route = Route::Slot(self.hotel.slot()), access = crate::any_of!(INVOICES_READ))]
+pub struct GetReceivables {
+    pub hotel: HotelId,
+}
+
+/// The reply to [`GetReceivables`].
+#[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize)]
+pub struct Receivables {
+    /// The local date.
+    pub today: Date,
+    pub currency: Currency,
+    pub total: Ages,
+    /// Those with open items, the highest balance first.
+    pub companies: Vec<(super::Company, Ages)>,
+}
+
+/// Reads a company's statement.
+#[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize, Request)]
+#[request(reply = Statement, route = Route::Slot(self.hotel.slot()), access = crate::any_of!(INVOICES_READ))]
+pub struct GetStatement {
+    pub hotel: HotelId,
+    pub company: CompanyId,
+    /// Refused if it has more than [`STATEMENT_ROWS_MAX`] entries.
+    pub period: Nights,
+}
+
+/// The reply to [`GetStatement`].
+#[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize)]
+pub struct Statement {
+    pub currency: Currency,
+    /// The company's debt before the period.
+    pub opening_balance: i64,
+    /// In the order of their posting.
+    pub entries: Vec<AccountEntry>,
+}
+
+impl Statement {
+    /// The company's debt at the end of the period.
+    pub fn closing_balance(&self) -> i64 {
+        self.opening_balance + self.entries.iter().map(|entry| entry.amount).sum::<i64>()
+    }
+}
+
+/// Reads the room nights of a period that a company's guests have stayed, with its commission.
+#[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize, Request)]
+#[request(reply = Commission, route = Route::Slot(self.hotel.slot()), access = crate::any_of!(INVOICES_READ))]
+pub struct GetCommission {
+    pub hotel: HotelId,
+    pub company: CompanyId,
+    /// Refused if it has more than [`STATEMENT_ROWS_MAX`] reservations.
+    pub period: Nights,
+}
+
+/// The reply to [`GetCommission`].
+#[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize)]
+pub struct Commission {
+    pub currency: Currency,
+    /// By check-out.
+    pub bookings: Vec<BookingCommission>,
+}
+
+/// The nights of a reservation in a period that are over, in rooms that were checked in.
+#[derive(Debug, Clone, Copy, PartialEq, Eq, Serialize, Deserialize)]
+pub struct BookingCommission {
+    pub reservation: ReservationId,
+    /// The days of arrival and departure.
+    pub stay: (Date, Date),
+    pub room_nights: u32,
+    /// Without taxes, and before discounts on the folio.
+    pub room_revenue: i64,
+    pub percent: Percent,
+    /// Rounded once.
+    pub amount: i64,
+}
+
+impl Commission {
+    /// The sum of a figure of all reservations.
+    pub fn sum(&self, of: fn(&BookingCommission) -> i64) -> i64 {
+        self.bookings.iter().map(of).sum()
+    }
+}

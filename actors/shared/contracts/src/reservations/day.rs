@@ -1,0 +1,198 @@
+//! The stays of a hotel's day, for the desk and for tills. A row is small, because a large hotel has many hundreds on one page.
+
+use domain::{Currency, Date, HotelId, ReservationId, RoomId, RoomTypeId};
+use protocol::{Request, Route, Timestamp};
+use serde::{Deserialize, Serialize};
+
+use super::{AuditTask, NightAudit, Reservation, ReservationPage, Stay, StayStatus, TimelineEvent};
+
+/// The most tasks of one kind for which a [`Day`] has the stays.
+pub const TASKS_LISTED_MAX: usize = 200;
+
+/// A stay as a till sees it.
+#[derive(Clone, PartialEq, Eq, Serialize, Deserialize)]
+pub struct Occupant {
+    pub reservation: ReservationId,
+    /// The number of the stay.
+    pub stay: u16,
+    pub status: StayStatus,
+    /// As on the door.
+    pub room_number: Option<String>,
+    /// The guest of this room, or else the booker.
+    pub guest_name: String,
+}
+
+/// A stay in a list of the desk.
+#[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize)]
+pub struct ListedStay {
+    pub occupant: Occupant,
+    /// [`Stay::room_on`] the date of the list. Stays that have not taken place have none.
+    pub room: Option<RoomId>,
+    /// The type of that room.
+    pub room_type: RoomTypeId,
+    /// [`Stay::room_name`].
+    pub room_name: String,
+    pub check_in: Date,
+    /// [`Stay::leaves_on`]; for a day use, the day of arrival.
+    pub last_day: Date,
+    pub guests: u32,
+    /// When the desk has recorded its status.
+    pub recorded_at: Option<Timestamp>,
+    /// The number of the booking's stays that have this status.
+    pub same_status: usize,
+    pub booking: BookingSummary,
+}
+
+/// The reservation of a [`ListedStay`]. Amounts are in minor units.
+#[derive(Clone, PartialEq, Eq, Serialize, Deserialize)]
+pub struct BookingSummary {
+    pub guest_name: String,
+    pub requests: Option<String>,
+    /// The number of its stays.
+    pub stays: usize,
+    pub is_day_use: bool,
+    pub currency: Currency,
+    pub balance: i64,
+    /// [`Reservation::due_from_guest`].
+    pub due: i64,
+    /// [`Reservation::owed_to_guest`].
+    pub owed: i64,
+}
+
+impl std::fmt::Debug for Occupant {
+    // Personal data is never logged.
+    fn fmt(&self, f: &mut std::fmt::Formatter<'_>) -> std::fmt::Result {
+        write!(f, "Occupant({}, {})", self.reservation, self.stay)
+    }
+}
+
+impl std::fmt::Debug for BookingSummary {
+    fn fmt(&self, f: &mut std::fmt::Formatter<'_>) -> std::fmt::Result {
+        f.write_str("BookingSummary")
+    }
+}
+
+impl StayStatus {
+    /// The action of the desk that leads to this status.
+    pub const fn recorded_by(self) -> Option<TimelineEvent> {
+        match self {
+            Self::InHouse => Some(TimelineEvent::CheckedIn),
+            Self::Departed => Some(TimelineEvent::CheckedOut),
+            Self::NoShow => Some(TimelineEvent::NoShow),
+            Self::Expected | Self::Cancelled => None,
+        }
+    }
+}
+
+impl ListedStay {
+    /// One of [`Reservation::all_stays`] on a date, without the number of its room.
+    pub fn new(of: &Reservation, stay: &Stay, status: StayStatus, date: Date) -> Self {
+        let takes_place = !matches!(status, StayStatus::Cancelled | StayStatus::NoShow);
+        let night = stay.night_around(date);
+        Self {
+            occupant: Occupant {
+                reservation: of.id,
+                stay: stay.number,
+                status,
+                room_number: None,
+                guest_name: stay.guest_name.as_ref().unwrap_or(&of.guest.name).clone(),
+            },
+            room: night.room.filter(|_| takes_place),
+            room_type: night.occupied_type(),
+            room_name: stay.room_name.clone(),
+            check_in: stay.check_in(),
+            last_day: if of.is_day_use { stay.check_in() } else { stay.leaves_on() },
+            guests: stay.guests(),
+            recorded_at: status.recorded_by().and_then(|event| of.time_for(stay.number, event)),
+            same_status: of.all_stays().filter(|(_, other)| *other == status).count(),
+            booking: BookingSummary {
+                guest_name: of.guest.name.clone(),
+                requests: of.requests.clone(),
+                stays: of.stays.len(),
+                is_day_use: of.is_day_use,
+                currency: of.currency,
+                balance: of.folio.balance(),
+                due: of.due_from_guest(),
+                owed: of.owed_to_guest(),
+            },
+        }
+    }
+}
+
+/// Reads one list of a date, by check-in date and booking.
+#[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize, Request)]
+#[request(reply = Vec<ListedStay>, route = Route::Slot(self.hotel.slot()), access = crate::any_of!(RESERVATIONS_READ))]
+pub struct GetDayList {
+    pub hotel: HotelId,
+    pub date: Date,
+    pub list: DayList,
+}
+
+/// The lists that a front desk works with each day.
+#[derive(Debug, Clone, Copy, PartialEq, Eq, Serialize, Deserialize)]
+pub enum DayList {
+    Arrivals,
+    /// With early departures.
+    Departures,
+    /// Today, the stays that are checked in, whatever their dates are. On other dates, [`Self::Overnight`].
+    InHouse,
+    /// The stays that are still expected, and were to begin in the [`domain::StayDates::NIGHTS_MAX`] days before the date.
+    Overdue,
+    /// The stays that are still in house, and were to end before the date.
+    OverdueDepartures,
+    /// The no-shows that were recorded on this business date.
+    NoShows,
+    /// The stays that include the night, whether or not their guests have arrived.
+    Overnight,
+}
+
+/// Reads the lists of a date and the night audit together, so that each reservation is read once.
+#[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize, Request)]
+#[request(reply = Day, route = Route::Slot(self.hotel.slot()), access = crate::any_of!(RESERVATIONS_READ))]
+pub struct GetDay {
+    pub hotel: HotelId,
+    pub date: Date,
+    pub lists: Vec<DayList>,
+    /// The kinds of tasks whose stays are wanted.
+    pub tasks: Vec<AuditTask>,
+}
+
+/// The reply to [`GetDay`].
+#[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize)]
+pub struct Day {
+    pub lists: Vec<(DayList, Vec<ListedStay>)>,
+    pub audit: NightAudit,
+    /// For the first [`TASKS_LISTED_MAX`] tasks of each kind: its stay, or all stays of its reservation.
+    pub task_stays: Vec<(AuditTask, ListedStay)>,
+}
+
+/// Reads the stays that have a status. With `folio:write` alone, that is [`StayStatus::InHouse`].
+#[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize, Request)]
+#[request(
+    reply = FoundStays,
+    route = Route::Slot(self.hotel.slot()),
+    access = crate::any_of!(FOLIO_WRITE, RESERVATIONS_READ),
+)]
+pub struct ListStays {
+    pub hotel: HotelId,
+    pub status: StayStatus,
+    /// The last day of stays that are in house or have departed, and the check-in date of others. `None`: all that are in house, or
+    /// else the business date.
+    pub date: Option<Date>,
+    /// Only in this room. Case is ignored.
+    pub room_number: Option<String>,
+}
+
+/// The reply to [`ListStays`].
+#[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize)]
+pub enum FoundStays {
+    ForTill(Vec<Occupant>),
+    ForDesk(Vec<ListedStay>),
+}
+
+/// Reads the reservations with a [payment request](Reservation::payment_request), by check-in date, on one page.
+#[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize, Request)]
+#[request(reply = ReservationPage, route = Route::Slot(self.hotel.slot()), access = crate::any_of!(RESERVATIONS_READ))]
+pub struct ListPaymentRequests {
+    pub hotel: HotelId,
+}

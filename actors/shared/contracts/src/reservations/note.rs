@@ -1,0 +1,55 @@
+//! The notes of staff about a reservation.
+
+use domain::ReservationId;
+use protocol::{Request, Route, Timestamp};
+use serde::{Deserialize, Serialize};
+
+/// The longest note, in characters.
+pub const NOTE_CHARS_MAX: usize = 1_000;
+/// The most notes of a reservation, and of a guest.
+pub const NOTES_MAX: usize = 100;
+
+/// Adds a note for colleagues. The guest does not see it. Repeating the last note adds nothing.
+#[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize, Request)]
+#[request(
+    reply = (),
+    route = Route::Slot(self.reservation.slot()),
+    access = crate::any_of!(DESK_WRITE),
+)]
+pub struct AddNote {
+    pub reservation: ReservationId,
+    /// 1 to [`NOTE_CHARS_MAX`] characters.
+    pub text: String,
+    /// Refused if the reservation has another version.
+    #[serde(default)]
+    pub expect: Option<u32>,
+}
+
+/// Reads the notes of a reservation, the oldest first. For staff.
+#[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize, Request)]
+#[request(
+    reply = Vec<Note>,
+    route = Route::Slot(self.reservation.slot()),
+    access = crate::any_of!(RESERVATIONS_READ),
+)]
+pub struct ListNotes {
+    pub reservation: ReservationId,
+}
+
+/// A note of staff about a reservation.
+#[derive(Clone, PartialEq, Eq, Serialize, Deserialize)]
+pub struct Note {
+    pub at: Timestamp,
+    /// The user or client that wrote it.
+    pub by: String,
+    pub text: String,
+    /// Whether it is the reason why restrictions were overridden.
+    pub is_override: bool,
+}
+
+impl std::fmt::Debug for Note {
+    // Notes can contain personal data, which is never logged.
+    fn fmt(&self, f: &mut std::fmt::Formatter<'_>) -> std::fmt::Result {
+        f.write_str("Note")
+    }
+}
