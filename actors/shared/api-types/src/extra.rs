@@ -8,7 +8,7 @@ use serde::Serialize;
 /// An extra to book.
 #[derive(Debug, Clone, Object)]
 pub struct ExtraChoice {
-    /// One of the hotel's `extras`.
+    /// One of the hotel's `extras`. A compulsory one is ignored.
     #[oai(validator(max_length = 64))]
     pub extra_id: String,
     /// The number of items or persons. Absent: one item, or all guests aged 2 and over.
@@ -48,6 +48,7 @@ impl ExtraChoice {
 
 /// An extra of an offer or a reservation. One whose quantity has changed during the stay is listed once for each period.
 #[derive(Debug, Clone, Object, Serialize)]
+#[oai(skip_serializing_if_is_none)]
 pub struct BookedExtra {
     /// The extra.
     pub extra_id: String,
@@ -58,11 +59,13 @@ pub struct BookedExtra {
     /// The date of its first charge.
     pub date: edge::Date,
     /// The number of nights. Absent if it is charged once.
-    #[oai(skip_serializing_if_is_none)]
     #[serde(skip_serializing_if = "Option::is_none")]
     pub night_count: Option<u32>,
     /// Its price for all of these, in minor units, without a tax that is added.
     pub amount: i64,
+    /// True for a compulsory charge, which cannot be removed. Absent for an extra that was chosen.
+    #[serde(skip_serializing_if = "Option::is_none")]
+    pub compulsory: Option<bool>,
 }
 
 impl BookedExtra {
@@ -75,6 +78,7 @@ impl BookedExtra {
             date: crate::date(booked.from),
             night_count: booked.extra.per.is_nightly().then_some(booked.charges.into()),
             amount: booked.price(quote.currency),
+            compulsory: booked.is_compulsory().then_some(true),
         };
         (!quote.extras.is_empty()).then(|| quote.extras.iter().map(convert).collect())
     }

@@ -10,11 +10,14 @@ pub struct TimelineEntry {
     pub at: edge::Instant,
     /// The kind of event, such as `held`, `confirmed` or `cancelled`.
     pub what: String,
+    /// Of a reservation: the room, if it happened to one of several.
+    #[oai(skip_serializing_if_is_none)]
+    pub stay_id: Option<String>,
 }
 
 impl TimelineEntry {
     /// An event at an instant.
     pub fn new(at: Timestamp, what: impl Into<String>) -> Self {
-        Self { at: at.into(), what: what.into() }
+        Self { at: at.into(), what: what.into(), stay_id: None }
     }
 }

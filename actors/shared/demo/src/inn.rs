@@ -63,6 +63,8 @@ pub fn hotel() -> Hotel {
         amount,
         per,
         quantity_max: None,
+        is_compulsory: false,
+        room_type_names: Vec::new(),
         tax: Some(vat(rate)),
     };
     let room_type = |(name, sleeps, amount, numbers): (&str, u8, i64, &[&str])| {

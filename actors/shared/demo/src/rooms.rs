@@ -61,6 +61,7 @@ pub(super) fn room_types(
             active: true,
             reference: None,
             cots: 0,
+            overbooking_max: 0,
             details: details(name, stars),
         }
     });

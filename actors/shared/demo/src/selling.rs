@@ -35,7 +35,16 @@ pub(crate) fn add_to(hotel: &mut Hotel, country: &Country) {
     ];
     for (name, dollars, per, quantity_max, _) in list.into_iter().filter(|extra| random.percent(extra.4)) {
         let (id, amount) = (ExtraId::of_name(hotel.id, name), country.price(dollars * level));
-        hotel.extras.push(Extra { id, name: name.into(), amount, per, quantity_max, tax: vat.clone() });
+        hotel.extras.push(Extra {
+            id,
+            name: name.into(),
+            amount,
+            per,
+            quantity_max,
+            tax: vat.clone(),
+            is_compulsory: false,
+            room_type_names: Vec::new(),
+        });
     }
     let change = PriceChange::PercentOff(Percent::from_basis_points(1_000));
     hotel.promotions = vec![Promotion {

@@ -1,13 +1,13 @@
-//! Extras: services that a hotel sells with a stay, such as breakfast, parking or a dog.
+//! Extras: services that a hotel sells with a stay, such as breakfast, parking or a dog, and compulsory charges such as final cleaning.
 
-use input::{Input, Int};
+use input::{Input, Int, List};
 use serde::{Deserialize, Serialize};
 
 use crate::input::{Amount, Name, TaxName};
 use crate::pricing::round;
-use crate::{Currency, Date, ExtraId, Percent, TaxAmount, TaxRule, tax};
+use crate::{Currency, Date, ExtraId, Hotel, Percent, TaxAmount, TaxRule, tax};
 
-/// A service that guests can add to a stay, such as breakfast or parking.
+/// A service that guests can add to a stay, such as breakfast or parking, or a compulsory charge, such as final cleaning.
 #[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize, Input)]
 pub struct Extra {
     /// Its id. It changes with the name.
@@ -26,6 +26,13 @@ pub struct Extra {
     pub quantity_max: Option<u32>,
     /// Its tax. The hotel's taxes on rooms do not apply.
     pub tax: Option<ExtraTax>,
+    /// Whether each room that is booked has it: once, or for each of its guests aged 2 and over. It is then in every total, and cannot
+    /// be chosen or removed.
+    #[input(name = "compulsory", default)]
+    pub is_compulsory: bool,
+    /// The room types that have a compulsory charge, by name. It follows one that is renamed. Absent: all of them.
+    #[input(List<Name, 0, { 2 * Hotel::ROOM_TYPES_MAX }>, sparse)]
+    pub room_type_names: Vec<String>,
 }
 
 /// The unit that the price of an extra is for.
@@ -74,6 +81,45 @@ impl Extra {
             (false, most) => most.unwrap_or(Self::USUAL_QUANTITY_MAX),
         }
     }
+
+    /// Whether it is for all room types, or for the one with this name.
+    pub fn is_for(&self, room_type: &str) -> bool {
+        self.room_type_names.is_empty() || self.room_type_names.iter().any(|name| name == room_type)
+    }
+
+    /// The quantity of a compulsory charge in a room with so many guests who are not infants.
+    pub const fn quantity_in_room(&self, persons: u32) -> u32 {
+        if self.per.is_per_person() { persons } else { 1 }
+    }
+
+    /// The total of a compulsory charge for one room, in minor units. `search` calls it for every room type, so unlike
+    /// [`BookedExtra::total`] it does not allocate.
+    pub fn total_in_room(&self, persons: u32, nights: u32, currency: Currency) -> i64 {
+        let price = self.price(
+            self.quantity_in_room(persons),
+            if self.per.is_nightly() { nights } else { 1 },
+            currency,
+        );
+        let added = self.tax.as_ref().filter(|tax| !tax.included);
+        let tax = added.map_or(0, |tax| TaxRule::new("", tax.rate, false).added_to(price.into(), currency));
+        price.saturating_add(tax)
+    }
+
+    fn price(&self, quantity: u32, charges: u32, currency: Currency) -> i64 {
+        round(self.amount.into(), 1, currency).saturating_mul(quantity.into()).saturating_mul(charges.into())
+    }
+}
+
+impl Hotel {
+    /// The extras that guests can choose.
+    pub fn optional_extras(&self) -> impl Iterator<Item = &Extra> {
+        self.extras.iter().filter(|extra| !extra.is_compulsory)
+    }
+
+    /// The compulsory charges of the room type with this name.
+    pub fn compulsory_charges<'a>(&'a self, room_type: &'a str) -> impl Iterator<Item = &'a Extra> {
+        self.extras.iter().filter(move |extra| extra.is_compulsory && extra.is_for(room_type))
+    }
 }
 
 /// An extra of a reservation, which is charged on consecutive dates: on each night, or once.
@@ -87,9 +133,23 @@ pub struct BookedExtra {
     pub from: Date,
     /// The number of charges; at least 1.
     pub charges: u8,
+    /// For a compulsory charge: the number of each stay that has it, with its part of `quantity`. The tax is rounded for each of them,
+    /// so that a room costs the same whichever others are booked. Empty for an extra that was chosen.
+    pub stays: Vec<(u16, u32)>,
 }
 
 impl BookedExtra {
+    /// Whether it was booked as a compulsory charge.
+    pub const fn is_compulsory(&self) -> bool {
+        !self.stays.is_empty()
+    }
+
+    /// A compulsory charge for each of its stays alone; any other extra as it is.
+    pub fn each_stay(&self) -> impl Iterator<Item = Self> {
+        let alone = |share: &(u16, u32)| Self { quantity: share.1, stays: vec![*share], ..self.clone() };
+        self.stays.iter().map(alone).chain((!self.is_compulsory()).then(|| self.clone()))
+    }
+
     /// The day after the last charge.
     pub const fn end(&self) -> Date {
         self.from.plus_days(self.charges as i32)
@@ -106,7 +166,7 @@ impl BookedExtra {
         self.price_of(self.charges, currency)
     }
 
-    /// The tax of all charges, rounded once.
+    /// The tax of all charges, rounded once for the reservation or for each of [`Self::stays`].
     pub fn tax(&self, currency: Currency) -> Option<TaxAmount> {
         self.tax_of(self.charges, currency)
     }
@@ -132,14 +192,23 @@ impl BookedExtra {
     }
 
     fn price_of(&self, charges: u8, currency: Currency) -> i64 {
-        let one = round(self.extra.amount.into(), 1, currency);
-        one.saturating_mul(self.quantity.into()).saturating_mul(charges.into())
+        self.extra.price(self.quantity, charges.into(), currency)
     }
 
     fn tax_of(&self, charges: u8, currency: Currency) -> Option<TaxAmount> {
         let ExtraTax { name, rate, included } = self.extra.tax.as_ref()?;
-        let price = [(self.from, self.price_of(charges, currency))];
-        tax::taxes(&[TaxRule::new(name, *rate, *included)], &price, 0, currency).pop()
+        let rule = [TaxRule::new(name, *rate, *included)];
+        let of_quantity = |quantity| {
+            let price = [(self.from, self.extra.price(quantity, charges.into(), currency))];
+            tax::taxes(&rule, &price, 0, currency).pop()
+        };
+        let shares = self.stays.iter().filter_map(|(_, quantity)| of_quantity(*quantity));
+        let sum = shares.reduce(|sum, tax| TaxAmount {
+            amount: sum.amount.saturating_add(tax.amount),
+            base: sum.base.saturating_add(tax.base),
+            ..sum
+        });
+        sum.or_else(|| of_quantity(self.quantity))
     }
 
     fn total_of(&self, charges: u8, currency: Currency) -> i64 {

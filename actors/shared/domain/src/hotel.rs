@@ -14,9 +14,9 @@ use crate::input::{
 };
 use crate::party::beds_needed;
 use crate::{
-    Cancellation, CancellationPolicy, Colour, Currency, Date, Extra, HotelId, Invoicing, MealPlan,
-    NamedPaymentTerms, PaymentTerms, PriceRules, Promotion, RatePlanId, RoomDetails, RoomTypeId, Season,
-    TaxRule, TimeOfDay, TouristTax, Translation,
+    Cancellation, CancellationPolicy, Colour, Currency, Date, Extra, HotelId, Inventory, Invoicing, MealPlan,
+    NamedPaymentTerms, PaymentTerms, PriceRules, Promotion, RatePlanId, RegisterSettings, RoomDetails,
+    RoomTypeId, Season, TaxRule, TimeOfDay, TouristTax, Translation,
 };
 
 /// A hotel with its room types and rate plans.
@@ -101,7 +101,7 @@ pub struct Hotel {
     /// Taxes with an amount for each person and night.
     #[input(List<TouristTax, 0, { crate::tourist_tax::TOURIST_TAXES_MAX }>, default, kept)]
     pub tourist_taxes: Vec<TouristTax>,
-    /// The services that guests can add to a stay.
+    /// The services that guests can add to a stay, and the compulsory charges.
     #[input(List<Extra, 0, 20>, default, kept)]
     pub extras: Vec<Extra>,
     /// The promotion codes. Omitted if there are none, and without the scope `promotions:read`.
@@ -131,11 +131,29 @@ pub struct Hotel {
     /// The payment terms that rate plans can choose by name.
     #[input(List<NamedPaymentTerms, 0, 100>, default, kept)]
     pub payment_terms: Vec<NamedPaymentTerms>,
+    /// The settings of the guest register.
+    #[input(default, kept)]
+    pub guest_register: RegisterSettings,
+    /// Guests who book at least so many days ahead can pay their deposit within these days, by transfer to the IBAN in `invoicing`.
+    /// Absent: only staff can agree to a transfer, within 7 days by default.
+    #[input(Option<Int<1, 60>>, kept)]
+    pub transfer_days: Option<u8>,
 }
 
 impl Hotel {
     /// The most room types that are on sale or in one input.
     pub const ROOM_TYPES_MAX: usize = 50;
+
+    /// The hotel as everybody may see it: without promotion codes, and with its private rate plans off sale. These stay, because public
+    /// ones can be derived from them.
+    #[must_use]
+    pub fn public(mut self) -> Self {
+        self.promotions.clear();
+        for plan in self.room_types.iter_mut().flat_map(|room_type| &mut room_type.rate_plans) {
+            plan.active &= !plan.is_private;
+        }
+        self
+    }
 
     /// A name of the hotel's town, [with its postcode](with_postcode).
     pub fn with_postcode(&self, town: &str) -> String {
@@ -229,6 +247,9 @@ pub struct RoomType {
     pub cots: u8,
     #[input(flatten)]
     pub details: RoomDetails,
+    /// The number of rooms by which a night can be oversold, by guests and staff alike. Lowering it cancels no booking.
+    #[input(Int<0, 1_000>, name = "max_overbooking", default, kept)]
+    pub overbooking_max: u32,
 }
 
 impl RoomType {
@@ -238,6 +259,10 @@ impl RoomType {
     /// Whether so many rooms have beds and cots for a party. `guests` includes the children.
     pub fn fits(&self, guests: u32, children: &[u8], rooms: u32) -> bool {
         beds_needed(guests, children, self.cots, rooms) <= u32::from(self.sleeps).saturating_mul(rooms)
+    }
+
+    pub const fn inventory(&self) -> Inventory {
+        Inventory { rooms: self.rooms, overbooking_max: self.overbooking_max }
     }
 
     /// The number of guests that a standard price is for.
@@ -287,6 +312,9 @@ pub struct RatePlan {
     /// The name of one of the property's `payment_terms`. The rate plan's `payment` follows it.
     #[input(Option<Name>, kept)]
     pub payment_terms: Option<String>,
+    /// Whether only the companies and blocks that name it can book it. Absent: it is public.
+    #[input(name = "negotiated", sparse, kept)]
+    pub is_private: bool,
 }
 
 impl Default for RatePlan {

@@ -50,6 +50,11 @@ pub fn is_iban(text: &str) -> bool {
     has_form && text[4..].chars().chain(text[..4].chars()).try_fold(0, append) == Some(1)
 }
 
+/// An IBAN as it is printed: `DE89 3704 0044 0532 0130 00`.
+pub fn iban_in_groups(iban: &str) -> String {
+    iban.as_bytes().chunks(4).map(String::from_utf8_lossy).collect::<Vec<_>>().join(" ")
+}
+
 /// The number of a receipt, an invoice or a credit note, ordered by issue. Numbers are consecutive within a series.
 ///
 /// A state that was restored, recovered or copied may lack documents that guests have, so it begins a new series. That is named

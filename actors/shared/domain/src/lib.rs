@@ -16,6 +16,7 @@ mod hotel;
 mod id;
 pub mod identity;
 pub mod input;
+mod inventory;
 mod invoicing;
 mod meal_plan;
 mod money;
@@ -24,7 +25,9 @@ pub mod phone;
 mod price_rules;
 pub mod pricing;
 mod rates;
+mod register;
 mod room_details;
+pub mod search_words;
 mod tax;
 mod terms;
 pub mod text;
@@ -42,7 +45,8 @@ pub use id::{
     PaymentId, PhotoId, RatePlanId, RefundId, ReservationId, ReviewId, RoomId, RoomTypeId, SecurityEntryId,
     UserId,
 };
-pub use invoicing::{DocumentNumber, Invoicing, is_iban};
+pub use inventory::Inventory;
+pub use invoicing::{DocumentNumber, Invoicing, iban_in_groups, is_iban};
 pub use meal_plan::{MealPlan, MealPlanError};
 pub use money::{Currency, CurrencyError, Money};
 pub use price_rules::{
@@ -50,6 +54,7 @@ pub use price_rules::{
     StayRestriction,
 };
 pub use rates::{DERIVATIONS_MAX, Rates, RoomUse};
+pub use register::RegisterSettings;
 pub use room_details::{Bed, RoomDetails};
 pub use tax::{Percent, PricePart, TaxAmount, TaxBase, TaxRule, TaxedNights};
 pub use terms::{

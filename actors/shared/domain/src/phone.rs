@@ -68,6 +68,30 @@ pub fn dialled(phone: &str) -> String {
     if extension.is_empty() { number } else { format!("{number};ext={extension}") }
 }
 
+/// The digits of a stored number after its country code and leading zeros: `6641234567` for `+43 664 1234567` and `0664 1234567`.
+pub fn national(phone: &str) -> String {
+    let dialled = dialled(phone);
+    let number = dialled.split(';').next().unwrap_or_default();
+    let Some(abroad) = number.strip_prefix('+').or_else(|| number.strip_prefix("00")) else {
+        return number.trim_start_matches('0').to_owned();
+    };
+    // The first two digits decide the length of a country code (E.164).
+    let length = match abroad.get(..2).and_then(|start| start.parse::<u8>().ok()) {
+        Some(10..=19 | 70..=79) => 1,
+        Some(
+            20 | 27 | 30..=34 | 36 | 39..=41 | 43..=49 | 51..=58 | 60..=66 | 81 | 82 | 84 | 86 | 90..=95 | 98,
+        ) => 2,
+        _ => 3,
+    };
+    abroad.get(length..).unwrap_or_default().trim_start_matches('0').to_owned()
+}
+
+/// The form in which numbers are compared: their last nine digits, which no prefix for long distances reaches.
+pub fn key(phone: &str) -> String {
+    let mut digits = national(phone);
+    digits.split_off(digits.len().saturating_sub(9))
+}
+
 /// The ASCII form of a digit, sign or space. `None` for the invisible marks that address books put around numbers.
 fn plain(letter: char) -> Option<char> {
     let from =
@@ -115,6 +139,19 @@ mod tests {
             assert_eq!(parse(stored).as_deref(), Some(stored));
             assert_eq!(dialled(stored), link);
         }
+    }
+
+    #[test]
+    fn the_national_and_the_international_form_have_one_key() {
+        for (one, other) in [
+            ("+43 664 1234567", "0664/123 45 67"),
+            ("0043 (0)664 1234567 ext. 2", "43 664 1234567"),
+            ("+352 621 123", "621123"),
+            ("+7 916 123-45-67", "8 916 1234567"),
+        ] {
+            assert_eq!(key(one), key(other), "{one}");
+        }
+        assert_eq!(["+43 664 12", "0664 12", "+1 555 0100"].map(national), ["66412", "66412", "5550100"]);
     }
 
     #[test]

@@ -97,8 +97,8 @@ struct ExportedReservation {
     arrival_time: Option<String>,
     /// The buyer on receipts
     invoice_address: Option<InvoiceAddress>,
-    /// The registration form
-    registration: Option<api_types::Registration>,
+    /// The entries of its rooms in the guest register, with the numbers of documents masked
+    registrations: Vec<api_types::Schema<contracts::reservations::Registration>>,
     /// The numbers of its invoices
     invoice_numbers: Vec<String>,
     /// The buyers on its invoices
@@ -206,7 +206,7 @@ fn money(money: domain::Money) -> Money {
 }
 
 fn reservation(
-    GuestReservation { reservation, hotel_name, invoices, .. }: GuestReservation,
+    GuestReservation { reservation, hotel_name, invoices, register, .. }: GuestReservation,
 ) -> ExportedReservation {
     let language = Some(reservation.details.language.clone()).filter(|tag| !tag.is_empty());
     ExportedReservation {
@@ -230,7 +230,7 @@ fn reservation(
         requests: reservation.requests,
         arrival_time: reservation.details.arrival.map(|time| time.to_string()),
         invoice_address: reservation.details.invoice.map(Into::into),
-        registration: reservation.registration.map(Into::into),
+        registrations: register.into_iter().map(|entry| entry.registration.into()).collect(),
         invoice_numbers: reservation.invoices.into_iter().map(|one| one.invoice.number).collect(),
         invoice_buyers: invoices
             .into_iter()
@@ -246,7 +246,7 @@ fn stay(stay: &Stay) -> ExportedStay {
     ExportedStay {
         room_type_name: stay.room_name.clone(),
         check_in: date(stay.check_in()),
-        check_out: date(stay.check_out()),
+        check_out: date(stay.leaves_on()),
         adults: stay.adults,
         children: stay.children.iter().copied().map(u32::from).collect(),
         guest_name: stay.guest_name.clone(),

@@ -1,14 +1,17 @@
-//! Spreadsheets that hotels bring and take: the import and export of reservations, and reports. The REST API, the front desk and the command
+//! Spreadsheets that hotels bring and take: the import and export of reservations, rooming lists, and reports. The REST API, the front desk and the command
 //! line share them.
 //!
 //! Invariant: a file with an error imports nothing.
 //!
 //! Deliberately absent: business rules. `reservations` checks each row again, and counts the reports.
 
+pub mod bookings;
 pub mod export;
 mod formula;
 pub mod import;
+pub mod register;
 pub mod report;
+pub mod rooming_list;
 mod row;
 mod sheet;
 

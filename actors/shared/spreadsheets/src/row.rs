@@ -4,7 +4,7 @@ use contracts::reservations::{
     ExternalDetails, ExternalReservation, ExternalStatus, ExternalStay, Guest, InvalidField, Source,
 };
 use contracts::users::{check_email, check_name};
-use domain::{Currency, Date, Hotel, StayDates};
+use domain::{Currency, Date, Hotel, RoomType, StayDates};
 
 use crate::{LineError, minor_digits};
 
@@ -40,9 +40,9 @@ pub const COLUMNS: [Column; 15] = {
 };
 
 /// The age of a child of whom a file has only the number.
-const CHILD_AGE: u8 = 8;
+pub(crate) const CHILD_AGE: u8 = 8;
 /// More children than this in one room are a mistake.
-const CHILDREN_MAX: usize = 20;
+pub(crate) const CHILDREN_MAX: usize = 20;
 
 /// Reads a row. `value` returns the text of one of the [`COLUMNS`].
 pub(crate) fn read<'a>(
@@ -71,13 +71,8 @@ pub(crate) fn read<'a>(
     let status = status(value("status"))
         .ok_or_else(|| wrong("status", "not confirmed, checked_in, checked_out, cancelled or no_show"))?;
     let wanted = value("room_type");
-    let room_type = hotel.room_types.iter().find(|known| {
-        known.name.to_lowercase() == wanted.to_lowercase()
-            || known.reference.as_deref() == Some(wanted)
-            || wanted.parse() == Ok(known.id)
-    });
-    let room_type =
-        room_type.ok_or_else(|| wrong("room_type", &format!("the hotel has no room type `{wanted}`")))?;
+    let room_type = room_type(hotel, wanted)
+        .ok_or_else(|| wrong("room_type", &format!("the hotel has no room type `{wanted}`")))?;
     let adults = value("adults").parse().ok().ok_or_else(|| wrong("adults", "not a number"))?;
     let children =
         optional("children").map_or(Ok(0), str::parse).ok().filter(|children| *children <= CHILDREN_MAX);
@@ -88,7 +83,7 @@ pub(crate) fn read<'a>(
         None if status == ExternalStatus::CheckedOut => total,
         None => 0,
     };
-    let name = optional("name").unwrap_or("Imported booking");
+    let name = optional("name").unwrap_or(contracts::reservations::IMPORTED_NAME);
     check_name(name).map_err(|why| wrong("name", &wording::for_developers(&why)))?;
     optional("email")
         .map_or(Ok(()), check_email)
@@ -123,6 +118,15 @@ pub(crate) fn read<'a>(
     })
 }
 
+/// The room type with this name, reference or id.
+pub(crate) fn room_type<'a>(hotel: &'a Hotel, wanted: &str) -> Option<&'a RoomType> {
+    hotel.room_types.iter().find(|known| {
+        known.name.to_lowercase() == wanted.to_lowercase()
+            || known.reference.as_deref() == Some(wanted)
+            || wanted.parse() == Ok(known.id)
+    })
+}
+
 /// The column that a refusal of `reservations` is about.
 pub(crate) fn column_of(why: InvalidField) -> &'static str {
     match why {
@@ -135,7 +139,7 @@ pub(crate) fn column_of(why: InvalidField) -> &'static str {
 }
 
 /// Dates with slashes are not read: `01/02/2027` is a different day in America.
-fn date(text: &str) -> Option<Date> {
+pub(crate) fn date(text: &str) -> Option<Date> {
     let dotted = || {
         jiff::civil::Date::strptime("%d.%m.%Y", text).ok().filter(|date| date.year() >= 1970).map(Date::from)
     };

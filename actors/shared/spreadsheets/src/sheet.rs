@@ -57,32 +57,7 @@ impl Sheet {
     /// # Errors
     /// If the file is empty or too wide, or a line has another number of values than there are headings.
     pub fn read(text: &str) -> Result<Self, LineError> {
-        let text = text.trim_start_matches('\u{feff}');
-        let first = text.lines().next().unwrap_or_default();
-        let count = |delimiter: &u8| first.bytes().filter(|byte| byte == delimiter).count();
-        let delimiter = [b'\t', b';', b','].into_iter().max_by_key(count).unwrap_or(b',');
-        let reader = csv::ReaderBuilder::new()
-            .delimiter(delimiter)
-            .has_headers(false)
-            .flexible(true)
-            .from_reader(text.as_bytes());
-        let (mut rows, mut line, mut counted) = (Vec::new(), 1, 0);
-        for record in reader.into_records() {
-            let record = record.map_err(|error| LineError::new(line, "", error.to_string()))?;
-            // The reader's own position is before the line breaks that precede a record.
-            let start = record.position().map_or(counted, |position| position.byte() as usize);
-            let start = start
-                + text.as_bytes()[start..].iter().take_while(|byte| matches!(byte, b'\r' | b'\n')).count();
-            line += text[counted..start].matches('\n').count() as u64;
-            counted = start;
-            if record.len() > HEADINGS_MAX {
-                let why = format!("more than {HEADINGS_MAX} columns: delete those that are not needed");
-                return Err(LineError::new(line, "", why));
-            }
-            if record.iter().any(|value| !value.trim().is_empty()) {
-                rows.push((line, record.iter().map(|value| value.trim().to_owned()).collect::<Vec<_>>()));
-            }
-        }
+        let mut rows = records(text)?;
         if rows.is_empty() {
             return Err(LineError::new(1, "", "the file is empty"));
         }
@@ -103,12 +78,6 @@ impl Sheet {
 
     /// The position of one of the [`COLUMNS`]. Without a mapping, `Check-in` is taken for `check_in`.
     pub fn position(&self, column: &str, mapping: &Mapping) -> Option<usize> {
-        let plain = |text: &str| {
-            text.chars()
-                .filter(|letter| letter.is_alphanumeric())
-                .flat_map(char::to_lowercase)
-                .collect::<String>()
-        };
         match mapping.get(column) {
             Some(heading) => self.headings.iter().position(|known| known == heading && !heading.is_empty()),
             None => self.headings.iter().position(|known| plain(known) == plain(column)),
@@ -152,6 +121,42 @@ impl Sheet {
         let lines = [&self.headings].into_iter().chain(rows.iter().map(|(_, values)| values));
         write(lines.map(|values| values.iter().map(|value| value.replace(['\r', '\n'], " ")).collect()))
     }
+}
+
+/// The values of each line that has any, with its number. The first line decides between commas, semicolons and tabs.
+pub(crate) fn records(text: &str) -> Result<Vec<(u64, Vec<String>)>, LineError> {
+    let text = text.trim_start_matches('\u{feff}');
+    let first = text.lines().find(|line| !line.is_empty()).unwrap_or_default();
+    let count = |delimiter: &u8| first.bytes().filter(|byte| byte == delimiter).count();
+    let delimiter = [b'\t', b';', b','].into_iter().max_by_key(count).unwrap_or(b',');
+    let reader = csv::ReaderBuilder::new()
+        .delimiter(delimiter)
+        .has_headers(false)
+        .flexible(true)
+        .from_reader(text.as_bytes());
+    let (mut rows, mut line, mut counted) = (Vec::new(), 1, 0);
+    for record in reader.into_records() {
+        let record = record.map_err(|error| LineError::new(line, "", error.to_string()))?;
+        // The reader's own position is before the line breaks that precede a record.
+        let start = record.position().map_or(counted, |position| position.byte() as usize);
+        let start =
+            start + text.as_bytes()[start..].iter().take_while(|byte| matches!(byte, b'\r' | b'\n')).count();
+        line += text[counted..start].matches('\n').count() as u64;
+        counted = start;
+        if record.len() > HEADINGS_MAX {
+            let why = format!("more than {HEADINGS_MAX} columns: delete those that are not needed");
+            return Err(LineError::new(line, "", why));
+        }
+        if record.iter().any(|value| !value.trim().is_empty()) {
+            rows.push((line, record.iter().map(|value| value.trim().to_owned()).collect::<Vec<_>>()));
+        }
+    }
+    Ok(rows)
+}
+
+/// A heading without case, spaces and punctuation.
+pub(crate) fn plain(heading: &str) -> String {
+    heading.chars().filter(|letter| letter.is_alphanumeric()).flat_map(char::to_lowercase).collect()
 }
 
 /// RFC 4180.

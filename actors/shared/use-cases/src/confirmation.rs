@@ -16,6 +16,7 @@ pub async fn confirm(
     account: &Call,
     reservation: ReservationId,
     code: Option<EmailCode>,
+    by_transfer: bool,
     expect: Option<u32>,
 ) -> Result<Reservation, Failure<Refusal>> {
     let has_verified_account = booking::is_user(account)
@@ -23,5 +24,5 @@ pub async fn confirm(
             Ok(guest) => booking::has_verified_account(client, account, &guest.email).await,
             Err(_) => false,
         };
-    client.call(call, Confirm { reservation, code, has_verified_account, expect }).await
+    client.call(call, Confirm { reservation, code, has_verified_account, by_transfer, expect }).await
 }

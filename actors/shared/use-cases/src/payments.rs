@@ -56,7 +56,8 @@ pub async fn pay_by_card(
     start: StartPayment,
     may_be_retry: bool,
 ) -> Result<(PaymentId, Option<Refusal>), CardFailure> {
-    let payable = GetPayable { reservation: start.reservation, amount: start.amount, at_hotel: false };
+    let StartPayment { reservation, amount, payer, .. } = start;
+    let payable = GetPayable { reservation, amount, at_hotel: false, payer };
     let not_payable =
         check_payable(client, call, payable, may_be_retry).await.map_err(CardFailure::Reservations)?;
     visitor::card_attempts::count(client, call, limits, address).await.map_err(CardFailure::Payments)?;

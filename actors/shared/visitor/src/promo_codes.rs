@@ -24,7 +24,10 @@ pub async fn offers(
     let found = client.call(call, request).await;
     let exists = matches!(
         found,
-        Ok(_) | Err(Failure::Refused(Refusal::Invalid(InvalidField::PromoCodeForOtherStays)))
+        Ok(_)
+            | Err(Failure::Refused(Refusal::Invalid(
+                InvalidField::PromoCodeForOtherStays | InvalidField::BlockClosed
+            )))
     );
     if let Some(attempt) = attempt.filter(|_| exists) {
         limits.succeeded(attempt).await;

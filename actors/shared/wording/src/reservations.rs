@@ -103,12 +103,24 @@ impl Coded for Refusal {
             Self::NotReversible => Code::new("refused-not-reversible"),
             Self::NoSuchInvoice => Code::new("refused-no-such-invoice"),
             Self::NoSuchFeed => Code::new("refused-no-such-feed"),
+            Self::NoSuchGuest => Code::new("refused-no-such-guest"),
+            Self::SameGuest => Code::new("refused-same-guest"),
+            Self::TooManyToMerge { max } => code!(locale, "refused-too-many-to-merge", max),
             Self::NothingToInvoice => Code::new("refused-nothing-to-invoice"),
             Self::NoTaxNumber => Code::new("refused-no-tax-number"),
             Self::IsCreditNote => Code::new("refused-is-credit-note"),
             Self::ChargesPaused => Code::new("refused-charges-paused"),
             Self::NotAgreed { chargeable: amount } => code!(locale, "refused-not-agreed", amount),
             Self::Overstayed { .. } => Code::new("refused-overstayed"),
+            Self::NoSuchBlock => Code::new("refused-no-such-block"),
+            Self::BelowPickUp { night: date, picked_up: rooms } => {
+                code!(locale, "refused-below-pick-up", date, rooms)
+            }
+            Self::InLine { why, .. } => why.code(locale),
+            Self::Company(why) => why.code(locale),
+            Self::CurrencyInUse { currency, used: CurrencyUse::Accounts } => {
+                code!(locale, "refused-currency-in-accounts", currency)
+            }
         }
     }
 
@@ -127,6 +139,8 @@ impl Coded for Refusal {
                 "amount"
             }
             Self::NothingChanges => "offer",
+            Self::SameGuest | Self::TooManyToMerge { .. } => "duplicate_id",
+            Self::Company(why) => why.field()?,
             Self::TestClockIsLater { .. } => "now",
             Self::CurrencyInUse { .. } => "currency",
             _ => return None,
@@ -187,7 +201,17 @@ impl Coded for InvalidField {
             Self::OfferOfOtherHotel => Code::new("invalid-offer-of-other-hotel"),
             Self::LineReference { chars_max: max } => code!(locale, "invalid-line-reference", max),
             Self::FreeExtra => Code::new("invalid-free-extra"),
+            Self::LineNotMovable { number } => code!(locale, "invalid-line-not-movable", number),
+            Self::LineInvoiced { number } => code!(locale, "invalid-line-invoiced", number),
+            Self::UnknownPayer => Code::new("invalid-unknown-payer"),
+            Self::PayerIsCompany => Code::new("invalid-payer-is-company"),
             Self::ReturnUrl => Code::new("invalid-return-url"),
+            Self::UnknownCancellationPolicy | Self::UnknownPaymentTerms => Code::new("invalid-unknown-terms"),
+            Self::PaymentTermsAtHotel => Code::new("invalid-terms-at-hotel"),
+            Self::DepositDate | Self::OptionDate => Code::new("invalid-deadline"),
+            Self::OptionPaid => Code::new("invalid-option-paid"),
+            Self::NotAnOption => Code::new("invalid-not-an-option"),
+            Self::NoTransfer => Code::new("invalid-no-transfer"),
             Self::Note { chars_max: max } => code!(locale, "invalid-note", max),
             Self::TooManyNotes { max } => code!(locale, "invalid-too-many-notes", max),
             Self::Language => Code::new("invalid-language"),
@@ -234,6 +258,9 @@ impl Coded for InvalidField {
             Self::TooManyInvoices { max } => code!(locale, "invalid-too-many-invoices", max),
             Self::InvoicePaid { min, max } => code!(locale, "invalid-invoice-paid", min, max),
             Self::RegisteredGuests { max } => code!(locale, "invalid-registered-guests", max),
+            Self::RegisterLacks { person, detail } => {
+                Code::new("invalid-register-lacks").with("person", *person).with("path", detail.path())
+            }
             Self::BirthDate => Code::new("invalid-birth-date"),
             Self::DayUse => Code::new("invalid-day-use"),
             Self::DayUseFixed => Code::new("invalid-day-use-fixed"),
@@ -246,6 +273,18 @@ impl Coded for InvalidField {
             Self::InvoiceOutOfOrder => Code::new("invalid-invoice-out-of-order"),
             Self::InvoiceWithoutReservation => Code::new("invalid-invoice-without-reservation"),
             Self::OfferForNewBooking => Code::new("invalid-offer-for-new-booking"),
+            Self::BlockClosed => Code::new("invalid-block-closed"),
+            Self::OutsideBlock => Code::new("invalid-outside-block"),
+            Self::OfferOfOtherBlock => Code::new("invalid-offer-of-other-block"),
+            Self::BlockName { chars_max: max } => code!(locale, "invalid-name-long", max),
+            Self::BlockRooms { nights_max: nights } => code!(locale, "invalid-block-rooms", nights),
+            Self::BlockRatePlan => Code::new("refused-no-such-rate-plan"),
+            Self::BlockHasPickUps => Code::new("invalid-block-has-pick-ups"),
+            Self::CutOff => Code::new("invalid-cut-off"),
+            Self::NoOrganiser => Code::new("invalid-no-organiser"),
+            Self::RoomingLines { max } => code!(locale, "invalid-rooming-lines", max),
+            Self::RoomTooSmall => Code::new("invalid-room-too-small"),
+            Self::AlreadyInBlock => Code::new("invalid-already-in-block"),
         }
     }
 

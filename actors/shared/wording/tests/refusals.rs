@@ -24,6 +24,7 @@ fn of_guests() -> Vec<Refusal> {
         PartyError::Children.into(),
         InvalidField::UnknownPromoCode,
         InvalidField::PromoCodeForOtherStays,
+        InvalidField::BlockClosed,
         InvalidField::OnlyRoom,
         InvalidField::ChooseRoom,
         InvalidField::RoomsApart,

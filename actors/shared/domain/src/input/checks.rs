@@ -22,6 +22,10 @@ pub(crate) fn hotel(hotel: &mut Hotel, faults: &mut Faults) {
     }
     faults.require_unique("tourist_taxes", "name", hotel.tourist_taxes.iter().map(|tax| Some(&tax.name)));
     faults.require_unique("extras", "name", hotel.extras.iter().map(|extra| Some(&extra.name)));
+    for (index, extra) in hotel.extras.iter().enumerate() {
+        let is_clear = extra.is_compulsory || extra.room_type_names.is_empty();
+        faults.require(&format!("extras/{index}/room_type_names"), is_clear, Code::new("not-compulsory"));
+    }
     faults.require_unique("promotions", "code", hotel.promotions.iter().map(|one| Some(&one.code)));
     let policies = hotel.cancellation_policies.iter();
     faults.require_unique("cancellation_policies", "name", policies.map(|one| Some(&one.name)));

@@ -1,10 +1,10 @@
 //! The one input type for a hotel, which imports, REST and the desk share.
 
-use input::{Faults, Input, List};
+use input::{Code, Faults, Input, List};
 
 use super::rate_plan::{self, RatePlanInput};
 use crate::identity::{self, Ids};
-use crate::{Hotel, RoomType};
+use crate::{Extra, Hotel, RoomType};
 
 /// A property, with the members of an import line.
 ///
@@ -64,6 +64,7 @@ impl HotelInput {
     /// The `faults` of reading the input, with those between its parts.
     pub fn resolve(mut self, stored: Option<&Hotel>, mut faults: Faults) -> Result<Hotel, Faults> {
         self.identify(stored);
+        self.follow_room_types(stored, &mut faults);
         let mut room_types = Vec::new();
         for (index, RoomTypeInput { mut room_type, rate_plans }) in self.room_types.into_iter().enumerate() {
             faults.at(&format!("room_types/{index}"), |faults| {
@@ -97,6 +98,30 @@ impl HotelInput {
             let plans = input.rate_plans.iter_mut().zip(room_type.rate_plans.drain(..));
             plans.for_each(|(input, plan)| input.plan = plan);
             input.room_type = room_type;
+        }
+    }
+
+    /// Compulsory charges keep their room types under new names. A list that is new or has changed must name known ones.
+    fn follow_room_types(&mut self, stored: Option<&Hotel>, faults: &mut Faults) {
+        let (old_types, old_extras) =
+            stored.map_or((&[][..], &[][..]), |hotel| (&hotel.room_types[..], &hotel.extras[..]));
+        let new_types = || self.room_types.iter().map(|input| &input.room_type);
+        for (index, extra) in self.hotel.extras.iter_mut().enumerate() {
+            let is_same = |old: &Extra| old.id == extra.id && old.room_type_names == extra.room_type_names;
+            let is_unchanged = old_extras.iter().any(is_same);
+            for name in &mut extra.room_type_names {
+                let old = old_types.iter().find(|old| old.name == *name);
+                if !is_unchanged {
+                    let is_known = old.is_some() || new_types().any(|new| new.name == *name);
+                    let unknown = Code::new("unknown-name").with("name", name.clone());
+                    faults.require(&format!("extras/{index}/room_type_names"), is_known, unknown);
+                }
+                let is_taken = !is_unchanged && new_types().any(|new| new.name == *name);
+                let renamed = old.and_then(|old| new_types().find(|new| new.id == old.id));
+                if let Some(renamed) = renamed.filter(|_| !is_taken) {
+                    name.clone_from(&renamed.name);
+                }
+            }
         }
     }
 

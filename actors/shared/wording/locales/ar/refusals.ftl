@@ -55,6 +55,8 @@ invalid-review-too-long = يُرجى اختصار النص إلى { $max } حر�
 refused-other = لم يعد هذا ممكنًا.
 guest-invalid-promo-code = { invalid-promo-code } الأسعار أدناه من دونه.
 guest-invalid-promo-code-stay = { invalid-promo-code-stay } الأسعار أدناه من دونه.
+invalid-block-closed = لم يعد من الممكن حجز غرف هذه المجموعة برمزها.
+guest-invalid-block-closed = { invalid-block-closed } الأسعار أدناه من دونه.
 guest-invalid-choose-room = تسري التواريخ الجديدة على جميع الغرف. لتغيير غرفة واحدة أو نزلائها، اخترها من صفحة الحجز.
 guest-refused-too-many-changes = { refused-late-change }
 guest-invalid-too-many-parts = { refused-late-change }
@@ -76,3 +78,5 @@ count-minutes = { $minutes ->
     [few] { $minutes } دقائق
    *[other] { $minutes } دقيقة
 }
+
+invalid-no-transfer = لا يمكن دفع هذا الحجز بتحويل مصرفي. يُرجى الدفع بالبطاقة.

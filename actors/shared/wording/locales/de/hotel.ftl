@@ -18,6 +18,7 @@ below-minimum = Darf nicht kleiner als das Minimum sein
 tax-repeated = Dieser Name steht oben schon für dieselben Nächte
 ages-overlap = Beginnen Sie mit den Jüngsten, und nennen Sie jedes Alter nur einmal
 season-with-dates = Ein Preis hat entweder eine Saison oder eigene Daten
+not-compulsory = Kategorien lassen sich nur für verpflichtende Leistungen wählen
 restricts-nothing = Bitte eine Mindest- oder Höchstdauer angeben, oder An- oder Abreise sperren
 fee-missing = Bitte die Gebühr in Prozent oder in Nächten angeben
 fee-twice = Eine Gebühr gilt in Prozent oder in Nächten, nicht beides

@@ -55,6 +55,8 @@ invalid-review-too-long = Bitte kürzen Sie den Text auf { $max } Zeichen.
 refused-other = Das ist nicht mehr möglich.
 guest-invalid-promo-code = { invalid-promo-code } Die Preise unten gelten ohne ihn.
 guest-invalid-promo-code-stay = { invalid-promo-code-stay } Die Preise unten gelten ohne ihn.
+invalid-block-closed = Die Zimmer dieser Gruppe können mit ihrem Code nicht mehr gebucht werden.
+guest-invalid-block-closed = { invalid-block-closed } Die Preise unten gelten ohne ihn.
 guest-invalid-choose-room = Neue Daten gelten für alle Zimmer. Um ein Zimmer oder seine Gäste zu ändern, wählen Sie es auf der Buchungsseite aus.
 guest-refused-too-many-changes = { refused-late-change }
 guest-invalid-too-many-parts = { refused-late-change }
@@ -67,3 +69,5 @@ count-minutes = { $minutes ->
     [one] { $minutes } Minute
    *[other] { $minutes } Minuten
 }
+
+invalid-no-transfer = Diese Buchung kann nicht per Überweisung bezahlt werden. Bitte zahlen Sie mit Karte.

@@ -56,6 +56,9 @@ invalid-line-reference = Eine Referenz muss 1 bis { $max } Zeichen haben.
 invalid-free-extra = Diese Zusatzleistung ist kostenlos, daher gibt es nichts zu buchen.
 refused-not-reversible = Nur Zusatzleistungen und ungenutzte Rabatte lassen sich stornieren. Bitte ändern Sie den Aufenthalt oder erstatten Sie die Zahlung.
 refused-no-such-invoice = Diese Rechnung gibt es nicht.
+refused-no-such-guest = Diesen Gast gibt es nicht, oder seine Daten wurden gelöscht.
+refused-same-guest = Ein Gast lässt sich nicht mit sich selbst zusammenführen. Bitte wählen Sie einen anderen Gast.
+refused-too-many-to-merge = Beim Zusammenführen lassen sich höchstens { $max } Buchungen übertragen. Bitte behalten Sie den Gast mit mehr Buchungen.
 refused-no-such-feed = Diesen Kalender gibt es nicht.
 refused-nothing-to-invoice = Diese Leistungen ergeben keinen abrechenbaren Betrag. Um eine Rechnung zu korrigieren, stornieren Sie sie zuerst.
 refused-no-tax-number = Eine Rechnung braucht die USt-IdNr. oder Steuernummer des Hotels. Die Hotelleitung kann sie in den Einstellungen eintragen.
@@ -93,7 +96,7 @@ invalid-rate-plan-reference-taken = Eine andere Rate hat dieselbe Kennung.
 invalid-test-clock-too-far = Eine Testuhr darf höchstens { $max } Tage vorgehen.
 invalid-offer-of-other-hotel = Das ist ein Angebot eines anderen Hotels.
 invalid-note = Eine Notiz muss 1 bis { $max } Zeichen haben.
-invalid-too-many-notes = Eine Buchung kann höchstens { $max } Notizen haben.
+invalid-too-many-notes = Eine Buchung oder ein Gast kann höchstens { $max } Notizen haben.
 invalid-language = Das ist kein Sprachcode wie de oder en-US.
 invalid-arrival-time = Die Ankunftszeit muss eine Uhrzeit wie 22:30 sein.
 invalid-invoice-name = Der Name der Firma oder Person muss 1 bis { $max } Zeichen haben.
@@ -127,11 +130,16 @@ invalid-external-id = Eine Referenz hat 1 bis { $max } Zeichen.
 invalid-not-arrived = Ein Gast kann nicht vor dem Anreisetag ein- oder ausgecheckt haben.
 invalid-too-many-reservations = Höchstens { $max } Buchungen sind auf einmal möglich.
 invalid-line = Bitte geben Sie eine Zeile mit 1 bis { $max } Zeichen ein.
-invalid-invoice-line = Position { $number } des Gastkontos ist keine Leistung, wurde storniert oder steht schon auf einer Rechnung.
+invalid-invoice-line = Zeile { $number } des Gastkontos ist keine Leistung dieses Zahlers, wurde storniert oder umgebucht oder steht schon auf einer Rechnung.
+invalid-line-not-movable = Zeile { $number } des Gastkontos ist keine Leistung oder wurde storniert. Zahlungen bleiben bei ihrem Zahler.
+invalid-line-invoiced = Zeile { $number } des Gastkontos steht auf einer Rechnung. Heben Sie diese zuerst auf, um die Zeile umzubuchen.
+invalid-unknown-payer = Bitte wählen Sie die buchende Person, den Gast eines Zimmers dieser Buchung oder eine Firma des Hotels.
+invalid-payer-is-company = Rechnungen und Zahlungen einer Firma laufen über ihr eigenes Konto, nicht über die Buchung.
 invalid-too-many-invoice-lines = Eine Rechnung hat höchstens { $max } verschiedene Leistungen. Bitte wählen Sie einen Teil der Positionen.
 invalid-too-many-invoices = Eine Buchung hat höchstens { $max } Rechnungen.
 invalid-invoice-paid = Dieser Betrag lässt sich auf der Rechnung nicht als bezahlt ausweisen.
 invalid-registered-guests = Bitte geben Sie 1 bis { $max } Gäste an, höchstens so viele wie gebucht.
+invalid-register-lacks = Bei Gast { $person } fehlt eine Angabe, die das Gästeverzeichnis des Hotels verlangt.
 invalid-birth-date = Ein Geburtsdatum muss in der Vergangenheit liegen.
 invalid-day-use = Ein Tageszimmer braucht ein Angebot für eine Nacht ohne Extras und mit Zahlung im Hotel.
 invalid-day-use-fixed = Ein Tageszimmer lässt sich nicht ändern. Bitte stornieren Sie es und buchen Sie neu.
@@ -193,3 +201,42 @@ staff-refused-stop-sell = Für die Nacht vom { $date } gilt ein Verkaufsstopp. S
 staff-refused-offer-expired = Der Preis war älter als eine halbe Stunde. Hier ist der aktuelle.
 staff-refused-unpaid-rooms = Für diese Nächte lassen sich keine weiteren unbezahlten Zimmer buchen.
 staff-refused-unpaid-limit = { staff-refused-unpaid-rooms }
+
+## Firmen
+
+refused-no-such-company = Diese Firma gibt es nicht.
+refused-company-inactive = Diese Firma ist nicht aktiv. Bitte aktivieren Sie sie zuerst.
+refused-too-many-companies = Ein Hotel hat höchstens { $max } Firmen.
+refused-company-code-taken = Eine Aktion oder eine Firma hat diesen Code schon. Bitte wählen Sie einen anderen.
+refused-offers-of-several-companies = Alle Angebote einer Buchung müssen für dieselbe Firma gelten.
+refused-only-reversals = Die Stornierungen übersteigen die neuen Leistungen. Bitte warten Sie weitere Leistungen ab, oder stornieren Sie die frühere Rechnung und stellen Sie eine neue aus.
+refused-no-such-account-entry = Diesen Eintrag gibt es im Konto nicht.
+refused-entry-is-no-payment = Dieser Eintrag ist keine Zahlung. Eine Rechnung wird mit einer Stornorechnung aufgehoben.
+refused-company-invoice-not-open = Eine dieser Rechnungen ist bezahlt, storniert oder an jemand anderen gerichtet.
+refused-nothing-to-allocate = Die Zahlung hat kein Guthaben mehr, oder keine Rechnung ist offen.
+refused-entry-closed = Dieser Eintrag ist ein Test oder lautet auf eine frühere Währung und lässt sich nicht mehr ändern.
+refused-statement-too-long = Der Zeitraum hat mehr als { $max } Zeilen. Bitte wählen Sie einen kürzeren.
+refused-currency-in-accounts = Die Währung bleibt { $currency }, solange Firmen offene Posten oder Leistungen ohne Rechnung haben.
+
+refused-no-such-block = Dieses Kontingent gibt es nicht.
+refused-below-pick-up =
+    Für die Nacht vom { $date } { $rooms ->
+        [one] ist ein Zimmer
+       *[other] sind { $rooms } Zimmer
+    } abgerufen, daher kann das Kontingent nicht weniger haben.
+staff-invalid-block-closed = Dieses Kontingent ist storniert. Machen Sie es zuerst vorläufig oder fest.
+invalid-outside-block = Das Kontingent hat in diesen Nächten keine solchen Zimmer.
+invalid-offer-of-other-block = Zimmer eines Kontingents können nicht zusammen mit anderen Angeboten gebucht werden. Fragen Sie neue Angebote ab.
+invalid-block-rooms = Ein Kontingent braucht Zimmer, jeweils mit Anzahl und gültigem Preis, alle innerhalb von { $nights } Nächten.
+invalid-block-has-pick-ups = Aus diesem Kontingent sind Zimmer abgerufen. Stornieren Sie zuerst diese Buchungen, oder geben Sie die übrigen Zimmer frei.
+invalid-cut-off = Die Abruffrist muss zwischen heute und der letzten Abreise liegen.
+invalid-no-organiser = Wählen Sie den Veranstalter, der zahlt.
+invalid-rooming-lines = Eine Zimmerliste hat 1 bis { $max } Gäste. Fügen Sie eine längere in Teilen hinzu.
+invalid-room-too-small = Das Zimmer ist für diese Gäste zu klein.
+invalid-already-in-block = Dieser Gast hat in diesen Nächten schon ein Zimmer des Kontingents.
+
+invalid-unknown-terms = Das Hotel hat keine Bedingungen mit diesem Namen.
+invalid-terms-at-hotel = Wer im Hotel zahlt, hat keine anderen Zahlungsbedingungen. Bitte wählen Sie eines von beiden.
+invalid-deadline = Bitte wählen Sie ein Datum von heute bis zum Anreisetag.
+invalid-option-paid = Eine Buchung, die sofort bezahlt wird, kann keine Option sein.
+invalid-not-an-option = Diese Reservierung ist keine Option.

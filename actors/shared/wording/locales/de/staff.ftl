@@ -15,3 +15,15 @@ not-an-id = Bitte eine Kennung angeben, die mit { $prefix } beginnt
 null = Darf nicht leer sein
 unknown-member = Dieses Feld ist unbekannt
 unknown-members = Ein Feld ist unbekannt
+
+rooming-list-headings = Die erste Zeile braucht Überschriften, etwa Name, E-Mail, Anreise, Abreise und Zimmertyp.
+rooming-list-values = Die Zeile hat mehr Werte als Überschriften. Setzen Sie einen Wert mit Komma in Anführungszeichen.
+rooming-list-name = Der Name fehlt oder ist zu lang.
+rooming-list-email = Die E-Mail-Adresse ist ungültig.
+rooming-list-phone = Die Telefonnummer braucht ihre Ländervorwahl, etwa +49 30 1234567.
+rooming-list-date = Schreiben Sie Daten als 30.06.2027 oder 2027-06-30.
+rooming-list-stay = Die Abreise muss 1 bis 60 Nächte nach der Anreise liegen.
+rooming-list-room-type = Das Hotel hat keinen Zimmertyp mit diesem Namen.
+rooming-list-adults = Die Erwachsenen müssen eine Zahl ab 1 sein.
+rooming-list-children = Die Kinder müssen eine Zahl sein.
+rooming-list-requests = Die Wünsche haben mehr als 1.000 Zeichen.

@@ -10,3 +10,4 @@ hint-invalid-fee-above-difference = The maximum is { $max } minor units.
 hint-invalid-amount = It must be from { $min } to { $max } minor units, in steps of { $increment }.
 hint-invalid-invoice-paid = It must be from { $min } to { $max } minor units.
 hint-invalid-payment-method = Send its id, such as `pm_card_visa`.
+hint-invalid-register-lacks = Send `{ $path }` for this person.

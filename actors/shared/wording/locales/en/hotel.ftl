@@ -20,6 +20,7 @@ below-minimum = must not be less than the minimum
 tax-repeated = this name is used above for some of the same nights
 ages-overlap = the ages overlap: list the youngest children first, and each age once
 season-with-dates = a price has either a season, or dates and weekdays
+not-compulsory = can only be chosen for a compulsory charge
 restricts-nothing = needs a minimum or maximum stay, or to be closed to arrival or departure
 fee-missing = missing: enter the fee in percent or in nights
 fee-twice = a fee is in percent or in nights, not both

@@ -57,6 +57,8 @@ invalid-review-too-long = Please shorten this to { $max } characters.
 refused-other = This is no longer possible.
 guest-invalid-promo-code = { invalid-promo-code } The prices below are without it.
 guest-invalid-promo-code-stay = { invalid-promo-code-stay } The prices below are without it.
+invalid-block-closed = The rooms of this group can no longer be booked with its code.
+guest-invalid-block-closed = { invalid-block-closed } The prices below are without it.
 guest-invalid-choose-room = New dates apply to all rooms. To change one room or its guests, choose that room on the booking page.
 guest-refused-too-many-changes = { refused-late-change }
 guest-invalid-too-many-parts = { refused-late-change }
@@ -72,3 +74,5 @@ count-minutes = { $minutes ->
     [one] { $minutes } minute
    *[other] { $minutes } minutes
 }
+
+invalid-no-transfer = This booking cannot be paid by bank transfer. Please pay by card.

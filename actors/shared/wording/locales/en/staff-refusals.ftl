@@ -58,6 +58,9 @@ invalid-line-reference = A reference must have 1 to { $max } characters.
 invalid-free-extra = This extra is free, so there is nothing to post.
 refused-not-reversible = Only incidentals and unused discounts can be reversed. Please change the stay, or refund the payment.
 refused-no-such-invoice = There is no such invoice.
+refused-no-such-guest = There is no such guest, or the guest’s data has been erased.
+refused-same-guest = A guest cannot be merged with themselves. Please choose another guest.
+refused-too-many-to-merge = A merge can move at most { $max } bookings. Please keep the guest who has more bookings.
 refused-no-such-feed = There is no such calendar feed.
 refused-nothing-to-invoice = These charges add up to nothing that can be invoiced. To correct an invoice, cancel it first.
 refused-no-tax-number = An invoice needs the hotel’s VAT ID or tax number. A manager can enter it in the hotel’s settings.
@@ -95,7 +98,7 @@ invalid-rate-plan-reference-taken = Another rate plan has the same reference.
 invalid-test-clock-too-far = A test clock can be at most { $max } days ahead.
 invalid-offer-of-other-hotel = This is an offer of another hotel.
 invalid-note = A note must have 1 to { $max } characters.
-invalid-too-many-notes = A booking can have at most { $max } notes.
+invalid-too-many-notes = A booking or a guest can have at most { $max } notes.
 invalid-language = This is not a language code such as ja or en-US.
 invalid-arrival-time = The arrival time must be a time of day such as 22:30.
 invalid-invoice-name = The name of the company or person must have 1 to { $max } characters.
@@ -129,11 +132,16 @@ invalid-external-id = A reference has 1 to { $max } characters.
 invalid-not-arrived = A guest cannot have checked in or out before the check-in date.
 invalid-too-many-reservations = At most { $max } bookings are possible at a time.
 invalid-line = Please enter one line of 1 to { $max } characters.
-invalid-invoice-line = Line { $number } of the folio is not a charge, was reversed, or is on an invoice already.
+invalid-invoice-line = Line { $number } of the folio is not a charge of this payer, was reversed or moved, or is on an invoice already.
+invalid-line-not-movable = Line { $number } of the folio is not a charge, or was reversed. Payments stay with their payer.
+invalid-line-invoiced = Line { $number } of the folio is on an invoice. To move it, cancel that invoice first.
+invalid-unknown-payer = Please choose the booker, the guest of one of the booking’s rooms, or one of the hotel’s companies.
+invalid-payer-is-company = A company is invoiced and pays on its own account, not on the booking.
 invalid-too-many-invoice-lines = An invoice has at most { $max } different charges. Please choose some of the folio’s lines.
 invalid-too-many-invoices = A booking has at most { $max } invoices.
 invalid-invoice-paid = This amount cannot be stated as paid on the invoice.
 invalid-registered-guests = Please enter 1 to { $max } guests, at most as many as are booked.
+invalid-register-lacks = Guest { $person } lacks a detail that the hotel’s guest register asks for.
 invalid-birth-date = A date of birth must be in the past.
 invalid-day-use = Day use needs an offer for one night without extras, and payment at the hotel.
 invalid-day-use-fixed = A day use cannot be changed. Please cancel it, and book again.
@@ -196,3 +204,42 @@ staff-refused-stop-sell = The night of { $date } is closed for sale. You can ope
 staff-refused-offer-expired = The price was more than half an hour old. Here is the current one.
 staff-refused-unpaid-rooms = No more unpaid rooms can be booked for these nights.
 staff-refused-unpaid-limit = { staff-refused-unpaid-rooms }
+
+## Companies
+
+refused-no-such-company = There is no such company.
+refused-company-inactive = This company is not active. Please activate it first.
+refused-too-many-companies = A hotel has at most { $max } companies.
+refused-company-code-taken = A promotion or a company already has this code. Please choose another.
+refused-offers-of-several-companies = All offers of a booking must be for the same company.
+refused-only-reversals = The reversals exceed the new charges. Please wait for further charges, or cancel the earlier invoice and issue a new one.
+refused-no-such-account-entry = The account has no such entry.
+refused-entry-is-no-payment = This entry is not a payment. An invoice is cancelled with a credit note.
+refused-company-invoice-not-open = One of these invoices is paid, cancelled, or addressed to somebody else.
+refused-nothing-to-allocate = The payment has no credit left, or no invoice is open.
+refused-entry-closed = This entry is a test or is in an earlier currency, and cannot be changed any more.
+refused-statement-too-long = The period has more than { $max } rows. Please choose a shorter one.
+refused-currency-in-accounts = The currency stays { $currency } as long as companies have open items or charges without an invoice.
+
+refused-no-such-block = There is no such block.
+refused-below-pick-up =
+    { $rooms ->
+        [one] One room is
+       *[other] { $rooms } rooms are
+    } picked up for the night of { $date }, so the block cannot have fewer.
+staff-invalid-block-closed = This block is cancelled. Make it tentative or definite first.
+invalid-outside-block = The block has no such rooms on these nights.
+invalid-offer-of-other-block = Rooms of a block cannot be booked together with other offers. Ask for new offers.
+invalid-block-rooms = A block needs rooms, each with a number and a valid price, all within { $nights } nights.
+invalid-block-has-pick-ups = Rooms of this block are picked up. Cancel those bookings first, or release the other rooms.
+invalid-cut-off = The cut-off must be between today and the last departure.
+invalid-no-organiser = Choose the organiser who pays.
+invalid-rooming-lines = A rooming list has 1 to { $max } guests. Add a longer one in parts.
+invalid-room-too-small = The room is too small for these guests.
+invalid-already-in-block = This guest already has a room of the block on these nights.
+
+invalid-unknown-terms = The hotel has no terms of this name.
+invalid-terms-at-hotel = A guest who pays at the hotel has no other payment terms. Please choose one or the other.
+invalid-deadline = Please choose a date from today to the day of arrival.
+invalid-option-paid = A booking that is paid now cannot be an option.
+invalid-not-an-option = This reservation is not an option.

@@ -17,3 +17,15 @@ not-an-id = must be an id that begins with `{ $prefix }`
 null = must not be null: omit it to leave it unchanged
 unknown-member = not a known field
 unknown-members = a member is not a known field
+
+rooming-list-headings = The first line needs headings, such as Name, Email, Arrival, Departure and Room type.
+rooming-list-values = There are more values than headings. Put a value with a comma in quotation marks.
+rooming-list-name = The name is missing or too long.
+rooming-list-email = The email address is not valid.
+rooming-list-phone = The phone number needs its country code, such as +33 4 50 12 34 56.
+rooming-list-date = Write dates as 2027-06-30 or 30.06.2027.
+rooming-list-stay = The departure must be 1 to 60 nights after the arrival.
+rooming-list-room-type = The hotel has no room type with this name.
+rooming-list-adults = The adults must be a number, from 1.
+rooming-list-children = The children must be a number.
+rooming-list-requests = The requests have more than 1,000 characters.

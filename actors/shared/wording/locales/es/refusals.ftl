@@ -55,6 +55,8 @@ invalid-review-too-long = Acorte el texto a { $max } caracteres.
 refused-other = Esto ya no es posible.
 guest-invalid-promo-code = { invalid-promo-code } Los precios siguientes no lo incluyen.
 guest-invalid-promo-code-stay = { invalid-promo-code-stay } Los precios siguientes no lo incluyen.
+invalid-block-closed = Las habitaciones de este grupo ya no se pueden reservar con su código.
+guest-invalid-block-closed = { invalid-block-closed } Los precios siguientes no lo incluyen.
 guest-invalid-choose-room = Las nuevas fechas se aplican a todas las habitaciones. Para modificar una habitación o sus huéspedes, elíjala en la página de la reserva.
 guest-refused-too-many-changes = { refused-late-change }
 guest-invalid-too-many-parts = { refused-late-change }
@@ -70,3 +72,5 @@ count-minutes = { $minutes ->
     [one] { $minutes } minuto
    *[other] { $minutes } minutos
 }
+
+invalid-no-transfer = Esta reserva no se puede pagar por transferencia. Pague con tarjeta.

@@ -55,6 +55,8 @@ invalid-review-too-long = Veuillez raccourcir ce texte à { $max } caractères.
 refused-other = Ce n’est plus possible.
 guest-invalid-promo-code = { invalid-promo-code } Les prix ci-dessous n’en tiennent pas compte.
 guest-invalid-promo-code-stay = { invalid-promo-code-stay } Les prix ci-dessous n’en tiennent pas compte.
+invalid-block-closed = Les chambres de ce groupe ne peuvent plus être réservées avec son code.
+guest-invalid-block-closed = { invalid-block-closed } Les prix ci-dessous n’en tiennent pas compte.
 guest-invalid-choose-room = Les nouvelles dates s’appliquent à toutes les chambres. Pour modifier une chambre ou ses occupants, choisissez-la sur la page de la réservation.
 guest-refused-too-many-changes = { refused-late-change }
 guest-invalid-too-many-parts = { refused-late-change }
@@ -70,3 +72,5 @@ count-minutes = { $minutes ->
     [one] { $minutes } minute
    *[other] { $minutes } minutes
 }
+
+invalid-no-transfer = Cette réservation ne peut pas être réglée par virement. Veuillez payer par carte.

@@ -55,9 +55,13 @@ invalid-review-too-long = { $max }文字以内に短くしてください。
 refused-other = このお手続きはできなくなりました。
 guest-invalid-promo-code = { invalid-promo-code }以下はコードを適用していない料金です。
 guest-invalid-promo-code-stay = { invalid-promo-code-stay }以下はコードを適用していない料金です。
+invalid-block-closed = このグループの客室は、コードでのご予約を締め切りました。
+guest-invalid-block-closed = { invalid-block-closed }以下はコードを適用していない料金です。
 guest-invalid-choose-room = 新しい日程はすべての客室に適用されます。1室だけ変更する場合は、予約ページでその客室を選んでください。
 guest-refused-too-many-changes = { refused-late-change }
 guest-invalid-too-many-parts = { refused-late-change }
 count-nights = { $nights }泊
 count-rooms = { $rooms }室
 count-minutes = { $minutes }分
+
+invalid-no-transfer = このご予約では銀行振込をご利用いただけません。カードでお支払いください。

@@ -55,6 +55,8 @@ invalid-review-too-long = Reduza o texto para { $max } caracteres.
 refused-other = Isto não é mais possível.
 guest-invalid-promo-code = { invalid-promo-code } Os preços abaixo não o incluem.
 guest-invalid-promo-code-stay = { invalid-promo-code-stay } Os preços abaixo não o incluem.
+invalid-block-closed = Os quartos deste grupo já não podem ser reservados com o respetivo código.
+guest-invalid-block-closed = { invalid-block-closed } Os preços abaixo não o incluem.
 guest-invalid-choose-room = As novas datas valem para todos os quartos. Para alterar um quarto ou seus hóspedes, escolha-o na página da reserva.
 guest-refused-too-many-changes = { refused-late-change }
 guest-invalid-too-many-parts = { refused-late-change }
@@ -70,3 +72,5 @@ count-minutes = { $minutes ->
     [one] { $minutes } minuto
    *[other] { $minutes } minutos
 }
+
+invalid-no-transfer = Esta reserva não pode ser paga por transferência. Pague com cartão.
