@@ -1,5 +1,7 @@
 //! The REST API: offers and reservations for guests and partners, hotels for staff.
 
+mod blocks;
+mod companies;
 mod front_desk;
 mod money;
 mod offers;
@@ -100,8 +102,14 @@ enum Tag {
     Properties,
     /// Numbered rooms, the tape chart and housekeeping, for staff
     Rooms,
+    /// Rooms that are set aside for groups, for staff
+    Blocks,
+    /// The guests of a property, for staff
+    Guests,
     /// Invoices and credit notes
     Invoices,
+    /// Firms, travel agents and tour operators with their accounts, for staff
+    Companies,
     /// Reports and the night audit, for staff
     Reports,
     /// Test clocks, for simulating the passage of time
@@ -146,23 +154,28 @@ pub fn api(
         reservation::review::Api(shared.clone()),
         properties::operations::Api(shared.clone()),
         (properties::calendar::Api(shared.clone()), properties::price_list::Api(shared.clone())),
-        front_desk::check_in_out::Api(shared.clone()),
+        (front_desk::check_in_out::Api(shared.clone()), front_desk::stay_lists::Api(shared.clone())),
         front_desk::staff_bookings::Api(shared.clone()),
-        money::collection::Api(shared.clone()),
+        (money::collection::Api(shared.clone()), front_desk::deadlines::Api(shared.clone())),
         (
             money::postings::Api(shared.clone()),
             money::invoices::Api(shared.clone()),
             money::folio_lines::Api(shared.clone()),
+            companies::operations::Api(shared.clone()),
+            companies::accounts::Api(shared.clone()),
             front_desk::guests::Api(shared.clone()),
+            front_desk::notes::Api(shared.clone()),
         ),
         (
             transfer::external::Api(shared.clone()),
             rooms::feeds::Api(shared.clone()),
             transfer::export::Api(shared.clone()),
+            front_desk::register::Api(shared.clone()),
         ),
         (
             rooms::operations::Api(shared.clone()),
             rooms::tape_chart::Api(shared.clone()),
+            blocks::Api(shared.clone()),
             reports::Api(shared.clone()),
         ),
         test_clocks::Api(shared),
@@ -213,7 +226,16 @@ impl Shared {
         let read = |hotel| async move { (hotel, hotel_time(&self.client, call, &self.links, hotel).await) };
         let times: BTreeMap<_, _> = join_all(hotels.into_iter().map(read)).await.into_iter().collect();
         let time_at = |hotel| times.get(&hotel).copied().unwrap_or_else(now);
-        let response = |found: Reservation| {
+        // The call that returned the reservations has verified the token. A hold has no record, and is the hot path.
+        let is_linked = reservations.iter().any(Reservation::was_confirmed);
+        let caller = call.token.as_deref().filter(|_| is_linked).and_then(token::unverified_principal);
+        let response = |mut found: Reservation| {
+            // The id would tell a booker whether an address is that of an earlier guest.
+            let may_read =
+                |caller| contracts::staff_may(caller, found.hotel, contracts::scope::RESERVATIONS_READ);
+            if !caller.as_ref().is_some_and(may_read) {
+                found.detach_guests();
+            }
             let now = time_at(found.hotel);
             let url = self.payment_url(call, &found);
             let mut response = ReservationResponse::new(found, now);
@@ -259,6 +281,8 @@ pub(crate) fn problem(refusal: Refusal) -> Problem {
         | Refusal::NoSuchLine
         | Refusal::NoSuchInvoice
         | Refusal::NoSuchFeed
+        | Refusal::NoSuchGuest
+        | Refusal::NoSuchBlock
         | Refusal::NoSuchChange => of(&problem_types::NOT_FOUND),
         Refusal::Invalid(_)
         | Refusal::InvalidItem { .. }
@@ -267,6 +291,8 @@ pub(crate) fn problem(refusal: Refusal) -> Problem {
         | Refusal::InThePast { .. }
         | Refusal::BeyondHorizon { .. }
         | Refusal::NothingChanges
+        | Refusal::SameGuest
+        | Refusal::TooManyToMerge { .. }
         | Refusal::NotPayable(NotPayable::WrongAmount { .. } | NotPayable::BeyondBankLimits { .. }) => {
             of(&problem_types::UNPROCESSABLE)
         }
@@ -278,6 +304,7 @@ pub(crate) fn problem(refusal: Refusal) -> Problem {
         }
         Refusal::LineReferenceTaken { .. } => of(&problems::LINE_REFERENCE_TAKEN),
         Refusal::NotReversible => of(&problems::NOT_REVERSIBLE),
+        Refusal::Company(why) => of(companies::problem_type(why)),
         Refusal::Inactive => of(&problems::INACTIVE),
         Refusal::OfferExpired => of(&problems::OFFER_EXPIRED),
         Refusal::TooManyHolds { limit } | Refusal::TooManyRooms { limit } => {
@@ -335,6 +362,10 @@ pub(crate) fn problem(refusal: Refusal) -> Problem {
         Refusal::InventoryBelowTaken { night, taken, .. } => {
             of(&problems::INVENTORY_BELOW_TAKEN).with("night", &night.to_string()).with("taken", &taken)
         }
+        Refusal::BelowPickUp { night, picked_up } => {
+            of(&problems::INVENTORY_BELOW_TAKEN).with("night", &night.to_string()).with("taken", &picked_up)
+        }
+        Refusal::InLine { ref why, .. } => problem((**why).clone()),
         Refusal::TooLateToCancel { until, .. } => {
             of(&problems::CANCELLATION_CLOSED).with("cancellable_until", &edge::Instant::from(until))
         }

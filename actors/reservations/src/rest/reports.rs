@@ -200,13 +200,16 @@ struct NightAudit {
     stale_feed_room_ids: Vec<String>,
 }
 
-/// A reservation that needs a decision.
+/// A stay or a reservation that needs a decision.
 #[derive(Debug, Object)]
 struct NightAuditTask {
     /// The reason.
     kind: NightAuditTaskKind,
     /// The reservation.
     reservation_id: String,
+    /// The room, from `stays` of the reservation. Absent if the task is about all of it.
+    #[oai(skip_serializing_if_is_none)]
+    stay_id: Option<String>,
 }
 
 /// Why a reservation needs a decision.
@@ -220,6 +223,7 @@ enum NightAuditTaskKind {
     OpenBalance,
     CancelledAtPortal,
     OwedToGuest,
+    OverdueDeposit,
 }
 
 /// A night on which more rooms of a type are taken than exist.
@@ -235,18 +239,21 @@ struct Overbooking {
 
 impl From<reservations::NightAudit> for NightAudit {
     fn from(audit: reservations::NightAudit) -> Self {
-        let task = |(task, reservation): (AuditTask, domain::ReservationId)| NightAuditTask {
-            kind: match task {
-                AuditTask::OverdueArrival => NightAuditTaskKind::OverdueArrival,
-                AuditTask::OverdueDeparture => NightAuditTaskKind::OverdueDeparture,
-                AuditTask::NoRoom => NightAuditTaskKind::NoRoom,
-                AuditTask::PaymentRequested => NightAuditTaskKind::PaymentRequested,
-                AuditTask::OpenBalance => NightAuditTaskKind::OpenBalance,
-                AuditTask::CancelledAtPortal => NightAuditTaskKind::CancelledAtPortal,
-                AuditTask::OwedToGuest => NightAuditTaskKind::OwedToGuest,
-            },
-            reservation_id: reservation.to_string(),
-        };
+        let task =
+            |(task, reservation, stay): (AuditTask, domain::ReservationId, Option<u16>)| NightAuditTask {
+                kind: match task {
+                    AuditTask::OverdueArrival => NightAuditTaskKind::OverdueArrival,
+                    AuditTask::OverdueDeparture => NightAuditTaskKind::OverdueDeparture,
+                    AuditTask::NoRoom => NightAuditTaskKind::NoRoom,
+                    AuditTask::PaymentRequested => NightAuditTaskKind::PaymentRequested,
+                    AuditTask::OpenBalance => NightAuditTaskKind::OpenBalance,
+                    AuditTask::CancelledAtPortal => NightAuditTaskKind::CancelledAtPortal,
+                    AuditTask::OwedToGuest => NightAuditTaskKind::OwedToGuest,
+                    AuditTask::OverdueDeposit => NightAuditTaskKind::OverdueDeposit,
+                },
+                reservation_id: reservation.to_string(),
+                stay_id: stay.map(|stay| stay.to_string()),
+            };
         let overbooking = |reservations::Overbooking { night, room_type, rooms }| Overbooking {
             date: api_types::date(night),
             room_type_id: room_type.to_string(),

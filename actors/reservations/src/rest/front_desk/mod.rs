@@ -1,5 +1,10 @@
-//! The work of staff with guests: their bookings, their arrival and departure, and their profiles.
+//! The work of staff with guests: their bookings, their arrival and departure, and their records.
 
+mod booking_list;
 pub(super) mod check_in_out;
+pub(super) mod deadlines;
 pub(super) mod guests;
+pub(super) mod notes;
+pub(super) mod register;
 pub(super) mod staff_bookings;
+pub(super) mod stay_lists;

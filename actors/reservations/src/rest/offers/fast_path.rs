@@ -87,6 +87,7 @@ mod tests {
                 }],
                 savings: optional.then(|| money.clone()),
                 promo_code: optional.then(|| "SPRING".into()),
+                company_total: optional.then(|| money.clone()),
                 extras: optional.then(|| {
                     let (extra_id, name) = ("ext_1".into(), "Parking".into());
                     vec![BookedExtra {
@@ -96,6 +97,7 @@ mod tests {
                         date,
                         night_count: Some(2),
                         amount: 1_800,
+                        compulsory: Some(true),
                     }]
                 }),
                 taxes: vec![Tax {
@@ -116,6 +118,8 @@ mod tests {
                 },
                 payment: OfferPayment {
                     due: api_types::PaymentDue::AtHotel,
+                    transfer_days: Some(7),
+                    by_transfer: None,
                     now: money.clone(),
                     later: optional.then(|| vec![ScheduledCharge { at: instant, amount: money.clone() }]),
                 },

@@ -68,6 +68,12 @@ impl Api {
         extras: Parameter<Option<String>>,
         /// For staff: also lists rooms that restrictions or closed nights exclude. They are booked with an `override_reason`.
         override_restrictions: Parameter<Option<bool>>,
+        /// For staff: lists the rooms of this block instead, at its rates. Booking one is a pick-up. Others send the block's `promo_code`.
+        #[oai(validator(max_length = 64))]
+        block_id: Parameter<Option<String>>,
+        /// For staff: the company that a new booking is for, which adds its negotiated rate plans. Guests give its code as `promo_code`.
+        #[oai(validator(max_length = 64))]
+        company_id: Parameter<Option<String>>,
         limit: Parameter<OptionalLimit>,
         #[oai(name = "cursor")] paging: Paging,
     ) -> Result<Json<Page<OfferItem>>, ApiError> {
@@ -99,6 +105,8 @@ impl Api {
             promo_code: promo_code.0,
             extras,
             overrides_restrictions: override_restrictions.0.unwrap_or(false),
+            block: block_id.0.map(|id| api_types::id_in_body(&id, "/block_id")).transpose()?,
+            company: company_id.0.map(|id| api_types::id_in_body(&id, "/company_id")).transpose()?,
             ..unnamed.with_party(guests, rooms.0, children)
         };
         let (Shared { client, attempts, offers: seal, .. }, address) = (&self.0, ClientAddress::of(http));

@@ -1,7 +1,9 @@
 //! Operations on the calendar: rates, inventory and restrictions of single nights.
 
 use api_types::{Bounded, scope};
-use contracts::reservations::{self, CALENDAR_ROOMS_MAX, CalendarEdit, GetCalendar, Nights, SetCalendar};
+use contracts::reservations::{
+    self, CALENDAR_ROOMS_MAX, CalendarEdit, GetBlockedRooms, GetCalendar, Nights, RoomNights, SetCalendar,
+};
 use domain::{Days, HotelId, RatePlanId, RoomTypeId};
 use edge::{ApiError, Json, MergePatch, NoContent, Page, SignedIn};
 use poem_openapi::param::{Path, Query as Parameter};
@@ -68,9 +70,11 @@ pub struct CalendarNight {
     /// The number of rooms, if it differs from the room type's own; null: the same.
     #[oai(nullable)]
     pub rooms: Option<u32>,
-    /// The number of rooms held or sold.
+    /// The number of rooms held, sold or blocked.
     pub taken: u32,
-    /// The number of rooms that can be sold; 0 while the night is closed.
+    /// The part of `taken` that definite blocks keep for their guests.
+    pub blocked: u32,
+    /// The number of rooms that can be sold, with the room type's `max_overbooking`; 0 while the night is closed.
     pub rooms_left: u32,
     /// The prices of the rate plans.
     pub prices: Vec<NightPrice>,
@@ -138,10 +142,14 @@ impl Api {
     ) -> Result<Json<Page<CalendarNight>>, ApiError> {
         let (hotel, room_type) = ids(&hotel_id, &room_type_id)?;
         let nights = Nights { from: api_types::contract_date(from.0), to: api_types::contract_date(to.0) };
-        let nights = self.0.call(&caller.call(), GetCalendar { hotel, room_type, nights }).await?;
+        let found = self.0.call(&caller.call(), GetCalendar { hotel, room_type, nights }).await?;
+        let blocked = self.0.call(&caller.call(), GetBlockedRooms { hotel, nights }).await?;
         let room_types = self.0.hotel(&caller.call(), hotel).await?.room_types;
-        let own = room_types.iter().find(|known| known.id == room_type).map_or(0, |known| known.rooms);
-        Ok(Json(Page::single(nights.into_iter().map(|night| CalendarNight::new(night, own)).collect())))
+        let known = room_types.iter().find(|known| known.id == room_type);
+        let known = known.ok_or_else(|| crate::rest::problem(reservations::Refusal::NoSuchRoomType))?;
+        Ok(Json(Page::single(
+            found.into_iter().map(|night| CalendarNight::new(night, known, &blocked)).collect(),
+        )))
     }
 
     /// Set rates, inventory or restrictions for a range of nights
@@ -185,10 +193,12 @@ impl Api {
         let (call, mut items) = (caller.call(), Vec::new());
         let hotel = self.0.hotel(&call, api_types::id_in_path(&hotel_id)?).await?;
         let nights = Nights { from: api_types::contract_date(from.0), to: api_types::contract_date(to.0) };
+        let blocked = self.0.call(&call, GetBlockedRooms { hotel: hotel.id, nights }).await?;
         for room_type in &hotel.room_types {
             let found =
                 self.0.call(&call, GetCalendar { hotel: hotel.id, room_type: room_type.id, nights }).await?;
-            let nights = found.into_iter().map(|night| CalendarNight::new(night, room_type.rooms)).collect();
+            let nights =
+                found.into_iter().map(|night| CalendarNight::new(night, room_type, &blocked)).collect();
             items.push(RoomTypeCalendar { room_type_id: room_type.id.to_string(), nights });
         }
         Ok(Json(Page::single(items)))
@@ -253,18 +263,19 @@ impl CalendarUpdate {
 }
 
 impl CalendarNight {
-    /// `own` is the room type's number of rooms.
-    fn new((date, night, prices): contracts::reservations::CalendarNight, own: u32) -> Self {
+    fn new(
+        (date, night, prices): contracts::reservations::CalendarNight,
+        room_type: &domain::RoomType,
+        blocked: &RoomNights,
+    ) -> Self {
+        let own = room_type.inventory();
         let price = |(plan, amount): (RatePlanId, i64)| NightPrice { rate_plan_id: plan.to_string(), amount };
         Self {
             date: api_types::date(date),
             rooms: night.rooms,
             taken: night.taken,
-            rooms_left: if night.stop_sell {
-                0
-            } else {
-                night.rooms.unwrap_or(own).saturating_sub(night.taken)
-            },
+            blocked: blocked.get(&(room_type.id, date)).copied().unwrap_or(0),
+            rooms_left: if night.stop_sell { 0 } else { own.limit(night.rooms).saturating_sub(night.taken) },
             own_prices: night.prices.iter().copied().map(price).collect(),
             prices: prices.into_iter().map(price).collect(),
             stop_sell: night.stop_sell,

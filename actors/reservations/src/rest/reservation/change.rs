@@ -2,16 +2,17 @@
 
 use api_types::{Money, scope};
 use contracts::reservations::{
-    self, CancelRoom, ChangeOffer, GetReservation, PreviewCancelRoom, PreviewChange, Quote, StayChange,
-    WithdrawChange,
+    self, AddStays, CancelRoom, ChangeOffer, GetReservation, PreviewCancelRoom, PreviewChange, Quote,
+    StayChange, WithdrawChange,
 };
 use domain::ReservationId;
-use edge::{ApiError, ClientAddress, IfMatch, Json, OptionalJson, SignedIn, WithETag};
+use edge::{ApiError, ClientAddress, Created, IfMatch, Json, OptionalJson, SignedIn, WithETag};
 use poem_openapi::param::{Header, Path, Query as Parameter};
 use poem_openapi::{Object, OpenApi};
 use use_cases::changes::{self, StayChangeOutcome};
 
 use super::response::ReservationResponse;
+use super::stays::StayCreate;
 use crate::rest::{Shared, Tag, expected_version, now, problem};
 
 pub(in crate::rest) struct Api(pub Shared);
@@ -21,7 +22,7 @@ pub(in crate::rest) struct Api(pub Shared);
 #[oai(deny_unknown_fields)]
 struct ReservationChange {
     /// The sealed offer of the new stay, from `GET /v1/hotels/{hotel_id}/offers` with this `reservation_id`.
-    #[oai(validator(min_length = 10, max_length = 40000))]
+    #[oai(validator(min_length = 10, max_length = 400000))]
     offer: String,
     /// The part of the difference that the hotel keeps if the new stay costs less. Only for the hotel, which by default keeps
     /// nothing.
@@ -30,6 +31,18 @@ struct ReservationChange {
     /// difference. Tourist taxes follow the new stay.
     #[oai(default)]
     keep_price: bool,
+}
+
+/// The rooms to add.
+#[derive(Debug, Object)]
+#[oai(deny_unknown_fields)]
+struct ReservationStaysCreate {
+    /// A sealed offer for a new booking, from `GET /v1/hotels/{hotel_id}/offers` without `reservation_id`.
+    #[oai(validator(min_length = 10, max_length = 20000))]
+    offer: Option<String>,
+    /// In place of `offer`: up to ten offers, each with the name of its guest.
+    #[oai(validator(min_items = 1, max_items = 10))]
+    stays: Option<Vec<StayCreate>>,
 }
 
 /// How to cancel one room.
@@ -52,7 +65,7 @@ pub enum StayChangeStatus {
 
 /// A change of the stay, and its cost.
 #[derive(Debug, Clone, Object)]
-#[oai(rename = "StayChange")]
+#[oai(rename = "StayChange", skip_serializing_if_is_none)]
 pub struct StayChangeResponse {
     /// `preview` for a dry run; `awaiting_payment` while the rooms of both stays are held; `done` when the reservation has the new
     /// stay.
@@ -79,16 +92,12 @@ pub struct StayChangeResponse {
     /// The amount refunded to the guest.
     pub refundable: Money,
     /// The part of the difference that the hotel keeps: the fee of the rate plan for the released nights.
-    #[oai(skip_serializing_if_is_none)]
     pub penalty: Option<Money>,
     /// The part of earlier refunds by staff that is deducted from the refund.
-    #[oai(skip_serializing_if_is_none)]
     pub discount_used: Option<Money>,
     /// The amount that is still due afterwards, without `taxes_at_hotel`. The reservation's `payment` tells when.
-    #[oai(skip_serializing_if_is_none)]
     pub due_at_hotel: Option<Money>,
     /// Until when it has to be paid. Then the reservation stays as it was.
-    #[oai(skip_serializing_if_is_none)]
     pub hold_expires_at: Option<edge::Instant>,
 }
 
@@ -168,6 +177,30 @@ impl Api {
             Ok(StayChangeOutcome::Later(seconds)) => Err(super::admission::later(seconds)),
             Err(failure) => Err(edge::api_error(failure, problem)),
         }
+    }
+
+    /// Add rooms
+    ///
+    /// For staff: adds rooms of any type and dates to a reservation that is confirmed or checked in. They have the price and the terms
+    /// of their offer, and are the last of `stays`; the other rooms stay as they are. No payment is awaited. A reservation has up to 50
+    /// rooms within 60 nights (422). 409 `sold-out`, `stop-sell` or `stay-restricted`, 410 `offer-expired`. Repeating it adds nothing,
+    /// unless `If-Match` has the present version.
+    #[oai(path = "/reservations/:reservation_id/stays", method = "post", operation_id = "addStays")]
+    async fn add_stays(
+        &self,
+        #[oai(scope = "scope::DESK_WRITE")] caller: SignedIn,
+        #[oai(name = "If-Match")] if_match: Header<Option<IfMatch>>,
+        /// The reservation
+        reservation_id: Path<String>,
+        new: Json<ReservationStaysCreate>,
+    ) -> Result<Created<ReservationResponse>, ApiError> {
+        let reservation = api_types::id_in_path::<ReservationId>(&reservation_id)?;
+        let ReservationStaysCreate { offer, stays } = new.0;
+        let (quote, guest_names) = self.0.open_offers(offer, stays)?;
+        let (call, expect) = (caller.call(), expected_version(if_match.0.as_ref())?);
+        let added = self.0.call(&call, AddStays { reservation, quote, guest_names, expect }).await?;
+        let (location, version) = (format!("/v1/reservations/{reservation}"), added.version.into());
+        Ok(Created::new(location, version, self.0.response(&call, added).await))
     }
 
     /// Cancel one room

@@ -11,13 +11,17 @@ use crate::rest::{Shared, Tag, expected_version, problems};
 
 pub(in crate::rest) struct Api(pub Shared);
 
-/// The proof of a guest's email address.
+/// The proof of a guest's email address, and the choice of a transfer.
 #[derive(Object)]
 #[oai(deny_unknown_fields)]
 struct ReservationConfirm {
     /// The six digits that the guest was mailed.
     #[oai(validator(min_length = 6, max_length = 20))]
     email_code: Option<String>,
+    /// Whether the guest pays the amount that is due now by bank transfer: see `payment.transfer_days` of the offer. The reservation
+    /// then has a `payment.deposit`, and counts as unpaid for the limits until that has arrived.
+    #[oai(default)]
+    by_transfer: bool,
 }
 
 #[OpenApi(prefix_path = "/v1", tag = "Tag::Reservations")]
@@ -28,6 +32,8 @@ impl Api {
     /// limit of unpaid bookings is reached. Unless it is the verified address of the user's account, the guest is mailed a code, at most once a minute: 409
     /// `email-code-required`, and 422 for a wrong code. 409 `too-many-holds` if a limit is reached and nothing can be paid.
     /// Partners and staff have no limits and need no code. Confirming again returns the same reservation.
+    ///
+    /// It also accepts an option. If staff confirms one that awaits a payment, that amount becomes a deposit with a due date.
     #[oai(
         path = "/reservations/:reservation_id/confirm",
         method = "post",
@@ -43,12 +49,21 @@ impl Api {
     ) -> Result<WithETag<ReservationResponse>, ApiError> {
         let expect = expected_version(if_match.0.as_ref())?;
         let reservation = api_types::id_in_path(&reservation_id)?;
+        let by_transfer = proof.0.as_ref().is_some_and(|proof| proof.by_transfer);
         let code =
             proof.0.and_then(|proof| proof.email_code).map(|code| code.parse::<EmailCode>()).transpose();
         let code = code.map_err(|why| ApiError::invalid("/email_code", why.to_string()))?;
         let call = caller.call();
-        let found =
-            use_cases::confirmation::confirm(&self.0.client, &call, &call, reservation, code, expect).await;
+        let found = use_cases::confirmation::confirm(
+            &self.0.client,
+            &call,
+            &call,
+            reservation,
+            code,
+            by_transfer,
+            expect,
+        )
+        .await;
         let found = found.map_err(|failure| edge::api_error(failure, crate::rest::problem))?;
         match obstacle(&found, code.is_some()) {
             Some(problem) => Err(problem.into()),

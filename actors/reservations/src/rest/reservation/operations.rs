@@ -3,9 +3,8 @@
 use api_types::details::{InvoiceAddress, arrival_time};
 use api_types::{Money, scope};
 use contracts::reservations::{
-    Cancel, DetailsChange, FindReservations, GetReservation, GetReservationByLink, Guest, GuestDetails,
-    ListBy, ListReservations, Modify, Position, Quote, Refusal, Reservation, RevokeLinks, SendLink,
-    merge_pages,
+    Cancel, DetailsChange, GetReservation, GetReservationByLink, Guest, GuestDetails, ListBy,
+    ListReservations, Modify, Position, Quote, Refusal, Reservation, RevokeLinks, SendLink, merge_pages,
 };
 use domain::{HotelId, ReservationId};
 use edge::{
@@ -182,10 +181,6 @@ impl Api {
         reference: Parameter<Option<String>>,
         /// Only if changed at or after this instant. With `hotel_id`, the list is then in the order of the last changes
         updated_since: Parameter<Option<edge::Instant>>,
-        /// With `hotel_id`: a part of the name, the phone number, the email address, the booking
-        /// number or the reference. The latest check-in comes first, and other filters are not possible
-        #[oai(validator(min_length = 1, max_length = 120))]
-        q: Parameter<Option<String>>,
         limit: Parameter<Limit>,
         cursor: Parameter<Option<Cursor>>,
     ) -> Result<Json<Page<ReservationResponse>>, ApiError> {
@@ -198,23 +193,6 @@ impl Api {
                 "/status",
                 "with `hotel_id`, only reservations that were confirmed are listed",
             ));
-        }
-        if let Some(text) = q.0 {
-            let others = status.0.is_some()
-                || check_in_from.0.is_some()
-                || check_in_to.0.is_some()
-                || reference.0.is_some()
-                || updated_since.0.is_some();
-            let hotel = hotel.filter(|_| !others);
-            let hotel = hotel
-                .ok_or_else(|| ApiError::invalid("/q", "only with `hotel_id`, and without other filters"))?;
-            let (filters, cursors) = (("listReservations", hotel, text.clone()), self.0.cursors.of(&caller));
-            let after = cursors.decode::<Position>(&filters, cursor.0)?;
-            let limit = u32::try_from(limit.0.get()).unwrap_or(20);
-            let page = self.0.call(&caller.call(), FindReservations { hotel, text, limit, after }).await?;
-            let next_cursor = page.scanned_to.map(|next| cursors.encode(&filters, &next));
-            let found = page.items.into_iter().map(|(_, one)| one).collect();
-            return Ok(Json(Page::new(self.0.responses(&caller.call(), found).await, next_cursor)));
         }
         let mut listing = ListReservations {
             by: hotel.map_or(ListBy::Owner, ListBy::Hotel),
@@ -259,7 +237,7 @@ impl Api {
     /// Get the folio of a reservation
     ///
     /// Its charges, payments and refunds. The folio is empty until the reservation is confirmed. The bearer of the secret link in a
-    /// guest's mail needs no token: the link's `key` is enough.
+    /// guest's mail needs no token: the link's `key` is enough. Only staff gets the descriptions of the incidentals that other guests pay.
     #[oai(path = "/reservations/:reservation_id/folio", method = "get", operation_id = "getFolio")]
     async fn folio(
         &self,
@@ -270,8 +248,9 @@ impl Api {
         #[oai(validator(max_length = 64))]
         key: Parameter<Option<String>>,
     ) -> Result<WithETag<Folio>, ApiError> {
+        let reader = caller.unverified_principal().filter(|_| key.0.is_none());
         let found = self.find(&caller, &reservation_id, key.0).await?;
-        Ok(WithETag::new(found.version.into(), found.into()))
+        Ok(WithETag::new(found.version.into(), Folio::shown_to(reader, found)))
     }
 
     /// Change guest details or special requests

@@ -17,7 +17,7 @@ use crate::rest::ReservationStatus;
 /// A room type at a rate plan that is available for the whole stay, or a combination of different rooms.
 // `Serialize` is for the fast path, and must agree with `Object`: see docs/adr/0009-json.md.
 #[derive(Debug, Clone, Object, Serialize)]
-#[oai(rename = "Offer")]
+#[oai(rename = "Offer", skip_serializing_if_is_none)]
 pub struct OfferItem {
     /// The room type.
     pub room_type_id: String,
@@ -42,21 +42,20 @@ pub struct OfferItem {
     /// The number of guests, with the children.
     pub guests: u32,
     /// The age of each child. Omitted if there are none.
-    #[oai(skip_serializing_if_is_none)]
     #[serde(skip_serializing_if = "Option::is_none")]
     pub children: Option<Vec<u8>>,
     /// The price of each night for all rooms, in minor units.
     pub nightly: Vec<Nightly>,
     /// The discounts for the length of the stay and the promotion code, which `nightly` is without. Omitted if there are none.
-    #[oai(skip_serializing_if_is_none)]
     #[serde(skip_serializing_if = "Option::is_none")]
     pub savings: Option<Money>,
     /// The promotion code. Omitted if there is none, or if the rate plan excludes it.
-    #[oai(skip_serializing_if_is_none)]
     #[serde(skip_serializing_if = "Option::is_none")]
     pub promo_code: Option<String>,
+    /// The part of the total that goes to a company's account. Omitted if there is none.
+    #[serde(skip_serializing_if = "Option::is_none")]
+    pub company_total: Option<Money>,
     /// The extras in the total. Omitted if there are none.
-    #[oai(skip_serializing_if_is_none)]
     #[serde(skip_serializing_if = "Option::is_none")]
     pub extras: Option<Vec<BookedExtra>>,
     /// Mandatory taxes and fees, of the nights and the extras.
@@ -64,7 +63,6 @@ pub struct OfferItem {
     /// The total price, with all taxes and fees except `taxes_at_hotel`.
     pub total: Money,
     /// The taxes that guests pay at the hotel. They are not part of the total. Omitted if there are none.
-    #[oai(skip_serializing_if_is_none)]
     #[serde(skip_serializing_if = "Option::is_none")]
     pub taxes_at_hotel: Option<Vec<TaxAtHotel>>,
     /// The cancellation terms.
@@ -73,11 +71,9 @@ pub struct OfferItem {
     pub payment: OfferPayment,
     /// The different rooms of a combination. Its own room type and rate plan are those of the first, or of the room that changes, and
     /// its names list all. Omitted for equal rooms.
-    #[oai(skip_serializing_if_is_none)]
     #[serde(skip_serializing_if = "Option::is_none")]
     pub parts: Option<Vec<OfferPart>>,
     /// The meals in the price, if the hotel states them.
-    #[oai(skip_serializing_if_is_none)]
     #[serde(skip_serializing_if = "Option::is_none")]
     pub meal_plan: Option<api_types::MealPlan>,
     /// The hotel's time zone.
@@ -113,6 +109,8 @@ impl OfferItem {
             children: children(quote),
             nightly: nightly(quote, |_| None),
             savings: (quote.savings > 0).then(|| Money::new(quote.savings, quote.currency)),
+            company_total: (quote.company_total() > 0)
+                .then(|| Money::new(quote.company_total(), quote.currency)),
             promo_code: quote.promo_code.clone(),
             extras: BookedExtra::of(quote),
             taxes: quote.all_taxes().into_iter().map(Tax::from).collect(),
@@ -180,26 +178,23 @@ impl From<reservations::CancelledBy> for CancelledBy {
 
 /// The guest of a reservation.
 #[derive(Clone, Object)]
+#[oai(skip_serializing_if_is_none)]
 pub struct ReservationGuest {
     /// The full name.
     pub name: String,
     /// The email address. Absent if staff booked for a guest without one, and after an erasure.
-    #[oai(skip_serializing_if_is_none)]
     pub email: Option<String>,
     /// The phone number, with country code.
-    #[oai(skip_serializing_if_is_none)]
     pub phone: Option<String>,
     /// The language of mails and documents, a tag of BCP 47.
-    #[oai(skip_serializing_if_is_none)]
     pub language: Option<String>,
     /// The country of residence, if it is known.
-    #[oai(skip_serializing_if_is_none)]
     pub country: Option<String>,
 }
 
 /// A reservation.
 #[derive(Clone, Object)]
-#[oai(rename = "Reservation")]
+#[oai(rename = "Reservation", skip_serializing_if_is_none)]
 pub struct ReservationResponse {
     /// Its id.
     pub id: String,
@@ -226,41 +221,34 @@ pub struct ReservationResponse {
     /// The number of guests, with the children.
     pub guests: u32,
     /// The age of each child. Omitted if there are none.
-    #[oai(skip_serializing_if_is_none)]
     pub children: Option<Vec<u8>>,
     /// The guest.
     pub guest: ReservationGuest,
+    /// The guest's record at the property, once the reservation is confirmed. Only for its staff with `reservations:read`.
+    pub guest_id: Option<String>,
     /// Special requests.
-    #[oai(skip_serializing_if_is_none)]
     pub requests: Option<String>,
     /// The booker's own reference.
-    #[oai(skip_serializing_if_is_none)]
     pub reference: Option<String>,
     /// When the guest plans to arrive, in the hotel's time. A time before noon is that of the next day.
-    #[oai(skip_serializing_if_is_none)]
     pub arrival_time: Option<String>,
     /// Who receives the invoice.
-    #[oai(skip_serializing_if_is_none)]
     pub invoice_address: Option<InvoiceAddress>,
     /// The meals in the price, as they were offered. Absent if the hotel did not state them.
-    #[oai(skip_serializing_if_is_none)]
     pub meal_plan: Option<api_types::MealPlan>,
     /// One for each room, and for each that was cancelled alone.
     pub stays: Vec<ReservationStay>,
     /// The price of each night for all rooms, in minor units.
     pub nightly: Vec<Nightly>,
     /// The promotion code whose discount the prices have.
-    #[oai(skip_serializing_if_is_none)]
     pub promo_code: Option<String>,
     /// The extras in the total. Omitted if there are none.
-    #[oai(skip_serializing_if_is_none)]
     pub extras: Option<Vec<BookedExtra>>,
     /// Mandatory taxes and fees, of the nights and the extras.
     pub taxes: Vec<Tax>,
     /// The total price.
     pub total: Money,
     /// The taxes that guests pay at the hotel. They are not part of the total. Omitted if there are none.
-    #[oai(skip_serializing_if_is_none)]
     pub taxes_at_hotel: Option<Vec<TaxAtHotel>>,
     /// The cancellation terms as quoted.
     pub cancellation: CancellationTerms,
@@ -272,31 +260,32 @@ pub struct ReservationResponse {
     /// way.
     pub balance: Balance,
     /// The open payment, or the first that succeeded.
-    #[oai(skip_serializing_if_is_none)]
     pub payment_id: Option<String>,
     /// When the hold ends; only while held.
-    #[oai(skip_serializing_if_is_none)]
     pub hold_expires_at: Option<edge::Instant>,
+    /// The last day of an option, in the hotel's time zone. It stays when the option is accepted or has ended.
+    pub option_until: Option<edge::Date>,
+    /// The company that has booked, or whose rate it has.
+    pub company_id: Option<String>,
+    /// The part of the total that goes to the accounts of companies, and is no part of `balance`. Omitted if there is none.
+    pub company_total: Option<Money>,
+    /// The block that it is a pick-up of.
+    pub block_id: Option<String>,
     /// The refund if the guest or partner cancelled it now.
     pub refund_if_cancelled_now: Money,
     /// The fee if the guest or partner cancelled it now. It can exceed `paid`: then the saved card is charged the rest.
     pub fee_if_cancelled_now: Money,
     /// Who cancelled it: `guest`, `hotel` or `partner` (the OAuth client that made it).
-    #[oai(skip_serializing_if_is_none)]
     pub cancelled_by: Option<CancelledBy>,
     /// The fee of a cancellation, a no-show or an early departure.
-    #[oai(skip_serializing_if_is_none)]
     pub penalty: Option<Money>,
     /// The hotel's local date of check-out; only after check-out. Before the booked date it is an early departure, which
     /// releases the nights that are left: `nightly`, the taxes and `total` are then those of the nights stayed.
-    #[oai(skip_serializing_if_is_none)]
     pub departed_on: Option<edge::Date>,
     /// The state of the refunds; absent if there are none. The refund of a no-show or an early departure is sent at the end of
     /// the hotel's day, because until then these can be undone.
-    #[oai(skip_serializing_if_is_none)]
     pub refund: Option<RefundResponse>,
     /// The change of the stay that waits for its payment, else the latest one.
-    #[oai(skip_serializing_if_is_none)]
     pub change: Option<StayChangeResponse>,
     /// The history.
     pub timeline: Vec<TimelineEntry>,
@@ -309,10 +298,8 @@ pub struct ReservationResponse {
     /// Where it was made: `website`, `front_desk`, `partner`, `import`, or the name of a channel.
     pub source: String,
     /// Present and true if the guests leave on the day of their arrival. The price is then on the folio, and `check_out` is the next day.
-    #[oai(skip_serializing_if_is_none)]
     pub day_use: Option<bool>,
     /// Only in the response to a check-in, a check-out or a portal's delivery that staff should look into.
-    #[oai(skip_serializing_if_is_none)]
     pub warnings: Option<Vec<Warning>>,
 }
 
@@ -347,12 +334,14 @@ impl ReservationResponse {
         let departed_on = reservation.departed_on().map(api_types::date);
         // The terms are those of all nights that were booked.
         let cancellation =
-            if departed_on.is_some() { (&reservation.as_quote()).into() } else { (&quote).into() };
+            if reservation.is_shortened() { (&reservation.standing_quote()).into() } else { (&quote).into() };
+        let dates = reservation.dates();
         let hold_expires_at = reservation.hold_expires_at().map(Into::into);
         let (status, cancelled_by) = (reservation.status(), reservation.cancelled_by().map(Into::into));
         let stays = stays(&reservation);
         let refund_total = reservation.refunds().map(|refund| refund.amount).sum();
         let nightly = nightly(&quote, |date| Some(reservation.nights_on(date).next()?.room_type));
+        let company_total = reservation.company_total();
         let Reservation { id, guest, details, .. } = reservation;
         let money = |amount| Money::new(amount, quote.currency);
         let refund = refund.map(|refund| RefundResponse {
@@ -367,8 +356,8 @@ impl ReservationResponse {
             hotel_id: quote.hotel.to_string(),
             room_type_id: quote.room_type.to_string(),
             rate_plan_id: quote.rate_plan.to_string(),
-            check_in: api_types::date(quote.stay.check_in()),
-            check_out: api_types::date(quote.stay.check_out()),
+            check_in: api_types::date(dates.check_in()),
+            check_out: api_types::date(dates.check_out()),
             rooms: quote.rooms,
             guests: quote.guests,
             children: children(&quote),
@@ -400,6 +389,11 @@ impl ReservationResponse {
             balance: Balance::new(totals.balance, quote.currency),
             payment_id,
             hold_expires_at,
+            option_until: reservation.option_until.map(api_types::date),
+            guest_id: reservation.guest_id.map(|guest| guest.to_string()),
+            company_id: reservation.company.map(|company| company.to_string()),
+            company_total: (company_total > 0).then(|| money(company_total)),
+            block_id: reservation.block.map(|block| block.to_string()),
             refund_if_cancelled_now,
             fee_if_cancelled_now: money(fee_now),
             cancelled_by,
@@ -410,7 +404,10 @@ impl ReservationResponse {
             timeline: reservation
                 .timeline
                 .iter()
-                .map(|entry| TimelineEntry::new(entry.at, entry.event.as_str()))
+                .map(|entry| TimelineEntry {
+                    stay_id: entry.stay.map(|stay| stay.to_string()),
+                    ..TimelineEntry::new(entry.at, entry.event.as_str())
+                })
                 .collect(),
             time_zone: quote.time_zone.clone(),
             created_at: reservation.created_at.into(),

@@ -2,8 +2,9 @@
 
 use api_types::scope;
 use contracts::reservations::{
-    BeginExport, GetInvoice, ImportInvoices, InvoiceOriginal, InvoiceStatus, ListBy, ListInvoices,
-    ListReservations, ListRooms, PreviewRecording, RecordOutcome, RecordReservations, merge_pages,
+    BeginExport, GetInvoice, GetRegistrations, ImportInvoices, InvoiceOriginal, InvoiceStatus, ListBy,
+    ListInvoices, ListReservations, ListRooms, PreviewRecording, RecordOutcome, RecordReservations,
+    merge_pages,
 };
 use data_encoding::BASE64;
 use edge::{ApiError, Cursor, Json, JsonLines, Limit, NoContent, Page, SignedIn};
@@ -127,7 +128,11 @@ impl Api {
         let mut items = Vec::new();
         for found in &found {
             let review = if found.review.is_some() { self.0.review_of(found.id).await? } else { None };
-            items.extend(ReservationRecord::of(found, &hotel, &rooms, review));
+            let mut register = Vec::new();
+            if found.stays.iter().any(|stay| stay.registered_people > 0) {
+                register = self.0.call(&call, GetRegistrations { reservation: found.id }).await?;
+            }
+            items.extend(ReservationRecord::of(found, &hotel, &rooms, review, &register));
         }
         Ok(Json(Page::new(items, next.map(|next| cursors.encode(&list, &next)))))
     }

@@ -163,7 +163,7 @@ struct ReservationImportResult {
 
 /// A reason why a file cannot be imported.
 #[derive(Debug, Object)]
-struct ReservationImportError {
+pub(in crate::rest) struct ReservationImportError {
     /// The line of the file, from 1.
     line: u64,
     /// The column; absent if the error is about the whole line.

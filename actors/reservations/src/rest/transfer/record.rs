@@ -3,7 +3,8 @@
 mod read;
 mod write;
 
-use api_types::{Money, Registration};
+use api_types::{Money, Schema};
+use contracts::reservations::Registration;
 use poem_openapi::{Enum, Object};
 
 use crate::rest::ReservationStatus;
@@ -56,8 +57,6 @@ pub(in crate::rest) struct ReservationRecord {
     /// The notes of staff.
     #[oai(validator(max_items = 100))]
     notes: Vec<RecordNote>,
-    /// The registration form.
-    registration: Option<Registration>,
     /// The guest's review, unless it was rejected.
     review: Option<RecordReview>,
 }
@@ -79,6 +78,9 @@ struct RecordExtra {
     /// The number of daily charges.
     #[oai(validator(minimum(value = "1"), maximum(value = "60")))]
     charge_count: u8,
+    /// For a compulsory charge: the position of its room in `stays`, from 0.
+    #[oai(validator(maximum(value = "9")), skip_serializing_if_is_none)]
+    stay_index: Option<u16>,
 }
 
 /// A review in an export. After an import it waits for an operator's decision.
@@ -158,6 +160,8 @@ struct RecordStay {
     night_amounts: Vec<i64>,
     /// The price of all nights, with all taxes other than those that are paid at the hotel.
     total: Money,
+    /// Its entry in the guest register.
+    registration: Option<Schema<Registration>>,
 }
 
 /// The subject of a charge in an export.
@@ -264,6 +268,4 @@ struct RecordNote {
     /// The note.
     #[oai(validator(min_length = 1, max_length = 1000))]
     text: String,
-    /// Whether the guest's profile lists it.
-    about_guest: bool,
 }

@@ -2,7 +2,7 @@
 
 use contracts::reservations::{
     ExternalCharge, ExternalDetails, ExternalInvoice, ExternalReservation, ExternalReview, ExternalStatus,
-    ExternalStay, FeeKind, FolioItem, Note, PaymentKind, Registration, Source,
+    ExternalStay, FeeKind, FolioItem, Note, PaymentKind, Source,
 };
 use contracts::search::ReviewText;
 use domain::{BookedExtra, Extra, Hotel, Percent, StayDates, TaxAmount};
@@ -42,15 +42,7 @@ impl ReservationRecord {
             None => Source::Import { id, name: Some(name) },
         };
         let RecordGuest { name, email, phone, language, country } = self.guest;
-        let registration =
-            self.registration.map(|form| form.into_contract(&format!("{at}/registration"))).transpose()?;
-        let note = |RecordNote { at, by, text, about_guest }| Note {
-            at: at.into(),
-            by,
-            text,
-            is_override: false,
-            is_about_guest: about_guest,
-        };
+        let note = |RecordNote { at, by, text }| Note { at: at.into(), by, text, is_override: false };
         let payment = |(nth, RecordPayment { date, method, amount }): (usize, &RecordPayment)| {
             let kind = PaymentKind::named(method)
                 .ok_or_else(|| invalid(&format!("payments/{nth}/method"), "not a payment method"))?;
@@ -93,11 +85,11 @@ impl ReservationRecord {
                 .map_err(|_| invalid("arrival_time", "a time such as 18:30"))?,
             requests: self.requests,
             notes: self.notes.into_iter().map(note).collect(),
-            registration: registration.map(|(guests, address)| Registration {
-                guests,
-                address,
-                submitted_at: self.created_at.into(),
-            }),
+            registrations: self
+                .stays
+                .iter()
+                .map(|stay| stay.registration.clone().map(|form| form.0))
+                .collect(),
             charges: Some(self.charges.into_iter().map(charge).collect()),
             night_rooms: self
                 .stays
@@ -147,11 +139,13 @@ fn stay(stay: RecordStay, at: &str, hotel: &Hotel, is_day_use: bool) -> Result<E
 
 /// `None` if the price list no longer has it.
 fn extra(
-    RecordExtra { name, amount, quantity, from, charge_count: charges }: RecordExtra,
+    RecordExtra { name, amount, quantity, from, charge_count: charges, stay_index }: RecordExtra,
     hotel: &Hotel,
 ) -> Option<BookedExtra> {
-    let extra = Extra { amount, ..hotel.extras.iter().find(|listed| listed.name == name)?.clone() };
-    Some(BookedExtra { extra, quantity, from: api_types::contract_date(from), charges })
+    let listed = hotel.extras.iter().find(|listed| listed.name == name)?;
+    let extra = Extra { amount, is_compulsory: stay_index.is_some(), ..listed.clone() };
+    let stays = stay_index.map(|index| (index.saturating_add(1), quantity)).into_iter().collect();
+    Some(BookedExtra { extra, quantity, from: api_types::contract_date(from), charges, stays })
 }
 
 fn review(RecordReview { rating, title, text, author, written_at }: RecordReview) -> ExternalReview {

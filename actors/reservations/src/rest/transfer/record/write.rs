@@ -2,8 +2,8 @@
 
 use api_types::Money;
 use contracts::reservations::{
-    BookingNumber, FeeKind, FolioItem, FolioLine, Invoiced, Note, PARTS_MAX, PaymentKind, Reservation,
-    RoomStatus, Source, Stay,
+    BookingNumber, FeeKind, FolioItem, FolioLine, Invoiced, Note, PARTS_MAX, PaymentKind, RegisterEntry,
+    Reservation, RoomStatus, Source, Stay,
 };
 use contracts::search::{Review, ReviewStatus, ReviewText};
 use domain::pricing::allocate;
@@ -22,6 +22,7 @@ impl ReservationRecord {
         hotel: &Hotel,
         rooms: &[RoomStatus],
         review: Option<Review>,
+        register: &[RegisterEntry],
     ) -> Vec<Self> {
         let (guest, details) = (&found.guest, &found.details);
         let filled = |text: &String| Some(text.clone()).filter(|text| !text.is_empty());
@@ -35,6 +36,13 @@ impl ReservationRecord {
             None
         };
         let standing = || found.folio.standing().map(|(_, line)| line);
+        let numbered = |one: &Stay| {
+            let entry = register.iter().find(|entry| entry.stay == one.number);
+            let registration = entry.map(|entry| entry.registration.clone().into());
+            Some((one.number, RecordStay { registration, ..stay(found, one, hotel, rooms)? }))
+        };
+        let (numbers, stays): (Vec<_>, Vec<_>) = found.stays.iter().filter_map(numbered).unzip();
+        let extras = found.extras.iter().flat_map(BookedExtra::each_stay);
         let whole = Self {
             id: Some(found.id.to_string()),
             reference,
@@ -54,7 +62,7 @@ impl ReservationRecord {
             arrival_time: details.arrival.map(|time| time.to_string()),
             stays: Vec::new(),
             charges: standing().filter_map(charge).collect(),
-            extras: Some(found.extras.iter().map(extra).collect()),
+            extras: Some(extras.filter_map(|booked| extra(booked, &numbers)).collect()),
             review: review
                 .filter(|review| !matches!(review.status, ReviewStatus::Rejected { .. }))
                 .map(Into::into),
@@ -63,9 +71,7 @@ impl ReservationRecord {
                 found.open_invoices().into_iter().map(|(one, open)| invoice(found, one, open)).collect(),
             ),
             notes: found.notes.iter().map(note).collect(),
-            registration: found.registration.clone().map(Into::into),
         };
-        let stays: Vec<_> = found.stays.iter().filter_map(|one| stay(found, one, hotel, rooms)).collect();
         let part = |(index, stays): (usize, &[RecordStay])| match index {
             0 => Self { stays: stays.to_vec(), ..whole.clone() },
             _ => Self {
@@ -78,7 +84,6 @@ impl ReservationRecord {
                 payments: Vec::new(),
                 invoices: None,
                 notes: Vec::new(),
-                registration: None,
                 ..whole.clone()
             },
         };
@@ -128,6 +133,7 @@ fn stay(found: &Reservation, stay: &Stay, hotel: &Hotel, rooms: &[RoomStatus]) -
         guest_name: stay.guest_name.clone(),
         total: Money::new(totals.find(|(other, _)| other.number == stay.number)?.1, found.currency),
         night_amounts: night_prices,
+        registration: None,
     })
 }
 
@@ -205,15 +211,22 @@ fn invoice(found: &Reservation, invoiced: &Invoiced, open: i64) -> RecordInvoice
     }
 }
 
-fn extra(booked: &BookedExtra) -> RecordExtra {
-    let BookedExtra { extra, quantity, from, charges } = booked.clone();
-    RecordExtra {
+/// `numbers` has those of the exported stays. `None` for a compulsory charge of a room that is not in the first record: its lines are
+/// imported as items.
+fn extra(booked: BookedExtra, numbers: &[u16]) -> Option<RecordExtra> {
+    let BookedExtra { extra, quantity, from, charges, stays } = booked;
+    let stay_index = match stays.first() {
+        Some((stay, _)) => Some(numbers.iter().take(PARTS_MAX).position(|number| number == stay)? as u16),
+        None => None,
+    };
+    Some(RecordExtra {
         name: extra.name,
         amount: extra.amount,
         quantity,
         from: api_types::date(from),
         charge_count: charges,
-    }
+        stay_index,
+    })
 }
 
 impl From<Review> for RecordReview {
@@ -224,10 +237,5 @@ impl From<Review> for RecordReview {
 }
 
 fn note(note: &Note) -> RecordNote {
-    RecordNote {
-        at: note.at.into(),
-        by: note.by.clone(),
-        text: note.text.clone(),
-        about_guest: note.is_about_guest,
-    }
+    RecordNote { at: note.at.into(), by: note.by.clone(), text: note.text.clone() }
 }
