@@ -6,15 +6,15 @@ use group::Turn;
 use crate::booking::bank::{payment, reconciliation};
 use crate::booking::dues::credit::within_rights;
 use crate::booking::dues::{collect, postings};
-use crate::booking::guest::{erase, links, notes, register};
-use crate::booking::sale::{admission, book_for_guest, confirm_unpaid, hold};
+use crate::booking::guest::{erase, links, merge, notes, register};
+use crate::booking::sale::{admission, book_for_guest, confirm_unpaid, hold, option};
 use crate::booking::stay::{accept_review, arrival, assign_room, departure, undo};
 use crate::booking::{cancel, change, external, modify};
 use crate::hotel::{put, reindex};
 use crate::inventory::{calendar_history, set_calendar};
 use crate::invoices::issue;
 use crate::rooms::{edit, outages};
-use crate::{Reservations, configure, feeds, test_clock};
+use crate::{Reservations, companies, configure, feeds, guests, test_clock};
 
 #[allow(clippy::unit_arg, reason = "requests without a result reply with the unit value")]
 pub(crate) fn dispatch(turn: &mut Turn<'_, Reservations>, command: Command) -> Result<Reply, Refusal> {
@@ -73,10 +73,12 @@ pub(crate) fn dispatch(turn: &mut Turn<'_, Reservations>, command: Command) -> R
         Command::ChangeStay(request) => {
             within_rights(turn, request.reservation, |turn| change::change_stay(turn, request))?.into()
         }
+        Command::AddStays(request) => change::add_stays::add_stays(turn, request)?.into(),
         Command::MailLink(request) => links::mail_link(turn, request).into(),
         Command::ReviewStay(request) => accept_review::review_stay(turn, request)?.into(),
         Command::EraseGuest(request) => erase::erase_guest(turn, &request).into(),
         Command::Confirm(request) => confirm_unpaid::confirm_hold(turn, &request)?.into(),
+        Command::ExtendOption(request) => option::extend(turn, &request)?.into(),
         Command::CardSaved(request) => confirm_unpaid::card_saved(turn, request).into(),
         Command::CancelRoom(request) => {
             within_rights(turn, request.reservation, |turn| change::cancel_room::cancel_room(turn, &request))?
@@ -93,18 +95,34 @@ pub(crate) fn dispatch(turn: &mut Turn<'_, Reservations>, command: Command) -> R
         Command::EndOutage(request) => outages::end(turn, &request)?.into(),
         Command::AssignRoom(request) => assign_room::assign_room(turn, &request)?.into(),
         Command::PostLine(request) => postings::post_line(turn, request)?.into(),
+        Command::MoveLines(request) => crate::booking::dues::payers::move_lines(turn, &request)?.into(),
+        Command::SetRouting(request) => crate::booking::dues::payers::set_routing(turn, &request)?.into(),
         Command::ReverseLine(request) => postings::reverse_line(turn, &request)?.into(),
         Command::RecordReservations(request) => external::record_reservations(turn, request)?.into(),
         Command::IssueInvoice(request) => issue::issue_invoice(turn, request)?.into(),
         Command::IssueCreditNote(request) => issue::issue_credit_note(turn, &request)?.into(),
         Command::ImportInvoices(request) => crate::invoices::import::import_invoices(turn, request)?.into(),
         Command::Register(request) => register::register(turn, request)?.into(),
-        Command::RemoveNote(request) => notes::remove_note(turn, &request)?.into(),
+        Command::CreateGuest(request) => guests::edit::create(turn, request)?.into(),
+        Command::UpdateGuest(request) => guests::edit::update(turn, request)?.into(),
+        Command::AddGuestNote(request) => guests::edit::add_note(turn, request)?.into(),
+        Command::RemoveGuestNote(request) => guests::edit::remove_note(turn, &request)?.into(),
+        Command::MergeGuests(request) => merge::merge_guests(turn, &request)?.into(),
         Command::AddFeed(request) => feeds::add(turn, request)?.into(),
         Command::RemoveFeed(request) => feeds::remove(turn, &request)?.into(),
         Command::RefreshFeed(request) => feeds::refresh(turn, &request)?.into(),
         Command::FeedFetched(request) => feeds::incoming::fetched(turn, request).into(),
         Command::ReplaceFeedKey(request) => edit::replace_feed_key(turn, &request)?.into(),
+        Command::PutBlock(request) => crate::blocks::edit::put(turn, request)?.into(),
+        Command::ReleaseBlock(request) => crate::blocks::edit::release(turn, &request)?.into(),
+        Command::BookRoomingList(request) => crate::booking::sale::rooming_list::book(turn, request)?.into(),
+        Command::CreateCompany(request) => companies::edit::create(turn, request)?.into(),
+        Command::UpdateCompany(request) => companies::edit::update(turn, request)?.into(),
+        Command::SetCompany(request) => crate::booking::dues::company::set_company(turn, &request)?.into(),
+        Command::InvoiceCompany(request) => crate::invoices::account::invoice_company(turn, &request)?.into(),
+        Command::RecordCompanyPayment(request) => companies::payments::record(turn, request)?.into(),
+        Command::ReverseCompanyPayment(request) => companies::payments::reverse(turn, &request)?.into(),
+        Command::AllocateCompanyPayment(request) => companies::payments::allocate(turn, &request)?.into(),
         Command::KeepReply(request) => request.json.into(),
         Command::RequestVacuum(_) => turn.request_vacuum().into(),
         Command::WithdrawChange(request) => change::withdraw_change(turn, request)?.into(),

@@ -10,7 +10,8 @@ use group::View;
 
 use crate::booking::dues::collect::has_open_balance;
 use crate::booking::external;
-use crate::booking::lists::{audit_indices, day_list};
+use crate::booking::lists::invariants::StayIndices;
+use crate::booking::lists::{audit_indices, deadlines, filtered};
 use crate::booking::sale::promotions;
 use crate::folio::Posting;
 use crate::inventory::chunk::night_at;
@@ -18,10 +19,10 @@ use crate::inventory::taken;
 use crate::invoices::invariants as invoices;
 use crate::rooms::{outages, segments};
 use crate::state::{
-    ADMISSIONS, BY_EXTERNAL_ID, BY_HOTEL, BY_OWNER, CALENDAR, COUNTERS, NO_SHOWS, OPEN_BALANCES, PAID,
+    ADMISSIONS, BOOKING_LIST, BY_EXTERNAL_ID, BY_HOTEL, BY_OWNER, CALENDAR, COUNTERS, OPEN_BALANCES, PAID,
     PAYMENT_REQUESTED, PROMOTION_USES, RESERVATIONS, ROOM_TYPES, ROOMS, SEGMENTS, rank, short_hash,
 };
-use crate::{changes, zone};
+use crate::{changes, guests, zone};
 
 /// Returns the violation of an invariant of one reservation, if there is one.
 type OfReservation = fn(&Reservation) -> Option<String>;
@@ -43,13 +44,24 @@ pub fn all(view: &View<'_>) -> Vec<String> {
     let mut violations = never_more_rooms_taken_than_exist(view);
     let (mut reserved, mut indexed) = (Rooms::new(), 0);
     let mut uses = BTreeMap::new();
+    let (mut of_guests, mut listed) = (0, 0);
+    let mut accounts = crate::companies::invariants::Accounts::default();
+    let mut stay_indices = StayIndices::default();
     for (_, reservation) in view.all(&RESERVATIONS) {
         for code in promotions::used_by(&reservation) {
             *uses.entry((reservation.hotel, code.to_owned())).or_default() += 1;
         }
         violations.extend(OF_EACH_RESERVATION.iter().filter_map(|check| check(&reservation)));
         violations.extend(a_reservation_is_in_its_indices(view, &reservation));
+        violations.extend(stay_indices.add(view, &reservation));
         violations.extend(invoices::a_charge_is_invoiced_once(view, &reservation));
+        accounts.add(view, &reservation);
+        violations.extend(crate::booking::dues::payers::moves_change_only_the_payer(&reservation));
+        violations.extend(crate::blocks::invariants::a_pick_up_is_indexed(view, &reservation));
+        violations.extend(guests::invariants::a_reservation_has_its_guests(view, &reservation));
+        violations.extend(a_reservation_is_in_the_list_of_bookings(view, &reservation));
+        of_guests += guests::link::rows(&reservation).len();
+        listed += filtered::rows(&reservation).len();
         indexed += segments::of_reservation(&reservation).len();
         if reservation.status().takes_rooms() {
             for (place, rooms) in taken::of_reservation(&reservation) {
@@ -64,12 +76,32 @@ pub fn all(view: &View<'_>) -> Vec<String> {
             *reserved.entry(place).or_default() += 1;
         }
     }
+    for (place, rooms) in view.all(&crate::state::BLOCKS).flat_map(|(_, block)| block.blocked()) {
+        *reserved.entry(place).or_default() += i64::from(rooms);
+    }
+    violations.extend(crate::blocks::invariants::all(view));
     violations.extend(a_room_has_one_stay_a_night(view, indexed));
+    violations.extend(stay_indices.finish(view));
     violations.extend(rooms_taken_are_those_of_live_reservations(view, reserved));
     violations.extend(invoices::documents_form_a_chain(view));
+    violations.extend(accounts.violations(view));
+    violations.extend(guests::invariants::records_are_indexed(view, of_guests));
+    violations.extend(the_list_of_bookings_has_no_other_rows(view, listed));
     violations.extend(counters_are_the_sums_of_admissions(view));
+    violations.extend(crate::booking::guest::register::invariants::entries_follow_their_stays(view));
+    violations.extend(deadlines::rows_have_their_deadlines(view));
     violations.extend(the_uses_of_codes_are_counted(view, &uses));
     violations
+}
+
+fn a_reservation_is_in_the_list_of_bookings(view: &View<'_>, found: &Reservation) -> Option<String> {
+    let is_listed = filtered::rows(found).iter().all(|(key, row)| view.get(&BOOKING_LIST, key) == Some(*row));
+    (!is_listed).then(|| format!("{} is missing in the list of bookings", found.id))
+}
+
+fn the_list_of_bookings_has_no_other_rows(view: &View<'_>, expected: usize) -> Option<String> {
+    let rows = view.all(&BOOKING_LIST).count();
+    (rows != expected).then(|| format!("the list of bookings has {rows} rows instead of {expected}"))
 }
 
 /// The counter of a promotion code is the number of reservations that use it.
@@ -78,8 +110,8 @@ fn the_uses_of_codes_are_counted(view: &View<'_>, uses: &BTreeMap<(HotelId, Stri
     is_wrong.then(|| "the counted uses of promotion codes are not those of the reservations".to_owned())
 }
 
-/// For each room type and each night from the hotel's current date on, the rooms held and sold do not exceed the inventory by
-/// more than other systems have overbooked it.
+/// For each room type and each night from the hotel's current date on, the rooms held and sold do not exceed the inventory and
+/// its allowance for overbooking by more than is recorded as overbooked.
 /// (The inventory of past nights may be reduced.)
 fn never_more_rooms_taken_than_exist(view: &View<'_>) -> Vec<String> {
     let mut violations = Vec::new();
@@ -91,7 +123,7 @@ fn never_more_rooms_taken_than_exist(view: &View<'_>) -> Vec<String> {
         let today = zone::today(&zone::named(&facts.time_zone), view.now());
         for index in 0..32 {
             let (night, taken, rooms) = (night_at(chunk, index), row.taken(index), row.rooms(index));
-            let rooms = rooms.unwrap_or(facts.rooms);
+            let rooms = facts.inventory().limit(rooms);
             if night >= today && taken > rooms.saturating_add(row.overbooked(index)) {
                 violations.push(format!("{room_type} on {night}: {taken} rooms taken of {rooms}"));
             }
@@ -129,7 +161,7 @@ fn a_room_has_one_stay_a_night(view: &View<'_>, expected: usize) -> Vec<String> 
     violations
 }
 
-/// The rooms taken in the calendar equal the rooms of live reservations and those that are out of order.
+/// The rooms taken in the calendar equal the rooms of live reservations, those that are out of order, and those that blocks keep.
 fn rooms_taken_are_those_of_live_reservations(view: &View<'_>, mut reserved: Rooms) -> Vec<String> {
     for ((room_type, chunk), row) in view.all(&CALENDAR) {
         for index in 0..32 {
@@ -213,7 +245,7 @@ fn the_folio_has_the_nights_of_the_stays(found: &Reservation) -> Option<String> 
 }
 
 /// The folio has each accepted payment with its refunds, and no other. No more than a payment is refunded. A reservation was
-/// confirmed by a payment, unless nothing was due.
+/// confirmed by a payment, unless nothing was due, or its deposit is due by a date.
 fn the_folio_has_the_accepted_payments(found: &Reservation) -> Option<String> {
     let is_posted = |payment: &ReceivedPayment| {
         let sum = |item: FolioItem| found.folio.sum(|posted| *posted == item);
@@ -222,7 +254,7 @@ fn the_folio_has_the_accepted_payments(found: &Reservation) -> Option<String> {
         posted == expected && payment.promised <= payment.captured
     };
     let was_free = found.as_quote().due_now() == 0 || found.changes.number > 0;
-    let may_be_unpaid = !found.was_confirmed() || was_free || found.has_event(TimelineEvent::PayAtHotel);
+    let may_be_unpaid = !found.was_confirmed() || was_free || found.had_credit || found.deposit.is_some();
     let is_right = found.payments.iter().all(is_posted) && (found.was_paid() || may_be_unpaid);
     (!is_right).then(|| format!("{}: its folio and its payments do not agree", found.id))
 }
@@ -252,7 +284,7 @@ fn links_are_numbered_from_one(found: &Reservation) -> Option<String> {
 }
 
 /// A reservation is in the index of its owner and, once it is confirmed, of its hotel; a paid one in that of paid ones,
-/// and likewise one with a payment request, an open balance, an amount owed to the guest, guests who are checked in, an external id
+/// and likewise one with a payment request, an open balance, an amount owed to the guest, an external id
 /// or stays in rooms.
 fn a_reservation_is_in_its_indices(view: &View<'_>, found: &Reservation) -> Option<String> {
     let is_confirmed =
@@ -261,12 +293,12 @@ fn a_reservation_is_in_its_indices(view: &View<'_>, found: &Reservation) -> Opti
     let is_missing = !view
         .has(&BY_OWNER, &(short_hash(&found.owner.subject()), rank(found.created_at), found.id))
         || (is_confirmed && !view.has(&BY_HOTEL, &(found.hotel, found.dates().check_in(), found.id)))
-        || day_list::no_show_key(found).is_some_and(|key| !view.has(&NO_SHOWS, &key))
         || (is_paid && !view.has(&PAID, &(found.updated_at, found.id)))
         || found.payment_request().is_some() != view.has(&PAYMENT_REQUESTED, &(found.hotel, found.id))
         || has_open_balance(found) != view.has(&OPEN_BALANCES, &(found.hotel, found.id))
         || !audit_indices::are_right_for(view, found)
         || !changes::are_indexed(view, found)
+        || !deadlines::is_indexed(view, found)
         || (found.source.external_id().is_some()
             && view.get(&BY_EXTERNAL_ID, &external::key(found.hotel, &found.source)) != Some(found.id))
         || segments::of_reservation(found)

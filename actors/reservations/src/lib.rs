@@ -2,31 +2,37 @@
 //! hold to check-out.
 //!
 //! Invariants (each is a function in [`invariants`]):
-//! - for each room type and night, the rooms held and sold never exceed the inventory, unless another system has overbooked it;
-//! - the rooms taken in the calendar equal the rooms of live reservations and those that are out of order;
+//! - for each room type and night, the rooms held and sold never exceed the inventory and its allowance for overbooking, unless another
+//!   system has overbooked it or the allowance was lowered;
+//! - the rooms taken in the calendar equal the rooms of live reservations, those that are out of order, and those that blocks keep;
 //! - a numbered room has at most one stay a night;
 //! - a folio has the nights of its quote and the payments that were accepted; a hold has no folio, and has an expiry time;
 //! - a charge is on at most one valid invoice, and a hotel's invoices form a chain of hashes without a gap in their numbers;
+//! - a company's account adds up to its open items, and has the invoices that its reservations have;
+//! - a confirmed reservation refers to the record of its guest until it is erased, and so does each room with a named guest;
 //! - unpaid holds are counted once for their owner and their address, over all shards;
 //! - the quoted price is charged to the cent; a client can only choose to pay a part of a folio.
 //!
-//! Subjects, each built on those before it: `inventory`, `hotel`, `folio`, `rooms`, `booking`, `invoices`, `feeds`, `reports`. `apply.rs` and `query.rs`
+//! Subjects, each built on those before it: `inventory`, `hotel`, `folio`, `rooms`, `guests`, `companies`, `blocks`, `booking`, `invoices`, `feeds`, `reports`. `apply.rs` and `query.rs`
 //! dispatch to them.
 //!
-//! Deliberately absent: overbooking by our own sales; removal of calendar rows of past nights (they are small, and are history); the bank;
+//! Deliberately absent: removal of calendar rows of past nights (they are small, and are history); the bank;
 //! search.
 
 mod access;
 mod apply;
+mod blocks;
 mod booking;
 mod changes;
 mod clock;
+mod companies;
 mod configure;
 pub mod documents;
 mod effects;
 mod feeds;
 mod folio;
 mod going_live;
+mod guests;
 mod hotel;
 pub mod invariants;
 mod inventory;
@@ -39,6 +45,7 @@ pub mod rest;
 mod rooms;
 mod shards;
 mod state;
+mod stay_events;
 mod test_clock;
 pub mod zone;
 
@@ -117,6 +124,10 @@ pub enum Occasion {
     },
     /// The stay begins soon, and its registration form is not filled in.
     RegistrationInvited,
+    /// An option was made or changed, after this version.
+    Offered {
+        version: u32,
+    },
 }
 
 impl Occasion {
@@ -158,7 +169,7 @@ impl Service for Reservations {
 
     fn fire(&self, turn: &mut Turn<'_, Self>, timer: Timer) {
         match timer {
-            Timer::ExpireHold(reservation) => booking::expire::expire(turn, reservation),
+            Timer::ExpireHold(id) | Timer::ExpireOption(id) => booking::expire::expire(turn, id),
             Timer::ForgetAdmission(key) => booking::sale::admission::forget_admission(turn, key),
             Timer::ForgetRefusals(key) => booking::sale::admission::forget_refusals(turn, key),
             Timer::SendRefund(reservation) => booking::stay::arrival::send_refund(turn, reservation),
@@ -168,7 +179,9 @@ impl Service for Reservations {
             Timer::CancelTestBookings(first) => going_live::cancel_test_bookings(turn, first),
             Timer::CloseDemoHotels(first) => going_live::close_demo_hotels(turn, first),
             Timer::Reindex(after) => hotel::reindex::send_next(turn, after),
+            Timer::ExpireRegister(hotel) => booking::guest::register::entries::expire(turn, hotel),
             Timer::TestClock(hotel) => test_clock::wake(turn, hotel),
+            Timer::CutOffBlock(block) => blocks::edit::cut_off(turn, block),
             Timer::InviteToReview(reservation) => {
                 booking::stay::invite_to_review::invite_to_review(turn, reservation);
             }
@@ -191,16 +204,29 @@ impl Service for Reservations {
     fn cost(query: &Query) -> Cost {
         match query {
             Query::GetDayList(_)
-            | Query::FindReservations(_)
+            | Query::GetDay(_)
+            | Query::ListStays(_)
+            | Query::ListPaymentRequests(_)
+            | Query::ListGuests(_)
+            | Query::ListHotelReservations(_)
             | Query::GetTapeChart(_)
+            | Query::ListCompanies(_)
+            | Query::GetAccount(_)
+            | Query::GetReceivables(_)
+            | Query::GetStatement(_)
+            | Query::GetCommission(_)
             | Query::GetReport(_)
             | Query::GetRehearsal(_)
             | Query::GetNightAudit(_)
             | Query::ListRooms(_)
             | Query::ListInvoices(_)
             | Query::ListFolioLines(_)
+            | Query::ListRegister(_)
             | Query::ListBusyPeriods(_)
             | Query::PreviewRecording(_)
+            | Query::ListBlocks(_)
+            | Query::ListBlockReservations(_)
+            | Query::PriceRoomingList(_)
             | Query::FindGuestReservations(_)
             | Query::ListPastRetention(_) => Cost::Heavy,
             Query::GetHotel(_)
@@ -210,7 +236,9 @@ impl Service for Reservations {
             | Query::GetReservation(_)
             | Query::GetReservationByLink(_)
             | Query::ListReservations(_)
+            | Query::ListDeadlines(_)
             | Query::GetPayable(_)
+            | Query::GetRegistrations(_)
             | Query::GetCalendar(_)
             | Query::GetGuestContact(_)
             | Query::GetReconciledUntil(_)
@@ -231,9 +259,15 @@ impl Service for Reservations {
             | Query::GetInvoice(_)
             | Query::GetChannelReservation(_)
             | Query::ListReservationInvoices(_)
-            | Query::GetGuestProfile(_)
+            | Query::GetGuest(_)
+            | Query::ListGuestReservations(_)
             | Query::ListFeeds(_)
             | Query::GetFeedKey(_)
+            | Query::GetCompany(_)
+            | Query::GetAccountEntry(_)
+            | Query::GetBlock(_)
+            | Query::GetBlockedRooms(_)
+            | Query::GetBlockInvitation(_)
             | Query::PreviewCheckOut(_) => Cost::Disk,
         }
     }

@@ -80,7 +80,7 @@ pub(crate) fn of_invoice(
     let invoice = InvoiceChange {
         id: content.id,
         hotel: content.hotel,
-        reservation: reservation.id,
+        subject: content.subject,
         owner: reservation.owner.subject().into_owned(),
         number: content.number,
         issued_on: content.issued_on,

@@ -4,14 +4,15 @@ use contracts::reservations::{Answer, PreviewCheckOut, Query, Refusal};
 use group::View;
 use protocol::Principal;
 
+use crate::blocks::queries as blocks;
 use crate::booking::bank::reconciliation;
-use crate::booking::guest::erase;
-use crate::booking::lists::{day_list, folio_lines, lookup, pages, profile};
+use crate::booking::guest::{erase, register};
+use crate::booking::lists::{day_list, deadlines, filtered, folio_lines, lookup, of_guest, pages};
 use crate::booking::stay::departure;
 use crate::booking::{external, offers, queries};
 use crate::inventory::calendar_queries;
 use crate::state::RECONCILED;
-use crate::{Reservations, clock, feeds, hotel, invoices, reports, rooms, test_clock};
+use crate::{Reservations, clock, companies, feeds, hotel, invoices, reports, rooms, test_clock};
 
 pub(crate) fn dispatch(
     service: &Reservations,
@@ -32,9 +33,19 @@ pub(crate) fn dispatch(
             queries::get_reservation_by_link(service, view, &request)?.into()
         }
         Query::ListReservations(request) => pages::list_reservations(view, caller, &request)?.into(),
+        Query::ListDeadlines(request) => deadlines::list(view, caller, &request)?.into(),
+        Query::GetRegistrations(request) => {
+            register::queries::get_registrations(view, caller, &request)?.into()
+        }
+        Query::ListRegister(request) => register::queries::list_register(view, caller, &request)?.into(),
         Query::GetPayable(request) => queries::get_payable(view, caller, &request)?.into(),
         Query::GetCalendar(request) => calendar_queries::get_calendar(view, caller, &request)?.into(),
         Query::GetDayList(request) => day_list::get_day_list(view, caller, &request)?.into(),
+        Query::GetDay(request) => reports::night_audit::get_day(view, caller, &request)?.into(),
+        Query::ListStays(request) => day_list::list_stays(view, caller, &request)?.into(),
+        Query::ListPaymentRequests(request) => {
+            day_list::list_payment_requests(view, caller, &request)?.into()
+        }
         Query::GetGuestContact(request) => queries::get_guest_contact(view, caller, &request)?.into(),
         Query::GetReconciledUntil(_) => {
             view.get(&RECONCILED, &0).unwrap_or_default().reply(view.generation()).into()
@@ -58,7 +69,7 @@ pub(crate) fn dispatch(
         }
         Query::AwaitPaymentApplied(request) => queries::is_applied(view, request).into(),
         Query::FindBooking(request) => queries::find_booking(view, &request).into(),
-        Query::FindReservations(request) => lookup::find_reservations(view, caller, &request)?.into(),
+        Query::ListHotelReservations(request) => filtered::list(view, caller, &request)?.into(),
         Query::ListCalendarChanges(request) => calendar_queries::list_changes(view, caller, &request)?.into(),
         Query::FindGuestReservations(request) => erase::find_reservations(view, &request).into(),
         Query::ListPastRetention(request) => erase::list_past_retention(view, &request).into(),
@@ -77,7 +88,22 @@ pub(crate) fn dispatch(
         Query::ListReservationInvoices(request) => {
             invoices::queries::list_of_reservation(view, caller, &request)?.into()
         }
-        Query::GetGuestProfile(request) => profile::get_guest_profile(view, caller, &request)?.into(),
+        Query::GetGuest(request) => of_guest::get_guest(view, caller, request.hotel, request.guest)?.into(),
+        Query::ListGuests(request) => lookup::list_guests(view, caller, &request)?.into(),
+        Query::ListGuestReservations(request) => of_guest::list(view, caller, &request)?.into(),
+        Query::GetBlock(request) => blocks::get(view, caller, &request)?.into(),
+        Query::ListBlocks(request) => blocks::list(view, caller, &request)?.into(),
+        Query::ListBlockReservations(request) => blocks::list_reservations(view, caller, &request)?.into(),
+        Query::GetBlockedRooms(request) => blocks::blocked_rooms(view, caller, &request)?.into(),
+        Query::GetBlockInvitation(request) => blocks::invitation(view, &request)?.into(),
+        Query::PriceRoomingList(request) => offers::rooming_list::price(view, caller, request)?.into(),
+        Query::GetCompany(request) => companies::queries::get(view, caller, &request)?.into(),
+        Query::ListCompanies(request) => companies::queries::list(view, caller, &request)?.into(),
+        Query::GetAccount(request) => companies::queries::get_account(view, caller, &request)?.into(),
+        Query::GetAccountEntry(request) => companies::queries::get_entry(view, caller, &request)?.into(),
+        Query::GetReceivables(request) => companies::queries::get_receivables(view, caller, &request)?.into(),
+        Query::GetStatement(request) => companies::statement::get_statement(view, caller, &request)?.into(),
+        Query::GetCommission(request) => companies::statement::get_commission(view, caller, &request)?.into(),
         Query::ListFeeds(request) => feeds::list(view, caller, &request)?.into(),
         Query::GetFeedKey(request) => feeds::outgoing::get_key(service, view, caller, &request)?.into(),
         Query::ListBusyPeriods(request) => {

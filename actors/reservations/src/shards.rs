@@ -6,12 +6,12 @@ use group::Distribution;
 use protocol::Slot;
 
 use crate::state::{
-    ADMISSIONS, BANK, BY_CHANGE, BY_EXTERNAL_ID, BY_GUEST, BY_HOTEL, BY_NUMBER, BY_OWNER, BY_REFERENCE,
-    CALENDAR, CALENDAR_CHANGES, CHART_REVISIONS, CHECKED_IN, COUNTERS, FEEDS, FOLIO_DATES, HOTEL_TIMERS,
-    HOTELS, INVOICE_SEQUENCE, INVOICES, INVOICES_BY_CHANGE, INVOICES_BY_DATE, LAST_CALENDAR_CHANGE,
-    LAST_INVOICE, LETTERHEADS, NO_SHOWS, OPEN_BALANCES, OWED_TO_GUESTS, PAID, PAYMENT_REQUESTED, POSTPONED,
-    PROMOTION_USES, RECONCILED, RESERVATIONS, ROOM_TYPES, ROOMS, SEGMENTS, SETTINGS, TEST_CLOCKS, Timer,
-    UNPAID,
+    ADMISSIONS, BANK, BOOKING_LIST, BY_CHANGE, BY_EXTERNAL_ID, BY_HOTEL, BY_NUMBER, BY_OWNER, BY_REFERENCE,
+    CALENDAR, CALENDAR_CHANGES, CHART_REVISIONS, COUNTERS, DEADLINES, FEEDS, FOLIO_DATES, GUEST_RESERVATIONS,
+    GUEST_TERMS, GUESTS, HOTEL_TIMERS, HOTELS, INVOICE_SEQUENCE, INVOICES, INVOICES_BY_CHANGE,
+    INVOICES_BY_DATE, LAST_CALENDAR_CHANGE, LAST_INVOICE, LETTERHEADS, MERGED_GUESTS, NO_SHOWS,
+    OCCUPIED_ROOMS, OPEN_BALANCES, OWED_TO_GUESTS, PAID, PAYMENT_REQUESTED, POSTPONED, PROMOTION_USES,
+    RECONCILED, RESERVATIONS, ROOM_TYPES, ROOMS, SEGMENTS, SETTINGS, STAYS, TEST_CLOCKS, Timer, UNPAID,
 };
 use crate::{Effect, Reservations};
 
@@ -39,6 +39,7 @@ pub(crate) fn distribution() -> Distribution {
         .by_slot(LAST_CALENDAR_CHANGE, |hotel| hotel.slot())
         .by_slot(UNPAID, |(hotel, _, _)| hotel.slot())
         .by_slot(PAYMENT_REQUESTED, |(hotel, _)| hotel.slot())
+        .by_slot(DEADLINES, |(hotel, ..)| hotel.slot())
         .by_slot(ROOMS, |(hotel, _)| hotel.slot())
         .by_slot(SEGMENTS, |(room_type, ..)| room_type.slot())
         .by_slot(CHART_REVISIONS, |hotel| hotel.slot())
@@ -54,10 +55,30 @@ pub(crate) fn distribution() -> Distribution {
         .by_slot(LETTERHEADS, |(hotel, _)| hotel.slot())
         .by_slot(NO_SHOWS, |(hotel, ..)| hotel.slot())
         .by_slot(PROMOTION_USES, |(hotel, _)| hotel.slot())
-        .by_slot(BY_GUEST, |(hotel, ..)| hotel.slot())
-        .by_slot(CHECKED_IN, |(hotel, ..)| hotel.slot())
+        .by_slot(GUESTS, |(hotel, _)| hotel.slot())
+        .by_slot(GUEST_TERMS, |(hotel, ..)| hotel.slot())
+        .by_slot(MERGED_GUESTS, |(hotel, _)| hotel.slot())
+        .by_slot(GUEST_RESERVATIONS, |(guest, ..)| guest.slot())
+        .by_slot(BOOKING_LIST, |(hotel, ..)| hotel.slot())
+        .by_slot(STAYS, |(hotel, ..)| hotel.slot())
+        .by_slot(OCCUPIED_ROOMS, |(room, ..)| room.slot())
         .by_slot(OWED_TO_GUESTS, |(hotel, _)| hotel.slot())
         .by_slot(FEEDS, |(hotel, _)| hotel.slot())
+        .by_slot(crate::state::REGISTER, |(hotel, ..)| hotel.slot())
+        .by_slot(crate::state::REGISTER_PASSES, |hotel| hotel.slot())
+        .by_slot(crate::state::BLOCKS, |block| block.slot())
+        .by_slot(crate::state::BLOCKS_BY_END, |(hotel, ..)| hotel.slot())
+        .by_slot(crate::state::BLOCK_CODES, |(hotel, _)| hotel.slot())
+        .by_slot(crate::state::BY_BLOCK, |(block, _)| block.slot())
+        .by_slot(crate::state::COMPANIES, |(hotel, _)| hotel.slot())
+        .by_slot(crate::state::COMPANY_CODES, |(hotel, _)| hotel.slot())
+        .by_slot(crate::state::BY_COMPANY, |(company, ..)| company.slot())
+        .by_slot(crate::state::UNINVOICED, |(company, ..)| company.slot())
+        .by_slot(crate::state::ACCOUNT_ENTRIES, |(company, _)| company.slot())
+        .by_slot(crate::state::LAST_ACCOUNT_ENTRY, |company| company.slot())
+        .by_slot(crate::state::OPEN_ITEMS, |(hotel, ..)| hotel.slot())
+        .by_slot(crate::state::ENTRIES_BY_INVOICE, |invoice| invoice.slot())
+        .by_slot(crate::state::COMPANY_PAYMENTS, |(hotel, ..)| hotel.slot())
 }
 
 fn of_effect(effect: &Effect) -> Slot {
@@ -70,6 +91,7 @@ fn of_effect(effect: &Effect) -> Slot {
 fn of_timer(timer: &Timer) -> Slot {
     match timer {
         Timer::ExpireHold(reservation)
+        | Timer::ExpireOption(reservation)
         | Timer::SendRefund(reservation)
         | Timer::Collect(reservation)
         | Timer::CancelTestBookings(reservation)
@@ -78,7 +100,9 @@ fn of_timer(timer: &Timer) -> Slot {
         Timer::TestClock(hotel)
         | Timer::CloseDemoHotels(hotel)
         | Timer::Reindex(hotel)
+        | Timer::ExpireRegister(hotel)
         | Timer::FetchFeed(hotel, _) => hotel.slot(),
+        Timer::CutOffBlock(block) => block.slot(),
         Timer::ForgetAdmission(key) | Timer::ForgetRefusals(key) => Slot::of(*key),
     }
 }
@@ -94,6 +118,11 @@ fn of_reply(reply: &Reply) -> Option<Slot> {
         Reply::Recorded(recorded) => recorded.first().map(|recorded| recorded.reservation.slot()),
         Reply::Invoice(status) => Some(status.invoice.content.id.slot()),
         Reply::Feed(feed) => Some(feed.id.slot()),
+        Reply::Guest(guest) => Some(guest.id.slot()),
+        Reply::Block(block) => Some(block.id.slot()),
+        Reply::RoomingList(booked) => booked.reservations.first().map(|reservation| reservation.slot()),
+        Reply::Company(company) => Some(company.id.slot()),
+        Reply::AccountEntry(entry) => Some(entry.company.slot()),
         Reply::Done(())
         | Reply::Kept(_)
         | Reply::Imported(_)

@@ -5,11 +5,12 @@
 
 use contracts::payments::Reconciled;
 use contracts::reservations::{
-    CalendarEdit, Feed, Invoice, ManagedHotel, RecordedChange, Reservation, Room, Settings, StayStatus,
+    CalendarEdit, Feed, GuestRecord, Invoice, ManagedHotel, RecordedChange, Reservation, Room, Settings,
+    StayStatus,
 };
 use domain::{
-    Currency, Date, DocumentNumber, FeedId, Hotel, HotelId, HotelTimes, InvoiceId, RatePlanId, ReservationId,
-    RoomId, RoomTypeId,
+    Currency, Date, DocumentNumber, FeedId, GuestId, Hotel, HotelId, HotelTimes, InvoiceId, RatePlanId,
+    ReservationId, RoomId, RoomTypeId,
 };
 use group::Tree;
 use protocol::{Timestamp, codec};
@@ -66,7 +67,7 @@ pub(crate) const TEST_CLOCKS: Tree<HotelId, TestClockRow> = Tree::new(44, "test 
 pub(crate) const HOTEL_TIMERS: Tree<(HotelId, Timestamp, ReservationId), Timer> =
     Tree::new(45, "timers of hotels with a test clock");
 
-/// Booking numbers, from the confirmation on. Two reservations can have the same one.
+/// Booking numbers, from the confirmation or the option on. Two reservations can have the same one.
 pub(crate) const BY_NUMBER: Tree<(u64, ReservationId), ()> = Tree::new(47, "reservations by booking number");
 
 /// The latest changes of a hotel's calendar, by their number.
@@ -83,6 +84,12 @@ pub(crate) const UNPAID: Tree<(HotelId, Date, ReservationId), UnpaidRow> =
 /// The reservations of a hotel whose guests were asked to pay, and have not.
 pub(crate) const PAYMENT_REQUESTED: Tree<(HotelId, ReservationId), ()> =
     Tree::new(52, "reservations with a payment request");
+
+/// The open options and the unpaid deposits of a hotel.
+pub(crate) const DEADLINES: Tree<DeadlineKey, ()> = Tree::new(120, "deadlines");
+
+/// The hotel, the number of the [`Deadline`](contracts::reservations::Deadline), its date, and the reservation.
+pub(crate) type DeadlineKey = (HotelId, u8, Date, ReservationId);
 
 /// The numbered rooms of a hotel.
 pub(crate) const ROOMS: Tree<(HotelId, RoomId), Room> = Tree::new(53, "rooms");
@@ -128,18 +135,122 @@ pub(crate) const LAST_INVOICE: Tree<HotelId, LastInvoice> = Tree::new(60, "last 
 /// The logos and colours on invoices, as JSON, by their hash.
 pub(crate) const LETTERHEADS: Tree<(HotelId, u128), String> = Tree::new(61, "letterheads");
 
-/// The reservations of a guest by check-in date, from their confirmation until their erasure. The key has the hash of the guest.
-pub(crate) const BY_GUEST: Tree<(HotelId, u128, Date, ReservationId), ()> =
-    Tree::new(62, "reservations by guest");
+/// The records of a hotel's guests.
+pub(crate) const GUESTS: Tree<(HotelId, GuestId), GuestRecord> = Tree::new(125, "guests");
+
+/// The guests by their [terms](crate::guests::terms): the kind of a term, and its text.
+pub(crate) const GUEST_TERMS: Tree<(HotelId, u8, String, GuestId), ()> = Tree::new(126, "guests by term");
+
+/// For the id of a record that was merged, the record that has its data now.
+pub(crate) const MERGED_GUESTS: Tree<(HotelId, GuestId), GuestId> = Tree::new(127, "merged guests");
+
+/// The reservations that a guest has made or has a room in, by their booked check-out, from the confirmation until an erasure.
+pub(crate) const GUEST_RESERVATIONS: Tree<(GuestId, Date, ReservationId), ()> =
+    Tree::new(128, "reservations of guests");
+
+/// The reservations of a hotel from their confirmation on, in two orders: 0 by the day of check-in, and 1 by the millisecond of their
+/// creation. The value has all that the list of bookings is filtered by.
+pub(crate) const BOOKING_LIST: Tree<(HotelId, u8, i64, ReservationId), BookingListRow> =
+    Tree::new(129, "list of bookings");
+
+/// See [`BOOKING_LIST`].
+#[derive(Debug, Clone, Copy, PartialEq, Eq, Serialize, Deserialize)]
+pub(crate) struct BookingListRow {
+    pub departure: Date,
+    pub status: contracts::reservations::Status,
+    /// Hashes of the kind of its source, and of its name in lower case.
+    pub sources: [u64; 2],
+    pub company: Option<domain::CompanyId>,
+    pub block: Option<domain::BlockId>,
+}
 
 /// The calendar feeds that a hotel reads from portals.
 pub(crate) const FEEDS: Tree<(HotelId, FeedId), Feed> = Tree::new(63, "feeds");
 
-/// The no-shows of a hotel, by the time at which staff has recorded them.
-pub(crate) const NO_SHOWS: Tree<(HotelId, Timestamp, ReservationId), ()> = Tree::new(84, "no-shows");
+/// The stays of a hotel that are no-shows, by the time at which staff has recorded that.
+pub(crate) const NO_SHOWS: Tree<(HotelId, Timestamp, ReservationId, u16), ()> = Tree::new(84, "no-shows");
 
 /// The number of reservations that use a promotion code, by the code. An absent row means none.
 pub(crate) const PROMOTION_USES: Tree<(HotelId, String), u32> = Tree::new(85, "uses of promotion codes");
+
+/// The companies of a hotel.
+pub(crate) const COMPANIES: Tree<(HotelId, domain::CompanyId), contracts::reservations::Company> =
+    Tree::new(140, "companies");
+
+/// The companies that have a code, by that.
+pub(crate) const COMPANY_CODES: Tree<(HotelId, String), domain::CompanyId> =
+    Tree::new(141, "codes of companies");
+
+/// The reservations of a company that were confirmed, by their booked check-out. The value is the check-in.
+pub(crate) const BY_COMPANY: Tree<(domain::CompanyId, Date, ReservationId), Date> =
+    Tree::new(142, "reservations by company");
+
+/// The reservations with charges of a company that are on no invoice, by the date of the first.
+pub(crate) const UNINVOICED: Tree<(domain::CompanyId, Date, ReservationId), UninvoicedRow> =
+    Tree::new(143, "uninvoiced charges of companies");
+
+/// The account of a company, by the numbers of its entries.
+pub(crate) const ACCOUNT_ENTRIES: Tree<(domain::CompanyId, u32), contracts::reservations::AccountEntry> =
+    Tree::new(144, "entries of accounts");
+
+/// The number of the last entry of an account, and its date.
+pub(crate) const LAST_ACCOUNT_ENTRY: Tree<domain::CompanyId, (u32, Date)> =
+    Tree::new(145, "last entries of accounts");
+
+/// The entries with an open amount: invoices that are not paid, and payments with credit. The value is their bank for tests.
+pub(crate) const OPEN_ITEMS: Tree<(HotelId, domain::CompanyId, u32), Option<contracts::payments::BankMode>> =
+    Tree::new(146, "open items");
+
+/// The entries of companies' invoices and credit notes.
+pub(crate) const ENTRIES_BY_INVOICE: Tree<InvoiceId, (domain::CompanyId, u32)> =
+    Tree::new(147, "entries of invoices");
+
+/// The payments of companies and their reversals, by the business date of their posting.
+pub(crate) const COMPANY_PAYMENTS: Tree<(HotelId, Date, domain::CompanyId, u32), ()> =
+    Tree::new(148, "payments of companies by date");
+
+/// See [`UNINVOICED`].
+#[derive(Debug, Clone, Copy, PartialEq, Eq, Serialize, Deserialize)]
+pub(crate) struct UninvoicedRow {
+    /// The date of the last charge.
+    pub last: Date,
+    pub amount: i64,
+    pub currency: Currency,
+    /// [`Reservation::test_bank`].
+    pub test_bank: Option<contracts::payments::BankMode>,
+}
+
+/// Blocks. They are never removed, because reservations refer to them.
+pub(crate) const BLOCKS: Tree<domain::BlockId, contracts::reservations::Block> = Tree::new(155, "blocks");
+
+/// The blocks of a hotel by their last check-out. The value is the first check-in.
+pub(crate) const BLOCKS_BY_END: Tree<(HotelId, Date, domain::BlockId), Date> =
+    Tree::new(156, "blocks by end");
+
+/// The blocks of a hotel by their codes.
+pub(crate) const BLOCK_CODES: Tree<(HotelId, String), domain::BlockId> = Tree::new(157, "codes of blocks");
+
+/// The pick-ups of a block, from their hold on.
+pub(crate) const BY_BLOCK: Tree<(domain::BlockId, ReservationId), ()> =
+    Tree::new(158, "reservations by block");
+
+/// The guest register. A stay that is cancelled or does not come has no entry.
+pub(crate) const REGISTER: Tree<RegisterKey, RegisterRow> = Tree::new(135, "guest register");
+
+/// The hotels whose [`Timer::ExpireRegister`] is set, each with the last entry that it has read if it is in the middle of a pass.
+pub(crate) const REGISTER_PASSES: Tree<HotelId, Option<RegisterKey>> =
+    Tree::new(136, "passes over guest registers");
+
+/// The hotel, the date of arrival, the reservation, and the number of the stay.
+pub(crate) type RegisterKey = (HotelId, Date, ReservationId, u16);
+
+/// See [`REGISTER`].
+#[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize)]
+pub(crate) struct RegisterRow {
+    /// The retention counts from this day.
+    pub check_out: Date,
+    pub registration: contracts::reservations::Registration,
+}
 
 /// See [`LAST_INVOICE`].
 #[derive(Debug, Clone, Copy, Default, PartialEq, Eq, Serialize, Deserialize)]
@@ -252,9 +363,15 @@ pub(crate) struct RoomTypeFacts {
     /// The currency of all prices. Offers in an earlier one are not honoured.
     pub currency: Currency,
     pub times: HotelTimes,
+    /// [`domain::RoomType::overbooking_max`].
+    pub overbooking_max: u32,
 }
 
 impl RoomTypeFacts {
+    pub const fn inventory(&self) -> domain::Inventory {
+        domain::Inventory { rooms: self.rooms, overbooking_max: self.overbooking_max }
+    }
+
     pub fn sells(&self, plan: RatePlanId) -> bool {
         self.active && self.plans.contains(&plan)
     }
@@ -288,14 +405,38 @@ pub enum Timer {
     CloseDemoHotels(HotelId),
     /// `search` has lost updates: the hotel after this one is sent to it again.
     Reindex(HotelId),
+    /// Daily, while a hotel's guest register has entries: those past their retention are removed.
+    ExpireRegister(HotelId),
+    /// The cut-off of a block. By then it may have been moved, or the block released.
+    CutOffBlock(domain::BlockId),
+    /// The last day of an option has ended. By then it may have been accepted, released or extended.
+    ExpireOption(ReservationId),
 }
 
 /// Under key 0: the kind of bank, once it is set.
 pub(crate) const BANK: Tree<u8, contracts::payments::BankMode> = Tree::new(64, "bank");
 
-/// The reservations of a hotel that are checked in, by the day on which their guests are to leave.
-pub(crate) const CHECKED_IN: Tree<(HotelId, Date, ReservationId), ()> =
-    Tree::new(74, "checked-in reservations");
+/// The stays of a hotel from their confirmation on, by status. Those that are in house or have departed are then by their last day, and
+/// all others by their check-in date.
+pub(crate) const STAYS: Tree<StayKey, StayRow> = Tree::new(110, "stays by status");
+
+/// The hotel, the status, the date, the reservation, and the number of the stay.
+pub(crate) type StayKey = (HotelId, u8, Date, ReservationId, u16);
+
+/// See [`STAYS`].
+#[derive(Debug, Clone, Copy, PartialEq, Eq, Serialize, Deserialize)]
+pub(crate) struct StayRow {
+    pub status: StayStatus,
+    pub check_in: Date,
+    /// The day of arrival for a day use.
+    pub last_day: Date,
+}
+
+/// The [`SEGMENTS`] of the stays in house, by their room.
+pub(crate) const OCCUPIED_ROOMS: Tree<OccupiedKey, ()> = Tree::new(111, "stays in house by room");
+
+/// The room, the reservation, the number of the stay, and the day after the last night in this room.
+pub(crate) type OccupiedKey = (RoomId, ReservationId, u16, Date);
 
 /// The reservations of a hotel of which an amount is owed to the guest.
 pub(crate) const OWED_TO_GUESTS: Tree<(HotelId, ReservationId), ()> =
@@ -321,14 +462,30 @@ pub(crate) fn is_finished(key: &[u8], value: &[u8]) -> bool {
         || BY_HOTEL.contains(key)
         || BY_NUMBER.contains(key)
         || BY_EXTERNAL_ID.contains(key)
-        || BY_GUEST.contains(key)
+        || GUESTS.contains(key)
+        || GUEST_TERMS.contains(key)
+        || MERGED_GUESTS.contains(key)
+        || GUEST_RESERVATIONS.contains(key)
+        || BOOKING_LIST.contains(key)
         || NO_SHOWS.contains(key)
+        || STAYS
+            .value_of(key, value)
+            .is_some_and(|row| !matches!(row.status, StayStatus::Expected | StayStatus::InHouse))
         || PAID.contains(key)
         || SEGMENTS.contains(key)
         || BY_CHANGE.contains(key)
         || FOLIO_DATES.contains(key)
+        || REGISTER.contains(key)
         || INVOICES_BY_DATE.contains(key)
         || INVOICES_BY_CHANGE.contains(key)
         || INVOICES.contains(key)
         || INVOICE_SEQUENCE.contains(key)
+        || BLOCKS.value_of(key, value).is_some_and(|block| !block.is_open())
+        || BLOCKS_BY_END.contains(key)
+        || BLOCK_CODES.contains(key)
+        || BY_BLOCK.contains(key)
+        || BY_COMPANY.contains(key)
+        || ACCOUNT_ENTRIES.contains(key)
+        || ENTRIES_BY_INVOICE.contains(key)
+        || COMPANY_PAYMENTS.contains(key)
 }

@@ -68,7 +68,9 @@ impl CheckIn {
     pub fn payment(self, terms: PaymentTerms, now: Timestamp) -> PaymentSchedule {
         match terms.charge_days().map(|days| self.begins.plus_secs(-86_400 * i64::from(days))) {
             Some(at) if at <= now => PaymentSchedule::default(),
-            charge_at => PaymentSchedule { due: terms.due, percent: terms.percent, charge_at },
+            charge_at => {
+                PaymentSchedule { due: terms.due, percent: terms.percent, charge_at, transfer: None }
+            }
         }
     }
 }

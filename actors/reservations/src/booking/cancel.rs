@@ -13,7 +13,7 @@ use super::dues::collect;
 use super::{cancel_open_payment, find_expected, mail, record, release_rooms, save, set_state};
 use crate::folio::Posting;
 use crate::folio::refund::refund_overpayment;
-use crate::{Occasion, Reservations, access, clock, zone};
+use crate::{Effect, Occasion, Recipient, Reservations, access, clock, zone};
 
 pub(crate) fn cancel(turn: &mut Turn<'_, Reservations>, request: Cancel) -> Result<Reservation, Refusal> {
     let reservation = find_expected(turn, request.reservation, request.expect)?;
@@ -60,6 +60,9 @@ pub(crate) fn carry_out(
         collect::restart(turn, &mut reservation);
         mail(turn, reservation.id, Occasion::Cancelled);
         collect::collect(turn, &mut reservation, now);
+    } else if reservation.option_until.is_some() && by != CancelledBy::Hotel {
+        let (id, occasion) = (reservation.id, Occasion::Cancelled);
+        turn.effect(id.0, &Effect::Mail { reservation: id, occasion, to: Recipient::Hotel });
     }
     save(turn, reservation, now)
 }

@@ -17,7 +17,7 @@ pub(crate) mod stay;
 use contracts::events::Change;
 use contracts::reservations::{
     AdmissionEnd, AdmissionId, BookingNumber, EndAdmission, OFFER_SECS, Refusal, Reservation, State, Status,
-    TimelineEntry, TimelineEvent,
+    StayState, TimelineEntry, TimelineEvent,
 };
 use contracts::{payments, scope};
 use domain::ReservationId;
@@ -32,7 +32,7 @@ use crate::rooms::assignment;
 use crate::state::{
     BY_HOTEL, BY_NUMBER, BY_OWNER, BY_REFERENCE, RESERVATIONS, SETTINGS, Timer, rank, short_hash,
 };
-use crate::{Effect, Occasion, Recipient, Reservations, access, changes};
+use crate::{Effect, Occasion, Recipient, Reservations, access, changes, guests};
 
 /// The length of a timeline after which only changes of status are recorded, so that failed payments do not grow a row
 /// without bound.
@@ -92,6 +92,7 @@ fn record_for(reservation: &mut Reservation, stay: Option<u16>, now: Timestamp, 
         | TimelineEvent::RoomAssigned
         | TimelineEvent::Registered
         | TimelineEvent::RevisionNotApplied
+        | TimelineEvent::Offered
         | TimelineEvent::LinkReplaced => false,
         TimelineEvent::Held
         | TimelineEvent::HoldExtended
@@ -149,15 +150,21 @@ fn write(
     turn: &mut Turn<'_, Reservations>,
     before: Option<&Reservation>,
     mut after: Reservation,
-    other_events: Vec<Change>,
+    mut other_events: Vec<Change>,
     now: Timestamp,
 ) -> Reservation {
+    guests::link::update(turn, before, &mut after, now, &mut other_events);
+    guest::register::entries::follow(turn, before, &mut after);
     changes::announce(turn, before, &mut after, other_events, now);
-    lists::profile::update_index(turn, before, &after);
-    lists::day_list::update_index(turn, before, &after);
+    lists::filtered::update_index(turn, before, &after);
+    lists::stay_index::update(turn, before, &after);
     sale::promotions::count(turn, before, &after);
+    lists::deadlines::update(turn, before, &after);
     lists::audit_indices::update(turn, before, &after);
-    assignment::write(turn, before, after, |turn, after| Posting::at(turn, after, now).today)
+    crate::companies::index::update(turn, before, &after);
+    let stored = assignment::write(turn, before, after, |turn, after| Posting::at(turn, after, now).today);
+    crate::stay_events::announce(turn, before, &stored, now);
+    stored
 }
 
 /// The author of the turn's entries in a timeline. Services and timers are no authors.
@@ -173,6 +180,12 @@ fn set_state(turn: &mut Turn<'_, Reservations>, reservation: &mut Reservation, s
         let is_paid = state == State::Confirmed && !sale::unpaid::is_unpaid(reservation);
         let end = if is_paid { AdmissionEnd::Paid } else { AdmissionEnd::Released };
         end_admission(turn, reservation.id, reservation.owner.subject().into_owned(), admission, end);
+    }
+    // Going live, or a reconciliation, also cancels bookings whose guests have arrived.
+    if matches!(state, State::Cancelled { .. }) {
+        let has_begun = |state| matches!(state, StayState::InHouse | StayState::Departed { .. });
+        let begun = reservation.stays.iter_mut().filter(|stay| has_begun(stay.state));
+        begun.for_each(|stay| stay.state = StayState::Expected);
     }
     reservation.state = state;
 }
@@ -196,6 +209,7 @@ fn confirm(
 ) {
     set_state(turn, reservation, State::Confirmed);
     reservation.email_check.code = None;
+    reservation.had_credit |= reservation.is_billed_to_company();
     Posting::at(turn, reservation, now).open(reservation);
     dues::collect::schedule(turn, reservation, reservation.created_at.plus_secs(-OFFER_SECS));
     record(reservation, now, TimelineEvent::Confirmed);
@@ -238,13 +252,7 @@ fn extend_hold(turn: &mut Turn<'_, Reservations>, reservation: &mut Reservation,
 
 /// Releases the rooms of a reservation and notifies search.
 fn release_rooms(turn: &mut Turn<'_, Reservations>, reservation: &Reservation, now: Timestamp) {
-    taken::exchange(
-        turn,
-        reservation.hotel,
-        &taken::of_nights(reservation.kept_nights()),
-        &Taken::new(),
-        now,
-    );
+    taken::exchange(turn, reservation, &taken::of_nights(reservation.kept_nights()), &Taken::new(), now);
 }
 
 /// The hold has ended: its open payment is cancelled at the bank. If that is too late, payments reports the success.

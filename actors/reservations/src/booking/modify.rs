@@ -65,7 +65,7 @@ pub(crate) fn modify(turn: &mut Turn<'_, Reservations>, request: Modify) -> Resu
             replace_link(&mut reservation, now);
             super::dues::mandate::address_changed(turn, &mut reservation);
             (reservation.email_check.is_confirmed, reservation.email_check.code) = (false, None);
-            // A hold has had no mail yet. Its confirmation goes to the new address.
+            // The confirmation of a hold goes to the new address, and so does the offer of an option.
             if reservation.was_confirmed() {
                 let number = reservation.link;
                 mail_guest(turn, reservation.id, Occasion::LinkReplaced { number });
@@ -73,6 +73,7 @@ pub(crate) fn modify(turn: &mut Turn<'_, Reservations>, request: Modify) -> Resu
                 mail_guest(turn, reservation.id, Occasion::EmailReplaced { index });
                 reservation.former_emails.push(before.guest.email);
             }
+            super::sale::option::mail_offer(turn, &mut reservation, now);
         }
         reservation = save(turn, reservation, now);
     }

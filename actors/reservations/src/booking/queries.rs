@@ -111,8 +111,13 @@ pub(crate) fn get_payable(
     request: &GetPayable,
 ) -> Result<Payable, Refusal> {
     let found = visible(view, caller, request.reservation)?;
-    let payable =
-        receipt::payable(&found, &hotel(view, found.hotel)?.hotel, request.amount, request.at_hotel);
+    let payable = receipt::payable(
+        &found,
+        &hotel(view, found.hotel)?.hotel,
+        request.amount,
+        request.at_hotel,
+        request.payer,
+    );
     let is_busy = found.open_payment.is_some();
     payable
         .and_then(|payable| if is_busy { Err(NotPayable::PaymentOpen) } else { Ok(payable) })

@@ -50,7 +50,7 @@ fn other_fees(locale: Locale, reservation: &Reservation) -> Option<String> {
 
 /// The cancellation policy of all rooms together, from the fee that applies at `now` on.
 fn terms(locale: Locale, reservation: &Reservation, hotel: &Hotel, now: Timestamp) -> String {
-    let quote = reservation.as_quote();
+    let quote = reservation.standing_quote();
     let (last, fee_now) = (quote.policy.guest_until, quote.penalty_at(now));
     let (amount, instant) = (|minor| amount(locale, reservation, minor), |at| instant(locale, at, hotel));
     let steps = quote.fee_steps().into_iter().filter(|step| step.amount > fee_now);

@@ -10,7 +10,7 @@ use super::rooms::{self, Reader};
 
 /// The cost of a change, and the room if it cancels one. The amount due at the hotel includes the taxes that are paid there.
 pub(crate) fn data(reader: Reader<'_>, reservation: &Reservation, change: &StayChange) -> Value {
-    let totals = reservation.totals();
+    let totals = reservation.booker_totals();
     let at_hotel = Dues::of(reservation, reservation.updated_at).at_hotel + totals.due - totals.due_for_stay;
     let money = |amount: i64| json!({"amount": amount, "currency": reservation.currency.code()});
     let room = reservation.cancelled_stays.iter().find(|stay| Some(stay.number) == change.cancelled_room);

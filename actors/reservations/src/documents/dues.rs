@@ -1,7 +1,7 @@
-//! How the unpaid part of a reservation is settled: by the saved card, by a payment link, or at the hotel. The wording fits both the
+//! How the unpaid part of a reservation is settled: as a deposit by a date, by the saved card, by a payment link, or at the hotel. The wording fits both the
 //! guest and the hotel.
 
-use contracts::reservations::{Collection, FolioItem, Reservation, ScheduledCharge, Status};
+use contracts::reservations::{Collection, FolioItem, Payer, Reservation, ScheduledCharge, Status};
 use domain::{Money, PaymentDue};
 use guest_texts::{Locale, text};
 use protocol::Timestamp;
@@ -14,6 +14,8 @@ pub(crate) struct Dues {
     charging: i64,
     /// The guest was mailed a payment link for this, or owes it after the booking has ended.
     owed: i64,
+    /// [`Reservation::deposit_due`].
+    deposit: i64,
     scheduled: Vec<ScheduledCharge>,
     pub at_hotel: i64,
 }
@@ -22,7 +24,11 @@ impl Dues {
     pub fn of(reservation: &Reservation, now: Timestamp) -> Self {
         let mut dues = Self::default();
         if !reservation.was_confirmed() {
-            return dues;
+            return if reservation.open_option().is_some() {
+                Self::of_option(reservation, now)
+            } else {
+                dues
+            };
         }
         let (due, overdue) = (reservation.totals().due_for_stay, reservation.overdue_at(now));
         let is_delayed = has_ended(reservation)
@@ -38,13 +44,16 @@ impl Dues {
             None if is_delayed && is_chargeable => dues.charging = overdue,
             None => {}
         }
-        let mut rest = due - dues.charging - dues.owed;
+        dues.deposit = reservation.deposit_due().min(due - dues.charging);
+        // A payment link includes it.
+        dues.owed = (dues.owed - dues.deposit).max(0);
+        let mut rest = due - dues.charging - dues.owed - dues.deposit;
         if has_ended(reservation) {
             dues.owed += rest;
             return dues;
         }
         // A charge collects all that is overdue by then, and a payment link that was paid lowers it.
-        let mut carried = overdue - dues.charging - dues.owed;
+        let mut carried = overdue - dues.charging - dues.owed - dues.deposit;
         for charge in reservation.scheduled_charges(now) {
             let amount = (charge.amount + carried).min(rest);
             carried = amount.min(0);
@@ -56,25 +65,43 @@ impl Dues {
         Self { at_hotel: rest, ..dues }
     }
 
+    /// As they will be once the option is accepted. `owed` is the payment that accepts it.
+    fn of_option(option: &Reservation, now: Timestamp) -> Self {
+        let (owed, deposit, scheduled) =
+            (option.due_now(), option.deposit_due(), option.scheduled_charges(now));
+        let rest = option.booked_total()
+            - owed
+            - deposit
+            - scheduled.iter().map(|charge| charge.amount).sum::<i64>();
+        let at_hotel = (rest - option.company_total()).max(0);
+        Self { charging: 0, owed, deposit, scheduled, at_hotel }
+    }
+
     /// The rows between the total and the amount that is paid at the hotel, each with `label` and `text`. There are none if nothing is due.
     pub fn rows(&self, locale: Locale, reservation: &Reservation) -> Vec<Value> {
-        let (totals, folio) = (reservation.totals(), &reservation.folio);
-        if !reservation.was_confirmed() || has_ended(reservation) || totals.due_for_stay == 0 {
+        let (totals, folio) = (reservation.booker_totals(), &reservation.folio);
+        let is_option = reservation.open_option().is_some();
+        if !(reservation.was_confirmed() || is_option) || has_ended(reservation) || totals.due_for_stay == 0 {
             return Vec::new();
         }
         let amount = |minor| guest_texts::amount(locale, Money::new(minor, reservation.currency));
         let card = reservation.card.as_ref().map(|card| card.label.as_str());
         let is_deposit = reservation.parts.iter().all(|part| part.payment.due == PaymentDue::Deposit)
             && reservation.accepted_payments().count() == 1;
-        let paid = totals.charges - folio.sum(FolioItem::is_due_at_hotel) - totals.due_for_stay;
+        let paid =
+            totals.charges - folio.sum_of(Payer::Booker, FolioItem::is_due_at_hotel) - totals.due_for_stay;
         let sums = [
-            (text!(locale, "fees"), folio.sum(|item| matches!(item, FolioItem::Fee(_)))),
+            (text!(locale, "fees"), folio.sum_of(Payer::Booker, |item| matches!(item, FolioItem::Fee(_)))),
             (text!(locale, "folio-discount"), -folio.discount()),
             (if is_deposit { text!(locale, "deposit-paid") } else { text!(locale, "paid") }, paid),
-            (text!(locale, "due-now"), self.owed),
+            (
+                if is_option { text!(locale, "due-on-acceptance") } else { text!(locale, "due-now") },
+                self.owed,
+            ),
         ];
         let mut rows: Vec<_> =
             sums.into_iter().filter(|(_, sum)| *sum != 0).map(|(label, sum)| (label, amount(sum))).collect();
+        rows.extend(guest_texts::deposit_rows(locale, reservation));
         if let Some(card) = card.filter(|_| self.charging > 0) {
             rows.push((
                 text!(locale, "card-charge"),
@@ -90,6 +117,9 @@ impl Dues {
                     text!(locale, "card-charge"),
                     text!(locale, "charge-on", amount = amount, date = date, card = card),
                 ),
+                None if is_option || reservation.deposit.is_some() => {
+                    (text!(locale, "due-later"), text!(locale, "amount-by", amount = amount, date = date))
+                }
                 None => (text!(locale, "due-later"), text!(locale, "link-on", amount = amount, date = date)),
             });
         }
@@ -122,6 +152,13 @@ impl Dues {
         }
         sentences
     }
+}
+
+/// A row like those of [`Dues::rows`] with the part of the total that the guest does not pay.
+pub(super) fn company_row(locale: Locale, reservation: &Reservation) -> Option<Value> {
+    let amount =
+        Some(Money::new(reservation.company_total(), reservation.currency)).filter(|part| part.amount > 0)?;
+    Some(json!({"label": text!(locale, "billed-to-company"), "text": guest_texts::amount(locale, amount)}))
 }
 
 fn has_ended(reservation: &Reservation) -> bool {

@@ -9,7 +9,7 @@ pub(crate) mod rooms;
 
 use contracts::pdf::{self, RenderDocument};
 use contracts::reservations::{
-    Awaited, BookingNumber, CancelledBy, GetGuestContact, GetHotelTime, Quote, Reservation, State,
+    Awaited, BookingNumber, CancelledBy, GetGuestContact, GetHotelTime, Reservation, State,
 };
 use domain::{Hotel, HotelId, ReservationId};
 use group::{Call, Client, Failure, Unavailable};
@@ -110,9 +110,7 @@ pub(crate) fn data_for(
     let language = locale.language.code();
     let mut quote = reservation.price();
     if let Some(hotel) = reader.translations {
-        // Translating adds up different rooms again, which would undo an early departure.
-        let Quote { room_name, plan_name, extras, combined, .. } = quote.translated(hotel, language);
-        quote = Quote { room_name, plan_name, extras, combined, ..quote };
+        quote = quote.translated(hotel, language);
     }
     let (quote, dues) = (&quote, Dues::of(reservation, now));
     let (stay, currency) = (quote.stay, quote.currency.code());
@@ -123,11 +121,11 @@ pub(crate) fn data_for(
         let room = has_moved.then(|| contracts::payments::rooms_text(rooms, hotel.translate(language, name)));
         json!({"date": night.to_string(), "amount": amount, "room": room})
     };
-    let lines: Vec<_> = quote.priced_nights().map(line).collect();
+    let lines: Vec<_> = quote.nights_with_rooms().map(line).collect();
     let extra = |booked| json!({"text": guest_texts::extra_text(locale, booked), "amount": booked.price(quote.currency)});
     let extras: Vec<_> = quote.extras.iter().map(extra).collect();
     let taxes: Vec<_> = quote.all_taxes().iter().map(guest_texts::tax_data).collect();
-    let totals = reservation.totals();
+    let totals = reservation.booker_totals();
     let are_due = !reservation.was_confirmed() || totals.due > totals.due_for_stay;
     let taxes_at_hotel = quote.taxes_at_hotel.iter().filter(|_| are_due);
     let taxes_at_hotel: Vec<_> =
@@ -153,7 +151,7 @@ pub(crate) fn data_for(
             "room_type": if quote.combined.is_empty() { quote.room_name.clone() } else { quote.rooms_text() },
             "rate_plan": quote.plan_name, "rooms": quote.rooms, "guests": quote.guests,
             "check_in": stay.check_in().to_string(), "check_out": reservation.departure().to_string(),
-            "nights": quote.nightly.len(),
+            "nights": quote.nights_with_rooms().count(),
             "requests": reservation.requests.as_deref().unwrap_or_default(),
             "reference": reservation.reference.as_deref().unwrap_or_default(),
             "arrival_time": details.arrival.map(|time| time.to_string()).unwrap_or_default(),
@@ -161,6 +159,7 @@ pub(crate) fn data_for(
             "meals": quote.meal_plan.map(|meals| guest_texts::meals(locale, meals)).unwrap_or_default(),
             "awaits": reservation.awaited().map_or("", Awaited::as_str), "children": ages.join(", "),
             "promo_code": quote.promo_code.as_deref().unwrap_or_default(),
+            "option_until": reservation.open_option().map(|date| date.to_string()).unwrap_or_default(),
         },
         "rooms": rooms::list(reader, reservation),
         "lines": lines,
@@ -168,10 +167,10 @@ pub(crate) fn data_for(
         "taxes": taxes,
         "taxes_at_hotel": taxes_at_hotel,
         "total": {"amount": quote.total, "currency": currency},
-        "payments": dues.rows(locale, reservation),
+        "payments": dues::company_row(locale, reservation).into_iter().chain(dues.rows(locale, reservation)).collect::<Vec<_>>(),
         // The amount payable at the hotel; null if there is none.
         "due": (dues.at_hotel > 0).then(|| json!({"amount": dues.at_hotel, "currency": currency})),
-        "is_paid": totals.due_for_stay == 0,
+        "is_paid": totals.due_for_stay == 0 && reservation.company_total() == 0,
         "penalty": {"amount": reservation.penalty(), "currency": currency},
         "refund": refund,
         "cancellation": {

@@ -1,6 +1,6 @@
 //! The rooms of a reservation one by one, for bookings whose rooms differ or have their own guests.
 
-use contracts::reservations::{Reservation, Stay};
+use contracts::reservations::{Reservation, Stay, StayStatus};
 use domain::pricing::allocate;
 use domain::{Date, Money};
 use guest_texts::{Locale, text};
@@ -51,8 +51,10 @@ pub(crate) fn room(reader: Reader<'_>, reservation: &Reservation, stay: &Stay) -
     };
     let day = |date: Date| language::date(locale, date.civil(), language::DateStyle::Short);
     let mut details = Vec::new();
-    if (stay.check_in(), stay.check_out()) != (dates.check_in(), dates.check_out()) {
-        details.push(format!("{} – {}", day(stay.check_in()), day(stay.check_out())));
+    if stay.state.status() == StayStatus::NoShow {
+        details.push(text!(locale, "room-no-show"));
+    } else if (stay.check_in(), stay.leaves_on()) != (dates.check_in(), dates.check_out()) {
+        details.push(format!("{} – {}", day(stay.check_in()), day(stay.leaves_on())));
     }
     details.push(text!(locale, "guests", guests = stay.guests()));
     if !stay.children.is_empty() {

@@ -46,18 +46,19 @@ pub(crate) fn fetched(turn: &mut Turn<'_, Reservations>, request: FeedFetched) {
 pub(super) fn recorded(turn: &Turn<'_, Reservations>, room: &Room, url: &str) -> Vec<FeedEvent> {
     let Ok(now) = signature(turn, room.hotel) else { return Vec::new() };
     let rows = assignment::stays_in(turn, room, now.date, now.date.plus_days(CALENDAR_NIGHTS_MAX));
-    let event = |id| {
+    let event = |id, number| {
         let found = find(turn, id)?;
         let (address, uid) = found.source.external_id()?.1.split_once('-')?;
         let (address, uid) = (u64::from_str_radix(address, 16).ok()?, u64::from_str_radix(uid, 16).ok()?);
-        let dates = found.dates();
+        // The desk may have added other rooms.
+        let stay = found.stay(number)?;
         (address == short_hash(url)).then(|| FeedEvent {
             uid,
-            check_in: dates.check_in(),
-            check_out: dates.check_out(),
+            check_in: stay.check_in(),
+            check_out: stay.check_out(),
         })
     };
-    rows.into_iter().filter_map(|((.., id, _), _)| event(id)).take(FEED_EVENTS_MAX).collect()
+    rows.into_iter().filter_map(|((.., id, number), _)| event(id, number)).take(FEED_EVENTS_MAX).collect()
 }
 
 /// The bookings that are not over, in parts that a stay can have.

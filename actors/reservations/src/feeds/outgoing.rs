@@ -50,7 +50,10 @@ pub(crate) fn list_busy_periods(
         .collect();
     // Holds and stays without a room can use up the room type while this room is empty.
     let calendar = Calendar::of_view(view, room.room_type, nights.from, nights.to);
-    let own = hotel.room_types.iter().find(|known| known.id == room.room_type).map_or(0, |known| known.rooms);
+    let rooms =
+        hotel.room_types.iter().find(|known| known.id == room.room_type).map_or(0, |known| known.rooms);
+    // A portal sells this very room, so the allowance for overbooking does not apply.
+    let own = domain::Inventory { rooms, overbooking_max: 0 };
     let is_closed = |night| {
         room.outage_on(night).is_some() || calendar.free(night, own) == 0 || calendar.night(night).stop_sell
     };

@@ -1,14 +1,15 @@
 //! A hotel's currency changes only while it has no prices and no reservations in the old one. Otherwise prices of the calendar
 //! would silently be amounts of the new currency, and staff would see amounts of both.
 
-use contracts::reservations::{CurrencyUse, Refusal};
+use contracts::payments::BankMode;
+use contracts::reservations::{COMPANIES_MAX, CurrencyUse, Refusal, STATEMENT_ROWS_MAX};
 use domain::{Date, Hotel};
 use group::Turn;
 
 use super::discontinue::first_taken;
 use super::limits::CALENDAR_ROWS_MAX;
 use crate::inventory::chunk::night_at;
-use crate::state::CALENDAR;
+use crate::state::{BANK, CALENDAR, COMPANIES, OPEN_ITEMS, UNINVOICED};
 use crate::{Reservations, zone};
 
 pub(crate) fn check_change(
@@ -32,7 +33,22 @@ pub(crate) fn check_change(
     if let Some(night) = room_types().filter_map(|room| first_priced(turn, before, room.id)).min() {
         return refuse(CurrencyUse::Calendar { night });
     }
+    if has_open_accounts(turn, before) {
+        return refuse(CurrencyUse::Accounts);
+    }
     Ok(())
+}
+
+/// Whether a company has open items, or charges that are on no invoice. Tests from before going live do not count.
+fn has_open_accounts(turn: &Turn<'_, Reservations>, hotel: &Hotel) -> bool {
+    let bank = turn.get(&BANK, &0);
+    let counts = |test_bank: Option<BankMode>| test_bank.is_none() || test_bank == bank;
+    turn.scan(&COMPANIES, &(hotel.id,), COMPANIES_MAX).into_iter().any(|((_, company), _)| {
+        let items = turn.scan(&OPEN_ITEMS, &(hotel.id, company), STATEMENT_ROWS_MAX);
+        let charges = turn.scan(&UNINVOICED, &(company,), STATEMENT_ROWS_MAX);
+        items.iter().any(|(_, test_bank)| counts(*test_bank))
+            || charges.iter().any(|(_, row)| row.currency == hotel.currency && counts(row.test_bank))
+    })
 }
 
 /// The first night from today on with a price in the calendar.

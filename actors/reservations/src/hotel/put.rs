@@ -131,11 +131,20 @@ fn upsert(turn: &mut Turn<'_, Reservations>, mut hotel: Hotel) -> Result<(HotelR
     check_bank_details(turn, found.as_ref().map(|row| &row.hotel), &hotel)?;
     check_on_sale(&hotel)?;
     check_tourist_taxes(&hotel)?;
+    // Guests enter the codes of companies in the same field.
+    if hotel
+        .promotions
+        .iter()
+        .any(|one| turn.has(&crate::state::COMPANY_CODES, &(hotel.id, one.code.clone())))
+    {
+        return Err(contracts::reservations::CompanyRefusal::CodeTaken.into());
+    }
     for room_type in &hotel.room_types {
         check_inventory(turn, &hotel, room_type)?;
     }
     // No writes above this line, no refusals below it.
     for room_type in hotel.room_types.iter().chain(&removed.room_types) {
+        keep_oversold_nights(turn, &hotel, room_type);
         turn.put(&ROOM_TYPES, &room_type.id, &facts(&hotel, room_type));
     }
     discontinue::remove_prices(turn, hotel.id, &removed);
@@ -162,7 +171,7 @@ fn write(turn: &mut Turn<'_, Reservations>, hotel: Hotel, version: u32) -> Hotel
 }
 
 pub(super) fn notify_search(turn: &mut Turn<'_, Reservations>, hotel: &Hotel) {
-    let update = UpdateHotel { hotel: Hotel { promotions: Vec::new(), ..hotel.clone() }, at: turn.now() };
+    let update = UpdateHotel { hotel: hotel.clone().public(), at: turn.now() };
     turn.emit(hotel.id.0, update);
 }
 
@@ -175,6 +184,7 @@ fn facts(hotel: &Hotel, room_type: &RoomType) -> RoomTypeFacts {
         plans: room_type.rate_plans.iter().filter(|plan| plan.active).map(|plan| plan.id).collect(),
         currency: hotel.currency,
         times: hotel.times,
+        overbooking_max: room_type.overbooking_max,
     }
 }
 
@@ -255,8 +265,8 @@ fn unique<'a>(mut texts: impl Iterator<Item = &'a String>) -> bool {
     texts.all(|text| seen.insert(text))
 }
 
-/// Refuses an inventory below the rooms held and sold, from today on: the server's date, because a hotel whose test clock is
-/// deleted comes back to it.
+/// Refuses fewer rooms if those held and sold then exceed them by more than the allowance, from today on: the server's date, because
+/// a hotel whose test clock is deleted comes back to it.
 fn check_inventory(
     turn: &Turn<'_, Reservations>,
     hotel: &Hotel,
@@ -273,11 +283,29 @@ fn check_inventory(
     for ((_, chunk), row) in turn.scan(&CALENDAR, &(room_type.id,), CALENDAR_ROWS_MAX) {
         for index in 0..32 {
             let (night, taken) = (night_at(chunk, index), row.taken(index));
-            if night >= today && row.rooms(index).is_none() && taken > room_type.rooms {
+            if night >= today && row.rooms(index).is_none() && taken > room_type.inventory().limit(None) {
                 let (room_type, rooms) = (room_type.name.clone(), room_type.rooms);
                 return Err(Refusal::InventoryBelowTaken { room_type, night, taken, rooms });
             }
         }
     }
     Ok(())
+}
+
+/// A lower allowance for overbooking only stops further sales: the nights that exceed it are recorded as overbooked.
+fn keep_oversold_nights(turn: &mut Turn<'_, Reservations>, hotel: &Hotel, room_type: &RoomType) {
+    let before = turn.get(&ROOM_TYPES, &room_type.id).map_or(0, |facts| facts.overbooking_max);
+    if room_type.overbooking_max >= before {
+        return;
+    }
+    let today = zone::today(&zone::in_turn(turn, &hotel.time_zone), turn.now());
+    for (key, mut row) in turn.scan(&CALENDAR, &(room_type.id,), CALENDAR_ROWS_MAX) {
+        let mut is_oversold = false;
+        for index in (0..32).filter(|index| night_at(key.1, *index) >= today) {
+            is_oversold |= row.mark_overbooked(index, room_type.inventory());
+        }
+        if is_oversold {
+            turn.put(&CALENDAR, &key, &row);
+        }
+    }
 }

@@ -19,7 +19,7 @@ pub(crate) fn business_date(view: &View<'_>, hotel: &Hotel) -> Date {
 }
 
 pub(crate) fn get_hotel(view: &View<'_>, request: &GetHotel) -> Result<Hotel, Refusal> {
-    Ok(Hotel { email: None, promotions: Vec::new(), ..hotel(view, request.hotel)?.hotel })
+    Ok(Hotel { email: None, ..hotel(view, request.hotel)?.hotel.public() })
 }
 
 pub(crate) fn get_managed_hotel(

@@ -3,7 +3,7 @@
 use contracts::events::{AvailabilityChange, Change, EventObject, EventType, Publish};
 use contracts::reservations::{CALENDAR_NIGHTS_MAX, InvalidField, Nights, Refusal, Restriction};
 use contracts::search::{Night, UpdateTakenRooms};
-use domain::{Currency, Date, HotelId, RatePlanId, Rates, RoomType, RoomTypeId, StayDates};
+use domain::{Currency, Date, HotelId, Inventory, RatePlanId, Rates, RoomType, RoomTypeId, StayDates};
 use group::{Turn, View};
 use protocol::Timestamp;
 
@@ -64,13 +64,13 @@ impl Calendar {
         (row, index)
     }
 
-    /// The available rooms of a night. `own` is the room type's number of rooms, which the calendar can override.
-    pub fn free(&self, night: Date, own: u32) -> u32 {
+    /// The available rooms of a night. `own` is the room type's inventory, whose number of rooms the calendar can override.
+    pub fn free(&self, night: Date, own: Inventory) -> u32 {
         let (chunk, index) = self.at(night);
-        chunk.rooms(index).unwrap_or(own).saturating_sub(chunk.taken(index))
+        own.limit(chunk.rooms(index)).saturating_sub(chunk.taken(index))
     }
 
-    /// The rooms that are taken beyond the inventory of a night. `own` as in [`Self::free`].
+    /// The rooms that are taken beyond those that exist on a night, also within the allowance. `own` is the room type's number of rooms.
     pub fn excess(&self, night: Date, own: u32) -> u32 {
         let (chunk, index) = self.at(night);
         chunk.taken(index).saturating_sub(chunk.rooms(index).unwrap_or(own))
@@ -153,7 +153,7 @@ impl Calendar {
         turn: &mut Turn<'_, Reservations>,
         hotel: HotelId,
         stay: StayDates,
-        own: u32,
+        own: Inventory,
         now: Timestamp,
     ) {
         self.notify_search(turn, hotel, stay);
@@ -162,7 +162,7 @@ impl Calendar {
     }
 
     /// The event that says how many rooms can be sold on consecutive nights. `own` as in [`Self::free`].
-    pub fn availability(&self, hotel: HotelId, nights: impl Iterator<Item = Date>, own: u32) -> Change {
+    pub fn availability(&self, hotel: HotelId, nights: impl Iterator<Item = Date>, own: Inventory) -> Change {
         let mut nights = nights.peekable();
         let from = nights.peek().copied().unwrap_or(Date(0));
         let left = |night| {

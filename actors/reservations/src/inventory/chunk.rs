@@ -1,7 +1,7 @@
 //! A calendar row: 32 nights of a room type, packed so that a hold reads and writes one or two small rows.
 
 use contracts::search::Night;
-use domain::{Date, RatePlanId};
+use domain::{Date, Inventory, RatePlanId};
 use serde::{Deserialize, Serialize};
 
 /// The number of nights in one row.
@@ -20,7 +20,7 @@ pub(crate) struct Chunk {
     closed_to_arrival: u32,
     closed_to_departure: u32,
     min_stay: Vec<(u8, u8)>,
-    /// The rooms by which other systems have exceeded the inventory.
+    /// The rooms beyond the limit of a night: other systems have exceeded it, or the allowance for overbooking was lowered.
     overbooked: Vec<(u8, u32)>,
 }
 
@@ -56,6 +56,13 @@ impl Chunk {
 
     pub fn set_overbooked(&mut self, night: u8, rooms: u32) {
         set(&mut self.overbooked, night, Some(rooms).filter(|rooms| *rooms > 0));
+    }
+
+    /// Records the rooms that are taken beyond the limit of a night as overbooked, and returns whether there are any.
+    pub fn mark_overbooked(&mut self, night: u8, own: Inventory) -> bool {
+        let excess = self.taken(night).saturating_sub(own.limit(self.rooms(night)));
+        self.set_overbooked(night, excess);
+        excess > 0
     }
 
     /// The number of rooms, if it differs from the room type's own.

@@ -71,7 +71,8 @@ fn check(edit: &CalendarEdit, room_type: &RoomType, calendar: &Calendar) -> Resu
         let (chunk, index) = calendar.at(night);
         // A night that a portal has overbooked can keep its number.
         let is_lowered = rooms < chunk.rooms(index).unwrap_or(room_type.rooms);
-        (is_lowered && chunk.taken(index) > rooms).then(|| (night, chunk.taken(index)))
+        let is_short = chunk.taken(index) > room_type.inventory().limit(Some(rooms));
+        (is_lowered && is_short).then(|| (night, chunk.taken(index)))
     });
     oversold.map_or(Ok(()), |(night, taken)| {
         Err(Refusal::InventoryBelowTaken { room_type: room_type.name.clone(), night, taken, rooms })
@@ -89,7 +90,7 @@ fn notify(
 ) {
     let mut changes = Vec::new();
     if edits.iter().any(|edit| edit.change.rooms.is_some() || edit.change.stop_sell.is_some()) {
-        changes.push(calendar.availability(hotel.id, nights.each(), room_type.rooms));
+        changes.push(calendar.availability(hotel.id, nights.each(), room_type.inventory()));
     }
     if edits.iter().any(|edit| changes_rates(&edit.change)) {
         changes.push(publish::of_rates(hotel.id, room_type, hotel.currency, calendar, nights));

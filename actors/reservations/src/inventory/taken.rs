@@ -1,15 +1,16 @@
-//! The rooms that a reservation takes, by room type and night, and how they are exchanged for others in one turn.
+//! The rooms that a reservation takes, by room type and night, and how they are exchanged for others in one turn. A pick-up
+//! exchanges them with its block first.
 
 use std::collections::{BTreeMap, BTreeSet};
 
 use contracts::reservations::{Night, Quote, Refusal, Reservation, Status, Stay};
-use domain::{Date, HotelId, RoomTypeId, StayDates};
+use domain::{BlockId, Date, HotelId, Inventory, RoomTypeId, StayDates};
 use group::Turn;
 use protocol::Timestamp;
 
 use super::calendar::Calendar;
 use crate::Reservations;
-use crate::state::ROOM_TYPES;
+use crate::state::{BLOCKS, ROOM_TYPES};
 
 /// The number of rooms by room type and night.
 pub(crate) type Taken = BTreeMap<(RoomTypeId, Date), u32>;
@@ -48,6 +49,20 @@ pub(crate) fn of_reservation(reservation: &Reservation) -> Taken {
     }
 }
 
+/// The rooms of both.
+pub(crate) fn sum(mut one: Taken, other: &Taken) -> Taken {
+    for (place, rooms) in other {
+        *one.entry(*place).or_default() += rooms;
+    }
+    one
+}
+
+/// The rooms that are off sale for a booking: its `own`, and those that its block keeps. Pass them to [`check`] as `before`.
+pub(crate) fn with_block(turn: &Turn<'_, Reservations>, block: Option<BlockId>, own: &Taken) -> Taken {
+    let block = block.and_then(|block| turn.get(&BLOCKS, &block));
+    sum(block.map(|block| block.blocked()).unwrap_or_default(), own)
+}
+
 /// Refuses `after` if rooms are missing that `before` does not have. Nights before `today` are not sold to others any more.
 pub(crate) fn check(
     turn: &Turn<'_, Reservations>,
@@ -57,7 +72,7 @@ pub(crate) fn check(
 ) -> Result<(), Refusal> {
     for (place @ (room_type, night), rooms) in after.iter().filter(|((_, night), _)| *night >= today) {
         let more = rooms.saturating_sub(before.get(place).copied().unwrap_or(0));
-        let own = turn.get(&ROOM_TYPES, room_type).map_or(0, |facts| facts.rooms);
+        let own = inventory(turn, *room_type);
         if more > 0 && Calendar::of_turn(turn, *room_type, *night, *night).free(*night, own) < more {
             return Err(Refusal::SoldOut { night: *night });
         }
@@ -65,9 +80,27 @@ pub(crate) fn check(
     Ok(())
 }
 
-/// Releases the rooms of `before` and takes those of `after`, and notifies search and the feed of events of the nights that
-/// changed.
+/// A reservation releases the rooms of `before` and takes those of `after`. The calendar gets only the difference that its block does
+/// not make up, so a room that passes between the two is never on sale.
 pub(crate) fn exchange(
+    turn: &mut Turn<'_, Reservations>,
+    reservation: &Reservation,
+    before: &Taken,
+    after: &Taken,
+    now: Timestamp,
+) {
+    let Some(mut block) = reservation.block.and_then(|block| turn.get(&BLOCKS, &block)) else {
+        return replace(turn, reservation.hotel, before, after, now);
+    };
+    let with_blocked = sum(block.blocked(), before);
+    block.count_pick_up(before, after);
+    turn.put(&BLOCKS, &block.id, &block);
+    replace(turn, block.hotel, &with_blocked, &sum(block.blocked(), after), now);
+}
+
+/// Releases the rooms of `before` and takes those of `after`, and notifies search and the feed of events of the nights that
+/// changed. Reservations use [`exchange`].
+pub(crate) fn replace(
     turn: &mut Turn<'_, Reservations>,
     hotel: HotelId,
     before: &Taken,
@@ -96,26 +129,28 @@ pub(crate) fn exchange(
             calendar.take(*stay, *more);
         }
         calendar.write(turn);
-        let own = turn.get(&ROOM_TYPES, &room_type).map_or(0, |facts| facts.rooms);
+        let own = inventory(turn, room_type);
         for (stay, _) in runs {
             calendar.notify(turn, hotel, stay, own, now);
         }
     }
 }
 
-/// Marks those of these nights as overbooked on which more rooms are taken than exist, and returns them in order.
+/// Marks those of these nights as overbooked on which more rooms are taken than the hotel sells, and returns them in order.
 pub(crate) fn mark_overbooked(turn: &mut Turn<'_, Reservations>, taken: &Taken, today: Date) -> Vec<Date> {
     let mut nights = BTreeSet::new();
     for (room_type, night) in taken.keys().filter(|(_, night)| *night >= today) {
-        let own = turn.get(&ROOM_TYPES, room_type).map_or(0, |facts| facts.rooms);
         let mut calendar = Calendar::of_turn(turn, *room_type, *night, *night);
-        let excess = calendar.excess(*night, own);
-        if excess > 0 {
-            let (chunk, index) = calendar.at_mut(*night);
-            chunk.set_overbooked(index, excess);
+        let (chunk, index) = calendar.at_mut(*night);
+        if chunk.mark_overbooked(index, inventory(turn, *room_type)) {
             calendar.write(turn);
             nights.insert(*night);
         }
     }
     nights.into_iter().collect()
+}
+
+/// The inventory of a room type; none if it is unknown.
+pub(crate) fn inventory(turn: &Turn<'_, Reservations>, room_type: RoomTypeId) -> Inventory {
+    turn.get(&ROOM_TYPES, &room_type).map(|facts| facts.inventory()).unwrap_or_default()
 }

@@ -27,6 +27,7 @@ impl Mails {
                 | Occasion::RegistrationInvited
                 | Occasion::EmailReplaced { .. }
                 | Occasion::EmailCode { .. }
+                | Occasion::Offered { .. }
                 | Occasion::PaymentRequested { .. }
         ) {
             return Ok(attachments);

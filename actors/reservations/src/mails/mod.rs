@@ -156,6 +156,7 @@ impl Mails {
             data["request"] = json!({
                 "amount": request.amount, "currency": reservation.currency.code(), "reason": request.reason.as_str(),
                 "card": reservation.card.as_ref().map_or("", |card| card.label.as_str()),
+                "transfer": guest_texts::transfer_rows(locale, reservation),
             });
         }
         let parts = self.templates.of_mail(locale, &data);

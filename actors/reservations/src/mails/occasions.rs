@@ -11,7 +11,7 @@ pub(super) fn is_outdated(occasion: Occasion, reservation: &Reservation) -> bool
     match occasion {
         Occasion::ReviewInvited => reservation.review.is_some(),
         Occasion::RegistrationInvited => {
-            reservation.registration.is_some() || reservation.status() != Status::Confirmed
+            reservation.unregistered_stay().is_none() || reservation.status() != Status::Confirmed
         }
         Occasion::LinkReplaced { number } => number != reservation.link,
         Occasion::EmailCode { number } => {
@@ -22,6 +22,7 @@ pub(super) fn is_outdated(occasion: Occasion, reservation: &Reservation) -> bool
             reservation.payment_request().is_none_or(|request| request.at != at)
         }
         Occasion::Overbooked { .. } => !reservation.status().takes_rooms(),
+        Occasion::Offered { .. } => reservation.open_option().is_none(),
         // The confirmation would name a night.
         Occasion::Confirmed => reservation.is_day_use,
         Occasion::Cancelled
@@ -59,6 +60,7 @@ pub(super) const fn form(occasion: Occasion, to: Recipient) -> Option<Form> {
         }
         (Occasion::EmailCode { .. }, Recipient::Guest) => ("code", "code.txt", Some("code.html")),
         (Occasion::PaymentRequested { .. }, Recipient::Guest) => ("pay", "pay.txt", Some("pay.html")),
+        (Occasion::Offered { .. }, Recipient::Guest) => ("offer", "offer.txt", Some("offer.html")),
         (Occasion::Confirmed, Recipient::Guest) => ("confirmed", "confirmed.txt", Some("confirmed.html")),
         (Occasion::StayChanged { .. }, Recipient::Guest) => ("changed", "changed.txt", Some("changed.html")),
         (Occasion::Cancelled, Recipient::Guest) => ("cancelled", "cancelled.txt", Some("cancelled.html")),
@@ -74,6 +76,7 @@ pub(super) const fn form(occasion: Occasion, to: Recipient) -> Option<Form> {
             | Occasion::LinkRequested { .. }
             | Occasion::ReviewInvited
             | Occasion::RegistrationInvited
+            | Occasion::Offered { .. }
             | Occasion::EmailCode { .. },
             Recipient::Hotel,
         ) => return None,
@@ -84,7 +87,9 @@ pub(super) const fn form(occasion: Occasion, to: Recipient) -> Option<Form> {
 /// The part of the message id before the reservation's id. It is the same for each attempt to send one mail.
 pub(super) fn message_name(kind: &str, occasion: Occasion) -> String {
     match occasion {
-        Occasion::LinkReplaced { number } | Occasion::Overbooked { version: number } => {
+        Occasion::LinkReplaced { number }
+        | Occasion::Overbooked { version: number }
+        | Occasion::Offered { version: number } => {
             format!("{kind}-{number}")
         }
         Occasion::LinkRequested { at } | Occasion::PaymentRequested { at } => {
@@ -119,6 +124,7 @@ pub(super) fn subject(
         (Occasion::EmailReplaced { .. }, _) => text!(locale, "email-replaced-title", hotel = name),
         (Occasion::ReviewInvited, _) => text!(locale, "review-title", hotel = name),
         (Occasion::RegistrationInvited, _) => text!(locale, "register-title", hotel = name),
+        (Occasion::Offered { .. }, _) => text!(locale, "offer-title", hotel = name),
         (Occasion::EmailCode { .. }, _) => {
             text!(locale, "code-subject", code = code(reservation), hotel = name)
         }
@@ -138,6 +144,9 @@ pub(super) fn subject(
             format!("One room cancelled: {days}")
         }
         (Occasion::StayChanged { .. }, Recipient::Hotel) => format!("Changed booking: {days}"),
+        (Occasion::Cancelled, Recipient::Hotel) if !reservation.was_confirmed() => {
+            format!("Offer declined: {days}")
+        }
         (Occasion::Cancelled, Recipient::Hotel) => format!("Cancelled: {days}"),
     }
 }

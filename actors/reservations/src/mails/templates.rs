@@ -26,6 +26,8 @@ pub(super) const TEMPLATES: &[(&str, &str)] = &[
     ("hotel_room.txt", include_str!("../../templates/hotel_room.txt")),
     ("link.html", include_str!("../../templates/link.html")),
     ("link.txt", include_str!("../../templates/link.txt")),
+    ("offer.html", include_str!("../../templates/offer.html")),
+    ("offer.txt", include_str!("../../templates/offer.txt")),
     ("pay.html", include_str!("../../templates/pay.html")),
     ("pay.txt", include_str!("../../templates/pay.txt")),
     ("pay_reason.txt", include_str!("../../templates/pay_reason.txt")),

@@ -25,7 +25,7 @@ pub(super) struct Tally {
 }
 
 impl Tally {
-    /// Begins with the available rooms.
+    /// Begins with the available rooms, and with the payments of companies, which belong to no reservation.
     pub fn new(view: &View<'_>, hotel: &Hotel, nights: Nights, now: Timestamp) -> Self {
         let mut days: Vec<_> = nights.each().map(|night| (night, Performance::default())).collect();
         for room_type in &hotel.room_types {
@@ -45,7 +45,7 @@ impl Tally {
             let closed = days.iter_mut().filter(|(night, _)| room.outage_on(*night).is_some());
             closed.for_each(|(_, day)| day.rooms_available = (day.rooms_available - 1).max(0));
         }
-        Self {
+        let mut tally = Self {
             nights,
             currency: hotel.currency,
             pick_up_since: now.plus_secs(-PICK_UP_DAYS * 86_400),
@@ -53,7 +53,12 @@ impl Tally {
             sources: BTreeMap::new(),
             payments: BTreeMap::new(),
             countries: BTreeMap::new(),
+        };
+        // A reversal corrects a mistake, so it is no refund.
+        for (method, amount) in crate::companies::statement::payments(view, hotel, nights) {
+            add(&mut tally.method(PaymentKind::AtHotel(method)).received, amount);
         }
+        tally
     }
 
     pub fn add(&mut self, reservation: &Reservation) {

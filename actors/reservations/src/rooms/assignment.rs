@@ -287,6 +287,7 @@ fn announce_move(turn: &mut Turn<'_, Reservations>, id: ReservationId) {
     let Some(before) = turn.get(&RESERVATIONS, &id) else { return };
     let (mut after, now) = (before.clone(), clock::now(turn, before.hotel));
     changes::next_version(turn, &mut after, now);
-    changes::announce(turn, Some(&before), &mut after, Vec::new(), now);
+    let of_stays = crate::stay_events::of_assignment(turn, &after, now);
+    changes::announce(turn, Some(&before), &mut after, of_stays, now);
     turn.put(&RESERVATIONS, &id, &after);
 }

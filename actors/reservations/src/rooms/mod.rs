@@ -57,7 +57,7 @@ fn delete(turn: &mut Turn<'_, Reservations>, room: &Room) {
     publish::publish(turn, room.hotel, now, vec![event]);
 }
 
-fn count_change(turn: &mut Turn<'_, Reservations>, hotel: HotelId) {
+pub(crate) fn count_change(turn: &mut Turn<'_, Reservations>, hotel: HotelId) {
     turn.put(&CHART_REVISIONS, &hotel, &(turn.get(&CHART_REVISIONS, &hotel).unwrap_or(0) + 1));
 }
 

@@ -48,7 +48,7 @@ pub(crate) fn add(turn: &mut Turn<'_, Reservations>, request: AddOutage) -> Resu
         let oldest = room.outages.remove(0);
         release(turn, &room, oldest.nights);
     }
-    taken::exchange(turn, hotel, &Taken::new(), &rooms, now);
+    taken::replace(turn, hotel, &Taken::new(), &rooms, now);
     room.outages.push(Outage { nights, reason, signature });
     room.outages.sort_by_key(|outage| outage.nights.from);
     room.version += 1;
@@ -94,5 +94,5 @@ pub(crate) fn taken_by(room: &Room, nights: Nights) -> Taken {
 /// Returns these nights of a room to the inventory.
 pub(super) fn release(turn: &mut Turn<'_, Reservations>, room: &Room, nights: Nights) {
     let now = clock::now(turn, room.hotel);
-    taken::exchange(turn, room.hotel, &taken_by(room, nights), &Taken::new(), now);
+    taken::replace(turn, room.hotel, &taken_by(room, nights), &Taken::new(), now);
 }

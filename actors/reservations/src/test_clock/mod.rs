@@ -3,8 +3,8 @@
 pub(crate) mod queries;
 
 use contracts::reservations::{
-    AdvanceTestClock, CreateTestClock, DeleteTestClock, InvalidField, Refusal, Status, TEST_CLOCK_DAYS_MAX,
-    TestClock,
+    AdvanceTestClock, CreateTestClock, Deadline, DeleteTestClock, InvalidField, Refusal, Status,
+    TEST_CLOCK_DAYS_MAX, TestClock,
 };
 use contracts::scope;
 use domain::{HotelId, ReservationId};
@@ -20,7 +20,7 @@ use crate::booking::stay::arrival::send_refund;
 use crate::booking::stay::invite_to_review;
 use crate::clock::{HotelClock, plus_millis};
 use crate::state::{
-    BY_HOTEL, HOTEL_TIMERS, HOTELS, RESERVATIONS, SETTINGS, TEST_CLOCKS, TestClockRow, Timer,
+    BY_HOTEL, DEADLINES, HOTEL_TIMERS, HOTELS, RESERVATIONS, SETTINGS, TEST_CLOCKS, TestClockRow, Timer,
 };
 use crate::{Reservations, access, clock, zone};
 
@@ -121,18 +121,26 @@ fn run(turn: &mut Turn<'_, Reservations>, hotel: HotelId, to: Option<Timestamp>)
         turn.remove(&HOTEL_TIMERS, key);
         // Without the clock, stays of the next months are still to come.
         if to.is_none()
-            && matches!(timer, Timer::InviteToRegister(_) | Timer::InviteToReview(_) | Timer::Collect(_))
+            && matches!(
+                timer,
+                Timer::ExpireOption(_)
+                    | Timer::InviteToRegister(_)
+                    | Timer::InviteToReview(_)
+                    | Timer::Collect(_)
+                    | Timer::CutOffBlock(_)
+            )
         {
             turn.schedule(key.1, *timer);
             continue;
         }
         set_forward(turn, hotel, key.1);
         match *timer {
-            Timer::ExpireHold(reservation) => expire(turn, reservation),
+            Timer::ExpireHold(reservation) | Timer::ExpireOption(reservation) => expire(turn, reservation),
             Timer::SendRefund(reservation) => send_refund(turn, reservation),
             Timer::InviteToReview(reservation) => invite_to_review::invite_to_review(turn, reservation),
             Timer::InviteToRegister(reservation) => register::invite(turn, reservation),
             Timer::Collect(reservation) => collect::wake(turn, reservation),
+            Timer::CutOffBlock(block) => crate::blocks::edit::cut_off(turn, block),
             // Not of a hotel: see `HotelClock::schedule`.
             Timer::ForgetAdmission(_)
             | Timer::ForgetRefusals(_)
@@ -140,6 +148,7 @@ fn run(turn: &mut Turn<'_, Reservations>, hotel: HotelId, to: Option<Timestamp>)
             | Timer::CancelTestBookings(_)
             | Timer::CloseDemoHotels(_)
             | Timer::Reindex(_)
+            | Timer::ExpireRegister(_)
             | Timer::FetchFeed(..) => {}
         }
     }
@@ -181,8 +190,15 @@ fn adopt_timers(turn: &mut Turn<'_, Reservations>, hotel: HotelId) {
             clock.schedule(turn, at, reservation.id, Timer::ExpireHold(reservation.id));
         }
     }
+    // This replaces the timer that a recent option has got above.
+    for ((.., id), ()) in turn.scan(&DEADLINES, &(hotel, Deadline::OfOption as u8), usize::MAX) {
+        if let Some(at) = find(turn, id).and_then(|option| option.hold_expires_at()) {
+            clock.schedule(turn, at, id, Timer::ExpireOption(id));
+        }
+    }
     let time_zone = turn.get(&HOTELS, &hotel).map(|row| row.hotel.time_zone).unwrap_or_default();
     let today = zone::today(&zone::in_turn(turn, &time_zone), turn.now());
+    crate::blocks::edit::schedule_all(turn, hotel, today);
     let first = (hotel, today.plus_days(-NO_SHOW_DAYS), ReservationId(0));
     for ((_, check_in, id), ()) in turn.scan_after(&BY_HOTEL, &(hotel,), &first, usize::MAX) {
         let Some(found) = find(turn, id) else { continue };

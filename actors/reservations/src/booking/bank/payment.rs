@@ -3,8 +3,8 @@
 
 use contracts::payments::{NotPayable, Payable, PaymentUnmatched, Quoted, RefundStatus};
 use contracts::reservations::{
-    FolioItem, OpenPayment, PaymentAccepted, PaymentFailed, PaymentSucceeded, RefundChanged, Reservation,
-    Status, TimelineEvent, UnpaidLimit,
+    FolioItem, OpenPayment, Payer, PaymentAccepted, PaymentFailed, PaymentSucceeded, RefundChanged,
+    Reservation, Status, TimelineEvent, UnpaidLimit,
 };
 use domain::{Money, PaymentId};
 use group::Turn;
@@ -26,14 +26,14 @@ pub(crate) fn open(turn: &mut Turn<'_, Reservations>, request: OpenPayment) {
 }
 
 fn quote(turn: &mut Turn<'_, Reservations>, request: &OpenPayment) -> Result<Payable, NotPayable> {
-    let OpenPayment { reservation: id, payment, amount, at_hotel } = *request;
+    let OpenPayment { reservation: id, payment, amount, at_hotel, payer } = *request;
     let mut reservation = find(turn, id).ok_or(NotPayable::NoSuchReservation)?;
     let hotel = turn.get(&HOTELS, &reservation.hotel).expect("a reservation's hotel is never removed").hotel;
     // The guest has begun a change since the charge was ordered. That has a payment of its own.
     if collect::is_charge(&reservation, payment) && reservation.pending_change().is_some() {
         return Err(NotPayable::PaymentOpen);
     }
-    let payable = receipt::payable(&reservation, &hotel, amount, at_hotel)?;
+    let payable = receipt::payable(&reservation, &hotel, amount, at_hotel, payer)?;
     let now = clock::now(turn, reservation.hotel);
     // Other bookings may have been confirmed since the hold was made. The guest is told so before any money moves.
     if reservation.status() == Status::Held
@@ -53,7 +53,7 @@ fn quote(turn: &mut Turn<'_, Reservations>, request: &OpenPayment) -> Result<Pay
         // Payments opens one at a time. If it has lost the other one, the folio must not stay unpayable.
         Some(_) | None => reservation.open_payment = Some(payment),
     }
-    if receipt::change_to_pay(&reservation, at_hotel).is_some()
+    if receipt::change_to_pay(&reservation, at_hotel, payer).is_some()
         && let Some(pending) = &mut reservation.changes.pending
     {
         pending.change.payment = Some(payment);
@@ -97,7 +97,7 @@ pub(crate) fn failed(turn: &mut Turn<'_, Reservations>, request: PaymentFailed) 
 }
 
 pub(crate) fn succeeded(turn: &mut Turn<'_, Reservations>, request: PaymentSucceeded) {
-    let PaymentSucceeded { reservation: id, payment, amount, method, by, invoice } = request;
+    let PaymentSucceeded { reservation: id, payment, amount, method, by, invoice, payer } = request;
     let Some(mut reservation) = find(turn, id) else {
         return turn.emit(id.0, PaymentUnmatched { payment });
     };
@@ -107,7 +107,7 @@ pub(crate) fn succeeded(turn: &mut Turn<'_, Reservations>, request: PaymentSucce
     }
     let now = clock::now(turn, reservation.hotel);
     let since = reservation.timeline.len();
-    if !receive(turn, &mut reservation, payment, amount, now) {
+    if !receive(turn, &mut reservation, payment, amount, payer, now) {
         refund::reject(turn, &mut reservation, payment, amount);
         record(&mut reservation, now, TimelineEvent::PaidTooLate);
         // It was for more than is due by now.
@@ -120,10 +120,8 @@ pub(crate) fn succeeded(turn: &mut Turn<'_, Reservations>, request: PaymentSucce
         (received.method, received.invoice) = (method, invoice);
     }
     reservation.timeline[since..].iter_mut().for_each(|entry| entry.by.clone_from(&by));
-    if let Some(line) =
-        reservation.folio.lines.iter_mut().rfind(|line| line.item == FolioItem::Payment(payment))
-    {
-        line.by = by;
+    for line in reservation.folio.lines.iter_mut().filter(|line| line.item == FolioItem::Payment(payment)) {
+        line.by.clone_from(&by);
     }
     save(turn, reservation, now);
 }
@@ -134,6 +132,7 @@ pub(super) fn receive(
     reservation: &mut Reservation,
     payment: PaymentId,
     amount: Money,
+    payer: Option<Payer>,
     now: Timestamp,
 ) -> bool {
     reservation.open_payment.take_if(|open| *open == payment);
@@ -152,8 +151,9 @@ pub(super) fn receive(
             }
         }
         Status::Confirmed | Status::CheckedIn | Status::CheckedOut | Status::Cancelled | Status::NoShow => {
+            let totals = payer.map_or_else(|| reservation.totals(), |payer| reservation.totals_of(payer));
             let is_due = amount.currency == reservation.currency
-                && amount.amount <= reservation.totals().due
+                && amount.amount <= totals.due
                 && reservation.changes.payment != Some(payment);
             if !is_due {
                 return false;
@@ -161,9 +161,11 @@ pub(super) fn receive(
             record(reservation, now, TimelineEvent::PaidLater);
         }
     }
-    Posting::at(turn, reservation, now).payment(reservation, payment, amount.amount);
-    collect::paid(reservation, payment, amount.amount);
-    mandate::settle(reservation, payment, amount.amount);
+    Posting::at(turn, reservation, now).payment(reservation, payment, amount.amount, payer);
+    if payer.unwrap_or_default() == Payer::Booker {
+        collect::paid(reservation, payment, amount.amount);
+        mandate::settle(reservation, payment, amount.amount);
+    }
     true
 }
 
@@ -174,7 +176,7 @@ fn confirm_paid(
     amount: Money,
     now: Timestamp,
 ) -> bool {
-    if amount != hold.total() && amount != Money::new(hold.due_now(), hold.currency) {
+    if amount != hold.total() && amount != Money::new(hold.due_in_advance(), hold.currency) {
         return false;
     }
     let checked = match unpaid::check(turn, hold, amount.amount, now) {
@@ -201,10 +203,11 @@ fn take_rooms_again(turn: &mut Turn<'_, Reservations>, reservation: &Reservation
     let now = clock::now(turn, reservation.hotel);
     let (today, rooms) =
         (Posting::at(turn, reservation, now).today, taken::of_nights(reservation.kept_nights()));
+    let blocked = taken::with_block(turn, reservation.block, &Taken::new());
     let is_free =
-        reservation.dates().check_in() >= today && taken::check(turn, &Taken::new(), &rooms, today).is_ok();
+        reservation.dates().check_in() >= today && taken::check(turn, &blocked, &rooms, today).is_ok();
     if is_free {
-        taken::exchange(turn, reservation.hotel, &Taken::new(), &rooms, now);
+        taken::exchange(turn, reservation, &Taken::new(), &rooms, now);
     }
     is_free
 }

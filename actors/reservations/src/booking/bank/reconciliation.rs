@@ -7,7 +7,7 @@ use contracts::payments::{
 };
 use contracts::reservations::{
     BeginPass, BookingState, CompareCaptured, Compared, FeeKind, FolioItem, GetBookingStates, ListPaid,
-    MarkReconciled, PaidReservation, ReconcilePayment, Reservation, ResumeCharges, State, Status,
+    MarkReconciled, PaidReservation, ReconcilePayment, Reservation, ResumeCharges, State, Status, StayStatus,
     TimelineEvent,
 };
 use domain::{Money, PaymentId, ReservationId};
@@ -100,7 +100,9 @@ fn is_hidden_from_bank(before: &Reservation, after: &Reservation) -> bool {
     let is_active = matches!(after.status(), Status::Confirmed | Status::CheckedIn);
     let is_settled_at_desk =
         after.due_from_guest() < before.due_from_guest() && by_card(before) == by_card(after);
-    is_settled_at_desk || is_active && (terms(before) != terms(after) || before.status() == Status::NoShow)
+    let no_shows =
+        |of: &Reservation| of.stays.iter().filter(|stay| stay.state.status() == StayStatus::NoShow).count();
+    is_settled_at_desk || is_active && (terms(before) != terms(after) || no_shows(before) > no_shows(after))
 }
 
 fn fees(reservation: &Reservation) -> i64 {
@@ -197,7 +199,7 @@ fn resolve(turn: &mut Turn<'_, Reservations>, payment: &CapturedPayment) -> Opti
             return Some(FindingOutcome::Refunded);
         }
         // As the event that was lost would have.
-        Difference::Receive if receive(turn, &mut reservation, payment.payment, captured, now) => {
+        Difference::Receive if receive(turn, &mut reservation, payment.payment, captured, None, now) => {
             FindingOutcome::Confirmed
         }
         Difference::Receive => {
@@ -229,7 +231,12 @@ fn cancel_by_refund(
 ) {
     reservation.open_payment.take_if(|open| *open == payment.payment);
     if !reservation.was_paid() {
-        Posting::at(turn, reservation, now).payment(reservation, payment.payment, payment.captured.amount);
+        Posting::at(turn, reservation, now).payment(
+            reservation,
+            payment.payment,
+            payment.captured.amount,
+            None,
+        );
     }
     let (by, refund) = (reservation.cancelled_by(), payment.captured.amount - payment.left());
     for known in &mut reservation.payments {

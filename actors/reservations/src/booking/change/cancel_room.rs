@@ -47,7 +47,7 @@ pub(crate) fn cancel_room(
     // No writes above this line, no refusals below it.
     let (before, after) =
         (taken::of_reservation(&reservation), taken::after_change(&reservation, &change.quote));
-    taken::exchange(turn, hotel.id, &before, &after, now);
+    taken::exchange(turn, &reservation, &before, &after, now);
     if reservation.status() == Status::Held {
         change.status = ChangeStatus::Done;
         change_hold(turn, &mut reservation, &change.quote, now);
@@ -102,6 +102,7 @@ pub(crate) fn terms(
     }
     (quote.nights_over, quote.expires_at) =
         (kept_nights::count_over(reservation, quote.stay, today), now.plus_secs(OFFER_SECS));
+    quote = quote.with_charges_of(reservation, hotel);
     quote.change_extras(&old, &hotel.extras, None).map_err(Refusal::Invalid)?;
     let change = match (status, by) {
         (Status::Held, _) if request.penalty.is_some_and(|fee| fee.amount != 0) => {

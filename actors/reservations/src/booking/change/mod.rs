@@ -1,5 +1,6 @@
 //! Changes a stay: releases the rooms of the old one and takes those of the new one, or does neither.
 
+pub(crate) mod add_stays;
 pub(crate) mod cancel_room;
 pub(crate) mod dates;
 mod fees;
@@ -21,6 +22,7 @@ use super::dues::collect;
 use super::sale::unpaid;
 use super::stay::invite_to_review;
 use super::{cancel_open_payment, end_admission, find_expected, find_visible, mail, record, save};
+use crate::blocks::pick_up;
 use crate::clock::HotelClock;
 use crate::folio::refund::refund_overpayment;
 use crate::folio::{self, Posting, split};
@@ -75,7 +77,7 @@ pub(crate) fn change_stay(
         let booked = reservation
             .part(part.part_number)
             .map_or(Cow::Borrowed(&reservation), |booked_part| reservation.only(booked_part));
-        check_sold(turn, &booked, &before, part, now)?;
+        check_sold(turn, Some(&*booked), &before, part, now)?;
     }
     let after = if waits { taken::of_both(&taken::of_nights(reservation.kept_nights()), &new) } else { new };
     let today = Posting::at(turn, &reservation, now).today;
@@ -83,11 +85,11 @@ pub(crate) fn change_stay(
     if change.quote.nights_over != kept_nights::count_over(&reservation, change.quote.stay, today) {
         return Err(Refusal::OfferExpired);
     }
-    taken::check(turn, &before, &after, today)?;
+    pick_up::check_change(turn, &reservation, &change.quote, (&before, &after), today)?;
     unpaid::check_change(turn, &reservation, &change, Posting { now, today })?;
     super::sale::promotions::require_uses(turn, &change.quote, Some(&reservation))?;
     // No writes above this line, no refusals below it.
-    taken::exchange(turn, reservation.hotel, &before, &after, now);
+    taken::exchange(turn, &reservation, &before, &after, now);
     if is_held {
         // The rooms are counted once.
         if let State::Held { admission: counted, .. } = &mut reservation.state
@@ -141,10 +143,11 @@ fn made(reservation: &Reservation, quote: &Quote, keep_price: bool) -> Option<St
     (made.quote.expires_at == quote.expires_at && terms::is_same(&made.quote, quote)).then(|| made.clone())
 }
 
-/// Refuses stays that are not on sale. An offer guarantees the price, not that the hotel still sells these nights.
+/// Refuses stays that are not on sale. An offer guarantees the price, not that the hotel still sells these nights. Rooms that are
+/// added have no `booked` stay, so no restriction is waived for them.
 fn check_sold(
     turn: &Turn<'_, Reservations>,
-    reservation: &Reservation,
+    booked: Option<&Reservation>,
     own: &Taken,
     quote: &Quote,
     now: Timestamp,
@@ -155,22 +158,25 @@ fn check_sold(
         return Err(Refusal::OfferExpired);
     }
     // The guest keeps a rate that has gone off sale since.
-    let same_rate = (quote.room_type, quote.rate_plan) == (reservation.room_type(), reservation.rate_plan());
-    if !same_rate && !facts.sells(quote.rate_plan) {
+    let same_rate = booked
+        .is_some_and(|booked| (quote.room_type, quote.rate_plan) == (booked.room_type(), booked.rate_plan()));
+    let is_of_block = pick_up::has_rooms(turn, quote);
+    if !same_rate && !is_of_block && !facts.sells(quote.rate_plan) {
         return Err(Refusal::Inactive);
     }
     let horizon_days = turn.get(&SETTINGS, &0).unwrap_or_default().horizon_days;
     let (stay, time_zone) = (quote.stay, zone::in_turn(turn, &facts.time_zone));
     let is_staff = access::is_desk(turn.caller(), quote.hotel);
     let today = facts.times.business_date(&time_zone, now);
-    dates::check(
-        reservation,
-        stay,
-        BookingWindow::new(&time_zone, facts.times, now, horizon_days, is_staff),
-    )?;
+    let window = BookingWindow::new(&time_zone, facts.times, now, horizon_days, is_staff);
     let mut calendar = Calendar::of_turn(turn, quote.room_type, stay.check_in(), stay.check_out());
-    dates::open_for(&mut calendar, own, reservation, stay, today, !is_staff);
-    calendar.check_restrictions(stay)
+    if let Some(booked) = booked {
+        dates::check(booked, stay, window)?;
+        dates::open_for(&mut calendar, own, booked, stay, today, !is_staff);
+    } else {
+        window.check(stay)?;
+    }
+    if is_of_block { Ok(()) } else { calendar.check_restrictions(stay) }
 }
 
 /// Nothing is paid: the hold gets the new stay and total. If the payment that is cancelled here succeeds all the same, it has the
@@ -185,8 +191,10 @@ fn change_hold(
     reservation.open_payment = None;
     reservation.accept(quote);
     super::dues::mandate::stay_changed(turn, reservation);
+    super::sale::deposit::defer_if_required(turn, reservation, now);
     unpaid::limit_hold(turn, reservation, now);
     record(reservation, now, TimelineEvent::StayChanged);
+    super::sale::option::mail_offer(turn, reservation, now);
     super::sale::confirm_unpaid::confirm_if_free(turn, reservation, now);
 }
 
@@ -205,7 +213,7 @@ fn take_effect(
     let (posting, since) = (Posting::at(turn, reservation, now), reservation.folio.lines.len());
     posting.change(reservation, &change);
     if let Some(payment) = change.payment {
-        posting.payment(reservation, payment, change.payable);
+        posting.payment(reservation, payment, change.payable, None);
     }
     let refund = refund_overpayment(turn, reservation, since);
     super::dues::mandate::stay_changed(turn, reservation);
@@ -219,11 +227,11 @@ fn take_effect(
     } else {
         TimelineEvent::StayChanged
     };
-    let has_fee = change.penalty > 0;
+    let (has_fee, stay) = (change.penalty > 0, change.cancelled_room.or(change.quote.changed_room));
     let (status, due_at_hotel) = (ChangeStatus::Done, reservation.totals().due_for_stay);
     reservation.changes.latest =
         Some(Box::new(StayChange { status, expires_at: None, refund, due_at_hotel, ..change }));
-    record(reservation, now, event);
+    super::record_for(reservation, stay, now, event);
     mail(turn, reservation.id, Occasion::StayChanged { number: reservation.changes.number });
     collect::schedule(turn, reservation, now);
     if let Some(Collection::Requested(request)) =

@@ -35,7 +35,7 @@ pub(crate) fn end(turn: &mut Turn<'_, Reservations>, reservation: &mut Reservati
     let Some(change) = reservation.pending_change() else { return };
     let old = taken::of_nights(reservation.kept_nights());
     let both = taken::of_both(&old, &taken::after_change(reservation, &change.quote));
-    taken::exchange(turn, reservation.hotel, &both, &old, now);
+    taken::exchange(turn, reservation, &both, &old, now);
     give_up(turn, reservation, now);
 }
 
@@ -67,7 +67,7 @@ pub(crate) fn pay(
     };
     let new = taken::after_change(reservation, &pending.change.quote);
     let both = taken::of_both(&taken::of_nights(reservation.kept_nights()), &new);
-    taken::exchange(turn, reservation.hotel, &both, &new, now);
+    taken::exchange(turn, reservation, &both, &new, now);
     if let Some((owner, admission)) = pending.admission {
         end_admission(turn, reservation.id, owner, admission, AdmissionEnd::Paid);
     }

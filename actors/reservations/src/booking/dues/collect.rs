@@ -6,7 +6,7 @@
 
 use contracts::payments::{ChargeSavedCard, NotPayable};
 use contracts::reservations::{
-    ChargePostponed, Collection, InvalidField, PaymentFailed, PaymentRequest, Refusal, RequestPayment,
+    ChargePostponed, Collection, InvalidField, Payer, PaymentFailed, PaymentRequest, Refusal, RequestPayment,
     RequestReason, Reservation, RetryCharge, State, Status, Stay, StayState, TimelineEvent, WaiveFees,
 };
 use contracts::scope;
@@ -225,7 +225,7 @@ pub(in crate::booking) fn update_request(
     after: &mut Reservation,
 ) {
     if let Some(request) = after.payment_request() {
-        let amount = request.amount.min(after.due_from_guest());
+        let amount = request.amount.min(after.due_from(Payer::Booker));
         after.collection =
             (amount > 0).then_some(Collection::Requested(PaymentRequest { amount, ..request }));
     }
@@ -236,10 +236,15 @@ pub(in crate::booking) fn update_request(
     }
 }
 
-/// The amount that a guest who has arrived still has to pay, with incidentals and the taxes that are paid at the hotel.
+/// The unpaid deposit, if a card can be charged so much.
+pub(in crate::booking) fn deposit_by_card(reservation: &Reservation) -> Option<i64> {
+    Some(reservation.deposit_due()).filter(|due| reservation.currency.charge_limits().contains(due))
+}
+
+/// The amount that a booker who has arrived still has to pay, with incidentals and the taxes that are paid at the hotel.
 fn bill(reservation: &Reservation) -> Option<Money> {
     let has_arrived = matches!(reservation.status(), Status::CheckedIn | Status::CheckedOut);
-    let due = reservation.due_from_guest();
+    let due = reservation.due_from(Payer::Booker);
     (has_arrived && due > 0).then(|| Money::new(due, reservation.currency))
 }
 
@@ -254,8 +259,12 @@ pub(crate) fn request_payment(
     let hotel = turn.get(&HOTELS, &reservation.hotel).ok_or(Refusal::NoSuchHotel)?.hotel;
     // Once the stay is paid, a link is for the rest of the bill.
     let is_paid = reservation.totals().due_for_stay == 0 && reservation.payment_request().is_none();
-    let amount = command.amount.or(bill(&reservation).filter(|_| is_paid));
-    let amount = receipt::payable(&reservation, &hotel, amount, false).map_err(Refusal::NotPayable)?.amount;
+    let deposit = deposit_by_card(&reservation).filter(|_| reservation.payment_request().is_none());
+    let deposit = deposit.map(|due| Money::new(due, reservation.currency));
+    let amount = command.amount.or(bill(&reservation).filter(|_| is_paid)).or(deposit);
+    let amount = receipt::payable(&reservation, &hotel, amount, false, Some(Payer::Booker))
+        .map_err(Refusal::NotPayable)?
+        .amount;
     let last = reservation.payment_request().filter(|request| request.reason == RequestReason::Staff);
     let wait_secs = last.map_or(0, |last| last.at.seconds() + LINK_INTERVAL_SECS - now.seconds());
     if wait_secs > 0 {
@@ -274,7 +283,7 @@ pub(crate) fn retry_charge(
     let amount = match command.amount {
         Some(_) => {
             let hotel = turn.get(&HOTELS, &reservation.hotel).ok_or(Refusal::NoSuchHotel)?.hotel;
-            receipt::payable(&reservation, &hotel, command.amount, false)
+            receipt::payable(&reservation, &hotel, command.amount, false, Some(Payer::Booker))
                 .map_err(Refusal::NotPayable)?
                 .amount
                 .amount
@@ -322,7 +331,9 @@ pub(crate) fn waive_fees(
     // No writes above this line, no refusals below it.
     cancel_open_payment(turn, &reservation);
     restart(turn, &mut reservation);
-    Posting::at(turn, &reservation, now).waive(&mut reservation, fees);
+    for (payer, fees) in reservation.unpaid_fees_by_payer().into_iter().filter(|(_, fees)| *fees > 0) {
+        Posting::at(turn, &reservation, now).waive(&mut reservation, payer, fees);
+    }
     record(&mut reservation, now, TimelineEvent::FeesWaived);
     collect(turn, &mut reservation, now);
     Ok(save(turn, reservation, now))

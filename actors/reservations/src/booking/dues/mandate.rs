@@ -1,7 +1,7 @@
 //! Keeps the [`Mandate`] of a saved card, and logs each charge.
 
 use contracts::events::{LoggedCharge, RecordSecurityEntry, SecurityKind};
-use contracts::reservations::{FolioItem, Mandate, Reservation};
+use contracts::reservations::{FolioItem, Mandate, Payer, Reservation};
 use contracts::scope;
 use domain::{Money, PaymentId};
 use group::Turn;
@@ -21,8 +21,8 @@ pub(in crate::booking) fn agree(reservation: &mut Reservation) {
     };
     reservation.mandate = Some(Box::new(Mandate {
         unpaid,
-        fees: reservation.folio.sum(|item| matches!(item, FolioItem::Fee(_))),
-        fee_steps: reservation.as_quote().fee_steps(),
+        fees: reservation.folio.sum_of(Payer::Booker, |item| matches!(item, FolioItem::Fee(_))),
+        fee_steps: reservation.standing_quote().fee_steps(),
         night_price: total / i64::from(reservation.dates().length()),
         ..*former
     }));
@@ -89,5 +89,6 @@ fn is_by_owner(turn: &Turn<'_, Reservations>, reservation: &Reservation) -> bool
 }
 
 fn is_by_staff(turn: &Turn<'_, Reservations>, reservation: &Reservation) -> bool {
-    contracts::staff_may(turn.caller(), reservation.hotel, scope::BILLING_WRITE)
+    let may = |scope| contracts::staff_may(turn.caller(), reservation.hotel, scope);
+    may(scope::BILLING_WRITE) || may(scope::DESK_WRITE)
 }

@@ -1,6 +1,8 @@
 //! The amounts that a guest owes after the booking, and their collection.
 
 pub(crate) mod collect;
+pub(crate) mod company;
 pub(crate) mod credit;
 pub(super) mod mandate;
+pub(crate) mod payers;
 pub(crate) mod postings;

@@ -3,7 +3,7 @@
 use contracts::reservations::{
     DESCRIPTION_CHARS_MAX, ExternalCharge, ExternalDetails, ExternalInvoice, ExternalReservation, Folio,
     FolioItem, FolioLine, GuestDetails, INVOICES_MAX, InvalidField, InvoiceReference, Invoiced,
-    LINE_REFERENCE_CHARS_MAX, NOTE_CHARS_MAX, NOTES_MAX, Registration, Reservation,
+    LINE_REFERENCE_CHARS_MAX, NOTE_CHARS_MAX, NOTES_MAX, Reservation,
 };
 use domain::{BookedExtra, Date, Hotel, InvoiceId, RoomTypeId};
 
@@ -28,11 +28,11 @@ pub(super) fn of_guest(external: &ExternalReservation) -> GuestDetails {
 pub(super) fn check(external: &ExternalReservation, hotel: &Hotel, today: Date) -> Result<(), InvalidField> {
     of_guest(external).check()?;
     let ExternalDetails {
-        requests, notes, registration, charges, invoices, extras, payments, review, ..
+        requests, notes, registrations, charges, invoices, extras, payments, review, ..
     } = &external.details;
-    if let Some(Registration { guests, address, .. }) = registration {
-        // The party may have become smaller since.
-        register::check(guests, address, QUANTITY_MAX, today)?;
+    for registration in registrations.iter().flatten() {
+        // The party may have become smaller since, and the hotel may ask for other details now.
+        register::check(registration, QUANTITY_MAX, today)?;
     }
     let charges = charges.as_deref().unwrap_or_default();
     let mut texts = notes.iter().flat_map(|note| [&note.text, &note.by]).chain(requests);

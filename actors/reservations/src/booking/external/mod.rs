@@ -164,9 +164,14 @@ impl Recorder<'_> {
             self.revise(turn, &mut reservation, external, priced.quote);
         } else {
             turn.put(&BY_EXTERNAL_ID, &key, &reservation.id);
+            for (number, registration) in (1..=u16::MAX).zip(external.details.registrations) {
+                if let Some(registration) = registration {
+                    super::guest::register::entries::put(turn, &mut reservation, number, registration);
+                }
+            }
         }
         let after = taken::of_reservation(&reservation);
-        taken::exchange(turn, self.hotel.id, &before, &after, now);
+        taken::exchange(turn, &reservation, &before, &after, now);
         let mut overbooked = taken::mark_overbooked(turn, &after, self.server_date);
         overbooked.retain(|night| *night >= today);
         let saved = save(turn, reservation, now);
@@ -207,7 +212,6 @@ impl Recorder<'_> {
             state: State::Confirmed,
             source: external.source.clone(),
             notes: details.notes.clone(),
-            registration: details.registration.clone(),
             is_day_use: details.is_day_use,
             ..held
         };

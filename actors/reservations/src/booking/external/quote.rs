@@ -126,6 +126,9 @@ fn of_stay(stay: &ExternalStay, hotel: &Hotel, zone: &TimeZone) -> Result<Quote,
         part_number: 0,
         is_kept: false,
         changed_room: None,
+        block: None,
+        company: None,
+        routing: contracts::reservations::Routing::default(),
     };
     let has_prices = stay.nightly.len() == stay.dates.length() as usize
         && stay.nightly.iter().all(|price| (0..=AMOUNT_MAX).contains(price));

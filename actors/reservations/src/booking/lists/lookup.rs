@@ -1,105 +1,227 @@
-//! Finds reservations by the details that a guest gives at the desk.
+//! Finds guests by the details that they give at the desk. It reads the index of their terms, and a bounded number of records.
 
-use contracts::reservations::{BookingNumber, FindReservations, Refusal, Reservation, ReservationPage};
+use std::cmp::Reverse;
+use std::collections::BTreeSet;
+
+use contracts::privacy::AddressHash;
+use contracts::reservations::{
+    BookingNumber, GuestPage, GuestPosition, GuestRecord, ListGuests, Owner, ROOM_NUMBER_CHARS_MAX, Refusal,
+    Reservation,
+};
 use contracts::scope;
-use domain::{Date, ReservationId};
+use domain::text::lower_case;
+use domain::{Date, GuestId, HotelId, ReservationId, phone, search_words};
 use group::View;
-use language::folded;
 use protocol::Principal;
 
-use super::pages::{check_in_of, position_by_check_in};
+use super::of_guest;
 use crate::access;
 use crate::booking::queries::reservation;
-use crate::state::BY_HOTEL;
+use crate::guests::terms::{self, DETAIL, NAME, SORTED, Term};
+use crate::hotel::queries::{business_date, hotel};
+use crate::state::{BY_NUMBER, BY_REFERENCE, GUEST_TERMS, GUESTS, OCCUPIED_ROOMS, ROOMS, short_hash};
 
-/// The most reservations that are read for one page, the latest check-in first.
-const SCANNED_MAX: usize = 50_000;
-/// Shorter numbers are not compared with phone numbers, most of which contain them.
-const PHONE_DIGITS_MIN: usize = 4;
+/// The most rows of the index that are read for one word.
+const ROWS_MAX: usize = 2_000;
+/// The most words whose rows are read. Further ones are compared with the records.
+const WORDS_MAX: usize = 3;
+/// The most records that are read for one page.
+const READS_MAX: usize = 250;
+/// The most reservations with one number or reference.
+const NAMED_MAX: usize = 10;
+/// Shorter numbers are those of rooms. As words they would find house numbers.
+const DIGITS_MIN: usize = 4;
+/// The kind of the rows of guests whose reservation or room the text names. They come before those of the index.
+const NAMED: u8 = 0;
 
-pub(crate) fn find_reservations(
+type Row = (HotelId, u8, String, GuestId);
+
+/// A word of a search: the beginnings of terms of which a guest needs one. They are sorted, and none begins with another.
+struct Word(Vec<Term>);
+
+pub(crate) fn list_guests(
     view: &View<'_>,
     caller: &Principal,
-    request: &FindReservations,
-) -> Result<ReservationPage, Refusal> {
-    access::require(caller, request.hotel, scope::RESERVATIONS_READ)?;
-    let wanted = Wanted::of(&request.text);
-    if wanted.words.is_empty() {
-        return Ok(ReservationPage { items: Vec::new(), scanned_to: None });
+    request: &ListGuests,
+) -> Result<GuestPage, Refusal> {
+    let (own, text) = (request.hotel, request.text.trim());
+    access::require(caller, own, scope::RESERVATIONS_READ)?;
+    let today = business_date(view, &hotel(view, own)?.hotel);
+    let named = if text.is_empty() { Vec::new() } else { named_reservations(view, own, text, today) };
+    let guests: BTreeSet<GuestId> = named.iter().filter_map(|(_, guest)| *guest).collect();
+    let (items, next) = search(view, request, &words_of(text), &guests);
+    let mut reservations = Vec::new();
+    if request.with_reservations {
+        let named = named.into_iter().map(|(found, _)| found).filter(|_| request.after.is_none());
+        let current = items.iter().flat_map(|record| of_guest::current(view, record.id, today));
+        let mut seen = BTreeSet::new();
+        reservations.extend(named.chain(current).filter(|found| seen.insert(found.id)));
     }
-    let prefix = (request.hotel,);
-    let (day, id) = request
-        .after
-        .map_or((Date(i32::MAX), ReservationId(u128::MAX)), |at| (check_in_of(at), at.reservation));
-    let after = (request.hotel, day, id);
-    let mut rows = view.scan_after(&BY_HOTEL, &prefix, &after, true).enumerate().peekable();
-    let (limit, mut items) = (request.limit.clamp(1, 100) as usize, Vec::new());
-    while let Some((index, ((_, day, id), ()))) = rows.next() {
-        let position = position_by_check_in(day, id);
-        items.extend(
-            reservation(view, id).filter(|found| wanted.matches(found)).map(|found| (position, found)),
-        );
-        if items.len() == limit || index + 1 == SCANNED_MAX {
-            return Ok(ReservationPage { items, scanned_to: rows.peek().map(|_| position) });
+    Ok(GuestPage { items, next, reservations })
+}
+
+/// One page of the `named` guests, and then of those with all words. It follows the rows of the rarest word.
+fn search(
+    view: &View<'_>,
+    request: &ListGuests,
+    words: &[Word],
+    named: &BTreeSet<GuestId>,
+) -> (Vec<GuestRecord>, Option<GuestPosition>) {
+    let (own, limit) = (request.hotel, request.limit.clamp(1, 100) as usize);
+    let compared = if words.len() > 1 { WORDS_MAX } else { 0 };
+    let of_words: Vec<_> = words.iter().take(compared).map(|word| word.rows(view, own, None)).collect();
+    let rarest = (0..of_words.len()).min_by_key(|nth| of_words[*nth].len()).unwrap_or(0);
+    let lead = request.after.as_ref().map_or(rarest, |at| usize::from(at.word));
+    // The rows of a word that were all read exclude other guests without a look at their records.
+    let complete = of_words.iter().filter(|rows| rows.len() < ROWS_MAX);
+    let required: Vec<BTreeSet<GuestId>> =
+        complete.map(|rows| rows.iter().map(|row| row.3).collect()).collect();
+
+    let after: Option<Row> = request.after.as_ref().map(|at| (own, at.kind, at.term.clone(), at.guest));
+    let mut rows: Vec<Row> = named.iter().map(|guest| (own, NAMED, String::new(), *guest)).collect();
+    rows.retain(|row| after.as_ref().is_none_or(|after| row > after));
+    let indexed = words.get(lead).map(|word| word.rows(view, own, after.as_ref())).unwrap_or_default();
+    let mut is_cut = indexed.len() == ROWS_MAX;
+    rows.extend(indexed);
+
+    // A guest with several terms that begin with the word is listed at the first.
+    let is_listed_at = |record: &GuestRecord, row: &Row| {
+        let all = terms::of_record(record);
+        words.iter().all(|word| all.iter().any(|term| word.matches(term)))
+            && all
+                .iter()
+                .find(|term| words[lead].matches(term))
+                .is_some_and(|first| first.0 == row.1 && first.1 == row.2)
+    };
+    let (mut items, mut reads, mut last) = (Vec::new(), 0, None);
+    for row in rows {
+        let (is_named, guest) = (row.1 == NAMED, row.3);
+        if is_named || (!named.contains(&guest) && required.iter().all(|guests| guests.contains(&guest))) {
+            let found =
+                view.get(&GUESTS, &(own, guest)).filter(|record| is_named || is_listed_at(record, &row));
+            if reads == READS_MAX || (found.is_some() && items.len() == limit) {
+                is_cut = true;
+                break;
+            }
+            reads += 1;
+            items.extend(found);
         }
+        last = Some(row);
     }
-    Ok(ReservationPage { items, scanned_to: None })
+    let position = |(_, kind, term, guest): Row| GuestPosition { word: lead as u8, kind, term, guest };
+    (items, last.filter(|_| is_cut).map(position))
 }
 
-/// A search text.
-struct Wanted {
-    /// In lower case.
-    words: Vec<String>,
-    whole: String,
-    /// The digits, if the text can be a phone number. A leading 0 is left out: with a country code there is none.
-    phone: Option<String>,
-    /// The key of the text, if it can be a part of an email address.
-    email: Option<String>,
-    number: Option<BookingNumber>,
+/// The longest words come first, because they are the rarest.
+fn words_of(mut text: &str) -> Vec<Word> {
+    if text.is_empty() {
+        return vec![Word::of([(SORTED, String::new())])];
+    }
+    match text.rsplit_once('@') {
+        Some(("", domain)) => return vec![Word::of([terms::of_domain(domain)])],
+        Some((_, domain)) if domain.contains('.') => {
+            return vec![Word::of([terms::of_email(AddressHash::of(text))])];
+        }
+        Some((mailbox, _)) => text = mailbox,
+        None => {}
+    }
+    if let Some(number) = phone::parse(text) {
+        return vec![Word::of(number_terms(&number))];
+    }
+    let is_number = |text: &str| text.bytes().all(|byte| byte.is_ascii_digit());
+    if is_number(text) && text.len() < DIGITS_MIN {
+        return Vec::new();
+    }
+    let mut typed = search_words::typed(text);
+    typed.sort_by_key(|spellings| Reverse(spellings[0].len()));
+    let word = |spellings: [String; 3]| {
+        let is_phone = is_number(&spellings[0]) && spellings[0].len() >= DIGITS_MIN;
+        let numbers = if is_phone { number_terms(&spellings[0]) } else { Vec::new() };
+        Word::of(spellings.into_iter().flat_map(|text| [(NAME, text.clone()), (DETAIL, text)]).chain(numbers))
+    };
+    typed.into_iter().map(word).collect()
 }
 
-impl Wanted {
-    fn of(text: &str) -> Self {
-        let whole = folded(text.trim());
-        let digits =
-            domain::phone::parse(text).map(|phone| digits_of(&phone).trim_start_matches('0').to_owned());
-        let phone = digits.filter(|digits| digits.len() >= PHONE_DIGITS_MIN);
-        let email = text.contains('@').then(|| domain::email::key(text));
-        let number = text.parse().ok();
-        Self { number, words: whole.split_whitespace().map(str::to_owned).collect(), whole, phone, email }
+/// A phone number in either form, its beginning, or a postcode.
+fn number_terms(number: &str) -> Vec<Term> {
+    let digits: String = number.chars().filter(char::is_ascii_digit).collect();
+    let mut all = vec![(DETAIL, digits), (DETAIL, phone::national(number)), terms::of_phone(number)];
+    // `0664` has three digits after its zero.
+    all.retain(|(_, digits)| digits.len() + 1 >= DIGITS_MIN);
+    all
+}
+
+impl Word {
+    fn of(terms: impl IntoIterator<Item = Term>) -> Self {
+        let mut terms: Vec<_> = terms.into_iter().collect();
+        terms.sort();
+        terms.dedup_by(|next, kept| next.0 == kept.0 && next.1.starts_with(kept.1.as_str()));
+        Self(terms)
     }
 
-    /// Each word begins a part of the name of the guest or of a room's guest, or the text is in another detail.
-    fn matches(&self, reservation: &Reservation) -> bool {
-        let guest = &reservation.guest;
-        let is_named = |name: &String| {
-            let name = folded(name);
-            let begins =
-                |word: &String| name.split([' ', '-', '\'']).any(|part| part.starts_with(word.as_str()));
-            self.words.iter().all(begins) || name.contains(&self.whole)
-        };
-        let phone = || {
-            let both = self.phone.as_ref().zip(guest.phone.as_ref());
-            both.is_some_and(|(wanted, phone)| digits_of(phone).contains(wanted.as_str()))
-        };
-        let email = |wanted: &String| {
-            domain::email::key(&guest.email).contains(wanted.as_str())
-                || folded(&guest.email).contains(&self.whole)
-        };
-        let reference = || {
-            let reference = reservation.reference.as_deref().map(folded);
-            reference.is_some_and(|reference| reference == self.whole)
-        };
-        is_named(&guest.name)
-            || reservation.stays.iter().filter_map(|stay| stay.guest_name.as_ref()).any(is_named)
-            || self.email.as_ref().is_some_and(email)
-            || phone()
-            || self.number == Some(BookingNumber::from(reservation.id))
-            || reservation.id.to_string() == self.whole
-            || reference()
+    fn matches(&self, term: &Term) -> bool {
+        self.0.iter().any(|(kind, start)| *kind == term.0 && term.1.starts_with(start.as_str()))
+    }
+
+    /// Its first [`ROWS_MAX`] rows after a position, in the order of the index.
+    fn rows(&self, view: &View<'_>, hotel: HotelId, after: Option<&Row>) -> Vec<Row> {
+        let (prefix, mut rows) = ((hotel,), Vec::new());
+        for (kind, start) in &self.0 {
+            let first = (hotel, *kind, start.clone(), GuestId(0));
+            let from = after.filter(|after| **after > first).unwrap_or(&first);
+            let found = view.scan_after(&GUEST_TERMS, &prefix, from, false).map(|(row, ())| row);
+            let left = ROWS_MAX - rows.len();
+            rows.extend(
+                found.take_while(|row| row.1 == *kind && row.2.starts_with(start.as_str())).take(left),
+            );
+        }
+        rows
     }
 }
 
-fn digits_of(phone: &str) -> String {
-    domain::phone::dialled(phone).chars().filter(char::is_ascii_digit).collect()
+/// The reservations whose id, booking number or reference the text is, or that are in house in the room with this number. Each has
+/// the guest in question.
+fn named_reservations(
+    view: &View<'_>,
+    own: HotelId,
+    text: &str,
+    today: Date,
+) -> Vec<(Reservation, Option<GuestId>)> {
+    let mut ids: Vec<(ReservationId, Option<u16>)> = in_room(view, own, text, today);
+    ids.extend(text.to_ascii_lowercase().parse::<ReservationId>().ok().map(|id| (id, None)));
+    if let Ok(number) = text.parse::<BookingNumber>() {
+        let prefix = (number.0,);
+        ids.extend(view.scan(&BY_NUMBER, &prefix).take(NAMED_MAX).map(|((_, id), ())| (id, None)));
+    }
+    // The hotel owns the reservations of its desk, of portals and of imports.
+    let owner = short_hash(&Owner::Hotel(own).subject());
+    for reference in BTreeSet::from([text.to_owned(), text.to_ascii_uppercase()]) {
+        let prefix = (owner, short_hash(&reference));
+        ids.extend(view.scan(&BY_REFERENCE, &prefix).take(NAMED_MAX).map(|((.., id), ())| (id, None)));
+    }
+    let read = |(id, stay): (ReservationId, Option<u16>)| {
+        let found = reservation(view, id).filter(|found| found.hotel == own)?;
+        let guest = stay.and_then(|stay| found.stay(stay)?.guest_id).or(found.guest_id);
+        Some((found, guest))
+    };
+    ids.into_iter().filter_map(read).collect()
+}
+
+/// The stays that are in house in the room with this number.
+fn in_room(view: &View<'_>, own: HotelId, text: &str, today: Date) -> Vec<(ReservationId, Option<u16>)> {
+    if text.chars().count() > ROOM_NUMBER_CHARS_MAX {
+        return Vec::new();
+    }
+    let (prefix, number) = ((own,), lower_case(text));
+    let found =
+        view.scan(&ROOMS, &prefix).map(|(_, room)| room).find(|room| lower_case(&room.number) == number);
+    let Some(room) = found else { return Vec::new() };
+    let of_room = (room.id,);
+    let stays: BTreeSet<_> =
+        view.scan(&OCCUPIED_ROOMS, &of_room).map(|((_, id, stay, _), ())| (id, stay)).collect();
+    // A stay that moves has a row for each of its rooms.
+    let is_there = |(id, stay): &(ReservationId, u16)| {
+        reservation(view, *id).and_then(|found| found.stay(*stay)?.room_on(today)) == Some(room.id)
+    };
+    stays.into_iter().filter(is_there).map(|(id, stay)| (id, Some(stay))).collect()
 }

@@ -2,7 +2,11 @@
 
 pub(crate) mod audit_indices;
 pub(crate) mod day_list;
+pub(crate) mod deadlines;
+pub(crate) mod filtered;
 pub(crate) mod folio_lines;
+pub(crate) mod invariants;
 pub(crate) mod lookup;
+pub(crate) mod of_guest;
 pub(crate) mod pages;
-pub(crate) mod profile;
+pub(crate) mod stay_index;

@@ -1,8 +1,11 @@
 //! Offers for a stay: the price of each room type and rate plan that fits and is available, and of different rooms together.
 
+mod block;
+mod company;
 mod different_rooms;
 mod discounts;
 mod nightly;
+pub(crate) mod rooming_list;
 mod sale;
 
 use contracts::reservations::{
@@ -36,10 +39,15 @@ pub(crate) fn get_offers(
     let window =
         BookingWindow::new(&time_zone, hotel.times, now, horizon_days, access::is_desk(caller, hotel.id));
     let today = hotel.times.business_date(&time_zone, now);
+    let pick_up = block::PickUp::of_request(view, caller, hotel, request, found.as_ref())?;
+    let typed = request.promo_code.as_deref().unwrap_or_default().trim().to_uppercase();
+    let company = company::CompanyTerms::of(view, caller, request, &typed, found.as_ref())?;
+    let is_promotion = company.code.is_none() && !pick_up.as_ref().is_some_and(|block| block.is_by_code);
+    let promo_code = request.promo_code.as_deref().filter(|_| is_promotion);
     super::sale::promotions::require_valid(
         view,
         hotel,
-        &request.promo_code.as_deref().unwrap_or_default().trim().to_uppercase(),
+        if is_promotion { &typed } else { "" },
         found.as_ref(),
         window.today,
     )?;
@@ -51,7 +59,9 @@ pub(crate) fn get_offers(
         now,
         today,
         window,
-        promo_code: request.promo_code.as_deref(),
+        promo_code,
+        pick_up,
+        company,
         has_bank: view.get(&BANK, &0) != Some(contracts::payments::BankMode::None),
         is_overridden: request.overrides_restrictions && found.is_none() && access::is_desk(caller, hotel.id),
     };
@@ -62,16 +72,21 @@ pub(crate) fn get_offers(
         Some(found) if found.parts.len() == 1 => for_change(&shop, request, found)?,
         Some(found) => different_rooms::for_change(&shop, request, found)?,
     };
-    let booked = found.filter(|found| found.currency == hotel.currency).map(|found| found.as_quote());
+    let found = found.filter(|found| found.currency == hotel.currency);
+    let booked = found.as_ref().map(Reservation::as_quote);
     for Offer { quote, .. } in &mut offers {
         let chosen = request.extras.as_deref();
         quote.changed_room = request.changed_room.filter(|_| request.change_of.is_some());
+        if let Some(found) = &found {
+            *quote = quote.clone().with_charges_of(found, hotel);
+        }
         match &booked {
             Some(booked) => quote.change_extras(booked, &hotel.extras, chosen),
             None => quote.choose_extras(&hotel.extras, chosen.unwrap_or_default()),
         }
         .map_err(Refusal::Invalid)?;
     }
+    shop.company.limit(&mut offers)?;
     Ok(Offers { time_zone: hotel.time_zone.clone(), offers })
 }
 

@@ -3,7 +3,7 @@
 //! In a change, a room that keeps its room type and rate plan keeps its agreed price. If the change gives it other guests, or earns or
 //! loses a discount, that price changes in the same proportion as the current one.
 
-use contracts::reservations::{Night, RoomPrices, Stay};
+use contracts::reservations::{Block, Night, RoomPrices, Stay};
 use domain::party::RoomParty;
 use domain::pricing::round;
 use domain::{Currency, Date, RatePlan, RatePlanId, Rates, RoomUse, StayDates};
@@ -23,6 +23,8 @@ pub(super) struct Wanted<'a> {
     pub continued: Vec<&'a Stay>,
     /// The discounts of agreed prices before the change and after it.
     pub agreed: [Discounts<'a>; 2],
+    /// The block whose prices replace those of the rate plan, on the nights that it has one for.
+    pub block: Option<&'a Block>,
 }
 
 /// The prices for a [`Quote`](contracts::reservations::Quote).
@@ -51,9 +53,10 @@ impl Wanted<'_> {
         for night in self.stay.nights() {
             let agreed = |stay: &Stay| stay.agreed_price(night, (rates.room_type.id, plan.id));
             let is_free = self.continued.iter().all(|stay| agreed(stay).is_none_or(|price| price == 0));
+            let fixed = self.block.and_then(|block| block.price(plan.id, night));
             for (index, (party, prices)) in self.parties.iter().zip(&mut rooms).enumerate() {
                 let price = |party, (nights, promotion): Discount<'_>| {
-                    rates.price(plan, night, RoomUse { party, nights, promotion })
+                    fixed.or_else(|| rates.price(plan, night, RoomUse { party, nights, promotion }))
                 };
                 let discount = self.bookable(self.discounts.on(night));
                 let current = price(party, discount)?;
@@ -65,7 +68,7 @@ impl Wanted<'_> {
                                 (price(party, new.on(night))?, price(party, new.earned_on(night))?);
                             let (nights, promotion) = old.on(night);
                             let booked = RoomUse { party: &stay.party(), nights, promotion };
-                            let before = rates.price(plan, night, booked).unwrap_or(after);
+                            let before = fixed.or_else(|| rates.price(plan, night, booked)).unwrap_or(after);
                             can_have_code = true;
                             // Nights that staff has added for free take over the price of those that are given up, or a guest could
                             // keep only the free ones.

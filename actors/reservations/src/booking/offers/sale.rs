@@ -3,8 +3,8 @@
 use std::borrow::Cow;
 
 use contracts::reservations::{
-    BookedDiscounts, BookedPart, CancelledBy, InvalidField, Night, OFFER_SECS, Offer, PaymentSchedule,
-    Policy, Quote, ROOMS_MAX, Refusal, Reservation, Share, Status, continued_stays,
+    BookedDiscounts, BookedPart, CancelledBy, InvalidField, Night, OFFER_SECS, Offer, Policy, Quote,
+    ROOMS_MAX, Refusal, Reservation, Share, Status, continued_stays,
 };
 use domain::party::distribute;
 use domain::tourist_tax::{Occupancy, TaxDue, due};
@@ -17,6 +17,7 @@ use super::discounts::{self, Discounts};
 use super::nightly::Wanted;
 use crate::booking::cancel::{Caller, cancelled_by};
 use crate::booking::change::{dates, kept_nights, terms};
+use crate::booking::sale::deposit;
 use crate::inventory::booking_window::BookingWindow;
 use crate::inventory::calendar::Calendar;
 use crate::inventory::taken::{self, Taken};
@@ -34,9 +35,11 @@ pub(super) struct Shop<'a> {
     pub window: BookingWindow,
     /// As the guest has typed it.
     pub promo_code: Option<&'a str>,
+    pub pick_up: Option<super::block::PickUp>,
+    pub company: super::company::CompanyTerms,
     /// Whether restrictions and closed nights do not apply.
     pub is_overridden: bool,
-    /// Without a bank, every rate plan is paid at the hotel.
+    /// Whether cards can be charged.
     pub has_bank: bool,
 }
 
@@ -113,14 +116,20 @@ impl<'a> Sale<'a> {
             if let Some(own) = own {
                 dates::open_for(&mut calendar, &own.taken, &own.found, stay, today, own.by_guest);
             }
-            if !shop.is_overridden {
+            let pick_up = shop.pick_up.as_ref();
+            if !shop.is_overridden
+                && !pick_up.is_some_and(|pick_up| pick_up.block.has_rooms(room_type.id, stay))
+            {
                 calendar.check_restrictions(stay).ok()?;
             }
-            let free = stay
-                .nights()
-                .skip(nights_over.into())
-                .filter(is_sold)
-                .map(|night| calendar.free(night, room_type.rooms));
+            let free = |night: Date| match pick_up {
+                None => calendar.free(night, room_type.inventory()),
+                Some(pick_up) => {
+                    let own = own.and_then(|own| own.taken.get(&(room_type.id, night)).copied());
+                    pick_up.free(&calendar, night, room_type.inventory(), own.unwrap_or(0))
+                }
+            };
+            let free = stay.nights().skip(nights_over.into()).filter(is_sold).map(free);
             Some(Stock { room_type, rooms_left: free.min().unwrap_or(ROOMS_MAX), calendar })
         };
         Ok(Self {
@@ -142,7 +151,7 @@ impl<'a> Sale<'a> {
         self.stock.iter().flat_map(|stock| self.offers_of(stock, guests, children, rooms)).collect()
     }
 
-    /// The offers of one room type, without extras.
+    /// The offers of one room type, without chosen extras.
     pub fn offers_of(&self, stock: &Stock<'_>, guests: u32, children: &[u8], rooms: u32) -> Vec<Offer> {
         let Stock { room_type, rooms_left, .. } = *stock;
         if rooms_left < rooms || !room_type.fits(guests, children, rooms) {
@@ -159,6 +168,7 @@ impl<'a> Sale<'a> {
                 .map(|own| continued_stays(&own.found.stays, first_open, rooms))
                 .unwrap_or_default(),
             agreed: self.agreed,
+            block: self.shop.pick_up.as_ref().map(|pick_up| &pick_up.block),
         };
         let is_waived = |obstacle, plan: &RatePlan| {
             self.shop.is_overridden
@@ -174,7 +184,13 @@ impl<'a> Sale<'a> {
                 })
         };
         let is_sold = |plan: &&RatePlan| {
+            if let Some(is_sold) =
+                self.shop.pick_up.as_ref().and_then(|block| block.offers(plan.id, self.stay))
+            {
+                return is_sold;
+            }
             plan.active
+                && (!plan.is_private || self.shop.company.rate_plans.contains(&plan.id))
                 && plan
                     .rules
                     .obstacles(self.stay, self.shop.window.today)
@@ -197,7 +213,7 @@ impl<'a> Sale<'a> {
         wanted: &Wanted<'_>,
         people: Occupancy<'_>,
     ) -> Option<Quote> {
-        let Shop { hotel, now, .. } = *self.shop;
+        let Shop { hotel, now, ref company, .. } = *self.shop;
         let priced = wanted.price(&stock.calendar.rates(stock.room_type, hotel.currency), plan)?;
         let has_code = !plan.rules.excludes_promotions && priced.can_have_code;
         let whole = priced.nightly.iter().copied().fold(0, i64::saturating_add);
@@ -208,6 +224,8 @@ impl<'a> Sale<'a> {
         let price = pricing::price_stay(nights, 1, meals, &hotel.taxes, hotel.currency);
         let [online, taxes_at_hotel] = [TaxDue::Online, TaxDue::AtHotel]
             .map(|when| due(&hotel.tourist_taxes, when, people, hotel.currency));
+        let (has_bank, days_ahead) = (self.shop.has_bank, self.stay.check_in().0 - self.shop.window.today.0);
+        let booking = deposit::Booking { hotel, has_bank, check_in: self.check_in, days_ahead, now };
         Some(Quote {
             hotel: hotel.id,
             room_type: stock.room_type.id,
@@ -232,23 +250,31 @@ impl<'a> Sale<'a> {
             untouched_nights: Vec::new(),
             room_prices: priced.room_prices,
             extras: Vec::new(),
-            promo_code: self.promo_code.clone().filter(|_| has_code),
+            promo_code: company.code.clone().or_else(|| self.promo_code.clone().filter(|_| has_code)),
             savings: priced.savings,
-            payment: if self.shop.has_bank {
-                self.check_in.payment(plan.payment, now)
+            payment: if company.routing.bills_rooms() {
+                contracts::reservations::PaymentSchedule::AT_HOTEL
             } else {
-                PaymentSchedule::AT_HOTEL
+                booking.schedule(plan.payment)
             },
             combined: Vec::new(),
             part_number: 0,
             is_kept: false,
             changed_room: None,
+            company: company.company,
+            routing: company.routing,
+            block: None,
         })
     }
 
-    /// Gives a quote the terms and the nights that a change keeps.
+    /// Gives a quote the terms and the nights that a change keeps. That for a new booking gets its compulsory charges.
     fn as_change(&self, mut quote: Quote) -> Option<Quote> {
-        let Some(Own { found, by_guest, .. }) = self.own else { return Some(quote) };
+        if let Some(pick_up) = &self.shop.pick_up {
+            pick_up.mark(&mut quote);
+        }
+        let Some(Own { found, by_guest, .. }) = self.own else {
+            return Some(quote.with_compulsory_charges(self.shop.hotel));
+        };
         quote.part_number = found.parts[0].number;
         terms::keep_terms(&mut quote, found, !by_guest, self.shop.now);
         if found.was_confirmed() && found.currency == quote.currency {

@@ -54,9 +54,14 @@ pub(crate) fn timer_secs_max(turn: &Turn<'_, Reservations>, timer: &Timer) -> Op
         Timer::CancelTestBookings(_) | Timer::CloseDemoHotels(_) | Timer::Reindex(_) => 1,
         Timer::SendRefund(_) => DAY_SECS_MAX,
         Timer::TestClock(_) => DAY_SECS_MAX.max(hold_secs_max(&turn.get(&SETTINGS, &0).unwrap_or_default())),
+        Timer::ExpireRegister(_) => DAY_SECS_MAX,
         Timer::FetchFeed(..) => contracts::reservations::FEED_INTERVAL_SECS,
         // The dates of the stay decide, not the time at which the timer was set.
-        Timer::InviteToRegister(_) | Timer::InviteToReview(_) | Timer::Collect(_) => return None,
+        Timer::CutOffBlock(_)
+        | Timer::ExpireOption(_)
+        | Timer::InviteToRegister(_)
+        | Timer::InviteToReview(_)
+        | Timer::Collect(_) => return None,
     })
 }
 

@@ -6,7 +6,7 @@ use domain::pricing::{PriceBreakdown, allocate, price_stay};
 
 use crate::hotel::limits::AMOUNT_MAX;
 
-/// The quote with this price for its rooms, which its parts share in proportion to their own. Its extras are added.
+/// The quote with this price for its rooms, which its parts share in proportion to their own. Its extras and compulsory charges are added.
 pub(super) fn of_booking(mut quote: Quote, price: i64, hotel: &Hotel) -> Result<Quote, InvalidField> {
     let extras = quote.extras.clone();
     quote = quote.with_extras(Vec::new());
@@ -21,12 +21,14 @@ pub(super) fn of_booking(mut quote: Quote, price: i64, hotel: &Hotel) -> Result<
     Ok(quote.added_up()?.with_extras(extras))
 }
 
-/// Takes the price off the night of a quote without extras, and returns the charge for the day. Nobody sleeps there, so no tourist tax is due.
+/// Takes the price off the night of a quote, and returns the charge for the day, which covers its compulsory charges too. Nobody sleeps
+/// there, so no tourist tax is due.
 pub(in crate::booking) fn of_day_use(
     quote: &mut Quote,
     price: i64,
     hotel: &Hotel,
 ) -> Result<ExternalCharge, InvalidField> {
+    *quote = quote.clone().with_extras(Vec::new());
     let mut hotel = hotel.clone();
     hotel.taxes.retain(|tax| !tax.is_tourist_tax);
     for part in quote.parts_mut() {

@@ -2,12 +2,13 @@
 //! has to be within the [limits of unpaid bookings](super::unpaid).
 
 use contracts::reservations::{
-    Awaited, CardSaved, Confirm, EmailCheck, EmailCode, Refusal, Reservation, Status, TimelineEvent,
+    Awaited, CardSaved, Confirm, EmailCheck, EmailCode, InvalidField, Refusal, Reservation, Status,
+    TimelineEvent,
 };
 use group::Turn;
 use protocol::Timestamp;
 
-use super::unpaid;
+use super::{deposit, unpaid};
 use crate::access::require_version;
 use crate::booking::{
     cancel_open_payment, confirm, extend_hold, find, find_visible, mail_guest, record, save,
@@ -36,7 +37,8 @@ pub(crate) fn confirm_hold(
     if is_right || (request.has_verified_account && before.link == 1) {
         (check.is_confirmed, check.code) = (true, None);
     }
-    if check.is_confirmed {
+    defer_deposit(turn, &mut reservation, request.by_transfer, now)?;
+    if reservation.email_check.is_confirmed {
         unpaid::require_possible(turn, &reservation, now)?;
     }
     // No writes above this line, no refusals below it.
@@ -47,6 +49,26 @@ pub(crate) fn confirm_hold(
         advance(turn, &mut reservation, now);
     }
     Ok(if reservation == before { before } else { save(turn, reservation, now) })
+}
+
+/// Lets a hold do without the card that it waits for, if a transfer is asked for, or if staff confirms an option.
+fn defer_deposit(
+    turn: &Turn<'_, Reservations>,
+    hold: &mut Reservation,
+    by_transfer: bool,
+    now: Timestamp,
+) -> Result<(), Refusal> {
+    let is_staff = access::is_desk(turn.caller(), hold.hotel);
+    if !(by_transfer || (is_staff && hold.option_until.is_some())) || !hold.awaits_card() {
+        return Ok(());
+    }
+    deposit::defer(turn, hold, now);
+    let is_allowed = is_staff || (hold.transfer_terms().is_some() && hold.transfer_account().is_some());
+    if is_allowed && unpaid::check(turn, hold, 0, now).is_ok() {
+        Ok(())
+    } else {
+        Err(Refusal::Invalid(InvalidField::NoTransfer))
+    }
 }
 
 pub(crate) fn card_saved(turn: &mut Turn<'_, Reservations>, request: CardSaved) {
@@ -99,6 +121,8 @@ fn advance(turn: &mut Turn<'_, Reservations>, reservation: &mut Reservation, now
             cancel_open_payment(turn, reservation);
             confirm(turn, reservation, checked, now);
         }
+        // The deposit can still be paid by card.
+        Err(_) if reservation.deposit.is_some() => reservation.deposit = None,
         Err(limit) => reservation.unpaid_limit = Some(limit),
     }
 }

@@ -9,6 +9,7 @@ use group::Turn;
 
 use super::confirm_unpaid::confirm_if_free;
 use super::unpaid;
+use crate::blocks::pick_up;
 use crate::booking::{author, list_for_owner, write};
 use crate::clock::HotelClock;
 use crate::hotel::limits::{AMOUNT_MAX, QUANTITY_MAX};
@@ -58,6 +59,7 @@ pub(crate) fn hold_for(
         return Err(Refusal::NotAdmitted);
     }
     super::promotions::require_uses(turn, quote, None)?;
+    let agreement = super::company::Agreement::of(turn, quote)?;
     let mut inventory = Vec::new();
     for part in quote.parts() {
         let facts = turn.get(&ROOM_TYPES, &part.room_type).filter(|facts| facts.hotel == quote.hotel);
@@ -65,22 +67,27 @@ pub(crate) fn hold_for(
         if now > quote.expires_at || quote.currency != facts.currency {
             return Err(Refusal::OfferExpired);
         }
-        if !facts.sells(part.rate_plan) {
+        // A block keeps the rate plans that were agreed.
+        if !(facts.sells(part.rate_plan) || (facts.active && quote.block.is_some())) {
             return Err(Refusal::Inactive);
         }
         let (stay, zone) = (part.stay, zone::in_turn(turn, &facts.time_zone));
         BookingWindow::new(&zone, facts.times, now, settings.horizon_days, is_staff).check(stay)?;
+        if quote.block.is_some() {
+            continue;
+        }
         // An offer promises the price, not that the hotel still sells these nights.
         let calendar = Calendar::of_turn(turn, part.room_type, stay.check_in(), stay.check_out());
         if restrictions == Restrictions::Apply {
             calendar.check_restrictions(stay)?;
         }
+        let own = facts.inventory();
         let is_short =
-            |night: &Date| calendar.free(*night, facts.rooms) < rooms_needed(quote, part.room_type, *night);
+            |night: &Date| calendar.free(*night, own) < rooms_needed(quote, part.room_type, *night);
         if let Some(night) = stay.nights().find(is_short) {
             return Err(Refusal::SoldOut { night });
         }
-        inventory.push((part.room_type, stay, part.rooms, facts.rooms));
+        inventory.push((part.room_type, stay, part.rooms, own));
     }
     let id = domain::ReservationId(turn.fresh_id(quote.hotel.slot()));
     let expires_at = now.plus_secs(i64::from(settings.hold_secs));
@@ -91,8 +98,14 @@ pub(crate) fn hold_for(
     let entry = TimelineEntry { at: now, event: TimelineEvent::Held, by, stay: None };
     let mut reservation = Reservation::held(id, owner, request, entry, expires_at);
     reservation.test_bank = turn.get(&BANK, &0).filter(|bank| bank.is_test());
+    if let Some(agreement) = agreement {
+        agreement.store_in(&mut reservation);
+    }
+    super::deposit::defer_if_required(turn, &mut reservation, now);
+    pick_up::check_hold(turn, &reservation, restrictions == Restrictions::Overridden)?;
     unpaid::require_possible(turn, &reservation, now)?;
     // No writes above this line, no refusals below it.
+    pick_up::hold(turn, &reservation, now);
     let mut availability = Vec::new();
     for (room_type, stay, rooms, inventory) in inventory {
         let mut calendar = Calendar::of_turn(turn, room_type, stay.check_in(), stay.check_out());
@@ -177,6 +190,9 @@ fn check_amounts(quote: &Quote, nights_over_max: u32) -> Result<(), Refusal> {
 fn is_extra_of(quote: &Quote, booked: &BookedExtra) -> bool {
     (0..=AMOUNT_MAX).contains(&booked.extra.amount)
         && (1..=QUANTITY_MAX).contains(&booked.quantity)
+        && (!booked.is_compulsory()
+            || booked.stays.iter().map(|(_, quantity)| u64::from(*quantity)).sum::<u64>()
+                == u64::from(booked.quantity))
         && (quote.stay.check_in()..booked.end()).contains(&booked.from)
         && booked.end() <= quote.stay.check_out()
 }

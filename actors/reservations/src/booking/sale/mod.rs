@@ -3,7 +3,12 @@
 pub(crate) mod admission;
 pub(super) mod agreed_price;
 pub(crate) mod book_for_guest;
+mod company;
 pub(crate) mod confirm_unpaid;
+pub(crate) mod deposit;
+mod desk_terms;
 pub(crate) mod hold;
+pub(crate) mod option;
 pub(crate) mod promotions;
+pub(crate) mod rooming_list;
 pub(super) mod unpaid;

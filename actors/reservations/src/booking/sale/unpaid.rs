@@ -89,6 +89,7 @@ fn is_free(reservation: &Reservation, stay: &Stay) -> bool {
 }
 
 /// A visitor's rooms that are free, and those whose terms ask for no payment in advance, unless a further payment of `paid` leaves nothing due.
+/// All rooms count until a deposit that is due by a date is paid.
 fn unpaid_stays(reservation: &Reservation, paid: i64) -> impl Iterator<Item = &Stay> {
     let due = || {
         if reservation.was_confirmed() {
@@ -101,9 +102,13 @@ fn unpaid_stays(reservation: &Reservation, paid: i64) -> impl Iterator<Item = &S
         let terms = reservation.part(stay.part_number).map(|part| part.payment.due);
         matches!(terms, Some(PaymentDue::Guarantee | PaymentDue::AtHotel))
     };
-    let stays = if reservation.owner.is_guest() { reservation.stays.as_slice() } else { &[] };
+    // A company that is billed answers for its rooms, like a partner.
+    let is_limited = reservation.owner.is_guest() && !reservation.is_billed_to_company();
+    let stays = if is_limited { reservation.stays.as_slice() } else { &[] };
     let is_due = stays.iter().any(pays_later) && due() > paid;
-    stays.iter().filter(move |stay| is_free(reservation, stay) || (is_due && pays_later(stay)))
+    let awaits_deposit = reservation.deposit_due() > paid;
+    let stays = stays.iter().filter(|stay| !stay.state.has_ended());
+    stays.filter(move |stay| awaits_deposit || is_free(reservation, stay) || (is_due && pays_later(stay)))
 }
 
 fn rooms_by_night(reservation: &Reservation, paid: i64) -> BTreeMap<Date, u32> {

@@ -1,0 +1,34 @@
+//! The indices of stays have exactly the rows of the reservations.
+
+use contracts::reservations::Reservation;
+use group::View;
+
+use super::stay_index;
+use crate::rooms::segments;
+use crate::state::{NO_SHOWS, OCCUPIED_ROOMS, STAYS};
+
+/// The number of rows that the reservations so far have in each index.
+#[derive(Default)]
+pub(crate) struct StayIndices([usize; 3]);
+
+impl StayIndices {
+    /// Finds the rows of a reservation that are missing.
+    pub fn add(&mut self, view: &View<'_>, found: &Reservation) -> Option<String> {
+        let (stays, no_shows) = (stay_index::of_reservation(found), stay_index::no_shows(found));
+        let occupied: Vec<_> =
+            segments::of_reservation(found).iter().filter_map(segments::occupied_key).collect();
+        for (sum, rows) in self.0.iter_mut().zip([stays.len(), no_shows.len(), occupied.len()]) {
+            *sum += rows;
+        }
+        let is_complete = stays.iter().all(|(key, row)| view.get(&STAYS, key) == Some(*row))
+            && no_shows.iter().all(|key| view.has(&NO_SHOWS, key))
+            && occupied.iter().all(|key| view.has(&OCCUPIED_ROOMS, key));
+        (!is_complete).then(|| format!("a stay of {} is missing in an index", found.id))
+    }
+
+    /// Finds other rows, once all reservations are added.
+    pub fn finish(self, view: &View<'_>) -> Option<String> {
+        let rows = [view.all(&STAYS).count(), view.all(&NO_SHOWS).count(), view.all(&OCCUPIED_ROOMS).count()];
+        (rows != self.0).then(|| format!("the indices of stays have {rows:?} rows instead of {:?}", self.0))
+    }
+}
