@@ -7,7 +7,8 @@ use language::{Catalogue, Language};
 use crate::files;
 
 /// Messages whose names are put together: the rest is a name, such as that of an amenity.
-const FAMILIES: [&str; 10] = [
+const FAMILIES: [&str; 11] = [
+    "desk-block-form-",
     "cell-",
     "settings-",
     "amenity-",

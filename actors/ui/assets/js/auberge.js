@@ -199,12 +199,14 @@
     tick();
   }
 
+  const needsNoCard = (event) => event.submitter?.name === "by_transfer";
+
   // The bank's own card field, in a frame of the bank (Stripe Elements): card details never reach this page. The bank's script is
   // deferred and has run by now, unless it could not be loaded.
   const bankElement = (form, box, element, busy) => {
     const wrong = box.querySelector("[data-wrong]");
     const fail = (text) => { wrong.textContent = text; wrong.hidden = false; };
-    if (!window.Stripe) { form.addEventListener("submit", (event) => event.preventDefault()); return fail(box.dataset.notLoaded); }
+    if (!window.Stripe) { form.addEventListener("submit", (event) => needsNoCard(event) || event.preventDefault()); return fail(box.dataset.notLoaded); }
     const select = form.querySelector("select[name=payment_method]");
     if (select) select.disabled = true;
     const token = select ? Object.assign(document.createElement("input"), { type: "hidden", name: "payment_method" }) : form.querySelector("input[name=payment_method]");
@@ -215,7 +217,7 @@
     card.mount(element);
     card.on("change", () => { wrong.hidden = true; });
     form.addEventListener("submit", async (event) => {
-      if (token.value) return;
+      if (token.value || needsNoCard(event)) return;
       event.preventDefault();
       if (!form.reportValidity()) return;
       busy(true);
@@ -246,7 +248,7 @@
     const select = form.querySelector("select[name=payment_method]");
     if (select) { select.disabled = true; token = Object.assign(document.createElement("input"), { type: "hidden", name: "payment_method" }); form.append(token); }
     form.addEventListener("submit", async (event) => {
-      if (token.value) return;
+      if (token.value || needsNoCard(event)) return;
       event.preventDefault();
       if (!form.reportValidity()) return;
       wrong.hidden = true;

@@ -1,4 +1,6 @@
 extras-title = خدمات إضافية
+extras-compulsory = مشمول في المجموع
+extras-included = يشمل { $charges }
 extras-none = بدون
 extras-no-script = إذا غيّرت الخدمات الإضافية فسترى المجموع الجديد قبل الدفع.
 extras-changed = المجموع الجديد { $total }

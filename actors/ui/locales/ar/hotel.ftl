@@ -95,3 +95,4 @@ beds-double = سرير مزدوج × { $beds }
 beds-single = سرير فردي × { $beds }
 beds-bunk = سرير بطابقين × { $beds }
 beds-sofa = أريكة سرير × { $beds }
+hotel-group-dates = غرف هذه المجموعة: من { $from } إلى { $to }. احجز في موعد أقصاه { $last }.

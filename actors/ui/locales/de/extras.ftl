@@ -1,4 +1,6 @@
 extras-title = Zusatzleistungen
+extras-compulsory = Im Gesamtpreis enthalten
+extras-included = Inklusive { $charges }
 extras-none = Keine
 extras-no-script = Wenn Sie die Zusatzleistungen ändern, sehen Sie vor dem Bezahlen den neuen Gesamtpreis.
 extras-changed = Ihr neuer Gesamtpreis: { $total }

@@ -111,3 +111,4 @@ beds-sofa = { $beds ->
     [one] { $beds } Schlafsofa
    *[other] { $beds } Schlafsofas
 }
+hotel-group-dates = Zimmer für diese Gruppe: { $from } bis { $to }. Buchen Sie bis { $last }.

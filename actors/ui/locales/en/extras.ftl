@@ -1,6 +1,8 @@
 # Extras, promotion codes and cots.
 
 extras-title = Extras
+extras-compulsory = Included in the total
+extras-included = Includes { $charges }
 extras-none = None
 extras-no-script = If you change the extras, you will see the new total before you pay.
 extras-changed = Your new total is { $total }

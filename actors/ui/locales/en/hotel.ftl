@@ -112,3 +112,4 @@ beds-sofa = { $beds ->
     [one] { $beds } sofa bed
    *[other] { $beds } sofa beds
 }
+hotel-group-dates = Rooms for this group: { $from } to { $to }. Book by { $last }.

@@ -1,4 +1,6 @@
 extras-title = Extras
+extras-compulsory = Incluido en el total
+extras-included = Incluye: { $charges }
 extras-none = Ninguno
 extras-no-script = Si cambia los extras, verá el nuevo total antes de pagar.
 extras-changed = Su nuevo total es { $total }

@@ -111,3 +111,4 @@ beds-sofa = { $beds ->
     [one] { $beds } sofá cama
    *[other] { $beds } sofás cama
 }
+hotel-group-dates = Habitaciones para este grupo: del { $from } al { $to }. Reserve como muy tarde el { $last }.

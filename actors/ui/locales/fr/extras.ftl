@@ -1,4 +1,6 @@
 extras-title = Suppléments
+extras-compulsory = Compris dans le total
+extras-included = Comprend : { $charges }
 extras-none = Aucun
 extras-no-script = Si vous modifiez les suppléments, le nouveau total s’affichera avant le paiement.
 extras-changed = Votre nouveau total est de { $total }

@@ -111,3 +111,4 @@ beds-sofa = { $beds ->
     [one] { $beds } canapé-lit
    *[other] { $beds } canapés-lits
 }
+hotel-group-dates = Chambres pour ce groupe : du { $from } au { $to }. Réservez au plus tard le { $last }.

@@ -1,4 +1,6 @@
 extras-title = オプション
+extras-compulsory = 合計金額に含まれる料金
+extras-included = { $charges }込み
 extras-none = なし
 extras-no-script = オプションを変更すると、お支払いの前に新しい合計金額が表示されます。
 extras-changed = 新しい合計金額は{ $total }です

@@ -90,3 +90,4 @@ beds-double = ダブルベッド{ $beds }台
 beds-single = シングルベッド{ $beds }台
 beds-bunk = 二段ベッド{ $beds }台
 beds-sofa = ソファベッド{ $beds }台
+hotel-group-dates = このグループの客室：{ $from }〜{ $to }。{ $last }までにご予約ください。

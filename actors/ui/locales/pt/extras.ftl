@@ -1,4 +1,6 @@
 extras-title = Adicionais
+extras-compulsory = Incluído no total
+extras-included = Inclui: { $charges }
 extras-none = Nenhum
 extras-no-script = Se você alterar os adicionais, verá o novo total antes de pagar.
 extras-changed = Seu novo total é { $total }

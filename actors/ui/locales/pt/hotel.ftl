@@ -111,3 +111,4 @@ beds-sofa = { $beds ->
     [one] { $beds } sofá-cama
    *[other] { $beds } sofás-camas
 }
+hotel-group-dates = Quartos para este grupo: de { $from } a { $to }. Reserve até { $last }.

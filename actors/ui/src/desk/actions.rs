@@ -1,117 +1,188 @@
-//! Check-in, check-out, no-show, and undoing them. Each leads back to the page it came from, which offers to undo it.
+//! Check-in, check-out, no-show, and undoing them: for one stay, or for all that can. Each leads back to the page it came from, which
+//! offers to undo it.
 
 use contracts::reservations::{
-    CheckIn, CheckOut, DeskAction, GetReservation, NoShow, Refusal, Reservation, Reservations, Status, Undo,
+    CheckIn, CheckOut, DeskAction, NoShow, Payer, Refusal, RoomStatus, State, Stay, StayState, TimelineEvent,
+    Undo,
 };
-use contracts::scope;
-use domain::{Money, ReservationId};
+use domain::Money;
+use input::{Input, Text};
 use poem::{Response, handler};
-use protocol::Variant;
 
-use super::frame::{Desk, staff};
+use super::booking::{MinorUnits, Opened, StayNumber, departure};
 use super::words;
-use crate::kit::{Fields, PageContext, PageError, text};
+use crate::kit::{Fields, Form, PageContext, PageError, format, text};
 
 /// The value of the field `action` of a form whose page has shown the warnings.
 pub(super) const ANYWAY: &str = "anyway";
 
 /// The same for a check-out that charges nothing for the nights after the booked departure.
-const KEEP_PRICE: &str = "keep-price";
+pub(super) const KEEP_PRICE: &str = "keep-price";
 
-#[handler]
-pub(super) async fn check_in(mut context: PageContext, fields: Fields) -> Result<Response, PageError> {
-    if let Some(warning) = warn(&mut context, &fields, Status::Confirmed).await? {
-        return Ok(warning);
-    }
-    act(context, fields, |reservation| CheckIn::all(reservation)).await
+/// In the order of their buttons, with the primary one last.
+pub(super) const ALL: [DeskAction; 3] = [DeskAction::NoShow, DeskAction::CheckOut, DeskAction::CheckIn];
+
+#[derive(Clone, Input)]
+struct Pressed {
+    #[input(Option<StayNumber>)]
+    stay: Option<u16>,
+    /// `booking`, `block`, or empty for Today.
+    #[input(Text<0, 20>, default)]
+    back: String,
+    /// [`ANYWAY`], [`KEEP_PRICE`], or the [`name`] of the action to undo.
+    #[input(Text<0, 20>, default)]
+    action: String,
+    /// The fee of an early departure, as its page has shown it.
+    #[input(Option<MinorUnits>)]
+    fee: Option<i64>,
 }
 
 #[handler]
-pub(super) async fn check_out(mut context: PageContext, fields: Fields) -> Result<Response, PageError> {
-    // Only the form of an early departure has a fee: `AMOUNT CURRENCY`, as the page showed it.
-    let fee = fields.get("fee").split_once(' ');
-    let penalty =
-        fee.map(|(amount, currency)| Some(Money::new(amount.parse().ok()?, currency.parse().ok()?)));
-    let penalty = penalty.map(|penalty| penalty.ok_or(PageError::BadRequest)).transpose()?;
-    let keep_price = fields.get("action") == KEEP_PRICE;
-    let departure = |reservation| CheckOut { reservation, stay: None, penalty, keep_price, expect: None };
-    if penalty.is_none()
-        && let Some(warning) = warn(&mut context, &fields, Status::CheckedIn).await?
-    {
-        return Ok(warning);
-    }
-    act(context, fields, departure).await
+pub(super) async fn check_in(context: PageContext, fields: Fields) -> Result<Response, PageError> {
+    act(context, &fields, Some(DeskAction::CheckIn)).await
+}
+
+#[handler]
+pub(super) async fn check_out(context: PageContext, fields: Fields) -> Result<Response, PageError> {
+    act(context, &fields, Some(DeskAction::CheckOut)).await
 }
 
 #[handler]
 pub(super) async fn no_show(context: PageContext, fields: Fields) -> Result<Response, PageError> {
-    act(context, fields, |reservation| NoShow::all(reservation)).await
+    act(context, &fields, Some(DeskAction::NoShow)).await
 }
 
 #[handler]
 pub(super) async fn undo(context: PageContext, fields: Fields) -> Result<Response, PageError> {
-    let action = match fields.get("action") {
-        "check-in" => DeskAction::CheckIn,
-        "check-out" => DeskAction::CheckOut,
-        "no-show" => DeskAction::NoShow,
-        _ => return Err(PageError::BadRequest),
-    };
-    act(context, fields, |reservation| Undo { reservation, stay: None, expect: None, action }).await
+    act(context, &fields, None).await
 }
 
-/// The action that can be undone in this status, as [`undo`] reads it.
-pub(super) const fn undoable(status: Status) -> Option<&'static str> {
-    match status {
-        Status::CheckedIn => Some("check-in"),
-        Status::CheckedOut => Some("check-out"),
-        Status::NoShow => Some("no-show"),
-        Status::Held | Status::Confirmed | Status::Expired | Status::Cancelled => None,
-    }
-}
-
-/// Leads to the booking if it has this status and a warning that the clerk has not seen. That page offers to go on anyway.
-async fn warn(
-    context: &mut PageContext,
-    fields: &Fields,
-    status: Status,
-) -> Result<Option<Response>, PageError> {
-    context.check_form(fields)?;
-    if [ANYWAY, KEEP_PRICE].contains(&fields.get("action")) {
-        return Ok(None);
-    }
-    let desk = Desk::of(context, scope::DESK_WRITE).await?;
-    let reservation = context.param("reservation")?;
-    let Ok(found) = context.client().call(&desk.call, GetReservation { reservation }).await else {
-        return Ok(None);
-    };
-    if found.status() != status || words::warnings(context, &found, &desk.rooms(context).await?).is_empty() {
-        return Ok(None);
-    }
-    let key = if status == Status::Confirmed { "desk-check-in-not-done" } else { "desk-check-out-not-done" };
-    context.flash("heed", text!(context.locale, key, name = &found.guest.name));
-    Ok(Some(context.redirect(&desk.href(&format!("/bookings/{reservation}")))))
-}
-
-async fn act<M>(
+/// Without a `wanted` action, it undoes the one that the form names.
+async fn act(
     mut context: PageContext,
-    fields: Fields,
-    request: impl FnOnce(ReservationId) -> M,
-) -> Result<Response, PageError>
-where
-    M: Variant<Contract = Reservations, Reply = Reservation>,
-{
-    context.check_form(&fields)?;
-    let (hotel, id): (String, ReservationId) = (context.param("hotel")?, context.param("reservation")?);
-    let call = staff(&mut context).await?;
-    let today = format!("/desk/{hotel}");
-    let booking = format!("{today}/bookings/{id}");
-    let back = if fields.get("back") == "booking" { &booking } else { &today };
-    let Err(refusal) = context.attempt(&call, request(id)).await? else {
-        return Ok(context.redirect(&format!("{back}?done={id}")));
+    fields: &Fields,
+    wanted: Option<DeskAction>,
+) -> Result<Response, PageError> {
+    let Pressed { stay, back, action, fee } = Form::<Pressed>::of_button(&context, fields)?;
+    let opened = Opened::of(&mut context).await?;
+    let (Opened { desk, reservation: found }, booking) = (&opened, opened.href());
+    let own = stay.map(|stay| format!("stay={stay}")).unwrap_or_default();
+    if wanted == Some(DeskAction::CheckOut) && fee.is_none() && departure::is_early(&context, found, stay) {
+        return Ok(context.redirect(&format!("{booking}/departure?{own}")));
+    }
+    let keep_price = action == KEEP_PRICE;
+    if let Some(wanted) = wanted.filter(|_| action != ANYWAY && !keep_price && fee.is_none()) {
+        let doors = desk.rooms(&context).await?;
+        let stays = due(&context, &opened, wanted, stay);
+        if !warnings(&context, &opened, wanted, &stays, &doors).is_empty() {
+            let key = if wanted == DeskAction::CheckIn {
+                "desk-check-in-not-done"
+            } else {
+                "desk-check-out-not-done"
+            };
+            let why = text!(context.locale, key, name = words::subject(context.locale, found, stay, &doors));
+            return Ok(context.redirect_with(&booking, "heed", why));
+        }
+    }
+    let (call, reservation, expect) = (&desk.call, found.id, None);
+    let result = match wanted {
+        Some(DeskAction::CheckIn) => context.attempt(call, CheckIn { reservation, stay, expect }).await?,
+        Some(DeskAction::NoShow) => context.attempt(call, NoShow { reservation, stay, expect }).await?,
+        Some(DeskAction::CheckOut) => {
+            let penalty = fee.map(|fee| Money::new(fee, found.currency));
+            context.attempt(call, CheckOut { reservation, stay, penalty, keep_price, expect }).await?
+        }
+        None => {
+            let action = ALL.into_iter().find(|one| name(*one) == action).ok_or(PageError::BadRequest)?;
+            context.attempt(call, Undo { reservation, stay, expect, action }).await?
+        }
     };
-    // For the time at the hotel.
-    Desk::of(&mut context, scope::DESK_WRITE).await?;
-    // The booking offers the ways to go on.
-    let back = if matches!(refusal, Refusal::Overstayed { .. }) { &booking } else { back };
-    Ok(context.redirect_with(back, "failed", words::refusal(&context, &refusal)))
+    // Only the booking offers the ways to go on after an overstay.
+    let is_overstayed = matches!(result, Err(Refusal::Overstayed { .. }));
+    let block = found.block.filter(|_| back == "block").map(|block| super::blocks::href(desk, block));
+    let back =
+        if back == "booking" || is_overstayed { booking } else { block.unwrap_or_else(|| desk.href("")) };
+    let Err(refusal) = result else {
+        return Ok(context.redirect(format!("{back}?done={reservation}&{own}").trim_end_matches('&')));
+    };
+    let why = words::refusal(&context, &refusal);
+    Ok(context.redirect_with(&back, "failed", why))
+}
+
+/// The name of an action in routes and forms.
+pub(super) const fn name(action: DeskAction) -> &'static str {
+    match action {
+        DeskAction::CheckIn => "check-in",
+        DeskAction::CheckOut => "check-out",
+        DeskAction::NoShow => "no-show",
+    }
+}
+
+/// The stays for which the time of an action has come: of all, or of the one that is `named`. An early departure and an overstay
+/// need a choice first.
+pub(super) fn due<'a>(
+    context: &PageContext,
+    Opened { desk, reservation }: &'a Opened,
+    action: DeskAction,
+    named: Option<u16>,
+) -> Vec<&'a Stay> {
+    let zone = &desk.hotel.time_zone;
+    // After midnight, the date is ahead of the business date.
+    let (date, time) =
+        (format::today_in(context.hotel_now, zone), format::local_time(context.hotel_now, zone));
+    let is_due = |stay: &&Stay| match (action, stay.state) {
+        _ if reservation.state != State::Confirmed || named.is_some_and(|named| named != stay.number) => {
+            false
+        }
+        (DeskAction::NoShow, StayState::Expected) => {
+            (date, time) >= (stay.check_in(), desk.hotel.times.check_in.parts())
+        }
+        (DeskAction::CheckIn, StayState::Expected) => {
+            date >= stay.check_in() && desk.today <= stay.check_out()
+        }
+        (DeskAction::CheckOut, StayState::Expected) => desk.today > stay.check_out(),
+        (DeskAction::CheckOut, StayState::InHouse) => {
+            (desk.today..=date).contains(&reservation.last_day_of(stay))
+        }
+        _ => false,
+    };
+    reservation.stays.iter().filter(is_due).collect()
+}
+
+/// The action that has given a stay its status, if that was on this business date.
+pub(super) fn reversible(Opened { desk, reservation }: &Opened, stay: &Stay) -> Option<DeskAction> {
+    let (action, event) = match stay.state {
+        StayState::Expected => return None,
+        StayState::InHouse => (DeskAction::CheckIn, TimelineEvent::CheckedIn),
+        StayState::Departed { .. } => (DeskAction::CheckOut, TimelineEvent::CheckedOut),
+        StayState::NoShow { .. } => (DeskAction::NoShow, TimelineEvent::NoShow),
+    };
+    let date = format::business_date(&desk.hotel, reservation.time_for(stay.number, event)?);
+    (date == desk.today && reservation.erased_at.is_none()).then_some(action)
+}
+
+/// The reasons to hesitate before an action. The last guests to leave are asked for the whole balance, and others for their own.
+pub(super) fn warnings(
+    context: &PageContext,
+    Opened { reservation, .. }: &Opened,
+    action: DeskAction,
+    stays: &[&Stay],
+    doors: &[RoomStatus],
+) -> Vec<String> {
+    let mut warnings: Vec<String> = Vec::new();
+    if action == DeskAction::CheckIn {
+        let found = stays.iter().filter_map(|stay| stay.room_warning(doors));
+        warnings.extend(found.map(|warning| words::room_warning(context.locale, warning)));
+        warnings.dedup();
+    } else if action == DeskAction::CheckOut && !stays.is_empty() {
+        let is_last = reservation.stays.iter().all(|stay| stay.state.has_ended() || stays.contains(&stay));
+        let is_own = |payer: Payer| stays.iter().any(|stay| payer == Payer::Guest(stay.number));
+        let own: i64 =
+            reservation.folio.lines.iter().filter(|line| is_own(line.payer)).map(|line| line.amount).sum();
+        let unpaid =
+            if is_last { reservation.due_from_guest() } else { own.min(reservation.due_from_guest()) };
+        let amount = format::amount(context.locale, unpaid, reservation.currency);
+        warnings.extend((unpaid > 0).then(|| text!(context.locale, "desk-still-to-pay", due = amount)));
+    }
+    warnings
 }

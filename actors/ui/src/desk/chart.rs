@@ -1,7 +1,8 @@
 //! The tape chart: rooms down, nights across, a bar for each stay.
 
 use contracts::reservations::{
-    Bar, GetCalendar, GetChartRevision, GetTapeChart, Nights, Outage, RoomStatus, StayStatus, TapeChart,
+    Bar, Block, BlockStatus, GetCalendar, GetChartRevision, GetTapeChart, ListBlocks, Nights, Outage,
+    RoomStatus, StayStatus, TapeChart,
 };
 use contracts::scope;
 use domain::{Date, RoomType};
@@ -51,6 +52,16 @@ struct Group<'a> {
     free: Vec<i64>,
     rooms: Vec<RoomRow<'a>>,
     unassigned: Vec<Lane<'a>>,
+    blocks: Vec<BlockLane<'a>>,
+}
+
+/// The rooms of a type that are left in a block.
+#[derive(Serialize)]
+struct BlockLane<'a> {
+    id: String,
+    name: &'a str,
+    is_tentative: bool,
+    left: Vec<u32>,
 }
 
 #[derive(Serialize)]
@@ -101,11 +112,13 @@ pub(super) async fn show(mut context: PageContext, fields: Fields) -> Result<Res
         .map(|room_type| client.call(&desk.call, GetCalendar { hotel, room_type: room_type.id, nights }));
     let (chart, calendars) =
         futures::try_join!(client.call(&desk.call, GetTapeChart { hotel, nights }), try_join_all(calendars))?;
+    let blocks = client.call(&desk.call, ListBlocks::on(hotel, nights)).await?;
     let groups = desk.hotel.room_types.iter().zip(calendars).filter_map(|(room_type, calendar)| {
         let free = calendar
             .iter()
             .map(|(_, night, _)| i64::from(night.rooms.unwrap_or(room_type.rooms)) - i64::from(night.taken));
-        group(&context, &chart, room_type, nights, free.collect())
+        let blocks = blocks.iter().filter_map(|block| block_lane(block, room_type, nights)).collect();
+        Some(Group { blocks, ..group(&context, &chart, room_type, nights, free.collect())? })
     });
     let day = |date: Date| Day {
         weekday: format::weekday(context.locale, date),
@@ -172,7 +185,21 @@ fn group<'a>(
     }
     let unassigned: Vec<_> = unassigned.into_iter().map(|cells| lane(cells, nights)).collect();
     let is_shown = room_type.active || !rooms.is_empty() || !unassigned.is_empty();
-    is_shown.then_some(Group { name: &room_type.name, free, rooms, unassigned })
+    is_shown.then_some(Group { name: &room_type.name, free, rooms, unassigned, blocks: Vec::new() })
+}
+
+/// `None` if the block has no such room left on these nights.
+fn block_lane<'a>(block: &'a Block, room_type: &RoomType, nights: Nights) -> Option<BlockLane<'a>> {
+    let remaining = block.remaining();
+    let left: Vec<_> =
+        nights.each().map(|night| remaining.get(&(room_type.id, night)).copied().unwrap_or(0)).collect();
+    let (name, is_tentative) = (block.details.name.as_str(), block.details.status == BlockStatus::Tentative);
+    left.iter().any(|rooms| *rooms > 0).then(|| BlockLane {
+        id: block.id.to_string(),
+        name,
+        is_tentative,
+        left,
+    })
 }
 
 fn stay<'a>(context: &PageContext, bar: &'a Bar) -> Cell<'a> {
@@ -197,7 +224,7 @@ fn stay<'a>(context: &PageContext, bar: &'a Bar) -> Cell<'a> {
         about: format!(
             "{}, {}{notes}",
             words::nights(context, stay),
-            words::status(context.locale, bar.status).0
+            words::stay_status(context.locale, bar.status).0
         ),
         reservation: bar.reservation.to_string(),
         stay: bar.stay,

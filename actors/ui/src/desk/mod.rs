@@ -5,12 +5,18 @@
 
 mod actions;
 mod audit;
+mod blocks;
 mod booking;
+mod bookings;
 mod chart;
+mod companies;
 mod create;
+mod day_rows;
+mod deadlines;
 mod feeds;
 mod find;
 mod frame;
+mod guests;
 mod housekeeping;
 mod import;
 mod invoices;
@@ -19,6 +25,7 @@ mod outcome;
 mod photos;
 mod privacy;
 mod rates;
+mod register;
 mod reports;
 mod reviews;
 pub(crate) mod rooms;
@@ -40,17 +47,54 @@ pub(crate) fn add_to(routes: Route) -> Route {
         .at("/desk/reviews", get(reviews::pending).post(reviews::pending))
         .at("/desk/:hotel", get(today::show))
         .at("/desk/:hotel/find", get(find::find))
+        .at("/desk/:hotel/guests", get(find::find))
+        .at("/desk/:hotel/guests/new", get(guests::create).post(guests::create))
+        .at("/desk/:hotel/guests/:guest", get(guests::show).post(guests::show))
+        .at("/desk/:hotel/guests/:guest/notes", post(guests::change_notes))
+        .at("/desk/:hotel/guests/:guest/merge", get(guests::merge::show).post(guests::merge::show))
+        .at("/desk/:hotel/bookings", get(bookings::show))
         .at("/desk/:hotel/chart", get(chart::show))
         .at("/desk/:hotel/chart/revision", get(chart::revision))
         .at("/desk/:hotel/rooms", get(rooms::list).post(rooms::list))
         .at("/desk/:hotel/rooms/:room", get(rooms::show).post(rooms::show))
         .at("/desk/:hotel/rooms/:room/feeds", post(feeds::change))
         .at("/desk/:hotel/invoices", get(invoices::list))
+        .at("/desk/:hotel/invoices/:document", get(companies::account::invoice_pdf))
+        .at("/desk/:hotel/receivables", get(companies::receivables))
+        .at("/desk/:hotel/companies", get(companies::list))
+        .at("/desk/:hotel/companies/new", get(companies::create).post(companies::create))
+        .at("/desk/:hotel/companies/:company", get(companies::account::show))
+        .at("/desk/:hotel/companies/:company/edit", get(companies::edit).post(companies::edit))
+        .at("/desk/:hotel/companies/:company/entries", post(companies::account::act))
+        .at(
+            "/desk/:hotel/companies/:company/invoice",
+            get(companies::billing::invoice).post(companies::billing::invoice),
+        )
+        .at(
+            "/desk/:hotel/companies/:company/payment",
+            get(companies::billing::payment).post(companies::billing::payment),
+        )
+        .at("/desk/:hotel/companies/:company/statement", get(companies::statement::statement))
+        .at("/desk/:hotel/companies/:company/commission", get(companies::statement::commission))
+        .at(
+            "/desk/:hotel/bookings/:reservation/company",
+            get(booking::company::choose).post(booking::company::choose),
+        )
         .at("/desk/:hotel/housekeeping", get(housekeeping::show).post(housekeeping::set_condition))
+        .at("/desk/:hotel/register", get(register::show))
         .at("/desk/:hotel/audit", get(audit::show))
+        .at("/desk/:hotel/options", get(deadlines::options))
+        .at("/desk/:hotel/deposits", get(deadlines::deposits))
+        .at("/desk/:hotel/blocks", get(blocks::list))
+        .at("/desk/:hotel/blocks/new", get(blocks::edit::create).post(blocks::edit::create))
+        .at("/desk/:hotel/blocks/:block", get(blocks::show))
+        .at("/desk/:hotel/blocks/:block/change", get(blocks::edit::change).post(blocks::edit::change))
+        .at("/desk/:hotel/blocks/:block/release", post(blocks::release))
+        .at("/desk/:hotel/blocks/:block/rooming-list", post(blocks::rooming_list::send))
         .at("/desk/:hotel/reports", get(reports::show))
         .at("/desk/:hotel/import", get(import::show).post(import::upload))
         .at("/desk/:hotel/new", get(new::show).post(new::show))
+        .at("/desk/:hotel/new/guests", post(new::returning::suggest))
         .at("/desk/:hotel/rates", get(rates::show).post(rates::show))
         .at("/desk/:hotel/rates/undo", post(rates::undo))
         .at("/desk/:hotel/hotel", get(settings::show).post(settings::show))
@@ -64,32 +108,47 @@ pub(crate) fn add_to(routes: Route) -> Route {
         .at("/desk/:hotel/staff/remove", post(staff::remove))
         .at("/desk/:hotel/staff/role", post(staff::change_role))
         .at("/desk/:hotel/bookings/:reservation", get(booking::show))
-        .at("/desk/:hotel/bookings/:reservation/change", get(booking::stay::show).post(booking::stay::submit))
-        .at("/desk/:hotel/bookings/:reservation/move", get(booking::moves::show).post(booking::moves::assign))
-        .at("/desk/:hotel/bookings/:reservation/folio", post(booking::bill::post_line))
-        .at("/desk/:hotel/bookings/:reservation/folio/reverse", post(booking::bill::reverse))
+        .at(
+            "/desk/:hotel/bookings/:reservation/change",
+            get(booking::stay::change_stay).post(booking::stay::change_stay),
+        )
+        .at("/desk/:hotel/bookings/:reservation/move", get(booking::moves::show).post(booking::moves::show))
+        .at("/desk/:hotel/bookings/:reservation/folio/post/:kind", post(booking::postings::post_line))
+        .at("/desk/:hotel/bookings/:reservation/folio/reverse", post(booking::postings::reverse))
+        .at("/desk/:hotel/bookings/:reservation/folio/move-lines", post(booking::postings::move_lines))
+        .at("/desk/:hotel/bookings/:reservation/folio/routing", post(booking::postings::set_routing))
         .at(
             "/desk/:hotel/bookings/:reservation/invoice",
-            get(booking::invoice::show).post(booking::invoice::issue),
+            get(booking::invoice::show).post(booking::invoice::show),
         )
         .at("/desk/:hotel/bookings/:reservation/credit-note", post(booking::invoice::cancel))
-        .at("/desk/:hotel/bookings/:reservation/card", get(booking::card::show).post(booking::card::pay))
-        .at(
-            "/desk/:hotel/bookings/:reservation/profile",
-            get(booking::guest::profile).post(booking::guest::change_notes),
-        )
+        .at("/desk/:hotel/bookings/:reservation/card", get(booking::card::show).post(booking::card::show))
         .at(
             "/desk/:hotel/bookings/:reservation/registration",
-            get(booking::guest::registration).post(booking::guest::register),
+            get(booking::registration::show).post(booking::registration::show),
         )
-        .at("/desk/:hotel/bookings/:reservation/guest", post(booking::change_guest))
-        .at("/desk/:hotel/bookings/:reservation/notes", post(booking::add_note))
-        .at("/desk/:hotel/bookings/:reservation/mail", post(booking::send_mail))
-        .at("/desk/:hotel/bookings/:reservation/cancel", post(booking::cancel))
-        .at("/desk/:hotel/bookings/:reservation/rooms/name", post(booking::name_guest))
-        .at("/desk/:hotel/bookings/:reservation/rooms/cancel", post(booking::cancel_room))
+        .at(
+            "/desk/:hotel/bookings/:reservation/guest",
+            get(booking::changes::change_guest).post(booking::changes::change_guest),
+        )
+        .at("/desk/:hotel/bookings/:reservation/notes", post(booking::changes::add_note))
+        .at("/desk/:hotel/bookings/:reservation/mail", post(booking::changes::send_mail))
+        .at(
+            "/desk/:hotel/bookings/:reservation/cancel",
+            get(booking::cancel::show).post(booking::cancel::show),
+        )
+        .at("/desk/:hotel/bookings/:reservation/departure", get(booking::departure::show))
+        .at(
+            "/desk/:hotel/bookings/:reservation/rooms/name",
+            get(booking::rooms::name_guest).post(booking::rooms::name_guest),
+        )
+        .at(
+            "/desk/:hotel/bookings/:reservation/rooms/add",
+            get(booking::stay::add_room).post(booking::stay::add_room),
+        )
         .at("/desk/:hotel/bookings/:reservation/payment-link", post(booking::send_link))
         .at("/desk/:hotel/bookings/:reservation/charge", post(booking::charge_again))
+        .at("/desk/:hotel/bookings/:reservation/option", post(booking::change_option))
         .at("/desk/:hotel/bookings/:reservation/waive", post(booking::waive))
         .at("/desk/:hotel/bookings/:reservation/payments", post(booking::take_payment))
         .at("/desk/:hotel/bookings/:reservation/refunds", post(booking::give_refund))

@@ -3,19 +3,20 @@
 //! It books the values in its fields, and only at the price that it has shown. For that, an offer is sealed with the request that it
 //! answers.
 
+pub(super) mod returning;
 mod stay;
 
 use std::time::Duration;
 
-use contracts::payments::HotelMethod;
+use contracts::payments::{BankMode, HotelMethod};
 use contracts::reservations::{
-    BookForGuest, DeskPayment, GetOffers, GetReservation, Guest, GuestDetails, InvalidField, Offer, Quote,
-    Refusal, Reservation, Status,
+    BookForGuest, DeskPayment, DeskTerms, GetOffers, GetReservation, Guest, GuestDetails, InvalidField,
+    Offer, Quote, Refusal, Reservation, Status,
 };
 use contracts::scope;
 use contracts::users::NAME_CHARS_MAX;
 use domain::RoomId;
-use domain::input::{Amount, Email, Phone};
+use domain::input::{Amount, Email, Name, Phone};
 use group::Failure;
 use input::{Input, Lines, Text};
 use language::Language;
@@ -43,6 +44,8 @@ struct Booking {
     phone: Option<String>,
     #[input(Option<Email>)]
     email: Option<String>,
+    /// The returning guest whom staff has picked.
+    guest_id: Option<domain::GuestId>,
     /// A line for each room.
     #[input(Lines<0, 6_000>, default)]
     guest_names: String,
@@ -56,10 +59,17 @@ struct Booking {
     day_use: bool,
     room: Option<RoomId>,
     payment: Payment,
+    #[input(Option<Name>)]
+    cancellation_policy: Option<String>,
+    #[input(Option<Name>)]
+    payment_terms: Option<String>,
+    deposit_due_on: Option<domain::Date>,
+    option_until: Option<domain::Date>,
 }
 
 #[derive(Clone, Copy, PartialEq, Input)]
 enum Payment {
+    Deposit,
     Later,
     Link,
     Cash,
@@ -71,6 +81,7 @@ enum Payment {
 struct NewBookingPage<'a> {
     stay: FormView,
     form: FormView,
+    returning: returning::Returning,
     first_day: String,
     extras: Vec<ExtraField<'a>>,
     /// The id and the number of the room that the tape chart has linked from.
@@ -81,6 +92,8 @@ struct NewBookingPage<'a> {
     /// That one is not offered for this stay, so another is chosen.
     is_replaced: bool,
     total: Option<Total>,
+    has_bank: bool,
+    has_iban: bool,
 }
 
 template!(NewBookingPage<'_>, "desk/new.html");
@@ -104,6 +117,7 @@ struct OfferRow<'a> {
     plan: &'a str,
     meals: Option<String>,
     free_until: Option<String>,
+    payment: String,
     left: u32,
     total: String,
     per_night: Option<String>,
@@ -126,16 +140,19 @@ pub(super) async fn show(mut context: PageContext, mut fields: Fields) -> Result
     let locale = context.locale;
     let mut form = Form::<Booking>::new(&context);
     form.offer("/language", Language::ALL.map(|one| Choice::new(one.code(), words::language(locale, one))));
+    offer_terms(&mut form, &context, &desk.hotel);
     if !context.is_posted() {
         stay::add_defaults(&mut fields, desk.today);
         form.fill("/language", locale.language.code());
         form.fill("/room", fields.get("room"));
     }
     let is_submitted = form.submitted(&context, &fields)?.is_some();
+    let returning = returning::read(&context, &desk, &mut form, &fields).await?;
     // The total follows it while other fields are still invalid.
     let agreed = Form::showing_only(&context, form.value.clone(), &["agreed_price"]).read(&fields);
     let agreed = agreed.and_then(|booking| booking.agreed_price);
-    let (mut stay, request) = stay::read(&context, &desk, &fields);
+    let companies = super::companies::choices(&context, &desk, None).await?;
+    let (mut stay, request) = stay::read(&context, &desk, &fields, companies);
     let seal = &context.site.dependencies.offers;
     let shown = seal.open::<(Quote, GetOffers)>(fields.get("offer"), context.now).ok();
     let offers = offers(&context, &desk, &mut stay, request.clone()).await?;
@@ -171,7 +188,7 @@ pub(super) async fn show(mut context: PageContext, mut fields: Fields) -> Result
     let in_room = quotes().find(|quote| room.is_some_and(|room| room.room_type == quote.room_type));
     let chosen = current.or(in_room).or(quotes().next());
     let currency = desk.hotel.currency;
-    let extras = desk.hotel.extras.iter().map(|extra| ExtraField {
+    let extras = desk.hotel.optional_extras().map(|extra| ExtraField {
         id: extra.id.to_string(),
         name: &extra.name,
         price: extras::price(locale, extra, currency),
@@ -181,11 +198,14 @@ pub(super) async fn show(mut context: PageContext, mut fields: Fields) -> Result
     let page = NewBookingPage {
         stay: stay.view(),
         form: form.view(),
+        returning,
         first_day: desk.today.to_string(),
         extras: extras.collect(),
         room: room.map(|room| (room.id.to_string(), &*room.number)),
         offers: rows.map(|(request, offer)| row(&context, request, offer, chosen)).collect(),
         last_offer: fields.get("offer"),
+        has_bank: context.site.dependencies.bank.mode != BankMode::None,
+        has_iban: desk.hotel.invoicing.iban.is_some(),
         is_replaced: was_chosen && current.is_none() && chosen.is_some(),
         total: chosen.map(|quote| Total {
             amount: amount(locale, price(quote, agreed), currency),
@@ -197,6 +217,15 @@ pub(super) async fn show(mut context: PageContext, mut fields: Fields) -> Result
         }),
     };
     desk.show(&mut context, Section::New, &text!(locale, "desk-new-booking"), &page)
+}
+
+/// The hotel's named terms, after those of the rate plan.
+fn offer_terms(form: &mut FormState, context: &PageContext, hotel: &domain::Hotel) {
+    let of_rate = || [Choice::new("", text!(context.locale, "desk-terms-of-rate"))].into_iter();
+    let policies = hotel.cancellation_policies.iter().map(|known| Choice::new(&known.name, &known.name));
+    form.offer("/cancellation_policy", of_rate().chain(policies));
+    let terms = hotel.payment_terms.iter().map(|known| Choice::new(&known.name, &known.name));
+    form.offer("/payment_terms", of_rate().chain(terms));
 }
 
 /// None for a stay that is invalid or refused; its form then says why.
@@ -246,6 +275,10 @@ fn row<'a>(
         meals: quote.meal_plan.map(|meals| guest_texts::meals(locale, meals)),
         free_until: free_until
             .map(|until| format::deadline(locale, until, &quote.time_zone, context.hotel_now)),
+        payment: match quote.company_total() {
+            0 => words::payment_terms(locale, quote.payment),
+            billed => text!(locale, "desk-company-billed", amount = amount(locale, billed, quote.currency)),
+        },
         left: offer.rooms_left,
         total: amount(locale, quote.total, quote.currency),
         per_night: (nights > 1).then(|| amount(locale, quote.total / nights, quote.currency)),
@@ -262,6 +295,7 @@ async fn book(
 ) -> Result<Option<Response>, PageError> {
     let (booking, locale, mode) = (form.value.clone(), context.locale, context.site.dependencies.bank.mode);
     let payment = match booking.payment {
+        Payment::Deposit => DeskPayment::Deposit,
         Payment::Later => DeskPayment::AtHotel,
         Payment::Link => DeskPayment::Link,
         Payment::Cash => DeskPayment::Taken { method: HotelMethod::Cash, mode },
@@ -273,9 +307,17 @@ async fn book(
     let command = BookForGuest {
         quote,
         guest: Guest { name: booking.name, email, phone: booking.phone },
+        guest_id: booking.guest_id,
         requests: booking.requests,
         reference: None,
+        company: None,
         payment,
+        terms: DeskTerms {
+            cancellation_policy: booking.cancellation_policy,
+            payment_terms: booking.payment_terms,
+            deposit_due_on: booking.deposit_due_on,
+            option_until: booking.option_until,
+        },
         details: GuestDetails { language: booking.language, ..GuestDetails::default() },
         guest_names: booking.guest_names.lines().map(name).collect(),
         agreed_price: booking.agreed_price,
@@ -294,12 +336,22 @@ async fn book(
             Refusal::Invalid(InvalidField::GuestName { .. }) => {
                 form.reject("/guest_names", text!(locale, "desk-one-name-a-room"));
             }
+            Refusal::Invalid(
+                field @ (InvalidField::PaymentTermsAtHotel
+                | InvalidField::DepositDate
+                | InvalidField::OptionDate
+                | InvalidField::OptionPaid),
+            ) => form.reject(&format!("/{}", field.field()), why),
             _ => form.fail(text!(locale, "desk-room-not-booked"), why),
         }
         return Ok(None);
     }
     let Some(booked) = form.outcome(result)? else { return Ok(None) };
     let href = desk.href(&format!("/bookings/{}", booked.id));
+    if let Some(until) = booked.open_option() {
+        let made = text!(locale, "desk-option-until", date = format::day(locale, until));
+        return Ok(Some(context.redirect_with(&href, "", made)));
+    }
     if booked.status() == Status::Held {
         return Ok(Some(context.redirect(&format!("{href}/card"))));
     }

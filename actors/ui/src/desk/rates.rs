@@ -4,7 +4,8 @@ mod edit;
 mod log;
 
 use contracts::reservations::{
-    CalendarEdit, CalendarNight, GetCalendar, ListCalendarChanges, Nights, SetCalendar, UndoCalendarChange,
+    CalendarEdit, CalendarNight, GetBlockedRooms, GetCalendar, ListCalendarChanges, Nights, SetCalendar,
+    UndoCalendarChange,
 };
 use contracts::scope;
 use domain::{Date, RoomType, RoomTypeId};
@@ -69,12 +70,15 @@ struct RoomRates<'a> {
     edited: bool,
     has_rules: bool,
     nights: Vec<RateNight>,
+    /// The rooms that blocks keep on each night; empty if they keep none.
+    blocked: Vec<u32>,
     plans: Vec<PlanPrices<'a>>,
 }
 
 #[derive(Serialize)]
 struct RateNight {
-    left: u32,
+    /// Negative on a night that is oversold.
+    left: i64,
     rooms: u32,
     closed: bool,
     new_rooms: bool,
@@ -132,10 +136,18 @@ pub(super) async fn show(mut context: PageContext, fields: Fields) -> Result<Res
     let nights = Nights { from, to: from.plus_days(NIGHTS - 1) };
     let read =
         on_sale.iter().map(|room| client.call(&desk.call, GetCalendar { hotel, room_type: room.id, nights }));
-    let mut rooms = Vec::new();
+    let (mut rooms, in_blocks) =
+        (Vec::new(), client.call(&desk.call, GetBlockedRooms { hotel, nights }).await?);
     for (one, calendar) in on_sale.iter().zip(join_all(read).await) {
         let edited = room.is_some_and(|room| room.id == one.id);
-        rooms.push(RoomRates { edited, ..room_rates(&context, &desk, one, &calendar?, edit.as_ref()) });
+        let has_blocks = in_blocks.keys().any(|(room_type, _)| *room_type == one.id);
+        let blocked = nights.each().map(|night| in_blocks.get(&(one.id, night)).copied().unwrap_or(0));
+        let blocked = blocked.filter(|_| has_blocks).collect();
+        rooms.push(RoomRates {
+            edited,
+            blocked,
+            ..room_rates(&context, &desk, one, &calendar?, edit.as_ref())
+        });
     }
     let days = (0..NIGHTS).map(|day| from.plus_days(day)).map(|day| RateDay {
         iso: day.to_string(),
@@ -195,7 +207,7 @@ fn room_rates<'a>(
         |night: &CalendarNight| edit.map_or_else(|| night.clone(), |edit| edit.applied(desk, room, night));
     let pairs: Vec<_> = calendar.iter().map(|night| (night, applied(night))).collect();
     let nights = pairs.iter().map(|((_, old, _), (_, new, _))| RateNight {
-        left: new.rooms.unwrap_or(room.rooms).saturating_sub(new.taken),
+        left: i64::from(new.rooms.unwrap_or(room.rooms)) - i64::from(new.taken),
         rooms: new.rooms.unwrap_or(room.rooms),
         closed: new.stop_sell,
         new_rooms: old.rooms != new.rooms || old.stop_sell != new.stop_sell,
@@ -222,6 +234,7 @@ fn room_rates<'a>(
         edited: false,
         has_rules,
         nights,
+        blocked: Vec::new(),
         plans: plans.collect(),
     }
 }

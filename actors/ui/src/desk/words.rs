@@ -1,6 +1,8 @@
 //! Front desk wording: statuses, and explanations of refusals.
 
-use contracts::reservations::{Nights, Refusal, Reservation, RoomStatus, RoomWarning, Status, Stay};
+use contracts::reservations::{
+    Nights, Refusal, Reservation, RoomStatus, RoomWarning, Status, Stay, StayStatus,
+};
 use domain::Date;
 use language::Language;
 
@@ -24,6 +26,18 @@ pub(super) fn status(locale: Locale, status: Status) -> (String, &'static str) {
     (text!(locale, label), pill)
 }
 
+/// The same for a stay.
+pub(super) fn stay_status(locale: Locale, of_stay: StayStatus) -> (String, &'static str) {
+    let like = match of_stay {
+        StayStatus::Expected => Status::Confirmed,
+        StayStatus::InHouse => Status::CheckedIn,
+        StayStatus::Departed => Status::CheckedOut,
+        StayStatus::Cancelled => Status::Cancelled,
+        StayStatus::NoShow => Status::NoShow,
+    };
+    status(locale, like)
+}
+
 /// The rooms of a reservation: `Double room`, `Double room, 2 × Twin room`.
 pub(super) fn rooms(reservation: &Reservation) -> String {
     reservation.as_quote().rooms_text()
@@ -41,6 +55,35 @@ pub(super) fn room_numbers<'a>(stays: impl IntoIterator<Item = &'a Stay>, rooms:
     stays.into_iter().filter_map(of_stay).collect::<Vec<_>>().join(", ")
 }
 
+/// The name of a stay at the desk: `Room 12`, or without a door `Double for Ada Lovelace`. Never its number in the booking, which
+/// would be taken for a door.
+pub(super) fn room_name(
+    locale: Locale,
+    reservation: &Reservation,
+    stay: &Stay,
+    rooms: &[RoomStatus],
+) -> String {
+    let guest = stay.guest_name.as_ref().unwrap_or(&reservation.guest.name);
+    // The door of a room that was cancelled may be that of another one now.
+    match room_numbers(reservation.stay(stay.number), rooms) {
+        doors if doors.is_empty() => {
+            text!(locale, "desk-room-for-guest", room = &stay.room_name, guest = guest)
+        }
+        doors => text!(locale, "desk-room-number", number = doors),
+    }
+}
+
+/// The subject of an action: the [name](room_name) of one of several rooms, and else the guest.
+pub(super) fn subject(
+    locale: Locale,
+    reservation: &Reservation,
+    stay: Option<u16>,
+    rooms: &[RoomStatus],
+) -> String {
+    let stay = stay.and_then(|number| reservation.stay(number)).filter(|_| reservation.stays.len() > 1);
+    stay.map_or_else(|| reservation.guest.name.clone(), |stay| room_name(locale, reservation, stay, rooms))
+}
+
 /// `3 Jun`, `3 Jun to 5 Jun`
 pub(super) fn nights(context: &PageContext, Nights { from, to }: Nights) -> String {
     let day = |date| format::day_month(context.locale, date);
@@ -51,28 +94,11 @@ pub(super) fn nights(context: &PageContext, Nights { from, to }: Nights) -> Stri
     }
 }
 
-/// The reasons to hesitate before the next check-in or check-out of a reservation.
-pub(super) fn warnings(
-    context: &PageContext,
-    reservation: &Reservation,
-    rooms: &[RoomStatus],
-) -> Vec<String> {
-    let warning = |warning| match warning {
-        RoomWarning::NoRoom => text!(context.locale, "desk-no-room-assigned"),
-        RoomWarning::Occupied(number) => {
-            text!(context.locale, "desk-room-occupied", number = number)
-        }
-        RoomWarning::Dirty(number) => text!(context.locale, "desk-room-dirty", number = number),
-    };
-    match reservation.status() {
-        Status::Confirmed => reservation.room_warnings(rooms).into_iter().map(warning).collect(),
-        Status::CheckedIn => due(context, reservation)
-            .map(|due| text!(context.locale, "desk-still-to-pay", due = &due))
-            .into_iter()
-            .collect(),
-        Status::Held | Status::CheckedOut | Status::Expired | Status::Cancelled | Status::NoShow => {
-            Vec::new()
-        }
+pub(super) fn room_warning(locale: Locale, warning: RoomWarning<'_>) -> String {
+    match warning {
+        RoomWarning::NoRoom => text!(locale, "desk-no-room-assigned"),
+        RoomWarning::Occupied(number) => text!(locale, "desk-room-occupied", number = number),
+        RoomWarning::Dirty(number) => text!(locale, "desk-room-dirty", number = number),
     }
 }
 
@@ -80,18 +106,6 @@ pub(super) fn warnings(
 pub(super) fn due(context: &PageContext, reservation: &Reservation) -> Option<String> {
     let owed = reservation.due_from_guest();
     (owed > 0).then(|| amount(context.locale, owed, reservation.currency))
-}
-
-/// The amount that is owed to the guest, if any.
-pub(super) fn owed(context: &PageContext, reservation: &Reservation) -> Option<String> {
-    let owed = reservation.owed_to_guest();
-    (owed > 0).then(|| amount(context.locale, owed, reservation.currency))
-}
-
-/// `3 nights not on the folio`, for guests who are still checked in after their departure.
-pub(super) fn overstay(locale: Locale, reservation: &Reservation, today: Date) -> Option<String> {
-    let nights = reservation.nights_overstayed(today);
-    (nights > 0).then(|| text!(locale, "desk-overstay", nights = text!(locale, "nights", nights = nights)))
 }
 
 /// Why a service refuses a request from staff, and what to do.
@@ -108,4 +122,15 @@ pub(super) fn read_ages(text: &str) -> Vec<u8> {
 /// The name of a language: in English for those who read that, and otherwise in itself.
 pub(super) fn language(locale: Locale, language: Language) -> &'static str {
     if locale.language == Language::English { language.english_name() } else { language.name() }
+}
+
+/// The name of payment terms: `Deposit of 30 %`.
+pub(super) fn payment_terms(locale: Locale, payment: contracts::reservations::PaymentSchedule) -> String {
+    use domain::PaymentDue::{AtHotel, Deposit, Guarantee, Now};
+    match payment.due {
+        Now => text!(locale, "desk-payment-when-booking"),
+        Deposit => text!(locale, "desk-deposit-percent", percent = payment.percent),
+        Guarantee => text!(locale, "desk-card-guarantee"),
+        AtHotel => text!(locale, "desk-payment-at-hotel"),
+    }
 }

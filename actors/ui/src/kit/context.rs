@@ -187,6 +187,12 @@ impl PageContext {
         self.uri.path()
     }
 
+    /// The parameters in the address, also of a POST. They are not decoded, so this is for ids and keywords.
+    pub fn query(&self) -> Fields {
+        let pairs = self.uri.query().unwrap_or_default().split('&').filter_map(|pair| pair.split_once('='));
+        Fields(pairs.map(|(name, value)| (name.to_owned(), value.to_owned())).collect())
+    }
+
     /// A parameter of the route. There is no page for one that cannot be parsed.
     pub fn param<T: FromStr>(&self, name: &str) -> Result<T, PageError> {
         self.file_param(name, "")

@@ -1,9 +1,10 @@
 //! The time for which rooms or a price are held.
 
+use contracts::reservations::Reservation;
 use protocol::Timestamp;
 use serde::Serialize;
 
-use crate::kit::{Locale, text};
+use crate::kit::{Locale, PageContext, text};
 
 /// The data of the macro `countdown`.
 #[derive(Serialize)]
@@ -14,6 +15,13 @@ pub(crate) struct Countdown {
     /// In milliseconds.
     left: i64,
     expired: String,
+}
+
+/// That of a hold, or of a change that waits for its payment. An option has a date instead. `expired` is the key of a message.
+pub(crate) fn of_booking(context: &PageContext, booking: &Reservation, expired: &str) -> Option<Countdown> {
+    let until = booking.hold_expires_at().filter(|_| booking.option_until.is_none());
+    let until = until.or_else(|| booking.pending_change()?.expires_at)?;
+    Some(countdown(context.locale, "hold-room", until, context.hotel_now, expired))
 }
 
 /// `running` and `expired` are keys of messages.

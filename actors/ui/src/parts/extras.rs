@@ -72,8 +72,7 @@ pub(crate) fn are_as_booked(fields: &Fields, price_list: &[Extra], booked: &[(&E
 
 /// `€14.00 per person and night`, with a tax that is added.
 pub(crate) fn price(locale: Locale, extra: &Extra, currency: Currency) -> String {
-    let one = domain::BookedExtra { extra: extra.clone(), quantity: 1, from: domain::Date(0), charges: 1 };
-    let price = money(locale, Money::new(one.total(currency), currency));
+    let price = money(locale, Money::new(extra.total_in_room(1, 1, currency), currency));
     match extra.per {
         ExtraUnit::Stay => text!(locale, "extra-per-stay", price = price),
         ExtraUnit::Night => text!(locale, "extra-per-night", price = price),
@@ -82,13 +81,13 @@ pub(crate) fn price(locale: Locale, extra: &Extra, currency: Currency) -> String
     }
 }
 
-/// The price list, and then the booked extras that are no longer on it.
+/// The extras of the price list that can be chosen, and then the booked ones that no longer can.
 fn offered<'a>(price_list: &'a [Extra], booked: &'a [(&'a Extra, u32)]) -> impl Iterator<Item = &'a Extra> {
     let withdrawn = booked
         .iter()
         .map(|(extra, _)| *extra)
-        .filter(|extra| price_list.iter().all(|listed| listed.id != extra.id));
-    price_list.iter().chain(withdrawn)
+        .filter(|extra| price_list.iter().all(|listed| listed.id != extra.id || listed.is_compulsory));
+    price_list.iter().filter(|listed| !listed.is_compulsory).chain(withdrawn)
 }
 
 fn quantity_of(extra: &Extra, booked: &[(&Extra, u32)]) -> u32 {

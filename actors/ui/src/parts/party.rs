@@ -62,7 +62,7 @@ pub(crate) fn policy(locale: Locale, tax: &TouristTax, currency: Currency) -> St
 impl StaySummary {
     /// Leaves out the taxes that are due at the hotel once they are paid. The folio still has them.
     pub fn without_paid_taxes(mut self, reservation: &Reservation) -> Self {
-        let totals = reservation.totals();
+        let totals = reservation.booker_totals();
         if reservation.was_confirmed() && totals.due == totals.due_for_stay {
             self.price.at_hotel.clear();
         }

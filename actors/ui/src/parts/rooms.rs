@@ -1,12 +1,12 @@
 //! The rooms of an offer or a booking, one by one.
 
-use contracts::reservations::{Quote, Stay};
+use contracts::reservations::{Quote, Stay, StayStatus};
 use domain::pricing::allocate;
 use protocol::Timestamp;
 use serde::Serialize;
 
-use crate::kit::Locale;
 use crate::kit::format::{self, amount};
+use crate::kit::{Locale, text};
 use crate::parts::view::HotelView;
 use crate::parts::{party, terms};
 
@@ -21,7 +21,7 @@ pub(crate) struct RoomLine {
     pub rate: String,
     pub people: String,
     pub guest: Option<String>,
-    /// Only if they are not those of the whole booking.
+    /// Only if they are not those of the whole booking. For a no-show, the word for that.
     pub dates: Option<String>,
     /// With its taxes, and without extras. `None` for a room that was cancelled.
     pub price: Option<String>,
@@ -66,10 +66,13 @@ impl RoomLine {
             let prices =
                 allocate(part.total - part.extras_total(), &weights, quote.currency.rounding_increment());
             lines.extend(own.iter().zip(prices).map(|(stay, price)| {
-                let (from, to) = (stay.check_in(), stay.check_out());
+                let (from, to) = (stay.check_in(), stay.leaves_on());
                 let has_own_dates = (from, to) != (quote.stay.check_in(), quote.stay.check_out());
                 Self {
-                    dates: has_own_dates.then(|| format!("{} – {}", day(from), day(to))),
+                    dates: match stay.state.status() {
+                        StayStatus::NoShow => Some(text!(locale, "event-no-show")),
+                        _ => has_own_dates.then(|| format!("{} – {}", day(from), day(to))),
+                    },
                     price: Some(amount(locale, price, quote.currency)),
                     terms: (terms_differ && own.len() == 1).then(|| terms::of_offer(part, locale, now)),
                     ..Self::of(stay, hotel, locale)

@@ -1,7 +1,9 @@
-//! When a guest pays how much: now, from the saved card, or at the hotel.
+//! When a guest pays how much: now, by a date, from the saved card, or at the hotel.
 
-use contracts::reservations::{Quote, Reservation, ScheduledCharge, Status, StayChange};
-use domain::Currency;
+use contracts::reservations::{
+    Deposit, Quote, Reservation, ScheduledCharge, Status, StayChange, TransferTerms,
+};
+use domain::{Currency, Date};
 use protocol::Timestamp;
 use serde::Serialize;
 
@@ -15,8 +17,14 @@ pub(crate) struct Schedule {
     pub now: i64,
     charges: Vec<ScheduledCharge>,
     at_hotel: i64,
+    /// The part of the total that a company pays. It is in none of the other parts.
+    company: i64,
     /// Whether a card is saved, or is going to be.
     has_card: bool,
+    /// The agreed date by which `now` is paid.
+    due_on: Option<Date>,
+    /// Until one is agreed: the terms of a transfer, and the day of arrival.
+    transfer: Option<(TransferTerms, Date)>,
     currency: Currency,
     time_zone: String,
 }
@@ -35,6 +43,8 @@ pub(crate) struct PaymentTerms {
     pub agreement: Option<String>,
     pub button: String,
     takes_card: bool,
+    /// The label of the button that chooses a transfer in place of the card.
+    pub transfer: Option<String>,
 }
 
 impl Schedule {
@@ -42,19 +52,26 @@ impl Schedule {
         let (now, charges) = (quote.due_now(), quote.scheduled_charges());
         Self {
             now,
-            at_hotel: quote.total - now - sum(&charges),
+            at_hotel: (quote.total - quote.company_total() - now - sum(&charges)).max(0),
+            company: quote.company_total(),
             charges,
             has_card: quote.saves_card() && now < quote.total,
+            due_on: None,
+            transfer: quote.payment.transfer.map(|terms| (terms, quote.stay.check_in())),
             currency: quote.currency,
             time_zone: quote.time_zone.clone(),
         }
     }
 
-    /// That of a hold that is confirmed with a payment of `amount`.
+    /// That of a hold of which `amount` is paid first.
     pub fn of_hold(hold: &Reservation, amount: i64) -> Self {
         let quote = hold.as_quote();
-        let terms = Self { has_card: hold.needs_card() && amount < quote.total, ..Self::of_offer(&quote) };
-        Self { now: amount, ..terms.for_rest(quote.total - amount) }
+        let mut terms =
+            Self { has_card: hold.needs_card() && amount < quote.total, ..Self::of_offer(&quote) };
+        terms.due_on = hold.deposit_due_on().filter(|_| amount == hold.deposit_due());
+        terms.transfer.take_if(|_| hold.deposit.is_some() || hold.unpaid_limit.is_some());
+        let rest = quote.total - quote.company_total() - amount;
+        Self { now: amount, ..terms.for_rest(rest) }
     }
 
     /// That of a booking that was confirmed.
@@ -68,8 +85,11 @@ impl Schedule {
         let terms = Self {
             now: 0,
             at_hotel: due - overdue - sum(&charges),
+            company: booking.company_total(),
             charges,
             has_card: booking.card.is_some(),
+            due_on: booking.deposit_due_on().filter(|_| overdue.max(requested) == booking.deposit_due()),
+            transfer: None,
             currency: booking.currency,
             time_zone: booking.time_zone.clone(),
         };
@@ -79,7 +99,8 @@ impl Schedule {
 
     /// That of a confirmed booking after a change.
     pub fn after(change: &StayChange, booking: &Reservation, now: Timestamp) -> Self {
-        let mut terms = Self { has_card: booking.card.is_some(), ..Self::of_offer(&change.quote) };
+        let (has_card, due_on) = (booking.card.is_some(), booking.deposit_due_on());
+        let mut terms = Self { has_card, due_on, transfer: None, ..Self::of_offer(&change.quote) };
         terms.charges.retain(|charge| charge.at > now);
         if !booking.is_on_credit() && !change.quote.saves_card() {
             terms.at_hotel = change.due_at_hotel;
@@ -101,7 +122,22 @@ impl Schedule {
 
     /// Whether the booking needs a card, to charge or to save it.
     pub const fn takes_card(&self) -> bool {
-        self.now > 0 || self.has_card
+        (self.now > 0 && !self.is_deferred()) || self.has_card
+    }
+
+    /// Whether `now` is due by a date.
+    const fn is_deferred(&self) -> bool {
+        let is_required = matches!(self.transfer, Some((TransferTerms { is_required: true, .. }, _)));
+        self.now > 0 && (self.due_on.is_some() || is_required)
+    }
+
+    /// The date by which `now` is or could be transferred.
+    fn due_date(&self, locale: Locale, now: Timestamp) -> Option<String> {
+        let offered = |(terms, check_in): (TransferTerms, Date)| {
+            Deposit::due_after(format::today_in(now, &self.time_zone), terms.days, check_in)
+        };
+        let date = self.due_on.or_else(|| self.transfer.map(offered)).filter(|_| self.now > 0)?;
+        Some(format::near_day(locale, date, now))
     }
 
     /// Whether nothing is left for later.
@@ -120,9 +156,14 @@ impl Schedule {
             let key = if self.has_card { "schedule-card" } else { "schedule-due" };
             (text!(locale, key, date = date), charge.amount)
         });
-        let parts = std::iter::once((text!(locale, "change-pay-now"), self.now))
-            .chain(charges)
-            .chain([(text!(locale, "schedule-hotel"), self.at_hotel)]);
+        let first = match self.due_date(locale, now).filter(|_| self.is_deferred()) {
+            Some(date) => text!(locale, "schedule-by", date = date),
+            None => text!(locale, "change-pay-now"),
+        };
+        let parts = std::iter::once((first, self.now)).chain(charges).chain([
+            (text!(locale, "schedule-hotel"), self.at_hotel),
+            (text!(locale, "schedule-company"), self.company),
+        ]);
         let line =
             |(text, part)| PriceLine { text, amount: amount(locale, part, self.currency), included: false };
         parts.filter(|(_, part)| *part > 0).map(line).collect()
@@ -137,7 +178,9 @@ impl Schedule {
     /// The name of the terms, and the parts if the name leaves them open. `None` if there is nothing to pay.
     pub fn summary(&self, locale: Locale, now: Timestamp) -> Option<PaymentSummary> {
         let (name, is_plain) = match (self.now > 0, self.is_all_now()) {
+            _ if self.company > 0 => ("schedule-company", self.now == 0 && self.is_all_now()),
             (false, true) => return None,
+            _ if self.is_deferred() => ("schedule-name-advance", false),
             (true, true) => ("schedule-name-now", true),
             (true, false) => ("schedule-name-deposit", false),
             (false, false) if self.has_card => ("schedule-name-guarantee", false),
@@ -149,7 +192,8 @@ impl Schedule {
 
     pub fn form(&self, hotel: &str, locale: Locale, now: Timestamp) -> PaymentTerms {
         let price = |part| amount(locale, part, self.currency);
-        let mut lines = if self.is_all_now() { Vec::new() } else { self.lines(locale, now) };
+        let is_all_now = self.is_all_now() && !self.is_deferred() && self.company == 0;
+        let mut lines = if is_all_now { Vec::new() } else { self.lines(locale, now) };
         if self.now == 0 && !lines.is_empty() {
             lines.insert(
                 0,
@@ -158,6 +202,7 @@ impl Schedule {
         }
         let button = match (self.now > 0, self.is_all_now()) {
             (false, true) => text!(locale, "checkout-book"),
+            _ if self.is_deferred() => text!(locale, "checkout-book-guarantee"),
             (true, true) => text!(locale, "checkout-book-and-pay", amount = price(self.now)),
             (true, false) => text!(locale, "checkout-book-deposit", amount = price(self.now)),
             (false, false) if self.has_card => text!(locale, "checkout-book-guarantee"),
@@ -165,9 +210,13 @@ impl Schedule {
         };
         let agreement = match self.has_card {
             true => Some(text!(locale, "checkout-mandate", hotel = hotel)),
-            false => (!self.is_all_now()).then(|| text!(locale, "checkout-fee-by-link")),
+            false if self.is_deferred() => Some(text!(locale, "checkout-deposit-follows")),
+            false => (!is_all_now && self.company == 0).then(|| text!(locale, "checkout-fee-by-link")),
         };
-        PaymentTerms { lines, agreement, button, takes_card: self.takes_card() }
+        let transfer = self.due_date(locale, now).filter(|_| !self.is_deferred());
+        let transfer = transfer
+            .map(|date| text!(locale, "checkout-book-transfer", amount = price(self.now), date = date));
+        PaymentTerms { lines, agreement, button, takes_card: self.takes_card(), transfer }
     }
 }
 
@@ -186,7 +235,10 @@ mod tests {
             now: 90,
             charges: vec![charge(1, 100), charge(2, 60)],
             at_hotel: 50,
+            company: 0,
             has_card: true,
+            due_on: None,
+            transfer: None,
             currency: "EUR".parse().unwrap(),
             time_zone: "UTC".into(),
         };

@@ -1,7 +1,5 @@
 //! Data of templates that several pages share.
 
-use std::collections::BTreeMap;
-
 use contracts::payments::rooms_text;
 use contracts::reservations::{Quote, Reservation};
 use contracts::search::City;
@@ -9,57 +7,12 @@ use domain::{Date, Hotel};
 use protocol::Timestamp;
 use serde::Serialize;
 
-use crate::kit::form::FormFailure;
 use crate::kit::format::{self, amount};
 use crate::kit::{Locale, text};
 use crate::parts::extras::ExtraField;
 use crate::parts::picture::{Picture, PictureSource, of_hotel};
 use crate::parts::rooms::RoomLine;
 use crate::parts::{party, terms};
-
-/// A form: the values as typed, errors by field, and an error of the form as a whole.
-#[derive(Debug, Clone, Default, Serialize)]
-pub(crate) struct Form {
-    pub values: BTreeMap<&'static str, String>,
-    pub errors: BTreeMap<&'static str, String>,
-    pub failure: Option<FormFailure>,
-}
-
-impl Form {
-    /// An empty form. It has an entry for each field, because templates access fields by name.
-    pub fn of(names: &[&'static str]) -> Self {
-        let empty = |name: &&'static str| (*name, String::new());
-        Self {
-            values: names.iter().map(empty).collect(),
-            errors: names.iter().map(empty).collect(),
-            failure: None,
-        }
-    }
-
-    /// A form with the submitted values.
-    pub fn typed(names: &[&'static str], fields: &crate::kit::Fields) -> Self {
-        let mut form = Self::of(names);
-        for (name, value) in &mut form.values {
-            *value = fields.get(name).to_owned();
-        }
-        form
-    }
-
-    /// Sets the error of a field.
-    pub fn field_error(&mut self, name: &'static str, why: impl Into<String>) {
-        self.errors.insert(name, why.into());
-    }
-
-    /// Sets the error of the form as a whole.
-    pub fn fail(&mut self, title: &str, text: &str) {
-        self.failure = Some(FormFailure { title: title.to_owned(), text: text.to_owned() });
-    }
-
-    /// Whether there are no errors.
-    pub fn is_valid(&self) -> bool {
-        self.failure.is_none() && self.errors.values().all(String::is_empty)
-    }
-}
 
 /// A hotel with data of its city.
 #[derive(Debug, Clone)]
@@ -195,7 +148,7 @@ impl StaySummary {
             from: text!(locale, "from-time", time = format::time(locale, hotel.profile.times.check_in)),
             leave: format::near_day(locale, quote.stay.check_out(), now),
             until: text!(locale, "until-time", time = format::time(locale, hotel.profile.times.check_out)),
-            nights: text!(locale, "nights", nights = quote.stay.length()),
+            nights: text!(locale, "nights", nights = quote.nights_with_rooms().count()),
             price: Price::of(quote, |_| None, locale),
             terms: terms::of_offer(quote, locale, now),
         }
@@ -226,13 +179,13 @@ impl StaySummary {
         if stays.len() + reservation.cancelled_stays.len() > 1 || stays[0].guest_name.is_some() {
             summary.rooms = RoomLine::all(&reservation.as_quote(), stays, hotel, locale, now);
         }
-        if reservation.departure() < reservation.dates().check_out() {
+        if reservation.is_shortened() {
             // They would be those of nights that were not stayed.
             summary.rooms.iter_mut().for_each(|room| room.price = None);
         }
         summary.terms = terms::of_booking(reservation, locale, now);
         summary.leave = format::near_day(locale, reservation.departure(), now);
-        summary.nights = text!(locale, "nights", nights = quote.nightly.len() as u32);
+        summary.nights = text!(locale, "nights", nights = quote.nights_with_rooms().count());
         summary
     }
 }
@@ -245,7 +198,7 @@ impl Price {
             included,
         };
         let nights: Vec<_> =
-            quote.priced_nights().map(|(night, price)| (night, (price, rooms_on(night)))).collect();
+            quote.nights_with_rooms().map(|(night, price)| (night, (price, rooms_on(night)))).collect();
         let lines = group_nights(&nights).into_iter().map(|(first, last, (price, rooms))| {
             let length = last.0 - first.0 + 1;
             let text = if length == 1 {
@@ -297,7 +250,7 @@ fn group_nights<P: Clone + PartialEq>(nights: &[(Date, P)]) -> Vec<(Date, Date, 
     let mut groups: Vec<(Date, Date, P)> = Vec::new();
     for (night, price) in nights {
         match groups.last_mut() {
-            Some((_, last, same)) if same == price => *last = *night,
+            Some((_, last, same)) if same == price && last.plus_days(1) == *night => *last = *night,
             Some(_) | None => groups.push((*night, *night, price.clone())),
         }
     }
@@ -313,15 +266,5 @@ mod tests {
         let nights = [(Date(1), 5), (Date(2), 5), (Date(3), 7), (Date(4), 5)];
         let grouped = group_nights(&nights);
         assert_eq!(grouped, [(Date(1), Date(2), 5), (Date(3), Date(3), 7), (Date(4), Date(4), 5)]);
-    }
-
-    #[test]
-    fn a_form_keeps_the_submitted_values() {
-        let fields = crate::kit::Fields(vec![("name".into(), " Ada ".into()), ("other".into(), "x".into())]);
-        let mut form = Form::typed(&["name", "email"], &fields);
-        assert_eq!((form.values["name"].as_str(), form.values["email"].as_str()), ("Ada", ""));
-        assert!(form.is_valid());
-        form.field_error("email", "is required");
-        assert!(!form.is_valid());
     }
 }

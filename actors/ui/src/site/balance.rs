@@ -2,7 +2,7 @@
 //!
 //! That page has an address of its own, so that Back from a deposit never leads to a form for the rest.
 
-use contracts::payments::Payment;
+use contracts::payments::{BankMode, Payment};
 use contracts::reservations::{Collection, RequestReason, Reservation, Status};
 use domain::Money;
 use poem::{Response, handler};
@@ -21,6 +21,8 @@ pub(super) struct Balance {
     paid: String,
     card: Option<String>,
     lines: Vec<PriceLine>,
+    /// The account and the reference, while the guest is asked to pay.
+    transfer: Vec<(String, String)>,
     reason: Option<String>,
     /// The amount that this visitor can pay.
     pay: Option<String>,
@@ -38,12 +40,14 @@ struct BalancePage {
 }
 template!(BalancePage, "site/balance.html");
 
-/// The amount that the guest can pay by card: the requested one, or else all that is due.
+/// The amount that the guest can pay by card: the requested one, or the deposit, or else all that is due.
 fn payable(booking: &Reservation) -> Option<Money> {
     let limits = booking.currency.charge_limits();
     let due = booking
         .payment_request()
         .map_or(booking.totals().due_for_stay - booking.due_on_account(), |request| request.amount);
+    let deposit = Some(booking.deposit_due()).filter(|due| limits.contains(due));
+    let due = deposit.filter(|_| booking.payment_request().is_none()).unwrap_or(due);
     let is_busy = is_charging(booking) || booking.pending_change().is_some();
     (booking.was_confirmed() && !is_busy && due >= *limits.start())
         .then(|| Money::new(due.min(*limits.end()), booking.currency))
@@ -71,14 +75,18 @@ fn reason(locale: Locale, booking: &Reservation) -> Option<String> {
     })
 }
 
-/// The payment state on the booking's page. `None` unless something is due or a card is saved.
+/// The payment state on the booking's page. `None` unless something is due, a card is saved, or a company pays.
 pub(super) fn card(context: &PageContext, booking: &Reservation, visitor: Visitor) -> Option<Balance> {
-    let (locale, totals) = (context.locale, booking.totals());
+    let (locale, totals) = (context.locale, booking.booker_totals());
     let is_due = totals.due_for_stay > 0 || booking.payment_request().is_some();
-    if !booking.was_confirmed() || !(is_due || booking.card.is_some()) {
+    let is_option = booking.open_option().is_some();
+    if !(booking.was_confirmed() || is_option)
+        || !(is_due || booking.card.is_some() || booking.company_total() > 0)
+    {
         return None;
     }
-    let to_pay = payable(booking).filter(|_| visitor != Visitor::Staff).map(|due| money(locale, due));
+    let can_pay = visitor != Visitor::Staff && context.site.dependencies.bank.mode != BankMode::None;
+    let to_pay = payable(booking).filter(|_| can_pay).map(|due| money(locale, due));
     let label = booking.card.as_ref().map(|card| card.label.as_str());
     let card = label.map(|card| match booking.status() {
         _ if is_charging(booking) => text!(locale, "balance-charging", card = card),
@@ -87,9 +95,23 @@ pub(super) fn card(context: &PageContext, booking: &Reservation, visitor: Visito
         }
         _ => text!(locale, "balance-card", card = card),
     });
-    let lines = Schedule::of_booking(booking, context.hotel_now).lines(locale, context.hotel_now);
+    let schedule = if is_option {
+        Schedule::of_hold(booking, booking.due_in_advance())
+    } else {
+        Schedule::of_booking(booking, context.hotel_now)
+    };
+    let lines = schedule.lines(locale, context.hotel_now);
+    let is_asked = booking.deposit_due() > 0 || is_asked_for(booking);
+    let transfer = if is_asked { guest_texts::transfer_rows(locale, booking) } else { Vec::new() };
     let reason = reason(locale, booking).filter(|_| to_pay.is_some());
-    Some(Balance { paid: amount(locale, totals.paid, booking.currency), card, lines, reason, pay: to_pay })
+    Some(Balance {
+        paid: amount(locale, totals.paid, booking.currency),
+        card,
+        lines,
+        transfer,
+        reason,
+        pay: to_pay,
+    })
 }
 
 #[handler]

@@ -30,7 +30,7 @@ pub(super) fn view(
     hotel: &HotelView,
     visitor: Visitor,
 ) -> BookedRooms {
-    let stays = || booking.current_stays().filter(|_| booking.rooms() > 1);
+    let stays = || booking.current_stays().filter(|stay| booking.rooms() > 1 && !stay.state.has_ended());
     let can_change = change::can_change(booking, visitor, context.hotel_now);
     let can_cancel = |number| {
         booking.guest_can_cancel_at(context.hotel_now)

@@ -59,7 +59,7 @@ pub(super) async fn page(mut context: PageContext, fields: Fields) -> Result<Res
         }
         return Ok(context.redirect(&href));
     }
-    let (hotel, quote) = (lookup::hotel(&mut context, booking.hotel).await?, booking.as_quote());
+    let (hotel, quote) = (lookup::hotel(&mut context, booking.hotel).await?, booking.standing_quote());
     let free_until = quote.fee_steps().first().map_or(Some(quote.policy.guest_until), |step| step.after);
     let explanation = match (booking.status(), free_until) {
         (Status::Held, _) => text!(locale, "cancel-hold"),
@@ -96,8 +96,9 @@ pub(super) async fn page(mut context: PageContext, fields: Fields) -> Result<Res
 /// The fees that are not paid if this visitor cancels, in minor units.
 fn owed(opened: &OpenedBooking, now: protocol::Timestamp) -> i64 {
     let booking = &opened.reservation;
-    let fee = if opened.visitor == Visitor::Staff { 0 } else { booking.penalty_at(now) };
-    (booking.folio.sum(|item| matches!(item, FolioItem::Fee(_))) + fee - booking.paid()).max(0)
+    let is_free = opened.visitor == Visitor::Staff || booking.is_billed_to_company();
+    let fee = if is_free { 0 } else { booking.penalty_at(now) };
+    (booking.folio.sum_of_guests(|item| matches!(item, FolioItem::Fee(_))) + fee - booking.paid()).max(0)
 }
 
 /// How an amount is collected that a cancellation makes due at once.

@@ -3,8 +3,8 @@
 //! With `room` in its address, the page changes only the room with that number.
 
 use contracts::reservations::{
-    ChangeOffer, ChangeStatus, GetOffers, PreviewChange, Quote, Refusal, Reservation, Status, Stay,
-    StayChange, TimelineEvent, WithdrawChange,
+    CHANGE_OFFER_CHARS_MAX, ChangeOffer, ChangeStatus, GetOffers, PreviewChange, Quote, Refusal, Reservation,
+    Status, Stay, StayChange, TimelineEvent, WithdrawChange,
 };
 use domain::{Money, StayDates};
 use group::Failure;
@@ -28,7 +28,7 @@ use crate::parts::view::{HotelView, Price, PriceLine, StaySummary};
 #[derive(Clone, Input)]
 struct OfferChoice {
     /// The value of the button that was pressed.
-    #[input(Option<Text<1, 40_000>>)]
+    #[input(Option<Text<1, CHANGE_OFFER_CHARS_MAX>>)]
     offer: Option<String>,
     /// The stay and the extras for which the offers were made.
     #[input(Option<Text<1, 4_000>>)]
@@ -61,7 +61,7 @@ template!(ChangePage, "site/change.html");
 /// Whether this visitor can change the stay now.
 pub(super) fn can_change(reservation: &Reservation, visitor: Visitor, now: protocol::Timestamp) -> bool {
     match reservation.status() {
-        Status::Held => true,
+        Status::Held => visitor == Visitor::Staff || reservation.option_until.is_none(),
         Status::Confirmed => visitor == Visitor::Staff || now <= reservation.policy().guest_until,
         Status::CheckedIn => visitor == Visitor::Staff,
         Status::CheckedOut | Status::Expired | Status::Cancelled | Status::NoShow => false,

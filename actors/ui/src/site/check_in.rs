@@ -1,23 +1,38 @@
-//! Online check-in: the guest fills in the registration form before arrival.
+//! Online check-in: the guest fills in the registration form of each room before arrival.
 
-use contracts::reservations::{Reservation, Status};
+use contracts::reservations::{GetRegistrations, Reservation, State, Stay, StayState};
 use poem::{Response, handler};
 use serde::Serialize;
 
 use super::{details, lookup};
 use crate::kit::{Fields, PageContext, PageError, template, text};
-use crate::parts::registration::{self, RegistrationView};
+use crate::parts::registration::{RegistrationView, RoomForm};
 
 #[derive(Serialize)]
 struct CheckInPage<'a> {
     href: String,
     hotel: &'a str,
+    /// Empty for a booking of one room.
+    rooms: Vec<RoomLink>,
     registration: RegistrationView,
 }
 template!(CheckInPage<'_>, "site/check-in.html");
 
+#[derive(Serialize)]
+struct RoomLink {
+    stay: u16,
+    name: String,
+    is_shown: bool,
+    is_registered: bool,
+}
+
+fn expected(reservation: &Reservation) -> Vec<&Stay> {
+    let is_open = reservation.state == State::Confirmed && reservation.erased_at.is_none();
+    reservation.stays.iter().filter(|stay| is_open && stay.state == StayState::Expected).collect()
+}
+
 pub(super) fn is_open(reservation: &Reservation) -> bool {
-    reservation.status() == Status::Confirmed && reservation.erased_at.is_none()
+    !expected(reservation).is_empty()
 }
 
 #[handler]
@@ -25,18 +40,33 @@ pub(super) async fn page(mut context: PageContext, fields: Fields) -> Result<Res
     // The key is that of the link in the invitation.
     let opened = lookup::of_route(&mut context, fields.get("key")).await?;
     let (booking, href, locale) = (&opened.reservation, opened.href(), context.locale);
-    let mut form = registration::form(&context, booking);
-    if registration::save(&context, &opened.call, booking, &mut form, &fields).await? {
-        return Ok(context.redirect_with(&href, "", text!(locale, "register-done")));
-    }
-    if !is_open(booking) {
+    let stays = expected(booking);
+    let number = fields.get("stay").parse().ok().or(booking.unregistered_stay());
+    let Some(stay) =
+        stays.iter().copied().find(|stay| number.is_none_or(|number: u16| number == stay.number))
+    else {
         return Ok(context.redirect(&href));
+    };
+    let hotel = lookup::hotel(&mut context, booking.hotel).await?;
+    let entries = context.find(&opened.call, GetRegistrations { reservation: booking.id }).await?;
+    let mut room = RoomForm::new(&context, (booking, stay), &entries, hotel.profile.guest_register);
+    if let Some(saved) = room.save(&context, &opened.call, &fields).await? {
+        return Ok(match saved.unregistered_stay() {
+            Some(next) => {
+                let done = text!(locale, "register-next-room");
+                context.redirect_with(&format!("{href}/check-in?stay={next}"), "", done)
+            }
+            None => context.redirect_with(&href, "", text!(locale, "register-done")),
+        });
     }
-    let hotel = lookup::hotel(&mut context, booking.hotel).await?.profile;
-    form.offer("/arrival", details::arrival_choices(locale, hotel.times.check_in));
-    let registration = registration::view(locale, booking, form);
-    context.show_form(
-        &text!(locale, "register-heading"),
-        &CheckInPage { href, hotel: &hotel.name, registration },
-    )
+    room.form.offer("/arrival", details::arrival_choices(locale, hotel.profile.times.check_in));
+    let link = |one: &&Stay| RoomLink {
+        stay: one.number,
+        name: locale.language.join([hotel.text(&one.room_name)].into_iter().chain(one.guest_name.as_deref())),
+        is_shown: one.number == stay.number,
+        is_registered: one.registered_people > 0,
+    };
+    let rooms = stays.iter().filter(|_| booking.stays.len() > 1).map(link).collect();
+    let view = CheckInPage { href, hotel: &hotel.profile.name, rooms, registration: room.view(locale) };
+    context.show_form(&text!(locale, "register-heading"), &view)
 }

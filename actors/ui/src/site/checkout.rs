@@ -30,6 +30,9 @@ struct Parameters {
     booked: Option<u32>,
     #[input(Text<20, 200>, default)]
     once: String,
+    /// The button that chooses a bank transfer.
+    #[input(default)]
+    by_transfer: bool,
 }
 
 impl Parameters {
@@ -148,7 +151,7 @@ pub(super) async fn show(mut context: PageContext, fields: Fields) -> Result<Res
 #[handler]
 pub(super) async fn book(mut context: PageContext, fields: Fields) -> Result<Response, PageError> {
     context.check_form(&fields)?;
-    let Parameters { offer, booked, once } = Parameters::of(&context, &fields);
+    let Parameters { offer, booked, once, by_transfer } = Parameters::of(&context, &fields);
     let checkout = Checkout::open(&mut context, &offer).await?;
     if once.len() < 20 {
         return Err(PageError::BadRequest);
@@ -159,7 +162,7 @@ pub(super) async fn book(mut context: PageContext, fields: Fields) -> Result<Res
     let card = card::token(locale, form.typed("/payment_method")).map(str::to_owned);
     // A card number that was typed in place of a token is kept nowhere.
     form.fill("/payment_method", card.as_deref().unwrap_or_default());
-    let takes_card = Schedule::of_offer(quote).takes_card();
+    let takes_card = Schedule::of_offer(quote).takes_card() && !by_transfer;
     if takes_card && let Err(why) = &card {
         form.explain("/payment_method", why);
     }
@@ -167,7 +170,7 @@ pub(super) async fn book(mut context: PageContext, fields: Fields) -> Result<Res
     if checkout.earlier.are_news(booked) {
         return match checkout.earlier.same(quote, &booking.guest) {
             // A double click, whose first request may have ended before the payment.
-            Some(same) => pay(&mut context, same, card, &once).await,
+            Some(same) => pay(&mut context, same, card, by_transfer, &once).await,
             None => Ok(context.redirect(&address(&offer, 0))),
         };
     }
@@ -187,7 +190,7 @@ pub(super) async fn book(mut context: PageContext, fields: Fields) -> Result<Res
     let keyed = context.as_visitor().await?.with_key("ui book", &context.session.form_subject(), &once);
     let visitor = context.address.hashed(&context.site.dependencies.addresses);
     match booking::hold(context.client(), &keyed, Channel::Website, visitor, booking).await {
-        Ok(held) => return pay(&mut context, &held, card, &once).await,
+        Ok(held) => return pay(&mut context, &held, card, by_transfer, &once).await,
         Err(NotHeld::Later(seconds)) => {
             let text = admission::later_text(locale, seconds, context.session.user.is_some());
             form.fail(text!(locale, "checkout-busy-network"), text);
@@ -210,6 +213,7 @@ async fn pay(
     context: &mut PageContext,
     held: &Reservation,
     card: Option<&str>,
+    by_transfer: bool,
     once: &str,
 ) -> Result<Response, PageError> {
     context.save_session();
@@ -218,8 +222,8 @@ async fn pay(
     let card = match (held.awaited(), card) {
         // After a limit, the hold needs more than the checkout has shown.
         (Some(Awaited::Payment | Awaited::Card), Some(card)) if held.unpaid_limit.is_none() => card,
-        (Some(Awaited::Confirmation), _) => {
-            let after = confirm::send(context, &call, held, None).await?;
+        (awaited, _) if awaited == Some(Awaited::Confirmation) || (by_transfer && held.awaits_card()) => {
+            let after = confirm::send(context, &call, held, None, by_transfer).await?;
             return Ok(context.redirect(&confirm::next_step(&after)));
         }
         _ => return Ok(context.redirect(&confirm::next_step(held))),

@@ -1,6 +1,8 @@
-//! Confirming a hold for which nothing is due now. Visitors enter the code that they were mailed.
+//! Confirming a hold for which nothing is due now, or whose deposit follows by transfer. Visitors enter the code that they were mailed.
 
-use contracts::reservations::{Awaited, Cancel, EmailCheck, EmailCode, Guest, Modify, Refusal, Reservation};
+use contracts::reservations::{
+    Awaited, Cancel, EmailCheck, EmailCode, Guest, InvalidField, Modify, Refusal, Reservation,
+};
 use domain::input::Email;
 use group::Call;
 use input::{Input, Text};
@@ -11,7 +13,7 @@ use super::card::Due;
 use super::lookup::{self, OpenedBooking};
 use crate::kit::format::money;
 use crate::kit::{Fields, Form, FormView, PageContext, PageError, or_refusal, template, text};
-use crate::parts::countdown::{Countdown, countdown};
+use crate::parts::countdown::{self, Countdown};
 use crate::parts::schedule::{PaymentTerms, Schedule};
 use crate::parts::view::StaySummary;
 
@@ -24,6 +26,9 @@ struct Confirmation {
     /// The same or a corrected address, to which the code is mailed again.
     #[input(Option<Email>)]
     email: Option<String>,
+    /// From the page that asks for a card.
+    #[input(default)]
+    by_transfer: bool,
 }
 
 #[derive(Serialize)]
@@ -38,7 +43,7 @@ struct ConfirmPage<'a> {
     can_mail: bool,
     /// The total, once the codes are used up.
     pay_instead: Option<String>,
-    hold: Countdown,
+    hold: Option<Countdown>,
 }
 template!(ConfirmPage<'_>, "site/confirm.html");
 
@@ -58,10 +63,12 @@ pub(super) async fn send(
     call: &Call,
     hold: &Reservation,
     code: Option<EmailCode>,
+    by_transfer: bool,
 ) -> Result<Reservation, PageError> {
     let account = context.as_user().await?.unwrap_or_else(|| context.anonymous());
     let confirmed =
-        use_cases::confirmation::confirm(context.client(), call, &account, hold.id, code, None).await;
+        use_cases::confirmation::confirm(context.client(), call, &account, hold.id, code, by_transfer, None)
+            .await;
     match or_refusal(confirmed)? {
         Ok(reservation) => Ok(reservation),
         // Nothing that the guest can do would confirm the hold, so its rooms are released.
@@ -69,6 +76,10 @@ pub(super) async fn send(
             context.flash("failed", wording::for_guests(context.locale, &refusal));
             let cancel = Cancel { reservation: hold.id, expect: Some(hold.version), penalty: None };
             Ok(context.client().call(call, cancel).await.unwrap_or_else(|_| hold.clone()))
+        }
+        Err(refusal @ Refusal::Invalid(InvalidField::NoTransfer)) => {
+            context.flash("failed", wording::for_guests(context.locale, &refusal));
+            Ok(hold.clone())
         }
         Err(_) => Ok(hold.clone()),
     }
@@ -81,7 +92,13 @@ pub(super) async fn page(mut context: PageContext, fields: Fields) -> Result<Res
     let opened = lookup::of_route(&mut context, fields.get("key")).await?;
     let (hold, locale, now) = (&opened.reservation, context.locale, context.hotel_now);
     let (asks_code, expected) = (hold.awaited() == Some(Awaited::EmailCode), Due::expected(hold));
-    if !asks_code && hold.awaited() != Some(Awaited::Confirmation) {
+    let by_transfer = posted.as_ref().is_some_and(|typed| typed.by_transfer);
+    let is_next = if by_transfer {
+        hold.awaits_card()
+    } else {
+        asks_code || hold.awaited() == Some(Awaited::Confirmation)
+    };
+    if !is_next {
         return Ok(context.redirect(&next_step(hold)));
     }
     if context.is_posted() {
@@ -94,7 +111,7 @@ pub(super) async fn page(mut context: PageContext, fields: Fields) -> Result<Res
             }
             Some(_) if fields.has("do") => after = mail(&mut context, &opened, &mut form).await?,
             Some(_) if asks_code => after = check(&mut context, &opened, &mut form).await?,
-            Some(_) => after = Some(send(&mut context, &opened.call, hold, None).await?),
+            Some(_) => after = Some(send(&mut context, &opened.call, hold, None, by_transfer).await?),
         }
         let address = next_step(after.as_ref().unwrap_or(hold));
         let again = (!form.is_valid()).then(|| form.redirect(&mut context, &address)).flatten();
@@ -110,18 +127,12 @@ pub(super) async fn page(mut context: PageContext, fields: Fields) -> Result<Res
         form: form.view(),
         expected,
         stay: StaySummary::booked(hold, &hotel, locale, now),
-        payment: Schedule::of_hold(hold, 0).form(&hotel.profile.name, locale, now),
+        payment: Schedule::of_hold(hold, hold.deposit_due()).form(&hotel.profile.name, locale, now),
         email: &hold.guest.email,
         asks_code,
         can_mail: hold.email_check.mails < EmailCheck::MAILS_MAX,
         pay_instead: (asks_code && hold.email_check.is_used_up()).then(|| money(locale, hold.total())),
-        hold: countdown(
-            locale,
-            "hold-room",
-            hold.hold_expires_at().unwrap_or(now),
-            now,
-            "hold-room-expired-unpaid",
-        ),
+        hold: countdown::of_booking(&context, hold, "hold-room-expired-unpaid"),
     };
     context.show_form(&text!(locale, "confirm-title"), &view)
 }
@@ -135,7 +146,7 @@ async fn check(
         form.reject("/code", text!(context.locale, "confirm-code-digits"));
         return Ok(None);
     };
-    let after = send(context, &opened.call, &opened.reservation, Some(code)).await?;
+    let after = send(context, &opened.call, &opened.reservation, Some(code), false).await?;
     if after.awaited() == Some(Awaited::EmailCode) {
         form.reject("/code", text!(context.locale, "confirm-code-wrong"));
     }
@@ -154,7 +165,7 @@ async fn mail(
     };
     let correction = Modify { guest: Some(Guest { email, ..hold.guest.clone() }), ..Modify::new(hold.id) };
     let Some(hold) = form.outcome(context.client().call(call, correction).await)? else { return Ok(None) };
-    let after = send(context, call, &hold, None).await?;
+    let after = send(context, call, &hold, None, false).await?;
     let check = after.email_check;
     if check.mails > hold.email_check.mails {
         context.flash("", text!(context.locale, "confirm-sent", email = &after.guest.email));

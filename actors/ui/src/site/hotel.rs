@@ -11,6 +11,7 @@ use poem::{Response, handler};
 use serde::Serialize;
 
 use super::hotel_reviews::{self, Reviews};
+use super::invitation::{self, Invitation};
 use super::price_calendar::{self, PriceCalendar};
 use super::results::{Fact, Rating, amenity, by_popularity, distance, per_night, rating};
 use super::room_details::RoomDetails;
@@ -51,6 +52,7 @@ struct HotelPage<'a> {
     back_href: Option<String>,
     hotel: Profile<'a>,
     calendar: Option<PriceCalendar>,
+    invitation: Option<Invitation>,
     reviews: Option<Reviews>,
     map: Option<Drawing<'a>>,
     rooms: Vec<Room<'a>>,
@@ -119,6 +121,8 @@ pub(super) struct Rate<'a> {
     payment: Option<PaymentSummary>,
     total: String,
     savings: Option<String>,
+    /// The compulsory charges in the total.
+    included: Option<String>,
     per_night: String,
     at_hotel: Vec<String>,
 }
@@ -141,7 +145,7 @@ pub(super) async fn show(mut context: PageContext, fields: Fields) -> Result<Res
 pub(super) async fn page(
     mut context: PageContext,
     hotel: HotelView,
-    fields: Fields,
+    mut fields: Fields,
 ) -> Result<Response, PageError> {
     let id = hotel.profile.id;
     lookup::set_time(&mut context, id).await;
@@ -151,6 +155,7 @@ pub(super) async fn page(
         let address = address_with(&context, id, &parameters, fields);
         return Ok(context.redirect(&address));
     }
+    let invitation = invitation::read(&context, id, &mut fields).await;
     let search = SearchForm::of(&fields, context.hotel_now, context.locale);
     let (offers, notice) = match search.stay.filter(|_| search.is_valid()) {
         Some(stay) => offers(&context, id, stay, &search).await?,
@@ -203,10 +208,7 @@ pub(super) async fn page(
             city: &hotel.city,
             lang: hotel.language_of(&profile.description),
             location: location(locale, &hotel),
-            map_href: format!(
-                "https://www.openstreetmap.org/?mlat={0:.5}&mlon={1:.5}#map=16/{0:.5}/{1:.5}",
-                profile.latitude, profile.longitude
-            ),
+            map_href: map_href(profile),
             picture: Picture { photo: photos.first().cloned(), ..hotel.picture(context.now, true) },
             photos: photos.get(1..).unwrap_or_default(),
             paragraphs: paragraphs(hotel.text(&profile.description)),
@@ -216,7 +218,9 @@ pub(super) async fn page(
                 .collect(),
             policies: policies(locale, &hotel, now),
         },
-        calendar: calendar.filter(|_| profile.active),
+        // Its prices and free nights are not those of a block.
+        calendar: calendar.filter(|_| profile.active && invitation.is_none()),
+        invitation,
         reviews,
         map,
         rooms: rooms(&context, &hotel, &offers, &uploads),
@@ -298,6 +302,12 @@ pub(super) async fn offers(
     }
 }
 
+fn map_href(Hotel { latitude, longitude, .. }: &Hotel) -> String {
+    format!(
+        "https://www.openstreetmap.org/?mlat={latitude:.5}&mlon={longitude:.5}#map=16/{latitude:.5}/{longitude:.5}"
+    )
+}
+
 fn location(locale: Locale, hotel: &HotelView) -> String {
     let far = hotel.distance_metres.map(|metres| distance(locale, metres, &hotel.city));
     [Some(hotel.place()), far].into_iter().flatten().collect::<Vec<_>>().join(" · ")
@@ -306,8 +316,11 @@ fn location(locale: Locale, hotel: &HotelView) -> String {
 impl<'a> Rate<'a> {
     pub fn of(context: &PageContext, hotel: &'a HotelView, quote: &'a Quote, value: String) -> Self {
         let (locale, now) = (context.locale, context.hotel_now);
+        let compulsory = quote.extras.iter().filter(|booked| booked.is_compulsory());
+        let charges = locale.language.join(compulsory.map(|booked| hotel.text(&booked.extra.name)));
         Self {
             value,
+            included: (!charges.is_empty()).then(|| text!(locale, "extras-included", charges = charges)),
             name: hotel.text(&quote.plan_name),
             lang: hotel.language_of(&quote.plan_name),
             meals: quote.meal_plan.map(|meals| guest_texts::meals(locale, meals)),
@@ -395,11 +408,14 @@ fn policies(locale: Locale, hotel: &HotelView, now: protocol::Timestamp) -> Vec<
         policies.push(policy("policy-taxes", taxes.join(" · ")));
     }
     let extra = |extra: &domain::Extra| {
-        format!("{}: {}", hotel.text(&extra.name), extras::price(locale, extra, profile.currency))
+        let (name, price) = (hotel.text(&extra.name), extras::price(locale, extra, profile.currency));
+        let rooms = locale.language.join(extra.room_type_names.iter().map(|room| hotel.text(room)));
+        if rooms.is_empty() { format!("{name}: {price}") } else { format!("{name} ({rooms}): {price}") }
     };
-    if !profile.extras.is_empty() {
-        policies
-            .push(policy("extras-title", profile.extras.iter().map(extra).collect::<Vec<_>>().join(" · ")));
+    for (title, is_compulsory) in [("extras-compulsory", true), ("extras-title", false)] {
+        let own = profile.extras.iter().filter(|extra| extra.is_compulsory == is_compulsory);
+        let texts: Vec<_> = own.map(extra).collect();
+        policies.extend((!texts.is_empty()).then(|| policy(title, texts.join(" · "))));
     }
     if let Some(phone) = &hotel.profile.phone {
         policies.push(Policy { dial: Some(format::dialled(phone)), ..policy("policy-phone", phone.clone()) });

@@ -27,6 +27,7 @@ mod hosted;
 mod hotel;
 mod hotel_map;
 mod hotel_reviews;
+mod invitation;
 mod links;
 mod lookup;
 mod passkeys;

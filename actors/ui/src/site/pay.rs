@@ -13,7 +13,7 @@ use super::{change, confirm};
 use crate::kit::form::redirect_with_failure;
 use crate::kit::format::money;
 use crate::kit::{Fields, FormView, PageContext, PageError, template, text};
-use crate::parts::countdown::{Countdown, countdown};
+use crate::parts::countdown::{self, Countdown};
 use crate::parts::schedule::{PaymentTerms, Schedule};
 use crate::parts::view::StaySummary;
 
@@ -32,7 +32,7 @@ struct PayPage<'a> {
     is_hosted: bool,
     back: Option<WayBack>,
     bank: CardFields,
-    hold: Countdown,
+    hold: Option<Countdown>,
 }
 template!(PayPage<'_>, "site/pay.html");
 
@@ -89,7 +89,6 @@ pub(super) async fn page(mut context: PageContext, fields: Fields) -> Result<Res
         UnpaidLimit::OfHotel => "pay-limit-of-hotel",
         UnpaidLimit::OfGuest => "pay-limit-of-guest",
     });
-    let until = change.map_or(reservation.hold_expires_at(), |change| change.expires_at).unwrap_or(now);
     let view = PayPage {
         href,
         form: expected::view(&context, &fields, failure.as_ref().map(|failure| &*failure.code)),
@@ -103,7 +102,7 @@ pub(super) async fn page(mut context: PageContext, fields: Fields) -> Result<Res
         is_hosted: opened.hosted_at.is_some(),
         back: opened.hosted_at.as_ref().and_then(|_| hosted::way_back(reservation)),
         bank: card::form(locale, &context.site.dependencies.bank),
-        hold: countdown(locale, "hold-room", until, now, "hold-room-expired-unpaid"),
+        hold: countdown::of_booking(&context, reservation, "hold-room-expired-unpaid"),
     };
     context.show_form(&text!(locale, if due.amount == 0 { "pay-card-title" } else { "pay-title" }), &view)
 }
@@ -137,12 +136,9 @@ pub(super) async fn submit(
 
 /// Whether a card is the next step. A hold whose codes are used up can still be paid.
 fn takes_card(reservation: &Reservation) -> bool {
-    match reservation.awaited() {
-        Some(Awaited::Payment | Awaited::Card) => true,
-        Some(Awaited::EmailCode) => reservation.email_check.is_used_up(),
-        Some(Awaited::Confirmation) => false,
-        None => reservation.pending_change().is_some(),
-    }
+    let is_locked_out =
+        reservation.awaited() == Some(Awaited::EmailCode) && reservation.email_check.is_used_up();
+    reservation.awaits_card() || is_locked_out || reservation.pending_change().is_some()
 }
 
 /// Whether a payment was started since the change was requested. An earlier one that failed does not concern it.

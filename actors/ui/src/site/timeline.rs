@@ -11,6 +11,8 @@ pub(super) struct EventLine {
     iso: String,
     /// The key of a message.
     what: &'static str,
+    /// The number of the room, if it happened to one of several.
+    room: Option<u16>,
 }
 
 pub(super) fn view(locale: Locale, reservation: &Reservation) -> Vec<EventLine> {
@@ -22,10 +24,11 @@ pub(super) fn view(locale: Locale, reservation: &Reservation) -> Vec<EventLine> 
         entry.event != TimelineEvent::RoomAssigned
             && (entry.event, *next) != (TimelineEvent::PaymentStarted, Some(TimelineEvent::CardSaved))
     });
-    let view = |(TimelineEntry { at, event, .. }, _): (&TimelineEntry, _)| EventLine {
+    let view = |(TimelineEntry { at, event, stay, .. }, _): (&TimelineEntry, _)| EventLine {
         at: format::instant(locale, *at, &reservation.time_zone),
         iso: jiff::Timestamp::from_millisecond(at.millis()).unwrap_or_default().to_string(),
         what: event_text(*event, reservation),
+        room: *stay,
     };
     shown.map(view).collect()
 }
@@ -66,6 +69,7 @@ fn event_text(what: TimelineEvent, reservation: &Reservation) -> &'static str {
             "event-stay-changed"
         }
         TimelineEvent::PayAtHotel => "event-pay-at-hotel",
+        TimelineEvent::Offered => "event-offered",
         TimelineEvent::PaidLater => "event-paid-later",
         TimelineEvent::CardSaved => "event-card-saved",
         TimelineEvent::PaymentRequested => "event-payment-requested",

@@ -41,7 +41,6 @@ desk-date-range = { $from } bis { $to }
 desk-front-desk = Rezeption
 desk-hotels-incomplete = Einige Hotels sind gerade nicht erreichbar und fehlen in dieser Liste. Versuchen Sie es in ein paar Minuten erneut.
 desk-guest = Gast
-desk-guest-in-room-number = Gast in Zimmer { $number }
 desk-guests = Gäste
 desk-payment-requests-hint = Diese Gäste wurden um Zahlung gebeten, oder ihre Karte ließ sich nicht belasten.
 desk-hotel = Hotel

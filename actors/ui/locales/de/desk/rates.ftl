@@ -4,6 +4,7 @@ desk-allowed = Erlaubt
 desk-also-for-room-types = Auch für diese Kategorien
 desk-arrivals-allowed = Anreisen erlaubt
 desk-at-least-nights = Mindestens { $nights }
+desk-oversold = { $rooms } überbucht
 desk-available-total-rooms = Freie Zimmer / alle Zimmer
 desk-by-you = von Ihnen
 desk-calendar = Kalender

@@ -41,7 +41,6 @@ desk-date-range = { $from } to { $to }
 desk-front-desk = Front desk
 desk-hotels-incomplete = Some hotels cannot be reached just now, and are missing from this list. Try again in a few minutes.
 desk-guest = Guest
-desk-guest-in-room-number = Guest in room { $number }
 desk-guests = Guests
 desk-payment-requests-hint = These guests were asked to pay, or their card could not be charged.
 desk-hotel = Hotel

@@ -4,6 +4,7 @@ desk-allowed = Allowed
 desk-also-for-room-types = Also for these room types
 desk-arrivals-allowed = arrivals allowed
 desk-at-least-nights = At least { $nights }
+desk-oversold = { $rooms } oversold
 desk-available-total-rooms = Available / total rooms
 desk-by-you = by you
 desk-calendar = Calendar

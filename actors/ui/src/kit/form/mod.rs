@@ -21,7 +21,7 @@ use protocol::{Contract, Variant};
 use serde_json::Map;
 use wording::Worded;
 
-pub(crate) use self::field::{Choice, FormFailure, FormView};
+pub(crate) use self::field::{Choice, FormView};
 pub(crate) use self::state::FormState;
 use super::{Fields, PageContext, PageError};
 

@@ -14,7 +14,7 @@ use crate::kit::form::{Choice, FormState};
 use crate::kit::{Fields, Form, Locale, PageError, format, text};
 
 /// The members that all its room types share.
-const SHARED: [&str; 12] = [
+const SHARED: [&str; 13] = [
     "name",
     "cancellation_policy",
     "payment_terms",
@@ -27,6 +27,7 @@ const SHARED: [&str; 12] = [
     "min_advance_days",
     "max_advance_days",
     "excludes_promotions",
+    "negotiated",
 ];
 
 #[derive(Clone, Input)]
@@ -87,6 +88,7 @@ pub(crate) struct Listed {
     name: String,
     cancellation: Option<String>,
     payment: Option<String>,
+    is_private: bool,
     /// Each room type with its standard price.
     prices: Vec<(String, String)>,
 }
@@ -114,8 +116,9 @@ pub(crate) fn list(hotel: &Hotel, locale: Locale) -> Vec<Listed> {
             None => {
                 let (id, cancellation, payment) =
                     (plan.id.to_string(), plan.cancellation_policy, plan.payment_terms);
+                let (name, is_private) = (plan.name, plan.is_private);
                 listed
-                    .push((key, Listed { id, name: plan.name, cancellation, payment, prices: vec![price] }));
+                    .push((key, Listed { id, name, cancellation, payment, is_private, prices: vec![price] }));
             }
         }
     }

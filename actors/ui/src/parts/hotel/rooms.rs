@@ -112,7 +112,8 @@ pub(crate) async fn edit_one(editor: Editor<'_>, id: RoomTypeId) -> Result<Outco
         .ok_or(PageError::NotFound)?;
     let (room_type, locale) = (editor.input.room_types[at].room_type.clone(), editor.context.locale);
     let bed_counts = Bed::ALL.map(|kind| room_type.details.count(kind));
-    let members = ["description", "size_m2", "cots", "bed_counts", "amenities", "photos", "season"];
+    let members =
+        ["description", "size_m2", "cots", "bed_counts", "amenities", "photos", "season", "max_overbooking"];
     let mut form = Form::showing_only(editor.context, Description { room_type, bed_counts }, &members);
     form.offer("/amenities", amenities::choices(locale, amenities::OF_ROOMS));
     let saved = editor.submit("room-type", form, |Description { mut room_type, bed_counts }, form, edit| {
