@@ -150,8 +150,9 @@ export async function day() {
   await rico.page.getByRole("button", { name: "Check in", exact: true }).click();
   await rico.notice("Walter Walk-in is checked in.");
   await rico.page.getByRole("link", { name: "Change the stay" }).click();
-  await rico.page.locator("#check_out").fill(plusDays(today, 3));
-  await rico.page.getByRole("button", { name: "Show prices" }).first().click();
+  await rico.page.locator("#f-check_out").fill(plusDays(today, 3));
+  await rico.page.getByRole("button", { name: "Show prices" }).click();
+  await rico.page.locator(".choice:has(:checked) .total", { hasText: /\+ .*120/ }).waitFor();
   await rico.page.getByRole("button", { name: "Change the stay" }).click();
   await rico.page.waitForURL((url) => !url.pathname.endsWith("/change"));
   await rico.page.goto(walkIn);
@@ -170,7 +171,7 @@ export async function day() {
   await rico.page.getByRole("link", { name: "Today", exact: true }).click();
   await check(rico.page, "today");
   await rico.page.goto(walkIn);
-  await rico.page.getByText("Early departure", { exact: true }).click();
+  await rico.page.getByRole("link", { name: "Early departure" }).click();
   await rico.page.getByLabel(/No fee: .* is refunded when the day ends/).check();
   await check(rico.page, "departure");
   await rico.page.getByRole("button", { name: "Check out early" }).click();

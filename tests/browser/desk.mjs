@@ -51,8 +51,8 @@ export async function desk() {
   await page.getByRole("button", { name: "Book", exact: true }).click();
   await notice(page, "The booking for Wanda Walk-in is confirmed. It is paid");
   await page.getByRole("link", { name: /^Receipt R-/ }).waitFor();
-  await page.getByLabel("New note").fill("Asked for a kettle");
-  await page.getByRole("button", { name: "Add" }).click();
+  await page.locator("#notes").getByLabel("New note").fill("Asked for a kettle");
+  await page.locator("#notes").getByRole("button", { name: "Add" }).click();
   await page.locator("#notes", { hasText: "Asked for a kettle" }).waitFor();
   await check("booking");
 
@@ -65,12 +65,12 @@ export async function desk() {
   await notice(page, "Undone.");
 
   // The bank has no part in the refund of cash: staff pays it out.
-  await page.getByLabel("Find a booking").fill("wanda");
+  await page.getByLabel("Find a guest or a booking").fill("wanda");
   await page.keyboard.press("Enter");
   await page.waitForURL(/\/find/);
   await check("find");
-  await page.getByRole("link", { name: "Wanda Walk-in" }).click();
-  await page.locator("#cancel summary").click();
+  await page.locator("#found-bookings").getByRole("link", { name: "Wanda Walk-in" }).click();
+  await page.getByRole("link", { name: "Cancel the booking" }).click();
   await page.getByRole("button", { name: "Cancel the booking" }).click();
   await notice(page, "The booking has been cancelled.");
   const deadline = Date.now() + 120_000;

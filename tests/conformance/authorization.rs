@@ -60,7 +60,7 @@ const OPEN: &[&str] = &[
 const BY_LINK: [&str; 4] = ["getReservation", "getFolio", "getConfirmation", "getReservationCalendar"];
 
 /// All that a till needs.
-const OF_TILL: [&str; 2] = ["createFolioLine", "reverseFolioLine"];
+const OF_TILL: [&str; 3] = ["listStays", "createFolioLine", "reverseFolioLine"];
 
 /// Whether only the scopes of hotels authorize it, apart from those of operators.
 fn is_of_hotel(operation: &Operation) -> bool {

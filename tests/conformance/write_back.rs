@@ -12,11 +12,13 @@ use crate::conformance::documents::documents;
 use crate::journeys::sign_in::register;
 
 /// Writes that do not change the resource that is read.
-const OTHER_WRITES: [&str; 2] = [
+const OTHER_WRITES: [&str; 3] = [
     // It delivers a portal's own record, in the portal's revisions.
     "putChannelReservation",
     // A review is written once.
     "reviewStay",
+    // It has only a list, and no member for `CHANGED`. The tests of `reservations` write it back.
+    "setRegistration",
 ];
 
 /// The member that is changed: the first of these that a resource has and its write accepts.
@@ -52,19 +54,25 @@ impl State {
         let booking =
             json!({"offer": offer, "guest": {"name": "Ann"}, "requests": "A cot", "payment": "at_hotel"});
         let reservation = create(&format!("{base}/reservations"), booking).await;
-        let form =
-            json!({"people": [{"name": "Ann"}], "address": "Rynek 1", "city": "Kraków", "country": "PL"});
-        admin.put(&format!("/v1/reservations/{reservation}/registration"), &form).await.expect(200);
         let image = std::fs::read(test_support::workspace().join("docs/images/change.png")).unwrap();
         let photo = json!({"image": data_encoding::BASE64.encode(&image), "alt_text": "Terrace"});
         let endpoint = json!({"url": "https://partner.example/hooks", "email": "a@partner.example", "description": "Desk", "event_types": ["reservation.cancelled"]});
         let room = json!({"number": "1", "room_type_id": room_type["id"]});
+        let nights = Stay::from_day(30, 2);
+        let (plan, check_in, check_out) =
+            (&room_type["rate_plans"][0]["id"], nights.check_in, nights.check_out);
+        let rooms = json!([{"rate_plan_id": plan, "check_in": check_in, "check_out": check_out, "count": 2}]);
+        let block = json!({"name": "Choir", "status": "definite", "cut_off": check_in, "rooms": rooms});
+        let company = json!({"name": "Wisła", "address": "Rynek 2", "city": "Kraków", "country": "PL"});
         let ids = BTreeMap::from([
+            ("{block_id}", create(&format!("{base}/blocks"), block).await),
             ("{room_type_id}", text(&room_type["id"])),
             ("{rate_plan_id}", text(&room_type["rate_plans"][0]["id"])),
             ("{extra_id}", text(&property["extras"][0]["id"])),
             ("{promo_code}", "SPRING".to_owned()),
             ("{room_id}", create(&format!("{base}/rooms"), room).await),
+            ("{company_id}", create(&format!("{base}/companies"), company).await),
+            ("{guest_id}", create(&format!("{base}/guests"), json!({"name": "Ewa", "city": "Kraków"})).await),
             ("{photo_id}", create(&format!("{base}/photos"), photo).await),
             ("{endpoint_id}", create("/v1/webhook-endpoints", endpoint).await),
             ("{client_id}", server.new_client("reservations:read", &[]).await.0),
@@ -159,10 +167,9 @@ async fn every_resource_can_be_written_back() {
     let path = state.path("/v1/reservations/{reservation_id}");
     let mut reservation = admin.get(&path).await.expect(200).json();
     reservation["stays"][0]["guest_name"] = json!("Bo");
-    assert_eq!(
-        content(admin.patch(&path, &reservation).await.expect(200).json()),
-        content(reservation.clone())
-    );
+    let named = admin.patch(&path, &reservation).await.expect(200).json();
+    reservation["stays"][0]["guest_id"] = named["stays"][0]["guest_id"].clone();
+    assert_eq!(content(named), content(reservation.clone()));
     reservation["stays"][0]["adults"] = json!(1);
     admin.patch(&path, &reservation).await.complains_of(400, "invalid-request", "/stays/0/adults");
 }

@@ -74,8 +74,9 @@ async fn importing_an_export_gives_the_same_hotel() {
             address.as_object().unwrap().clone().into_iter().chain([(name.to_owned(), value)]).collect(),
         )
     };
+    let ann = json!({"given_name": "Ann", "family_name": "Nowak", "born_on": "1980-05-01", "nationality": "PL", "home": address});
     admin
-        .put(&format!("{}/registration", paths[0]), &with("people", json!([{"name": "Ann"}])))
+        .put(&format!("{}/stays/{stay}/registration", paths[0]), &json!({"people": [ann]}))
         .await
         .expect(200);
     let minibar =
@@ -87,10 +88,7 @@ async fn importing_an_export_gives_the_same_hotel() {
     ] {
         admin.post(&format!("{}/{path}", paths[0]), &body).await.expect(201);
     }
-    admin
-        .post(&format!("{}/notes", paths[0]), &json!({"text": "Likes room 1", "about_guest": true}))
-        .await
-        .expect(201);
+    admin.post(&format!("{}/notes", paths[0]), &json!({"text": "Likes room 1"})).await.expect(201);
     admin
         .post(&format!("{}/cancel", paths[1]), &json!({"penalty": {"amount": 5_000, "currency": "PLN"}}))
         .await

@@ -35,9 +35,16 @@ async fn the_introduction_books_a_room() {
         Command::new(bash).arg("-c").arg(script).env("PATH", path).current_dir(&directory).output().unwrap();
     let text = String::from_utf8_lossy(&ran.stdout);
     assert!(ran.status.success(), "{text}{}", String::from_utf8_lossy(&ran.stderr));
-    for part in
-        ["\"succeeded\"", "\"confirmed\"", "\"cancelled\"", "R-000001", "/pay/rsv_", "check-4711", "-4200"]
-    {
+    for part in [
+        "\"succeeded\"",
+        "\"confirmed\"",
+        "\"cancelled\"",
+        "R-000001",
+        "/pay/rsv_",
+        "check-4711",
+        "-4200",
+        "check-4712 to Grace Hopper",
+    ] {
         assert!(text.contains(part), "{part} is missing in {text}");
     }
     for document in ["confirmation.pdf", "receipt.pdf"] {

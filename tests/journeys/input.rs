@@ -27,12 +27,9 @@ async fn a_guest_is_one_person_in_every_spelling() {
         2
     );
     for text in ["nguyen anh", typed, ascii, phone] {
-        let found = admin
-            .get(&format!("/v1/reservations?hotel_id={river}&q={}", escaped(text)))
-            .await
-            .expect(200)
-            .json();
-        assert_eq!(found["items"].as_array().unwrap().len(), 2, "{text}");
+        let found =
+            admin.get(&format!("/v1/properties/{river}/guests?q={}", escaped(text))).await.expect(200).json();
+        assert_eq!(found["items"].as_array().unwrap().len(), 1, "{text}");
     }
     for booked in &bookings {
         partner.post(&path(booked, "/cancel"), &json!({})).await.expect(200);

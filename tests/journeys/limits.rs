@@ -65,15 +65,12 @@ async fn today_and_the_search_leave_nobody_out_after_a_thousand_arrivals() {
     }
 
     let first = page("/find?q=Former").await;
-    let after = first.split_once("name=\"after\" value=\"").unwrap().1.split_once('"').unwrap().0;
-    let last = after.split_once('-').unwrap().1;
-    let second = page(&format!("/find?q=Former&after={after}")).await;
-    assert!(
-        first.contains("may be incomplete")
-            && second.contains("Former Guest")
-            && !second.contains(&format!("/bookings/{last}"))
-    );
-    let search = format!("/v1/reservations?hotel_id={}&limit=1&q=%40guest.example", inn.id);
+    let next =
+        first.split_once("\" rel=\"next\"").unwrap().0.rsplit_once('"').unwrap().1.replace("&amp;", "&");
+    let last = &next[next.find("gst_").unwrap()..][..30];
+    let second = page(&format!("/find{next}")).await;
+    assert!(second.contains("Former Guest") && !second.contains(last));
+    let search = format!("/v1/properties/{}/guests?limit=1&q=%40guest.example", inn.id);
     let first = inn.staff.get(&search).await.expect(200).json();
     let second =
         inn.staff.get(&format!("{search}&cursor={}", text(&first["next_cursor"]))).await.expect(200).json();

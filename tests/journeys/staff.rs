@@ -43,7 +43,7 @@ async fn staff_set_rates_and_inventory_and_list_arrivals() {
     assert_eq!(staff.get(&arrivals).await.expect(200).json()["items"], json!([]));
     partner.pay(&held, "pm_card_visa").await;
     partner.once(&held, "confirmed").await;
-    assert_eq!(staff.get(&arrivals).await.expect(200).json()["items"][0]["id"], held["id"]);
+    assert_eq!(staff.get(&arrivals).await.expect(200).json()["items"][0]["reservation_id"], held["id"]);
     let check_in = format!("/v1/reservations/{}/check-in", text(&held["id"]));
     staff.post(&check_in, &json!({})).await.problem(409, "wrong-day");
     partner.post(&check_in, &json!({})).await.problem(403, "insufficient-scope");

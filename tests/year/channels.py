@@ -123,7 +123,7 @@ class Portal:
 
 
 class Desk:
-    """Staff on the phone. The guest pays at the hotel."""
+    """Staff on the phone. The guest pays at the hotel, and owes the fee of a no-show."""
 
     def book(self, site: Installation, account: Account) -> str:
         booking = account.booking

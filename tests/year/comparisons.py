@@ -6,7 +6,7 @@ from collections.abc import Callable, Iterable
 from dataclasses import replace
 from datetime import date
 
-from auberge.models import Reservation
+from auberge.models import HotelStay
 
 import hotel
 from installation import Installation
@@ -69,18 +69,23 @@ class DayLists(Comparison):
 
     def observed(self, site: Installation, ledger: Ledger) -> Facts:
         api = site.desk.properties
-        lists: dict[str, Iterable[Reservation]] = {
+        lists: dict[str, Iterable[HotelStay]] = {
             "arrival": api.list_arrivals(site.id, date=ledger.today),
             "departure": api.list_departures(site.id, date=ledger.today),
             "in house": api.list_in_house(site.id, date=ledger.today),
             "overdue arrival": api.list_overdue_arrivals(site.id, date=ledger.today),
-            "payment requested": api.list_payment_requests(site.id),
         }
-        return {
-            (site.reference(one.id), name): (one.status, one.guest.name, one.guests, one.balance.amount)
-            for name, reservations in lists.items()
-            for one in reservations
-        }
+        # Each booking has one room, so the status of that is its own.
+        statuses = {"expected": "confirmed", "in_house": "checked_in", "departed": "checked_out"}
+        facts: Facts = {}
+        for name, stays in lists.items():
+            for stay in stays:
+                status, balance = statuses.get(stay.status), stay.balance and stay.balance.amount
+                facts[site.reference(stay.reservation_id), name] = (status, stay.guest_name, stay.guests, balance)
+        for one in api.list_payment_requests(site.id):
+            seen = (one.status, one.guest.name, one.guests, one.balance.amount)
+            facts[site.reference(one.id), "payment requested"] = seen
+        return facts
 
     def mistake(self, account: Account) -> Account:
         return replace(account, status="cancelled")

@@ -83,6 +83,8 @@ class Account:
         assert self.timer
         account = replace(self, revision=self.revision + 1, timer=None)
         account._settle_card(self.timer)
+        if not self.booking.card:
+            account.is_payment_requested = self.balance >= hotel.CARD_CHARGE_MIN
         return account
 
     def _apply(self, step: Step, now: datetime) -> None:
@@ -99,7 +101,7 @@ class Account:
                 self._settle_card(now)
             case steps.NoShow():
                 fee = self._fee(self.rooms, now)
-                self._void("no_show", fee if self.booking.card else min(fee, self.paid))
+                self._void("no_show", fee if self.booking.card or self.booking.channel == "desk" else min(fee, self.paid))
                 self._settle_at_day_end(now)
             case steps.WaiveFees():
                 self.fees -= self.balance
@@ -166,8 +168,8 @@ class Account:
             self.invoices += ((total, payment_days if self.on_account else 0),)
 
     def _settle_at_day_end(self, now: datetime) -> None:
-        """Until then the desk can undo a no-show or a check-out."""
-        if self.booking.card:
+        """Until then the desk can undo a no-show or a check-out. Without a card, the guest then gets a link for the fee."""
+        if self.booking.card or (self.booking.channel == "desk" and self.status == "no_show"):
             self.timer = datetime.combine(now.date() + DAY, hotel.DAY_END)
 
     def _settle_card(self, now: datetime) -> None:

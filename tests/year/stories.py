@@ -56,7 +56,7 @@ def write(row: Row, seed: int, opening: date) -> Story:
         if booking.terms is DEPOSIT and len(story) == 1 and random.random() < 0.2:
             story.append((story[0][0], steps.Invoice(payment_days=None)))
         story += (timed for timed in _visit(row, booking, stay, random) if timed[0].date() >= opening)
-    if booking.card == steps.DECLINED_LATER:
+    if booking.card == steps.DECLINED_LATER or (booking.channel == "desk" and row.status == "No-Show"):
         story.append((story[-1][0] + 3 * DAY, steps.WaiveFees()))
     return Story(booking, story)
 

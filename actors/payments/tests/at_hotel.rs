@@ -16,6 +16,7 @@ fn record(method: HotelMethod) -> RecordPayment {
         amount,
         mode: BankMode::Live,
         invoice: None,
+        payer: None,
     }
 }
 
@@ -34,9 +35,14 @@ fn it_succeeds_with_a_receipt_and_without_the_bank() {
         let n = method as u64 + 1;
         let request = RecordPayment { reservation: reservation(n), ..record(method) };
         let payment = bench.call(&staff(hotel()), request).unwrap();
-        let opened =
-            OpenPayment { reservation: reservation(n), payment, amount: Some(euros(20_000)), at_hotel: true }
-                .into();
+        let opened = OpenPayment {
+            reservation: reservation(n),
+            payment,
+            amount: Some(euros(20_000)),
+            at_hotel: true,
+            payer: None,
+        }
+        .into();
         assert_eq!(bench.sent::<Reservations>(), [opened]);
         quote(&bench, payment, 20_000);
         let succeeded = PaymentSucceeded {
@@ -46,6 +52,7 @@ fn it_succeeds_with_a_receipt_and_without_the_bank() {
             method: Some(method),
             by: Some("usr_staff".into()),
             invoice: None,
+            payer: None,
         };
         assert_eq!(bench.sent::<Reservations>(), [succeeded.into()]);
         assert_eq!(bench.effects(), [Effect::MailReceipt { payment }], "nothing is requested from the bank");

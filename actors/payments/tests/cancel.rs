@@ -68,6 +68,7 @@ fn a_card_that_was_charged_before_the_cancellation_pays() {
         method: None,
         by: None,
         invoice: None,
+        payer: None,
     }
     .into();
     assert_eq!(bench.sent::<Reservations>(), [command]);

@@ -11,7 +11,9 @@ fn a_payment_is_quoted_then_recorded_then_confirmed_then_receipted() {
     let bench = bench();
     let payment = begin(&bench, 1);
     assert_eq!(payment.slot(), reservation(1).slot());
-    let opened = OpenPayment { reservation: reservation(1), payment, amount: None, at_hotel: false }.into();
+    let opened =
+        OpenPayment { reservation: reservation(1), payment, amount: None, at_hotel: false, payer: None }
+            .into();
     assert_eq!(bench.sent::<Reservations>(), [opened]);
     assert!(bench.effects().is_empty(), "nothing is requested from the bank before the amount is known");
 
@@ -35,6 +37,7 @@ fn a_payment_is_quoted_then_recorded_then_confirmed_then_receipted() {
         method: None,
         by: None,
         invoice: None,
+        payer: None,
     }
     .into();
     assert_eq!(bench.sent::<Reservations>(), [command]);
@@ -159,6 +162,7 @@ fn a_payment_of_an_unexpected_amount_fails() {
         payment_method: "pm_card_visa".into(),
         return_url: "https://x".into(),
         amount: Some(euros(100)),
+        payer: None,
     };
     for (n, amount, code) in [(1, 101, Some("amount_changed")), (2, 100, None)] {
         let Ok(payment) = bench.call(&guest(), command(n)) else { panic!() };
@@ -319,6 +323,7 @@ fn a_success_after_a_failure_is_recorded() {
         method: None,
         by: None,
         invoice: None,
+        payer: None,
     }
     .into();
     assert_eq!(bench.sent::<Reservations>(), [command]);

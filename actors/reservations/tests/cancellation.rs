@@ -84,7 +84,12 @@ fn a_stay_that_is_over_cannot_be_cancelled_by_anybody() {
     // The night audit lists it until staff marks it, and then it cannot be cancelled either.
     let overdue = |date_: &str| {
         let request = GetDayList { hotel: hotel().id, date: date(date_), list: DayList::Overdue };
-        bench.call(&clerk, request).unwrap().items.into_iter().map(|(_, found)| found.id).collect::<Vec<_>>()
+        bench
+            .call(&clerk, request)
+            .unwrap()
+            .into_iter()
+            .map(|stay| stay.occupant.reservation)
+            .collect::<Vec<_>>()
     };
     assert_eq!(
         (overdue(DAY), overdue("2026-12-25"), overdue("2027-02-01")),

@@ -135,8 +135,9 @@ fn rooms_that_are_given_up_cost_the_fee_although_nights_are_added() {
     assert_eq!(longer.quote.total, held.booked_total());
     // 80 % of two room nights with their tax.
     assert_eq!((longer.penalty, longer.payable), (16_800, 16_800));
-    let payable =
-        bench.call(&ann, GetPayable { reservation: held.id, amount: None, at_hotel: false }).unwrap();
+    let payable = bench
+        .call(&ann, GetPayable { reservation: held.id, amount: None, at_hotel: false, payer: None })
+        .unwrap();
     let rooms = payable.nights.iter().map(|(_, price)| price).sum::<i64>();
     let added = payable.taxes.iter().filter(|tax| !tax.included).map(|tax| tax.amount).sum::<i64>();
     assert_eq!(rooms + payable.adjustments[0].1 + added, 16_800);
@@ -168,11 +169,14 @@ fn a_guest_can_at_most_double_a_booking_that_is_not_paid() {
         reference: None,
         payment,
         details: Default::default(),
+        terms: Default::default(),
         guest_names: Vec::new(),
         agreed_price: None,
         override_reason: None,
         is_day_use: false,
+        guest_id: None,
         room: None,
+        company: None,
     };
     let booked = bench.call(&desk, request).unwrap();
     let link = guest_session(&booked.link().subject());

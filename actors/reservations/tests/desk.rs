@@ -1,12 +1,12 @@
-//! Bookings that staff makes, finding them, who did what, and undoing changes of the calendar.
+//! Bookings that staff makes, who did what, and undoing changes of the calendar.
 
 use crate::common::*;
 use contracts::payments::{NotPayable, Payments, Quoted};
 use contracts::reservations::{
-    AddNote, BookForGuest, BookingNumber, CalendarChange, Cancel, CancelledBy, ChangeStay, CheckIn,
-    DeskPayment, FindReservations, GetCalendar, GetManagedHotel, GetOffers, GetPayable, Guest, InvalidField,
-    ListCalendarChanges, ListManagedHotels, ListNotes, Nights, NoShow, Precondition, PutHotel, Refusal,
-    Reservation, SetCalendar, Status, TimelineEvent, UndoCalendarChange,
+    AddNote, BookForGuest, CalendarChange, Cancel, CancelledBy, ChangeStay, CheckIn, DeskPayment,
+    GetCalendar, GetManagedHotel, GetOffers, GetPayable, Guest, InvalidField, ListCalendarChanges,
+    ListGuests, ListManagedHotels, ListNotes, Nights, NoShow, Precondition, PutHotel, Refusal, Reservation,
+    SetCalendar, Status, TimelineEvent, UndoCalendarChange,
 };
 use contracts::{HotelRole, scope};
 use domain::{HotelId, Money, RatePlanId};
@@ -32,19 +32,20 @@ fn book(
         reference: Some("T-7".into()),
         payment,
         details: Default::default(),
+        terms: Default::default(),
         guest_names: Vec::new(),
         agreed_price: None,
         override_reason: None,
         is_day_use: false,
+        guest_id: None,
         room: None,
+        company: None,
     };
     bench.call(&clerk(), request)
 }
 
-fn found(bench: &ReservationBench, text: &str) -> Vec<String> {
-    let request = FindReservations { hotel: hotel().id, text: text.into(), limit: 100, after: None };
-    let page = bench.call(&clerk(), request).unwrap();
-    page.items.into_iter().map(|(_, one)| one.guest.name).collect()
+fn find_ada() -> ListGuests {
+    ListGuests { hotel: hotel().id, text: "Ada".into(), after: None, limit: 10, with_reservations: true }
 }
 
 #[test]
@@ -65,7 +66,10 @@ fn a_guest_who_pays_at_the_hotel_is_booked_at_once_and_pays_later() {
     bench.call(&clerk(), CheckIn::all(booked.id)).unwrap();
     assert_eq!(
         bench
-            .call(&payments(), GetPayable { reservation: booked.id, amount: None, at_hotel: false })
+            .call(
+                &payments(),
+                GetPayable { reservation: booked.id, amount: None, at_hotel: false, payer: None }
+            )
             .unwrap()
             .amount,
         booked.total()
@@ -76,7 +80,8 @@ fn a_guest_who_pays_at_the_hotel_is_booked_at_once_and_pays_later() {
         matches!(&answers[..], [contracts::payments::Command::Quoted(Quoted { answer: Ok(_), .. })]),
         "{answers:?}"
     );
-    let open = bench.call(&payments(), GetPayable { reservation: booked.id, amount: None, at_hotel: false });
+    let open = bench
+        .call(&payments(), GetPayable { reservation: booked.id, amount: None, at_hotel: false, payer: None });
     assert_eq!(open, Err(Refusal::NotPayable(NotPayable::PaymentOpen)));
     pay(&bench, &booked, 7);
     let paid = read(&bench, &clerk(), booked.id).unwrap();
@@ -109,7 +114,9 @@ fn a_payment_at_the_hotel_that_a_change_of_the_stay_overtakes_is_a_part_payment(
         extras: None,
         chosen_rooms: Vec::new(),
         changed_room: None,
+        block: None,
         overrides_restrictions: false,
+        company: None,
     };
     let quote = bench.call(&clerk(), request).unwrap().offers.remove(0).quote;
     let request =
@@ -126,15 +133,15 @@ fn a_payment_at_the_hotel_that_a_change_of_the_stay_overtakes_is_a_part_payment(
 }
 
 #[test]
-fn of_an_unpaid_booking_nothing_can_be_kept() {
+fn an_unpaid_booking_owes_the_fee_of_its_policy() {
     let bench = open();
     let booked = book(&bench, DeskPayment::AtHotel, "Ada", "ada@example.org").unwrap();
-    let fee = Some(Money::new(1, booked.currency));
+    let fee = Some(Money::new(21_001, booked.currency));
     let refused = bench.call(&clerk(), Cancel { reservation: booked.id, expect: None, penalty: fee });
-    assert_eq!(refused, Err(Refusal::Invalid(InvalidField::FeeRange { paid: 0 })));
+    assert_eq!(refused, Err(Refusal::Invalid(InvalidField::FeeRange { paid: 21_000 })));
     bench.set_now(at("2026-11-24T15:00:00Z"));
     let gone = bench.call(&clerk(), NoShow::all(booked.id)).unwrap();
-    assert_eq!((gone.status(), gone.penalty(), gone.refund_due_at()), (Status::NoShow, 0, None));
+    assert_eq!((gone.status(), gone.penalty(), gone.refund_due_at()), (Status::NoShow, 16_800, None));
     assert_eq!(bench.violations(), [] as [String; 0]);
 }
 
@@ -161,50 +168,23 @@ fn only_staff_of_the_hotel_uses_the_desk() {
         reference: None,
         payment: DeskPayment::AtHotel,
         details: Default::default(),
+        terms: Default::default(),
         guest_names: Vec::new(),
         agreed_price: None,
         override_reason: None,
         is_day_use: false,
+        guest_id: None,
         room: None,
+        company: None,
     };
     assert_eq!(bench.call(&other, request), Err(Refusal::NotYourHotel));
-    let find = FindReservations { hotel: hotel().id, text: "Ada".into(), limit: 10, after: None };
-    assert_eq!(bench.call(&other, find), Err(Refusal::NotYourHotel));
+    assert_eq!(bench.call(&other, find_ada()), Err(Refusal::NotYourHotel));
     let reservation = booked.id;
     assert_eq!(
-        bench.call(&other, AddNote { reservation, text: "x".into(), is_about_guest: false, expect: None }),
+        bench.call(&other, AddNote { reservation, text: "x".into(), expect: None }),
         Err(Refusal::NoSuchReservation)
     );
     assert_eq!(bench.call(&other, ListNotes { reservation }), Err(Refusal::NoSuchReservation));
-}
-
-#[test]
-fn a_booking_is_found_by_what_the_guest_says() {
-    let bench = open();
-    let ada = book(&bench, DeskPayment::AtHotel, "Łukasz Żółć-Nowak", "l.zolc@example.org").unwrap();
-    let all = ["Łukasz Żółć-Nowak"];
-    for text in [
-        "zolc",
-        "Luk",
-        "nowak luk",
-        "ŁUKASZ ŻÓŁĆ",
-        "l.zolc@example.org",
-        "@example.org",
-        "0123456789",
-        "+48 12 345",
-        "t-7",
-        "ukasz",
-        &ada.id.to_string(),
-        &BookingNumber::from(ada.id).to_string(),
-    ] {
-        assert_eq!(found(&bench, text), all, "{text}");
-    }
-    for text in ["", " ", "novak", "123", "999999", "T-"] {
-        assert_eq!(found(&bench, text), [] as [String; 0], "{text}");
-    }
-    // The latest arrival comes first.
-    confirmed(&bench, &user("ann"), nights("2026-12-24", 1));
-    assert_eq!(found(&bench, "Żółć"), ["Łukasz Żółć", "Łukasz Żółć-Nowak"]);
 }
 
 #[test]
@@ -213,12 +193,8 @@ fn the_history_names_who_did_what() {
     let paid = confirmed(&bench, &user("ann"), nights("2026-11-24", 1));
     bench.set_now(at("2026-11-24T14:00:00Z"));
     bench.call(&clerk(), CheckIn::all(paid.id)).unwrap();
-    let note = |text: &str| {
-        bench.call(
-            &clerk(),
-            AddNote { reservation: paid.id, text: text.into(), is_about_guest: false, expect: None },
-        )
-    };
+    let note =
+        |text: &str| bench.call(&clerk(), AddNote { reservation: paid.id, text: text.into(), expect: None });
     note("Asked for a kettle").unwrap();
     note("Asked for a kettle").unwrap();
     for text in ["", "  ", &"x".repeat(1001)] {
@@ -303,9 +279,8 @@ fn each_role_does_its_own_work() {
     for role in HotelRole::ALL {
         let caller = with(role);
         let (bookings, rates) = (role.may(scope::DESK_WRITE), role.may(scope::RATES_WRITE));
-        let find = FindReservations { hotel: own, text: "Ada".into(), limit: 10, after: None };
-        assert_eq!(bench.call(&caller, find).is_ok(), bookings, "{role:?}");
-        let note = AddNote { reservation, text: "x".into(), is_about_guest: false, expect: None };
+        assert_eq!(bench.call(&caller, find_ada()).is_ok(), bookings, "{role:?}");
+        let note = AddNote { reservation, text: "x".into(), expect: None };
         assert_eq!(bench.call(&caller, note).is_ok(), bookings, "{role:?}");
         assert_eq!(read(&bench, &caller, reservation).is_ok(), bookings, "{role:?}");
         let set = SetCalendar::one(own, room_type, day, change.clone());

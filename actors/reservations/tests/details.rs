@@ -127,11 +127,14 @@ fn staff_books_with_the_language_of_the_guest() {
         reference: None,
         payment: DeskPayment::AtHotel,
         details: details(),
+        terms: Default::default(),
         guest_names: Vec::new(),
         agreed_price: None,
         override_reason: None,
         is_day_use: false,
+        guest_id: None,
         room: None,
+        company: None,
     };
     let request = booking;
     let booked = bench.call(&staff(hotel().id), request).unwrap();

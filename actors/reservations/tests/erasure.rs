@@ -21,15 +21,7 @@ fn an_erased_reservation_takes_no_personal_data_and_is_not_resumed() {
 
     let erased = Err(Refusal::GuestErased);
     assert_eq!(
-        bench.call(
-            &clerk,
-            AddNote {
-                reservation,
-                text: "Ann has left her coat".into(),
-                is_about_guest: false,
-                expect: None
-            }
-        ),
+        bench.call(&clerk, AddNote { reservation, text: "Ann has left her coat".into(), expect: None }),
         erased
     );
     let modify = Modify { guest: Some(guest()), ..Modify::new(reservation) };

@@ -24,8 +24,8 @@ fn published(bench: &ReservationBench) -> Vec<(EventType, Vec<u32>)> {
 #[test]
 fn a_booking_reports_its_status_and_the_rooms_that_are_left() {
     use EventType::{
-        AvailabilityUpdated, FolioLinesPosted, HotelCreated, ReservationCancelled, ReservationConfirmed,
-        ReservationCreated, ReservationExpired, ReservationUpdated,
+        AvailabilityUpdated, FolioLinesPosted, GuestCreated, HotelCreated, ReservationCancelled,
+        ReservationConfirmed, ReservationCreated, ReservationExpired, ReservationUpdated,
     };
     let bench = open();
     assert_eq!(published(&bench), [(HotelCreated, vec![])]);
@@ -35,7 +35,10 @@ fn a_booking_reports_its_status_and_the_rooms_that_are_left() {
     open_payment(&bench, held.id, 7);
     assert_eq!(published(&bench), [(ReservationUpdated, vec![])]);
     pay(&bench, &held, 7);
-    assert_eq!(published(&bench), [(ReservationConfirmed, vec![]), (FolioLinesPosted, vec![])]);
+    assert_eq!(
+        published(&bench),
+        [ReservationConfirmed, FolioLinesPosted, GuestCreated].map(|kind| (kind, vec![]))
+    );
     cancel(&bench, &ann, held.id).unwrap();
     let mut cancelled = published(&bench);
     cancelled.sort();

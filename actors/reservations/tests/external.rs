@@ -114,7 +114,7 @@ fn the_night_audit_lists_a_guest_in_the_house_whom_the_portal_has_cancelled() {
     bench.call(&clerk, CheckIn::all(reservation)).unwrap();
     let tasks = || bench.call(&clerk, GetNightAudit { hotel: hotel().id }).unwrap().tasks;
     deliver(2, ExternalStatus::Cancelled);
-    assert_eq!(tasks(), [(AuditTask::CancelledAtPortal, reservation)]);
+    assert_eq!(tasks(), [(AuditTask::CancelledAtPortal, reservation, None)]);
     deliver(3, ExternalStatus::Confirmed);
     assert_eq!(tasks(), []);
 }
@@ -137,7 +137,7 @@ proptest! {
             }
             if pays_cash {
                 let (payment, amount) = (PaymentId(id as u128 + 1), Money::new(total, hotel().currency));
-                bench.call(&payments(), PaymentSucceeded { reservation, payment, amount, method: Some(HotelMethod::Cash), by: None,  invoice: None }).unwrap();
+                bench.call(&payments(), PaymentSucceeded { reservation, payment, amount, method: Some(HotelMethod::Cash), by: None,  invoice: None, payer: None }).unwrap();
             }
             if nights.contains(dates.check_out()) {
                 *(if pays_cash { &mut cash } else { &mut open }) += total;

@@ -102,7 +102,7 @@ fn a_guest_adds_extras_later_and_they_follow_a_change_at_their_agreed_price() {
     let added = change(request(2, 2, Some(&[("Breakfast", None), ("Dog", None)]))).unwrap().change;
     assert_eq!((added.payable, added.penalty), (7_760, 0));
     let payable = bench
-        .call(&payments(), GetPayable { reservation: booked.id, amount: None, at_hotel: false })
+        .call(&payments(), GetPayable { reservation: booked.id, amount: None, at_hotel: false, payer: None })
         .unwrap();
     let on_receipt: Vec<_> =
         payable.extras.iter().map(|(_, text, amount)| (text.as_str(), *amount)).collect();

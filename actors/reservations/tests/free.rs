@@ -55,7 +55,7 @@ fn a_stay_for_nothing_is_confirmed_and_mailed_at_once_and_does_not_expire() {
 fn there_is_nothing_to_pay_and_the_reason_is_said() {
     let bench = open_with(free_hotel());
     let booked = hold(&bench, &client("agency"), quote(&bench, nights(DAY, 1), 1)).unwrap();
-    let ask = GetPayable { reservation: booked.id, amount: None, at_hotel: false };
+    let ask = GetPayable { reservation: booked.id, amount: None, at_hotel: false, payer: None };
     assert_eq!(bench.call(&client("agency"), ask), Err(Refusal::NotPayable(NotPayable::NothingDue)));
     open_payment(&bench, booked.id, 7);
     let expected = Quoted { payment: PaymentId(7), answer: Err(NotPayable::NothingDue) };

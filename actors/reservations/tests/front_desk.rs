@@ -127,7 +127,7 @@ fn an_early_departure_releases_the_nights_that_are_left() {
     assert_eq!((departed.penalty(), refund, departed.paid()), (16_800, Some(4_200), guest.paid()));
     let listed = |list, day: &str| {
         let request = GetDayList { hotel: hotel().id, date: date(day), list };
-        bench.call(&staff(hotel().id), request).unwrap().items.len()
+        bench.call(&staff(hotel().id), request).unwrap().len()
     };
     assert_eq!(DAYS.map(|day| listed(DayList::InHouse, day)), [1, 0, 0]);
     assert_eq!(DAYS.map(|day| listed(DayList::Departures, day)), [0, 1, 0]);
@@ -331,11 +331,14 @@ fn staff_sell_the_running_night_until_the_hotel_s_day_ends() {
         reference: None,
         payment,
         details,
+        terms: Default::default(),
         guest_names: Vec::new(),
         agreed_price: None,
         override_reason: None,
         is_day_use: false,
+        guest_id: None,
         room: None,
+        company: None,
     };
     let booked = bench.call(&desk_clerk(), booking).unwrap();
     assert_eq!(desk(&bench, CheckIn::all(booked.id)).unwrap().status(), Status::CheckedIn);

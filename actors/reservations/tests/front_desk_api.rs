@@ -12,7 +12,7 @@ fn hotel() -> HotelId {
 }
 
 /// A hotel of two doubles and one family room.
-async fn opened() -> TestApi {
+pub async fn opened() -> TestApi {
     let api = test_api(false);
     let plans = json!([{"name": "Saver", "amount": 10000, "cancellation": {"free_until_hours": null, "penalty_percent": 40}}]);
     let line = json!({"reference": "grand", "name": "Grand Hotel", "city": "München", "country": "DE", "address": "Am Fluss 1",
@@ -27,7 +27,7 @@ async fn opened() -> TestApi {
 }
 
 /// The offers from `after` days after today on, the doubles first.
-async fn offers(api: &TestApi, after: i32, nights: i32) -> Vec<Value> {
+pub async fn offers(api: &TestApi, after: i32, nights: i32) -> Vec<Value> {
     let from = today(api).plus_days(after);
     let to = from.plus_days(nights);
     let path = format!("/v1/hotels/{}/offers?check_in={from}&check_out={to}&guests=2&rooms=1", hotel());
@@ -36,7 +36,7 @@ async fn offers(api: &TestApi, after: i32, nights: i32) -> Vec<Value> {
     found.json["items"].as_array().unwrap().clone()
 }
 
-fn today(api: &TestApi) -> Date {
+pub fn today(api: &TestApi) -> Date {
     Date(i32::try_from(api.services.now().seconds() / 86_400).unwrap())
 }
 
@@ -81,14 +81,15 @@ async fn a_restriction_since_the_offer_is_a_conflict_with_alternatives() {
 }
 
 /// A paid reservation from today on.
-async fn paid(api: &TestApi, nights: i32) -> String {
+pub async fn paid(api: &TestApi, nights: i32) -> String {
     let offer = &offers(api, 0, nights).await[0];
     let held = api.post(&client("partner"), "/v1/reservations", booking(offer)).await;
     let id = held.json["id"].as_str().unwrap().to_owned();
     let (reservation, payment) = (id.parse::<ReservationId>().unwrap(), PaymentId(7));
     let amount = Money::new(held.json["total"]["amount"].as_i64().unwrap(), "EUR".parse().unwrap());
     let call = group::Call::bearer(api.services.token(&payments()), std::time::Duration::from_secs(60));
-    let request = PaymentSucceeded { reservation, payment, amount, method: None, by: None, invoice: None };
+    let request =
+        PaymentSucceeded { reservation, payment, amount, method: None, by: None, invoice: None, payer: None };
     api.services.client().call(&call, request).await.unwrap();
     api.services.settle().await;
     id
@@ -200,4 +201,63 @@ async fn a_retry_does_not_report_the_effects_of_its_first_attempt() {
     }
     line["reference"] = json!("other");
     assert_eq!(send("/v1/properties/import", &line).await.json["type"], "/problems/idempotency-key-reused");
+}
+
+#[tokio::test]
+async fn a_room_is_added_and_checks_in_alone() {
+    let (api, clerk) = (opened().await, staff(hotel()));
+    let id = paid(&api, 2).await;
+    let family = offers(&api, 0, 1).await.pop().unwrap();
+    let stays = format!("/v1/reservations/{id}/stays");
+    let added =
+        api.post(&clerk, &stays, json!({"stays": [{"offer": family["offer"], "guest_name": "Byron"}]})).await;
+    assert_eq!((added.status, &added.json["stays"][1]["id"]), (201, &json!("2")), "{}", added.text);
+    let send = async |method: &str, path: &str| {
+        api.send(&clerk, method, &format!("{stays}/{path}"), None, &[]).await
+    };
+    let arrived = send("POST", "2/check-in").await;
+    let statuses = [0, 1].map(|nth| arrived.json["stays"][nth]["status"].clone());
+    assert_eq!(statuses, [json!("expected"), json!("in_house")], "{}", arrived.text);
+    assert_eq!(arrived.json["timeline"].as_array().unwrap().last().unwrap()["stay_id"], "2");
+
+    let till = Principal { scopes: vec![contracts::scope::FOLIO_WRITE.to_owned()], ..clerk.clone() };
+    let found = api.get(&till, &format!("/v1/properties/{}/stays?status=in_house", hotel())).await;
+    assert_eq!(
+        found.json["items"],
+        json!([{"id": "2", "reservation_id": id, "status": "in_house", "guest_name": "Byron"}])
+    );
+
+    assert_eq!(send("POST", "2/check-in").await.json["stay_status"], "in_house");
+    assert_eq!([send("POST", "3/check-in").await.status, send("POST", "x/no-show").await.status], [404, 404]);
+    assert_eq!(send("DELETE", "2/check-in").await.json["status"], "confirmed");
+}
+
+#[tokio::test]
+async fn a_guest_pays_the_minibar_and_only_staff_reads_its_description() {
+    let (api, clerk) = (opened().await, staff(hotel()));
+    let folio = format!("/v1/reservations/{}/folio", paid(&api, 1).await);
+    let (guest, booker) = (json!({"kind": "guest", "stay_id": "1"}), json!({"kind": "booker"}));
+    for (others, status) in
+        [(&guest, 400), (&json!({"kind": "company"}), 400), (&json!({"kind": "guest"}), 200)]
+    {
+        let routing = json!({"room_charges": booker, "other_charges": others}).to_string();
+        let set = api.send(&clerk, "PUT", &format!("{folio}/routing"), Some(routing), &[]).await;
+        assert_eq!(set.status, status, "{}", set.text);
+    }
+    let minibar = json!({"description": "Minibar", "amount": 900, "tax_percent": 0, "stay_id": "1"});
+    let line = api.post(&clerk, &format!("{folio}/lines"), minibar).await.json;
+    assert_eq!((&line["stay_id"], &line["payer"]), (&json!("1"), &guest));
+    let seen = api.get(&clerk, &folio).await;
+    assert_eq!(
+        seen.json["payers"][1],
+        json!({"payer": guest, "balance": {"amount": 900, "currency": "EUR"}})
+    );
+    assert!(
+        seen.text.contains("Minibar") && !api.get(&client("partner"), &folio).await.text.contains("Minibar")
+    );
+    let moved = api
+        .post(&clerk, &format!("{folio}/move-lines"), json!({"lines": [line["number"]], "payer": booker}))
+        .await;
+    let copy = moved.json["lines"].as_array().unwrap().last().unwrap();
+    assert_eq!((&copy["moved_from"], &copy["payer"]), (&line["number"], &booker));
 }

@@ -191,7 +191,18 @@ async fn mails_and_documents_state_the_times_and_the_phone_of_the_hotel() {
     let amount = Money::new(20_000, "EUR".parse().unwrap());
     api.services
         .client()
-        .call(&call, PaymentSucceeded { reservation, payment, amount, method: None, by: None, invoice: None })
+        .call(
+            &call,
+            PaymentSucceeded {
+                reservation,
+                payment,
+                amount,
+                method: None,
+                by: None,
+                invoice: None,
+                payer: None,
+            },
+        )
         .await
         .unwrap();
     api.services.settle().await;

@@ -229,7 +229,9 @@ async fn booked(api: &TestApi, owner: &Principal) -> (ReservationId, String) {
         extras: None,
         chosen_rooms: Vec::new(),
         changed_room: None,
+        block: None,
         overrides_restrictions: false,
+        company: None,
     };
     let quote = client.call(&call(owner), offers).await.unwrap().offers.remove(0).quote;
     let guest = Guest { phone: Some("+48 12 345 67 89".into()), ..guest() };
@@ -258,6 +260,7 @@ async fn booked(api: &TestApi, owner: &Principal) -> (ReservationId, String) {
         method: None,
         by: None,
         invoice: None,
+        payer: None,
     };
     client.call(&call(&payments()), paid).await.unwrap();
     api.services.settle().await;

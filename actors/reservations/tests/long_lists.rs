@@ -1,10 +1,10 @@
 //! No list stops at a number of rows without a cursor.
 
 use contracts::reservations::{
-    AuditTask, CheckIn, DayList, ExternalStatus, FindReservations, GetDayList, GetGuestProfile,
-    GetNightAudit, NoShow, RecordReservations, Source,
+    AuditTask, CheckIn, DayList, ExternalStatus, GetDayList, GetNightAudit, ListGuestReservations,
+    ListGuests, MERGED_MAX, MergeGuests, NoShow, RecordReservations, Refusal, Source,
 };
-use domain::{Date, HotelId, ReservationId, StayDates};
+use domain::{GuestId, HotelId, ReservationId, StayDates};
 use group::Tree;
 use store::{Batch, State as _};
 
@@ -41,7 +41,7 @@ fn import(
 fn listed(bench: &ReservationBench, day: &str, list: DayList) -> Vec<ReservationId> {
     let page =
         bench.call(&staff(hotel().id), GetDayList { hotel: hotel().id, date: date(day), list }).unwrap();
-    page.items.into_iter().map(|(_, found)| found.id).collect()
+    page.into_iter().map(|stay| stay.occupant.reservation).collect()
 }
 
 #[test]
@@ -53,16 +53,16 @@ fn the_lists_of_a_day_and_the_night_audit_are_complete_in_a_busy_hotel() {
     bench.advance_secs(2 * 86_400);
     bench.call(&clerk, NoShow::all(recent[1])).unwrap();
     let audit = bench.call(&clerk, GetNightAudit { hotel: hotel().id }).unwrap();
-    let tasks =
-        |kind| audit.tasks.iter().filter(|(task, _)| *task == kind).map(|(_, id)| *id).collect::<Vec<_>>();
+    let tasks = |kind| {
+        audit.tasks.iter().filter(|(task, ..)| *task == kind).map(|(_, id, _)| *id).collect::<Vec<_>>()
+    };
     let counts = [
         listed(&bench, "2026-11-01", DayList::Arrivals).len(),
         listed(&bench, "2026-11-02", DayList::InHouse).len(),
         listed(&bench, "2026-11-03", DayList::Departures).len(),
-        listed(&bench, TODAY, DayList::OpenBalance).len(),
         tasks(AuditTask::OpenBalance).len(),
     ];
-    assert_eq!(counts, [past.len(); 5]);
+    assert_eq!(counts, [past.len(); 4]);
     assert_eq!(
         (listed(&bench, "2026-11-25", DayList::Overdue), tasks(AuditTask::OverdueArrival)),
         (vec![recent[2]], vec![recent[2]])
@@ -78,34 +78,46 @@ fn the_lists_of_a_day_and_the_night_audit_are_complete_in_a_busy_hotel() {
 
 #[test]
 fn a_search_that_stops_early_says_so_and_can_be_continued() {
-    const BY_HOTEL: Tree<(HotelId, Date, ReservationId), ()> = Tree::new(38, "reservations by hotel");
-    let bench = large_hotel();
+    const GUEST_TERMS: Tree<(HotelId, u8, String, GuestId), ()> = Tree::new(126, "guests by term");
+    let (bench, clerk) = (large_hotel(), staff(hotel().id));
     let old = import(&bench, 1, ExternalStatus::CheckedOut, nights("2026-05-01", 2))[0];
-    // Rows of the index stand for later bookings of other guests, which would take minutes to make.
-    let own = BY_HOTEL.key(&(hotel().id, date("2026-05-01"), old));
-    let (_, value) = bench.rows().into_iter().find(|(key, _)| *key == own).unwrap();
+    let guest = read(&bench, &clerk, old).unwrap().guest_id.unwrap();
+    // Rows without a record stand for guests who lack another word of the search.
+    let key = |guest| GUEST_TERMS.key(&(hotel().id, 1, "zolc".to_owned(), guest));
+    let (_, value) = bench.rows().into_iter().find(|(other, _)| *other == key(guest)).unwrap();
     let mut batch = Batch::default();
-    for other in 0..50_000 {
-        batch.put(BY_HOTEL.key(&(hotel().id, date(TODAY), ReservationId(other))), value.clone());
+    for other in 1..300 {
+        batch.put(key(GuestId(other)), value.clone());
     }
     bench.memory().commit(batch).unwrap();
-    let request = FindReservations { hotel: hotel().id, text: guest().email, limit: 10, after: None };
-    let first = bench.call(&staff(hotel().id), request.clone()).unwrap();
-    assert!(first.items.is_empty() && first.scanned_to.is_some());
-    let next =
-        bench.call(&staff(hotel().id), FindReservations { after: first.scanned_to, ..request }).unwrap();
-    assert_eq!(
-        (next.items.iter().map(|(_, found)| found.id).collect::<Vec<_>>(), next.scanned_to),
-        (vec![old], None)
-    );
+    let request = ListGuests {
+        hotel: hotel().id,
+        text: "zolc".into(),
+        after: None,
+        limit: 10,
+        with_reservations: false,
+    };
+    let first = bench.call(&clerk, request.clone()).unwrap();
+    assert!(first.items.is_empty() && first.next.is_some());
+    let next = bench.call(&clerk, ListGuests { after: first.next, ..request }).unwrap();
+    assert_eq!((next.items.iter().map(|found| found.id).collect::<Vec<_>>(), next.next), (vec![guest], None));
 }
 
 #[test]
-fn a_profile_says_that_it_lacks_earlier_stays() {
-    let bench = large_hotel();
-    let reservation = import(&bench, 100, ExternalStatus::CheckedOut, nights("2026-11-01", 1))[0];
-    let has_more = || bench.call(&staff(hotel().id), GetGuestProfile { reservation }).unwrap().has_more;
-    assert!(!has_more());
-    import(&bench, 1, ExternalStatus::CheckedOut, nights("2026-10-01", 1));
-    assert!(has_more());
+fn the_stays_of_a_regular_guest_are_paged_and_too_many_to_be_moved() {
+    let (bench, hotel) = (large_hotel(), hotel().id);
+    let reservation = import(&bench, MERGED_MAX + 1, ExternalStatus::CheckedOut, nights("2026-11-01", 1))[0];
+    let guest = read(&bench, &staff(hotel), reservation).unwrap().guest_id.unwrap();
+    let mut after = None;
+    for expected in [100, 100, 1] {
+        let page =
+            bench.call(&staff(hotel), ListGuestReservations { hotel, guest, after, limit: 100 }).unwrap();
+        assert_eq!((page.items.len(), page.scanned_to.is_some()), (expected, expected == 100));
+        after = page.scanned_to;
+    }
+    let other = crate::guest_records::create(&bench, "Lukas Zolc", "").id;
+    let merge =
+        |guest, duplicate| bench.call(&staff(hotel), MergeGuests { hotel, guest, duplicate, expect: None });
+    assert_eq!(merge(other, guest), Err(Refusal::TooManyToMerge { max: 200 }));
+    assert_eq!(merge(guest, other).unwrap().id, guest);
 }

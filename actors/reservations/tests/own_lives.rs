@@ -29,6 +29,8 @@ fn party() -> (ReservationBench, Reservation) {
         amount: 1_000,
         per: ExtraUnit::PersonNight,
         quantity_max: None,
+        is_compulsory: false,
+        room_type_names: Vec::new(),
         tax: None,
     }];
     hotel.tourist_taxes = vec![TouristTax {
@@ -103,7 +105,14 @@ fn one_room_arrives_late_one_leaves_early_and_one_does_not_come() {
     let late = act(&bench, &booked, DeskAction::CheckIn, None).unwrap();
     assert_eq!(statuses(&late), (Status::CheckedIn, vec![InHouse, InHouse, NoShow]));
     let left = bench
-        .call(&desk(), CheckOut { stay: Some(1), penalty: Some(Money::new(0, booked.currency)), ..CheckOut::all(booked.id) })
+        .call(
+            &desk(),
+            CheckOut {
+                stay: Some(1),
+                penalty: Some(Money::new(0, booked.currency)),
+                ..CheckOut::all(booked.id)
+            },
+        )
         .unwrap();
     assert_eq!((statuses(&left), taken()), ((Status::CheckedIn, vec![Departed, InHouse, NoShow]), [2, 1]));
     assert_eq!((charges(&left, 1), charges(&left, 2)), (charges(&booked, 1) / 3, charges(&booked, 2)));

@@ -234,7 +234,7 @@ fn the_front_desk_checks_guests_in_and_out_and_marks_no_shows() {
     let paid = confirmed(bench, &user("ann"), nights("2026-11-24", 2));
     let clerk = staff(hotel().id);
     let day = |list, on: &str| {
-        bench.call(&clerk, GetDayList { hotel: hotel().id, date: date(on), list }).unwrap().items.len()
+        bench.call(&clerk, GetDayList { hotel: hotel().id, date: date(on), list }).unwrap().len()
     };
     for (on, arrivals, departures, in_house) in
         [("2026-11-23", 0, 0, 0), ("2026-11-24", 1, 0, 1), ("2026-11-25", 0, 0, 1), ("2026-11-26", 0, 1, 0)]

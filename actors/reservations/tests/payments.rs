@@ -143,7 +143,7 @@ fn the_payable_amount_is_read_by_those_who_may_pay() {
     let held = hold(&bench, &user("ann"), quote(&bench, nights(DAY, 1), 1)).unwrap();
     let ask = |caller: &Principal| {
         bench
-            .call(caller, GetPayable { reservation: held.id, amount: None, at_hotel: false })
+            .call(caller, GetPayable { reservation: held.id, amount: None, at_hotel: false, payer: None })
             .map(|payable| payable.amount.amount)
     };
     assert_eq!(ask(&user("ann")), Ok(10_500));
@@ -237,6 +237,7 @@ fn a_late_payment_is_refunded_in_full() {
                 method: None,
                 by: None,
                 invoice: None,
+                payer: None,
             },
         )
         .unwrap();

@@ -87,7 +87,9 @@ fn the_invitation_follows_the_stay() {
         extras: None,
         chosen_rooms: Vec::new(),
         changed_room: None,
+        block: None,
         overrides_restrictions: false,
+        company: None,
     };
     let quote = bench.call(&desk, request).unwrap().offers.remove(0).quote;
     let change = ChangeStay {

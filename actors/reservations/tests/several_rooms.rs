@@ -183,6 +183,8 @@ fn one_of_equal_rooms_takes_its_own_guests_taxes_and_extras_with_it() {
         amount: 1_000,
         per: ExtraUnit::PersonNight,
         quantity_max: None,
+        is_compulsory: false,
+        room_type_names: Vec::new(),
         tax: None,
     };
     let bench = open_with(Hotel { tourist_taxes: vec![tax], extras: vec![breakfast], ..hotel() });
@@ -276,6 +278,8 @@ fn an_extra_for_each_person_follows_the_dates_of_their_rooms() {
         amount: 1_000,
         per: ExtraUnit::PersonNight,
         quantity_max: None,
+        is_compulsory: false,
+        room_type_names: Vec::new(),
         tax: None,
     };
     hotel.extras = vec![breakfast.clone()];

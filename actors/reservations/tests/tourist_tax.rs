@@ -105,11 +105,14 @@ fn staff_books_for_a_family() {
         reference: None,
         payment,
         details,
+        terms: Default::default(),
         guest_names: Vec::new(),
         agreed_price: None,
         override_reason: None,
         is_day_use: false,
+        guest_id: None,
         room: None,
+        company: None,
     };
     let booked = bench.call(&clerk, request).unwrap();
     assert_eq!(party(&read(&bench, &clerk, booked.id).unwrap().as_quote()), (vec![2], 600));
@@ -154,6 +157,7 @@ fn a_change_of_the_stay_computes_the_taxes_anew() {
         method: None,
         by: None,
         invoice: None,
+        payer: None,
     };
     bench.call(&payments(), paid).unwrap();
     assert_eq!(stored_party(&bench, &held), (vec![9, 10], 2_700));

@@ -20,7 +20,16 @@ pub fn confirm(
     code: Option<EmailCode>,
 ) -> Reservation {
     let reply = bench
-        .call(caller, Confirm { reservation: of.id, code, has_verified_account: false, expect: None })
+        .call(
+            caller,
+            Confirm {
+                reservation: of.id,
+                code,
+                has_verified_account: false,
+                by_transfer: false,
+                expect: None,
+            },
+        )
         .unwrap();
     deliver(bench);
     check(bench);
@@ -55,7 +64,13 @@ fn a_verified_account_does_not_prove_an_address_that_was_changed_meanwhile() {
     let (bench, ann) = (open_with(hotel_with(AT_HOTEL)), user("ann"));
     let held = hold(&bench, &ann, quote(&bench, nights(DAY, 2), 1)).unwrap();
     set_email(&bench, &ann, &held, "stranger@example.com");
-    let request = Confirm { reservation: held.id, code: None, has_verified_account: true, expect: None };
+    let request = Confirm {
+        reservation: held.id,
+        code: None,
+        has_verified_account: true,
+        by_transfer: false,
+        expect: None,
+    };
     assert_eq!(bench.call(&ann, request).unwrap().awaited(), Some(Awaited::EmailCode));
 }
 
@@ -71,7 +86,13 @@ fn partners_and_verified_accounts_confirm_at_once_if_nothing_is_due() {
         bench
             .call(
                 &ann,
-                Confirm { reservation: held.id, code: None, has_verified_account: true, expect: None },
+                Confirm {
+                    reservation: held.id,
+                    code: None,
+                    has_verified_account: true,
+                    by_transfer: false,
+                    expect: None,
+                },
             )
             .unwrap()
     };

@@ -49,8 +49,16 @@ fn confirm_verified(
     caller: &Principal,
     of: &Reservation,
 ) -> Result<Reservation, Refusal> {
-    let confirmed = bench
-        .call(caller, Confirm { reservation: of.id, code: None, has_verified_account: true, expect: None });
+    let confirmed = bench.call(
+        caller,
+        Confirm {
+            reservation: of.id,
+            code: None,
+            has_verified_account: true,
+            by_transfer: false,
+            expect: None,
+        },
+    );
     deliver(bench);
     confirmed
 }
@@ -121,8 +129,16 @@ fn a_free_stay_needs_a_proved_address_and_counts_as_unpaid() {
         assert_eq!(held.awaited(), Some(Awaited::Confirmation));
         set_email(&bench, &visitor, &held, "ann@example.org");
         let code = confirm(&bench, &visitor, &held, None).email_check.code;
-        bench
-            .call(&visitor, Confirm { reservation: held.id, code, has_verified_account: false, expect: None })
+        bench.call(
+            &visitor,
+            Confirm {
+                reservation: held.id,
+                code,
+                has_verified_account: false,
+                by_transfer: false,
+                expect: None,
+            },
+        )
     };
     assert_eq!(book("gst_1").unwrap().status(), Status::Confirmed);
     assert_eq!(book("gst_2"), Err(Refusal::UnpaidLimitReached));

@@ -167,6 +167,7 @@ fn room_type(index: usize, name: &str, sleeps: u8, rooms: u32, price: f64) -> Ro
         active: true,
         reference: None,
         cots: 0,
+        overbooking_max: 0,
         details: Default::default(),
     }
 }

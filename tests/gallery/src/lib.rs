@@ -11,7 +11,9 @@
 //! Deliberately absent: Raft, disks, the REST APIs and the bank's webhooks. The journeys and browser tests cover them.
 
 mod accounts;
+mod blocks;
 mod bookings;
+mod companies;
 mod hotels;
 mod mailed;
 mod placement;

@@ -42,6 +42,8 @@ impl Gallery {
             amount: 1_500,
             per: ExtraUnit::PersonNight,
             quantity_max: None,
+            is_compulsory: false,
+            room_type_names: Vec::new(),
             tax: None,
         });
         hotel.promotions.push(Promotion {
@@ -105,7 +107,16 @@ impl MailingHotel<'_> {
     pub async fn unpaid(&self, language: &str) -> Reservation {
         let reservation = self.hold_double("Pay at the hotel", 40, language).await.id;
         self.gallery
-            .call(&visitor(), Confirm { reservation, code: None, has_verified_account: false, expect: None })
+            .call(
+                &visitor(),
+                Confirm {
+                    reservation,
+                    code: None,
+                    has_verified_account: false,
+                    by_transfer: false,
+                    expect: None,
+                },
+            )
             .await;
         self.enter_code(reservation).await
     }
@@ -169,7 +180,13 @@ impl MailingHotel<'_> {
         self.gallery
             .call(
                 &visitor(),
-                StartPayment { reservation, payment_method: card.into(), return_url, amount: None },
+                StartPayment {
+                    reservation,
+                    payment_method: card.into(),
+                    return_url,
+                    amount: None,
+                    payer: None,
+                },
             )
             .await;
     }
@@ -177,7 +194,10 @@ impl MailingHotel<'_> {
     async fn enter_code(&self, reservation: domain::ReservationId) -> Reservation {
         let code = self.gallery.reservation(reservation).await.email_check.code;
         self.gallery
-            .call(&visitor(), Confirm { reservation, code, has_verified_account: false, expect: None })
+            .call(
+                &visitor(),
+                Confirm { reservation, code, has_verified_account: false, by_transfer: false, expect: None },
+            )
             .await
     }
 }

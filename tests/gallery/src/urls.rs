@@ -30,6 +30,68 @@ impl Gallery {
             list.push((format!("Hotel {index}"), format!("/hotels/{}", hotel(index))));
         }
         list.push(("Hotel, too many guests".into(), format!("/hotels/{}?guests=9", hotel(0))));
+        let party = self.scattered_party().await;
+        for (name, page) in [
+            ("three rooms", ""),
+            ("bill of one guest", "?payer=guest-1"),
+            ("invoice", "/invoice"),
+            ("change of one room", "/change?stay=1"),
+            ("move", "/move?stay=1"),
+            ("early departure", "/departure?stay=1"),
+            ("name of a room's guest", "/rooms/name?stay=1"),
+            ("another room", "/rooms/add"),
+            ("guest's details", "/guest"),
+        ] {
+            let path = format!("/desk/{}/bookings/{}{page}", party.hotel, party.id);
+            list.push((format!("Desk, booking: {name} (sign in as staff first)"), path));
+        }
+        for page in ["options", "deposits"] {
+            list.push((
+                format!("Desk, {page} (sign in as staff first)"),
+                format!("/desk/{}/{page}", party.hotel),
+            ));
+        }
+        let company = format!("companies/{}", self.company(party.hotel).await.id);
+        for (name, page) in [
+            ("companies", "companies".to_owned()),
+            ("new company", "companies/new".to_owned()),
+            ("open items", "receivables".to_owned()),
+            ("company's invoice", format!("{company}/invoice")),
+            ("company's payment", format!("{company}/payment")),
+            ("company's statement", format!("{company}/statement")),
+            ("company's commission", format!("{company}/commission")),
+            ("company of a booking", format!("bookings/{}/company", party.id)),
+            ("company's account", company),
+        ] {
+            list.push((
+                format!("Desk, {name} (sign in as staff first)"),
+                format!("/desk/{}/{page}", party.hotel),
+            ));
+        }
+        let guest = format!("guests/{}", party.guest_id.expect("a confirmed booking has its guest"));
+        for (name, page) in [
+            ("bookings", "bookings"),
+            ("guests", "guests"),
+            ("search", "find?q=ada"),
+            ("new guest", "guests/new"),
+            ("guest", guest.as_str()),
+            ("merging guests", format!("{guest}/merge").as_str()),
+        ] {
+            list.push((
+                format!("Desk, {name} (sign in as staff first)"),
+                format!("/desk/{}/{page}", party.hotel),
+            ));
+        }
+        let block = self.block().await;
+        list.push(("Hotel, by the link of a block".into(), block.booking_path().replace("#rooms", "")));
+        for (name, page) in
+            [("blocks", String::new()), ("new block", "/new".into()), ("block", format!("/{}", block.id))]
+        {
+            list.push((
+                format!("Desk, {name} (sign in as staff first)"),
+                format!("/desk/{}/blocks{page}", block.hotel),
+            ));
+        }
         for status in Status::ALL {
             let id = self.book(status).await;
             let tag = self.tag(id).await;
@@ -38,6 +100,9 @@ impl Gallery {
                 format!("Cancelling, {}", status.as_str()),
                 format!("/bookings/{id}/cancel?key={tag}"),
             ));
+            if status == Status::Confirmed {
+                list.push(("Online check-in".into(), format!("/bookings/{id}/check-in?key={tag}")));
+            }
             if status == Status::Held {
                 list.push(("Paying for a hold".into(), format!("/bookings/{id}/pay?key={tag}&card=refused")));
             }

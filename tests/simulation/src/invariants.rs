@@ -108,7 +108,9 @@ pub fn what_search_finds_is_what_reservations_offers(world: &mut World) -> Resul
                 extras: None,
                 chosen_rooms: Vec::new(),
                 changed_room: None,
+                block: None,
                 overrides_restrictions: false,
+                company: None,
             };
             let offers = match world.call::<Reservations, _>(&nobody, request)? {
                 Ok(offers) => offers.offers,
@@ -298,6 +300,7 @@ pub fn sold_means_paid(world: &mut World) -> Result<(), Violation> {
         let sold = is_sold(reservation.status()) || happened(&reservation, TimelineEvent::Confirmed);
         let may_be_unpaid = reservation.as_quote().due_now() == 0
             || agreed_at_hotel(&reservation)
+            || reservation.deposit.is_some()
             || was_changed(&reservation);
         if reservation.was_paid() != sold && !(sold && may_be_unpaid) {
             return Err(format!(
@@ -326,6 +329,7 @@ pub fn overdue_amounts_are_requested(world: &mut World) -> Result<(), Violation>
         let found = world.reservation(id)?;
         let overdue = found.overdue_at(world.hotel_time(found.hotel)?);
         let is_collected = found.is_on_credit()
+            && found.deposit_due() == 0
             && matches!(found.status(), Status::Confirmed | Status::Cancelled)
             && found.currency.charge_limits().contains(&overdue)
             && found.payments.iter().all(|payment| payment.given_back() == 0)

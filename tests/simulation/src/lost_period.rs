@@ -68,7 +68,9 @@ impl World {
             extras: None,
             chosen_rooms: Vec::new(),
             changed_room: None,
+            block: None,
             overrides_restrictions: false,
+            company: None,
         };
         let offers = self.call::<Reservations, _>(&who, request)?.map_err(refused)?.offers;
         let offer = offers.into_iter().find(|offer| offer.quote.rate_plan == plan.id).ok_or("no offer")?;
@@ -91,7 +93,7 @@ impl World {
         let reservation = self.call::<Reservations, _>(&who, request)?.map_err(refused)?.id;
         let (payment_method, return_url) =
             ("pm_card_visa".to_owned(), "https://auberge.example/back".to_owned());
-        let request = StartPayment { reservation, payment_method, return_url, amount: None };
+        let request = StartPayment { reservation, payment_method, return_url, amount: None, payer: None };
         self.call::<Payments, _>(&who, request)?.map_err(refused)?;
         self.perform_until("a confirmation", |world| {
             Ok(world.reservation(reservation)?.status() == Status::Confirmed)

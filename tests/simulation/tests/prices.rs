@@ -43,14 +43,20 @@ fn any_hotel(rng: &mut Rng) -> Hotel {
     let (mut taxes, extra_taxes) = ([tax("VAT"), tax("Service")], [tax("VAT"), tax("VAT")]);
     taxes[1]["base"] = json!(rng.pick(&["price", "net", "compound"]));
     taxes[0]["applies_to"] = json!(rng.pick(&["all", "room"]));
-    let line = json!({"reference": "inn", "name": "Inn", "city": "Munich", "country": "DE", "latitude": 48.14, "longitude": 11.58,
+    let mut line = json!({"reference": "inn", "name": "Inn", "city": "Munich", "country": "DE", "latitude": 48.14, "longitude": 11.58,
         "time_zone": "Europe/Berlin", "currency": rng.pick(&["EUR", "EUR", "KWD", "MGA"]), "taxes": taxes, "room_types": rooms,
         "tourist_taxes": [{"name": "City tax", "amount": rng.between(100, 400), "exempt_below_age": 6, "due": "online"}],
         "extras": [
             {"name": "Breakfast", "amount": rng.between(500, 2_000), "per": "person_night", "tax": extra_taxes[0]},
             {"name": "Dog", "amount": rng.between(500, 2_000), "per": "stay", "tax": extra_taxes[1]},
+            {"name": "Cleaning", "amount": rng.between(500, 6_000), "per": "stay", "tax": extra_taxes[0], "compulsory": true,
+                "room_type_names": ["Family"]},
+            {"name": "Linen", "amount": rng.between(100, 900), "per": rng.pick(&["night", "person", "person_night"]),
+                "tax": extra_taxes[1], "compulsory": true},
         ],
         "promotions": [{"code": "CODE", "percent": rng.between(1, 3_000) as f64 / 100.0}]});
+    // Search has a faster path for hotels without compulsory charges.
+    line["extras"].as_array_mut().expect("a list").truncate(rng.between(2, 4) as usize);
     domain::input::ImportLine::read(line).and_then(|line| line.applied_to(None)).expect("a valid hotel")
 }
 
@@ -87,7 +93,7 @@ fn cheapest_in_search(search: &Bench<Search>, request: &GetOffers) -> Option<i64
 
 /// The totals of a reservation on its stays, its folio, its receipt and its confirmation, each added up from its lines.
 fn totals(bench: &Bench<Reservations>, hotel: &Hotel, booked: &Reservation) -> [i64; 4] {
-    let payable = GetPayable { reservation: booked.id, amount: None, at_hotel: false };
+    let payable = GetPayable { reservation: booked.id, amount: None, at_hotel: false, payer: None };
     let receipt = bench.call(&Principal::service("payments"), payable).unwrap();
     let added = receipt.taxes.iter().filter(|tax| !tax.included).map(|tax| tax.amount);
     let on_receipt = receipt
@@ -168,11 +174,14 @@ fn search_offers_changes_and_documents_agree_to_the_cent() {
                                     reference: None,
                                     payment,
                                     details,
+                                    terms: Default::default(),
                                     guest_names: Vec::new(),
                                     agreed_price: None,
                                     override_reason: None,
                                     is_day_use: false,
+                                    guest_id: None,
                                     room: None,
+                                    company: None,
                                 },
                             )
                             .unwrap()

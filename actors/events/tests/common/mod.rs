@@ -64,6 +64,7 @@ pub fn owned(kind: EventType, id: u128, owner: &str, hotel: HotelId) -> Change {
         balance: 20_000,
         payment_requested: None,
         room_types: Vec::new(),
+        stays: Vec::new(),
     };
     Change { kind, object: EventObject::Reservation(Box::new(reservation)) }
 }

@@ -109,6 +109,7 @@ pub fn start(reservation: ReservationId, payment_method: &str) -> StartPayment {
         payment_method: payment_method.into(),
         return_url: "https://hotel.example/back".into(),
         amount: None,
+        payer: None,
     }
 }
 

@@ -86,6 +86,7 @@ pub fn hotel_in(reference: &str, zone: &str) -> Hotel {
             active: true,
             reference: None,
             cots: 0,
+            overbooking_max: 0,
             details: Default::default(),
         }
     };
@@ -196,7 +197,9 @@ pub fn offers_at(
                 extras: None,
                 chosen_rooms: Vec::new(),
                 changed_room: None,
+                block: None,
                 overrides_restrictions: false,
+                company: None,
             },
         )?
         .offers)
@@ -300,7 +303,9 @@ pub fn status(bench: &ReservationBench, id: ReservationId) -> Status {
 
 pub fn open_payment(bench: &ReservationBench, reservation: ReservationId, payment: u128) {
     let payment = PaymentId(payment);
-    bench.call(&payments(), OpenPayment { reservation, payment, amount: None, at_hotel: false }).unwrap();
+    bench
+        .call(&payments(), OpenPayment { reservation, payment, amount: None, at_hotel: false, payer: None })
+        .unwrap();
 }
 
 /// The bank accepts the card of an open payment.
@@ -321,6 +326,7 @@ pub fn pay_sum(bench: &ReservationBench, reservation: &Reservation, payment: u12
         method: None,
         by: None,
         invoice: None,
+        payer: None,
     };
     bench.call(&payments(), command).unwrap();
 }

@@ -56,6 +56,7 @@ pub fn room(name: &str, sleeps: u8, rooms: u32, rate_plans: Vec<RatePlan>) -> Ro
         active: true,
         reference: None,
         cots: 0,
+        overbooking_max: 0,
         details: Default::default(),
     }
 }

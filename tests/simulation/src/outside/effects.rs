@@ -151,6 +151,7 @@ impl World {
         let word = match (occasion, to) {
             (Occasion::RegistrationInvited, _) => "register".to_owned(),
             (Occasion::Overbooked { version }, _) => format!("overbooked-{version}"),
+            (Occasion::Offered { version }, _) => format!("offer-{version}"),
             (Occasion::LinkReplaced { number }, _) => format!("link-{number}"),
             (Occasion::StayChanged { number }, Recipient::Guest) => format!("changed-{number}"),
             (Occasion::StayChanged { number }, Recipient::Hotel) => format!("changed-booking-{number}"),

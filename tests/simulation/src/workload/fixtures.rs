@@ -94,6 +94,7 @@ pub fn hotel_named(reference: String, place: usize, rng: &mut Rng) -> Hotel {
             active: rng.chance(95),
             reference: Some(name.to_lowercase()),
             cots: 0,
+            overbooking_max: 0,
             details: Default::default(),
         }
     };
@@ -152,6 +153,8 @@ fn extras(hotel: HotelId) -> Vec<Extra> {
         amount,
         per,
         quantity_max: None,
+        is_compulsory: false,
+        room_type_names: Vec::new(),
         tax: Some(ExtraTax { name: "VAT".into(), rate: Percent::from_basis_points(1_900), included }),
     };
     vec![extra("Breakfast", 1_250, ExtraUnit::PersonNight, true), extra("Dog", 2_005, ExtraUnit::Stay, false)]

@@ -59,7 +59,9 @@ impl World {
             extras: None,
             chosen_rooms: Vec::new(),
             changed_room: None,
+            block: None,
             overrides_restrictions: false,
+            company: None,
         };
         let Ok(found) = self.call::<Reservations, _>(&Principal::anonymous(), request)? else {
             return Ok(());
@@ -75,11 +77,14 @@ impl World {
             reference: None,
             payment,
             details: Default::default(),
+            terms: Default::default(),
             guest_names: Vec::new(),
             agreed_price: None,
             override_reason: None,
             is_day_use: false,
+            guest_id: None,
             room: None,
+            company: None,
         };
         let Ok(booked) = self.call::<Reservations, _>(&staff, request)? else { return Ok(()) };
         self.known.reservations.push((booked.id, staff));
@@ -103,8 +108,15 @@ impl World {
         let (hotel, staff) = (reservation.hotel, receptionist(reservation.hotel));
         let method = self.rng.pick(&HotelMethod::ALL).copied().unwrap_or(HotelMethod::Cash);
         let amount = self.some_amount(Money::new(reservation.totals().due, reservation.currency), 80);
-        let request =
-            RecordPayment { hotel, reservation: id, method, amount, mode: BankMode::Sandbox, invoice: None };
+        let request = RecordPayment {
+            hotel,
+            reservation: id,
+            method,
+            amount,
+            mode: BankMode::Sandbox,
+            invoice: None,
+            payer: None,
+        };
         if let Ok(payment) = self.call::<Payments, _>(&staff, request)? {
             self.known.payments.push((payment, id, staff));
             self.known.at_hotel.insert(payment);

@@ -129,6 +129,7 @@ impl World {
                 is_test: true,
                 letterhead: String::new(),
                 expect: None,
+                payer: None,
             }
             .into(),
             1 => IssueCreditNote { invoice: found.invoices.last()?.invoice.id, expect: None }.into(),
