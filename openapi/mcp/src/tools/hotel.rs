@@ -64,6 +64,12 @@ struct Extra {
     amount: i64,
     /// The unit: `stay`, `night`, `person` or `person_night`.
     per: String,
+    /// Whether it is in the total of each offer already, and cannot be chosen.
+    #[serde(default)]
+    compulsory: bool,
+    /// The room types that have a compulsory charge. Absent: all of them.
+    #[serde(default, skip_serializing_if = "Vec::is_empty")]
+    room_type_names: Vec<String>,
 }
 
 impl Call for GetHotel {

@@ -56,8 +56,11 @@ pub(super) struct Change {
 struct Stay {
     /// The `stay_id` for cancel_room.
     id: String,
-    status: Status,
+    /// `expected`, `in_house`, `departed`, `cancelled` or `no_show`.
+    status: String,
     room_type_name: String,
+    check_in: String,
+    check_out: String,
     adults: u16,
     /// The age of each child.
     children: Vec<u8>,

@@ -33,6 +33,15 @@ pub(super) struct PaymentTerms {
     #[serde(default)]
     later: Vec<Charge>,
     pub awaits: Option<String>,
+    #[serde(default)]
+    by_transfer: bool,
+    deposit: Option<Deposit>,
+}
+
+#[derive(Debug, Deserialize)]
+struct Deposit {
+    amount: Money,
+    due_on: String,
 }
 
 #[derive(Debug, Deserialize)]
@@ -43,6 +52,12 @@ struct Charge {
 
 impl PaymentTerms {
     pub fn text(&self) -> String {
+        if let Some(Deposit { amount, due_on }) = &self.deposit {
+            return format!("{} is due by {due_on}. The confirmation says how to pay it.", amount.text());
+        }
+        if self.by_transfer {
+            return format!("{} is due by bank transfer after booking. No card is needed.", self.now.text());
+        }
         let mut text = format!("{} is due now.", self.now.text());
         if self.due == "deposit" || self.due == "guarantee" {
             text += " The card is saved, and is charged any cancellation or no-show fee.";
