@@ -9,7 +9,7 @@ use edge::{Date, Instant};
 use poem_openapi::Object;
 use poem_openapi::types::ToJSON;
 
-use crate::event_records::{EventFolioLine, EventOutage};
+use crate::event_records::{EventFolioLine, EventOutage, EventStay};
 
 /// An event.
 #[derive(Debug, Clone, Object)]
@@ -37,14 +37,14 @@ pub struct EventData {
 #[derive(Debug, Clone, Default, Object)]
 #[oai(skip_serializing_if_is_none)]
 pub struct EventObject {
-    /// The kind of object: `reservation`, `folio`, `invoice`, `payment`, `refund`, `room`, `availability`, `rates`, `hotel`, `user`,
-    /// `webhook_endpoint` or `feed`.
+    /// The kind of object: `reservation`, `stay`, `folio`, `invoice`, `payment`, `refund`, `guest`, `room`, `block`, `availability`, `rates`, `hotel`, `user`,
+    /// `company`, `company_payment`, `webhook_endpoint` or `feed`.
     pub object: String,
-    /// The id of the resource; absent for `folio`, `availability`, `rates` and `feed`.
+    /// The id of the resource; absent for `folio`, `company_payment`, `availability`, `rates` and `feed`.
     pub id: Option<String>,
-    /// The version of the resource, as in its `ETag`.
+    /// The version of the resource, as in its `ETag`; for a stay, that of its reservation.
     pub version: Option<u64>,
-    /// The status of a reservation, payment or refund.
+    /// The status of a reservation, stay, block, payment or refund.
     pub status: Option<String>,
     /// The hotel.
     pub hotel_id: Option<String>,
@@ -52,13 +52,13 @@ pub struct EventObject {
     pub room_type_id: Option<String>,
     /// The rate plan of a reservation.
     pub rate_plan_id: Option<String>,
-    /// The reservation of a folio, invoice, payment or refund.
+    /// The reservation of a stay, folio, invoice, payment or refund.
     pub reservation_id: Option<String>,
     /// The payment of a refund; of a reservation the open payment, or the one that succeeded.
     pub payment_id: Option<String>,
-    /// The check-in date of a reservation.
+    /// The check-in date of a reservation or a stay, or the first of a block.
     pub check_in: Option<Date>,
-    /// The check-out date of a reservation.
+    /// The check-out date of a reservation or a stay, or the last of a block.
     pub check_out: Option<Date>,
     /// The number of rooms of a reservation.
     pub rooms: Option<u32>,
@@ -82,7 +82,7 @@ pub struct EventObject {
     pub failure_code: Option<String>,
     /// The owner's reference of a hotel, or the booker's of a reservation.
     pub reference: Option<String>,
-    /// Whether a hotel can be booked.
+    /// Whether a hotel can be booked, or a company can get new reservations.
     pub active: Option<bool>,
     /// When the hold of a reservation ends; only while held.
     pub hold_expires_at: Option<Instant>,
@@ -106,7 +106,7 @@ pub struct EventObject {
     pub lines: Option<Vec<EventFolioLine>>,
     /// The number of an invoice or a room.
     pub number: Option<String>,
-    /// Of an invoice: `invoice` or `credit_note`.
+    /// Of an invoice: `invoice` or `credit_note`. Of a `company_payment`: `payment` or `reversal`.
     pub kind: Option<String>,
     /// The date of an invoice.
     pub issued_on: Option<Date>,
@@ -124,6 +124,24 @@ pub struct EventObject {
     pub condition: Option<String>,
     /// The periods in which a room is out of order.
     pub outages: Option<Vec<EventOutage>>,
+    /// Of a guest who was a duplicate: the guest who stays.
+    pub merged_into_id: Option<String>,
+    /// The last day on which a block keeps its rooms.
+    pub cut_off: Option<Date>,
+    /// The company of an invoice or of a `company_payment`.
+    pub company_id: Option<String>,
+    /// The number of a `company_payment` in the company's account.
+    pub entry_number: Option<u32>,
+    /// The part of a `company_payment` that settles no invoice.
+    pub credit: Option<Money>,
+    /// The invoices that a `company_payment` settles.
+    pub invoice_ids: Option<Vec<String>>,
+    /// The rooms of a reservation.
+    pub stays: Option<Vec<EventStay>>,
+    /// Of a stay: the numbered room that its guests are in, or have just left.
+    pub room_id: Option<String>,
+    /// The number of that room.
+    pub room_number: Option<String>,
 }
 
 /// A night of `availability` or `rates`.
@@ -180,12 +198,29 @@ impl From<&events::EventObject> for EventObject {
             events::EventObject::Folio(folio) => Self::from(&**folio),
             events::EventObject::Invoice(invoice) => Self::from(&**invoice),
             events::EventObject::Room(room) => Self::from(&**room),
+            events::EventObject::Block(block) => Self::from(&**block),
+            events::EventObject::Stay(stay) => Self::from(&**stay),
+            events::EventObject::CompanyPayment(payment) => Self::from(&**payment),
+            events::EventObject::Company { hotel, company, version, active } => Self {
+                id: Some(company.to_string()),
+                hotel_id: Some(hotel.to_string()),
+                version: Some((*version).into()),
+                active: Some(*active),
+                ..Self::of("company")
+            },
             events::EventObject::Hotel { hotel, version, reference, active } => Self {
                 id: Some(hotel.to_string()),
                 version: Some((*version).into()),
                 reference: Some(reference.clone()),
                 active: Some(*active),
                 ..Self::of("hotel")
+            },
+            events::EventObject::Guest { guest, hotel, version, merged_into } => Self {
+                id: Some(guest.to_string()),
+                version: Some((*version).into()),
+                hotel_id: Some(hotel.to_string()),
+                merged_into_id: merged_into.map(|id| id.to_string()),
+                ..Self::of("guest")
             },
             events::EventObject::User(user) => Self { id: Some(user.to_string()), ..Self::of("user") },
             events::EventObject::Endpoint(endpoint) => {
@@ -230,6 +265,7 @@ impl From<&ReservationChange> for EventObject {
             hold_expires_at: reservation.hold_expires_at.map(Into::into),
             created_at: Some(reservation.created_at.into()),
             updated_at: Some(reservation.updated_at.into()),
+            stays: Some(reservation.stays.iter().map(EventStay::from).collect()),
             ..Self::of("reservation")
         }
     }

@@ -1,7 +1,7 @@
-//! Folio lines, invoices and numbered rooms in the JSON of events.
+//! Stays, folio lines, invoices and numbered rooms in the JSON of events.
 
 use api_types::{Balance, Money};
-use contracts::events::{FolioChange, InvoiceChange, PostedLine, RoomChange};
+use contracts::events::{FolioChange, InvoiceChange, PostedLine, RoomChange, StayOutline, StayProgress};
 use contracts::reservations::Nights;
 use edge::Date;
 use poem_openapi::Object;
@@ -26,6 +26,12 @@ pub struct EventFolioLine {
     pub payment_id: Option<String>,
     /// The number of the line that this one reverses.
     pub reverses: Option<u32>,
+    /// The stay that it is for; absent if it is for the whole booking.
+    pub stay_id: Option<String>,
+    /// Who pays the charge, or for whom the payment or refund is.
+    pub payer: api_types::Payer,
+    /// Of the reversal and the copy by which a charge has moved to another payer: the number of the charge's first line.
+    pub moved_from: Option<u32>,
 }
 
 /// A period in which a room is out of order, without its reason.
@@ -35,6 +41,49 @@ pub struct EventOutage {
     pub from: Date,
     /// The last night, included.
     pub to: Date,
+}
+
+/// One room of a reservation, without its guests.
+#[derive(Debug, Clone, Object)]
+pub struct EventStay {
+    /// Unique within the reservation.
+    pub id: String,
+    /// Its own status.
+    pub status: String,
+    /// The date of its first night.
+    pub check_in: Date,
+    /// The day after its last night; after an early departure, the day of that.
+    pub check_out: Date,
+}
+
+impl From<&StayOutline> for EventStay {
+    fn from(stay: &StayOutline) -> Self {
+        Self {
+            id: stay.number.to_string(),
+            status: stay.status.as_str().to_owned(),
+            check_in: api_types::date(stay.check_in),
+            check_out: api_types::date(stay.check_out),
+        }
+    }
+}
+
+impl From<&StayProgress> for EventObject {
+    fn from(progress: &StayProgress) -> Self {
+        let EventStay { id, status, check_in, check_out } = EventStay::from(&progress.stay);
+        Self {
+            id: Some(id),
+            version: Some(progress.version.into()),
+            status: Some(status),
+            hotel_id: Some(progress.hotel.to_string()),
+            reservation_id: Some(progress.reservation.to_string()),
+            room_type_id: Some(progress.room_type.to_string()),
+            check_in: Some(check_in),
+            check_out: Some(check_out),
+            room_id: progress.room.as_ref().map(|(id, _)| id.to_string()),
+            room_number: progress.room.as_ref().map(|(_, number)| number.clone()),
+            ..Self::of("stay")
+        }
+    }
 }
 
 impl From<&FolioChange> for EventObject {
@@ -47,6 +96,9 @@ impl From<&FolioChange> for EventObject {
             net_amount: line.amount - line.tax,
             payment_id: line.payment.map(|payment| payment.to_string()),
             reverses: line.reverses,
+            stay_id: line.stay.map(|stay| stay.to_string()),
+            payer: line.payer.into(),
+            moved_from: line.moved_from,
         };
         Self {
             hotel_id: Some(folio.hotel.to_string()),
@@ -64,7 +116,8 @@ impl From<&InvoiceChange> for EventObject {
         Self {
             id: Some(invoice.id.to_string()),
             hotel_id: Some(invoice.hotel.to_string()),
-            reservation_id: Some(invoice.reservation.to_string()),
+            reservation_id: invoice.subject.reservation().map(|id| id.to_string()),
+            company_id: invoice.subject.company().map(|id| id.to_string()),
             number: Some(invoice.number.clone()),
             kind: Some(if invoice.cancels.is_some() { "credit_note" } else { "invoice" }.to_owned()),
             issued_on: Some(api_types::date(invoice.issued_on)),
@@ -77,6 +130,23 @@ impl From<&InvoiceChange> for EventObject {
             credit_note_id: invoice.credit_note.map(|id| id.to_string()),
             updated_at: Some(invoice.updated_at.into()),
             ..Self::of("invoice")
+        }
+    }
+}
+
+impl From<&contracts::events::CompanyPaymentChange> for EventObject {
+    fn from(payment: &contracts::events::CompanyPaymentChange) -> Self {
+        Self {
+            hotel_id: Some(payment.hotel.to_string()),
+            company_id: Some(payment.company.to_string()),
+            entry_number: Some(payment.entry),
+            kind: Some(if payment.is_reversal { "reversal" } else { "payment" }.to_owned()),
+            method: Some(Some(payment.method).into()),
+            amount: Some(Money::new(payment.amount, payment.currency)),
+            credit: Some(Money::new(payment.credit, payment.currency)),
+            invoice_ids: Some(payment.invoices.iter().map(ToString::to_string).collect()),
+            updated_at: Some(payment.updated_at.into()),
+            ..Self::of("company_payment")
         }
     }
 }
@@ -97,6 +167,22 @@ impl From<&RoomChange> for EventObject {
             outages: Some(room.outages.iter().map(outage).collect()),
             updated_at: Some(room.updated_at.into()),
             ..Self::of("room")
+        }
+    }
+}
+
+impl From<&contracts::events::BlockChange> for EventObject {
+    fn from(block: &contracts::events::BlockChange) -> Self {
+        Self {
+            id: Some(block.id.to_string()),
+            version: Some(block.version.into()),
+            status: Some(block.status.as_str().to_owned()),
+            hotel_id: Some(block.hotel.to_string()),
+            check_in: Some(api_types::date(block.dates.check_in())),
+            check_out: Some(api_types::date(block.dates.check_out())),
+            cut_off: Some(api_types::date(block.cut_off)),
+            updated_at: Some(block.updated_at.into()),
+            ..Self::of("block")
         }
     }
 }

@@ -25,6 +25,7 @@ pub(crate) fn credit_note(record: &Record, number: &str) -> Result<Receipt, Refu
         "reverses": note.reverses.map(credit_note_number).unwrap_or_default(),
         "hotel": hotel(payable),
         "guest_name": payable.guest_name,
+        "of_other_guest": record.is_of_other_guest(),
         "booking": {
             "number": BookingNumber::from(record.reservation).to_string(),
             "room": format!("{}, {}", payable.rooms_text(), payable.plan_name),

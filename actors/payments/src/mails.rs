@@ -229,7 +229,10 @@ impl Contact {
 /// get neither the mail nor the link. If the reservation was lost, the address is that of the payment; `None` if that is
 /// not known either, or if the guest has none.
 async fn contact(context: &EffectContext, record: &Record) -> Result<Option<Contact>, MailError> {
-    let Some(payable) = &record.payable else { return Ok(None) };
+    // Only the booker's address is known. Staff prints the receipts of other guests.
+    let Some(payable) = record.payable.as_ref().filter(|_| !record.is_of_other_guest()) else {
+        return Ok(None);
+    };
     let call = context.call(TIMEOUT).await;
     let call = call.map_err(|unavailable| MailError::Transient(unavailable.to_string()))?;
     let reservation = record.reservation;

@@ -46,6 +46,7 @@ pub(crate) fn data(record: &Record) -> Option<Value> {
         "number": record.receipt.map(receipt_number),
         "hotel": hotel(payable),
         "guest_name": payable.guest_name,
+        "of_other_guest": record.is_of_other_guest(),
         "booking": {
             "number": BookingNumber::from(record.reservation).to_string(),
             "room": format!("{rooms}, {}", payable.plan_name),

@@ -56,6 +56,7 @@ impl Record {
             invoice: None,
             charge_key: None,
             generation: 0,
+            payer: None,
         }
     }
 
@@ -96,6 +97,11 @@ impl Record {
 
     pub fn amount(&self) -> Option<Money> {
         self.payable.as_ref().map(|payable| payable.amount)
+    }
+
+    /// Whether the guest of a room has made it, and not the booker.
+    pub fn is_of_other_guest(&self) -> bool {
+        self.payer.is_some_and(|payer| payer.stay().is_some())
     }
 
     /// Whether its card is saved for later charges.
@@ -232,6 +238,7 @@ impl Record {
             cancelling: self.stage.is_open() && self.cancelling.is_some(),
             hotel_method: self.hotel_method(),
             invoice: self.invoice,
+            payer: self.payer,
             bank_reference: self.intent.clone(),
             changed_at: self.changed_at,
         }

@@ -191,19 +191,31 @@ impl Api {
             return_url,
             amount,
             invoice_id,
+            payer,
         } = new.0;
         let reservation: ReservationId = api_types::id_in_body(&reservation_id, "/reservation_id")?;
         let (unkeyed, call) = (caller.call(), caller.call().part(&reservation_id));
         let method = HotelMethod::named(&payment_method);
         let mut amount = self.amount(&unkeyed, reservation, amount).await?;
         let invoice = invoice_id.map(|id| api_types::id_in_body(&id, "/invoice_id")).transpose()?;
+        let mut payer = payer.map(api_types::Payer::into_contract).transpose()?;
+        if payer.is_some_and(|payer| payer.company().is_some()) {
+            return Err(ApiError::invalid(
+                "/payer",
+                "a company pays on its own account, not on the reservation",
+            ));
+        }
         if invoice.is_some() {
             let found = self.reservation(&unkeyed, reservation).await?;
             let named = found.open_invoices().into_iter().find(|(one, _)| Some(one.invoice.id) == invoice);
+            let named =
+                named.filter(|(one, _)| payer.is_none_or(|payer| payer == found.payer_of_invoice(one)));
             let Some((one, _)) = named.filter(|_| method.is_some()) else {
-                let why = "must be a valid invoice of the reservation, paid by a method of the hotel";
+                let why =
+                    "must be a valid invoice of the reservation and the payer, paid by a method of the hotel";
                 return Err(ApiError::invalid("/invoice_id", why));
             };
+            payer = Some(found.payer_of_invoice(one));
             // Not its open amount, which would be another one when the request is repeated.
             amount = amount.or(Some(domain::Money::new(one.due, found.currency)));
         }
@@ -211,17 +223,24 @@ impl Api {
         let not_due = |failure| edge::api_error(failure, problems::reservation_problem);
         let wait = prefer.0.wait.filter(|_| method.is_none()).map(|wait| wait.min(flow::WAIT_MAX));
         let (payment, not_payable) = if let Some(method) = method {
-            let request = GetPayable { reservation, amount, at_hotel: true };
+            let request = GetPayable { reservation, amount, at_hotel: true, payer };
             let not_payable = check_payable(client, &call, request, has_key).await.map_err(not_due)?;
             let hotel = self.reservation(&unkeyed, reservation).await?.hotel;
-            let record =
-                RecordPayment { hotel, reservation, method, amount, mode: self.settings.mode, invoice };
+            let record = RecordPayment {
+                hotel,
+                reservation,
+                method,
+                amount,
+                mode: self.settings.mode,
+                invoice,
+                payer,
+            };
             (client.call(&call, record).await.map_err(failed)?, not_payable)
         } else {
-            let payer = (&self.settings.card_limits, edge::ClientAddress::of(request_head));
+            let limits = (&self.settings.card_limits, edge::ClientAddress::of(request_head));
             let return_url = return_url.unwrap_or_else(|| format!("{}/", self.settings.public_url));
-            let start = StartPayment { reservation, payment_method, return_url, amount };
-            pay_by_card(client, &call, payer, start, has_key).await.map_err(|failure| match failure {
+            let start = StartPayment { reservation, payment_method, return_url, amount, payer };
+            pay_by_card(client, &call, limits, start, has_key).await.map_err(|failure| match failure {
                 CardFailure::Reservations(failure) => not_due(failure),
                 CardFailure::Payments(failure) => failed(failure),
             })?

@@ -187,6 +187,8 @@ pub(crate) struct Record {
     pub charge_key: Option<u32>,
     /// The [generation](group::Turn::generation) in which it was started. In a later one, the bank may have charged it already.
     pub generation: u32,
+    /// The payer that it names.
+    pub payer: Option<contracts::reservations::Payer>,
 }
 
 /// The stage of a payment; more detailed than its status.
@@ -459,6 +461,7 @@ mod tests {
             invoice: None,
             charge_key: None,
             generation: 0,
+            payer: None,
         }
     }
 

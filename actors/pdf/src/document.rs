@@ -13,6 +13,13 @@ const LIMITS: Limits = Limits {
     work_bytes_max: 4 << 20,
 };
 
+/// The bytes of data, the limits of the template and the pages of an invoice. That of a company has thousands of lines.
+const INVOICE_LIMITS: (usize, Limits, usize) = (
+    24 << 20,
+    Limits { output_bytes_max: 8 << 20, fuel: 8_000_000, work_bytes_max: 64 << 20, ..LIMITS },
+    1_000,
+);
+
 /// The purpose for which a document is rendered.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
 pub enum Purpose {
@@ -31,8 +38,12 @@ const PREVIEW_BANNER: &str = "PREVIEW – not a valid document";
 /// # Errors
 /// The error in the data or the template and its location, or the limit that was reached.
 pub fn document(source: &str, data_json: &str, purpose: Purpose) -> Result<Vec<u8>, Refusal> {
-    if data_json.len() > DATA_BYTES_MAX {
-        return Err(Refusal::TooLarge(Excess::Data { bytes_max: DATA_BYTES_MAX as u32 }));
+    let is_invoice =
+        purpose == Purpose::Document && crate::builtin::source(contracts::pdf::INVOICE) == Some(source);
+    let (bytes_max, limits, pages_max) =
+        if is_invoice { INVOICE_LIMITS } else { (DATA_BYTES_MAX, LIMITS, PAGES_MAX) };
+    if data_json.len() > bytes_max {
+        return Err(Refusal::TooLarge(Excess::Data { bytes_max: bytes_max as u32 }));
     }
     let data: serde_json::Value = serde_json::from_str(data_json).map_err(|error| {
         // The parser's message could repeat the data.
@@ -43,10 +54,10 @@ pub fn document(source: &str, data_json: &str, purpose: Purpose) -> Result<Vec<u
     }
     let messages = Some(guest_texts::messages());
     let markdown =
-        render_untrusted_with(Format::Markdown, source, &data, LIMITS, messages).map_err(refusal)?;
+        render_untrusted_with(Format::Markdown, source, &data, limits, messages).map_err(refusal)?;
     let banner = (purpose == Purpose::Preview).then_some(PREVIEW_BANNER);
     let factur_x = data["factur_x"].as_str().filter(|_| purpose == Purpose::Document);
-    draw::document(&markdown, banner, &draw::Brand::of(&data["brand"]), factur_x, PAGES_MAX).map_err(
+    draw::document(&markdown, banner, &draw::Brand::of(&data["brand"]), factur_x, pages_max).map_err(
         |error| match error {
             DrawError::TooManyPages(max) => Refusal::TooLarge(Excess::Pages { max: max as u32 }),
             DrawError::TooDeep => Refusal::TooLarge(Excess::Nesting),

@@ -29,13 +29,14 @@ pub(super) fn paid_at_booking(turn: &mut T<'_>, PaidAtBooking { payment, taken, 
 }
 
 fn begin(turn: &mut T<'_>, id: PaymentId, request: RecordPayment, by: String) {
-    let RecordPayment { hotel, reservation, method, amount: expected_amount, mode, invoice } = request;
+    let RecordPayment { hotel, reservation, method, amount: expected_amount, mode, invoice, payer } = request;
     let record = Record {
         payment_method: method.as_str().to_owned(),
         expected_amount,
         mode: Some(mode),
         recorded_by: Some(by),
         invoice,
+        payer,
         ..Record::new(id, reservation, hotel.to_string(), turn.now())
     };
     start::start(turn, record);

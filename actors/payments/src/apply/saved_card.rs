@@ -58,6 +58,7 @@ pub(super) fn charge(turn: &mut T<'_>, request: ChargeSavedCard) {
         card: Some(card),
         is_off_session: true,
         charge_key: Some(key),
+        payer: Some(contracts::reservations::Payer::Booker),
         ..Record::new(payment, reservation, owner, turn.now())
     };
     start::start(turn, record);

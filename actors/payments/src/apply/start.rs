@@ -9,7 +9,7 @@ use crate::state::{ALL, BY_OWNER, BY_TIME, OF_RESERVATION, OPEN, PAYMENTS, Recor
 use crate::{Timer, limits};
 
 pub(super) fn start_payment(turn: &mut T<'_>, request: StartPayment) -> Result<PaymentId, Refusal> {
-    let StartPayment { reservation, payment_method, return_url, amount: expected_amount } = request;
+    let StartPayment { reservation, payment_method, return_url, amount: expected_amount, payer } = request;
     check_payment_method(&payment_method)?;
     check_return_url(&return_url)?;
     check_no_other(turn, reservation)?;
@@ -22,8 +22,13 @@ pub(super) fn start_payment(turn: &mut T<'_>, request: StartPayment) -> Result<P
     // No writes above this line, no refusals below it.
     let (now, owner) = (turn.now(), turn.caller().effective_subject().to_owned());
     let id = PaymentId(turn.fresh_id(reservation.slot()));
-    let record =
-        Record { payment_method, return_url, expected_amount, ..Record::new(id, reservation, owner, now) };
+    let record = Record {
+        payment_method,
+        return_url,
+        expected_amount,
+        payer,
+        ..Record::new(id, reservation, owner, now)
+    };
     start(turn, record);
     Ok(id)
 }
@@ -42,9 +47,9 @@ pub(super) fn start(turn: &mut T<'_>, mut record: Record) {
     turn.put(&OPEN, &reservation, &id);
     turn.put(&OF_RESERVATION, &(reservation, id), &());
     turn.put(&BY_TIME, &(ALL, now, id), &());
-    let (amount, at_hotel) = (record.expected_amount, record.hotel_method().is_some());
+    let (amount, at_hotel, payer) = (record.expected_amount, record.hotel_method().is_some(), record.payer);
     turn.put(&BY_OWNER, &(record.owner, now, id), &());
-    turn.emit(reservation.0, OpenPayment { reservation, payment: id, amount, at_hotel });
+    turn.emit(reservation.0, OpenPayment { reservation, payment: id, amount, at_hotel, payer });
     turn.schedule(now.plus_secs(limits::PAY_WITHIN_SECS), Timer::Expire(id));
 }
 

@@ -26,6 +26,7 @@ pub(super) fn succeed(turn: &mut T<'_>, mut record: Record, amount: Money) {
                 method: record.hotel_method(),
                 by: record.recorded_by,
                 invoice: record.invoice,
+                payer: record.payer,
             },
         );
     } else {

@@ -51,6 +51,7 @@ pub struct NextAction {
 
 /// A refund.
 #[derive(Debug, Clone, PartialEq, Eq, Object)]
+#[oai(skip_serializing_if_is_none)]
 pub struct Refund {
     /// `ref_…`
     pub id: String,
@@ -65,13 +66,10 @@ pub struct Refund {
     /// When it was requested.
     pub created_at: edge::Instant,
     /// When it succeeded or failed.
-    #[oai(skip_serializing_if_is_none)]
     pub settled_at: Option<edge::Instant>,
     /// The refund that replaces this one, which failed.
-    #[oai(skip_serializing_if_is_none)]
     pub retry_id: Option<String>,
     /// How staff paid the guest, because the bank could not.
-    #[oai(skip_serializing_if_is_none)]
     pub settled_otherwise: Option<String>,
 }
 
@@ -123,54 +121,46 @@ impl From<payments::CreditNote> for CreditNote {
 
 /// A payment.
 #[derive(Debug, Clone, PartialEq, Eq, Object)]
+#[oai(skip_serializing_if_is_none)]
 pub struct Payment {
     /// `pay_…`
     pub id: String,
     /// The reservation.
     pub reservation_id: String,
     /// The hotel; absent until the amount is known.
-    #[oai(skip_serializing_if_is_none)]
     pub hotel_id: Option<String>,
     /// The status.
     pub status: PaymentStatus,
     /// The amount; 0 for a payment that only saves a card. Absent until it is known.
-    #[oai(skip_serializing_if_is_none)]
     pub amount: Option<Money>,
     /// The refunded amount; absent if nothing was refunded.
-    #[oai(skip_serializing_if_is_none)]
     pub refunded: Option<Money>,
     /// Why it failed.
-    #[oai(skip_serializing_if_is_none)]
     pub failure: Option<PaymentFailure>,
     /// The action that the guest has to take, while `requires_action`.
-    #[oai(skip_serializing_if_is_none)]
     pub next_action: Option<NextAction>,
     /// How it is paid.
     pub method: api_types::PaymentMethodCode,
     /// The method for display, in English: `Visa •••• 4242`, `Cash`. Absent until the card is known, and after an erasure.
-    #[oai(skip_serializing_if_is_none)]
     pub method_name: Option<String>,
     /// The invoice that it was recorded for.
-    #[oai(skip_serializing_if_is_none)]
     pub invoice_id: Option<String>,
+    /// The payer that it was made for, if it names one.
+    pub payer: Option<api_types::Payer>,
     /// The id by which the bank's dashboard and payout reports list it, `pi_…`. Absent for payments at the hotel.
-    #[oai(skip_serializing_if_is_none)]
     pub bank_reference: Option<String>,
     /// `R-000123`, consecutive for each hotel; present once succeeded, unless the booking was lost. After a restore or recovery a
     /// new series begins: `R-20270601093000-000001`.
-    #[oai(skip_serializing_if_is_none)]
     pub receipt_number: Option<String>,
     /// In the order of their creation.
     pub refunds: Vec<Refund>,
     /// The credit notes of the refunds, in the order of their numbers.
     pub credit_notes: Vec<CreditNote>,
     /// Whether no real money moves; absent until the bank has an intent.
-    #[oai(skip_serializing_if_is_none)]
     pub test: Option<bool>,
     /// When it was created.
     pub created_at: edge::Instant,
     /// When it succeeded.
-    #[oai(skip_serializing_if_is_none)]
     pub succeeded_at: Option<edge::Instant>,
     /// Why staff has to act; empty if nothing is to be done.
     pub attention: Vec<Attention>,
@@ -197,6 +187,9 @@ pub struct PaymentCreate {
     /// a payment settles the guest's part first, unless it is a bank transfer of exactly an invoice's open amount.
     #[oai(validator(max_length = 40))]
     pub invoice_id: Option<String>,
+    /// The booker or a guest, for whose lines alone it is. `amount` is then by default that payer's balance. Without it and without
+    /// `invoice_id`, it is the booker's, and pays for the other guests as far as it exceeds the booker's balance.
+    pub payer: Option<api_types::Payer>,
 }
 
 /// The bank's id of a card, or a method of the hotel. A type of its own, because poem-openapi compiles the expression of `pattern` for
@@ -381,6 +374,7 @@ impl From<payments::Payment> for Payment {
             method: payment.hotel_method.into(),
             method_name: payment.method,
             invoice_id: payment.invoice.map(|invoice| invoice.to_string()),
+            payer: payment.payer.map(Into::into),
             bank_reference: payment.bank_reference,
             receipt_number: payment.receipt_number,
             refunds: payment.refunds.into_iter().map(|refund| Refund::new(id, refund)).collect(),

@@ -2,7 +2,7 @@
 //! piece of the columns that it needs.
 
 use contracts::search::Night;
-use domain::Date;
+use domain::{Date, Inventory};
 
 /// The days with a value, in ascending order.
 #[derive(Debug, Clone, PartialEq, Eq)]
@@ -84,15 +84,14 @@ const NO_ARRIVAL: u8 = u8::MAX;
 /// The availability of a room type, and its restrictions.
 #[derive(Debug, Clone, PartialEq, Eq)]
 pub(crate) struct Calendar {
-    /// The number of rooms on days without an entry.
-    rooms: u32,
+    inventory: Inventory,
     days: Column<Day>,
 }
 
 impl Calendar {
     /// A calendar without entries.
-    pub fn new(rooms: u32) -> Self {
-        Self { rooms, days: Column::default() }
+    pub fn new(inventory: Inventory) -> Self {
+        Self { inventory, days: Column::default() }
     }
 
     /// Whether no night has an entry.
@@ -102,7 +101,7 @@ impl Calendar {
 
     /// Sets a night.
     pub fn set(&mut self, date: Date, night: &Night) {
-        let rooms = if night.stop_sell { 0 } else { night.rooms.unwrap_or(self.rooms) };
+        let rooms = if night.stop_sell { 0 } else { self.inventory.limit(night.rooms) };
         let day = Day {
             left: rooms.saturating_sub(night.taken),
             min_stay: if night.closed_to_arrival { NO_ARRIVAL } else { night.min_stay },
@@ -114,7 +113,7 @@ impl Calendar {
 
     /// A day without an entry.
     fn usual(&self) -> Day {
-        Day { left: self.rooms, min_stay: 0, closed_to_departure: false }
+        Day { left: self.inventory.limit(None), min_stay: 0, closed_to_departure: false }
     }
 
     /// The availability on a day.
@@ -145,7 +144,7 @@ impl Calendar {
         {
             return 0;
         }
-        let others = if nights.len() < length as usize { self.rooms } else { u32::MAX };
+        let others = if nights.len() < length as usize { self.inventory.limit(None) } else { u32::MAX };
         nights.iter().fold(others, |left, (_, day)| left.min(day.left))
     }
 }

@@ -8,11 +8,11 @@ use std::sync::Arc;
 
 use contracts::search::{Night, Position, Sort};
 use domain::TaxAmount;
-use domain::party::beds_needed;
+use domain::party::{RoomParty, beds_needed, distribute};
 use domain::tourist_tax::{Occupancy, TaxDue};
 use domain::{
-    Currency, Date, Hotel, HotelId, MealPlan, Percent, RatePlanId, RoomType, RoomTypeId, SeasonFactors,
-    TaxRule, TimeOfDay, TouristTax, pricing, tourist_tax,
+    Currency, Date, Extra, Hotel, HotelId, MealPlan, Percent, RatePlanId, RoomType, RoomTypeId,
+    SeasonFactors, TaxRule, TimeOfDay, TouristTax, pricing, tourist_tax,
 };
 
 use self::rules::RuledRoom;
@@ -39,6 +39,8 @@ pub(crate) struct IndexedHotel {
     pub currency: Currency,
     /// Whether every added tax is flat: then the lowest sum of nights has the lowest total.
     pub has_flat_taxes: bool,
+    /// Whether it has compulsory charges. They can differ by room type, so that totals have to be compared.
+    pub has_charges: bool,
     /// With flat taxes, only those that are added.
     pub taxes: Box<[TaxRule]>,
     /// The taxes with an amount for each person and night.
@@ -80,6 +82,7 @@ pub(crate) struct Description {
 #[repr(C)]
 pub(crate) struct Room {
     pub sleeps: u32,
+    /// With the allowance for overbooking.
     pub rooms: u32,
     /// The amount of the first rate plan.
     amount: i64,
@@ -96,6 +99,8 @@ pub(crate) struct Room {
     calendar: Calendar,
     pub name: Arc<str>,
     pub id: RoomTypeId,
+    /// Its compulsory charges.
+    charges: Box<[Extra]>,
 }
 
 /// A rate plan that is sold.
@@ -147,6 +152,7 @@ impl IndexedHotel {
             distance_metres,
             currency: profile.currency,
             has_flat_taxes,
+            has_charges: profile.extras.iter().any(|extra| extra.is_compulsory),
             taxes: profile.taxes.iter().filter(|tax| !(has_flat_taxes && tax.included)).cloned().collect(),
             tourist_taxes: profile.tourist_taxes.as_slice().into(),
             zone: zones.add(&profile.time_zone),
@@ -193,7 +199,7 @@ impl IndexedHotel {
 
     /// The cheapest available offer for a stay.
     pub fn cheapest(&self, query: &StayQuery) -> Option<CheapestOffer> {
-        if !self.has_flat_taxes {
+        if !self.has_flat_taxes || self.has_charges {
             return self.cheapest_with(query, |_| true);
         }
         let mut best: Option<CheapestOffer> = None;
@@ -221,21 +227,30 @@ impl IndexedHotel {
         tourist_tax::due(&self.tourist_taxes, TaxDue::AtHotel, stay, self.currency)
     }
 
-    /// The lowest seasonal price of rooms for these guests for one night; none if no room type fits.
+    /// The lowest seasonal total of rooms for these guests for one night; none if no room type fits.
     pub fn from(&self, guests: u32, rooms: u32, children: &[u8]) -> Option<i64> {
         let fitting = self.rooms.iter().filter(|room| room.takes(guests, children, rooms));
         let lowest = |room: &Room| match &room.rules {
             Some(rules) => rules.lowest(guests, children, rooms),
             None => Some(room.from.saturating_mul(rooms.into())),
         };
-        let from = fitting.filter_map(lowest).min()?;
         let stay = Occupancy { nights: 1, guests, children };
-        if self.has_flat_taxes {
-            return Some(self.total(from, stay));
+        let total = |from: i64| {
+            if self.has_flat_taxes {
+                return self.total(from, stay);
+            }
+            // Without a date, the taxes count that have no end.
+            let price = pricing::price_stay([(Date(i32::MAX), from)], 1, 0, &self.taxes, self.currency);
+            price.total.saturating_add(tourist_tax::added(&self.tourist_taxes, stay, self.currency))
+        };
+        if !self.has_charges {
+            return fitting.filter_map(lowest).min().map(total);
         }
-        // Without a date, the taxes count that have no end.
-        let price = pricing::price_stay([(Date(i32::MAX), from)], 1, 0, &self.taxes, self.currency);
-        Some(price.total.saturating_add(tourist_tax::added(&self.tourist_taxes, stay, self.currency)))
+        let parties: Vec<_> =
+            distribute(guests, children, rooms).into_iter().map(|party| (party, 1)).collect();
+        let with_charges =
+            |room: &Room| Some(total(lowest(room)?).saturating_add(room.charges(&parties, 1, self.currency)));
+        fitting.filter_map(with_charges).min()
     }
 
     /// Sets a night. Returns whether its prices have changed. Ignored for room types that are not sold.
@@ -251,7 +266,7 @@ impl IndexedHotel {
 
     /// Computes [`IndexedHotel::floors`].
     pub fn update_floors(&mut self) {
-        // Without tourist taxes and taxes that are not flat, which only make a stay dearer. Rounded down here, while taxes are rounded half up on the sum: see `ROUNDING` in `city`.
+        // Without compulsory charges, tourist taxes and taxes that are not flat, which only make a stay dearer. Rounded down here, while taxes are rounded half up on the sum: see `ROUNDING` in `city`.
         let flat = self.taxes.iter().filter(|tax| !tax.included && tax.is_flat());
         let rate: i128 = flat.map(|tax| tax.rate.millionths()).sum();
         let taxed = |floor: i64| {
@@ -295,7 +310,7 @@ impl Room {
             id: profile.id,
             name: profile.name.as_str().into(),
             sleeps: u32::from(profile.sleeps),
-            rooms: profile.rooms,
+            rooms: profile.inventory().limit(None),
             season: profile.season.clone(),
             amount,
             plans: plans.into(),
@@ -303,7 +318,8 @@ impl Room {
             is_plain: rules.is_none(),
             cots: profile.cots,
             rules,
-            calendar: Calendar::new(profile.rooms),
+            calendar: Calendar::new(profile.inventory()),
+            charges: hotel.compulsory_charges(&profile.name).cloned().collect(),
         })
     }
 
@@ -353,6 +369,18 @@ impl Room {
 
     fn update_is_plain(&mut self) {
         self.is_plain = self.calendar.is_empty() && self.plans.iter().all(|plan| plan.prices.is_empty());
+    }
+
+    /// The compulsory charges of rooms with these guests, each with the number of such rooms.
+    fn charges(&self, parties: &[(RoomParty, i64)], nights: u32, currency: Currency) -> i64 {
+        let mut sum = 0i64;
+        for extra in &self.charges {
+            for (party, rooms) in parties {
+                let of_room = extra.total_in_room(party.persons(), nights, currency);
+                sum = sum.saturating_add(of_room.saturating_mul(*rooms));
+            }
+        }
+        sum
     }
 
     fn takes(&self, guests: u32, children: &[u8], rooms: u32) -> bool {

@@ -9,6 +9,7 @@ use super::list::{kilometres, rating};
 
 /// A hotel with its room types and rate plans.
 #[derive(Debug, Clone, PartialEq, Object)]
+#[oai(skip_serializing_if_is_none)]
 pub struct Hotel {
     /// The id.
     pub id: String,
@@ -17,17 +18,14 @@ pub struct Hotel {
     /// The number of stars, from 0 (unrated) to 5.
     pub stars: u8,
     /// The guests' rating, from 0.1 to 10. Omitted if there is none.
-    #[oai(skip_serializing_if_is_none)]
     pub rating: Option<f64>,
     /// The name of the city.
     pub city: String,
     /// The id of the city.
     pub city_id: String,
     /// The postcode.
-    #[oai(skip_serializing_if_is_none)]
     pub postcode: Option<String>,
     /// The region or island that the hotel names.
-    #[oai(skip_serializing_if_is_none)]
     pub region: Option<String>,
     /// The country code (ISO 3166-1 alpha-2).
     pub country: String,
@@ -52,10 +50,8 @@ pub struct Hotel {
     /// When check-out ends, in local time.
     pub check_out_time: String,
     /// The phone number for guests.
-    #[oai(skip_serializing_if_is_none)]
     pub phone: Option<String>,
     /// The VAT id, or another tax number.
-    #[oai(skip_serializing_if_is_none)]
     pub vat_id: Option<String>,
     /// The currency code (ISO 4217) of all prices of this hotel.
     pub currency: String,
@@ -65,18 +61,15 @@ pub struct Hotel {
     pub tourist_taxes: Vec<Schema<domain::TouristTax>>,
     /// The room types that can be booked.
     pub room_types: Vec<RoomType>,
-    /// The services that guests can add to a stay.
+    /// The services that guests can add to a stay, and the compulsory charges.
     pub extras: Vec<Schema<domain::Extra>>,
     /// The language of its own texts (ISO 639-1).
-    #[oai(skip_serializing_if_is_none)]
     pub language: Option<String>,
     /// Its texts in other languages.
     pub translations: Vec<Schema<domain::Translation>>,
     /// The colour of its pages, mails and documents.
-    #[oai(skip_serializing_if_is_none)]
     pub colour: Option<String>,
     /// The path of its logo on this server.
-    #[oai(skip_serializing_if_is_none)]
     pub logo: Option<String>,
     /// Whether the hotel can be booked.
     pub active: bool,

@@ -1,4 +1,4 @@
-//! Prices that few searches need: of rate plans with a condition, with taxes that are not flat, and of single nights.
+//! Prices that few searches need: of rate plans with a condition, with taxes that are not flat or compulsory charges, and of single nights.
 
 use std::ops::Range;
 
@@ -45,8 +45,9 @@ impl IndexedHotel {
     /// The sum of the nights for all rooms, and the total; `None` if a night has no price.
     fn price(&self, query: &StayQuery, room: &Room, plan: &Plan) -> Option<(i64, i64)> {
         let nightly = room.sum(query, plan, self.currency)?;
+        let charges = room.charges(&query.parties, query.nights, self.currency);
         if self.has_flat_taxes {
-            return Some((nightly, self.total(nightly, query.occupancy())));
+            return Some((nightly, self.total(nightly, query.occupancy()).saturating_add(charges)));
         }
         let nights = query
             .stay
@@ -55,7 +56,7 @@ impl IndexedHotel {
         let meals = plan.meal_amount.saturating_mul(query.guests.into());
         let price = pricing::price_stay(nights, 1, meals, &self.taxes, self.currency);
         let tourist_taxes = tourist_tax::added(&self.tourist_taxes, query.occupancy(), self.currency);
-        Some((nightly, price.total.saturating_add(tourist_taxes)))
+        Some((nightly, price.total.saturating_add(tourist_taxes).saturating_add(charges)))
     }
 
     /// Whether a room type for these guests has a rate plan that `suits`.
