@@ -1513,6 +1513,12 @@ type ListOffersParams struct {
 	// For staff: also lists rooms that restrictions or closed nights exclude. They are booked with an
 	// `override_reason`.
 	OverrideRestrictions *bool
+	// For staff: lists the rooms of this block instead, at its rates. Booking one is a pick-up. Others send the
+	// block's `promo_code`.
+	BlockID string
+	// For staff: the company that a new booking is for, which adds its negotiated rate plans. Guests give its code
+	// as `promo_code`.
+	CompanyID string
 	// The maximum number of items of the page. If omitted, the page has all items.
 	Limit int32
 	// The `next_cursor` of the previous page. Valid for the same filters and order only.
@@ -1533,6 +1539,8 @@ func (params *ListOffersParams) query() url.Values {
 		set(query, "promo_code", params.PromoCode)
 		set(query, "extras", params.Extras)
 		set(query, "override_restrictions", params.OverrideRestrictions)
+		set(query, "block_id", params.BlockID)
+		set(query, "company_id", params.CompanyID)
 		set(query, "limit", params.Limit)
 		set(query, "cursor", params.Cursor)
 	}
@@ -1986,12 +1994,26 @@ func (group *PropertiesAPI) AddCalendarFeed(ctx context.Context, hotelID string,
 	}, options)
 }
 
+// AllocateCompanyPayment: Settle invoices with the credit of a payment.
+//
+// Returns the payment; 409 if it has no credit, or no invoice is open. A new invoice takes credit by itself.
+//
+// Scope: `billing:write` or `hotel:manage`.
+func (group *PropertiesAPI) AllocateCompanyPayment(ctx context.Context, hotelID string, companyID string, entryNumber int64, body *CompanyPaymentAllocate, options ...Option) (*CompanyEntry, error) {
+	return send[CompanyEntry](ctx, group.client, call{
+		method: http.MethodPost,
+		path:   expand("/v1/properties/{hotel_id}/companies/{company_id}/entries/{entry_number}/allocate", hotelID, companyID, entryNumber),
+		body:   optional(body),
+		keyed:  true,
+	}, options)
+}
+
 // BookForGuest: Book for a guest.
 //
-// For staff, by phone or at the desk. The reservation belongs to the hotel. A guest who pays at the hotel is
-// booked at once; record the payment with `POST /v1/payments` and the payment method `cash`, `card_terminal` or
-// `bank_transfer`. Refused like other reservations: 409 `sold-out`, `stop-sell`, `stay-restricted` or
-// `inactive`, 410 `offer-expired`.
+// For staff, by phone or at the desk. The reservation belongs to the hotel, and has the deposit and the fees of
+// its rate plan unless the request names others. Record a payment with `POST /v1/payments` and the payment
+// method `cash`, `card_terminal` or `bank_transfer`. Refused like other reservations: 409 `sold-out`,
+// `stop-sell`, `stay-restricted` or `inactive`, 410 `offer-expired`.
 //
 // Scope: `desk:write` or `hotel:manage`.
 func (group *PropertiesAPI) BookForGuest(ctx context.Context, hotelID string, body *DeskReservationCreate, options ...Option) (*Reservation, error) {
@@ -2018,6 +2040,66 @@ func (group *PropertiesAPI) Create(ctx context.Context, body *PropertyCreate, op
 	}, options)
 }
 
+// CreateBlock: Create a block.
+//
+// A `definite` block takes its rooms off sale until its cut-off: 409 `sold-out` names the first `night` that has
+// too few. To book one of them, list the hotel's offers with `block_id`, or with the block's `promo_code`.
+//
+// Scope: `desk:write` or `hotel:manage`.
+func (group *PropertiesAPI) CreateBlock(ctx context.Context, hotelID string, body *BlockCreate, options ...Option) (*Block, error) {
+	return send[Block](ctx, group.client, call{
+		method: http.MethodPost,
+		path:   expand("/v1/properties/{hotel_id}/blocks", hotelID),
+		body:   optional(body),
+		keyed:  true,
+	}, options)
+}
+
+// CreateCompany: Add a company.
+//
+// By default it pays the rooms of its reservations, within 30 days of an invoice, and gets no commission.
+//
+// Scope: `billing:write` or `hotel:manage`.
+func (group *PropertiesAPI) CreateCompany(ctx context.Context, hotelID string, body *CompanyCreate, options ...Option) (*Company, error) {
+	return send[Company](ctx, group.client, call{
+		method: http.MethodPost,
+		path:   expand("/v1/properties/{hotel_id}/companies", hotelID),
+		body:   optional(body),
+		keyed:  true,
+	}, options)
+}
+
+// CreateCompanyInvoice: Invoice a company.
+//
+// One invoice for all its charges until a date that are on none, in the property's series of invoices. It is due
+// after the company's `payment_days`, and takes the company's credit as paid. It holds the earliest 1,000
+// reservations; if it is `incomplete`, ask again.
+//
+// Scope: `billing:write` or `hotel:manage`.
+func (group *PropertiesAPI) CreateCompanyInvoice(ctx context.Context, hotelID string, companyID string, body *CompanyInvoiceCreate, options ...Option) (*Invoice, error) {
+	return send[Invoice](ctx, group.client, call{
+		method: http.MethodPost,
+		path:   expand("/v1/properties/{hotel_id}/companies/{company_id}/invoices", hotelID, companyID),
+		body:   optional(body),
+		keyed:  true,
+	}, options)
+}
+
+// CreateCompanyPayment: Record a payment of a company.
+//
+// It belongs to no reservation, and settles up to 200 invoices: those that it names, or else the oldest. The
+// rest stays as credit.
+//
+// Scope: `billing:write` or `hotel:manage`.
+func (group *PropertiesAPI) CreateCompanyPayment(ctx context.Context, hotelID string, companyID string, body *CompanyPaymentCreate, options ...Option) (*CompanyEntry, error) {
+	return send[CompanyEntry](ctx, group.client, call{
+		method: http.MethodPost,
+		path:   expand("/v1/properties/{hotel_id}/companies/{company_id}/payments", hotelID, companyID),
+		body:   optional(body),
+		keyed:  true,
+	}, options)
+}
+
 // CreateExtra: Add an extra.
 //
 // Its name must be new. A property has at most 20.
@@ -2027,6 +2109,34 @@ func (group *PropertiesAPI) CreateExtra(ctx context.Context, hotelID string, bod
 	return send[Extra](ctx, group.client, call{
 		method: http.MethodPost,
 		path:   expand("/v1/properties/{hotel_id}/extras", hotelID),
+		body:   optional(body),
+		keyed:  true,
+	}, options)
+}
+
+// CreateGuest: Add a guest.
+//
+// For a guest who has no reservation yet. A reservation gets its record by itself when it is confirmed.
+//
+// Scope: `desk:write` or `hotel:manage`.
+func (group *PropertiesAPI) CreateGuest(ctx context.Context, hotelID string, body *GuestRecordCreate, options ...Option) (*GuestRecord, error) {
+	return send[GuestRecord](ctx, group.client, call{
+		method: http.MethodPost,
+		path:   expand("/v1/properties/{hotel_id}/guests", hotelID),
+		body:   optional(body),
+		keyed:  true,
+	}, options)
+}
+
+// CreateGuestNote: Add a note about a guest.
+//
+// Staff sees it with each of the guest's reservations. A guest has at most 100 notes.
+//
+// Scope: `desk:write` or `hotel:manage`.
+func (group *PropertiesAPI) CreateGuestNote(ctx context.Context, hotelID string, guestID string, body *NoteCreate, options ...Option) (*GuestNote, error) {
+	return send[GuestNote](ctx, group.client, call{
+		method: http.MethodPost,
+		path:   expand("/v1/properties/{hotel_id}/guests/{guest_id}/notes", hotelID, guestID),
 		body:   optional(body),
 		keyed:  true,
 	}, options)
@@ -2142,6 +2252,18 @@ func (group *PropertiesAPI) DeleteExtra(ctx context.Context, hotelID string, ext
 	return sendForNothing(ctx, group.client, call{
 		method: http.MethodDelete,
 		path:   expand("/v1/properties/{hotel_id}/extras/{extra_id}", hotelID, extraID),
+	}, options)
+}
+
+// DeleteGuestNote: Remove a note about a guest.
+//
+// Repeating it changes nothing.
+//
+// Scope: `desk:write` or `hotel:manage`.
+func (group *PropertiesAPI) DeleteGuestNote(ctx context.Context, hotelID string, guestID string, noteID string, options ...Option) error {
+	return sendForNothing(ctx, group.client, call{
+		method: http.MethodDelete,
+		path:   expand("/v1/properties/{hotel_id}/guests/{guest_id}/notes/{note_id}", hotelID, guestID, noteID),
 	}, options)
 }
 
@@ -2328,6 +2450,20 @@ func (group *PropertiesAPI) Get(ctx context.Context, hotelID string, options ...
 	}, options)
 }
 
+// GetBlock: Get a block.
+//
+// With its pick-up and its booking link. The `ETag` is the version of its terms, which a pick-up does not
+// change.
+//
+// Scope: `reservations:read` or `desk:write` or `billing:write` or `refunds:write` or `exports:read` or
+// `hotel:manage`.
+func (group *PropertiesAPI) GetBlock(ctx context.Context, hotelID string, blockID string, options ...Option) (*Block, error) {
+	return send[Block](ctx, group.client, call{
+		method: http.MethodGet,
+		path:   expand("/v1/properties/{hotel_id}/blocks/{block_id}", hotelID, blockID),
+	}, options)
+}
+
 // GetCalendarParams are the parameters of Properties.GetCalendar.
 type GetCalendarParams struct {
 	// The first night
@@ -2407,6 +2543,109 @@ func (group *PropertiesAPI) GetChannelReservation(ctx context.Context, hotelID s
 	}, options)
 }
 
+// GetCompany: Get a company.
+//
+// Its details and its terms. Its account is a resource of its own.
+//
+// Scope: `invoices:read` or `reservations:read` or `desk:write` or `billing:write` or `refunds:write` or
+// `books:read` or `exports:read` or `hotel:manage`.
+func (group *PropertiesAPI) GetCompany(ctx context.Context, hotelID string, companyID string, options ...Option) (*Company, error) {
+	return send[Company](ctx, group.client, call{
+		method: http.MethodGet,
+		path:   expand("/v1/properties/{hotel_id}/companies/{company_id}", hotelID, companyID),
+	}, options)
+}
+
+// GetCompanyAccount: Get the account of a company.
+//
+// Its open items by age, and the reservations with charges that are on no invoice.
+//
+// Scope: `invoices:read` or `billing:write` or `books:read` or `exports:read` or `hotel:manage`.
+func (group *PropertiesAPI) GetCompanyAccount(ctx context.Context, hotelID string, companyID string, options ...Option) (*CompanyAccount, error) {
+	return send[CompanyAccount](ctx, group.client, call{
+		method: http.MethodGet,
+		path:   expand("/v1/properties/{hotel_id}/companies/{company_id}/account", hotelID, companyID),
+	}, options)
+}
+
+// GetCompanyCommissionParams are the parameters of Properties.GetCompanyCommission.
+type GetCompanyCommissionParams struct {
+	// The first date
+	// Required.
+	From string
+	// The last date, included; at most 731 days later
+	// Required.
+	To string
+}
+
+func (params *GetCompanyCommissionParams) query() url.Values {
+	query := url.Values{}
+	if params != nil {
+		set(query, "from", params.From)
+		set(query, "to", params.To)
+	}
+	return query
+}
+
+// GetCompanyCommission: Get the commission of a company.
+//
+// It is earned on the nights of a period that are over, in rooms that were checked in, whoever pays them. It is
+// not posted to the account. 422 for more than 5,000 reservations.
+//
+// Scope: `invoices:read` or `billing:write` or `books:read` or `exports:read` or `hotel:manage`.
+func (group *PropertiesAPI) GetCompanyCommission(ctx context.Context, hotelID string, companyID string, params *GetCompanyCommissionParams, options ...Option) (*CompanyCommission, error) {
+	return send[CompanyCommission](ctx, group.client, call{
+		method: http.MethodGet,
+		path:   expand("/v1/properties/{hotel_id}/companies/{company_id}/commission", hotelID, companyID),
+		query:  params.query(),
+	}, options)
+}
+
+// GetCompanyEntry: Get an entry of an account.
+//
+// An invoice, a credit note, a payment or a reversal, with its open amount and its allocations.
+//
+// Scope: `invoices:read` or `billing:write` or `books:read` or `exports:read` or `hotel:manage`.
+func (group *PropertiesAPI) GetCompanyEntry(ctx context.Context, hotelID string, companyID string, entryNumber int64, options ...Option) (*CompanyEntry, error) {
+	return send[CompanyEntry](ctx, group.client, call{
+		method: http.MethodGet,
+		path:   expand("/v1/properties/{hotel_id}/companies/{company_id}/entries/{entry_number}", hotelID, companyID, entryNumber),
+	}, options)
+}
+
+// GetCompanyStatementParams are the parameters of Properties.GetCompanyStatement.
+type GetCompanyStatementParams struct {
+	// The first date
+	// Required.
+	From string
+	// The last date, included; at most 731 days later
+	// Required.
+	To string
+}
+
+func (params *GetCompanyStatementParams) query() url.Values {
+	query := url.Values{}
+	if params != nil {
+		set(query, "from", params.From)
+		set(query, "to", params.To)
+	}
+	return query
+}
+
+// GetCompanyStatement: Get the statement of a company.
+//
+// The opening balance, the invoices, credit notes and payments of a period, and the closing balance; 422 for
+// more than 5,000 entries.
+//
+// Scope: `invoices:read` or `billing:write` or `books:read` or `exports:read` or `hotel:manage`.
+func (group *PropertiesAPI) GetCompanyStatement(ctx context.Context, hotelID string, companyID string, params *GetCompanyStatementParams, options ...Option) (*CompanyStatement, error) {
+	return send[CompanyStatement](ctx, group.client, call{
+		method: http.MethodGet,
+		path:   expand("/v1/properties/{hotel_id}/companies/{company_id}/statement", hotelID, companyID),
+		query:  params.query(),
+	}, options)
+}
+
 // GetExtra: Get an extra.
 //
 // The `ETag` is the version of the property.
@@ -2416,6 +2655,19 @@ func (group *PropertiesAPI) GetExtra(ctx context.Context, hotelID string, extraI
 	return send[Extra](ctx, group.client, call{
 		method: http.MethodGet,
 		path:   expand("/v1/properties/{hotel_id}/extras/{extra_id}", hotelID, extraID),
+	}, options)
+}
+
+// GetGuest: Get a guest.
+//
+// The id of a record that was merged into another one returns that one, with its own `id`.
+//
+// Scope: `reservations:read` or `desk:write` or `billing:write` or `refunds:write` or `exports:read` or
+// `hotel:manage`.
+func (group *PropertiesAPI) GetGuest(ctx context.Context, hotelID string, guestID string, options ...Option) (*GuestRecord, error) {
+	return send[GuestRecord](ctx, group.client, call{
+		method: http.MethodGet,
+		path:   expand("/v1/properties/{hotel_id}/guests/{guest_id}", hotelID, guestID),
 	}, options)
 }
 
@@ -2498,6 +2750,18 @@ func (group *PropertiesAPI) GetRatePlan(ctx context.Context, hotelID string, roo
 	return send[PropertyRatePlan](ctx, group.client, call{
 		method: http.MethodGet,
 		path:   expand("/v1/properties/{hotel_id}/room-types/{room_type_id}/rate-plans/{rate_plan_id}", hotelID, roomTypeID, ratePlanID),
+	}, options)
+}
+
+// GetReceivablesReport: Get the open items of all companies.
+//
+// By the days since their invoices were due, for each company and in total.
+//
+// Scope: `invoices:read` or `billing:write` or `books:read` or `exports:read` or `hotel:manage`.
+func (group *PropertiesAPI) GetReceivablesReport(ctx context.Context, hotelID string, options ...Option) (*ReceivablesReport, error) {
+	return send[ReceivablesReport](ctx, group.client, call{
+		method: http.MethodGet,
+		path:   expand("/v1/properties/{hotel_id}/reports/receivables", hotelID),
 	}, options)
 }
 
@@ -2752,6 +3016,38 @@ func (group *PropertiesAPI) ImportReservations(ctx context.Context, hotelID stri
 	}, options)
 }
 
+// ImportRoomingListParams are the parameters of Properties.ImportRoomingList.
+type ImportRoomingListParams struct {
+	// If true, nothing changes: the response is the result that the list would have
+	DryRun *bool
+}
+
+func (params *ImportRoomingListParams) query() url.Values {
+	query := url.Values{}
+	if params != nil {
+		set(query, "dry_run", params.DryRun)
+	}
+	return query
+}
+
+// ImportRoomingList: Book a rooming list.
+//
+// Each row becomes a confirmed reservation of one room, with the columns `name`, or `first_name` and
+// `last_name`, and optionally `email`, `phone`, `check_in`, `check_out`, `room_type`, `adults`, `children` and
+// `requests`. The block provides the dates and the room type that a row lacks. Guests with an address are mailed
+// their confirmation. A list with an error changes nothing.
+//
+// Scope: `desk:write` or `hotel:manage`.
+func (group *PropertiesAPI) ImportRoomingList(ctx context.Context, hotelID string, blockID string, body *RoomingList, params *ImportRoomingListParams, options ...Option) (*RoomingListResult, error) {
+	return send[RoomingListResult](ctx, group.client, call{
+		method: http.MethodPost,
+		path:   expand("/v1/properties/{hotel_id}/blocks/{block_id}/rooming-list", hotelID, blockID),
+		query:  params.query(),
+		body:   optional(body),
+		keyed:  true,
+	}, options)
+}
+
 // InviteStaff: Invite somebody to the staff of a property.
 //
 // By mail. The invitation is valid for 14 days; whoever accepts it gets the role. Its address identifies it.
@@ -2840,12 +3136,13 @@ func (params *ListArrivalsParams) query() url.Values {
 
 // ListArrivals: List the arrivals of a date.
 //
-// Reservations with this check-in date that are held, confirmed, or checked in already.
+// The stays with this check-in date, one for each room. Those whose guests have arrived, or have left again, are
+// included.
 //
 // Scope: `reservations:read` or `desk:write` or `billing:write` or `refunds:write` or `exports:read` or
 // `hotel:manage`.
-func (group *PropertiesAPI) ListArrivals(ctx context.Context, hotelID string, params *ListArrivalsParams, options ...Option) (*ReservationPage, error) {
-	return send[ReservationPage](ctx, group.client, call{
+func (group *PropertiesAPI) ListArrivals(ctx context.Context, hotelID string, params *ListArrivalsParams, options ...Option) (*HotelStayPage, error) {
+	return send[HotelStayPage](ctx, group.client, call{
 		method: http.MethodGet,
 		path:   expand("/v1/properties/{hotel_id}/arrivals", hotelID),
 		query:  params.query(),
@@ -2853,12 +3150,12 @@ func (group *PropertiesAPI) ListArrivals(ctx context.Context, hotelID string, pa
 }
 
 // ListArrivalsAll returns what ListArrivals returns, from all pages. Pages are read when they are needed.
-func (group *PropertiesAPI) ListArrivalsAll(ctx context.Context, hotelID string, params *ListArrivalsParams, options ...Option) *Iterator[Reservation] {
+func (group *PropertiesAPI) ListArrivalsAll(ctx context.Context, hotelID string, params *ListArrivalsParams, options ...Option) *Iterator[HotelStay] {
 	var next ListArrivalsParams
 	if params != nil {
 		next = *params
 	}
-	return &Iterator[Reservation]{next: func(cursor string) (*page[Reservation], error) {
+	return &Iterator[HotelStay]{next: func(cursor string) (*page[HotelStay], error) {
 		if cursor != "" {
 			next.Cursor = cursor
 		}
@@ -2866,7 +3163,112 @@ func (group *PropertiesAPI) ListArrivalsAll(ctx context.Context, hotelID string,
 		if err != nil {
 			return nil, err
 		}
+		return &page[HotelStay]{items: result.Items, cursor: result.NextCursor, unreachable: result.Unreachable}, nil
+	}}
+}
+
+// ListBlockReservationsParams are the parameters of Properties.ListBlockReservations.
+type ListBlockReservationsParams struct {
+	// The maximum number of items of the page.
+	Limit int32
+	// The `next_cursor` of the previous page. Valid for the same filters and order only.
+	Cursor string
+}
+
+func (params *ListBlockReservationsParams) query() url.Values {
+	query := url.Values{}
+	if params != nil {
+		set(query, "limit", params.Limit)
+		set(query, "cursor", params.Cursor)
+	}
+	return query
+}
+
+// ListBlockReservations: List the reservations of a block.
+//
+// The oldest first, also cancelled ones, but without holds that have ended. A page can be short and still have a
+// next page.
+//
+// Scope: `reservations:read` or `desk:write` or `billing:write` or `refunds:write` or `exports:read` or
+// `hotel:manage`.
+func (group *PropertiesAPI) ListBlockReservations(ctx context.Context, hotelID string, blockID string, params *ListBlockReservationsParams, options ...Option) (*ReservationPage, error) {
+	return send[ReservationPage](ctx, group.client, call{
+		method: http.MethodGet,
+		path:   expand("/v1/properties/{hotel_id}/blocks/{block_id}/reservations", hotelID, blockID),
+		query:  params.query(),
+	}, options)
+}
+
+// ListBlockReservationsAll returns what ListBlockReservations returns, from all pages. Pages are read when they are needed.
+func (group *PropertiesAPI) ListBlockReservationsAll(ctx context.Context, hotelID string, blockID string, params *ListBlockReservationsParams, options ...Option) *Iterator[Reservation] {
+	var next ListBlockReservationsParams
+	if params != nil {
+		next = *params
+	}
+	return &Iterator[Reservation]{next: func(cursor string) (*page[Reservation], error) {
+		if cursor != "" {
+			next.Cursor = cursor
+		}
+		result, err := group.ListBlockReservations(ctx, hotelID, blockID, &next, options...)
+		if err != nil {
+			return nil, err
+		}
 		return &page[Reservation]{items: result.Items, cursor: result.NextCursor, unreachable: result.Unreachable}, nil
+	}}
+}
+
+// ListBlocksParams are the parameters of Properties.ListBlocks.
+type ListBlocksParams struct {
+	// Only those whose last night is this one or a later one
+	From string
+	// Only those whose first night is this one or an earlier one
+	To string
+	// The maximum number of items of the page.
+	Limit int32
+	// The `next_cursor` of the previous page. Valid for the same filters and order only.
+	Cursor string
+}
+
+func (params *ListBlocksParams) query() url.Values {
+	query := url.Values{}
+	if params != nil {
+		set(query, "from", params.From)
+		set(query, "to", params.To)
+		set(query, "limit", params.Limit)
+		set(query, "cursor", params.Cursor)
+	}
+	return query
+}
+
+// ListBlocks: List the blocks of a property.
+//
+// By their last check-out, also those that are released or cancelled.
+//
+// Scope: `reservations:read` or `desk:write` or `billing:write` or `refunds:write` or `exports:read` or
+// `hotel:manage`.
+func (group *PropertiesAPI) ListBlocks(ctx context.Context, hotelID string, params *ListBlocksParams, options ...Option) (*BlockPage, error) {
+	return send[BlockPage](ctx, group.client, call{
+		method: http.MethodGet,
+		path:   expand("/v1/properties/{hotel_id}/blocks", hotelID),
+		query:  params.query(),
+	}, options)
+}
+
+// ListBlocksAll returns what ListBlocks returns, from all pages. Pages are read when they are needed.
+func (group *PropertiesAPI) ListBlocksAll(ctx context.Context, hotelID string, params *ListBlocksParams, options ...Option) *Iterator[Block] {
+	var next ListBlocksParams
+	if params != nil {
+		next = *params
+	}
+	return &Iterator[Block]{next: func(cursor string) (*page[Block], error) {
+		if cursor != "" {
+			next.Cursor = cursor
+		}
+		result, err := group.ListBlocks(ctx, hotelID, &next, options...)
+		if err != nil {
+			return nil, err
+		}
+		return &page[Block]{items: result.Items, cursor: result.NextCursor, unreachable: result.Unreachable}, nil
 	}}
 }
 
@@ -2967,6 +3369,55 @@ func (group *PropertiesAPI) ListCalendarFeedsAll(ctx context.Context, hotelID st
 	}}
 }
 
+// ListCompaniesParams are the parameters of Properties.ListCompanies.
+type ListCompaniesParams struct {
+	// The maximum number of items of the page. If omitted, the page has all items.
+	Limit int32
+	// The `next_cursor` of the previous page. Valid for the same filters and order only.
+	Cursor string
+}
+
+func (params *ListCompaniesParams) query() url.Values {
+	query := url.Values{}
+	if params != nil {
+		set(query, "limit", params.Limit)
+		set(query, "cursor", params.Cursor)
+	}
+	return query
+}
+
+// ListCompanies: List the companies.
+//
+// By name, including those that are not active.
+//
+// Scope: `invoices:read` or `reservations:read` or `desk:write` or `billing:write` or `refunds:write` or
+// `books:read` or `exports:read` or `hotel:manage`.
+func (group *PropertiesAPI) ListCompanies(ctx context.Context, hotelID string, params *ListCompaniesParams, options ...Option) (*CompanyPage, error) {
+	return send[CompanyPage](ctx, group.client, call{
+		method: http.MethodGet,
+		path:   expand("/v1/properties/{hotel_id}/companies", hotelID),
+		query:  params.query(),
+	}, options)
+}
+
+// ListCompaniesAll returns what ListCompanies returns, from all pages. Pages are read when they are needed.
+func (group *PropertiesAPI) ListCompaniesAll(ctx context.Context, hotelID string, params *ListCompaniesParams, options ...Option) *Iterator[Company] {
+	var next ListCompaniesParams
+	if params != nil {
+		next = *params
+	}
+	return &Iterator[Company]{next: func(cursor string) (*page[Company], error) {
+		if cursor != "" {
+			next.Cursor = cursor
+		}
+		result, err := group.ListCompanies(ctx, hotelID, &next, options...)
+		if err != nil {
+			return nil, err
+		}
+		return &page[Company]{items: result.Items, cursor: result.NextCursor, unreachable: result.Unreachable}, nil
+	}}
+}
+
 // ListDeparturesParams are the parameters of Properties.ListDepartures.
 type ListDeparturesParams struct {
 	// The hotel's local date
@@ -2990,12 +3441,12 @@ func (params *ListDeparturesParams) query() url.Values {
 
 // ListDepartures: List the departures of a date.
 //
-// Reservations with this date of departure, early departures included.
+// The stays with this date of departure, one for each room. Early departures are included.
 //
 // Scope: `reservations:read` or `desk:write` or `billing:write` or `refunds:write` or `exports:read` or
 // `hotel:manage`.
-func (group *PropertiesAPI) ListDepartures(ctx context.Context, hotelID string, params *ListDeparturesParams, options ...Option) (*ReservationPage, error) {
-	return send[ReservationPage](ctx, group.client, call{
+func (group *PropertiesAPI) ListDepartures(ctx context.Context, hotelID string, params *ListDeparturesParams, options ...Option) (*HotelStayPage, error) {
+	return send[HotelStayPage](ctx, group.client, call{
 		method: http.MethodGet,
 		path:   expand("/v1/properties/{hotel_id}/departures", hotelID),
 		query:  params.query(),
@@ -3003,8 +3454,61 @@ func (group *PropertiesAPI) ListDepartures(ctx context.Context, hotelID string, 
 }
 
 // ListDeparturesAll returns what ListDepartures returns, from all pages. Pages are read when they are needed.
-func (group *PropertiesAPI) ListDeparturesAll(ctx context.Context, hotelID string, params *ListDeparturesParams, options ...Option) *Iterator[Reservation] {
+func (group *PropertiesAPI) ListDeparturesAll(ctx context.Context, hotelID string, params *ListDeparturesParams, options ...Option) *Iterator[HotelStay] {
 	var next ListDeparturesParams
+	if params != nil {
+		next = *params
+	}
+	return &Iterator[HotelStay]{next: func(cursor string) (*page[HotelStay], error) {
+		if cursor != "" {
+			next.Cursor = cursor
+		}
+		result, err := group.ListDepartures(ctx, hotelID, &next, options...)
+		if err != nil {
+			return nil, err
+		}
+		return &page[HotelStay]{items: result.Items, cursor: result.NextCursor, unreachable: result.Unreachable}, nil
+	}}
+}
+
+// ListDepositsParams are the parameters of Properties.ListDeposits.
+type ListDepositsParams struct {
+	// Only those that were due before the hotel's business date
+	Overdue *bool
+	// The maximum number of items of the page.
+	Limit int32
+	// The `next_cursor` of the previous page. Valid for the same filters and order only.
+	Cursor string
+}
+
+func (params *ListDepositsParams) query() url.Values {
+	query := url.Values{}
+	if params != nil {
+		set(query, "overdue", params.Overdue)
+		set(query, "limit", params.Limit)
+		set(query, "cursor", params.Cursor)
+	}
+	return query
+}
+
+// ListDeposits: List unpaid deposits.
+//
+// Confirmed reservations with a `payment.deposit`, by its due date. Record a transfer with `POST /v1/payments`,
+// its `amount` and the payment method `bank_transfer`. An overdue deposit cancels nothing.
+//
+// Scope: `reservations:read` or `desk:write` or `billing:write` or `refunds:write` or `exports:read` or
+// `hotel:manage`.
+func (group *PropertiesAPI) ListDeposits(ctx context.Context, hotelID string, params *ListDepositsParams, options ...Option) (*ReservationPage, error) {
+	return send[ReservationPage](ctx, group.client, call{
+		method: http.MethodGet,
+		path:   expand("/v1/properties/{hotel_id}/deposits", hotelID),
+		query:  params.query(),
+	}, options)
+}
+
+// ListDepositsAll returns what ListDeposits returns, from all pages. Pages are read when they are needed.
+func (group *PropertiesAPI) ListDepositsAll(ctx context.Context, hotelID string, params *ListDepositsParams, options ...Option) *Iterator[Reservation] {
+	var next ListDepositsParams
 	if params != nil {
 		next = *params
 	}
@@ -3012,7 +3516,7 @@ func (group *PropertiesAPI) ListDeparturesAll(ctx context.Context, hotelID strin
 		if cursor != "" {
 			next.Cursor = cursor
 		}
-		result, err := group.ListDepartures(ctx, hotelID, &next, options...)
+		result, err := group.ListDeposits(ctx, hotelID, &next, options...)
 		if err != nil {
 			return nil, err
 		}
@@ -3127,6 +3631,158 @@ func (group *PropertiesAPI) ListFolioLinesAll(ctx context.Context, hotelID strin
 	}}
 }
 
+// ListGuestNotesParams are the parameters of Properties.ListGuestNotes.
+type ListGuestNotesParams struct {
+	// The maximum number of items of the page. If omitted, the page has all items.
+	Limit int32
+	// The `next_cursor` of the previous page. Valid for the same filters and order only.
+	Cursor string
+}
+
+func (params *ListGuestNotesParams) query() url.Values {
+	query := url.Values{}
+	if params != nil {
+		set(query, "limit", params.Limit)
+		set(query, "cursor", params.Cursor)
+	}
+	return query
+}
+
+// ListGuestNotes: List the notes about a guest.
+//
+// The oldest first.
+//
+// Scope: `reservations:read` or `desk:write` or `billing:write` or `refunds:write` or `exports:read` or
+// `hotel:manage`.
+func (group *PropertiesAPI) ListGuestNotes(ctx context.Context, hotelID string, guestID string, params *ListGuestNotesParams, options ...Option) (*GuestNotePage, error) {
+	return send[GuestNotePage](ctx, group.client, call{
+		method: http.MethodGet,
+		path:   expand("/v1/properties/{hotel_id}/guests/{guest_id}/notes", hotelID, guestID),
+		query:  params.query(),
+	}, options)
+}
+
+// ListGuestNotesAll returns what ListGuestNotes returns, from all pages. Pages are read when they are needed.
+func (group *PropertiesAPI) ListGuestNotesAll(ctx context.Context, hotelID string, guestID string, params *ListGuestNotesParams, options ...Option) *Iterator[GuestNote] {
+	var next ListGuestNotesParams
+	if params != nil {
+		next = *params
+	}
+	return &Iterator[GuestNote]{next: func(cursor string) (*page[GuestNote], error) {
+		if cursor != "" {
+			next.Cursor = cursor
+		}
+		result, err := group.ListGuestNotes(ctx, hotelID, guestID, &next, options...)
+		if err != nil {
+			return nil, err
+		}
+		return &page[GuestNote]{items: result.Items, cursor: result.NextCursor, unreachable: result.Unreachable}, nil
+	}}
+}
+
+// ListGuestReservationsParams are the parameters of Properties.ListGuestReservations.
+type ListGuestReservationsParams struct {
+	// The maximum number of items of the page.
+	Limit int32
+	// The `next_cursor` of the previous page. Valid for the same filters and order only.
+	Cursor string
+}
+
+func (params *ListGuestReservationsParams) query() url.Values {
+	query := url.Values{}
+	if params != nil {
+		set(query, "limit", params.Limit)
+		set(query, "cursor", params.Cursor)
+	}
+	return query
+}
+
+// ListGuestReservations: List the reservations of a guest.
+//
+// Those that the guest has made or has a room in, the latest check-out first.
+//
+// Scope: `reservations:read` or `desk:write` or `billing:write` or `refunds:write` or `exports:read` or
+// `hotel:manage`.
+func (group *PropertiesAPI) ListGuestReservations(ctx context.Context, hotelID string, guestID string, params *ListGuestReservationsParams, options ...Option) (*ReservationPage, error) {
+	return send[ReservationPage](ctx, group.client, call{
+		method: http.MethodGet,
+		path:   expand("/v1/properties/{hotel_id}/guests/{guest_id}/reservations", hotelID, guestID),
+		query:  params.query(),
+	}, options)
+}
+
+// ListGuestReservationsAll returns what ListGuestReservations returns, from all pages. Pages are read when they are needed.
+func (group *PropertiesAPI) ListGuestReservationsAll(ctx context.Context, hotelID string, guestID string, params *ListGuestReservationsParams, options ...Option) *Iterator[Reservation] {
+	var next ListGuestReservationsParams
+	if params != nil {
+		next = *params
+	}
+	return &Iterator[Reservation]{next: func(cursor string) (*page[Reservation], error) {
+		if cursor != "" {
+			next.Cursor = cursor
+		}
+		result, err := group.ListGuestReservations(ctx, hotelID, guestID, &next, options...)
+		if err != nil {
+			return nil, err
+		}
+		return &page[Reservation]{items: result.Items, cursor: result.NextCursor, unreachable: result.Unreachable}, nil
+	}}
+}
+
+// ListGuestsParams are the parameters of Properties.ListGuests.
+type ListGuestsParams struct {
+	// The beginnings of words of the name or the postal address (`muller` and `mueller` find Müller), the phone
+	// number in national or international form, the email address, a booking number, or the room of a guest in house
+	Q string
+	// The maximum number of items of the page.
+	Limit int32
+	// The `next_cursor` of the previous page. Valid for the same filters and order only.
+	Cursor string
+}
+
+func (params *ListGuestsParams) query() url.Values {
+	query := url.Values{}
+	if params != nil {
+		set(query, "q", params.Q)
+		set(query, "limit", params.Limit)
+		set(query, "cursor", params.Cursor)
+	}
+	return query
+}
+
+// ListGuests: List or find guests.
+//
+// Without `q`, all guests by name. A search reads a bounded part of the index for each page, so a page can be
+// short, even empty, and still have a next page.
+//
+// Scope: `reservations:read` or `desk:write` or `billing:write` or `refunds:write` or `exports:read` or
+// `hotel:manage`.
+func (group *PropertiesAPI) ListGuests(ctx context.Context, hotelID string, params *ListGuestsParams, options ...Option) (*GuestItemPage, error) {
+	return send[GuestItemPage](ctx, group.client, call{
+		method: http.MethodGet,
+		path:   expand("/v1/properties/{hotel_id}/guests", hotelID),
+		query:  params.query(),
+	}, options)
+}
+
+// ListGuestsAll returns what ListGuests returns, from all pages. Pages are read when they are needed.
+func (group *PropertiesAPI) ListGuestsAll(ctx context.Context, hotelID string, params *ListGuestsParams, options ...Option) *Iterator[GuestItem] {
+	var next ListGuestsParams
+	if params != nil {
+		next = *params
+	}
+	return &Iterator[GuestItem]{next: func(cursor string) (*page[GuestItem], error) {
+		if cursor != "" {
+			next.Cursor = cursor
+		}
+		result, err := group.ListGuests(ctx, hotelID, &next, options...)
+		if err != nil {
+			return nil, err
+		}
+		return &page[GuestItem]{items: result.Items, cursor: result.NextCursor, unreachable: result.Unreachable}, nil
+	}}
+}
+
 // ListInHouseParams are the parameters of Properties.ListInHouse.
 type ListInHouseParams struct {
 	// The hotel's local date
@@ -3150,13 +3806,13 @@ func (params *ListInHouseParams) query() url.Values {
 
 // ListInHouse: List the in-house guests of a date.
 //
-// For today, the guests who are checked in now: with those who leave today or stay past their departure, and
-// without those who have not arrived. For another date, the reservations whose stay includes its night.
+// For today, the stays that are checked in now: with those who leave today or stay past their departure, and
+// without those who have not arrived. For another date, the stays that include its night.
 //
 // Scope: `reservations:read` or `desk:write` or `billing:write` or `refunds:write` or `exports:read` or
 // `hotel:manage`.
-func (group *PropertiesAPI) ListInHouse(ctx context.Context, hotelID string, params *ListInHouseParams, options ...Option) (*ReservationPage, error) {
-	return send[ReservationPage](ctx, group.client, call{
+func (group *PropertiesAPI) ListInHouse(ctx context.Context, hotelID string, params *ListInHouseParams, options ...Option) (*HotelStayPage, error) {
+	return send[HotelStayPage](ctx, group.client, call{
 		method: http.MethodGet,
 		path:   expand("/v1/properties/{hotel_id}/in-house", hotelID),
 		query:  params.query(),
@@ -3164,12 +3820,12 @@ func (group *PropertiesAPI) ListInHouse(ctx context.Context, hotelID string, par
 }
 
 // ListInHouseAll returns what ListInHouse returns, from all pages. Pages are read when they are needed.
-func (group *PropertiesAPI) ListInHouseAll(ctx context.Context, hotelID string, params *ListInHouseParams, options ...Option) *Iterator[Reservation] {
+func (group *PropertiesAPI) ListInHouseAll(ctx context.Context, hotelID string, params *ListInHouseParams, options ...Option) *Iterator[HotelStay] {
 	var next ListInHouseParams
 	if params != nil {
 		next = *params
 	}
-	return &Iterator[Reservation]{next: func(cursor string) (*page[Reservation], error) {
+	return &Iterator[HotelStay]{next: func(cursor string) (*page[HotelStay], error) {
 		if cursor != "" {
 			next.Cursor = cursor
 		}
@@ -3177,7 +3833,7 @@ func (group *PropertiesAPI) ListInHouseAll(ctx context.Context, hotelID string, 
 		if err != nil {
 			return nil, err
 		}
-		return &page[Reservation]{items: result.Items, cursor: result.NextCursor, unreachable: result.Unreachable}, nil
+		return &page[HotelStay]{items: result.Items, cursor: result.NextCursor, unreachable: result.Unreachable}, nil
 	}}
 }
 
@@ -3241,6 +3897,56 @@ func (group *PropertiesAPI) ListInvoicesAll(ctx context.Context, hotelID string,
 	}}
 }
 
+// ListOptionsParams are the parameters of Properties.ListOptions.
+type ListOptionsParams struct {
+	// The maximum number of items of the page.
+	Limit int32
+	// The `next_cursor` of the previous page. Valid for the same filters and order only.
+	Cursor string
+}
+
+func (params *ListOptionsParams) query() url.Values {
+	query := url.Values{}
+	if params != nil {
+		set(query, "limit", params.Limit)
+		set(query, "cursor", params.Cursor)
+	}
+	return query
+}
+
+// ListOptions: List open options.
+//
+// The holds that staff has made with `option_until`, by that date. Confirm one to accept it for the guest, and
+// cancel it to release its rooms.
+//
+// Scope: `reservations:read` or `desk:write` or `billing:write` or `refunds:write` or `exports:read` or
+// `hotel:manage`.
+func (group *PropertiesAPI) ListOptions(ctx context.Context, hotelID string, params *ListOptionsParams, options ...Option) (*ReservationPage, error) {
+	return send[ReservationPage](ctx, group.client, call{
+		method: http.MethodGet,
+		path:   expand("/v1/properties/{hotel_id}/options", hotelID),
+		query:  params.query(),
+	}, options)
+}
+
+// ListOptionsAll returns what ListOptions returns, from all pages. Pages are read when they are needed.
+func (group *PropertiesAPI) ListOptionsAll(ctx context.Context, hotelID string, params *ListOptionsParams, options ...Option) *Iterator[Reservation] {
+	var next ListOptionsParams
+	if params != nil {
+		next = *params
+	}
+	return &Iterator[Reservation]{next: func(cursor string) (*page[Reservation], error) {
+		if cursor != "" {
+			next.Cursor = cursor
+		}
+		result, err := group.ListOptions(ctx, hotelID, &next, options...)
+		if err != nil {
+			return nil, err
+		}
+		return &page[Reservation]{items: result.Items, cursor: result.NextCursor, unreachable: result.Unreachable}, nil
+	}}
+}
+
 // ListOverdueArrivalsParams are the parameters of Properties.ListOverdueArrivals.
 type ListOverdueArrivalsParams struct {
 	// The hotel's local date
@@ -3264,14 +3970,13 @@ func (params *ListOverdueArrivalsParams) query() url.Values {
 
 // ListOverdueArrivals: List overdue arrivals.
 //
-// For the night audit: confirmed reservations with a check-in in the 60 days before the date whose guests are
-// neither checked in nor marked as no-shows. They stay confirmed until staff checks them in or, after the stay,
-// out, marks them as no-shows, or cancels them.
+// For the night audit: the stays with a check-in in the 60 days before the date that are still expected. They
+// stay so until staff checks them in or, after their last night, out, marks them as no-shows, or cancels them.
 //
 // Scope: `reservations:read` or `desk:write` or `billing:write` or `refunds:write` or `exports:read` or
 // `hotel:manage`.
-func (group *PropertiesAPI) ListOverdueArrivals(ctx context.Context, hotelID string, params *ListOverdueArrivalsParams, options ...Option) (*ReservationPage, error) {
-	return send[ReservationPage](ctx, group.client, call{
+func (group *PropertiesAPI) ListOverdueArrivals(ctx context.Context, hotelID string, params *ListOverdueArrivalsParams, options ...Option) (*HotelStayPage, error) {
+	return send[HotelStayPage](ctx, group.client, call{
 		method: http.MethodGet,
 		path:   expand("/v1/properties/{hotel_id}/overdue-arrivals", hotelID),
 		query:  params.query(),
@@ -3279,12 +3984,12 @@ func (group *PropertiesAPI) ListOverdueArrivals(ctx context.Context, hotelID str
 }
 
 // ListOverdueArrivalsAll returns what ListOverdueArrivals returns, from all pages. Pages are read when they are needed.
-func (group *PropertiesAPI) ListOverdueArrivalsAll(ctx context.Context, hotelID string, params *ListOverdueArrivalsParams, options ...Option) *Iterator[Reservation] {
+func (group *PropertiesAPI) ListOverdueArrivalsAll(ctx context.Context, hotelID string, params *ListOverdueArrivalsParams, options ...Option) *Iterator[HotelStay] {
 	var next ListOverdueArrivalsParams
 	if params != nil {
 		next = *params
 	}
-	return &Iterator[Reservation]{next: func(cursor string) (*page[Reservation], error) {
+	return &Iterator[HotelStay]{next: func(cursor string) (*page[HotelStay], error) {
 		if cursor != "" {
 			next.Cursor = cursor
 		}
@@ -3292,7 +3997,7 @@ func (group *PropertiesAPI) ListOverdueArrivalsAll(ctx context.Context, hotelID 
 		if err != nil {
 			return nil, err
 		}
-		return &page[Reservation]{items: result.Items, cursor: result.NextCursor, unreachable: result.Unreachable}, nil
+		return &page[HotelStay]{items: result.Items, cursor: result.NextCursor, unreachable: result.Unreachable}, nil
 	}}
 }
 
@@ -3490,6 +4195,137 @@ func (group *PropertiesAPI) ListRatePlansAll(ctx context.Context, hotelID string
 	}}
 }
 
+// ListRegisterParams are the parameters of Properties.ListRegister.
+type ListRegisterParams struct {
+	// The first date of arrival
+	// Required.
+	From string
+	// The last date of arrival, included
+	// Required.
+	To string
+	// The maximum number of items of the page.
+	Limit int32
+	// The `next_cursor` of the previous page. Valid for the same filters and order only.
+	Cursor string
+}
+
+func (params *ListRegisterParams) query() url.Values {
+	query := url.Values{}
+	if params != nil {
+		set(query, "from", params.From)
+		set(query, "to", params.To)
+		set(query, "limit", params.Limit)
+		set(query, "cursor", params.Cursor)
+	}
+	return query
+}
+
+// ListRegister: List the guest register.
+//
+// The registered stays that begin in a period of at most two years, by their date of arrival. Stays that were
+// cancelled or did not come have no entry. With `Accept: text/csv` it is one file for the whole period, with a
+// row for each person.
+//
+// Scope: `desk:write` or `exports:read` or `hotel:manage`.
+func (group *PropertiesAPI) ListRegister(ctx context.Context, hotelID string, params *ListRegisterParams, options ...Option) (*RegisterEntryPage, error) {
+	return send[RegisterEntryPage](ctx, group.client, call{
+		method: http.MethodGet,
+		path:   expand("/v1/properties/{hotel_id}/register", hotelID),
+		query:  params.query(),
+	}, options)
+}
+
+// ListRegisterAll returns what ListRegister returns, from all pages. Pages are read when they are needed.
+func (group *PropertiesAPI) ListRegisterAll(ctx context.Context, hotelID string, params *ListRegisterParams, options ...Option) *Iterator[RegisterEntry] {
+	var next ListRegisterParams
+	if params != nil {
+		next = *params
+	}
+	return &Iterator[RegisterEntry]{next: func(cursor string) (*page[RegisterEntry], error) {
+		if cursor != "" {
+			next.Cursor = cursor
+		}
+		result, err := group.ListRegister(ctx, hotelID, &next, options...)
+		if err != nil {
+			return nil, err
+		}
+		return &page[RegisterEntry]{items: result.Items, cursor: result.NextCursor, unreachable: result.Unreachable}, nil
+	}}
+}
+
+// ListPropertyReservationsParams are the parameters of Properties.ListReservations.
+type ListPropertyReservationsParams struct {
+	// The dates that `from` and `to` apply to: the arrival (the default), any night of the stay, or the day of the
+	// booking
+	DateType BookingDateType
+	// The first date
+	From string
+	// The last date, included
+	To string
+	// Only with this status
+	Status ReservationStatus
+	// Only from `website`, `front_desk`, `partner`, `channel` or `import`, or from the channel with this name
+	Source string
+	// Only of this company
+	CompanyID string
+	// Only pick-ups of this block
+	BlockID string
+	// The maximum number of items of the page.
+	Limit int32
+	// The `next_cursor` of the previous page. Valid for the same filters and order only.
+	Cursor string
+}
+
+func (params *ListPropertyReservationsParams) query() url.Values {
+	query := url.Values{}
+	if params != nil {
+		set(query, "date_type", params.DateType)
+		set(query, "from", params.From)
+		set(query, "to", params.To)
+		set(query, "status", params.Status)
+		set(query, "source", params.Source)
+		set(query, "company_id", params.CompanyID)
+		set(query, "block_id", params.BlockID)
+		set(query, "limit", params.Limit)
+		set(query, "cursor", params.Cursor)
+	}
+	return query
+}
+
+// ListReservations: List the reservations of a property.
+//
+// All that were confirmed: by check-in date, or with `date_type=booking` in the order of their creation. A page
+// can be short, even empty, and still have a next page. With `Accept: text/csv` it is one file with all that
+// match, and a row for each.
+//
+// Scope: `reservations:read` or `desk:write` or `billing:write` or `refunds:write` or `exports:read` or
+// `hotel:manage`.
+func (group *PropertiesAPI) ListReservations(ctx context.Context, hotelID string, params *ListPropertyReservationsParams, options ...Option) (*ReservationPage, error) {
+	return send[ReservationPage](ctx, group.client, call{
+		method: http.MethodGet,
+		path:   expand("/v1/properties/{hotel_id}/reservations", hotelID),
+		query:  params.query(),
+	}, options)
+}
+
+// ListReservationsAll returns what ListReservations returns, from all pages. Pages are read when they are needed.
+func (group *PropertiesAPI) ListReservationsAll(ctx context.Context, hotelID string, params *ListPropertyReservationsParams, options ...Option) *Iterator[Reservation] {
+	var next ListPropertyReservationsParams
+	if params != nil {
+		next = *params
+	}
+	return &Iterator[Reservation]{next: func(cursor string) (*page[Reservation], error) {
+		if cursor != "" {
+			next.Cursor = cursor
+		}
+		result, err := group.ListReservations(ctx, hotelID, &next, options...)
+		if err != nil {
+			return nil, err
+		}
+		return &page[Reservation]{items: result.Items, cursor: result.NextCursor, unreachable: result.Unreachable}, nil
+	}}
+}
+
 // ListRoomTypesParams are the parameters of Properties.ListRoomTypes.
 type ListRoomTypesParams struct {
 	// The maximum number of items of the page. If omitted, the page has all items.
@@ -3591,6 +4427,83 @@ func (group *PropertiesAPI) ListRoomsAll(ctx context.Context, hotelID string, pa
 	}}
 }
 
+// ListStaysParams are the parameters of Properties.ListStays.
+type ListStaysParams struct {
+	// The status; by default `in_house`
+	Status StayStatus
+	// Only in the room with this number on its door. Case is ignored.
+	RoomNumber string
+	// The check-out date of stays that are `in_house` or `departed`, and the check-in date of others. By default,
+	// all that are in house are listed, and for other statuses the hotel's business date counts.
+	Date string
+	// The maximum number of items of the page. If omitted, the page has all items.
+	Limit int32
+	// The `next_cursor` of the previous page. Valid for the same filters and order only.
+	Cursor string
+}
+
+func (params *ListStaysParams) query() url.Values {
+	query := url.Values{}
+	if params != nil {
+		set(query, "status", params.Status)
+		set(query, "room_number", params.RoomNumber)
+		set(query, "date", params.Date)
+		set(query, "limit", params.Limit)
+		set(query, "cursor", params.Cursor)
+	}
+	return query
+}
+
+// ListStays: List stays by status and room.
+//
+// One item for each room. A [till](/docs/guides/tills) finds the guest of a room with it, and charges the stay
+// by its `id` and `reservation_id`. With `folio:write` alone, only stays that are in house can be listed,
+// without their dates and amounts.
+//
+// Scope: `folio:write` or `reservations:read` or `desk:write` or `billing:write` or `refunds:write` or
+// `exports:read` or `hotel:manage`.
+func (group *PropertiesAPI) ListStays(ctx context.Context, hotelID string, params *ListStaysParams, options ...Option) (*HotelStayPage, error) {
+	return send[HotelStayPage](ctx, group.client, call{
+		method: http.MethodGet,
+		path:   expand("/v1/properties/{hotel_id}/stays", hotelID),
+		query:  params.query(),
+	}, options)
+}
+
+// ListStaysAll returns what ListStays returns, from all pages. Pages are read when they are needed.
+func (group *PropertiesAPI) ListStaysAll(ctx context.Context, hotelID string, params *ListStaysParams, options ...Option) *Iterator[HotelStay] {
+	var next ListStaysParams
+	if params != nil {
+		next = *params
+	}
+	return &Iterator[HotelStay]{next: func(cursor string) (*page[HotelStay], error) {
+		if cursor != "" {
+			next.Cursor = cursor
+		}
+		result, err := group.ListStays(ctx, hotelID, &next, options...)
+		if err != nil {
+			return nil, err
+		}
+		return &page[HotelStay]{items: result.Items, cursor: result.NextCursor, unreachable: result.Unreachable}, nil
+	}}
+}
+
+// MergeGuests: Merge a duplicate into a guest.
+//
+// The reservations and notes of the duplicate move to the guest, whose details keep their values and get those
+// that they lack. The id of the duplicate then stands for the guest. It cannot be undone, and repeating it
+// changes nothing. 422 if the duplicate has more than 200 reservations: merge the other way round.
+//
+// Scope: `desk:write` or `hotel:manage`.
+func (group *PropertiesAPI) MergeGuests(ctx context.Context, hotelID string, guestID string, body *GuestMerge, options ...Option) (*GuestRecord, error) {
+	return send[GuestRecord](ctx, group.client, call{
+		method: http.MethodPost,
+		path:   expand("/v1/properties/{hotel_id}/guests/{guest_id}/merge", hotelID, guestID),
+		body:   optional(body),
+		keyed:  true,
+	}, options)
+}
+
 // PutChannelReservation: Deliver a portal's reservation.
 //
 // Creates, changes or cancels it, with the portal's own prices. Safe to repeat, and in any order. Restrictions
@@ -3626,6 +4539,19 @@ func (group *PropertiesAPI) RefreshCalendarFeed(ctx context.Context, hotelID str
 	}, options)
 }
 
+// ReleaseBlock: Release a block.
+//
+// Puts its remaining rooms back on sale before its cut-off, and ends its `promo_code`. Its reservations stay.
+//
+// Scope: `desk:write` or `hotel:manage`.
+func (group *PropertiesAPI) ReleaseBlock(ctx context.Context, hotelID string, blockID string, options ...Option) (*Block, error) {
+	return send[Block](ctx, group.client, call{
+		method: http.MethodPost,
+		path:   expand("/v1/properties/{hotel_id}/blocks/{block_id}/release", hotelID, blockID),
+		keyed:  true,
+	}, options)
+}
+
 // RemoveStaffMember: Remove a member of staff.
 //
 // The user is signed out. Nobody can remove themselves: 409 `own-role`.
@@ -3647,6 +4573,20 @@ func (group *PropertiesAPI) ReplaceRoomCalendarLink(ctx context.Context, hotelID
 	return send[RoomCalendarLink](ctx, group.client, call{
 		method: http.MethodPost,
 		path:   expand("/v1/properties/{hotel_id}/rooms/{room_id}/calendar-link", hotelID, roomID),
+		keyed:  true,
+	}, options)
+}
+
+// ReverseCompanyPayment: Reverse a payment of a company.
+//
+// For a payment that was recorded by mistake: no money moves, and its invoices are open again. Returns the
+// reversal. Repeating it changes nothing.
+//
+// Scope: `billing:write` or `hotel:manage`.
+func (group *PropertiesAPI) ReverseCompanyPayment(ctx context.Context, hotelID string, companyID string, entryNumber int64, options ...Option) (*CompanyEntry, error) {
+	return send[CompanyEntry](ctx, group.client, call{
+		method: http.MethodPost,
+		path:   expand("/v1/properties/{hotel_id}/companies/{company_id}/entries/{entry_number}/reverse", hotelID, companyID, entryNumber),
 		keyed:  true,
 	}, options)
 }
@@ -3731,6 +4671,34 @@ func (group *PropertiesAPI) Update(ctx context.Context, hotelID string, body *Pr
 	}, options)
 }
 
+// UpdateBlock: Change a block.
+//
+// Makes it definite, cancels it, moves its cut-off, or replaces its `rooms`. It cannot have fewer rooms than are
+// picked up: 409 `inventory-below-taken` names the `night`. Its reservations keep their prices and payers.
+//
+// Scope: `desk:write` or `hotel:manage`.
+func (group *PropertiesAPI) UpdateBlock(ctx context.Context, hotelID string, blockID string, body *BlockUpdate, options ...Option) (*Block, error) {
+	return send[Block](ctx, group.client, call{
+		method: http.MethodPatch,
+		path:   expand("/v1/properties/{hotel_id}/blocks/{block_id}", hotelID, blockID),
+		body:   optional(body),
+	}, options)
+}
+
+// UpdateCompany: Change a company.
+//
+// Its reservations keep their prices, payers and commission, and its invoices their address. A company cannot be
+// deleted: set `active` to false.
+//
+// Scope: `billing:write` or `hotel:manage`.
+func (group *PropertiesAPI) UpdateCompany(ctx context.Context, hotelID string, companyID string, body *CompanyUpdate, options ...Option) (*Company, error) {
+	return send[Company](ctx, group.client, call{
+		method: http.MethodPatch,
+		path:   expand("/v1/properties/{hotel_id}/companies/{company_id}", hotelID, companyID),
+		body:   optional(body),
+	}, options)
+}
+
 // UpdateExtra: Change an extra.
 //
 // With another name it gets another id. Reservations keep the price that they have booked.
@@ -3740,6 +4708,19 @@ func (group *PropertiesAPI) UpdateExtra(ctx context.Context, hotelID string, ext
 	return send[Extra](ctx, group.client, call{
 		method: http.MethodPatch,
 		path:   expand("/v1/properties/{hotel_id}/extras/{extra_id}", hotelID, extraID),
+		body:   optional(body),
+	}, options)
+}
+
+// UpdateGuest: Change a guest.
+//
+// The guest's reservations keep their own contact details, to which their mails are sent.
+//
+// Scope: `desk:write` or `hotel:manage`.
+func (group *PropertiesAPI) UpdateGuest(ctx context.Context, hotelID string, guestID string, body *GuestRecordUpdate, options ...Option) (*GuestRecord, error) {
+	return send[GuestRecord](ctx, group.client, call{
+		method: http.MethodPatch,
+		path:   expand("/v1/properties/{hotel_id}/guests/{guest_id}", hotelID, guestID),
 		body:   optional(body),
 	}, options)
 }
@@ -3825,6 +4806,23 @@ func (group *PropertiesAPI) UpdateStaffMember(ctx context.Context, hotelID strin
 
 // ReservationsAPI has the operations of this group.
 type ReservationsAPI struct{ client *Client }
+
+// AddStays: Add rooms.
+//
+// For staff: adds rooms of any type and dates to a reservation that is confirmed or checked in. They have the
+// price and the terms of their offer, and are the last of `stays`; the other rooms stay as they are. No payment
+// is awaited. A reservation has up to 50 rooms within 60 nights (422). 409 `sold-out`, `stop-sell` or
+// `stay-restricted`, 410 `offer-expired`. Repeating it adds nothing, unless `If-Match` has the present version.
+//
+// Scope: `desk:write` or `hotel:manage`.
+func (group *ReservationsAPI) AddStays(ctx context.Context, reservationID string, body *ReservationStaysCreate, options ...Option) (*Reservation, error) {
+	return send[Reservation](ctx, group.client, call{
+		method: http.MethodPost,
+		path:   expand("/v1/reservations/{reservation_id}/stays", reservationID),
+		body:   optional(body),
+		keyed:  true,
+	}, options)
+}
 
 // AssignRoom: Put a stay into a room.
 //
@@ -3946,15 +4944,29 @@ func (group *ReservationsAPI) ChargeSavedCard(ctx context.Context, reservationID
 
 // CheckIn: Check a guest in.
 //
-// Allowed from the beginning of the check-in date to 11:00 on the check-out date, the hotel's local time;
-// otherwise 409 `wrong-day` with `from` and `until`. `warnings` says if a room is dirty, still occupied or
-// missing.
+// Checks in all rooms whose time has come: from the beginning of their check-in date to 11:00 on their check-out
+// date, the hotel's local time; otherwise 409 `wrong-day` with `from` and `until`. `warnings` says if a room is
+// dirty, still occupied or missing.
 //
 // Scope: `desk:write` or `hotel:manage`.
 func (group *ReservationsAPI) CheckIn(ctx context.Context, reservationID string, options ...Option) (*Reservation, error) {
 	return send[Reservation](ctx, group.client, call{
 		method: http.MethodPost,
 		path:   expand("/v1/reservations/{reservation_id}/check-in", reservationID),
+		keyed:  true,
+	}, options)
+}
+
+// CheckInStay: Check one room in.
+//
+// Like `checkIn`, and the other rooms stay as they are. 409 `wrong-status` with the `stay_status` if the room is
+// not expected.
+//
+// Scope: `desk:write` or `hotel:manage`.
+func (group *ReservationsAPI) CheckInStay(ctx context.Context, reservationID string, stayID string, options ...Option) (*Reservation, error) {
+	return send[Reservation](ctx, group.client, call{
+		method: http.MethodPost,
+		path:   expand("/v1/reservations/{reservation_id}/stays/{stay_id}/check-in", reservationID, stayID),
 		keyed:  true,
 	}, options)
 }
@@ -3975,18 +4987,48 @@ func (params *CheckOutParams) query() url.Values {
 
 // CheckOut: Check a guest out.
 //
-// Before the last night it is an early departure: the nights from `departed_on` on are released and taken off
-// the folio, with their tourist taxes. They incur the fee of the cancellation policy, unless the body sets
-// another. The rest is refunded at the end of the hotel's day. After the stay, a confirmed reservation can be
-// checked out too: its check-in was not recorded. `warnings` has `open_balance` if an amount is still due. A
-// guest who is still checked in after the day of departure gets 409 `overstayed`: extend the stay first, or send
-// `keep_price`.
+// Checks out all rooms that are in house. Before the last night it is an early departure: the nights from
+// `departed_on` on are released and taken off the folio, with their tourist taxes. They incur the fee of the
+// cancellation policy, unless the body sets another. The rest is refunded at the end of the hotel's day. After
+// the stay, a confirmed reservation can be checked out too: its check-in was not recorded. `warnings` has
+// `open_balance` if an amount is still due. A guest who is still checked in after the day of departure gets 409
+// `overstayed`: extend the stay first, or send `keep_price`.
 //
 // Scope: `desk:write` or `hotel:manage`.
 func (group *ReservationsAPI) CheckOut(ctx context.Context, reservationID string, body *ReservationCheckOut, params *CheckOutParams, options ...Option) (*Reservation, error) {
 	return send[Reservation](ctx, group.client, call{
 		method: http.MethodPost,
 		path:   expand("/v1/reservations/{reservation_id}/check-out", reservationID),
+		query:  params.query(),
+		body:   optional(body),
+		keyed:  true,
+	}, options)
+}
+
+// CheckOutStayParams are the parameters of Reservations.CheckOutStay.
+type CheckOutStayParams struct {
+	// If true, nothing changes: the response shows the reservation as it would be
+	DryRun *bool
+}
+
+func (params *CheckOutStayParams) query() url.Values {
+	query := url.Values{}
+	if params != nil {
+		set(query, "dry_run", params.DryRun)
+	}
+	return query
+}
+
+// CheckOutStay: Check one room out.
+//
+// Like `checkOut`, and the other rooms stay as they are. An early departure releases the nights of this room,
+// and has the fee of its own cancellation policy.
+//
+// Scope: `desk:write` or `hotel:manage`.
+func (group *ReservationsAPI) CheckOutStay(ctx context.Context, reservationID string, stayID string, body *ReservationCheckOut, params *CheckOutStayParams, options ...Option) (*Reservation, error) {
+	return send[Reservation](ctx, group.client, call{
+		method: http.MethodPost,
+		path:   expand("/v1/reservations/{reservation_id}/stays/{stay_id}/check-out", reservationID, stayID),
 		query:  params.query(),
 		body:   optional(body),
 		keyed:  true,
@@ -4000,6 +5042,9 @@ func (group *ReservationsAPI) CheckOut(ctx context.Context, reservationID string
 // account, the guest is mailed a code, at most once a minute: 409 `email-code-required`, and 422 for a wrong
 // code. 409 `too-many-holds` if a limit is reached and nothing can be paid. Partners and staff have no limits
 // and need no code. Confirming again returns the same reservation.
+//
+// It also accepts an option. If staff confirms one that awaits a payment, that amount becomes a deposit with a
+// due date.
 //
 // Scope: `reservations:write` or `desk:write` or `hotel:manage`.
 func (group *ReservationsAPI) Confirm(ctx context.Context, reservationID string, body *ReservationConfirm, options ...Option) (*Reservation, error) {
@@ -4032,10 +5077,10 @@ func (group *ReservationsAPI) Create(ctx context.Context, body *ReservationCreat
 // CreateFolioLine: Post a line to a folio.
 //
 // A charge or an extra becomes an `incidental`: it is due at the hotel, and is no part of the reservation's
-// `total`. With `folio:write` alone, only a reservation that is `checked_in` can be charged. With `desk:write`,
-// so can one that is `confirmed` or `checked_out`. Any other gets 409 `wrong-status`. A discount needs
-// `refunds:write`. A `reference` that you have used with other content gets 409 `line-reference-taken`.
-// `If-Match` and `ETag` have the version of the reservation.
+// `total`. With `folio:write` alone, only guests who are checked in can be charged. With `desk:write`, so can
+// one that is `confirmed` or `checked_out`. Any other gets 409 `wrong-status`. A discount needs `refunds:write`.
+// A `reference` that you have used with other content gets 409 `line-reference-taken`. `If-Match` and `ETag`
+// have the version of the reservation.
 //
 // Scope: `folio:write` or `desk:write` or `refunds:write` or `hotel:manage`.
 func (group *ReservationsAPI) CreateFolioLine(ctx context.Context, reservationID string, body *FolioLineCreate, options ...Option) (*FolioLine, error) {
@@ -4049,8 +5094,9 @@ func (group *ReservationsAPI) CreateFolioLine(ctx context.Context, reservationID
 
 // CreateInvoice: Issue an invoice.
 //
-// To split a bill, name the `lines` that a company pays. An open amount is then neither asked of the guest nor
-// charged to the saved card; record its `bank_transfer` with `POST /v1/payments`. The property needs a `vat_id`.
+// It has the charges of one `payer`, or some of them. With days to pay, its open amount is neither asked of the
+// guest nor charged to the saved card; record its `bank_transfer` with `POST /v1/payments`. The property needs a
+// `vat_id`.
 //
 // Scope: `billing:write` or `hotel:manage`.
 func (group *ReservationsAPI) CreateInvoice(ctx context.Context, reservationID string, body *InvoiceCreate, options ...Option) (*Invoice, error) {
@@ -4076,15 +5122,18 @@ func (group *ReservationsAPI) CreateNote(ctx context.Context, reservationID stri
 	}, options)
 }
 
-// DeleteGuestNote: Remove a note about a guest.
+// ExtendOption: Extend an option.
 //
-// Repeating it changes nothing.
+// Gives an open option another last day, and mails the guest the offer again. The due date of its deposit moves
+// with it. 409 `wrong-status` once it is accepted, released or expired.
 //
 // Scope: `desk:write` or `hotel:manage`.
-func (group *ReservationsAPI) DeleteGuestNote(ctx context.Context, reservationID string, noteID string, options ...Option) error {
-	return sendForNothing(ctx, group.client, call{
-		method: http.MethodDelete,
-		path:   expand("/v1/reservations/{reservation_id}/notes/{note_id}", reservationID, noteID),
+func (group *ReservationsAPI) ExtendOption(ctx context.Context, reservationID string, body *ReservationExtendOption, options ...Option) (*Reservation, error) {
+	return send[Reservation](ctx, group.client, call{
+		method: http.MethodPost,
+		path:   expand("/v1/reservations/{reservation_id}/extend-option", reservationID),
+		body:   optional(body),
+		keyed:  true,
 	}, options)
 }
 
@@ -4144,7 +5193,8 @@ func (group *ReservationsAPI) GetConfirmation(ctx context.Context, reservationID
 // GetFolio: Get the folio of a reservation.
 //
 // Its charges, payments and refunds. The folio is empty until the reservation is confirmed. The bearer of the
-// secret link in a guest's mail needs no token: the link's `key` is enough.
+// secret link in a guest's mail needs no token: the link's `key` is enough. Only staff gets the descriptions of
+// the incidentals that other guests pay.
 //
 // Scope: `reservations:read` or `desk:write` or `billing:write` or `refunds:write` or `exports:read` or
 // `hotel:manage`.
@@ -4155,29 +5205,17 @@ func (group *ReservationsAPI) GetFolio(ctx context.Context, reservationID string
 	}, options)
 }
 
-// GetGuestProfile: Get the profile of a reservation's guest.
+// GetRegistration: Get the registration form of a stay.
 //
-// The guest's stays at this property, and the notes that were added with `about_guest`.
-//
-// Scope: `reservations:read` or `desk:write` or `billing:write` or `refunds:write` or `exports:read` or
-// `hotel:manage`.
-func (group *ReservationsAPI) GetGuestProfile(ctx context.Context, reservationID string, options ...Option) (*GuestProfile, error) {
-	return send[GuestProfile](ctx, group.client, call{
-		method: http.MethodGet,
-		path:   expand("/v1/reservations/{reservation_id}/guest-profile", reservationID),
-	}, options)
-}
-
-// GetRegistration: Get the registration form.
-//
-// 404 until the guest has checked in online, or staff has entered it.
+// 404 until the guest has checked in online or staff has entered it, and after its retention. The `ETag` is the
+// version of the reservation.
 //
 // Scope: `reservations:read` or `desk:write` or `billing:write` or `refunds:write` or `exports:read` or
 // `hotel:manage`.
-func (group *ReservationsAPI) GetRegistration(ctx context.Context, reservationID string, options ...Option) (*RegistrationForm, error) {
+func (group *ReservationsAPI) GetRegistration(ctx context.Context, reservationID string, stayID string, options ...Option) (*RegistrationForm, error) {
 	return send[RegistrationForm](ctx, group.client, call{
 		method: http.MethodGet,
-		path:   expand("/v1/reservations/{reservation_id}/registration", reservationID),
+		path:   expand("/v1/reservations/{reservation_id}/stays/{stay_id}/registration", reservationID, stayID),
 	}, options)
 }
 
@@ -4209,9 +5247,6 @@ type ListReservationsParams struct {
 	Reference string
 	// Only if changed at or after this instant. With `hotel_id`, the list is then in the order of the last changes
 	UpdatedSince time.Time
-	// With `hotel_id`: a part of the name, the phone number, the email address, the booking number or the reference.
-	// The latest check-in comes first, and other filters are not possible
-	Q string
 	// The maximum number of items of the page.
 	Limit int32
 	// The `next_cursor` of the previous page. Valid for the same filters and order only.
@@ -4227,7 +5262,6 @@ func (params *ListReservationsParams) query() url.Values {
 		set(query, "check_in_to", params.CheckInTo)
 		set(query, "reference", params.Reference)
 		set(query, "updated_since", params.UpdatedSince)
-		set(query, "q", params.Q)
 		set(query, "limit", params.Limit)
 		set(query, "cursor", params.Cursor)
 	}
@@ -4366,11 +5400,28 @@ func (group *ReservationsAPI) ListInvoicesAll(ctx context.Context, reservationID
 	}}
 }
 
+// MoveFolioLines: Move charges to another payer.
+//
+// Each gets a reversal and a copy with `moved_from`. Payments, and charges on a valid invoice, cannot move. A
+// payer who has paid for the charges is then owed that money: it is refunded only when staff refunds the
+// payment. 409 `not-payable` while a payment is open. Repeating it changes nothing. `If-Match` and `ETag` have
+// the version of the reservation.
+//
+// Scope: `billing:write` or `hotel:manage`.
+func (group *ReservationsAPI) MoveFolioLines(ctx context.Context, reservationID string, body *FolioLinesMove, options ...Option) (*Folio, error) {
+	return send[Folio](ctx, group.client, call{
+		method: http.MethodPost,
+		path:   expand("/v1/reservations/{reservation_id}/folio/move-lines", reservationID),
+		body:   optional(body),
+		keyed:  true,
+	}, options)
+}
+
 // NoShow: Mark a reservation as a no-show.
 //
-// Allowed from the time of the check-in date at which check-in begins. Incurs the cancellation fee at that time,
-// and releases the rooms. The rest is refunded at the end of the day, because until then the no-show can be
-// undone.
+// For all rooms that are still expected, from the time of their check-in date at which check-in begins. Incurs
+// the cancellation fee at that time, and releases the rooms. The rest is refunded at the end of the day, because
+// until then the no-show can be undone.
 //
 // Scope: `desk:write` or `hotel:manage`.
 func (group *ReservationsAPI) NoShow(ctx context.Context, reservationID string, options ...Option) (*Reservation, error) {
@@ -4378,6 +5429,31 @@ func (group *ReservationsAPI) NoShow(ctx context.Context, reservationID string, 
 		method: http.MethodPost,
 		path:   expand("/v1/reservations/{reservation_id}/no-show", reservationID),
 		keyed:  true,
+	}, options)
+}
+
+// NoShowStay: Mark one room as a no-show.
+//
+// Like `noShow`, and the other rooms stay as they are. It has the fee of its own cancellation policy.
+//
+// Scope: `desk:write` or `hotel:manage`.
+func (group *ReservationsAPI) NoShowStay(ctx context.Context, reservationID string, stayID string, options ...Option) (*Reservation, error) {
+	return send[Reservation](ctx, group.client, call{
+		method: http.MethodPost,
+		path:   expand("/v1/reservations/{reservation_id}/stays/{stay_id}/no-show", reservationID, stayID),
+		keyed:  true,
+	}, options)
+}
+
+// RemoveCompany: Remove the company of a reservation.
+//
+// The company's charges that are on no invoice move to the booker. Repeating it changes nothing.
+//
+// Scope: `desk:write` or `hotel:manage`.
+func (group *ReservationsAPI) RemoveCompany(ctx context.Context, reservationID string, options ...Option) error {
+	return sendForNothing(ctx, group.client, call{
+		method: http.MethodDelete,
+		path:   expand("/v1/reservations/{reservation_id}/company", reservationID),
 	}, options)
 }
 
@@ -4452,15 +5528,45 @@ func (group *ReservationsAPI) SendPaymentLink(ctx context.Context, reservationID
 	}, options)
 }
 
-// SetRegistration: Fill in the registration form.
+// SetCompany: Set the company of a reservation.
 //
-// Replaces the earlier one. Possible from the confirmation until check-out.
+// For a reservation that was confirmed. Its prices stay. Its charges that are on no invoice move to the
+// company's account or back, as `pays` states, and so do later ones. Nothing is refunded. A new company brings
+// its present commission.
+//
+// Scope: `desk:write` or `hotel:manage`.
+func (group *ReservationsAPI) SetCompany(ctx context.Context, reservationID string, body *ReservationCompanyCreate, options ...Option) (*Reservation, error) {
+	return send[Reservation](ctx, group.client, call{
+		method: http.MethodPut,
+		path:   expand("/v1/reservations/{reservation_id}/company", reservationID),
+		body:   optional(body),
+	}, options)
+}
+
+// SetFolioRouting: Set the payers of new charges.
+//
+// For example, the booker pays the rooms, and each guest their own minibar. With `move_lines`, the charges so
+// far are moved as by `moveFolioLines`. `If-Match` and `ETag` have the version of the reservation.
+//
+// Scope: `billing:write` or `hotel:manage`.
+func (group *ReservationsAPI) SetFolioRouting(ctx context.Context, reservationID string, body *FolioRoutingCreate, options ...Option) (*Folio, error) {
+	return send[Folio](ctx, group.client, call{
+		method: http.MethodPut,
+		path:   expand("/v1/reservations/{reservation_id}/folio/routing", reservationID),
+		body:   optional(body),
+	}, options)
+}
+
+// SetRegistration: Fill in the registration form of a stay.
+//
+// Enters the people of one room into the guest register, in place of earlier ones. The guest can from the
+// confirmation until the room is checked in, and staff also later.
 //
 // Scope: `reservations:write` or `desk:write` or `hotel:manage`.
-func (group *ReservationsAPI) SetRegistration(ctx context.Context, reservationID string, body *RegistrationForm, options ...Option) (*RegistrationForm, error) {
+func (group *ReservationsAPI) SetRegistration(ctx context.Context, reservationID string, stayID string, body *RegistrationForm, options ...Option) (*RegistrationForm, error) {
 	return send[RegistrationForm](ctx, group.client, call{
 		method: http.MethodPut,
-		path:   expand("/v1/reservations/{reservation_id}/registration", reservationID),
+		path:   expand("/v1/reservations/{reservation_id}/stays/{stay_id}/registration", reservationID, stayID),
 		body:   optional(body),
 	}, options)
 }
@@ -4503,6 +5609,44 @@ func (group *ReservationsAPI) UndoNoShow(ctx context.Context, reservationID stri
 	return send[Reservation](ctx, group.client, call{
 		method: http.MethodDelete,
 		path:   expand("/v1/reservations/{reservation_id}/no-show", reservationID),
+	}, options)
+}
+
+// UndoStayCheckIn: Undo the check-in of one room.
+//
+// Like `undoCheckIn`: the room is expected again.
+//
+// Scope: `desk:write` or `hotel:manage`.
+func (group *ReservationsAPI) UndoStayCheckIn(ctx context.Context, reservationID string, stayID string, options ...Option) (*Reservation, error) {
+	return send[Reservation](ctx, group.client, call{
+		method: http.MethodDelete,
+		path:   expand("/v1/reservations/{reservation_id}/stays/{stay_id}/check-in", reservationID, stayID),
+	}, options)
+}
+
+// UndoStayCheckOut: Undo the check-out of one room.
+//
+// Like `undoCheckOut`. Rooms that were checked out together return together if that has changed a charge of the
+// whole booking, such as a discount.
+//
+// Scope: `desk:write` or `hotel:manage`.
+func (group *ReservationsAPI) UndoStayCheckOut(ctx context.Context, reservationID string, stayID string, options ...Option) (*Reservation, error) {
+	return send[Reservation](ctx, group.client, call{
+		method: http.MethodDelete,
+		path:   expand("/v1/reservations/{reservation_id}/stays/{stay_id}/check-out", reservationID, stayID),
+	}, options)
+}
+
+// UndoStayNoShow: Undo the no-show of one room.
+//
+// Like `undoNoShow`. Rooms that were marked together return together if that has changed a charge of the whole
+// booking, such as a discount.
+//
+// Scope: `desk:write` or `hotel:manage`.
+func (group *ReservationsAPI) UndoStayNoShow(ctx context.Context, reservationID string, stayID string, options ...Option) (*Reservation, error) {
+	return send[Reservation](ctx, group.client, call{
+		method: http.MethodDelete,
+		path:   expand("/v1/reservations/{reservation_id}/stays/{stay_id}/no-show", reservationID, stayID),
 	}, options)
 }
 

@@ -140,11 +140,152 @@ const (
 	BedSofa   Bed = "sofa"
 )
 
+// Rooms that are set aside for a group.
+type Block struct {
+	// The hotel's page with the block's dates and rooms, for its guests.
+	BookingURL string `json:"booking_url"`
+	// The organiser.
+	CompanyID string `json:"company_id,omitempty"`
+	// The charges that go to the organiser; by default as for its other bookings. A change applies to later
+	// pick-ups.
+	CompanyPays CompanyPays `json:"company_pays,omitempty"`
+	// When it was created.
+	CreatedAt time.Time `json:"created_at"`
+	// The currency of the agreed prices.
+	Currency string `json:"currency"`
+	// When this business day ends, the rooms that are not picked up go back on sale. A new date sets them aside
+	// again.
+	CutOff string `json:"cut_off"`
+	// The property.
+	HotelID string `json:"hotel_id"`
+	// Its id.
+	ID string `json:"id"`
+	// The name of the group or the event. Guests who open the booking link see it.
+	Name string `json:"name"`
+	// The pick-up, by room type and night.
+	Nights []BlockNight `json:"nights"`
+	// The code with which guests and partners book from it. It works until the block is released or cancelled.
+	PromoCode string `json:"promo_code"`
+	// When its remaining rooms went back on sale.
+	ReleasedAt *time.Time `json:"released_at,omitempty"`
+	// The rooms, within 60 nights. Entries for the same room type and night add up.
+	Rooms []BlockRooms `json:"rooms"`
+	// Only a `definite` block takes rooms off sale. A `cancelled` one takes no bookings.
+	Status BlockStatus `json:"status"`
+	// When it was last changed or released. A pick-up does not count.
+	UpdatedAt time.Time `json:"updated_at"`
+}
+
+// Rooms that are set aside for a group.
+type BlockCreate struct {
+	// The organiser.
+	CompanyID string `json:"company_id,omitempty"`
+	// The charges that go to the organiser; by default as for its other bookings. A change applies to later
+	// pick-ups.
+	CompanyPays CompanyPays `json:"company_pays,omitempty"`
+	// When this business day ends, the rooms that are not picked up go back on sale. A new date sets them aside
+	// again.
+	CutOff string `json:"cut_off"`
+	// The name of the group or the event. Guests who open the booking link see it.
+	Name string `json:"name"`
+	// The rooms, within 60 nights. Entries for the same room type and night add up.
+	Rooms []BlockRoomsCreate `json:"rooms"`
+	// Only a `definite` block takes rooms off sale. A `cancelled` one takes no bookings.
+	Status BlockStatus `json:"status"`
+}
+
+// The pick-up of a room type on one night.
+type BlockNight struct {
+	// The date on which the night begins.
+	Date string `json:"date"`
+	// The number of rooms that its reservations hold or have booked. Those beyond `rooms` came from general
+	// inventory.
+	PickedUp int32 `json:"picked_up"`
+	// The room type.
+	RoomTypeID string `json:"room_type_id"`
+	// The number of rooms in the block.
+	Rooms int32 `json:"rooms"`
+	// The number of rooms that can still be picked up; 0 after the release.
+	RoomsLeft int32 `json:"rooms_left"`
+}
+
+// One page of a list.
+type BlockPage struct {
+	// The items of this page.
+	Items []Block `json:"items"`
+	// The cursor of the next page; null after the last page.
+	NextCursor *string `json:"next_cursor"`
+	// Present if shards did not answer, whose items are therefore missing: `reservations/3`. To get all items, list
+	// again later, from the first page.
+	Unreachable []string `json:"unreachable,omitempty"`
+}
+
+// Rooms of one type for some nights, at one rate.
+type BlockRooms struct {
+	// The agreed price of a room for each of these nights, for any number of guests, in minor units. Absent: the
+	// rate plan's prices.
+	Amount *int64 `json:"amount,omitempty"`
+	// The first night.
+	CheckIn string `json:"check_in"`
+	// The day after the last night.
+	CheckOut string `json:"check_out"`
+	// The number of rooms.
+	Count int32 `json:"count"`
+	// The rate plan, which can be a private one. Pick-ups have its meals and its terms.
+	RatePlanID string `json:"rate_plan_id"`
+	// The room type of the rate plan.
+	RoomTypeID string `json:"room_type_id"`
+}
+
+// Rooms of one type for some nights, at one rate.
+type BlockRoomsCreate struct {
+	// The agreed price of a room for each of these nights, for any number of guests, in minor units. Absent: the
+	// rate plan's prices.
+	Amount *int64 `json:"amount,omitempty"`
+	// The first night.
+	CheckIn string `json:"check_in"`
+	// The day after the last night.
+	CheckOut string `json:"check_out"`
+	// The number of rooms.
+	Count int32 `json:"count"`
+	// The rate plan, which can be a private one. Pick-ups have its meals and its terms.
+	RatePlanID string `json:"rate_plan_id"`
+}
+
+// Only a `definite` block takes rooms off sale. A `cancelled` one takes no bookings.
+type BlockStatus string
+
+const (
+	BlockStatusTentative BlockStatus = "tentative"
+	BlockStatusDefinite  BlockStatus = "definite"
+	BlockStatusCancelled BlockStatus = "cancelled"
+)
+
+// Changes. Absent members are unchanged.
+type BlockUpdate struct {
+	// The organiser.
+	CompanyID *Nullable[string] `json:"company_id,omitempty"`
+	// The charges that go to the organiser; by default as for its other bookings. A change applies to later
+	// pick-ups.
+	CompanyPays *Nullable[CompanyPays] `json:"company_pays,omitempty"`
+	// When this business day ends, the rooms that are not picked up go back on sale. A new date sets them aside
+	// again.
+	CutOff *string `json:"cut_off,omitempty"`
+	// The name of the group or the event. Guests who open the booking link see it.
+	Name *string `json:"name,omitempty"`
+	// The rooms, within 60 nights. Entries for the same room type and night add up.
+	Rooms *[]BlockRoomsCreate `json:"rooms,omitempty"`
+	// Only a `definite` block takes rooms off sale. A `cancelled` one takes no bookings.
+	Status *BlockStatus `json:"status,omitempty"`
+}
+
 // An extra of an offer or a reservation. One whose quantity has changed during the stay is listed once for each
 // period.
 type BookedExtra struct {
 	// Its price for all of these, in minor units, without a tax that is added.
 	Amount int64 `json:"amount"`
+	// True for a compulsory charge, which cannot be removed. Absent for an extra that was chosen.
+	Compulsory *bool `json:"compulsory,omitempty"`
 	// The date of its first charge.
 	Date string `json:"date"`
 	// The extra.
@@ -156,6 +297,15 @@ type BookedExtra struct {
 	// The number of items or persons.
 	Quantity int32 `json:"quantity"`
 }
+
+// The dates of a reservation that a filter applies to.
+type BookingDateType string
+
+const (
+	BookingDateTypeArrival BookingDateType = "arrival"
+	BookingDateTypeStay    BookingDateType = "stay"
+	BookingDateTypeBooking BookingDateType = "booking"
+)
 
 // The company or person that an invoice is addressed to.
 type Buyer struct {
@@ -249,6 +399,8 @@ type CalendarFeedPage struct {
 
 // A night of a room type.
 type CalendarNight struct {
+	// The part of `taken` that definite blocks keep for their guests.
+	Blocked int32 `json:"blocked"`
 	// Whether the day is closed to arrival.
 	ClosedToArrival bool `json:"closed_to_arrival"`
 	// Whether the day is closed to departure.
@@ -263,11 +415,11 @@ type CalendarNight struct {
 	Prices []NightPrice `json:"prices"`
 	// The number of rooms, if it differs from the room type's own; null: the same.
 	Rooms *int32 `json:"rooms"`
-	// The number of rooms that can be sold; 0 while the night is closed.
+	// The number of rooms that can be sold, with the room type's `max_overbooking`; 0 while the night is closed.
 	RoomsLeft int32 `json:"rooms_left"`
 	// Whether the night is closed for sale.
 	StopSell bool `json:"stop_sell"`
-	// The number of rooms held or sold.
+	// The number of rooms held, sold or blocked.
 	Taken int32 `json:"taken"`
 }
 
@@ -772,6 +924,288 @@ type ClusterVacuum struct {
 	Postponed []string `json:"postponed"`
 }
 
+// A firm, travel agent or tour operator that a property has rates for, bills, or pays commission.
+type Company struct {
+	// Whether it can get new reservations.
+	Active bool `json:"active"`
+	// Street and number.
+	Address string `json:"address"`
+	// Its order number or cost centre, which its invoices state.
+	BuyerReference string `json:"buyer_reference,omitempty"`
+	// The city, town or village.
+	City string `json:"city"`
+	// Its commission on room nights that were stayed, without taxes. A reservation keeps the rate that it was booked
+	// with.
+	CommissionPercent float64 `json:"commission_percent"`
+	// ISO 3166-1 alpha-2.
+	Country string `json:"country"`
+	// The address of its accounts department. Nothing is mailed to it automatically.
+	Email string `json:"email,omitempty"`
+	// The property.
+	HotelID string `json:"hotel_id"`
+	// `com_…`
+	ID string `json:"id"`
+	// The kind of its business.
+	Kind CompanyKind `json:"kind"`
+	// The language of its invoices (ISO 639-1); by default the property's.
+	Language string `json:"language,omitempty"`
+	// The name on its invoices.
+	Name string `json:"name"`
+	// The days from an invoice until it is due.
+	PaymentDays int32 `json:"payment_days"`
+	// The charges of new reservations that go to its account; by default `room`.
+	Pays CompanyPays `json:"pays"`
+	// Absent in places that have none.
+	Postcode string `json:"postcode,omitempty"`
+	// The code with which guests book its rate plans. No promotion and no other company of the property has it.
+	PromoCode string `json:"promo_code,omitempty"`
+	// Whether bookings by its code are billed as `pays` states. Then whoever knows the code can charge its account.
+	PromoCodeBillsAccount bool `json:"promo_code_bills_account"`
+	// The private rate plans that it can book, besides the public ones.
+	RatePlanIds []string `json:"rate_plan_ids"`
+	// The VAT id with its country prefix, or another tax number.
+	VatID string `json:"vat_id,omitempty"`
+}
+
+// The present state of a company's account.
+type CompanyAccount struct {
+	// Its open items by age.
+	Ages OpenAmounts `json:"ages"`
+	// The local date today.
+	Date string `json:"date"`
+	// The invoices that are not paid and the payments with credit, the oldest first; at most 5,000.
+	OpenItems []CompanyEntry `json:"open_items"`
+	// The reservations with charges that are on no invoice; the earliest 1,000.
+	UninvoicedReservations []UninvoicedReservation `json:"uninvoiced_reservations"`
+	// The sum of all charges that are on no invoice, also of nights to come.
+	UninvoicedTotal Balance `json:"uninvoiced_total"`
+}
+
+// The part of a payment that settles an invoice.
+type CompanyAllocation struct {
+	// The part.
+	Amount Money `json:"amount"`
+	// The `number` of the other entry.
+	EntryNumber int64 `json:"entry_number"`
+	// The invoice.
+	InvoiceID string `json:"invoice_id"`
+}
+
+// The room nights of a period that a company's guests have stayed.
+type CompanyCommission struct {
+	// The sum of the commission of all reservations.
+	Commission Balance `json:"commission"`
+	// The first night.
+	From string `json:"from"`
+	// By check-out.
+	Reservations []ReservationCommission `json:"reservations"`
+	// The number of room nights.
+	RoomNightCount int64 `json:"room_night_count"`
+	// Their price without taxes, and before discounts on the folio.
+	RoomRevenue Balance `json:"room_revenue"`
+	// The last night, included.
+	To string `json:"to"`
+}
+
+// A firm, travel agent or tour operator that a property has rates for, bills, or pays commission.
+type CompanyCreate struct {
+	// Whether it can get new reservations.
+	Active *bool `json:"active,omitempty"`
+	// Street and number.
+	Address string `json:"address"`
+	// Its order number or cost centre, which its invoices state.
+	BuyerReference string `json:"buyer_reference,omitempty"`
+	// The city, town or village.
+	City string `json:"city"`
+	// Its commission on room nights that were stayed, without taxes. A reservation keeps the rate that it was booked
+	// with.
+	CommissionPercent *float64 `json:"commission_percent,omitempty"`
+	// ISO 3166-1 alpha-2.
+	Country string `json:"country"`
+	// The address of its accounts department. Nothing is mailed to it automatically.
+	Email string `json:"email,omitempty"`
+	// The kind of its business.
+	Kind CompanyKind `json:"kind,omitempty"`
+	// The language of its invoices (ISO 639-1); by default the property's.
+	Language string `json:"language,omitempty"`
+	// The name on its invoices.
+	Name string `json:"name"`
+	// The days from an invoice until it is due.
+	PaymentDays *int32 `json:"payment_days,omitempty"`
+	// The charges of new reservations that go to its account; by default `room`.
+	Pays CompanyPays `json:"pays,omitempty"`
+	// Absent in places that have none.
+	Postcode string `json:"postcode,omitempty"`
+	// The code with which guests book its rate plans. No promotion and no other company of the property has it.
+	PromoCode string `json:"promo_code,omitempty"`
+	// Whether bookings by its code are billed as `pays` states. Then whoever knows the code can charge its account.
+	PromoCodeBillsAccount *bool `json:"promo_code_bills_account,omitempty"`
+	// The private rate plans that it can book, besides the public ones.
+	RatePlanIds []string `json:"rate_plan_ids,omitempty"`
+	// The VAT id with its country prefix, or another tax number.
+	VatID string `json:"vat_id,omitempty"`
+}
+
+// An entry of a company's account.
+type CompanyEntry struct {
+	// Of a payment the invoices that it settles, and of an invoice its payments.
+	Allocations []CompanyAllocation `json:"allocations"`
+	// Positive if it raises the company's debt.
+	Amount Balance `json:"amount"`
+	// The user or client that posted it.
+	By string `json:"by"`
+	// The `number` of the entry that has cancelled this one.
+	CancelledByEntryNumber *int64 `json:"cancelled_by_entry_number,omitempty"`
+	// The `number` of the entry that this one cancels.
+	CancelsEntryNumber *int64 `json:"cancels_entry_number,omitempty"`
+	// The local date of its posting.
+	Date string `json:"date"`
+	// The date by which an invoice is to be paid.
+	DueOn string `json:"due_on,omitempty"`
+	// The invoice or the credit note.
+	InvoiceID string `json:"invoice_id,omitempty"`
+	// The number of that document.
+	InvoiceNumber string `json:"invoice_number,omitempty"`
+	// The kind of the entry.
+	Kind CompanyEntryKind `json:"kind"`
+	// How a payment was made.
+	Method PaymentMethodCode `json:"method,omitempty"`
+	// Counts the entries of the account, from 1.
+	Number int64 `json:"number"`
+	// The part that is not settled: positive for an invoice, and negative for the credit of a payment.
+	Open Balance `json:"open"`
+	// The text of a transfer.
+	Reference string `json:"reference,omitempty"`
+}
+
+// The kind of an entry. A `credit_note` cancels an invoice, and a `reversal` a payment.
+type CompanyEntryKind string
+
+const (
+	CompanyEntryKindInvoice    CompanyEntryKind = "invoice"
+	CompanyEntryKindCreditNote CompanyEntryKind = "credit_note"
+	CompanyEntryKindPayment    CompanyEntryKind = "payment"
+	CompanyEntryKindReversal   CompanyEntryKind = "reversal"
+)
+
+// The charges to invoice.
+type CompanyInvoiceCreate struct {
+	// Only the charges of this reservation.
+	ReservationID string `json:"reservation_id,omitempty"`
+	// The last date of the charges. A night has the date on which it begins, and can be invoiced in advance.
+	Until string `json:"until"`
+}
+
+// The kind of a company. It is a label: all kinds have the same terms.
+type CompanyKind string
+
+const (
+	CompanyKindCompany      CompanyKind = "company"
+	CompanyKindAgent        CompanyKind = "agent"
+	CompanyKindTourOperator CompanyKind = "tour_operator"
+)
+
+// One page of a list.
+type CompanyPage struct {
+	// The items of this page.
+	Items []Company `json:"items"`
+	// The cursor of the next page; null after the last page.
+	NextCursor *string `json:"next_cursor"`
+	// Present if shards did not answer, whose items are therefore missing: `reservations/3`. To get all items, list
+	// again later, from the first page.
+	Unreachable []string `json:"unreachable,omitempty"`
+}
+
+// The invoices to settle.
+type CompanyPaymentAllocate struct {
+	// In this order; by default all that are open, the oldest first.
+	InvoiceIds []string `json:"invoice_ids,omitempty"`
+}
+
+// Money that a company has paid.
+type CompanyPaymentCreate struct {
+	// In the currency of the property.
+	Amount Money `json:"amount"`
+	// The open invoices that it settles, in this order; by default all, the oldest first.
+	InvoiceIds []string `json:"invoice_ids,omitempty"`
+	// By default `bank_transfer`; not `card`.
+	Method PaymentMethodCode `json:"method,omitempty"`
+	// The text of the transfer.
+	Reference string `json:"reference,omitempty"`
+}
+
+// The charges that a company pays: `all`; the `room` with its fees and the taxes in its price; or `nothing`.
+type CompanyPays string
+
+const (
+	CompanyPaysAll     CompanyPays = "all"
+	CompanyPaysRoom    CompanyPays = "room"
+	CompanyPaysNothing CompanyPays = "nothing"
+)
+
+// The open items of one company.
+type CompanyReceivables struct {
+	// Its open items by age.
+	Ages OpenAmounts `json:"ages"`
+	// The company.
+	CompanyID string `json:"company_id"`
+	// Its name.
+	Name string `json:"name"`
+}
+
+// The entries of an account in a period.
+type CompanyStatement struct {
+	// In the order of their posting.
+	AccountEntries []CompanyEntry `json:"account_entries"`
+	// The company's debt at the end of the period.
+	ClosingBalance Balance `json:"closing_balance"`
+	// The first date.
+	From string `json:"from"`
+	// The company's debt before the period.
+	OpeningBalance Balance `json:"opening_balance"`
+	// The last date, included.
+	To string `json:"to"`
+}
+
+// Changes. Absent members are unchanged.
+type CompanyUpdate struct {
+	// Whether it can get new reservations.
+	Active *bool `json:"active,omitempty"`
+	// Street and number.
+	Address *string `json:"address,omitempty"`
+	// Its order number or cost centre, which its invoices state.
+	BuyerReference *Nullable[string] `json:"buyer_reference,omitempty"`
+	// The city, town or village.
+	City *string `json:"city,omitempty"`
+	// Its commission on room nights that were stayed, without taxes. A reservation keeps the rate that it was booked
+	// with.
+	CommissionPercent *float64 `json:"commission_percent,omitempty"`
+	// ISO 3166-1 alpha-2.
+	Country *string `json:"country,omitempty"`
+	// The address of its accounts department. Nothing is mailed to it automatically.
+	Email *Nullable[string] `json:"email,omitempty"`
+	// The kind of its business.
+	Kind *CompanyKind `json:"kind,omitempty"`
+	// The language of its invoices (ISO 639-1); by default the property's.
+	Language *Nullable[string] `json:"language,omitempty"`
+	// The name on its invoices.
+	Name *string `json:"name,omitempty"`
+	// The days from an invoice until it is due.
+	PaymentDays *int32 `json:"payment_days,omitempty"`
+	// The charges of new reservations that go to its account; by default `room`.
+	Pays *CompanyPays `json:"pays,omitempty"`
+	// Absent in places that have none.
+	Postcode *Nullable[string] `json:"postcode,omitempty"`
+	// The code with which guests book its rate plans. No promotion and no other company of the property has it.
+	PromoCode *Nullable[string] `json:"promo_code,omitempty"`
+	// Whether bookings by its code are billed as `pays` states. Then whoever knows the code can charge its account.
+	PromoCodeBillsAccount *bool `json:"promo_code_bills_account,omitempty"`
+	// The private rate plans that it can book, besides the public ones.
+	RatePlanIds *[]string `json:"rate_plan_ids,omitempty"`
+	// The VAT id with its country prefix, or another tax number.
+	VatID *Nullable[string] `json:"vat_id,omitempty"`
+}
+
 // A credit note: it reduces the amount paid on the receipt. Receipts are never changed.
 type CreditNote struct {
 	// The amount of the refund.
@@ -832,26 +1266,46 @@ const (
 	DeskPaymentPlaceCard    DeskPaymentPlace = "card"
 	DeskPaymentPlaceAtHotel DeskPaymentPlace = "at_hotel"
 	DeskPaymentPlaceLink    DeskPaymentPlace = "link"
+	DeskPaymentPlaceDeposit DeskPaymentPlace = "deposit"
 )
 
 // A reservation that staff makes for a guest.
 type DeskReservationCreate struct {
 	// The price of the rooms with all taxes, in place of that of the offer. Extras are added to it.
 	AgreedPrice *Money `json:"agreed_price,omitempty"`
+	// The name of one of the property's `cancellation_policies`, in place of the rate plan's.
+	CancellationPolicy string `json:"cancellation_policy,omitempty"`
+	// The company that it is for; by default that of the offer. If the company pays the room, the reservation is
+	// confirmed without a payment or a deposit.
+	CompanyID string `json:"company_id,omitempty"`
 	// Whether the guests leave on the day of their arrival. The offer is for that night, and `payment` is
 	// `at_hotel`. The price is an incidental on the folio. The rooms are taken until the guests are checked out, and
 	// reports count no night.
 	DayUse *bool `json:"day_use,omitempty"`
+	// The last day to pay the deposit, from today to the check-in date. By default after the property's
+	// `transfer_days`.
+	DepositDueOn string `json:"deposit_due_on,omitempty"`
 	// Extras to book, in place of those in the offer. They are added to its total at the hotel's current prices.
 	Extras []ExtraChoice `json:"extras,omitempty"`
 	// A guest for whom staff books.
 	Guest DeskGuest `json:"guest"`
+	// The record of a returning guest. By default the one with the email address, else with the name and the phone
+	// number, else a new one.
+	GuestID string `json:"guest_id,omitempty"`
 	// The sealed offer. Required without `stays`.
 	Offer string `json:"offer,omitempty"`
+	// Makes it an option: the rooms are held until the end of this day, from today to the check-in date. The guest
+	// is mailed an offer, and accepts it as `payment` says. A reservation for 0 is confirmed all the same.
+	OptionUntil string `json:"option_until,omitempty"`
 	// Why restrictions and closed nights do not apply. Such offers are listed with `override_restrictions`.
 	OverrideReason string `json:"override_reason,omitempty"`
-	// How the guest pays.
-	Payment DeskPaymentPlace `json:"payment"`
+	// How the guest pays. By default `deposit`, and for an option `card`. `deposit`: confirmed at once, and the
+	// amount that the terms ask for in advance is due by a date, by transfer if the property has an IBAN. `link`:
+	// the same, with a payment link by mail. `at_hotel`: confirmed at once, with nothing due before the arrival.
+	// `card`: held until it is paid.
+	Payment DeskPaymentPlace `json:"payment,omitempty"`
+	// The name of one of the property's `payment_terms`, in place of the rate plan's. Not with `at_hotel`.
+	PaymentTerms string `json:"payment_terms,omitempty"`
 	// The hotel's own reference.
 	Reference string `json:"reference,omitempty"`
 	// Special requests of the guest.
@@ -952,14 +1406,21 @@ type EventFolioLine struct {
 	Date string `json:"date"`
 	// As on the folio, such as `room_night` or `payment`.
 	Kind string `json:"kind"`
+	// Of the reversal and the copy by which a charge has moved to another payer: the number of the charge's first
+	// line.
+	MovedFrom *int32 `json:"moved_from,omitempty"`
 	// `amount` without its taxes.
 	NetAmount int64 `json:"net_amount"`
 	// Counts the lines of the folio, from 1.
 	Number int32 `json:"number"`
+	// Who pays the charge, or for whom the payment or refund is.
+	Payer Payer `json:"payer"`
 	// The payment, of a payment or a refund.
 	PaymentID string `json:"payment_id,omitempty"`
 	// The number of the line that this one reverses.
 	Reverses *int32 `json:"reverses,omitempty"`
+	// The stay that it is for; absent if it is for the whole booking.
+	StayID string `json:"stay_id,omitempty"`
 }
 
 // A night of `availability` or `rates`.
@@ -981,7 +1442,7 @@ type EventNight struct {
 // The object of an event. Its members are those of the resource in the API, as far as the event has them: it
 // contains no personal data of guests. Which members are present depends on `object`.
 type EventObject struct {
-	// Whether a hotel can be booked.
+	// Whether a hotel can be booked, or a company can get new reservations.
 	Active *bool `json:"active,omitempty"`
 	// The amount of a payment or refund.
 	Amount *Money `json:"amount,omitempty"`
@@ -991,20 +1452,28 @@ type EventObject struct {
 	BankReference string `json:"bank_reference,omitempty"`
 	// Of a credit note: the invoice that it cancels.
 	CancelsID string `json:"cancels_id,omitempty"`
-	// The check-in date of a reservation.
+	// The check-in date of a reservation or a stay, or the first of a block.
 	CheckIn string `json:"check_in,omitempty"`
-	// The check-out date of a reservation.
+	// The check-out date of a reservation or a stay, or the last of a block.
 	CheckOut string `json:"check_out,omitempty"`
+	// The company of an invoice or of a `company_payment`.
+	CompanyID string `json:"company_id,omitempty"`
 	// The condition of a room, as it was last set: `dirty`, `clean` or `inspected`.
 	Condition string `json:"condition,omitempty"`
 	// When the resource was created.
 	CreatedAt *time.Time `json:"created_at,omitempty"`
+	// The part of a `company_payment` that settles no invoice.
+	Credit *Money `json:"credit,omitempty"`
 	// Of an invoice: the credit note that has cancelled it.
 	CreditNoteID string `json:"credit_note_id,omitempty"`
 	// The currency of the prices of `rates`.
 	Currency string `json:"currency,omitempty"`
+	// The last day on which a block keeps its rooms.
+	CutOff string `json:"cut_off,omitempty"`
 	// The date by which an invoice is to be paid.
 	DueOn string `json:"due_on,omitempty"`
+	// The number of a `company_payment` in the company's account.
+	EntryNumber *int64 `json:"entry_number,omitempty"`
 	// Why a payment failed: the `code` of its `failure`.
 	FailureCode string `json:"failure_code,omitempty"`
 	// The numbers of an invoice's charges on the folio.
@@ -1015,16 +1484,20 @@ type EventObject struct {
 	HoldExpiresAt *time.Time `json:"hold_expires_at,omitempty"`
 	// The hotel.
 	HotelID string `json:"hotel_id,omitempty"`
-	// The id of the resource; absent for `folio`, `availability`, `rates` and `feed`.
+	// The id of the resource; absent for `folio`, `company_payment`, `availability`, `rates` and `feed`.
 	ID string `json:"id,omitempty"`
 	// The invoice that a payment was recorded for.
 	InvoiceID string `json:"invoice_id,omitempty"`
+	// The invoices that a `company_payment` settles.
+	InvoiceIds []string `json:"invoice_ids,omitempty"`
 	// The date of an invoice.
 	IssuedOn string `json:"issued_on,omitempty"`
-	// Of an invoice: `invoice` or `credit_note`.
+	// Of an invoice: `invoice` or `credit_note`. Of a `company_payment`: `payment` or `reversal`.
 	Kind string `json:"kind,omitempty"`
 	// The new lines of a folio, in the currency of its `balance`.
 	Lines []EventFolioLine `json:"lines,omitempty"`
+	// Of a guest who was a duplicate: the guest who stays.
+	MergedIntoID string `json:"merged_into_id,omitempty"`
 	// How a payment is made.
 	Method PaymentMethodCode `json:"method,omitempty"`
 	// Of `feed`: events between this time and this event may be missing. If it is absent, any earlier event may be.
@@ -1033,8 +1506,8 @@ type EventObject struct {
 	Nights []EventNight `json:"nights,omitempty"`
 	// The number of an invoice or a room.
 	Number string `json:"number,omitempty"`
-	// The kind of object: `reservation`, `folio`, `invoice`, `payment`, `refund`, `room`, `availability`, `rates`,
-	// `hotel`, `user`, `webhook_endpoint` or `feed`.
+	// The kind of object: `reservation`, `stay`, `folio`, `invoice`, `payment`, `refund`, `guest`, `room`, `block`,
+	// `availability`, `rates`, `hotel`, `user`, `company`, `company_payment`, `webhook_endpoint` or `feed`.
 	Object string `json:"object"`
 	// The part of an invoice that is still to be paid.
 	Open *Money `json:"open,omitempty"`
@@ -1052,21 +1525,27 @@ type EventObject struct {
 	Reference string `json:"reference,omitempty"`
 	// The refunded amount of a payment; absent if nothing was refunded.
 	Refunded *Money `json:"refunded,omitempty"`
-	// The reservation of a folio, invoice, payment or refund.
+	// The reservation of a stay, folio, invoice, payment or refund.
 	ReservationID string `json:"reservation_id,omitempty"`
+	// Of a stay: the numbered room that its guests are in, or have just left.
+	RoomID string `json:"room_id,omitempty"`
+	// The number of that room.
+	RoomNumber string `json:"room_number,omitempty"`
 	// The room type.
 	RoomTypeID string `json:"room_type_id,omitempty"`
 	// The type of each room of a reservation; absent if all are of `room_type_id`.
 	RoomTypeIds []string `json:"room_type_ids,omitempty"`
 	// The number of rooms of a reservation.
 	Rooms *int32 `json:"rooms,omitempty"`
-	// The status of a reservation, payment or refund.
+	// The status of a reservation, stay, block, payment or refund.
 	Status string `json:"status,omitempty"`
+	// The rooms of a reservation.
+	Stays []EventStay `json:"stays,omitempty"`
 	// The total price of a reservation, or the total of an invoice.
 	Total *Money `json:"total,omitempty"`
 	// When a reservation, an invoice or a room was last changed.
 	UpdatedAt *time.Time `json:"updated_at,omitempty"`
-	// The version of the resource, as in its `ETag`.
+	// The version of the resource, as in its `ETag`; for a stay, that of its reservation.
 	Version *int64 `json:"version,omitempty"`
 }
 
@@ -1094,6 +1573,18 @@ type EventPrice struct {
 	Amount int64 `json:"amount"`
 	// The rate plan.
 	RatePlanID string `json:"rate_plan_id"`
+}
+
+// One room of a reservation, without its guests.
+type EventStay struct {
+	// The date of its first night.
+	CheckIn string `json:"check_in"`
+	// The day after its last night; after an early departure, the day of that.
+	CheckOut string `json:"check_out"`
+	// Unique within the reservation.
+	ID string `json:"id"`
+	// Its own status.
+	Status string `json:"status"`
 }
 
 // An account in an export.
@@ -1184,8 +1675,8 @@ type ExportedReservation struct {
 	Notes []string `json:"notes"`
 	// The booker's own reference
 	Reference string `json:"reference,omitempty"`
-	// The registration form
-	Registration *RegistrationForm `json:"registration,omitempty"`
+	// The entries of its rooms in the guest register, with the numbers of documents masked
+	Registrations []RegistrationForm `json:"registrations"`
 	// Special requests
 	Requests string `json:"requests,omitempty"`
 	// The names of the room types
@@ -1218,10 +1709,14 @@ type ExportedStay struct {
 	RoomTypeName string `json:"room_type_name"`
 }
 
-// A service that guests can add to a stay, such as breakfast or parking.
+// A service that guests can add to a stay, such as breakfast or parking, or a compulsory charge, such as final
+// cleaning.
 type Extra struct {
 	// The price of one, in minor units.
 	Amount int64 `json:"amount"`
+	// Whether each room that is booked has it: once, or for each of its guests aged 2 and over. It is then in every
+	// total, and cannot be chosen or removed.
+	Compulsory bool `json:"compulsory"`
 	// Its id. It changes with the name.
 	ID string `json:"id"`
 	// The most items or persons in one reservation. Absent: 9 items, or all guests.
@@ -1230,28 +1725,36 @@ type Extra struct {
 	Name string `json:"name"`
 	// The unit.
 	Per ExtraUnit `json:"per"`
+	// The room types that have a compulsory charge, by name. It follows one that is renamed. Absent: all of them.
+	RoomTypeNames []string `json:"room_type_names,omitempty"`
 	// Its tax. The hotel's taxes on rooms do not apply.
 	Tax *ExtraTax `json:"tax,omitempty"`
 }
 
 // An extra to book.
 type ExtraChoice struct {
-	// One of the hotel's `extras`.
+	// One of the hotel's `extras`. A compulsory one is ignored.
 	ExtraID string `json:"extra_id"`
 	// The number of items or persons. Absent: one item, or all guests aged 2 and over.
 	Quantity *int32 `json:"quantity,omitempty"`
 }
 
-// A service that guests can add to a stay, such as breakfast or parking.
+// A service that guests can add to a stay, such as breakfast or parking, or a compulsory charge, such as final
+// cleaning.
 type ExtraCreate struct {
 	// The price of one, in minor units.
 	Amount int64 `json:"amount"`
+	// Whether each room that is booked has it: once, or for each of its guests aged 2 and over. It is then in every
+	// total, and cannot be chosen or removed.
+	Compulsory *bool `json:"compulsory,omitempty"`
 	// The most items or persons in one reservation. Absent: 9 items, or all guests.
 	MaxQuantity *int32 `json:"max_quantity,omitempty"`
 	// The name that guests see; unique within the property.
 	Name string `json:"name"`
 	// The unit.
 	Per ExtraUnit `json:"per"`
+	// The room types that have a compulsory charge, by name. It follows one that is renamed. Absent: all of them.
+	RoomTypeNames []string `json:"room_type_names,omitempty"`
 	// Its tax. The hotel's taxes on rooms do not apply.
 	Tax *ExtraTax `json:"tax,omitempty"`
 }
@@ -1291,12 +1794,17 @@ const (
 type ExtraUpdate struct {
 	// The price of one, in minor units.
 	Amount *int64 `json:"amount,omitempty"`
+	// Whether each room that is booked has it: once, or for each of its guests aged 2 and over. It is then in every
+	// total, and cannot be chosen or removed.
+	Compulsory *bool `json:"compulsory,omitempty"`
 	// The most items or persons in one reservation. Absent: 9 items, or all guests.
 	MaxQuantity *Nullable[int32] `json:"max_quantity,omitempty"`
 	// The name that guests see; unique within the property.
 	Name *string `json:"name,omitempty"`
 	// The unit.
 	Per *ExtraUnit `json:"per,omitempty"`
+	// The room types that have a compulsory charge, by name. It follows one that is renamed. Absent: all of them.
+	RoomTypeNames *[]string `json:"room_type_names,omitempty"`
 	// Its tax. The hotel's taxes on rooms do not apply.
 	Tax *Nullable[ExtraTax] `json:"tax,omitempty"`
 }
@@ -1398,12 +1906,16 @@ type FindingResolve struct {
 
 // The account of a reservation.
 type Folio struct {
-	// The sum of the lines.
+	// The sum of the lines that no company pays.
 	Balance Balance `json:"balance"`
 	// The part of the balance that the buyers of invoices pay later. The guest owes the rest.
 	DueOnAccount Balance `json:"due_on_account"`
 	// In the order of their posting. Lines are only appended: a correction is a line that `reverses` another.
 	Lines []FolioLine `json:"lines"`
+	// The booker, and each other payer who has a line.
+	Payers []FolioPayer `json:"payers"`
+	// The payers of new charges.
+	Routing FolioRouting `json:"routing"`
 }
 
 // A line of a folio.
@@ -1421,12 +1933,17 @@ type FolioLine struct {
 	// A `room_night` has its taxes; tourist taxes have lines of the kind `tax`. Staff posts an `incidental`. A
 	// portal or a former system has collected `paid_elsewhere`.
 	Kind FolioLineKind `json:"kind"`
+	// Of the reversal and the copy by which a charge has moved to another payer: the number of the charge's first
+	// line.
+	MovedFrom *int32 `json:"moved_from,omitempty"`
 	// `amount` without its taxes.
 	NetAmount int64 `json:"net_amount"`
 	// Counts the lines, from 1.
 	Number int32 `json:"number"`
 	// Of a tax: whether it is paid at the hotel, outside the reservation's `total`.
 	PaidAtHotel *bool `json:"paid_at_hotel,omitempty"`
+	// Who pays the charge, or for whom the payment or refund is.
+	Payer Payer `json:"payer"`
 	// The payment, of a payment or a refund.
 	PaymentID string `json:"payment_id,omitempty"`
 	// When it was posted.
@@ -1437,6 +1954,8 @@ type FolioLine struct {
 	ReservationID string `json:"reservation_id,omitempty"`
 	// The number of the line that this one reverses.
 	Reverses *int32 `json:"reverses,omitempty"`
+	// The stay that it is for; absent if it is for the whole booking.
+	StayID string `json:"stay_id,omitempty"`
 	// The taxes in `amount`.
 	Taxes []FolioTax `json:"taxes"`
 }
@@ -1453,11 +1972,15 @@ type FolioLineCreate struct {
 	Discount *int64 `json:"discount,omitempty"`
 	// One of the property's extras, at its present price and with its tax.
 	ExtraID string `json:"extra_id,omitempty"`
+	// By default that of the folio's `routing`. Naming one needs `billing:write`.
+	Payer *Payer `json:"payer,omitempty"`
 	// How many of the extra; 1 by default.
 	Quantity *int32 `json:"quantity,omitempty"`
 	// Your own name for the line, such as the number of a check. If you have posted it to this folio before, nothing
 	// is posted, and the response is the first line: also after its reversal, and after the guest has left.
 	Reference string `json:"reference,omitempty"`
+	// The stay that it is for. By default the only one, or else the whole booking.
+	StayID string `json:"stay_id,omitempty"`
 	// The rate of the tax in `amount`; 0 for none.
 	TaxPercent *float64 `json:"tax_percent,omitempty"`
 }
@@ -1486,6 +2009,42 @@ type FolioLinePage struct {
 	// Present if shards did not answer, whose items are therefore missing: `reservations/3`. To get all items, list
 	// again later, from the first page.
 	Unreachable []string `json:"unreachable,omitempty"`
+}
+
+// Charges to move to another payer.
+type FolioLinesMove struct {
+	// Their numbers. A charge that has moved before can be named by any number that it has had.
+	Lines []int64 `json:"lines"`
+	// The new payer.
+	Payer Payer `json:"payer"`
+}
+
+// One payer's part of a folio.
+type FolioPayer struct {
+	// The sum of the payer's lines; negative if the payer is owed money. A company's payments are on its account,
+	// not here.
+	Balance Balance `json:"balance"`
+	// Who pays.
+	Payer Payer `json:"payer"`
+}
+
+// The payers of new charges. A `guest` is the guest of the charge's stay; the booker then pays the charges
+// without a stay.
+type FolioRouting struct {
+	// Extras, incidentals, and taxes that are paid at the hotel.
+	OtherCharges Payer `json:"other_charges"`
+	// Nights with the taxes in their price. Fees and discounts go to the payer of the nights that they concern.
+	RoomCharges Payer `json:"room_charges"`
+}
+
+// The payers of new charges. A `guest`, without `stay_id`, is the guest of each charge's stay.
+type FolioRoutingCreate struct {
+	// Whether the charges that are on no valid invoice move to these payers too.
+	MoveLines *bool `json:"move_lines,omitempty"`
+	// Extras, incidentals, and taxes that are paid at the hotel.
+	OtherCharges Payer `json:"other_charges"`
+	// Nights with the taxes in their price. Fees and discounts go to the payer of the nights that they concern.
+	RoomCharges Payer `json:"room_charges"`
 }
 
 // A tax in a line of a folio.
@@ -1564,43 +2123,118 @@ type Guest struct {
 	Phone string `json:"phone,omitempty"`
 }
 
+// A guest in a list.
+type GuestItem struct {
+	// The email address.
+	Email string `json:"email,omitempty"`
+	// `gst_…`
+	ID string `json:"id"`
+	// The full name.
+	Name string `json:"name"`
+	// The phone number.
+	Phone string `json:"phone,omitempty"`
+}
+
+// One page of a list.
+type GuestItemPage struct {
+	// The items of this page.
+	Items []GuestItem `json:"items"`
+	// The cursor of the next page; null after the last page.
+	NextCursor *string `json:"next_cursor"`
+	// Present if shards did not answer, whose items are therefore missing: `reservations/3`. To get all items, list
+	// again later, from the first page.
+	Unreachable []string `json:"unreachable,omitempty"`
+}
+
+// The second record of a guest.
+type GuestMerge struct {
+	// The record that ends.
+	DuplicateID string `json:"duplicate_id"`
+}
+
 // A note about a guest.
 type GuestNote struct {
 	// When it was written.
 	At time.Time `json:"at"`
 	// The user or client that wrote it.
 	By string `json:"by"`
-	// Identifies it there.
-	NoteID string `json:"note_id"`
-	// The reservation that it was added to.
-	ReservationID string `json:"reservation_id"`
+	// Identifies it among the notes about the guest.
+	ID string `json:"id"`
 	// The note.
 	Text string `json:"text"`
 }
 
-// A guest at one property: the reservations with the same email address, or without one, with the same name and
-// phone number.
-type GuestProfile struct {
-	// Whether earlier stays, and their notes, are left out.
-	HasMore bool `json:"has_more"`
-	// The notes about the guest, the newest first.
-	Notes []GuestNote `json:"notes"`
-	// The latest 100, by check-in date.
-	Stays []GuestStay `json:"stays"`
+// One page of a list.
+type GuestNotePage struct {
+	// The items of this page.
+	Items []GuestNote `json:"items"`
+	// The cursor of the next page; null after the last page.
+	NextCursor *string `json:"next_cursor"`
+	// Present if shards did not answer, whose items are therefore missing: `reservations/3`. To get all items, list
+	// again later, from the first page.
+	Unreachable []string `json:"unreachable,omitempty"`
 }
 
-// A reservation in a guest's profile.
-type GuestStay struct {
-	// The date of arrival.
-	CheckIn string `json:"check_in"`
-	// The date of departure.
-	CheckOut string `json:"check_out"`
-	// The reservation.
-	ReservationID string `json:"reservation_id"`
-	// The status of a reservation in requests and responses.
-	Status ReservationStatus `json:"status"`
-	// The sum of its charges.
-	Total Money `json:"total"`
+// A guest of a property. Reservations refer to it, and keep the contact details with which they were made.
+type GuestRecord struct {
+	// Street and number.
+	Address string `json:"address,omitempty"`
+	// The city, town or village.
+	City string `json:"city,omitempty"`
+	// The country of residence (ISO 3166-1 alpha-2).
+	Country string `json:"country,omitempty"`
+	// The email address. Reservations with it get this guest.
+	Email string `json:"email,omitempty"`
+	// `gst_…`
+	ID string `json:"id"`
+	// The guest's language (ISO 639-1).
+	Language string `json:"language,omitempty"`
+	// The full name.
+	Name string `json:"name"`
+	// The phone number.
+	Phone string `json:"phone,omitempty"`
+	// The postcode.
+	Postcode string `json:"postcode,omitempty"`
+}
+
+// A guest of a property. Reservations refer to it, and keep the contact details with which they were made.
+type GuestRecordCreate struct {
+	// Street and number.
+	Address string `json:"address,omitempty"`
+	// The city, town or village.
+	City string `json:"city,omitempty"`
+	// The country of residence (ISO 3166-1 alpha-2).
+	Country string `json:"country,omitempty"`
+	// The email address. Reservations with it get this guest.
+	Email string `json:"email,omitempty"`
+	// The guest's language (ISO 639-1).
+	Language string `json:"language,omitempty"`
+	// The full name.
+	Name string `json:"name"`
+	// The phone number.
+	Phone string `json:"phone,omitempty"`
+	// The postcode.
+	Postcode string `json:"postcode,omitempty"`
+}
+
+// Changes. Absent members are unchanged.
+type GuestRecordUpdate struct {
+	// Street and number.
+	Address *Nullable[string] `json:"address,omitempty"`
+	// The city, town or village.
+	City *Nullable[string] `json:"city,omitempty"`
+	// The country of residence (ISO 3166-1 alpha-2).
+	Country *Nullable[string] `json:"country,omitempty"`
+	// The email address. Reservations with it get this guest.
+	Email *Nullable[string] `json:"email,omitempty"`
+	// The guest's language (ISO 639-1).
+	Language *Nullable[string] `json:"language,omitempty"`
+	// The full name.
+	Name *string `json:"name,omitempty"`
+	// The phone number.
+	Phone *Nullable[string] `json:"phone,omitempty"`
+	// The postcode.
+	Postcode *Nullable[string] `json:"postcode,omitempty"`
 }
 
 // Changes to the guest's details. Absent fields are unchanged.
@@ -1624,10 +2258,12 @@ type HistoryEntry struct {
 	// Who did it: a user, a client, a guest's session or the bearer of the secret link. Absent if a service or a
 	// timer did it.
 	By string `json:"by,omitempty"`
+	// The room, if it happened to one of several, or if a line was posted to one.
+	StayID string `json:"stay_id,omitempty"`
 	// The text of a note, the reason for an override, or the description of a line.
 	Text string `json:"text,omitempty"`
-	// The event, as in `timeline` of the reservation; `note` for a note; `restrictions_overridden` and
-	// `line_posted`.
+	// The event, as in `timeline` of the reservation; `note` for a note; `restrictions_overridden`, `line_posted`
+	// and `line_moved`.
 	What string `json:"what"`
 }
 
@@ -1680,7 +2316,7 @@ type Hotel struct {
 	Description string `json:"description"`
 	// The distance from the centre of the city, in kilometres.
 	DistanceKm float64 `json:"distance_km"`
-	// The services that guests can add to a stay.
+	// The services that guests can add to a stay, and the compulsory charges.
 	Extras []Extra `json:"extras"`
 	// The id.
 	ID string `json:"id"`
@@ -1819,6 +2455,67 @@ const (
 	HotelSortDistance    HotelSort = "distance"
 )
 
+// One room of a reservation, in a list of the hotel. The members after `guest_name` need `reservations:read`.
+type HotelStay struct {
+	// The balance of the whole reservation.
+	Balance *Balance `json:"balance,omitempty"`
+	// The date of its first night.
+	CheckIn string `json:"check_in,omitempty"`
+	// The day on which its guests leave, or have left.
+	CheckOut string `json:"check_out,omitempty"`
+	// The record of that guest.
+	GuestID string `json:"guest_id,omitempty"`
+	// Who sleeps there, or else the guest who has booked.
+	GuestName string `json:"guest_name"`
+	// The number of guests, with the children.
+	Guests *int32 `json:"guests,omitempty"`
+	// Unique within the reservation.
+	ID string `json:"id"`
+	// The reservation.
+	ReservationID string `json:"reservation_id"`
+	// The numbered room.
+	RoomID string `json:"room_id,omitempty"`
+	// The number on the door, on the date of the list. Absent if the stay has no room.
+	RoomNumber string `json:"room_number,omitempty"`
+	// The type of the room.
+	RoomTypeID string `json:"room_type_id,omitempty"`
+	// Its own status.
+	Status StayStatus `json:"status"`
+}
+
+// One page of a list.
+type HotelStayPage struct {
+	// The items of this page.
+	Items []HotelStay `json:"items"`
+	// The cursor of the next page; null after the last page.
+	NextCursor *string `json:"next_cursor"`
+	// Present if shards did not answer, whose items are therefore missing: `reservations/3`. To get all items, list
+	// again later, from the first page.
+	Unreachable []string `json:"unreachable,omitempty"`
+}
+
+// A passport or a similar document.
+type IdentityDocument struct {
+	// The country that has issued it (ISO 3166-1 alpha-2).
+	Country string `json:"country,omitempty"`
+	// The kind of an identity document.
+	Kind IdentityDocumentKind `json:"kind"`
+	// Its number. Without `desk:write` or `exports:read` at the property, it is read as `***` and at most its last
+	// three characters. Sending that back keeps the stored number.
+	Number string `json:"number"`
+}
+
+// The kind of an identity document.
+type IdentityDocumentKind string
+
+const (
+	IdentityDocumentKindPassport        IdentityDocumentKind = "passport"
+	IdentityDocumentKindIdCard          IdentityDocumentKind = "id_card"
+	IdentityDocumentKindResidencePermit IdentityDocumentKind = "residence_permit"
+	IdentityDocumentKindDrivingLicence  IdentityDocumentKind = "driving_licence"
+	IdentityDocumentKindOther           IdentityDocumentKind = "other"
+)
+
 // An invalid field.
 type ImportFault struct {
 	// The name of the fault, for programs: `missing`, `too-long`.
@@ -1910,16 +2607,21 @@ type Invoice struct {
 	By string `json:"by"`
 	// Of a credit note: the invoice that it cancels.
 	CancelsID string `json:"cancels_id,omitempty"`
+	// The company whose account it is on.
+	CompanyID string `json:"company_id,omitempty"`
 	// Of an invoice: the credit note that has cancelled it.
 	CreditNoteID string `json:"credit_note_id,omitempty"`
 	// The date by which it is to be paid.
 	DueOn string `json:"due_on"`
-	// The numbers of its charges on the folio.
+	// The numbers of its charges on the folio. For a company it is empty: each folio line names its invoice.
 	FolioLines []int64 `json:"folio_lines"`
 	// SHA-256 of its content with `previous_hash`, in hexadecimal.
 	Hash string `json:"hash"`
 	// `inv_…`
 	ID string `json:"id"`
+	// Of a company's invoice: whether charges of the requested dates were left for another invoice, because this one
+	// was full.
+	Incomplete *bool `json:"incomplete,omitempty"`
 	// The local date of its issue.
 	IssuedOn string `json:"issued_on"`
 	// A `credit_note` has the amounts of the invoice that it cancels, with the same sign.
@@ -1932,10 +2634,12 @@ type Invoice struct {
 	Open Money `json:"open"`
 	// The part that was paid when it was issued.
 	Paid Money `json:"paid"`
+	// The payer of its charges.
+	Payer Payer `json:"payer"`
 	// The `hash` of the property's previous document; zeros for the first.
 	PreviousHash string `json:"previous_hash"`
-	// The reservation.
-	ReservationID string `json:"reservation_id"`
+	// The reservation; absent on the invoice of a company.
+	ReservationID string `json:"reservation_id,omitempty"`
 	// The difference between `total` and the net amounts with their VAT.
 	Rounding Balance `json:"rounding"`
 	// The sum of its charges on the folio.
@@ -1962,10 +2666,13 @@ type InvoiceCreate struct {
 	Buyer Buyer `json:"buyer"`
 	// The language of the document, a tag of BCP 47; by default the guest's.
 	Language string `json:"language,omitempty"`
-	// The numbers of charges on the folio; by default all that are on no valid invoice.
+	// The numbers of charges on the folio; by default all of the payer that are on no valid invoice.
 	Lines []int64 `json:"lines,omitempty"`
 	// The part of its total that is paid already. By default its nights are paid as far as the stay is.
 	Paid *Money `json:"paid,omitempty"`
+	// The booker or a guest, whose charges it has; by default the payer of the `lines`, or else the booker. The
+	// charges of a company are invoiced on its account.
+	Payer *Payer `json:"payer,omitempty"`
 	// The days until the rest is due; by default 0, or the property's `payment_days` for a buyer with a `vat_id`.
 	// With 0, it stays the guest's balance: the saved card is charged on schedule, and check-out warns of it.
 	PaymentDays *int32 `json:"payment_days,omitempty"`
@@ -1991,6 +2698,8 @@ type InvoiceLine struct {
 	Percent *float64 `json:"percent,omitempty"`
 	// The number of nights or items.
 	Quantity int32 `json:"quantity"`
+	// The reservation, on the invoice of a company.
+	ReservationID string `json:"reservation_id,omitempty"`
 	// The date of the last charge.
 	To string `json:"to"`
 }
@@ -2150,12 +2859,14 @@ type NightAudit struct {
 	Tasks []NightAuditTask `json:"tasks"`
 }
 
-// A reservation that needs a decision.
+// A stay or a reservation that needs a decision.
 type NightAuditTask struct {
 	// The reason.
 	Kind NightAuditTaskKind `json:"kind"`
 	// The reservation.
 	ReservationID string `json:"reservation_id"`
+	// The room, from `stays` of the reservation. Absent if the task is about all of it.
+	StayID string `json:"stay_id,omitempty"`
 }
 
 // Why a reservation needs a decision.
@@ -2169,6 +2880,7 @@ const (
 	NightAuditTaskKindOpenBalance       NightAuditTaskKind = "open_balance"
 	NightAuditTaskKindCancelledAtPortal NightAuditTaskKind = "cancelled_at_portal"
 	NightAuditTaskKindOwedToGuest       NightAuditTaskKind = "owed_to_guest"
+	NightAuditTaskKindOverdueDeposit    NightAuditTaskKind = "overdue_deposit"
 )
 
 // A price of a rate plan.
@@ -2273,8 +2985,6 @@ const (
 
 // A note for colleagues.
 type NoteCreate struct {
-	// Whether it is about the guest, and not about this stay. The guest's profile lists such notes.
-	AboutGuest *bool `json:"about_guest,omitempty"`
 	// The note. The guest does not see it.
 	Text string `json:"text"`
 }
@@ -2382,6 +3092,8 @@ type Offer struct {
 	CheckOut string `json:"check_out"`
 	// The age of each child. Omitted if there are none.
 	Children []int32 `json:"children,omitempty"`
+	// The part of the total that goes to a company's account. Omitted if there is none.
+	CompanyTotal *Money `json:"company_total,omitempty"`
 	// The extras in the total. Omitted if there are none.
 	Extras []BookedExtra `json:"extras,omitempty"`
 	// The number of guests, with the children.
@@ -2463,12 +3175,40 @@ type OfferPart struct {
 
 // When an offer is paid. Whatever is charged neither now nor later is paid at the hotel.
 type OfferPayment struct {
+	// Present and true if no cards are taken. The hold then has a `payment.deposit`, and only awaits its
+	// confirmation.
+	ByTransfer *bool `json:"by_transfer,omitempty"`
 	// What confirms the booking; for different rooms, the most that one of them asks for.
 	Due PaymentDue `json:"due"`
 	// The later charges of the saved card. Omitted if there are none.
 	Later []ScheduledCharge `json:"later,omitempty"`
 	// The amount that confirms the booking.
 	Now Money `json:"now"`
+	// Present if `now` can be paid by bank transfer instead, within so many days and before the arrival: confirm the
+	// hold with `by_transfer`.
+	TransferDays *int32 `json:"transfer_days,omitempty"`
+}
+
+// The open amounts of invoices by the days since they were due.
+type OpenAmounts struct {
+	// All open amounts, less the credit.
+	Balance Balance `json:"balance"`
+	// The payments that settle no invoice.
+	Credit Money `json:"credit"`
+	// Due today or later.
+	// - `overdue_over_90_days`: Overdue by more than 90 days.
+	// - `overdue_up_to_30_days`: Overdue by 1 to 30 days.
+	// - `overdue_up_to_60_days`: Overdue by 31 to 60 days.
+	// - `overdue_up_to_90_days`: Overdue by 61 to 90 days.
+	NotDue Money `json:"not_due"`
+	// An amount of money.
+	OverdueOver90Days Money `json:"overdue_over_90_days"`
+	// An amount of money.
+	OverdueUpTo30Days Money `json:"overdue_up_to_30_days"`
+	// An amount of money.
+	OverdueUpTo60Days Money `json:"overdue_up_to_60_days"`
+	// An amount of money.
+	OverdueUpTo90Days Money `json:"overdue_up_to_90_days"`
 }
 
 // A room of a combination.
@@ -2583,6 +3323,25 @@ type PasswordUpdate struct {
 	New string `json:"new"`
 }
 
+// Who pays.
+type Payer struct {
+	// Of a `company`.
+	CompanyID string `json:"company_id,omitempty"`
+	// The lines of a `company` go to its account, and are no part of the reservation's balance.
+	Kind PayerKind `json:"kind"`
+	// Of a `guest`: the stay. A routing has none, because it applies to the guest of each stay.
+	StayID string `json:"stay_id,omitempty"`
+}
+
+// The kind of a payer: the person who has booked, the guest of a room, or a company.
+type PayerKind string
+
+const (
+	PayerKindBooker  PayerKind = "booker"
+	PayerKindGuest   PayerKind = "guest"
+	PayerKindCompany PayerKind = "company"
+)
+
 // A payment.
 type Payment struct {
 	// The amount; 0 for a payment that only saves a card. Absent until it is known.
@@ -2610,6 +3369,8 @@ type Payment struct {
 	MethodName string `json:"method_name,omitempty"`
 	// The action that the guest has to take, while `requires_action`.
 	NextAction *NextAction `json:"next_action,omitempty"`
+	// The payer that it was made for, if it names one.
+	Payer *Payer `json:"payer,omitempty"`
 	// `R-000123`, consecutive for each hotel; present once succeeded, unless the booking was lost. After a restore
 	// or recovery a new series begins: `R-20270601093000-000001`.
 	ReceiptNumber string `json:"receipt_number,omitempty"`
@@ -2647,6 +3408,10 @@ type PaymentCreate struct {
 	// document. Without it, a payment settles the guest's part first, unless it is a bank transfer of exactly an
 	// invoice's open amount.
 	InvoiceID string `json:"invoice_id,omitempty"`
+	// The booker or a guest, for whose lines alone it is. `amount` is then by default that payer's balance. Without
+	// it and without `invoice_id`, it is the booker's, and pays for the other guests as far as it exceeds the
+	// booker's balance.
+	Payer *Payer `json:"payer,omitempty"`
 	// The bank's id of a card, `pm_…`. Card numbers are sent to the bank only. For staff also `cash`,
 	// `card_terminal` and `bank_transfer`: the guest paid the hotel directly.
 	PaymentMethod string `json:"payment_method"`
@@ -2674,7 +3439,8 @@ type PaymentFailure struct {
 
 // A payment link to mail.
 type PaymentLinkCreate struct {
-	// By default the amount that was requested before, or else all that is due without `taxes_at_hotel`.
+	// By default the amount that was requested before, or the unpaid deposit, or else all that is due without
+	// `taxes_at_hotel`.
 	Amount *Money `json:"amount,omitempty"`
 }
 
@@ -2816,6 +3582,18 @@ type PlannedMove struct {
 	Reason string `json:"reason"`
 	// Nodes that take a replica or leadership
 	Take []string `json:"take"`
+}
+
+// The address of a company or a person.
+type PostalAddress struct {
+	// Street and number.
+	Address string `json:"address"`
+	// The city, town or village.
+	City string `json:"city"`
+	// ISO 3166-1 alpha-2.
+	Country string `json:"country"`
+	// The postcode, in places that have one.
+	Postcode string `json:"postcode,omitempty"`
 }
 
 // A part of the price of a night.
@@ -3073,8 +3851,10 @@ type Property struct {
 	Description string `json:"description"`
 	// The address for mails to the hotel.
 	Email string `json:"email,omitempty"`
-	// The services that guests can add to a stay.
+	// The services that guests can add to a stay, and the compulsory charges.
 	Extras []Extra `json:"extras"`
+	// The settings of the guest register.
+	GuestRegister RegisterSettings `json:"guest_register"`
 	// Its id, which follows from the reference.
 	ID string `json:"id"`
 	// The settings for invoices. Issued invoices do not change with them.
@@ -3115,6 +3895,9 @@ type Property struct {
 	TimeZone string `json:"time_zone"`
 	// Taxes with an amount for each person and night.
 	TouristTaxes []TouristTax `json:"tourist_taxes"`
+	// Guests who book at least so many days ahead can pay their deposit within these days, by transfer to the IBAN
+	// in `invoicing`. Absent: only staff can agree to a transfer, within 7 days by default.
+	TransferDays *int32 `json:"transfer_days,omitempty"`
 	// Its texts in other languages, with at most 100,000 characters together.
 	Translations []Translation `json:"translations"`
 	// When it was last changed.
@@ -3164,8 +3947,11 @@ type PropertyCreate struct {
 	Description string `json:"description,omitempty"`
 	// The address for mails to the hotel.
 	Email string `json:"email,omitempty"`
-	// The services that guests can add to a stay. An import that lacks it keeps the stored value.
+	// The services that guests can add to a stay, and the compulsory charges. An import that lacks it keeps the
+	// stored value.
 	Extras []ExtraCreate `json:"extras,omitempty"`
+	// The settings of the guest register. An import that lacks it keeps the stored value.
+	GuestRegister *RegisterSettings `json:"guest_register,omitempty"`
 	// The settings for invoices. Issued invoices do not change with them. An import that lacks it keeps the stored
 	// value.
 	Invoicing *Invoicing `json:"invoicing,omitempty"`
@@ -3206,6 +3992,10 @@ type PropertyCreate struct {
 	TimeZone string `json:"time_zone"`
 	// Taxes with an amount for each person and night. An import that lacks it keeps the stored value.
 	TouristTaxes []TouristTax `json:"tourist_taxes,omitempty"`
+	// Guests who book at least so many days ahead can pay their deposit within these days, by transfer to the IBAN
+	// in `invoicing`. Absent: only staff can agree to a transfer, within 7 days by default. An import that lacks it
+	// keeps the stored value.
+	TransferDays *int32 `json:"transfer_days,omitempty"`
 	// Its texts in other languages, with at most 100,000 characters together. An import that lacks it keeps the
 	// stored value.
 	Translations []Translation `json:"translations,omitempty"`
@@ -3312,6 +4102,8 @@ type PropertyRatePlan struct {
 	MinAdvanceDays *int32 `json:"min_advance_days,omitempty"`
 	// The name that guests see; unique within the room type.
 	Name string `json:"name"`
+	// Whether only the companies and blocks that name it can book it. Absent: it is public.
+	Negotiated *bool `json:"negotiated,omitempty"`
 	// The payment terms. Without them and `payment_terms`, the total is paid at once; with those, they can only
 	// repeat them.
 	Payment PaymentRule `json:"payment"`
@@ -3362,6 +4154,9 @@ type PropertyRatePlanCreate struct {
 	MinAdvanceDays *int32 `json:"min_advance_days,omitempty"`
 	// The name that guests see; unique within the room type.
 	Name string `json:"name"`
+	// Whether only the companies and blocks that name it can book it. Absent: it is public. An import that lacks it
+	// keeps the stored value.
+	Negotiated *bool `json:"negotiated,omitempty"`
 	// The payment terms. Without them and `payment_terms`, the total is paid at once; with those, they can only
 	// repeat them. An import that lacks it keeps the stored value.
 	Payment *PaymentRule `json:"payment,omitempty"`
@@ -3424,6 +4219,8 @@ type PropertyRatePlanUpdate struct {
 	MinAdvanceDays *int32 `json:"min_advance_days,omitempty"`
 	// The name that guests see; unique within the room type.
 	Name *string `json:"name,omitempty"`
+	// Whether only the companies and blocks that name it can book it. Absent: it is public.
+	Negotiated *bool `json:"negotiated,omitempty"`
 	// The payment terms. Without them and `payment_terms`, the total is paid at once; with those, they can only
 	// repeat them.
 	Payment *Nullable[PaymentRule] `json:"payment,omitempty"`
@@ -3455,6 +4252,9 @@ type PropertyRoomType struct {
 	Description string `json:"description,omitempty"`
 	// Its id. It is derived at creation from the reference or the name, and does not change with them.
 	ID string `json:"id"`
+	// The number of rooms by which a night can be oversold, by guests and staff alike. Lowering it cancels no
+	// booking.
+	MaxOverbooking int32 `json:"max_overbooking"`
 	// The name that guests see; unique within the property.
 	Name string `json:"name"`
 	// HTTPS URLs of photos. Guests also get the paths of uploaded photos, which come first.
@@ -3486,6 +4286,9 @@ type PropertyRoomTypeCreate struct {
 	Cots *int32 `json:"cots,omitempty"`
 	// Plain text. An import that lacks it keeps the stored value.
 	Description string `json:"description,omitempty"`
+	// The number of rooms by which a night can be oversold, by guests and staff alike. Lowering it cancels no
+	// booking. An import that lacks it keeps the stored value.
+	MaxOverbooking *int32 `json:"max_overbooking,omitempty"`
 	// The name that guests see; unique within the property.
 	Name string `json:"name"`
 	// HTTPS URLs of photos. Guests also get the paths of uploaded photos, which come first. An import that lacks it
@@ -3528,6 +4331,9 @@ type PropertyRoomTypeUpdate struct {
 	Cots *int32 `json:"cots,omitempty"`
 	// Plain text.
 	Description *string `json:"description,omitempty"`
+	// The number of rooms by which a night can be oversold, by guests and staff alike. Lowering it cancels no
+	// booking.
+	MaxOverbooking *int32 `json:"max_overbooking,omitempty"`
 	// The name that guests see; unique within the property.
 	Name *string `json:"name,omitempty"`
 	// HTTPS URLs of photos. Guests also get the paths of uploaded photos, which come first.
@@ -3577,8 +4383,10 @@ type PropertyUpdate struct {
 	Description *string `json:"description,omitempty"`
 	// The address for mails to the hotel.
 	Email *Nullable[string] `json:"email,omitempty"`
-	// The services that guests can add to a stay.
+	// The services that guests can add to a stay, and the compulsory charges.
 	Extras *[]ExtraCreate `json:"extras,omitempty"`
+	// The settings of the guest register.
+	GuestRegister *Nullable[RegisterSettings] `json:"guest_register,omitempty"`
 	// The settings for invoices. Issued invoices do not change with them.
 	Invoicing *Nullable[Invoicing] `json:"invoicing,omitempty"`
 	// The language of its own texts (ISO 639-1), if it is known.
@@ -3611,6 +4419,9 @@ type PropertyUpdate struct {
 	TimeZone *string `json:"time_zone,omitempty"`
 	// Taxes with an amount for each person and night.
 	TouristTaxes *[]TouristTax `json:"tourist_taxes,omitempty"`
+	// Guests who book at least so many days ahead can pay their deposit within these days, by transfer to the IBAN
+	// in `invoicing`. Absent: only staff can agree to a transfer, within 7 days by default.
+	TransferDays *Nullable[int32] `json:"transfer_days,omitempty"`
 	// Its texts in other languages, with at most 100,000 characters together.
 	Translations *[]Translation `json:"translations,omitempty"`
 	// The VAT id, or another tax number, for receipts.
@@ -3637,6 +4448,16 @@ type RatePlan struct {
 	Name string `json:"name"`
 	// The payment terms.
 	Payment PaymentRule `json:"payment"`
+}
+
+// The open items of all companies of a property.
+type ReceivablesReport struct {
+	// The sums of all companies.
+	Ages OpenAmounts `json:"ages"`
+	// Those with open items, the highest balance first.
+	Companies []CompanyReceivables `json:"companies"`
+	// The local date today.
+	Date string `json:"date"`
 }
 
 // A charge in an export.
@@ -3682,6 +4503,8 @@ type RecordExtra struct {
 	Name string `json:"name"`
 	// The number of items or persons.
 	Quantity int32 `json:"quantity"`
+	// For a compulsory charge: the position of its room in `stays`, from 0.
+	StayIndex *int32 `json:"stay_index,omitempty"`
 }
 
 // The guest of a reservation in an export.
@@ -3718,8 +4541,6 @@ type RecordInvoice struct {
 
 // A note in an export.
 type RecordNote struct {
-	// Whether the guest's profile lists it.
-	AboutGuest bool `json:"about_guest"`
 	// When it was written.
 	At time.Time `json:"at"`
 	// The user or client that wrote it.
@@ -3772,6 +4593,8 @@ type RecordStay struct {
 	NightRoomTypeNames []string `json:"night_room_type_names,omitempty"`
 	// The name of the rate plan; by default the first.
 	RatePlanName string `json:"rate_plan_name,omitempty"`
+	// Its entry in the guest register.
+	Registration *RegistrationForm `json:"registration,omitempty"`
 	// The number of the room of its last night.
 	RoomNumber string `json:"room_number,omitempty"`
 	// The name of the room type that is booked.
@@ -3842,13 +4665,67 @@ const (
 	RefundStatusFailed    RefundStatus = "failed"
 )
 
-// A person who stays.
-type RegisteredGuest struct {
+// A stay in the guest register.
+type RegisterEntry struct {
+	// Its booking number.
+	BookingNumber string `json:"booking_number"`
+	// The date of arrival.
+	CheckIn string `json:"check_in"`
+	// The day on which its guests leave, or have left.
+	CheckOut string `json:"check_out"`
+	// The people in the room.
+	People []RegisteredPerson `json:"people"`
+	// The reservation.
+	ReservationID string `json:"reservation_id"`
+	// The number on the door of its first night. Absent if the stay has no room.
+	RoomNumber string `json:"room_number,omitempty"`
+	// The stay.
+	StayID string `json:"stay_id"`
+}
+
+// One page of a list.
+type RegisterEntryPage struct {
+	// The items of this page.
+	Items []RegisterEntry `json:"items"`
+	// The cursor of the next page; null after the last page.
+	NextCursor *string `json:"next_cursor"`
+	// Present if shards did not answer, whose items are therefore missing: `reservations/3`. To get all items, list
+	// again later, from the first page.
+	Unreachable []string `json:"unreachable,omitempty"`
+}
+
+// The details that the guest register has of each person besides the names, and how long it keeps them. A detail
+// that is asked for is required, and one that is not asked for is not stored.
+type RegisterSettings struct {
+	// Whether it asks for the home address.
+	AsksAddress *bool `json:"asks_address,omitempty"`
+	// Whether it asks for the date of birth.
+	AsksBirthDate *bool `json:"asks_birth_date,omitempty"`
+	// Whether it asks for an identity document: of each adult, or without dates of birth, of the first person in a
+	// room.
+	AsksDocument *bool `json:"asks_document,omitempty"`
+	// Whether it asks for the nationality.
+	AsksNationality *bool `json:"asks_nationality,omitempty"`
+	// Whether entries stay for these months even if the guest's data is erased on request.
+	OutlivesErasure *bool `json:"outlives_erasure,omitempty"`
+	// Entries are removed so many months after the departure. A change also applies to existing ones, within a day.
+	RetentionMonths *int32 `json:"retention_months,omitempty"`
+}
+
+// A person in the guest register. The property's `guest_register` decides which details are required; the others
+// are not stored.
+type RegisteredPerson struct {
 	// The date of birth.
 	BornOn string `json:"born_on,omitempty"`
-	// The full name.
-	Name string `json:"name"`
-	// ISO 3166-1 alpha-2.
+	// All family names.
+	FamilyName string `json:"family_name"`
+	// All given names.
+	GivenName string `json:"given_name"`
+	// The home address. Absent: that of the first person.
+	Home *PostalAddress `json:"home,omitempty"`
+	// A passport or a similar document.
+	IdentityDocument *IdentityDocument `json:"identity_document,omitempty"`
+	// The country of the nationality, as a code of ISO 3166-1 alpha-2.
 	Nationality string `json:"nationality,omitempty"`
 }
 
@@ -3860,18 +4737,10 @@ type Registration struct {
 	Status string `json:"status"`
 }
 
-// The data of a registration form.
+// The people in one room.
 type RegistrationForm struct {
-	// Street and number of the first guest's home.
-	Address string `json:"address"`
-	// The city, town or village.
-	City string `json:"city"`
-	// ISO 3166-1 alpha-2.
-	Country string `json:"country"`
-	// The people who stay; at most as many as are booked. The first signs the form.
-	People []RegisteredGuest `json:"people"`
-	// Absent in places that have none.
-	Postcode string `json:"postcode,omitempty"`
+	// At most as many as the room is booked for. The first signs the form.
+	People []RegisteredPerson `json:"people"`
 }
 
 // The action to take on a parked row.
@@ -4075,6 +4944,8 @@ type Reservation struct {
 	// The sum of the folio, with the taxes that are paid at the hotel; for a hold, its total. A refund counts from
 	// when it is on its way.
 	Balance Balance `json:"balance"`
+	// The block that it is a pick-up of.
+	BlockID string `json:"block_id,omitempty"`
 	// The booking number that the guest has, short enough to be said over the phone.
 	BookingNumber string `json:"booking_number"`
 	// The cancellation terms as quoted.
@@ -4089,6 +4960,11 @@ type Reservation struct {
 	CheckOut string `json:"check_out"`
 	// The age of each child. Omitted if there are none.
 	Children []int32 `json:"children,omitempty"`
+	// The company that has booked, or whose rate it has.
+	CompanyID string `json:"company_id,omitempty"`
+	// The part of the total that goes to the accounts of companies, and is no part of `balance`. Omitted if there is
+	// none.
+	CompanyTotal *Money `json:"company_total,omitempty"`
 	// When it was created.
 	CreatedAt time.Time `json:"created_at"`
 	// Present and true if the guests leave on the day of their arrival. The price is then on the folio, and
@@ -4104,6 +4980,9 @@ type Reservation struct {
 	FeeIfCancelledNow Money `json:"fee_if_cancelled_now"`
 	// The guest of a reservation.
 	Guest ReservationGuest `json:"guest"`
+	// The guest's record at the property, once the reservation is confirmed. Only for its staff with
+	// `reservations:read`.
+	GuestID string `json:"guest_id,omitempty"`
 	// The number of guests, with the children.
 	Guests int32 `json:"guests"`
 	// When the hold ends; only while held.
@@ -4118,6 +4997,8 @@ type Reservation struct {
 	MealPlan MealPlan `json:"meal_plan,omitempty"`
 	// The price of each night for all rooms, in minor units.
 	Nightly []Nightly `json:"nightly"`
+	// The last day of an option, in the hotel's time zone. It stays when the option is accepted or has ended.
+	OptionUntil string `json:"option_until,omitempty"`
 	// All payments, less the refunds that were made or ordered.
 	Paid Money `json:"paid"`
 	// When it is paid, and what a hold waits for.
@@ -4198,8 +5079,33 @@ type ReservationCheckOut struct {
 	Penalty *Money `json:"penalty,omitempty"`
 }
 
-// The proof of a guest's email address.
+// The room nights of one reservation in a period.
+type ReservationCommission struct {
+	// Rounded once.
+	Commission Balance `json:"commission"`
+	// The rate that the reservation has stored.
+	CommissionPercent float64 `json:"commission_percent"`
+	// The reservation.
+	ReservationID string `json:"reservation_id"`
+	// The number of room nights.
+	RoomNightCount int64 `json:"room_night_count"`
+	// Their price without taxes.
+	RoomRevenue Balance `json:"room_revenue"`
+}
+
+// The company of a reservation.
+type ReservationCompanyCreate struct {
+	// The company.
+	CompanyID string `json:"company_id"`
+	// The charges that go to its account; by default as for its other reservations.
+	Pays CompanyPays `json:"pays,omitempty"`
+}
+
+// The proof of a guest's email address, and the choice of a transfer.
 type ReservationConfirm struct {
+	// Whether the guest pays the amount that is due now by bank transfer: see `payment.transfer_days` of the offer.
+	// The reservation then has a `payment.deposit`, and counts as unpaid for the limits until that has arrived.
+	ByTransfer *bool `json:"by_transfer,omitempty"`
 	// The six digits that the guest was mailed.
 	EmailCode string `json:"email_code,omitempty"`
 }
@@ -4224,6 +5130,12 @@ type ReservationCreate struct {
 	ReturnURL string `json:"return_url,omitempty"`
 	// In place of `offer`: several offers of one hotel, whose dates leave no night out. All are held, or none.
 	Stays []StayCreate `json:"stays,omitempty"`
+}
+
+// Another end of an option.
+type ReservationExtendOption struct {
+	// Its last day, from today to the check-in date.
+	OptionUntil string `json:"option_until"`
 }
 
 // The details by which a guest identifies a booking.
@@ -4282,8 +5194,6 @@ type ReservationImportResult struct {
 
 // A note for colleagues.
 type ReservationNote struct {
-	// Whether it is about the guest. Only such notes can be removed.
-	AboutGuest bool `json:"about_guest"`
 	// When it was written.
 	At time.Time `json:"at"`
 	// The user or client that wrote it.
@@ -4314,7 +5224,11 @@ type ReservationPayment struct {
 	Awaits HoldStep `json:"awaits,omitempty"`
 	// The saved card, masked: `Visa •••• 4242`.
 	Card string `json:"card,omitempty"`
-	// The terms of its rate plan; for different rooms, the most that one of them asks for.
+	// Present while a deposit that is due by a date is unpaid, until the arrival. After the confirmation it is a
+	// part of `now`.
+	Deposit *UnpaidDeposit `json:"deposit,omitempty"`
+	// The terms of its rate plan, or those that staff has chosen; for different rooms, the most that one of them
+	// asks for.
 	Due PaymentDue `json:"due"`
 	// The later charges of the saved card. Omitted if there are none.
 	Later []ScheduledCharge `json:"later,omitempty"`
@@ -4354,8 +5268,6 @@ type ReservationRecord struct {
 	// The booking number, or the id in the system that it came from. A second import skips the references that it
 	// knows.
 	Reference string `json:"reference"`
-	// The registration form.
-	Registration *RegistrationForm `json:"registration,omitempty"`
 	// Special requests of the guest.
 	Requests string `json:"requests,omitempty"`
 	// The guest's review, unless it was rejected.
@@ -4430,6 +5342,8 @@ type ReservationStay struct {
 	CheckOut string `json:"check_out"`
 	// The age of each child.
 	Children []int32 `json:"children"`
+	// The record of `guest_name` at the property, like `guest_id` of the reservation.
+	GuestID string `json:"guest_id,omitempty"`
 	// Who sleeps there, if that is not the guest who has booked.
 	GuestName string `json:"guest_name,omitempty"`
 	// Unique within the reservation. A change keeps the ids of the rooms that it keeps.
@@ -4440,9 +5354,16 @@ type ReservationStay struct {
 	RatePlanName string `json:"rate_plan_name"`
 	// The name of the room type at the time of booking.
 	RoomTypeName string `json:"room_type_name"`
-	// That of the reservation; `checked_out` for a room that was given up during the stay, and `cancelled` for one
-	// that was cancelled alone.
-	Status ReservationStatus `json:"status"`
+	// Its own status. That of the reservation follows from those of its stays.
+	Status StayStatus `json:"status"`
+}
+
+// The rooms to add.
+type ReservationStaysCreate struct {
+	// A sealed offer for a new booking, from `GET /v1/hotels/{hotel_id}/offers` without `reservation_id`.
+	Offer string `json:"offer,omitempty"`
+	// In place of `offer`: up to ten offers, each with the name of its guest.
+	Stays []StayCreate `json:"stays,omitempty"`
 }
 
 // Changes to a reservation. Absent fields are unchanged.
@@ -4708,6 +5629,25 @@ type RoomUpdate struct {
 	Number *string `json:"number,omitempty"`
 	// Another room type. The room's stays get other rooms, and its periods out of order end.
 	RoomTypeID *string `json:"room_type_id,omitempty"`
+}
+
+// The guests of a block.
+type RoomingList struct {
+	// A line of headings and at most 200 rows, separated by commas, semicolons or tabs; or only names, one on each
+	// line.
+	Csv string `json:"csv"`
+}
+
+// The result of a rooming list.
+type RoomingListResult struct {
+	// The number of valid rows.
+	Created int32 `json:"created"`
+	// The rows that cannot be booked.
+	Errors []ReservationImportError `json:"errors"`
+	// Whether the rooms were booked: false for a dry run, and if there are `errors`.
+	Imported bool `json:"imported"`
+	// The new reservations, in the order of the rows.
+	ReservationIds []string `json:"reservation_ids"`
 }
 
 // A charge of the saved card.
@@ -5050,6 +5990,18 @@ type StayRestriction struct {
 	Weekdays []Weekday `json:"weekdays,omitempty"`
 }
 
+// The status of a stay. It is `expected` from the hold on, and `cancelled` if it was cancelled alone or with its
+// reservation, or its hold has expired.
+type StayStatus string
+
+const (
+	StayStatusExpected  StayStatus = "expected"
+	StayStatusInHouse   StayStatus = "in_house"
+	StayStatusDeparted  StayStatus = "departed"
+	StayStatusCancelled StayStatus = "cancelled"
+	StayStatusNoShow    StayStatus = "no_show"
+)
+
 // A change to one room.
 type StayUpdate struct {
 	// Who sleeps there. Without it, the name is removed.
@@ -5081,7 +6033,7 @@ type TapeChartBar struct {
 	// The type of the room.
 	RoomTypeID string `json:"room_type_id"`
 	// That of the reservation.
-	Status ReservationStatus `json:"status"`
+	Status StayStatus `json:"status"`
 	// The stay.
 	StayID string `json:"stay_id"`
 	// The last night, included.
@@ -5222,6 +6174,8 @@ type TestClockPage struct {
 type TimelineEntry struct {
 	// The time of the event.
 	At time.Time `json:"at"`
+	// Of a reservation: the room, if it happened to one of several.
+	StayID string `json:"stay_id,omitempty"`
 	// The kind of event, such as `held`, `confirmed` or `cancelled`.
 	What string `json:"what"`
 }
@@ -5257,6 +6211,34 @@ type Translation struct {
 	Original string `json:"original"`
 	// The translated text.
 	Text string `json:"text"`
+}
+
+// The charges of a reservation that are on no invoice.
+type UninvoicedReservation struct {
+	// The date of the first charge.
+	From string `json:"from"`
+	// The reservation.
+	ReservationID string `json:"reservation_id"`
+	// The date of the last charge.
+	To string `json:"to"`
+	// Their sum.
+	Total Balance `json:"total"`
+}
+
+// A deposit that is due by a date.
+type UnpaidDeposit struct {
+	// The holder of the hotel's account. Absent, like `iban`, if the hotel had not entered one.
+	AccountHolder string `json:"account_holder,omitempty"`
+	// The part that is still unpaid.
+	Amount Money `json:"amount"`
+	// Its bank.
+	Bic string `json:"bic,omitempty"`
+	// The last day to pay.
+	DueOn string `json:"due_on"`
+	// The account.
+	Iban string `json:"iban,omitempty"`
+	// The reference for the transfer: the booking number.
+	Reference string `json:"reference"`
 }
 
 // An account.

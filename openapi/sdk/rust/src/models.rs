@@ -186,6 +186,198 @@ crate::values::open_enum! {
     }
 }
 
+/// Rooms that are set aside for a group.
+#[derive(Debug, Clone, Default, PartialEq, Serialize, Deserialize)]
+pub struct Block {
+    /// The hotel's page with the block's dates and rooms, for its guests.
+    #[serde(rename = "booking_url")]
+    pub booking_url: String,
+    /// The organiser.
+    #[serde(rename = "company_id", skip_serializing_if = "Option::is_none")]
+    pub company_id: Option<String>,
+    /// The charges that go to the organiser; by default as for its other bookings. A change applies to later
+    /// pick-ups.
+    #[serde(rename = "company_pays", skip_serializing_if = "Option::is_none")]
+    pub company_pays: Option<models::CompanyPays>,
+    /// When it was created.
+    #[serde(rename = "created_at")]
+    pub created_at: String,
+    /// The currency of the agreed prices.
+    #[serde(rename = "currency")]
+    pub currency: String,
+    /// When this business day ends, the rooms that are not picked up go back on sale. A new date sets them aside
+    /// again.
+    #[serde(rename = "cut_off")]
+    pub cut_off: String,
+    /// The property.
+    #[serde(rename = "hotel_id")]
+    pub hotel_id: String,
+    /// Its id.
+    #[serde(rename = "id")]
+    pub id: String,
+    /// The name of the group or the event. Guests who open the booking link see it.
+    #[serde(rename = "name")]
+    pub name: String,
+    /// The pick-up, by room type and night.
+    #[serde(rename = "nights")]
+    pub nights: Vec<models::BlockNight>,
+    /// The code with which guests and partners book from it. It works until the block is released or cancelled.
+    #[serde(rename = "promo_code")]
+    pub promo_code: String,
+    /// When its remaining rooms went back on sale.
+    #[serde(rename = "released_at", skip_serializing_if = "Option::is_none")]
+    pub released_at: Option<String>,
+    /// The rooms, within 60 nights. Entries for the same room type and night add up.
+    #[serde(rename = "rooms")]
+    pub rooms: Vec<models::BlockRooms>,
+    /// Only a `definite` block takes rooms off sale. A `cancelled` one takes no bookings.
+    #[serde(rename = "status")]
+    pub status: models::BlockStatus,
+    /// When it was last changed or released. A pick-up does not count.
+    #[serde(rename = "updated_at")]
+    pub updated_at: String,
+}
+
+/// Rooms that are set aside for a group.
+#[derive(Debug, Clone, Default, PartialEq, Serialize, Deserialize)]
+pub struct BlockCreate {
+    /// The organiser.
+    #[serde(rename = "company_id", skip_serializing_if = "Option::is_none")]
+    pub company_id: Option<String>,
+    /// The charges that go to the organiser; by default as for its other bookings. A change applies to later
+    /// pick-ups.
+    #[serde(rename = "company_pays", skip_serializing_if = "Option::is_none")]
+    pub company_pays: Option<models::CompanyPays>,
+    /// When this business day ends, the rooms that are not picked up go back on sale. A new date sets them aside
+    /// again.
+    #[serde(rename = "cut_off")]
+    pub cut_off: String,
+    /// The name of the group or the event. Guests who open the booking link see it.
+    #[serde(rename = "name")]
+    pub name: String,
+    /// The rooms, within 60 nights. Entries for the same room type and night add up.
+    #[serde(rename = "rooms")]
+    pub rooms: Vec<models::BlockRoomsCreate>,
+    /// Only a `definite` block takes rooms off sale. A `cancelled` one takes no bookings.
+    #[serde(rename = "status")]
+    pub status: models::BlockStatus,
+}
+
+/// The pick-up of a room type on one night.
+#[derive(Debug, Clone, Default, PartialEq, Serialize, Deserialize)]
+pub struct BlockNight {
+    /// The date on which the night begins.
+    #[serde(rename = "date")]
+    pub date: String,
+    /// The number of rooms that its reservations hold or have booked. Those beyond `rooms` came from general
+    /// inventory.
+    #[serde(rename = "picked_up")]
+    pub picked_up: i32,
+    /// The room type.
+    #[serde(rename = "room_type_id")]
+    pub room_type_id: String,
+    /// The number of rooms in the block.
+    #[serde(rename = "rooms")]
+    pub rooms: i32,
+    /// The number of rooms that can still be picked up; 0 after the release.
+    #[serde(rename = "rooms_left")]
+    pub rooms_left: i32,
+}
+
+/// One page of a list.
+#[derive(Debug, Clone, Default, PartialEq, Serialize, Deserialize)]
+pub struct BlockPage {
+    /// The items of this page.
+    #[serde(rename = "items")]
+    pub items: Vec<models::Block>,
+    /// The cursor of the next page; null after the last page.
+    #[serde(rename = "next_cursor")]
+    pub next_cursor: Option<String>,
+    /// Present if shards did not answer, whose items are therefore missing: `reservations/3`. To get all items, list
+    /// again later, from the first page.
+    #[serde(rename = "unreachable", skip_serializing_if = "Option::is_none")]
+    pub unreachable: Option<Vec<String>>,
+}
+
+/// Rooms of one type for some nights, at one rate.
+#[derive(Debug, Clone, Default, PartialEq, Serialize, Deserialize)]
+pub struct BlockRooms {
+    /// The agreed price of a room for each of these nights, for any number of guests, in minor units. Absent: the
+    /// rate plan's prices.
+    #[serde(rename = "amount", skip_serializing_if = "Option::is_none")]
+    pub amount: Option<i64>,
+    /// The first night.
+    #[serde(rename = "check_in")]
+    pub check_in: String,
+    /// The day after the last night.
+    #[serde(rename = "check_out")]
+    pub check_out: String,
+    /// The number of rooms.
+    #[serde(rename = "count")]
+    pub count: i32,
+    /// The rate plan, which can be a private one. Pick-ups have its meals and its terms.
+    #[serde(rename = "rate_plan_id")]
+    pub rate_plan_id: String,
+    /// The room type of the rate plan.
+    #[serde(rename = "room_type_id")]
+    pub room_type_id: String,
+}
+
+/// Rooms of one type for some nights, at one rate.
+#[derive(Debug, Clone, Default, PartialEq, Serialize, Deserialize)]
+pub struct BlockRoomsCreate {
+    /// The agreed price of a room for each of these nights, for any number of guests, in minor units. Absent: the
+    /// rate plan's prices.
+    #[serde(rename = "amount", skip_serializing_if = "Option::is_none")]
+    pub amount: Option<i64>,
+    /// The first night.
+    #[serde(rename = "check_in")]
+    pub check_in: String,
+    /// The day after the last night.
+    #[serde(rename = "check_out")]
+    pub check_out: String,
+    /// The number of rooms.
+    #[serde(rename = "count")]
+    pub count: i32,
+    /// The rate plan, which can be a private one. Pick-ups have its meals and its terms.
+    #[serde(rename = "rate_plan_id")]
+    pub rate_plan_id: String,
+}
+
+crate::values::open_enum! {
+    /// Only a `definite` block takes rooms off sale. A `cancelled` one takes no bookings.
+    BlockStatus {
+        Tentative = "tentative",
+        Definite = "definite",
+        Cancelled = "cancelled",
+    }
+}
+
+/// Changes. Absent members are unchanged.
+#[derive(Debug, Clone, Default, PartialEq, Serialize, Deserialize)]
+pub struct BlockUpdate {
+    /// The organiser.
+    #[serde(rename = "company_id", skip_serializing_if = "Option::is_none")]
+    pub company_id: Option<Option<String>>,
+    /// The charges that go to the organiser; by default as for its other bookings. A change applies to later
+    /// pick-ups.
+    #[serde(rename = "company_pays", skip_serializing_if = "Option::is_none")]
+    pub company_pays: Option<Option<models::CompanyPays>>,
+    /// When this business day ends, the rooms that are not picked up go back on sale. A new date sets them aside
+    /// again.
+    #[serde(rename = "cut_off", skip_serializing_if = "Option::is_none")]
+    pub cut_off: Option<String>,
+    /// The name of the group or the event. Guests who open the booking link see it.
+    #[serde(rename = "name", skip_serializing_if = "Option::is_none")]
+    pub name: Option<String>,
+    /// The rooms, within 60 nights. Entries for the same room type and night add up.
+    #[serde(rename = "rooms", skip_serializing_if = "Option::is_none")]
+    pub rooms: Option<Vec<models::BlockRoomsCreate>>,
+    /// Only a `definite` block takes rooms off sale. A `cancelled` one takes no bookings.
+    #[serde(rename = "status", skip_serializing_if = "Option::is_none")]
+    pub status: Option<models::BlockStatus>,
+}
+
 /// An extra of an offer or a reservation. One whose quantity has changed during the stay is listed once for each
 /// period.
 #[derive(Debug, Clone, Default, PartialEq, Serialize, Deserialize)]
@@ -193,6 +385,9 @@ pub struct BookedExtra {
     /// Its price for all of these, in minor units, without a tax that is added.
     #[serde(rename = "amount")]
     pub amount: i64,
+    /// True for a compulsory charge, which cannot be removed. Absent for an extra that was chosen.
+    #[serde(rename = "compulsory", skip_serializing_if = "Option::is_none")]
+    pub compulsory: Option<bool>,
     /// The date of its first charge.
     #[serde(rename = "date")]
     pub date: String,
@@ -208,6 +403,15 @@ pub struct BookedExtra {
     /// The number of items or persons.
     #[serde(rename = "quantity")]
     pub quantity: i32,
+}
+
+crate::values::open_enum! {
+    /// The dates of a reservation that a filter applies to.
+    BookingDateType {
+        Arrival = "arrival",
+        Stay = "stay",
+        Booking = "booking",
+    }
 }
 
 /// The company or person that an invoice is addressed to.
@@ -341,6 +545,9 @@ pub struct CalendarFeedPage {
 /// A night of a room type.
 #[derive(Debug, Clone, Default, PartialEq, Serialize, Deserialize)]
 pub struct CalendarNight {
+    /// The part of `taken` that definite blocks keep for their guests.
+    #[serde(rename = "blocked")]
+    pub blocked: i32,
     /// Whether the day is closed to arrival.
     #[serde(rename = "closed_to_arrival")]
     pub closed_to_arrival: bool,
@@ -362,13 +569,13 @@ pub struct CalendarNight {
     /// The number of rooms, if it differs from the room type's own; null: the same.
     #[serde(rename = "rooms")]
     pub rooms: Option<i32>,
-    /// The number of rooms that can be sold; 0 while the night is closed.
+    /// The number of rooms that can be sold, with the room type's `max_overbooking`; 0 while the night is closed.
     #[serde(rename = "rooms_left")]
     pub rooms_left: i32,
     /// Whether the night is closed for sale.
     #[serde(rename = "stop_sell")]
     pub stop_sell: bool,
-    /// The number of rooms held or sold.
+    /// The number of rooms held, sold or blocked.
     #[serde(rename = "taken")]
     pub taken: i32,
 }
@@ -613,6 +820,14 @@ pub struct CheckClusterParams {
 /// Query parameters.
 #[derive(Debug, Clone, Default, PartialEq, Serialize, Deserialize)]
 pub struct CheckOutParams {
+    /// If true, nothing changes: the response shows the reservation as it would be
+    #[serde(rename = "dry_run", skip_serializing_if = "Option::is_none")]
+    pub dry_run: Option<bool>,
+}
+
+/// Query parameters.
+#[derive(Debug, Clone, Default, PartialEq, Serialize, Deserialize)]
+pub struct CheckOutStayParams {
     /// If true, nothing changes: the response shows the reservation as it would be
     #[serde(rename = "dry_run", skip_serializing_if = "Option::is_none")]
     pub dry_run: Option<bool>,
@@ -1103,6 +1318,400 @@ pub struct ClusterVacuum {
     pub postponed: Vec<String>,
 }
 
+/// A firm, travel agent or tour operator that a property has rates for, bills, or pays commission.
+#[derive(Debug, Clone, Default, PartialEq, Serialize, Deserialize)]
+pub struct Company {
+    /// Whether it can get new reservations.
+    #[serde(rename = "active")]
+    pub active: bool,
+    /// Street and number.
+    #[serde(rename = "address")]
+    pub address: String,
+    /// Its order number or cost centre, which its invoices state.
+    #[serde(rename = "buyer_reference", skip_serializing_if = "Option::is_none")]
+    pub buyer_reference: Option<String>,
+    /// The city, town or village.
+    #[serde(rename = "city")]
+    pub city: String,
+    /// Its commission on room nights that were stayed, without taxes. A reservation keeps the rate that it was booked
+    /// with.
+    #[serde(rename = "commission_percent")]
+    pub commission_percent: f64,
+    /// ISO 3166-1 alpha-2.
+    #[serde(rename = "country")]
+    pub country: String,
+    /// The address of its accounts department. Nothing is mailed to it automatically.
+    #[serde(rename = "email", skip_serializing_if = "Option::is_none")]
+    pub email: Option<String>,
+    /// The property.
+    #[serde(rename = "hotel_id")]
+    pub hotel_id: String,
+    /// `com_…`
+    #[serde(rename = "id")]
+    pub id: String,
+    /// The kind of its business.
+    #[serde(rename = "kind")]
+    pub kind: models::CompanyKind,
+    /// The language of its invoices (ISO 639-1); by default the property's.
+    #[serde(rename = "language", skip_serializing_if = "Option::is_none")]
+    pub language: Option<String>,
+    /// The name on its invoices.
+    #[serde(rename = "name")]
+    pub name: String,
+    /// The days from an invoice until it is due.
+    #[serde(rename = "payment_days")]
+    pub payment_days: i32,
+    /// The charges of new reservations that go to its account; by default `room`.
+    #[serde(rename = "pays")]
+    pub pays: models::CompanyPays,
+    /// Absent in places that have none.
+    #[serde(rename = "postcode", skip_serializing_if = "Option::is_none")]
+    pub postcode: Option<String>,
+    /// The code with which guests book its rate plans. No promotion and no other company of the property has it.
+    #[serde(rename = "promo_code", skip_serializing_if = "Option::is_none")]
+    pub promo_code: Option<String>,
+    /// Whether bookings by its code are billed as `pays` states. Then whoever knows the code can charge its account.
+    #[serde(rename = "promo_code_bills_account")]
+    pub promo_code_bills_account: bool,
+    /// The private rate plans that it can book, besides the public ones.
+    #[serde(rename = "rate_plan_ids")]
+    pub rate_plan_ids: Vec<String>,
+    /// The VAT id with its country prefix, or another tax number.
+    #[serde(rename = "vat_id", skip_serializing_if = "Option::is_none")]
+    pub vat_id: Option<String>,
+}
+
+/// The present state of a company's account.
+#[derive(Debug, Clone, Default, PartialEq, Serialize, Deserialize)]
+pub struct CompanyAccount {
+    /// Its open items by age.
+    #[serde(rename = "ages")]
+    pub ages: models::OpenAmounts,
+    /// The local date today.
+    #[serde(rename = "date")]
+    pub date: String,
+    /// The invoices that are not paid and the payments with credit, the oldest first; at most 5,000.
+    #[serde(rename = "open_items")]
+    pub open_items: Vec<models::CompanyEntry>,
+    /// The reservations with charges that are on no invoice; the earliest 1,000.
+    #[serde(rename = "uninvoiced_reservations")]
+    pub uninvoiced_reservations: Vec<models::UninvoicedReservation>,
+    /// The sum of all charges that are on no invoice, also of nights to come.
+    #[serde(rename = "uninvoiced_total")]
+    pub uninvoiced_total: models::Balance,
+}
+
+/// The part of a payment that settles an invoice.
+#[derive(Debug, Clone, Default, PartialEq, Serialize, Deserialize)]
+pub struct CompanyAllocation {
+    /// The part.
+    #[serde(rename = "amount")]
+    pub amount: models::Money,
+    /// The `number` of the other entry.
+    #[serde(rename = "entry_number")]
+    pub entry_number: i64,
+    /// The invoice.
+    #[serde(rename = "invoice_id")]
+    pub invoice_id: String,
+}
+
+/// The room nights of a period that a company's guests have stayed.
+#[derive(Debug, Clone, Default, PartialEq, Serialize, Deserialize)]
+pub struct CompanyCommission {
+    /// The sum of the commission of all reservations.
+    #[serde(rename = "commission")]
+    pub commission: models::Balance,
+    /// The first night.
+    #[serde(rename = "from")]
+    pub from: String,
+    /// By check-out.
+    #[serde(rename = "reservations")]
+    pub reservations: Vec<models::ReservationCommission>,
+    /// The number of room nights.
+    #[serde(rename = "room_night_count")]
+    pub room_night_count: i64,
+    /// Their price without taxes, and before discounts on the folio.
+    #[serde(rename = "room_revenue")]
+    pub room_revenue: models::Balance,
+    /// The last night, included.
+    #[serde(rename = "to")]
+    pub to: String,
+}
+
+/// A firm, travel agent or tour operator that a property has rates for, bills, or pays commission.
+#[derive(Debug, Clone, Default, PartialEq, Serialize, Deserialize)]
+pub struct CompanyCreate {
+    /// Whether it can get new reservations.
+    #[serde(rename = "active", skip_serializing_if = "Option::is_none")]
+    pub active: Option<bool>,
+    /// Street and number.
+    #[serde(rename = "address")]
+    pub address: String,
+    /// Its order number or cost centre, which its invoices state.
+    #[serde(rename = "buyer_reference", skip_serializing_if = "Option::is_none")]
+    pub buyer_reference: Option<String>,
+    /// The city, town or village.
+    #[serde(rename = "city")]
+    pub city: String,
+    /// Its commission on room nights that were stayed, without taxes. A reservation keeps the rate that it was booked
+    /// with.
+    #[serde(rename = "commission_percent", skip_serializing_if = "Option::is_none")]
+    pub commission_percent: Option<f64>,
+    /// ISO 3166-1 alpha-2.
+    #[serde(rename = "country")]
+    pub country: String,
+    /// The address of its accounts department. Nothing is mailed to it automatically.
+    #[serde(rename = "email", skip_serializing_if = "Option::is_none")]
+    pub email: Option<String>,
+    /// The kind of its business.
+    #[serde(rename = "kind", skip_serializing_if = "Option::is_none")]
+    pub kind: Option<models::CompanyKind>,
+    /// The language of its invoices (ISO 639-1); by default the property's.
+    #[serde(rename = "language", skip_serializing_if = "Option::is_none")]
+    pub language: Option<String>,
+    /// The name on its invoices.
+    #[serde(rename = "name")]
+    pub name: String,
+    /// The days from an invoice until it is due.
+    #[serde(rename = "payment_days", skip_serializing_if = "Option::is_none")]
+    pub payment_days: Option<i32>,
+    /// The charges of new reservations that go to its account; by default `room`.
+    #[serde(rename = "pays", skip_serializing_if = "Option::is_none")]
+    pub pays: Option<models::CompanyPays>,
+    /// Absent in places that have none.
+    #[serde(rename = "postcode", skip_serializing_if = "Option::is_none")]
+    pub postcode: Option<String>,
+    /// The code with which guests book its rate plans. No promotion and no other company of the property has it.
+    #[serde(rename = "promo_code", skip_serializing_if = "Option::is_none")]
+    pub promo_code: Option<String>,
+    /// Whether bookings by its code are billed as `pays` states. Then whoever knows the code can charge its account.
+    #[serde(rename = "promo_code_bills_account", skip_serializing_if = "Option::is_none")]
+    pub promo_code_bills_account: Option<bool>,
+    /// The private rate plans that it can book, besides the public ones.
+    #[serde(rename = "rate_plan_ids", skip_serializing_if = "Option::is_none")]
+    pub rate_plan_ids: Option<Vec<String>>,
+    /// The VAT id with its country prefix, or another tax number.
+    #[serde(rename = "vat_id", skip_serializing_if = "Option::is_none")]
+    pub vat_id: Option<String>,
+}
+
+/// An entry of a company's account.
+#[derive(Debug, Clone, Default, PartialEq, Serialize, Deserialize)]
+pub struct CompanyEntry {
+    /// Of a payment the invoices that it settles, and of an invoice its payments.
+    #[serde(rename = "allocations")]
+    pub allocations: Vec<models::CompanyAllocation>,
+    /// Positive if it raises the company's debt.
+    #[serde(rename = "amount")]
+    pub amount: models::Balance,
+    /// The user or client that posted it.
+    #[serde(rename = "by")]
+    pub by: String,
+    /// The `number` of the entry that has cancelled this one.
+    #[serde(rename = "cancelled_by_entry_number", skip_serializing_if = "Option::is_none")]
+    pub cancelled_by_entry_number: Option<i64>,
+    /// The `number` of the entry that this one cancels.
+    #[serde(rename = "cancels_entry_number", skip_serializing_if = "Option::is_none")]
+    pub cancels_entry_number: Option<i64>,
+    /// The local date of its posting.
+    #[serde(rename = "date")]
+    pub date: String,
+    /// The date by which an invoice is to be paid.
+    #[serde(rename = "due_on", skip_serializing_if = "Option::is_none")]
+    pub due_on: Option<String>,
+    /// The invoice or the credit note.
+    #[serde(rename = "invoice_id", skip_serializing_if = "Option::is_none")]
+    pub invoice_id: Option<String>,
+    /// The number of that document.
+    #[serde(rename = "invoice_number", skip_serializing_if = "Option::is_none")]
+    pub invoice_number: Option<String>,
+    /// The kind of the entry.
+    #[serde(rename = "kind")]
+    pub kind: models::CompanyEntryKind,
+    /// How a payment was made.
+    #[serde(rename = "method", skip_serializing_if = "Option::is_none")]
+    pub method: Option<models::PaymentMethodCode>,
+    /// Counts the entries of the account, from 1.
+    #[serde(rename = "number")]
+    pub number: i64,
+    /// The part that is not settled: positive for an invoice, and negative for the credit of a payment.
+    #[serde(rename = "open")]
+    pub open: models::Balance,
+    /// The text of a transfer.
+    #[serde(rename = "reference", skip_serializing_if = "Option::is_none")]
+    pub reference: Option<String>,
+}
+
+crate::values::open_enum! {
+    /// The kind of an entry. A `credit_note` cancels an invoice, and a `reversal` a payment.
+    CompanyEntryKind {
+        Invoice = "invoice",
+        CreditNote = "credit_note",
+        Payment = "payment",
+        Reversal = "reversal",
+    }
+}
+
+/// The charges to invoice.
+#[derive(Debug, Clone, Default, PartialEq, Serialize, Deserialize)]
+pub struct CompanyInvoiceCreate {
+    /// Only the charges of this reservation.
+    #[serde(rename = "reservation_id", skip_serializing_if = "Option::is_none")]
+    pub reservation_id: Option<String>,
+    /// The last date of the charges. A night has the date on which it begins, and can be invoiced in advance.
+    #[serde(rename = "until")]
+    pub until: String,
+}
+
+crate::values::open_enum! {
+    /// The kind of a company. It is a label: all kinds have the same terms.
+    CompanyKind {
+        Company = "company",
+        Agent = "agent",
+        TourOperator = "tour_operator",
+    }
+}
+
+/// One page of a list.
+#[derive(Debug, Clone, Default, PartialEq, Serialize, Deserialize)]
+pub struct CompanyPage {
+    /// The items of this page.
+    #[serde(rename = "items")]
+    pub items: Vec<models::Company>,
+    /// The cursor of the next page; null after the last page.
+    #[serde(rename = "next_cursor")]
+    pub next_cursor: Option<String>,
+    /// Present if shards did not answer, whose items are therefore missing: `reservations/3`. To get all items, list
+    /// again later, from the first page.
+    #[serde(rename = "unreachable", skip_serializing_if = "Option::is_none")]
+    pub unreachable: Option<Vec<String>>,
+}
+
+/// The invoices to settle.
+#[derive(Debug, Clone, Default, PartialEq, Serialize, Deserialize)]
+pub struct CompanyPaymentAllocate {
+    /// In this order; by default all that are open, the oldest first.
+    #[serde(rename = "invoice_ids", skip_serializing_if = "Option::is_none")]
+    pub invoice_ids: Option<Vec<String>>,
+}
+
+/// Money that a company has paid.
+#[derive(Debug, Clone, Default, PartialEq, Serialize, Deserialize)]
+pub struct CompanyPaymentCreate {
+    /// In the currency of the property.
+    #[serde(rename = "amount")]
+    pub amount: models::Money,
+    /// The open invoices that it settles, in this order; by default all, the oldest first.
+    #[serde(rename = "invoice_ids", skip_serializing_if = "Option::is_none")]
+    pub invoice_ids: Option<Vec<String>>,
+    /// By default `bank_transfer`; not `card`.
+    #[serde(rename = "method", skip_serializing_if = "Option::is_none")]
+    pub method: Option<models::PaymentMethodCode>,
+    /// The text of the transfer.
+    #[serde(rename = "reference", skip_serializing_if = "Option::is_none")]
+    pub reference: Option<String>,
+}
+
+crate::values::open_enum! {
+    /// The charges that a company pays: `all`; the `room` with its fees and the taxes in its price; or `nothing`.
+    CompanyPays {
+        All = "all",
+        Room = "room",
+        Nothing = "nothing",
+    }
+}
+
+/// The open items of one company.
+#[derive(Debug, Clone, Default, PartialEq, Serialize, Deserialize)]
+pub struct CompanyReceivables {
+    /// Its open items by age.
+    #[serde(rename = "ages")]
+    pub ages: models::OpenAmounts,
+    /// The company.
+    #[serde(rename = "company_id")]
+    pub company_id: String,
+    /// Its name.
+    #[serde(rename = "name")]
+    pub name: String,
+}
+
+/// The entries of an account in a period.
+#[derive(Debug, Clone, Default, PartialEq, Serialize, Deserialize)]
+pub struct CompanyStatement {
+    /// In the order of their posting.
+    #[serde(rename = "account_entries")]
+    pub account_entries: Vec<models::CompanyEntry>,
+    /// The company's debt at the end of the period.
+    #[serde(rename = "closing_balance")]
+    pub closing_balance: models::Balance,
+    /// The first date.
+    #[serde(rename = "from")]
+    pub from: String,
+    /// The company's debt before the period.
+    #[serde(rename = "opening_balance")]
+    pub opening_balance: models::Balance,
+    /// The last date, included.
+    #[serde(rename = "to")]
+    pub to: String,
+}
+
+/// Changes. Absent members are unchanged.
+#[derive(Debug, Clone, Default, PartialEq, Serialize, Deserialize)]
+pub struct CompanyUpdate {
+    /// Whether it can get new reservations.
+    #[serde(rename = "active", skip_serializing_if = "Option::is_none")]
+    pub active: Option<bool>,
+    /// Street and number.
+    #[serde(rename = "address", skip_serializing_if = "Option::is_none")]
+    pub address: Option<String>,
+    /// Its order number or cost centre, which its invoices state.
+    #[serde(rename = "buyer_reference", skip_serializing_if = "Option::is_none")]
+    pub buyer_reference: Option<Option<String>>,
+    /// The city, town or village.
+    #[serde(rename = "city", skip_serializing_if = "Option::is_none")]
+    pub city: Option<String>,
+    /// Its commission on room nights that were stayed, without taxes. A reservation keeps the rate that it was booked
+    /// with.
+    #[serde(rename = "commission_percent", skip_serializing_if = "Option::is_none")]
+    pub commission_percent: Option<f64>,
+    /// ISO 3166-1 alpha-2.
+    #[serde(rename = "country", skip_serializing_if = "Option::is_none")]
+    pub country: Option<String>,
+    /// The address of its accounts department. Nothing is mailed to it automatically.
+    #[serde(rename = "email", skip_serializing_if = "Option::is_none")]
+    pub email: Option<Option<String>>,
+    /// The kind of its business.
+    #[serde(rename = "kind", skip_serializing_if = "Option::is_none")]
+    pub kind: Option<models::CompanyKind>,
+    /// The language of its invoices (ISO 639-1); by default the property's.
+    #[serde(rename = "language", skip_serializing_if = "Option::is_none")]
+    pub language: Option<Option<String>>,
+    /// The name on its invoices.
+    #[serde(rename = "name", skip_serializing_if = "Option::is_none")]
+    pub name: Option<String>,
+    /// The days from an invoice until it is due.
+    #[serde(rename = "payment_days", skip_serializing_if = "Option::is_none")]
+    pub payment_days: Option<i32>,
+    /// The charges of new reservations that go to its account; by default `room`.
+    #[serde(rename = "pays", skip_serializing_if = "Option::is_none")]
+    pub pays: Option<models::CompanyPays>,
+    /// Absent in places that have none.
+    #[serde(rename = "postcode", skip_serializing_if = "Option::is_none")]
+    pub postcode: Option<Option<String>>,
+    /// The code with which guests book its rate plans. No promotion and no other company of the property has it.
+    #[serde(rename = "promo_code", skip_serializing_if = "Option::is_none")]
+    pub promo_code: Option<Option<String>>,
+    /// Whether bookings by its code are billed as `pays` states. Then whoever knows the code can charge its account.
+    #[serde(rename = "promo_code_bills_account", skip_serializing_if = "Option::is_none")]
+    pub promo_code_bills_account: Option<bool>,
+    /// The private rate plans that it can book, besides the public ones.
+    #[serde(rename = "rate_plan_ids", skip_serializing_if = "Option::is_none")]
+    pub rate_plan_ids: Option<Vec<String>>,
+    /// The VAT id with its country prefix, or another tax number.
+    #[serde(rename = "vat_id", skip_serializing_if = "Option::is_none")]
+    pub vat_id: Option<Option<String>>,
+}
+
 /// Query parameters.
 #[derive(Debug, Clone, Default, PartialEq, Serialize, Deserialize)]
 pub struct ConfigureClusterParams {
@@ -1199,6 +1808,7 @@ crate::values::open_enum! {
         Card = "card",
         AtHotel = "at_hotel",
         Link = "link",
+        Deposit = "deposit",
     }
 }
 
@@ -1208,26 +1818,51 @@ pub struct DeskReservationCreate {
     /// The price of the rooms with all taxes, in place of that of the offer. Extras are added to it.
     #[serde(rename = "agreed_price", skip_serializing_if = "Option::is_none")]
     pub agreed_price: Option<models::Money>,
+    /// The name of one of the property's `cancellation_policies`, in place of the rate plan's.
+    #[serde(rename = "cancellation_policy", skip_serializing_if = "Option::is_none")]
+    pub cancellation_policy: Option<String>,
+    /// The company that it is for; by default that of the offer. If the company pays the room, the reservation is
+    /// confirmed without a payment or a deposit.
+    #[serde(rename = "company_id", skip_serializing_if = "Option::is_none")]
+    pub company_id: Option<String>,
     /// Whether the guests leave on the day of their arrival. The offer is for that night, and `payment` is
     /// `at_hotel`. The price is an incidental on the folio. The rooms are taken until the guests are checked out, and
     /// reports count no night.
     #[serde(rename = "day_use", skip_serializing_if = "Option::is_none")]
     pub day_use: Option<bool>,
+    /// The last day to pay the deposit, from today to the check-in date. By default after the property's
+    /// `transfer_days`.
+    #[serde(rename = "deposit_due_on", skip_serializing_if = "Option::is_none")]
+    pub deposit_due_on: Option<String>,
     /// Extras to book, in place of those in the offer. They are added to its total at the hotel's current prices.
     #[serde(rename = "extras", skip_serializing_if = "Option::is_none")]
     pub extras: Option<Vec<models::ExtraChoice>>,
     /// A guest for whom staff books.
     #[serde(rename = "guest")]
     pub guest: models::DeskGuest,
+    /// The record of a returning guest. By default the one with the email address, else with the name and the phone
+    /// number, else a new one.
+    #[serde(rename = "guest_id", skip_serializing_if = "Option::is_none")]
+    pub guest_id: Option<String>,
     /// The sealed offer. Required without `stays`.
     #[serde(rename = "offer", skip_serializing_if = "Option::is_none")]
     pub offer: Option<String>,
+    /// Makes it an option: the rooms are held until the end of this day, from today to the check-in date. The guest
+    /// is mailed an offer, and accepts it as `payment` says. A reservation for 0 is confirmed all the same.
+    #[serde(rename = "option_until", skip_serializing_if = "Option::is_none")]
+    pub option_until: Option<String>,
     /// Why restrictions and closed nights do not apply. Such offers are listed with `override_restrictions`.
     #[serde(rename = "override_reason", skip_serializing_if = "Option::is_none")]
     pub override_reason: Option<String>,
-    /// How the guest pays.
-    #[serde(rename = "payment")]
-    pub payment: models::DeskPaymentPlace,
+    /// How the guest pays. By default `deposit`, and for an option `card`. `deposit`: confirmed at once, and the
+    /// amount that the terms ask for in advance is due by a date, by transfer if the property has an IBAN. `link`:
+    /// the same, with a payment link by mail. `at_hotel`: confirmed at once, with nothing due before the arrival.
+    /// `card`: held until it is paid.
+    #[serde(rename = "payment", skip_serializing_if = "Option::is_none")]
+    pub payment: Option<models::DeskPaymentPlace>,
+    /// The name of one of the property's `payment_terms`, in place of the rate plan's. Not with `at_hotel`.
+    #[serde(rename = "payment_terms", skip_serializing_if = "Option::is_none")]
+    pub payment_terms: Option<String>,
     /// The hotel's own reference.
     #[serde(rename = "reference", skip_serializing_if = "Option::is_none")]
     pub reference: Option<String>,
@@ -1380,18 +2015,28 @@ pub struct EventFolioLine {
     /// As on the folio, such as `room_night` or `payment`.
     #[serde(rename = "kind")]
     pub kind: String,
+    /// Of the reversal and the copy by which a charge has moved to another payer: the number of the charge's first
+    /// line.
+    #[serde(rename = "moved_from", skip_serializing_if = "Option::is_none")]
+    pub moved_from: Option<i32>,
     /// `amount` without its taxes.
     #[serde(rename = "net_amount")]
     pub net_amount: i64,
     /// Counts the lines of the folio, from 1.
     #[serde(rename = "number")]
     pub number: i32,
+    /// Who pays the charge, or for whom the payment or refund is.
+    #[serde(rename = "payer")]
+    pub payer: models::Payer,
     /// The payment, of a payment or a refund.
     #[serde(rename = "payment_id", skip_serializing_if = "Option::is_none")]
     pub payment_id: Option<String>,
     /// The number of the line that this one reverses.
     #[serde(rename = "reverses", skip_serializing_if = "Option::is_none")]
     pub reverses: Option<i32>,
+    /// The stay that it is for; absent if it is for the whole booking.
+    #[serde(rename = "stay_id", skip_serializing_if = "Option::is_none")]
+    pub stay_id: Option<String>,
 }
 
 /// A night of `availability` or `rates`.
@@ -1421,7 +2066,7 @@ pub struct EventNight {
 /// contains no personal data of guests. Which members are present depends on `object`.
 #[derive(Debug, Clone, Default, PartialEq, Serialize, Deserialize)]
 pub struct EventObject {
-    /// Whether a hotel can be booked.
+    /// Whether a hotel can be booked, or a company can get new reservations.
     #[serde(rename = "active", skip_serializing_if = "Option::is_none")]
     pub active: Option<bool>,
     /// The amount of a payment or refund.
@@ -1436,27 +2081,39 @@ pub struct EventObject {
     /// Of a credit note: the invoice that it cancels.
     #[serde(rename = "cancels_id", skip_serializing_if = "Option::is_none")]
     pub cancels_id: Option<String>,
-    /// The check-in date of a reservation.
+    /// The check-in date of a reservation or a stay, or the first of a block.
     #[serde(rename = "check_in", skip_serializing_if = "Option::is_none")]
     pub check_in: Option<String>,
-    /// The check-out date of a reservation.
+    /// The check-out date of a reservation or a stay, or the last of a block.
     #[serde(rename = "check_out", skip_serializing_if = "Option::is_none")]
     pub check_out: Option<String>,
+    /// The company of an invoice or of a `company_payment`.
+    #[serde(rename = "company_id", skip_serializing_if = "Option::is_none")]
+    pub company_id: Option<String>,
     /// The condition of a room, as it was last set: `dirty`, `clean` or `inspected`.
     #[serde(rename = "condition", skip_serializing_if = "Option::is_none")]
     pub condition: Option<String>,
     /// When the resource was created.
     #[serde(rename = "created_at", skip_serializing_if = "Option::is_none")]
     pub created_at: Option<String>,
+    /// The part of a `company_payment` that settles no invoice.
+    #[serde(rename = "credit", skip_serializing_if = "Option::is_none")]
+    pub credit: Option<models::Money>,
     /// Of an invoice: the credit note that has cancelled it.
     #[serde(rename = "credit_note_id", skip_serializing_if = "Option::is_none")]
     pub credit_note_id: Option<String>,
     /// The currency of the prices of `rates`.
     #[serde(rename = "currency", skip_serializing_if = "Option::is_none")]
     pub currency: Option<String>,
+    /// The last day on which a block keeps its rooms.
+    #[serde(rename = "cut_off", skip_serializing_if = "Option::is_none")]
+    pub cut_off: Option<String>,
     /// The date by which an invoice is to be paid.
     #[serde(rename = "due_on", skip_serializing_if = "Option::is_none")]
     pub due_on: Option<String>,
+    /// The number of a `company_payment` in the company's account.
+    #[serde(rename = "entry_number", skip_serializing_if = "Option::is_none")]
+    pub entry_number: Option<i64>,
     /// Why a payment failed: the `code` of its `failure`.
     #[serde(rename = "failure_code", skip_serializing_if = "Option::is_none")]
     pub failure_code: Option<String>,
@@ -1472,21 +2129,27 @@ pub struct EventObject {
     /// The hotel.
     #[serde(rename = "hotel_id", skip_serializing_if = "Option::is_none")]
     pub hotel_id: Option<String>,
-    /// The id of the resource; absent for `folio`, `availability`, `rates` and `feed`.
+    /// The id of the resource; absent for `folio`, `company_payment`, `availability`, `rates` and `feed`.
     #[serde(rename = "id", skip_serializing_if = "Option::is_none")]
     pub id: Option<String>,
     /// The invoice that a payment was recorded for.
     #[serde(rename = "invoice_id", skip_serializing_if = "Option::is_none")]
     pub invoice_id: Option<String>,
+    /// The invoices that a `company_payment` settles.
+    #[serde(rename = "invoice_ids", skip_serializing_if = "Option::is_none")]
+    pub invoice_ids: Option<Vec<String>>,
     /// The date of an invoice.
     #[serde(rename = "issued_on", skip_serializing_if = "Option::is_none")]
     pub issued_on: Option<String>,
-    /// Of an invoice: `invoice` or `credit_note`.
+    /// Of an invoice: `invoice` or `credit_note`. Of a `company_payment`: `payment` or `reversal`.
     #[serde(rename = "kind", skip_serializing_if = "Option::is_none")]
     pub kind: Option<String>,
     /// The new lines of a folio, in the currency of its `balance`.
     #[serde(rename = "lines", skip_serializing_if = "Option::is_none")]
     pub lines: Option<Vec<models::EventFolioLine>>,
+    /// Of a guest who was a duplicate: the guest who stays.
+    #[serde(rename = "merged_into_id", skip_serializing_if = "Option::is_none")]
+    pub merged_into_id: Option<String>,
     /// How a payment is made.
     #[serde(rename = "method", skip_serializing_if = "Option::is_none")]
     pub method: Option<models::PaymentMethodCode>,
@@ -1499,8 +2162,8 @@ pub struct EventObject {
     /// The number of an invoice or a room.
     #[serde(rename = "number", skip_serializing_if = "Option::is_none")]
     pub number: Option<String>,
-    /// The kind of object: `reservation`, `folio`, `invoice`, `payment`, `refund`, `room`, `availability`, `rates`,
-    /// `hotel`, `user`, `webhook_endpoint` or `feed`.
+    /// The kind of object: `reservation`, `stay`, `folio`, `invoice`, `payment`, `refund`, `guest`, `room`, `block`,
+    /// `availability`, `rates`, `hotel`, `user`, `company`, `company_payment`, `webhook_endpoint` or `feed`.
     #[serde(rename = "object")]
     pub object: String,
     /// The part of an invoice that is still to be paid.
@@ -1527,9 +2190,15 @@ pub struct EventObject {
     /// The refunded amount of a payment; absent if nothing was refunded.
     #[serde(rename = "refunded", skip_serializing_if = "Option::is_none")]
     pub refunded: Option<models::Money>,
-    /// The reservation of a folio, invoice, payment or refund.
+    /// The reservation of a stay, folio, invoice, payment or refund.
     #[serde(rename = "reservation_id", skip_serializing_if = "Option::is_none")]
     pub reservation_id: Option<String>,
+    /// Of a stay: the numbered room that its guests are in, or have just left.
+    #[serde(rename = "room_id", skip_serializing_if = "Option::is_none")]
+    pub room_id: Option<String>,
+    /// The number of that room.
+    #[serde(rename = "room_number", skip_serializing_if = "Option::is_none")]
+    pub room_number: Option<String>,
     /// The room type.
     #[serde(rename = "room_type_id", skip_serializing_if = "Option::is_none")]
     pub room_type_id: Option<String>,
@@ -1539,16 +2208,19 @@ pub struct EventObject {
     /// The number of rooms of a reservation.
     #[serde(rename = "rooms", skip_serializing_if = "Option::is_none")]
     pub rooms: Option<i32>,
-    /// The status of a reservation, payment or refund.
+    /// The status of a reservation, stay, block, payment or refund.
     #[serde(rename = "status", skip_serializing_if = "Option::is_none")]
     pub status: Option<String>,
+    /// The rooms of a reservation.
+    #[serde(rename = "stays", skip_serializing_if = "Option::is_none")]
+    pub stays: Option<Vec<models::EventStay>>,
     /// The total price of a reservation, or the total of an invoice.
     #[serde(rename = "total", skip_serializing_if = "Option::is_none")]
     pub total: Option<models::Money>,
     /// When a reservation, an invoice or a room was last changed.
     #[serde(rename = "updated_at", skip_serializing_if = "Option::is_none")]
     pub updated_at: Option<String>,
-    /// The version of the resource, as in its `ETag`.
+    /// The version of the resource, as in its `ETag`; for a stay, that of its reservation.
     #[serde(rename = "version", skip_serializing_if = "Option::is_none")]
     pub version: Option<i64>,
 }
@@ -1587,6 +2259,23 @@ pub struct EventPrice {
     /// The rate plan.
     #[serde(rename = "rate_plan_id")]
     pub rate_plan_id: String,
+}
+
+/// One room of a reservation, without its guests.
+#[derive(Debug, Clone, Default, PartialEq, Serialize, Deserialize)]
+pub struct EventStay {
+    /// The date of its first night.
+    #[serde(rename = "check_in")]
+    pub check_in: String,
+    /// The day after its last night; after an early departure, the day of that.
+    #[serde(rename = "check_out")]
+    pub check_out: String,
+    /// Unique within the reservation.
+    #[serde(rename = "id")]
+    pub id: String,
+    /// Its own status.
+    #[serde(rename = "status")]
+    pub status: String,
 }
 
 /// Query parameters.
@@ -1741,9 +2430,9 @@ pub struct ExportedReservation {
     /// The booker's own reference
     #[serde(rename = "reference", skip_serializing_if = "Option::is_none")]
     pub reference: Option<String>,
-    /// The registration form
-    #[serde(rename = "registration", skip_serializing_if = "Option::is_none")]
-    pub registration: Option<models::RegistrationForm>,
+    /// The entries of its rooms in the guest register, with the numbers of documents masked
+    #[serde(rename = "registrations")]
+    pub registrations: Vec<models::RegistrationForm>,
     /// Special requests
     #[serde(rename = "requests", skip_serializing_if = "Option::is_none")]
     pub requests: Option<String>,
@@ -1790,12 +2479,17 @@ pub struct ExportedStay {
     pub room_type_name: String,
 }
 
-/// A service that guests can add to a stay, such as breakfast or parking.
+/// A service that guests can add to a stay, such as breakfast or parking, or a compulsory charge, such as final
+/// cleaning.
 #[derive(Debug, Clone, Default, PartialEq, Serialize, Deserialize)]
 pub struct Extra {
     /// The price of one, in minor units.
     #[serde(rename = "amount")]
     pub amount: i64,
+    /// Whether each room that is booked has it: once, or for each of its guests aged 2 and over. It is then in every
+    /// total, and cannot be chosen or removed.
+    #[serde(rename = "compulsory")]
+    pub compulsory: bool,
     /// Its id. It changes with the name.
     #[serde(rename = "id")]
     pub id: String,
@@ -1808,6 +2502,9 @@ pub struct Extra {
     /// The unit.
     #[serde(rename = "per")]
     pub per: models::ExtraUnit,
+    /// The room types that have a compulsory charge, by name. It follows one that is renamed. Absent: all of them.
+    #[serde(rename = "room_type_names", skip_serializing_if = "Option::is_none")]
+    pub room_type_names: Option<Vec<String>>,
     /// Its tax. The hotel's taxes on rooms do not apply.
     #[serde(rename = "tax", skip_serializing_if = "Option::is_none")]
     pub tax: Option<models::ExtraTax>,
@@ -1816,7 +2513,7 @@ pub struct Extra {
 /// An extra to book.
 #[derive(Debug, Clone, Default, PartialEq, Serialize, Deserialize)]
 pub struct ExtraChoice {
-    /// One of the hotel's `extras`.
+    /// One of the hotel's `extras`. A compulsory one is ignored.
     #[serde(rename = "extra_id")]
     pub extra_id: String,
     /// The number of items or persons. Absent: one item, or all guests aged 2 and over.
@@ -1824,12 +2521,17 @@ pub struct ExtraChoice {
     pub quantity: Option<i32>,
 }
 
-/// A service that guests can add to a stay, such as breakfast or parking.
+/// A service that guests can add to a stay, such as breakfast or parking, or a compulsory charge, such as final
+/// cleaning.
 #[derive(Debug, Clone, Default, PartialEq, Serialize, Deserialize)]
 pub struct ExtraCreate {
     /// The price of one, in minor units.
     #[serde(rename = "amount")]
     pub amount: i64,
+    /// Whether each room that is booked has it: once, or for each of its guests aged 2 and over. It is then in every
+    /// total, and cannot be chosen or removed.
+    #[serde(rename = "compulsory", skip_serializing_if = "Option::is_none")]
+    pub compulsory: Option<bool>,
     /// The most items or persons in one reservation. Absent: 9 items, or all guests.
     #[serde(rename = "max_quantity", skip_serializing_if = "Option::is_none")]
     pub max_quantity: Option<i32>,
@@ -1839,6 +2541,9 @@ pub struct ExtraCreate {
     /// The unit.
     #[serde(rename = "per")]
     pub per: models::ExtraUnit,
+    /// The room types that have a compulsory charge, by name. It follows one that is renamed. Absent: all of them.
+    #[serde(rename = "room_type_names", skip_serializing_if = "Option::is_none")]
+    pub room_type_names: Option<Vec<String>>,
     /// Its tax. The hotel's taxes on rooms do not apply.
     #[serde(rename = "tax", skip_serializing_if = "Option::is_none")]
     pub tax: Option<models::ExtraTax>,
@@ -1889,6 +2594,10 @@ pub struct ExtraUpdate {
     /// The price of one, in minor units.
     #[serde(rename = "amount", skip_serializing_if = "Option::is_none")]
     pub amount: Option<i64>,
+    /// Whether each room that is booked has it: once, or for each of its guests aged 2 and over. It is then in every
+    /// total, and cannot be chosen or removed.
+    #[serde(rename = "compulsory", skip_serializing_if = "Option::is_none")]
+    pub compulsory: Option<bool>,
     /// The most items or persons in one reservation. Absent: 9 items, or all guests.
     #[serde(rename = "max_quantity", skip_serializing_if = "Option::is_none")]
     pub max_quantity: Option<Option<i32>>,
@@ -1898,6 +2607,9 @@ pub struct ExtraUpdate {
     /// The unit.
     #[serde(rename = "per", skip_serializing_if = "Option::is_none")]
     pub per: Option<models::ExtraUnit>,
+    /// The room types that have a compulsory charge, by name. It follows one that is renamed. Absent: all of them.
+    #[serde(rename = "room_type_names", skip_serializing_if = "Option::is_none")]
+    pub room_type_names: Option<Vec<String>>,
     /// Its tax. The hotel's taxes on rooms do not apply.
     #[serde(rename = "tax", skip_serializing_if = "Option::is_none")]
     pub tax: Option<Option<models::ExtraTax>>,
@@ -2031,7 +2743,7 @@ pub struct FindingResolve {
 /// The account of a reservation.
 #[derive(Debug, Clone, Default, PartialEq, Serialize, Deserialize)]
 pub struct Folio {
-    /// The sum of the lines.
+    /// The sum of the lines that no company pays.
     #[serde(rename = "balance")]
     pub balance: models::Balance,
     /// The part of the balance that the buyers of invoices pay later. The guest owes the rest.
@@ -2040,6 +2752,12 @@ pub struct Folio {
     /// In the order of their posting. Lines are only appended: a correction is a line that `reverses` another.
     #[serde(rename = "lines")]
     pub lines: Vec<models::FolioLine>,
+    /// The booker, and each other payer who has a line.
+    #[serde(rename = "payers")]
+    pub payers: Vec<models::FolioPayer>,
+    /// The payers of new charges.
+    #[serde(rename = "routing")]
+    pub routing: models::FolioRouting,
 }
 
 /// A line of a folio.
@@ -2064,6 +2782,10 @@ pub struct FolioLine {
     /// portal or a former system has collected `paid_elsewhere`.
     #[serde(rename = "kind")]
     pub kind: models::FolioLineKind,
+    /// Of the reversal and the copy by which a charge has moved to another payer: the number of the charge's first
+    /// line.
+    #[serde(rename = "moved_from", skip_serializing_if = "Option::is_none")]
+    pub moved_from: Option<i32>,
     /// `amount` without its taxes.
     #[serde(rename = "net_amount")]
     pub net_amount: i64,
@@ -2073,6 +2795,9 @@ pub struct FolioLine {
     /// Of a tax: whether it is paid at the hotel, outside the reservation's `total`.
     #[serde(rename = "paid_at_hotel", skip_serializing_if = "Option::is_none")]
     pub paid_at_hotel: Option<bool>,
+    /// Who pays the charge, or for whom the payment or refund is.
+    #[serde(rename = "payer")]
+    pub payer: models::Payer,
     /// The payment, of a payment or a refund.
     #[serde(rename = "payment_id", skip_serializing_if = "Option::is_none")]
     pub payment_id: Option<String>,
@@ -2088,6 +2813,9 @@ pub struct FolioLine {
     /// The number of the line that this one reverses.
     #[serde(rename = "reverses", skip_serializing_if = "Option::is_none")]
     pub reverses: Option<i32>,
+    /// The stay that it is for; absent if it is for the whole booking.
+    #[serde(rename = "stay_id", skip_serializing_if = "Option::is_none")]
+    pub stay_id: Option<String>,
     /// The taxes in `amount`.
     #[serde(rename = "taxes")]
     pub taxes: Vec<models::FolioTax>,
@@ -2110,6 +2838,9 @@ pub struct FolioLineCreate {
     /// One of the property's extras, at its present price and with its tax.
     #[serde(rename = "extra_id", skip_serializing_if = "Option::is_none")]
     pub extra_id: Option<String>,
+    /// By default that of the folio's `routing`. Naming one needs `billing:write`.
+    #[serde(rename = "payer", skip_serializing_if = "Option::is_none")]
+    pub payer: Option<models::Payer>,
     /// How many of the extra; 1 by default.
     #[serde(rename = "quantity", skip_serializing_if = "Option::is_none")]
     pub quantity: Option<i32>,
@@ -2117,6 +2848,9 @@ pub struct FolioLineCreate {
     /// is posted, and the response is the first line: also after its reversal, and after the guest has left.
     #[serde(rename = "reference", skip_serializing_if = "Option::is_none")]
     pub reference: Option<String>,
+    /// The stay that it is for. By default the only one, or else the whole booking.
+    #[serde(rename = "stay_id", skip_serializing_if = "Option::is_none")]
+    pub stay_id: Option<String>,
     /// The rate of the tax in `amount`; 0 for none.
     #[serde(rename = "tax_percent", skip_serializing_if = "Option::is_none")]
     pub tax_percent: Option<f64>,
@@ -2150,6 +2884,55 @@ pub struct FolioLinePage {
     /// again later, from the first page.
     #[serde(rename = "unreachable", skip_serializing_if = "Option::is_none")]
     pub unreachable: Option<Vec<String>>,
+}
+
+/// Charges to move to another payer.
+#[derive(Debug, Clone, Default, PartialEq, Serialize, Deserialize)]
+pub struct FolioLinesMove {
+    /// Their numbers. A charge that has moved before can be named by any number that it has had.
+    #[serde(rename = "lines")]
+    pub lines: Vec<i64>,
+    /// The new payer.
+    #[serde(rename = "payer")]
+    pub payer: models::Payer,
+}
+
+/// One payer's part of a folio.
+#[derive(Debug, Clone, Default, PartialEq, Serialize, Deserialize)]
+pub struct FolioPayer {
+    /// The sum of the payer's lines; negative if the payer is owed money. A company's payments are on its account,
+    /// not here.
+    #[serde(rename = "balance")]
+    pub balance: models::Balance,
+    /// Who pays.
+    #[serde(rename = "payer")]
+    pub payer: models::Payer,
+}
+
+/// The payers of new charges. A `guest` is the guest of the charge's stay; the booker then pays the charges
+/// without a stay.
+#[derive(Debug, Clone, Default, PartialEq, Serialize, Deserialize)]
+pub struct FolioRouting {
+    /// Extras, incidentals, and taxes that are paid at the hotel.
+    #[serde(rename = "other_charges")]
+    pub other_charges: models::Payer,
+    /// Nights with the taxes in their price. Fees and discounts go to the payer of the nights that they concern.
+    #[serde(rename = "room_charges")]
+    pub room_charges: models::Payer,
+}
+
+/// The payers of new charges. A `guest`, without `stay_id`, is the guest of each charge's stay.
+#[derive(Debug, Clone, Default, PartialEq, Serialize, Deserialize)]
+pub struct FolioRoutingCreate {
+    /// Whether the charges that are on no valid invoice move to these payers too.
+    #[serde(rename = "move_lines", skip_serializing_if = "Option::is_none")]
+    pub move_lines: Option<bool>,
+    /// Extras, incidentals, and taxes that are paid at the hotel.
+    #[serde(rename = "other_charges")]
+    pub other_charges: models::Payer,
+    /// Nights with the taxes in their price. Fees and discounts go to the payer of the nights that they concern.
+    #[serde(rename = "room_charges")]
+    pub room_charges: models::Payer,
 }
 
 /// A tax in a line of a folio.
@@ -2190,6 +2973,28 @@ pub struct GetClusterHistoryParams {
     /// worst
     #[serde(rename = "step_seconds", skip_serializing_if = "Option::is_none")]
     pub step_seconds: Option<i32>,
+}
+
+/// Query parameters.
+#[derive(Debug, Clone, Default, PartialEq, Serialize, Deserialize)]
+pub struct GetCompanyCommissionParams {
+    /// The first date
+    #[serde(rename = "from")]
+    pub from: String,
+    /// The last date, included; at most 731 days later
+    #[serde(rename = "to")]
+    pub to: String,
+}
+
+/// Query parameters.
+#[derive(Debug, Clone, Default, PartialEq, Serialize, Deserialize)]
+pub struct GetCompanyStatementParams {
+    /// The first date
+    #[serde(rename = "from")]
+    pub from: String,
+    /// The last date, included; at most 731 days later
+    #[serde(rename = "to")]
+    pub to: String,
 }
 
 /// Query parameters.
@@ -2329,6 +3134,46 @@ pub struct Guest {
     pub phone: Option<String>,
 }
 
+/// A guest in a list.
+#[derive(Debug, Clone, Default, PartialEq, Serialize, Deserialize)]
+pub struct GuestItem {
+    /// The email address.
+    #[serde(rename = "email", skip_serializing_if = "Option::is_none")]
+    pub email: Option<String>,
+    /// `gst_…`
+    #[serde(rename = "id")]
+    pub id: String,
+    /// The full name.
+    #[serde(rename = "name")]
+    pub name: String,
+    /// The phone number.
+    #[serde(rename = "phone", skip_serializing_if = "Option::is_none")]
+    pub phone: Option<String>,
+}
+
+/// One page of a list.
+#[derive(Debug, Clone, Default, PartialEq, Serialize, Deserialize)]
+pub struct GuestItemPage {
+    /// The items of this page.
+    #[serde(rename = "items")]
+    pub items: Vec<models::GuestItem>,
+    /// The cursor of the next page; null after the last page.
+    #[serde(rename = "next_cursor")]
+    pub next_cursor: Option<String>,
+    /// Present if shards did not answer, whose items are therefore missing: `reservations/3`. To get all items, list
+    /// again later, from the first page.
+    #[serde(rename = "unreachable", skip_serializing_if = "Option::is_none")]
+    pub unreachable: Option<Vec<String>>,
+}
+
+/// The second record of a guest.
+#[derive(Debug, Clone, Default, PartialEq, Serialize, Deserialize)]
+pub struct GuestMerge {
+    /// The record that ends.
+    #[serde(rename = "duplicate_id")]
+    pub duplicate_id: String,
+}
+
 /// A note about a guest.
 #[derive(Debug, Clone, Default, PartialEq, Serialize, Deserialize)]
 pub struct GuestNote {
@@ -2338,50 +3183,117 @@ pub struct GuestNote {
     /// The user or client that wrote it.
     #[serde(rename = "by")]
     pub by: String,
-    /// Identifies it there.
-    #[serde(rename = "note_id")]
-    pub note_id: String,
-    /// The reservation that it was added to.
-    #[serde(rename = "reservation_id")]
-    pub reservation_id: String,
+    /// Identifies it among the notes about the guest.
+    #[serde(rename = "id")]
+    pub id: String,
     /// The note.
     #[serde(rename = "text")]
     pub text: String,
 }
 
-/// A guest at one property: the reservations with the same email address, or without one, with the same name and
-/// phone number.
+/// One page of a list.
 #[derive(Debug, Clone, Default, PartialEq, Serialize, Deserialize)]
-pub struct GuestProfile {
-    /// Whether earlier stays, and their notes, are left out.
-    #[serde(rename = "has_more")]
-    pub has_more: bool,
-    /// The notes about the guest, the newest first.
-    #[serde(rename = "notes")]
-    pub notes: Vec<models::GuestNote>,
-    /// The latest 100, by check-in date.
-    #[serde(rename = "stays")]
-    pub stays: Vec<models::GuestStay>,
+pub struct GuestNotePage {
+    /// The items of this page.
+    #[serde(rename = "items")]
+    pub items: Vec<models::GuestNote>,
+    /// The cursor of the next page; null after the last page.
+    #[serde(rename = "next_cursor")]
+    pub next_cursor: Option<String>,
+    /// Present if shards did not answer, whose items are therefore missing: `reservations/3`. To get all items, list
+    /// again later, from the first page.
+    #[serde(rename = "unreachable", skip_serializing_if = "Option::is_none")]
+    pub unreachable: Option<Vec<String>>,
 }
 
-/// A reservation in a guest's profile.
+/// A guest of a property. Reservations refer to it, and keep the contact details with which they were made.
 #[derive(Debug, Clone, Default, PartialEq, Serialize, Deserialize)]
-pub struct GuestStay {
-    /// The date of arrival.
-    #[serde(rename = "check_in")]
-    pub check_in: String,
-    /// The date of departure.
-    #[serde(rename = "check_out")]
-    pub check_out: String,
-    /// The reservation.
-    #[serde(rename = "reservation_id")]
-    pub reservation_id: String,
-    /// The status of a reservation in requests and responses.
-    #[serde(rename = "status")]
-    pub status: models::ReservationStatus,
-    /// The sum of its charges.
-    #[serde(rename = "total")]
-    pub total: models::Money,
+pub struct GuestRecord {
+    /// Street and number.
+    #[serde(rename = "address", skip_serializing_if = "Option::is_none")]
+    pub address: Option<String>,
+    /// The city, town or village.
+    #[serde(rename = "city", skip_serializing_if = "Option::is_none")]
+    pub city: Option<String>,
+    /// The country of residence (ISO 3166-1 alpha-2).
+    #[serde(rename = "country", skip_serializing_if = "Option::is_none")]
+    pub country: Option<String>,
+    /// The email address. Reservations with it get this guest.
+    #[serde(rename = "email", skip_serializing_if = "Option::is_none")]
+    pub email: Option<String>,
+    /// `gst_…`
+    #[serde(rename = "id")]
+    pub id: String,
+    /// The guest's language (ISO 639-1).
+    #[serde(rename = "language", skip_serializing_if = "Option::is_none")]
+    pub language: Option<String>,
+    /// The full name.
+    #[serde(rename = "name")]
+    pub name: String,
+    /// The phone number.
+    #[serde(rename = "phone", skip_serializing_if = "Option::is_none")]
+    pub phone: Option<String>,
+    /// The postcode.
+    #[serde(rename = "postcode", skip_serializing_if = "Option::is_none")]
+    pub postcode: Option<String>,
+}
+
+/// A guest of a property. Reservations refer to it, and keep the contact details with which they were made.
+#[derive(Debug, Clone, Default, PartialEq, Serialize, Deserialize)]
+pub struct GuestRecordCreate {
+    /// Street and number.
+    #[serde(rename = "address", skip_serializing_if = "Option::is_none")]
+    pub address: Option<String>,
+    /// The city, town or village.
+    #[serde(rename = "city", skip_serializing_if = "Option::is_none")]
+    pub city: Option<String>,
+    /// The country of residence (ISO 3166-1 alpha-2).
+    #[serde(rename = "country", skip_serializing_if = "Option::is_none")]
+    pub country: Option<String>,
+    /// The email address. Reservations with it get this guest.
+    #[serde(rename = "email", skip_serializing_if = "Option::is_none")]
+    pub email: Option<String>,
+    /// The guest's language (ISO 639-1).
+    #[serde(rename = "language", skip_serializing_if = "Option::is_none")]
+    pub language: Option<String>,
+    /// The full name.
+    #[serde(rename = "name")]
+    pub name: String,
+    /// The phone number.
+    #[serde(rename = "phone", skip_serializing_if = "Option::is_none")]
+    pub phone: Option<String>,
+    /// The postcode.
+    #[serde(rename = "postcode", skip_serializing_if = "Option::is_none")]
+    pub postcode: Option<String>,
+}
+
+/// Changes. Absent members are unchanged.
+#[derive(Debug, Clone, Default, PartialEq, Serialize, Deserialize)]
+pub struct GuestRecordUpdate {
+    /// Street and number.
+    #[serde(rename = "address", skip_serializing_if = "Option::is_none")]
+    pub address: Option<Option<String>>,
+    /// The city, town or village.
+    #[serde(rename = "city", skip_serializing_if = "Option::is_none")]
+    pub city: Option<Option<String>>,
+    /// The country of residence (ISO 3166-1 alpha-2).
+    #[serde(rename = "country", skip_serializing_if = "Option::is_none")]
+    pub country: Option<Option<String>>,
+    /// The email address. Reservations with it get this guest.
+    #[serde(rename = "email", skip_serializing_if = "Option::is_none")]
+    pub email: Option<Option<String>>,
+    /// The guest's language (ISO 639-1).
+    #[serde(rename = "language", skip_serializing_if = "Option::is_none")]
+    pub language: Option<Option<String>>,
+    /// The full name.
+    #[serde(rename = "name", skip_serializing_if = "Option::is_none")]
+    pub name: Option<String>,
+    /// The phone number.
+    #[serde(rename = "phone", skip_serializing_if = "Option::is_none")]
+    pub phone: Option<Option<String>>,
+    /// The postcode.
+    #[serde(rename = "postcode", skip_serializing_if = "Option::is_none")]
+    pub postcode: Option<Option<String>>,
 }
 
 /// Changes to the guest's details. Absent fields are unchanged.
@@ -2414,11 +3326,14 @@ pub struct HistoryEntry {
     /// timer did it.
     #[serde(rename = "by", skip_serializing_if = "Option::is_none")]
     pub by: Option<String>,
+    /// The room, if it happened to one of several, or if a line was posted to one.
+    #[serde(rename = "stay_id", skip_serializing_if = "Option::is_none")]
+    pub stay_id: Option<String>,
     /// The text of a note, the reason for an override, or the description of a line.
     #[serde(rename = "text", skip_serializing_if = "Option::is_none")]
     pub text: Option<String>,
-    /// The event, as in `timeline` of the reservation; `note` for a note; `restrictions_overridden` and
-    /// `line_posted`.
+    /// The event, as in `timeline` of the reservation; `note` for a note; `restrictions_overridden`, `line_posted`
+    /// and `line_moved`.
     #[serde(rename = "what")]
     pub what: String,
 }
@@ -2490,7 +3405,7 @@ pub struct Hotel {
     /// The distance from the centre of the city, in kilometres.
     #[serde(rename = "distance_km")]
     pub distance_km: f64,
-    /// The services that guests can add to a stay.
+    /// The services that guests can add to a stay, and the compulsory charges.
     #[serde(rename = "extras")]
     pub extras: Vec<models::Extra>,
     /// The id.
@@ -2685,6 +3600,88 @@ crate::values::open_enum! {
     }
 }
 
+/// One room of a reservation, in a list of the hotel. The members after `guest_name` need `reservations:read`.
+#[derive(Debug, Clone, Default, PartialEq, Serialize, Deserialize)]
+pub struct HotelStay {
+    /// The balance of the whole reservation.
+    #[serde(rename = "balance", skip_serializing_if = "Option::is_none")]
+    pub balance: Option<models::Balance>,
+    /// The date of its first night.
+    #[serde(rename = "check_in", skip_serializing_if = "Option::is_none")]
+    pub check_in: Option<String>,
+    /// The day on which its guests leave, or have left.
+    #[serde(rename = "check_out", skip_serializing_if = "Option::is_none")]
+    pub check_out: Option<String>,
+    /// The record of that guest.
+    #[serde(rename = "guest_id", skip_serializing_if = "Option::is_none")]
+    pub guest_id: Option<String>,
+    /// Who sleeps there, or else the guest who has booked.
+    #[serde(rename = "guest_name")]
+    pub guest_name: String,
+    /// The number of guests, with the children.
+    #[serde(rename = "guests", skip_serializing_if = "Option::is_none")]
+    pub guests: Option<i32>,
+    /// Unique within the reservation.
+    #[serde(rename = "id")]
+    pub id: String,
+    /// The reservation.
+    #[serde(rename = "reservation_id")]
+    pub reservation_id: String,
+    /// The numbered room.
+    #[serde(rename = "room_id", skip_serializing_if = "Option::is_none")]
+    pub room_id: Option<String>,
+    /// The number on the door, on the date of the list. Absent if the stay has no room.
+    #[serde(rename = "room_number", skip_serializing_if = "Option::is_none")]
+    pub room_number: Option<String>,
+    /// The type of the room.
+    #[serde(rename = "room_type_id", skip_serializing_if = "Option::is_none")]
+    pub room_type_id: Option<String>,
+    /// Its own status.
+    #[serde(rename = "status")]
+    pub status: models::StayStatus,
+}
+
+/// One page of a list.
+#[derive(Debug, Clone, Default, PartialEq, Serialize, Deserialize)]
+pub struct HotelStayPage {
+    /// The items of this page.
+    #[serde(rename = "items")]
+    pub items: Vec<models::HotelStay>,
+    /// The cursor of the next page; null after the last page.
+    #[serde(rename = "next_cursor")]
+    pub next_cursor: Option<String>,
+    /// Present if shards did not answer, whose items are therefore missing: `reservations/3`. To get all items, list
+    /// again later, from the first page.
+    #[serde(rename = "unreachable", skip_serializing_if = "Option::is_none")]
+    pub unreachable: Option<Vec<String>>,
+}
+
+/// A passport or a similar document.
+#[derive(Debug, Clone, Default, PartialEq, Serialize, Deserialize)]
+pub struct IdentityDocument {
+    /// The country that has issued it (ISO 3166-1 alpha-2).
+    #[serde(rename = "country", skip_serializing_if = "Option::is_none")]
+    pub country: Option<String>,
+    /// The kind of an identity document.
+    #[serde(rename = "kind")]
+    pub kind: models::IdentityDocumentKind,
+    /// Its number. Without `desk:write` or `exports:read` at the property, it is read as `***` and at most its last
+    /// three characters. Sending that back keeps the stored number.
+    #[serde(rename = "number")]
+    pub number: String,
+}
+
+crate::values::open_enum! {
+    /// The kind of an identity document.
+    IdentityDocumentKind {
+        Passport = "passport",
+        IdCard = "id_card",
+        ResidencePermit = "residence_permit",
+        DrivingLicence = "driving_licence",
+        Other = "other",
+    }
+}
+
 /// An invalid field.
 #[derive(Debug, Clone, Default, PartialEq, Serialize, Deserialize)]
 pub struct ImportFault {
@@ -2779,6 +3776,14 @@ pub struct ImportResults {
     pub updated: i32,
 }
 
+/// Query parameters.
+#[derive(Debug, Clone, Default, PartialEq, Serialize, Deserialize)]
+pub struct ImportRoomingListParams {
+    /// If true, nothing changes: the response is the result that the list would have
+    #[serde(rename = "dry_run", skip_serializing_if = "Option::is_none")]
+    pub dry_run: Option<bool>,
+}
+
 crate::values::open_enum! {
     /// The outcome of an item.
     ImportStatus {
@@ -2826,13 +3831,16 @@ pub struct Invoice {
     /// Of a credit note: the invoice that it cancels.
     #[serde(rename = "cancels_id", skip_serializing_if = "Option::is_none")]
     pub cancels_id: Option<String>,
+    /// The company whose account it is on.
+    #[serde(rename = "company_id", skip_serializing_if = "Option::is_none")]
+    pub company_id: Option<String>,
     /// Of an invoice: the credit note that has cancelled it.
     #[serde(rename = "credit_note_id", skip_serializing_if = "Option::is_none")]
     pub credit_note_id: Option<String>,
     /// The date by which it is to be paid.
     #[serde(rename = "due_on")]
     pub due_on: String,
-    /// The numbers of its charges on the folio.
+    /// The numbers of its charges on the folio. For a company it is empty: each folio line names its invoice.
     #[serde(rename = "folio_lines")]
     pub folio_lines: Vec<i64>,
     /// SHA-256 of its content with `previous_hash`, in hexadecimal.
@@ -2841,6 +3849,10 @@ pub struct Invoice {
     /// `inv_…`
     #[serde(rename = "id")]
     pub id: String,
+    /// Of a company's invoice: whether charges of the requested dates were left for another invoice, because this one
+    /// was full.
+    #[serde(rename = "incomplete", skip_serializing_if = "Option::is_none")]
+    pub incomplete: Option<bool>,
     /// The local date of its issue.
     #[serde(rename = "issued_on")]
     pub issued_on: String,
@@ -2859,12 +3871,15 @@ pub struct Invoice {
     /// The part that was paid when it was issued.
     #[serde(rename = "paid")]
     pub paid: models::Money,
+    /// The payer of its charges.
+    #[serde(rename = "payer")]
+    pub payer: models::Payer,
     /// The `hash` of the property's previous document; zeros for the first.
     #[serde(rename = "previous_hash")]
     pub previous_hash: String,
-    /// The reservation.
-    #[serde(rename = "reservation_id")]
-    pub reservation_id: String,
+    /// The reservation; absent on the invoice of a company.
+    #[serde(rename = "reservation_id", skip_serializing_if = "Option::is_none")]
+    pub reservation_id: Option<String>,
     /// The difference between `total` and the net amounts with their VAT.
     #[serde(rename = "rounding")]
     pub rounding: models::Balance,
@@ -2902,12 +3917,16 @@ pub struct InvoiceCreate {
     /// The language of the document, a tag of BCP 47; by default the guest's.
     #[serde(rename = "language", skip_serializing_if = "Option::is_none")]
     pub language: Option<String>,
-    /// The numbers of charges on the folio; by default all that are on no valid invoice.
+    /// The numbers of charges on the folio; by default all of the payer that are on no valid invoice.
     #[serde(rename = "lines", skip_serializing_if = "Option::is_none")]
     pub lines: Option<Vec<i64>>,
     /// The part of its total that is paid already. By default its nights are paid as far as the stay is.
     #[serde(rename = "paid", skip_serializing_if = "Option::is_none")]
     pub paid: Option<models::Money>,
+    /// The booker or a guest, whose charges it has; by default the payer of the `lines`, or else the booker. The
+    /// charges of a company are invoiced on its account.
+    #[serde(rename = "payer", skip_serializing_if = "Option::is_none")]
+    pub payer: Option<models::Payer>,
     /// The days until the rest is due; by default 0, or the property's `payment_days` for a buyer with a `vat_id`.
     /// With 0, it stays the guest's balance: the saved card is charged on schedule, and check-out warns of it.
     #[serde(rename = "payment_days", skip_serializing_if = "Option::is_none")]
@@ -2940,6 +3959,9 @@ pub struct InvoiceLine {
     /// The number of nights or items.
     #[serde(rename = "quantity")]
     pub quantity: i32,
+    /// The reservation, on the invoice of a company.
+    #[serde(rename = "reservation_id", skip_serializing_if = "Option::is_none")]
+    pub reservation_id: Option<String>,
     /// The date of the last charge.
     #[serde(rename = "to")]
     pub to: String,
@@ -3095,6 +4117,34 @@ pub struct ListBackupsParams {
 
 /// Query parameters.
 #[derive(Debug, Clone, Default, PartialEq, Serialize, Deserialize)]
+pub struct ListBlockReservationsParams {
+    /// The maximum number of items of the page.
+    #[serde(rename = "limit", skip_serializing_if = "Option::is_none")]
+    pub limit: Option<i32>,
+    /// The `next_cursor` of the previous page. Valid for the same filters and order only.
+    #[serde(rename = "cursor", skip_serializing_if = "Option::is_none")]
+    pub cursor: Option<String>,
+}
+
+/// Query parameters.
+#[derive(Debug, Clone, Default, PartialEq, Serialize, Deserialize)]
+pub struct ListBlocksParams {
+    /// Only those whose last night is this one or a later one
+    #[serde(rename = "from", skip_serializing_if = "Option::is_none")]
+    pub from: Option<String>,
+    /// Only those whose first night is this one or an earlier one
+    #[serde(rename = "to", skip_serializing_if = "Option::is_none")]
+    pub to: Option<String>,
+    /// The maximum number of items of the page.
+    #[serde(rename = "limit", skip_serializing_if = "Option::is_none")]
+    pub limit: Option<i32>,
+    /// The `next_cursor` of the previous page. Valid for the same filters and order only.
+    #[serde(rename = "cursor", skip_serializing_if = "Option::is_none")]
+    pub cursor: Option<String>,
+}
+
+/// Query parameters.
+#[derive(Debug, Clone, Default, PartialEq, Serialize, Deserialize)]
 pub struct ListCalendarChangesParams {
     /// The maximum number of items of the page. If omitted, the page has all items.
     #[serde(rename = "limit", skip_serializing_if = "Option::is_none")]
@@ -3146,6 +4196,17 @@ pub struct ListClientsParams {
 
 /// Query parameters.
 #[derive(Debug, Clone, Default, PartialEq, Serialize, Deserialize)]
+pub struct ListCompaniesParams {
+    /// The maximum number of items of the page. If omitted, the page has all items.
+    #[serde(rename = "limit", skip_serializing_if = "Option::is_none")]
+    pub limit: Option<i32>,
+    /// The `next_cursor` of the previous page. Valid for the same filters and order only.
+    #[serde(rename = "cursor", skip_serializing_if = "Option::is_none")]
+    pub cursor: Option<String>,
+}
+
+/// Query parameters.
+#[derive(Debug, Clone, Default, PartialEq, Serialize, Deserialize)]
 pub struct ListCreditNotesParams {
     /// The maximum number of items of the page. If omitted, the page has all items.
     #[serde(rename = "limit", skip_serializing_if = "Option::is_none")]
@@ -3162,6 +4223,20 @@ pub struct ListDeparturesParams {
     #[serde(rename = "date")]
     pub date: String,
     /// The maximum number of items of the page. If omitted, the page has all items.
+    #[serde(rename = "limit", skip_serializing_if = "Option::is_none")]
+    pub limit: Option<i32>,
+    /// The `next_cursor` of the previous page. Valid for the same filters and order only.
+    #[serde(rename = "cursor", skip_serializing_if = "Option::is_none")]
+    pub cursor: Option<String>,
+}
+
+/// Query parameters.
+#[derive(Debug, Clone, Default, PartialEq, Serialize, Deserialize)]
+pub struct ListDepositsParams {
+    /// Only those that were due before the hotel's business date
+    #[serde(rename = "overdue", skip_serializing_if = "Option::is_none")]
+    pub overdue: Option<bool>,
+    /// The maximum number of items of the page.
     #[serde(rename = "limit", skip_serializing_if = "Option::is_none")]
     pub limit: Option<i32>,
     /// The `next_cursor` of the previous page. Valid for the same filters and order only.
@@ -3258,6 +4333,43 @@ pub struct ListFolioLinesParams {
 #[derive(Debug, Clone, Default, PartialEq, Serialize, Deserialize)]
 pub struct ListGroupsParams {
     /// The maximum number of items of the page. If omitted, the page has all items.
+    #[serde(rename = "limit", skip_serializing_if = "Option::is_none")]
+    pub limit: Option<i32>,
+    /// The `next_cursor` of the previous page. Valid for the same filters and order only.
+    #[serde(rename = "cursor", skip_serializing_if = "Option::is_none")]
+    pub cursor: Option<String>,
+}
+
+/// Query parameters.
+#[derive(Debug, Clone, Default, PartialEq, Serialize, Deserialize)]
+pub struct ListGuestNotesParams {
+    /// The maximum number of items of the page. If omitted, the page has all items.
+    #[serde(rename = "limit", skip_serializing_if = "Option::is_none")]
+    pub limit: Option<i32>,
+    /// The `next_cursor` of the previous page. Valid for the same filters and order only.
+    #[serde(rename = "cursor", skip_serializing_if = "Option::is_none")]
+    pub cursor: Option<String>,
+}
+
+/// Query parameters.
+#[derive(Debug, Clone, Default, PartialEq, Serialize, Deserialize)]
+pub struct ListGuestReservationsParams {
+    /// The maximum number of items of the page.
+    #[serde(rename = "limit", skip_serializing_if = "Option::is_none")]
+    pub limit: Option<i32>,
+    /// The `next_cursor` of the previous page. Valid for the same filters and order only.
+    #[serde(rename = "cursor", skip_serializing_if = "Option::is_none")]
+    pub cursor: Option<String>,
+}
+
+/// Query parameters.
+#[derive(Debug, Clone, Default, PartialEq, Serialize, Deserialize)]
+pub struct ListGuestsParams {
+    /// The beginnings of words of the name or the postal address (`muller` and `mueller` find Müller), the phone
+    /// number in national or international form, the email address, a booking number, or the room of a guest in house
+    #[serde(rename = "q", skip_serializing_if = "Option::is_none")]
+    pub q: Option<String>,
+    /// The maximum number of items of the page.
     #[serde(rename = "limit", skip_serializing_if = "Option::is_none")]
     pub limit: Option<i32>,
     /// The `next_cursor` of the previous page. Valid for the same filters and order only.
@@ -3466,7 +4578,26 @@ pub struct ListOffersParams {
     /// `override_reason`.
     #[serde(rename = "override_restrictions", skip_serializing_if = "Option::is_none")]
     pub override_restrictions: Option<bool>,
+    /// For staff: lists the rooms of this block instead, at its rates. Booking one is a pick-up. Others send the
+    /// block's `promo_code`.
+    #[serde(rename = "block_id", skip_serializing_if = "Option::is_none")]
+    pub block_id: Option<String>,
+    /// For staff: the company that a new booking is for, which adds its negotiated rate plans. Guests give its code
+    /// as `promo_code`.
+    #[serde(rename = "company_id", skip_serializing_if = "Option::is_none")]
+    pub company_id: Option<String>,
     /// The maximum number of items of the page. If omitted, the page has all items.
+    #[serde(rename = "limit", skip_serializing_if = "Option::is_none")]
+    pub limit: Option<i32>,
+    /// The `next_cursor` of the previous page. Valid for the same filters and order only.
+    #[serde(rename = "cursor", skip_serializing_if = "Option::is_none")]
+    pub cursor: Option<String>,
+}
+
+/// Query parameters.
+#[derive(Debug, Clone, Default, PartialEq, Serialize, Deserialize)]
+pub struct ListOptionsParams {
+    /// The maximum number of items of the page.
     #[serde(rename = "limit", skip_serializing_if = "Option::is_none")]
     pub limit: Option<i32>,
     /// The `next_cursor` of the previous page. Valid for the same filters and order only.
@@ -3588,8 +4719,58 @@ pub struct ListPropertyPhotosParams {
 
 /// Query parameters.
 #[derive(Debug, Clone, Default, PartialEq, Serialize, Deserialize)]
+pub struct ListPropertyReservationsParams {
+    /// The dates that `from` and `to` apply to: the arrival (the default), any night of the stay, or the day of the
+    /// booking
+    #[serde(rename = "date_type", skip_serializing_if = "Option::is_none")]
+    pub date_type: Option<models::BookingDateType>,
+    /// The first date
+    #[serde(rename = "from", skip_serializing_if = "Option::is_none")]
+    pub from: Option<String>,
+    /// The last date, included
+    #[serde(rename = "to", skip_serializing_if = "Option::is_none")]
+    pub to: Option<String>,
+    /// Only with this status
+    #[serde(rename = "status", skip_serializing_if = "Option::is_none")]
+    pub status: Option<models::ReservationStatus>,
+    /// Only from `website`, `front_desk`, `partner`, `channel` or `import`, or from the channel with this name
+    #[serde(rename = "source", skip_serializing_if = "Option::is_none")]
+    pub source: Option<String>,
+    /// Only of this company
+    #[serde(rename = "company_id", skip_serializing_if = "Option::is_none")]
+    pub company_id: Option<String>,
+    /// Only pick-ups of this block
+    #[serde(rename = "block_id", skip_serializing_if = "Option::is_none")]
+    pub block_id: Option<String>,
+    /// The maximum number of items of the page.
+    #[serde(rename = "limit", skip_serializing_if = "Option::is_none")]
+    pub limit: Option<i32>,
+    /// The `next_cursor` of the previous page. Valid for the same filters and order only.
+    #[serde(rename = "cursor", skip_serializing_if = "Option::is_none")]
+    pub cursor: Option<String>,
+}
+
+/// Query parameters.
+#[derive(Debug, Clone, Default, PartialEq, Serialize, Deserialize)]
 pub struct ListRatePlansParams {
     /// The maximum number of items of the page. If omitted, the page has all items.
+    #[serde(rename = "limit", skip_serializing_if = "Option::is_none")]
+    pub limit: Option<i32>,
+    /// The `next_cursor` of the previous page. Valid for the same filters and order only.
+    #[serde(rename = "cursor", skip_serializing_if = "Option::is_none")]
+    pub cursor: Option<String>,
+}
+
+/// Query parameters.
+#[derive(Debug, Clone, Default, PartialEq, Serialize, Deserialize)]
+pub struct ListRegisterParams {
+    /// The first date of arrival
+    #[serde(rename = "from")]
+    pub from: String,
+    /// The last date of arrival, included
+    #[serde(rename = "to")]
+    pub to: String,
+    /// The maximum number of items of the page.
     #[serde(rename = "limit", skip_serializing_if = "Option::is_none")]
     pub limit: Option<i32>,
     /// The `next_cursor` of the previous page. Valid for the same filters and order only.
@@ -3640,10 +4821,6 @@ pub struct ListReservationsParams {
     /// Only if changed at or after this instant. With `hotel_id`, the list is then in the order of the last changes
     #[serde(rename = "updated_since", skip_serializing_if = "Option::is_none")]
     pub updated_since: Option<String>,
-    /// With `hotel_id`: a part of the name, the phone number, the email address, the booking number or the reference.
-    /// The latest check-in comes first, and other filters are not possible
-    #[serde(rename = "q", skip_serializing_if = "Option::is_none")]
-    pub q: Option<String>,
     /// The maximum number of items of the page.
     #[serde(rename = "limit", skip_serializing_if = "Option::is_none")]
     pub limit: Option<i32>,
@@ -3723,6 +4900,27 @@ pub struct ListSessionsParams {
 /// Query parameters.
 #[derive(Debug, Clone, Default, PartialEq, Serialize, Deserialize)]
 pub struct ListSigningKeysParams {
+    /// The maximum number of items of the page. If omitted, the page has all items.
+    #[serde(rename = "limit", skip_serializing_if = "Option::is_none")]
+    pub limit: Option<i32>,
+    /// The `next_cursor` of the previous page. Valid for the same filters and order only.
+    #[serde(rename = "cursor", skip_serializing_if = "Option::is_none")]
+    pub cursor: Option<String>,
+}
+
+/// Query parameters.
+#[derive(Debug, Clone, Default, PartialEq, Serialize, Deserialize)]
+pub struct ListStaysParams {
+    /// The status; by default `in_house`
+    #[serde(rename = "status", skip_serializing_if = "Option::is_none")]
+    pub status: Option<models::StayStatus>,
+    /// Only in the room with this number on its door. Case is ignored.
+    #[serde(rename = "room_number", skip_serializing_if = "Option::is_none")]
+    pub room_number: Option<String>,
+    /// The check-out date of stays that are `in_house` or `departed`, and the check-in date of others. By default,
+    /// all that are in house are listed, and for other statuses the hotel's business date counts.
+    #[serde(rename = "date", skip_serializing_if = "Option::is_none")]
+    pub date: Option<String>,
     /// The maximum number of items of the page. If omitted, the page has all items.
     #[serde(rename = "limit", skip_serializing_if = "Option::is_none")]
     pub limit: Option<i32>,
@@ -3899,7 +5097,7 @@ pub struct NightAudit {
     pub tasks: Vec<models::NightAuditTask>,
 }
 
-/// A reservation that needs a decision.
+/// A stay or a reservation that needs a decision.
 #[derive(Debug, Clone, Default, PartialEq, Serialize, Deserialize)]
 pub struct NightAuditTask {
     /// The reason.
@@ -3908,6 +5106,9 @@ pub struct NightAuditTask {
     /// The reservation.
     #[serde(rename = "reservation_id")]
     pub reservation_id: String,
+    /// The room, from `stays` of the reservation. Absent if the task is about all of it.
+    #[serde(rename = "stay_id", skip_serializing_if = "Option::is_none")]
+    pub stay_id: Option<String>,
 }
 
 crate::values::open_enum! {
@@ -3920,6 +5121,7 @@ crate::values::open_enum! {
         OpenBalance = "open_balance",
         CancelledAtPortal = "cancelled_at_portal",
         OwedToGuest = "owed_to_guest",
+        OverdueDeposit = "overdue_deposit",
     }
 }
 
@@ -4063,9 +5265,6 @@ crate::values::open_enum! {
 /// A note for colleagues.
 #[derive(Debug, Clone, Default, PartialEq, Serialize, Deserialize)]
 pub struct NoteCreate {
-    /// Whether it is about the guest, and not about this stay. The guest's profile lists such notes.
-    #[serde(rename = "about_guest", skip_serializing_if = "Option::is_none")]
-    pub about_guest: Option<bool>,
     /// The note. The guest does not see it.
     #[serde(rename = "text")]
     pub text: String,
@@ -4213,6 +5412,9 @@ pub struct Offer {
     /// The age of each child. Omitted if there are none.
     #[serde(rename = "children", skip_serializing_if = "Option::is_none")]
     pub children: Option<Vec<i32>>,
+    /// The part of the total that goes to a company's account. Omitted if there is none.
+    #[serde(rename = "company_total", skip_serializing_if = "Option::is_none")]
+    pub company_total: Option<models::Money>,
     /// The extras in the total. Omitted if there are none.
     #[serde(rename = "extras", skip_serializing_if = "Option::is_none")]
     pub extras: Option<Vec<models::BookedExtra>>,
@@ -4330,6 +5532,10 @@ pub struct OfferPart {
 /// When an offer is paid. Whatever is charged neither now nor later is paid at the hotel.
 #[derive(Debug, Clone, Default, PartialEq, Serialize, Deserialize)]
 pub struct OfferPayment {
+    /// Present and true if no cards are taken. The hold then has a `payment.deposit`, and only awaits its
+    /// confirmation.
+    #[serde(rename = "by_transfer", skip_serializing_if = "Option::is_none")]
+    pub by_transfer: Option<bool>,
     /// What confirms the booking; for different rooms, the most that one of them asks for.
     #[serde(rename = "due")]
     pub due: models::PaymentDue,
@@ -4339,6 +5545,40 @@ pub struct OfferPayment {
     /// The amount that confirms the booking.
     #[serde(rename = "now")]
     pub now: models::Money,
+    /// Present if `now` can be paid by bank transfer instead, within so many days and before the arrival: confirm the
+    /// hold with `by_transfer`.
+    #[serde(rename = "transfer_days", skip_serializing_if = "Option::is_none")]
+    pub transfer_days: Option<i32>,
+}
+
+/// The open amounts of invoices by the days since they were due.
+#[derive(Debug, Clone, Default, PartialEq, Serialize, Deserialize)]
+pub struct OpenAmounts {
+    /// All open amounts, less the credit.
+    #[serde(rename = "balance")]
+    pub balance: models::Balance,
+    /// The payments that settle no invoice.
+    #[serde(rename = "credit")]
+    pub credit: models::Money,
+    /// Due today or later.
+    /// - `overdue_over_90_days`: Overdue by more than 90 days.
+    /// - `overdue_up_to_30_days`: Overdue by 1 to 30 days.
+    /// - `overdue_up_to_60_days`: Overdue by 31 to 60 days.
+    /// - `overdue_up_to_90_days`: Overdue by 61 to 90 days.
+    #[serde(rename = "not_due")]
+    pub not_due: models::Money,
+    /// An amount of money.
+    #[serde(rename = "overdue_over_90_days")]
+    pub overdue_over_90_days: models::Money,
+    /// An amount of money.
+    #[serde(rename = "overdue_up_to_30_days")]
+    pub overdue_up_to_30_days: models::Money,
+    /// An amount of money.
+    #[serde(rename = "overdue_up_to_60_days")]
+    pub overdue_up_to_60_days: models::Money,
+    /// An amount of money.
+    #[serde(rename = "overdue_up_to_90_days")]
+    pub overdue_up_to_90_days: models::Money,
 }
 
 /// A room of a combination.
@@ -4490,6 +5730,29 @@ pub struct PasswordUpdate {
     pub new: String,
 }
 
+/// Who pays.
+#[derive(Debug, Clone, Default, PartialEq, Serialize, Deserialize)]
+pub struct Payer {
+    /// Of a `company`.
+    #[serde(rename = "company_id", skip_serializing_if = "Option::is_none")]
+    pub company_id: Option<String>,
+    /// The lines of a `company` go to its account, and are no part of the reservation's balance.
+    #[serde(rename = "kind")]
+    pub kind: models::PayerKind,
+    /// Of a `guest`: the stay. A routing has none, because it applies to the guest of each stay.
+    #[serde(rename = "stay_id", skip_serializing_if = "Option::is_none")]
+    pub stay_id: Option<String>,
+}
+
+crate::values::open_enum! {
+    /// The kind of a payer: the person who has booked, the guest of a room, or a company.
+    PayerKind {
+        Booker = "booker",
+        Guest = "guest",
+        Company = "company",
+    }
+}
+
 /// A payment.
 #[derive(Debug, Clone, Default, PartialEq, Serialize, Deserialize)]
 pub struct Payment {
@@ -4530,6 +5793,9 @@ pub struct Payment {
     /// The action that the guest has to take, while `requires_action`.
     #[serde(rename = "next_action", skip_serializing_if = "Option::is_none")]
     pub next_action: Option<models::NextAction>,
+    /// The payer that it was made for, if it names one.
+    #[serde(rename = "payer", skip_serializing_if = "Option::is_none")]
+    pub payer: Option<models::Payer>,
     /// `R-000123`, consecutive for each hotel; present once succeeded, unless the booking was lost. After a restore
     /// or recovery a new series begins: `R-20270601093000-000001`.
     #[serde(rename = "receipt_number", skip_serializing_if = "Option::is_none")]
@@ -4578,6 +5844,11 @@ pub struct PaymentCreate {
     /// invoice's open amount.
     #[serde(rename = "invoice_id", skip_serializing_if = "Option::is_none")]
     pub invoice_id: Option<String>,
+    /// The booker or a guest, for whose lines alone it is. `amount` is then by default that payer's balance. Without
+    /// it and without `invoice_id`, it is the booker's, and pays for the other guests as far as it exceeds the
+    /// booker's balance.
+    #[serde(rename = "payer", skip_serializing_if = "Option::is_none")]
+    pub payer: Option<models::Payer>,
     /// The bank's id of a card, `pm_…`. Card numbers are sent to the bank only. For staff also `cash`,
     /// `card_terminal` and `bank_transfer`: the guest paid the hotel directly.
     #[serde(rename = "payment_method")]
@@ -4611,7 +5882,8 @@ pub struct PaymentFailure {
 /// A payment link to mail.
 #[derive(Debug, Clone, Default, PartialEq, Serialize, Deserialize)]
 pub struct PaymentLinkCreate {
-    /// By default the amount that was requested before, or else all that is due without `taxes_at_hotel`.
+    /// By default the amount that was requested before, or the unpaid deposit, or else all that is due without
+    /// `taxes_at_hotel`.
     #[serde(rename = "amount", skip_serializing_if = "Option::is_none")]
     pub amount: Option<models::Money>,
 }
@@ -4792,6 +6064,23 @@ pub struct PlannedMove {
     /// Nodes that take a replica or leadership
     #[serde(rename = "take")]
     pub take: Vec<String>,
+}
+
+/// The address of a company or a person.
+#[derive(Debug, Clone, Default, PartialEq, Serialize, Deserialize)]
+pub struct PostalAddress {
+    /// Street and number.
+    #[serde(rename = "address")]
+    pub address: String,
+    /// The city, town or village.
+    #[serde(rename = "city")]
+    pub city: String,
+    /// ISO 3166-1 alpha-2.
+    #[serde(rename = "country")]
+    pub country: String,
+    /// The postcode, in places that have one.
+    #[serde(rename = "postcode", skip_serializing_if = "Option::is_none")]
+    pub postcode: Option<String>,
 }
 
 crate::values::open_enum! {
@@ -5108,9 +6397,12 @@ pub struct Property {
     /// The address for mails to the hotel.
     #[serde(rename = "email", skip_serializing_if = "Option::is_none")]
     pub email: Option<String>,
-    /// The services that guests can add to a stay.
+    /// The services that guests can add to a stay, and the compulsory charges.
     #[serde(rename = "extras")]
     pub extras: Vec<models::Extra>,
+    /// The settings of the guest register.
+    #[serde(rename = "guest_register")]
+    pub guest_register: models::RegisterSettings,
     /// Its id, which follows from the reference.
     #[serde(rename = "id")]
     pub id: String,
@@ -5171,6 +6463,10 @@ pub struct Property {
     /// Taxes with an amount for each person and night.
     #[serde(rename = "tourist_taxes")]
     pub tourist_taxes: Vec<models::TouristTax>,
+    /// Guests who book at least so many days ahead can pay their deposit within these days, by transfer to the IBAN
+    /// in `invoicing`. Absent: only staff can agree to a transfer, within 7 days by default.
+    #[serde(rename = "transfer_days", skip_serializing_if = "Option::is_none")]
+    pub transfer_days: Option<i32>,
     /// Its texts in other languages, with at most 100,000 characters together.
     #[serde(rename = "translations")]
     pub translations: Vec<models::Translation>,
@@ -5241,9 +6537,13 @@ pub struct PropertyCreate {
     /// The address for mails to the hotel.
     #[serde(rename = "email", skip_serializing_if = "Option::is_none")]
     pub email: Option<String>,
-    /// The services that guests can add to a stay. An import that lacks it keeps the stored value.
+    /// The services that guests can add to a stay, and the compulsory charges. An import that lacks it keeps the
+    /// stored value.
     #[serde(rename = "extras", skip_serializing_if = "Option::is_none")]
     pub extras: Option<Vec<models::ExtraCreate>>,
+    /// The settings of the guest register. An import that lacks it keeps the stored value.
+    #[serde(rename = "guest_register", skip_serializing_if = "Option::is_none")]
+    pub guest_register: Option<models::RegisterSettings>,
     /// The settings for invoices. Issued invoices do not change with them. An import that lacks it keeps the stored
     /// value.
     #[serde(rename = "invoicing", skip_serializing_if = "Option::is_none")]
@@ -5302,6 +6602,11 @@ pub struct PropertyCreate {
     /// Taxes with an amount for each person and night. An import that lacks it keeps the stored value.
     #[serde(rename = "tourist_taxes", skip_serializing_if = "Option::is_none")]
     pub tourist_taxes: Option<Vec<models::TouristTax>>,
+    /// Guests who book at least so many days ahead can pay their deposit within these days, by transfer to the IBAN
+    /// in `invoicing`. Absent: only staff can agree to a transfer, within 7 days by default. An import that lacks it
+    /// keeps the stored value.
+    #[serde(rename = "transfer_days", skip_serializing_if = "Option::is_none")]
+    pub transfer_days: Option<i32>,
     /// Its texts in other languages, with at most 100,000 characters together. An import that lacks it keeps the
     /// stored value.
     #[serde(rename = "translations", skip_serializing_if = "Option::is_none")]
@@ -5450,6 +6755,9 @@ pub struct PropertyRatePlan {
     /// The name that guests see; unique within the room type.
     #[serde(rename = "name")]
     pub name: String,
+    /// Whether only the companies and blocks that name it can book it. Absent: it is public.
+    #[serde(rename = "negotiated", skip_serializing_if = "Option::is_none")]
+    pub negotiated: Option<bool>,
     /// The payment terms. Without them and `payment_terms`, the total is paid at once; with those, they can only
     /// repeat them.
     #[serde(rename = "payment")]
@@ -5520,6 +6828,10 @@ pub struct PropertyRatePlanCreate {
     /// The name that guests see; unique within the room type.
     #[serde(rename = "name")]
     pub name: String,
+    /// Whether only the companies and blocks that name it can book it. Absent: it is public. An import that lacks it
+    /// keeps the stored value.
+    #[serde(rename = "negotiated", skip_serializing_if = "Option::is_none")]
+    pub negotiated: Option<bool>,
     /// The payment terms. Without them and `payment_terms`, the total is paid at once; with those, they can only
     /// repeat them. An import that lacks it keeps the stored value.
     #[serde(rename = "payment", skip_serializing_if = "Option::is_none")]
@@ -5606,6 +6918,9 @@ pub struct PropertyRatePlanUpdate {
     /// The name that guests see; unique within the room type.
     #[serde(rename = "name", skip_serializing_if = "Option::is_none")]
     pub name: Option<String>,
+    /// Whether only the companies and blocks that name it can book it. Absent: it is public.
+    #[serde(rename = "negotiated", skip_serializing_if = "Option::is_none")]
+    pub negotiated: Option<bool>,
     /// The payment terms. Without them and `payment_terms`, the total is paid at once; with those, they can only
     /// repeat them.
     #[serde(rename = "payment", skip_serializing_if = "Option::is_none")]
@@ -5650,6 +6965,10 @@ pub struct PropertyRoomType {
     /// Its id. It is derived at creation from the reference or the name, and does not change with them.
     #[serde(rename = "id")]
     pub id: String,
+    /// The number of rooms by which a night can be oversold, by guests and staff alike. Lowering it cancels no
+    /// booking.
+    #[serde(rename = "max_overbooking")]
+    pub max_overbooking: i32,
     /// The name that guests see; unique within the property.
     #[serde(rename = "name")]
     pub name: String,
@@ -5695,6 +7014,10 @@ pub struct PropertyRoomTypeCreate {
     /// Plain text. An import that lacks it keeps the stored value.
     #[serde(rename = "description", skip_serializing_if = "Option::is_none")]
     pub description: Option<String>,
+    /// The number of rooms by which a night can be oversold, by guests and staff alike. Lowering it cancels no
+    /// booking. An import that lacks it keeps the stored value.
+    #[serde(rename = "max_overbooking", skip_serializing_if = "Option::is_none")]
+    pub max_overbooking: Option<i32>,
     /// The name that guests see; unique within the property.
     #[serde(rename = "name")]
     pub name: String,
@@ -5755,6 +7078,10 @@ pub struct PropertyRoomTypeUpdate {
     /// Plain text.
     #[serde(rename = "description", skip_serializing_if = "Option::is_none")]
     pub description: Option<String>,
+    /// The number of rooms by which a night can be oversold, by guests and staff alike. Lowering it cancels no
+    /// booking.
+    #[serde(rename = "max_overbooking", skip_serializing_if = "Option::is_none")]
+    pub max_overbooking: Option<i32>,
     /// The name that guests see; unique within the property.
     #[serde(rename = "name", skip_serializing_if = "Option::is_none")]
     pub name: Option<String>,
@@ -5826,9 +7153,12 @@ pub struct PropertyUpdate {
     /// The address for mails to the hotel.
     #[serde(rename = "email", skip_serializing_if = "Option::is_none")]
     pub email: Option<Option<String>>,
-    /// The services that guests can add to a stay.
+    /// The services that guests can add to a stay, and the compulsory charges.
     #[serde(rename = "extras", skip_serializing_if = "Option::is_none")]
     pub extras: Option<Vec<models::ExtraCreate>>,
+    /// The settings of the guest register.
+    #[serde(rename = "guest_register", skip_serializing_if = "Option::is_none")]
+    pub guest_register: Option<Option<models::RegisterSettings>>,
     /// The settings for invoices. Issued invoices do not change with them.
     #[serde(rename = "invoicing", skip_serializing_if = "Option::is_none")]
     pub invoicing: Option<Option<models::Invoicing>>,
@@ -5877,6 +7207,10 @@ pub struct PropertyUpdate {
     /// Taxes with an amount for each person and night.
     #[serde(rename = "tourist_taxes", skip_serializing_if = "Option::is_none")]
     pub tourist_taxes: Option<Vec<models::TouristTax>>,
+    /// Guests who book at least so many days ahead can pay their deposit within these days, by transfer to the IBAN
+    /// in `invoicing`. Absent: only staff can agree to a transfer, within 7 days by default.
+    #[serde(rename = "transfer_days", skip_serializing_if = "Option::is_none")]
+    pub transfer_days: Option<Option<i32>>,
     /// Its texts in other languages, with at most 100,000 characters together.
     #[serde(rename = "translations", skip_serializing_if = "Option::is_none")]
     pub translations: Option<Vec<models::Translation>>,
@@ -5922,6 +7256,20 @@ pub struct RebalanceClusterParams {
     /// Only return the plan
     #[serde(rename = "dry_run", skip_serializing_if = "Option::is_none")]
     pub dry_run: Option<bool>,
+}
+
+/// The open items of all companies of a property.
+#[derive(Debug, Clone, Default, PartialEq, Serialize, Deserialize)]
+pub struct ReceivablesReport {
+    /// The sums of all companies.
+    #[serde(rename = "ages")]
+    pub ages: models::OpenAmounts,
+    /// Those with open items, the highest balance first.
+    #[serde(rename = "companies")]
+    pub companies: Vec<models::CompanyReceivables>,
+    /// The local date today.
+    #[serde(rename = "date")]
+    pub date: String,
 }
 
 /// A charge in an export.
@@ -5981,6 +7329,9 @@ pub struct RecordExtra {
     /// The number of items or persons.
     #[serde(rename = "quantity")]
     pub quantity: i32,
+    /// For a compulsory charge: the position of its room in `stays`, from 0.
+    #[serde(rename = "stay_index", skip_serializing_if = "Option::is_none")]
+    pub stay_index: Option<i32>,
 }
 
 /// The guest of a reservation in an export.
@@ -6032,9 +7383,6 @@ pub struct RecordInvoice {
 /// A note in an export.
 #[derive(Debug, Clone, Default, PartialEq, Serialize, Deserialize)]
 pub struct RecordNote {
-    /// Whether the guest's profile lists it.
-    #[serde(rename = "about_guest")]
-    pub about_guest: bool,
     /// When it was written.
     #[serde(rename = "at")]
     pub at: String,
@@ -6110,6 +7458,9 @@ pub struct RecordStay {
     /// The name of the rate plan; by default the first.
     #[serde(rename = "rate_plan_name", skip_serializing_if = "Option::is_none")]
     pub rate_plan_name: Option<String>,
+    /// Its entry in the guest register.
+    #[serde(rename = "registration", skip_serializing_if = "Option::is_none")]
+    pub registration: Option<models::RegistrationForm>,
     /// The number of the room of its last night.
     #[serde(rename = "room_number", skip_serializing_if = "Option::is_none")]
     pub room_number: Option<String>,
@@ -6205,16 +7556,92 @@ crate::values::open_enum! {
     }
 }
 
-/// A person who stays.
+/// A stay in the guest register.
 #[derive(Debug, Clone, Default, PartialEq, Serialize, Deserialize)]
-pub struct RegisteredGuest {
+pub struct RegisterEntry {
+    /// Its booking number.
+    #[serde(rename = "booking_number")]
+    pub booking_number: String,
+    /// The date of arrival.
+    #[serde(rename = "check_in")]
+    pub check_in: String,
+    /// The day on which its guests leave, or have left.
+    #[serde(rename = "check_out")]
+    pub check_out: String,
+    /// The people in the room.
+    #[serde(rename = "people")]
+    pub people: Vec<models::RegisteredPerson>,
+    /// The reservation.
+    #[serde(rename = "reservation_id")]
+    pub reservation_id: String,
+    /// The number on the door of its first night. Absent if the stay has no room.
+    #[serde(rename = "room_number", skip_serializing_if = "Option::is_none")]
+    pub room_number: Option<String>,
+    /// The stay.
+    #[serde(rename = "stay_id")]
+    pub stay_id: String,
+}
+
+/// One page of a list.
+#[derive(Debug, Clone, Default, PartialEq, Serialize, Deserialize)]
+pub struct RegisterEntryPage {
+    /// The items of this page.
+    #[serde(rename = "items")]
+    pub items: Vec<models::RegisterEntry>,
+    /// The cursor of the next page; null after the last page.
+    #[serde(rename = "next_cursor")]
+    pub next_cursor: Option<String>,
+    /// Present if shards did not answer, whose items are therefore missing: `reservations/3`. To get all items, list
+    /// again later, from the first page.
+    #[serde(rename = "unreachable", skip_serializing_if = "Option::is_none")]
+    pub unreachable: Option<Vec<String>>,
+}
+
+/// The details that the guest register has of each person besides the names, and how long it keeps them. A detail
+/// that is asked for is required, and one that is not asked for is not stored.
+#[derive(Debug, Clone, Default, PartialEq, Serialize, Deserialize)]
+pub struct RegisterSettings {
+    /// Whether it asks for the home address.
+    #[serde(rename = "asks_address", skip_serializing_if = "Option::is_none")]
+    pub asks_address: Option<bool>,
+    /// Whether it asks for the date of birth.
+    #[serde(rename = "asks_birth_date", skip_serializing_if = "Option::is_none")]
+    pub asks_birth_date: Option<bool>,
+    /// Whether it asks for an identity document: of each adult, or without dates of birth, of the first person in a
+    /// room.
+    #[serde(rename = "asks_document", skip_serializing_if = "Option::is_none")]
+    pub asks_document: Option<bool>,
+    /// Whether it asks for the nationality.
+    #[serde(rename = "asks_nationality", skip_serializing_if = "Option::is_none")]
+    pub asks_nationality: Option<bool>,
+    /// Whether entries stay for these months even if the guest's data is erased on request.
+    #[serde(rename = "outlives_erasure", skip_serializing_if = "Option::is_none")]
+    pub outlives_erasure: Option<bool>,
+    /// Entries are removed so many months after the departure. A change also applies to existing ones, within a day.
+    #[serde(rename = "retention_months", skip_serializing_if = "Option::is_none")]
+    pub retention_months: Option<i32>,
+}
+
+/// A person in the guest register. The property's `guest_register` decides which details are required; the others
+/// are not stored.
+#[derive(Debug, Clone, Default, PartialEq, Serialize, Deserialize)]
+pub struct RegisteredPerson {
     /// The date of birth.
     #[serde(rename = "born_on", skip_serializing_if = "Option::is_none")]
     pub born_on: Option<String>,
-    /// The full name.
-    #[serde(rename = "name")]
-    pub name: String,
-    /// ISO 3166-1 alpha-2.
+    /// All family names.
+    #[serde(rename = "family_name")]
+    pub family_name: String,
+    /// All given names.
+    #[serde(rename = "given_name")]
+    pub given_name: String,
+    /// The home address. Absent: that of the first person.
+    #[serde(rename = "home", skip_serializing_if = "Option::is_none")]
+    pub home: Option<models::PostalAddress>,
+    /// A passport or a similar document.
+    #[serde(rename = "identity_document", skip_serializing_if = "Option::is_none")]
+    pub identity_document: Option<models::IdentityDocument>,
+    /// The country of the nationality, as a code of ISO 3166-1 alpha-2.
     #[serde(rename = "nationality", skip_serializing_if = "Option::is_none")]
     pub nationality: Option<String>,
 }
@@ -6230,24 +7657,12 @@ pub struct Registration {
     pub status: String,
 }
 
-/// The data of a registration form.
+/// The people in one room.
 #[derive(Debug, Clone, Default, PartialEq, Serialize, Deserialize)]
 pub struct RegistrationForm {
-    /// Street and number of the first guest's home.
-    #[serde(rename = "address")]
-    pub address: String,
-    /// The city, town or village.
-    #[serde(rename = "city")]
-    pub city: String,
-    /// ISO 3166-1 alpha-2.
-    #[serde(rename = "country")]
-    pub country: String,
-    /// The people who stay; at most as many as are booked. The first signs the form.
+    /// At most as many as the room is booked for. The first signs the form.
     #[serde(rename = "people")]
-    pub people: Vec<models::RegisteredGuest>,
-    /// Absent in places that have none.
-    #[serde(rename = "postcode", skip_serializing_if = "Option::is_none")]
-    pub postcode: Option<String>,
+    pub people: Vec<models::RegisteredPerson>,
 }
 
 crate::values::open_enum! {
@@ -6531,6 +7946,9 @@ pub struct Reservation {
     /// when it is on its way.
     #[serde(rename = "balance")]
     pub balance: models::Balance,
+    /// The block that it is a pick-up of.
+    #[serde(rename = "block_id", skip_serializing_if = "Option::is_none")]
+    pub block_id: Option<String>,
     /// The booking number that the guest has, short enough to be said over the phone.
     #[serde(rename = "booking_number")]
     pub booking_number: String,
@@ -6552,6 +7970,13 @@ pub struct Reservation {
     /// The age of each child. Omitted if there are none.
     #[serde(rename = "children", skip_serializing_if = "Option::is_none")]
     pub children: Option<Vec<i32>>,
+    /// The company that has booked, or whose rate it has.
+    #[serde(rename = "company_id", skip_serializing_if = "Option::is_none")]
+    pub company_id: Option<String>,
+    /// The part of the total that goes to the accounts of companies, and is no part of `balance`. Omitted if there is
+    /// none.
+    #[serde(rename = "company_total", skip_serializing_if = "Option::is_none")]
+    pub company_total: Option<models::Money>,
     /// When it was created.
     #[serde(rename = "created_at")]
     pub created_at: String,
@@ -6573,6 +7998,10 @@ pub struct Reservation {
     /// The guest of a reservation.
     #[serde(rename = "guest")]
     pub guest: models::ReservationGuest,
+    /// The guest's record at the property, once the reservation is confirmed. Only for its staff with
+    /// `reservations:read`.
+    #[serde(rename = "guest_id", skip_serializing_if = "Option::is_none")]
+    pub guest_id: Option<String>,
     /// The number of guests, with the children.
     #[serde(rename = "guests")]
     pub guests: i32,
@@ -6594,6 +8023,9 @@ pub struct Reservation {
     /// The price of each night for all rooms, in minor units.
     #[serde(rename = "nightly")]
     pub nightly: Vec<models::Nightly>,
+    /// The last day of an option, in the hotel's time zone. It stays when the option is accepted or has ended.
+    #[serde(rename = "option_until", skip_serializing_if = "Option::is_none")]
+    pub option_until: Option<String>,
     /// All payments, less the refunds that were made or ordered.
     #[serde(rename = "paid")]
     pub paid: models::Money,
@@ -6707,9 +8139,44 @@ pub struct ReservationCheckOut {
     pub penalty: Option<models::Money>,
 }
 
-/// The proof of a guest's email address.
+/// The room nights of one reservation in a period.
+#[derive(Debug, Clone, Default, PartialEq, Serialize, Deserialize)]
+pub struct ReservationCommission {
+    /// Rounded once.
+    #[serde(rename = "commission")]
+    pub commission: models::Balance,
+    /// The rate that the reservation has stored.
+    #[serde(rename = "commission_percent")]
+    pub commission_percent: f64,
+    /// The reservation.
+    #[serde(rename = "reservation_id")]
+    pub reservation_id: String,
+    /// The number of room nights.
+    #[serde(rename = "room_night_count")]
+    pub room_night_count: i64,
+    /// Their price without taxes.
+    #[serde(rename = "room_revenue")]
+    pub room_revenue: models::Balance,
+}
+
+/// The company of a reservation.
+#[derive(Debug, Clone, Default, PartialEq, Serialize, Deserialize)]
+pub struct ReservationCompanyCreate {
+    /// The company.
+    #[serde(rename = "company_id")]
+    pub company_id: String,
+    /// The charges that go to its account; by default as for its other reservations.
+    #[serde(rename = "pays", skip_serializing_if = "Option::is_none")]
+    pub pays: Option<models::CompanyPays>,
+}
+
+/// The proof of a guest's email address, and the choice of a transfer.
 #[derive(Debug, Clone, Default, PartialEq, Serialize, Deserialize)]
 pub struct ReservationConfirm {
+    /// Whether the guest pays the amount that is due now by bank transfer: see `payment.transfer_days` of the offer.
+    /// The reservation then has a `payment.deposit`, and counts as unpaid for the limits until that has arrived.
+    #[serde(rename = "by_transfer", skip_serializing_if = "Option::is_none")]
+    pub by_transfer: Option<bool>,
     /// The six digits that the guest was mailed.
     #[serde(rename = "email_code", skip_serializing_if = "Option::is_none")]
     pub email_code: Option<String>,
@@ -6745,6 +8212,14 @@ pub struct ReservationCreate {
     /// In place of `offer`: several offers of one hotel, whose dates leave no night out. All are held, or none.
     #[serde(rename = "stays", skip_serializing_if = "Option::is_none")]
     pub stays: Option<Vec<models::StayCreate>>,
+}
+
+/// Another end of an option.
+#[derive(Debug, Clone, Default, PartialEq, Serialize, Deserialize)]
+pub struct ReservationExtendOption {
+    /// Its last day, from today to the check-in date.
+    #[serde(rename = "option_until")]
+    pub option_until: String,
 }
 
 /// The details by which a guest identifies a booking.
@@ -6826,9 +8301,6 @@ pub struct ReservationImportResult {
 /// A note for colleagues.
 #[derive(Debug, Clone, Default, PartialEq, Serialize, Deserialize)]
 pub struct ReservationNote {
-    /// Whether it is about the guest. Only such notes can be removed.
-    #[serde(rename = "about_guest")]
-    pub about_guest: bool,
     /// When it was written.
     #[serde(rename = "at")]
     pub at: String,
@@ -6871,7 +8343,12 @@ pub struct ReservationPayment {
     /// The saved card, masked: `Visa •••• 4242`.
     #[serde(rename = "card", skip_serializing_if = "Option::is_none")]
     pub card: Option<String>,
-    /// The terms of its rate plan; for different rooms, the most that one of them asks for.
+    /// Present while a deposit that is due by a date is unpaid, until the arrival. After the confirmation it is a
+    /// part of `now`.
+    #[serde(rename = "deposit", skip_serializing_if = "Option::is_none")]
+    pub deposit: Option<models::UnpaidDeposit>,
+    /// The terms of its rate plan, or those that staff has chosen; for different rooms, the most that one of them
+    /// asks for.
     #[serde(rename = "due")]
     pub due: models::PaymentDue,
     /// The later charges of the saved card. Omitted if there are none.
@@ -6928,9 +8405,6 @@ pub struct ReservationRecord {
     /// knows.
     #[serde(rename = "reference")]
     pub reference: String,
-    /// The registration form.
-    #[serde(rename = "registration", skip_serializing_if = "Option::is_none")]
-    pub registration: Option<models::RegistrationForm>,
     /// Special requests of the guest.
     #[serde(rename = "requests", skip_serializing_if = "Option::is_none")]
     pub requests: Option<String>,
@@ -7029,6 +8503,9 @@ pub struct ReservationStay {
     /// The age of each child.
     #[serde(rename = "children")]
     pub children: Vec<i32>,
+    /// The record of `guest_name` at the property, like `guest_id` of the reservation.
+    #[serde(rename = "guest_id", skip_serializing_if = "Option::is_none")]
+    pub guest_id: Option<String>,
     /// Who sleeps there, if that is not the guest who has booked.
     #[serde(rename = "guest_name", skip_serializing_if = "Option::is_none")]
     pub guest_name: Option<String>,
@@ -7044,10 +8521,20 @@ pub struct ReservationStay {
     /// The name of the room type at the time of booking.
     #[serde(rename = "room_type_name")]
     pub room_type_name: String,
-    /// That of the reservation; `checked_out` for a room that was given up during the stay, and `cancelled` for one
-    /// that was cancelled alone.
+    /// Its own status. That of the reservation follows from those of its stays.
     #[serde(rename = "status")]
-    pub status: models::ReservationStatus,
+    pub status: models::StayStatus,
+}
+
+/// The rooms to add.
+#[derive(Debug, Clone, Default, PartialEq, Serialize, Deserialize)]
+pub struct ReservationStaysCreate {
+    /// A sealed offer for a new booking, from `GET /v1/hotels/{hotel_id}/offers` without `reservation_id`.
+    #[serde(rename = "offer", skip_serializing_if = "Option::is_none")]
+    pub offer: Option<String>,
+    /// In place of `offer`: up to ten offers, each with the name of its guest.
+    #[serde(rename = "stays", skip_serializing_if = "Option::is_none")]
+    pub stays: Option<Vec<models::StayCreate>>,
 }
 
 /// Changes to a reservation. Absent fields are unchanged.
@@ -7408,6 +8895,32 @@ pub struct RoomUpdate {
     /// Another room type. The room's stays get other rooms, and its periods out of order end.
     #[serde(rename = "room_type_id", skip_serializing_if = "Option::is_none")]
     pub room_type_id: Option<String>,
+}
+
+/// The guests of a block.
+#[derive(Debug, Clone, Default, PartialEq, Serialize, Deserialize)]
+pub struct RoomingList {
+    /// A line of headings and at most 200 rows, separated by commas, semicolons or tabs; or only names, one on each
+    /// line.
+    #[serde(rename = "csv")]
+    pub csv: String,
+}
+
+/// The result of a rooming list.
+#[derive(Debug, Clone, Default, PartialEq, Serialize, Deserialize)]
+pub struct RoomingListResult {
+    /// The number of valid rows.
+    #[serde(rename = "created")]
+    pub created: i32,
+    /// The rows that cannot be booked.
+    #[serde(rename = "errors")]
+    pub errors: Vec<models::ReservationImportError>,
+    /// Whether the rooms were booked: false for a dry run, and if there are `errors`.
+    #[serde(rename = "imported")]
+    pub imported: bool,
+    /// The new reservations, in the order of the rows.
+    #[serde(rename = "reservation_ids")]
+    pub reservation_ids: Vec<String>,
 }
 
 /// A charge of the saved card.
@@ -7879,6 +9392,18 @@ pub struct StayRestriction {
     pub weekdays: Option<Vec<models::Weekday>>,
 }
 
+crate::values::open_enum! {
+    /// The status of a stay. It is `expected` from the hold on, and `cancelled` if it was cancelled alone or with its
+    /// reservation, or its hold has expired.
+    StayStatus {
+        Expected = "expected",
+        InHouse = "in_house",
+        Departed = "departed",
+        Cancelled = "cancelled",
+        NoShow = "no_show",
+    }
+}
+
 /// A change to one room.
 #[derive(Debug, Clone, Default, PartialEq, Serialize, Deserialize)]
 pub struct StayUpdate {
@@ -7924,7 +9449,7 @@ pub struct TapeChartBar {
     pub room_type_id: String,
     /// That of the reservation.
     #[serde(rename = "status")]
-    pub status: models::ReservationStatus,
+    pub status: models::StayStatus,
     /// The stay.
     #[serde(rename = "stay_id")]
     pub stay_id: String,
@@ -8117,6 +9642,9 @@ pub struct TimelineEntry {
     /// The time of the event.
     #[serde(rename = "at")]
     pub at: String,
+    /// Of a reservation: the room, if it happened to one of several.
+    #[serde(rename = "stay_id", skip_serializing_if = "Option::is_none")]
+    pub stay_id: Option<String>,
     /// The kind of event, such as `held`, `confirmed` or `cancelled`.
     #[serde(rename = "what")]
     pub what: String,
@@ -8163,6 +9691,46 @@ pub struct Translation {
     /// The translated text.
     #[serde(rename = "text")]
     pub text: String,
+}
+
+/// The charges of a reservation that are on no invoice.
+#[derive(Debug, Clone, Default, PartialEq, Serialize, Deserialize)]
+pub struct UninvoicedReservation {
+    /// The date of the first charge.
+    #[serde(rename = "from")]
+    pub from: String,
+    /// The reservation.
+    #[serde(rename = "reservation_id")]
+    pub reservation_id: String,
+    /// The date of the last charge.
+    #[serde(rename = "to")]
+    pub to: String,
+    /// Their sum.
+    #[serde(rename = "total")]
+    pub total: models::Balance,
+}
+
+/// A deposit that is due by a date.
+#[derive(Debug, Clone, Default, PartialEq, Serialize, Deserialize)]
+pub struct UnpaidDeposit {
+    /// The holder of the hotel's account. Absent, like `iban`, if the hotel had not entered one.
+    #[serde(rename = "account_holder", skip_serializing_if = "Option::is_none")]
+    pub account_holder: Option<String>,
+    /// The part that is still unpaid.
+    #[serde(rename = "amount")]
+    pub amount: models::Money,
+    /// Its bank.
+    #[serde(rename = "bic", skip_serializing_if = "Option::is_none")]
+    pub bic: Option<String>,
+    /// The last day to pay.
+    #[serde(rename = "due_on")]
+    pub due_on: String,
+    /// The account.
+    #[serde(rename = "iban", skip_serializing_if = "Option::is_none")]
+    pub iban: Option<String>,
+    /// The reference for the transfer: the booking number.
+    #[serde(rename = "reference")]
+    pub reference: String,
 }
 
 /// An account.

@@ -1155,12 +1155,35 @@ impl Properties<'_> {
             .body(body)
     }
 
+    /// Settle invoices with the credit of a payment.
+    ///
+    /// Returns the payment; 409 if it has no credit, or no invoice is open. A new invoice takes credit by itself.
+    ///
+    /// Scope: `billing:write` or `hotel:manage`.
+    pub fn allocate_company_payment(
+        &self,
+        hotel_id: &str,
+        company_id: &str,
+        entry_number: i64,
+        body: &CompanyPaymentAllocate,
+    ) -> Request<models::CompanyEntry> {
+        Request::new(
+            self.0,
+            Method::POST,
+            "/v1/properties/{hotel_id}/companies/{company_id}/entries/{entry_number}/allocate",
+            &[&hotel_id, &company_id, &entry_number],
+            json,
+        )
+        .keyed()
+        .body(body)
+    }
+
     /// Book for a guest.
     ///
-    /// For staff, by phone or at the desk. The reservation belongs to the hotel. A guest who pays at the hotel is
-    /// booked at once; record the payment with `POST /v1/payments` and the payment method `cash`, `card_terminal` or
-    /// `bank_transfer`. Refused like other reservations: 409 `sold-out`, `stop-sell`, `stay-restricted` or
-    /// `inactive`, 410 `offer-expired`.
+    /// For staff, by phone or at the desk. The reservation belongs to the hotel, and has the deposit and the fees of
+    /// its rate plan unless the request names others. Record a payment with `POST /v1/payments` and the payment
+    /// method `cash`, `card_terminal` or `bank_transfer`. Refused like other reservations: 409 `sold-out`,
+    /// `stop-sell`, `stay-restricted` or `inactive`, 410 `offer-expired`.
     ///
     /// Scope: `desk:write` or `hotel:manage`.
     pub fn book_for_guest(
@@ -1183,6 +1206,76 @@ impl Properties<'_> {
         Request::new(self.0, Method::POST, "/v1/properties", &[], json).keyed().body(body)
     }
 
+    /// Create a block.
+    ///
+    /// A `definite` block takes its rooms off sale until its cut-off: 409 `sold-out` names the first `night` that has
+    /// too few. To book one of them, list the hotel's offers with `block_id`, or with the block's `promo_code`.
+    ///
+    /// Scope: `desk:write` or `hotel:manage`.
+    pub fn create_block(&self, hotel_id: &str, body: &BlockCreate) -> Request<models::Block> {
+        Request::new(self.0, Method::POST, "/v1/properties/{hotel_id}/blocks", &[&hotel_id], json)
+            .keyed()
+            .body(body)
+    }
+
+    /// Add a company.
+    ///
+    /// By default it pays the rooms of its reservations, within 30 days of an invoice, and gets no commission.
+    ///
+    /// Scope: `billing:write` or `hotel:manage`.
+    pub fn create_company(&self, hotel_id: &str, body: &CompanyCreate) -> Request<models::Company> {
+        Request::new(self.0, Method::POST, "/v1/properties/{hotel_id}/companies", &[&hotel_id], json)
+            .keyed()
+            .body(body)
+    }
+
+    /// Invoice a company.
+    ///
+    /// One invoice for all its charges until a date that are on none, in the property's series of invoices. It is due
+    /// after the company's `payment_days`, and takes the company's credit as paid. It holds the earliest 1,000
+    /// reservations; if it is `incomplete`, ask again.
+    ///
+    /// Scope: `billing:write` or `hotel:manage`.
+    pub fn create_company_invoice(
+        &self,
+        hotel_id: &str,
+        company_id: &str,
+        body: &CompanyInvoiceCreate,
+    ) -> Request<models::Invoice> {
+        Request::new(
+            self.0,
+            Method::POST,
+            "/v1/properties/{hotel_id}/companies/{company_id}/invoices",
+            &[&hotel_id, &company_id],
+            json,
+        )
+        .keyed()
+        .body(body)
+    }
+
+    /// Record a payment of a company.
+    ///
+    /// It belongs to no reservation, and settles up to 200 invoices: those that it names, or else the oldest. The
+    /// rest stays as credit.
+    ///
+    /// Scope: `billing:write` or `hotel:manage`.
+    pub fn create_company_payment(
+        &self,
+        hotel_id: &str,
+        company_id: &str,
+        body: &CompanyPaymentCreate,
+    ) -> Request<models::CompanyEntry> {
+        Request::new(
+            self.0,
+            Method::POST,
+            "/v1/properties/{hotel_id}/companies/{company_id}/payments",
+            &[&hotel_id, &company_id],
+            json,
+        )
+        .keyed()
+        .body(body)
+    }
+
     /// Add an extra.
     ///
     /// Its name must be new. A property has at most 20.
@@ -1192,6 +1285,39 @@ impl Properties<'_> {
         Request::new(self.0, Method::POST, "/v1/properties/{hotel_id}/extras", &[&hotel_id], json)
             .keyed()
             .body(body)
+    }
+
+    /// Add a guest.
+    ///
+    /// For a guest who has no reservation yet. A reservation gets its record by itself when it is confirmed.
+    ///
+    /// Scope: `desk:write` or `hotel:manage`.
+    pub fn create_guest(&self, hotel_id: &str, body: &GuestRecordCreate) -> Request<models::GuestRecord> {
+        Request::new(self.0, Method::POST, "/v1/properties/{hotel_id}/guests", &[&hotel_id], json)
+            .keyed()
+            .body(body)
+    }
+
+    /// Add a note about a guest.
+    ///
+    /// Staff sees it with each of the guest's reservations. A guest has at most 100 notes.
+    ///
+    /// Scope: `desk:write` or `hotel:manage`.
+    pub fn create_guest_note(
+        &self,
+        hotel_id: &str,
+        guest_id: &str,
+        body: &NoteCreate,
+    ) -> Request<models::GuestNote> {
+        Request::new(
+            self.0,
+            Method::POST,
+            "/v1/properties/{hotel_id}/guests/{guest_id}/notes",
+            &[&hotel_id, &guest_id],
+            json,
+        )
+        .keyed()
+        .body(body)
     }
 
     /// Add a photo to a property.
@@ -1317,6 +1443,21 @@ impl Properties<'_> {
             Method::DELETE,
             "/v1/properties/{hotel_id}/extras/{extra_id}",
             &[&hotel_id, &extra_id],
+            nothing,
+        )
+    }
+
+    /// Remove a note about a guest.
+    ///
+    /// Repeating it changes nothing.
+    ///
+    /// Scope: `desk:write` or `hotel:manage`.
+    pub fn delete_guest_note(&self, hotel_id: &str, guest_id: &str, note_id: &str) -> Request<()> {
+        Request::new(
+            self.0,
+            Method::DELETE,
+            "/v1/properties/{hotel_id}/guests/{guest_id}/notes/{note_id}",
+            &[&hotel_id, &guest_id, &note_id],
             nothing,
         )
     }
@@ -1481,6 +1622,23 @@ impl Properties<'_> {
         Request::new(self.0, Method::GET, "/v1/properties/{hotel_id}", &[&hotel_id], json)
     }
 
+    /// Get a block.
+    ///
+    /// With its pick-up and its booking link. The `ETag` is the version of its terms, which a pick-up does not
+    /// change.
+    ///
+    /// Scope: `reservations:read` or `desk:write` or `billing:write` or `refunds:write` or `exports:read` or
+    /// `hotel:manage`.
+    pub fn get_block(&self, hotel_id: &str, block_id: &str) -> Request<models::Block> {
+        Request::new(
+            self.0,
+            Method::GET,
+            "/v1/properties/{hotel_id}/blocks/{block_id}",
+            &[&hotel_id, &block_id],
+            json,
+        )
+    }
+
     /// Get the calendar of a room type.
     ///
     /// One item for each night: rates, inventory, restrictions, and the rooms that are held or sold. At most 732
@@ -1539,6 +1697,101 @@ impl Properties<'_> {
         )
     }
 
+    /// Get a company.
+    ///
+    /// Its details and its terms. Its account is a resource of its own.
+    ///
+    /// Scope: `invoices:read` or `reservations:read` or `desk:write` or `billing:write` or `refunds:write` or
+    /// `books:read` or `exports:read` or `hotel:manage`.
+    pub fn get_company(&self, hotel_id: &str, company_id: &str) -> Request<models::Company> {
+        Request::new(
+            self.0,
+            Method::GET,
+            "/v1/properties/{hotel_id}/companies/{company_id}",
+            &[&hotel_id, &company_id],
+            json,
+        )
+    }
+
+    /// Get the account of a company.
+    ///
+    /// Its open items by age, and the reservations with charges that are on no invoice.
+    ///
+    /// Scope: `invoices:read` or `billing:write` or `books:read` or `exports:read` or `hotel:manage`.
+    pub fn get_company_account(&self, hotel_id: &str, company_id: &str) -> Request<models::CompanyAccount> {
+        Request::new(
+            self.0,
+            Method::GET,
+            "/v1/properties/{hotel_id}/companies/{company_id}/account",
+            &[&hotel_id, &company_id],
+            json,
+        )
+    }
+
+    /// Get the commission of a company.
+    ///
+    /// It is earned on the nights of a period that are over, in rooms that were checked in, whoever pays them. It is
+    /// not posted to the account. 422 for more than 5,000 reservations.
+    ///
+    /// Scope: `invoices:read` or `billing:write` or `books:read` or `exports:read` or `hotel:manage`.
+    pub fn get_company_commission(
+        &self,
+        hotel_id: &str,
+        company_id: &str,
+        params: &models::GetCompanyCommissionParams,
+    ) -> Request<models::CompanyCommission> {
+        Request::new(
+            self.0,
+            Method::GET,
+            "/v1/properties/{hotel_id}/companies/{company_id}/commission",
+            &[&hotel_id, &company_id],
+            json,
+        )
+        .query(params)
+    }
+
+    /// Get an entry of an account.
+    ///
+    /// An invoice, a credit note, a payment or a reversal, with its open amount and its allocations.
+    ///
+    /// Scope: `invoices:read` or `billing:write` or `books:read` or `exports:read` or `hotel:manage`.
+    pub fn get_company_entry(
+        &self,
+        hotel_id: &str,
+        company_id: &str,
+        entry_number: i64,
+    ) -> Request<models::CompanyEntry> {
+        Request::new(
+            self.0,
+            Method::GET,
+            "/v1/properties/{hotel_id}/companies/{company_id}/entries/{entry_number}",
+            &[&hotel_id, &company_id, &entry_number],
+            json,
+        )
+    }
+
+    /// Get the statement of a company.
+    ///
+    /// The opening balance, the invoices, credit notes and payments of a period, and the closing balance; 422 for
+    /// more than 5,000 entries.
+    ///
+    /// Scope: `invoices:read` or `billing:write` or `books:read` or `exports:read` or `hotel:manage`.
+    pub fn get_company_statement(
+        &self,
+        hotel_id: &str,
+        company_id: &str,
+        params: &models::GetCompanyStatementParams,
+    ) -> Request<models::CompanyStatement> {
+        Request::new(
+            self.0,
+            Method::GET,
+            "/v1/properties/{hotel_id}/companies/{company_id}/statement",
+            &[&hotel_id, &company_id],
+            json,
+        )
+        .query(params)
+    }
+
     /// Get an extra.
     ///
     /// The `ETag` is the version of the property.
@@ -1550,6 +1803,22 @@ impl Properties<'_> {
             Method::GET,
             "/v1/properties/{hotel_id}/extras/{extra_id}",
             &[&hotel_id, &extra_id],
+            json,
+        )
+    }
+
+    /// Get a guest.
+    ///
+    /// The id of a record that was merged into another one returns that one, with its own `id`.
+    ///
+    /// Scope: `reservations:read` or `desk:write` or `billing:write` or `refunds:write` or `exports:read` or
+    /// `hotel:manage`.
+    pub fn get_guest(&self, hotel_id: &str, guest_id: &str) -> Request<models::GuestRecord> {
+        Request::new(
+            self.0,
+            Method::GET,
+            "/v1/properties/{hotel_id}/guests/{guest_id}",
+            &[&hotel_id, &guest_id],
             json,
         )
     }
@@ -1627,6 +1896,15 @@ impl Properties<'_> {
             &[&hotel_id, &room_type_id, &rate_plan_id],
             json,
         )
+    }
+
+    /// Get the open items of all companies.
+    ///
+    /// By the days since their invoices were due, for each company and in total.
+    ///
+    /// Scope: `invoices:read` or `billing:write` or `books:read` or `exports:read` or `hotel:manage`.
+    pub fn get_receivables_report(&self, hotel_id: &str) -> Request<models::ReceivablesReport> {
+        Request::new(self.0, Method::GET, "/v1/properties/{hotel_id}/reports/receivables", &[&hotel_id], json)
     }
 
     /// Get the report of a period as PDF.
@@ -1821,6 +2099,33 @@ impl Properties<'_> {
         .body(body)
     }
 
+    /// Book a rooming list.
+    ///
+    /// Each row becomes a confirmed reservation of one room, with the columns `name`, or `first_name` and
+    /// `last_name`, and optionally `email`, `phone`, `check_in`, `check_out`, `room_type`, `adults`, `children` and
+    /// `requests`. The block provides the dates and the room type that a row lacks. Guests with an address are mailed
+    /// their confirmation. A list with an error changes nothing.
+    ///
+    /// Scope: `desk:write` or `hotel:manage`.
+    pub fn import_rooming_list(
+        &self,
+        hotel_id: &str,
+        block_id: &str,
+        body: &RoomingList,
+        params: &models::ImportRoomingListParams,
+    ) -> Request<models::RoomingListResult> {
+        Request::new(
+            self.0,
+            Method::POST,
+            "/v1/properties/{hotel_id}/blocks/{block_id}/rooming-list",
+            &[&hotel_id, &block_id],
+            json,
+        )
+        .query(params)
+        .keyed()
+        .body(body)
+    }
+
     /// Invite somebody to the staff of a property.
     ///
     /// By mail. The invitation is valid for 14 days; whoever accepts it gets the role. Its address identifies it.
@@ -1848,7 +2153,8 @@ impl Properties<'_> {
 
     /// List the arrivals of a date.
     ///
-    /// Reservations with this check-in date that are held, confirmed, or checked in already.
+    /// The stays with this check-in date, one for each room. Those whose guests have arrived, or have left again, are
+    /// included.
     ///
     /// Scope: `reservations:read` or `desk:write` or `billing:write` or `refunds:write` or `exports:read` or
     /// `hotel:manage`.
@@ -1856,7 +2162,7 @@ impl Properties<'_> {
         &self,
         hotel_id: &str,
         params: &models::ListArrivalsParams,
-    ) -> Request<models::ReservationPage> {
+    ) -> Request<models::HotelStayPage> {
         Request::new(self.0, Method::GET, "/v1/properties/{hotel_id}/arrivals", &[&hotel_id], json)
             .query(params)
     }
@@ -1866,9 +2172,74 @@ impl Properties<'_> {
         &self,
         hotel_id: &str,
         params: &models::ListArrivalsParams,
-    ) -> Pages<models::Reservation> {
+    ) -> Pages<models::HotelStay> {
         Pages::new(
             Request::new(self.0, Method::GET, "/v1/properties/{hotel_id}/arrivals", &[&hotel_id], json)
+                .query(params),
+        )
+    }
+
+    /// List the reservations of a block.
+    ///
+    /// The oldest first, also cancelled ones, but without holds that have ended. A page can be short and still have a
+    /// next page.
+    ///
+    /// Scope: `reservations:read` or `desk:write` or `billing:write` or `refunds:write` or `exports:read` or
+    /// `hotel:manage`.
+    pub fn list_block_reservations(
+        &self,
+        hotel_id: &str,
+        block_id: &str,
+        params: &models::ListBlockReservationsParams,
+    ) -> Request<models::ReservationPage> {
+        Request::new(
+            self.0,
+            Method::GET,
+            "/v1/properties/{hotel_id}/blocks/{block_id}/reservations",
+            &[&hotel_id, &block_id],
+            json,
+        )
+        .query(params)
+    }
+
+    /// Returns the items of all pages. Pages are read when they are needed.
+    pub fn list_block_reservations_all(
+        &self,
+        hotel_id: &str,
+        block_id: &str,
+        params: &models::ListBlockReservationsParams,
+    ) -> Pages<models::Reservation> {
+        Pages::new(
+            Request::new(
+                self.0,
+                Method::GET,
+                "/v1/properties/{hotel_id}/blocks/{block_id}/reservations",
+                &[&hotel_id, &block_id],
+                json,
+            )
+            .query(params),
+        )
+    }
+
+    /// List the blocks of a property.
+    ///
+    /// By their last check-out, also those that are released or cancelled.
+    ///
+    /// Scope: `reservations:read` or `desk:write` or `billing:write` or `refunds:write` or `exports:read` or
+    /// `hotel:manage`.
+    pub fn list_blocks(
+        &self,
+        hotel_id: &str,
+        params: &models::ListBlocksParams,
+    ) -> Request<models::BlockPage> {
+        Request::new(self.0, Method::GET, "/v1/properties/{hotel_id}/blocks", &[&hotel_id], json)
+            .query(params)
+    }
+
+    /// Returns the items of all pages. Pages are read when they are needed.
+    pub fn list_blocks_all(&self, hotel_id: &str, params: &models::ListBlocksParams) -> Pages<models::Block> {
+        Pages::new(
+            Request::new(self.0, Method::GET, "/v1/properties/{hotel_id}/blocks", &[&hotel_id], json)
                 .query(params),
         )
     }
@@ -1931,9 +2302,36 @@ impl Properties<'_> {
         )
     }
 
+    /// List the companies.
+    ///
+    /// By name, including those that are not active.
+    ///
+    /// Scope: `invoices:read` or `reservations:read` or `desk:write` or `billing:write` or `refunds:write` or
+    /// `books:read` or `exports:read` or `hotel:manage`.
+    pub fn list_companies(
+        &self,
+        hotel_id: &str,
+        params: &models::ListCompaniesParams,
+    ) -> Request<models::CompanyPage> {
+        Request::new(self.0, Method::GET, "/v1/properties/{hotel_id}/companies", &[&hotel_id], json)
+            .query(params)
+    }
+
+    /// Returns the items of all pages. Pages are read when they are needed.
+    pub fn list_companies_all(
+        &self,
+        hotel_id: &str,
+        params: &models::ListCompaniesParams,
+    ) -> Pages<models::Company> {
+        Pages::new(
+            Request::new(self.0, Method::GET, "/v1/properties/{hotel_id}/companies", &[&hotel_id], json)
+                .query(params),
+        )
+    }
+
     /// List the departures of a date.
     ///
-    /// Reservations with this date of departure, early departures included.
+    /// The stays with this date of departure, one for each room. Early departures are included.
     ///
     /// Scope: `reservations:read` or `desk:write` or `billing:write` or `refunds:write` or `exports:read` or
     /// `hotel:manage`.
@@ -1941,7 +2339,7 @@ impl Properties<'_> {
         &self,
         hotel_id: &str,
         params: &models::ListDeparturesParams,
-    ) -> Request<models::ReservationPage> {
+    ) -> Request<models::HotelStayPage> {
         Request::new(self.0, Method::GET, "/v1/properties/{hotel_id}/departures", &[&hotel_id], json)
             .query(params)
     }
@@ -1951,9 +2349,37 @@ impl Properties<'_> {
         &self,
         hotel_id: &str,
         params: &models::ListDeparturesParams,
-    ) -> Pages<models::Reservation> {
+    ) -> Pages<models::HotelStay> {
         Pages::new(
             Request::new(self.0, Method::GET, "/v1/properties/{hotel_id}/departures", &[&hotel_id], json)
+                .query(params),
+        )
+    }
+
+    /// List unpaid deposits.
+    ///
+    /// Confirmed reservations with a `payment.deposit`, by its due date. Record a transfer with `POST /v1/payments`,
+    /// its `amount` and the payment method `bank_transfer`. An overdue deposit cancels nothing.
+    ///
+    /// Scope: `reservations:read` or `desk:write` or `billing:write` or `refunds:write` or `exports:read` or
+    /// `hotel:manage`.
+    pub fn list_deposits(
+        &self,
+        hotel_id: &str,
+        params: &models::ListDepositsParams,
+    ) -> Request<models::ReservationPage> {
+        Request::new(self.0, Method::GET, "/v1/properties/{hotel_id}/deposits", &[&hotel_id], json)
+            .query(params)
+    }
+
+    /// Returns the items of all pages. Pages are read when they are needed.
+    pub fn list_deposits_all(
+        &self,
+        hotel_id: &str,
+        params: &models::ListDepositsParams,
+    ) -> Pages<models::Reservation> {
+        Pages::new(
+            Request::new(self.0, Method::GET, "/v1/properties/{hotel_id}/deposits", &[&hotel_id], json)
                 .query(params),
         )
     }
@@ -2008,10 +2434,120 @@ impl Properties<'_> {
         )
     }
 
+    /// List the notes about a guest.
+    ///
+    /// The oldest first.
+    ///
+    /// Scope: `reservations:read` or `desk:write` or `billing:write` or `refunds:write` or `exports:read` or
+    /// `hotel:manage`.
+    pub fn list_guest_notes(
+        &self,
+        hotel_id: &str,
+        guest_id: &str,
+        params: &models::ListGuestNotesParams,
+    ) -> Request<models::GuestNotePage> {
+        Request::new(
+            self.0,
+            Method::GET,
+            "/v1/properties/{hotel_id}/guests/{guest_id}/notes",
+            &[&hotel_id, &guest_id],
+            json,
+        )
+        .query(params)
+    }
+
+    /// Returns the items of all pages. Pages are read when they are needed.
+    pub fn list_guest_notes_all(
+        &self,
+        hotel_id: &str,
+        guest_id: &str,
+        params: &models::ListGuestNotesParams,
+    ) -> Pages<models::GuestNote> {
+        Pages::new(
+            Request::new(
+                self.0,
+                Method::GET,
+                "/v1/properties/{hotel_id}/guests/{guest_id}/notes",
+                &[&hotel_id, &guest_id],
+                json,
+            )
+            .query(params),
+        )
+    }
+
+    /// List the reservations of a guest.
+    ///
+    /// Those that the guest has made or has a room in, the latest check-out first.
+    ///
+    /// Scope: `reservations:read` or `desk:write` or `billing:write` or `refunds:write` or `exports:read` or
+    /// `hotel:manage`.
+    pub fn list_guest_reservations(
+        &self,
+        hotel_id: &str,
+        guest_id: &str,
+        params: &models::ListGuestReservationsParams,
+    ) -> Request<models::ReservationPage> {
+        Request::new(
+            self.0,
+            Method::GET,
+            "/v1/properties/{hotel_id}/guests/{guest_id}/reservations",
+            &[&hotel_id, &guest_id],
+            json,
+        )
+        .query(params)
+    }
+
+    /// Returns the items of all pages. Pages are read when they are needed.
+    pub fn list_guest_reservations_all(
+        &self,
+        hotel_id: &str,
+        guest_id: &str,
+        params: &models::ListGuestReservationsParams,
+    ) -> Pages<models::Reservation> {
+        Pages::new(
+            Request::new(
+                self.0,
+                Method::GET,
+                "/v1/properties/{hotel_id}/guests/{guest_id}/reservations",
+                &[&hotel_id, &guest_id],
+                json,
+            )
+            .query(params),
+        )
+    }
+
+    /// List or find guests.
+    ///
+    /// Without `q`, all guests by name. A search reads a bounded part of the index for each page, so a page can be
+    /// short, even empty, and still have a next page.
+    ///
+    /// Scope: `reservations:read` or `desk:write` or `billing:write` or `refunds:write` or `exports:read` or
+    /// `hotel:manage`.
+    pub fn list_guests(
+        &self,
+        hotel_id: &str,
+        params: &models::ListGuestsParams,
+    ) -> Request<models::GuestItemPage> {
+        Request::new(self.0, Method::GET, "/v1/properties/{hotel_id}/guests", &[&hotel_id], json)
+            .query(params)
+    }
+
+    /// Returns the items of all pages. Pages are read when they are needed.
+    pub fn list_guests_all(
+        &self,
+        hotel_id: &str,
+        params: &models::ListGuestsParams,
+    ) -> Pages<models::GuestItem> {
+        Pages::new(
+            Request::new(self.0, Method::GET, "/v1/properties/{hotel_id}/guests", &[&hotel_id], json)
+                .query(params),
+        )
+    }
+
     /// List the in-house guests of a date.
     ///
-    /// For today, the guests who are checked in now: with those who leave today or stay past their departure, and
-    /// without those who have not arrived. For another date, the reservations whose stay includes its night.
+    /// For today, the stays that are checked in now: with those who leave today or stay past their departure, and
+    /// without those who have not arrived. For another date, the stays that include its night.
     ///
     /// Scope: `reservations:read` or `desk:write` or `billing:write` or `refunds:write` or `exports:read` or
     /// `hotel:manage`.
@@ -2019,7 +2555,7 @@ impl Properties<'_> {
         &self,
         hotel_id: &str,
         params: &models::ListInHouseParams,
-    ) -> Request<models::ReservationPage> {
+    ) -> Request<models::HotelStayPage> {
         Request::new(self.0, Method::GET, "/v1/properties/{hotel_id}/in-house", &[&hotel_id], json)
             .query(params)
     }
@@ -2029,7 +2565,7 @@ impl Properties<'_> {
         &self,
         hotel_id: &str,
         params: &models::ListInHouseParams,
-    ) -> Pages<models::Reservation> {
+    ) -> Pages<models::HotelStay> {
         Pages::new(
             Request::new(self.0, Method::GET, "/v1/properties/{hotel_id}/in-house", &[&hotel_id], json)
                 .query(params),
@@ -2062,11 +2598,38 @@ impl Properties<'_> {
         )
     }
 
+    /// List open options.
+    ///
+    /// The holds that staff has made with `option_until`, by that date. Confirm one to accept it for the guest, and
+    /// cancel it to release its rooms.
+    ///
+    /// Scope: `reservations:read` or `desk:write` or `billing:write` or `refunds:write` or `exports:read` or
+    /// `hotel:manage`.
+    pub fn list_options(
+        &self,
+        hotel_id: &str,
+        params: &models::ListOptionsParams,
+    ) -> Request<models::ReservationPage> {
+        Request::new(self.0, Method::GET, "/v1/properties/{hotel_id}/options", &[&hotel_id], json)
+            .query(params)
+    }
+
+    /// Returns the items of all pages. Pages are read when they are needed.
+    pub fn list_options_all(
+        &self,
+        hotel_id: &str,
+        params: &models::ListOptionsParams,
+    ) -> Pages<models::Reservation> {
+        Pages::new(
+            Request::new(self.0, Method::GET, "/v1/properties/{hotel_id}/options", &[&hotel_id], json)
+                .query(params),
+        )
+    }
+
     /// List overdue arrivals.
     ///
-    /// For the night audit: confirmed reservations with a check-in in the 60 days before the date whose guests are
-    /// neither checked in nor marked as no-shows. They stay confirmed until staff checks them in or, after the stay,
-    /// out, marks them as no-shows, or cancels them.
+    /// For the night audit: the stays with a check-in in the 60 days before the date that are still expected. They
+    /// stay so until staff checks them in or, after their last night, out, marks them as no-shows, or cancels them.
     ///
     /// Scope: `reservations:read` or `desk:write` or `billing:write` or `refunds:write` or `exports:read` or
     /// `hotel:manage`.
@@ -2074,7 +2637,7 @@ impl Properties<'_> {
         &self,
         hotel_id: &str,
         params: &models::ListOverdueArrivalsParams,
-    ) -> Request<models::ReservationPage> {
+    ) -> Request<models::HotelStayPage> {
         Request::new(self.0, Method::GET, "/v1/properties/{hotel_id}/overdue-arrivals", &[&hotel_id], json)
             .query(params)
     }
@@ -2084,7 +2647,7 @@ impl Properties<'_> {
         &self,
         hotel_id: &str,
         params: &models::ListOverdueArrivalsParams,
-    ) -> Pages<models::Reservation> {
+    ) -> Pages<models::HotelStay> {
         Pages::new(
             Request::new(
                 self.0,
@@ -2229,6 +2792,63 @@ impl Properties<'_> {
         )
     }
 
+    /// List the guest register.
+    ///
+    /// The registered stays that begin in a period of at most two years, by their date of arrival. Stays that were
+    /// cancelled or did not come have no entry. With `Accept: text/csv` it is one file for the whole period, with a
+    /// row for each person.
+    ///
+    /// Scope: `desk:write` or `exports:read` or `hotel:manage`.
+    pub fn list_register(
+        &self,
+        hotel_id: &str,
+        params: &models::ListRegisterParams,
+    ) -> Request<models::RegisterEntryPage> {
+        Request::new(self.0, Method::GET, "/v1/properties/{hotel_id}/register", &[&hotel_id], json)
+            .query(params)
+    }
+
+    /// Returns the items of all pages. Pages are read when they are needed.
+    pub fn list_register_all(
+        &self,
+        hotel_id: &str,
+        params: &models::ListRegisterParams,
+    ) -> Pages<models::RegisterEntry> {
+        Pages::new(
+            Request::new(self.0, Method::GET, "/v1/properties/{hotel_id}/register", &[&hotel_id], json)
+                .query(params),
+        )
+    }
+
+    /// List the reservations of a property.
+    ///
+    /// All that were confirmed: by check-in date, or with `date_type=booking` in the order of their creation. A page
+    /// can be short, even empty, and still have a next page. With `Accept: text/csv` it is one file with all that
+    /// match, and a row for each.
+    ///
+    /// Scope: `reservations:read` or `desk:write` or `billing:write` or `refunds:write` or `exports:read` or
+    /// `hotel:manage`.
+    pub fn list_reservations(
+        &self,
+        hotel_id: &str,
+        params: &models::ListPropertyReservationsParams,
+    ) -> Request<models::ReservationPage> {
+        Request::new(self.0, Method::GET, "/v1/properties/{hotel_id}/reservations", &[&hotel_id], json)
+            .query(params)
+    }
+
+    /// Returns the items of all pages. Pages are read when they are needed.
+    pub fn list_reservations_all(
+        &self,
+        hotel_id: &str,
+        params: &models::ListPropertyReservationsParams,
+    ) -> Pages<models::Reservation> {
+        Pages::new(
+            Request::new(self.0, Method::GET, "/v1/properties/{hotel_id}/reservations", &[&hotel_id], json)
+                .query(params),
+        )
+    }
+
     /// List the room types.
     ///
     /// Including those that are off sale.
@@ -2271,6 +2891,58 @@ impl Properties<'_> {
             Request::new(self.0, Method::GET, "/v1/properties/{hotel_id}/rooms", &[&hotel_id], json)
                 .query(params),
         )
+    }
+
+    /// List stays by status and room.
+    ///
+    /// One item for each room. A [till](/docs/guides/tills) finds the guest of a room with it, and charges the stay
+    /// by its `id` and `reservation_id`. With `folio:write` alone, only stays that are in house can be listed,
+    /// without their dates and amounts.
+    ///
+    /// Scope: `folio:write` or `reservations:read` or `desk:write` or `billing:write` or `refunds:write` or
+    /// `exports:read` or `hotel:manage`.
+    pub fn list_stays(
+        &self,
+        hotel_id: &str,
+        params: &models::ListStaysParams,
+    ) -> Request<models::HotelStayPage> {
+        Request::new(self.0, Method::GET, "/v1/properties/{hotel_id}/stays", &[&hotel_id], json).query(params)
+    }
+
+    /// Returns the items of all pages. Pages are read when they are needed.
+    pub fn list_stays_all(
+        &self,
+        hotel_id: &str,
+        params: &models::ListStaysParams,
+    ) -> Pages<models::HotelStay> {
+        Pages::new(
+            Request::new(self.0, Method::GET, "/v1/properties/{hotel_id}/stays", &[&hotel_id], json)
+                .query(params),
+        )
+    }
+
+    /// Merge a duplicate into a guest.
+    ///
+    /// The reservations and notes of the duplicate move to the guest, whose details keep their values and get those
+    /// that they lack. The id of the duplicate then stands for the guest. It cannot be undone, and repeating it
+    /// changes nothing. 422 if the duplicate has more than 200 reservations: merge the other way round.
+    ///
+    /// Scope: `desk:write` or `hotel:manage`.
+    pub fn merge_guests(
+        &self,
+        hotel_id: &str,
+        guest_id: &str,
+        body: &GuestMerge,
+    ) -> Request<models::GuestRecord> {
+        Request::new(
+            self.0,
+            Method::POST,
+            "/v1/properties/{hotel_id}/guests/{guest_id}/merge",
+            &[&hotel_id, &guest_id],
+            json,
+        )
+        .keyed()
+        .body(body)
     }
 
     /// Deliver a portal's reservation.
@@ -2320,6 +2992,22 @@ impl Properties<'_> {
         .keyed()
     }
 
+    /// Release a block.
+    ///
+    /// Puts its remaining rooms back on sale before its cut-off, and ends its `promo_code`. Its reservations stay.
+    ///
+    /// Scope: `desk:write` or `hotel:manage`.
+    pub fn release_block(&self, hotel_id: &str, block_id: &str) -> Request<models::Block> {
+        Request::new(
+            self.0,
+            Method::POST,
+            "/v1/properties/{hotel_id}/blocks/{block_id}/release",
+            &[&hotel_id, &block_id],
+            json,
+        )
+        .keyed()
+    }
+
     /// Remove a member of staff.
     ///
     /// The user is signed out. Nobody can remove themselves: 409 `own-role`.
@@ -2350,6 +3038,28 @@ impl Properties<'_> {
             Method::POST,
             "/v1/properties/{hotel_id}/rooms/{room_id}/calendar-link",
             &[&hotel_id, &room_id],
+            json,
+        )
+        .keyed()
+    }
+
+    /// Reverse a payment of a company.
+    ///
+    /// For a payment that was recorded by mistake: no money moves, and its invoices are open again. Returns the
+    /// reversal. Repeating it changes nothing.
+    ///
+    /// Scope: `billing:write` or `hotel:manage`.
+    pub fn reverse_company_payment(
+        &self,
+        hotel_id: &str,
+        company_id: &str,
+        entry_number: i64,
+    ) -> Request<models::CompanyEntry> {
+        Request::new(
+            self.0,
+            Method::POST,
+            "/v1/properties/{hotel_id}/companies/{company_id}/entries/{entry_number}/reverse",
+            &[&hotel_id, &company_id, &entry_number],
             json,
         )
         .keyed()
@@ -2445,6 +3155,45 @@ impl Properties<'_> {
         Request::new(self.0, Method::PATCH, "/v1/properties/{hotel_id}", &[&hotel_id], json).body(body)
     }
 
+    /// Change a block.
+    ///
+    /// Makes it definite, cancels it, moves its cut-off, or replaces its `rooms`. It cannot have fewer rooms than are
+    /// picked up: 409 `inventory-below-taken` names the `night`. Its reservations keep their prices and payers.
+    ///
+    /// Scope: `desk:write` or `hotel:manage`.
+    pub fn update_block(&self, hotel_id: &str, block_id: &str, body: &BlockUpdate) -> Request<models::Block> {
+        Request::new(
+            self.0,
+            Method::PATCH,
+            "/v1/properties/{hotel_id}/blocks/{block_id}",
+            &[&hotel_id, &block_id],
+            json,
+        )
+        .body(body)
+    }
+
+    /// Change a company.
+    ///
+    /// Its reservations keep their prices, payers and commission, and its invoices their address. A company cannot be
+    /// deleted: set `active` to false.
+    ///
+    /// Scope: `billing:write` or `hotel:manage`.
+    pub fn update_company(
+        &self,
+        hotel_id: &str,
+        company_id: &str,
+        body: &CompanyUpdate,
+    ) -> Request<models::Company> {
+        Request::new(
+            self.0,
+            Method::PATCH,
+            "/v1/properties/{hotel_id}/companies/{company_id}",
+            &[&hotel_id, &company_id],
+            json,
+        )
+        .body(body)
+    }
+
     /// Change an extra.
     ///
     /// With another name it gets another id. Reservations keep the price that they have booked.
@@ -2456,6 +3205,27 @@ impl Properties<'_> {
             Method::PATCH,
             "/v1/properties/{hotel_id}/extras/{extra_id}",
             &[&hotel_id, &extra_id],
+            json,
+        )
+        .body(body)
+    }
+
+    /// Change a guest.
+    ///
+    /// The guest's reservations keep their own contact details, to which their mails are sent.
+    ///
+    /// Scope: `desk:write` or `hotel:manage`.
+    pub fn update_guest(
+        &self,
+        hotel_id: &str,
+        guest_id: &str,
+        body: &GuestRecordUpdate,
+    ) -> Request<models::GuestRecord> {
+        Request::new(
+            self.0,
+            Method::PATCH,
+            "/v1/properties/{hotel_id}/guests/{guest_id}",
+            &[&hotel_id, &guest_id],
             json,
         )
         .body(body)
@@ -2590,6 +3360,30 @@ impl Properties<'_> {
 pub struct Reservations<'c>(&'c Client);
 
 impl Reservations<'_> {
+    /// Add rooms.
+    ///
+    /// For staff: adds rooms of any type and dates to a reservation that is confirmed or checked in. They have the
+    /// price and the terms of their offer, and are the last of `stays`; the other rooms stay as they are. No payment
+    /// is awaited. A reservation has up to 50 rooms within 60 nights (422). 409 `sold-out`, `stop-sell` or
+    /// `stay-restricted`, 410 `offer-expired`. Repeating it adds nothing, unless `If-Match` has the present version.
+    ///
+    /// Scope: `desk:write` or `hotel:manage`.
+    pub fn add_stays(
+        &self,
+        reservation_id: &str,
+        body: &ReservationStaysCreate,
+    ) -> Request<models::Reservation> {
+        Request::new(
+            self.0,
+            Method::POST,
+            "/v1/reservations/{reservation_id}/stays",
+            &[&reservation_id],
+            json,
+        )
+        .keyed()
+        .body(body)
+    }
+
     /// Put a stay into a room.
     ///
     /// The stay is then locked there. 409 `room-taken` with the `night` if another stay has the room or it is out of
@@ -2721,9 +3515,9 @@ impl Reservations<'_> {
 
     /// Check a guest in.
     ///
-    /// Allowed from the beginning of the check-in date to 11:00 on the check-out date, the hotel's local time;
-    /// otherwise 409 `wrong-day` with `from` and `until`. `warnings` says if a room is dirty, still occupied or
-    /// missing.
+    /// Checks in all rooms whose time has come: from the beginning of their check-in date to 11:00 on their check-out
+    /// date, the hotel's local time; otherwise 409 `wrong-day` with `from` and `until`. `warnings` says if a room is
+    /// dirty, still occupied or missing.
     ///
     /// Scope: `desk:write` or `hotel:manage`.
     pub fn check_in(&self, reservation_id: &str) -> Request<models::Reservation> {
@@ -2737,14 +3531,31 @@ impl Reservations<'_> {
         .keyed()
     }
 
+    /// Check one room in.
+    ///
+    /// Like `checkIn`, and the other rooms stay as they are. 409 `wrong-status` with the `stay_status` if the room is
+    /// not expected.
+    ///
+    /// Scope: `desk:write` or `hotel:manage`.
+    pub fn check_in_stay(&self, reservation_id: &str, stay_id: &str) -> Request<models::Reservation> {
+        Request::new(
+            self.0,
+            Method::POST,
+            "/v1/reservations/{reservation_id}/stays/{stay_id}/check-in",
+            &[&reservation_id, &stay_id],
+            json,
+        )
+        .keyed()
+    }
+
     /// Check a guest out.
     ///
-    /// Before the last night it is an early departure: the nights from `departed_on` on are released and taken off
-    /// the folio, with their tourist taxes. They incur the fee of the cancellation policy, unless the body sets
-    /// another. The rest is refunded at the end of the hotel's day. After the stay, a confirmed reservation can be
-    /// checked out too: its check-in was not recorded. `warnings` has `open_balance` if an amount is still due. A
-    /// guest who is still checked in after the day of departure gets 409 `overstayed`: extend the stay first, or send
-    /// `keep_price`.
+    /// Checks out all rooms that are in house. Before the last night it is an early departure: the nights from
+    /// `departed_on` on are released and taken off the folio, with their tourist taxes. They incur the fee of the
+    /// cancellation policy, unless the body sets another. The rest is refunded at the end of the hotel's day. After
+    /// the stay, a confirmed reservation can be checked out too: its check-in was not recorded. `warnings` has
+    /// `open_balance` if an amount is still due. A guest who is still checked in after the day of departure gets 409
+    /// `overstayed`: extend the stay first, or send `keep_price`.
     ///
     /// Scope: `desk:write` or `hotel:manage`.
     pub fn check_out(
@@ -2765,6 +3576,31 @@ impl Reservations<'_> {
         .body(body)
     }
 
+    /// Check one room out.
+    ///
+    /// Like `checkOut`, and the other rooms stay as they are. An early departure releases the nights of this room,
+    /// and has the fee of its own cancellation policy.
+    ///
+    /// Scope: `desk:write` or `hotel:manage`.
+    pub fn check_out_stay(
+        &self,
+        reservation_id: &str,
+        stay_id: &str,
+        body: Option<&ReservationCheckOut>,
+        params: &models::CheckOutStayParams,
+    ) -> Request<models::Reservation> {
+        Request::new(
+            self.0,
+            Method::POST,
+            "/v1/reservations/{reservation_id}/stays/{stay_id}/check-out",
+            &[&reservation_id, &stay_id],
+            json,
+        )
+        .query(params)
+        .keyed()
+        .body(body)
+    }
+
     /// Confirm a reservation without a payment.
     ///
     /// For a hold for which nothing is due now. 409 `payment-required` if it needs a payment or a card, by its rate
@@ -2772,6 +3608,9 @@ impl Reservations<'_> {
     /// account, the guest is mailed a code, at most once a minute: 409 `email-code-required`, and 422 for a wrong
     /// code. 409 `too-many-holds` if a limit is reached and nothing can be paid. Partners and staff have no limits
     /// and need no code. Confirming again returns the same reservation.
+    ///
+    /// It also accepts an option. If staff confirms one that awaits a payment, that amount becomes a deposit with a
+    /// due date.
     ///
     /// Scope: `reservations:write` or `desk:write` or `hotel:manage`.
     pub fn confirm(
@@ -2806,10 +3645,10 @@ impl Reservations<'_> {
     /// Post a line to a folio.
     ///
     /// A charge or an extra becomes an `incidental`: it is due at the hotel, and is no part of the reservation's
-    /// `total`. With `folio:write` alone, only a reservation that is `checked_in` can be charged. With `desk:write`,
-    /// so can one that is `confirmed` or `checked_out`. Any other gets 409 `wrong-status`. A discount needs
-    /// `refunds:write`. A `reference` that you have used with other content gets 409 `line-reference-taken`.
-    /// `If-Match` and `ETag` have the version of the reservation.
+    /// `total`. With `folio:write` alone, only guests who are checked in can be charged. With `desk:write`, so can
+    /// one that is `confirmed` or `checked_out`. Any other gets 409 `wrong-status`. A discount needs `refunds:write`.
+    /// A `reference` that you have used with other content gets 409 `line-reference-taken`. `If-Match` and `ETag`
+    /// have the version of the reservation.
     ///
     /// Scope: `folio:write` or `desk:write` or `refunds:write` or `hotel:manage`.
     pub fn create_folio_line(
@@ -2830,8 +3669,9 @@ impl Reservations<'_> {
 
     /// Issue an invoice.
     ///
-    /// To split a bill, name the `lines` that a company pays. An open amount is then neither asked of the guest nor
-    /// charged to the saved card; record its `bank_transfer` with `POST /v1/payments`. The property needs a `vat_id`.
+    /// It has the charges of one `payer`, or some of them. With days to pay, its open amount is neither asked of the
+    /// guest nor charged to the saved card; record its `bank_transfer` with `POST /v1/payments`. The property needs a
+    /// `vat_id`.
     ///
     /// Scope: `billing:write` or `hotel:manage`.
     pub fn create_invoice(&self, reservation_id: &str, body: &InvoiceCreate) -> Request<models::Invoice> {
@@ -2863,19 +3703,26 @@ impl Reservations<'_> {
         .body(body)
     }
 
-    /// Remove a note about a guest.
+    /// Extend an option.
     ///
-    /// Repeating it changes nothing.
+    /// Gives an open option another last day, and mails the guest the offer again. The due date of its deposit moves
+    /// with it. 409 `wrong-status` once it is accepted, released or expired.
     ///
     /// Scope: `desk:write` or `hotel:manage`.
-    pub fn delete_guest_note(&self, reservation_id: &str, note_id: &str) -> Request<()> {
+    pub fn extend_option(
+        &self,
+        reservation_id: &str,
+        body: &ReservationExtendOption,
+    ) -> Request<models::Reservation> {
         Request::new(
             self.0,
-            Method::DELETE,
-            "/v1/reservations/{reservation_id}/notes/{note_id}",
-            &[&reservation_id, &note_id],
-            nothing,
+            Method::POST,
+            "/v1/reservations/{reservation_id}/extend-option",
+            &[&reservation_id],
+            json,
         )
+        .keyed()
+        .body(body)
     }
 
     /// Mail the link to a booking.
@@ -2932,7 +3779,8 @@ impl Reservations<'_> {
     /// Get the folio of a reservation.
     ///
     /// Its charges, payments and refunds. The folio is empty until the reservation is confirmed. The bearer of the
-    /// secret link in a guest's mail needs no token: the link's `key` is enough.
+    /// secret link in a guest's mail needs no token: the link's `key` is enough. Only staff gets the descriptions of
+    /// the incidentals that other guests pay.
     ///
     /// Scope: `reservations:read` or `desk:write` or `billing:write` or `refunds:write` or `exports:read` or
     /// `hotel:manage`.
@@ -2940,34 +3788,19 @@ impl Reservations<'_> {
         Request::new(self.0, Method::GET, "/v1/reservations/{reservation_id}/folio", &[&reservation_id], json)
     }
 
-    /// Get the profile of a reservation's guest.
+    /// Get the registration form of a stay.
     ///
-    /// The guest's stays at this property, and the notes that were added with `about_guest`.
-    ///
-    /// Scope: `reservations:read` or `desk:write` or `billing:write` or `refunds:write` or `exports:read` or
-    /// `hotel:manage`.
-    pub fn get_guest_profile(&self, reservation_id: &str) -> Request<models::GuestProfile> {
-        Request::new(
-            self.0,
-            Method::GET,
-            "/v1/reservations/{reservation_id}/guest-profile",
-            &[&reservation_id],
-            json,
-        )
-    }
-
-    /// Get the registration form.
-    ///
-    /// 404 until the guest has checked in online, or staff has entered it.
+    /// 404 until the guest has checked in online or staff has entered it, and after its retention. The `ETag` is the
+    /// version of the reservation.
     ///
     /// Scope: `reservations:read` or `desk:write` or `billing:write` or `refunds:write` or `exports:read` or
     /// `hotel:manage`.
-    pub fn get_registration(&self, reservation_id: &str) -> Request<models::RegistrationForm> {
+    pub fn get_registration(&self, reservation_id: &str, stay_id: &str) -> Request<models::RegistrationForm> {
         Request::new(
             self.0,
             Method::GET,
-            "/v1/reservations/{reservation_id}/registration",
-            &[&reservation_id],
+            "/v1/reservations/{reservation_id}/stays/{stay_id}/registration",
+            &[&reservation_id, &stay_id],
             json,
         )
     }
@@ -3084,11 +3917,31 @@ impl Reservations<'_> {
         )
     }
 
+    /// Move charges to another payer.
+    ///
+    /// Each gets a reversal and a copy with `moved_from`. Payments, and charges on a valid invoice, cannot move. A
+    /// payer who has paid for the charges is then owed that money: it is refunded only when staff refunds the
+    /// payment. 409 `not-payable` while a payment is open. Repeating it changes nothing. `If-Match` and `ETag` have
+    /// the version of the reservation.
+    ///
+    /// Scope: `billing:write` or `hotel:manage`.
+    pub fn move_folio_lines(&self, reservation_id: &str, body: &FolioLinesMove) -> Request<models::Folio> {
+        Request::new(
+            self.0,
+            Method::POST,
+            "/v1/reservations/{reservation_id}/folio/move-lines",
+            &[&reservation_id],
+            json,
+        )
+        .keyed()
+        .body(body)
+    }
+
     /// Mark a reservation as a no-show.
     ///
-    /// Allowed from the time of the check-in date at which check-in begins. Incurs the cancellation fee at that time,
-    /// and releases the rooms. The rest is refunded at the end of the day, because until then the no-show can be
-    /// undone.
+    /// For all rooms that are still expected, from the time of their check-in date at which check-in begins. Incurs
+    /// the cancellation fee at that time, and releases the rooms. The rest is refunded at the end of the day, because
+    /// until then the no-show can be undone.
     ///
     /// Scope: `desk:write` or `hotel:manage`.
     pub fn no_show(&self, reservation_id: &str) -> Request<models::Reservation> {
@@ -3100,6 +3953,37 @@ impl Reservations<'_> {
             json,
         )
         .keyed()
+    }
+
+    /// Mark one room as a no-show.
+    ///
+    /// Like `noShow`, and the other rooms stay as they are. It has the fee of its own cancellation policy.
+    ///
+    /// Scope: `desk:write` or `hotel:manage`.
+    pub fn no_show_stay(&self, reservation_id: &str, stay_id: &str) -> Request<models::Reservation> {
+        Request::new(
+            self.0,
+            Method::POST,
+            "/v1/reservations/{reservation_id}/stays/{stay_id}/no-show",
+            &[&reservation_id, &stay_id],
+            json,
+        )
+        .keyed()
+    }
+
+    /// Remove the company of a reservation.
+    ///
+    /// The company's charges that are on no invoice move to the booker. Repeating it changes nothing.
+    ///
+    /// Scope: `desk:write` or `hotel:manage`.
+    pub fn remove_company(&self, reservation_id: &str) -> Request<()> {
+        Request::new(
+            self.0,
+            Method::DELETE,
+            "/v1/reservations/{reservation_id}/company",
+            &[&reservation_id],
+            nothing,
+        )
     }
 
     /// Reverse a line of a folio.
@@ -3192,21 +4076,66 @@ impl Reservations<'_> {
         .body(body)
     }
 
-    /// Fill in the registration form.
+    /// Set the company of a reservation.
     ///
-    /// Replaces the earlier one. Possible from the confirmation until check-out.
+    /// For a reservation that was confirmed. Its prices stay. Its charges that are on no invoice move to the
+    /// company's account or back, as `pays` states, and so do later ones. Nothing is refunded. A new company brings
+    /// its present commission.
+    ///
+    /// Scope: `desk:write` or `hotel:manage`.
+    pub fn set_company(
+        &self,
+        reservation_id: &str,
+        body: &ReservationCompanyCreate,
+    ) -> Request<models::Reservation> {
+        Request::new(
+            self.0,
+            Method::PUT,
+            "/v1/reservations/{reservation_id}/company",
+            &[&reservation_id],
+            json,
+        )
+        .body(body)
+    }
+
+    /// Set the payers of new charges.
+    ///
+    /// For example, the booker pays the rooms, and each guest their own minibar. With `move_lines`, the charges so
+    /// far are moved as by `moveFolioLines`. `If-Match` and `ETag` have the version of the reservation.
+    ///
+    /// Scope: `billing:write` or `hotel:manage`.
+    pub fn set_folio_routing(
+        &self,
+        reservation_id: &str,
+        body: &FolioRoutingCreate,
+    ) -> Request<models::Folio> {
+        Request::new(
+            self.0,
+            Method::PUT,
+            "/v1/reservations/{reservation_id}/folio/routing",
+            &[&reservation_id],
+            json,
+        )
+        .body(body)
+    }
+
+    /// Fill in the registration form of a stay.
+    ///
+    /// Enters the people of one room into the guest register, in place of earlier ones. The guest can from the
+    /// confirmation until the room is checked in, and staff also later.
     ///
     /// Scope: `reservations:write` or `desk:write` or `hotel:manage`.
     pub fn set_registration(
         &self,
         reservation_id: &str,
+        stay_id: &str,
         body: &RegistrationForm,
     ) -> Request<models::RegistrationForm> {
         Request::new(
             self.0,
             Method::PUT,
-            "/v1/reservations/{reservation_id}/registration",
-            &[&reservation_id],
+            "/v1/reservations/{reservation_id}/stays/{stay_id}/registration",
+            &[&reservation_id, &stay_id],
             json,
         )
         .body(body)
@@ -3258,6 +4187,53 @@ impl Reservations<'_> {
             Method::DELETE,
             "/v1/reservations/{reservation_id}/no-show",
             &[&reservation_id],
+            json,
+        )
+    }
+
+    /// Undo the check-in of one room.
+    ///
+    /// Like `undoCheckIn`: the room is expected again.
+    ///
+    /// Scope: `desk:write` or `hotel:manage`.
+    pub fn undo_stay_check_in(&self, reservation_id: &str, stay_id: &str) -> Request<models::Reservation> {
+        Request::new(
+            self.0,
+            Method::DELETE,
+            "/v1/reservations/{reservation_id}/stays/{stay_id}/check-in",
+            &[&reservation_id, &stay_id],
+            json,
+        )
+    }
+
+    /// Undo the check-out of one room.
+    ///
+    /// Like `undoCheckOut`. Rooms that were checked out together return together if that has changed a charge of the
+    /// whole booking, such as a discount.
+    ///
+    /// Scope: `desk:write` or `hotel:manage`.
+    pub fn undo_stay_check_out(&self, reservation_id: &str, stay_id: &str) -> Request<models::Reservation> {
+        Request::new(
+            self.0,
+            Method::DELETE,
+            "/v1/reservations/{reservation_id}/stays/{stay_id}/check-out",
+            &[&reservation_id, &stay_id],
+            json,
+        )
+    }
+
+    /// Undo the no-show of one room.
+    ///
+    /// Like `undoNoShow`. Rooms that were marked together return together if that has changed a charge of the whole
+    /// booking, such as a discount.
+    ///
+    /// Scope: `desk:write` or `hotel:manage`.
+    pub fn undo_stay_no_show(&self, reservation_id: &str, stay_id: &str) -> Request<models::Reservation> {
+        Request::new(
+            self.0,
+            Method::DELETE,
+            "/v1/reservations/{reservation_id}/stays/{stay_id}/no-show",
+            &[&reservation_id, &stay_id],
             json,
         )
     }

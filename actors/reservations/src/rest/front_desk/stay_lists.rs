@@ -29,6 +29,8 @@ struct HotelStay {
     room_number: Option<String>,
     /// Who sleeps there, or else the guest who has booked.
     guest_name: String,
+    /// The record of that guest.
+    guest_id: Option<String>,
     /// The numbered room.
     room_id: Option<String>,
     /// The type of the room.
@@ -51,6 +53,7 @@ impl From<Occupant> for HotelStay {
             status: occupant.status.into(),
             room_number: occupant.room_number,
             guest_name: occupant.guest_name,
+            guest_id: None,
             room_id: None,
             room_type_id: None,
             check_in: None,
@@ -64,6 +67,7 @@ impl From<Occupant> for HotelStay {
 impl From<ListedStay> for HotelStay {
     fn from(stay: ListedStay) -> Self {
         Self {
+            guest_id: stay.guest_id.map(|guest| guest.to_string()),
             room_id: stay.room.map(|room| room.to_string()),
             room_type_id: Some(stay.room_type.to_string()),
             check_in: Some(api_types::date(stay.check_in)),

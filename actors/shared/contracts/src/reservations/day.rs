@@ -26,6 +26,8 @@ pub struct Occupant {
 #[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize)]
 pub struct ListedStay {
     pub occupant: Occupant,
+    /// The record of [`Occupant::guest_name`].
+    pub guest_id: Option<domain::GuestId>,
     /// [`Stay::room_on`] the date of the list. Stays that have not taken place have none.
     pub room: Option<RoomId>,
     /// The type of that room.
@@ -97,6 +99,7 @@ impl ListedStay {
                 room_number: None,
                 guest_name: stay.guest_name.as_ref().unwrap_or(&of.guest.name).clone(),
             },
+            guest_id: stay.guest_id.or(of.guest_id),
             room: night.room.filter(|_| takes_place),
             room_type: night.occupied_type(),
             room_name: stay.room_name.clone(),

@@ -858,6 +858,8 @@ class AsyncHotels(_Resource):
         promo_code: str | None = None,
         extras: str | None = None,
         override_restrictions: bool | None = None,
+        block_id: str | None = None,
+        company_id: str | None = None,
         limit: int | None = None,
     ) -> AsyncPages[models.OfferPage, models.Offer]:
         """List the offers of a hotel for a stay.
@@ -877,6 +879,8 @@ class AsyncHotels(_Resource):
         - `promo_code`: A promotion code of the hotel; 422 if it is not valid for this stay or is used up, and 429 after ten wrong codes from one address. With `reservation_id`, the reservation's own code applies if this is omitted.
         - `extras`: Extras to include in each offer: ids from the hotel's `extras` separated by commas, each with an optional quantity after a colon. With `reservation_id`, they replace the reservation's extras, and `none` removes these.
         - `override_restrictions`: For staff: also lists rooms that restrictions or closed nights exclude. They are booked with an `override_reason`.
+        - `block_id`: For staff: lists the rooms of this block instead, at its rates. Booking one is a pick-up. Others send the block's `promo_code`.
+        - `company_id`: For staff: the company that a new booking is for, which adds its negotiated rate plans. Guests give its code as `promo_code`.
         - `limit`: The maximum number of items of the page. If omitted, the page has all items.
         """
         call = Call(
@@ -894,6 +898,8 @@ class AsyncHotels(_Resource):
                 "promo_code": promo_code,
                 "extras": extras,
                 "override_restrictions": override_restrictions,
+                "block_id": block_id,
+                "company_id": company_id,
                 "limit": limit,
             },
         )
@@ -1366,10 +1372,10 @@ class AsyncProperties(_Resource):
 
     def list_arrivals(
         self, hotel_id: str, *, date: date, limit: int | None = None
-    ) -> AsyncPages[models.ReservationPage, models.Reservation]:
+    ) -> AsyncPages[models.HotelStayPage, models.HotelStay]:
         """List the arrivals of a date.
 
-        Reservations with this check-in date that are held, confirmed, or checked in already.
+        The stays with this check-in date, one for each room. Those whose guests have arrived, or have left again, are included.
 
         Scope: `reservations:read` or `desk:write` or `billing:write` or `refunds:write` or `exports:read` or `hotel:manage`.
 
@@ -1377,7 +1383,131 @@ class AsyncProperties(_Resource):
         - `limit`: The maximum number of items of the page. If omitted, the page has all items.
         """
         call = Call("GET", path("/v1/properties/{}/arrivals", hotel_id), query={"date": date, "limit": limit})
+        return AsyncPages(self._transport, call, models.HotelStayPage)
+
+    def list_blocks(
+        self, hotel_id: str, *, from_: date | None = None, to: date | None = None, limit: int | None = None
+    ) -> AsyncPages[models.BlockPage, models.Block]:
+        """List the blocks of a property.
+
+        By their last check-out, also those that are released or cancelled.
+
+        Scope: `reservations:read` or `desk:write` or `billing:write` or `refunds:write` or `exports:read` or `hotel:manage`.
+
+        - `from_`: Only those whose last night is this one or a later one
+        - `to`: Only those whose first night is this one or an earlier one
+        - `limit`: The maximum number of items of the page.
+        """
+        call = Call("GET", path("/v1/properties/{}/blocks", hotel_id), query={"from": from_, "to": to, "limit": limit})
+        return AsyncPages(self._transport, call, models.BlockPage)
+
+    async def create_block(
+        self, hotel_id: str, body: models.BlockCreate, *, idempotency_key: str | None = None
+    ) -> models.Block:
+        """Create a block.
+
+        A `definite` block takes its rooms off sale until its cut-off: 409 `sold-out` names the first `night` that has too few. To
+        book one of them, list the hotel's offers with `block_id`, or with the block's `promo_code`.
+
+        Scope: `desk:write` or `hotel:manage`.
+        """
+        response = await self._transport.send(
+            Call(
+                "POST",
+                path("/v1/properties/{}/blocks", hotel_id),
+                body=body,
+                idempotency_key=idempotency_key or new_key(),
+            )
+        )
+        return response.model(models.Block)
+
+    async def get_block(self, hotel_id: str, block_id: str) -> models.Block:
+        """Get a block.
+
+        With its pick-up and its booking link. The `ETag` is the version of its terms, which a pick-up does not change.
+
+        Scope: `reservations:read` or `desk:write` or `billing:write` or `refunds:write` or `exports:read` or `hotel:manage`.
+        """
+        response = await self._transport.send(Call("GET", path("/v1/properties/{}/blocks/{}", hotel_id, block_id)))
+        return response.model(models.Block)
+
+    async def update_block(
+        self, hotel_id: str, block_id: str, body: models.BlockUpdate, *, if_match: str | None = None
+    ) -> models.Block:
+        """Change a block.
+
+        Makes it definite, cancels it, moves its cut-off, or replaces its `rooms`. It cannot have fewer rooms than are picked up:
+        409 `inventory-below-taken` names the `night`. Its reservations keep their prices and payers.
+
+        Scope: `desk:write` or `hotel:manage`.
+        """
+        response = await self._transport.send(
+            Call("PATCH", path("/v1/properties/{}/blocks/{}", hotel_id, block_id), body=body, if_match=if_match)
+        )
+        return response.model(models.Block)
+
+    async def release_block(
+        self, hotel_id: str, block_id: str, *, if_match: str | None = None, idempotency_key: str | None = None
+    ) -> models.Block:
+        """Release a block.
+
+        Puts its remaining rooms back on sale before its cut-off, and ends its `promo_code`. Its reservations stay.
+
+        Scope: `desk:write` or `hotel:manage`.
+        """
+        response = await self._transport.send(
+            Call(
+                "POST",
+                path("/v1/properties/{}/blocks/{}/release", hotel_id, block_id),
+                if_match=if_match,
+                idempotency_key=idempotency_key or new_key(),
+            )
+        )
+        return response.model(models.Block)
+
+    def list_block_reservations(
+        self, hotel_id: str, block_id: str, *, limit: int | None = None
+    ) -> AsyncPages[models.ReservationPage, models.Reservation]:
+        """List the reservations of a block.
+
+        The oldest first, also cancelled ones, but without holds that have ended. A page can be short and still have a next page.
+
+        Scope: `reservations:read` or `desk:write` or `billing:write` or `refunds:write` or `exports:read` or `hotel:manage`.
+
+        - `limit`: The maximum number of items of the page.
+        """
+        call = Call("GET", path("/v1/properties/{}/blocks/{}/reservations", hotel_id, block_id), query={"limit": limit})
         return AsyncPages(self._transport, call, models.ReservationPage)
+
+    async def import_rooming_list(
+        self,
+        hotel_id: str,
+        block_id: str,
+        body: models.RoomingList,
+        *,
+        dry_run: bool | None = None,
+        idempotency_key: str | None = None,
+    ) -> models.RoomingListResult:
+        """Book a rooming list.
+
+        Each row becomes a confirmed reservation of one room, with the columns `name`, or `first_name` and `last_name`, and optionally
+        `email`, `phone`, `check_in`, `check_out`, `room_type`, `adults`, `children` and `requests`. The block provides the dates and
+        the room type that a row lacks. Guests with an address are mailed their confirmation. A list with an error changes nothing.
+
+        Scope: `desk:write` or `hotel:manage`.
+
+        - `dry_run`: If true, nothing changes: the response is the result that the list would have
+        """
+        response = await self._transport.send(
+            Call(
+                "POST",
+                path("/v1/properties/{}/blocks/{}/rooming-list", hotel_id, block_id),
+                body=body,
+                query={"dry_run": dry_run},
+                idempotency_key=idempotency_key or new_key(),
+            )
+        )
+        return response.model(models.RoomingListResult)
 
     def get_calendars(
         self, hotel_id: str, *, from_: date, to: date
@@ -1475,12 +1605,220 @@ class AsyncProperties(_Resource):
         )
         return response.model(models.Reservation)
 
+    def list_companies(
+        self, hotel_id: str, *, limit: int | None = None
+    ) -> AsyncPages[models.CompanyPage, models.Company]:
+        """List the companies.
+
+        By name, including those that are not active.
+
+        Scope: `invoices:read` or `reservations:read` or `desk:write` or `billing:write` or `refunds:write` or `books:read` or `exports:read` or `hotel:manage`.
+
+        - `limit`: The maximum number of items of the page. If omitted, the page has all items.
+        """
+        call = Call("GET", path("/v1/properties/{}/companies", hotel_id), query={"limit": limit})
+        return AsyncPages(self._transport, call, models.CompanyPage)
+
+    async def create_company(
+        self, hotel_id: str, body: models.CompanyCreate, *, idempotency_key: str | None = None
+    ) -> models.Company:
+        """Add a company.
+
+        By default it pays the rooms of its reservations, within 30 days of an invoice, and gets no commission.
+
+        Scope: `billing:write` or `hotel:manage`.
+        """
+        response = await self._transport.send(
+            Call(
+                "POST",
+                path("/v1/properties/{}/companies", hotel_id),
+                body=body,
+                idempotency_key=idempotency_key or new_key(),
+            )
+        )
+        return response.model(models.Company)
+
+    async def get_company(self, hotel_id: str, company_id: str) -> models.Company:
+        """Get a company.
+
+        Its details and its terms. Its account is a resource of its own.
+
+        Scope: `invoices:read` or `reservations:read` or `desk:write` or `billing:write` or `refunds:write` or `books:read` or `exports:read` or `hotel:manage`.
+        """
+        response = await self._transport.send(Call("GET", path("/v1/properties/{}/companies/{}", hotel_id, company_id)))
+        return response.model(models.Company)
+
+    async def update_company(
+        self, hotel_id: str, company_id: str, body: models.CompanyUpdate, *, if_match: str | None = None
+    ) -> models.Company:
+        """Change a company.
+
+        Its reservations keep their prices, payers and commission, and its invoices their address. A company cannot be deleted: set
+        `active` to false.
+
+        Scope: `billing:write` or `hotel:manage`.
+        """
+        response = await self._transport.send(
+            Call("PATCH", path("/v1/properties/{}/companies/{}", hotel_id, company_id), body=body, if_match=if_match)
+        )
+        return response.model(models.Company)
+
+    async def get_company_account(self, hotel_id: str, company_id: str) -> models.CompanyAccount:
+        """Get the account of a company.
+
+        Its open items by age, and the reservations with charges that are on no invoice.
+
+        Scope: `invoices:read` or `billing:write` or `books:read` or `exports:read` or `hotel:manage`.
+        """
+        response = await self._transport.send(
+            Call("GET", path("/v1/properties/{}/companies/{}/account", hotel_id, company_id))
+        )
+        return response.model(models.CompanyAccount)
+
+    async def get_company_commission(
+        self, hotel_id: str, company_id: str, *, from_: date, to: date
+    ) -> models.CompanyCommission:
+        """Get the commission of a company.
+
+        It is earned on the nights of a period that are over, in rooms that were checked in, whoever pays them. It is not posted to the
+        account. 422 for more than 5,000 reservations.
+
+        Scope: `invoices:read` or `billing:write` or `books:read` or `exports:read` or `hotel:manage`.
+
+        - `from_`: The first date
+        - `to`: The last date, included; at most 731 days later
+        """
+        response = await self._transport.send(
+            Call(
+                "GET",
+                path("/v1/properties/{}/companies/{}/commission", hotel_id, company_id),
+                query={"from": from_, "to": to},
+            )
+        )
+        return response.model(models.CompanyCommission)
+
+    async def get_company_entry(self, hotel_id: str, company_id: str, entry_number: int) -> models.CompanyEntry:
+        """Get an entry of an account.
+
+        An invoice, a credit note, a payment or a reversal, with its open amount and its allocations.
+
+        Scope: `invoices:read` or `billing:write` or `books:read` or `exports:read` or `hotel:manage`.
+        """
+        response = await self._transport.send(
+            Call("GET", path("/v1/properties/{}/companies/{}/entries/{}", hotel_id, company_id, entry_number))
+        )
+        return response.model(models.CompanyEntry)
+
+    async def allocate_company_payment(
+        self,
+        hotel_id: str,
+        company_id: str,
+        entry_number: int,
+        body: models.CompanyPaymentAllocate,
+        *,
+        idempotency_key: str | None = None,
+    ) -> models.CompanyEntry:
+        """Settle invoices with the credit of a payment.
+
+        Returns the payment; 409 if it has no credit, or no invoice is open. A new invoice takes credit by itself.
+
+        Scope: `billing:write` or `hotel:manage`.
+        """
+        response = await self._transport.send(
+            Call(
+                "POST",
+                path("/v1/properties/{}/companies/{}/entries/{}/allocate", hotel_id, company_id, entry_number),
+                body=body,
+                idempotency_key=idempotency_key or new_key(),
+            )
+        )
+        return response.model(models.CompanyEntry)
+
+    async def reverse_company_payment(
+        self, hotel_id: str, company_id: str, entry_number: int, *, idempotency_key: str | None = None
+    ) -> models.CompanyEntry:
+        """Reverse a payment of a company.
+
+        For a payment that was recorded by mistake: no money moves, and its invoices are open again. Returns the reversal. Repeating it
+        changes nothing.
+
+        Scope: `billing:write` or `hotel:manage`.
+        """
+        response = await self._transport.send(
+            Call(
+                "POST",
+                path("/v1/properties/{}/companies/{}/entries/{}/reverse", hotel_id, company_id, entry_number),
+                idempotency_key=idempotency_key or new_key(),
+            )
+        )
+        return response.model(models.CompanyEntry)
+
+    async def create_company_invoice(
+        self, hotel_id: str, company_id: str, body: models.CompanyInvoiceCreate, *, idempotency_key: str | None = None
+    ) -> models.Invoice:
+        """Invoice a company.
+
+        One invoice for all its charges until a date that are on none, in the property's series of invoices. It is due after the company's
+        `payment_days`, and takes the company's credit as paid. It holds the earliest 1,000 reservations; if it is `incomplete`, ask again.
+
+        Scope: `billing:write` or `hotel:manage`.
+        """
+        response = await self._transport.send(
+            Call(
+                "POST",
+                path("/v1/properties/{}/companies/{}/invoices", hotel_id, company_id),
+                body=body,
+                idempotency_key=idempotency_key or new_key(),
+            )
+        )
+        return response.model(models.Invoice)
+
+    async def create_company_payment(
+        self, hotel_id: str, company_id: str, body: models.CompanyPaymentCreate, *, idempotency_key: str | None = None
+    ) -> models.CompanyEntry:
+        """Record a payment of a company.
+
+        It belongs to no reservation, and settles up to 200 invoices: those that it names, or else the oldest. The rest stays as credit.
+
+        Scope: `billing:write` or `hotel:manage`.
+        """
+        response = await self._transport.send(
+            Call(
+                "POST",
+                path("/v1/properties/{}/companies/{}/payments", hotel_id, company_id),
+                body=body,
+                idempotency_key=idempotency_key or new_key(),
+            )
+        )
+        return response.model(models.CompanyEntry)
+
+    async def get_company_statement(
+        self, hotel_id: str, company_id: str, *, from_: date, to: date
+    ) -> models.CompanyStatement:
+        """Get the statement of a company.
+
+        The opening balance, the invoices, credit notes and payments of a period, and the closing balance; 422 for more than 5,000 entries.
+
+        Scope: `invoices:read` or `billing:write` or `books:read` or `exports:read` or `hotel:manage`.
+
+        - `from_`: The first date
+        - `to`: The last date, included; at most 731 days later
+        """
+        response = await self._transport.send(
+            Call(
+                "GET",
+                path("/v1/properties/{}/companies/{}/statement", hotel_id, company_id),
+                query={"from": from_, "to": to},
+            )
+        )
+        return response.model(models.CompanyStatement)
+
     def list_departures(
         self, hotel_id: str, *, date: date, limit: int | None = None
-    ) -> AsyncPages[models.ReservationPage, models.Reservation]:
+    ) -> AsyncPages[models.HotelStayPage, models.HotelStay]:
         """List the departures of a date.
 
-        Reservations with this date of departure, early departures included.
+        The stays with this date of departure, one for each room. Early departures are included.
 
         Scope: `reservations:read` or `desk:write` or `billing:write` or `refunds:write` or `exports:read` or `hotel:manage`.
 
@@ -1488,6 +1826,22 @@ class AsyncProperties(_Resource):
         - `limit`: The maximum number of items of the page. If omitted, the page has all items.
         """
         call = Call("GET", path("/v1/properties/{}/departures", hotel_id), query={"date": date, "limit": limit})
+        return AsyncPages(self._transport, call, models.HotelStayPage)
+
+    def list_deposits(
+        self, hotel_id: str, *, overdue: bool | None = None, limit: int | None = None
+    ) -> AsyncPages[models.ReservationPage, models.Reservation]:
+        """List unpaid deposits.
+
+        Confirmed reservations with a `payment.deposit`, by its due date. Record a transfer with `POST /v1/payments`, its `amount` and
+        the payment method `bank_transfer`. An overdue deposit cancels nothing.
+
+        Scope: `reservations:read` or `desk:write` or `billing:write` or `refunds:write` or `exports:read` or `hotel:manage`.
+
+        - `overdue`: Only those that were due before the hotel's business date
+        - `limit`: The maximum number of items of the page.
+        """
+        call = Call("GET", path("/v1/properties/{}/deposits", hotel_id), query={"overdue": overdue, "limit": limit})
         return AsyncPages(self._transport, call, models.ReservationPage)
 
     async def export(self, hotel_id: str) -> str:
@@ -1734,13 +2088,167 @@ class AsyncProperties(_Resource):
         )
         return AsyncPages(self._transport, call, models.FolioLinePage)
 
+    def list_guests(
+        self, hotel_id: str, *, q: str | None = None, limit: int | None = None
+    ) -> AsyncPages[models.GuestItemPage, models.GuestItem]:
+        """List or find guests.
+
+        Without `q`, all guests by name. A search reads a bounded part of the index for each page, so a page
+        can be short, even empty, and still have a next page.
+
+        Scope: `reservations:read` or `desk:write` or `billing:write` or `refunds:write` or `exports:read` or `hotel:manage`.
+
+        - `q`: The beginnings of words of the name or the postal address (`muller` and `mueller` find Müller), the phone number in national or international form, the email address, a booking number, or the room of a guest in house
+        - `limit`: The maximum number of items of the page.
+        """
+        call = Call("GET", path("/v1/properties/{}/guests", hotel_id), query={"q": q, "limit": limit})
+        return AsyncPages(self._transport, call, models.GuestItemPage)
+
+    async def create_guest(
+        self, hotel_id: str, body: models.GuestRecordCreate, *, idempotency_key: str | None = None
+    ) -> models.GuestRecord:
+        """Add a guest.
+
+        For a guest who has no reservation yet. A reservation gets its record by itself when it is confirmed.
+
+        Scope: `desk:write` or `hotel:manage`.
+        """
+        response = await self._transport.send(
+            Call(
+                "POST",
+                path("/v1/properties/{}/guests", hotel_id),
+                body=body,
+                idempotency_key=idempotency_key or new_key(),
+            )
+        )
+        return response.model(models.GuestRecord)
+
+    async def get_guest(self, hotel_id: str, guest_id: str) -> models.GuestRecord:
+        """Get a guest.
+
+        The id of a record that was merged into another one returns that one, with its own `id`.
+
+        Scope: `reservations:read` or `desk:write` or `billing:write` or `refunds:write` or `exports:read` or `hotel:manage`.
+        """
+        response = await self._transport.send(Call("GET", path("/v1/properties/{}/guests/{}", hotel_id, guest_id)))
+        return response.model(models.GuestRecord)
+
+    async def update_guest(
+        self, hotel_id: str, guest_id: str, body: models.GuestRecordUpdate, *, if_match: str | None = None
+    ) -> models.GuestRecord:
+        """Change a guest.
+
+        The guest's reservations keep their own contact details, to which their mails are sent.
+
+        Scope: `desk:write` or `hotel:manage`.
+        """
+        response = await self._transport.send(
+            Call("PATCH", path("/v1/properties/{}/guests/{}", hotel_id, guest_id), body=body, if_match=if_match)
+        )
+        return response.model(models.GuestRecord)
+
+    async def merge_guests(
+        self,
+        hotel_id: str,
+        guest_id: str,
+        body: models.GuestMerge,
+        *,
+        if_match: str | None = None,
+        idempotency_key: str | None = None,
+    ) -> models.GuestRecord:
+        """Merge a duplicate into a guest.
+
+        The reservations and notes of the duplicate move to the guest, whose details keep their values and get those that they lack.
+        The id of the duplicate then stands for the guest. It cannot be undone, and repeating it changes nothing. 422 if the duplicate
+        has more than 200 reservations: merge the other way round.
+
+        Scope: `desk:write` or `hotel:manage`.
+        """
+        response = await self._transport.send(
+            Call(
+                "POST",
+                path("/v1/properties/{}/guests/{}/merge", hotel_id, guest_id),
+                body=body,
+                if_match=if_match,
+                idempotency_key=idempotency_key or new_key(),
+            )
+        )
+        return response.model(models.GuestRecord)
+
+    def list_guest_notes(
+        self, hotel_id: str, guest_id: str, *, limit: int | None = None
+    ) -> AsyncPages[models.GuestNotePage, models.GuestNote]:
+        """List the notes about a guest.
+
+        The oldest first.
+
+        Scope: `reservations:read` or `desk:write` or `billing:write` or `refunds:write` or `exports:read` or `hotel:manage`.
+
+        - `limit`: The maximum number of items of the page. If omitted, the page has all items.
+        """
+        call = Call("GET", path("/v1/properties/{}/guests/{}/notes", hotel_id, guest_id), query={"limit": limit})
+        return AsyncPages(self._transport, call, models.GuestNotePage)
+
+    async def create_guest_note(
+        self,
+        hotel_id: str,
+        guest_id: str,
+        body: models.NoteCreate,
+        *,
+        if_match: str | None = None,
+        idempotency_key: str | None = None,
+    ) -> models.GuestNote:
+        """Add a note about a guest.
+
+        Staff sees it with each of the guest's reservations. A guest has at most 100 notes.
+
+        Scope: `desk:write` or `hotel:manage`.
+        """
+        response = await self._transport.send(
+            Call(
+                "POST",
+                path("/v1/properties/{}/guests/{}/notes", hotel_id, guest_id),
+                body=body,
+                if_match=if_match,
+                idempotency_key=idempotency_key or new_key(),
+            )
+        )
+        return response.model(models.GuestNote)
+
+    async def delete_guest_note(
+        self, hotel_id: str, guest_id: str, note_id: str, *, if_match: str | None = None
+    ) -> None:
+        """Remove a note about a guest.
+
+        Repeating it changes nothing.
+
+        Scope: `desk:write` or `hotel:manage`.
+        """
+        await self._transport.send(
+            Call("DELETE", path("/v1/properties/{}/guests/{}/notes/{}", hotel_id, guest_id, note_id), if_match=if_match)
+        )
+
+    def list_guest_reservations(
+        self, hotel_id: str, guest_id: str, *, limit: int | None = None
+    ) -> AsyncPages[models.ReservationPage, models.Reservation]:
+        """List the reservations of a guest.
+
+        Those that the guest has made or has a room in, the latest check-out first.
+
+        Scope: `reservations:read` or `desk:write` or `billing:write` or `refunds:write` or `exports:read` or `hotel:manage`.
+
+        - `limit`: The maximum number of items of the page.
+        """
+        call = Call("GET", path("/v1/properties/{}/guests/{}/reservations", hotel_id, guest_id), query={"limit": limit})
+        return AsyncPages(self._transport, call, models.ReservationPage)
+
     def list_in_house(
         self, hotel_id: str, *, date: date, limit: int | None = None
-    ) -> AsyncPages[models.ReservationPage, models.Reservation]:
+    ) -> AsyncPages[models.HotelStayPage, models.HotelStay]:
         """List the in-house guests of a date.
 
-        For today, the guests who are checked in now: with those who leave today or stay past their departure, and without those who
-        have not arrived. For another date, the reservations whose stay includes its night.
+        For today, the stays that are checked in now: with those who leave today or stay past their departure, and without those who
+        have not arrived. For another date, the stays that include its night.
 
         Scope: `reservations:read` or `desk:write` or `billing:write` or `refunds:write` or `exports:read` or `hotel:manage`.
 
@@ -1748,7 +2256,7 @@ class AsyncProperties(_Resource):
         - `limit`: The maximum number of items of the page. If omitted, the page has all items.
         """
         call = Call("GET", path("/v1/properties/{}/in-house", hotel_id), query={"date": date, "limit": limit})
-        return AsyncPages(self._transport, call, models.ReservationPage)
+        return AsyncPages(self._transport, call, models.HotelStayPage)
 
     async def invite_staff(
         self, hotel_id: str, body: models.InvitationCreate, *, idempotency_key: str | None = None
@@ -1818,14 +2326,28 @@ class AsyncProperties(_Resource):
         response = await self._transport.send(Call("GET", path("/v1/properties/{}/night-audit", hotel_id)))
         return response.model(models.NightAudit)
 
+    def list_options(
+        self, hotel_id: str, *, limit: int | None = None
+    ) -> AsyncPages[models.ReservationPage, models.Reservation]:
+        """List open options.
+
+        The holds that staff has made with `option_until`, by that date. Confirm one to accept it for the guest, and cancel it to
+        release its rooms.
+
+        Scope: `reservations:read` or `desk:write` or `billing:write` or `refunds:write` or `exports:read` or `hotel:manage`.
+
+        - `limit`: The maximum number of items of the page.
+        """
+        call = Call("GET", path("/v1/properties/{}/options", hotel_id), query={"limit": limit})
+        return AsyncPages(self._transport, call, models.ReservationPage)
+
     def list_overdue_arrivals(
         self, hotel_id: str, *, date: date, limit: int | None = None
-    ) -> AsyncPages[models.ReservationPage, models.Reservation]:
+    ) -> AsyncPages[models.HotelStayPage, models.HotelStay]:
         """List overdue arrivals.
 
-        For the night audit: confirmed reservations with a check-in in the 60 days before the date whose guests are neither
-        checked in nor marked as no-shows. They stay confirmed until staff checks them in or, after the stay, out, marks them as
-        no-shows, or cancels them.
+        For the night audit: the stays with a check-in in the 60 days before the date that are still expected. They stay so until
+        staff checks them in or, after their last night, out, marks them as no-shows, or cancels them.
 
         Scope: `reservations:read` or `desk:write` or `billing:write` or `refunds:write` or `exports:read` or `hotel:manage`.
 
@@ -1833,7 +2355,7 @@ class AsyncProperties(_Resource):
         - `limit`: The maximum number of items of the page. If omitted, the page has all items.
         """
         call = Call("GET", path("/v1/properties/{}/overdue-arrivals", hotel_id), query={"date": date, "limit": limit})
-        return AsyncPages(self._transport, call, models.ReservationPage)
+        return AsyncPages(self._transport, call, models.HotelStayPage)
 
     def list_payment_requests(
         self, hotel_id: str, *, limit: int | None = None
@@ -1994,6 +2516,25 @@ class AsyncProperties(_Resource):
         )
         return response.model(models.Promotion)
 
+    def list_register(
+        self, hotel_id: str, *, from_: date, to: date, limit: int | None = None
+    ) -> AsyncPages[models.RegisterEntryPage, models.RegisterEntry]:
+        """List the guest register.
+
+        The registered stays that begin in a period of at most two years, by their date of arrival. Stays that were cancelled or did not
+        come have no entry. With `Accept: text/csv` it is one file for the whole period, with a row for each person.
+
+        Scope: `desk:write` or `exports:read` or `hotel:manage`.
+
+        - `from_`: The first date of arrival
+        - `to`: The last date of arrival, included
+        - `limit`: The maximum number of items of the page.
+        """
+        call = Call(
+            "GET", path("/v1/properties/{}/register", hotel_id), query={"from": from_, "to": to, "limit": limit}
+        )
+        return AsyncPages(self._transport, call, models.RegisterEntryPage)
+
     def get_performance_report(
         self, hotel_id: str, *, from_: date, to: date
     ) -> AsyncPages[models.PerformanceDayPage, models.PerformanceDay]:
@@ -2008,6 +2549,16 @@ class AsyncProperties(_Resource):
         """
         call = Call("GET", path("/v1/properties/{}/reports/performance", hotel_id), query={"from": from_, "to": to})
         return AsyncPages(self._transport, call, models.PerformanceDayPage)
+
+    async def get_receivables_report(self, hotel_id: str) -> models.ReceivablesReport:
+        """Get the open items of all companies.
+
+        By the days since their invoices were due, for each company and in total.
+
+        Scope: `invoices:read` or `billing:write` or `books:read` or `exports:read` or `hotel:manage`.
+        """
+        response = await self._transport.send(Call("GET", path("/v1/properties/{}/reports/receivables", hotel_id)))
+        return response.model(models.ReceivablesReport)
 
     async def get_summary_report(self, hotel_id: str, *, from_: date, to: date) -> models.ReportSummary:
         """Get the sums of a period.
@@ -2040,13 +2591,60 @@ class AsyncProperties(_Resource):
         )
         return response.content
 
+    def list_reservations(
+        self,
+        hotel_id: str,
+        *,
+        date_type: Literal["arrival", "stay", "booking"] | None = None,
+        from_: date | None = None,
+        to: date | None = None,
+        status: Literal["held", "confirmed", "checked_in", "checked_out", "expired", "cancelled", "no_show"]
+        | str
+        | None = None,
+        source: str | None = None,
+        company_id: str | None = None,
+        block_id: str | None = None,
+        limit: int | None = None,
+    ) -> AsyncPages[models.ReservationPage, models.Reservation]:
+        """List the reservations of a property.
+
+        All that were confirmed: by check-in date, or with `date_type=booking` in the order of their creation. A page can be short,
+        even empty, and still have a next page. With `Accept: text/csv` it is one file with all that match, and a row for each.
+
+        Scope: `reservations:read` or `desk:write` or `billing:write` or `refunds:write` or `exports:read` or `hotel:manage`.
+
+        - `date_type`: The dates that `from` and `to` apply to: the arrival (the default), any night of the stay, or the day of the booking
+        - `from_`: The first date
+        - `to`: The last date, included
+        - `status`: Only with this status
+        - `source`: Only from `website`, `front_desk`, `partner`, `channel` or `import`, or from the channel with this name
+        - `company_id`: Only of this company
+        - `block_id`: Only pick-ups of this block
+        - `limit`: The maximum number of items of the page.
+        """
+        call = Call(
+            "GET",
+            path("/v1/properties/{}/reservations", hotel_id),
+            query={
+                "date_type": date_type,
+                "from": from_,
+                "to": to,
+                "status": status,
+                "source": source,
+                "company_id": company_id,
+                "block_id": block_id,
+                "limit": limit,
+            },
+        )
+        return AsyncPages(self._transport, call, models.ReservationPage)
+
     async def book_for_guest(
         self, hotel_id: str, body: models.DeskReservationCreate, *, idempotency_key: str | None = None
     ) -> models.Reservation:
         """Book for a guest.
 
-        For staff, by phone or at the desk. The reservation belongs to the hotel. A guest who pays at the hotel is booked at once;
-        record the payment with `POST /v1/payments` and the payment method `cash`, `card_terminal` or `bank_transfer`. Refused like other
+        For staff, by phone or at the desk. The reservation belongs to the hotel, and has the deposit and the fees of its rate plan
+        unless the request names others. Record a payment with `POST /v1/payments` and the payment method `cash`, `card_terminal` or `bank_transfer`. Refused like other
         reservations: 409 `sold-out`, `stop-sell`, `stay-restricted` or `inactive`, 410 `offer-expired`.
 
         Scope: `desk:write` or `hotel:manage`.
@@ -2484,6 +3082,34 @@ class AsyncProperties(_Resource):
         """
         await self._transport.send(Call("PATCH", path("/v1/properties/{}/staff/{}", hotel_id, user_id), body=body))
 
+    def list_stays(
+        self,
+        hotel_id: str,
+        *,
+        status: Literal["expected", "in_house", "departed", "cancelled", "no_show"] | str | None = None,
+        room_number: str | None = None,
+        date: date | None = None,
+        limit: int | None = None,
+    ) -> AsyncPages[models.HotelStayPage, models.HotelStay]:
+        """List stays by status and room.
+
+        One item for each room. A [till](/docs/guides/tills) finds the guest of a room with it, and charges the stay by its `id` and
+        `reservation_id`. With `folio:write` alone, only stays that are in house can be listed, without their dates and amounts.
+
+        Scope: `folio:write` or `reservations:read` or `desk:write` or `billing:write` or `refunds:write` or `exports:read` or `hotel:manage`.
+
+        - `status`: The status; by default `in_house`
+        - `room_number`: Only in the room with this number on its door. Case is ignored.
+        - `date`: The check-out date of stays that are `in_house` or `departed`, and the check-in date of others. By default, all that are in house are listed, and for other statuses the hotel's business date counts.
+        - `limit`: The maximum number of items of the page. If omitted, the page has all items.
+        """
+        call = Call(
+            "GET",
+            path("/v1/properties/{}/stays", hotel_id),
+            query={"status": status, "room_number": room_number, "date": date, "limit": limit},
+        )
+        return AsyncPages(self._transport, call, models.HotelStayPage)
+
     async def get_tape_chart(self, hotel_id: str, *, from_: date, to: date) -> models.TapeChart:
         """Get the tape chart.
 
@@ -2514,7 +3140,6 @@ class AsyncReservations(_Resource):
         check_in_to: date | None = None,
         reference: str | None = None,
         updated_since: datetime | None = None,
-        q: str | None = None,
         limit: int | None = None,
     ) -> AsyncPages[models.ReservationPage, models.Reservation]:
         """List reservations.
@@ -2530,7 +3155,6 @@ class AsyncReservations(_Resource):
         - `check_in_to`: Only with a check-in on or before this date
         - `reference`: Only with this reference of yours
         - `updated_since`: Only if changed at or after this instant. With `hotel_id`, the list is then in the order of the last changes
-        - `q`: With `hotel_id`: a part of the name, the phone number, the email address, the booking number or the reference. The latest check-in comes first, and other filters are not possible
         - `limit`: The maximum number of items of the page.
         """
         call = Call(
@@ -2543,7 +3167,6 @@ class AsyncReservations(_Resource):
                 "check_in_to": check_in_to,
                 "reference": reference,
                 "updated_since": updated_since,
-                "q": q,
                 "limit": limit,
             },
         )
@@ -2741,7 +3364,7 @@ class AsyncReservations(_Resource):
     ) -> models.Reservation:
         """Check a guest in.
 
-        Allowed from the beginning of the check-in date to 11:00 on the check-out date, the hotel's local time; otherwise 409
+        Checks in all rooms whose time has come: from the beginning of their check-in date to 11:00 on their check-out date, the hotel's local time; otherwise 409
         `wrong-day` with `from` and `until`. `warnings` says if a room is dirty, still occupied or missing.
 
         Scope: `desk:write` or `hotel:manage`.
@@ -2780,7 +3403,7 @@ class AsyncReservations(_Resource):
     ) -> models.Reservation:
         """Check a guest out.
 
-        Before the last night it is an early departure: the nights from `departed_on` on are released and taken off the folio,
+        Checks out all rooms that are in house. Before the last night it is an early departure: the nights from `departed_on` on are released and taken off the folio,
         with their tourist taxes. They incur the fee of the cancellation policy, unless the body sets another. The rest is refunded
         at the end of the hotel's day. After the stay, a confirmed reservation can be checked
         out too: its check-in was not recorded. `warnings` has `open_balance` if an amount is still due. A guest who is still checked in after
@@ -2802,6 +3425,32 @@ class AsyncReservations(_Resource):
         )
         return response.model(models.Reservation)
 
+    async def remove_company(self, reservation_id: str, *, if_match: str | None = None) -> None:
+        """Remove the company of a reservation.
+
+        The company's charges that are on no invoice move to the booker. Repeating it changes nothing.
+
+        Scope: `desk:write` or `hotel:manage`.
+        """
+        await self._transport.send(
+            Call("DELETE", path("/v1/reservations/{}/company", reservation_id), if_match=if_match)
+        )
+
+    async def set_company(
+        self, reservation_id: str, body: models.ReservationCompanyCreate, *, if_match: str | None = None
+    ) -> models.Reservation:
+        """Set the company of a reservation.
+
+        For a reservation that was confirmed. Its prices stay. Its charges that are on no invoice move to the company's account or back,
+        as `pays` states, and so do later ones. Nothing is refunded. A new company brings its present commission.
+
+        Scope: `desk:write` or `hotel:manage`.
+        """
+        response = await self._transport.send(
+            Call("PUT", path("/v1/reservations/{}/company", reservation_id), body=body, if_match=if_match)
+        )
+        return response.model(models.Reservation)
+
     async def confirm(
         self,
         reservation_id: str,
@@ -2816,6 +3465,8 @@ class AsyncReservations(_Resource):
         limit of unpaid bookings is reached. Unless it is the verified address of the user's account, the guest is mailed a code, at most once a minute: 409
         `email-code-required`, and 422 for a wrong code. 409 `too-many-holds` if a limit is reached and nothing can be paid.
         Partners and staff have no limits and need no code. Confirming again returns the same reservation.
+
+        It also accepts an option. If staff confirms one that awaits a payment, that amount becomes a deposit with a due date.
 
         Scope: `reservations:write` or `desk:write` or `hotel:manage`.
         """
@@ -2845,11 +3496,37 @@ class AsyncReservations(_Resource):
         )
         return response.content
 
+    async def extend_option(
+        self,
+        reservation_id: str,
+        body: models.ReservationExtendOption,
+        *,
+        if_match: str | None = None,
+        idempotency_key: str | None = None,
+    ) -> models.Reservation:
+        """Extend an option.
+
+        Gives an open option another last day, and mails the guest the offer again. The due date of its deposit moves with it.
+        409 `wrong-status` once it is accepted, released or expired.
+
+        Scope: `desk:write` or `hotel:manage`.
+        """
+        response = await self._transport.send(
+            Call(
+                "POST",
+                path("/v1/reservations/{}/extend-option", reservation_id),
+                body=body,
+                if_match=if_match,
+                idempotency_key=idempotency_key or new_key(),
+            )
+        )
+        return response.model(models.Reservation)
+
     async def get_folio(self, reservation_id: str, *, key: str | None = None) -> models.Folio:
         """Get the folio of a reservation.
 
         Its charges, payments and refunds. The folio is empty until the reservation is confirmed. The bearer of the secret link in a
-        guest's mail needs no token: the link's `key` is enough.
+        guest's mail needs no token: the link's `key` is enough. Only staff gets the descriptions of the incidentals that other guests pay.
 
         Scope: `reservations:read` or `desk:write` or `billing:write` or `refunds:write` or `exports:read` or `hotel:manage`.
 
@@ -2871,7 +3548,7 @@ class AsyncReservations(_Resource):
         """Post a line to a folio.
 
         A charge or an extra becomes an `incidental`: it is due at the hotel, and is no part of the reservation's `total`. With
-        `folio:write` alone, only a reservation that is `checked_in` can be charged. With `desk:write`, so can one that is `confirmed` or
+        `folio:write` alone, only guests who are checked in can be charged. With `desk:write`, so can one that is `confirmed` or
         `checked_out`. Any other gets 409 `wrong-status`. A discount needs `refunds:write`. A `reference` that you have used with other
         content gets 409 `line-reference-taken`. `If-Match` and `ETag` have the version of the reservation.
 
@@ -2909,15 +3586,47 @@ class AsyncReservations(_Resource):
         )
         return response.model(models.FolioLine)
 
-    async def get_guest_profile(self, reservation_id: str) -> models.GuestProfile:
-        """Get the profile of a reservation's guest.
+    async def move_folio_lines(
+        self,
+        reservation_id: str,
+        body: models.FolioLinesMove,
+        *,
+        if_match: str | None = None,
+        idempotency_key: str | None = None,
+    ) -> models.Folio:
+        """Move charges to another payer.
 
-        The guest's stays at this property, and the notes that were added with `about_guest`.
+        Each gets a reversal and a copy with `moved_from`. Payments, and charges on a valid invoice, cannot move. A payer who has paid
+        for the charges is then owed that money: it is refunded only when staff refunds the payment. 409 `not-payable` while a payment
+        is open. Repeating it changes nothing. `If-Match` and `ETag` have the version of the reservation.
 
-        Scope: `reservations:read` or `desk:write` or `billing:write` or `refunds:write` or `exports:read` or `hotel:manage`.
+        Scope: `billing:write` or `hotel:manage`.
         """
-        response = await self._transport.send(Call("GET", path("/v1/reservations/{}/guest-profile", reservation_id)))
-        return response.model(models.GuestProfile)
+        response = await self._transport.send(
+            Call(
+                "POST",
+                path("/v1/reservations/{}/folio/move-lines", reservation_id),
+                body=body,
+                if_match=if_match,
+                idempotency_key=idempotency_key or new_key(),
+            )
+        )
+        return response.model(models.Folio)
+
+    async def set_folio_routing(
+        self, reservation_id: str, body: models.FolioRoutingCreate, *, if_match: str | None = None
+    ) -> models.Folio:
+        """Set the payers of new charges.
+
+        For example, the booker pays the rooms, and each guest their own minibar. With `move_lines`, the charges so far are moved as by
+        `moveFolioLines`. `If-Match` and `ETag` have the version of the reservation.
+
+        Scope: `billing:write` or `hotel:manage`.
+        """
+        response = await self._transport.send(
+            Call("PUT", path("/v1/reservations/{}/folio/routing", reservation_id), body=body, if_match=if_match)
+        )
+        return response.model(models.Folio)
 
     def list_history(
         self, reservation_id: str, *, limit: int | None = None
@@ -2957,7 +3666,7 @@ class AsyncReservations(_Resource):
     ) -> models.Invoice:
         """Issue an invoice.
 
-        To split a bill, name the `lines` that a company pays. An open amount is then neither asked of the guest nor charged to the saved
+        It has the charges of one `payer`, or some of them. With days to pay, its open amount is neither asked of the guest nor charged to the saved
         card; record its `bank_transfer` with `POST /v1/payments`. The property needs a `vat_id`.
 
         Scope: `billing:write` or `hotel:manage`.
@@ -3021,7 +3730,7 @@ class AsyncReservations(_Resource):
     ) -> models.Reservation:
         """Mark a reservation as a no-show.
 
-        Allowed from the time of the check-in date at which check-in begins. Incurs the cancellation fee at that time, and
+        For all rooms that are still expected, from the time of their check-in date at which check-in begins. Incurs the cancellation fee at that time, and
         releases the rooms. The rest is refunded at the end of the day, because until then the no-show can be undone.
 
         Scope: `desk:write` or `hotel:manage`.
@@ -3061,17 +3770,6 @@ class AsyncReservations(_Resource):
         )
         return response.model(models.ReservationNote)
 
-    async def delete_guest_note(self, reservation_id: str, note_id: str, *, if_match: str | None = None) -> None:
-        """Remove a note about a guest.
-
-        Repeating it changes nothing.
-
-        Scope: `desk:write` or `hotel:manage`.
-        """
-        await self._transport.send(
-            Call("DELETE", path("/v1/reservations/{}/notes/{}", reservation_id, note_id), if_match=if_match)
-        )
-
     async def send_payment_link(
         self,
         reservation_id: str,
@@ -3098,30 +3796,6 @@ class AsyncReservations(_Resource):
         )
         return response.model(models.Reservation)
 
-    async def get_registration(self, reservation_id: str) -> models.RegistrationForm:
-        """Get the registration form.
-
-        404 until the guest has checked in online, or staff has entered it.
-
-        Scope: `reservations:read` or `desk:write` or `billing:write` or `refunds:write` or `exports:read` or `hotel:manage`.
-        """
-        response = await self._transport.send(Call("GET", path("/v1/reservations/{}/registration", reservation_id)))
-        return response.model(models.RegistrationForm)
-
-    async def set_registration(
-        self, reservation_id: str, body: models.RegistrationForm, *, if_match: str | None = None
-    ) -> models.RegistrationForm:
-        """Fill in the registration form.
-
-        Replaces the earlier one. Possible from the confirmation until check-out.
-
-        Scope: `reservations:write` or `desk:write` or `hotel:manage`.
-        """
-        response = await self._transport.send(
-            Call("PUT", path("/v1/reservations/{}/registration", reservation_id), body=body, if_match=if_match)
-        )
-        return response.model(models.RegistrationForm)
-
     async def get_review_of_stay(self, reservation_id: str) -> models.Review:
         """Get the review of a stay.
 
@@ -3143,6 +3817,34 @@ class AsyncReservations(_Resource):
         await self._transport.send(
             Call("PUT", path("/v1/reservations/{}/review", reservation_id), body=body, if_match=if_match)
         )
+
+    async def add_stays(
+        self,
+        reservation_id: str,
+        body: models.ReservationStaysCreate,
+        *,
+        if_match: str | None = None,
+        idempotency_key: str | None = None,
+    ) -> models.Reservation:
+        """Add rooms.
+
+        For staff: adds rooms of any type and dates to a reservation that is confirmed or checked in. They have the price and the terms
+        of their offer, and are the last of `stays`; the other rooms stay as they are. No payment is awaited. A reservation has up to 50
+        rooms within 60 nights (422). 409 `sold-out`, `stop-sell` or `stay-restricted`, 410 `offer-expired`. Repeating it adds nothing,
+        unless `If-Match` has the present version.
+
+        Scope: `desk:write` or `hotel:manage`.
+        """
+        response = await self._transport.send(
+            Call(
+                "POST",
+                path("/v1/reservations/{}/stays", reservation_id),
+                body=body,
+                if_match=if_match,
+                idempotency_key=idempotency_key or new_key(),
+            )
+        )
+        return response.model(models.Reservation)
 
     async def cancel_stay(
         self,
@@ -3175,6 +3877,152 @@ class AsyncReservations(_Resource):
             )
         )
         return response.model(models.Reservation)
+
+    async def undo_stay_check_in(
+        self, reservation_id: str, stay_id: str, *, if_match: str | None = None
+    ) -> models.Reservation:
+        """Undo the check-in of one room.
+
+        Like `undoCheckIn`: the room is expected again.
+
+        Scope: `desk:write` or `hotel:manage`.
+        """
+        response = await self._transport.send(
+            Call("DELETE", path("/v1/reservations/{}/stays/{}/check-in", reservation_id, stay_id), if_match=if_match)
+        )
+        return response.model(models.Reservation)
+
+    async def check_in_stay(
+        self, reservation_id: str, stay_id: str, *, if_match: str | None = None, idempotency_key: str | None = None
+    ) -> models.Reservation:
+        """Check one room in.
+
+        Like `checkIn`, and the other rooms stay as they are. 409 `wrong-status` with the `stay_status` if the room is not expected.
+
+        Scope: `desk:write` or `hotel:manage`.
+        """
+        response = await self._transport.send(
+            Call(
+                "POST",
+                path("/v1/reservations/{}/stays/{}/check-in", reservation_id, stay_id),
+                if_match=if_match,
+                idempotency_key=idempotency_key or new_key(),
+            )
+        )
+        return response.model(models.Reservation)
+
+    async def undo_stay_check_out(
+        self, reservation_id: str, stay_id: str, *, if_match: str | None = None
+    ) -> models.Reservation:
+        """Undo the check-out of one room.
+
+        Like `undoCheckOut`. Rooms that were checked out together return together if that has changed a charge of the whole booking,
+        such as a discount.
+
+        Scope: `desk:write` or `hotel:manage`.
+        """
+        response = await self._transport.send(
+            Call("DELETE", path("/v1/reservations/{}/stays/{}/check-out", reservation_id, stay_id), if_match=if_match)
+        )
+        return response.model(models.Reservation)
+
+    async def check_out_stay(
+        self,
+        reservation_id: str,
+        stay_id: str,
+        body: models.ReservationCheckOut | None = None,
+        *,
+        dry_run: bool | None = None,
+        if_match: str | None = None,
+        idempotency_key: str | None = None,
+    ) -> models.Reservation:
+        """Check one room out.
+
+        Like `checkOut`, and the other rooms stay as they are. An early departure releases the nights of this room, and has the fee of
+        its own cancellation policy.
+
+        Scope: `desk:write` or `hotel:manage`.
+
+        - `dry_run`: If true, nothing changes: the response shows the reservation as it would be
+        """
+        response = await self._transport.send(
+            Call(
+                "POST",
+                path("/v1/reservations/{}/stays/{}/check-out", reservation_id, stay_id),
+                body=body,
+                query={"dry_run": dry_run},
+                if_match=if_match,
+                idempotency_key=idempotency_key or new_key(),
+            )
+        )
+        return response.model(models.Reservation)
+
+    async def undo_stay_no_show(
+        self, reservation_id: str, stay_id: str, *, if_match: str | None = None
+    ) -> models.Reservation:
+        """Undo the no-show of one room.
+
+        Like `undoNoShow`. Rooms that were marked together return together if that has changed a charge of the whole booking, such as
+        a discount.
+
+        Scope: `desk:write` or `hotel:manage`.
+        """
+        response = await self._transport.send(
+            Call("DELETE", path("/v1/reservations/{}/stays/{}/no-show", reservation_id, stay_id), if_match=if_match)
+        )
+        return response.model(models.Reservation)
+
+    async def no_show_stay(
+        self, reservation_id: str, stay_id: str, *, if_match: str | None = None, idempotency_key: str | None = None
+    ) -> models.Reservation:
+        """Mark one room as a no-show.
+
+        Like `noShow`, and the other rooms stay as they are. It has the fee of its own cancellation policy.
+
+        Scope: `desk:write` or `hotel:manage`.
+        """
+        response = await self._transport.send(
+            Call(
+                "POST",
+                path("/v1/reservations/{}/stays/{}/no-show", reservation_id, stay_id),
+                if_match=if_match,
+                idempotency_key=idempotency_key or new_key(),
+            )
+        )
+        return response.model(models.Reservation)
+
+    async def get_registration(self, reservation_id: str, stay_id: str) -> models.RegistrationForm:
+        """Get the registration form of a stay.
+
+        404 until the guest has checked in online or staff has entered it, and after its retention. The `ETag` is the version of the
+        reservation.
+
+        Scope: `reservations:read` or `desk:write` or `billing:write` or `refunds:write` or `exports:read` or `hotel:manage`.
+        """
+        response = await self._transport.send(
+            Call("GET", path("/v1/reservations/{}/stays/{}/registration", reservation_id, stay_id))
+        )
+        return response.model(models.RegistrationForm)
+
+    async def set_registration(
+        self, reservation_id: str, stay_id: str, body: models.RegistrationForm, *, if_match: str | None = None
+    ) -> models.RegistrationForm:
+        """Fill in the registration form of a stay.
+
+        Enters the people of one room into the guest register, in place of earlier ones. The guest can from the confirmation until the
+        room is checked in, and staff also later.
+
+        Scope: `reservations:write` or `desk:write` or `hotel:manage`.
+        """
+        response = await self._transport.send(
+            Call(
+                "PUT",
+                path("/v1/reservations/{}/stays/{}/registration", reservation_id, stay_id),
+                body=body,
+                if_match=if_match,
+            )
+        )
+        return response.model(models.RegistrationForm)
 
     async def unlock_room(
         self, reservation_id: str, stay_id: str, *, if_match: str | None = None

@@ -169,6 +169,91 @@ class Balance(Model):
     """
 
 
+class BlockNight(Model):
+    """
+    The pick-up of a room type on one night.
+    """
+
+    date: date_aliased
+    """
+    The date on which the night begins.
+    """
+    picked_up: int
+    """
+    The number of rooms that its reservations hold or have booked. Those beyond `rooms` came from general inventory.
+    """
+    room_type_id: str
+    """
+    The room type.
+    """
+    rooms: int
+    """
+    The number of rooms in the block.
+    """
+    rooms_left: int
+    """
+    The number of rooms that can still be picked up; 0 after the release.
+    """
+
+
+class BlockRooms(Model):
+    """
+    Rooms of one type for some nights, at one rate.
+    """
+
+    amount: int | None = None
+    """
+    The agreed price of a room for each of these nights, for any number of guests, in minor units. Absent: the rate plan's prices.
+    """
+    check_in: date_aliased
+    """
+    The first night.
+    """
+    check_out: date_aliased
+    """
+    The day after the last night.
+    """
+    count: int
+    """
+    The number of rooms.
+    """
+    rate_plan_id: str
+    """
+    The rate plan, which can be a private one. Pick-ups have its meals and its terms.
+    """
+    room_type_id: str
+    """
+    The room type of the rate plan.
+    """
+
+
+class BlockRoomsCreate(Model):
+    """
+    Rooms of one type for some nights, at one rate.
+    """
+
+    amount: int | None = None
+    """
+    The agreed price of a room for each of these nights, for any number of guests, in minor units. Absent: the rate plan's prices.
+    """
+    check_in: date_aliased
+    """
+    The first night.
+    """
+    check_out: date_aliased
+    """
+    The day after the last night.
+    """
+    count: int
+    """
+    The number of rooms.
+    """
+    rate_plan_id: str
+    """
+    The rate plan, which can be a private one. Pick-ups have its meals and its terms.
+    """
+
+
 class BookedExtra(Model):
     """
     An extra of an offer or a reservation. One whose quantity has changed during the stay is listed once for each period.
@@ -177,6 +262,10 @@ class BookedExtra(Model):
     amount: int
     """
     Its price for all of these, in minor units, without a tax that is added.
+    """
+    compulsory: bool | None = None
+    """
+    True for a compulsory charge, which cannot be removed. Absent for an extra that was chosen.
     """
     date: date_aliased
     """
@@ -557,6 +646,116 @@ class ClusterVacuum(Model):
     """
 
 
+class CompanyInvoiceCreate(Model):
+    """
+    The charges to invoice.
+    """
+
+    model_config = ConfigDict(
+        extra="forbid",
+    )
+    reservation_id: str | None = None
+    """
+    Only the charges of this reservation.
+    """
+    until: date_aliased
+    """
+    The last date of the charges. A night has the date on which it begins, and can be invoiced in advance.
+    """
+
+
+class CompanyPaymentAllocate(Model):
+    """
+    The invoices to settle.
+    """
+
+    model_config = ConfigDict(
+        extra="forbid",
+    )
+    invoice_ids: list[str] | None = None
+    """
+    In this order; by default all that are open, the oldest first.
+    """
+
+
+class CompanyUpdate(Model):
+    """
+    Changes. Absent members are unchanged.
+
+    - `kind`: The kind of its business.
+    - `pays`: The charges of new reservations that go to its account; by default `room`.
+    """
+
+    active: bool | None = None
+    """
+    Whether it can get new reservations.
+    """
+    address: str | None = None
+    """
+    Street and number.
+    """
+    buyer_reference: str | None = None
+    """
+    Its order number or cost centre, which its invoices state.
+    """
+    city: str | None = None
+    """
+    The city, town or village.
+    """
+    commission_percent: float | None = None
+    """
+    Its commission on room nights that were stayed, without taxes. A reservation keeps the rate that it was booked with.
+    """
+    country: str | None = None
+    """
+    ISO 3166-1 alpha-2.
+    """
+    email: str | None = None
+    """
+    The address of its accounts department. Nothing is mailed to it automatically.
+    """
+    kind: Literal["company", "agent", "tour_operator"] | str | None = None
+    """
+    The kind of a company. It is a label: all kinds have the same terms.
+    """
+    language: str | None = None
+    """
+    The language of its invoices (ISO 639-1); by default the property's.
+    """
+    name: str | None = None
+    """
+    The name on its invoices.
+    """
+    payment_days: int | None = None
+    """
+    The days from an invoice until it is due.
+    """
+    pays: Literal["all", "room", "nothing"] | str | None = None
+    """
+    The charges that a company pays: `all`; the `room` with its fees and the taxes in its price; or `nothing`.
+    """
+    postcode: str | None = None
+    """
+    Absent in places that have none.
+    """
+    promo_code: str | None = None
+    """
+    The code with which guests book its rate plans. No promotion and no other company of the property has it.
+    """
+    promo_code_bills_account: bool | None = None
+    """
+    Whether bookings by its code are billed as `pays` states. Then whoever knows the code can charge its account.
+    """
+    rate_plan_ids: list[str] | None = None
+    """
+    The private rate plans that it can book, besides the public ones.
+    """
+    vat_id: str | None = None
+    """
+    The VAT id with its country prefix, or another tax number.
+    """
+
+
 class Derivation(Model):
     """
     The difference of a rate plan's prices from those of another one. It has exactly one of `percent`, `amount` and
@@ -685,41 +884,6 @@ class EmailVerify(Model):
     """
 
 
-class EventFolioLine(Model):
-    """
-    A line of a folio, without its description.
-    """
-
-    amount: int
-    """
-    In minor units, with all taxes. Charges and refunds are positive; payments and discounts are negative.
-    """
-    date: date_aliased
-    """
-    The night that it is for, or else the hotel's business date when it was posted.
-    """
-    kind: str
-    """
-    As on the folio, such as `room_night` or `payment`.
-    """
-    net_amount: int
-    """
-    `amount` without its taxes.
-    """
-    number: int
-    """
-    Counts the lines of the folio, from 1.
-    """
-    payment_id: str | None = None
-    """
-    The payment, of a payment or a refund.
-    """
-    reverses: int | None = None
-    """
-    The number of the line that this one reverses.
-    """
-
-
 class EventOutage(Model):
     """
     A period in which a room is out of order, without its reason.
@@ -747,6 +911,29 @@ class EventPrice(Model):
     rate_plan_id: str
     """
     The rate plan.
+    """
+
+
+class EventStay(Model):
+    """
+    One room of a reservation, without its guests.
+    """
+
+    check_in: date_aliased
+    """
+    The date of its first night.
+    """
+    check_out: date_aliased
+    """
+    The day after its last night; after an early departure, the day of that.
+    """
+    id: str
+    """
+    Unique within the reservation.
+    """
+    status: str
+    """
+    Its own status.
     """
 
 
@@ -830,7 +1017,7 @@ class ExtraChoice(Model):
     )
     extra_id: str
     """
-    One of the hotel's `extras`.
+    One of the hotel's `extras`. A compulsory one is ignored.
     """
     quantity: int | None = None
     """
@@ -888,6 +1075,11 @@ class ExtraUpdate(Model):
     """
     The price of one, in minor units.
     """
+    compulsory: bool | None = None
+    """
+    Whether each room that is booked has it: once, or for each of its guests aged 2 and over. It is then in every total, and cannot
+    be chosen or removed.
+    """
     max_quantity: int | None = None
     """
     The most items or persons in one reservation. Absent: 9 items, or all guests.
@@ -899,6 +1091,10 @@ class ExtraUpdate(Model):
     per: Literal["stay", "night", "person", "person_night"] | str | None = None
     """
     The unit that the price of an extra is for.
+    """
+    room_type_names: list[str] | None = None
+    """
+    The room types that have a compulsory charge, by name. It follows one that is renamed. Absent: all of them.
     """
     tax: ExtraTaxOrNull | None = None
 
@@ -933,46 +1129,6 @@ class FindingResolve(Model):
     note: str
     """
     For example `Second charge refunded at the bank on 24 November`.
-    """
-
-
-class FolioLineCreate(Model):
-    """
-    A line to post: a charge with `description`, `amount` and `tax_percent`; an extra with `extra_id`; or a `discount`.
-    """
-
-    model_config = ConfigDict(
-        extra="forbid",
-    )
-    amount: int | None = None
-    """
-    With its tax, in minor units.
-    """
-    description: str | None = None
-    """
-    The text on the folio and on receipts.
-    """
-    discount: int | None = None
-    """
-    An amount to take off the stay, in minor units. It lowers the taxes in proportion. If it was paid, the balance becomes
-    negative until staff refunds it.
-    """
-    extra_id: str | None = None
-    """
-    One of the property's extras, at its present price and with its tax.
-    """
-    quantity: int | None = None
-    """
-    How many of the extra; 1 by default.
-    """
-    reference: str | None = None
-    """
-    Your own name for the line, such as the number of a check. If you have posted it to this folio before, nothing is posted, and
-    the response is the first line: also after its reversal, and after the guest has left.
-    """
-    tax_percent: float | None = None
-    """
-    The rate of the tax in `amount`; 0 for none.
     """
 
 
@@ -1087,6 +1243,62 @@ class Guest(Model):
     """
 
 
+class GuestItem(Model):
+    """
+    A guest in a list.
+    """
+
+    email: str | None = None
+    """
+    The email address.
+    """
+    id: str
+    """
+    `gst_…`
+    """
+    name: str
+    """
+    The full name.
+    """
+    phone: str | None = None
+    """
+    The phone number.
+    """
+
+
+class GuestItemPage(Model):
+    """
+    One page of a list.
+    """
+
+    items: list[GuestItem]
+    """
+    The items of this page.
+    """
+    next_cursor: str | None = Field(...)
+    """
+    The cursor of the next page; null after the last page.
+    """
+    unreachable: list[str] | None = None
+    """
+    Present if shards did not answer, whose items are therefore missing: `reservations/3`. To get all items, list again later, from the first page.
+    """
+
+
+class GuestMerge(Model):
+    """
+    The second record of a guest.
+    """
+
+    model_config = ConfigDict(
+        extra="forbid",
+    )
+    duplicate_id: str
+    """
+    The record that ends.
+    """
+
+
 class GuestNote(Model):
     """
     A note about a guest.
@@ -1100,17 +1312,156 @@ class GuestNote(Model):
     """
     The user or client that wrote it.
     """
-    note_id: str
+    id: str
     """
-    Identifies it there.
-    """
-    reservation_id: str
-    """
-    The reservation that it was added to.
+    Identifies it among the notes about the guest.
     """
     text: str
     """
     The note.
+    """
+
+
+class GuestNotePage(Model):
+    """
+    One page of a list.
+    """
+
+    items: list[GuestNote]
+    """
+    The items of this page.
+    """
+    next_cursor: str | None = Field(...)
+    """
+    The cursor of the next page; null after the last page.
+    """
+    unreachable: list[str] | None = None
+    """
+    Present if shards did not answer, whose items are therefore missing: `reservations/3`. To get all items, list again later, from the first page.
+    """
+
+
+class GuestRecord(Model):
+    """
+    A guest of a property. Reservations refer to it, and keep the contact details with which they were made.
+    """
+
+    address: str | None = None
+    """
+    Street and number.
+    """
+    city: str | None = None
+    """
+    The city, town or village.
+    """
+    country: str | None = None
+    """
+    The country of residence (ISO 3166-1 alpha-2).
+    """
+    email: str | None = None
+    """
+    The email address. Reservations with it get this guest.
+    """
+    id: str
+    """
+    `gst_…`
+    """
+    language: str | None = None
+    """
+    The guest's language (ISO 639-1).
+    """
+    name: str
+    """
+    The full name.
+    """
+    phone: str | None = None
+    """
+    The phone number.
+    """
+    postcode: str | None = None
+    """
+    The postcode.
+    """
+
+
+class GuestRecordCreate(Model):
+    """
+    A guest of a property. Reservations refer to it, and keep the contact details with which they were made.
+    """
+
+    model_config = ConfigDict(
+        extra="forbid",
+    )
+    address: str | None = None
+    """
+    Street and number.
+    """
+    city: str | None = None
+    """
+    The city, town or village.
+    """
+    country: str | None = None
+    """
+    The country of residence (ISO 3166-1 alpha-2).
+    """
+    email: str | None = None
+    """
+    The email address. Reservations with it get this guest.
+    """
+    language: str | None = None
+    """
+    The guest's language (ISO 639-1).
+    """
+    name: str
+    """
+    The full name.
+    """
+    phone: str | None = None
+    """
+    The phone number.
+    """
+    postcode: str | None = None
+    """
+    The postcode.
+    """
+
+
+class GuestRecordUpdate(Model):
+    """
+    Changes. Absent members are unchanged.
+    """
+
+    address: str | None = None
+    """
+    Street and number.
+    """
+    city: str | None = None
+    """
+    The city, town or village.
+    """
+    country: str | None = None
+    """
+    The country of residence (ISO 3166-1 alpha-2).
+    """
+    email: str | None = None
+    """
+    The email address. Reservations with it get this guest.
+    """
+    language: str | None = None
+    """
+    The guest's language (ISO 639-1).
+    """
+    name: str | None = None
+    """
+    The full name.
+    """
+    phone: str | None = None
+    """
+    The phone number.
+    """
+    postcode: str | None = None
+    """
+    The postcode.
     """
 
 
@@ -1157,13 +1508,17 @@ class HistoryEntry(Model):
     """
     Who did it: a user, a client, a guest's session or the bearer of the secret link. Absent if a service or a timer did it.
     """
+    stay_id: str | None = None
+    """
+    The room, if it happened to one of several, or if a line was posted to one.
+    """
     text: str | None = None
     """
     The text of a note, the reason for an override, or the description of a line.
     """
     what: str
     """
-    The event, as in `timeline` of the reservation; `note` for a note; `restrictions_overridden` and `line_posted`.
+    The event, as in `timeline` of the reservation; `note` for a note; `restrictions_overridden`, `line_posted` and `line_moved`.
     """
 
 
@@ -1294,6 +1649,10 @@ class InvoiceLine(Model):
     quantity: int
     """
     The number of nights or items.
+    """
+    reservation_id: str | None = None
+    """
+    The reservation, on the invoice of a company.
     """
     to: date_aliased
     """
@@ -1621,10 +1980,6 @@ class NoteCreate(Model):
     model_config = ConfigDict(
         extra="forbid",
     )
-    about_guest: bool = False
-    """
-    Whether it is about the guest, and not about this stay. The guest's profile lists such notes.
-    """
     text: str
     """
     The note. The guest does not see it.
@@ -1720,6 +2075,28 @@ class OfferPart(Model):
     The number of rooms.
     """
     total: Money
+
+
+class OpenAmounts(Model):
+    """
+    The open amounts of invoices by the days since they were due.
+
+    - `balance`: All open amounts, less the credit.
+    - `credit`: The payments that settle no invoice.
+    - `not_due`: Due today or later.
+    - `overdue_over_90_days`: Overdue by more than 90 days.
+    - `overdue_up_to_30_days`: Overdue by 1 to 30 days.
+    - `overdue_up_to_60_days`: Overdue by 31 to 60 days.
+    - `overdue_up_to_90_days`: Overdue by 61 to 90 days.
+    """
+
+    balance: Balance
+    credit: Money
+    not_due: Money
+    overdue_over_90_days: Money
+    overdue_up_to_30_days: Money
+    overdue_up_to_60_days: Money
+    overdue_up_to_90_days: Money
 
 
 class OtherRoom(Model):
@@ -1829,38 +2206,6 @@ class PasswordUpdate(Model):
     """
 
 
-class PaymentCreate(Model):
-    """
-    A payment to start.
-
-    - `amount`: A part of the balance of a confirmed reservation. By default all that is due; taxes that are paid at the hotel are part of
-    that only for the methods of staff. A hold, and a change that waits for its payment, are paid in full.
-    """
-
-    model_config = ConfigDict(
-        extra="forbid",
-    )
-    amount: Money | None = None
-    invoice_id: str | None = None
-    """
-    For the methods of staff: the invoice that it settles. `amount` is then by default the amount due on that document. Without it,
-    a payment settles the guest's part first, unless it is a bank transfer of exactly an invoice's open amount.
-    """
-    payment_method: str
-    """
-    The bank's id of a card, `pm_…`. Card numbers are sent to the bank only. For staff also `cash`, `card_terminal` and
-    `bank_transfer`: the guest paid the hotel directly.
-    """
-    reservation_id: str
-    """
-    The reservation.
-    """
-    return_url: str | None = None
-    """
-    Where the guest returns to after 3-D Secure.
-    """
-
-
 class PaymentFailure(Model):
     """
     Why a payment failed.
@@ -1876,7 +2221,7 @@ class PaymentLinkCreate(Model):
     """
     A payment link to mail.
 
-    - `amount`: By default the amount that was requested before, or else all that is due without `taxes_at_hotel`.
+    - `amount`: By default the amount that was requested before, or the unpaid deposit, or else all that is due without `taxes_at_hotel`.
     """
 
     model_config = ConfigDict(
@@ -2040,6 +2385,29 @@ class PlannedMove(Model):
     take: list[str]
     """
     Nodes that take a replica or leadership
+    """
+
+
+class PostalAddress(Model):
+    """
+    The address of a company or a person.
+    """
+
+    address: str
+    """
+    Street and number.
+    """
+    city: str
+    """
+    The city, town or village.
+    """
+    country: str
+    """
+    ISO 3166-1 alpha-2.
+    """
+    postcode: str | None = None
+    """
+    The postcode, in places that have one.
     """
 
 
@@ -2216,6 +2584,10 @@ class RecordExtra(Model):
     """
     The number of items or persons.
     """
+    stay_index: int | None = None
+    """
+    For a compulsory charge: the position of its room in `stays`, from 0.
+    """
 
 
 class RecordGuest(Model):
@@ -2284,10 +2656,6 @@ class RecordNote(Model):
     A note in an export.
     """
 
-    about_guest: bool
-    """
-    Whether the guest's profile lists it.
-    """
     at: datetime
     """
     When it was written.
@@ -2346,60 +2714,6 @@ class RecordReview(Model):
     """
     When it was written.
     """
-
-
-class RecordStay(Model):
-    """
-    One room of a reservation in an export.
-
-    - `total`: The price of all nights, with all taxes other than those that are paid at the hotel.
-    """
-
-    adults: int
-    """
-    The number of adults.
-    """
-    check_in: date_aliased
-    """
-    The date of arrival.
-    """
-    check_out: date_aliased
-    """
-    The date of departure; that of the arrival for a day use.
-    """
-    children: list[int]
-    """
-    The age of each child.
-    """
-    guest_name: str | None = None
-    """
-    The name of its guest, if that is not the guest who has booked.
-    """
-    night_amounts: list[int]
-    """
-    The price of each night, without the taxes that are added.
-    """
-    night_room_numbers: list[str] | None = None
-    """
-    The number of its room on each night, if it has changed rooms.
-    """
-    night_room_type_names: list[str] | None = None
-    """
-    The name of the room type of each night, if any night is in another than the booked one.
-    """
-    rate_plan_name: str | None = None
-    """
-    The name of the rate plan; by default the first.
-    """
-    room_number: str | None = None
-    """
-    The number of the room of its last night.
-    """
-    room_type_name: str
-    """
-    The name of the room type that is booked.
-    """
-    total: Money
 
 
 class RecordTax(Model):
@@ -2465,22 +2779,67 @@ class RefundSettle(Model):
     """
 
 
-class RegisteredGuest(Model):
+class RegisterSettings(Model):
     """
-    A person who stays.
+    The details that the guest register has of each person besides the names, and how long it keeps them. A detail that is asked for is
+    required, and one that is not asked for is not stored.
     """
 
-    born_on: date_aliased | None = None
+    asks_address: bool = True
     """
-    The date of birth.
+    Whether it asks for the home address.
     """
-    name: str
+    asks_birth_date: bool = True
     """
-    The full name.
+    Whether it asks for the date of birth.
     """
-    nationality: str | None = None
+    asks_document: bool = False
     """
-    ISO 3166-1 alpha-2.
+    Whether it asks for an identity document: of each adult, or without dates of birth, of the first person in a room.
+    """
+    asks_nationality: bool = True
+    """
+    Whether it asks for the nationality.
+    """
+    outlives_erasure: bool = False
+    """
+    Whether entries stay for these months even if the guest's data is erased on request.
+    """
+    retention_months: int = 12
+    """
+    Entries are removed so many months after the departure. A change also applies to existing ones, within a day.
+    """
+
+
+class RegisterSettingsOrNull(Model):
+    """
+    The details that the guest register has of each person besides the names, and how long it keeps them. A detail that is asked for is
+    required, and one that is not asked for is not stored.
+    """
+
+    asks_address: bool = True
+    """
+    Whether it asks for the home address.
+    """
+    asks_birth_date: bool = True
+    """
+    Whether it asks for the date of birth.
+    """
+    asks_document: bool = False
+    """
+    Whether it asks for an identity document: of each adult, or without dates of birth, of the first person in a room.
+    """
+    asks_nationality: bool = True
+    """
+    Whether it asks for the nationality.
+    """
+    outlives_erasure: bool = False
+    """
+    Whether entries stay for these months even if the guest's data is erased on request.
+    """
+    retention_months: int = 12
+    """
+    Entries are removed so many months after the departure. A change also applies to existing ones, within a day.
     """
 
 
@@ -2496,33 +2855,6 @@ class Registration(Model):
     status: str
     """
     Always `verification_sent`
-    """
-
-
-class RegistrationForm(Model):
-    """
-    The data of a registration form.
-    """
-
-    address: str
-    """
-    Street and number of the first guest's home.
-    """
-    city: str
-    """
-    The city, town or village.
-    """
-    country: str
-    """
-    ISO 3166-1 alpha-2.
-    """
-    people: list[RegisteredGuest]
-    """
-    The people who stay; at most as many as are booked. The first signs the form.
-    """
-    postcode: str | None = None
-    """
-    Absent in places that have none.
     """
 
 
@@ -2813,17 +3145,80 @@ class ReservationCheckOut(Model):
     penalty: Money | None = None
 
 
-class ReservationConfirm(Model):
+class ReservationCommission(Model):
     """
-    The proof of a guest's email address.
+    The room nights of one reservation in a period.
+
+    - `commission`: Rounded once.
+    - `room_revenue`: Their price without taxes.
+    """
+
+    commission: Balance
+    commission_percent: float
+    """
+    The rate that the reservation has stored.
+    """
+    reservation_id: str
+    """
+    The reservation.
+    """
+    room_night_count: int
+    """
+    The number of room nights.
+    """
+    room_revenue: Balance
+
+
+class ReservationCompanyCreate(Model):
+    """
+    The company of a reservation.
+
+    - `pays`: The charges that go to its account; by default as for its other reservations.
     """
 
     model_config = ConfigDict(
         extra="forbid",
     )
+    company_id: str
+    """
+    The company.
+    """
+    pays: Literal["all", "room", "nothing"] | str | None = None
+    """
+    The charges that a company pays: `all`; the `room` with its fees and the taxes in its price; or `nothing`.
+    """
+
+
+class ReservationConfirm(Model):
+    """
+    The proof of a guest's email address, and the choice of a transfer.
+    """
+
+    model_config = ConfigDict(
+        extra="forbid",
+    )
+    by_transfer: bool = False
+    """
+    Whether the guest pays the amount that is due now by bank transfer: see `payment.transfer_days` of the offer. The reservation
+    then has a `payment.deposit`, and counts as unpaid for the limits until that has arrived.
+    """
     email_code: str | None = None
     """
     The six digits that the guest was mailed.
+    """
+
+
+class ReservationExtendOption(Model):
+    """
+    Another end of an option.
+    """
+
+    model_config = ConfigDict(
+        extra="forbid",
+    )
+    option_until: date_aliased
+    """
+    Its last day, from today to the check-in date.
     """
 
 
@@ -2941,10 +3336,6 @@ class ReservationNote(Model):
     A note for colleagues.
     """
 
-    about_guest: bool
-    """
-    Whether it is about the guest. Only such notes can be removed.
-    """
     at: datetime
     """
     When it was written.
@@ -3183,6 +3574,43 @@ class RoomUpdate(Model):
     room_type_id: str | None = None
     """
     Another room type. The room's stays get other rooms, and its periods out of order end.
+    """
+
+
+class RoomingList(Model):
+    """
+    The guests of a block.
+    """
+
+    model_config = ConfigDict(
+        extra="forbid",
+    )
+    csv: str
+    """
+    A line of headings and at most 200 rows, separated by commas, semicolons or tabs; or only names, one on each line.
+    """
+
+
+class RoomingListResult(Model):
+    """
+    The result of a rooming list.
+    """
+
+    created: int
+    """
+    The number of valid rows.
+    """
+    errors: list[ReservationImportError]
+    """
+    The rows that cannot be booked.
+    """
+    imported: bool
+    """
+    Whether the rooms were booked: false for a dry run, and if there are `errors`.
+    """
+    reservation_ids: list[str]
+    """
+    The new reservations, in the order of the rows.
     """
 
 
@@ -3596,9 +4024,10 @@ class TapeChartBar(Model):
     """
     The type of the room.
     """
-    status: Literal["held", "confirmed", "checked_in", "checked_out", "expired", "cancelled", "no_show"] | str
+    status: Literal["expected", "in_house", "departed", "cancelled", "no_show"] | str
     """
-    The status of a reservation in requests and responses.
+    The status of a stay. It is `expected` from the hold on, and `cancelled` if it was cancelled alone or with its reservation, or its
+    hold has expired.
     """
     stay_id: str
     """
@@ -3853,6 +4282,10 @@ class TimelineEntry(Model):
     """
     The time of the event.
     """
+    stay_id: str | None = None
+    """
+    Of a reservation: the room, if it happened to one of several.
+    """
     what: str
     """
     The kind of event, such as `held`, `confirmed` or `cancelled`.
@@ -3876,6 +4309,58 @@ class Translation(Model):
     text: str
     """
     The translated text.
+    """
+
+
+class UninvoicedReservation(Model):
+    """
+    The charges of a reservation that are on no invoice.
+
+    - `total`: Their sum.
+    """
+
+    from_: date_aliased
+    """
+    The date of the first charge.
+    """
+    reservation_id: str
+    """
+    The reservation.
+    """
+    to: date_aliased
+    """
+    The date of the last charge.
+    """
+    total: Balance
+
+
+class UnpaidDeposit(Model):
+    """
+    A deposit that is due by a date.
+
+    - `amount`: The part that is still unpaid.
+    """
+
+    account_holder: str | None = None
+    """
+    The holder of the hotel's account. Absent, like `iban`, if the hotel had not entered one.
+    """
+    amount: Money
+    bic: str | None = None
+    """
+    Its bank.
+    """
+    due_on: date_aliased
+    """
+    The last day to pay.
+    """
+    iban: str | None = None
+    """
+    The account.
+    """
+    reference: str
+    """
+    The reference for the transfer: the booking number.
     """
 
 
@@ -4167,11 +4652,172 @@ class BackupPage(Model):
     """
 
 
+class Block(Model):
+    """
+    Rooms that are set aside for a group.
+
+    - `company_pays`: The charges that go to the organiser; by default as for its other bookings. A change applies to later pick-ups.
+    """
+
+    booking_url: str
+    """
+    The hotel's page with the block's dates and rooms, for its guests.
+    """
+    company_id: str | None = None
+    """
+    The organiser.
+    """
+    company_pays: Literal["all", "room", "nothing"] | str | None = None
+    """
+    The charges that a company pays: `all`; the `room` with its fees and the taxes in its price; or `nothing`.
+    """
+    created_at: datetime
+    """
+    When it was created.
+    """
+    currency: str
+    """
+    The currency of the agreed prices.
+    """
+    cut_off: date_aliased
+    """
+    When this business day ends, the rooms that are not picked up go back on sale. A new date sets them aside again.
+    """
+    hotel_id: str
+    """
+    The property.
+    """
+    id: str
+    """
+    Its id.
+    """
+    name: str
+    """
+    The name of the group or the event. Guests who open the booking link see it.
+    """
+    nights: list[BlockNight]
+    """
+    The pick-up, by room type and night.
+    """
+    promo_code: str
+    """
+    The code with which guests and partners book from it. It works until the block is released or cancelled.
+    """
+    released_at: datetime | None = None
+    """
+    When its remaining rooms went back on sale.
+    """
+    rooms: list[BlockRooms]
+    """
+    The rooms, within 60 nights. Entries for the same room type and night add up.
+    """
+    status: Literal["tentative", "definite", "cancelled"] | str
+    """
+    Only a `definite` block takes rooms off sale. A `cancelled` one takes no bookings.
+    """
+    updated_at: datetime
+    """
+    When it was last changed or released. A pick-up does not count.
+    """
+
+
+class BlockCreate(Model):
+    """
+    Rooms that are set aside for a group.
+
+    - `company_pays`: The charges that go to the organiser; by default as for its other bookings. A change applies to later pick-ups.
+    """
+
+    model_config = ConfigDict(
+        extra="forbid",
+    )
+    company_id: str | None = None
+    """
+    The organiser.
+    """
+    company_pays: Literal["all", "room", "nothing"] | str | None = None
+    """
+    The charges that a company pays: `all`; the `room` with its fees and the taxes in its price; or `nothing`.
+    """
+    cut_off: date_aliased
+    """
+    When this business day ends, the rooms that are not picked up go back on sale. A new date sets them aside again.
+    """
+    name: str
+    """
+    The name of the group or the event. Guests who open the booking link see it.
+    """
+    rooms: list[BlockRoomsCreate]
+    """
+    The rooms, within 60 nights. Entries for the same room type and night add up.
+    """
+    status: Literal["tentative", "definite", "cancelled"] | str
+    """
+    Only a `definite` block takes rooms off sale. A `cancelled` one takes no bookings.
+    """
+
+
+class BlockPage(Model):
+    """
+    One page of a list.
+    """
+
+    items: list[Block]
+    """
+    The items of this page.
+    """
+    next_cursor: str | None = Field(...)
+    """
+    The cursor of the next page; null after the last page.
+    """
+    unreachable: list[str] | None = None
+    """
+    Present if shards did not answer, whose items are therefore missing: `reservations/3`. To get all items, list again later, from the first page.
+    """
+
+
+class BlockUpdate(Model):
+    """
+    Changes. Absent members are unchanged.
+
+    - `company_pays`: The charges that go to the organiser; by default as for its other bookings. A change applies to later pick-ups.
+    """
+
+    company_id: str | None = None
+    """
+    The organiser.
+    """
+    company_pays: Literal["all", "room", "nothing"] | str | None = None
+    """
+    The charges that a company pays: `all`; the `room` with its fees and the taxes in its price; or `nothing`.
+    """
+    cut_off: date_aliased | None = None
+    """
+    When this business day ends, the rooms that are not picked up go back on sale. A new date sets them aside again.
+    """
+    name: str | None = None
+    """
+    The name of the group or the event. Guests who open the booking link see it.
+    """
+    rooms: list[BlockRoomsCreate] | None = None
+    """
+    The rooms, within 60 nights. Entries for the same room type and night add up.
+    """
+    status: Literal["tentative", "definite", "cancelled"] | str | None = None
+    """
+    Only a `definite` block takes rooms off sale. A `cancelled` one takes no bookings.
+    """
+
+
 class CalendarNight(Model):
     """
     A night of a room type.
     """
 
+    blocked: int
+    """
+    The part of `taken` that definite blocks keep for their guests.
+    """
     closed_to_arrival: bool
     """
     Whether the day is closed to arrival.
@@ -4202,7 +4848,7 @@ class CalendarNight(Model):
     """
     rooms_left: int
     """
-    The number of rooms that can be sold; 0 while the night is closed.
+    The number of rooms that can be sold, with the room type's `max_overbooking`; 0 while the night is closed.
     """
     stop_sell: bool
     """
@@ -4210,7 +4856,7 @@ class CalendarNight(Model):
     """
     taken: int
     """
-    The number of rooms held or sold.
+    The number of rooms held, sold or blocked.
     """
 
 
@@ -4738,6 +5384,368 @@ class ClusterSettingsUpdate(Model):
     """
 
 
+class Company(Model):
+    """
+    A firm, travel agent or tour operator that a property has rates for, bills, or pays commission.
+
+    - `kind`: The kind of its business.
+    - `pays`: The charges of new reservations that go to its account; by default `room`.
+    """
+
+    active: bool
+    """
+    Whether it can get new reservations.
+    """
+    address: str
+    """
+    Street and number.
+    """
+    buyer_reference: str | None = None
+    """
+    Its order number or cost centre, which its invoices state.
+    """
+    city: str
+    """
+    The city, town or village.
+    """
+    commission_percent: float
+    """
+    Its commission on room nights that were stayed, without taxes. A reservation keeps the rate that it was booked with.
+    """
+    country: str
+    """
+    ISO 3166-1 alpha-2.
+    """
+    email: str | None = None
+    """
+    The address of its accounts department. Nothing is mailed to it automatically.
+    """
+    hotel_id: str
+    """
+    The property.
+    """
+    id: str
+    """
+    `com_…`
+    """
+    kind: Literal["company", "agent", "tour_operator"] | str
+    """
+    The kind of a company. It is a label: all kinds have the same terms.
+    """
+    language: str | None = None
+    """
+    The language of its invoices (ISO 639-1); by default the property's.
+    """
+    name: str
+    """
+    The name on its invoices.
+    """
+    payment_days: int
+    """
+    The days from an invoice until it is due.
+    """
+    pays: Literal["all", "room", "nothing"] | str
+    """
+    The charges that a company pays: `all`; the `room` with its fees and the taxes in its price; or `nothing`.
+    """
+    postcode: str | None = None
+    """
+    Absent in places that have none.
+    """
+    promo_code: str | None = None
+    """
+    The code with which guests book its rate plans. No promotion and no other company of the property has it.
+    """
+    promo_code_bills_account: bool
+    """
+    Whether bookings by its code are billed as `pays` states. Then whoever knows the code can charge its account.
+    """
+    rate_plan_ids: list[str]
+    """
+    The private rate plans that it can book, besides the public ones.
+    """
+    vat_id: str | None = None
+    """
+    The VAT id with its country prefix, or another tax number.
+    """
+
+
+class CompanyAllocation(Model):
+    """
+    The part of a payment that settles an invoice.
+
+    - `amount`: The part.
+    """
+
+    amount: Money
+    entry_number: int
+    """
+    The `number` of the other entry.
+    """
+    invoice_id: str
+    """
+    The invoice.
+    """
+
+
+class CompanyCommission(Model):
+    """
+    The room nights of a period that a company's guests have stayed.
+
+    - `commission`: The sum of the commission of all reservations.
+    - `room_revenue`: Their price without taxes, and before discounts on the folio.
+    """
+
+    commission: Balance
+    from_: date_aliased
+    """
+    The first night.
+    """
+    reservations: list[ReservationCommission]
+    """
+    By check-out.
+    """
+    room_night_count: int
+    """
+    The number of room nights.
+    """
+    room_revenue: Balance
+    to: date_aliased
+    """
+    The last night, included.
+    """
+
+
+class CompanyCreate(Model):
+    """
+    A firm, travel agent or tour operator that a property has rates for, bills, or pays commission.
+
+    - `kind`: The kind of its business.
+    - `pays`: The charges of new reservations that go to its account; by default `room`.
+    """
+
+    model_config = ConfigDict(
+        extra="forbid",
+    )
+    active: bool = True
+    """
+    Whether it can get new reservations.
+    """
+    address: str
+    """
+    Street and number.
+    """
+    buyer_reference: str | None = None
+    """
+    Its order number or cost centre, which its invoices state.
+    """
+    city: str
+    """
+    The city, town or village.
+    """
+    commission_percent: float = 0.0
+    """
+    Its commission on room nights that were stayed, without taxes. A reservation keeps the rate that it was booked with.
+    """
+    country: str
+    """
+    ISO 3166-1 alpha-2.
+    """
+    email: str | None = None
+    """
+    The address of its accounts department. Nothing is mailed to it automatically.
+    """
+    kind: Literal["company", "agent", "tour_operator"] | str | None = None
+    """
+    The kind of a company. It is a label: all kinds have the same terms.
+    """
+    language: str | None = None
+    """
+    The language of its invoices (ISO 639-1); by default the property's.
+    """
+    name: str
+    """
+    The name on its invoices.
+    """
+    payment_days: int = 30
+    """
+    The days from an invoice until it is due.
+    """
+    pays: Literal["all", "room", "nothing"] | str | None = None
+    """
+    The charges that a company pays: `all`; the `room` with its fees and the taxes in its price; or `nothing`.
+    """
+    postcode: str | None = None
+    """
+    Absent in places that have none.
+    """
+    promo_code: str | None = None
+    """
+    The code with which guests book its rate plans. No promotion and no other company of the property has it.
+    """
+    promo_code_bills_account: bool = False
+    """
+    Whether bookings by its code are billed as `pays` states. Then whoever knows the code can charge its account.
+    """
+    rate_plan_ids: list[str] = []
+    """
+    The private rate plans that it can book, besides the public ones.
+    """
+    vat_id: str | None = None
+    """
+    The VAT id with its country prefix, or another tax number.
+    """
+
+
+class CompanyEntry(Model):
+    """
+    An entry of a company's account.
+
+    - `amount`: Positive if it raises the company's debt.
+    - `kind`: The kind of the entry.
+    - `method`: How a payment was made.
+    - `open`: The part that is not settled: positive for an invoice, and negative for the credit of a payment.
+    """
+
+    allocations: list[CompanyAllocation]
+    """
+    Of a payment the invoices that it settles, and of an invoice its payments.
+    """
+    amount: Balance
+    by: str
+    """
+    The user or client that posted it.
+    """
+    cancelled_by_entry_number: int | None = None
+    """
+    The `number` of the entry that has cancelled this one.
+    """
+    cancels_entry_number: int | None = None
+    """
+    The `number` of the entry that this one cancels.
+    """
+    date: date_aliased
+    """
+    The local date of its posting.
+    """
+    due_on: date_aliased | None = None
+    """
+    The date by which an invoice is to be paid.
+    """
+    invoice_id: str | None = None
+    """
+    The invoice or the credit note.
+    """
+    invoice_number: str | None = None
+    """
+    The number of that document.
+    """
+    kind: Literal["invoice", "credit_note", "payment", "reversal"] | str
+    """
+    The kind of an entry. A `credit_note` cancels an invoice, and a `reversal` a payment.
+    """
+    method: Literal["card", "cash", "card_terminal", "bank_transfer"] | str | None = None
+    """
+    How a payment is made: by `card` through the bank, or to the hotel directly.
+    """
+    number: int
+    """
+    Counts the entries of the account, from 1.
+    """
+    open: Balance
+    reference: str | None = None
+    """
+    The text of a transfer.
+    """
+
+
+class CompanyPage(Model):
+    """
+    One page of a list.
+    """
+
+    items: list[Company]
+    """
+    The items of this page.
+    """
+    next_cursor: str | None = Field(...)
+    """
+    The cursor of the next page; null after the last page.
+    """
+    unreachable: list[str] | None = None
+    """
+    Present if shards did not answer, whose items are therefore missing: `reservations/3`. To get all items, list again later, from the first page.
+    """
+
+
+class CompanyPaymentCreate(Model):
+    """
+    Money that a company has paid.
+
+    - `amount`: In the currency of the property.
+    - `method`: By default `bank_transfer`; not `card`.
+    """
+
+    model_config = ConfigDict(
+        extra="forbid",
+    )
+    amount: Money
+    invoice_ids: list[str] | None = None
+    """
+    The open invoices that it settles, in this order; by default all, the oldest first.
+    """
+    method: Literal["card", "cash", "card_terminal", "bank_transfer"] | str | None = None
+    """
+    How a payment is made: by `card` through the bank, or to the hotel directly.
+    """
+    reference: str | None = None
+    """
+    The text of the transfer.
+    """
+
+
+class CompanyReceivables(Model):
+    """
+    The open items of one company.
+
+    - `ages`: Its open items by age.
+    """
+
+    ages: OpenAmounts
+    company_id: str
+    """
+    The company.
+    """
+    name: str
+    """
+    Its name.
+    """
+
+
+class CompanyStatement(Model):
+    """
+    The entries of an account in a period.
+
+    - `closing_balance`: The company's debt at the end of the period.
+    - `opening_balance`: The company's debt before the period.
+    """
+
+    account_entries: list[CompanyEntry]
+    """
+    In the order of their posting.
+    """
+    closing_balance: Balance
+    from_: date_aliased
+    """
+    The first date.
+    """
+    opening_balance: Balance
+    to: date_aliased
+    """
+    The last date, included.
+    """
+
+
 class CreditNote(Model):
     """
     A credit note: it reduces the amount paid on the receipt. Receipts are never changed.
@@ -4788,34 +5796,63 @@ class DeskReservationCreate(Model):
     A reservation that staff makes for a guest.
 
     - `agreed_price`: The price of the rooms with all taxes, in place of that of the offer. Extras are added to it.
-    - `payment`: How the guest pays.
+    - `payment`: How the guest pays. By default `deposit`, and for an option `card`. `deposit`: confirmed at once, and the amount that the terms
+    ask for in advance is due by a date, by transfer if the property has an IBAN. `link`: the same, with a payment link by mail.
+    `at_hotel`: confirmed at once, with nothing due before the arrival. `card`: held until it is paid.
     """
 
     model_config = ConfigDict(
         extra="forbid",
     )
     agreed_price: Money | None = None
+    cancellation_policy: str | None = None
+    """
+    The name of one of the property's `cancellation_policies`, in place of the rate plan's.
+    """
+    company_id: str | None = None
+    """
+    The company that it is for; by default that of the offer. If the company pays the room, the reservation is confirmed without
+    a payment or a deposit.
+    """
     day_use: bool = False
     """
     Whether the guests leave on the day of their arrival. The offer is for that night, and `payment` is `at_hotel`. The price is an
     incidental on the folio. The rooms are taken until the guests are checked out, and reports count no night.
+    """
+    deposit_due_on: date_aliased | None = None
+    """
+    The last day to pay the deposit, from today to the check-in date. By default after the property's `transfer_days`.
     """
     extras: list[ExtraChoice] | None = None
     """
     Extras to book, in place of those in the offer. They are added to its total at the hotel's current prices.
     """
     guest: DeskGuest
+    guest_id: str | None = None
+    """
+    The record of a returning guest. By default the one with the email address, else with the name and the phone number, else a
+    new one.
+    """
     offer: str | None = None
     """
     The sealed offer. Required without `stays`.
+    """
+    option_until: date_aliased | None = None
+    """
+    Makes it an option: the rooms are held until the end of this day, from today to the check-in date. The guest is mailed an
+    offer, and accepts it as `payment` says. A reservation for 0 is confirmed all the same.
     """
     override_reason: str | None = None
     """
     Why restrictions and closed nights do not apply. Such offers are listed with `override_restrictions`.
     """
-    payment: Literal["card", "at_hotel", "link"] | str
+    payment: Literal["card", "at_hotel", "link", "deposit"] | str | None = None
     """
     How a guest for whom staff books pays.
+    """
+    payment_terms: str | None = None
+    """
+    The name of one of the property's `payment_terms`, in place of the rate plan's. Not with `at_hotel`.
     """
     reference: str | None = None
     """
@@ -4925,175 +5962,6 @@ class EventNight(Model):
     """
 
 
-class EventObject(Model):
-    """
-    The object of an event. Its members are those of the resource in the API, as far as the event has them: it contains no
-    personal data of guests. Which members are present depends on `object`.
-
-    - `amount`: The amount of a payment or refund.
-    - `balance`: The balance of a reservation or a folio.
-    - `method`: How a payment is made.
-    - `open`: The part of an invoice that is still to be paid.
-    - `paid`: The amount paid for a reservation, or for an invoice when it was issued.
-    - `payment_requested`: The amount of a reservation that the guest was mailed a payment link for, while it is unpaid.
-    - `refunded`: The refunded amount of a payment; absent if nothing was refunded.
-    - `total`: The total price of a reservation, or the total of an invoice.
-    """
-
-    active: bool | None = None
-    """
-    Whether a hotel can be booked.
-    """
-    amount: Money | None = None
-    balance: Balance | None = None
-    bank_reference: str | None = None
-    """
-    The bank's id of a payment by card.
-    """
-    cancels_id: str | None = None
-    """
-    Of a credit note: the invoice that it cancels.
-    """
-    check_in: date_aliased | None = None
-    """
-    The check-in date of a reservation.
-    """
-    check_out: date_aliased | None = None
-    """
-    The check-out date of a reservation.
-    """
-    condition: str | None = None
-    """
-    The condition of a room, as it was last set: `dirty`, `clean` or `inspected`.
-    """
-    created_at: datetime | None = None
-    """
-    When the resource was created.
-    """
-    credit_note_id: str | None = None
-    """
-    Of an invoice: the credit note that has cancelled it.
-    """
-    currency: str | None = None
-    """
-    The currency of the prices of `rates`.
-    """
-    due_on: date_aliased | None = None
-    """
-    The date by which an invoice is to be paid.
-    """
-    failure_code: str | None = None
-    """
-    Why a payment failed: the `code` of its `failure`.
-    """
-    folio_lines: list[int] | None = None
-    """
-    The numbers of an invoice's charges on the folio.
-    """
-    guests: int | None = None
-    """
-    The number of guests of a reservation.
-    """
-    hold_expires_at: datetime | None = None
-    """
-    When the hold of a reservation ends; only while held.
-    """
-    hotel_id: str | None = None
-    """
-    The hotel.
-    """
-    id: str | None = None
-    """
-    The id of the resource; absent for `folio`, `availability`, `rates` and `feed`.
-    """
-    invoice_id: str | None = None
-    """
-    The invoice that a payment was recorded for.
-    """
-    issued_on: date_aliased | None = None
-    """
-    The date of an invoice.
-    """
-    kind: str | None = None
-    """
-    Of an invoice: `invoice` or `credit_note`.
-    """
-    lines: list[EventFolioLine] | None = None
-    """
-    The new lines of a folio, in the currency of its `balance`.
-    """
-    method: Literal["card", "cash", "card_terminal", "bank_transfer"] | str | None = None
-    """
-    How a payment is made: by `card` through the bank, or to the hotel directly.
-    """
-    missing_since: datetime | None = None
-    """
-    Of `feed`: events between this time and this event may be missing. If it is absent, any earlier event may be.
-    """
-    nights: list[EventNight] | None = None
-    """
-    The nights of `availability` and `rates`.
-    """
-    number: str | None = None
-    """
-    The number of an invoice or a room.
-    """
-    object: str
-    """
-    The kind of object: `reservation`, `folio`, `invoice`, `payment`, `refund`, `room`, `availability`, `rates`, `hotel`, `user`,
-    `webhook_endpoint` or `feed`.
-    """
-    open: Money | None = None
-    outages: list[EventOutage] | None = None
-    """
-    The periods in which a room is out of order.
-    """
-    paid: Money | None = None
-    payment_id: str | None = None
-    """
-    The payment of a refund; of a reservation the open payment, or the one that succeeded.
-    """
-    payment_requested: Money | None = None
-    rate_plan_id: str | None = None
-    """
-    The rate plan of a reservation.
-    """
-    reference: str | None = None
-    """
-    The owner's reference of a hotel, or the booker's of a reservation.
-    """
-    refunded: Money | None = None
-    reservation_id: str | None = None
-    """
-    The reservation of a folio, invoice, payment or refund.
-    """
-    room_type_id: str | None = None
-    """
-    The room type.
-    """
-    room_type_ids: list[str] | None = None
-    """
-    The type of each room of a reservation; absent if all are of `room_type_id`.
-    """
-    rooms: int | None = None
-    """
-    The number of rooms of a reservation.
-    """
-    status: str | None = None
-    """
-    The status of a reservation, payment or refund.
-    """
-    total: Money | None = None
-    updated_at: datetime | None = None
-    """
-    When a reservation, an invoice or a room was last changed.
-    """
-    version: int | None = None
-    """
-    The version of the resource, as in its `ETag`.
-    """
-
-
 class ExportedPayment(Model):
     """
     A payment in an export.
@@ -5152,112 +6020,9 @@ class ExportedPayment(Model):
     """
 
 
-class ExportedReservation(Model):
-    """
-    A reservation in an export.
-
-    - `invoice_address`: The buyer on receipts
-    - `registration`: The registration form
-    - `total`: The price of the stay
-    """
-
-    arrival_time: str | None = None
-    """
-    The planned time of arrival
-    """
-    booking_number: str
-    """
-    The booking number
-    """
-    cancelled_stays: list[ExportedStay]
-    """
-    The rooms that were cancelled alone
-    """
-    check_in: date_aliased
-    """
-    The date of arrival
-    """
-    check_out: date_aliased
-    """
-    The date of departure
-    """
-    children: list[int]
-    """
-    The ages of the children
-    """
-    country: str | None = None
-    """
-    The country of residence
-    """
-    created_at: datetime
-    """
-    When it was made
-    """
-    former_emails: list[str]
-    """
-    The guest's earlier addresses
-    """
-    guest: Guest
-    guests: int
-    """
-    The number of people, with the children
-    """
-    hotel_name: str
-    """
-    The hotel's name
-    """
-    id: str
-    """
-    `rsv_…`
-    """
-    invoice_address: InvoiceAddress | None = None
-    invoice_buyers: list[Buyer]
-    """
-    The buyers on its invoices
-    """
-    invoice_numbers: list[str]
-    """
-    The numbers of its invoices
-    """
-    notes: list[str]
-    """
-    Notes of the hotel's staff
-    """
-    reference: str | None = None
-    """
-    The booker's own reference
-    """
-    registration: RegistrationForm | None = None
-    requests: str | None = None
-    """
-    Special requests
-    """
-    room_type_name: str
-    """
-    The names of the room types
-    """
-    rooms: int
-    """
-    The number of rooms
-    """
-    saved_card: str | None = None
-    """
-    The masked card that the bank has saved for later charges
-    """
-    status: str
-    """
-    As that of a reservation
-    """
-    stays: list[ExportedStay]
-    """
-    Its rooms
-    """
-    total: Money
-
-
 class Extra(Model):
     """
-    A service that guests can add to a stay, such as breakfast or parking.
+    A service that guests can add to a stay, such as breakfast or parking, or a compulsory charge, such as final cleaning.
 
     - `per`: The unit.
     - `tax`: Its tax. The hotel's taxes on rooms do not apply.
@@ -5266,6 +6031,11 @@ class Extra(Model):
     amount: int
     """
     The price of one, in minor units.
+    """
+    compulsory: bool
+    """
+    Whether each room that is booked has it: once, or for each of its guests aged 2 and over. It is then in every total, and cannot
+    be chosen or removed.
     """
     id: str
     """
@@ -5283,12 +6053,16 @@ class Extra(Model):
     """
     The unit that the price of an extra is for.
     """
+    room_type_names: list[str] | None = None
+    """
+    The room types that have a compulsory charge, by name. It follows one that is renamed. Absent: all of them.
+    """
     tax: ExtraTax | None = None
 
 
 class ExtraCreate(Model):
     """
-    A service that guests can add to a stay, such as breakfast or parking.
+    A service that guests can add to a stay, such as breakfast or parking, or a compulsory charge, such as final cleaning.
 
     - `per`: The unit.
     - `tax`: Its tax. The hotel's taxes on rooms do not apply.
@@ -5297,6 +6071,11 @@ class ExtraCreate(Model):
     amount: int
     """
     The price of one, in minor units.
+    """
+    compulsory: bool = False
+    """
+    Whether each room that is booked has it: once, or for each of its guests aged 2 and over. It is then in every total, and cannot
+    be chosen or removed.
     """
     max_quantity: int | None = None
     """
@@ -5309,6 +6088,10 @@ class ExtraCreate(Model):
     per: Literal["stay", "night", "person", "person_night"] | str
     """
     The unit that the price of an extra is for.
+    """
+    room_type_names: list[str] | None = None
+    """
+    The room types that have a compulsory charge, by name. It follows one that is renamed. Absent: all of them.
     """
     tax: ExtraTax | None = None
 
@@ -5442,124 +6225,6 @@ class FindingPage(Model):
     """
     Present if shards did not answer, whose items are therefore missing: `reservations/3`. To get all items, list again later, from the first page.
     """
-
-
-class FolioLine(Model):
-    """
-    A line of a folio.
-
-    - `kind`: A `room_night` has its taxes; tourist taxes have lines of the kind `tax`. Staff posts an `incidental`. A portal or a
-    former system has collected `paid_elsewhere`.
-    """
-
-    amount: int
-    """
-    In minor units, with all taxes. Charges and refunds are positive; payments and discounts are negative.
-    """
-    currency: str | None = None
-    """
-    The currency of its amounts. Only in the list of a property's lines.
-    """
-    date: date_aliased
-    """
-    The night that it is for, or else the hotel's business date when it was posted.
-    """
-    description: str
-    """
-    The name of the room type, the extra or the tax, or a text in English.
-    """
-    invoice_id: str | None = None
-    """
-    The valid invoice that it is on.
-    """
-    kind: (
-        Literal["room_night", "extra", "tax", "fee", "discount", "payment", "refund", "incidental", "paid_elsewhere"]
-        | str
-    )
-    """
-    The subject of a line.
-    """
-    net_amount: int
-    """
-    `amount` without its taxes.
-    """
-    number: int
-    """
-    Counts the lines, from 1.
-    """
-    paid_at_hotel: bool | None = None
-    """
-    Of a tax: whether it is paid at the hotel, outside the reservation's `total`.
-    """
-    payment_id: str | None = None
-    """
-    The payment, of a payment or a refund.
-    """
-    posted_at: datetime
-    """
-    When it was posted.
-    """
-    reference: str | None = None
-    """
-    The reference with which it was posted.
-    """
-    reservation_id: str | None = None
-    """
-    The reservation. Only in the list of a property's lines.
-    """
-    reverses: int | None = None
-    """
-    The number of the line that this one reverses.
-    """
-    taxes: list[FolioTax]
-    """
-    The taxes in `amount`.
-    """
-
-
-class FolioLinePage(Model):
-    """
-    One page of a list.
-    """
-
-    items: list[FolioLine]
-    """
-    The items of this page.
-    """
-    next_cursor: str | None = Field(...)
-    """
-    The cursor of the next page; null after the last page.
-    """
-    unreachable: list[str] | None = None
-    """
-    Present if shards did not answer, whose items are therefore missing: `reservations/3`. To get all items, list again later, from the first page.
-    """
-
-
-class GuestStay(Model):
-    """
-    A reservation in a guest's profile.
-
-    - `total`: The sum of its charges.
-    """
-
-    check_in: date_aliased
-    """
-    The date of arrival.
-    """
-    check_out: date_aliased
-    """
-    The date of departure.
-    """
-    reservation_id: str
-    """
-    The reservation.
-    """
-    status: Literal["held", "confirmed", "checked_in", "checked_out", "expired", "cancelled", "no_show"] | str
-    """
-    The status of a reservation in requests and responses.
-    """
-    total: Money
 
 
 class HotelItem(Model):
@@ -5714,6 +6379,101 @@ class HotelNightPage(Model):
     """
 
 
+class HotelStay(Model):
+    """
+    One room of a reservation, in a list of the hotel. The members after `guest_name` need `reservations:read`.
+
+    - `balance`: The balance of the whole reservation.
+    - `status`: Its own status.
+    """
+
+    balance: Balance | None = None
+    check_in: date_aliased | None = None
+    """
+    The date of its first night.
+    """
+    check_out: date_aliased | None = None
+    """
+    The day on which its guests leave, or have left.
+    """
+    guest_id: str | None = None
+    """
+    The record of that guest.
+    """
+    guest_name: str
+    """
+    Who sleeps there, or else the guest who has booked.
+    """
+    guests: int | None = None
+    """
+    The number of guests, with the children.
+    """
+    id: str
+    """
+    Unique within the reservation.
+    """
+    reservation_id: str
+    """
+    The reservation.
+    """
+    room_id: str | None = None
+    """
+    The numbered room.
+    """
+    room_number: str | None = None
+    """
+    The number on the door, on the date of the list. Absent if the stay has no room.
+    """
+    room_type_id: str | None = None
+    """
+    The type of the room.
+    """
+    status: Literal["expected", "in_house", "departed", "cancelled", "no_show"] | str
+    """
+    The status of a stay. It is `expected` from the hold on, and `cancelled` if it was cancelled alone or with its reservation, or its
+    hold has expired.
+    """
+
+
+class HotelStayPage(Model):
+    """
+    One page of a list.
+    """
+
+    items: list[HotelStay]
+    """
+    The items of this page.
+    """
+    next_cursor: str | None = Field(...)
+    """
+    The cursor of the next page; null after the last page.
+    """
+    unreachable: list[str] | None = None
+    """
+    Present if shards did not answer, whose items are therefore missing: `reservations/3`. To get all items, list again later, from the first page.
+    """
+
+
+class IdentityDocument(Model):
+    """
+    A passport or a similar document.
+    """
+
+    country: str | None = None
+    """
+    The country that has issued it (ISO 3166-1 alpha-2).
+    """
+    kind: Literal["passport", "id_card", "residence_permit", "driving_licence", "other"] | str
+    """
+    The kind of an identity document.
+    """
+    number: str
+    """
+    Its number. Without `desk:write` or `exports:read` at the property, it is read as `***` and at most its last three characters.
+    Sending that back keeps the stored number.
+    """
+
+
 class ImportResult(Model):
     """
     The result of an item.
@@ -5813,132 +6573,6 @@ class InvitationCreate(Model):
     """
 
 
-class Invoice(Model):
-    """
-    An invoice, or the credit note that cancels one. Only `open` and `credit_note_id` ever change.
-
-    - `buyer`: Absent once its retention period is over.
-    - `kind`: A `credit_note` has the amounts of the invoice that it cancels, with the same sign.
-    - `open`: The part that is still to be paid.
-    - `paid`: The part that was paid when it was issued.
-    - `rounding`: The difference between `total` and the net amounts with their VAT.
-    - `total`: The sum of its charges on the folio.
-    """
-
-    buyer: Buyer | None = None
-    by: str
-    """
-    The user or client that issued it.
-    """
-    cancels_id: str | None = None
-    """
-    Of a credit note: the invoice that it cancels.
-    """
-    credit_note_id: str | None = None
-    """
-    Of an invoice: the credit note that has cancelled it.
-    """
-    due_on: date_aliased
-    """
-    The date by which it is to be paid.
-    """
-    folio_lines: list[int]
-    """
-    The numbers of its charges on the folio.
-    """
-    hash: str
-    """
-    SHA-256 of its content with `previous_hash`, in hexadecimal.
-    """
-    id: str
-    """
-    `inv_…`
-    """
-    issued_on: date_aliased
-    """
-    The local date of its issue.
-    """
-    kind: Literal["invoice", "credit_note"] | str
-    """
-    The kind of a document.
-    """
-    lines: list[InvoiceLine]
-    """
-    Equal charges share a line.
-    """
-    number: str
-    """
-    Consecutive for each property, with its prefix. After a restore, a new series begins.
-    """
-    open: Money
-    paid: Money
-    previous_hash: str
-    """
-    The `hash` of the property's previous document; zeros for the first.
-    """
-    reservation_id: str
-    """
-    The reservation.
-    """
-    rounding: Balance
-    total: Money
-    updated_at: datetime
-    """
-    When it was issued or imported, or last changed.
-    """
-    vat: list[InvoiceVat]
-    """
-    One for each rate.
-    """
-
-
-class InvoiceCreate(Model):
-    """
-    An invoice to issue.
-
-    - `buyer`: The company or person that it is addressed to.
-    - `paid`: The part of its total that is paid already. By default its nights are paid as far as the stay is.
-    """
-
-    model_config = ConfigDict(
-        extra="forbid",
-    )
-    buyer: Buyer
-    language: str | None = None
-    """
-    The language of the document, a tag of BCP 47; by default the guest's.
-    """
-    lines: list[int] | None = None
-    """
-    The numbers of charges on the folio; by default all that are on no valid invoice.
-    """
-    paid: Money | None = None
-    payment_days: int | None = None
-    """
-    The days until the rest is due; by default 0, or the property's `payment_days` for a buyer with a `vat_id`. With 0, it
-    stays the guest's balance: the saved card is charged on schedule, and check-out warns of it.
-    """
-
-
-class InvoicePage(Model):
-    """
-    One page of a list.
-    """
-
-    items: list[Invoice]
-    """
-    The items of this page.
-    """
-    next_cursor: str | None = Field(...)
-    """
-    The cursor of the next page; null after the last page.
-    """
-    unreachable: list[str] | None = None
-    """
-    Present if shards did not answer, whose items are therefore missing: `reservations/3`. To get all items, list again later, from the first page.
-    """
-
-
 class NamedCancellationRule(Model):
     """
     A cancellation policy that rate plans choose by its name.
@@ -5969,7 +6603,7 @@ class NamedPaymentRule(Model):
 
 class NightAuditTask(Model):
     """
-    A reservation that needs a decision.
+    A stay or a reservation that needs a decision.
 
     - `kind`: The reason.
     """
@@ -5983,6 +6617,7 @@ class NightAuditTask(Model):
             "open_balance",
             "cancelled_at_portal",
             "owed_to_guest",
+            "overdue_deposit",
         ]
         | str
     )
@@ -5992,6 +6627,10 @@ class NightAuditTask(Model):
     reservation_id: str
     """
     The reservation.
+    """
+    stay_id: str | None = None
+    """
+    The room, from `stays` of the reservation. Absent if the task is about all of it.
     """
 
 
@@ -6196,6 +6835,10 @@ class OfferPayment(Model):
     - `now`: The amount that confirms the booking.
     """
 
+    by_transfer: bool | None = None
+    """
+    Present and true if no cards are taken. The hold then has a `payment.deposit`, and only awaits its confirmation.
+    """
     due: Literal["now", "deposit", "guarantee", "at_hotel"] | str
     """
     The payment that is due when booking: the total, a deposit, a saved card as guarantee, or nothing.
@@ -6205,6 +6848,11 @@ class OfferPayment(Model):
     The later charges of the saved card. Omitted if there are none.
     """
     now: Money
+    transfer_days: int | None = None
+    """
+    Present if `now` can be paid by bank transfer instead, within so many days and before the arrival: confirm the hold with
+    `by_transfer`.
+    """
 
 
 class OutboxRow(Model):
@@ -6286,6 +6934,62 @@ class ParkedRowRelease(Model):
     action: Literal["retry", "skip"] | str
     """
     The action to take on a parked row.
+    """
+
+
+class Payer(Model):
+    """
+    Who pays.
+
+    - `kind`: The lines of a `company` go to its account, and are no part of the reservation's balance.
+    """
+
+    company_id: str | None = None
+    """
+    Of a `company`.
+    """
+    kind: Literal["booker", "guest", "company"] | str
+    """
+    The kind of a payer: the person who has booked, the guest of a room, or a company.
+    """
+    stay_id: str | None = None
+    """
+    Of a `guest`: the stay. A routing has none, because it applies to the guest of each stay.
+    """
+
+
+class PaymentCreate(Model):
+    """
+    A payment to start.
+
+    - `amount`: A part of the balance of a confirmed reservation. By default all that is due; taxes that are paid at the hotel are part of
+    that only for the methods of staff. A hold, and a change that waits for its payment, are paid in full.
+    - `payer`: The booker or a guest, for whose lines alone it is. `amount` is then by default that payer's balance. Without it and without
+    `invoice_id`, it is the booker's, and pays for the other guests as far as it exceeds the booker's balance.
+    """
+
+    model_config = ConfigDict(
+        extra="forbid",
+    )
+    amount: Money | None = None
+    invoice_id: str | None = None
+    """
+    For the methods of staff: the invoice that it settles. `amount` is then by default the amount due on that document. Without it,
+    a payment settles the guest's part first, unless it is a bank transfer of exactly an invoice's open amount.
+    """
+    payer: Payer | None = None
+    payment_method: str
+    """
+    The bank's id of a card, `pm_…`. Card numbers are sent to the bank only. For staff also `cash`, `card_terminal` and
+    `bank_transfer`: the guest paid the hotel directly.
+    """
+    reservation_id: str
+    """
+    The reservation.
+    """
+    return_url: str | None = None
+    """
+    Where the guest returns to after 3-D Secure.
     """
 
 
@@ -6473,6 +7177,24 @@ class RatePlan(Model):
     payment: PaymentRule
 
 
+class ReceivablesReport(Model):
+    """
+    The open items of all companies of a property.
+
+    - `ages`: The sums of all companies.
+    """
+
+    ages: OpenAmounts
+    companies: list[CompanyReceivables]
+    """
+    Those with open items, the highest balance first.
+    """
+    date: date_aliased
+    """
+    The local date today.
+    """
+
+
 class RecordCharge(Model):
     """
     A charge in an export.
@@ -6550,6 +7272,44 @@ class Refund(Model):
     status: Literal["pending", "succeeded", "failed"] | str
     """
     The status of a refund.
+    """
+
+
+class RegisteredPerson(Model):
+    """
+    A person in the guest register. The property's `guest_register` decides which details are required; the others are not stored.
+
+    - `home`: The home address. Absent: that of the first person.
+    """
+
+    born_on: date_aliased | None = None
+    """
+    The date of birth.
+    """
+    family_name: str
+    """
+    All family names.
+    """
+    given_name: str
+    """
+    All given names.
+    """
+    home: PostalAddress | None = None
+    identity_document: IdentityDocument | None = None
+    nationality: str | None = None
+    """
+    The country of the nationality, as a code of ISO 3166-1 alpha-2.
+    """
+
+
+class RegistrationForm(Model):
+    """
+    The people in one room.
+    """
+
+    people: list[RegisteredPerson]
+    """
+    At most as many as the room is booked for. The first signs the form.
     """
 
 
@@ -6702,7 +7462,8 @@ class ReservationPayment(Model):
 
     - `awaits`: The next step of a hold. `payment` and `card`: create a payment, which is for 0 if it only saves the card. `confirmation` and
     `email_code`: confirm the reservation, the latter with the code that the guest was mailed.
-    - `due`: The terms of its rate plan; for different rooms, the most that one of them asks for.
+    - `deposit`: Present while a deposit that is due by a date is unpaid, until the arrival. After the confirmation it is a part of `now`.
+    - `due`: The terms of its rate plan, or those that staff has chosen; for different rooms, the most that one of them asks for.
     - `now`: The amount that confirms a hold. Afterwards, the amount that is due by now and not paid.
     - `request`: Present while a payment link that the guest was mailed is unpaid.
     """
@@ -6715,6 +7476,7 @@ class ReservationPayment(Model):
     """
     The saved card, masked: `Visa •••• 4242`.
     """
+    deposit: UnpaidDeposit | None = None
     due: Literal["now", "deposit", "guarantee", "at_hotel"] | str
     """
     The payment that is due when booking: the total, a deposit, a saved card as guarantee, or nothing.
@@ -6732,117 +7494,11 @@ class ReservationPayment(Model):
     """
 
 
-class ReservationRecord(Model):
-    """
-    A reservation in an export. All amounts are in the property's currency; those of nights and lines are minor units.
-
-    - `commission`: The portal's commission.
-    - `registration`: The registration form.
-    - `review`: The guest's review, unless it was rejected.
-    - `status`: Neither `held` nor `expired`.
-    """
-
-    arrival_time: str | None = None
-    """
-    The planned time of arrival.
-    """
-    charges: list[RecordCharge]
-    """
-    The charges besides the nights.
-    """
-    commission: Money | None = None
-    created_at: datetime
-    """
-    When it was made.
-    """
-    extras: list[RecordExtra] | None = None
-    """
-    The extras that were booked with the stay. Their charges are among `charges`.
-    """
-    guest: RecordGuest
-    id: str | None = None
-    """
-    `rsv_…`. An import keeps it, and with it the booking number.
-    """
-    invoices: list[RecordInvoice] | None = None
-    """
-    Its valid invoices, whose charges an import does not let staff invoice again.
-    """
-    notes: list[RecordNote]
-    """
-    The notes of staff.
-    """
-    payments: list[RecordPayment]
-    """
-    Payments and refunds. They cannot be refunded after an import, because the bank's records stay behind.
-    """
-    reference: str
-    """
-    The booking number, or the id in the system that it came from. A second import skips the references that it knows.
-    """
-    registration: RegistrationForm | None = None
-    requests: str | None = None
-    """
-    Special requests of the guest.
-    """
-    review: RecordReview | None = None
-    revision: int | None = None
-    """
-    Present if `source` is a portal, which can go on to change it.
-    """
-    source: str
-    """
-    Where it was booked.
-    """
-    status: Literal["held", "confirmed", "checked_in", "checked_out", "expired", "cancelled", "no_show"] | str
-    """
-    The status of a reservation in requests and responses.
-    """
-    stays: list[RecordStay]
-    """
-    One for each room. A booking with more rooms is exported in parts.
-    """
-
-
-class ReservationRecordPage(Model):
-    """
-    One page of a list.
-    """
-
-    items: list[ReservationRecord]
-    """
-    The items of this page.
-    """
-    next_cursor: str | None = Field(...)
-    """
-    The cursor of the next page; null after the last page.
-    """
-    unreachable: list[str] | None = None
-    """
-    Present if shards did not answer, whose items are therefore missing: `reservations/3`. To get all items, list again later, from the first page.
-    """
-
-
-class ReservationRecords(Model):
-    """
-    Reservations of an export.
-    """
-
-    model_config = ConfigDict(
-        extra="forbid",
-    )
-    items: list[ReservationRecord]
-    """
-    They are recorded all or none.
-    """
-
-
 class ReservationStay(Model):
     """
     One room of a reservation.
 
-    - `status`: That of the reservation; `checked_out` for a room that was given up during the stay, and `cancelled` for one that was
-    cancelled alone.
+    - `status`: Its own status. That of the reservation follows from those of its stays.
     """
 
     adults: int
@@ -6860,6 +7516,10 @@ class ReservationStay(Model):
     children: list[int]
     """
     The age of each child.
+    """
+    guest_id: str | None = None
+    """
+    The record of `guest_name` at the property, like `guest_id` of the reservation.
     """
     guest_name: str | None = None
     """
@@ -6881,9 +7541,28 @@ class ReservationStay(Model):
     """
     The name of the room type at the time of booking.
     """
-    status: Literal["held", "confirmed", "checked_in", "checked_out", "expired", "cancelled", "no_show"] | str
+    status: Literal["expected", "in_house", "departed", "cancelled", "no_show"] | str
     """
-    The status of a reservation in requests and responses.
+    The status of a stay. It is `expected` from the hold on, and `cancelled` if it was cancelled alone or with its reservation, or its
+    hold has expired.
+    """
+
+
+class ReservationStaysCreate(Model):
+    """
+    The rooms to add.
+    """
+
+    model_config = ConfigDict(
+        extra="forbid",
+    )
+    offer: str | None = None
+    """
+    A sealed offer for a new booking, from `GET /v1/hotels/{hotel_id}/offers` without `reservation_id`.
+    """
+    stays: list[StayCreate] | None = None
+    """
+    In place of `offer`: up to ten offers, each with the name of its guest.
     """
 
 
@@ -7709,49 +8388,590 @@ class ClusterHistory(Model):
     """
 
 
-class EventData(Model):
+class CompanyAccount(Model):
     """
-    The data of an event.
+    The present state of a company's account.
 
-    - `object`: The object after the event.
+    - `ages`: Its open items by age.
+    - `uninvoiced_total`: The sum of all charges that are on no invoice, also of nights to come.
     """
 
-    object: EventObject
-
-
-class Folio(Model):
+    ages: OpenAmounts
+    date: date_aliased
     """
-    The account of a reservation.
+    The local date today.
+    """
+    open_items: list[CompanyEntry]
+    """
+    The invoices that are not paid and the payments with credit, the oldest first; at most 5,000.
+    """
+    uninvoiced_reservations: list[UninvoicedReservation]
+    """
+    The reservations with charges that are on no invoice; the earliest 1,000.
+    """
+    uninvoiced_total: Balance
 
-    - `balance`: The sum of the lines.
-    - `due_on_account`: The part of the balance that the buyers of invoices pay later. The guest owes the rest.
+
+class EventFolioLine(Model):
+    """
+    A line of a folio, without its description.
+
+    - `payer`: Who pays the charge, or for whom the payment or refund is.
+    """
+
+    amount: int
+    """
+    In minor units, with all taxes. Charges and refunds are positive; payments and discounts are negative.
+    """
+    date: date_aliased
+    """
+    The night that it is for, or else the hotel's business date when it was posted.
+    """
+    kind: str
+    """
+    As on the folio, such as `room_night` or `payment`.
+    """
+    moved_from: int | None = None
+    """
+    Of the reversal and the copy by which a charge has moved to another payer: the number of the charge's first line.
+    """
+    net_amount: int
+    """
+    `amount` without its taxes.
+    """
+    number: int
+    """
+    Counts the lines of the folio, from 1.
+    """
+    payer: Payer
+    payment_id: str | None = None
+    """
+    The payment, of a payment or a refund.
+    """
+    reverses: int | None = None
+    """
+    The number of the line that this one reverses.
+    """
+    stay_id: str | None = None
+    """
+    The stay that it is for; absent if it is for the whole booking.
+    """
+
+
+class EventObject(Model):
+    """
+    The object of an event. Its members are those of the resource in the API, as far as the event has them: it contains no
+    personal data of guests. Which members are present depends on `object`.
+
+    - `amount`: The amount of a payment or refund.
+    - `balance`: The balance of a reservation or a folio.
+    - `credit`: The part of a `company_payment` that settles no invoice.
+    - `method`: How a payment is made.
+    - `open`: The part of an invoice that is still to be paid.
+    - `paid`: The amount paid for a reservation, or for an invoice when it was issued.
+    - `payment_requested`: The amount of a reservation that the guest was mailed a payment link for, while it is unpaid.
+    - `refunded`: The refunded amount of a payment; absent if nothing was refunded.
+    - `total`: The total price of a reservation, or the total of an invoice.
+    """
+
+    active: bool | None = None
+    """
+    Whether a hotel can be booked, or a company can get new reservations.
+    """
+    amount: Money | None = None
+    balance: Balance | None = None
+    bank_reference: str | None = None
+    """
+    The bank's id of a payment by card.
+    """
+    cancels_id: str | None = None
+    """
+    Of a credit note: the invoice that it cancels.
+    """
+    check_in: date_aliased | None = None
+    """
+    The check-in date of a reservation or a stay, or the first of a block.
+    """
+    check_out: date_aliased | None = None
+    """
+    The check-out date of a reservation or a stay, or the last of a block.
+    """
+    company_id: str | None = None
+    """
+    The company of an invoice or of a `company_payment`.
+    """
+    condition: str | None = None
+    """
+    The condition of a room, as it was last set: `dirty`, `clean` or `inspected`.
+    """
+    created_at: datetime | None = None
+    """
+    When the resource was created.
+    """
+    credit: Money | None = None
+    credit_note_id: str | None = None
+    """
+    Of an invoice: the credit note that has cancelled it.
+    """
+    currency: str | None = None
+    """
+    The currency of the prices of `rates`.
+    """
+    cut_off: date_aliased | None = None
+    """
+    The last day on which a block keeps its rooms.
+    """
+    due_on: date_aliased | None = None
+    """
+    The date by which an invoice is to be paid.
+    """
+    entry_number: int | None = None
+    """
+    The number of a `company_payment` in the company's account.
+    """
+    failure_code: str | None = None
+    """
+    Why a payment failed: the `code` of its `failure`.
+    """
+    folio_lines: list[int] | None = None
+    """
+    The numbers of an invoice's charges on the folio.
+    """
+    guests: int | None = None
+    """
+    The number of guests of a reservation.
+    """
+    hold_expires_at: datetime | None = None
+    """
+    When the hold of a reservation ends; only while held.
+    """
+    hotel_id: str | None = None
+    """
+    The hotel.
+    """
+    id: str | None = None
+    """
+    The id of the resource; absent for `folio`, `company_payment`, `availability`, `rates` and `feed`.
+    """
+    invoice_id: str | None = None
+    """
+    The invoice that a payment was recorded for.
+    """
+    invoice_ids: list[str] | None = None
+    """
+    The invoices that a `company_payment` settles.
+    """
+    issued_on: date_aliased | None = None
+    """
+    The date of an invoice.
+    """
+    kind: str | None = None
+    """
+    Of an invoice: `invoice` or `credit_note`. Of a `company_payment`: `payment` or `reversal`.
+    """
+    lines: list[EventFolioLine] | None = None
+    """
+    The new lines of a folio, in the currency of its `balance`.
+    """
+    merged_into_id: str | None = None
+    """
+    Of a guest who was a duplicate: the guest who stays.
+    """
+    method: Literal["card", "cash", "card_terminal", "bank_transfer"] | str | None = None
+    """
+    How a payment is made: by `card` through the bank, or to the hotel directly.
+    """
+    missing_since: datetime | None = None
+    """
+    Of `feed`: events between this time and this event may be missing. If it is absent, any earlier event may be.
+    """
+    nights: list[EventNight] | None = None
+    """
+    The nights of `availability` and `rates`.
+    """
+    number: str | None = None
+    """
+    The number of an invoice or a room.
+    """
+    object: str
+    """
+    The kind of object: `reservation`, `stay`, `folio`, `invoice`, `payment`, `refund`, `guest`, `room`, `block`, `availability`, `rates`, `hotel`, `user`,
+    `company`, `company_payment`, `webhook_endpoint` or `feed`.
+    """
+    open: Money | None = None
+    outages: list[EventOutage] | None = None
+    """
+    The periods in which a room is out of order.
+    """
+    paid: Money | None = None
+    payment_id: str | None = None
+    """
+    The payment of a refund; of a reservation the open payment, or the one that succeeded.
+    """
+    payment_requested: Money | None = None
+    rate_plan_id: str | None = None
+    """
+    The rate plan of a reservation.
+    """
+    reference: str | None = None
+    """
+    The owner's reference of a hotel, or the booker's of a reservation.
+    """
+    refunded: Money | None = None
+    reservation_id: str | None = None
+    """
+    The reservation of a stay, folio, invoice, payment or refund.
+    """
+    room_id: str | None = None
+    """
+    Of a stay: the numbered room that its guests are in, or have just left.
+    """
+    room_number: str | None = None
+    """
+    The number of that room.
+    """
+    room_type_id: str | None = None
+    """
+    The room type.
+    """
+    room_type_ids: list[str] | None = None
+    """
+    The type of each room of a reservation; absent if all are of `room_type_id`.
+    """
+    rooms: int | None = None
+    """
+    The number of rooms of a reservation.
+    """
+    status: str | None = None
+    """
+    The status of a reservation, stay, block, payment or refund.
+    """
+    stays: list[EventStay] | None = None
+    """
+    The rooms of a reservation.
+    """
+    total: Money | None = None
+    updated_at: datetime | None = None
+    """
+    When a reservation, an invoice or a room was last changed.
+    """
+    version: int | None = None
+    """
+    The version of the resource, as in its `ETag`; for a stay, that of its reservation.
+    """
+
+
+class ExportedReservation(Model):
+    """
+    A reservation in an export.
+
+    - `invoice_address`: The buyer on receipts
+    - `total`: The price of the stay
+    """
+
+    arrival_time: str | None = None
+    """
+    The planned time of arrival
+    """
+    booking_number: str
+    """
+    The booking number
+    """
+    cancelled_stays: list[ExportedStay]
+    """
+    The rooms that were cancelled alone
+    """
+    check_in: date_aliased
+    """
+    The date of arrival
+    """
+    check_out: date_aliased
+    """
+    The date of departure
+    """
+    children: list[int]
+    """
+    The ages of the children
+    """
+    country: str | None = None
+    """
+    The country of residence
+    """
+    created_at: datetime
+    """
+    When it was made
+    """
+    former_emails: list[str]
+    """
+    The guest's earlier addresses
+    """
+    guest: Guest
+    guests: int
+    """
+    The number of people, with the children
+    """
+    hotel_name: str
+    """
+    The hotel's name
+    """
+    id: str
+    """
+    `rsv_…`
+    """
+    invoice_address: InvoiceAddress | None = None
+    invoice_buyers: list[Buyer]
+    """
+    The buyers on its invoices
+    """
+    invoice_numbers: list[str]
+    """
+    The numbers of its invoices
+    """
+    notes: list[str]
+    """
+    Notes of the hotel's staff
+    """
+    reference: str | None = None
+    """
+    The booker's own reference
+    """
+    registrations: list[RegistrationForm]
+    """
+    The entries of its rooms in the guest register, with the numbers of documents masked
+    """
+    requests: str | None = None
+    """
+    Special requests
+    """
+    room_type_name: str
+    """
+    The names of the room types
+    """
+    rooms: int
+    """
+    The number of rooms
+    """
+    saved_card: str | None = None
+    """
+    The masked card that the bank has saved for later charges
+    """
+    status: str
+    """
+    As that of a reservation
+    """
+    stays: list[ExportedStay]
+    """
+    Its rooms
+    """
+    total: Money
+
+
+class FolioLine(Model):
+    """
+    A line of a folio.
+
+    - `kind`: A `room_night` has its taxes; tourist taxes have lines of the kind `tax`. Staff posts an `incidental`. A portal or a
+    former system has collected `paid_elsewhere`.
+    - `payer`: Who pays the charge, or for whom the payment or refund is.
+    """
+
+    amount: int
+    """
+    In minor units, with all taxes. Charges and refunds are positive; payments and discounts are negative.
+    """
+    currency: str | None = None
+    """
+    The currency of its amounts. Only in the list of a property's lines.
+    """
+    date: date_aliased
+    """
+    The night that it is for, or else the hotel's business date when it was posted.
+    """
+    description: str
+    """
+    The name of the room type, the extra or the tax, or a text in English.
+    """
+    invoice_id: str | None = None
+    """
+    The valid invoice that it is on.
+    """
+    kind: (
+        Literal["room_night", "extra", "tax", "fee", "discount", "payment", "refund", "incidental", "paid_elsewhere"]
+        | str
+    )
+    """
+    The subject of a line.
+    """
+    moved_from: int | None = None
+    """
+    Of the reversal and the copy by which a charge has moved to another payer: the number of the charge's first line.
+    """
+    net_amount: int
+    """
+    `amount` without its taxes.
+    """
+    number: int
+    """
+    Counts the lines, from 1.
+    """
+    paid_at_hotel: bool | None = None
+    """
+    Of a tax: whether it is paid at the hotel, outside the reservation's `total`.
+    """
+    payer: Payer
+    payment_id: str | None = None
+    """
+    The payment, of a payment or a refund.
+    """
+    posted_at: datetime
+    """
+    When it was posted.
+    """
+    reference: str | None = None
+    """
+    The reference with which it was posted.
+    """
+    reservation_id: str | None = None
+    """
+    The reservation. Only in the list of a property's lines.
+    """
+    reverses: int | None = None
+    """
+    The number of the line that this one reverses.
+    """
+    stay_id: str | None = None
+    """
+    The stay that it is for; absent if it is for the whole booking.
+    """
+    taxes: list[FolioTax]
+    """
+    The taxes in `amount`.
+    """
+
+
+class FolioLineCreate(Model):
+    """
+    A line to post: a charge with `description`, `amount` and `tax_percent`; an extra with `extra_id`; or a `discount`.
+
+    - `payer`: By default that of the folio's `routing`. Naming one needs `billing:write`.
+    """
+
+    model_config = ConfigDict(
+        extra="forbid",
+    )
+    amount: int | None = None
+    """
+    With its tax, in minor units.
+    """
+    description: str | None = None
+    """
+    The text on the folio and on receipts.
+    """
+    discount: int | None = None
+    """
+    An amount to take off the stay, in minor units. It lowers the taxes in proportion. If it was paid, the balance becomes
+    negative until staff refunds it.
+    """
+    extra_id: str | None = None
+    """
+    One of the property's extras, at its present price and with its tax.
+    """
+    payer: Payer | None = None
+    quantity: int | None = None
+    """
+    How many of the extra; 1 by default.
+    """
+    reference: str | None = None
+    """
+    Your own name for the line, such as the number of a check. If you have posted it to this folio before, nothing is posted, and
+    the response is the first line: also after its reversal, and after the guest has left.
+    """
+    stay_id: str | None = None
+    """
+    The stay that it is for. By default the only one, or else the whole booking.
+    """
+    tax_percent: float | None = None
+    """
+    The rate of the tax in `amount`; 0 for none.
+    """
+
+
+class FolioLinePage(Model):
+    """
+    One page of a list.
+    """
+
+    items: list[FolioLine]
+    """
+    The items of this page.
+    """
+    next_cursor: str | None = Field(...)
+    """
+    The cursor of the next page; null after the last page.
+    """
+    unreachable: list[str] | None = None
+    """
+    Present if shards did not answer, whose items are therefore missing: `reservations/3`. To get all items, list again later, from the first page.
+    """
+
+
+class FolioLinesMove(Model):
+    """
+    Charges to move to another payer.
+
+    - `payer`: The new payer.
+    """
+
+    model_config = ConfigDict(
+        extra="forbid",
+    )
+    lines: list[int]
+    """
+    Their numbers. A charge that has moved before can be named by any number that it has had.
+    """
+    payer: Payer
+
+
+class FolioPayer(Model):
+    """
+    One payer's part of a folio.
+
+    - `balance`: The sum of the payer's lines; negative if the payer is owed money. A company's payments are on its account, not here.
     """
 
     balance: Balance
-    due_on_account: Balance
-    lines: list[FolioLine]
-    """
-    In the order of their posting. Lines are only appended: a correction is a line that `reverses` another.
-    """
+    payer: Payer
 
 
-class GuestProfile(Model):
+class FolioRouting(Model):
     """
-    A guest at one property: the reservations with the same email address, or without one, with the same name and phone number.
+    The payers of new charges. A `guest` is the guest of the charge's stay; the booker then pays the charges without a stay.
+
+    - `other_charges`: Extras, incidentals, and taxes that are paid at the hotel.
+    - `room_charges`: Nights with the taxes in their price. Fees and discounts go to the payer of the nights that they concern.
     """
 
-    has_more: bool
+    other_charges: Payer
+    room_charges: Payer
+
+
+class FolioRoutingCreate(Model):
     """
-    Whether earlier stays, and their notes, are left out.
+    The payers of new charges. A `guest`, without `stay_id`, is the guest of each charge's stay.
+
+    - `other_charges`: Extras, incidentals, and taxes that are paid at the hotel.
+    - `room_charges`: Nights with the taxes in their price. Fees and discounts go to the payer of the nights that they concern.
     """
-    notes: list[GuestNote]
+
+    model_config = ConfigDict(
+        extra="forbid",
+    )
+    move_lines: bool = False
     """
-    The notes about the guest, the newest first.
+    Whether the charges that are on no valid invoice move to these payers too.
     """
-    stays: list[GuestStay]
-    """
-    The latest 100, by check-in date.
-    """
+    other_charges: Payer
+    room_charges: Payer
 
 
 class Hotel(Model):
@@ -7813,7 +9033,7 @@ class Hotel(Model):
     """
     extras: list[Extra]
     """
-    The services that guests can add to a stay.
+    The services that guests can add to a stay, and the compulsory charges.
     """
     id: str
     """
@@ -7889,6 +9109,145 @@ class Hotel(Model):
     """
 
 
+class Invoice(Model):
+    """
+    An invoice, or the credit note that cancels one. Only `open` and `credit_note_id` ever change.
+
+    - `buyer`: Absent once its retention period is over.
+    - `kind`: A `credit_note` has the amounts of the invoice that it cancels, with the same sign.
+    - `open`: The part that is still to be paid.
+    - `paid`: The part that was paid when it was issued.
+    - `payer`: The payer of its charges.
+    - `rounding`: The difference between `total` and the net amounts with their VAT.
+    - `total`: The sum of its charges on the folio.
+    """
+
+    buyer: Buyer | None = None
+    by: str
+    """
+    The user or client that issued it.
+    """
+    cancels_id: str | None = None
+    """
+    Of a credit note: the invoice that it cancels.
+    """
+    company_id: str | None = None
+    """
+    The company whose account it is on.
+    """
+    credit_note_id: str | None = None
+    """
+    Of an invoice: the credit note that has cancelled it.
+    """
+    due_on: date_aliased
+    """
+    The date by which it is to be paid.
+    """
+    folio_lines: list[int]
+    """
+    The numbers of its charges on the folio. For a company it is empty: each folio line names its invoice.
+    """
+    hash: str
+    """
+    SHA-256 of its content with `previous_hash`, in hexadecimal.
+    """
+    id: str
+    """
+    `inv_…`
+    """
+    incomplete: bool | None = None
+    """
+    Of a company's invoice: whether charges of the requested dates were left for another invoice, because this one was full.
+    """
+    issued_on: date_aliased
+    """
+    The local date of its issue.
+    """
+    kind: Literal["invoice", "credit_note"] | str
+    """
+    The kind of a document.
+    """
+    lines: list[InvoiceLine]
+    """
+    Equal charges share a line.
+    """
+    number: str
+    """
+    Consecutive for each property, with its prefix. After a restore, a new series begins.
+    """
+    open: Money
+    paid: Money
+    payer: Payer
+    previous_hash: str
+    """
+    The `hash` of the property's previous document; zeros for the first.
+    """
+    reservation_id: str | None = None
+    """
+    The reservation; absent on the invoice of a company.
+    """
+    rounding: Balance
+    total: Money
+    updated_at: datetime
+    """
+    When it was issued or imported, or last changed.
+    """
+    vat: list[InvoiceVat]
+    """
+    One for each rate.
+    """
+
+
+class InvoiceCreate(Model):
+    """
+    An invoice to issue.
+
+    - `buyer`: The company or person that it is addressed to.
+    - `paid`: The part of its total that is paid already. By default its nights are paid as far as the stay is.
+    - `payer`: The booker or a guest, whose charges it has; by default the payer of the `lines`, or else the booker. The charges of a company
+    are invoiced on its account.
+    """
+
+    model_config = ConfigDict(
+        extra="forbid",
+    )
+    buyer: Buyer
+    language: str | None = None
+    """
+    The language of the document, a tag of BCP 47; by default the guest's.
+    """
+    lines: list[int] | None = None
+    """
+    The numbers of charges on the folio; by default all of the payer that are on no valid invoice.
+    """
+    paid: Money | None = None
+    payer: Payer | None = None
+    payment_days: int | None = None
+    """
+    The days until the rest is due; by default 0, or the property's `payment_days` for a buyer with a `vat_id`. With 0, it
+    stays the guest's balance: the saved card is charged on schedule, and check-out warns of it.
+    """
+
+
+class InvoicePage(Model):
+    """
+    One page of a list.
+    """
+
+    items: list[Invoice]
+    """
+    The items of this page.
+    """
+    next_cursor: str | None = Field(...)
+    """
+    The cursor of the next page; null after the last page.
+    """
+    unreachable: list[str] | None = None
+    """
+    Present if shards did not answer, whose items are therefore missing: `reservations/3`. To get all items, list again later, from the first page.
+    """
+
+
 class NightAudit(Model):
     """
     The decisions that the past business days have left to staff.
@@ -7917,6 +9276,7 @@ class Offer(Model):
     A room type at a rate plan that is available for the whole stay, or a combination of different rooms.
 
     - `cancellation`: The cancellation terms.
+    - `company_total`: The part of the total that goes to a company's account. Omitted if there is none.
     - `meal_plan`: The meals in the price, if the hotel states them.
     - `payment`: When it is paid.
     - `savings`: The discounts for the length of the stay and the promotion code, which `nightly` is without. Omitted if there are none.
@@ -7936,6 +9296,7 @@ class Offer(Model):
     """
     The age of each child. Omitted if there are none.
     """
+    company_total: Money | None = None
     extras: list[BookedExtra] | None = None
     """
     The extras in the total. Omitted if there are none.
@@ -8045,6 +9406,7 @@ class Payment(Model):
     - `failure`: Why it failed.
     - `method`: How it is paid.
     - `next_action`: The action that the guest has to take, while `requires_action`.
+    - `payer`: The payer that it was made for, if it names one.
     - `refunded`: The refunded amount; absent if nothing was refunded.
     """
 
@@ -8087,6 +9449,7 @@ class Payment(Model):
     The method for display, in English: `Visa •••• 4242`, `Cash`. Absent until the card is known, and after an erasure.
     """
     next_action: NextAction | None = None
+    payer: Payer | None = None
     receipt_number: str | None = None
     """
     `R-000123`, consecutive for each hotel; present once succeeded, unless the booking was lost. After a restore or recovery a
@@ -8247,6 +9610,10 @@ class PropertyRatePlan(Model):
     """
     The name that guests see; unique within the room type.
     """
+    negotiated: bool | None = None
+    """
+    Whether only the companies and blocks that name it can book it. Absent: it is public.
+    """
     payment: PaymentRule
     payment_terms: str | None = None
     """
@@ -8327,6 +9694,10 @@ class PropertyRatePlanCreate(Model):
     name: str
     """
     The name that guests see; unique within the room type.
+    """
+    negotiated: bool | None = None
+    """
+    Whether only the companies and blocks that name it can book it. Absent: it is public. An import that lacks it keeps the stored value.
     """
     payment: PaymentRule | None = None
     payment_terms: str | None = None
@@ -8428,6 +9799,10 @@ class PropertyRatePlanUpdate(Model):
     """
     The name that guests see; unique within the room type.
     """
+    negotiated: bool | None = None
+    """
+    Whether only the companies and blocks that name it can book it. Absent: it is public.
+    """
     payment: PaymentRuleOrNull | None = None
     payment_terms: str | None = None
     """
@@ -8482,6 +9857,10 @@ class PropertyRoomType(Model):
     id: str
     """
     Its id. It is derived at creation from the reference or the name, and does not change with them.
+    """
+    max_overbooking: int
+    """
+    The number of rooms by which a night can be oversold, by guests and staff alike. Lowering it cancels no booking.
     """
     name: str
     """
@@ -8543,6 +9922,10 @@ class PropertyRoomTypeCreate(Model):
     description: str | None = None
     """
     Plain text. An import that lacks it keeps the stored value.
+    """
+    max_overbooking: int | None = None
+    """
+    The number of rooms by which a night can be oversold, by guests and staff alike. Lowering it cancels no booking. An import that lacks it keeps the stored value.
     """
     name: str
     """
@@ -8621,6 +10004,10 @@ class PropertyRoomTypeUpdate(Model):
     """
     Plain text.
     """
+    max_overbooking: int | None = None
+    """
+    The number of rooms by which a night can be oversold, by guests and staff alike. Lowering it cancels no booking.
+    """
     name: str | None = None
     """
     The name that guests see; unique within the property.
@@ -8656,6 +10043,7 @@ class PropertyUpdate(Model):
     """
     Changes. Absent members are unchanged.
 
+    - `guest_register`: The settings of the guest register.
     - `invoicing`: The settings for invoices. Issued invoices do not change with them.
     """
 
@@ -8713,8 +10101,9 @@ class PropertyUpdate(Model):
     """
     extras: list[ExtraCreate] | None = None
     """
-    The services that guests can add to a stay.
+    The services that guests can add to a stay, and the compulsory charges.
     """
+    guest_register: RegisterSettingsOrNull | None = None
     invoicing: InvoicingOrNull | None = None
     language: str | None = None
     """
@@ -8776,6 +10165,11 @@ class PropertyUpdate(Model):
     """
     Taxes with an amount for each person and night.
     """
+    transfer_days: int | None = None
+    """
+    Guests who book at least so many days ahead can pay their deposit within these days, by transfer to the IBAN in `invoicing`.
+    Absent: only staff can agree to a transfer, within 7 days by default.
+    """
     translations: list[Translation] | None = None
     """
     Its texts in other languages, with at most 100,000 characters together.
@@ -8783,6 +10177,116 @@ class PropertyUpdate(Model):
     vat_id: str | None = None
     """
     The VAT id, or another tax number, for receipts.
+    """
+
+
+class RecordStay(Model):
+    """
+    One room of a reservation in an export.
+
+    - `registration`: Its entry in the guest register.
+    - `total`: The price of all nights, with all taxes other than those that are paid at the hotel.
+    """
+
+    adults: int
+    """
+    The number of adults.
+    """
+    check_in: date_aliased
+    """
+    The date of arrival.
+    """
+    check_out: date_aliased
+    """
+    The date of departure; that of the arrival for a day use.
+    """
+    children: list[int]
+    """
+    The age of each child.
+    """
+    guest_name: str | None = None
+    """
+    The name of its guest, if that is not the guest who has booked.
+    """
+    night_amounts: list[int]
+    """
+    The price of each night, without the taxes that are added.
+    """
+    night_room_numbers: list[str] | None = None
+    """
+    The number of its room on each night, if it has changed rooms.
+    """
+    night_room_type_names: list[str] | None = None
+    """
+    The name of the room type of each night, if any night is in another than the booked one.
+    """
+    rate_plan_name: str | None = None
+    """
+    The name of the rate plan; by default the first.
+    """
+    registration: RegistrationForm | None = None
+    room_number: str | None = None
+    """
+    The number of the room of its last night.
+    """
+    room_type_name: str
+    """
+    The name of the room type that is booked.
+    """
+    total: Money
+
+
+class RegisterEntry(Model):
+    """
+    A stay in the guest register.
+    """
+
+    booking_number: str
+    """
+    Its booking number.
+    """
+    check_in: date_aliased
+    """
+    The date of arrival.
+    """
+    check_out: date_aliased
+    """
+    The day on which its guests leave, or have left.
+    """
+    people: list[RegisteredPerson]
+    """
+    The people in the room.
+    """
+    reservation_id: str
+    """
+    The reservation.
+    """
+    room_number: str | None = None
+    """
+    The number on the door of its first night. Absent if the stay has no room.
+    """
+    stay_id: str
+    """
+    The stay.
+    """
+
+
+class RegisterEntryPage(Model):
+    """
+    One page of a list.
+    """
+
+    items: list[RegisterEntry]
+    """
+    The items of this page.
+    """
+    next_cursor: str | None = Field(...)
+    """
+    The cursor of the next page; null after the last page.
+    """
+    unreachable: list[str] | None = None
+    """
+    Present if shards did not answer, whose items are therefore missing: `reservations/3`. To get all items, list again later, from the first page.
     """
 
 
@@ -8795,6 +10299,7 @@ class Reservation(Model):
     - `cancellation`: The cancellation terms as quoted.
     - `cancelled_by`: Who cancelled it: `guest`, `hotel` or `partner` (the OAuth client that made it).
     - `change`: The change of the stay that waits for its payment, else the latest one.
+    - `company_total`: The part of the total that goes to the accounts of companies, and is no part of `balance`. Omitted if there is none.
     - `fee_if_cancelled_now`: The fee if the guest or partner cancelled it now. It can exceed `paid`: then the saved card is charged the rest.
     - `invoice_address`: Who receives the invoice.
     - `meal_plan`: The meals in the price, as they were offered. Absent if the hotel did not state them.
@@ -8812,6 +10317,10 @@ class Reservation(Model):
     When the guest plans to arrive, in the hotel's time. A time before noon is that of the next day.
     """
     balance: Balance
+    block_id: str | None = None
+    """
+    The block that it is a pick-up of.
+    """
     booking_number: str
     """
     The booking number that the guest has, short enough to be said over the phone.
@@ -8834,6 +10343,11 @@ class Reservation(Model):
     """
     The age of each child. Omitted if there are none.
     """
+    company_id: str | None = None
+    """
+    The company that has booked, or whose rate it has.
+    """
+    company_total: Money | None = None
     created_at: datetime
     """
     When it was created.
@@ -8853,6 +10367,10 @@ class Reservation(Model):
     """
     fee_if_cancelled_now: Money
     guest: ReservationGuest
+    guest_id: str | None = None
+    """
+    The guest's record at the property, once the reservation is confirmed. Only for its staff with `reservations:read`.
+    """
     guests: int
     """
     The number of guests, with the children.
@@ -8877,6 +10395,10 @@ class Reservation(Model):
     nightly: list[Nightly]
     """
     The price of each night for all rooms, in minor units.
+    """
+    option_until: date_aliased | None = None
+    """
+    The last day of an option, in the hotel's time zone. It stays when the option is accepted or has ended.
     """
     paid: Money
     payment: ReservationPayment
@@ -8985,6 +10507,109 @@ class ReservationPage(Model):
     """
 
 
+class ReservationRecord(Model):
+    """
+    A reservation in an export. All amounts are in the property's currency; those of nights and lines are minor units.
+
+    - `commission`: The portal's commission.
+    - `review`: The guest's review, unless it was rejected.
+    - `status`: Neither `held` nor `expired`.
+    """
+
+    arrival_time: str | None = None
+    """
+    The planned time of arrival.
+    """
+    charges: list[RecordCharge]
+    """
+    The charges besides the nights.
+    """
+    commission: Money | None = None
+    created_at: datetime
+    """
+    When it was made.
+    """
+    extras: list[RecordExtra] | None = None
+    """
+    The extras that were booked with the stay. Their charges are among `charges`.
+    """
+    guest: RecordGuest
+    id: str | None = None
+    """
+    `rsv_…`. An import keeps it, and with it the booking number.
+    """
+    invoices: list[RecordInvoice] | None = None
+    """
+    Its valid invoices, whose charges an import does not let staff invoice again.
+    """
+    notes: list[RecordNote]
+    """
+    The notes of staff.
+    """
+    payments: list[RecordPayment]
+    """
+    Payments and refunds. They cannot be refunded after an import, because the bank's records stay behind.
+    """
+    reference: str
+    """
+    The booking number, or the id in the system that it came from. A second import skips the references that it knows.
+    """
+    requests: str | None = None
+    """
+    Special requests of the guest.
+    """
+    review: RecordReview | None = None
+    revision: int | None = None
+    """
+    Present if `source` is a portal, which can go on to change it.
+    """
+    source: str
+    """
+    Where it was booked.
+    """
+    status: Literal["held", "confirmed", "checked_in", "checked_out", "expired", "cancelled", "no_show"] | str
+    """
+    The status of a reservation in requests and responses.
+    """
+    stays: list[RecordStay]
+    """
+    One for each room. A booking with more rooms is exported in parts.
+    """
+
+
+class ReservationRecordPage(Model):
+    """
+    One page of a list.
+    """
+
+    items: list[ReservationRecord]
+    """
+    The items of this page.
+    """
+    next_cursor: str | None = Field(...)
+    """
+    The cursor of the next page; null after the last page.
+    """
+    unreachable: list[str] | None = None
+    """
+    Present if shards did not answer, whose items are therefore missing: `reservations/3`. To get all items, list again later, from the first page.
+    """
+
+
+class ReservationRecords(Model):
+    """
+    Reservations of an export.
+    """
+
+    model_config = ConfigDict(
+        extra="forbid",
+    )
+    items: list[ReservationRecord]
+    """
+    They are recorded all or none.
+    """
+
+
 class Staff(Model):
     """
     The staff of a property.
@@ -9054,51 +10679,43 @@ class Cluster(Model):
     """
 
 
-class Event(Model):
+class EventData(Model):
     """
-    An event.
+    The data of an event.
 
-    - `data`: The object.
-    """
-
-    created_at: datetime
-    """
-    When it happened.
-    """
-    data: EventData
-    id: str
-    """
-    `evt_…`. An event may be delivered more than once, always with the same id. Ids grow with time.
-    """
-    type: str
-    """
-    The event type, such as `reservation.confirmed`. More types will be added: ignore any that you do not recognise.
+    - `object`: The object after the event.
     """
 
+    object: EventObject
 
-class EventPage(Model):
+
+class Folio(Model):
     """
-    A page of the feed.
+    The account of a reservation.
+
+    - `balance`: The sum of the lines that no company pays.
+    - `due_on_account`: The part of the balance that the buyers of invoices pay later. The guest owes the rest.
+    - `routing`: The payers of new charges.
     """
 
-    items: list[Event]
+    balance: Balance
+    due_on_account: Balance
+    lines: list[FolioLine]
     """
-    The events, oldest first. A page can be empty although another one follows.
+    In the order of their posting. Lines are only appended: a correction is a line that `reverses` another.
     """
-    last_event_id: str
+    payers: list[FolioPayer]
     """
-    Everything up to this event was considered. Pass it as `after` to continue later.
+    The booker, and each other payer who has a line.
     """
-    next_cursor: str | None = Field(...)
-    """
-    The cursor of the next page; null after the last page.
-    """
+    routing: FolioRouting
 
 
 class Property(Model):
     """
     A property.
 
+    - `guest_register`: The settings of the guest register.
     - `invoicing`: The settings for invoices. Issued invoices do not change with them.
     """
 
@@ -9160,8 +10777,9 @@ class Property(Model):
     """
     extras: list[Extra]
     """
-    The services that guests can add to a stay.
+    The services that guests can add to a stay, and the compulsory charges.
     """
+    guest_register: RegisterSettings
     id: str
     """
     Its id, which follows from the reference.
@@ -9239,6 +10857,11 @@ class Property(Model):
     """
     Taxes with an amount for each person and night.
     """
+    transfer_days: int | None = None
+    """
+    Guests who book at least so many days ahead can pay their deposit within these days, by transfer to the IBAN in `invoicing`.
+    Absent: only staff can agree to a transfer, within 7 days by default.
+    """
     translations: list[Translation]
     """
     Its texts in other languages, with at most 100,000 characters together.
@@ -9261,6 +10884,7 @@ class PropertyCreate(Model):
     """
     A property, with the members of an import line.
 
+    - `guest_register`: The settings of the guest register. An import that lacks it keeps the stored value.
     - `invoicing`: The settings for invoices. Issued invoices do not change with them. An import that lacks it keeps the stored value.
     """
 
@@ -9325,8 +10949,9 @@ class PropertyCreate(Model):
     """
     extras: list[ExtraCreate] | None = None
     """
-    The services that guests can add to a stay. An import that lacks it keeps the stored value.
+    The services that guests can add to a stay, and the compulsory charges. An import that lacks it keeps the stored value.
     """
+    guest_register: RegisterSettings | None = None
     invoicing: Invoicing | None = None
     language: str | None = None
     """
@@ -9396,6 +11021,11 @@ class PropertyCreate(Model):
     """
     Taxes with an amount for each person and night. An import that lacks it keeps the stored value.
     """
+    transfer_days: int | None = None
+    """
+    Guests who book at least so many days ahead can pay their deposit within these days, by transfer to the IBAN in `invoicing`.
+    Absent: only staff can agree to a transfer, within 7 days by default. An import that lacks it keeps the stored value.
+    """
     translations: list[Translation] | None = None
     """
     Its texts in other languages, with at most 100,000 characters together. An import that lacks it keeps the stored value.
@@ -9422,4 +11052,45 @@ class PropertyPage(Model):
     unreachable: list[str] | None = None
     """
     Present if shards did not answer, whose items are therefore missing: `reservations/3`. To get all items, list again later, from the first page.
+    """
+
+
+class Event(Model):
+    """
+    An event.
+
+    - `data`: The object.
+    """
+
+    created_at: datetime
+    """
+    When it happened.
+    """
+    data: EventData
+    id: str
+    """
+    `evt_…`. An event may be delivered more than once, always with the same id. Ids grow with time.
+    """
+    type: str
+    """
+    The event type, such as `reservation.confirmed`. More types will be added: ignore any that you do not recognise.
+    """
+
+
+class EventPage(Model):
+    """
+    A page of the feed.
+    """
+
+    items: list[Event]
+    """
+    The events, oldest first. A page can be empty although another one follows.
+    """
+    last_event_id: str
+    """
+    Everything up to this event was considered. Pass it as `after` to continue later.
+    """
+    next_cursor: str | None = Field(...)
+    """
+    The cursor of the next page; null after the last page.
     """

@@ -1084,12 +1084,93 @@ export class PropertiesResource extends Resource {
   /**
    * List the arrivals of a date.
    *
-   * Reservations with this check-in date that are held, confirmed, or checked in already.
+   * The stays with this check-in date, one for each room. Those whose guests have arrived, or have left again, are included.
    *
    * Scope: `reservations:read` or `desk:write` or `billing:write` or `refunds:write` or `exports:read` or `hotel:manage`.
    */
-  listArrivals(hotelId: string, query: types.ListArrivalsQuery, options?: CallOptions): Pages<types.ReservationPage> {
+  listArrivals(hotelId: string, query: types.ListArrivalsQuery, options?: CallOptions): Pages<types.HotelStayPage> {
     return this.transport.pages({ method: "GET", path: path`/v1/properties/${hotelId}/arrivals`, query }, options);
+  }
+
+  /**
+   * List the blocks of a property.
+   *
+   * By their last check-out, also those that are released or cancelled.
+   *
+   * Scope: `reservations:read` or `desk:write` or `billing:write` or `refunds:write` or `exports:read` or `hotel:manage`.
+   */
+  listBlocks(hotelId: string, query?: types.ListBlocksQuery, options?: CallOptions): Pages<types.BlockPage> {
+    return this.transport.pages({ method: "GET", path: path`/v1/properties/${hotelId}/blocks`, query }, options);
+  }
+
+  /**
+   * Create a block.
+   *
+   * A `definite` block takes its rooms off sale until its cut-off: 409 `sold-out` names the first `night` that has too few. To
+   * book one of them, list the hotel's offers with `block_id`, or with the block's `promo_code`.
+   *
+   * Scope: `desk:write` or `hotel:manage`.
+   */
+  createBlock(hotelId: string, body: types.BlockCreate, options?: CallOptions & KeyOption): Promise<types.Block> {
+    return this.transport.json({ method: "POST", path: path`/v1/properties/${hotelId}/blocks`, body, takesKey: true }, options);
+  }
+
+  /**
+   * Get a block.
+   *
+   * With its pick-up and its booking link. The `ETag` is the version of its terms, which a pick-up does not change.
+   *
+   * Scope: `reservations:read` or `desk:write` or `billing:write` or `refunds:write` or `exports:read` or `hotel:manage`.
+   */
+  getBlock(hotelId: string, blockId: string, options?: CallOptions): Promise<types.Block> {
+    return this.transport.json({ method: "GET", path: path`/v1/properties/${hotelId}/blocks/${blockId}` }, options);
+  }
+
+  /**
+   * Change a block.
+   *
+   * Makes it definite, cancels it, moves its cut-off, or replaces its `rooms`. It cannot have fewer rooms than are picked up:
+   * 409 `inventory-below-taken` names the `night`. Its reservations keep their prices and payers.
+   *
+   * Scope: `desk:write` or `hotel:manage`.
+   */
+  updateBlock(hotelId: string, blockId: string, body: types.BlockUpdate, options?: CallOptions & MatchOption): Promise<types.Block> {
+    return this.transport.json({ method: "PATCH", path: path`/v1/properties/${hotelId}/blocks/${blockId}`, body }, options);
+  }
+
+  /**
+   * Release a block.
+   *
+   * Puts its remaining rooms back on sale before its cut-off, and ends its `promo_code`. Its reservations stay.
+   *
+   * Scope: `desk:write` or `hotel:manage`.
+   */
+  releaseBlock(hotelId: string, blockId: string, options?: CallOptions & KeyOption & MatchOption): Promise<types.Block> {
+    return this.transport.json({ method: "POST", path: path`/v1/properties/${hotelId}/blocks/${blockId}/release`, takesKey: true }, options);
+  }
+
+  /**
+   * List the reservations of a block.
+   *
+   * The oldest first, also cancelled ones, but without holds that have ended. A page can be short and still have a next page.
+   *
+   * Scope: `reservations:read` or `desk:write` or `billing:write` or `refunds:write` or `exports:read` or `hotel:manage`.
+   */
+  listBlockReservations(hotelId: string, blockId: string, query?: types.ListBlockReservationsQuery, options?: CallOptions): Pages<types.ReservationPage> {
+    return this.transport.pages({ method: "GET", path: path`/v1/properties/${hotelId}/blocks/${blockId}/reservations`, query }, options);
+  }
+
+  /**
+   * Book a rooming list.
+   *
+   * Each row becomes a confirmed reservation of one room, with the columns `name`, or `first_name` and `last_name`, and optionally
+   * `email`, `phone`, `check_in`, `check_out`, `room_type`, `adults`, `children` and `requests`. The block provides the dates and
+   * the room type that a row lacks. Guests with an address are mailed their confirmation. A list with an error changes nothing.
+   *
+   * Scope: `desk:write` or `hotel:manage`.
+   */
+  importRoomingList(hotelId: string, blockId: string, body: types.RoomingList, query?: types.ImportRoomingListQuery, options?: CallOptions & KeyOption): Promise<types.RoomingListResult> {
+    return this.transport.json({ method: "POST", path: path`/v1/properties/${hotelId}/blocks/${blockId}/rooming-list`, body, query, takesKey: true }, options);
   }
 
   /**
@@ -1169,14 +1250,162 @@ export class PropertiesResource extends Resource {
   }
 
   /**
+   * List the companies.
+   *
+   * By name, including those that are not active.
+   *
+   * Scope: `invoices:read` or `reservations:read` or `desk:write` or `billing:write` or `refunds:write` or `books:read` or `exports:read` or `hotel:manage`.
+   */
+  listCompanies(hotelId: string, query?: types.ListCompaniesQuery, options?: CallOptions): Pages<types.CompanyPage> {
+    return this.transport.pages({ method: "GET", path: path`/v1/properties/${hotelId}/companies`, query }, options);
+  }
+
+  /**
+   * Add a company.
+   *
+   * By default it pays the rooms of its reservations, within 30 days of an invoice, and gets no commission.
+   *
+   * Scope: `billing:write` or `hotel:manage`.
+   */
+  createCompany(hotelId: string, body: types.CompanyCreate, options?: CallOptions & KeyOption): Promise<types.Company> {
+    return this.transport.json({ method: "POST", path: path`/v1/properties/${hotelId}/companies`, body, takesKey: true }, options);
+  }
+
+  /**
+   * Get a company.
+   *
+   * Its details and its terms. Its account is a resource of its own.
+   *
+   * Scope: `invoices:read` or `reservations:read` or `desk:write` or `billing:write` or `refunds:write` or `books:read` or `exports:read` or `hotel:manage`.
+   */
+  getCompany(hotelId: string, companyId: string, options?: CallOptions): Promise<types.Company> {
+    return this.transport.json({ method: "GET", path: path`/v1/properties/${hotelId}/companies/${companyId}` }, options);
+  }
+
+  /**
+   * Change a company.
+   *
+   * Its reservations keep their prices, payers and commission, and its invoices their address. A company cannot be deleted: set
+   * `active` to false.
+   *
+   * Scope: `billing:write` or `hotel:manage`.
+   */
+  updateCompany(hotelId: string, companyId: string, body: types.CompanyUpdate, options?: CallOptions & MatchOption): Promise<types.Company> {
+    return this.transport.json({ method: "PATCH", path: path`/v1/properties/${hotelId}/companies/${companyId}`, body }, options);
+  }
+
+  /**
+   * Get the account of a company.
+   *
+   * Its open items by age, and the reservations with charges that are on no invoice.
+   *
+   * Scope: `invoices:read` or `billing:write` or `books:read` or `exports:read` or `hotel:manage`.
+   */
+  getCompanyAccount(hotelId: string, companyId: string, options?: CallOptions): Promise<types.CompanyAccount> {
+    return this.transport.json({ method: "GET", path: path`/v1/properties/${hotelId}/companies/${companyId}/account` }, options);
+  }
+
+  /**
+   * Get the commission of a company.
+   *
+   * It is earned on the nights of a period that are over, in rooms that were checked in, whoever pays them. It is not posted to the
+   * account. 422 for more than 5,000 reservations.
+   *
+   * Scope: `invoices:read` or `billing:write` or `books:read` or `exports:read` or `hotel:manage`.
+   */
+  getCompanyCommission(hotelId: string, companyId: string, query: types.GetCompanyCommissionQuery, options?: CallOptions): Promise<types.CompanyCommission> {
+    return this.transport.json({ method: "GET", path: path`/v1/properties/${hotelId}/companies/${companyId}/commission`, query }, options);
+  }
+
+  /**
+   * Get an entry of an account.
+   *
+   * An invoice, a credit note, a payment or a reversal, with its open amount and its allocations.
+   *
+   * Scope: `invoices:read` or `billing:write` or `books:read` or `exports:read` or `hotel:manage`.
+   */
+  getCompanyEntry(hotelId: string, companyId: string, entryNumber: number, options?: CallOptions): Promise<types.CompanyEntry> {
+    return this.transport.json({ method: "GET", path: path`/v1/properties/${hotelId}/companies/${companyId}/entries/${entryNumber}` }, options);
+  }
+
+  /**
+   * Settle invoices with the credit of a payment.
+   *
+   * Returns the payment; 409 if it has no credit, or no invoice is open. A new invoice takes credit by itself.
+   *
+   * Scope: `billing:write` or `hotel:manage`.
+   */
+  allocateCompanyPayment(hotelId: string, companyId: string, entryNumber: number, body: types.CompanyPaymentAllocate, options?: CallOptions & KeyOption): Promise<types.CompanyEntry> {
+    return this.transport.json({ method: "POST", path: path`/v1/properties/${hotelId}/companies/${companyId}/entries/${entryNumber}/allocate`, body, takesKey: true }, options);
+  }
+
+  /**
+   * Reverse a payment of a company.
+   *
+   * For a payment that was recorded by mistake: no money moves, and its invoices are open again. Returns the reversal. Repeating it
+   * changes nothing.
+   *
+   * Scope: `billing:write` or `hotel:manage`.
+   */
+  reverseCompanyPayment(hotelId: string, companyId: string, entryNumber: number, options?: CallOptions & KeyOption): Promise<types.CompanyEntry> {
+    return this.transport.json({ method: "POST", path: path`/v1/properties/${hotelId}/companies/${companyId}/entries/${entryNumber}/reverse`, takesKey: true }, options);
+  }
+
+  /**
+   * Invoice a company.
+   *
+   * One invoice for all its charges until a date that are on none, in the property's series of invoices. It is due after the company's
+   * `payment_days`, and takes the company's credit as paid. It holds the earliest 1,000 reservations; if it is `incomplete`, ask again.
+   *
+   * Scope: `billing:write` or `hotel:manage`.
+   */
+  createCompanyInvoice(hotelId: string, companyId: string, body: types.CompanyInvoiceCreate, options?: CallOptions & KeyOption): Promise<types.Invoice> {
+    return this.transport.json({ method: "POST", path: path`/v1/properties/${hotelId}/companies/${companyId}/invoices`, body, takesKey: true }, options);
+  }
+
+  /**
+   * Record a payment of a company.
+   *
+   * It belongs to no reservation, and settles up to 200 invoices: those that it names, or else the oldest. The rest stays as credit.
+   *
+   * Scope: `billing:write` or `hotel:manage`.
+   */
+  createCompanyPayment(hotelId: string, companyId: string, body: types.CompanyPaymentCreate, options?: CallOptions & KeyOption): Promise<types.CompanyEntry> {
+    return this.transport.json({ method: "POST", path: path`/v1/properties/${hotelId}/companies/${companyId}/payments`, body, takesKey: true }, options);
+  }
+
+  /**
+   * Get the statement of a company.
+   *
+   * The opening balance, the invoices, credit notes and payments of a period, and the closing balance; 422 for more than 5,000 entries.
+   *
+   * Scope: `invoices:read` or `billing:write` or `books:read` or `exports:read` or `hotel:manage`.
+   */
+  getCompanyStatement(hotelId: string, companyId: string, query: types.GetCompanyStatementQuery, options?: CallOptions): Promise<types.CompanyStatement> {
+    return this.transport.json({ method: "GET", path: path`/v1/properties/${hotelId}/companies/${companyId}/statement`, query }, options);
+  }
+
+  /**
    * List the departures of a date.
    *
-   * Reservations with this date of departure, early departures included.
+   * The stays with this date of departure, one for each room. Early departures are included.
    *
    * Scope: `reservations:read` or `desk:write` or `billing:write` or `refunds:write` or `exports:read` or `hotel:manage`.
    */
-  listDepartures(hotelId: string, query: types.ListDeparturesQuery, options?: CallOptions): Pages<types.ReservationPage> {
+  listDepartures(hotelId: string, query: types.ListDeparturesQuery, options?: CallOptions): Pages<types.HotelStayPage> {
     return this.transport.pages({ method: "GET", path: path`/v1/properties/${hotelId}/departures`, query }, options);
+  }
+
+  /**
+   * List unpaid deposits.
+   *
+   * Confirmed reservations with a `payment.deposit`, by its due date. Record a transfer with `POST /v1/payments`, its `amount` and
+   * the payment method `bank_transfer`. An overdue deposit cancels nothing.
+   *
+   * Scope: `reservations:read` or `desk:write` or `billing:write` or `refunds:write` or `exports:read` or `hotel:manage`.
+   */
+  listDeposits(hotelId: string, query?: types.ListDepositsQuery, options?: CallOptions): Pages<types.ReservationPage> {
+    return this.transport.pages({ method: "GET", path: path`/v1/properties/${hotelId}/deposits`, query }, options);
   }
 
   /**
@@ -1350,14 +1579,116 @@ export class PropertiesResource extends Resource {
   }
 
   /**
-   * List the in-house guests of a date.
+   * List or find guests.
    *
-   * For today, the guests who are checked in now: with those who leave today or stay past their departure, and without those who
-   * have not arrived. For another date, the reservations whose stay includes its night.
+   * Without `q`, all guests by name. A search reads a bounded part of the index for each page, so a page
+   * can be short, even empty, and still have a next page.
    *
    * Scope: `reservations:read` or `desk:write` or `billing:write` or `refunds:write` or `exports:read` or `hotel:manage`.
    */
-  listInHouse(hotelId: string, query: types.ListInHouseQuery, options?: CallOptions): Pages<types.ReservationPage> {
+  listGuests(hotelId: string, query?: types.ListGuestsQuery, options?: CallOptions): Pages<types.GuestItemPage> {
+    return this.transport.pages({ method: "GET", path: path`/v1/properties/${hotelId}/guests`, query }, options);
+  }
+
+  /**
+   * Add a guest.
+   *
+   * For a guest who has no reservation yet. A reservation gets its record by itself when it is confirmed.
+   *
+   * Scope: `desk:write` or `hotel:manage`.
+   */
+  createGuest(hotelId: string, body: types.GuestRecordCreate, options?: CallOptions & KeyOption): Promise<types.GuestRecord> {
+    return this.transport.json({ method: "POST", path: path`/v1/properties/${hotelId}/guests`, body, takesKey: true }, options);
+  }
+
+  /**
+   * Get a guest.
+   *
+   * The id of a record that was merged into another one returns that one, with its own `id`.
+   *
+   * Scope: `reservations:read` or `desk:write` or `billing:write` or `refunds:write` or `exports:read` or `hotel:manage`.
+   */
+  getGuest(hotelId: string, guestId: string, options?: CallOptions): Promise<types.GuestRecord> {
+    return this.transport.json({ method: "GET", path: path`/v1/properties/${hotelId}/guests/${guestId}` }, options);
+  }
+
+  /**
+   * Change a guest.
+   *
+   * The guest's reservations keep their own contact details, to which their mails are sent.
+   *
+   * Scope: `desk:write` or `hotel:manage`.
+   */
+  updateGuest(hotelId: string, guestId: string, body: types.GuestRecordUpdate, options?: CallOptions & MatchOption): Promise<types.GuestRecord> {
+    return this.transport.json({ method: "PATCH", path: path`/v1/properties/${hotelId}/guests/${guestId}`, body }, options);
+  }
+
+  /**
+   * Merge a duplicate into a guest.
+   *
+   * The reservations and notes of the duplicate move to the guest, whose details keep their values and get those that they lack.
+   * The id of the duplicate then stands for the guest. It cannot be undone, and repeating it changes nothing. 422 if the duplicate
+   * has more than 200 reservations: merge the other way round.
+   *
+   * Scope: `desk:write` or `hotel:manage`.
+   */
+  mergeGuests(hotelId: string, guestId: string, body: types.GuestMerge, options?: CallOptions & KeyOption & MatchOption): Promise<types.GuestRecord> {
+    return this.transport.json({ method: "POST", path: path`/v1/properties/${hotelId}/guests/${guestId}/merge`, body, takesKey: true }, options);
+  }
+
+  /**
+   * List the notes about a guest.
+   *
+   * The oldest first.
+   *
+   * Scope: `reservations:read` or `desk:write` or `billing:write` or `refunds:write` or `exports:read` or `hotel:manage`.
+   */
+  listGuestNotes(hotelId: string, guestId: string, query?: types.ListGuestNotesQuery, options?: CallOptions): Pages<types.GuestNotePage> {
+    return this.transport.pages({ method: "GET", path: path`/v1/properties/${hotelId}/guests/${guestId}/notes`, query }, options);
+  }
+
+  /**
+   * Add a note about a guest.
+   *
+   * Staff sees it with each of the guest's reservations. A guest has at most 100 notes.
+   *
+   * Scope: `desk:write` or `hotel:manage`.
+   */
+  createGuestNote(hotelId: string, guestId: string, body: types.NoteCreate, options?: CallOptions & KeyOption & MatchOption): Promise<types.GuestNote> {
+    return this.transport.json({ method: "POST", path: path`/v1/properties/${hotelId}/guests/${guestId}/notes`, body, takesKey: true }, options);
+  }
+
+  /**
+   * Remove a note about a guest.
+   *
+   * Repeating it changes nothing.
+   *
+   * Scope: `desk:write` or `hotel:manage`.
+   */
+  deleteGuestNote(hotelId: string, guestId: string, noteId: string, options?: CallOptions & MatchOption): Promise<void> {
+    return this.transport.empty({ method: "DELETE", path: path`/v1/properties/${hotelId}/guests/${guestId}/notes/${noteId}` }, options);
+  }
+
+  /**
+   * List the reservations of a guest.
+   *
+   * Those that the guest has made or has a room in, the latest check-out first.
+   *
+   * Scope: `reservations:read` or `desk:write` or `billing:write` or `refunds:write` or `exports:read` or `hotel:manage`.
+   */
+  listGuestReservations(hotelId: string, guestId: string, query?: types.ListGuestReservationsQuery, options?: CallOptions): Pages<types.ReservationPage> {
+    return this.transport.pages({ method: "GET", path: path`/v1/properties/${hotelId}/guests/${guestId}/reservations`, query }, options);
+  }
+
+  /**
+   * List the in-house guests of a date.
+   *
+   * For today, the stays that are checked in now: with those who leave today or stay past their departure, and without those who
+   * have not arrived. For another date, the stays that include its night.
+   *
+   * Scope: `reservations:read` or `desk:write` or `billing:write` or `refunds:write` or `exports:read` or `hotel:manage`.
+   */
+  listInHouse(hotelId: string, query: types.ListInHouseQuery, options?: CallOptions): Pages<types.HotelStayPage> {
     return this.transport.pages({ method: "GET", path: path`/v1/properties/${hotelId}/in-house`, query }, options);
   }
 
@@ -1407,15 +1738,26 @@ export class PropertiesResource extends Resource {
   }
 
   /**
-   * List overdue arrivals.
+   * List open options.
    *
-   * For the night audit: confirmed reservations with a check-in in the 60 days before the date whose guests are neither
-   * checked in nor marked as no-shows. They stay confirmed until staff checks them in or, after the stay, out, marks them as
-   * no-shows, or cancels them.
+   * The holds that staff has made with `option_until`, by that date. Confirm one to accept it for the guest, and cancel it to
+   * release its rooms.
    *
    * Scope: `reservations:read` or `desk:write` or `billing:write` or `refunds:write` or `exports:read` or `hotel:manage`.
    */
-  listOverdueArrivals(hotelId: string, query: types.ListOverdueArrivalsQuery, options?: CallOptions): Pages<types.ReservationPage> {
+  listOptions(hotelId: string, query?: types.ListOptionsQuery, options?: CallOptions): Pages<types.ReservationPage> {
+    return this.transport.pages({ method: "GET", path: path`/v1/properties/${hotelId}/options`, query }, options);
+  }
+
+  /**
+   * List overdue arrivals.
+   *
+   * For the night audit: the stays with a check-in in the 60 days before the date that are still expected. They stay so until
+   * staff checks them in or, after their last night, out, marks them as no-shows, or cancels them.
+   *
+   * Scope: `reservations:read` or `desk:write` or `billing:write` or `refunds:write` or `exports:read` or `hotel:manage`.
+   */
+  listOverdueArrivals(hotelId: string, query: types.ListOverdueArrivalsQuery, options?: CallOptions): Pages<types.HotelStayPage> {
     return this.transport.pages({ method: "GET", path: path`/v1/properties/${hotelId}/overdue-arrivals`, query }, options);
   }
 
@@ -1542,6 +1884,18 @@ export class PropertiesResource extends Resource {
   }
 
   /**
+   * List the guest register.
+   *
+   * The registered stays that begin in a period of at most two years, by their date of arrival. Stays that were cancelled or did not
+   * come have no entry. With `Accept: text/csv` it is one file for the whole period, with a row for each person.
+   *
+   * Scope: `desk:write` or `exports:read` or `hotel:manage`.
+   */
+  listRegister(hotelId: string, query: types.ListRegisterQuery, options?: CallOptions): Pages<types.RegisterEntryPage> {
+    return this.transport.pages({ method: "GET", path: path`/v1/properties/${hotelId}/register`, query }, options);
+  }
+
+  /**
    * Get occupancy and revenue by day.
    *
    * At most 732 days, past or future, on one page. With `Accept: text/csv`, amounts have decimals.
@@ -1550,6 +1904,17 @@ export class PropertiesResource extends Resource {
    */
   getPerformanceReport(hotelId: string, query: types.GetPerformanceReportQuery, options?: CallOptions): Pages<types.PerformanceDayPage> {
     return this.transport.pages({ method: "GET", path: path`/v1/properties/${hotelId}/reports/performance`, query }, options);
+  }
+
+  /**
+   * Get the open items of all companies.
+   *
+   * By the days since their invoices were due, for each company and in total.
+   *
+   * Scope: `invoices:read` or `billing:write` or `books:read` or `exports:read` or `hotel:manage`.
+   */
+  getReceivablesReport(hotelId: string, options?: CallOptions): Promise<types.ReceivablesReport> {
+    return this.transport.json({ method: "GET", path: path`/v1/properties/${hotelId}/reports/receivables` }, options);
   }
 
   /**
@@ -1576,10 +1941,22 @@ export class PropertiesResource extends Resource {
   }
 
   /**
+   * List the reservations of a property.
+   *
+   * All that were confirmed: by check-in date, or with `date_type=booking` in the order of their creation. A page can be short,
+   * even empty, and still have a next page. With `Accept: text/csv` it is one file with all that match, and a row for each.
+   *
+   * Scope: `reservations:read` or `desk:write` or `billing:write` or `refunds:write` or `exports:read` or `hotel:manage`.
+   */
+  listReservations(hotelId: string, query?: types.ListPropertyReservationsQuery, options?: CallOptions): Pages<types.ReservationPage> {
+    return this.transport.pages({ method: "GET", path: path`/v1/properties/${hotelId}/reservations`, query }, options);
+  }
+
+  /**
    * Book for a guest.
    *
-   * For staff, by phone or at the desk. The reservation belongs to the hotel. A guest who pays at the hotel is booked at once;
-   * record the payment with `POST /v1/payments` and the payment method `cash`, `card_terminal` or `bank_transfer`. Refused like other
+   * For staff, by phone or at the desk. The reservation belongs to the hotel, and has the deposit and the fees of its rate plan
+   * unless the request names others. Record a payment with `POST /v1/payments` and the payment method `cash`, `card_terminal` or `bank_transfer`. Refused like other
    * reservations: 409 `sold-out`, `stop-sell`, `stay-restricted` or `inactive`, 410 `offer-expired`.
    *
    * Scope: `desk:write` or `hotel:manage`.
@@ -1879,6 +2256,18 @@ export class PropertiesResource extends Resource {
   }
 
   /**
+   * List stays by status and room.
+   *
+   * One item for each room. A [till](/docs/guides/tills) finds the guest of a room with it, and charges the stay by its `id` and
+   * `reservation_id`. With `folio:write` alone, only stays that are in house can be listed, without their dates and amounts.
+   *
+   * Scope: `folio:write` or `reservations:read` or `desk:write` or `billing:write` or `refunds:write` or `exports:read` or `hotel:manage`.
+   */
+  listStays(hotelId: string, query?: types.ListStaysQuery, options?: CallOptions): Pages<types.HotelStayPage> {
+    return this.transport.pages({ method: "GET", path: path`/v1/properties/${hotelId}/stays`, query }, options);
+  }
+
+  /**
    * Get the tape chart.
    *
    * The confirmed stays of at most 62 nights, in their rooms.
@@ -2036,7 +2425,7 @@ export class ReservationsResource extends Resource {
   /**
    * Check a guest in.
    *
-   * Allowed from the beginning of the check-in date to 11:00 on the check-out date, the hotel's local time; otherwise 409
+   * Checks in all rooms whose time has come: from the beginning of their check-in date to 11:00 on their check-out date, the hotel's local time; otherwise 409
    * `wrong-day` with `from` and `until`. `warnings` says if a room is dirty, still occupied or missing.
    *
    * Scope: `desk:write` or `hotel:manage`.
@@ -2060,7 +2449,7 @@ export class ReservationsResource extends Resource {
   /**
    * Check a guest out.
    *
-   * Before the last night it is an early departure: the nights from `departed_on` on are released and taken off the folio,
+   * Checks out all rooms that are in house. Before the last night it is an early departure: the nights from `departed_on` on are released and taken off the folio,
    * with their tourist taxes. They incur the fee of the cancellation policy, unless the body sets another. The rest is refunded
    * at the end of the hotel's day. After the stay, a confirmed reservation can be checked
    * out too: its check-in was not recorded. `warnings` has `open_balance` if an amount is still due. A guest who is still checked in after
@@ -2073,12 +2462,37 @@ export class ReservationsResource extends Resource {
   }
 
   /**
+   * Remove the company of a reservation.
+   *
+   * The company's charges that are on no invoice move to the booker. Repeating it changes nothing.
+   *
+   * Scope: `desk:write` or `hotel:manage`.
+   */
+  removeCompany(reservationId: string, options?: CallOptions & MatchOption): Promise<void> {
+    return this.transport.empty({ method: "DELETE", path: path`/v1/reservations/${reservationId}/company` }, options);
+  }
+
+  /**
+   * Set the company of a reservation.
+   *
+   * For a reservation that was confirmed. Its prices stay. Its charges that are on no invoice move to the company's account or back,
+   * as `pays` states, and so do later ones. Nothing is refunded. A new company brings its present commission.
+   *
+   * Scope: `desk:write` or `hotel:manage`.
+   */
+  setCompany(reservationId: string, body: types.ReservationCompanyCreate, options?: CallOptions & MatchOption): Promise<types.Reservation> {
+    return this.transport.json({ method: "PUT", path: path`/v1/reservations/${reservationId}/company`, body }, options);
+  }
+
+  /**
    * Confirm a reservation without a payment.
    *
    * For a hold for which nothing is due now. 409 `payment-required` if it needs a payment or a card, by its rate plan or because a
    * limit of unpaid bookings is reached. Unless it is the verified address of the user's account, the guest is mailed a code, at most once a minute: 409
    * `email-code-required`, and 422 for a wrong code. 409 `too-many-holds` if a limit is reached and nothing can be paid.
    * Partners and staff have no limits and need no code. Confirming again returns the same reservation.
+   *
+   * It also accepts an option. If staff confirms one that awaits a payment, that amount becomes a deposit with a due date.
    *
    * Scope: `reservations:write` or `desk:write` or `hotel:manage`.
    */
@@ -2099,10 +2513,22 @@ export class ReservationsResource extends Resource {
   }
 
   /**
+   * Extend an option.
+   *
+   * Gives an open option another last day, and mails the guest the offer again. The due date of its deposit moves with it.
+   * 409 `wrong-status` once it is accepted, released or expired.
+   *
+   * Scope: `desk:write` or `hotel:manage`.
+   */
+  extendOption(reservationId: string, body: types.ReservationExtendOption, options?: CallOptions & KeyOption & MatchOption): Promise<types.Reservation> {
+    return this.transport.json({ method: "POST", path: path`/v1/reservations/${reservationId}/extend-option`, body, takesKey: true }, options);
+  }
+
+  /**
    * Get the folio of a reservation.
    *
    * Its charges, payments and refunds. The folio is empty until the reservation is confirmed. The bearer of the secret link in a
-   * guest's mail needs no token: the link's `key` is enough.
+   * guest's mail needs no token: the link's `key` is enough. Only staff gets the descriptions of the incidentals that other guests pay.
    *
    * Scope: `reservations:read` or `desk:write` or `billing:write` or `refunds:write` or `exports:read` or `hotel:manage`.
    */
@@ -2114,7 +2540,7 @@ export class ReservationsResource extends Resource {
    * Post a line to a folio.
    *
    * A charge or an extra becomes an `incidental`: it is due at the hotel, and is no part of the reservation's `total`. With
-   * `folio:write` alone, only a reservation that is `checked_in` can be charged. With `desk:write`, so can one that is `confirmed` or
+   * `folio:write` alone, only guests who are checked in can be charged. With `desk:write`, so can one that is `confirmed` or
    * `checked_out`. Any other gets 409 `wrong-status`. A discount needs `refunds:write`. A `reference` that you have used with other
    * content gets 409 `line-reference-taken`. `If-Match` and `ETag` have the version of the reservation.
    *
@@ -2138,14 +2564,28 @@ export class ReservationsResource extends Resource {
   }
 
   /**
-   * Get the profile of a reservation's guest.
+   * Move charges to another payer.
    *
-   * The guest's stays at this property, and the notes that were added with `about_guest`.
+   * Each gets a reversal and a copy with `moved_from`. Payments, and charges on a valid invoice, cannot move. A payer who has paid
+   * for the charges is then owed that money: it is refunded only when staff refunds the payment. 409 `not-payable` while a payment
+   * is open. Repeating it changes nothing. `If-Match` and `ETag` have the version of the reservation.
    *
-   * Scope: `reservations:read` or `desk:write` or `billing:write` or `refunds:write` or `exports:read` or `hotel:manage`.
+   * Scope: `billing:write` or `hotel:manage`.
    */
-  getGuestProfile(reservationId: string, options?: CallOptions): Promise<types.GuestProfile> {
-    return this.transport.json({ method: "GET", path: path`/v1/reservations/${reservationId}/guest-profile` }, options);
+  moveFolioLines(reservationId: string, body: types.FolioLinesMove, options?: CallOptions & KeyOption & MatchOption): Promise<types.Folio> {
+    return this.transport.json({ method: "POST", path: path`/v1/reservations/${reservationId}/folio/move-lines`, body, takesKey: true }, options);
+  }
+
+  /**
+   * Set the payers of new charges.
+   *
+   * For example, the booker pays the rooms, and each guest their own minibar. With `move_lines`, the charges so far are moved as by
+   * `moveFolioLines`. `If-Match` and `ETag` have the version of the reservation.
+   *
+   * Scope: `billing:write` or `hotel:manage`.
+   */
+  setFolioRouting(reservationId: string, body: types.FolioRoutingCreate, options?: CallOptions & MatchOption): Promise<types.Folio> {
+    return this.transport.json({ method: "PUT", path: path`/v1/reservations/${reservationId}/folio/routing`, body }, options);
   }
 
   /**
@@ -2173,7 +2613,7 @@ export class ReservationsResource extends Resource {
   /**
    * Issue an invoice.
    *
-   * To split a bill, name the `lines` that a company pays. An open amount is then neither asked of the guest nor charged to the saved
+   * It has the charges of one `payer`, or some of them. With days to pay, its open amount is neither asked of the guest nor charged to the saved
    * card; record its `bank_transfer` with `POST /v1/payments`. The property needs a `vat_id`.
    *
    * Scope: `billing:write` or `hotel:manage`.
@@ -2221,7 +2661,7 @@ export class ReservationsResource extends Resource {
   /**
    * Mark a reservation as a no-show.
    *
-   * Allowed from the time of the check-in date at which check-in begins. Incurs the cancellation fee at that time, and
+   * For all rooms that are still expected, from the time of their check-in date at which check-in begins. Incurs the cancellation fee at that time, and
    * releases the rooms. The rest is refunded at the end of the day, because until then the no-show can be undone.
    *
    * Scope: `desk:write` or `hotel:manage`.
@@ -2242,17 +2682,6 @@ export class ReservationsResource extends Resource {
   }
 
   /**
-   * Remove a note about a guest.
-   *
-   * Repeating it changes nothing.
-   *
-   * Scope: `desk:write` or `hotel:manage`.
-   */
-  deleteGuestNote(reservationId: string, noteId: string, options?: CallOptions & MatchOption): Promise<void> {
-    return this.transport.empty({ method: "DELETE", path: path`/v1/reservations/${reservationId}/notes/${noteId}` }, options);
-  }
-
-  /**
    * Mail the guest a payment link.
    *
    * At most once a minute. Until it is paid, the reservation has a `payment.request`. 409 `not-payable` if nothing is due or a
@@ -2262,28 +2691,6 @@ export class ReservationsResource extends Resource {
    */
   sendPaymentLink(reservationId: string, body?: types.PaymentLinkCreate, options?: CallOptions & KeyOption & MatchOption): Promise<types.Reservation> {
     return this.transport.json({ method: "POST", path: path`/v1/reservations/${reservationId}/payment-link`, body, takesKey: true }, options);
-  }
-
-  /**
-   * Get the registration form.
-   *
-   * 404 until the guest has checked in online, or staff has entered it.
-   *
-   * Scope: `reservations:read` or `desk:write` or `billing:write` or `refunds:write` or `exports:read` or `hotel:manage`.
-   */
-  getRegistration(reservationId: string, options?: CallOptions): Promise<types.RegistrationForm> {
-    return this.transport.json({ method: "GET", path: path`/v1/reservations/${reservationId}/registration` }, options);
-  }
-
-  /**
-   * Fill in the registration form.
-   *
-   * Replaces the earlier one. Possible from the confirmation until check-out.
-   *
-   * Scope: `reservations:write` or `desk:write` or `hotel:manage`.
-   */
-  setRegistration(reservationId: string, body: types.RegistrationForm, options?: CallOptions & MatchOption): Promise<types.RegistrationForm> {
-    return this.transport.json({ method: "PUT", path: path`/v1/reservations/${reservationId}/registration`, body }, options);
   }
 
   /**
@@ -2310,6 +2717,20 @@ export class ReservationsResource extends Resource {
   }
 
   /**
+   * Add rooms.
+   *
+   * For staff: adds rooms of any type and dates to a reservation that is confirmed or checked in. They have the price and the terms
+   * of their offer, and are the last of `stays`; the other rooms stay as they are. No payment is awaited. A reservation has up to 50
+   * rooms within 60 nights (422). 409 `sold-out`, `stop-sell` or `stay-restricted`, 410 `offer-expired`. Repeating it adds nothing,
+   * unless `If-Match` has the present version.
+   *
+   * Scope: `desk:write` or `hotel:manage`.
+   */
+  addStays(reservationId: string, body: types.ReservationStaysCreate, options?: CallOptions & KeyOption & MatchOption): Promise<types.Reservation> {
+    return this.transport.json({ method: "POST", path: path`/v1/reservations/${reservationId}/stays`, body, takesKey: true }, options);
+  }
+
+  /**
    * Cancel one room.
    *
    * The other rooms stay as they are, and extras for each person follow the guests who are left. `change` in the response shows
@@ -2320,6 +2741,99 @@ export class ReservationsResource extends Resource {
    */
   cancelStay(reservationId: string, stayId: string, body?: types.StayCancel, query?: types.CancelStayQuery, options?: CallOptions & KeyOption & MatchOption): Promise<types.Reservation> {
     return this.transport.json({ method: "POST", path: path`/v1/reservations/${reservationId}/stays/${stayId}/cancel`, body, query, takesKey: true }, options);
+  }
+
+  /**
+   * Undo the check-in of one room.
+   *
+   * Like `undoCheckIn`: the room is expected again.
+   *
+   * Scope: `desk:write` or `hotel:manage`.
+   */
+  undoStayCheckIn(reservationId: string, stayId: string, options?: CallOptions & MatchOption): Promise<types.Reservation> {
+    return this.transport.json({ method: "DELETE", path: path`/v1/reservations/${reservationId}/stays/${stayId}/check-in` }, options);
+  }
+
+  /**
+   * Check one room in.
+   *
+   * Like `checkIn`, and the other rooms stay as they are. 409 `wrong-status` with the `stay_status` if the room is not expected.
+   *
+   * Scope: `desk:write` or `hotel:manage`.
+   */
+  checkInStay(reservationId: string, stayId: string, options?: CallOptions & KeyOption & MatchOption): Promise<types.Reservation> {
+    return this.transport.json({ method: "POST", path: path`/v1/reservations/${reservationId}/stays/${stayId}/check-in`, takesKey: true }, options);
+  }
+
+  /**
+   * Undo the check-out of one room.
+   *
+   * Like `undoCheckOut`. Rooms that were checked out together return together if that has changed a charge of the whole booking,
+   * such as a discount.
+   *
+   * Scope: `desk:write` or `hotel:manage`.
+   */
+  undoStayCheckOut(reservationId: string, stayId: string, options?: CallOptions & MatchOption): Promise<types.Reservation> {
+    return this.transport.json({ method: "DELETE", path: path`/v1/reservations/${reservationId}/stays/${stayId}/check-out` }, options);
+  }
+
+  /**
+   * Check one room out.
+   *
+   * Like `checkOut`, and the other rooms stay as they are. An early departure releases the nights of this room, and has the fee of
+   * its own cancellation policy.
+   *
+   * Scope: `desk:write` or `hotel:manage`.
+   */
+  checkOutStay(reservationId: string, stayId: string, body?: types.ReservationCheckOut, query?: types.CheckOutStayQuery, options?: CallOptions & KeyOption & MatchOption): Promise<types.Reservation> {
+    return this.transport.json({ method: "POST", path: path`/v1/reservations/${reservationId}/stays/${stayId}/check-out`, body, query, takesKey: true }, options);
+  }
+
+  /**
+   * Undo the no-show of one room.
+   *
+   * Like `undoNoShow`. Rooms that were marked together return together if that has changed a charge of the whole booking, such as
+   * a discount.
+   *
+   * Scope: `desk:write` or `hotel:manage`.
+   */
+  undoStayNoShow(reservationId: string, stayId: string, options?: CallOptions & MatchOption): Promise<types.Reservation> {
+    return this.transport.json({ method: "DELETE", path: path`/v1/reservations/${reservationId}/stays/${stayId}/no-show` }, options);
+  }
+
+  /**
+   * Mark one room as a no-show.
+   *
+   * Like `noShow`, and the other rooms stay as they are. It has the fee of its own cancellation policy.
+   *
+   * Scope: `desk:write` or `hotel:manage`.
+   */
+  noShowStay(reservationId: string, stayId: string, options?: CallOptions & KeyOption & MatchOption): Promise<types.Reservation> {
+    return this.transport.json({ method: "POST", path: path`/v1/reservations/${reservationId}/stays/${stayId}/no-show`, takesKey: true }, options);
+  }
+
+  /**
+   * Get the registration form of a stay.
+   *
+   * 404 until the guest has checked in online or staff has entered it, and after its retention. The `ETag` is the version of the
+   * reservation.
+   *
+   * Scope: `reservations:read` or `desk:write` or `billing:write` or `refunds:write` or `exports:read` or `hotel:manage`.
+   */
+  getRegistration(reservationId: string, stayId: string, options?: CallOptions): Promise<types.RegistrationForm> {
+    return this.transport.json({ method: "GET", path: path`/v1/reservations/${reservationId}/stays/${stayId}/registration` }, options);
+  }
+
+  /**
+   * Fill in the registration form of a stay.
+   *
+   * Enters the people of one room into the guest register, in place of earlier ones. The guest can from the confirmation until the
+   * room is checked in, and staff also later.
+   *
+   * Scope: `reservations:write` or `desk:write` or `hotel:manage`.
+   */
+  setRegistration(reservationId: string, stayId: string, body: types.RegistrationForm, options?: CallOptions & MatchOption): Promise<types.RegistrationForm> {
+    return this.transport.json({ method: "PUT", path: path`/v1/reservations/${reservationId}/stays/${stayId}/registration`, body }, options);
   }
 
   /**

@@ -212,6 +212,225 @@ export type Balance = {
 export type Bed = 'king' | 'queen' | 'double' | 'single' | 'bunk' | 'sofa' | (string & {});
 
 /**
+ * Rooms that are set aside for a group.
+ *
+ * - `company_pays`: The charges that go to the organiser; by default as for its other bookings. A change applies to later pick-ups.
+ */
+export type Block = {
+    /**
+     * The hotel's page with the block's dates and rooms, for its guests.
+     */
+    booking_url: string;
+    /**
+     * The organiser.
+     */
+    company_id?: string;
+    company_pays?: CompanyPays;
+    /**
+     * When it was created.
+     */
+    created_at: string;
+    /**
+     * The currency of the agreed prices.
+     */
+    currency: string;
+    /**
+     * When this business day ends, the rooms that are not picked up go back on sale. A new date sets them aside again.
+     */
+    cut_off: string;
+    /**
+     * The property.
+     */
+    hotel_id: string;
+    /**
+     * Its id.
+     */
+    id: string;
+    /**
+     * The name of the group or the event. Guests who open the booking link see it.
+     */
+    name: string;
+    /**
+     * The pick-up, by room type and night.
+     */
+    nights: Array<BlockNight>;
+    /**
+     * The code with which guests and partners book from it. It works until the block is released or cancelled.
+     */
+    promo_code: string;
+    /**
+     * When its remaining rooms went back on sale.
+     */
+    released_at?: string;
+    /**
+     * The rooms, within 60 nights. Entries for the same room type and night add up.
+     */
+    rooms: Array<BlockRooms>;
+    status: BlockStatus;
+    /**
+     * When it was last changed or released. A pick-up does not count.
+     */
+    updated_at: string;
+};
+
+/**
+ * Rooms that are set aside for a group.
+ *
+ * - `company_pays`: The charges that go to the organiser; by default as for its other bookings. A change applies to later pick-ups.
+ */
+export type BlockCreate = {
+    /**
+     * The organiser.
+     */
+    company_id?: string;
+    company_pays?: CompanyPays;
+    /**
+     * When this business day ends, the rooms that are not picked up go back on sale. A new date sets them aside again.
+     */
+    cut_off: string;
+    /**
+     * The name of the group or the event. Guests who open the booking link see it.
+     */
+    name: string;
+    /**
+     * The rooms, within 60 nights. Entries for the same room type and night add up.
+     */
+    rooms: Array<BlockRoomsCreate>;
+    status: BlockStatus;
+};
+
+/**
+ * The pick-up of a room type on one night.
+ */
+export type BlockNight = {
+    /**
+     * The date on which the night begins.
+     */
+    date: string;
+    /**
+     * The number of rooms that its reservations hold or have booked. Those beyond `rooms` came from general inventory.
+     */
+    picked_up: number;
+    /**
+     * The room type.
+     */
+    room_type_id: string;
+    /**
+     * The number of rooms in the block.
+     */
+    rooms: number;
+    /**
+     * The number of rooms that can still be picked up; 0 after the release.
+     */
+    rooms_left: number;
+};
+
+/**
+ * One page of a list.
+ */
+export type BlockPage = {
+    /**
+     * The items of this page.
+     */
+    items: Array<Block>;
+    /**
+     * The cursor of the next page; null after the last page.
+     */
+    next_cursor: string | null;
+    /**
+     * Present if shards did not answer, whose items are therefore missing: `reservations/3`. To get all items, list again later, from the first page.
+     */
+    unreachable?: Array<string>;
+};
+
+/**
+ * Rooms of one type for some nights, at one rate.
+ */
+export type BlockRooms = {
+    /**
+     * The agreed price of a room for each of these nights, for any number of guests, in minor units. Absent: the rate plan's prices.
+     */
+    amount?: number;
+    /**
+     * The first night.
+     */
+    check_in: string;
+    /**
+     * The day after the last night.
+     */
+    check_out: string;
+    /**
+     * The number of rooms.
+     */
+    count: number;
+    /**
+     * The rate plan, which can be a private one. Pick-ups have its meals and its terms.
+     */
+    rate_plan_id: string;
+    /**
+     * The room type of the rate plan.
+     */
+    room_type_id: string;
+};
+
+/**
+ * Rooms of one type for some nights, at one rate.
+ */
+export type BlockRoomsCreate = {
+    /**
+     * The agreed price of a room for each of these nights, for any number of guests, in minor units. Absent: the rate plan's prices.
+     */
+    amount?: number;
+    /**
+     * The first night.
+     */
+    check_in: string;
+    /**
+     * The day after the last night.
+     */
+    check_out: string;
+    /**
+     * The number of rooms.
+     */
+    count: number;
+    /**
+     * The rate plan, which can be a private one. Pick-ups have its meals and its terms.
+     */
+    rate_plan_id: string;
+};
+
+/**
+ * Only a `definite` block takes rooms off sale. A `cancelled` one takes no bookings.
+ */
+export type BlockStatus = 'tentative' | 'definite' | 'cancelled' | (string & {});
+
+/**
+ * Changes. Absent members are unchanged.
+ *
+ * - `company_pays`: The charges that go to the organiser; by default as for its other bookings. A change applies to later pick-ups.
+ */
+export type BlockUpdate = {
+    /**
+     * The organiser.
+     */
+    company_id?: string | null;
+    company_pays?: CompanyPaysOrNull;
+    /**
+     * When this business day ends, the rooms that are not picked up go back on sale. A new date sets them aside again.
+     */
+    cut_off?: string;
+    /**
+     * The name of the group or the event. Guests who open the booking link see it.
+     */
+    name?: string;
+    /**
+     * The rooms, within 60 nights. Entries for the same room type and night add up.
+     */
+    rooms?: Array<BlockRoomsCreate>;
+    status?: BlockStatus;
+};
+
+/**
  * An extra of an offer or a reservation. One whose quantity has changed during the stay is listed once for each period.
  */
 export type BookedExtra = {
@@ -219,6 +438,10 @@ export type BookedExtra = {
      * Its price for all of these, in minor units, without a tax that is added.
      */
     amount: number;
+    /**
+     * True for a compulsory charge, which cannot be removed. Absent for an extra that was chosen.
+     */
+    compulsory?: boolean;
     /**
      * The date of its first charge.
      */
@@ -240,6 +463,11 @@ export type BookedExtra = {
      */
     quantity: number;
 };
+
+/**
+ * The dates of a reservation that a filter applies to.
+ */
+export type BookingDateType = 'arrival' | 'stay' | 'booking';
 
 /**
  * The company or person that an invoice is addressed to.
@@ -410,6 +638,10 @@ export type CalendarFeedPage = {
  */
 export type CalendarNight = {
     /**
+     * The part of `taken` that definite blocks keep for their guests.
+     */
+    blocked: number;
+    /**
      * Whether the day is closed to arrival.
      */
     closed_to_arrival: boolean;
@@ -438,7 +670,7 @@ export type CalendarNight = {
      */
     rooms: number | null;
     /**
-     * The number of rooms that can be sold; 0 while the night is closed.
+     * The number of rooms that can be sold, with the room type's `max_overbooking`; 0 while the night is closed.
      */
     rooms_left: number;
     /**
@@ -446,7 +678,7 @@ export type CalendarNight = {
      */
     stop_sell: boolean;
     /**
-     * The number of rooms held or sold.
+     * The number of rooms held, sold or blocked.
      */
     taken: number;
 };
@@ -1317,6 +1549,470 @@ export type ClusterVacuum = {
 };
 
 /**
+ * A firm, travel agent or tour operator that a property has rates for, bills, or pays commission.
+ *
+ * - `kind`: The kind of its business.
+ * - `pays`: The charges of new reservations that go to its account; by default `room`.
+ */
+export type Company = {
+    /**
+     * Whether it can get new reservations.
+     */
+    active: boolean;
+    /**
+     * Street and number.
+     */
+    address: string;
+    /**
+     * Its order number or cost centre, which its invoices state.
+     */
+    buyer_reference?: string;
+    /**
+     * The city, town or village.
+     */
+    city: string;
+    /**
+     * Its commission on room nights that were stayed, without taxes. A reservation keeps the rate that it was booked with.
+     */
+    commission_percent: number;
+    /**
+     * ISO 3166-1 alpha-2.
+     */
+    country: string;
+    /**
+     * The address of its accounts department. Nothing is mailed to it automatically.
+     */
+    email?: string;
+    /**
+     * The property.
+     */
+    hotel_id: string;
+    /**
+     * `com_…`
+     */
+    id: string;
+    kind: CompanyKind;
+    /**
+     * The language of its invoices (ISO 639-1); by default the property's.
+     */
+    language?: string;
+    /**
+     * The name on its invoices.
+     */
+    name: string;
+    /**
+     * The days from an invoice until it is due.
+     */
+    payment_days: number;
+    pays: CompanyPays;
+    /**
+     * Absent in places that have none.
+     */
+    postcode?: string;
+    /**
+     * The code with which guests book its rate plans. No promotion and no other company of the property has it.
+     */
+    promo_code?: string;
+    /**
+     * Whether bookings by its code are billed as `pays` states. Then whoever knows the code can charge its account.
+     */
+    promo_code_bills_account: boolean;
+    /**
+     * The private rate plans that it can book, besides the public ones.
+     */
+    rate_plan_ids: Array<string>;
+    /**
+     * The VAT id with its country prefix, or another tax number.
+     */
+    vat_id?: string;
+};
+
+/**
+ * The present state of a company's account.
+ *
+ * - `ages`: Its open items by age.
+ * - `uninvoiced_total`: The sum of all charges that are on no invoice, also of nights to come.
+ */
+export type CompanyAccount = {
+    ages: OpenAmounts;
+    /**
+     * The local date today.
+     */
+    date: string;
+    /**
+     * The invoices that are not paid and the payments with credit, the oldest first; at most 5,000.
+     */
+    open_items: Array<CompanyEntry>;
+    /**
+     * The reservations with charges that are on no invoice; the earliest 1,000.
+     */
+    uninvoiced_reservations: Array<UninvoicedReservation>;
+    uninvoiced_total: Balance;
+};
+
+/**
+ * The part of a payment that settles an invoice.
+ *
+ * - `amount`: The part.
+ */
+export type CompanyAllocation = {
+    amount: Money;
+    /**
+     * The `number` of the other entry.
+     */
+    entry_number: number;
+    /**
+     * The invoice.
+     */
+    invoice_id: string;
+};
+
+/**
+ * The room nights of a period that a company's guests have stayed.
+ *
+ * - `commission`: The sum of the commission of all reservations.
+ * - `room_revenue`: Their price without taxes, and before discounts on the folio.
+ */
+export type CompanyCommission = {
+    commission: Balance;
+    /**
+     * The first night.
+     */
+    from: string;
+    /**
+     * By check-out.
+     */
+    reservations: Array<ReservationCommission>;
+    /**
+     * The number of room nights.
+     */
+    room_night_count: number;
+    room_revenue: Balance;
+    /**
+     * The last night, included.
+     */
+    to: string;
+};
+
+/**
+ * A firm, travel agent or tour operator that a property has rates for, bills, or pays commission.
+ *
+ * - `kind`: The kind of its business.
+ * - `pays`: The charges of new reservations that go to its account; by default `room`.
+ */
+export type CompanyCreate = {
+    /**
+     * Whether it can get new reservations.
+     */
+    active?: boolean;
+    /**
+     * Street and number.
+     */
+    address: string;
+    /**
+     * Its order number or cost centre, which its invoices state.
+     */
+    buyer_reference?: string;
+    /**
+     * The city, town or village.
+     */
+    city: string;
+    /**
+     * Its commission on room nights that were stayed, without taxes. A reservation keeps the rate that it was booked with.
+     */
+    commission_percent?: number;
+    /**
+     * ISO 3166-1 alpha-2.
+     */
+    country: string;
+    /**
+     * The address of its accounts department. Nothing is mailed to it automatically.
+     */
+    email?: string;
+    kind?: CompanyKind;
+    /**
+     * The language of its invoices (ISO 639-1); by default the property's.
+     */
+    language?: string;
+    /**
+     * The name on its invoices.
+     */
+    name: string;
+    /**
+     * The days from an invoice until it is due.
+     */
+    payment_days?: number;
+    pays?: CompanyPays;
+    /**
+     * Absent in places that have none.
+     */
+    postcode?: string;
+    /**
+     * The code with which guests book its rate plans. No promotion and no other company of the property has it.
+     */
+    promo_code?: string;
+    /**
+     * Whether bookings by its code are billed as `pays` states. Then whoever knows the code can charge its account.
+     */
+    promo_code_bills_account?: boolean;
+    /**
+     * The private rate plans that it can book, besides the public ones.
+     */
+    rate_plan_ids?: Array<string>;
+    /**
+     * The VAT id with its country prefix, or another tax number.
+     */
+    vat_id?: string;
+};
+
+/**
+ * An entry of a company's account.
+ *
+ * - `amount`: Positive if it raises the company's debt.
+ * - `kind`: The kind of the entry.
+ * - `method`: How a payment was made.
+ * - `open`: The part that is not settled: positive for an invoice, and negative for the credit of a payment.
+ */
+export type CompanyEntry = {
+    /**
+     * Of a payment the invoices that it settles, and of an invoice its payments.
+     */
+    allocations: Array<CompanyAllocation>;
+    amount: Balance;
+    /**
+     * The user or client that posted it.
+     */
+    by: string;
+    /**
+     * The `number` of the entry that has cancelled this one.
+     */
+    cancelled_by_entry_number?: number;
+    /**
+     * The `number` of the entry that this one cancels.
+     */
+    cancels_entry_number?: number;
+    /**
+     * The local date of its posting.
+     */
+    date: string;
+    /**
+     * The date by which an invoice is to be paid.
+     */
+    due_on?: string;
+    /**
+     * The invoice or the credit note.
+     */
+    invoice_id?: string;
+    /**
+     * The number of that document.
+     */
+    invoice_number?: string;
+    kind: CompanyEntryKind;
+    method?: PaymentMethodCode;
+    /**
+     * Counts the entries of the account, from 1.
+     */
+    number: number;
+    open: Balance;
+    /**
+     * The text of a transfer.
+     */
+    reference?: string;
+};
+
+/**
+ * The kind of an entry. A `credit_note` cancels an invoice, and a `reversal` a payment.
+ */
+export type CompanyEntryKind = 'invoice' | 'credit_note' | 'payment' | 'reversal' | (string & {});
+
+/**
+ * The charges to invoice.
+ */
+export type CompanyInvoiceCreate = {
+    /**
+     * Only the charges of this reservation.
+     */
+    reservation_id?: string;
+    /**
+     * The last date of the charges. A night has the date on which it begins, and can be invoiced in advance.
+     */
+    until: string;
+};
+
+/**
+ * The kind of a company. It is a label: all kinds have the same terms.
+ */
+export type CompanyKind = 'company' | 'agent' | 'tour_operator' | (string & {});
+
+/**
+ * One page of a list.
+ */
+export type CompanyPage = {
+    /**
+     * The items of this page.
+     */
+    items: Array<Company>;
+    /**
+     * The cursor of the next page; null after the last page.
+     */
+    next_cursor: string | null;
+    /**
+     * Present if shards did not answer, whose items are therefore missing: `reservations/3`. To get all items, list again later, from the first page.
+     */
+    unreachable?: Array<string>;
+};
+
+/**
+ * The invoices to settle.
+ */
+export type CompanyPaymentAllocate = {
+    /**
+     * In this order; by default all that are open, the oldest first.
+     */
+    invoice_ids?: Array<string>;
+};
+
+/**
+ * Money that a company has paid.
+ *
+ * - `amount`: In the currency of the property.
+ * - `method`: By default `bank_transfer`; not `card`.
+ */
+export type CompanyPaymentCreate = {
+    amount: Money;
+    /**
+     * The open invoices that it settles, in this order; by default all, the oldest first.
+     */
+    invoice_ids?: Array<string>;
+    method?: PaymentMethodCode;
+    /**
+     * The text of the transfer.
+     */
+    reference?: string;
+};
+
+/**
+ * The charges that a company pays: `all`; the `room` with its fees and the taxes in its price; or `nothing`.
+ */
+export type CompanyPays = 'all' | 'room' | 'nothing' | (string & {});
+
+/**
+ * The charges that a company pays: `all`; the `room` with its fees and the taxes in its price; or `nothing`.
+ */
+export type CompanyPaysOrNull = 'all' | 'room' | 'nothing' | (string & {});
+
+/**
+ * The open items of one company.
+ *
+ * - `ages`: Its open items by age.
+ */
+export type CompanyReceivables = {
+    ages: OpenAmounts;
+    /**
+     * The company.
+     */
+    company_id: string;
+    /**
+     * Its name.
+     */
+    name: string;
+};
+
+/**
+ * The entries of an account in a period.
+ *
+ * - `closing_balance`: The company's debt at the end of the period.
+ * - `opening_balance`: The company's debt before the period.
+ */
+export type CompanyStatement = {
+    /**
+     * In the order of their posting.
+     */
+    account_entries: Array<CompanyEntry>;
+    closing_balance: Balance;
+    /**
+     * The first date.
+     */
+    from: string;
+    opening_balance: Balance;
+    /**
+     * The last date, included.
+     */
+    to: string;
+};
+
+/**
+ * Changes. Absent members are unchanged.
+ *
+ * - `kind`: The kind of its business.
+ * - `pays`: The charges of new reservations that go to its account; by default `room`.
+ */
+export type CompanyUpdate = {
+    /**
+     * Whether it can get new reservations.
+     */
+    active?: boolean;
+    /**
+     * Street and number.
+     */
+    address?: string;
+    /**
+     * Its order number or cost centre, which its invoices state.
+     */
+    buyer_reference?: string | null;
+    /**
+     * The city, town or village.
+     */
+    city?: string;
+    /**
+     * Its commission on room nights that were stayed, without taxes. A reservation keeps the rate that it was booked with.
+     */
+    commission_percent?: number;
+    /**
+     * ISO 3166-1 alpha-2.
+     */
+    country?: string;
+    /**
+     * The address of its accounts department. Nothing is mailed to it automatically.
+     */
+    email?: string | null;
+    kind?: CompanyKind;
+    /**
+     * The language of its invoices (ISO 639-1); by default the property's.
+     */
+    language?: string | null;
+    /**
+     * The name on its invoices.
+     */
+    name?: string;
+    /**
+     * The days from an invoice until it is due.
+     */
+    payment_days?: number;
+    pays?: CompanyPays;
+    /**
+     * Absent in places that have none.
+     */
+    postcode?: string | null;
+    /**
+     * The code with which guests book its rate plans. No promotion and no other company of the property has it.
+     */
+    promo_code?: string | null;
+    /**
+     * Whether bookings by its code are billed as `pays` states. Then whoever knows the code can charge its account.
+     */
+    promo_code_bills_account?: boolean;
+    /**
+     * The private rate plans that it can book, besides the public ones.
+     */
+    rate_plan_ids?: Array<string>;
+    /**
+     * The VAT id with its country prefix, or another tax number.
+     */
+    vat_id?: string | null;
+};
+
+/**
  * A credit note: it reduces the amount paid on the receipt. Receipts are never changed.
  *
  * - `amount`: The amount of the refund.
@@ -1434,35 +2130,64 @@ export type DeskGuest = {
 /**
  * How a guest for whom staff books pays.
  */
-export type DeskPaymentPlace = 'card' | 'at_hotel' | 'link';
+export type DeskPaymentPlace = 'card' | 'at_hotel' | 'link' | 'deposit';
 
 /**
  * A reservation that staff makes for a guest.
  *
  * - `agreed_price`: The price of the rooms with all taxes, in place of that of the offer. Extras are added to it.
- * - `payment`: How the guest pays.
+ * - `payment`: How the guest pays. By default `deposit`, and for an option `card`. `deposit`: confirmed at once, and the amount that the terms
+ * ask for in advance is due by a date, by transfer if the property has an IBAN. `link`: the same, with a payment link by mail.
+ * `at_hotel`: confirmed at once, with nothing due before the arrival. `card`: held until it is paid.
  */
 export type DeskReservationCreate = {
     agreed_price?: Money;
+    /**
+     * The name of one of the property's `cancellation_policies`, in place of the rate plan's.
+     */
+    cancellation_policy?: string;
+    /**
+     * The company that it is for; by default that of the offer. If the company pays the room, the reservation is confirmed without
+     * a payment or a deposit.
+     */
+    company_id?: string;
     /**
      * Whether the guests leave on the day of their arrival. The offer is for that night, and `payment` is `at_hotel`. The price is an
      * incidental on the folio. The rooms are taken until the guests are checked out, and reports count no night.
      */
     day_use?: boolean;
     /**
+     * The last day to pay the deposit, from today to the check-in date. By default after the property's `transfer_days`.
+     */
+    deposit_due_on?: string;
+    /**
      * Extras to book, in place of those in the offer. They are added to its total at the hotel's current prices.
      */
     extras?: Array<ExtraChoice>;
     guest: DeskGuest;
     /**
+     * The record of a returning guest. By default the one with the email address, else with the name and the phone number, else a
+     * new one.
+     */
+    guest_id?: string;
+    /**
      * The sealed offer. Required without `stays`.
      */
     offer?: string;
     /**
+     * Makes it an option: the rooms are held until the end of this day, from today to the check-in date. The guest is mailed an
+     * offer, and accepts it as `payment` says. A reservation for 0 is confirmed all the same.
+     */
+    option_until?: string;
+    /**
      * Why restrictions and closed nights do not apply. Such offers are listed with `override_restrictions`.
      */
     override_reason?: string;
-    payment: DeskPaymentPlace;
+    payment?: DeskPaymentPlace;
+    /**
+     * The name of one of the property's `payment_terms`, in place of the rate plan's. Not with `at_hotel`.
+     */
+    payment_terms?: string;
     /**
      * The hotel's own reference.
      */
@@ -1612,6 +2337,8 @@ export type EventData = {
 
 /**
  * A line of a folio, without its description.
+ *
+ * - `payer`: Who pays the charge, or for whom the payment or refund is.
  */
 export type EventFolioLine = {
     /**
@@ -1627,6 +2354,10 @@ export type EventFolioLine = {
      */
     kind: string;
     /**
+     * Of the reversal and the copy by which a charge has moved to another payer: the number of the charge's first line.
+     */
+    moved_from?: number;
+    /**
      * `amount` without its taxes.
      */
     net_amount: number;
@@ -1634,6 +2365,7 @@ export type EventFolioLine = {
      * Counts the lines of the folio, from 1.
      */
     number: number;
+    payer: Payer;
     /**
      * The payment, of a payment or a refund.
      */
@@ -1642,6 +2374,10 @@ export type EventFolioLine = {
      * The number of the line that this one reverses.
      */
     reverses?: number;
+    /**
+     * The stay that it is for; absent if it is for the whole booking.
+     */
+    stay_id?: string;
 };
 
 /**
@@ -1680,6 +2416,7 @@ export type EventNight = {
  *
  * - `amount`: The amount of a payment or refund.
  * - `balance`: The balance of a reservation or a folio.
+ * - `credit`: The part of a `company_payment` that settles no invoice.
  * - `method`: How a payment is made.
  * - `open`: The part of an invoice that is still to be paid.
  * - `paid`: The amount paid for a reservation, or for an invoice when it was issued.
@@ -1689,7 +2426,7 @@ export type EventNight = {
  */
 export type EventObject = {
     /**
-     * Whether a hotel can be booked.
+     * Whether a hotel can be booked, or a company can get new reservations.
      */
     active?: boolean;
     amount?: Money;
@@ -1703,13 +2440,17 @@ export type EventObject = {
      */
     cancels_id?: string;
     /**
-     * The check-in date of a reservation.
+     * The check-in date of a reservation or a stay, or the first of a block.
      */
     check_in?: string;
     /**
-     * The check-out date of a reservation.
+     * The check-out date of a reservation or a stay, or the last of a block.
      */
     check_out?: string;
+    /**
+     * The company of an invoice or of a `company_payment`.
+     */
+    company_id?: string;
     /**
      * The condition of a room, as it was last set: `dirty`, `clean` or `inspected`.
      */
@@ -1718,6 +2459,7 @@ export type EventObject = {
      * When the resource was created.
      */
     created_at?: string;
+    credit?: Money;
     /**
      * Of an invoice: the credit note that has cancelled it.
      */
@@ -1727,9 +2469,17 @@ export type EventObject = {
      */
     currency?: string;
     /**
+     * The last day on which a block keeps its rooms.
+     */
+    cut_off?: string;
+    /**
      * The date by which an invoice is to be paid.
      */
     due_on?: string;
+    /**
+     * The number of a `company_payment` in the company's account.
+     */
+    entry_number?: number;
     /**
      * Why a payment failed: the `code` of its `failure`.
      */
@@ -1751,7 +2501,7 @@ export type EventObject = {
      */
     hotel_id?: string;
     /**
-     * The id of the resource; absent for `folio`, `availability`, `rates` and `feed`.
+     * The id of the resource; absent for `folio`, `company_payment`, `availability`, `rates` and `feed`.
      */
     id?: string;
     /**
@@ -1759,17 +2509,25 @@ export type EventObject = {
      */
     invoice_id?: string;
     /**
+     * The invoices that a `company_payment` settles.
+     */
+    invoice_ids?: Array<string>;
+    /**
      * The date of an invoice.
      */
     issued_on?: string;
     /**
-     * Of an invoice: `invoice` or `credit_note`.
+     * Of an invoice: `invoice` or `credit_note`. Of a `company_payment`: `payment` or `reversal`.
      */
     kind?: string;
     /**
      * The new lines of a folio, in the currency of its `balance`.
      */
     lines?: Array<EventFolioLine>;
+    /**
+     * Of a guest who was a duplicate: the guest who stays.
+     */
+    merged_into_id?: string;
     method?: PaymentMethodCode;
     /**
      * Of `feed`: events between this time and this event may be missing. If it is absent, any earlier event may be.
@@ -1784,8 +2542,8 @@ export type EventObject = {
      */
     number?: string;
     /**
-     * The kind of object: `reservation`, `folio`, `invoice`, `payment`, `refund`, `room`, `availability`, `rates`, `hotel`, `user`,
-     * `webhook_endpoint` or `feed`.
+     * The kind of object: `reservation`, `stay`, `folio`, `invoice`, `payment`, `refund`, `guest`, `room`, `block`, `availability`, `rates`, `hotel`, `user`,
+     * `company`, `company_payment`, `webhook_endpoint` or `feed`.
      */
     object: string;
     open?: Money;
@@ -1809,9 +2567,17 @@ export type EventObject = {
     reference?: string;
     refunded?: Money;
     /**
-     * The reservation of a folio, invoice, payment or refund.
+     * The reservation of a stay, folio, invoice, payment or refund.
      */
     reservation_id?: string;
+    /**
+     * Of a stay: the numbered room that its guests are in, or have just left.
+     */
+    room_id?: string;
+    /**
+     * The number of that room.
+     */
+    room_number?: string;
     /**
      * The room type.
      */
@@ -1825,16 +2591,20 @@ export type EventObject = {
      */
     rooms?: number;
     /**
-     * The status of a reservation, payment or refund.
+     * The status of a reservation, stay, block, payment or refund.
      */
     status?: string;
+    /**
+     * The rooms of a reservation.
+     */
+    stays?: Array<EventStay>;
     total?: Money;
     /**
      * When a reservation, an invoice or a room was last changed.
      */
     updated_at?: string;
     /**
-     * The version of the resource, as in its `ETag`.
+     * The version of the resource, as in its `ETag`; for a stay, that of its reservation.
      */
     version?: number;
 };
@@ -1883,6 +2653,28 @@ export type EventPrice = {
      * The rate plan.
      */
     rate_plan_id: string;
+};
+
+/**
+ * One room of a reservation, without its guests.
+ */
+export type EventStay = {
+    /**
+     * The date of its first night.
+     */
+    check_in: string;
+    /**
+     * The day after its last night; after an early departure, the day of that.
+     */
+    check_out: string;
+    /**
+     * Unique within the reservation.
+     */
+    id: string;
+    /**
+     * Its own status.
+     */
+    status: string;
 };
 
 /**
@@ -1981,7 +2773,6 @@ export type ExportedPayment = {
  * A reservation in an export.
  *
  * - `invoice_address`: The buyer on receipts
- * - `registration`: The registration form
  * - `total`: The price of the stay
  */
 export type ExportedReservation = {
@@ -2051,7 +2842,10 @@ export type ExportedReservation = {
      * The booker's own reference
      */
     reference?: string;
-    registration?: RegistrationForm;
+    /**
+     * The entries of its rooms in the guest register, with the numbers of documents masked
+     */
+    registrations: Array<RegistrationForm>;
     /**
      * Special requests
      */
@@ -2110,7 +2904,7 @@ export type ExportedStay = {
 };
 
 /**
- * A service that guests can add to a stay, such as breakfast or parking.
+ * A service that guests can add to a stay, such as breakfast or parking, or a compulsory charge, such as final cleaning.
  *
  * - `per`: The unit.
  * - `tax`: Its tax. The hotel's taxes on rooms do not apply.
@@ -2120,6 +2914,11 @@ export type Extra = {
      * The price of one, in minor units.
      */
     amount: number;
+    /**
+     * Whether each room that is booked has it: once, or for each of its guests aged 2 and over. It is then in every total, and cannot
+     * be chosen or removed.
+     */
+    compulsory: boolean;
     /**
      * Its id. It changes with the name.
      */
@@ -2133,6 +2932,10 @@ export type Extra = {
      */
     name: string;
     per: ExtraUnit;
+    /**
+     * The room types that have a compulsory charge, by name. It follows one that is renamed. Absent: all of them.
+     */
+    room_type_names?: Array<string>;
     tax?: ExtraTax;
 };
 
@@ -2141,7 +2944,7 @@ export type Extra = {
  */
 export type ExtraChoice = {
     /**
-     * One of the hotel's `extras`.
+     * One of the hotel's `extras`. A compulsory one is ignored.
      */
     extra_id: string;
     /**
@@ -2151,7 +2954,7 @@ export type ExtraChoice = {
 };
 
 /**
- * A service that guests can add to a stay, such as breakfast or parking.
+ * A service that guests can add to a stay, such as breakfast or parking, or a compulsory charge, such as final cleaning.
  *
  * - `per`: The unit.
  * - `tax`: Its tax. The hotel's taxes on rooms do not apply.
@@ -2162,6 +2965,11 @@ export type ExtraCreate = {
      */
     amount: number;
     /**
+     * Whether each room that is booked has it: once, or for each of its guests aged 2 and over. It is then in every total, and cannot
+     * be chosen or removed.
+     */
+    compulsory?: boolean;
+    /**
      * The most items or persons in one reservation. Absent: 9 items, or all guests.
      */
     max_quantity?: number;
@@ -2170,6 +2978,10 @@ export type ExtraCreate = {
      */
     name: string;
     per: ExtraUnit;
+    /**
+     * The room types that have a compulsory charge, by name. It follows one that is renamed. Absent: all of them.
+     */
+    room_type_names?: Array<string>;
     tax?: ExtraTax;
 };
 
@@ -2244,6 +3056,11 @@ export type ExtraUpdate = {
      */
     amount?: number;
     /**
+     * Whether each room that is booked has it: once, or for each of its guests aged 2 and over. It is then in every total, and cannot
+     * be chosen or removed.
+     */
+    compulsory?: boolean;
+    /**
      * The most items or persons in one reservation. Absent: 9 items, or all guests.
      */
     max_quantity?: number | null;
@@ -2252,6 +3069,10 @@ export type ExtraUpdate = {
      */
     name?: string;
     per?: ExtraUnit;
+    /**
+     * The room types that have a compulsory charge, by name. It follows one that is renamed. Absent: all of them.
+     */
+    room_type_names?: Array<string>;
     tax?: ExtraTaxOrNull;
 };
 
@@ -2389,8 +3210,9 @@ export type FindingResolve = {
 /**
  * The account of a reservation.
  *
- * - `balance`: The sum of the lines.
+ * - `balance`: The sum of the lines that no company pays.
  * - `due_on_account`: The part of the balance that the buyers of invoices pay later. The guest owes the rest.
+ * - `routing`: The payers of new charges.
  */
 export type Folio = {
     balance: Balance;
@@ -2399,6 +3221,11 @@ export type Folio = {
      * In the order of their posting. Lines are only appended: a correction is a line that `reverses` another.
      */
     lines: Array<FolioLine>;
+    /**
+     * The booker, and each other payer who has a line.
+     */
+    payers: Array<FolioPayer>;
+    routing: FolioRouting;
 };
 
 /**
@@ -2406,6 +3233,7 @@ export type Folio = {
  *
  * - `kind`: A `room_night` has its taxes; tourist taxes have lines of the kind `tax`. Staff posts an `incidental`. A portal or a
  * former system has collected `paid_elsewhere`.
+ * - `payer`: Who pays the charge, or for whom the payment or refund is.
  */
 export type FolioLine = {
     /**
@@ -2430,6 +3258,10 @@ export type FolioLine = {
     invoice_id?: string;
     kind: FolioLineKind;
     /**
+     * Of the reversal and the copy by which a charge has moved to another payer: the number of the charge's first line.
+     */
+    moved_from?: number;
+    /**
      * `amount` without its taxes.
      */
     net_amount: number;
@@ -2441,6 +3273,7 @@ export type FolioLine = {
      * Of a tax: whether it is paid at the hotel, outside the reservation's `total`.
      */
     paid_at_hotel?: boolean;
+    payer: Payer;
     /**
      * The payment, of a payment or a refund.
      */
@@ -2462,6 +3295,10 @@ export type FolioLine = {
      */
     reverses?: number;
     /**
+     * The stay that it is for; absent if it is for the whole booking.
+     */
+    stay_id?: string;
+    /**
      * The taxes in `amount`.
      */
     taxes: Array<FolioTax>;
@@ -2469,6 +3306,8 @@ export type FolioLine = {
 
 /**
  * A line to post: a charge with `description`, `amount` and `tax_percent`; an extra with `extra_id`; or a `discount`.
+ *
+ * - `payer`: By default that of the folio's `routing`. Naming one needs `billing:write`.
  */
 export type FolioLineCreate = {
     /**
@@ -2488,6 +3327,7 @@ export type FolioLineCreate = {
      * One of the property's extras, at its present price and with its tax.
      */
     extra_id?: string;
+    payer?: Payer;
     /**
      * How many of the extra; 1 by default.
      */
@@ -2497,6 +3337,10 @@ export type FolioLineCreate = {
      * the response is the first line: also after its reversal, and after the guest has left.
      */
     reference?: string;
+    /**
+     * The stay that it is for. By default the only one, or else the whole booking.
+     */
+    stay_id?: string;
     /**
      * The rate of the tax in `amount`; 0 for none.
      */
@@ -2524,6 +3368,55 @@ export type FolioLinePage = {
      * Present if shards did not answer, whose items are therefore missing: `reservations/3`. To get all items, list again later, from the first page.
      */
     unreachable?: Array<string>;
+};
+
+/**
+ * Charges to move to another payer.
+ *
+ * - `payer`: The new payer.
+ */
+export type FolioLinesMove = {
+    /**
+     * Their numbers. A charge that has moved before can be named by any number that it has had.
+     */
+    lines: Array<number>;
+    payer: Payer;
+};
+
+/**
+ * One payer's part of a folio.
+ *
+ * - `balance`: The sum of the payer's lines; negative if the payer is owed money. A company's payments are on its account, not here.
+ */
+export type FolioPayer = {
+    balance: Balance;
+    payer: Payer;
+};
+
+/**
+ * The payers of new charges. A `guest` is the guest of the charge's stay; the booker then pays the charges without a stay.
+ *
+ * - `other_charges`: Extras, incidentals, and taxes that are paid at the hotel.
+ * - `room_charges`: Nights with the taxes in their price. Fees and discounts go to the payer of the nights that they concern.
+ */
+export type FolioRouting = {
+    other_charges: Payer;
+    room_charges: Payer;
+};
+
+/**
+ * The payers of new charges. A `guest`, without `stay_id`, is the guest of each charge's stay.
+ *
+ * - `other_charges`: Extras, incidentals, and taxes that are paid at the hotel.
+ * - `room_charges`: Nights with the taxes in their price. Fees and discounts go to the payer of the nights that they concern.
+ */
+export type FolioRoutingCreate = {
+    /**
+     * Whether the charges that are on no valid invoice move to these payers too.
+     */
+    move_lines?: boolean;
+    other_charges: Payer;
+    room_charges: Payer;
 };
 
 /**
@@ -2640,6 +3533,56 @@ export type Guest = {
 };
 
 /**
+ * A guest in a list.
+ */
+export type GuestItem = {
+    /**
+     * The email address.
+     */
+    email?: string;
+    /**
+     * `gst_…`
+     */
+    id: string;
+    /**
+     * The full name.
+     */
+    name: string;
+    /**
+     * The phone number.
+     */
+    phone?: string;
+};
+
+/**
+ * One page of a list.
+ */
+export type GuestItemPage = {
+    /**
+     * The items of this page.
+     */
+    items: Array<GuestItem>;
+    /**
+     * The cursor of the next page; null after the last page.
+     */
+    next_cursor: string | null;
+    /**
+     * Present if shards did not answer, whose items are therefore missing: `reservations/3`. To get all items, list again later, from the first page.
+     */
+    unreachable?: Array<string>;
+};
+
+/**
+ * The second record of a guest.
+ */
+export type GuestMerge = {
+    /**
+     * The record that ends.
+     */
+    duplicate_id: string;
+};
+
+/**
  * A note about a guest.
  */
 export type GuestNote = {
@@ -2652,13 +3595,9 @@ export type GuestNote = {
      */
     by: string;
     /**
-     * Identifies it there.
+     * Identifies it among the notes about the guest.
      */
-    note_id: string;
-    /**
-     * The reservation that it was added to.
-     */
-    reservation_id: string;
+    id: string;
     /**
      * The note.
      */
@@ -2666,43 +3605,139 @@ export type GuestNote = {
 };
 
 /**
- * A guest at one property: the reservations with the same email address, or without one, with the same name and phone number.
+ * One page of a list.
  */
-export type GuestProfile = {
+export type GuestNotePage = {
     /**
-     * Whether earlier stays, and their notes, are left out.
+     * The items of this page.
      */
-    has_more: boolean;
+    items: Array<GuestNote>;
     /**
-     * The notes about the guest, the newest first.
+     * The cursor of the next page; null after the last page.
      */
-    notes: Array<GuestNote>;
+    next_cursor: string | null;
     /**
-     * The latest 100, by check-in date.
+     * Present if shards did not answer, whose items are therefore missing: `reservations/3`. To get all items, list again later, from the first page.
      */
-    stays: Array<GuestStay>;
+    unreachable?: Array<string>;
 };
 
 /**
- * A reservation in a guest's profile.
- *
- * - `total`: The sum of its charges.
+ * A guest of a property. Reservations refer to it, and keep the contact details with which they were made.
  */
-export type GuestStay = {
+export type GuestRecord = {
     /**
-     * The date of arrival.
+     * Street and number.
      */
-    check_in: string;
+    address?: string;
     /**
-     * The date of departure.
+     * The city, town or village.
      */
-    check_out: string;
+    city?: string;
     /**
-     * The reservation.
+     * The country of residence (ISO 3166-1 alpha-2).
      */
-    reservation_id: string;
-    status: ReservationStatus;
-    total: Money;
+    country?: string;
+    /**
+     * The email address. Reservations with it get this guest.
+     */
+    email?: string;
+    /**
+     * `gst_…`
+     */
+    id: string;
+    /**
+     * The guest's language (ISO 639-1).
+     */
+    language?: string;
+    /**
+     * The full name.
+     */
+    name: string;
+    /**
+     * The phone number.
+     */
+    phone?: string;
+    /**
+     * The postcode.
+     */
+    postcode?: string;
+};
+
+/**
+ * A guest of a property. Reservations refer to it, and keep the contact details with which they were made.
+ */
+export type GuestRecordCreate = {
+    /**
+     * Street and number.
+     */
+    address?: string;
+    /**
+     * The city, town or village.
+     */
+    city?: string;
+    /**
+     * The country of residence (ISO 3166-1 alpha-2).
+     */
+    country?: string;
+    /**
+     * The email address. Reservations with it get this guest.
+     */
+    email?: string;
+    /**
+     * The guest's language (ISO 639-1).
+     */
+    language?: string;
+    /**
+     * The full name.
+     */
+    name: string;
+    /**
+     * The phone number.
+     */
+    phone?: string;
+    /**
+     * The postcode.
+     */
+    postcode?: string;
+};
+
+/**
+ * Changes. Absent members are unchanged.
+ */
+export type GuestRecordUpdate = {
+    /**
+     * Street and number.
+     */
+    address?: string | null;
+    /**
+     * The city, town or village.
+     */
+    city?: string | null;
+    /**
+     * The country of residence (ISO 3166-1 alpha-2).
+     */
+    country?: string | null;
+    /**
+     * The email address. Reservations with it get this guest.
+     */
+    email?: string | null;
+    /**
+     * The guest's language (ISO 639-1).
+     */
+    language?: string | null;
+    /**
+     * The full name.
+     */
+    name?: string;
+    /**
+     * The phone number.
+     */
+    phone?: string | null;
+    /**
+     * The postcode.
+     */
+    postcode?: string | null;
 };
 
 /**
@@ -2744,11 +3779,15 @@ export type HistoryEntry = {
      */
     by?: string;
     /**
+     * The room, if it happened to one of several, or if a line was posted to one.
+     */
+    stay_id?: string;
+    /**
      * The text of a note, the reason for an override, or the description of a line.
      */
     text?: string;
     /**
-     * The event, as in `timeline` of the reservation; `note` for a note; `restrictions_overridden` and `line_posted`.
+     * The event, as in `timeline` of the reservation; `note` for a note; `restrictions_overridden`, `line_posted` and `line_moved`.
      */
     what: string;
 };
@@ -2833,7 +3872,7 @@ export type Hotel = {
      */
     distance_km: number;
     /**
-     * The services that guests can add to a stay.
+     * The services that guests can add to a stay, and the compulsory charges.
      */
     extras: Array<Extra>;
     /**
@@ -3064,6 +4103,96 @@ export type HotelNightPage = {
 export type HotelSort = 'recommended' | 'price' | 'rating' | 'distance';
 
 /**
+ * One room of a reservation, in a list of the hotel. The members after `guest_name` need `reservations:read`.
+ *
+ * - `balance`: The balance of the whole reservation.
+ * - `status`: Its own status.
+ */
+export type HotelStay = {
+    balance?: Balance;
+    /**
+     * The date of its first night.
+     */
+    check_in?: string;
+    /**
+     * The day on which its guests leave, or have left.
+     */
+    check_out?: string;
+    /**
+     * The record of that guest.
+     */
+    guest_id?: string;
+    /**
+     * Who sleeps there, or else the guest who has booked.
+     */
+    guest_name: string;
+    /**
+     * The number of guests, with the children.
+     */
+    guests?: number;
+    /**
+     * Unique within the reservation.
+     */
+    id: string;
+    /**
+     * The reservation.
+     */
+    reservation_id: string;
+    /**
+     * The numbered room.
+     */
+    room_id?: string;
+    /**
+     * The number on the door, on the date of the list. Absent if the stay has no room.
+     */
+    room_number?: string;
+    /**
+     * The type of the room.
+     */
+    room_type_id?: string;
+    status: StayStatus;
+};
+
+/**
+ * One page of a list.
+ */
+export type HotelStayPage = {
+    /**
+     * The items of this page.
+     */
+    items: Array<HotelStay>;
+    /**
+     * The cursor of the next page; null after the last page.
+     */
+    next_cursor: string | null;
+    /**
+     * Present if shards did not answer, whose items are therefore missing: `reservations/3`. To get all items, list again later, from the first page.
+     */
+    unreachable?: Array<string>;
+};
+
+/**
+ * A passport or a similar document.
+ */
+export type IdentityDocument = {
+    /**
+     * The country that has issued it (ISO 3166-1 alpha-2).
+     */
+    country?: string;
+    kind: IdentityDocumentKind;
+    /**
+     * Its number. Without `desk:write` or `exports:read` at the property, it is read as `***` and at most its last three characters.
+     * Sending that back keeps the stored number.
+     */
+    number: string;
+};
+
+/**
+ * The kind of an identity document.
+ */
+export type IdentityDocumentKind = 'passport' | 'id_card' | 'residence_permit' | 'driving_licence' | 'other' | (string & {});
+
+/**
  * An invalid field.
  */
 export type ImportFault = {
@@ -3202,6 +4331,7 @@ export type InvitationCreate = {
  * - `kind`: A `credit_note` has the amounts of the invoice that it cancels, with the same sign.
  * - `open`: The part that is still to be paid.
  * - `paid`: The part that was paid when it was issued.
+ * - `payer`: The payer of its charges.
  * - `rounding`: The difference between `total` and the net amounts with their VAT.
  * - `total`: The sum of its charges on the folio.
  */
@@ -3216,6 +4346,10 @@ export type Invoice = {
      */
     cancels_id?: string;
     /**
+     * The company whose account it is on.
+     */
+    company_id?: string;
+    /**
      * Of an invoice: the credit note that has cancelled it.
      */
     credit_note_id?: string;
@@ -3224,7 +4358,7 @@ export type Invoice = {
      */
     due_on: string;
     /**
-     * The numbers of its charges on the folio.
+     * The numbers of its charges on the folio. For a company it is empty: each folio line names its invoice.
      */
     folio_lines: Array<number>;
     /**
@@ -3235,6 +4369,10 @@ export type Invoice = {
      * `inv_…`
      */
     id: string;
+    /**
+     * Of a company's invoice: whether charges of the requested dates were left for another invoice, because this one was full.
+     */
+    incomplete?: boolean;
     /**
      * The local date of its issue.
      */
@@ -3250,14 +4388,15 @@ export type Invoice = {
     number: string;
     open: Money;
     paid: Money;
+    payer: Payer;
     /**
      * The `hash` of the property's previous document; zeros for the first.
      */
     previous_hash: string;
     /**
-     * The reservation.
+     * The reservation; absent on the invoice of a company.
      */
-    reservation_id: string;
+    reservation_id?: string;
     rounding: Balance;
     total: Money;
     /**
@@ -3311,6 +4450,8 @@ export type InvoiceAddressOrNull = {
  *
  * - `buyer`: The company or person that it is addressed to.
  * - `paid`: The part of its total that is paid already. By default its nights are paid as far as the stay is.
+ * - `payer`: The booker or a guest, whose charges it has; by default the payer of the `lines`, or else the booker. The charges of a company
+ * are invoiced on its account.
  */
 export type InvoiceCreate = {
     buyer: Buyer;
@@ -3319,10 +4460,11 @@ export type InvoiceCreate = {
      */
     language?: string;
     /**
-     * The numbers of charges on the folio; by default all that are on no valid invoice.
+     * The numbers of charges on the folio; by default all of the payer that are on no valid invoice.
      */
     lines?: Array<number>;
     paid?: Money;
+    payer?: Payer;
     /**
      * The days until the rest is due; by default 0, or the property's `payment_days` for a buyer with a `vat_id`. With 0, it
      * stays the guest's balance: the saved card is charged on schedule, and check-out warns of it.
@@ -3359,6 +4501,10 @@ export type InvoiceLine = {
      * The number of nights or items.
      */
     quantity: number;
+    /**
+     * The reservation, on the invoice of a company.
+     */
+    reservation_id?: string;
     /**
      * The date of the last charge.
      */
@@ -3631,7 +4777,7 @@ export type NightAudit = {
 };
 
 /**
- * A reservation that needs a decision.
+ * A stay or a reservation that needs a decision.
  *
  * - `kind`: The reason.
  */
@@ -3641,12 +4787,16 @@ export type NightAuditTask = {
      * The reservation.
      */
     reservation_id: string;
+    /**
+     * The room, from `stays` of the reservation. Absent if the task is about all of it.
+     */
+    stay_id?: string;
 };
 
 /**
  * Why a reservation needs a decision.
  */
-export type NightAuditTaskKind = 'overdue_arrival' | 'overdue_departure' | 'no_room' | 'payment_requested' | 'open_balance' | 'cancelled_at_portal' | 'owed_to_guest' | (string & {});
+export type NightAuditTaskKind = 'overdue_arrival' | 'overdue_departure' | 'no_room' | 'payment_requested' | 'open_balance' | 'cancelled_at_portal' | 'owed_to_guest' | 'overdue_deposit' | (string & {});
 
 /**
  * A price of a rate plan.
@@ -3820,10 +4970,6 @@ export type NodeState = 'up' | 'down' | 'draining' | 'drained' | 'decommissioned
  */
 export type NoteCreate = {
     /**
-     * Whether it is about the guest, and not about this stay. The guest's profile lists such notes.
-     */
-    about_guest?: boolean;
-    /**
      * The note. The guest does not see it.
      */
     text: string;
@@ -3985,6 +5131,7 @@ export type OAuthClientUpdate = {
  * A room type at a rate plan that is available for the whole stay, or a combination of different rooms.
  *
  * - `cancellation`: The cancellation terms.
+ * - `company_total`: The part of the total that goes to a company's account. Omitted if there is none.
  * - `meal_plan`: The meals in the price, if the hotel states them.
  * - `payment`: When it is paid.
  * - `savings`: The discounts for the length of the stay and the promotion code, which `nightly` is without. Omitted if there are none.
@@ -4004,6 +5151,7 @@ export type Offer = {
      * The age of each child. Omitted if there are none.
      */
     children?: Array<number>;
+    company_total?: Money;
     /**
      * The extras in the total. Omitted if there are none.
      */
@@ -4145,12 +5293,42 @@ export type OfferPart = {
  * - `now`: The amount that confirms the booking.
  */
 export type OfferPayment = {
+    /**
+     * Present and true if no cards are taken. The hold then has a `payment.deposit`, and only awaits its confirmation.
+     */
+    by_transfer?: boolean;
     due: PaymentDue;
     /**
      * The later charges of the saved card. Omitted if there are none.
      */
     later?: Array<ScheduledCharge>;
     now: Money;
+    /**
+     * Present if `now` can be paid by bank transfer instead, within so many days and before the arrival: confirm the hold with
+     * `by_transfer`.
+     */
+    transfer_days?: number;
+};
+
+/**
+ * The open amounts of invoices by the days since they were due.
+ *
+ * - `balance`: All open amounts, less the credit.
+ * - `credit`: The payments that settle no invoice.
+ * - `not_due`: Due today or later.
+ * - `overdue_over_90_days`: Overdue by more than 90 days.
+ * - `overdue_up_to_30_days`: Overdue by 1 to 30 days.
+ * - `overdue_up_to_60_days`: Overdue by 31 to 60 days.
+ * - `overdue_up_to_90_days`: Overdue by 61 to 90 days.
+ */
+export type OpenAmounts = {
+    balance: Balance;
+    credit: Money;
+    not_due: Money;
+    overdue_over_90_days: Money;
+    overdue_up_to_30_days: Money;
+    overdue_up_to_60_days: Money;
+    overdue_up_to_90_days: Money;
 };
 
 /**
@@ -4323,12 +5501,35 @@ export type PasswordUpdate = {
 };
 
 /**
+ * Who pays.
+ *
+ * - `kind`: The lines of a `company` go to its account, and are no part of the reservation's balance.
+ */
+export type Payer = {
+    /**
+     * Of a `company`.
+     */
+    company_id?: string;
+    kind: PayerKind;
+    /**
+     * Of a `guest`: the stay. A routing has none, because it applies to the guest of each stay.
+     */
+    stay_id?: string;
+};
+
+/**
+ * The kind of a payer: the person who has booked, the guest of a room, or a company.
+ */
+export type PayerKind = 'booker' | 'guest' | 'company' | (string & {});
+
+/**
  * A payment.
  *
  * - `amount`: The amount; 0 for a payment that only saves a card. Absent until it is known.
  * - `failure`: Why it failed.
  * - `method`: How it is paid.
  * - `next_action`: The action that the guest has to take, while `requires_action`.
+ * - `payer`: The payer that it was made for, if it names one.
  * - `refunded`: The refunded amount; absent if nothing was refunded.
  */
 export type Payment = {
@@ -4368,6 +5569,7 @@ export type Payment = {
      */
     method_name?: string;
     next_action?: NextAction;
+    payer?: Payer;
     /**
      * `R-000123`, consecutive for each hotel; present once succeeded, unless the booking was lost. After a restore or recovery a
      * new series begins: `R-20270601093000-000001`.
@@ -4407,6 +5609,8 @@ export type PaymentAttention = 'refund_failed' | 'bank_mismatch' | (string & {})
  *
  * - `amount`: A part of the balance of a confirmed reservation. By default all that is due; taxes that are paid at the hotel are part of
  * that only for the methods of staff. A hold, and a change that waits for its payment, are paid in full.
+ * - `payer`: The booker or a guest, for whose lines alone it is. `amount` is then by default that payer's balance. Without it and without
+ * `invoice_id`, it is the booker's, and pays for the other guests as far as it exceeds the booker's balance.
  */
 export type PaymentCreate = {
     amount?: Money;
@@ -4415,6 +5619,7 @@ export type PaymentCreate = {
      * a payment settles the guest's part first, unless it is a bank transfer of exactly an invoice's open amount.
      */
     invoice_id?: string;
+    payer?: Payer;
     /**
      * The bank's id of a card, `pm_…`. Card numbers are sent to the bank only. For staff also `cash`, `card_terminal` and
      * `bank_transfer`: the guest paid the hotel directly.
@@ -4448,7 +5653,7 @@ export type PaymentFailure = {
 /**
  * A payment link to mail.
  *
- * - `amount`: By default the amount that was requested before, or else all that is due without `taxes_at_hotel`.
+ * - `amount`: By default the amount that was requested before, or the unpaid deposit, or else all that is due without `taxes_at_hotel`.
  */
 export type PaymentLinkCreate = {
     amount?: Money;
@@ -4648,6 +5853,28 @@ export type PlannedMove = {
      * Nodes that take a replica or leadership
      */
     take: Array<string>;
+};
+
+/**
+ * The address of a company or a person.
+ */
+export type PostalAddress = {
+    /**
+     * Street and number.
+     */
+    address: string;
+    /**
+     * The city, town or village.
+     */
+    city: string;
+    /**
+     * ISO 3166-1 alpha-2.
+     */
+    country: string;
+    /**
+     * The postcode, in places that have one.
+     */
+    postcode?: string;
 };
 
 /**
@@ -4878,6 +6105,7 @@ export type PromotionUpdate = {
 /**
  * A property.
  *
+ * - `guest_register`: The settings of the guest register.
  * - `invoicing`: The settings for invoices. Issued invoices do not change with them.
  */
 export type Property = {
@@ -4938,9 +6166,10 @@ export type Property = {
      */
     email?: string;
     /**
-     * The services that guests can add to a stay.
+     * The services that guests can add to a stay, and the compulsory charges.
      */
     extras: Array<Extra>;
+    guest_register: RegisterSettings;
     /**
      * Its id, which follows from the reference.
      */
@@ -5019,6 +6248,11 @@ export type Property = {
      */
     tourist_taxes: Array<TouristTax>;
     /**
+     * Guests who book at least so many days ahead can pay their deposit within these days, by transfer to the IBAN in `invoicing`.
+     * Absent: only staff can agree to a transfer, within 7 days by default.
+     */
+    transfer_days?: number;
+    /**
      * Its texts in other languages, with at most 100,000 characters together.
      */
     translations: Array<Translation>;
@@ -5049,6 +6283,7 @@ export type PropertyCalendarUpdate = {
 /**
  * A property, with the members of an import line.
  *
+ * - `guest_register`: The settings of the guest register. An import that lacks it keeps the stored value.
  * - `invoicing`: The settings for invoices. Issued invoices do not change with them. An import that lacks it keeps the stored value.
  */
 export type PropertyCreate = {
@@ -5109,9 +6344,10 @@ export type PropertyCreate = {
      */
     email?: string;
     /**
-     * The services that guests can add to a stay. An import that lacks it keeps the stored value.
+     * The services that guests can add to a stay, and the compulsory charges. An import that lacks it keeps the stored value.
      */
     extras?: Array<ExtraCreate>;
+    guest_register?: RegisterSettings;
     invoicing?: Invoicing;
     /**
      * The language of its own texts (ISO 639-1), if it is known. An import that lacks it keeps the stored value.
@@ -5181,6 +6417,11 @@ export type PropertyCreate = {
      * Taxes with an amount for each person and night. An import that lacks it keeps the stored value.
      */
     tourist_taxes?: Array<TouristTax>;
+    /**
+     * Guests who book at least so many days ahead can pay their deposit within these days, by transfer to the IBAN in `invoicing`.
+     * Absent: only staff can agree to a transfer, within 7 days by default. An import that lacks it keeps the stored value.
+     */
+    transfer_days?: number;
     /**
      * Its texts in other languages, with at most 100,000 characters together. An import that lacks it keeps the stored value.
      */
@@ -5361,6 +6602,10 @@ export type PropertyRatePlan = {
      * The name that guests see; unique within the room type.
      */
     name: string;
+    /**
+     * Whether only the companies and blocks that name it can book it. Absent: it is public.
+     */
+    negotiated?: boolean;
     payment: PaymentRule;
     /**
      * The name of one of the property's `payment_terms`. The rate plan's `payment` follows it.
@@ -5440,6 +6685,10 @@ export type PropertyRatePlanCreate = {
      * The name that guests see; unique within the room type.
      */
     name: string;
+    /**
+     * Whether only the companies and blocks that name it can book it. Absent: it is public. An import that lacks it keeps the stored value.
+     */
+    negotiated?: boolean;
     payment?: PaymentRule;
     /**
      * The name of one of the property's `payment_terms`. The rate plan's `payment` follows it. An import that lacks it keeps the stored value.
@@ -5537,6 +6786,10 @@ export type PropertyRatePlanUpdate = {
      * The name that guests see; unique within the room type.
      */
     name?: string;
+    /**
+     * Whether only the companies and blocks that name it can book it. Absent: it is public.
+     */
+    negotiated?: boolean;
     payment?: PaymentRuleOrNull;
     /**
      * The name of one of the property's `payment_terms`. The rate plan's `payment` follows it.
@@ -5591,6 +6844,10 @@ export type PropertyRoomType = {
      * Its id. It is derived at creation from the reference or the name, and does not change with them.
      */
     id: string;
+    /**
+     * The number of rooms by which a night can be oversold, by guests and staff alike. Lowering it cancels no booking.
+     */
+    max_overbooking: number;
     /**
      * The name that guests see; unique within the property.
      */
@@ -5648,6 +6905,10 @@ export type PropertyRoomTypeCreate = {
      * Plain text. An import that lacks it keeps the stored value.
      */
     description?: string;
+    /**
+     * The number of rooms by which a night can be oversold, by guests and staff alike. Lowering it cancels no booking. An import that lacks it keeps the stored value.
+     */
+    max_overbooking?: number;
     /**
      * The name that guests see; unique within the property.
      */
@@ -5724,6 +6985,10 @@ export type PropertyRoomTypeUpdate = {
      */
     description?: string;
     /**
+     * The number of rooms by which a night can be oversold, by guests and staff alike. Lowering it cancels no booking.
+     */
+    max_overbooking?: number;
+    /**
      * The name that guests see; unique within the property.
      */
     name?: string;
@@ -5757,6 +7022,7 @@ export type PropertyRoomTypeUpdate = {
 /**
  * Changes. Absent members are unchanged.
  *
+ * - `guest_register`: The settings of the guest register.
  * - `invoicing`: The settings for invoices. Issued invoices do not change with them.
  */
 export type PropertyUpdate = {
@@ -5813,9 +7079,10 @@ export type PropertyUpdate = {
      */
     email?: string | null;
     /**
-     * The services that guests can add to a stay.
+     * The services that guests can add to a stay, and the compulsory charges.
      */
     extras?: Array<ExtraCreate>;
+    guest_register?: RegisterSettingsOrNull;
     invoicing?: InvoicingOrNull;
     /**
      * The language of its own texts (ISO 639-1), if it is known.
@@ -5878,6 +7145,11 @@ export type PropertyUpdate = {
      */
     tourist_taxes?: Array<TouristTax>;
     /**
+     * Guests who book at least so many days ahead can pay their deposit within these days, by transfer to the IBAN in `invoicing`.
+     * Absent: only staff can agree to a transfer, within 7 days by default.
+     */
+    transfer_days?: number | null;
+    /**
      * Its texts in other languages, with at most 100,000 characters together.
      */
     translations?: Array<Translation>;
@@ -5920,6 +7192,23 @@ export type RatePlan = {
      */
     name: string;
     payment: PaymentRule;
+};
+
+/**
+ * The open items of all companies of a property.
+ *
+ * - `ages`: The sums of all companies.
+ */
+export type ReceivablesReport = {
+    ages: OpenAmounts;
+    /**
+     * Those with open items, the highest balance first.
+     */
+    companies: Array<CompanyReceivables>;
+    /**
+     * The local date today.
+     */
+    date: string;
 };
 
 /**
@@ -5984,6 +7273,10 @@ export type RecordExtra = {
      * The number of items or persons.
      */
     quantity: number;
+    /**
+     * For a compulsory charge: the position of its room in `stays`, from 0.
+     */
+    stay_index?: number;
 };
 
 /**
@@ -6050,10 +7343,6 @@ export type RecordInvoice = {
  */
 export type RecordNote = {
     /**
-     * Whether the guest's profile lists it.
-     */
-    about_guest: boolean;
-    /**
      * When it was written.
      */
     at: string;
@@ -6114,6 +7403,7 @@ export type RecordReview = {
 /**
  * One room of a reservation in an export.
  *
+ * - `registration`: Its entry in the guest register.
  * - `total`: The price of all nights, with all taxes other than those that are paid at the hotel.
  */
 export type RecordStay = {
@@ -6153,6 +7443,7 @@ export type RecordStay = {
      * The name of the rate plan; by default the first.
      */
     rate_plan_name?: string;
+    registration?: RegistrationForm;
     /**
      * The number of the room of its last night.
      */
@@ -6260,19 +7551,141 @@ export type RefundSettle = {
 export type RefundStatus = 'pending' | 'succeeded' | 'failed' | (string & {});
 
 /**
- * A person who stays.
+ * A stay in the guest register.
  */
-export type RegisteredGuest = {
+export type RegisterEntry = {
+    /**
+     * Its booking number.
+     */
+    booking_number: string;
+    /**
+     * The date of arrival.
+     */
+    check_in: string;
+    /**
+     * The day on which its guests leave, or have left.
+     */
+    check_out: string;
+    /**
+     * The people in the room.
+     */
+    people: Array<RegisteredPerson>;
+    /**
+     * The reservation.
+     */
+    reservation_id: string;
+    /**
+     * The number on the door of its first night. Absent if the stay has no room.
+     */
+    room_number?: string;
+    /**
+     * The stay.
+     */
+    stay_id: string;
+};
+
+/**
+ * One page of a list.
+ */
+export type RegisterEntryPage = {
+    /**
+     * The items of this page.
+     */
+    items: Array<RegisterEntry>;
+    /**
+     * The cursor of the next page; null after the last page.
+     */
+    next_cursor: string | null;
+    /**
+     * Present if shards did not answer, whose items are therefore missing: `reservations/3`. To get all items, list again later, from the first page.
+     */
+    unreachable?: Array<string>;
+};
+
+/**
+ * The details that the guest register has of each person besides the names, and how long it keeps them. A detail that is asked for is
+ * required, and one that is not asked for is not stored.
+ */
+export type RegisterSettings = {
+    /**
+     * Whether it asks for the home address.
+     */
+    asks_address?: boolean;
+    /**
+     * Whether it asks for the date of birth.
+     */
+    asks_birth_date?: boolean;
+    /**
+     * Whether it asks for an identity document: of each adult, or without dates of birth, of the first person in a room.
+     */
+    asks_document?: boolean;
+    /**
+     * Whether it asks for the nationality.
+     */
+    asks_nationality?: boolean;
+    /**
+     * Whether entries stay for these months even if the guest's data is erased on request.
+     */
+    outlives_erasure?: boolean;
+    /**
+     * Entries are removed so many months after the departure. A change also applies to existing ones, within a day.
+     */
+    retention_months?: number;
+};
+
+/**
+ * The details that the guest register has of each person besides the names, and how long it keeps them. A detail that is asked for is
+ * required, and one that is not asked for is not stored.
+ */
+export type RegisterSettingsOrNull = {
+    /**
+     * Whether it asks for the home address.
+     */
+    asks_address?: boolean;
+    /**
+     * Whether it asks for the date of birth.
+     */
+    asks_birth_date?: boolean;
+    /**
+     * Whether it asks for an identity document: of each adult, or without dates of birth, of the first person in a room.
+     */
+    asks_document?: boolean;
+    /**
+     * Whether it asks for the nationality.
+     */
+    asks_nationality?: boolean;
+    /**
+     * Whether entries stay for these months even if the guest's data is erased on request.
+     */
+    outlives_erasure?: boolean;
+    /**
+     * Entries are removed so many months after the departure. A change also applies to existing ones, within a day.
+     */
+    retention_months?: number;
+} | null;
+
+/**
+ * A person in the guest register. The property's `guest_register` decides which details are required; the others are not stored.
+ *
+ * - `home`: The home address. Absent: that of the first person.
+ */
+export type RegisteredPerson = {
     /**
      * The date of birth.
      */
     born_on?: string;
     /**
-     * The full name.
+     * All family names.
      */
-    name: string;
+    family_name: string;
     /**
-     * ISO 3166-1 alpha-2.
+     * All given names.
+     */
+    given_name: string;
+    home?: PostalAddress;
+    identity_document?: IdentityDocument;
+    /**
+     * The country of the nationality, as a code of ISO 3166-1 alpha-2.
      */
     nationality?: string;
 };
@@ -6292,29 +7705,13 @@ export type Registration = {
 };
 
 /**
- * The data of a registration form.
+ * The people in one room.
  */
 export type RegistrationForm = {
     /**
-     * Street and number of the first guest's home.
+     * At most as many as the room is booked for. The first signs the form.
      */
-    address: string;
-    /**
-     * The city, town or village.
-     */
-    city: string;
-    /**
-     * ISO 3166-1 alpha-2.
-     */
-    country: string;
-    /**
-     * The people who stay; at most as many as are booked. The first signs the form.
-     */
-    people: Array<RegisteredGuest>;
-    /**
-     * Absent in places that have none.
-     */
-    postcode?: string;
+    people: Array<RegisteredPerson>;
 };
 
 /**
@@ -6648,6 +8045,7 @@ export type ReportTax = {
  * - `cancellation`: The cancellation terms as quoted.
  * - `cancelled_by`: Who cancelled it: `guest`, `hotel` or `partner` (the OAuth client that made it).
  * - `change`: The change of the stay that waits for its payment, else the latest one.
+ * - `company_total`: The part of the total that goes to the accounts of companies, and is no part of `balance`. Omitted if there is none.
  * - `fee_if_cancelled_now`: The fee if the guest or partner cancelled it now. It can exceed `paid`: then the saved card is charged the rest.
  * - `invoice_address`: Who receives the invoice.
  * - `meal_plan`: The meals in the price, as they were offered. Absent if the hotel did not state them.
@@ -6665,6 +8063,10 @@ export type Reservation = {
      */
     arrival_time?: string;
     balance: Balance;
+    /**
+     * The block that it is a pick-up of.
+     */
+    block_id?: string;
     /**
      * The booking number that the guest has, short enough to be said over the phone.
      */
@@ -6685,6 +8087,11 @@ export type Reservation = {
      */
     children?: Array<number>;
     /**
+     * The company that has booked, or whose rate it has.
+     */
+    company_id?: string;
+    company_total?: Money;
+    /**
      * When it was created.
      */
     created_at: string;
@@ -6703,6 +8110,10 @@ export type Reservation = {
     extras?: Array<BookedExtra>;
     fee_if_cancelled_now: Money;
     guest: ReservationGuest;
+    /**
+     * The guest's record at the property, once the reservation is confirmed. Only for its staff with `reservations:read`.
+     */
+    guest_id?: string;
     /**
      * The number of guests, with the children.
      */
@@ -6725,6 +8136,10 @@ export type Reservation = {
      * The price of each night for all rooms, in minor units.
      */
     nightly: Array<Nightly>;
+    /**
+     * The last day of an option, in the hotel's time zone. It stays when the option is accepted or has ended.
+     */
+    option_until?: string;
     paid: Money;
     payment: ReservationPayment;
     /**
@@ -6846,9 +8261,50 @@ export type ReservationCheckOut = {
 };
 
 /**
- * The proof of a guest's email address.
+ * The room nights of one reservation in a period.
+ *
+ * - `commission`: Rounded once.
+ * - `room_revenue`: Their price without taxes.
+ */
+export type ReservationCommission = {
+    commission: Balance;
+    /**
+     * The rate that the reservation has stored.
+     */
+    commission_percent: number;
+    /**
+     * The reservation.
+     */
+    reservation_id: string;
+    /**
+     * The number of room nights.
+     */
+    room_night_count: number;
+    room_revenue: Balance;
+};
+
+/**
+ * The company of a reservation.
+ *
+ * - `pays`: The charges that go to its account; by default as for its other reservations.
+ */
+export type ReservationCompanyCreate = {
+    /**
+     * The company.
+     */
+    company_id: string;
+    pays?: CompanyPays;
+};
+
+/**
+ * The proof of a guest's email address, and the choice of a transfer.
  */
 export type ReservationConfirm = {
+    /**
+     * Whether the guest pays the amount that is due now by bank transfer: see `payment.transfer_days` of the offer. The reservation
+     * then has a `payment.deposit`, and counts as unpaid for the limits until that has arrived.
+     */
+    by_transfer?: boolean;
     /**
      * The six digits that the guest was mailed.
      */
@@ -6891,6 +8347,16 @@ export type ReservationCreate = {
      * In place of `offer`: several offers of one hotel, whose dates leave no night out. All are held, or none.
      */
     stays?: Array<StayCreate>;
+};
+
+/**
+ * Another end of an option.
+ */
+export type ReservationExtendOption = {
+    /**
+     * Its last day, from today to the check-in date.
+     */
+    option_until: string;
 };
 
 /**
@@ -6998,10 +8464,6 @@ export type ReservationImportResult = {
  */
 export type ReservationNote = {
     /**
-     * Whether it is about the guest. Only such notes can be removed.
-     */
-    about_guest: boolean;
-    /**
      * When it was written.
      */
     at: string;
@@ -7046,7 +8508,8 @@ export type ReservationPage = {
  *
  * - `awaits`: The next step of a hold. `payment` and `card`: create a payment, which is for 0 if it only saves the card. `confirmation` and
  * `email_code`: confirm the reservation, the latter with the code that the guest was mailed.
- * - `due`: The terms of its rate plan; for different rooms, the most that one of them asks for.
+ * - `deposit`: Present while a deposit that is due by a date is unpaid, until the arrival. After the confirmation it is a part of `now`.
+ * - `due`: The terms of its rate plan, or those that staff has chosen; for different rooms, the most that one of them asks for.
  * - `now`: The amount that confirms a hold. Afterwards, the amount that is due by now and not paid.
  * - `request`: Present while a payment link that the guest was mailed is unpaid.
  */
@@ -7056,6 +8519,7 @@ export type ReservationPayment = {
      * The saved card, masked: `Visa •••• 4242`.
      */
     card?: string;
+    deposit?: UnpaidDeposit;
     due: PaymentDue;
     /**
      * The later charges of the saved card. Omitted if there are none.
@@ -7074,7 +8538,6 @@ export type ReservationPayment = {
  * A reservation in an export. All amounts are in the property's currency; those of nights and lines are minor units.
  *
  * - `commission`: The portal's commission.
- * - `registration`: The registration form.
  * - `review`: The guest's review, unless it was rejected.
  * - `status`: Neither `held` nor `expired`.
  */
@@ -7117,7 +8580,6 @@ export type ReservationRecord = {
      * The booking number, or the id in the system that it came from. A second import skips the references that it knows.
      */
     reference: string;
-    registration?: RegistrationForm;
     /**
      * Special requests of the guest.
      */
@@ -7204,8 +8666,7 @@ export type ReservationStatus = 'held' | 'confirmed' | 'checked_in' | 'checked_o
 /**
  * One room of a reservation.
  *
- * - `status`: That of the reservation; `checked_out` for a room that was given up during the stay, and `cancelled` for one that was
- * cancelled alone.
+ * - `status`: Its own status. That of the reservation follows from those of its stays.
  */
 export type ReservationStay = {
     /**
@@ -7224,6 +8685,10 @@ export type ReservationStay = {
      * The age of each child.
      */
     children: Array<number>;
+    /**
+     * The record of `guest_name` at the property, like `guest_id` of the reservation.
+     */
+    guest_id?: string;
     /**
      * Who sleeps there, if that is not the guest who has booked.
      */
@@ -7244,7 +8709,21 @@ export type ReservationStay = {
      * The name of the room type at the time of booking.
      */
     room_type_name: string;
-    status: ReservationStatus;
+    status: StayStatus;
+};
+
+/**
+ * The rooms to add.
+ */
+export type ReservationStaysCreate = {
+    /**
+     * A sealed offer for a new booking, from `GET /v1/hotels/{hotel_id}/offers` without `reservation_id`.
+     */
+    offer?: string;
+    /**
+     * In place of `offer`: up to ten offers, each with the name of its guest.
+     */
+    stays?: Array<StayCreate>;
 };
 
 /**
@@ -7670,6 +9149,38 @@ export type RoomUpdate = {
      * Another room type. The room's stays get other rooms, and its periods out of order end.
      */
     room_type_id?: string;
+};
+
+/**
+ * The guests of a block.
+ */
+export type RoomingList = {
+    /**
+     * A line of headings and at most 200 rows, separated by commas, semicolons or tabs; or only names, one on each line.
+     */
+    csv: string;
+};
+
+/**
+ * The result of a rooming list.
+ */
+export type RoomingListResult = {
+    /**
+     * The number of valid rows.
+     */
+    created: number;
+    /**
+     * The rows that cannot be booked.
+     */
+    errors: Array<ReservationImportError>;
+    /**
+     * Whether the rooms were booked: false for a dry run, and if there are `errors`.
+     */
+    imported: boolean;
+    /**
+     * The new reservations, in the order of the rows.
+     */
+    reservation_ids: Array<string>;
 };
 
 /**
@@ -8241,6 +9752,12 @@ export type StayRestriction = {
 };
 
 /**
+ * The status of a stay. It is `expected` from the hold on, and `cancelled` if it was cancelled alone or with its reservation, or its
+ * hold has expired.
+ */
+export type StayStatus = 'expected' | 'in_house' | 'departed' | 'cancelled' | 'no_show' | (string & {});
+
+/**
  * A change to one room.
  */
 export type StayUpdate = {
@@ -8298,7 +9815,7 @@ export type TapeChartBar = {
      * The type of the room.
      */
     room_type_id: string;
-    status: ReservationStatus;
+    status: StayStatus;
     /**
      * The stay.
      */
@@ -8534,6 +10051,10 @@ export type TimelineEntry = {
      */
     at: string;
     /**
+     * Of a reservation: the room, if it happened to one of several.
+     */
+    stay_id?: string;
+    /**
      * The kind of event, such as `held`, `confirmed` or `cancelled`.
      */
     what: string;
@@ -8586,6 +10107,56 @@ export type Translation = {
      * The translated text.
      */
     text: string;
+};
+
+/**
+ * The charges of a reservation that are on no invoice.
+ *
+ * - `total`: Their sum.
+ */
+export type UninvoicedReservation = {
+    /**
+     * The date of the first charge.
+     */
+    from: string;
+    /**
+     * The reservation.
+     */
+    reservation_id: string;
+    /**
+     * The date of the last charge.
+     */
+    to: string;
+    total: Balance;
+};
+
+/**
+ * A deposit that is due by a date.
+ *
+ * - `amount`: The part that is still unpaid.
+ */
+export type UnpaidDeposit = {
+    /**
+     * The holder of the hotel's account. Absent, like `iban`, if the hotel had not entered one.
+     */
+    account_holder?: string;
+    amount: Money;
+    /**
+     * Its bank.
+     */
+    bic?: string;
+    /**
+     * The last day to pay.
+     */
+    due_on: string;
+    /**
+     * The account.
+     */
+    iban?: string;
+    /**
+     * The reference for the transfer: the booking number.
+     */
+    reference: string;
 };
 
 /**
@@ -9349,6 +10920,14 @@ export type ListOffersQuery = {
      */
     override_restrictions?: boolean;
     /**
+     * For staff: lists the rooms of this block instead, at its rates. Booking one is a pick-up. Others send the block's `promo_code`.
+     */
+    block_id?: string;
+    /**
+     * For staff: the company that a new booking is for, which adds its negotiated rate plans. Guests give its code as `promo_code`.
+     */
+    company_id?: string;
+    /**
      * The maximum number of items of the page. If omitted, the page has all items.
      */
     limit?: number;
@@ -9499,6 +11078,52 @@ export type ListArrivalsQuery = {
 };
 
 /**
+ * Query parameters of `properties.listBlocks`.
+ */
+export type ListBlocksQuery = {
+    /**
+     * Only those whose last night is this one or a later one
+     */
+    from?: string;
+    /**
+     * Only those whose first night is this one or an earlier one
+     */
+    to?: string;
+    /**
+     * The maximum number of items of the page.
+     */
+    limit?: number;
+    /**
+     * The `next_cursor` of the previous page. Valid for the same filters and order only.
+     */
+    cursor?: string;
+};
+
+/**
+ * Query parameters of `properties.listBlockReservations`.
+ */
+export type ListBlockReservationsQuery = {
+    /**
+     * The maximum number of items of the page.
+     */
+    limit?: number;
+    /**
+     * The `next_cursor` of the previous page. Valid for the same filters and order only.
+     */
+    cursor?: string;
+};
+
+/**
+ * Query parameters of `properties.importRoomingList`.
+ */
+export type ImportRoomingListQuery = {
+    /**
+     * If true, nothing changes: the response is the result that the list would have
+     */
+    dry_run?: boolean;
+};
+
+/**
  * Query parameters of `properties.getCalendars`.
  */
 export type GetPropertyCalendarQuery = {
@@ -9527,6 +11152,48 @@ export type ListCalendarChangesQuery = {
 };
 
 /**
+ * Query parameters of `properties.listCompanies`.
+ */
+export type ListCompaniesQuery = {
+    /**
+     * The maximum number of items of the page. If omitted, the page has all items.
+     */
+    limit?: number;
+    /**
+     * The `next_cursor` of the previous page. Valid for the same filters and order only.
+     */
+    cursor?: string;
+};
+
+/**
+ * Query parameters of `properties.getCompanyCommission`.
+ */
+export type GetCompanyCommissionQuery = {
+    /**
+     * The first date
+     */
+    from: string;
+    /**
+     * The last date, included; at most 731 days later
+     */
+    to: string;
+};
+
+/**
+ * Query parameters of `properties.getCompanyStatement`.
+ */
+export type GetCompanyStatementQuery = {
+    /**
+     * The first date
+     */
+    from: string;
+    /**
+     * The last date, included; at most 731 days later
+     */
+    to: string;
+};
+
+/**
  * Query parameters of `properties.listDepartures`.
  */
 export type ListDeparturesQuery = {
@@ -9536,6 +11203,24 @@ export type ListDeparturesQuery = {
     date: string;
     /**
      * The maximum number of items of the page. If omitted, the page has all items.
+     */
+    limit?: number;
+    /**
+     * The `next_cursor` of the previous page. Valid for the same filters and order only.
+     */
+    cursor?: string;
+};
+
+/**
+ * Query parameters of `properties.listDeposits`.
+ */
+export type ListDepositsQuery = {
+    /**
+     * Only those that were due before the hotel's business date
+     */
+    overdue?: boolean;
+    /**
+     * The maximum number of items of the page.
      */
     limit?: number;
     /**
@@ -9637,6 +11322,53 @@ export type ListFolioLinesQuery = {
 };
 
 /**
+ * Query parameters of `properties.listGuests`.
+ */
+export type ListGuestsQuery = {
+    /**
+     * The beginnings of words of the name or the postal address (`muller` and `mueller` find Müller), the phone number in national
+     * or international form, the email address, a booking number, or the room of a guest in house
+     */
+    q?: string;
+    /**
+     * The maximum number of items of the page.
+     */
+    limit?: number;
+    /**
+     * The `next_cursor` of the previous page. Valid for the same filters and order only.
+     */
+    cursor?: string;
+};
+
+/**
+ * Query parameters of `properties.listGuestNotes`.
+ */
+export type ListGuestNotesQuery = {
+    /**
+     * The maximum number of items of the page. If omitted, the page has all items.
+     */
+    limit?: number;
+    /**
+     * The `next_cursor` of the previous page. Valid for the same filters and order only.
+     */
+    cursor?: string;
+};
+
+/**
+ * Query parameters of `properties.listGuestReservations`.
+ */
+export type ListGuestReservationsQuery = {
+    /**
+     * The maximum number of items of the page.
+     */
+    limit?: number;
+    /**
+     * The `next_cursor` of the previous page. Valid for the same filters and order only.
+     */
+    cursor?: string;
+};
+
+/**
  * Query parameters of `properties.listInHouse`.
  */
 export type ListInHouseQuery = {
@@ -9674,6 +11406,20 @@ export type ListInvoicesQuery = {
      * Only if issued, imported, paid, cancelled or otherwise changed at or after this instant
      */
     updated_since?: string;
+    /**
+     * The maximum number of items of the page.
+     */
+    limit?: number;
+    /**
+     * The `next_cursor` of the previous page. Valid for the same filters and order only.
+     */
+    cursor?: string;
+};
+
+/**
+ * Query parameters of `properties.listOptions`.
+ */
+export type ListOptionsQuery = {
     /**
      * The maximum number of items of the page.
      */
@@ -9745,6 +11491,28 @@ export type ListPromotionCodesQuery = {
 };
 
 /**
+ * Query parameters of `properties.listRegister`.
+ */
+export type ListRegisterQuery = {
+    /**
+     * The first date of arrival
+     */
+    from: string;
+    /**
+     * The last date of arrival, included
+     */
+    to: string;
+    /**
+     * The maximum number of items of the page.
+     */
+    limit?: number;
+    /**
+     * The `next_cursor` of the previous page. Valid for the same filters and order only.
+     */
+    cursor?: string;
+};
+
+/**
  * Query parameters of `properties.getPerformanceReport`.
  */
 export type GetPerformanceReportQuery = {
@@ -9784,6 +11552,42 @@ export type GetReportDocumentQuery = {
      * The last night, included
      */
     to: string;
+};
+
+/**
+ * Query parameters of `properties.listReservations`.
+ */
+export type ListPropertyReservationsQuery = {
+    date_type?: BookingDateType;
+    /**
+     * The first date
+     */
+    from?: string;
+    /**
+     * The last date, included
+     */
+    to?: string;
+    status?: ReservationStatus;
+    /**
+     * Only from `website`, `front_desk`, `partner`, `channel` or `import`, or from the channel with this name
+     */
+    source?: string;
+    /**
+     * Only of this company
+     */
+    company_id?: string;
+    /**
+     * Only pick-ups of this block
+     */
+    block_id?: string;
+    /**
+     * The maximum number of items of the page.
+     */
+    limit?: number;
+    /**
+     * The `next_cursor` of the previous page. Valid for the same filters and order only.
+     */
+    cursor?: string;
 };
 
 /**
@@ -9867,6 +11671,30 @@ export type GetRoomCalendarQuery = {
 };
 
 /**
+ * Query parameters of `properties.listStays`.
+ */
+export type ListStaysQuery = {
+    status?: StayStatus;
+    /**
+     * Only in the room with this number on its door. Case is ignored.
+     */
+    room_number?: string;
+    /**
+     * The check-out date of stays that are `in_house` or `departed`, and the check-in date of others. By default, all that are in
+     * house are listed, and for other statuses the hotel's business date counts.
+     */
+    date?: string;
+    /**
+     * The maximum number of items of the page. If omitted, the page has all items.
+     */
+    limit?: number;
+    /**
+     * The `next_cursor` of the previous page. Valid for the same filters and order only.
+     */
+    cursor?: string;
+};
+
+/**
  * Query parameters of `properties.getTapeChart`.
  */
 export type GetTapeChartQuery = {
@@ -9905,11 +11733,6 @@ export type ListReservationsQuery = {
      * Only if changed at or after this instant. With `hotel_id`, the list is then in the order of the last changes
      */
     updated_since?: string;
-    /**
-     * With `hotel_id`: a part of the name, the phone number, the email address, the booking
-     * number or the reference. The latest check-in comes first, and other filters are not possible
-     */
-    q?: string;
     /**
      * The maximum number of items of the page.
      */
@@ -10014,6 +11837,16 @@ export type ListReservationInvoicesQuery = {
 export type CancelStayQuery = {
     /**
      * If true, nothing changes: the response shows the cost
+     */
+    dry_run?: boolean;
+};
+
+/**
+ * Query parameters of `reservations.checkOutStay`.
+ */
+export type CheckOutStayQuery = {
+    /**
+     * If true, nothing changes: the response shows the reservation as it would be
      */
     dry_run?: boolean;
 };

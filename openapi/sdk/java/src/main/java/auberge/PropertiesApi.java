@@ -33,12 +33,31 @@ public final class PropertiesApi {
     }
 
     /**
+     * Settle invoices with the credit of a payment.
+     *
+     * Returns the payment; 409 if it has no credit, or no invoice is open. A new invoice takes credit by itself.
+     *
+     * Scope: {@code billing:write} or {@code hotel:manage}.
+     */
+    public CompanyEntry allocateCompanyPayment(String hotelId, String companyId, Long entryNumber, CompanyPaymentAllocate body) {
+        return allocateCompanyPayment(hotelId, companyId, entryNumber, body, RequestOptions.NONE);
+    }
+
+    /** The same with options for this request. */
+    public CompanyEntry allocateCompanyPayment(
+            String hotelId, String companyId, Long entryNumber, CompanyPaymentAllocate body, RequestOptions options) {
+        return transport.send(new Call("POST", "/v1/properties/{hotel_id}/companies/{company_id}/entries/{entry_number}/allocate",
+                                      List.of(hotelId, companyId, entryNumber), null, body, true),
+                options, CompanyEntry.class);
+    }
+
+    /**
      * Book for a guest.
      *
-     * For staff, by phone or at the desk. The reservation belongs to the hotel. A guest who pays at the hotel is
-     * booked at once; record the payment with {@code POST /v1/payments} and the payment method {@code cash}, {@code card_terminal} or
-     * {@code bank_transfer}. Refused like other reservations: 409 {@code sold-out}, {@code stop-sell}, {@code stay-restricted} or
-     * {@code inactive}, 410 {@code offer-expired}.
+     * For staff, by phone or at the desk. The reservation belongs to the hotel, and has the deposit and the fees of
+     * its rate plan unless the request names others. Record a payment with {@code POST /v1/payments} and the payment
+     * method {@code cash}, {@code card_terminal} or {@code bank_transfer}. Refused like other reservations: 409 {@code sold-out},
+     * {@code stop-sell}, {@code stay-restricted} or {@code inactive}, 410 {@code offer-expired}.
      *
      * Scope: {@code desk:write} or {@code hotel:manage}.
      */
@@ -96,6 +115,80 @@ public final class PropertiesApi {
     }
 
     /**
+     * Create a block.
+     *
+     * A {@code definite} block takes its rooms off sale until its cut-off: 409 {@code sold-out} names the first {@code night} that has
+     * too few. To book one of them, list the hotel's offers with {@code block_id}, or with the block's {@code promo_code}.
+     *
+     * Scope: {@code desk:write} or {@code hotel:manage}.
+     */
+    public Block createBlock(String hotelId, BlockCreate body) {
+        return createBlock(hotelId, body, RequestOptions.NONE);
+    }
+
+    /** The same with options for this request. */
+    public Block createBlock(String hotelId, BlockCreate body, RequestOptions options) {
+        return transport.send(
+                new Call("POST", "/v1/properties/{hotel_id}/blocks", List.of(hotelId), null, body, true), options, Block.class);
+    }
+
+    /**
+     * Add a company.
+     *
+     * By default it pays the rooms of its reservations, within 30 days of an invoice, and gets no commission.
+     *
+     * Scope: {@code billing:write} or {@code hotel:manage}.
+     */
+    public Company createCompany(String hotelId, CompanyCreate body) {
+        return createCompany(hotelId, body, RequestOptions.NONE);
+    }
+
+    /** The same with options for this request. */
+    public Company createCompany(String hotelId, CompanyCreate body, RequestOptions options) {
+        return transport.send(
+                new Call("POST", "/v1/properties/{hotel_id}/companies", List.of(hotelId), null, body, true), options, Company.class);
+    }
+
+    /**
+     * Invoice a company.
+     *
+     * One invoice for all its charges until a date that are on none, in the property's series of invoices. It is due
+     * after the company's {@code payment_days}, and takes the company's credit as paid. It holds the earliest 1,000
+     * reservations; if it is {@code incomplete}, ask again.
+     *
+     * Scope: {@code billing:write} or {@code hotel:manage}.
+     */
+    public Invoice createCompanyInvoice(String hotelId, String companyId, CompanyInvoiceCreate body) {
+        return createCompanyInvoice(hotelId, companyId, body, RequestOptions.NONE);
+    }
+
+    /** The same with options for this request. */
+    public Invoice createCompanyInvoice(String hotelId, String companyId, CompanyInvoiceCreate body, RequestOptions options) {
+        return transport.send(new Call("POST", "/v1/properties/{hotel_id}/companies/{company_id}/invoices", List.of(hotelId, companyId),
+                                      null, body, true),
+                options, Invoice.class);
+    }
+
+    /**
+     * Record a payment of a company.
+     *
+     * It belongs to no reservation, and settles up to 200 invoices: those that it names, or else the oldest. The
+     * rest stays as credit.
+     *
+     * Scope: {@code billing:write} or {@code hotel:manage}.
+     */
+    public CompanyEntry createCompanyPayment(String hotelId, String companyId, CompanyPaymentCreate body) {
+        return createCompanyPayment(hotelId, companyId, body, RequestOptions.NONE);
+    }
+
+    /** The same with options for this request. */
+    public CompanyEntry createCompanyPayment(String hotelId, String companyId, CompanyPaymentCreate body, RequestOptions options) {
+        return transport.send(new Call("POST", "/v1/properties/{hotel_id}/companies/{company_id}/payments", List.of(hotelId, companyId),
+                                      null, body, true),
+                options, CompanyEntry.class);
+    }
+
+    /**
      * Add an extra.
      *
      * Its name must be new. A property has at most 20.
@@ -110,6 +203,41 @@ public final class PropertiesApi {
     public Extra createExtra(String hotelId, ExtraCreate body, RequestOptions options) {
         return transport.send(
                 new Call("POST", "/v1/properties/{hotel_id}/extras", List.of(hotelId), null, body, true), options, Extra.class);
+    }
+
+    /**
+     * Add a guest.
+     *
+     * For a guest who has no reservation yet. A reservation gets its record by itself when it is confirmed.
+     *
+     * Scope: {@code desk:write} or {@code hotel:manage}.
+     */
+    public GuestRecord createGuest(String hotelId, GuestRecordCreate body) {
+        return createGuest(hotelId, body, RequestOptions.NONE);
+    }
+
+    /** The same with options for this request. */
+    public GuestRecord createGuest(String hotelId, GuestRecordCreate body, RequestOptions options) {
+        return transport.send(
+                new Call("POST", "/v1/properties/{hotel_id}/guests", List.of(hotelId), null, body, true), options, GuestRecord.class);
+    }
+
+    /**
+     * Add a note about a guest.
+     *
+     * Staff sees it with each of the guest's reservations. A guest has at most 100 notes.
+     *
+     * Scope: {@code desk:write} or {@code hotel:manage}.
+     */
+    public GuestNote createGuestNote(String hotelId, String guestId, NoteCreate body) {
+        return createGuestNote(hotelId, guestId, body, RequestOptions.NONE);
+    }
+
+    /** The same with options for this request. */
+    public GuestNote createGuestNote(String hotelId, String guestId, NoteCreate body, RequestOptions options) {
+        return transport.send(
+                new Call("POST", "/v1/properties/{hotel_id}/guests/{guest_id}/notes", List.of(hotelId, guestId), null, body, true), options,
+                GuestNote.class);
     }
 
     /**
@@ -252,6 +380,24 @@ public final class PropertiesApi {
     public void deleteExtra(String hotelId, String extraId, RequestOptions options) {
         transport.sendForBytes(
                 new Call("DELETE", "/v1/properties/{hotel_id}/extras/{extra_id}", List.of(hotelId, extraId), null, null, false), options);
+    }
+
+    /**
+     * Remove a note about a guest.
+     *
+     * Repeating it changes nothing.
+     *
+     * Scope: {@code desk:write} or {@code hotel:manage}.
+     */
+    public void deleteGuestNote(String hotelId, String guestId, String noteId) {
+        deleteGuestNote(hotelId, guestId, noteId, RequestOptions.NONE);
+    }
+
+    /** The same with options for this request. */
+    public void deleteGuestNote(String hotelId, String guestId, String noteId, RequestOptions options) {
+        transport.sendForBytes(new Call("DELETE", "/v1/properties/{hotel_id}/guests/{guest_id}/notes/{note_id}",
+                                       List.of(hotelId, guestId, noteId), null, null, false),
+                options);
     }
 
     /**
@@ -436,6 +582,25 @@ public final class PropertiesApi {
     }
 
     /**
+     * Get a block.
+     *
+     * With its pick-up and its booking link. The {@code ETag} is the version of its terms, which a pick-up does not
+     * change.
+     *
+     * Scope: {@code reservations:read} or {@code desk:write} or {@code billing:write} or {@code refunds:write} or {@code exports:read} or
+     * {@code hotel:manage}.
+     */
+    public Block getBlock(String hotelId, String blockId) {
+        return getBlock(hotelId, blockId, RequestOptions.NONE);
+    }
+
+    /** The same with options for this request. */
+    public Block getBlock(String hotelId, String blockId, RequestOptions options) {
+        return transport.send(new Call("GET", "/v1/properties/{hotel_id}/blocks/{block_id}", List.of(hotelId, blockId), null, null, false),
+                options, Block.class);
+    }
+
+    /**
      * Get the calendar of a room type.
      *
      * One item for each night: rates, inventory, restrictions, and the rooms that are held or sold. At most 732
@@ -492,6 +657,101 @@ public final class PropertiesApi {
     }
 
     /**
+     * Get a company.
+     *
+     * Its details and its terms. Its account is a resource of its own.
+     *
+     * Scope: {@code invoices:read} or {@code reservations:read} or {@code desk:write} or {@code billing:write} or {@code refunds:write} or
+     * {@code books:read} or {@code exports:read} or {@code hotel:manage}.
+     */
+    public Company getCompany(String hotelId, String companyId) {
+        return getCompany(hotelId, companyId, RequestOptions.NONE);
+    }
+
+    /** The same with options for this request. */
+    public Company getCompany(String hotelId, String companyId, RequestOptions options) {
+        return transport.send(
+                new Call("GET", "/v1/properties/{hotel_id}/companies/{company_id}", List.of(hotelId, companyId), null, null, false),
+                options, Company.class);
+    }
+
+    /**
+     * Get the account of a company.
+     *
+     * Its open items by age, and the reservations with charges that are on no invoice.
+     *
+     * Scope: {@code invoices:read} or {@code billing:write} or {@code books:read} or {@code exports:read} or {@code hotel:manage}.
+     */
+    public CompanyAccount getCompanyAccount(String hotelId, String companyId) {
+        return getCompanyAccount(hotelId, companyId, RequestOptions.NONE);
+    }
+
+    /** The same with options for this request. */
+    public CompanyAccount getCompanyAccount(String hotelId, String companyId, RequestOptions options) {
+        return transport.send(
+                new Call("GET", "/v1/properties/{hotel_id}/companies/{company_id}/account", List.of(hotelId, companyId), null, null, false),
+                options, CompanyAccount.class);
+    }
+
+    /**
+     * Get the commission of a company.
+     *
+     * It is earned on the nights of a period that are over, in rooms that were checked in, whoever pays them. It is
+     * not posted to the account. 422 for more than 5,000 reservations.
+     *
+     * Scope: {@code invoices:read} or {@code billing:write} or {@code books:read} or {@code exports:read} or {@code hotel:manage}.
+     */
+    public CompanyCommission getCompanyCommission(String hotelId, String companyId, GetCompanyCommissionParams params) {
+        return getCompanyCommission(hotelId, companyId, params, RequestOptions.NONE);
+    }
+
+    /** The same with options for this request. */
+    public CompanyCommission getCompanyCommission(
+            String hotelId, String companyId, GetCompanyCommissionParams params, RequestOptions options) {
+        return transport.send(new Call("GET", "/v1/properties/{hotel_id}/companies/{company_id}/commission", List.of(hotelId, companyId),
+                                      params, null, false),
+                options, CompanyCommission.class);
+    }
+
+    /**
+     * Get an entry of an account.
+     *
+     * An invoice, a credit note, a payment or a reversal, with its open amount and its allocations.
+     *
+     * Scope: {@code invoices:read} or {@code billing:write} or {@code books:read} or {@code exports:read} or {@code hotel:manage}.
+     */
+    public CompanyEntry getCompanyEntry(String hotelId, String companyId, Long entryNumber) {
+        return getCompanyEntry(hotelId, companyId, entryNumber, RequestOptions.NONE);
+    }
+
+    /** The same with options for this request. */
+    public CompanyEntry getCompanyEntry(String hotelId, String companyId, Long entryNumber, RequestOptions options) {
+        return transport.send(new Call("GET", "/v1/properties/{hotel_id}/companies/{company_id}/entries/{entry_number}",
+                                      List.of(hotelId, companyId, entryNumber), null, null, false),
+                options, CompanyEntry.class);
+    }
+
+    /**
+     * Get the statement of a company.
+     *
+     * The opening balance, the invoices, credit notes and payments of a period, and the closing balance; 422 for
+     * more than 5,000 entries.
+     *
+     * Scope: {@code invoices:read} or {@code billing:write} or {@code books:read} or {@code exports:read} or {@code hotel:manage}.
+     */
+    public CompanyStatement getCompanyStatement(String hotelId, String companyId, GetCompanyStatementParams params) {
+        return getCompanyStatement(hotelId, companyId, params, RequestOptions.NONE);
+    }
+
+    /** The same with options for this request. */
+    public CompanyStatement getCompanyStatement(
+            String hotelId, String companyId, GetCompanyStatementParams params, RequestOptions options) {
+        return transport.send(new Call("GET", "/v1/properties/{hotel_id}/companies/{company_id}/statement", List.of(hotelId, companyId),
+                                      params, null, false),
+                options, CompanyStatement.class);
+    }
+
+    /**
      * Get an extra.
      *
      * The {@code ETag} is the version of the property.
@@ -506,6 +766,24 @@ public final class PropertiesApi {
     public Extra getExtra(String hotelId, String extraId, RequestOptions options) {
         return transport.send(new Call("GET", "/v1/properties/{hotel_id}/extras/{extra_id}", List.of(hotelId, extraId), null, null, false),
                 options, Extra.class);
+    }
+
+    /**
+     * Get a guest.
+     *
+     * The id of a record that was merged into another one returns that one, with its own {@code id}.
+     *
+     * Scope: {@code reservations:read} or {@code desk:write} or {@code billing:write} or {@code refunds:write} or {@code exports:read} or
+     * {@code hotel:manage}.
+     */
+    public GuestRecord getGuest(String hotelId, String guestId) {
+        return getGuest(hotelId, guestId, RequestOptions.NONE);
+    }
+
+    /** The same with options for this request. */
+    public GuestRecord getGuest(String hotelId, String guestId, RequestOptions options) {
+        return transport.send(new Call("GET", "/v1/properties/{hotel_id}/guests/{guest_id}", List.of(hotelId, guestId), null, null, false),
+                options, GuestRecord.class);
     }
 
     /**
@@ -595,6 +873,23 @@ public final class PropertiesApi {
         return transport.send(new Call("GET", "/v1/properties/{hotel_id}/room-types/{room_type_id}/rate-plans/{rate_plan_id}",
                                       List.of(hotelId, roomTypeId, ratePlanId), null, null, false),
                 options, PropertyRatePlan.class);
+    }
+
+    /**
+     * Get the open items of all companies.
+     *
+     * By the days since their invoices were due, for each company and in total.
+     *
+     * Scope: {@code invoices:read} or {@code billing:write} or {@code books:read} or {@code exports:read} or {@code hotel:manage}.
+     */
+    public ReceivablesReport getReceivablesReport(String hotelId) {
+        return getReceivablesReport(hotelId, RequestOptions.NONE);
+    }
+
+    /** The same with options for this request. */
+    public ReceivablesReport getReceivablesReport(String hotelId, RequestOptions options) {
+        return transport.send(new Call("GET", "/v1/properties/{hotel_id}/reports/receivables", List.of(hotelId), null, null, false),
+                options, ReceivablesReport.class);
     }
 
     /**
@@ -827,6 +1122,34 @@ public final class PropertiesApi {
     }
 
     /**
+     * Book a rooming list.
+     *
+     * Each row becomes a confirmed reservation of one room, with the columns {@code name}, or {@code first_name} and
+     * {@code last_name}, and optionally {@code email}, {@code phone}, {@code check_in}, {@code check_out}, {@code room_type}, {@code
+     * adults}, {@code children} and
+     * {@code requests}. The block provides the dates and the room type that a row lacks. Guests with an address are mailed
+     * their confirmation. A list with an error changes nothing.
+     *
+     * Scope: {@code desk:write} or {@code hotel:manage}.
+     */
+    public RoomingListResult importRoomingList(String hotelId, String blockId, RoomingList body) {
+        return importRoomingList(hotelId, blockId, body, null, RequestOptions.NONE);
+    }
+
+    /** The same with parameters. */
+    public RoomingListResult importRoomingList(String hotelId, String blockId, RoomingList body, ImportRoomingListParams params) {
+        return importRoomingList(hotelId, blockId, body, params, RequestOptions.NONE);
+    }
+
+    /** The same with options for this request. */
+    public RoomingListResult importRoomingList(
+            String hotelId, String blockId, RoomingList body, ImportRoomingListParams params, RequestOptions options) {
+        return transport.send(
+                new Call("POST", "/v1/properties/{hotel_id}/blocks/{block_id}/rooming-list", List.of(hotelId, blockId), params, body, true),
+                options, RoomingListResult.class);
+    }
+
+    /**
      * Invite somebody to the staff of a property.
      *
      * By mail. The invitation is valid for 14 days; whoever accepts it gets the role. Its address identifies it.
@@ -846,25 +1169,88 @@ public final class PropertiesApi {
     /**
      * List the arrivals of a date.
      *
-     * Reservations with this check-in date that are held, confirmed, or checked in already.
+     * The stays with this check-in date, one for each room. Those whose guests have arrived, or have left again, are
+     * included.
      *
      * Scope: {@code reservations:read} or {@code desk:write} or {@code billing:write} or {@code refunds:write} or {@code exports:read} or
      * {@code hotel:manage}.
      */
-    public ReservationPage listArrivals(String hotelId, ListArrivalsParams params) {
+    public HotelStayPage listArrivals(String hotelId, ListArrivalsParams params) {
         return listArrivals(hotelId, params, RequestOptions.NONE);
     }
 
     /** The same with options for this request. */
-    public ReservationPage listArrivals(String hotelId, ListArrivalsParams params, RequestOptions options) {
-        return transport.send(new Call("GET", "/v1/properties/{hotel_id}/arrivals", List.of(hotelId), params, null, false), options,
-                ReservationPage.class);
+    public HotelStayPage listArrivals(String hotelId, ListArrivalsParams params, RequestOptions options) {
+        return transport.send(
+                new Call("GET", "/v1/properties/{hotel_id}/arrivals", List.of(hotelId), params, null, false), options, HotelStayPage.class);
     }
 
     /** Returns the items of all pages. Pages are read when they are needed. */
-    public Listing<Reservation> listArrivalsAll(String hotelId, ListArrivalsParams params) {
+    public Listing<HotelStay> listArrivalsAll(String hotelId, ListArrivalsParams params) {
         return new Listing<>(transport, new Call("GET", "/v1/properties/{hotel_id}/arrivals", List.of(hotelId), params, null, false),
+                HotelStay.class, false);
+    }
+
+    /**
+     * List the reservations of a block.
+     *
+     * The oldest first, also cancelled ones, but without holds that have ended. A page can be short and still have a
+     * next page.
+     *
+     * Scope: {@code reservations:read} or {@code desk:write} or {@code billing:write} or {@code refunds:write} or {@code exports:read} or
+     * {@code hotel:manage}.
+     */
+    public ReservationPage listBlockReservations(String hotelId, String blockId) {
+        return listBlockReservations(hotelId, blockId, null, RequestOptions.NONE);
+    }
+
+    /** The same with parameters. */
+    public ReservationPage listBlockReservations(String hotelId, String blockId, ListBlockReservationsParams params) {
+        return listBlockReservations(hotelId, blockId, params, RequestOptions.NONE);
+    }
+
+    /** The same with options for this request. */
+    public ReservationPage listBlockReservations(
+            String hotelId, String blockId, ListBlockReservationsParams params, RequestOptions options) {
+        return transport.send(
+                new Call("GET", "/v1/properties/{hotel_id}/blocks/{block_id}/reservations", List.of(hotelId, blockId), params, null, false),
+                options, ReservationPage.class);
+    }
+
+    /** Returns the items of all pages. Pages are read when they are needed. */
+    public Listing<Reservation> listBlockReservationsAll(String hotelId, String blockId, ListBlockReservationsParams params) {
+        return new Listing<>(transport,
+                new Call("GET", "/v1/properties/{hotel_id}/blocks/{block_id}/reservations", List.of(hotelId, blockId), params, null, false),
                 Reservation.class, false);
+    }
+
+    /**
+     * List the blocks of a property.
+     *
+     * By their last check-out, also those that are released or cancelled.
+     *
+     * Scope: {@code reservations:read} or {@code desk:write} or {@code billing:write} or {@code refunds:write} or {@code exports:read} or
+     * {@code hotel:manage}.
+     */
+    public BlockPage listBlocks(String hotelId) {
+        return listBlocks(hotelId, null, RequestOptions.NONE);
+    }
+
+    /** The same with parameters. */
+    public BlockPage listBlocks(String hotelId, ListBlocksParams params) {
+        return listBlocks(hotelId, params, RequestOptions.NONE);
+    }
+
+    /** The same with options for this request. */
+    public BlockPage listBlocks(String hotelId, ListBlocksParams params, RequestOptions options) {
+        return transport.send(
+                new Call("GET", "/v1/properties/{hotel_id}/blocks", List.of(hotelId), params, null, false), options, BlockPage.class);
+    }
+
+    /** Returns the items of all pages. Pages are read when they are needed. */
+    public Listing<Block> listBlocksAll(String hotelId, ListBlocksParams params) {
+        return new Listing<>(
+                transport, new Call("GET", "/v1/properties/{hotel_id}/blocks", List.of(hotelId), params, null, false), Block.class, false);
     }
 
     /**
@@ -926,26 +1312,85 @@ public final class PropertiesApi {
     }
 
     /**
+     * List the companies.
+     *
+     * By name, including those that are not active.
+     *
+     * Scope: {@code invoices:read} or {@code reservations:read} or {@code desk:write} or {@code billing:write} or {@code refunds:write} or
+     * {@code books:read} or {@code exports:read} or {@code hotel:manage}.
+     */
+    public CompanyPage listCompanies(String hotelId) {
+        return listCompanies(hotelId, null, RequestOptions.NONE);
+    }
+
+    /** The same with parameters. */
+    public CompanyPage listCompanies(String hotelId, ListCompaniesParams params) {
+        return listCompanies(hotelId, params, RequestOptions.NONE);
+    }
+
+    /** The same with options for this request. */
+    public CompanyPage listCompanies(String hotelId, ListCompaniesParams params, RequestOptions options) {
+        return transport.send(
+                new Call("GET", "/v1/properties/{hotel_id}/companies", List.of(hotelId), params, null, false), options, CompanyPage.class);
+    }
+
+    /** Returns the items of all pages. Pages are read when they are needed. */
+    public Listing<Company> listCompaniesAll(String hotelId, ListCompaniesParams params) {
+        return new Listing<>(transport, new Call("GET", "/v1/properties/{hotel_id}/companies", List.of(hotelId), params, null, false),
+                Company.class, false);
+    }
+
+    /**
      * List the departures of a date.
      *
-     * Reservations with this date of departure, early departures included.
+     * The stays with this date of departure, one for each room. Early departures are included.
      *
      * Scope: {@code reservations:read} or {@code desk:write} or {@code billing:write} or {@code refunds:write} or {@code exports:read} or
      * {@code hotel:manage}.
      */
-    public ReservationPage listDepartures(String hotelId, ListDeparturesParams params) {
+    public HotelStayPage listDepartures(String hotelId, ListDeparturesParams params) {
         return listDepartures(hotelId, params, RequestOptions.NONE);
     }
 
     /** The same with options for this request. */
-    public ReservationPage listDepartures(String hotelId, ListDeparturesParams params, RequestOptions options) {
+    public HotelStayPage listDepartures(String hotelId, ListDeparturesParams params, RequestOptions options) {
         return transport.send(new Call("GET", "/v1/properties/{hotel_id}/departures", List.of(hotelId), params, null, false), options,
+                HotelStayPage.class);
+    }
+
+    /** Returns the items of all pages. Pages are read when they are needed. */
+    public Listing<HotelStay> listDeparturesAll(String hotelId, ListDeparturesParams params) {
+        return new Listing<>(transport, new Call("GET", "/v1/properties/{hotel_id}/departures", List.of(hotelId), params, null, false),
+                HotelStay.class, false);
+    }
+
+    /**
+     * List unpaid deposits.
+     *
+     * Confirmed reservations with a {@code payment.deposit}, by its due date. Record a transfer with {@code POST /v1/payments},
+     * its {@code amount} and the payment method {@code bank_transfer}. An overdue deposit cancels nothing.
+     *
+     * Scope: {@code reservations:read} or {@code desk:write} or {@code billing:write} or {@code refunds:write} or {@code exports:read} or
+     * {@code hotel:manage}.
+     */
+    public ReservationPage listDeposits(String hotelId) {
+        return listDeposits(hotelId, null, RequestOptions.NONE);
+    }
+
+    /** The same with parameters. */
+    public ReservationPage listDeposits(String hotelId, ListDepositsParams params) {
+        return listDeposits(hotelId, params, RequestOptions.NONE);
+    }
+
+    /** The same with options for this request. */
+    public ReservationPage listDeposits(String hotelId, ListDepositsParams params, RequestOptions options) {
+        return transport.send(new Call("GET", "/v1/properties/{hotel_id}/deposits", List.of(hotelId), params, null, false), options,
                 ReservationPage.class);
     }
 
     /** Returns the items of all pages. Pages are read when they are needed. */
-    public Listing<Reservation> listDeparturesAll(String hotelId, ListDeparturesParams params) {
-        return new Listing<>(transport, new Call("GET", "/v1/properties/{hotel_id}/departures", List.of(hotelId), params, null, false),
+    public Listing<Reservation> listDepositsAll(String hotelId, ListDepositsParams params) {
+        return new Listing<>(transport, new Call("GET", "/v1/properties/{hotel_id}/deposits", List.of(hotelId), params, null, false),
                 Reservation.class, false);
     }
 
@@ -1008,28 +1453,121 @@ public final class PropertiesApi {
     }
 
     /**
-     * List the in-house guests of a date.
+     * List the notes about a guest.
      *
-     * For today, the guests who are checked in now: with those who leave today or stay past their departure, and
-     * without those who have not arrived. For another date, the reservations whose stay includes its night.
+     * The oldest first.
      *
      * Scope: {@code reservations:read} or {@code desk:write} or {@code billing:write} or {@code refunds:write} or {@code exports:read} or
      * {@code hotel:manage}.
      */
-    public ReservationPage listInHouse(String hotelId, ListInHouseParams params) {
+    public GuestNotePage listGuestNotes(String hotelId, String guestId) {
+        return listGuestNotes(hotelId, guestId, null, RequestOptions.NONE);
+    }
+
+    /** The same with parameters. */
+    public GuestNotePage listGuestNotes(String hotelId, String guestId, ListGuestNotesParams params) {
+        return listGuestNotes(hotelId, guestId, params, RequestOptions.NONE);
+    }
+
+    /** The same with options for this request. */
+    public GuestNotePage listGuestNotes(String hotelId, String guestId, ListGuestNotesParams params, RequestOptions options) {
+        return transport.send(
+                new Call("GET", "/v1/properties/{hotel_id}/guests/{guest_id}/notes", List.of(hotelId, guestId), params, null, false),
+                options, GuestNotePage.class);
+    }
+
+    /** Returns the items of all pages. Pages are read when they are needed. */
+    public Listing<GuestNote> listGuestNotesAll(String hotelId, String guestId, ListGuestNotesParams params) {
+        return new Listing<>(transport,
+                new Call("GET", "/v1/properties/{hotel_id}/guests/{guest_id}/notes", List.of(hotelId, guestId), params, null, false),
+                GuestNote.class, false);
+    }
+
+    /**
+     * List the reservations of a guest.
+     *
+     * Those that the guest has made or has a room in, the latest check-out first.
+     *
+     * Scope: {@code reservations:read} or {@code desk:write} or {@code billing:write} or {@code refunds:write} or {@code exports:read} or
+     * {@code hotel:manage}.
+     */
+    public ReservationPage listGuestReservations(String hotelId, String guestId) {
+        return listGuestReservations(hotelId, guestId, null, RequestOptions.NONE);
+    }
+
+    /** The same with parameters. */
+    public ReservationPage listGuestReservations(String hotelId, String guestId, ListGuestReservationsParams params) {
+        return listGuestReservations(hotelId, guestId, params, RequestOptions.NONE);
+    }
+
+    /** The same with options for this request. */
+    public ReservationPage listGuestReservations(
+            String hotelId, String guestId, ListGuestReservationsParams params, RequestOptions options) {
+        return transport.send(
+                new Call("GET", "/v1/properties/{hotel_id}/guests/{guest_id}/reservations", List.of(hotelId, guestId), params, null, false),
+                options, ReservationPage.class);
+    }
+
+    /** Returns the items of all pages. Pages are read when they are needed. */
+    public Listing<Reservation> listGuestReservationsAll(String hotelId, String guestId, ListGuestReservationsParams params) {
+        return new Listing<>(transport,
+                new Call("GET", "/v1/properties/{hotel_id}/guests/{guest_id}/reservations", List.of(hotelId, guestId), params, null, false),
+                Reservation.class, false);
+    }
+
+    /**
+     * List or find guests.
+     *
+     * Without {@code q}, all guests by name. A search reads a bounded part of the index for each page, so a page can be
+     * short, even empty, and still have a next page.
+     *
+     * Scope: {@code reservations:read} or {@code desk:write} or {@code billing:write} or {@code refunds:write} or {@code exports:read} or
+     * {@code hotel:manage}.
+     */
+    public GuestItemPage listGuests(String hotelId) {
+        return listGuests(hotelId, null, RequestOptions.NONE);
+    }
+
+    /** The same with parameters. */
+    public GuestItemPage listGuests(String hotelId, ListGuestsParams params) {
+        return listGuests(hotelId, params, RequestOptions.NONE);
+    }
+
+    /** The same with options for this request. */
+    public GuestItemPage listGuests(String hotelId, ListGuestsParams params, RequestOptions options) {
+        return transport.send(
+                new Call("GET", "/v1/properties/{hotel_id}/guests", List.of(hotelId), params, null, false), options, GuestItemPage.class);
+    }
+
+    /** Returns the items of all pages. Pages are read when they are needed. */
+    public Listing<GuestItem> listGuestsAll(String hotelId, ListGuestsParams params) {
+        return new Listing<>(transport, new Call("GET", "/v1/properties/{hotel_id}/guests", List.of(hotelId), params, null, false),
+                GuestItem.class, false);
+    }
+
+    /**
+     * List the in-house guests of a date.
+     *
+     * For today, the stays that are checked in now: with those who leave today or stay past their departure, and
+     * without those who have not arrived. For another date, the stays that include its night.
+     *
+     * Scope: {@code reservations:read} or {@code desk:write} or {@code billing:write} or {@code refunds:write} or {@code exports:read} or
+     * {@code hotel:manage}.
+     */
+    public HotelStayPage listInHouse(String hotelId, ListInHouseParams params) {
         return listInHouse(hotelId, params, RequestOptions.NONE);
     }
 
     /** The same with options for this request. */
-    public ReservationPage listInHouse(String hotelId, ListInHouseParams params, RequestOptions options) {
-        return transport.send(new Call("GET", "/v1/properties/{hotel_id}/in-house", List.of(hotelId), params, null, false), options,
-                ReservationPage.class);
+    public HotelStayPage listInHouse(String hotelId, ListInHouseParams params, RequestOptions options) {
+        return transport.send(
+                new Call("GET", "/v1/properties/{hotel_id}/in-house", List.of(hotelId), params, null, false), options, HotelStayPage.class);
     }
 
     /** Returns the items of all pages. Pages are read when they are needed. */
-    public Listing<Reservation> listInHouseAll(String hotelId, ListInHouseParams params) {
+    public Listing<HotelStay> listInHouseAll(String hotelId, ListInHouseParams params) {
         return new Listing<>(transport, new Call("GET", "/v1/properties/{hotel_id}/in-house", List.of(hotelId), params, null, false),
-                Reservation.class, false);
+                HotelStay.class, false);
     }
 
     /**
@@ -1061,29 +1599,58 @@ public final class PropertiesApi {
     }
 
     /**
-     * List overdue arrivals.
+     * List open options.
      *
-     * For the night audit: confirmed reservations with a check-in in the 60 days before the date whose guests are
-     * neither checked in nor marked as no-shows. They stay confirmed until staff checks them in or, after the stay,
-     * out, marks them as no-shows, or cancels them.
+     * The holds that staff has made with {@code option_until}, by that date. Confirm one to accept it for the guest, and
+     * cancel it to release its rooms.
      *
      * Scope: {@code reservations:read} or {@code desk:write} or {@code billing:write} or {@code refunds:write} or {@code exports:read} or
      * {@code hotel:manage}.
      */
-    public ReservationPage listOverdueArrivals(String hotelId, ListOverdueArrivalsParams params) {
-        return listOverdueArrivals(hotelId, params, RequestOptions.NONE);
+    public ReservationPage listOptions(String hotelId) {
+        return listOptions(hotelId, null, RequestOptions.NONE);
+    }
+
+    /** The same with parameters. */
+    public ReservationPage listOptions(String hotelId, ListOptionsParams params) {
+        return listOptions(hotelId, params, RequestOptions.NONE);
     }
 
     /** The same with options for this request. */
-    public ReservationPage listOverdueArrivals(String hotelId, ListOverdueArrivalsParams params, RequestOptions options) {
-        return transport.send(new Call("GET", "/v1/properties/{hotel_id}/overdue-arrivals", List.of(hotelId), params, null, false), options,
+    public ReservationPage listOptions(String hotelId, ListOptionsParams params, RequestOptions options) {
+        return transport.send(new Call("GET", "/v1/properties/{hotel_id}/options", List.of(hotelId), params, null, false), options,
                 ReservationPage.class);
     }
 
     /** Returns the items of all pages. Pages are read when they are needed. */
-    public Listing<Reservation> listOverdueArrivalsAll(String hotelId, ListOverdueArrivalsParams params) {
+    public Listing<Reservation> listOptionsAll(String hotelId, ListOptionsParams params) {
+        return new Listing<>(transport, new Call("GET", "/v1/properties/{hotel_id}/options", List.of(hotelId), params, null, false),
+                Reservation.class, false);
+    }
+
+    /**
+     * List overdue arrivals.
+     *
+     * For the night audit: the stays with a check-in in the 60 days before the date that are still expected. They
+     * stay so until staff checks them in or, after their last night, out, marks them as no-shows, or cancels them.
+     *
+     * Scope: {@code reservations:read} or {@code desk:write} or {@code billing:write} or {@code refunds:write} or {@code exports:read} or
+     * {@code hotel:manage}.
+     */
+    public HotelStayPage listOverdueArrivals(String hotelId, ListOverdueArrivalsParams params) {
+        return listOverdueArrivals(hotelId, params, RequestOptions.NONE);
+    }
+
+    /** The same with options for this request. */
+    public HotelStayPage listOverdueArrivals(String hotelId, ListOverdueArrivalsParams params, RequestOptions options) {
+        return transport.send(new Call("GET", "/v1/properties/{hotel_id}/overdue-arrivals", List.of(hotelId), params, null, false), options,
+                HotelStayPage.class);
+    }
+
+    /** Returns the items of all pages. Pages are read when they are needed. */
+    public Listing<HotelStay> listOverdueArrivalsAll(String hotelId, ListOverdueArrivalsParams params) {
         return new Listing<>(transport,
-                new Call("GET", "/v1/properties/{hotel_id}/overdue-arrivals", List.of(hotelId), params, null, false), Reservation.class,
+                new Call("GET", "/v1/properties/{hotel_id}/overdue-arrivals", List.of(hotelId), params, null, false), HotelStay.class,
                 false);
     }
 
@@ -1206,6 +1773,62 @@ public final class PropertiesApi {
     }
 
     /**
+     * List the guest register.
+     *
+     * The registered stays that begin in a period of at most two years, by their date of arrival. Stays that were
+     * cancelled or did not come have no entry. With {@code Accept: text/csv} it is one file for the whole period, with a
+     * row for each person.
+     *
+     * Scope: {@code desk:write} or {@code exports:read} or {@code hotel:manage}.
+     */
+    public RegisterEntryPage listRegister(String hotelId, ListRegisterParams params) {
+        return listRegister(hotelId, params, RequestOptions.NONE);
+    }
+
+    /** The same with options for this request. */
+    public RegisterEntryPage listRegister(String hotelId, ListRegisterParams params, RequestOptions options) {
+        return transport.send(new Call("GET", "/v1/properties/{hotel_id}/register", List.of(hotelId), params, null, false), options,
+                RegisterEntryPage.class);
+    }
+
+    /** Returns the items of all pages. Pages are read when they are needed. */
+    public Listing<RegisterEntry> listRegisterAll(String hotelId, ListRegisterParams params) {
+        return new Listing<>(transport, new Call("GET", "/v1/properties/{hotel_id}/register", List.of(hotelId), params, null, false),
+                RegisterEntry.class, false);
+    }
+
+    /**
+     * List the reservations of a property.
+     *
+     * All that were confirmed: by check-in date, or with {@code date_type=booking} in the order of their creation. A page
+     * can be short, even empty, and still have a next page. With {@code Accept: text/csv} it is one file with all that
+     * match, and a row for each.
+     *
+     * Scope: {@code reservations:read} or {@code desk:write} or {@code billing:write} or {@code refunds:write} or {@code exports:read} or
+     * {@code hotel:manage}.
+     */
+    public ReservationPage listReservations(String hotelId) {
+        return listReservations(hotelId, null, RequestOptions.NONE);
+    }
+
+    /** The same with parameters. */
+    public ReservationPage listReservations(String hotelId, ListPropertyReservationsParams params) {
+        return listReservations(hotelId, params, RequestOptions.NONE);
+    }
+
+    /** The same with options for this request. */
+    public ReservationPage listReservations(String hotelId, ListPropertyReservationsParams params, RequestOptions options) {
+        return transport.send(new Call("GET", "/v1/properties/{hotel_id}/reservations", List.of(hotelId), params, null, false), options,
+                ReservationPage.class);
+    }
+
+    /** Returns the items of all pages. Pages are read when they are needed. */
+    public Listing<Reservation> listReservationsAll(String hotelId, ListPropertyReservationsParams params) {
+        return new Listing<>(transport, new Call("GET", "/v1/properties/{hotel_id}/reservations", List.of(hotelId), params, null, false),
+                Reservation.class, false);
+    }
+
+    /**
      * List the room types.
      *
      * Including those that are off sale.
@@ -1264,6 +1887,57 @@ public final class PropertiesApi {
     }
 
     /**
+     * List stays by status and room.
+     *
+     * One item for each room. A [till](/docs/guides/tills) finds the guest of a room with it, and charges the stay
+     * by its {@code id} and {@code reservation_id}. With {@code folio:write} alone, only stays that are in house can be listed,
+     * without their dates and amounts.
+     *
+     * Scope: {@code folio:write} or {@code reservations:read} or {@code desk:write} or {@code billing:write} or {@code refunds:write} or
+     * {@code exports:read} or {@code hotel:manage}.
+     */
+    public HotelStayPage listStays(String hotelId) {
+        return listStays(hotelId, null, RequestOptions.NONE);
+    }
+
+    /** The same with parameters. */
+    public HotelStayPage listStays(String hotelId, ListStaysParams params) {
+        return listStays(hotelId, params, RequestOptions.NONE);
+    }
+
+    /** The same with options for this request. */
+    public HotelStayPage listStays(String hotelId, ListStaysParams params, RequestOptions options) {
+        return transport.send(
+                new Call("GET", "/v1/properties/{hotel_id}/stays", List.of(hotelId), params, null, false), options, HotelStayPage.class);
+    }
+
+    /** Returns the items of all pages. Pages are read when they are needed. */
+    public Listing<HotelStay> listStaysAll(String hotelId, ListStaysParams params) {
+        return new Listing<>(transport, new Call("GET", "/v1/properties/{hotel_id}/stays", List.of(hotelId), params, null, false),
+                HotelStay.class, false);
+    }
+
+    /**
+     * Merge a duplicate into a guest.
+     *
+     * The reservations and notes of the duplicate move to the guest, whose details keep their values and get those
+     * that they lack. The id of the duplicate then stands for the guest. It cannot be undone, and repeating it
+     * changes nothing. 422 if the duplicate has more than 200 reservations: merge the other way round.
+     *
+     * Scope: {@code desk:write} or {@code hotel:manage}.
+     */
+    public GuestRecord mergeGuests(String hotelId, String guestId, GuestMerge body) {
+        return mergeGuests(hotelId, guestId, body, RequestOptions.NONE);
+    }
+
+    /** The same with options for this request. */
+    public GuestRecord mergeGuests(String hotelId, String guestId, GuestMerge body, RequestOptions options) {
+        return transport.send(
+                new Call("POST", "/v1/properties/{hotel_id}/guests/{guest_id}/merge", List.of(hotelId, guestId), null, body, true), options,
+                GuestRecord.class);
+    }
+
+    /**
      * Deliver a portal's reservation.
      *
      * Creates, changes or cancels it, with the portal's own prices. Safe to repeat, and in any order. Restrictions
@@ -1309,6 +1983,24 @@ public final class PropertiesApi {
     }
 
     /**
+     * Release a block.
+     *
+     * Puts its remaining rooms back on sale before its cut-off, and ends its {@code promo_code}. Its reservations stay.
+     *
+     * Scope: {@code desk:write} or {@code hotel:manage}.
+     */
+    public Block releaseBlock(String hotelId, String blockId) {
+        return releaseBlock(hotelId, blockId, RequestOptions.NONE);
+    }
+
+    /** The same with options for this request. */
+    public Block releaseBlock(String hotelId, String blockId, RequestOptions options) {
+        return transport.send(
+                new Call("POST", "/v1/properties/{hotel_id}/blocks/{block_id}/release", List.of(hotelId, blockId), null, null, true),
+                options, Block.class);
+    }
+
+    /**
      * Remove a member of staff.
      *
      * The user is signed out. Nobody can remove themselves: 409 {@code own-role}.
@@ -1341,6 +2033,25 @@ public final class PropertiesApi {
         return transport.send(
                 new Call("POST", "/v1/properties/{hotel_id}/rooms/{room_id}/calendar-link", List.of(hotelId, roomId), null, null, true),
                 options, RoomCalendarLink.class);
+    }
+
+    /**
+     * Reverse a payment of a company.
+     *
+     * For a payment that was recorded by mistake: no money moves, and its invoices are open again. Returns the
+     * reversal. Repeating it changes nothing.
+     *
+     * Scope: {@code billing:write} or {@code hotel:manage}.
+     */
+    public CompanyEntry reverseCompanyPayment(String hotelId, String companyId, Long entryNumber) {
+        return reverseCompanyPayment(hotelId, companyId, entryNumber, RequestOptions.NONE);
+    }
+
+    /** The same with options for this request. */
+    public CompanyEntry reverseCompanyPayment(String hotelId, String companyId, Long entryNumber, RequestOptions options) {
+        return transport.send(new Call("POST", "/v1/properties/{hotel_id}/companies/{company_id}/entries/{entry_number}/reverse",
+                                      List.of(hotelId, companyId, entryNumber), null, null, true),
+                options, CompanyEntry.class);
     }
 
     /**
@@ -1451,6 +2162,44 @@ public final class PropertiesApi {
     }
 
     /**
+     * Change a block.
+     *
+     * Makes it definite, cancels it, moves its cut-off, or replaces its {@code rooms}. It cannot have fewer rooms than are
+     * picked up: 409 {@code inventory-below-taken} names the {@code night}. Its reservations keep their prices and payers.
+     *
+     * Scope: {@code desk:write} or {@code hotel:manage}.
+     */
+    public Block updateBlock(String hotelId, String blockId, BlockUpdate body) {
+        return updateBlock(hotelId, blockId, body, RequestOptions.NONE);
+    }
+
+    /** The same with options for this request. */
+    public Block updateBlock(String hotelId, String blockId, BlockUpdate body, RequestOptions options) {
+        return transport.send(
+                new Call("PATCH", "/v1/properties/{hotel_id}/blocks/{block_id}", List.of(hotelId, blockId), null, body, false), options,
+                Block.class);
+    }
+
+    /**
+     * Change a company.
+     *
+     * Its reservations keep their prices, payers and commission, and its invoices their address. A company cannot be
+     * deleted: set {@code active} to false.
+     *
+     * Scope: {@code billing:write} or {@code hotel:manage}.
+     */
+    public Company updateCompany(String hotelId, String companyId, CompanyUpdate body) {
+        return updateCompany(hotelId, companyId, body, RequestOptions.NONE);
+    }
+
+    /** The same with options for this request. */
+    public Company updateCompany(String hotelId, String companyId, CompanyUpdate body, RequestOptions options) {
+        return transport.send(
+                new Call("PATCH", "/v1/properties/{hotel_id}/companies/{company_id}", List.of(hotelId, companyId), null, body, false),
+                options, Company.class);
+    }
+
+    /**
      * Change an extra.
      *
      * With another name it gets another id. Reservations keep the price that they have booked.
@@ -1466,6 +2215,24 @@ public final class PropertiesApi {
         return transport.send(
                 new Call("PATCH", "/v1/properties/{hotel_id}/extras/{extra_id}", List.of(hotelId, extraId), null, body, false), options,
                 Extra.class);
+    }
+
+    /**
+     * Change a guest.
+     *
+     * The guest's reservations keep their own contact details, to which their mails are sent.
+     *
+     * Scope: {@code desk:write} or {@code hotel:manage}.
+     */
+    public GuestRecord updateGuest(String hotelId, String guestId, GuestRecordUpdate body) {
+        return updateGuest(hotelId, guestId, body, RequestOptions.NONE);
+    }
+
+    /** The same with options for this request. */
+    public GuestRecord updateGuest(String hotelId, String guestId, GuestRecordUpdate body, RequestOptions options) {
+        return transport.send(
+                new Call("PATCH", "/v1/properties/{hotel_id}/guests/{guest_id}", List.of(hotelId, guestId), null, body, false), options,
+                GuestRecord.class);
     }
 
     /**

@@ -13,6 +13,26 @@ public final class ReservationsApi {
     }
 
     /**
+     * Add rooms.
+     *
+     * For staff: adds rooms of any type and dates to a reservation that is confirmed or checked in. They have the
+     * price and the terms of their offer, and are the last of {@code stays}; the other rooms stay as they are. No payment
+     * is awaited. A reservation has up to 50 rooms within 60 nights (422). 409 {@code sold-out}, {@code stop-sell} or
+     * {@code stay-restricted}, 410 {@code offer-expired}. Repeating it adds nothing, unless {@code If-Match} has the present version.
+     *
+     * Scope: {@code desk:write} or {@code hotel:manage}.
+     */
+    public Reservation addStays(String reservationId, ReservationStaysCreate body) {
+        return addStays(reservationId, body, RequestOptions.NONE);
+    }
+
+    /** The same with options for this request. */
+    public Reservation addStays(String reservationId, ReservationStaysCreate body, RequestOptions options) {
+        return transport.send(new Call("POST", "/v1/reservations/{reservation_id}/stays", List.of(reservationId), null, body, true),
+                options, Reservation.class);
+    }
+
+    /**
      * Put a stay into a room.
      *
      * The stay is then locked there. 409 {@code room-taken} with the {@code night} if another stay has the room or it is out of
@@ -175,9 +195,9 @@ public final class ReservationsApi {
     /**
      * Check a guest in.
      *
-     * Allowed from the beginning of the check-in date to 11:00 on the check-out date, the hotel's local time;
-     * otherwise 409 {@code wrong-day} with {@code from} and {@code until}. {@code warnings} says if a room is dirty, still occupied or
-     * missing.
+     * Checks in all rooms whose time has come: from the beginning of their check-in date to 11:00 on their check-out
+     * date, the hotel's local time; otherwise 409 {@code wrong-day} with {@code from} and {@code until}. {@code warnings} says if a room is
+     * dirty, still occupied or missing.
      *
      * Scope: {@code desk:write} or {@code hotel:manage}.
      */
@@ -192,14 +212,33 @@ public final class ReservationsApi {
     }
 
     /**
+     * Check one room in.
+     *
+     * Like {@code checkIn}, and the other rooms stay as they are. 409 {@code wrong-status} with the {@code stay_status} if the room is
+     * not expected.
+     *
+     * Scope: {@code desk:write} or {@code hotel:manage}.
+     */
+    public Reservation checkInStay(String reservationId, String stayId) {
+        return checkInStay(reservationId, stayId, RequestOptions.NONE);
+    }
+
+    /** The same with options for this request. */
+    public Reservation checkInStay(String reservationId, String stayId, RequestOptions options) {
+        return transport.send(new Call("POST", "/v1/reservations/{reservation_id}/stays/{stay_id}/check-in", List.of(reservationId, stayId),
+                                      null, null, true),
+                options, Reservation.class);
+    }
+
+    /**
      * Check a guest out.
      *
-     * Before the last night it is an early departure: the nights from {@code departed_on} on are released and taken off
-     * the folio, with their tourist taxes. They incur the fee of the cancellation policy, unless the body sets
-     * another. The rest is refunded at the end of the hotel's day. After the stay, a confirmed reservation can be
-     * checked out too: its check-in was not recorded. {@code warnings} has {@code open_balance} if an amount is still due. A
-     * guest who is still checked in after the day of departure gets 409 {@code overstayed}: extend the stay first, or send
-     * {@code keep_price}.
+     * Checks out all rooms that are in house. Before the last night it is an early departure: the nights from
+     * {@code departed_on} on are released and taken off the folio, with their tourist taxes. They incur the fee of the
+     * cancellation policy, unless the body sets another. The rest is refunded at the end of the hotel's day. After
+     * the stay, a confirmed reservation can be checked out too: its check-in was not recorded. {@code warnings} has
+     * {@code open_balance} if an amount is still due. A guest who is still checked in after the day of departure gets 409
+     * {@code overstayed}: extend the stay first, or send {@code keep_price}.
      *
      * Scope: {@code desk:write} or {@code hotel:manage}.
      */
@@ -224,6 +263,36 @@ public final class ReservationsApi {
     }
 
     /**
+     * Check one room out.
+     *
+     * Like {@code checkOut}, and the other rooms stay as they are. An early departure releases the nights of this room,
+     * and has the fee of its own cancellation policy.
+     *
+     * Scope: {@code desk:write} or {@code hotel:manage}.
+     */
+    public Reservation checkOutStay(String reservationId, String stayId) {
+        return checkOutStay(reservationId, stayId, null, null, RequestOptions.NONE);
+    }
+
+    /** The same with a body. */
+    public Reservation checkOutStay(String reservationId, String stayId, ReservationCheckOut body) {
+        return checkOutStay(reservationId, stayId, body, null, RequestOptions.NONE);
+    }
+
+    /** The same with parameters. */
+    public Reservation checkOutStay(String reservationId, String stayId, CheckOutStayParams params) {
+        return checkOutStay(reservationId, stayId, null, params, RequestOptions.NONE);
+    }
+
+    /** The same with options for this request. */
+    public Reservation checkOutStay(
+            String reservationId, String stayId, ReservationCheckOut body, CheckOutStayParams params, RequestOptions options) {
+        return transport.send(new Call("POST", "/v1/reservations/{reservation_id}/stays/{stay_id}/check-out",
+                                      List.of(reservationId, stayId), params, body, true),
+                options, Reservation.class);
+    }
+
+    /**
      * Confirm a reservation without a payment.
      *
      * For a hold for which nothing is due now. 409 {@code payment-required} if it needs a payment or a card, by its rate
@@ -231,6 +300,9 @@ public final class ReservationsApi {
      * account, the guest is mailed a code, at most once a minute: 409 {@code email-code-required}, and 422 for a wrong
      * code. 409 {@code too-many-holds} if a limit is reached and nothing can be paid. Partners and staff have no limits
      * and need no code. Confirming again returns the same reservation.
+     *
+     * It also accepts an option. If staff confirms one that awaits a payment, that amount becomes a deposit with a
+     * due date.
      *
      * Scope: {@code reservations:write} or {@code desk:write} or {@code hotel:manage}.
      */
@@ -274,10 +346,10 @@ public final class ReservationsApi {
      * Post a line to a folio.
      *
      * A charge or an extra becomes an {@code incidental}: it is due at the hotel, and is no part of the reservation's
-     * {@code total}. With {@code folio:write} alone, only a reservation that is {@code checked_in} can be charged. With {@code desk:write},
-     * so can one that is {@code confirmed} or {@code checked_out}. Any other gets 409 {@code wrong-status}. A discount needs
-     * {@code refunds:write}. A {@code reference} that you have used with other content gets 409 {@code line-reference-taken}.
-     * {@code If-Match} and {@code ETag} have the version of the reservation.
+     * {@code total}. With {@code folio:write} alone, only guests who are checked in can be charged. With {@code desk:write}, so can
+     * one that is {@code confirmed} or {@code checked_out}. Any other gets 409 {@code wrong-status}. A discount needs {@code
+     * refunds:write}. A {@code reference} that you have used with other content gets 409 {@code line-reference-taken}. {@code If-Match} and
+     * {@code ETag} have the version of the reservation.
      *
      * Scope: {@code folio:write} or {@code desk:write} or {@code refunds:write} or {@code hotel:manage}.
      */
@@ -294,8 +366,9 @@ public final class ReservationsApi {
     /**
      * Issue an invoice.
      *
-     * To split a bill, name the {@code lines} that a company pays. An open amount is then neither asked of the guest nor
-     * charged to the saved card; record its {@code bank_transfer} with {@code POST /v1/payments}. The property needs a {@code vat_id}.
+     * It has the charges of one {@code payer}, or some of them. With days to pay, its open amount is neither asked of the
+     * guest nor charged to the saved card; record its {@code bank_transfer} with {@code POST /v1/payments}. The property needs a
+     * {@code vat_id}.
      *
      * Scope: {@code billing:write} or {@code hotel:manage}.
      */
@@ -327,21 +400,21 @@ public final class ReservationsApi {
     }
 
     /**
-     * Remove a note about a guest.
+     * Extend an option.
      *
-     * Repeating it changes nothing.
+     * Gives an open option another last day, and mails the guest the offer again. The due date of its deposit moves
+     * with it. 409 {@code wrong-status} once it is accepted, released or expired.
      *
      * Scope: {@code desk:write} or {@code hotel:manage}.
      */
-    public void deleteGuestNote(String reservationId, String noteId) {
-        deleteGuestNote(reservationId, noteId, RequestOptions.NONE);
+    public Reservation extendOption(String reservationId, ReservationExtendOption body) {
+        return extendOption(reservationId, body, RequestOptions.NONE);
     }
 
     /** The same with options for this request. */
-    public void deleteGuestNote(String reservationId, String noteId, RequestOptions options) {
-        transport.sendForBytes(
-                new Call("DELETE", "/v1/reservations/{reservation_id}/notes/{note_id}", List.of(reservationId, noteId), null, null, false),
-                options);
+    public Reservation extendOption(String reservationId, ReservationExtendOption body, RequestOptions options) {
+        return transport.send(new Call("POST", "/v1/reservations/{reservation_id}/extend-option", List.of(reservationId), null, body, true),
+                options, Reservation.class);
     }
 
     /**
@@ -418,7 +491,8 @@ public final class ReservationsApi {
      * Get the folio of a reservation.
      *
      * Its charges, payments and refunds. The folio is empty until the reservation is confirmed. The bearer of the
-     * secret link in a guest's mail needs no token: the link's {@code key} is enough.
+     * secret link in a guest's mail needs no token: the link's {@code key} is enough. Only staff gets the descriptions of
+     * the incidentals that other guests pay.
      *
      * Scope: {@code reservations:read} or {@code desk:write} or {@code billing:write} or {@code refunds:write} or {@code exports:read} or
      * {@code hotel:manage}.
@@ -434,38 +508,22 @@ public final class ReservationsApi {
     }
 
     /**
-     * Get the profile of a reservation's guest.
+     * Get the registration form of a stay.
      *
-     * The guest's stays at this property, and the notes that were added with {@code about_guest}.
-     *
-     * Scope: {@code reservations:read} or {@code desk:write} or {@code billing:write} or {@code refunds:write} or {@code exports:read} or
-     * {@code hotel:manage}.
-     */
-    public GuestProfile getGuestProfile(String reservationId) {
-        return getGuestProfile(reservationId, RequestOptions.NONE);
-    }
-
-    /** The same with options for this request. */
-    public GuestProfile getGuestProfile(String reservationId, RequestOptions options) {
-        return transport.send(new Call("GET", "/v1/reservations/{reservation_id}/guest-profile", List.of(reservationId), null, null, false),
-                options, GuestProfile.class);
-    }
-
-    /**
-     * Get the registration form.
-     *
-     * 404 until the guest has checked in online, or staff has entered it.
+     * 404 until the guest has checked in online or staff has entered it, and after its retention. The {@code ETag} is the
+     * version of the reservation.
      *
      * Scope: {@code reservations:read} or {@code desk:write} or {@code billing:write} or {@code refunds:write} or {@code exports:read} or
      * {@code hotel:manage}.
      */
-    public RegistrationForm getRegistration(String reservationId) {
-        return getRegistration(reservationId, RequestOptions.NONE);
+    public RegistrationForm getRegistration(String reservationId, String stayId) {
+        return getRegistration(reservationId, stayId, RequestOptions.NONE);
     }
 
     /** The same with options for this request. */
-    public RegistrationForm getRegistration(String reservationId, RequestOptions options) {
-        return transport.send(new Call("GET", "/v1/reservations/{reservation_id}/registration", List.of(reservationId), null, null, false),
+    public RegistrationForm getRegistration(String reservationId, String stayId, RequestOptions options) {
+        return transport.send(new Call("GET", "/v1/reservations/{reservation_id}/stays/{stay_id}/registration",
+                                      List.of(reservationId, stayId), null, null, false),
                 options, RegistrationForm.class);
     }
 
@@ -549,11 +607,32 @@ public final class ReservationsApi {
     }
 
     /**
+     * Move charges to another payer.
+     *
+     * Each gets a reversal and a copy with {@code moved_from}. Payments, and charges on a valid invoice, cannot move. A
+     * payer who has paid for the charges is then owed that money: it is refunded only when staff refunds the
+     * payment. 409 {@code not-payable} while a payment is open. Repeating it changes nothing. {@code If-Match} and {@code ETag} have
+     * the version of the reservation.
+     *
+     * Scope: {@code billing:write} or {@code hotel:manage}.
+     */
+    public Folio moveFolioLines(String reservationId, FolioLinesMove body) {
+        return moveFolioLines(reservationId, body, RequestOptions.NONE);
+    }
+
+    /** The same with options for this request. */
+    public Folio moveFolioLines(String reservationId, FolioLinesMove body, RequestOptions options) {
+        return transport.send(
+                new Call("POST", "/v1/reservations/{reservation_id}/folio/move-lines", List.of(reservationId), null, body, true), options,
+                Folio.class);
+    }
+
+    /**
      * Mark a reservation as a no-show.
      *
-     * Allowed from the time of the check-in date at which check-in begins. Incurs the cancellation fee at that time,
-     * and releases the rooms. The rest is refunded at the end of the day, because until then the no-show can be
-     * undone.
+     * For all rooms that are still expected, from the time of their check-in date at which check-in begins. Incurs
+     * the cancellation fee at that time, and releases the rooms. The rest is refunded at the end of the day, because
+     * until then the no-show can be undone.
      *
      * Scope: {@code desk:write} or {@code hotel:manage}.
      */
@@ -565,6 +644,41 @@ public final class ReservationsApi {
     public Reservation noShow(String reservationId, RequestOptions options) {
         return transport.send(new Call("POST", "/v1/reservations/{reservation_id}/no-show", List.of(reservationId), null, null, true),
                 options, Reservation.class);
+    }
+
+    /**
+     * Mark one room as a no-show.
+     *
+     * Like {@code noShow}, and the other rooms stay as they are. It has the fee of its own cancellation policy.
+     *
+     * Scope: {@code desk:write} or {@code hotel:manage}.
+     */
+    public Reservation noShowStay(String reservationId, String stayId) {
+        return noShowStay(reservationId, stayId, RequestOptions.NONE);
+    }
+
+    /** The same with options for this request. */
+    public Reservation noShowStay(String reservationId, String stayId, RequestOptions options) {
+        return transport.send(new Call("POST", "/v1/reservations/{reservation_id}/stays/{stay_id}/no-show", List.of(reservationId, stayId),
+                                      null, null, true),
+                options, Reservation.class);
+    }
+
+    /**
+     * Remove the company of a reservation.
+     *
+     * The company's charges that are on no invoice move to the booker. Repeating it changes nothing.
+     *
+     * Scope: {@code desk:write} or {@code hotel:manage}.
+     */
+    public void removeCompany(String reservationId) {
+        removeCompany(reservationId, RequestOptions.NONE);
+    }
+
+    /** The same with options for this request. */
+    public void removeCompany(String reservationId, RequestOptions options) {
+        transport.sendForBytes(
+                new Call("DELETE", "/v1/reservations/{reservation_id}/company", List.of(reservationId), null, null, false), options);
     }
 
     /**
@@ -665,19 +779,58 @@ public final class ReservationsApi {
     }
 
     /**
-     * Fill in the registration form.
+     * Set the company of a reservation.
      *
-     * Replaces the earlier one. Possible from the confirmation until check-out.
+     * For a reservation that was confirmed. Its prices stay. Its charges that are on no invoice move to the
+     * company's account or back, as {@code pays} states, and so do later ones. Nothing is refunded. A new company brings
+     * its present commission.
      *
-     * Scope: {@code reservations:write} or {@code desk:write} or {@code hotel:manage}.
+     * Scope: {@code desk:write} or {@code hotel:manage}.
      */
-    public RegistrationForm setRegistration(String reservationId, RegistrationForm body) {
-        return setRegistration(reservationId, body, RequestOptions.NONE);
+    public Reservation setCompany(String reservationId, ReservationCompanyCreate body) {
+        return setCompany(reservationId, body, RequestOptions.NONE);
     }
 
     /** The same with options for this request. */
-    public RegistrationForm setRegistration(String reservationId, RegistrationForm body, RequestOptions options) {
-        return transport.send(new Call("PUT", "/v1/reservations/{reservation_id}/registration", List.of(reservationId), null, body, false),
+    public Reservation setCompany(String reservationId, ReservationCompanyCreate body, RequestOptions options) {
+        return transport.send(new Call("PUT", "/v1/reservations/{reservation_id}/company", List.of(reservationId), null, body, false),
+                options, Reservation.class);
+    }
+
+    /**
+     * Set the payers of new charges.
+     *
+     * For example, the booker pays the rooms, and each guest their own minibar. With {@code move_lines}, the charges so
+     * far are moved as by {@code moveFolioLines}. {@code If-Match} and {@code ETag} have the version of the reservation.
+     *
+     * Scope: {@code billing:write} or {@code hotel:manage}.
+     */
+    public Folio setFolioRouting(String reservationId, FolioRoutingCreate body) {
+        return setFolioRouting(reservationId, body, RequestOptions.NONE);
+    }
+
+    /** The same with options for this request. */
+    public Folio setFolioRouting(String reservationId, FolioRoutingCreate body, RequestOptions options) {
+        return transport.send(new Call("PUT", "/v1/reservations/{reservation_id}/folio/routing", List.of(reservationId), null, body, false),
+                options, Folio.class);
+    }
+
+    /**
+     * Fill in the registration form of a stay.
+     *
+     * Enters the people of one room into the guest register, in place of earlier ones. The guest can from the
+     * confirmation until the room is checked in, and staff also later.
+     *
+     * Scope: {@code reservations:write} or {@code desk:write} or {@code hotel:manage}.
+     */
+    public RegistrationForm setRegistration(String reservationId, String stayId, RegistrationForm body) {
+        return setRegistration(reservationId, stayId, body, RequestOptions.NONE);
+    }
+
+    /** The same with options for this request. */
+    public RegistrationForm setRegistration(String reservationId, String stayId, RegistrationForm body, RequestOptions options) {
+        return transport.send(new Call("PUT", "/v1/reservations/{reservation_id}/stays/{stay_id}/registration",
+                                      List.of(reservationId, stayId), null, body, false),
                 options, RegistrationForm.class);
     }
 
@@ -734,6 +887,62 @@ public final class ReservationsApi {
     /** The same with options for this request. */
     public Reservation undoNoShow(String reservationId, RequestOptions options) {
         return transport.send(new Call("DELETE", "/v1/reservations/{reservation_id}/no-show", List.of(reservationId), null, null, false),
+                options, Reservation.class);
+    }
+
+    /**
+     * Undo the check-in of one room.
+     *
+     * Like {@code undoCheckIn}: the room is expected again.
+     *
+     * Scope: {@code desk:write} or {@code hotel:manage}.
+     */
+    public Reservation undoStayCheckIn(String reservationId, String stayId) {
+        return undoStayCheckIn(reservationId, stayId, RequestOptions.NONE);
+    }
+
+    /** The same with options for this request. */
+    public Reservation undoStayCheckIn(String reservationId, String stayId, RequestOptions options) {
+        return transport.send(new Call("DELETE", "/v1/reservations/{reservation_id}/stays/{stay_id}/check-in",
+                                      List.of(reservationId, stayId), null, null, false),
+                options, Reservation.class);
+    }
+
+    /**
+     * Undo the check-out of one room.
+     *
+     * Like {@code undoCheckOut}. Rooms that were checked out together return together if that has changed a charge of the
+     * whole booking, such as a discount.
+     *
+     * Scope: {@code desk:write} or {@code hotel:manage}.
+     */
+    public Reservation undoStayCheckOut(String reservationId, String stayId) {
+        return undoStayCheckOut(reservationId, stayId, RequestOptions.NONE);
+    }
+
+    /** The same with options for this request. */
+    public Reservation undoStayCheckOut(String reservationId, String stayId, RequestOptions options) {
+        return transport.send(new Call("DELETE", "/v1/reservations/{reservation_id}/stays/{stay_id}/check-out",
+                                      List.of(reservationId, stayId), null, null, false),
+                options, Reservation.class);
+    }
+
+    /**
+     * Undo the no-show of one room.
+     *
+     * Like {@code undoNoShow}. Rooms that were marked together return together if that has changed a charge of the whole
+     * booking, such as a discount.
+     *
+     * Scope: {@code desk:write} or {@code hotel:manage}.
+     */
+    public Reservation undoStayNoShow(String reservationId, String stayId) {
+        return undoStayNoShow(reservationId, stayId, RequestOptions.NONE);
+    }
+
+    /** The same with options for this request. */
+    public Reservation undoStayNoShow(String reservationId, String stayId, RequestOptions options) {
+        return transport.send(new Call("DELETE", "/v1/reservations/{reservation_id}/stays/{stay_id}/no-show",
+                                      List.of(reservationId, stayId), null, null, false),
                 options, Reservation.class);
     }
 

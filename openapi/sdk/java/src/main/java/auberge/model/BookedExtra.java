@@ -11,6 +11,8 @@ import java.time.LocalDate;
 public final class BookedExtra {
     @JsonProperty("amount") private long amount;
 
+    @JsonProperty("compulsory") private Boolean compulsory;
+
     @JsonProperty("date") private LocalDate date;
 
     @JsonProperty("extra_id") private String extraId;
@@ -31,6 +33,19 @@ public final class BookedExtra {
     /** Sets {@link #amount()}. */
     public BookedExtra amount(long amount) {
         this.amount = amount;
+        return this;
+    }
+
+    /**
+     * True for a compulsory charge, which cannot be removed. Absent for an extra that was chosen.
+     */
+    public Boolean compulsory() {
+        return compulsory;
+    }
+
+    /** Sets {@link #compulsory()}. */
+    public BookedExtra compulsory(boolean compulsory) {
+        this.compulsory = compulsory;
         return this;
     }
 

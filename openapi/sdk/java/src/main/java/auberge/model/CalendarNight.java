@@ -9,6 +9,8 @@ import java.util.List;
  * A night of a room type.
  */
 public final class CalendarNight {
+    @JsonProperty("blocked") private int blocked;
+
     @JsonProperty("closed_to_arrival") private boolean closedToArrival;
 
     @JsonProperty("closed_to_departure") private boolean closedToDeparture;
@@ -28,6 +30,19 @@ public final class CalendarNight {
     @JsonProperty("stop_sell") private boolean stopSell;
 
     @JsonProperty("taken") private int taken;
+
+    /**
+     * The part of {@code taken} that definite blocks keep for their guests.
+     */
+    public int blocked() {
+        return blocked;
+    }
+
+    /** Sets {@link #blocked()}. */
+    public CalendarNight blocked(int blocked) {
+        this.blocked = blocked;
+        return this;
+    }
 
     /**
      * Whether the day is closed to arrival.
@@ -121,7 +136,7 @@ public final class CalendarNight {
     }
 
     /**
-     * The number of rooms that can be sold; 0 while the night is closed.
+     * The number of rooms that can be sold, with the room type's {@code max_overbooking}; 0 while the night is closed.
      */
     public int roomsLeft() {
         return roomsLeft;
@@ -147,7 +162,7 @@ public final class CalendarNight {
     }
 
     /**
-     * The number of rooms held or sold.
+     * The number of rooms held, sold or blocked.
      */
     public int taken() {
         return taken;

@@ -11,6 +11,7 @@ public enum DeskPaymentPlace {
     CARD("card"),
     AT_HOTEL("at_hotel"),
     LINK("link"),
+    DEPOSIT("deposit"),
     /** A value that this version of the package does not know. */
     @JsonEnumDefaultValue UNKNOWN("unknown");
 

@@ -2,6 +2,7 @@
 package auberge.model;
 
 import com.fasterxml.jackson.annotation.JsonProperty;
+import java.time.LocalDate;
 import java.util.List;
 
 /**
@@ -10,17 +11,29 @@ import java.util.List;
 public final class DeskReservationCreate {
     @JsonProperty("agreed_price") private Money agreedPrice;
 
+    @JsonProperty("cancellation_policy") private String cancellationPolicy;
+
+    @JsonProperty("company_id") private String companyId;
+
     @JsonProperty("day_use") private Boolean dayUse;
+
+    @JsonProperty("deposit_due_on") private LocalDate depositDueOn;
 
     @JsonProperty("extras") private List<ExtraChoice> extras;
 
     @JsonProperty("guest") private DeskGuest guest;
 
+    @JsonProperty("guest_id") private String guestId;
+
     @JsonProperty("offer") private String offer;
+
+    @JsonProperty("option_until") private LocalDate optionUntil;
 
     @JsonProperty("override_reason") private String overrideReason;
 
     @JsonProperty("payment") private DeskPaymentPlace payment;
+
+    @JsonProperty("payment_terms") private String paymentTerms;
 
     @JsonProperty("reference") private String reference;
 
@@ -44,6 +57,33 @@ public final class DeskReservationCreate {
     }
 
     /**
+     * The name of one of the property's {@code cancellation_policies}, in place of the rate plan's.
+     */
+    public String cancellationPolicy() {
+        return cancellationPolicy;
+    }
+
+    /** Sets {@link #cancellationPolicy()}. */
+    public DeskReservationCreate cancellationPolicy(String cancellationPolicy) {
+        this.cancellationPolicy = cancellationPolicy;
+        return this;
+    }
+
+    /**
+     * The company that it is for; by default that of the offer. If the company pays the room, the reservation is
+     * confirmed without a payment or a deposit.
+     */
+    public String companyId() {
+        return companyId;
+    }
+
+    /** Sets {@link #companyId()}. */
+    public DeskReservationCreate companyId(String companyId) {
+        this.companyId = companyId;
+        return this;
+    }
+
+    /**
      * Whether the guests leave on the day of their arrival. The offer is for that night, and {@code payment} is
      * {@code at_hotel}. The price is an incidental on the folio. The rooms are taken until the guests are checked out, and
      * reports count no night.
@@ -55,6 +95,20 @@ public final class DeskReservationCreate {
     /** Sets {@link #dayUse()}. */
     public DeskReservationCreate dayUse(boolean dayUse) {
         this.dayUse = dayUse;
+        return this;
+    }
+
+    /**
+     * The last day to pay the deposit, from today to the check-in date. By default after the property's
+     * {@code transfer_days}.
+     */
+    public LocalDate depositDueOn() {
+        return depositDueOn;
+    }
+
+    /** Sets {@link #depositDueOn()}. */
+    public DeskReservationCreate depositDueOn(LocalDate depositDueOn) {
+        this.depositDueOn = depositDueOn;
         return this;
     }
 
@@ -85,6 +139,20 @@ public final class DeskReservationCreate {
     }
 
     /**
+     * The record of a returning guest. By default the one with the email address, else with the name and the phone
+     * number, else a new one.
+     */
+    public String guestId() {
+        return guestId;
+    }
+
+    /** Sets {@link #guestId()}. */
+    public DeskReservationCreate guestId(String guestId) {
+        this.guestId = guestId;
+        return this;
+    }
+
+    /**
      * The sealed offer. Required without {@code stays}.
      */
     public String offer() {
@@ -94,6 +162,20 @@ public final class DeskReservationCreate {
     /** Sets {@link #offer()}. */
     public DeskReservationCreate offer(String offer) {
         this.offer = offer;
+        return this;
+    }
+
+    /**
+     * Makes it an option: the rooms are held until the end of this day, from today to the check-in date. The guest
+     * is mailed an offer, and accepts it as {@code payment} says. A reservation for 0 is confirmed all the same.
+     */
+    public LocalDate optionUntil() {
+        return optionUntil;
+    }
+
+    /** Sets {@link #optionUntil()}. */
+    public DeskReservationCreate optionUntil(LocalDate optionUntil) {
+        this.optionUntil = optionUntil;
         return this;
     }
 
@@ -111,7 +193,10 @@ public final class DeskReservationCreate {
     }
 
     /**
-     * How the guest pays.
+     * How the guest pays. By default {@code deposit}, and for an option {@code card}. {@code deposit}: confirmed at once, and the
+     * amount that the terms ask for in advance is due by a date, by transfer if the property has an IBAN. {@code link}:
+     * the same, with a payment link by mail. {@code at_hotel}: confirmed at once, with nothing due before the arrival.
+     * {@code card}: held until it is paid.
      */
     public DeskPaymentPlace payment() {
         return payment;
@@ -120,6 +205,19 @@ public final class DeskReservationCreate {
     /** Sets {@link #payment()}. */
     public DeskReservationCreate payment(DeskPaymentPlace payment) {
         this.payment = payment;
+        return this;
+    }
+
+    /**
+     * The name of one of the property's {@code payment_terms}, in place of the rate plan's. Not with {@code at_hotel}.
+     */
+    public String paymentTerms() {
+        return paymentTerms;
+    }
+
+    /** Sets {@link #paymentTerms()}. */
+    public DeskReservationCreate paymentTerms(String paymentTerms) {
+        this.paymentTerms = paymentTerms;
         return this;
     }
 

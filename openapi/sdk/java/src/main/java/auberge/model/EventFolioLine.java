@@ -14,13 +14,19 @@ public final class EventFolioLine {
 
     @JsonProperty("kind") private String kind;
 
+    @JsonProperty("moved_from") private Integer movedFrom;
+
     @JsonProperty("net_amount") private long netAmount;
 
     @JsonProperty("number") private int number;
 
+    @JsonProperty("payer") private Payer payer;
+
     @JsonProperty("payment_id") private String paymentId;
 
     @JsonProperty("reverses") private Integer reverses;
+
+    @JsonProperty("stay_id") private String stayId;
 
     /**
      * In minor units, with all taxes. Charges and refunds are positive; payments and discounts are negative.
@@ -62,6 +68,20 @@ public final class EventFolioLine {
     }
 
     /**
+     * Of the reversal and the copy by which a charge has moved to another payer: the number of the charge's first
+     * line.
+     */
+    public Integer movedFrom() {
+        return movedFrom;
+    }
+
+    /** Sets {@link #movedFrom()}. */
+    public EventFolioLine movedFrom(int movedFrom) {
+        this.movedFrom = movedFrom;
+        return this;
+    }
+
+    /**
      * {@code amount} without its taxes.
      */
     public long netAmount() {
@@ -88,6 +108,19 @@ public final class EventFolioLine {
     }
 
     /**
+     * Who pays the charge, or for whom the payment or refund is.
+     */
+    public Payer payer() {
+        return payer;
+    }
+
+    /** Sets {@link #payer()}. */
+    public EventFolioLine payer(Payer payer) {
+        this.payer = payer;
+        return this;
+    }
+
+    /**
      * The payment, of a payment or a refund.
      */
     public String paymentId() {
@@ -110,6 +143,19 @@ public final class EventFolioLine {
     /** Sets {@link #reverses()}. */
     public EventFolioLine reverses(int reverses) {
         this.reverses = reverses;
+        return this;
+    }
+
+    /**
+     * The stay that it is for; absent if it is for the whole booking.
+     */
+    public String stayId() {
+        return stayId;
+    }
+
+    /** Sets {@link #stayId()}. */
+    public EventFolioLine stayId(String stayId) {
+        this.stayId = stayId;
         return this;
     }
 }

@@ -25,15 +25,23 @@ public final class EventObject {
 
     @JsonProperty("check_out") private LocalDate checkOut;
 
+    @JsonProperty("company_id") private String companyId;
+
     @JsonProperty("condition") private String condition;
 
     @JsonProperty("created_at") private Instant createdAt;
+
+    @JsonProperty("credit") private Money credit;
 
     @JsonProperty("credit_note_id") private String creditNoteId;
 
     @JsonProperty("currency") private String currency;
 
+    @JsonProperty("cut_off") private LocalDate cutOff;
+
     @JsonProperty("due_on") private LocalDate dueOn;
+
+    @JsonProperty("entry_number") private Long entryNumber;
 
     @JsonProperty("failure_code") private String failureCode;
 
@@ -49,11 +57,15 @@ public final class EventObject {
 
     @JsonProperty("invoice_id") private String invoiceId;
 
+    @JsonProperty("invoice_ids") private List<String> invoiceIds;
+
     @JsonProperty("issued_on") private LocalDate issuedOn;
 
     @JsonProperty("kind") private String kind;
 
     @JsonProperty("lines") private List<EventFolioLine> lines;
+
+    @JsonProperty("merged_into_id") private String mergedIntoId;
 
     @JsonProperty("method") private PaymentMethodCode method;
 
@@ -83,6 +95,10 @@ public final class EventObject {
 
     @JsonProperty("reservation_id") private String reservationId;
 
+    @JsonProperty("room_id") private String roomId;
+
+    @JsonProperty("room_number") private String roomNumber;
+
     @JsonProperty("room_type_id") private String roomTypeId;
 
     @JsonProperty("room_type_ids") private List<String> roomTypeIds;
@@ -91,6 +107,8 @@ public final class EventObject {
 
     @JsonProperty("status") private String status;
 
+    @JsonProperty("stays") private List<EventStay> stays;
+
     @JsonProperty("total") private Money total;
 
     @JsonProperty("updated_at") private Instant updatedAt;
@@ -98,7 +116,7 @@ public final class EventObject {
     @JsonProperty("version") private Long version;
 
     /**
-     * Whether a hotel can be booked.
+     * Whether a hotel can be booked, or a company can get new reservations.
      */
     public Boolean active() {
         return active;
@@ -163,7 +181,7 @@ public final class EventObject {
     }
 
     /**
-     * The check-in date of a reservation.
+     * The check-in date of a reservation or a stay, or the first of a block.
      */
     public LocalDate checkIn() {
         return checkIn;
@@ -176,7 +194,7 @@ public final class EventObject {
     }
 
     /**
-     * The check-out date of a reservation.
+     * The check-out date of a reservation or a stay, or the last of a block.
      */
     public LocalDate checkOut() {
         return checkOut;
@@ -185,6 +203,19 @@ public final class EventObject {
     /** Sets {@link #checkOut()}. */
     public EventObject checkOut(LocalDate checkOut) {
         this.checkOut = checkOut;
+        return this;
+    }
+
+    /**
+     * The company of an invoice or of a {@code company_payment}.
+     */
+    public String companyId() {
+        return companyId;
+    }
+
+    /** Sets {@link #companyId()}. */
+    public EventObject companyId(String companyId) {
+        this.companyId = companyId;
         return this;
     }
 
@@ -215,6 +246,19 @@ public final class EventObject {
     }
 
     /**
+     * The part of a {@code company_payment} that settles no invoice.
+     */
+    public Money credit() {
+        return credit;
+    }
+
+    /** Sets {@link #credit()}. */
+    public EventObject credit(Money credit) {
+        this.credit = credit;
+        return this;
+    }
+
+    /**
      * Of an invoice: the credit note that has cancelled it.
      */
     public String creditNoteId() {
@@ -241,6 +285,19 @@ public final class EventObject {
     }
 
     /**
+     * The last day on which a block keeps its rooms.
+     */
+    public LocalDate cutOff() {
+        return cutOff;
+    }
+
+    /** Sets {@link #cutOff()}. */
+    public EventObject cutOff(LocalDate cutOff) {
+        this.cutOff = cutOff;
+        return this;
+    }
+
+    /**
      * The date by which an invoice is to be paid.
      */
     public LocalDate dueOn() {
@@ -250,6 +307,19 @@ public final class EventObject {
     /** Sets {@link #dueOn()}. */
     public EventObject dueOn(LocalDate dueOn) {
         this.dueOn = dueOn;
+        return this;
+    }
+
+    /**
+     * The number of a {@code company_payment} in the company's account.
+     */
+    public Long entryNumber() {
+        return entryNumber;
+    }
+
+    /** Sets {@link #entryNumber()}. */
+    public EventObject entryNumber(long entryNumber) {
+        this.entryNumber = entryNumber;
         return this;
     }
 
@@ -319,7 +389,7 @@ public final class EventObject {
     }
 
     /**
-     * The id of the resource; absent for {@code folio}, {@code availability}, {@code rates} and {@code feed}.
+     * The id of the resource; absent for {@code folio}, {@code company_payment}, {@code availability}, {@code rates} and {@code feed}.
      */
     public String id() {
         return id;
@@ -345,6 +415,19 @@ public final class EventObject {
     }
 
     /**
+     * The invoices that a {@code company_payment} settles.
+     */
+    public List<String> invoiceIds() {
+        return invoiceIds;
+    }
+
+    /** Sets {@link #invoiceIds()}. */
+    public EventObject invoiceIds(List<String> invoiceIds) {
+        this.invoiceIds = invoiceIds;
+        return this;
+    }
+
+    /**
      * The date of an invoice.
      */
     public LocalDate issuedOn() {
@@ -358,7 +441,7 @@ public final class EventObject {
     }
 
     /**
-     * Of an invoice: {@code invoice} or {@code credit_note}.
+     * Of an invoice: {@code invoice} or {@code credit_note}. Of a {@code company_payment}: {@code payment} or {@code reversal}.
      */
     public String kind() {
         return kind;
@@ -380,6 +463,19 @@ public final class EventObject {
     /** Sets {@link #lines()}. */
     public EventObject lines(List<EventFolioLine> lines) {
         this.lines = lines;
+        return this;
+    }
+
+    /**
+     * Of a guest who was a duplicate: the guest who stays.
+     */
+    public String mergedIntoId() {
+        return mergedIntoId;
+    }
+
+    /** Sets {@link #mergedIntoId()}. */
+    public EventObject mergedIntoId(String mergedIntoId) {
+        this.mergedIntoId = mergedIntoId;
         return this;
     }
 
@@ -436,9 +532,10 @@ public final class EventObject {
     }
 
     /**
-     * The kind of object: {@code reservation}, {@code folio}, {@code invoice}, {@code payment}, {@code refund}, {@code room}, {@code
-     * availability}, {@code rates},
-     * {@code hotel}, {@code user}, {@code webhook_endpoint} or {@code feed}.
+     * The kind of object: {@code reservation}, {@code stay}, {@code folio}, {@code invoice}, {@code payment}, {@code refund}, {@code
+     * guest}, {@code room}, {@code block},
+     * {@code availability}, {@code rates}, {@code hotel}, {@code user}, {@code company}, {@code company_payment}, {@code webhook_endpoint}
+     * or {@code feed}.
      */
     public String object() {
         return object;
@@ -555,7 +652,7 @@ public final class EventObject {
     }
 
     /**
-     * The reservation of a folio, invoice, payment or refund.
+     * The reservation of a stay, folio, invoice, payment or refund.
      */
     public String reservationId() {
         return reservationId;
@@ -564,6 +661,32 @@ public final class EventObject {
     /** Sets {@link #reservationId()}. */
     public EventObject reservationId(String reservationId) {
         this.reservationId = reservationId;
+        return this;
+    }
+
+    /**
+     * Of a stay: the numbered room that its guests are in, or have just left.
+     */
+    public String roomId() {
+        return roomId;
+    }
+
+    /** Sets {@link #roomId()}. */
+    public EventObject roomId(String roomId) {
+        this.roomId = roomId;
+        return this;
+    }
+
+    /**
+     * The number of that room.
+     */
+    public String roomNumber() {
+        return roomNumber;
+    }
+
+    /** Sets {@link #roomNumber()}. */
+    public EventObject roomNumber(String roomNumber) {
+        this.roomNumber = roomNumber;
         return this;
     }
 
@@ -607,7 +730,7 @@ public final class EventObject {
     }
 
     /**
-     * The status of a reservation, payment or refund.
+     * The status of a reservation, stay, block, payment or refund.
      */
     public String status() {
         return status;
@@ -616,6 +739,19 @@ public final class EventObject {
     /** Sets {@link #status()}. */
     public EventObject status(String status) {
         this.status = status;
+        return this;
+    }
+
+    /**
+     * The rooms of a reservation.
+     */
+    public List<EventStay> stays() {
+        return stays;
+    }
+
+    /** Sets {@link #stays()}. */
+    public EventObject stays(List<EventStay> stays) {
+        this.stays = stays;
         return this;
     }
 
@@ -646,7 +782,7 @@ public final class EventObject {
     }
 
     /**
-     * The version of the resource, as in its {@code ETag}.
+     * The version of the resource, as in its {@code ETag}; for a stay, that of its reservation.
      */
     public Long version() {
         return version;

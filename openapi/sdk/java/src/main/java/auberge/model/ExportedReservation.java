@@ -46,7 +46,7 @@ public final class ExportedReservation {
 
     @JsonProperty("reference") private String reference;
 
-    @JsonProperty("registration") private RegistrationForm registration;
+    @JsonProperty("registrations") private List<RegistrationForm> registrations;
 
     @JsonProperty("requests") private String requests;
 
@@ -297,15 +297,15 @@ public final class ExportedReservation {
     }
 
     /**
-     * The registration form
+     * The entries of its rooms in the guest register, with the numbers of documents masked
      */
-    public RegistrationForm registration() {
-        return registration;
+    public List<RegistrationForm> registrations() {
+        return registrations;
     }
 
-    /** Sets {@link #registration()}. */
-    public ExportedReservation registration(RegistrationForm registration) {
-        this.registration = registration;
+    /** Sets {@link #registrations()}. */
+    public ExportedReservation registrations(List<RegistrationForm> registrations) {
+        this.registrations = registrations;
         return this;
     }
 

@@ -2,12 +2,16 @@
 package auberge.model;
 
 import com.fasterxml.jackson.annotation.JsonProperty;
+import java.util.List;
 
 /**
- * A service that guests can add to a stay, such as breakfast or parking.
+ * A service that guests can add to a stay, such as breakfast or parking, or a compulsory charge, such as final
+ * cleaning.
  */
 public final class Extra {
     @JsonProperty("amount") private long amount;
+
+    @JsonProperty("compulsory") private boolean compulsory;
 
     @JsonProperty("id") private String id;
 
@@ -16,6 +20,8 @@ public final class Extra {
     @JsonProperty("name") private String name;
 
     @JsonProperty("per") private ExtraUnit per;
+
+    @JsonProperty("room_type_names") private List<String> roomTypeNames;
 
     @JsonProperty("tax") private ExtraTax tax;
 
@@ -29,6 +35,20 @@ public final class Extra {
     /** Sets {@link #amount()}. */
     public Extra amount(long amount) {
         this.amount = amount;
+        return this;
+    }
+
+    /**
+     * Whether each room that is booked has it: once, or for each of its guests aged 2 and over. It is then in every
+     * total, and cannot be chosen or removed.
+     */
+    public boolean compulsory() {
+        return compulsory;
+    }
+
+    /** Sets {@link #compulsory()}. */
+    public Extra compulsory(boolean compulsory) {
+        this.compulsory = compulsory;
         return this;
     }
 
@@ -81,6 +101,19 @@ public final class Extra {
     /** Sets {@link #per()}. */
     public Extra per(ExtraUnit per) {
         this.per = per;
+        return this;
+    }
+
+    /**
+     * The room types that have a compulsory charge, by name. It follows one that is renamed. Absent: all of them.
+     */
+    public List<String> roomTypeNames() {
+        return roomTypeNames;
+    }
+
+    /** Sets {@link #roomTypeNames()}. */
+    public Extra roomTypeNames(List<String> roomTypeNames) {
+        this.roomTypeNames = roomTypeNames;
         return this;
     }
 

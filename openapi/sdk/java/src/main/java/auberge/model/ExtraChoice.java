@@ -12,7 +12,7 @@ public final class ExtraChoice {
     @JsonProperty("quantity") private Integer quantity;
 
     /**
-     * One of the hotel's {@code extras}.
+     * One of the hotel's {@code extras}. A compulsory one is ignored.
      */
     public String extraId() {
         return extraId;

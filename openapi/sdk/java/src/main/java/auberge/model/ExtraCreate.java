@@ -2,18 +2,24 @@
 package auberge.model;
 
 import com.fasterxml.jackson.annotation.JsonProperty;
+import java.util.List;
 
 /**
- * A service that guests can add to a stay, such as breakfast or parking.
+ * A service that guests can add to a stay, such as breakfast or parking, or a compulsory charge, such as final
+ * cleaning.
  */
 public final class ExtraCreate {
     @JsonProperty("amount") private long amount;
+
+    @JsonProperty("compulsory") private Boolean compulsory;
 
     @JsonProperty("max_quantity") private Integer maxQuantity;
 
     @JsonProperty("name") private String name;
 
     @JsonProperty("per") private ExtraUnit per;
+
+    @JsonProperty("room_type_names") private List<String> roomTypeNames;
 
     @JsonProperty("tax") private ExtraTax tax;
 
@@ -27,6 +33,20 @@ public final class ExtraCreate {
     /** Sets {@link #amount()}. */
     public ExtraCreate amount(long amount) {
         this.amount = amount;
+        return this;
+    }
+
+    /**
+     * Whether each room that is booked has it: once, or for each of its guests aged 2 and over. It is then in every
+     * total, and cannot be chosen or removed.
+     */
+    public Boolean compulsory() {
+        return compulsory;
+    }
+
+    /** Sets {@link #compulsory()}. */
+    public ExtraCreate compulsory(boolean compulsory) {
+        this.compulsory = compulsory;
         return this;
     }
 
@@ -66,6 +86,19 @@ public final class ExtraCreate {
     /** Sets {@link #per()}. */
     public ExtraCreate per(ExtraUnit per) {
         this.per = per;
+        return this;
+    }
+
+    /**
+     * The room types that have a compulsory charge, by name. It follows one that is renamed. Absent: all of them.
+     */
+    public List<String> roomTypeNames() {
+        return roomTypeNames;
+    }
+
+    /** Sets {@link #roomTypeNames()}. */
+    public ExtraCreate roomTypeNames(List<String> roomTypeNames) {
+        this.roomTypeNames = roomTypeNames;
         return this;
     }
 

@@ -2,6 +2,7 @@
 package auberge.model;
 
 import com.fasterxml.jackson.annotation.JsonProperty;
+import java.util.List;
 import java.util.Optional;
 
 /**
@@ -10,11 +11,15 @@ import java.util.Optional;
 public final class ExtraUpdate {
     @JsonProperty("amount") private Long amount;
 
+    @JsonProperty("compulsory") private Boolean compulsory;
+
     @JsonProperty("max_quantity") private Optional<Integer> maxQuantity;
 
     @JsonProperty("name") private String name;
 
     @JsonProperty("per") private ExtraUnit per;
+
+    @JsonProperty("room_type_names") private List<String> roomTypeNames;
 
     @JsonProperty("tax") private Optional<ExtraTax> tax;
 
@@ -23,6 +28,15 @@ public final class ExtraUpdate {
      */
     public ExtraUpdate amount(long amount) {
         this.amount = amount;
+        return this;
+    }
+
+    /**
+     * Whether each room that is booked has it: once, or for each of its guests aged 2 and over. It is then in every
+     * total, and cannot be chosen or removed.
+     */
+    public ExtraUpdate compulsory(boolean compulsory) {
+        this.compulsory = compulsory;
         return this;
     }
 
@@ -47,6 +61,14 @@ public final class ExtraUpdate {
      */
     public ExtraUpdate per(ExtraUnit per) {
         this.per = per;
+        return this;
+    }
+
+    /**
+     * The room types that have a compulsory charge, by name. It follows one that is renamed. Absent: all of them.
+     */
+    public ExtraUpdate roomTypeNames(List<String> roomTypeNames) {
+        this.roomTypeNames = roomTypeNames;
         return this;
     }
 

@@ -14,8 +14,12 @@ public final class Folio {
 
     @JsonProperty("lines") private List<FolioLine> lines;
 
+    @JsonProperty("payers") private List<FolioPayer> payers;
+
+    @JsonProperty("routing") private FolioRouting routing;
+
     /**
-     * The sum of the lines.
+     * The sum of the lines that no company pays.
      */
     public Balance balance() {
         return balance;
@@ -50,6 +54,32 @@ public final class Folio {
     /** Sets {@link #lines()}. */
     public Folio lines(List<FolioLine> lines) {
         this.lines = lines;
+        return this;
+    }
+
+    /**
+     * The booker, and each other payer who has a line.
+     */
+    public List<FolioPayer> payers() {
+        return payers;
+    }
+
+    /** Sets {@link #payers()}. */
+    public Folio payers(List<FolioPayer> payers) {
+        this.payers = payers;
+        return this;
+    }
+
+    /**
+     * The payers of new charges.
+     */
+    public FolioRouting routing() {
+        return routing;
+    }
+
+    /** Sets {@link #routing()}. */
+    public Folio routing(FolioRouting routing) {
+        this.routing = routing;
         return this;
     }
 }

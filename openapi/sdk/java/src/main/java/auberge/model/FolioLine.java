@@ -22,11 +22,15 @@ public final class FolioLine {
 
     @JsonProperty("kind") private FolioLineKind kind;
 
+    @JsonProperty("moved_from") private Integer movedFrom;
+
     @JsonProperty("net_amount") private long netAmount;
 
     @JsonProperty("number") private int number;
 
     @JsonProperty("paid_at_hotel") private Boolean paidAtHotel;
+
+    @JsonProperty("payer") private Payer payer;
 
     @JsonProperty("payment_id") private String paymentId;
 
@@ -37,6 +41,8 @@ public final class FolioLine {
     @JsonProperty("reservation_id") private String reservationId;
 
     @JsonProperty("reverses") private Integer reverses;
+
+    @JsonProperty("stay_id") private String stayId;
 
     @JsonProperty("taxes") private List<FolioTax> taxes;
 
@@ -120,6 +126,20 @@ public final class FolioLine {
     }
 
     /**
+     * Of the reversal and the copy by which a charge has moved to another payer: the number of the charge's first
+     * line.
+     */
+    public Integer movedFrom() {
+        return movedFrom;
+    }
+
+    /** Sets {@link #movedFrom()}. */
+    public FolioLine movedFrom(int movedFrom) {
+        this.movedFrom = movedFrom;
+        return this;
+    }
+
+    /**
      * {@code amount} without its taxes.
      */
     public long netAmount() {
@@ -155,6 +175,19 @@ public final class FolioLine {
     /** Sets {@link #paidAtHotel()}. */
     public FolioLine paidAtHotel(boolean paidAtHotel) {
         this.paidAtHotel = paidAtHotel;
+        return this;
+    }
+
+    /**
+     * Who pays the charge, or for whom the payment or refund is.
+     */
+    public Payer payer() {
+        return payer;
+    }
+
+    /** Sets {@link #payer()}. */
+    public FolioLine payer(Payer payer) {
+        this.payer = payer;
         return this;
     }
 
@@ -220,6 +253,19 @@ public final class FolioLine {
     /** Sets {@link #reverses()}. */
     public FolioLine reverses(int reverses) {
         this.reverses = reverses;
+        return this;
+    }
+
+    /**
+     * The stay that it is for; absent if it is for the whole booking.
+     */
+    public String stayId() {
+        return stayId;
+    }
+
+    /** Sets {@link #stayId()}. */
+    public FolioLine stayId(String stayId) {
+        this.stayId = stayId;
         return this;
     }
 

@@ -16,9 +16,13 @@ public final class FolioLineCreate {
 
     @JsonProperty("extra_id") private String extraId;
 
+    @JsonProperty("payer") private Payer payer;
+
     @JsonProperty("quantity") private Integer quantity;
 
     @JsonProperty("reference") private String reference;
+
+    @JsonProperty("stay_id") private String stayId;
 
     @JsonProperty("tax_percent") private Double taxPercent;
 
@@ -76,6 +80,19 @@ public final class FolioLineCreate {
     }
 
     /**
+     * By default that of the folio's {@code routing}. Naming one needs {@code billing:write}.
+     */
+    public Payer payer() {
+        return payer;
+    }
+
+    /** Sets {@link #payer()}. */
+    public FolioLineCreate payer(Payer payer) {
+        this.payer = payer;
+        return this;
+    }
+
+    /**
      * How many of the extra; 1 by default.
      */
     public Integer quantity() {
@@ -99,6 +116,19 @@ public final class FolioLineCreate {
     /** Sets {@link #reference()}. */
     public FolioLineCreate reference(String reference) {
         this.reference = reference;
+        return this;
+    }
+
+    /**
+     * The stay that it is for. By default the only one, or else the whole booking.
+     */
+    public String stayId() {
+        return stayId;
+    }
+
+    /** Sets {@link #stayId()}. */
+    public FolioLineCreate stayId(String stayId) {
+        this.stayId = stayId;
         return this;
     }
 

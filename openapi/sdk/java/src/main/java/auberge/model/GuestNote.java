@@ -12,9 +12,7 @@ public final class GuestNote {
 
     @JsonProperty("by") private String by;
 
-    @JsonProperty("note_id") private String noteId;
-
-    @JsonProperty("reservation_id") private String reservationId;
+    @JsonProperty("id") private String id;
 
     @JsonProperty("text") private String text;
 
@@ -45,28 +43,15 @@ public final class GuestNote {
     }
 
     /**
-     * Identifies it there.
+     * Identifies it among the notes about the guest.
      */
-    public String noteId() {
-        return noteId;
+    public String id() {
+        return id;
     }
 
-    /** Sets {@link #noteId()}. */
-    public GuestNote noteId(String noteId) {
-        this.noteId = noteId;
-        return this;
-    }
-
-    /**
-     * The reservation that it was added to.
-     */
-    public String reservationId() {
-        return reservationId;
-    }
-
-    /** Sets {@link #reservationId()}. */
-    public GuestNote reservationId(String reservationId) {
-        this.reservationId = reservationId;
+    /** Sets {@link #id()}. */
+    public GuestNote id(String id) {
+        this.id = id;
         return this;
     }
 

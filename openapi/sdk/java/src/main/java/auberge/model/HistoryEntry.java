@@ -12,6 +12,8 @@ public final class HistoryEntry {
 
     @JsonProperty("by") private String by;
 
+    @JsonProperty("stay_id") private String stayId;
+
     @JsonProperty("text") private String text;
 
     @JsonProperty("what") private String what;
@@ -44,6 +46,19 @@ public final class HistoryEntry {
     }
 
     /**
+     * The room, if it happened to one of several, or if a line was posted to one.
+     */
+    public String stayId() {
+        return stayId;
+    }
+
+    /** Sets {@link #stayId()}. */
+    public HistoryEntry stayId(String stayId) {
+        this.stayId = stayId;
+        return this;
+    }
+
+    /**
      * The text of a note, the reason for an override, or the description of a line.
      */
     public String text() {
@@ -57,8 +72,8 @@ public final class HistoryEntry {
     }
 
     /**
-     * The event, as in {@code timeline} of the reservation; {@code note} for a note; {@code restrictions_overridden} and
-     * {@code line_posted}.
+     * The event, as in {@code timeline} of the reservation; {@code note} for a note; {@code restrictions_overridden}, {@code line_posted}
+     * and {@code line_moved}.
      */
     public String what() {
         return what;

@@ -242,7 +242,7 @@ public final class Hotel {
     }
 
     /**
-     * The services that guests can add to a stay.
+     * The services that guests can add to a stay, and the compulsory charges.
      */
     public List<Extra> extras() {
         return extras;

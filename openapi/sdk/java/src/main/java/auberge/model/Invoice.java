@@ -16,6 +16,8 @@ public final class Invoice {
 
     @JsonProperty("cancels_id") private String cancelsId;
 
+    @JsonProperty("company_id") private String companyId;
+
     @JsonProperty("credit_note_id") private String creditNoteId;
 
     @JsonProperty("due_on") private LocalDate dueOn;
@@ -25,6 +27,8 @@ public final class Invoice {
     @JsonProperty("hash") private String hash;
 
     @JsonProperty("id") private String id;
+
+    @JsonProperty("incomplete") private Boolean incomplete;
 
     @JsonProperty("issued_on") private LocalDate issuedOn;
 
@@ -37,6 +41,8 @@ public final class Invoice {
     @JsonProperty("open") private Money open;
 
     @JsonProperty("paid") private Money paid;
+
+    @JsonProperty("payer") private Payer payer;
 
     @JsonProperty("previous_hash") private String previousHash;
 
@@ -90,6 +96,19 @@ public final class Invoice {
     }
 
     /**
+     * The company whose account it is on.
+     */
+    public String companyId() {
+        return companyId;
+    }
+
+    /** Sets {@link #companyId()}. */
+    public Invoice companyId(String companyId) {
+        this.companyId = companyId;
+        return this;
+    }
+
+    /**
      * Of an invoice: the credit note that has cancelled it.
      */
     public String creditNoteId() {
@@ -116,7 +135,7 @@ public final class Invoice {
     }
 
     /**
-     * The numbers of its charges on the folio.
+     * The numbers of its charges on the folio. For a company it is empty: each folio line names its invoice.
      */
     public List<Long> folioLines() {
         return folioLines;
@@ -151,6 +170,20 @@ public final class Invoice {
     /** Sets {@link #id()}. */
     public Invoice id(String id) {
         this.id = id;
+        return this;
+    }
+
+    /**
+     * Of a company's invoice: whether charges of the requested dates were left for another invoice, because this one
+     * was full.
+     */
+    public Boolean incomplete() {
+        return incomplete;
+    }
+
+    /** Sets {@link #incomplete()}. */
+    public Invoice incomplete(boolean incomplete) {
+        this.incomplete = incomplete;
         return this;
     }
 
@@ -233,6 +266,19 @@ public final class Invoice {
     }
 
     /**
+     * The payer of its charges.
+     */
+    public Payer payer() {
+        return payer;
+    }
+
+    /** Sets {@link #payer()}. */
+    public Invoice payer(Payer payer) {
+        this.payer = payer;
+        return this;
+    }
+
+    /**
      * The {@code hash} of the property's previous document; zeros for the first.
      */
     public String previousHash() {
@@ -246,7 +292,7 @@ public final class Invoice {
     }
 
     /**
-     * The reservation.
+     * The reservation; absent on the invoice of a company.
      */
     public String reservationId() {
         return reservationId;

@@ -16,6 +16,8 @@ public final class InvoiceCreate {
 
     @JsonProperty("paid") private Money paid;
 
+    @JsonProperty("payer") private Payer payer;
+
     @JsonProperty("payment_days") private Integer paymentDays;
 
     /**
@@ -45,7 +47,7 @@ public final class InvoiceCreate {
     }
 
     /**
-     * The numbers of charges on the folio; by default all that are on no valid invoice.
+     * The numbers of charges on the folio; by default all of the payer that are on no valid invoice.
      */
     public List<Long> lines() {
         return lines;
@@ -67,6 +69,20 @@ public final class InvoiceCreate {
     /** Sets {@link #paid()}. */
     public InvoiceCreate paid(Money paid) {
         this.paid = paid;
+        return this;
+    }
+
+    /**
+     * The booker or a guest, whose charges it has; by default the payer of the {@code lines}, or else the booker. The
+     * charges of a company are invoiced on its account.
+     */
+    public Payer payer() {
+        return payer;
+    }
+
+    /** Sets {@link #payer()}. */
+    public InvoiceCreate payer(Payer payer) {
+        this.payer = payer;
         return this;
     }
 

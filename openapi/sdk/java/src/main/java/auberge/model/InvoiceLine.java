@@ -18,6 +18,8 @@ public final class InvoiceLine {
 
     @JsonProperty("quantity") private int quantity;
 
+    @JsonProperty("reservation_id") private String reservationId;
+
     @JsonProperty("to") private LocalDate to;
 
     /**
@@ -82,6 +84,19 @@ public final class InvoiceLine {
     /** Sets {@link #quantity()}. */
     public InvoiceLine quantity(int quantity) {
         this.quantity = quantity;
+        return this;
+    }
+
+    /**
+     * The reservation, on the invoice of a company.
+     */
+    public String reservationId() {
+        return reservationId;
+    }
+
+    /** Sets {@link #reservationId()}. */
+    public InvoiceLine reservationId(String reservationId) {
+        this.reservationId = reservationId;
         return this;
     }
 

@@ -30,6 +30,10 @@ public final class ListOffersParams {
 
     @JsonProperty("override_restrictions") private Boolean overrideRestrictions;
 
+    @JsonProperty("block_id") private String blockId;
+
+    @JsonProperty("company_id") private String companyId;
+
     @JsonProperty("limit") private Integer limit;
 
     @JsonProperty("cursor") private String cursor;
@@ -184,6 +188,34 @@ public final class ListOffersParams {
     /** Sets {@link #overrideRestrictions()}. */
     public ListOffersParams overrideRestrictions(boolean overrideRestrictions) {
         this.overrideRestrictions = overrideRestrictions;
+        return this;
+    }
+
+    /**
+     * For staff: lists the rooms of this block instead, at its rates. Booking one is a pick-up. Others send the
+     * block's {@code promo_code}.
+     */
+    public String blockId() {
+        return blockId;
+    }
+
+    /** Sets {@link #blockId()}. */
+    public ListOffersParams blockId(String blockId) {
+        this.blockId = blockId;
+        return this;
+    }
+
+    /**
+     * For staff: the company that a new booking is for, which adds its negotiated rate plans. Guests give its code
+     * as {@code promo_code}.
+     */
+    public String companyId() {
+        return companyId;
+    }
+
+    /** Sets {@link #companyId()}. */
+    public ListOffersParams companyId(String companyId) {
+        this.companyId = companyId;
         return this;
     }
 

@@ -21,8 +21,6 @@ public final class ListReservationsParams {
 
     @JsonProperty("updated_since") private Instant updatedSince;
 
-    @JsonProperty("q") private String q;
-
     @JsonProperty("limit") private Integer limit;
 
     @JsonProperty("cursor") private String cursor;
@@ -102,20 +100,6 @@ public final class ListReservationsParams {
     /** Sets {@link #updatedSince()}. */
     public ListReservationsParams updatedSince(Instant updatedSince) {
         this.updatedSince = updatedSince;
-        return this;
-    }
-
-    /**
-     * With {@code hotel_id}: a part of the name, the phone number, the email address, the booking number or the reference.
-     * The latest check-in comes first, and other filters are not possible
-     */
-    public String q() {
-        return q;
-    }
-
-    /** Sets {@link #q()}. */
-    public ListReservationsParams q(String q) {
-        this.q = q;
         return this;
     }
 

@@ -4,12 +4,14 @@ package auberge.model;
 import com.fasterxml.jackson.annotation.JsonProperty;
 
 /**
- * A reservation that needs a decision.
+ * A stay or a reservation that needs a decision.
  */
 public final class NightAuditTask {
     @JsonProperty("kind") private NightAuditTaskKind kind;
 
     @JsonProperty("reservation_id") private String reservationId;
+
+    @JsonProperty("stay_id") private String stayId;
 
     /**
      * The reason.
@@ -34,6 +36,19 @@ public final class NightAuditTask {
     /** Sets {@link #reservationId()}. */
     public NightAuditTask reservationId(String reservationId) {
         this.reservationId = reservationId;
+        return this;
+    }
+
+    /**
+     * The room, from {@code stays} of the reservation. Absent if the task is about all of it.
+     */
+    public String stayId() {
+        return stayId;
+    }
+
+    /** Sets {@link #stayId()}. */
+    public NightAuditTask stayId(String stayId) {
+        this.stayId = stayId;
         return this;
     }
 }

@@ -15,6 +15,7 @@ public enum NightAuditTaskKind {
     OPEN_BALANCE("open_balance"),
     CANCELLED_AT_PORTAL("cancelled_at_portal"),
     OWED_TO_GUEST("owed_to_guest"),
+    OVERDUE_DEPOSIT("overdue_deposit"),
     /** A value that this version of the package does not know. */
     @JsonEnumDefaultValue UNKNOWN("unknown");
 

@@ -18,6 +18,8 @@ public final class Offer {
 
     @JsonProperty("children") private List<Integer> children;
 
+    @JsonProperty("company_total") private Money companyTotal;
+
     @JsonProperty("extras") private List<BookedExtra> extras;
 
     @JsonProperty("guests") private int guests;
@@ -111,6 +113,19 @@ public final class Offer {
     /** Sets {@link #children()}. */
     public Offer children(List<Integer> children) {
         this.children = children;
+        return this;
+    }
+
+    /**
+     * The part of the total that goes to a company's account. Omitted if there is none.
+     */
+    public Money companyTotal() {
+        return companyTotal;
+    }
+
+    /** Sets {@link #companyTotal()}. */
+    public Offer companyTotal(Money companyTotal) {
+        this.companyTotal = companyTotal;
         return this;
     }
 

@@ -8,11 +8,29 @@ import java.util.List;
  * When an offer is paid. Whatever is charged neither now nor later is paid at the hotel.
  */
 public final class OfferPayment {
+    @JsonProperty("by_transfer") private Boolean byTransfer;
+
     @JsonProperty("due") private PaymentDue due;
 
     @JsonProperty("later") private List<ScheduledCharge> later;
 
     @JsonProperty("now") private Money now;
+
+    @JsonProperty("transfer_days") private Integer transferDays;
+
+    /**
+     * Present and true if no cards are taken. The hold then has a {@code payment.deposit}, and only awaits its
+     * confirmation.
+     */
+    public Boolean byTransfer() {
+        return byTransfer;
+    }
+
+    /** Sets {@link #byTransfer()}. */
+    public OfferPayment byTransfer(boolean byTransfer) {
+        this.byTransfer = byTransfer;
+        return this;
+    }
 
     /**
      * What confirms the booking; for different rooms, the most that one of them asks for.
@@ -50,6 +68,20 @@ public final class OfferPayment {
     /** Sets {@link #now()}. */
     public OfferPayment now(Money now) {
         this.now = now;
+        return this;
+    }
+
+    /**
+     * Present if {@code now} can be paid by bank transfer instead, within so many days and before the arrival: confirm the
+     * hold with {@code by_transfer}.
+     */
+    public Integer transferDays() {
+        return transferDays;
+    }
+
+    /** Sets {@link #transferDays()}. */
+    public OfferPayment transferDays(int transferDays) {
+        this.transferDays = transferDays;
         return this;
     }
 }

@@ -33,6 +33,8 @@ public final class Payment {
 
     @JsonProperty("next_action") private NextAction nextAction;
 
+    @JsonProperty("payer") private Payer payer;
+
     @JsonProperty("receipt_number") private String receiptNumber;
 
     @JsonProperty("refunded") private Money refunded;
@@ -203,6 +205,19 @@ public final class Payment {
     /** Sets {@link #nextAction()}. */
     public Payment nextAction(NextAction nextAction) {
         this.nextAction = nextAction;
+        return this;
+    }
+
+    /**
+     * The payer that it was made for, if it names one.
+     */
+    public Payer payer() {
+        return payer;
+    }
+
+    /** Sets {@link #payer()}. */
+    public Payment payer(Payer payer) {
+        this.payer = payer;
         return this;
     }
 

@@ -11,6 +11,8 @@ public final class PaymentCreate {
 
     @JsonProperty("invoice_id") private String invoiceId;
 
+    @JsonProperty("payer") private Payer payer;
+
     @JsonProperty("payment_method") private String paymentMethod;
 
     @JsonProperty("reservation_id") private String reservationId;
@@ -44,6 +46,21 @@ public final class PaymentCreate {
     /** Sets {@link #invoiceId()}. */
     public PaymentCreate invoiceId(String invoiceId) {
         this.invoiceId = invoiceId;
+        return this;
+    }
+
+    /**
+     * The booker or a guest, for whose lines alone it is. {@code amount} is then by default that payer's balance. Without
+     * it and without {@code invoice_id}, it is the booker's, and pays for the other guests as far as it exceeds the
+     * booker's balance.
+     */
+    public Payer payer() {
+        return payer;
+    }
+
+    /** Sets {@link #payer()}. */
+    public PaymentCreate payer(Payer payer) {
+        this.payer = payer;
         return this;
     }
 

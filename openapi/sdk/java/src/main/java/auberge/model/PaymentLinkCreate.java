@@ -10,7 +10,8 @@ public final class PaymentLinkCreate {
     @JsonProperty("amount") private Money amount;
 
     /**
-     * By default the amount that was requested before, or else all that is due without {@code taxes_at_hotel}.
+     * By default the amount that was requested before, or the unpaid deposit, or else all that is due without
+     * {@code taxes_at_hotel}.
      */
     public Money amount() {
         return amount;

@@ -39,6 +39,8 @@ public final class Property {
 
     @JsonProperty("extras") private List<Extra> extras;
 
+    @JsonProperty("guest_register") private RegisterSettings guestRegister;
+
     @JsonProperty("id") private String id;
 
     @JsonProperty("invoicing") private Invoicing invoicing;
@@ -78,6 +80,8 @@ public final class Property {
     @JsonProperty("time_zone") private String timeZone;
 
     @JsonProperty("tourist_taxes") private List<TouristTax> touristTaxes;
+
+    @JsonProperty("transfer_days") private Integer transferDays;
 
     @JsonProperty("translations") private List<Translation> translations;
 
@@ -273,7 +277,7 @@ public final class Property {
     }
 
     /**
-     * The services that guests can add to a stay.
+     * The services that guests can add to a stay, and the compulsory charges.
      */
     public List<Extra> extras() {
         return extras;
@@ -282,6 +286,19 @@ public final class Property {
     /** Sets {@link #extras()}. */
     public Property extras(List<Extra> extras) {
         this.extras = extras;
+        return this;
+    }
+
+    /**
+     * The settings of the guest register.
+     */
+    public RegisterSettings guestRegister() {
+        return guestRegister;
+    }
+
+    /** Sets {@link #guestRegister()}. */
+    public Property guestRegister(RegisterSettings guestRegister) {
+        this.guestRegister = guestRegister;
         return this;
     }
 
@@ -542,6 +559,20 @@ public final class Property {
     /** Sets {@link #touristTaxes()}. */
     public Property touristTaxes(List<TouristTax> touristTaxes) {
         this.touristTaxes = touristTaxes;
+        return this;
+    }
+
+    /**
+     * Guests who book at least so many days ahead can pay their deposit within these days, by transfer to the IBAN
+     * in {@code invoicing}. Absent: only staff can agree to a transfer, within 7 days by default.
+     */
+    public Integer transferDays() {
+        return transferDays;
+    }
+
+    /** Sets {@link #transferDays()}. */
+    public Property transferDays(int transferDays) {
+        this.transferDays = transferDays;
         return this;
     }
 

@@ -38,6 +38,8 @@ public final class PropertyCreate {
 
     @JsonProperty("extras") private List<ExtraCreate> extras;
 
+    @JsonProperty("guest_register") private RegisterSettings guestRegister;
+
     @JsonProperty("invoicing") private Invoicing invoicing;
 
     @JsonProperty("language") private String language;
@@ -73,6 +75,8 @@ public final class PropertyCreate {
     @JsonProperty("time_zone") private String timeZone;
 
     @JsonProperty("tourist_taxes") private List<TouristTax> touristTaxes;
+
+    @JsonProperty("transfer_days") private Integer transferDays;
 
     @JsonProperty("translations") private List<Translation> translations;
 
@@ -264,7 +268,8 @@ public final class PropertyCreate {
     }
 
     /**
-     * The services that guests can add to a stay. An import that lacks it keeps the stored value.
+     * The services that guests can add to a stay, and the compulsory charges. An import that lacks it keeps the
+     * stored value.
      */
     public List<ExtraCreate> extras() {
         return extras;
@@ -273,6 +278,19 @@ public final class PropertyCreate {
     /** Sets {@link #extras()}. */
     public PropertyCreate extras(List<ExtraCreate> extras) {
         this.extras = extras;
+        return this;
+    }
+
+    /**
+     * The settings of the guest register. An import that lacks it keeps the stored value.
+     */
+    public RegisterSettings guestRegister() {
+        return guestRegister;
+    }
+
+    /** Sets {@link #guestRegister()}. */
+    public PropertyCreate guestRegister(RegisterSettings guestRegister) {
+        this.guestRegister = guestRegister;
         return this;
     }
 
@@ -511,6 +529,21 @@ public final class PropertyCreate {
     /** Sets {@link #touristTaxes()}. */
     public PropertyCreate touristTaxes(List<TouristTax> touristTaxes) {
         this.touristTaxes = touristTaxes;
+        return this;
+    }
+
+    /**
+     * Guests who book at least so many days ahead can pay their deposit within these days, by transfer to the IBAN
+     * in {@code invoicing}. Absent: only staff can agree to a transfer, within 7 days by default. An import that lacks it
+     * keeps the stored value.
+     */
+    public Integer transferDays() {
+        return transferDays;
+    }
+
+    /** Sets {@link #transferDays()}. */
+    public PropertyCreate transferDays(int transferDays) {
+        this.transferDays = transferDays;
         return this;
     }
 

@@ -37,6 +37,8 @@ public final class PropertyRatePlan {
 
     @JsonProperty("name") private String name;
 
+    @JsonProperty("negotiated") private Boolean negotiated;
+
     @JsonProperty("payment") private PaymentRule payment;
 
     @JsonProperty("payment_terms") private String paymentTerms;
@@ -232,6 +234,19 @@ public final class PropertyRatePlan {
     /** Sets {@link #name()}. */
     public PropertyRatePlan name(String name) {
         this.name = name;
+        return this;
+    }
+
+    /**
+     * Whether only the companies and blocks that name it can book it. Absent: it is public.
+     */
+    public Boolean negotiated() {
+        return negotiated;
+    }
+
+    /** Sets {@link #negotiated()}. */
+    public PropertyRatePlan negotiated(boolean negotiated) {
+        this.negotiated = negotiated;
         return this;
     }
 

@@ -35,6 +35,8 @@ public final class PropertyRatePlanCreate {
 
     @JsonProperty("name") private String name;
 
+    @JsonProperty("negotiated") private Boolean negotiated;
+
     @JsonProperty("payment") private PaymentRule payment;
 
     @JsonProperty("payment_terms") private String paymentTerms;
@@ -218,6 +220,20 @@ public final class PropertyRatePlanCreate {
     /** Sets {@link #name()}. */
     public PropertyRatePlanCreate name(String name) {
         this.name = name;
+        return this;
+    }
+
+    /**
+     * Whether only the companies and blocks that name it can book it. Absent: it is public. An import that lacks it
+     * keeps the stored value.
+     */
+    public Boolean negotiated() {
+        return negotiated;
+    }
+
+    /** Sets {@link #negotiated()}. */
+    public PropertyRatePlanCreate negotiated(boolean negotiated) {
+        this.negotiated = negotiated;
         return this;
     }
 

@@ -36,6 +36,8 @@ public final class PropertyRatePlanUpdate {
 
     @JsonProperty("name") private String name;
 
+    @JsonProperty("negotiated") private Boolean negotiated;
+
     @JsonProperty("payment") private Optional<PaymentRule> payment;
 
     @JsonProperty("payment_terms") private Optional<String> paymentTerms;
@@ -153,6 +155,14 @@ public final class PropertyRatePlanUpdate {
      */
     public PropertyRatePlanUpdate name(String name) {
         this.name = name;
+        return this;
+    }
+
+    /**
+     * Whether only the companies and blocks that name it can book it. Absent: it is public.
+     */
+    public PropertyRatePlanUpdate negotiated(boolean negotiated) {
+        this.negotiated = negotiated;
         return this;
     }
 

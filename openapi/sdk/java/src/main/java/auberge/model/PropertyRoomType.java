@@ -20,6 +20,8 @@ public final class PropertyRoomType {
 
     @JsonProperty("id") private String id;
 
+    @JsonProperty("max_overbooking") private int maxOverbooking;
+
     @JsonProperty("name") private String name;
 
     @JsonProperty("photos") private List<String> photos;
@@ -111,6 +113,20 @@ public final class PropertyRoomType {
     /** Sets {@link #id()}. */
     public PropertyRoomType id(String id) {
         this.id = id;
+        return this;
+    }
+
+    /**
+     * The number of rooms by which a night can be oversold, by guests and staff alike. Lowering it cancels no
+     * booking.
+     */
+    public int maxOverbooking() {
+        return maxOverbooking;
+    }
+
+    /** Sets {@link #maxOverbooking()}. */
+    public PropertyRoomType maxOverbooking(int maxOverbooking) {
+        this.maxOverbooking = maxOverbooking;
         return this;
     }
 

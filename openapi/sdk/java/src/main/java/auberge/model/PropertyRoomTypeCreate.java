@@ -18,6 +18,8 @@ public final class PropertyRoomTypeCreate {
 
     @JsonProperty("description") private String description;
 
+    @JsonProperty("max_overbooking") private Integer maxOverbooking;
+
     @JsonProperty("name") private String name;
 
     @JsonProperty("photos") private List<String> photos;
@@ -97,6 +99,20 @@ public final class PropertyRoomTypeCreate {
     /** Sets {@link #description()}. */
     public PropertyRoomTypeCreate description(String description) {
         this.description = description;
+        return this;
+    }
+
+    /**
+     * The number of rooms by which a night can be oversold, by guests and staff alike. Lowering it cancels no
+     * booking. An import that lacks it keeps the stored value.
+     */
+    public Integer maxOverbooking() {
+        return maxOverbooking;
+    }
+
+    /** Sets {@link #maxOverbooking()}. */
+    public PropertyRoomTypeCreate maxOverbooking(int maxOverbooking) {
+        this.maxOverbooking = maxOverbooking;
         return this;
     }
 

@@ -19,6 +19,8 @@ public final class PropertyRoomTypeUpdate {
 
     @JsonProperty("description") private String description;
 
+    @JsonProperty("max_overbooking") private Integer maxOverbooking;
+
     @JsonProperty("name") private String name;
 
     @JsonProperty("photos") private List<String> photos;
@@ -72,6 +74,15 @@ public final class PropertyRoomTypeUpdate {
      */
     public PropertyRoomTypeUpdate description(String description) {
         this.description = description;
+        return this;
+    }
+
+    /**
+     * The number of rooms by which a night can be oversold, by guests and staff alike. Lowering it cancels no
+     * booking.
+     */
+    public PropertyRoomTypeUpdate maxOverbooking(int maxOverbooking) {
+        this.maxOverbooking = maxOverbooking;
         return this;
     }
 

@@ -37,6 +37,8 @@ public final class PropertyUpdate {
 
     @JsonProperty("extras") private List<ExtraCreate> extras;
 
+    @JsonProperty("guest_register") private Optional<RegisterSettings> guestRegister;
+
     @JsonProperty("invoicing") private Optional<Invoicing> invoicing;
 
     @JsonProperty("language") private Optional<String> language;
@@ -68,6 +70,8 @@ public final class PropertyUpdate {
     @JsonProperty("time_zone") private String timeZone;
 
     @JsonProperty("tourist_taxes") private List<TouristTax> touristTaxes;
+
+    @JsonProperty("transfer_days") private Optional<Integer> transferDays;
 
     @JsonProperty("translations") private List<Translation> translations;
 
@@ -181,10 +185,18 @@ public final class PropertyUpdate {
     }
 
     /**
-     * The services that guests can add to a stay.
+     * The services that guests can add to a stay, and the compulsory charges.
      */
     public PropertyUpdate extras(List<ExtraCreate> extras) {
         this.extras = extras;
+        return this;
+    }
+
+    /**
+     * The settings of the guest register.
+     */
+    public PropertyUpdate guestRegister(RegisterSettings guestRegister) {
+        this.guestRegister = Optional.ofNullable(guestRegister);
         return this;
     }
 
@@ -313,6 +325,15 @@ public final class PropertyUpdate {
      */
     public PropertyUpdate touristTaxes(List<TouristTax> touristTaxes) {
         this.touristTaxes = touristTaxes;
+        return this;
+    }
+
+    /**
+     * Guests who book at least so many days ahead can pay their deposit within these days, by transfer to the IBAN
+     * in {@code invoicing}. Absent: only staff can agree to a transfer, within 7 days by default.
+     */
+    public PropertyUpdate transferDays(Integer transferDays) {
+        this.transferDays = Optional.ofNullable(transferDays);
         return this;
     }
 

@@ -18,6 +18,8 @@ public final class RecordExtra {
 
     @JsonProperty("quantity") private int quantity;
 
+    @JsonProperty("stay_index") private Integer stayIndex;
+
     /**
      * The price of one item and charge, as it was booked.
      */
@@ -80,6 +82,19 @@ public final class RecordExtra {
     /** Sets {@link #quantity()}. */
     public RecordExtra quantity(int quantity) {
         this.quantity = quantity;
+        return this;
+    }
+
+    /**
+     * For a compulsory charge: the position of its room in {@code stays}, from 0.
+     */
+    public Integer stayIndex() {
+        return stayIndex;
+    }
+
+    /** Sets {@link #stayIndex()}. */
+    public RecordExtra stayIndex(int stayIndex) {
+        this.stayIndex = stayIndex;
         return this;
     }
 }

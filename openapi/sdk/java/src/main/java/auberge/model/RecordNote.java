@@ -8,26 +8,11 @@ import java.time.Instant;
  * A note in an export.
  */
 public final class RecordNote {
-    @JsonProperty("about_guest") private boolean aboutGuest;
-
     @JsonProperty("at") private Instant at;
 
     @JsonProperty("by") private String by;
 
     @JsonProperty("text") private String text;
-
-    /**
-     * Whether the guest's profile lists it.
-     */
-    public boolean aboutGuest() {
-        return aboutGuest;
-    }
-
-    /** Sets {@link #aboutGuest()}. */
-    public RecordNote aboutGuest(boolean aboutGuest) {
-        this.aboutGuest = aboutGuest;
-        return this;
-    }
 
     /**
      * When it was written.

@@ -27,6 +27,8 @@ public final class RecordStay {
 
     @JsonProperty("rate_plan_name") private String ratePlanName;
 
+    @JsonProperty("registration") private RegistrationForm registration;
+
     @JsonProperty("room_number") private String roomNumber;
 
     @JsonProperty("room_type_name") private String roomTypeName;
@@ -147,6 +149,19 @@ public final class RecordStay {
     /** Sets {@link #ratePlanName()}. */
     public RecordStay ratePlanName(String ratePlanName) {
         this.ratePlanName = ratePlanName;
+        return this;
+    }
+
+    /**
+     * Its entry in the guest register.
+     */
+    public RegistrationForm registration() {
+        return registration;
+    }
+
+    /** Sets {@link #registration()}. */
+    public RecordStay registration(RegistrationForm registration) {
+        this.registration = registration;
         return this;
     }
 

@@ -14,6 +14,8 @@ public final class Reservation {
 
     @JsonProperty("balance") private Balance balance;
 
+    @JsonProperty("block_id") private String blockId;
+
     @JsonProperty("booking_number") private String bookingNumber;
 
     @JsonProperty("cancellation") private CancellationTerms cancellation;
@@ -28,6 +30,10 @@ public final class Reservation {
 
     @JsonProperty("children") private List<Integer> children;
 
+    @JsonProperty("company_id") private String companyId;
+
+    @JsonProperty("company_total") private Money companyTotal;
+
     @JsonProperty("created_at") private Instant createdAt;
 
     @JsonProperty("day_use") private Boolean dayUse;
@@ -39,6 +45,8 @@ public final class Reservation {
     @JsonProperty("fee_if_cancelled_now") private Money feeIfCancelledNow;
 
     @JsonProperty("guest") private ReservationGuest guest;
+
+    @JsonProperty("guest_id") private String guestId;
 
     @JsonProperty("guests") private int guests;
 
@@ -53,6 +61,8 @@ public final class Reservation {
     @JsonProperty("meal_plan") private MealPlan mealPlan;
 
     @JsonProperty("nightly") private List<Nightly> nightly;
+
+    @JsonProperty("option_until") private LocalDate optionUntil;
 
     @JsonProperty("paid") private Money paid;
 
@@ -126,6 +136,19 @@ public final class Reservation {
     /** Sets {@link #balance()}. */
     public Reservation balance(Balance balance) {
         this.balance = balance;
+        return this;
+    }
+
+    /**
+     * The block that it is a pick-up of.
+     */
+    public String blockId() {
+        return blockId;
+    }
+
+    /** Sets {@link #blockId()}. */
+    public Reservation blockId(String blockId) {
+        this.blockId = blockId;
         return this;
     }
 
@@ -221,6 +244,33 @@ public final class Reservation {
     }
 
     /**
+     * The company that has booked, or whose rate it has.
+     */
+    public String companyId() {
+        return companyId;
+    }
+
+    /** Sets {@link #companyId()}. */
+    public Reservation companyId(String companyId) {
+        this.companyId = companyId;
+        return this;
+    }
+
+    /**
+     * The part of the total that goes to the accounts of companies, and is no part of {@code balance}. Omitted if there is
+     * none.
+     */
+    public Money companyTotal() {
+        return companyTotal;
+    }
+
+    /** Sets {@link #companyTotal()}. */
+    public Reservation companyTotal(Money companyTotal) {
+        this.companyTotal = companyTotal;
+        return this;
+    }
+
+    /**
      * When it was created.
      */
     public Instant createdAt() {
@@ -298,6 +348,20 @@ public final class Reservation {
     /** Sets {@link #guest()}. */
     public Reservation guest(ReservationGuest guest) {
         this.guest = guest;
+        return this;
+    }
+
+    /**
+     * The guest's record at the property, once the reservation is confirmed. Only for its staff with
+     * {@code reservations:read}.
+     */
+    public String guestId() {
+        return guestId;
+    }
+
+    /** Sets {@link #guestId()}. */
+    public Reservation guestId(String guestId) {
+        this.guestId = guestId;
         return this;
     }
 
@@ -389,6 +453,19 @@ public final class Reservation {
     /** Sets {@link #nightly()}. */
     public Reservation nightly(List<Nightly> nightly) {
         this.nightly = nightly;
+        return this;
+    }
+
+    /**
+     * The last day of an option, in the hotel's time zone. It stays when the option is accepted or has ended.
+     */
+    public LocalDate optionUntil() {
+        return optionUntil;
+    }
+
+    /** Sets {@link #optionUntil()}. */
+    public Reservation optionUntil(LocalDate optionUntil) {
+        this.optionUntil = optionUntil;
         return this;
     }
 

@@ -8,8 +8,6 @@ import java.time.Instant;
  * A note for colleagues.
  */
 public final class ReservationNote {
-    @JsonProperty("about_guest") private boolean aboutGuest;
-
     @JsonProperty("at") private Instant at;
 
     @JsonProperty("by") private String by;
@@ -19,19 +17,6 @@ public final class ReservationNote {
     @JsonProperty("reservation_id") private String reservationId;
 
     @JsonProperty("text") private String text;
-
-    /**
-     * Whether it is about the guest. Only such notes can be removed.
-     */
-    public boolean aboutGuest() {
-        return aboutGuest;
-    }
-
-    /** Sets {@link #aboutGuest()}. */
-    public ReservationNote aboutGuest(boolean aboutGuest) {
-        this.aboutGuest = aboutGuest;
-        return this;
-    }
 
     /**
      * When it was written.

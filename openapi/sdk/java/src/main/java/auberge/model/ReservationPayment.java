@@ -12,6 +12,8 @@ public final class ReservationPayment {
 
     @JsonProperty("card") private String card;
 
+    @JsonProperty("deposit") private UnpaidDeposit deposit;
+
     @JsonProperty("due") private PaymentDue due;
 
     @JsonProperty("later") private List<ScheduledCharge> later;
@@ -50,7 +52,22 @@ public final class ReservationPayment {
     }
 
     /**
-     * The terms of its rate plan; for different rooms, the most that one of them asks for.
+     * Present while a deposit that is due by a date is unpaid, until the arrival. After the confirmation it is a
+     * part of {@code now}.
+     */
+    public UnpaidDeposit deposit() {
+        return deposit;
+    }
+
+    /** Sets {@link #deposit()}. */
+    public ReservationPayment deposit(UnpaidDeposit deposit) {
+        this.deposit = deposit;
+        return this;
+    }
+
+    /**
+     * The terms of its rate plan, or those that staff has chosen; for different rooms, the most that one of them
+     * asks for.
      */
     public PaymentDue due() {
         return due;

@@ -32,8 +32,6 @@ public final class ReservationRecord {
 
     @JsonProperty("reference") private String reference;
 
-    @JsonProperty("registration") private RegistrationForm registration;
-
     @JsonProperty("requests") private String requests;
 
     @JsonProperty("review") private RecordReview review;
@@ -187,19 +185,6 @@ public final class ReservationRecord {
     /** Sets {@link #reference()}. */
     public ReservationRecord reference(String reference) {
         this.reference = reference;
-        return this;
-    }
-
-    /**
-     * The registration form.
-     */
-    public RegistrationForm registration() {
-        return registration;
-    }
-
-    /** Sets {@link #registration()}. */
-    public ReservationRecord registration(RegistrationForm registration) {
-        this.registration = registration;
         return this;
     }
 

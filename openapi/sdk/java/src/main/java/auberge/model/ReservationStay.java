@@ -17,6 +17,8 @@ public final class ReservationStay {
 
     @JsonProperty("children") private List<Integer> children;
 
+    @JsonProperty("guest_id") private String guestId;
+
     @JsonProperty("guest_name") private String guestName;
 
     @JsonProperty("id") private String id;
@@ -27,7 +29,7 @@ public final class ReservationStay {
 
     @JsonProperty("room_type_name") private String roomTypeName;
 
-    @JsonProperty("status") private ReservationStatus status;
+    @JsonProperty("status") private StayStatus status;
 
     /**
      * The number of adults. The guests of an offer are spread evenly over its rooms.
@@ -78,6 +80,19 @@ public final class ReservationStay {
     /** Sets {@link #children()}. */
     public ReservationStay children(List<Integer> children) {
         this.children = children;
+        return this;
+    }
+
+    /**
+     * The record of {@code guest_name} at the property, like {@code guest_id} of the reservation.
+     */
+    public String guestId() {
+        return guestId;
+    }
+
+    /** Sets {@link #guestId()}. */
+    public ReservationStay guestId(String guestId) {
+        this.guestId = guestId;
         return this;
     }
 
@@ -147,15 +162,14 @@ public final class ReservationStay {
     }
 
     /**
-     * That of the reservation; {@code checked_out} for a room that was given up during the stay, and {@code cancelled} for one
-     * that was cancelled alone.
+     * Its own status. That of the reservation follows from those of its stays.
      */
-    public ReservationStatus status() {
+    public StayStatus status() {
         return status;
     }
 
     /** Sets {@link #status()}. */
-    public ReservationStay status(ReservationStatus status) {
+    public ReservationStay status(StayStatus status) {
         this.status = status;
         return this;
     }

@@ -20,7 +20,7 @@ public final class TapeChartBar {
 
     @JsonProperty("room_type_id") private String roomTypeId;
 
-    @JsonProperty("status") private ReservationStatus status;
+    @JsonProperty("status") private StayStatus status;
 
     @JsonProperty("stay_id") private String stayId;
 
@@ -107,12 +107,12 @@ public final class TapeChartBar {
     /**
      * That of the reservation.
      */
-    public ReservationStatus status() {
+    public StayStatus status() {
         return status;
     }
 
     /** Sets {@link #status()}. */
-    public TapeChartBar status(ReservationStatus status) {
+    public TapeChartBar status(StayStatus status) {
         this.status = status;
         return this;
     }

@@ -10,6 +10,8 @@ import java.time.Instant;
 public final class TimelineEntry {
     @JsonProperty("at") private Instant at;
 
+    @JsonProperty("stay_id") private String stayId;
+
     @JsonProperty("what") private String what;
 
     /**
@@ -22,6 +24,19 @@ public final class TimelineEntry {
     /** Sets {@link #at()}. */
     public TimelineEntry at(Instant at) {
         this.at = at;
+        return this;
+    }
+
+    /**
+     * Of a reservation: the room, if it happened to one of several.
+     */
+    public String stayId() {
+        return stayId;
+    }
+
+    /** Sets {@link #stayId()}. */
+    public TimelineEntry stayId(String stayId) {
+        this.stayId = stayId;
         return this;
     }
 

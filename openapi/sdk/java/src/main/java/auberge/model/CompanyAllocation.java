@@ -1,0 +1,54 @@
+// Generated from the OpenAPI document by `make generate`. Do not edit.
+package auberge.model;
+
+import com.fasterxml.jackson.annotation.JsonProperty;
+
+/**
+ * The part of a payment that settles an invoice.
+ */
+public final class CompanyAllocation {
+    @JsonProperty("amount") private Money amount;
+
+    @JsonProperty("entry_number") private long entryNumber;
+
+    @JsonProperty("invoice_id") private String invoiceId;
+
+    /**
+     * The part.
+     */
+    public Money amount() {
+        return amount;
+    }
+
+    /** Sets {@link #amount()}. */
+    public CompanyAllocation amount(Money amount) {
+        this.amount = amount;
+        return this;
+    }
+
+    /**
+     * The {@code number} of the other entry.
+     */
+    public long entryNumber() {
+        return entryNumber;
+    }
+
+    /** Sets {@link #entryNumber()}. */
+    public CompanyAllocation entryNumber(long entryNumber) {
+        this.entryNumber = entryNumber;
+        return this;
+    }
+
+    /**
+     * The invoice.
+     */
+    public String invoiceId() {
+        return invoiceId;
+    }
+
+    /** Sets {@link #invoiceId()}. */
+    public CompanyAllocation invoiceId(String invoiceId) {
+        this.invoiceId = invoiceId;
+        return this;
+    }
+}

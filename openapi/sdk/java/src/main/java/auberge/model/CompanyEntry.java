@@ -1,0 +1,221 @@
+// Generated from the OpenAPI document by `make generate`. Do not edit.
+package auberge.model;
+
+import com.fasterxml.jackson.annotation.JsonProperty;
+import java.time.LocalDate;
+import java.util.List;
+
+/**
+ * An entry of a company's account.
+ */
+public final class CompanyEntry {
+    @JsonProperty("allocations") private List<CompanyAllocation> allocations;
+
+    @JsonProperty("amount") private Balance amount;
+
+    @JsonProperty("by") private String by;
+
+    @JsonProperty("cancelled_by_entry_number") private Long cancelledByEntryNumber;
+
+    @JsonProperty("cancels_entry_number") private Long cancelsEntryNumber;
+
+    @JsonProperty("date") private LocalDate date;
+
+    @JsonProperty("due_on") private LocalDate dueOn;
+
+    @JsonProperty("invoice_id") private String invoiceId;
+
+    @JsonProperty("invoice_number") private String invoiceNumber;
+
+    @JsonProperty("kind") private CompanyEntryKind kind;
+
+    @JsonProperty("method") private PaymentMethodCode method;
+
+    @JsonProperty("number") private long number;
+
+    @JsonProperty("open") private Balance open;
+
+    @JsonProperty("reference") private String reference;
+
+    /**
+     * Of a payment the invoices that it settles, and of an invoice its payments.
+     */
+    public List<CompanyAllocation> allocations() {
+        return allocations;
+    }
+
+    /** Sets {@link #allocations()}. */
+    public CompanyEntry allocations(List<CompanyAllocation> allocations) {
+        this.allocations = allocations;
+        return this;
+    }
+
+    /**
+     * Positive if it raises the company's debt.
+     */
+    public Balance amount() {
+        return amount;
+    }
+
+    /** Sets {@link #amount()}. */
+    public CompanyEntry amount(Balance amount) {
+        this.amount = amount;
+        return this;
+    }
+
+    /**
+     * The user or client that posted it.
+     */
+    public String by() {
+        return by;
+    }
+
+    /** Sets {@link #by()}. */
+    public CompanyEntry by(String by) {
+        this.by = by;
+        return this;
+    }
+
+    /**
+     * The {@code number} of the entry that has cancelled this one.
+     */
+    public Long cancelledByEntryNumber() {
+        return cancelledByEntryNumber;
+    }
+
+    /** Sets {@link #cancelledByEntryNumber()}. */
+    public CompanyEntry cancelledByEntryNumber(long cancelledByEntryNumber) {
+        this.cancelledByEntryNumber = cancelledByEntryNumber;
+        return this;
+    }
+
+    /**
+     * The {@code number} of the entry that this one cancels.
+     */
+    public Long cancelsEntryNumber() {
+        return cancelsEntryNumber;
+    }
+
+    /** Sets {@link #cancelsEntryNumber()}. */
+    public CompanyEntry cancelsEntryNumber(long cancelsEntryNumber) {
+        this.cancelsEntryNumber = cancelsEntryNumber;
+        return this;
+    }
+
+    /**
+     * The local date of its posting.
+     */
+    public LocalDate date() {
+        return date;
+    }
+
+    /** Sets {@link #date()}. */
+    public CompanyEntry date(LocalDate date) {
+        this.date = date;
+        return this;
+    }
+
+    /**
+     * The date by which an invoice is to be paid.
+     */
+    public LocalDate dueOn() {
+        return dueOn;
+    }
+
+    /** Sets {@link #dueOn()}. */
+    public CompanyEntry dueOn(LocalDate dueOn) {
+        this.dueOn = dueOn;
+        return this;
+    }
+
+    /**
+     * The invoice or the credit note.
+     */
+    public String invoiceId() {
+        return invoiceId;
+    }
+
+    /** Sets {@link #invoiceId()}. */
+    public CompanyEntry invoiceId(String invoiceId) {
+        this.invoiceId = invoiceId;
+        return this;
+    }
+
+    /**
+     * The number of that document.
+     */
+    public String invoiceNumber() {
+        return invoiceNumber;
+    }
+
+    /** Sets {@link #invoiceNumber()}. */
+    public CompanyEntry invoiceNumber(String invoiceNumber) {
+        this.invoiceNumber = invoiceNumber;
+        return this;
+    }
+
+    /**
+     * The kind of the entry.
+     */
+    public CompanyEntryKind kind() {
+        return kind;
+    }
+
+    /** Sets {@link #kind()}. */
+    public CompanyEntry kind(CompanyEntryKind kind) {
+        this.kind = kind;
+        return this;
+    }
+
+    /**
+     * How a payment was made.
+     */
+    public PaymentMethodCode method() {
+        return method;
+    }
+
+    /** Sets {@link #method()}. */
+    public CompanyEntry method(PaymentMethodCode method) {
+        this.method = method;
+        return this;
+    }
+
+    /**
+     * Counts the entries of the account, from 1.
+     */
+    public long number() {
+        return number;
+    }
+
+    /** Sets {@link #number()}. */
+    public CompanyEntry number(long number) {
+        this.number = number;
+        return this;
+    }
+
+    /**
+     * The part that is not settled: positive for an invoice, and negative for the credit of a payment.
+     */
+    public Balance open() {
+        return open;
+    }
+
+    /** Sets {@link #open()}. */
+    public CompanyEntry open(Balance open) {
+        this.open = open;
+        return this;
+    }
+
+    /**
+     * The text of a transfer.
+     */
+    public String reference() {
+        return reference;
+    }
+
+    /** Sets {@link #reference()}. */
+    public CompanyEntry reference(String reference) {
+        this.reference = reference;
+        return this;
+    }
+}

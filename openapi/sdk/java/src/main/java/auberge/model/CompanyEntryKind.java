@@ -1,0 +1,30 @@
+// Generated from the OpenAPI document by `make generate`. Do not edit.
+package auberge.model;
+
+import com.fasterxml.jackson.annotation.JsonEnumDefaultValue;
+import com.fasterxml.jackson.annotation.JsonValue;
+
+/**
+ * The kind of an entry. A {@code credit_note} cancels an invoice, and a {@code reversal} a payment.
+ */
+public enum CompanyEntryKind {
+    INVOICE("invoice"),
+    CREDIT_NOTE("credit_note"),
+    PAYMENT("payment"),
+    REVERSAL("reversal"),
+    /** A value that this version of the package does not know. */
+    @JsonEnumDefaultValue UNKNOWN("unknown");
+
+    private final String value;
+
+    CompanyEntryKind(String value) {
+        this.value = value;
+    }
+
+    /** Returns the value as it is sent. */
+    @JsonValue
+    @Override
+    public String toString() {
+        return value;
+    }
+}

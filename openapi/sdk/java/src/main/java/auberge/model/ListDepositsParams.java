@@ -1,0 +1,54 @@
+// Generated from the OpenAPI document by `make generate`. Do not edit.
+package auberge.model;
+
+import com.fasterxml.jackson.annotation.JsonProperty;
+
+/**
+ * Query parameters.
+ */
+public final class ListDepositsParams {
+    @JsonProperty("overdue") private Boolean overdue;
+
+    @JsonProperty("limit") private Integer limit;
+
+    @JsonProperty("cursor") private String cursor;
+
+    /**
+     * Only those that were due before the hotel's business date
+     */
+    public Boolean overdue() {
+        return overdue;
+    }
+
+    /** Sets {@link #overdue()}. */
+    public ListDepositsParams overdue(boolean overdue) {
+        this.overdue = overdue;
+        return this;
+    }
+
+    /**
+     * The maximum number of items of the page.
+     */
+    public Integer limit() {
+        return limit;
+    }
+
+    /** Sets {@link #limit()}. */
+    public ListDepositsParams limit(int limit) {
+        this.limit = limit;
+        return this;
+    }
+
+    /**
+     * The {@code next_cursor} of the previous page. Valid for the same filters and order only.
+     */
+    public String cursor() {
+        return cursor;
+    }
+
+    /** Sets {@link #cursor()}. */
+    public ListDepositsParams cursor(String cursor) {
+        this.cursor = cursor;
+        return this;
+    }
+}

@@ -1,0 +1,55 @@
+// Generated from the OpenAPI document by `make generate`. Do not edit.
+package auberge.model;
+
+import com.fasterxml.jackson.annotation.JsonProperty;
+
+/**
+ * Query parameters.
+ */
+public final class ListGuestsParams {
+    @JsonProperty("q") private String q;
+
+    @JsonProperty("limit") private Integer limit;
+
+    @JsonProperty("cursor") private String cursor;
+
+    /**
+     * The beginnings of words of the name or the postal address ({@code muller} and {@code mueller} find Müller), the phone
+     * number in national or international form, the email address, a booking number, or the room of a guest in house
+     */
+    public String q() {
+        return q;
+    }
+
+    /** Sets {@link #q()}. */
+    public ListGuestsParams q(String q) {
+        this.q = q;
+        return this;
+    }
+
+    /**
+     * The maximum number of items of the page.
+     */
+    public Integer limit() {
+        return limit;
+    }
+
+    /** Sets {@link #limit()}. */
+    public ListGuestsParams limit(int limit) {
+        this.limit = limit;
+        return this;
+    }
+
+    /**
+     * The {@code next_cursor} of the previous page. Valid for the same filters and order only.
+     */
+    public String cursor() {
+        return cursor;
+    }
+
+    /** Sets {@link #cursor()}. */
+    public ListGuestsParams cursor(String cursor) {
+        this.cursor = cursor;
+        return this;
+    }
+}
