@@ -2,8 +2,10 @@
 
 from dataclasses import replace
 
+from business import Blocks, Commission, CompanyAccounts
 from comparisons import BankStatement, Comparison, DayLists, Facts, Folios, Inventory, Invoices, NightAudit
 from feed import EventFeed
+from guests import GuestRegister, ReturningGuests
 from installation import Installation
 from ledger import Ledger
 from today import TodayPage
@@ -17,6 +19,11 @@ class Auditor:
             BankStatement(),
             Folios(),
             Invoices(),
+            CompanyAccounts(),
+            Commission(),
+            Blocks(),
+            ReturningGuests(),
+            GuestRegister(),
             DayLists(),
             NightAudit(),
             TodayPage(),

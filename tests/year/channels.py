@@ -11,6 +11,7 @@ from browser import Browser, Page
 from hotel import euros
 from installation import Installation
 from ledger import Account
+from steps import REGULARS
 from waiting import Failure
 
 IMPORT_ROWS_MAX = 2000
@@ -64,7 +65,7 @@ class Website:
 
 
 class Partner:
-    """A tour operator that books over the API, with the guest's card."""
+    """A travel agent that books over the API, with its code and the guest's card."""
 
     def book(self, site: Installation, account: Account) -> str:
         booking = account.booking
@@ -95,14 +96,13 @@ class Portal:
 
     def book(self, site: Installation, account: Account) -> str:
         booking, stay = account.booking, account.stay
-        room_type = site.room_types[stay.room_type]
         room = models.ChannelStay(
             check_in=stay.check_in,
             check_out=stay.check_out,
             adults=stay.adults,
             children=list(stay.children),
-            room_type_id=room_type.id,
-            rate_plan_id=next(plan.id for plan in room_type.rate_plans if plan.name == booking.terms.name),
+            room_type_id=site.room_types[stay.room_type].id,
+            rate_plan_id=site.rate_plan_id(stay.room_type, booking.terms),
             total=euros((booking.agreed_price or 0) * len(stay.nights)),
         )
         delivery = models.ChannelReservation(
@@ -123,10 +123,13 @@ class Portal:
 
 
 class Desk:
-    """Staff on the phone. The guest pays at the hotel, and owes the fee of a no-show."""
+    """Staff on the phone. The guest or the company pays later, and owes the fee of a no-show."""
 
     def book(self, site: Installation, account: Account) -> str:
         booking = account.booking
+        if booking.is_listed:
+            # The rooming list has booked it.
+            return site.ids[booking.reference]
         request = models.DeskReservationCreate(
             offer=site.offer(site.desk, booking, account.stay).offer,
             guest=models.DeskGuest(name=booking.name, email=booking.email),
@@ -135,6 +138,15 @@ class Desk:
         )
         if booking.agreed_price is not None:
             request.agreed_price = euros(account.rooms)
+        if booking.option_until:
+            request.option_until = booking.option_until
+        if booking.deposit_due_on:
+            request.payment, request.payment_terms = "deposit", hotel.TRANSFER
+            request.deposit_due_on = booking.deposit_due_on
+        if booking.name in REGULARS:
+            for guest in site.desk.properties.list_guests(site.id, q=REGULARS[booking.name]):
+                # Without the address, only the picked record ties the booking to the guest.
+                request.guest_id, request.guest = guest.id, models.DeskGuest(name=booking.name)
         return site.desk.properties.book_for_guest(site.id, request).id
 
     def change(self, site: Installation, account: Account, id_: str) -> None:
@@ -158,15 +170,19 @@ def import_all(site: Installation, accounts: list[Account]) -> None:
     """Uploads the old system's bookings as a spreadsheet."""
     for first in range(0, len(accounts), IMPORT_ROWS_MAX):
         rows = [_import_row(account) for account in accounts[first : first + IMPORT_ROWS_MAX]]
-        file = io.StringIO()
-        writer = csv.DictWriter(file, list(rows[0]))
-        writer.writeheader()
-        writer.writerows(rows)
-        result = site.owner.properties.import_reservations(site.id, models.ReservationImport(csv=file.getvalue()))
+        result = site.owner.properties.import_reservations(site.id, models.ReservationImport(csv=as_csv(rows)))
         if not result.imported:
             raise Failure(f"the import is refused: {result.errors[:5]}")
     for reservation in site.desk.reservations.list(hotel_id=site.id, limit=100):
         site.remember(str(reservation.reference), reservation.id)
+
+
+def as_csv(rows: list[dict[str, object]]) -> str:
+    file = io.StringIO()
+    writer = csv.DictWriter(file, list(rows[0]), lineterminator="\n")
+    writer.writeheader()
+    writer.writerows(rows)
+    return file.getvalue()
 
 
 def _import_row(account: Account) -> dict[str, object]:

@@ -33,39 +33,55 @@ class Comparison(ABC):
 
 
 def is_live(account: Account) -> bool:
-    return account.status not in ("cancelled", "no_show")
+    return account.status not in ("held", "expired", "cancelled", "no_show")
 
 
-LISTS: dict[str, Callable[[Account, date], bool]] = {
+LISTS_OF_ROOMS: dict[str, Callable[[Account, date], bool]] = {
     "arrival": lambda one, today: is_live(one) and one.stay.check_in == today,
     "departure": lambda one, today: is_live(one) and one.departure == today,
     "in house": lambda one, _: one.status == "checked_in",
     "overnight": lambda one, today: is_live(one) and one.stay.check_in <= today < one.departure,
     "overdue arrival": lambda one, today: one.status == "confirmed" and one.stay.check_in < today,
     "overdue departure": lambda one, today: one.status == "checked_in" and one.departure < today,
+}
+LISTS_OF_BOOKINGS: dict[str, Callable[[Account, date], bool]] = {
+    "option": lambda one, _: one.status == "held",
+    "deposit": lambda one, _: one.unpaid_deposit > 0,
+    "overdue deposit": lambda one, today: one.unpaid_deposit > 0 and (one.booking.deposit_due_on or today) < today,
     "payment requested": lambda one, _: one.is_payment_requested,
-    "open balance": lambda one, _: one.status not in ("confirmed", "checked_in") and one.balance > 0,
+    "open balance": lambda one, _: one.status not in ("held", "confirmed", "checked_in") and one.balance > 0,
     "owed to guest": lambda one, _: one.balance < 0,
 }
 
 
 def listed(ledger: Ledger, name: str) -> list[Account]:
-    return [account for account in ledger.accounts.values() if LISTS[name](account, ledger.today)]
+    if name in LISTS_OF_BOOKINGS:
+        return [account for account in ledger.accounts.values() if LISTS_OF_BOOKINGS[name](account, ledger.today)]
+    return [room for room in _all_rooms(ledger) if LISTS_OF_ROOMS[name](room, ledger.today)]
 
 
 def rooms_taken(ledger: Ledger) -> Counter[tuple[str, date]]:
-    return Counter((account.stay.room_type, night) for account in ledger.accounts.values() for night in account.prices)
+    """Held, sold or blocked."""
+    booked = Counter((room.stay.room_type, night) for room in _all_rooms(ledger) for night in room.prices)
+    return booked + ledger.blocked()
+
+
+def _all_rooms(ledger: Ledger) -> Iterable[Account]:
+    return (room for account in ledger.accounts.values() for room in account.each_room)
 
 
 class DayLists(Comparison):
     name = "the day's lists"
 
     def expected(self, ledger: Ledger) -> Facts:
-        return {
-            (one.booking.reference, name): (one.status, one.booking.name, one.stay.guests, one.balance)
-            for name in ("arrival", "departure", "in house", "overdue arrival", "payment requested")
-            for one in listed(ledger, name)
-        }
+        facts: Facts = {}
+        for name in ("arrival", "departure", "in house", "overdue arrival", "payment requested", "option"):
+            for one in listed(ledger, name):
+                balance = ledger.accounts[one.booking.reference].balance
+                facts[one.booking.reference, f"{name}, {one.booking.name}"] = (one.status, one.stay.guests, balance)
+        for one in listed(ledger, "deposit"):
+            facts[one.booking.reference, "deposit"] = (one.unpaid_deposit, one.booking.deposit_due_on)
+        return facts
 
     def observed(self, site: Installation, ledger: Ledger) -> Facts:
         api = site.desk.properties
@@ -75,16 +91,28 @@ class DayLists(Comparison):
             "in house": api.list_in_house(site.id, date=ledger.today),
             "overdue arrival": api.list_overdue_arrivals(site.id, date=ledger.today),
         }
-        # Each booking has one room, so the status of that is its own.
+        # The ledger has the same words for a room as for a booking.
         statuses = {"expected": "confirmed", "in_house": "checked_in", "departed": "checked_out"}
         facts: Facts = {}
         for name, stays in lists.items():
             for stay in stays:
                 status, balance = statuses.get(stay.status), stay.balance and stay.balance.amount
-                facts[site.reference(stay.reservation_id), name] = (status, stay.guest_name, stay.guests, balance)
-        for one in api.list_payment_requests(site.id):
-            seen = (one.status, one.guest.name, one.guests, one.balance.amount)
-            facts[site.reference(one.id), "payment requested"] = seen
+                facts[site.reference(stay.reservation_id), f"{name}, {stay.guest_name}"] = (
+                    status,
+                    stay.guests,
+                    balance,
+                )
+        waiting = {"payment requested": api.list_payment_requests(site.id), "option": api.list_options(site.id)}
+        for name, reservations in waiting.items():
+            for one in reservations:
+                facts[site.reference(one.id), f"{name}, {one.guest.name}"] = (
+                    one.status,
+                    one.guests,
+                    one.balance.amount,
+                )
+        for one in api.list_deposits(site.id):
+            deposit = one.payment.deposit
+            facts[site.reference(one.id), "deposit"] = (deposit.amount.amount, deposit.due_on) if deposit else "listed"
         return facts
 
     def mistake(self, account: Account) -> Account:
@@ -95,7 +123,8 @@ class NightAudit(Comparison):
     name = "the night audit"
 
     def expected(self, ledger: Ledger) -> Facts:
-        names = ("overdue arrival", "overdue departure", "payment requested", "open balance", "owed to guest")
+        overdue = ("overdue arrival", "overdue departure", "overdue deposit")
+        names = (*overdue, "payment requested", "open balance", "owed to guest")
         tasks: Facts = {(one.booking.reference, name): True for name in names for one in listed(ledger, name)}
         return tasks | {("the hotel", "business date"): ledger.today}
 
@@ -114,18 +143,30 @@ class Inventory(Comparison):
     name = "the inventory"
 
     def expected(self, ledger: Ledger) -> Facts:
-        taken = rooms_taken(ledger).items()
+        blocked = ledger.blocked()
         return {
-            (hotel.room_type_name(code), f"taken on {night}"): n for (code, night), n in taken if night >= ledger.today
+            (hotel.room_type_name(code), f"taken, blocked and left on {night}"): (
+                taken,
+                blocked[code, night],
+                ledger.rooms[code] - taken,
+            )
+            for (code, night), taken in rooms_taken(ledger).items()
+            if night >= ledger.today
         }
 
     def observed(self, site: Installation, ledger: Ledger) -> Facts:
-        last = max(ledger.today, *(account.stay.check_out for account in ledger.accounts.values())) + 2 * DAY
+        check_outs = (account.stay.check_out for account in ledger.accounts.values())
+        last = max(ledger.today, *check_outs, *(night for _, night in ledger.blocked())) + 2 * DAY
         names = {room_type.id: room_type.name for room_type in site.room_types.values()}
         return {
-            (names[calendar.room_type_id], f"taken on {night.date}"): night.taken
+            (names[calendar.room_type_id], f"taken, blocked and left on {night.date}"): (
+                night.taken,
+                night.blocked,
+                night.rooms_left,
+            )
             for calendar in site.revenue_manager.properties.get_calendars(site.id, from_=ledger.today, to=last)
             for night in calendar.nights
+            if night.taken or night.blocked
         }
 
     def mistake(self, account: Account) -> Account:
@@ -140,11 +181,12 @@ class Folios(Comparison):
     def expected(self, ledger: Ledger) -> Facts:
         facts: Facts = {}
         for one in self._chosen(ledger):
-            sums = {f"room_night {night}": price for night, price in one.prices.items()} | {
-                "extra": one.extras,
-                "tax": one.tourist_tax,
-                "fee": one.fees,
-                "incidental": one.incidentals,
+            charges: Counter[str] = Counter()
+            for room in one.each_room:
+                charges.update({f"room_night {night}": price for night, price in room.prices.items()})
+                charges.update(extra=room.extras, tax=room.tourist_tax, fee=room.fees, incidental=room.incidentals)
+            sums = dict(charges) | {
+                "of the company": one.company_charges(),
                 "payment": -one.paid_by_card - one.paid_at_desk,
                 "paid_elsewhere": -one.paid_elsewhere,
                 "balance": one.balance,
@@ -161,6 +203,7 @@ class Folios(Comparison):
             for line in folio.lines:
                 aspect = {"room_night": f"room_night {line.date}", "refund": "payment"}.get(line.kind, line.kind)
                 sums[reference, aspect] += line.amount
+                sums[reference, "of the company"] += line.amount * (line.payer.kind == "company")
             sums[reference, "balance"] = folio.balance.amount
             sums[reference, "due on account"] = folio.due_on_account.amount
         return dict(sums)
@@ -170,6 +213,8 @@ class Folios(Comparison):
 
     def _chosen(self, ledger: Ledger) -> list[Account]:
         changed = [ledger.accounts[reference] for reference in sorted(ledger.changed)]
+        # An option has no folio.
+        changed = [one for one in changed if one.status not in ("held", "expired")]
         is_past = [one.revision == 1 and one.status not in ("confirmed", "checked_in") for one in changed]
         return [one for index, one in enumerate(changed) if not is_past[index] or index % 25 == 0]
 
@@ -183,7 +228,7 @@ class Invoices(Comparison):
     def observed(self, site: Installation, ledger: Ledger) -> Facts:
         def read(reference: str) -> object:
             issued = site.accountant.reservations.list_invoices(site.ids[reference])
-            invoices = sorted(issued, key=lambda one: one.issued_on)
+            invoices = sorted((one for one in issued if not one.company_id), key=lambda one: one.issued_on)
             return tuple((one.total.amount, (one.due_on - one.issued_on).days) for one in invoices)
 
         references = [account.booking.reference for account in self._chosen(ledger)]

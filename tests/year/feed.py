@@ -24,9 +24,10 @@ class EventFeed(Comparison):
     def expected(self, ledger: Ledger) -> Facts:
         facts: Facts = {}
         for reference, one in ledger.accounts.items():
-            facts[reference, "latest state"] = (one.status, one.stay.check_in, one.stay.guests, one.balance)
+            guests = sum(room.stay.guests for room in one.each_room)
+            facts[reference, "latest state"] = (one.status, one.stay.check_in, guests, one.balance)
             facts[reference, "payments less refunds"] = one.paid_by_card + one.paid_at_desk
-            facts |= {(reference, kind): 1 for kind in one.events}
+            facts |= {(reference, kind): 1 for kind in one.events if kind in ONCE}
         return facts
 
     def observed(self, site: Installation, ledger: Ledger) -> Facts:

@@ -24,6 +24,10 @@ PARKING_PRICE = 1200
 TOURIST_TAX = 200
 TOURIST_TAX_NIGHTS_MAX = 7
 CARD_CHARGE_MIN = 50
+VAT_PERCENT = 6
+# The payment terms that the desk chooses for a deposit by transfer. The rest is paid at the hotel.
+TRANSFER = "Transfer"
+TRANSFER_PERCENT = 30
 
 
 @dataclass(frozen=True)
@@ -78,6 +82,17 @@ def share(amount: int, percent: int) -> int:
     return (amount * percent + 50) // 100
 
 
+def vat(prices: Mapping[date, int], kept: Mapping[date, int]) -> dict[date, int]:
+    """The tax in each night. It is rounded once, and spread by largest remainder over the nights that have not `kept` theirs."""
+    whole = 100 + VAT_PERCENT
+    rest = (2 * sum(prices.values()) * VAT_PERCENT + whole) // (2 * whole) - sum(kept.values())
+    new = {night: price for night, price in prices.items() if night not in kept}
+    parts = {night: divmod(rest * price, sum(new.values()) or 1) for night, price in new.items()}
+    missing = rest - sum(part for part, _ in parts.values())
+    raised = sorted(parts, key=lambda night: -parts[night][1])[:missing]
+    return {**kept, **{night: part + (night in raised) for night, (part, _) in parts.items()}}
+
+
 def base_price(room_type: str) -> int:
     """For one adult on a weekday."""
     return 7000 + 1130 * (ord(room_type[0]) % 8)
@@ -110,7 +125,7 @@ def settings(rooms: Mapping[str, int]) -> PropertyCreate:
             "vat_id": "PT501964843",
             "check_in_time": f"{CHECK_IN:%H:%M}",
             "day_end_time": f"{DAY_END:%H:%M}",
-            "taxes": [{"name": "VAT", "percent": 6, "included": True}],
+            "taxes": [{"name": "VAT", "percent": VAT_PERCENT, "included": True}],
             "tourist_taxes": [
                 {
                     "name": "City tax",
@@ -132,7 +147,10 @@ def settings(rooms: Mapping[str, int]) -> PropertyCreate:
             "cancellation_policies": [
                 {"name": terms.name, "cancellation": _cancellation(terms)} for terms in RATE_PLANS
             ],
-            "payment_terms": [{"name": terms.name, "payment": _payment(terms)} for terms in RATE_PLANS],
+            "payment_terms": [
+                *({"name": terms.name, "payment": _payment(terms)} for terms in RATE_PLANS),
+                {"name": TRANSFER, "payment": {"due": "deposit", "percent": TRANSFER_PERCENT}},
+            ],
             "room_types": [
                 {"name": room_type_name(code), "rooms": count, "sleeps": GUESTS_MAX, "rate_plans": _rate_plans(code)}
                 for code, count in rooms.items()

@@ -5,7 +5,7 @@ import re
 from collections import Counter
 from collections.abc import Mapping
 from concurrent.futures import ThreadPoolExecutor
-from datetime import datetime
+from datetime import date, datetime
 from ipaddress import IPv4Address
 
 import httpx
@@ -17,7 +17,8 @@ from balancer import Balancer
 from bank import Bank
 from browser import Browser
 from cluster import Cluster
-from hotel import Stay
+from hotel import Stay, Terms
+from parties import Company, Group
 from steps import Booking
 from waiting import STUCK_SECS, Failure, attempts
 
@@ -40,9 +41,12 @@ class Installation:
         """The browsers of the website's guests, by reference."""
         self.paid_again: Counter[str] = Counter()
         """By reference: the card payments that were refunded after a restore, and that the guest has made again."""
+        self.companies: dict[Company, str] = {}
+        self.blocks: dict[Group, str] = {}
+        self.invoices: dict[tuple[Company, date], str] = {}
 
         self.visitor = Auberge(cluster.url, http_client=httpx.Client(transport=self._balancer))
-        self.partner = self._client("--name", "Tour operator", "--scope", BOOKING_SCOPES)
+        self.partner = self._client("--name", "Travel agent", "--scope", BOOKING_SCOPES)
         # It creates the hotel, so it cannot name it.
         self.owner = self._client("--name", "Owner", "--scope", "hotel:write imports:write", "--all-hotels")
         self.manager = self.browser()
@@ -65,7 +69,8 @@ class Installation:
             for code, count in rooms.items()
             for number in range(count)
         ]
-        list(self.pool.map(lambda door: self.owner.properties.create_room(self.id, door), doors))
+        numbered = self.pool.map(lambda door: self.owner.properties.create_room(self.id, door), doors)
+        self.doors = {room.id: room.number for room in numbered}
         self.owner.test_clocks.create(TestClockCreate(hotel_id=self.id))
 
     def browser(self) -> Browser:
@@ -96,8 +101,12 @@ class Installation:
         """An unknown reservation keeps its id, and so appears as a difference."""
         return self.references.get(reservation_id or "", str(reservation_id))
 
+    def rate_plan_id(self, room_type: str, terms: Terms) -> str:
+        return next(plan.id for plan in self.room_types[room_type].rate_plans if plan.name == terms.name)
+
     def offer(self, client: Auberge, booking: Booking, stay: Stay, changes: str | None = None) -> Offer:
-        """`changes` is the id of a reservation. Its extras are not named, because a change has to keep them."""
+        """`changes` is the id of a reservation. Its extras, company and block are not named, because a change has to keep them."""
+        group, company = (None, None) if changes else (booking.group, booking.company)
         offers = client.hotels.list_offers(
             self.id,
             check_in=stay.check_in,
@@ -106,6 +115,9 @@ class Installation:
             children=",".join(map(str, stay.children)) or None,
             reservation_id=changes,
             extras=self.parking_id if booking.has_parking and not changes else None,
+            block_id=self.blocks[group] if group else None,
+            company_id=self.companies[company] if company and not group and client is self.desk else None,
+            promo_code=company.code if company and client is self.partner else None,
         )
         for offer in offers:
             if (offer.room_type_id, offer.rate_plan_name) == (self.room_types[stay.room_type].id, booking.terms.name):

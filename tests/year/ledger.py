@@ -1,11 +1,14 @@
 """The expected state of each booking, by the rules in docs/domain-model.md. Nothing here comes from the server."""
 
+from collections import Counter
 from dataclasses import dataclass, field, replace
-from datetime import date, datetime
+from datetime import date, datetime, time
 
 import hotel
 import steps
 from hotel import Stay, share
+from parties import Company, Group
+from receivables import Bill, Receivable
 from rows import DAY
 from steps import Booking, Step
 
@@ -20,8 +23,13 @@ class Account:
     status_date: date = date.min
     prices: dict[date, int] = field(default_factory=dict)
     """The nights that are charged and take a room."""
+    vat: dict[date, int] = field(default_factory=dict)
+    """The tax in the price of each night."""
     fees: int = 0
     incidentals: int = 0
+    moved_to_company: int = 0
+    """A part of the incidentals."""
+    unpaid_deposit: int = 0
     card_charges: int = 0
     card_refunds: int = 0
     paid_at_desk: int = 0
@@ -33,9 +41,16 @@ class Account:
     revision: int = 0
     """Counts the changes of this account."""
     events: tuple[str, ...] = ()
-    """The events that must be in the feed exactly once."""
+    """Those of its changes of status."""
     timer: datetime | None = None
-    """When the server charges or refunds the card by itself."""
+    """When the server charges or refunds the card by itself, or ends the option."""
+    is_registered: bool = False
+    second: "Account | None" = None
+    """The second room, with its own guest, status and charges. This account pays them."""
+
+    @property
+    def each_room(self) -> list["Account"]:
+        return [self, self.second] if self.second else [self]
 
     @property
     def departure(self) -> date:
@@ -55,7 +70,15 @@ class Account:
 
     @property
     def charges(self) -> int:
-        return self.rooms + self.extras + self.tourist_tax + self.fees + self.incidentals
+        """Of all payers."""
+        return sum(one.rooms + one.extras + one.tourist_tax + one.fees + one.incidentals for one in self.each_room)
+
+    def company_charges(self, until: date = date.max) -> int:
+        """`until` is today or later, so it leaves out only nights, with their extras and taxes."""
+        if self.booking.company_pays == "nothing":
+            return 0
+        past = replace(self, prices={night: price for night, price in self.prices.items() if night <= until})
+        return past.charges if self.booking.company_pays == "all" else past.rooms + self.fees + self.moved_to_company
 
     @property
     def paid_by_card(self) -> int:
@@ -67,7 +90,10 @@ class Account:
 
     @property
     def balance(self) -> int:
-        return self.charges - self.paid
+        """An option has no folio yet, and so no tourist tax."""
+        if self.status == "held":
+            return self.rooms + self.extras
+        return self.charges - self.company_charges() - self.paid
 
     def after(self, step: Step, now: datetime) -> "Account":
         """The account after a step."""
@@ -82,6 +108,9 @@ class Account:
     def after_timer(self) -> "Account":
         assert self.timer
         account = replace(self, revision=self.revision + 1, timer=None)
+        if self.status == "held":
+            account._void("expired", 0)
+            return account
         account._settle_card(self.timer)
         if not self.booking.card:
             account.is_payment_requested = self.balance >= hotel.CARD_CHARGE_MIN
@@ -89,8 +118,20 @@ class Account:
 
     def _apply(self, step: Step, now: datetime) -> None:
         match step:
-            case steps.Book(stay) | steps.Change(stay):
+            case steps.Book(stay):
+                self._book(stay, now)
+            case steps.AcceptOption():
+                self.status, self.timer = "confirmed", None
+            case steps.PayDeposit():
+                self.paid_at_desk += self.unpaid_deposit
+                self.unpaid_deposit = 0
+            case steps.Change(stay):
                 self._set_stay(stay, now)
+            case steps.InSecondRoom(own):
+                if isinstance(own, steps.Book):
+                    self.second = Account(replace(self.booking, name=f"Friend of {self.booking.name}"), own.stay)
+                assert self.second
+                self.second = self.second.after(own, now)
             case steps.Import(stay, status):
                 self._import(stay, status, now)
             case steps.Cancel():
@@ -101,7 +142,9 @@ class Account:
                 self._settle_card(now)
             case steps.NoShow():
                 fee = self._fee(self.rooms, now)
-                self._void("no_show", fee if self.booking.card or self.booking.channel == "desk" else min(fee, self.paid))
+                self._void(
+                    "no_show", fee if self.booking.card or self.booking.channel == "desk" else min(fee, self.paid)
+                )
                 self._settle_at_day_end(now)
             case steps.WaiveFees():
                 self.fees -= self.balance
@@ -110,10 +153,15 @@ class Account:
                 self.status = "checked_in"
             case steps.Post(_, amount):
                 self.incidentals += amount
+            case steps.MoveToCompany(check):
+                self.moved_to_company += check.amount
+            case steps.Register():
+                self.is_registered = True
             case steps.Extend():
                 night = self.stay.check_out
                 self.stay = replace(self.stay, check_out=night + DAY)
-                self.prices = self.prices | {night: hotel.price(self.stay, self.booking.terms, night)}
+                self.prices = self.prices | {night: self._price(night)}
+                self.vat = hotel.vat(self.prices, self.vat)
             case steps.CheckOut(waives_fee):
                 self._check_out(waives_fee, now)
             case steps.Invoice(payment_days):
@@ -124,13 +172,27 @@ class Account:
                 self.paid_at_desk += max(self.balance, 0)
                 self.on_account = 0
 
+    def _book(self, stay: Stay, now: datetime) -> None:
+        self._set_stay(stay, now)
+        if self.booking.option_until:
+            self.status, self.timer = "held", datetime.combine(self.booking.option_until + DAY, time())
+        if self.booking.deposit_due_on:
+            self.unpaid_deposit = share(self.rooms + self.extras, hotel.TRANSFER_PERCENT)
+
+    def _price(self, night: date) -> int:
+        agreed = self.booking.group and self.booking.group.price(self.stay.room_type, night)
+        return agreed or hotel.price(self.stay, self.booking.terms, night)
+
     def _set_stay(self, stay: Stay, now: datetime) -> None:
         terms, agreed = self.booking.terms, self.booking.agreed_price
         if self.booking.card and terms.fee_percent is not None:
             given_up = sum(price for night, price in self.prices.items() if night not in stay.nights)
             self.fees += self._fee(given_up, now)
+        is_same_party_and_arrival = replace(stay, check_out=self.stay.check_out) == self.stay
+        kept = {night: tax for night, tax in self.vat.items() if is_same_party_and_arrival and night < stay.check_out}
         self.stay = stay
-        self.prices = {night: hotel.price(stay, terms, night) if agreed is None else agreed for night in stay.nights}
+        self.prices = {night: self._price(night) if agreed is None else agreed for night in stay.nights}
+        self.vat = hotel.vat(self.prices, kept)
         if self.booking.is_paid_elsewhere:
             self.paid_elsewhere = self.rooms
         self._settle_card(now)
@@ -161,7 +223,7 @@ class Account:
             self._settle_at_day_end(now)
 
     def _invoice(self, payment_days: int) -> None:
-        total = self.charges - sum(total for total, _ in self.invoices)
+        total = self.charges - self.company_charges() - sum(total for total, _ in self.invoices)
         # A correction of an earlier invoice would be a credit note.
         if total > 0:
             self.on_account = max(self.balance, 0) if payment_days else 0
@@ -207,14 +269,19 @@ class Entry:
 class Ledger:
     rooms: dict[str, int]
     """The number of rooms of each type."""
+    groups: list[Group]
     today: date = date.min
     accounts: dict[str, Account] = field(default_factory=dict)
     """By reference. An account is replaced, and never changed."""
     changed: set[str] = field(default_factory=set)
     """The accounts that changed today."""
+    receivables: dict[Company, Receivable] = field(default_factory=dict)
+    """Of the companies that had a booking by the last closing."""
+    billed: set[Company] = field(default_factory=set)
+    """The companies that have got an invoice or paid today."""
 
     def begin(self, day: date) -> None:
-        self.today, self.changed = day, set()
+        self.today, self.changed, self.billed = day, set(), set()
 
     def enter(self, booking: Booking, step: Step, now: datetime) -> Entry:
         if isinstance(step, steps.Book | steps.Import):
@@ -225,6 +292,37 @@ class Ledger:
     def run_timers(self, now: datetime) -> list[Entry]:
         due = [account for account in self.accounts.values() if account.timer and account.timer <= now]
         return [self._record(Entry(None, account, account.after_timer())) for account in due]
+
+    def close(self) -> list[Bill]:
+        """Each company gets an invoice for its charges until tonight, and pays as is its habit."""
+        bills = []
+        for company, charges in self.charges_of_companies(self.today).items():
+            before = self.receivables.get(company, Receivable(company))
+            self.receivables[company], bill = before.after_closing(self.today, charges)
+            if bill.invoice or bill.transfer:
+                bills.append(bill)
+        self.billed = {bill.company for bill in bills}
+        return bills
+
+    def charges_of_companies(self, until: date) -> Counter[Company]:
+        sums: Counter[Company] = Counter()
+        for account in self.accounts.values():
+            if account.booking.company:
+                sums[account.booking.company] += account.company_charges(until)
+        return sums
+
+    def picked_up(self, groups: list[Group]) -> dict[Group, Counter[tuple[str, date]]]:
+        """By room type and night."""
+        found: dict[Group, Counter[tuple[str, date]]] = {group: Counter() for group in groups}
+        for one in self.accounts.values():
+            if one.booking.group and one.booking.group in found:
+                found[one.booking.group].update((one.stay.room_type, night) for night in one.prices)
+        return found
+
+    def blocked(self) -> Counter[tuple[str, date]]:
+        """The rooms that the open blocks keep off sale."""
+        picked_up = self.picked_up([group for group in self.groups if group.is_open(self.today)])
+        return sum((group.nights - own for group, own in picked_up.items()), Counter())
 
     def _record(self, entry: Entry) -> Entry:
         reference = entry.after.booking.reference

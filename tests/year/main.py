@@ -73,7 +73,7 @@ def parse() -> argparse.Namespace:
 def main() -> int:
     options = parse()
     selection = select(options)
-    written = [stories.write(row, options.seed, selection.days[0]) for row in selection.rows]
+    written = stories.write(selection.rows, options.seed, selection.days[0])
     script = Script(written, selection.days)
     introduce(selection, written, script)
 
@@ -103,6 +103,7 @@ def introduce(selection: Selection, written: list[stories.Story], script: Script
     days, by_channel = selection.days, Counter(str(story.booking.channel) for story in written)
     print(f"{len(days)} days from {days[0]} to {days[-1]}, moved by {selection.moved_by.days // 7} weeks")
     print(f"{len(written)} bookings in {sum(script.rooms.values())} rooms: {listing(by_channel)}")
+    print(f"{len(script.companies)} companies and agents, {len(script.groups)} groups")
     for why, numbers in selection.unplayable.items():
         print(f"not played, {why}: {len(numbers)} rows ({', '.join(map(str, numbers))})")
 

@@ -12,7 +12,7 @@ from installation import Installation
 from ledger import Account, Entry
 from waiting import Failure, attempts, wait_for
 
-BUYER = {"address": "Avenida da Liberdade 10", "postcode": "1250-144", "city": "Lisbon", "country": "PT"}
+ADDRESS = {"address": "Avenida da Liberdade 10", "postcode": "1250-144", "city": "Lisbon", "country": "PT"}
 
 
 def send(site: Installation, entry: Entry) -> None:
@@ -23,6 +23,13 @@ def send(site: Installation, entry: Entry) -> None:
         return
     id_, payment = site.ids[booking.reference], euros(after.paid - before.paid)
     match entry.step:
+        case steps.AcceptOption():
+            desk.confirm(id_, models.ReservationConfirm())
+        case steps.PayDeposit():
+            transfer = models.PaymentCreate(reservation_id=id_, payment_method="bank_transfer", amount=payment)
+            site.desk.payments.create(transfer)
+        case steps.InSecondRoom(step) if after.second:
+            _in_second_room(site, id_, step, after.second)
         case steps.Change():
             channel.change(site, after, id_)
         case steps.Cancel():
@@ -35,13 +42,18 @@ def send(site: Installation, entry: Entry) -> None:
         case steps.CheckIn():
             with _repeatable(site, id_, after):
                 desk.check_in(id_)
-        case steps.Post(description, amount):
-            # A guest has at most one check of each kind. The till sends it twice, as after a lost connection.
-            check = models.FolioLineCreate(
-                description=description, amount=amount, tax_percent=23, reference=f"{booking.reference} {description}"
-            )
-            for _ in range(2):
-                site.till.reservations.create_folio_line(id_, check)
+        case steps.Register():
+            given, family = booking.name.split(" ", 1)
+            names = {"given_name": given, "family_name": family}
+            person = names | {"born_on": "1980-05-17", "nationality": "PT", "home": ADDRESS}
+            form = models.RegistrationForm.model_validate({"people": [person]})
+            desk.set_registration(id_, desk.get(id_).stays[0].id, form)
+        case steps.Post() as check:
+            _post(site, id_, check, after, desk.get(id_).stays[0] if check.by_door else None)
+        case steps.MoveToCompany(check) if booking.company:
+            line = next(one for one in desk.get_folio(id_).lines if one.reference == _reference(check, after))
+            payer = models.Payer(kind="company", company_id=site.companies[booking.company])
+            desk.move_folio_lines(id_, models.FolioLinesMove(lines=[line.number], payer=payer))
         case steps.CheckOutUnbilled():
             with _refused("overstayed", "the guest was checked out with a night that is not on the folio"):
                 desk.check_out(id_, models.ReservationCheckOut())
@@ -54,7 +66,7 @@ def send(site: Installation, entry: Entry) -> None:
             with _repeatable(site, id_, after):
                 desk.check_out(id_, request)
         case steps.Invoice(payment_days) if after.invoices != before.invoices:
-            invoice = models.InvoiceCreate(buyer=models.Buyer(name=booking.name, **BUYER))
+            invoice = models.InvoiceCreate(buyer=models.Buyer(name=booking.name, **ADDRESS))
             if payment_days:
                 invoice.payment_days = payment_days
             desk.create_invoice(id_, invoice)
@@ -65,6 +77,48 @@ def send(site: Installation, entry: Entry) -> None:
             wait_for("the end of the reconciliation", lambda: _charge(site, id_, payment))
         case steps.Pay(method) if payment.amount:
             site.desk.payments.create(models.PaymentCreate(reservation_id=id_, payment_method=method, amount=payment))
+
+
+def _in_second_room(site: Installation, id_: str, step: steps.Step, room: Account) -> None:
+    desk = site.desk.reservations
+    if isinstance(step, steps.Book):
+        added = models.StayCreate(
+            offer=site.offer(site.desk, room.booking, room.stay).offer, guest_name=room.booking.name
+        )
+        desk.add_stays(id_, models.ReservationStaysCreate(stays=[added]))
+        return
+    stay = desk.get(id_).stays[1]
+    match step:
+        case steps.CheckIn():
+            desk.check_in_stay(id_, stay.id)
+        case steps.Post():
+            _post(site, id_, step, room, stay)
+        case steps.CheckOut():
+            desk.check_out_stay(id_, stay.id, models.ReservationCheckOut())
+
+
+def _post(site: Installation, id_: str, check: steps.Post, room: Account, stay: models.ReservationStay | None) -> None:
+    """With a `stay`, the till is told the number of its door. It sends each check twice, as after a lost connection."""
+    line = models.FolioLineCreate(
+        description=check.description, amount=check.amount, tax_percent=23, reference=_reference(check, room)
+    )
+    if stay:
+        door = site.doors.get(stay.nights[0].room_id or "")
+        if not door:
+            raise Failure("the guest is checked in without a room")
+        # The room may also have a guest who should have left.
+        listed = site.till.properties.list_stays(site.id, room_number=door)
+        found = [(one.reservation_id, one.id, one.guest_name) for one in listed]
+        if (id_, stay.id, room.booking.name) not in found:
+            raise Failure(f"in room {door}, the till finds {found}")
+        line.stay_id = stay.id
+    for _ in range(2):
+        site.till.reservations.create_folio_line(id_, line)
+
+
+def _reference(check: steps.Post, account: Account) -> str:
+    """A booking has at most one check of each kind."""
+    return f"{account.booking.reference} {check.description}"
 
 
 def _charge(site: Installation, id_: str, amount: models.Money) -> bool:

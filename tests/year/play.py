@@ -11,6 +11,7 @@ from auberge import AubergeError
 
 import channels
 import faults
+import office
 import operations
 import recovery
 import steps
@@ -19,6 +20,8 @@ from bank import Charge
 from hotel import CHECK_IN, EVENING, MORNING
 from installation import Installation
 from ledger import Entry, Ledger
+from parties import Group
+from receivables import Bill
 from rows import DAY
 from stories import Story
 from waiting import Failure, wait_for
@@ -34,6 +37,11 @@ class Shift:
     now: datetime
     timers: list[Entry]
     steps: list[Entry]
+    new_blocks: list[Group]
+    """Before the steps."""
+    releases: list[Group]
+    bills: list[Bill]
+    """Both after the steps."""
 
     @property
     def entries(self) -> list[Entry]:
@@ -52,7 +60,13 @@ class Script:
 
     def __init__(self, stories: list[Story], days: list[date]) -> None:
         self.days = days
-        self.rooms = _enough_rooms(stories)
+        self.companies = list(dict.fromkeys(one.booking.company for one in stories if one.booking.company))
+        self.groups = list(dict.fromkeys(one.booking.group for one in stories if one.booking.group))
+        self.rooms = _enough_rooms(stories, self.groups)
+        self._closings = {day for day in days if (day + DAY).day == 1} | {days[-1]}
+        if len(self._closings) == 1:
+            # So that one transfer can pay several invoices.
+            self._closings.add(days[len(days) // 2])
         self._steps = defaultdict(list)
         for story in stories:
             for now, step in story.steps:
@@ -60,15 +74,19 @@ class Script:
 
     def enter(self, ledger: Ledger, day: date) -> list[Shift]:
         ledger.begin(day)
-        times = [datetime.combine(day, hour) for hour in (MORNING, EVENING)]
-        return [
-            Shift(now, ledger.run_timers(now), [ledger.enter(booking, step, now) for booking, step in self._steps[now]])
-            for now in times
-        ]
+        return [self._shift(ledger, datetime.combine(day, hour)) for hour in (MORNING, EVENING)]
+
+    def _shift(self, ledger: Ledger, now: datetime) -> Shift:
+        day, timers = now.date(), ledger.run_timers(now)
+        entries = [ledger.enter(booking, step, now) for booking, step in self._steps[now]]
+        if now.time() == MORNING:
+            return Shift(now, timers, entries, [group for group in self.groups if group.booked_on == day], [], [])
+        releases = [group for group in self.groups if group.is_released and group.last_day == day]
+        return Shift(now, timers, entries, [], releases, ledger.close() if day in self._closings else [])
 
     def card_entries(self) -> dict[date, list[Entry]]:
         """A dry run: the entries of each day that charge or refund a card."""
-        ledger = Ledger(self.rooms)
+        ledger = Ledger(self.rooms, self.groups)
         shifts = {day: self.enter(ledger, day) for day in self.days}
         return {
             day: [
@@ -83,12 +101,13 @@ class Script:
 
 class Play:
     def __init__(self, script: Script, site: Installation, seed: int, patience: float) -> None:
-        self.script, self.ledger = script, Ledger(script.rooms)
+        self.script, self.ledger = script, Ledger(script.rooms, script.groups)
         self.site = site
         self.auditor = Auditor(self.site, patience)
         self.counts: Counter[str] = Counter()
         """The steps and faults so far, by kind."""
         self._random, self._patience = Random(seed), patience
+        list(site.pool.map(lambda company: office.add_company(site, company), script.companies))
 
     def day(self, day: date, fault: faults.Fault | None) -> list[str]:
         """Returns the differences."""
@@ -99,18 +118,32 @@ class Play:
         if fault == "lose the afternoon":
             backup = self._back_up_before(datetime.combine(day, CHECK_IN))
         differences += self._work(evening, faults.prepare(fault, cluster, self._random))
+        self._end(evening)
         if backup:
             differences += self._restore(backup, [morning, evening] if fault == "lose the day" else [evening])
         differences += self.auditor.compare(self.ledger)
         cluster.restart_killed()
         self.counts.update(type(entry.step).__name__ for entry in morning.steps + evening.steps)
+        self.counts.update("CompanyInvoice" for bill in evening.bills if bill.invoice)
+        self.counts.update("CompanyTransfer" for bill in evening.bills if bill.transfer)
         return differences
+
+    def _begin(self, shift: Shift) -> None:
+        for group in shift.new_blocks:
+            office.open_block(self.site, group)
+        office.send_rooming_lists(self.site, shift.steps)
+
+    def _end(self, shift: Shift) -> None:
+        for group in shift.releases:
+            office.release_block(self.site, group)
+        list(self.site.pool.map(lambda bill: office.send_bill(self.site, bill), shift.bills))
 
     def _work(self, shift: Shift, fault: Callable[[], str] | None) -> list[str]:
         self.site.advance(shift.now)
         refusals = self._for_each_booking(shift.timers, self._send)
         if imported := [entry.after for entry in shift.steps if isinstance(entry.step, steps.Import)]:
             channels.import_all(self.site, imported)
+        self._begin(shift)
         entries = [entry for entry in shift.steps if not isinstance(entry.step, steps.Import)]
         if not fault:
             return refusals + self._for_each_booking(entries, self._send)
@@ -152,8 +185,11 @@ class Play:
         self.site.advance(lost[-1].now)
         self.site.sign_in()
         recovery.wait_for_reconciliation(self.site, backup.charges)
+        for shift in lost:
+            self._begin(shift)
         entries = [entry for shift in lost for entry in shift.entries]
         refusals = self._for_each_booking(entries, lambda one: recovery.repeat(self.site, one, self._patience))
+        self._end(lost[-1])
         recovery.close_findings(self.site)
         print(f"{lost[-1].now.date()}: restored a backup, which lacked {len(entries)} steps and timers")
         return refusals
@@ -177,11 +213,14 @@ class Play:
         return [refusal for refusal in self.site.pool.map(attempt, by_booking) if refusal]
 
 
-def _enough_rooms(stories: list[Story]) -> dict[str, int]:
-    """Of each type: as if no booking were cancelled, and each kept all nights that it ever had, and one more."""
-    wanted: Counter[tuple[str, date]] = Counter()
+def _enough_rooms(stories: list[Story], groups: list[Group]) -> dict[str, int]:
+    """Of each type: as if no booking were cancelled, and each kept all nights that it ever had, and one more. A block
+    has at most one room more than its bookings."""
+    wanted = Counter(night for group in groups for night in group.nights)
     for story in stories:
         stays = [step.stay for _, step in story.steps if isinstance(step, steps.Book | steps.Import | steps.Change)]
+        added = [step.step for _, step in story.steps if isinstance(step, steps.InSecondRoom)]
+        wanted.update((one.stay.room_type, one.stay.check_in) for one in added if isinstance(one, steps.Book))
         wanted.update(
             {(stay.room_type, night + more * DAY) for stay in stays for night in stay.nights for more in (0, 1)}
         )

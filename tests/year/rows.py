@@ -17,6 +17,11 @@ HORIZON_DAYS = 550
 
 GUESTS_MAX = 6
 
+# Of the generated rows.
+SEGMENTS = {"Online TA": 24, "Offline TA/TO": 27, "Direct": 30, "Corporate": 13, "Complementary": 2}
+AGENTS = (1, 2, 3, 4, 5, 7, None)
+COMPANIES = (1, 1, 2, 2, 3, 4, None)
+
 
 @dataclass(frozen=True)
 class Row:
@@ -32,6 +37,8 @@ class Row:
     babies: int
     meal: str
     market_segment: str
+    agent: int | None
+    company: int | None
     room_type: str
     booking_changes: int
     deposit_type: str
@@ -78,6 +85,8 @@ def read(path: Path) -> Iterator[Row]:
                 babies=int(cells["babies"]),
                 meal=cells["meal"],
                 market_segment=cells["market_segment"],
+                agent=_number(cells["agent"]),
+                company=_number(cells["company"]),
                 room_type=cells["reserved_room_type"],
                 booking_changes=int(cells["booking_changes"]),
                 deposit_type=cells["deposit_type"],
@@ -88,6 +97,11 @@ def read(path: Path) -> Iterator[Row]:
             )
 
 
+def _number(cell: str) -> int | None:
+    """Copies of the dataset write a missing one in different ways."""
+    return int(cell) if cell.strip().isdigit() else None
+
+
 def generate(seed: int, first: date, days: int, arrivals: int, mean_lead_time: float) -> Iterator[Row]:
     """So many guests arrive each day; cancellations and no-shows come on top. Rare cases are more frequent than in life."""
     random = Random(seed)
@@ -96,12 +110,19 @@ def generate(seed: int, first: date, days: int, arrivals: int, mean_lead_time: f
         return random.choices(list(weights), list(weights.values()))[0]
 
     number = 0
-    for arrival in (first + day * DAY for day in range(days)):
+    for day in range(days):
+        arrival = first + day * DAY
+        # A group arrives every other day.
+        segments = SEGMENTS | {"Groups": 20 * (day % 2)}
+        group_agent, group_lead_time = random.choice(AGENTS), random.randint(1, round(mean_lead_time) + 1)
         absent = [pick({"Canceled": 3, "No-Show": 1}) for _ in range(round(arrivals * 0.3))]
         for status in ["Check-Out"] * arrivals + absent:
             number += 1
             nights = random.choices([1, 2, 3, 4, 5, 8], [25, 30, 25, 10, 7, 3])[0]
             lead_time = min(int(random.expovariate(1 / mean_lead_time)), 365)
+            segment, agent = pick(segments), random.choice(AGENTS)
+            if segment == "Groups":
+                agent, lead_time = group_agent, group_lead_time
             days_to_status = {"Check-Out": nights, "Canceled": -random.randint(0, lead_time), "No-Show": 0}[status]
             yield Row(
                 number=number,
@@ -112,16 +133,9 @@ def generate(seed: int, first: date, days: int, arrivals: int, mean_lead_time: f
                 children=random.choices([0, 1, 2], [85, 10, 5])[0],
                 babies=int(random.random() < 0.04),
                 meal=pick({"BB": 75, "SC": 15, "HB": 10}),
-                market_segment=pick(
-                    {
-                        "Online TA": 30,
-                        "Offline TA/TO": 28,
-                        "Direct": 25,
-                        "Corporate": 10,
-                        "Groups": 5,
-                        "Complementary": 2,
-                    }
-                ),
+                market_segment=segment,
+                agent=agent if segment in ("Offline TA/TO", "Groups") else None,
+                company=random.choice(COMPANIES) if segment == "Corporate" else None,
                 room_type=pick({"A": 65, "D": 25, "F": 10}),
                 booking_changes=random.choices([0, 1, 2], [75, 18, 7])[0],
                 deposit_type=pick({"No Deposit": 80, "Non Refund": 20}),

@@ -1,9 +1,11 @@
 """A booking and the steps of its life. `stories` writes them, `ledger` accounts for them, and `operations` sends them."""
 
 from dataclasses import dataclass
+from datetime import date
 from typing import Literal
 
 from hotel import Stay, Terms
+from parties import Company, Group, Pays
 
 Channel = Literal["website", "partner", "portal", "desk", "import"]
 
@@ -23,9 +25,22 @@ class Booking:
     is_paid_elsewhere: bool
     """At the portal, or in the old system."""
     has_parking: bool
+    company: Company | None
+    group: Group | None
+    is_listed: bool
+    """On the rooming list of its group. The others of the group book an offer of the block."""
+    option_until: date | None = None
+    deposit_due_on: date | None = None
+    """Of a deposit by transfer."""
+
+    @property
+    def company_pays(self) -> Pays:
+        return self.group.pays if self.group else self.company.pays if self.company else "nothing"
 
 
 DECLINED_LATER = "pm_card_chargeCustomerFail"
+REGULARS = {"Günther Köhler": "koehler", "Inês Brandão": "brandao ines"}
+"""Guests who come again and again, and the words by which the desk looks for them."""
 
 
 @dataclass(frozen=True)
@@ -37,6 +52,16 @@ class Book:
 class Import:
     stay: Stay
     status: str
+
+
+@dataclass(frozen=True)
+class AcceptOption:
+    pass
+
+
+@dataclass(frozen=True)
+class PayDeposit:
+    """Its transfer arrives."""
 
 
 @dataclass(frozen=True)
@@ -67,9 +92,23 @@ class CheckIn:
 
 
 @dataclass(frozen=True)
+class Register:
+    """The desk enters the guest into the guest register."""
+
+
+@dataclass(frozen=True)
 class Post:
     description: str
     amount: int
+    by_door: bool = False
+    """The till knows only the number of the room. For the evening of the arrival."""
+
+
+@dataclass(frozen=True)
+class MoveToCompany:
+    """The company, which pays only the room, takes over a check."""
+
+    check: Post
 
 
 @dataclass(frozen=True)
@@ -107,19 +146,31 @@ class Overcharge:
     """The desk tries the saved card for far more than the guest has agreed to, and must be refused."""
 
 
+@dataclass(frozen=True)
+class InSecondRoom:
+    """`Book` adds the room. It arrives after the first one and leaves before it, so the booking keeps the status of that."""
+
+    step: Book | CheckIn | Post | CheckOut
+
+
 Step = (
     Book
     | Import
+    | AcceptOption
+    | PayDeposit
     | Change
     | Cancel
     | NoShow
     | WaiveFees
     | CheckIn
+    | Register
     | Post
+    | MoveToCompany
     | CheckOutUnbilled
     | Extend
     | CheckOut
     | Invoice
     | Pay
     | Overcharge
+    | InSecondRoom
 )

@@ -5,8 +5,10 @@ from dataclasses import dataclass, replace
 from datetime import date, datetime, time
 from random import Random
 
+import parties
 import steps
 from hotel import DEPOSIT, EVENING, FLEXIBLE, MORNING, SAVER, Stay
+from parties import BUSINESS_SEGMENTS, Company, Group
 from rows import DAY, NIGHTS_MAX, Row
 from steps import Booking, Channel, Step
 
@@ -27,22 +29,42 @@ class Story:
     """In order. The first is `Book` or `Import`."""
 
 
-def write(row: Row, seed: int, opening: date) -> Story:
+def write(rows: list[Row], seed: int, opening: date) -> list[Story]:
     """The hotel starts to use the server on the day `opening`, and imports the bookings that were made before."""
-    # A generator for each row, so that a booking's story does not depend on which other rows are played.
+    groups = parties.groups(rows, seed, opening)
+    return [_story(row, groups.get(row.number), seed, opening) for row in rows]
+
+
+def _story(row: Row, group: Group | None, seed: int, opening: date) -> Story:
+    # A generator for each row, so that a booking's story depends on no rows but those of its group.
     random = Random(f"{seed} {row.number}")
-    booking = _booking(row, random, is_imported=row.booked_on < opening)
     ages = [random.randint(2, 12) for _ in range(row.children)] + [1] * row.babies
     stay = Stay(row.room_type, row.arrival, row.arrival + row.nights * DAY, row.adults, tuple(sorted(ages)))
     cancelled_on = min(max(row.status_date, row.booked_on), row.arrival) if row.status == "Canceled" else None
+    booking = _booking(row, group, cancelled_on or row.arrival, random, is_imported=row.booked_on < opening)
+    if booking.channel == "import" or booking.is_listed:
+        # A spreadsheet has no ages.
+        stay = replace(stay, children=(8,) * len(ages))
+    wish = random.choice(_wishes(row, booking))
 
     if booking.channel == "import":
-        # An import has no ages.
-        stay = replace(stay, children=(8,) * len(ages))
         status = _status_before(opening, row, stay, cancelled_on)
         story: list[Timed] = [(_at(opening, MORNING), steps.Import(stay, status))]
         if status not in ("confirmed", "checked_in"):
             return Story(booking, story)
+    elif group:
+        story = [(_pick_up_time(booking, group, cancelled_on or row.arrival, random), steps.Book(stay))]
+    elif wish in ("option", "deposit"):
+        story = [(_at(row.booked_on, random.choice([MORNING, EVENING])), steps.Book(stay))]
+        if cancelled_on:
+            return Story(replace(booking, option_until=cancelled_on), story)
+        if wish == "option":
+            booking = replace(booking, option_until=row.booked_on + DAY)
+            story.append((_at(row.booked_on + DAY, MORNING), steps.AcceptOption()))
+        else:
+            # On the second day it is overdue.
+            booking = replace(booking, deposit_due_on=row.booked_on)
+            story.append((_at(row.booked_on + min(row.lead_time, 2) * DAY, MORNING), steps.PayDeposit()))
     else:
         story = _until_arrival(row, booking, stay, cancelled_on - DAY if cancelled_on else row.arrival, random)
 
@@ -55,8 +77,13 @@ def write(row: Row, seed: int, opening: date) -> Story:
     else:
         if booking.terms is DEPOSIT and len(story) == 1 and random.random() < 0.2:
             story.append((story[0][0], steps.Invoice(payment_days=None)))
-        story += (timed for timed in _visit(row, booking, stay, random) if timed[0].date() >= opening)
-    if booking.card == steps.DECLINED_LATER or (booking.channel == "desk" and row.status == "No-Show"):
+        if wish == "second room":
+            story += _second_room(stay, story[-1][0])
+        visit = _visit(row, booking, stay, random, keeps_dates=wish == "second room")
+        story += (timed for timed in visit if timed[0].date() >= opening)
+        story.sort(key=lambda timed: timed[0])
+    owes_fee = booking.channel == "desk" and row.status == "No-Show" and booking.company_pays == "nothing"
+    if booking.card == steps.DECLINED_LATER or owes_fee:
         story.append((story[-1][0] + 3 * DAY, steps.WaiveFees()))
     return Story(booking, story)
 
@@ -65,8 +92,18 @@ def _at(day: date, hour: time) -> datetime:
     return datetime.combine(day, hour)
 
 
-def _booking(row: Row, random: Random, is_imported: bool) -> Booking:
-    channel = "import" if is_imported else _channel(row, random)
+def _booking(row: Row, group: Group | None, last_day: date, random: Random, is_imported: bool) -> Booking:
+    """`last_day` is that of the cancellation or the arrival."""
+    company = None if is_imported else group.organiser if group else parties.company_of(row)
+    channel = "import" if is_imported else _channel(row, company, random)
+    is_listed = group is not None and group.listed_on <= last_day and random.random() < 0.6
+    name, mailbox = f"{random.choice(FIRST_NAMES)} {random.choice(LAST_NAMES)}", f"row-{row.number}"
+    if group:
+        # A rooming list is refused if the block has one of its names already.
+        name += f" {row.number}"
+    elif company and company.pays != "nothing" and row.market_segment in BUSINESS_SEGMENTS and random.random() < 0.3:
+        name = random.choice(list(steps.REGULARS))
+        mailbox = steps.REGULARS[name].replace(" ", ".")
     is_prepaid = row.deposit_type == "Non Refund" or (channel == "portal" and random.random() < 0.3)
     terms, card = FLEXIBLE, None
     if channel in ("website", "partner"):
@@ -80,27 +117,57 @@ def _booking(row: Row, random: Random, is_imported: bool) -> Booking:
         reference=f"row-{row.number}",
         channel=channel,
         terms=terms,
-        name=f"{random.choice(FIRST_NAMES)} {random.choice(LAST_NAMES)}",
-        email=f"row-{row.number}@guest.example",
+        name=name,
+        email=f"{mailbox}@guest.example",
         card=card,
         agreed_price=row.adr if has_own_price else 0 if row.market_segment == "Complementary" else None,
         is_paid_elsewhere=is_prepaid and has_own_price,
-        has_parking=row.parking_spaces > 0 and not has_own_price,
+        has_parking=row.parking_spaces > 0 and not has_own_price and not is_listed,
+        company=company,
+        group=group,
+        is_listed=is_listed,
     )
 
 
-def _channel(row: Row, random: Random) -> Channel:
+def _channel(row: Row, company: Company | None, random: Random) -> Channel:
     match row.market_segment:
         case "Online TA":
             return "portal"
-        case "Offline TA/TO":
+        case "Offline TA/TO" if not company or company.pays == "nothing":
             return "partner"
-        case "Groups" if row.deposit_type == "Non Refund":
-            return "partner"
-        case "Direct" if random.random() < 0.75:
+        case "Direct" if random.random() < 0.6:
             return "website"
         case _:
             return "desk"
+
+
+def _wishes(row: Row, booking: Booking) -> list[str]:
+    """The things that a private guest may ask of the desk."""
+    wishes = []
+    if booking.channel == "desk" and not booking.company and booking.agreed_price is None:
+        comes = row.status == "Check-Out"
+        wishes += ["option"] * (row.status == "Canceled" or (comes and row.lead_time > 0))
+        wishes += ["deposit"] * (comes and row.lead_time > 0)
+        wishes += ["second room"] * (comes and row.nights > 1 and not booking.has_parking)
+    return [*wishes, *wishes, "nothing"]
+
+
+def _pick_up_time(booking: Booking, group: Group, last_day: date, random: Random) -> datetime:
+    if booking.is_listed:
+        return _at(group.listed_on, EVENING)
+    days = (min(last_day, group.last_day) - group.booked_on).days
+    return _at(group.booked_on + random.randint(0, days) * DAY, random.choice([MORNING, EVENING]))
+
+
+def _second_room(first: Stay, added_at: datetime) -> list[Timed]:
+    """A friend comes for the second night."""
+    stay = Stay(first.room_type, first.check_in + DAY, first.check_in + 2 * DAY, adults=1, children=())
+    return [
+        (added_at, steps.InSecondRoom(steps.Book(stay))),
+        (_at(stay.check_in, EVENING), steps.InSecondRoom(steps.CheckIn())),
+        (_at(stay.check_in, EVENING), steps.InSecondRoom(steps.Post("Room service", DINNER_PRICE, by_door=True))),
+        (_at(stay.check_out, MORNING), steps.InSecondRoom(steps.CheckOut(waives_fee=False))),
+    ]
 
 
 def _status_before(opening: date, row: Row, stay: Stay, cancelled_on: date | None) -> str:
@@ -136,19 +203,27 @@ def _earlier_stays(booking: Booking, stay: Stay, now: datetime) -> Iterator[Stay
         yield replace(stay, check_out=stay.check_out - DAY)
     if len(stay.nights) < NIGHTS_MAX and (is_free or booking.terms.fee_percent is not None):
         yield replace(stay, check_out=stay.check_out + DAY)
-    if is_free:
+    # The documentation leaves open how the tax of a stay that moves is spread, and commission depends on that.
+    if is_free and not (booking.company and booking.company.commission_percent):
         yield replace(stay, check_in=stay.check_in + DAY, check_out=stay.check_out + DAY)
     if stay.adults > 1:
         yield replace(stay, adults=stay.adults - 1)
 
 
-def _visit(row: Row, booking: Booking, stay: Stay, random: Random) -> Iterator[Timed]:
+def _visit(row: Row, booking: Booking, stay: Stay, random: Random, keeps_dates: bool) -> Iterator[Timed]:
     yield _at(stay.check_in, EVENING), steps.CheckIn()
-    has_dinner = row.meal in ("HB", "FB")
+    if booking.channel != "import" and random.random() < 0.1:
+        yield _at(stay.check_in, EVENING), steps.Register()
+    is_entertaining = booking.company_pays == "room" and random.random() < 0.2
+    has_dinner = row.meal in ("HB", "FB") or is_entertaining
     if has_dinner:
-        yield _at(stay.check_in, EVENING), steps.Post("Dinner", DINNER_PRICE * stay.adults)
+        dinner = steps.Post("Dinner", DINNER_PRICE * stay.adults, by_door=True)
+        yield _at(stay.check_in, EVENING), dinner
+        if is_entertaining:
+            yield _at(stay.check_in, EVENING), steps.MoveToCompany(dinner)
     # Most guests leave as booked, some a night early, and some stay on without a word.
-    extra_nights = random.choices([0, -1, 1], [88, 6 * (row.nights > 1), 6 * (row.nights < NIGHTS_MAX)])[0]
+    weights = [88, 6 * (row.nights > 1), 6 * (row.nights < NIGHTS_MAX)]
+    extra_nights = 0 if keeps_dates else random.choices([0, -1, 1], weights)[0]
     departure = _at(stay.check_out + extra_nights * DAY, MORNING)
     if random.random() < 0.25:
         yield _at(departure.date() - DAY, EVENING), steps.Post("Minibar", random.randint(250, 2500))
@@ -160,7 +235,8 @@ def _visit(row: Row, booking: Booking, stay: Stay, random: Random) -> Iterator[T
         yield departure, steps.CheckOutUnbilled()
         yield departure, steps.Extend()
     yield departure, steps.CheckOut(waives_fee=booking.terms is FLEXIBLE or random.random() < 0.5)
-    if row.market_segment in ("Corporate", "Aviation"):
+    # A firm without an account gets an invoice for each stay.
+    if row.market_segment in BUSINESS_SEGMENTS and booking.company_pays == "nothing":
         yield departure, steps.Invoice(COMPANY_PAYMENT_DAYS)
         yield departure + random.randint(1, COMPANY_PAYMENT_DAYS) * DAY, steps.Pay("bank_transfer")
         return

@@ -11,6 +11,7 @@ from rows import DAY
 # The ids of the page's sections, and the ledger's lists.
 SECTIONS = {
     "payment-requested": "payment requested",
+    "deposits": "overdue deposit",
     "overdue": "overdue arrival",
     "arrivals": "arrival",
     "overstayed": "overdue departure",
@@ -35,12 +36,15 @@ class TodayPage(Comparison):
         }
         # The page does not repeat the arrivals further down, unless they have left again.
         arrivals = lists["arrivals"] + lists["overdue"]
-        arriving = {one.booking.reference for one in arrivals if one.status != "checked_out"}
+        arriving = {(one.booking.reference, one.booking.name) for one in arrivals if one.status != "checked_out"}
         for section in ("departures", "in-house"):
-            lists[section] = [one for one in lists[section] if one.booking.reference not in arriving]
+            lists[section] = [
+                one for one in lists[section] if (one.booking.reference, one.booking.name) not in arriving
+            ]
         accounts = ledger.accounts.values()
         lists["no-shows"] = [one for one in accounts if (one.status, one.status_date) == ("no_show", ledger.today)]
-        facts |= {(one.booking.reference, section): one.booking.name for section, rows in lists.items() for one in rows}
+        for section, rows in lists.items():
+            facts |= {(one.booking.reference, f"{section}, {one.booking.name}"): True for one in rows}
 
         taken, nights = rooms_taken(ledger), [ledger.today + night * DAY for night in range(FREE_ROOMS_NIGHTS)]
         for code, rooms in ledger.rooms.items():
@@ -60,7 +64,8 @@ class TodayPage(Comparison):
                 continue
             for guest in section.having("div", "class", "who"):
                 link = next(guest.find("a"))
-                facts[site.reference(link.attributes["href"].split("/")[-1]), section.attributes["id"]] = link.text
+                reference = site.reference(link.attributes["href"].split("/")[-1])
+                facts[reference, f"{section.attributes['id']}, {link.text}"] = True
         for row in next(page.having("section", "class", "free")[0].find("tbody")).find("tr"):
             facts[next(row.find("th")).text, "free rooms"] = [cell.text for cell in row.find("td")]
         return facts

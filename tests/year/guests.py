@@ -1,0 +1,62 @@
+"""Compares the records of returning guests, and the guest register."""
+
+from dataclasses import replace
+
+from comparisons import Comparison, Facts
+from installation import Installation
+from ledger import Account, Ledger
+from rows import DAY
+from steps import REGULARS
+
+# Long enough to see most entries follow an early or a late departure.
+REGISTER_DAYS = 5
+
+
+class ReturningGuests(Comparison):
+    """The search finds one record for each regular who had business today, and that has all their bookings."""
+
+    name = "the returning guests"
+
+    def expected(self, ledger: Ledger) -> Facts:
+        bookings = [account.booking for account in ledger.accounts.values()]
+        return {
+            (name, "bookings of each record"): [sorted(one.reference for one in bookings if one.name == name)]
+            for name in self._chosen(ledger)
+        }
+
+    def observed(self, site: Installation, ledger: Ledger) -> Facts:
+        api = site.desk.properties
+        return {
+            (name, "bookings of each record"): [
+                sorted(site.reference(one.id) for one in api.list_guest_reservations(site.id, guest.id, limit=100))
+                for guest in api.list_guests(site.id, q=REGULARS[name])
+            ]
+            for name in self._chosen(ledger)
+        }
+
+    def mistake(self, account: Account) -> Account:
+        return replace(account, booking=replace(account.booking, reference="another"))
+
+    def _chosen(self, ledger: Ledger) -> set[str]:
+        return {ledger.accounts[reference].booking.name for reference in ledger.changed} & REGULARS.keys()
+
+
+class GuestRegister(Comparison):
+    name = "the guest register"
+
+    def expected(self, ledger: Ledger) -> Facts:
+        return {
+            (reference, "entry"): (one.stay.check_in, one.departure, [one.booking.name])
+            for reference, one in ledger.accounts.items()
+            if one.is_registered and one.stay.check_in >= ledger.today - REGISTER_DAYS * DAY
+        }
+
+    def observed(self, site: Installation, ledger: Ledger) -> Facts:
+        first, facts = ledger.today - REGISTER_DAYS * DAY, Facts()
+        for entry in site.desk.properties.list_register(site.id, from_=first, to=ledger.today, limit=100):
+            names = [f"{person.given_name} {person.family_name}" for person in entry.people]
+            facts[site.reference(entry.reservation_id), "entry"] = (entry.check_in, entry.check_out, names)
+        return facts
+
+    def mistake(self, account: Account) -> Account:
+        return replace(account, is_registered=not account.is_registered)
