@@ -22,10 +22,13 @@ use search::Search;
 use crate::Violation;
 use crate::outside::bank;
 use crate::outside::effects::succeeded;
+use crate::workload::blocks::blocks_and_options_end_in_time;
 use crate::workload::changes::{payments_agree_with_changed_stays, was_changed};
+use crate::workload::companies::companies_owe_their_charges_less_payments;
 use crate::workload::fixtures::{PLACES, hotel_id};
 use crate::workload::front_desk::{agreed_at_hotel, payments_at_hotels_are_folio_and_refunds};
 use crate::workload::guests::is_sold;
+use crate::workload::payers::has_other_payers;
 use crate::world::World;
 
 /// The number of nights, from today on, for which search and reservations are compared.
@@ -41,6 +44,8 @@ pub fn check_when_idle(world: &mut World) -> Result<(), Violation> {
     payments_at_hotels_are_folio_and_refunds(world)?;
     the_hotel_keeps_the_charges(world)?;
     payments_agree_with_changed_stays(world)?;
+    companies_owe_their_charges_less_payments(world)?;
+    blocks_and_options_end_in_time(world)?;
     sold_means_paid(world)?;
     overdue_amounts_are_requested(world)?;
     no_refund_is_pending_for_ever(world)?;
@@ -97,21 +102,7 @@ pub fn what_search_finds_is_what_reservations_offers(world: &mut World) -> Resul
             let check_in = today.plus_days(day);
             let stay =
                 StayDates::new(check_in, check_in.plus_days(nights)).map_err(|error| error.to_string())?;
-            let request = GetOffers {
-                hotel,
-                stay,
-                guests,
-                rooms: 1,
-                children: None,
-                change_of: None,
-                promo_code: None,
-                extras: None,
-                chosen_rooms: Vec::new(),
-                changed_room: None,
-                block: None,
-                overrides_restrictions: false,
-                company: None,
-            };
+            let request = GetOffers::new(hotel, stay, guests, 1);
             let offers = match world.call::<Reservations, _>(&nobody, request)? {
                 Ok(offers) => offers.offers,
                 Err(Refusal::Inactive) => Vec::new(),
@@ -243,7 +234,8 @@ fn promised(payment: &Payment) -> i64 {
 }
 
 /// By the records of payments, the hotel keeps no more than the charges on the folio. It has all of them, unless something has made
-/// a part due again, and its discounts are refunds by staff.
+/// a part due again, and its discounts are refunds by staff. Of a folio with several payers it keeps beyond their charges only the
+/// money that a move has left to staff.
 ///
 /// # Errors
 /// The first reservation for which this does not hold.
@@ -272,7 +264,13 @@ pub fn the_hotel_keeps_the_charges(world: &mut World) -> Result<(), Violation> {
             || refunds().any(|refund| refund.reason == RefundReason::Correction);
         let is_settled = totals.due_for_stay == 0
             && -reservation.folio.sum(contracts::reservations::FolioItem::is_discount) <= goodwill;
-        if kept != totals.paid || kept > totals.charges || !(is_settled || may_be_due) {
+        let is_right = if has_other_payers(&reservation) {
+            // An undo can take a charge from a payer who has paid it.
+            totals.refundable == 0 || was_undone.contains(&true) || world.recovered
+        } else {
+            kept <= totals.charges && (is_settled || may_be_due)
+        };
+        if kept != totals.paid || !is_right {
             return Err(format!(
                 "{id} is {}, and payments keeps {kept}: {totals:?}, {:?}",
                 reservation.status().as_str(),
@@ -320,7 +318,7 @@ pub fn sold_means_paid(world: &mut World) -> Result<(), Violation> {
 }
 
 /// The rest of a deposit and the fee of a cancellation are paid when they are due, or the guest was asked to pay. Refunds and
-/// changes by staff can make an amount due again, which the desk then collects.
+/// changes and moves by staff can make an amount due again, which the desk then collects.
 ///
 /// # Errors
 /// The first reservation whose amount was forgotten.
@@ -334,6 +332,7 @@ pub fn overdue_amounts_are_requested(world: &mut World) -> Result<(), Violation>
             && found.currency.charge_limits().contains(&overdue)
             && found.payments.iter().all(|payment| payment.given_back() == 0)
             && !was_changed(&found)
+            && !has_other_payers(&found)
             && !found.has_event(TimelineEvent::PaymentRequested);
         if is_collected {
             return Err(format!("{id} owes {overdue}, and has {:?}: {:?}", found.collection, found.timeline));

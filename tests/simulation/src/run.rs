@@ -105,29 +105,34 @@ impl World {
             53..55 => self.cancel_room(),
             55 => self.modify(),
             56..72 => self.front_desk(),
-            72..80 => self.manage_rooms(),
+            72..78 => self.manage_rooms(),
+            78..80 => self.keep_guest_record(),
             80 => self.turn_test_clock(),
-            81..90 => self.goodwill(),
+            81..88 => self.goodwill(),
+            88..90 => self.add_stays(),
             90..92 => self.returned(),
             92..100 => {
                 self.bank_moves();
                 Ok(())
             }
             100..107 => self.webhook().map(drop),
-            107..111 => self.look(),
-            111 => self.replace_link(),
-            112..118 => self.repeat(),
+            107..110 => self.look(),
+            110 => self.replace_link(),
+            111..115 => self.repeat(),
+            115..118 => self.split_bill(),
             118..123 => self.pass_time(),
             123..127 => self.account(),
             127..132 => self.session(),
             132..134 => self.browse(),
             134 => self.template(),
             135 => self.race(),
-            136..146 => {
+            136..143 => {
                 self.count();
                 Ok(())
             }
-            146..149 => self.check_count(),
+            143..146 => self.check_count(),
+            146..149 => self.deal_with_company(),
+            149..152 => self.manage_block(),
             _ => self.perform_some().and_then(|_| self.cluster.tick()),
         }
     }

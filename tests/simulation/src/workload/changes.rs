@@ -2,8 +2,9 @@
 
 use contracts::payments::ListCaptured;
 use contracts::reservations::{
-    Admission, AdmissionEnd, AdmissionId, AdmitHold, ChangeStay, CompareCaptured, EndAdmission, FolioLine,
-    GetOffers, Night, Refusal, Reservation, Status, TimelineEvent, VisitorAddress, WithdrawChange,
+    AddStays, Admission, AdmissionEnd, AdmissionId, AdmitHold, ChangeStay, CompareCaptured, EndAdmission,
+    FolioLine, GetOffers, Night, Refusal, Reservation, StayState, TimelineEvent, VisitorAddress,
+    WithdrawChange,
 };
 use domain::{Money, StayDates};
 use payments::Payments;
@@ -11,7 +12,7 @@ use protocol::{Principal, Timestamp};
 use reservations::{Reservations, zone};
 
 use crate::Violation;
-use crate::workload::fixtures::administrator;
+use crate::workload::fixtures::{administrator, receptionist};
 use crate::world::World;
 
 impl World {
@@ -78,27 +79,57 @@ impl World {
         }
         Ok(())
     }
+
+    /// Staff adds a room. The booking then costs as much more as its offer.
+    pub fn add_stays(&mut self) -> Result<(), Violation> {
+        let Some(found) = self.some_confirmed()? else { return Ok(()) };
+        let (staff, check_in) =
+            (receptionist(found.hotel), found.dates().check_in().plus_days(self.rng.between(0, 2) as i32));
+        let Ok(stay) = StayDates::new(check_in, check_in.plus_days(self.rng.between(1, 3) as i32)) else {
+            return Ok(());
+        };
+        let request = GetOffers {
+            block: found.block.filter(|_| self.rng.chance(70)),
+            ..GetOffers::new(found.hotel, stay, 1, 1)
+        };
+        let Ok(offers) = self.call::<Reservations, _>(&staff, request)? else { return Ok(()) };
+        let Some(offer) = self.rng.pick(&offers.offers) else { return Ok(()) };
+        let request = AddStays {
+            reservation: found.id,
+            quote: offer.quote.clone(),
+            guest_names: vec![Some("Byron".to_owned())],
+            expect: Some(found.version),
+        };
+        let Ok(added) = self.call::<Reservations, _>(&staff, request)? else { return Ok(()) };
+        // An offer of the same second counts as a retry.
+        let is_added = added.changes.number > found.changes.number && added.stays.len() > found.stays.len();
+        if is_added && added.booked_total() != found.booked_total() + offer.quote.total {
+            return Err(format!("{}: a room for {} has made it {added:?}", found.id, offer.quote.total));
+        }
+        Ok(())
+    }
 }
 
-/// A change in the house reverses no night before the business date, which is at most a day before the date of the change.
+/// A change alters no night that a room in the house has spent before the business date, which is at most a day before the date of the
+/// change.
 fn nights_that_are_over_stay(before: &Reservation, after: &Reservation) -> Result<(), Violation> {
-    let today = zone::today(&zone::named(&after.time_zone), after.updated_at);
-    let is_over = |line: &&FolioLine| {
-        line.reverses.is_some() && line.date < today.plus_days(-1).min(after.dates().check_out())
-    };
-    let over = |found: &Reservation| -> Vec<Night> {
-        let until = today.plus_days(-1).min(before.dates().check_out()).min(after.dates().check_out());
-        found.nights().filter(|night| night.date < until).copied().collect()
-    };
-    if before.status() == Status::CheckedIn && over(before) != over(after) {
-        return Err(format!("{}: a change has altered {:?}", after.id, over(before)));
-    }
-    match after.folio.lines[before.folio.lines.len()..].iter().find(is_over) {
-        Some(line) if before.status() == Status::CheckedIn => {
-            Err(format!("{}: a change has reversed {line:?}", after.id))
+    let until = zone::today(&zone::named(&after.time_zone), after.updated_at).plus_days(-1);
+    for stay in before.stays.iter().filter(|stay| stay.state == StayState::InHouse) {
+        let over: Vec<Night> = stay.nights.iter().filter(|night| night.date < until).copied().collect();
+        if !after.stay(stay.number).map_or(over.is_empty(), |now| now.nights.starts_with(&over)) {
+            return Err(format!("{}: a change has altered {over:?}", after.id));
         }
-        Some(_) | None => Ok(()),
+        let is_over = |line: &&FolioLine| {
+            line.reverses.is_some()
+                && line.item.is_of_night()
+                && line.stay == Some(stay.number)
+                && over.iter().any(|night| night.date == line.date)
+        };
+        if let Some(line) = after.folio.lines[before.folio.lines.len()..].iter().find(is_over) {
+            return Err(format!("{}: a change has reversed {line:?}", after.id));
+        }
     }
+    Ok(())
 }
 
 /// Whether the stay was ever changed.
@@ -106,7 +137,7 @@ pub fn was_changed(reservation: &Reservation) -> bool {
     let changed = |event| {
         matches!(event, TimelineEvent::ChangeHeld | TimelineEvent::StayChanged | TimelineEvent::RoomCancelled)
     };
-    reservation.events().any(changed)
+    reservation.changes.number > 0 || reservation.events().any(changed)
 }
 
 /// Each captured payment has refunded what its reservation has promised of it, also after changes of the stay.

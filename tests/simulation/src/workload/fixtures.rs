@@ -89,12 +89,14 @@ pub fn hotel_named(reference: String, place: usize, rng: &mut Rng) -> Hotel {
                 },
                 // Confirmed without a payment.
                 plan("Guest of the house", 0, Some(24), 80, rng.chance(15)),
+                // The cheapest that costs money, so search shows it if it forgets that it is private.
+                RatePlan { is_private: true, ..plan("Corporate", amount / 2, Some(24), 80, true) },
             ],
             season: SeasonFactors::FLAT,
             active: rng.chance(95),
             reference: Some(name.to_lowercase()),
             cots: 0,
-            overbooking_max: 0,
+            overbooking_max: rng.below(2) as u32,
             details: Default::default(),
         }
     };
@@ -140,7 +142,8 @@ pub fn hotel_named(reference: String, place: usize, rng: &mut Rng) -> Hotel {
         language: None,
         translations: Vec::new(),
         colour: None,
-        invoicing: domain::Invoicing::default(),
+        invoicing: domain::Invoicing { iban: Some("DE89370400440532013000".into()), ..Default::default() },
+        transfer_days: Some(2),
         card_incidentals_max: None,
         ..Default::default()
     }
@@ -157,13 +160,27 @@ fn extras(hotel: HotelId) -> Vec<Extra> {
         room_type_names: Vec::new(),
         tax: Some(ExtraTax { name: "VAT".into(), rate: Percent::from_basis_points(1_900), included }),
     };
-    vec![extra("Breakfast", 1_250, ExtraUnit::PersonNight, true), extra("Dog", 2_005, ExtraUnit::Stay, false)]
+    let cleaning = Extra {
+        is_compulsory: true,
+        room_type_names: vec!["Family".into(), "Family room".into()],
+        ..extra("Final cleaning", 3_000, ExtraUnit::Stay, true)
+    };
+    vec![
+        extra("Breakfast", 1_250, ExtraUnit::PersonNight, true),
+        extra("Dog", 2_005, ExtraUnit::Stay, false),
+        cleaning,
+    ]
+}
+
+/// The private rate plans of a hotel, one for each room type.
+pub fn private_rates(hotel: HotelId) -> [RatePlanId; 2] {
+    ["Double", "Family"].map(|name| RatePlanId::of_name(RoomTypeId::of_name(hotel, name), "Corporate"))
 }
 
 /// Some of a hotel's extras, or no choice.
 pub fn choose_extras(hotel: HotelId, rng: &mut Rng) -> Option<Vec<ExtraChoice>> {
     let chooses = rng.chance(30);
-    let chosen = extras(hotel).into_iter().filter(|_| rng.chance(60));
+    let chosen = extras(hotel).into_iter().filter(|extra| !extra.is_compulsory && rng.chance(60));
     chooses.then(|| chosen.map(|extra| ExtraChoice { extra: extra.id, quantity: None }).collect())
 }
 

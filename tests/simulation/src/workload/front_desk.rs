@@ -1,16 +1,15 @@
-//! Random steps of a hotel's staff: walk-ins, bookings by phone, payments at the hotel, arrivals, departures and no-shows, and
-//! undoing them; and the invariants of these steps.
+//! Random steps of a hotel's staff: walk-ins, bookings by phone, options, payments at the hotel, arrivals, departures and no-shows of
+//! one room or all, and undoing them; and the invariants of these steps.
 
 use std::collections::BTreeMap;
 
 use contracts::payments::{BankMode, HotelMethod, RecordPayment, Refund, RefundStatus, SettleRefund};
 use contracts::reservations::{
-    BookForGuest, CheckIn, CheckOut, DeskAction, DeskPayment, GetOffers, Guest, NoShow, Reservation, Status,
-    TimelineEvent, Undo,
+    BookForGuest, CheckIn, CheckOut, DeskAction, DeskPayment, DeskTerms, GetOffers, Guest, NoShow, Payer,
+    Reply, Reservation, Stay, StayState, StayStatus, TimelineEvent, Undo,
 };
-use domain::{Money, ReservationId, StayDates};
+use domain::{CompanyId, Money, ReservationId, StayDates};
 use payments::Payments;
-use protocol::Principal;
 use reservations::Reservations;
 
 use crate::Violation;
@@ -19,8 +18,17 @@ use crate::outside::effects::succeeded;
 use crate::workload::fixtures::{hotel_id, receptionist};
 use crate::world::World;
 
-/// The state of each reservation before the latest action of the front desk.
-pub type BeforeActions = BTreeMap<ReservationId, (DeskAction, Reservation)>;
+/// The latest action of the front desk on each reservation.
+pub type BeforeActions = BTreeMap<ReservationId, Acted>;
+
+/// An action, with its reservation before and after it.
+#[derive(Debug, Clone)]
+pub struct Acted {
+    action: DeskAction,
+    stay: Option<u16>,
+    before: Reservation,
+    after: Reservation,
+}
 
 impl World {
     /// Whether a finding is about a payment at a hotel that a recovery has lost: no bank knows of it.
@@ -31,7 +39,10 @@ impl World {
     /// Staff does something at the front desk.
     pub fn front_desk(&mut self) -> Result<(), Violation> {
         match self.rng.below(10) {
-            0 | 1 => self.book_for_guest(),
+            0 | 1 => match self.some_place() {
+                Some(place) => self.book_for_guest(place, None),
+                None => Ok(()),
+            },
             2 | 3 => self.take_payment(),
             4 => self.pay_refund_out(),
             5 | 6 => self.undo(),
@@ -39,59 +50,57 @@ impl World {
         }
     }
 
-    /// Books for a guest who walks in or phones. Some pay at once, some by card, some later. Walk-ins get their room.
-    fn book_for_guest(&mut self) -> Result<(), Violation> {
-        let Some(place) = self.some_place() else { return Ok(()) };
-        let (hotel, walks_in) = (hotel_id(place), self.rng.chance(60));
-        let today = self.hotel_date(place)?;
-        let check_in = if walks_in { today } else { today.plus_days(self.rng.between(0, 5) as i32) };
+    /// Books for a guest who walks in or phones. Some pay at once, some by card or transfer, some later, and some get an option.
+    /// Walk-ins get their rooms.
+    pub fn book_for_guest(&mut self, place: usize, company: Option<CompanyId>) -> Result<(), Violation> {
+        let (hotel, walks_in) = (hotel_id(place), self.rng.chance(55));
+        let (staff, today) = (receptionist(hotel), self.hotel_date(place)?);
+        let days_ahead = if walks_in { 0 } else { self.rng.between(0, 5) };
+        let check_in = today.plus_days(days_ahead as i32);
         let Ok(stay) = StayDates::new(check_in, check_in.plus_days(self.rng.between(1, 4) as i32)) else {
             return Ok(());
         };
-        let request = GetOffers {
-            hotel,
-            stay,
-            guests: self.rng.between(1, 3) as u32,
-            rooms: 1,
-            children: None,
-            change_of: None,
-            promo_code: None,
-            extras: None,
-            chosen_rooms: Vec::new(),
-            changed_room: None,
-            block: None,
-            overrides_restrictions: false,
-            company: None,
-        };
-        let Ok(found) = self.call::<Reservations, _>(&Principal::anonymous(), request)? else {
-            return Ok(());
-        };
+        let rooms = if self.rng.chance(50) { self.rng.between(2, 3) as u32 } else { 1 };
+        let guests = rooms + self.rng.below(3) as u32;
+        let request = GetOffers { company, ..GetOffers::new(hotel, stay, guests, rooms) };
+        let Ok(found) = self.call::<Reservations, _>(&staff, request)? else { return Ok(()) };
         let Some(offer) = self.rng.pick(&found.offers) else { return Ok(()) };
-        let staff = receptionist(hotel);
-        let payment = if self.rng.chance(80) { DeskPayment::AtHotel } else { DeskPayment::Card };
-        let guest = Guest { name: "A walk-in".into(), email: "walk-in@example.org".into(), phone: None };
+        let payment = match self.rng.below(10) {
+            0 => DeskPayment::Card,
+            1 => DeskPayment::Link,
+            2..5 => DeskPayment::Deposit,
+            _ => DeskPayment::AtHotel,
+        };
+        let last_day = today.plus_days(self.rng.between(0, days_ahead) as i32);
+        let terms = DeskTerms {
+            option_until: (!walks_in && self.rng.chance(40)).then_some(last_day),
+            deposit_due_on: self.rng.chance(30).then_some(last_day),
+            ..DeskTerms::default()
+        };
+        let email = format!("walk-in{}@example.org", self.rng.below(3));
         let request = BookForGuest {
             quote: offer.quote.clone(),
-            guest,
+            guest: Guest { name: "A walk-in".into(), email, phone: None },
             requests: None,
             reference: None,
             payment,
             details: Default::default(),
-            terms: Default::default(),
-            guest_names: Vec::new(),
+            terms,
+            guest_names: vec![self.rng.chance(30).then(|| "Ada".to_owned())],
             agreed_price: None,
             override_reason: None,
             is_day_use: false,
             guest_id: None,
             room: None,
-            company: None,
+            company,
         };
         let Ok(booked) = self.call::<Reservations, _>(&staff, request)? else { return Ok(()) };
         self.known.reservations.push((booked.id, staff));
         if self.rng.chance(40) {
             self.record_payment(booked.id)?;
         }
-        if walks_in { self.act(booked.id, DeskAction::CheckIn) } else { Ok(()) }
+        let first = self.rng.chance(50).then_some(1);
+        if walks_in { self.act(booked.id, DeskAction::CheckIn, first) } else { Ok(()) }
     }
 
     /// A guest pays what is due in cash or with the hotel's card terminal, or a part of it.
@@ -100,14 +109,17 @@ impl World {
         self.record_payment(reservation)
     }
 
-    fn record_payment(&mut self, id: ReservationId) -> Result<(), Violation> {
+    /// Staff takes money from the booker, from one guest, or for all.
+    pub fn record_payment(&mut self, id: ReservationId) -> Result<(), Violation> {
         if self.known.only_bank {
             return Ok(());
         }
         let reservation = self.reservation(id)?;
         let (hotel, staff) = (reservation.hotel, receptionist(reservation.hotel));
         let method = self.rng.pick(&HotelMethod::ALL).copied().unwrap_or(HotelMethod::Cash);
-        let amount = self.some_amount(Money::new(reservation.totals().due, reservation.currency), 80);
+        let payer = self.some_paying_guest(&reservation);
+        let due = payer.map_or_else(|| reservation.totals(), |payer| reservation.totals_of(payer)).due;
+        let amount = self.some_amount(Money::new(due, reservation.currency), 80);
         let request = RecordPayment {
             hotel,
             reservation: id,
@@ -115,7 +127,7 @@ impl World {
             amount,
             mode: BankMode::Sandbox,
             invoice: None,
-            payer: None,
+            payer,
         };
         if let Ok(payment) = self.call::<Payments, _>(&staff, request)? {
             self.known.payments.push((payment, id, staff));
@@ -135,16 +147,18 @@ impl World {
         self.call::<Payments, _>(&receptionist(hotel), request).map(|_| ())
     }
 
-    /// A guest arrives, departs or does not come. Now and then staff records what does not fit.
+    /// The guests of one room or of all arrive, depart or do not come. Now and then staff records an action that does not fit.
     fn receive_guest(&mut self) -> Result<(), Violation> {
-        let Some((reservation, _)) = self.some_reservation() else { return Ok(()) };
-        let action = match self.reservation(reservation)?.status() {
-            Status::Confirmed if self.rng.chance(70) => DeskAction::CheckIn,
-            Status::Confirmed => DeskAction::NoShow,
-            Status::CheckedIn if self.rng.chance(90) => DeskAction::CheckOut,
+        let Some(found) = self.some_confirmed()? else { return Ok(()) };
+        let stay = &found.stays[self.rng.below(found.stays.len())];
+        let action = match found.status_of(stay) {
+            StayStatus::Expected if self.rng.chance(55) => DeskAction::CheckIn,
+            StayStatus::Expected if self.rng.chance(90) => DeskAction::NoShow,
+            StayStatus::InHouse if self.rng.chance(90) => DeskAction::CheckOut,
             _ => self.some_action(),
         };
-        self.act(reservation, action)
+        let named = self.rng.chance(60).then_some(stay.number);
+        self.act(found.id, action, named)
     }
 
     fn some_action(&mut self) -> DeskAction {
@@ -152,27 +166,31 @@ impl World {
         self.rng.pick(&actions).copied().unwrap_or(DeskAction::CheckIn)
     }
 
-    fn act(&mut self, reservation: ReservationId, action: DeskAction) -> Result<(), Violation> {
+    fn act(
+        &mut self,
+        reservation: ReservationId,
+        action: DeskAction,
+        stay: Option<u16>,
+    ) -> Result<(), Violation> {
         let before = self.reservation(reservation)?;
         let command = match action {
-            DeskAction::CheckIn => CheckIn::all(reservation).into(),
-            DeskAction::CheckOut => CheckOut {
-                reservation,
-                stay: None,
-                penalty: None,
-                keep_price: self.rng.chance(20),
-                expect: None,
+            DeskAction::CheckIn => CheckIn { stay, ..CheckIn::all(reservation) }.into(),
+            DeskAction::CheckOut => {
+                CheckOut { stay, keep_price: self.rng.chance(20), ..CheckOut::all(reservation) }.into()
             }
-            .into(),
-            DeskAction::NoShow => NoShow::all(reservation).into(),
+            DeskAction::NoShow => NoShow { stay, ..NoShow::all(reservation) }.into(),
         };
-        if let Ok(reply) = self.send::<Reservations>(&receptionist(before.hotel), command)? {
-            self.known.before_actions.remove(&reservation);
-            // Timers and payments change reservations at any time.
-            if matches!(reply, contracts::reservations::Reply::Reservation(done) if done.version == before.version + 1)
-            {
-                self.known.before_actions.insert(reservation, (action, before));
-            }
+        let reply = self.send::<Reservations>(&receptionist(before.hotel), command)?;
+        let Ok(Reply::Reservation(after)) = reply else { return Ok(()) };
+        self.known.before_actions.remove(&reservation);
+        // Timers and payments change reservations at any time.
+        if after.version != before.version + 1 {
+            return Ok(());
+        }
+        let acted = Acted { action, stay, before, after };
+        acted.leaves_other_rooms()?;
+        if acted.is_undone_exactly() {
+            self.known.before_actions.insert(reservation, acted);
         }
         Ok(())
     }
@@ -184,37 +202,80 @@ impl World {
         let picked = if self.rng.chance(80) { self.rng.pick(&acted).copied().or(recent) } else { recent };
         let Some(reservation) = picked else { return Ok(()) };
         let known = self.known.before_actions.get(&reservation).cloned();
-        let action = match &known {
-            Some((action, _)) if self.rng.chance(90) => *action,
-            _ => self.some_action(),
+        let (action, stay) = match &known {
+            Some(known) if self.rng.chance(85) => (known.action, known.stay),
+            _ => (self.some_action(), self.rng.chance(50).then_some(1)),
         };
         let done = self.reservation(reservation)?;
         let staff = receptionist(done.hotel);
-        let request = Undo { reservation, stay: None, expect: Some(done.version), action };
+        let request = Undo { reservation, stay, expect: Some(done.version), action };
         // A repeated undo changes nothing.
         let undone =
             self.call::<Reservations, _>(&staff, request)?.ok().filter(|now| now.version != done.version);
         let Some(now) = undone else { return Ok(()) };
         self.known.before_actions.remove(&reservation);
         // Of an earlier action, which can be undone after the latest one, or of one before a recovery, nothing is known.
-        let before = known.filter(|(latest, _)| *latest == action);
-        before.map_or(Ok(()), |(_, before)| is_as_before(&before, &done, &now))
+        let known = known.filter(|known| (known.action, known.stay) == (action, stay));
+        known.map_or(Ok(()), |known| known.is_as_before(&done, &now))
     }
 }
 
-/// `before` was the reservation before the action, `done` after it: status, nights, fee and refund are those of `before`. What else
-/// happened since, for example a payment, stays.
-fn is_as_before(before: &Reservation, done: &Reservation, now: &Reservation) -> Result<(), Violation> {
-    let of_action =
-        |found: &Reservation| (found.status(), found.penalty(), found.departed_on(), found.refund_due_at());
-    let others = |found: &Reservation| (found.as_quote(), found.open_payment, found.payments.clone());
-    if of_action(before) != of_action(now) {
-        return Err(format!("{} was {:?}, and undone it is {:?}", now.id, of_action(before), of_action(now)));
+impl Acted {
+    /// An action for one room changes neither the state nor the nights on the folio of another.
+    fn leaves_other_rooms(&self) -> Result<(), Violation> {
+        let others = |found: &Reservation| -> Vec<_> {
+            let stays = found.stays.iter().filter(|stay| self.stay.is_some_and(|own| own != stay.number));
+            stays.map(|stay| (stay.state, found.folio.nights_of(&[stay.number]))).collect()
+        };
+        if others(&self.before) == others(&self.after) {
+            return Ok(());
+        }
+        Err(format!("{:?} of room {:?} has changed other rooms: {:?}", self.action, self.stay, self.after))
     }
-    if others(done) != others(now) {
-        return Err(format!("{}: an undo has changed {:?} to {:?}", now.id, others(done), others(now)));
+
+    /// An undo for all rooms also takes back earlier actions, and that of a check-out checks in a room whose arrival was not recorded.
+    fn is_undone_exactly(&self) -> bool {
+        let result = match self.action {
+            DeskAction::CheckIn => StayStatus::InHouse,
+            DeskAction::CheckOut => StayStatus::Departed,
+            DeskAction::NoShow => StayStatus::NoShow,
+        };
+        let is_exact = |(old, new): (&Stay, &Stay)| {
+            if old.state == new.state {
+                self.stay.is_some() || old.state.status() != result
+            } else {
+                self.action != DeskAction::CheckOut || old.state == StayState::InHouse
+            }
+        };
+        self.before.stays.iter().zip(&self.after.stays).all(is_exact)
     }
-    Ok(())
+
+    /// `done` was the reservation before the undo, and `now` after it. Terms and payments stay. Unless stays or charges have changed
+    /// since the action, the states, the fee and the charges of each payer are those from before it.
+    fn is_as_before(&self, done: &Reservation, now: &Reservation) -> Result<(), Violation> {
+        let others = |found: &Reservation| (found.as_quote(), found.open_payment, found.payments.clone());
+        if others(done) != others(now) {
+            return Err(format!("{}: an undo has changed {:?} to {:?}", now.id, others(done), others(now)));
+        }
+        let count =
+            |found: &Reservation| found.folio.lines.iter().filter(|line| line.item.is_charge()).count();
+        let is_untouched = of_action(done) == of_action(&self.after) && count(done) == count(&self.after);
+        let (before, undone) = (of_action(&self.before), of_action(now));
+        if is_untouched && before != undone {
+            return Err(format!("{} was {before:?}, and undone it is {undone:?}", now.id));
+        }
+        Ok(())
+    }
+}
+
+/// The states of the stays, the fee, and the charges of each payer.
+fn of_action(found: &Reservation) -> (Vec<StayState>, i64, BTreeMap<Payer, i64>) {
+    let mut charges = BTreeMap::<Payer, i64>::new();
+    for line in found.folio.lines.iter().filter(|line| line.item.is_charge()) {
+        *charges.entry(line.payer).or_default() += line.amount;
+    }
+    charges.retain(|_, amount| *amount != 0);
+    (found.stays.iter().map(|stay| stay.state).collect(), found.penalty(), charges)
 }
 
 /// Whether staff still has to pay out this refund.

@@ -1,6 +1,6 @@
 //! Random steps of hotels and guests: import, calendar changes, holds, payments, cancellations, check-in, refunds and reads.
 
-use std::collections::BTreeSet;
+use std::collections::{BTreeMap, BTreeSet};
 
 use contracts::payments::{
     CancelPayment, GuestReturned, ListReservationPayments, RefundStatus, RequestRefund, RetryRefund,
@@ -12,7 +12,7 @@ use contracts::reservations::{
     Quote, Refusal, Reservation, RevokeLinks, SendLink, SetCalendar, Status, VisitorAddress,
 };
 use contracts::scope;
-use domain::{Date, Money, PaymentId, ReservationId, RoomTypeId, StayDates};
+use domain::{BlockId, CompanyId, Date, HotelId, Money, PaymentId, ReservationId, RoomTypeId, StayDates};
 use payments::Payments;
 use protocol::Principal;
 use reservations::{Reservations, zone};
@@ -43,6 +43,12 @@ pub struct Known {
     pub at_hotel: BTreeSet<PaymentId>,
     /// Reservations before the latest action of the front desk.
     pub before_actions: BeforeActions,
+    /// The company of each hotel that has one.
+    pub companies: BTreeMap<HotelId, CompanyId>,
+    /// The payments of companies that were not reversed, by the number of their entry, in minor units.
+    pub company_payments: BTreeMap<(CompanyId, u32), i64>,
+    /// Blocks and their places.
+    pub blocks: Vec<(usize, BlockId)>,
     /// The races so far.
     pub races: i32,
 }
@@ -113,6 +119,11 @@ impl World {
             self.ask_offers()?;
         }
         let Some(quote) = self.rng.pick(&self.known.quotes).cloned() else { return Ok(()) };
+        self.hold_quote(quote)
+    }
+
+    /// Some guest holds this offer.
+    pub fn hold_quote(&mut self, quote: Quote) -> Result<(), Violation> {
         let who = guest(self.rng.below(GUESTS));
         let named = Guest { name: "Łukasz Żółć".into(), email: "guest@example.org".into(), phone: None };
         let reference = self.rng.chance(20).then(|| "trip".to_owned());
@@ -173,19 +184,8 @@ impl World {
         let (Ok(stay), guests) = (stay, self.rng.between(1, 4) as u32) else { return Ok(()) };
         let rooms = if guests > 1 && self.rng.chance(30) { 2 } else { 1 };
         let request = GetOffers {
-            hotel: hotel_id(place),
-            stay,
-            guests,
-            rooms,
-            children: None,
-            change_of: None,
-            promo_code: None,
             extras: crate::workload::fixtures::choose_extras(hotel_id(place), &mut self.rng),
-            chosen_rooms: Vec::new(),
-            changed_room: None,
-            block: None,
-            overrides_restrictions: false,
-            company: None,
+            ..GetOffers::new(hotel_id(place), stay, guests, rooms)
         };
         if let Ok(found) = self.call::<Reservations, _>(&Principal::anonymous(), request)?
             && let Some(offer) = self.rng.pick(&found.offers)

@@ -1,12 +1,16 @@
 //! The random steps of guests, hotels and operators.
 
 pub mod accounts;
+pub mod blocks;
 pub mod changes;
+pub mod companies;
 pub mod counting;
 pub mod fixtures;
 pub mod front_desk;
+mod guest_records;
 pub mod guests;
 mod operators;
+pub mod payers;
 mod race;
 mod rooms;
 mod terms;

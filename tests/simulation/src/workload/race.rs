@@ -3,7 +3,8 @@
 use std::sync::Arc;
 
 use contracts::reservations::{
-    CalendarChange, Cancel, GetCalendar, GetOffers, Guest, Hold, Nights, Quote, Refusal, SetCalendar,
+    CalendarChange, Cancel, GetCalendar, GetManagedHotel, GetOffers, Guest, Hold, Nights, Quote, Refusal,
+    SetCalendar,
 };
 use domain::{ReservationId, StayDates};
 use group::{Call, Failure};
@@ -16,6 +17,7 @@ use crate::linearizability::{Completed, Operation, is_linearizable};
 use crate::world::{PATIENCE_MILLIS, World};
 use crate::{Violation, machine, trace};
 
+/// With the allowance for overbooking.
 const ROOMS: u32 = 2;
 /// Each client's operations begin over this time, in milliseconds: longer than a failover takes.
 const DURATION_MILLIS: i64 = 2_500;
@@ -113,7 +115,12 @@ impl World {
         else {
             return Ok(None);
         };
-        let change = CalendarChange { rooms: Some(Some(ROOMS)), ..CalendarChange::default() };
+        let Ok(managed) = self.call::<Reservations, _>(&administrator(), GetManagedHotel { hotel })? else {
+            return Ok(None);
+        };
+        let room_type = managed.hotel.room_types.iter().find(|one| one.id == offer.quote.room_type);
+        let rooms = ROOMS - room_type.map_or(0, |one| one.overbooking_max);
+        let change = CalendarChange { rooms: Some(Some(rooms)), ..CalendarChange::default() };
         let request =
             SetCalendar::one(hotel, offer.quote.room_type, Nights { from: night, to: night }, change);
         Ok(self.call::<Reservations, _>(&administrator(), request)?.ok().map(|_| offer.quote))

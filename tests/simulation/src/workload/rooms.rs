@@ -25,17 +25,11 @@ impl World {
         let Ok(rooms) = self.call::<Reservations, _>(&manager, ListRooms { hotel })? else { return Ok(()) };
         let room = self.rng.pick(&rooms).map(|status| status.room.clone());
         let night = found.dates().check_in().plus_days(self.rng.below(2) as i32);
+        let stay = found.stays[self.rng.below(found.stays.len())].number;
         let command: Command = match (room, self.rng.below(13)) {
             (Some(room), 0..5) => {
                 let from = self.rng.chance(30).then_some(night);
-                AssignRoom {
-                    reservation,
-                    expect: None,
-                    stay: found.lead_stay().number,
-                    room: Some(room.id),
-                    from,
-                }
-                .into()
+                AssignRoom { reservation, expect: None, stay, room: Some(room.id), from }.into()
             }
             (Some(room), 5 | 6) => match room.outages.last() {
                 Some(outage) => {
@@ -71,7 +65,8 @@ impl World {
                     amount: 500,
                     tax: Percent::from_basis_points(1_900),
                 };
-                PostLine::new(reservation, line).into()
+                PostLine { stay: self.rng.chance(70).then_some(stay), ..PostLine::new(reservation, line) }
+                    .into()
             }
             (None, _) => {
                 let Ok(managed) = self.call::<Reservations, _>(&manager, GetManagedHotel { hotel })? else {
@@ -129,7 +124,7 @@ impl World {
                 is_test: true,
                 letterhead: String::new(),
                 expect: None,
-                payer: None,
+                payer: self.some_paying_guest(found),
             }
             .into(),
             1 => IssueCreditNote { invoice: found.invoices.last()?.invoice.id, expect: None }.into(),
