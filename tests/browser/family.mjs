@@ -1,14 +1,12 @@
 // On a phone, a family books a double and a twin with a deposit, cancels one room, and is charged the rest. Another guest books
 // without a card, and pays a link from the desk.
-import { readdirSync, readFileSync } from "node:fs";
-import { join } from "node:path";
 import assert from "node:assert/strict";
 import { arrive, browser, notice, shoot } from "./browser.mjs";
 import { save } from "./forms.mjs";
 import { administrator, manager } from "./selling.mjs";
-import { card, confirmed, download, inDays, mailed, who } from "./steps.mjs";
+import { card, confirmed, download, inDays, mailed, mailedCode, who } from "./steps.mjs";
 
-const { OUTBOX, PROFILE, SERVER_URL } = process.env;
+const { PROFILE, SERVER_URL } = process.env;
 
 const plan = (name, amount, due = "now") => ({ name, amount, cancellation: { free_until_hours: 72, penalty_percent: 100 }, payment: { due } });
 const HOTEL = {
@@ -74,18 +72,6 @@ async function cancelTwin(page) {
   await notice(page, "The room has been cancelled.");
 }
 
-// The six digits in the subject of a mail.
-async function mailedCode() {
-  for (let tries = 0; tries < 600; tries++) {
-    for (const file of readdirSync(OUTBOX).filter((name) => name.endsWith(".eml"))) {
-      const code = readFileSync(join(OUTBOX, file), "latin1").match(/^Subject: .*?(\d{6}) is your code/m);
-      if (code) return code[1];
-    }
-    await new Promise((resolve) => setTimeout(resolve, 100));
-  }
-  throw new Error("no code was mailed");
-}
-
 async function bookWithoutCard(page, hotel) {
   await page.goto(`${SERVER_URL}/hotels/${hotel}?check_in=${inDays(40)}&check_out=${inDays(41)}&guests=2`);
   await press(page, /Double.*Pay later/);
@@ -93,7 +79,7 @@ async function bookWithoutCard(page, hotel) {
   await shoot(page, "unpaid-checkout");
   await press(page, "Book and pay at the hotel");
   await arrive(page, /\/confirm$/);
-  await page.getByLabel("Code from the email").fill(await mailedCode());
+  await page.getByLabel("Code from the email").fill(await mailedCode("later@guest.example"));
   await shoot(page, "unpaid-code");
   await press(page, "Confirm booking");
   await confirmed(page);

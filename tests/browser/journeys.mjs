@@ -18,10 +18,11 @@ import { reference } from "./reference.mjs";
 import { selling } from "./selling.mjs";
 import { site } from "./site.mjs";
 import { tour } from "./tour.mjs";
+import { wedding } from "./wedding.mjs";
 import { week } from "./week.mjs";
 
 const { SCREENSHOTS } = process.env;
-const journeys = { ...account, ...booking, ...history, ...live, ...operator, day, desk, family, goldens, inn, oneForm, phone, reference, selling, site, tour, week };
+const journeys = { ...account, ...booking, ...history, ...live, ...operator, day, desk, family, goldens, inn, oneForm, phone, reference, selling, site, tour, wedding, week };
 
 const [, , name] = process.argv;
 try {

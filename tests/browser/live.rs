@@ -3,7 +3,7 @@
 use serde_json::{Value, json};
 use test_support::{AcmeServer, S3Server, SmtpServer, Stay, StripeServer, TestServer, eventually};
 
-use super::{browser, journey, play_on, run};
+use super::{browser, journey, play_demo, run};
 
 #[tokio::test(flavor = "multi_thread", worker_threads = 2)]
 async fn an_empty_machine_becomes_a_hotel_s_site_and_comes_back_after_its_loss() {
@@ -95,7 +95,7 @@ async fn an_empty_machine_becomes_a_hotel_s_site_and_comes_back_after_its_loss()
 #[tokio::test(flavor = "multi_thread", worker_threads = 2)]
 async fn the_demo_goes_from_the_sandbox_to_test_keys_and_to_live_keys() {
     let Some(bank) = StripeServer::open().await else { return };
-    play_on(TestServer::plan(), "goLive", &bank.url()).await;
+    play_demo("goLive", &bank.url()).await;
 }
 
 #[tokio::test(flavor = "multi_thread", worker_threads = 2)]

@@ -8,11 +8,37 @@ use std::path::PathBuf;
 use std::process::Command;
 use std::time::SystemTime;
 
+use domain::input::HotelInput;
+use input::Input;
+use serde_json::Value;
 use test_support::{Cluster, Plan, StripeServer, TestServer, WallClock, workspace};
 
-/// Runs one of the journeys of `journeys.mjs` against a server with the demo hotels.
+/// The cities in which journeys search.
+const CITIES: [&str; 4] = ["Kraków", "Kyoto", "Lisbon", "Munich"];
+
+/// Runs one of the journeys of `journeys.mjs` against a server with the [`city_hotels`].
 async fn play(journey: &str) {
     play_on(TestServer::plan(), journey, "").await;
+}
+
+/// The same with the whole demo, which takes long to load and to check.
+async fn play_demo(journey: &str, bank_url: &str) {
+    play_in(TestServer::plan().demo(), journey, bank_url).await;
+}
+
+/// The demo's hotels in the [`CITIES`], as lines of an import. An import cannot mark them as demo hotels.
+fn city_hotels() -> Vec<Value> {
+    let hotels: Vec<_> = demo::hotels().filter(|hotel| CITIES.contains(&hotel.city.as_str())).collect();
+    for city in CITIES {
+        assert!(hotels.iter().any(|hotel| hotel.city == city), "the demo has no hotel in {city}");
+    }
+    let line = |hotel: &domain::Hotel| {
+        let mut line = HotelInput::shape().readable(&HotelInput::write(&HotelInput::shown(hotel)));
+        // `readable` leaves it out, because only an import can set it.
+        line["rating"] = (f64::from(hotel.rating_tenths) / 10.0).into();
+        line
+    };
+    hotels.iter().map(line).collect()
 }
 
 /// Node.js, Chromium and the folder with playwright-core, if they are installed.
@@ -45,9 +71,9 @@ fn run(mut journey: Command) {
     println!("{said}");
 }
 
-/// The same against a server of this plan, whose bank is at `bank_url`.
+/// [`play`] against a server of this plan, whose bank is at `bank_url`.
 async fn play_on(plan: Plan, name: &str, bank_url: &str) {
-    play_in(plan.demo(), name, bank_url).await;
+    play_in(plan.hotels(city_hotels()), name, bank_url).await;
 }
 
 /// The same with the hotels of the plan only.
@@ -56,6 +82,8 @@ async fn play_in(plan: Plan, name: &str, bank_url: &str) {
         return;
     }
     let server = plan.open().await;
+    // Search gets the imported hotels through the outboxes.
+    server.wait_until_outboxes_empty().await;
     let Some(mut journey) = journey(name, &server.url, server.path()) else { return };
     journey
         .env("BANK_URL", bank_url)
@@ -75,7 +103,7 @@ async fn play_in(plan: Plan, name: &str, bank_url: &str) {
 
 #[tokio::test(flavor = "multi_thread", worker_threads = 2)]
 async fn a_guest_without_an_account_books_pays_and_cancels() {
-    play("guest").await;
+    play_demo("guest", "").await;
 }
 
 #[tokio::test(flavor = "multi_thread", worker_threads = 2)]
@@ -100,7 +128,7 @@ async fn a_guest_chooses_a_hotel_and_dates() {
 
 #[tokio::test(flavor = "multi_thread", worker_threads = 2)]
 async fn the_pages_fit_a_small_screen_in_every_language() {
-    play("languages").await;
+    play_demo("languages", "").await;
 }
 
 #[tokio::test(flavor = "multi_thread", worker_threads = 2)]
@@ -147,6 +175,11 @@ async fn a_family_books_two_rooms_with_a_deposit_cancels_one_and_is_charged_the_
 #[tokio::test(flavor = "multi_thread", worker_threads = 2)]
 async fn an_inn_moves_in_and_works_with_its_rooms_bills_and_reports() {
     play_in(TestServer::plan().hotels(vec![]), "week", "").await;
+}
+
+#[tokio::test(flavor = "multi_thread", worker_threads = 2)]
+async fn a_wedding_blocks_rooms_which_the_couple_pays_and_each_guest_pays_the_minibar() {
+    play_in(TestServer::plan().hotels(vec![]), "wedding", "").await;
 }
 
 #[tokio::test(flavor = "multi_thread", worker_threads = 2)]

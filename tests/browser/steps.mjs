@@ -94,21 +94,29 @@ export async function cancel(page, name) {
   await page.locator(".pill", { hasText: /cancelled/i }).waitFor();
 }
 
-// The first link in a mail to `to` whose path begins with `beginning`.
-export async function mailed(to, beginning) {
+// Waits for a mail to `to` in whose source `find` finds something, and returns that.
+async function inMail(to, wanted, find) {
   for (let tries = 0; tries < 600; tries++) {
     for (const file of readdirSync(OUTBOX).filter((name) => name.endsWith(".eml"))) {
       const raw = readFileSync(join(OUTBOX, file), "latin1");
-      if (!raw.includes(`To: ${to}`) && !raw.includes(`<${to}>`)) continue;
-      const text = raw.replace(/=\r?\n/g, "").replace(/=([0-9A-F]{2})/g, (_, hex) => String.fromCharCode(parseInt(hex, 16)));
-      const plain = text.replaceAll("&#x2f;", "/");
-      const at = plain.indexOf(SERVER_URL + beginning);
-      if (at >= 0) return plain.slice(at).split(/[\s"'<>]/)[0];
+      const found = (raw.includes(`To: ${to}`) || raw.includes(`<${to}>`)) && find(raw);
+      if (found) return found;
     }
     await new Promise((resolve) => setTimeout(resolve, 100));
   }
-  throw new Error(`no mail to ${to} with ${beginning}`);
+  throw new Error(`no mail to ${to} with ${wanted}`);
 }
+
+// The first link in a mail to `to` whose path begins with `beginning`.
+export const mailed = (to, beginning) => inMail(to, beginning, (raw) => {
+  const text = raw.replace(/=\r?\n/g, "").replace(/=([0-9A-F]{2})/g, (_, hex) => String.fromCharCode(parseInt(hex, 16)));
+  const plain = text.replaceAll("&#x2f;", "/");
+  const at = plain.indexOf(SERVER_URL + beginning);
+  return at >= 0 && plain.slice(at).split(/[\s"'<>]/)[0];
+});
+
+// The six digits in the subject of a mail to `to`.
+export const mailedCode = (to) => inMail(to, "a code", (raw) => raw.match(/^Subject: .*?(\d{6}) is your code/m)?.[1]);
 
 // Prepares a page for the card field of localstripe. Returns the function that pays with a card number.
 export async function bankField(page) {
