@@ -55,6 +55,8 @@ pub async fn run(arguments: Arguments) -> anyhow::Result<()> {
     // These need a recent sign-in, so they do not wait for the long lists.
     let originals = format!("{base}/export/invoices?limit=100");
     let newest = export.server.get(&originals).await.context("exporting the invoices")?;
+    let records = format!("{base}/export/records?limit=100");
+    let first_records = export.server.get(&records).await.context("exporting the records")?;
     let hotel_line = export.server.download(&format!("{base}/export/hotel.jsonl")).await;
     let hotel_line = hotel_line.context("exporting hotel.jsonl")?;
     export.write("property.json", format!("{property:#}\n").as_bytes())?;
@@ -90,11 +92,15 @@ pub async fn run(arguments: Arguments) -> anyhow::Result<()> {
     for (name, path) in [
         ("calendar.jsonl", calendar(0)),
         ("calendar-past.jsonl", calendar(-CALENDAR_NIGHTS_MAX)),
+        ("guests.jsonl", format!("{base}/guests?limit=100")),
+        ("companies.jsonl", format!("{base}/companies?limit=100")),
+        ("blocks.jsonl", format!("{base}/blocks?limit=100")),
         ("feeds.jsonl", format!("{base}/feeds")),
         ("reviews.jsonl", format!("/v1/hotels/{hotel}/reviews?limit=100")),
     ] {
         export.list(name, &path, |_| Ok(())).await?;
     }
+    export.list_from("record-originals.jsonl", &records, first_records, |_| Ok(())).await?;
     export.list_from("invoice-originals.jsonl", &originals, newest, |_| Ok(())).await?;
     for (name, path) in files.into_iter().chain(photos) {
         let bytes = export.server.download(&path).await.with_context(|| format!("exporting {name}"))?;

@@ -45,16 +45,12 @@ async fn a_channel_manager_reads_and_revises_only_its_own_bookings() {
     desk.put(&path, &booking(3, 4)).await.expect(200);
     assert_eq!(own.get(&path).await.expect(200).json()["check_out"], day(24));
 
-    // An export has the bookings of portals. An importer adds them, and revises none of others.
+    // An export has the bookings of portals. An importer may repeat them, and revises none.
     let importer = client(&server, "imports:write", &river).await;
-    let records = format!("{base}/export/reservations");
-    let mut record = admin.get(&records).await.expect(200).json()["items"][0].clone();
-    let result = importer.post(&records, &json!({"items": [record]})).await.expect(200).json();
-    assert_eq!(result["unchanged"], 1);
-    record["revision"] = json!(9);
-    importer.post(&records, &json!({"items": [record]})).await.expect(403);
-    record["reference"] = json!("A2");
-    let result = importer.post(&records, &json!({"items": [record]})).await.expect(200).json();
-    assert_eq!(result["created"], 1);
+    let records = format!("{base}/export/records");
+    let items = admin.get(&records).await.expect(200).json()["items"].take();
+    let result = importer.post(&records, &json!({"items": items})).await.expect(200).json();
+    assert_eq!(result, json!({"created": 0, "unchanged": items.as_array().unwrap().len()}));
+    importer.put(&path, &booking(9, 5)).await.expect(403);
     server.assert_invariants().await;
 }

@@ -124,6 +124,10 @@ async fn importing_an_export_gives_the_same_hotel() {
     for name in ["hotel.jsonl", "rooms.jsonl", "calendar.jsonl", "reservations.jsonl", "invoices.jsonl"] {
         assert_eq!(lines(&second, name), lines(&first, name), "{name}");
     }
+    let guests = |folder: &Path| -> Vec<Value> {
+        lines(folder, "guests.jsonl").iter().map(|guest| guest["id"].clone()).collect()
+    };
+    assert_eq!((guests(&second), guests(&first).len()), (guests(&first), 1));
     for name in ["invoices/INV-000001.pdf", "invoice-originals.jsonl"] {
         assert!(
             std::fs::read(second.join(name)).unwrap() == std::fs::read(first.join(name)).unwrap(),

@@ -8,10 +8,12 @@ use anyhow::{Context, bail};
 use clap::Args;
 use serde_json::{Value, json};
 
-/// The reservations of one request.
+/// The records of one request.
 const RECORDS: usize = 50;
-/// The invoices of one request. Few, because each may have a logo.
-const INVOICES: usize = 10;
+/// The invoices, or the entries of accounts, of one request. Few, because each may have a logo, or 1,000 reservations.
+const INVOICES: usize = 5;
+/// The most bytes of originals in one request, unless one is longer.
+const ORIGINALS_BYTES: usize = 1 << 20;
 const REVIEW_WAIT: Duration = Duration::from_secs(30);
 
 /// The arguments of the command.
@@ -30,10 +32,10 @@ pub struct Arguments {
     target: Target,
 }
 
-/// Runs the command. All files are read before the first change, and all reservations are checked before the first is recorded.
+/// Runs the command. All files are read before the first change.
 pub async fn run(arguments: Arguments) -> anyhow::Result<()> {
     let Arguments { folder, invite_staff, json, target } = arguments;
-    let names = ["hotel", "calendar-past", "calendar", "rooms", "feeds", "photos", "reservations"];
+    let names = ["hotel", "calendar-past", "calendar", "rooms", "feeds", "photos", "record-originals"];
     let [hotel, past, future, rooms, feeds, photos, records] =
         names.map(|name| lines(&folder, &format!("{name}.jsonl")));
     let (hotel, calendars, rooms, feeds, photos, records) =
@@ -55,13 +57,22 @@ pub async fn run(arguments: Arguments) -> anyhow::Result<()> {
     let base = format!("/v1/properties/{id}");
     let mut import = Import { new: server.get(&base).await?, old, server, base };
     let unfinished = "the import is incomplete; run it again";
-    import.reservations(&records, true).await.context("the hotel was imported without its reservations")?;
     for calendar in &calendars {
         import.calendar(calendar).await.context(unfinished)?;
     }
     let room_ids = import.rooms(&rooms).await.context(unfinished)?;
-    let created = import.reservations(&records, false).await.context(unfinished)?;
-    import.invoices(&invoices).await.context(unfinished)?;
+    let of_kind = |kind: &str| records.iter().filter(|record| record["kind"] == kind).collect::<Vec<_>>();
+    for kind in ["company", "guest", "block"] {
+        import.originals("records", kind, &of_kind(kind), RECORDS).await.context(unfinished)?;
+    }
+    let (reservations, invoices) = (of_kind("reservation"), Vec::from_iter(&invoices));
+    let created =
+        import.originals("records", "reservation", &reservations, RECORDS).await.context(unfinished)?;
+    import.originals("invoices", "invoice", &invoices, INVOICES).await.context(unfinished)?;
+    import
+        .originals("records", "account entry", &of_kind("account_entry"), INVOICES)
+        .await
+        .context(unfinished)?;
     import.feeds(&feeds, &room_ids).await.context(unfinished)?;
     import.photos(&folder, &photos).await.context(unfinished)?;
     import.reviews(&reviews).await.context(unfinished)?;
@@ -74,7 +85,7 @@ pub async fn run(arguments: Arguments) -> anyhow::Result<()> {
             staff.len()
         );
     }
-    let unchanged = records.len() as u64 - created;
+    let unchanged = reservations.len() as u64 - created;
     if json {
         println!("{}", json!({ "hotel_id": id, "created": created, "unchanged": unchanged }));
     } else {
@@ -103,33 +114,31 @@ impl Import<'_> {
         (old, find(&self.new["room_types"], "name", &old["name"]))
     }
 
-    /// Returns how many are new.
-    async fn reservations(&mut self, records: &[Value], dry_run: bool) -> anyhow::Result<u64> {
-        let step = if dry_run { "reservations checked" } else { "reservations imported" };
-        let (progress, mut created) = (admin_client::progress::bar(records.len() as u64, step), 0);
-        for (index, items) in records.chunks(RECORDS).enumerate() {
-            let result = self
-                .post(&format!("/export/reservations?dry_run={dry_run}"), &json!({ "items": items }))
-                .await;
-            let result = result.with_context(|| {
-                format!("reservations.jsonl, where item 0 is line {}", index * RECORDS + 1)
-            })?;
+    /// Sends originals of one kind to `export/{list}`, at most `count` in a request. Returns how many records are new.
+    async fn originals(
+        &mut self,
+        list: &str,
+        kind: &str,
+        all: &[&Value],
+        count: usize,
+    ) -> anyhow::Result<u64> {
+        let progress = admin_client::progress::bar(all.len() as u64, "imported");
+        let (mut sent, mut created) = (0, 0);
+        while sent < all.len() {
+            let mut bytes = 0;
+            let fitting = all[sent..].iter().take(count).take_while(|item| {
+                bytes += item["original"].as_str().map_or(0, str::len);
+                bytes <= ORIGINALS_BYTES
+            });
+            let items = &all[sent..sent + fitting.count().max(1)];
+            let result = self.post(&format!("/export/{list}"), &json!({ "items": items })).await;
+            let result = result.with_context(|| format!("item 0 is {kind} {} of {}", sent + 1, all.len()))?;
             created += result["created"].as_u64().unwrap_or(0);
+            sent += items.len();
             progress.inc(items.len() as u64);
         }
         progress.finish_and_clear();
         Ok(created)
-    }
-
-    /// The oldest first.
-    async fn invoices(&mut self, invoices: &[Value]) -> anyhow::Result<()> {
-        for items in invoices.chunks(INVOICES) {
-            let imported = self.post("/export/invoices", &json!({ "items": items })).await;
-            imported.with_context(|| {
-                format!("invoice-originals.jsonl, where item 0 is {}", items[0]["number"])
-            })?;
-        }
-        Ok(())
     }
 
     /// Publishes the reviews that were published, with their answers. They have come with their reservations, and may be on their way to search.

@@ -13,11 +13,11 @@ pub enum Arguments {
     /// import can be run again: hotels that were imported are left unchanged.
     Hotels(hotels::Arguments),
     /// Import a hotel's reservations from a CSV file, with the columns reference, check_in, check_out, room_type, adults, total and
-    /// status, and optionally children, name, email, phone, country, paid, source and room. No mail is sent and nothing is charged.
-    /// A file with an error changes nothing, and neither does a second run.
+    /// status, and optionally children, name, email, phone, country, paid, source, room and company. No mail is sent and nothing is
+    /// charged. A file with an error changes nothing, and neither does a second run.
     Reservations(reservations::Arguments),
-    /// Import a folder of `auberge export`: the hotel with its calendar, rooms, reservations, feeds and photos. No mail is sent and
-    /// nothing is charged. An interrupted import can be run again.
+    /// Import a folder of `auberge export`: the hotel with its calendar, rooms, guests, companies, blocks, reservations, invoices, feeds
+    /// and photos. No mail is sent and nothing is charged. An interrupted import can be run again.
     Folder(folder::Arguments),
 }
 

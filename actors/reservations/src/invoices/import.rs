@@ -86,7 +86,7 @@ fn is_within_limits(content: &InvoiceContent) -> bool {
         && amounts.all(|amount| (-AMOUNT_MAX..=AMOUNT_MAX).contains(&amount))
 }
 
-/// Links a document to its reservation. The import of the reservation has marked its valid invoices, by their numbers.
+/// Links a document to its reservation. The import of the reservation has marked its invoices, by their numbers.
 fn mark(reservation: &mut Reservation, invoice: &Invoice) -> Result<(), InvalidField> {
     let (content, count) = (&invoice.content, reservation.invoices.len());
     let number = content.cancels.as_ref().map_or(&content.number, |cancelled| &cancelled.number);

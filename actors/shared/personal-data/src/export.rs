@@ -3,11 +3,15 @@
 use api_types::details::InvoiceAddress;
 use api_types::{Guest, Money, Review, date};
 use contracts::payments::{GuestPayment, RefundReason};
-use contracts::reservations::{BookingNumber, GuestReservation, Stay};
+use contracts::reservations::{
+    BookingNumber, ContactDetails, GuestRecord, GuestReservation, RecordPart, Registration, Stay,
+};
 use contracts::users::{DataSubject, RecordExport};
 use edge::{Date, Instant};
 use group::Call;
 use poem_openapi::Object;
+use poem_openapi::types::ToJSON;
+use protocol::Personal;
 
 use crate::{PersonalData, Records, Result};
 
@@ -21,8 +25,12 @@ pub struct Export {
     invited_hotel_ids: Vec<String>,
     /// Whether an account has requested the address as its new one
     is_pending_address: bool,
-    /// The reservations with this address, and those that the account has made, the oldest first
+    /// The person's records at properties
+    guest_records: Vec<ExportedGuest>,
+    /// The reservations with this address, and those that the account or the guest has made, the oldest first
     reservations: Vec<ExportedReservation>,
+    /// The guest's rooms in the reservations of other people
+    other_reservations: Vec<ExportedRooms>,
     /// The reservations in which another address has replaced this one
     former_reservation_ids: Vec<String>,
     /// The payments of the reservations, and all others that were made under this address
@@ -51,6 +59,40 @@ struct ExportedAccount {
     passkeys: Vec<String>,
     /// When it was created
     created_at: Instant,
+}
+
+/// A guest record in an export.
+#[derive(Object)]
+#[oai(skip_serializing_if_is_none)]
+struct ExportedGuest {
+    /// `gst_…`
+    id: String,
+    /// The property
+    hotel_id: String,
+    /// The name, and the ways to reach the guest
+    contact_details: api_types::Schema<ContactDetails>,
+    /// Notes of the hotel's staff
+    notes: Vec<String>,
+    /// Other names, addresses and phone numbers with which the guest has booked
+    other_texts: Vec<String>,
+    /// When it was made
+    created_at: Instant,
+}
+
+/// A guest's part of another person's reservation in an export.
+#[derive(Object)]
+#[oai(skip_serializing_if_is_none)]
+struct ExportedRooms {
+    /// `rsv_…`
+    reservation_id: String,
+    /// The hotel's name
+    hotel_name: String,
+    /// The guest's rooms
+    stays: Vec<ExportedStay>,
+    /// Their entries in the guest register, with the numbers of documents masked
+    registrations: Vec<api_types::Schema<Registration>>,
+    /// The descriptions of their charges, and the texts on the guest's invoices
+    other_texts: Vec<String>,
 }
 
 /// A reservation in an export.
@@ -98,7 +140,7 @@ struct ExportedReservation {
     /// The buyer on receipts
     invoice_address: Option<InvoiceAddress>,
     /// The entries of its rooms in the guest register, with the numbers of documents masked
-    registrations: Vec<api_types::Schema<contracts::reservations::Registration>>,
+    registrations: Vec<api_types::Schema<Registration>>,
     /// The numbers of its invoices
     invoice_numbers: Vec<String>,
     /// The buyers on its invoices
@@ -107,6 +149,8 @@ struct ExportedReservation {
     reference: Option<String>,
     /// Notes of the hotel's staff
     notes: Vec<String>,
+    /// All its other personal texts, such as the descriptions of charges
+    other_texts: Vec<String>,
     /// When it was made
     created_at: Instant,
 }
@@ -169,10 +213,16 @@ impl PersonalData {
     pub async fn export(&self, caller: &Call, records: Records) -> Result<Export> {
         let caller = Call { deadline: Call::anonymous(crate::TIMEOUT).deadline, ..caller.clone() };
         self.client.call(&caller, RecordExport { account: records.user() }).await?;
-        let Records { subject, reservations, payments, stray_payments, reviews } = records;
+        let Records { subject, is_own, mut guests, reservations, payments, stray_payments, reviews } =
+            records;
+        // A record with other reservations may be another person's, whom only staff can tell apart.
+        guests.retain(|found| {
+            found.part == RecordPart::Whole || (found.part == RecordPart::Address && !is_own)
+        });
         let DataSubject { account, has_second_factor, passkeys, invitations, is_pending_address, .. } =
             subject;
         let (former, own): (Vec<_>, Vec<_>) = reservations.into_iter().partition(|found| found.is_former);
+        let (own, others): (Vec<_>, Vec<_>) = own.into_iter().partition(GuestReservation::is_own);
         Ok(Export {
             account: account.map(|account| ExportedAccount {
                 id: account.id.to_string(),
@@ -186,7 +236,9 @@ impl PersonalData {
             }),
             invited_hotel_ids: invitations.iter().map(|(hotel, _)| hotel.to_string()).collect(),
             is_pending_address,
+            guest_records: guests.into_iter().map(|found| guest(found.record)).collect(),
             reservations: own.into_iter().map(reservation).collect(),
+            other_reservations: others.into_iter().map(rooms).collect(),
             former_reservation_ids: former.iter().map(|found| found.reservation.id.to_string()).collect(),
             payments: payments.into_iter().chain(stray_payments).map(payment).collect(),
             reviews: reviews.into_iter().map(Review::from).collect(),
@@ -197,7 +249,7 @@ impl PersonalData {
 impl Export {
     /// The document as a file.
     pub fn to_json_file(&self) -> String {
-        format!("{:#}\n", poem_openapi::types::ToJSON::to_json(self).unwrap_or_default())
+        format!("{:#}\n", self.to_json().unwrap_or_default())
     }
 }
 
@@ -205,11 +257,49 @@ fn money(money: domain::Money) -> Money {
     Money::new(money.amount, money.currency)
 }
 
-fn reservation(
-    GuestReservation { reservation, hotel_name, invoices, register, .. }: GuestReservation,
-) -> ExportedReservation {
+/// The texts that no member of `shown` has, each once. So a new personal field is exported before it has a member of its own.
+fn other_texts(mut texts: Vec<String>, shown: &impl ToJSON) -> Vec<String> {
+    let shown = shown.to_json_string();
+    texts.sort_unstable();
+    texts.dedup();
+    texts.retain(|text| !shown.contains(&text.to_json_string()));
+    texts
+}
+
+fn guest(mut record: GuestRecord) -> ExportedGuest {
+    let texts = record.texts();
+    let exported = ExportedGuest {
+        id: record.id.to_string(),
+        hotel_id: record.hotel.to_string(),
+        contact_details: record.details.into(),
+        notes: record.notes.into_iter().map(|note| note.text).collect(),
+        other_texts: Vec::new(),
+        created_at: record.created_at.into(),
+    };
+    ExportedGuest { other_texts: other_texts(texts, &exported), ..exported }
+}
+
+fn rooms(found: GuestReservation) -> ExportedRooms {
+    let GuestReservation { mut reservation, hotel_name, mut invoices, register, rooms, .. } = found;
+    let is_own = |stay: Option<u16>| stay.is_some_and(|stay| rooms.contains(&stay));
+    reservation.folio.lines.retain(|line| is_own(line.stay) || is_own(line.payer.stay()));
+    let texts = [reservation.folio.texts(), invoices.texts()].concat();
+    let stays = reservation.all_stays().map(|(one, _)| one).filter(|one| is_own(Some(one.number)));
+    let exported = ExportedRooms {
+        reservation_id: reservation.id.to_string(),
+        hotel_name,
+        stays: stays.map(stay).collect(),
+        registrations: register.into_iter().map(|entry| entry.registration.into()).collect(),
+        other_texts: Vec::new(),
+    };
+    ExportedRooms { other_texts: other_texts(texts, &exported), ..exported }
+}
+
+fn reservation(found: GuestReservation) -> ExportedReservation {
+    let GuestReservation { mut reservation, hotel_name, mut invoices, register, .. } = found;
+    let texts = [reservation.texts(), invoices.texts()].concat();
     let language = Some(reservation.details.language.clone()).filter(|tag| !tag.is_empty());
-    ExportedReservation {
+    let exported = ExportedReservation {
         id: reservation.id.to_string(),
         booking_number: BookingNumber::from(reservation.id).to_string(),
         hotel_name,
@@ -238,8 +328,10 @@ fn reservation(
             .collect(),
         reference: reservation.reference,
         notes: reservation.notes.into_iter().map(|note| note.text).collect(),
+        other_texts: Vec::new(),
         created_at: reservation.created_at.into(),
-    }
+    };
+    ExportedReservation { other_texts: other_texts(texts, &exported), ..exported }
 }
 
 fn stay(stay: &Stay) -> ExportedStay {

@@ -27,7 +27,8 @@ impl<W: Write> Rows<W> {
         Ok(Self { writer, currency })
     }
 
-    /// Writes a `ReservationRecord` of the REST API. Its payments count for its rooms in turn; its other charges are left out.
+    /// Writes a `ReservationRecord` of the REST API. Its payments count for its rooms in turn, last for those that do not take
+    /// place; its other charges are left out.
     ///
     /// # Errors
     /// If the file cannot be written.
@@ -36,18 +37,26 @@ impl<W: Write> Rows<W> {
         let text = |value: &Value| harmless(value.as_str().unwrap_or_default());
         let mut unshared: i64 =
             list(&record["payments"]).iter().filter_map(|payment| payment["amount"].as_i64()).sum();
-        for (index, stay) in list(&record["stays"]).iter().enumerate() {
-            let total = stay["total"]["amount"].as_i64().unwrap_or(0);
-            let paid = unshared.clamp(0, total.max(0));
-            unshared -= paid;
+        let stays = list(&record["stays"]);
+        let total = |stay: &Value| stay["total"]["amount"].as_i64().unwrap_or(0);
+        let mut order: Vec<usize> = (0..stays.len()).collect();
+        order.sort_by_key(|index| matches!(status(&stays[*index]), "cancelled" | "no_show"));
+        let mut shares = vec![0; stays.len()];
+        for index in order {
+            shares[index] = unshared.clamp(0, total(&stays[index]).max(0));
+            unshared -= shares[index];
+        }
+        for (index, (stay, paid)) in stays.iter().zip(shares).enumerate() {
             self.writer.write_record(COLUMNS.map(|column| match column.name {
                 "reference" if index > 0 => format!("{}/room-{}", text(&record["reference"]), index + 1),
-                "reference" | "status" | "source" => text(&record[column.name]),
+                "reference" | "source" => text(&record[column.name]),
+                "status" => status(stay).to_owned(),
+                "company" => text(&record["company_name"]),
                 "name" if stay["guest_name"].is_string() => text(&stay["guest_name"]),
                 "name" | "email" | "phone" | "country" => text(&record["guest"][column.name]),
                 "adults" => stay["adults"].to_string(),
                 "children" => list(&stay["children"]).len().to_string(),
-                "total" => decimal(total, minor_digits(self.currency)),
+                "total" => decimal(total(stay), minor_digits(self.currency)),
                 "paid" => decimal(paid, minor_digits(self.currency)),
                 "room_type" => text(&stay["room_type_name"]),
                 "room" => text(&stay["room_number"]),
@@ -61,6 +70,16 @@ impl<W: Write> Rows<W> {
     /// If the file cannot be written.
     pub fn finish(mut self) -> std::io::Result<()> {
         self.writer.flush()
+    }
+}
+
+/// The status of a stay, as that of a reservation with one room.
+fn status(stay: &Value) -> &str {
+    match stay["status"].as_str().unwrap_or_default() {
+        "expected" => "confirmed",
+        "in_house" => "checked_in",
+        "departed" => "checked_out",
+        other => other,
     }
 }
 
@@ -84,5 +103,22 @@ mod tests {
         let sheet = Sheet::read(&text).unwrap();
         let read = |column| restored(&sheet.rows[0].1[sheet.position(column, &Mapping::new()).unwrap()]);
         assert_eq!(["reference", "name", "phone"].map(read), ["-7", "a;=1+1", "+43 1 234567"]);
+    }
+
+    #[test]
+    fn each_row_has_the_status_of_its_room_and_payments_go_to_those_that_take_place() {
+        let stays =
+            ["no_show", "departed", "expected"].map(|of| json!({"status": of, "total": {"amount": 200}}));
+        let mut file = Vec::new();
+        let mut rows = Rows::new(&mut file, Currency::EUR).unwrap();
+        rows.add(&json!({"reference": "7", "stays": stays, "payments": [{"amount": 300}]})).unwrap();
+        rows.finish().unwrap();
+        let sheet = Sheet::read(&String::from_utf8(file).unwrap()).unwrap();
+        let read = |column| {
+            let position = sheet.position(column, &Mapping::new()).unwrap();
+            [0, 1, 2].map(|row| sheet.rows[row].1[position].to_string())
+        };
+        assert_eq!(read("status"), ["no_show", "checked_out", "confirmed"]);
+        assert_eq!(read("paid"), ["0.00", "2.00", "1.00"]);
     }
 }

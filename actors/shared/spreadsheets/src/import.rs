@@ -1,6 +1,8 @@
 //! Imports the reservations of a file: checks all rows, and then records them.
 
-use contracts::reservations::{PreviewRecording, RECORDED_MAX, RecordOutcome, RecordReservations, Refusal};
+use contracts::reservations::{
+    ListCompanies, PreviewRecording, RECORDED_MAX, RecordOutcome, RecordReservations, Refusal,
+};
 use domain::Hotel;
 use group::{Call, Client, Failure};
 
@@ -51,11 +53,17 @@ pub async fn run(
         return Ok(summary);
     }
     let positions = COLUMNS.map(|column| (column.name, sheet.position(column.name, mapping)));
-    let mut rows = Vec::new();
+    let (mut rows, mut companies) = (Vec::new(), Vec::new());
+    // Only a file that names a company needs the right to read them.
+    if let Some(column) = sheet.position("company", mapping)
+        && sheet.rows.iter().any(|(_, values)| !values[column].is_empty())
+    {
+        companies = client.call(call, ListCompanies { hotel: hotel.id }).await?;
+    }
     for (line, values) in &sheet.rows {
         let values: Vec<_> = values.iter().map(|value| crate::formula::restored(value)).collect();
         let position = |column: &str| positions.iter().find(|(name, _)| *name == column)?.1;
-        match row::read(*line, |column| position(column).map_or("", |position| &values[position]), hotel) {
+        match row::read(*line, |column| position(column).map_or("", |at| &values[at]), hotel, &companies) {
             Ok(reservation) => rows.push((*line, reservation)),
             Err(error) => summary.errors.push(error),
         }

@@ -1,10 +1,10 @@
 //! A row of an import: one reservation of one room.
 
 use contracts::reservations::{
-    ExternalDetails, ExternalReservation, ExternalStatus, ExternalStay, Guest, InvalidField, Source,
+    Company, ExternalDetails, ExternalReservation, ExternalStatus, ExternalStay, Guest, InvalidField, Source,
 };
 use contracts::users::{check_email, check_name};
-use domain::{Currency, Date, Hotel, RoomType, StayDates};
+use domain::{CompanyId, Currency, Date, Hotel, RoomType, StayDates};
 
 use crate::{LineError, minor_digits};
 
@@ -16,7 +16,7 @@ pub struct Column {
 }
 
 /// The columns that are read. Others are ignored. `docs/front-desk.md` describes them.
-pub const COLUMNS: [Column; 15] = {
+pub const COLUMNS: [Column; 16] = {
     const fn column(name: &'static str, is_required: bool) -> Column {
         Column { name, is_required }
     }
@@ -36,6 +36,7 @@ pub const COLUMNS: [Column; 15] = {
         column("paid", false),
         column("source", false),
         column("room", false),
+        column("company", false),
     ]
 };
 
@@ -49,6 +50,7 @@ pub(crate) fn read<'a>(
     line: u64,
     value: impl Fn(&str) -> &'a str,
     hotel: &Hotel,
+    companies: &[Company],
 ) -> Result<ExternalReservation, LineError> {
     let wrong = |column: &'static str, why: &str| LineError::new(line, column, why);
     if let Some(column) = COLUMNS.iter().find(|column| column.is_required && value(column.name).is_empty()) {
@@ -90,6 +92,8 @@ pub(crate) fn read<'a>(
         .map_err(|why| wrong("email", &wording::for_developers(&why)))?;
     let phone = optional("phone")
         .map(|phone| domain::phone::parse(phone).ok_or_else(|| wrong("phone", "not a phone number")));
+    let company = optional("company").map(|name| company(companies, name)).transpose();
+    let company = company.map_err(|why| wrong("company", &why))?;
     Ok(ExternalReservation {
         source: Source::Import {
             id: value("reference").to_owned(),
@@ -114,7 +118,7 @@ pub(crate) fn read<'a>(
             guest_name: None,
         }],
         paid,
-        details: ExternalDetails { is_day_use, ..ExternalDetails::default() },
+        details: ExternalDetails { is_day_use, company, ..ExternalDetails::default() },
     })
 }
 
@@ -125,6 +129,19 @@ pub(crate) fn room_type<'a>(hotel: &'a Hotel, wanted: &str) -> Option<&'a RoomTy
             || known.reference.as_deref() == Some(wanted)
             || wanted.parse() == Ok(known.id)
     })
+}
+
+/// The one company with this name or id.
+fn company(companies: &[Company], wanted: &str) -> Result<CompanyId, String> {
+    let name = wanted.to_lowercase();
+    let mut found = companies
+        .iter()
+        .filter(|known| known.details.name.to_lowercase() == name || wanted.parse() == Ok(known.id));
+    match (found.next(), found.next()) {
+        (Some(only), None) => Ok(only.id),
+        (Some(_), Some(_)) => Err(format!("several companies are called `{wanted}`; enter the id of one")),
+        (None, _) => Err(format!("the hotel has no company `{wanted}`; add it first")),
+    }
 }
 
 /// The column that a refusal of `reservations` is about.
@@ -169,9 +186,9 @@ fn amount(text: &str, currency: Currency) -> Option<i64> {
 fn status(text: &str) -> Option<ExternalStatus> {
     let letters: String = text.chars().filter(char::is_ascii_alphabetic).collect();
     Some(match letters.to_ascii_lowercase().as_str() {
-        "confirmed" => ExternalStatus::Confirmed,
+        "confirmed" | "expected" => ExternalStatus::Confirmed,
         "checkedin" | "checkin" | "inhouse" => ExternalStatus::CheckedIn,
-        "checkedout" | "checkout" => ExternalStatus::CheckedOut,
+        "checkedout" | "checkout" | "departed" => ExternalStatus::CheckedOut,
         "cancelled" | "canceled" => ExternalStatus::Cancelled,
         "noshow" => ExternalStatus::NoShow,
         _ => return None,

@@ -2,30 +2,30 @@
 //! marked as overbooked, and the hotel is mailed. Guests get no mail, because the other system has confirmed their booking.
 
 mod details;
+pub(crate) mod moved;
 mod quote;
 pub(crate) mod rights;
 
 use contracts::reservations::{
-    BookingNumber, CancelledBy, ExternalReservation, ExternalReview, ExternalStatus, FeeKind, FolioItem,
+    BookingNumber, CancelledBy, CompanyRefusal, ExternalReservation, ExternalStatus, FeeKind, FolioItem,
     Hold, InvalidField, NUMBERED_ROOMS_MAX, Owner, Quote, RECORDED_MAX, RecordOutcome, RecordReservations,
     Recorded, Refusal, Reservation, Room, Settlement, Source, State, Status, StayChange, StayState,
     TimelineEntry, TimelineEvent,
 };
-use contracts::{scope, staff_may};
+use contracts::scope;
 use domain::text::lower_case;
-use domain::{Date, Hotel, HotelId, InvoiceId, ReservationId};
+use domain::{Date, Hotel, HotelId, ReservationId};
 use group::{Turn, View};
 use protocol::{Principal, codec};
 
 use self::quote::Priced;
 use super::change::{pending, terms};
 use super::dues::collect;
-use super::stay::accept_review;
 use super::{author, find, list_for_owner, list_for_staff, record, save};
 use crate::folio::refund::refund_overpayment;
 use crate::folio::{self, Posting};
 use crate::inventory::taken::{self, Taken};
-use crate::state::{BY_EXTERNAL_ID, BY_HOTEL, BY_NUMBER, HOTELS, RESERVATIONS, ROOMS};
+use crate::state::{BY_EXTERNAL_ID, BY_HOTEL, BY_NUMBER, COMPANIES, HOTELS, RESERVATIONS, ROOMS};
 use crate::{Effect, Occasion, Recipient, Reservations, access, clock, hotel, zone};
 
 pub(crate) fn record_reservations(
@@ -48,6 +48,10 @@ pub(crate) fn record_all(
     for (index, external) in (0..).zip(&request.reservations) {
         let quote = quote::checked(external, &hotel, &zone, zone::today(&zone, now));
         quotes.push(quote.map_err(|why| Refusal::InvalidItem { index, why })?);
+    }
+    let mut companies = request.reservations.iter().filter_map(|external| external.details.company);
+    if !companies.all(|company| turn.has(&COMPANIES, &(hotel.id, company))) {
+        return Err(CompanyRefusal::Unknown.into());
     }
     // No writes above this line, no refusals below it.
     let names_rooms =
@@ -96,9 +100,7 @@ pub(crate) fn preview(
 fn check(caller: &Principal, request: &RecordReservations) -> Result<(), Refusal> {
     let is_import =
         request.reservations.iter().any(|external| matches!(external.source, Source::Import { .. }));
-    // The export of a hotel also has the reservations of portals.
-    let needs_import = is_import || staff_may(caller, request.hotel, scope::IMPORTS_WRITE);
-    let needed = if needs_import { scope::IMPORTS_WRITE } else { scope::CHANNEL_WRITE };
+    let needed = if is_import { scope::IMPORTS_WRITE } else { scope::CHANNEL_WRITE };
     access::require(caller, request.hotel, needed)?;
     if request.reservations.len() > RECORDED_MAX {
         return Err(Refusal::Invalid(InvalidField::TooManyReservations { max: RECORDED_MAX as u32 }));
@@ -112,8 +114,8 @@ pub(crate) fn key(hotel: HotelId, source: &Source) -> (HotelId, u128) {
     (hotel, codec::hash128(&[&codec::hash128(&[channel.as_bytes()]).to_be_bytes(), id.as_bytes()]))
 }
 
-/// The start of a key in [`BY_NUMBER`], if an import's id is a booking number: the export of this very store is imported. A booking
-/// with many rooms is exported in parts, whose ids continue after a slash.
+/// The start of a key in [`BY_NUMBER`], if an import's id is a booking number: the export of this very store is imported. The ids of
+/// the rows of further rooms continue after a slash.
 fn own_number(source: &Source) -> Option<(u64,)> {
     let Source::Import { id, .. } = source else { return None };
     Some((id.split('/').next()?.parse::<BookingNumber>().ok()?.0,))
@@ -164,11 +166,6 @@ impl Recorder<'_> {
             self.revise(turn, &mut reservation, external, priced.quote);
         } else {
             turn.put(&BY_EXTERNAL_ID, &key, &reservation.id);
-            for (number, registration) in (1..=u16::MAX).zip(external.details.registrations) {
-                if let Some(registration) = registration {
-                    super::guest::register::entries::put(turn, &mut reservation, number, registration);
-                }
-            }
         }
         let after = taken::of_reservation(&reservation);
         taken::exchange(turn, &reservation, &before, &after, now);
@@ -194,7 +191,7 @@ impl Recorder<'_> {
         let hold = Hold {
             quote: priced.quote.clone(),
             guest: external.guest.clone(),
-            requests: details.requests.clone(),
+            requests: None,
             reference: external.source.external_id().map(|(_, id)| id.to_owned()),
             admission: None,
             details: details::of_guest(external),
@@ -202,8 +199,7 @@ impl Recorder<'_> {
             has_verified_account: false,
             return_url: None,
         };
-        let kept = details.id.filter(|id| id.slot() == self.hotel.id.slot() && !turn.has(&RESERVATIONS, id));
-        let id = kept.unwrap_or_else(|| ReservationId(turn.fresh_id(self.hotel.id.slot())));
+        let id = ReservationId(turn.fresh_id(self.hotel.id.slot()));
         let entry = TimelineEntry { at: booked_at, event: TimelineEvent::Held, by: None, stay: None };
         let held = Reservation::held(id, Owner::Hotel(self.hotel.id), hold, entry, now);
         // Saving it makes the first version.
@@ -211,25 +207,23 @@ impl Recorder<'_> {
             version: 0,
             state: State::Confirmed,
             source: external.source.clone(),
-            notes: details.notes.clone(),
             is_day_use: details.is_day_use,
             ..held
         };
-        for (index, (stay, wanted)) in reservation.stays.iter_mut().zip(&external.stays).enumerate() {
-            let named = |number: &String, room_type| {
-                let number = lower_case(number);
-                let is_it = |room: &&Room| room.room_type == room_type && lower_case(&room.number) == number;
-                Some(self.rooms.iter().find(is_it)?.id)
-            };
-            let (numbers, types) = (details.night_rooms.get(index), details.night_room_types.get(index));
-            for (nth, night) in stay.nights.iter_mut().enumerate() {
-                night.upgrade =
-                    types.and_then(|types| types.get(nth).copied()).filter(|other| *other != night.room_type);
-                let mut numbers =
-                    numbers.and_then(|numbers| numbers.get(nth)).into_iter().chain(&wanted.room);
-                night.room = numbers.find_map(|number| named(number, night.occupied_type()));
+        for (stay, wanted) in reservation.stays.iter_mut().zip(&external.stays) {
+            let number = wanted.room.as_deref().map(lower_case);
+            let is_it =
+                |room: &&Room| room.room_type == wanted.room_type && Some(lower_case(&room.number)) == number;
+            let room = self.rooms.iter().find(is_it).map(|room| room.id);
+            stay.nights.iter_mut().for_each(|night| night.room = room);
+            stay.is_room_locked = room.is_some();
+        }
+        if let Some(company) = details.company.and_then(|id| turn.get(&COMPANIES, &(self.hotel.id, id))) {
+            reservation.company = Some(company.id);
+            reservation.commission = company.details.commission_percent;
+            if external.paid == 0 {
+                reservation.folio.routing = company.details.pays.routing(company.id);
             }
-            stay.is_room_locked = stay.last_night().room.is_some();
         }
         record(&mut reservation, booked_at, TimelineEvent::PayAtHotel);
         record(&mut reservation, booked_at, TimelineEvent::Confirmed);
@@ -271,24 +265,11 @@ impl Recorder<'_> {
                 reservation.stays.iter_mut().for_each(|stay| stay.state = state);
             }
         }
-        let mut positions = Vec::new();
         for charge in &priced.charges {
-            let position = details::post(posting, &mut reservation.folio, charge, author(turn), &positions);
-            positions.push(position);
+            let by = author(turn).filter(|_| charge.item.is_incidental());
+            posting.charge(&mut reservation.folio, charge.clone(), by);
         }
-        for invoice in &details.invoices {
-            let id = InvoiceId(turn.fresh_id(self.hotel.id.slot()));
-            reservation.invoices.push(details::invoiced(&reservation, invoice, id, &positions));
-        }
-        if details.payments.is_empty() {
-            posting.paid_elsewhere(&mut reservation.folio, paid);
-        }
-        for payment in &details.payments {
-            posting.charge(&mut reservation.folio, payment.clone(), None);
-        }
-        if let Some(ExternalReview { content, written_at }) = details.review.clone() {
-            accept_review::send(turn, &mut reservation, content, written_at.min(now));
-        }
+        posting.paid_elsewhere(&mut reservation.folio, paid);
         reservation
     }
 

@@ -44,7 +44,7 @@ pub(super) fn checked(
     }
     check_guest_name(Some(&external.guest.name), true)
         .map_err(|_| InvalidField::GuestName { chars_max: 120 })?;
-    details::check(external, hotel, today)?;
+    details::check(external)?;
     if !(1..=PARTS_MAX).contains(&external.stays.len()) {
         return Err(InvalidField::TooManyParts { max: PARTS_MAX as u32 });
     }
@@ -73,7 +73,7 @@ pub(super) fn checked(
     if is_past && quote.stay.check_in() > today {
         return Err(InvalidField::NotArrived);
     }
-    Ok(Priced { quote: quote.with_extras(external.details.extras.clone()), charges })
+    Ok(Priced { quote, charges })
 }
 
 fn of_stay(stay: &ExternalStay, hotel: &Hotel, zone: &TimeZone) -> Result<Quote, InvalidField> {

@@ -2,36 +2,65 @@
 
 use api_types::scope;
 use contracts::reservations::{
-    BeginExport, GetInvoice, GetRegistrations, ImportInvoices, InvoiceOriginal, InvoiceStatus, ListBy,
-    ListInvoices, ListReservations, ListRooms, PreviewRecording, RecordOutcome, RecordReservations,
-    merge_pages,
+    BeginExport, ExportRecords, GetInvoice, GetManagedHotel, GetRegistrations, ImportInvoices, ImportRecords,
+    InvoiceOriginal, InvoiceStatus, ListBy, ListCompanies, ListInvoices, ListReservations, ListRooms,
+    MovedRecord, merge_pages,
 };
+use contracts::search::ReviewStatus;
 use data_encoding::BASE64;
-use edge::{ApiError, Cursor, Json, JsonLines, Limit, NoContent, Page, SignedIn};
+use edge::{ApiError, Cursor, Json, JsonLines, Limit, NoContent, Page, SignedIn, Unread};
 use poem_openapi::param::{Path, Query as Parameter};
 use poem_openapi::types::ToJSON;
-use poem_openapi::{Object, OpenApi};
+use poem_openapi::{Enum, Object, OpenApi};
 use protocol::codec;
+use serde::de::DeserializeOwned;
 
 use super::record::ReservationRecord;
 use crate::rest::{Shared, Tag};
 
+/// The paths that take bodies of [`IMPORT_BYTES_MAX`].
+pub const IMPORT_PATHS: [&str; 2] =
+    ["/v1/properties/:hotel_id/export/records", "/v1/properties/:hotel_id/export/invoices"];
+/// An invoice for 1,000 stays, or the folio of 50 rooms, exceeds the usual limit.
+pub const IMPORT_BYTES_MAX: usize = 16 << 20;
+
 pub(in crate::rest) struct Api(pub Shared);
 
-/// Reservations of an export.
-#[derive(Object)]
-struct ReservationRecords {
-    /// They are recorded all or none.
-    #[oai(validator(min_items = 1, max_items = 200))]
-    items: Vec<ReservationRecord>,
+/// The kind of a record in an export. A `reservation` can be an open option.
+#[derive(Debug, Clone, Copy, Enum)]
+#[oai(rename_all = "snake_case")]
+enum OriginalRecordKind {
+    Company,
+    Guest,
+    Block,
+    Reservation,
+    AccountEntry,
 }
 
-/// The result of importing reservations of an export.
+/// A record of a property, in the form that an import takes over.
+#[derive(Object)]
+struct OriginalRecord {
+    /// Its kind.
+    kind: OriginalRecordKind,
+    /// Its stored form, in Base64.
+    #[oai(validator(max_length = 16000000))]
+    original: String,
+}
+
+/// Records of an export.
+#[derive(Object)]
+struct OriginalRecords {
+    /// In the order of the export. They are imported all or none.
+    #[oai(validator(min_items = 1, max_items = 100))]
+    items: Vec<OriginalRecord>,
+}
+
+/// The result of importing records of an export.
 #[derive(Debug, Object)]
-struct ReservationRecordsResult {
-    /// The number of reservations that are new, or have a higher revision.
+struct OriginalRecordsResult {
+    /// The number of records that are new.
     created: u32,
-    /// The number of reservations that are known.
+    /// The number of records that were here already.
     unchanged: u32,
 }
 
@@ -42,7 +71,7 @@ struct InvoiceRecord {
     #[oai(validator(max_length = 100))]
     number: String,
     /// The bytes from which its hash, PDF and XML are made, in Base64.
-    #[oai(validator(max_length = 1000000))]
+    #[oai(validator(max_length = 16000000))]
     original: String,
 }
 
@@ -125,66 +154,81 @@ impl Api {
         };
         let (found, next) = merge_pages(vec![self.0.call(&call, request).await?], limit.0.get());
         let rooms = self.0.call(&call, ListRooms { hotel: hotel.id }).await?;
-        let mut items = Vec::new();
+        let (mut items, mut companies) = (Vec::new(), Vec::new());
+        if found.iter().any(|found| found.company.is_some()) {
+            companies = self.0.call(&call, ListCompanies { hotel: hotel.id }).await?;
+        }
         for found in &found {
             let review = if found.review.is_some() { self.0.review_of(found.id).await? } else { None };
             let mut register = Vec::new();
             if found.stays.iter().any(|stay| stay.registered_people > 0) {
                 register = self.0.call(&call, GetRegistrations { reservation: found.id }).await?;
             }
-            items.extend(ReservationRecord::of(found, &hotel, &rooms, review, &register));
+            items.push(ReservationRecord::of(found, &hotel, &rooms, &companies, review, &register));
         }
         Ok(Json(Page::new(items, next.map(|next| cursors.encode(&list, &next)))))
     }
 
-    /// Import the reservations of an export
+    /// Export records
     ///
-    /// For managers. No mail is sent and nothing is charged. Repeating it changes nothing.
-    #[oai(
-        path = "/properties/:hotel_id/export/reservations",
-        method = "post",
-        operation_id = "importReservationRecords"
-    )]
+    /// Companies, guests, blocks, reservations with open options, and the entries of companies' accounts, in this order and in the form
+    /// that an import takes over. A page can be short and still have a next one. The first page needs a recent sign-in, and is in the
+    /// security log.
+    #[oai(path = "/properties/:hotel_id/export/records", method = "get", operation_id = "exportRecords")]
+    async fn records(
+        &self,
+        #[oai(scope = "scope::EXPORTS_READ")] caller: SignedIn,
+        /// The property
+        hotel_id: Path<String>,
+        limit: Parameter<Limit>,
+        cursor: Parameter<Option<Cursor>>,
+    ) -> Result<Json<Page<OriginalRecord>>, ApiError> {
+        let (hotel, cursors) = (api_types::id_in_path(&hotel_id)?, self.0.cursors.of(&caller));
+        let (call, list) = (caller.call(), ("exportRecords", hotel));
+        if cursor.0.is_none() {
+            self.0.call(&call, BeginExport { hotel }).await?;
+        }
+        let after = cursors.decode(&list, cursor.0)?;
+        let page = self.0.call(&call, ExportRecords { hotel, after, limit: limit.0.get() as u32 }).await?;
+        let mut items = Vec::new();
+        for mut original in page.items {
+            if let MovedRecord::Reservation(moved) = &mut original.record
+                && moved.reservation.review.is_some()
+            {
+                let review = self.0.review_of(moved.reservation.id).await?;
+                let review = review.filter(|review| !matches!(review.status, ReviewStatus::Rejected { .. }));
+                moved.review = review.map(|review| (review.content, review.written_at));
+            }
+            let kind = match original.record {
+                MovedRecord::Company(_) => OriginalRecordKind::Company,
+                MovedRecord::Guest(_) => OriginalRecordKind::Guest,
+                MovedRecord::Block(_) => OriginalRecordKind::Block,
+                MovedRecord::Reservation(_) => OriginalRecordKind::Reservation,
+                MovedRecord::AccountEntry(_) => OriginalRecordKind::AccountEntry,
+            };
+            items.push(OriginalRecord { kind, original: BASE64.encode(&codec::encode(&original)) });
+        }
+        Ok(Json(Page::new(items, page.next.map(|next| cursors.encode(&list, &next)))))
+    }
+
+    /// Import the records of an export
+    ///
+    /// For managers of the same property on another server, after its rooms. The entries of accounts come after the invoices. Records
+    /// keep their ids. No mail is sent and nothing is charged. Repeating it changes nothing. The body can have 16 MiB.
+    #[oai(path = "/properties/:hotel_id/export/records", method = "post", operation_id = "importRecords")]
     async fn import(
         &self,
         #[oai(scope = "scope::IMPORTS_WRITE")] caller: SignedIn,
         /// The property
         hotel_id: Path<String>,
-        /// If true, they are only checked
-        #[oai(default)]
-        dry_run: Parameter<bool>,
-        records: Json<ReservationRecords>,
-    ) -> Result<Json<ReservationRecordsResult>, ApiError> {
-        let (call, ReservationRecords { items }) = (caller.call(), records.0);
-        let hotel = self.0.hotel(&call, api_types::id_in_path(&hotel_id)?).await?;
-        let reservations = items
-            .into_iter()
-            .enumerate()
-            .map(|(nth, item)| item.into_contract(&format!("/items/{nth}"), &hotel));
-        let record = RecordReservations {
-            hotel: hotel.id,
-            reservations: reservations.collect::<Result<_, _>>()?,
-            expect: None,
-        };
-        let mut result = ReservationRecordsResult { created: 0, unchanged: 0 };
-        for (nth, outcome) in
-            self.0.call(&call, PreviewRecording { record: record.clone() }).await?.into_iter().enumerate()
-        {
-            match outcome.map_err(|why| {
-                let field = api_types::refused_field(format!("/items/{nth}"), &why);
-                edge::Problem::new(&edge::problem_types::UNPROCESSABLE).fields([field])
-            })? {
-                RecordOutcome::Created | RecordOutcome::Updated => result.created += 1,
-                RecordOutcome::Unchanged => result.unchanged += 1,
-            }
-        }
-        if !dry_run.0 {
-            result = api_types::first_value(&self.0.client, &call, hotel.id.slot(), result).await?;
-        }
-        if !dry_run.0 && result.created > 0 {
-            self.0.call(&call, record).await?;
-        }
-        Ok(Json(result))
+        records: Unread<OriginalRecords>,
+    ) -> Result<Json<OriginalRecordsResult>, ApiError> {
+        let hotel = api_types::id_in_path(&hotel_id)?;
+        // Only bytes from the hotel's staff are read.
+        self.0.call(&caller.call(), GetManagedHotel { hotel }).await?;
+        let originals = decoded(records.read().await?.items.into_iter().map(|item| item.original))?;
+        let imported = self.0.call(&caller.call(), ImportRecords { hotel, originals }).await?;
+        Ok(Json(OriginalRecordsResult { created: imported.created, unchanged: imported.unchanged }))
     }
 
     /// Export invoices
@@ -237,6 +281,7 @@ impl Api {
     /// Import the invoices of an export
     ///
     /// For managers, after the reservations. Each must be unchanged, and follow the property's last one. Repeating it changes nothing.
+    /// The body can have 16 MiB.
     #[oai(
         path = "/properties/:hotel_id/export/invoices",
         method = "post",
@@ -247,20 +292,24 @@ impl Api {
         #[oai(scope = "scope::IMPORTS_WRITE")] caller: SignedIn,
         /// The property
         hotel_id: Path<String>,
-        records: Json<InvoiceRecords>,
+        records: Unread<InvoiceRecords>,
     ) -> Result<NoContent, ApiError> {
         let hotel = api_types::id_in_path(&hotel_id)?;
-        // Only bytes from the hotel's staff are decoded.
-        self.0.call(&caller.call(), contracts::reservations::GetManagedHotel { hotel }).await?;
-        let read = |(nth, record): (usize, &InvoiceRecord)| {
-            let original =
-                BASE64.decode(record.original.as_bytes()).ok().and_then(|bytes| codec::decode(&bytes).ok());
-            original.ok_or_else(|| {
-                ApiError::unprocessable(format!("/items/{nth}/original"), "not a document of an export")
-            })
-        };
-        let originals = records.0.items.iter().enumerate().map(read).collect::<Result<_, _>>()?;
+        // Only bytes from the hotel's staff are read.
+        self.0.call(&caller.call(), GetManagedHotel { hotel }).await?;
+        let originals = decoded(records.read().await?.items.into_iter().map(|item| item.original))?;
         self.0.call(&caller.call(), ImportInvoices { hotel, originals }).await?;
         Ok(NoContent)
     }
+}
+
+/// Reads the `original` of each item.
+fn decoded<T: DeserializeOwned>(originals: impl Iterator<Item = String>) -> Result<Vec<T>, ApiError> {
+    let read = |(nth, text): (usize, String)| {
+        let original = BASE64.decode(text.as_bytes()).ok().and_then(|bytes| codec::decode(&bytes).ok());
+        original.ok_or_else(|| {
+            ApiError::unprocessable(format!("/items/{nth}/original"), "not an original of an export")
+        })
+    };
+    originals.enumerate().map(read).collect()
 }

@@ -292,8 +292,9 @@ impl Api {
     /// Import reservations
     ///
     /// For managers. Each row is one room, with the columns `reference`, `check_in`, `check_out`, `room_type`, `adults`, `total` and
-    /// `status`, and optionally `children`, `name`, `email`, `phone`, `country`, `paid`, `source` and `room`. No mail is sent and
-    /// nothing is charged. A file with an error changes nothing, and neither does a second run.
+    /// `status`, and optionally `children`, `name`, `email`, `phone`, `country`, `paid`, `source`, `room` and `company`. No mail is
+    /// sent and nothing is charged. A file with an error changes nothing, and neither does a second run. Naming a company also needs
+    /// `reservations:read`.
     #[oai(
         path = "/properties/:hotel_id/reservations/import",
         method = "post",

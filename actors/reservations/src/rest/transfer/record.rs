@@ -1,6 +1,5 @@
-//! A reservation in the export of a property. An import reads the same form, so it names room types, rate plans, rooms and extras.
+//! A reservation in the export of a property, for people and other programs. An import reads the original records instead.
 
-mod read;
 mod write;
 
 use api_types::{Money, Schema};
@@ -8,15 +7,16 @@ use contracts::reservations::Registration;
 use poem_openapi::{Enum, Object};
 
 use crate::rest::ReservationStatus;
+use crate::rest::reservation::stays::StayStatus;
 
 /// A reservation in an export. All amounts are in the property's currency; those of nights and lines are minor units.
 #[derive(Clone, Object)]
 #[oai(skip_serializing_if_is_none)]
 pub(in crate::rest) struct ReservationRecord {
-    /// `rsv_…`. An import keeps it, and with it the booking number.
+    /// `rsv_…`.
     #[oai(validator(max_length = 40))]
     id: Option<String>,
-    /// The booking number, or the id in the system that it came from. A second import skips the references that it knows.
+    /// The booking number, or the id in the system that it came from.
     #[oai(validator(min_length = 1, max_length = 100))]
     reference: String,
     /// Where it was booked.
@@ -33,14 +33,17 @@ pub(in crate::rest) struct ReservationRecord {
     created_at: edge::Instant,
     /// The guest.
     guest: RecordGuest,
+    /// The name of the company that has booked.
+    #[oai(validator(min_length = 1, max_length = 200))]
+    company_name: Option<String>,
     /// Special requests of the guest.
     #[oai(validator(max_length = 1000))]
     requests: Option<String>,
     /// The planned time of arrival.
     #[oai(validator(max_length = 5))]
     arrival_time: Option<String>,
-    /// One for each room. A booking with more rooms is exported in parts.
-    #[oai(validator(min_items = 1, max_items = 10))]
+    /// One for each room. Those that were cancelled alone come last.
+    #[oai(validator(min_items = 1, max_items = 500))]
     stays: Vec<RecordStay>,
     /// The charges besides the nights.
     #[oai(validator(max_items = 1000))]
@@ -48,10 +51,10 @@ pub(in crate::rest) struct ReservationRecord {
     /// The extras that were booked with the stay. Their charges are among `charges`.
     #[oai(validator(max_items = 100))]
     extras: Option<Vec<RecordExtra>>,
-    /// Payments and refunds. They cannot be refunded after an import, because the bank's records stay behind.
+    /// Payments and refunds.
     #[oai(validator(max_items = 2000))]
     payments: Vec<RecordPayment>,
-    /// Its valid invoices, whose charges an import does not let staff invoice again.
+    /// Its valid invoices, without those of companies.
     #[oai(validator(max_items = 100))]
     invoices: Option<Vec<RecordInvoice>>,
     /// The notes of staff.
@@ -79,11 +82,11 @@ struct RecordExtra {
     #[oai(validator(minimum(value = "1"), maximum(value = "60")))]
     charge_count: u8,
     /// For a compulsory charge: the position of its room in `stays`, from 0.
-    #[oai(validator(maximum(value = "9")), skip_serializing_if_is_none)]
+    #[oai(validator(maximum(value = "499")), skip_serializing_if_is_none)]
     stay_index: Option<u16>,
 }
 
-/// A review in an export. After an import it waits for an operator's decision.
+/// A review in an export.
 #[derive(Clone, Object)]
 struct RecordReview {
     /// From 1 to 10.
@@ -127,6 +130,8 @@ struct RecordGuest {
 #[derive(Clone, Object)]
 #[oai(skip_serializing_if_is_none)]
 struct RecordStay {
+    /// Its own status.
+    status: StayStatus,
     /// The name of the room type that is booked.
     #[oai(validator(max_length = 80))]
     room_type_name: String,
@@ -144,7 +149,7 @@ struct RecordStay {
     night_room_type_names: Option<Vec<String>>,
     /// The date of arrival.
     check_in: edge::Date,
-    /// The date of departure; that of the arrival for a day use.
+    /// The date of departure: as booked, unless the guests have left early. That of the arrival for a day use.
     check_out: edge::Date,
     /// The number of adults.
     #[oai(validator(minimum(value = "0"), maximum(value = "1000")))]
@@ -158,7 +163,7 @@ struct RecordStay {
     /// The price of each night, without the taxes that are added.
     #[oai(validator(max_items = 60, minimum(value = "0"), maximum(value = "1000000000000")))]
     night_amounts: Vec<i64>,
-    /// The price of all nights, with all taxes other than those that are paid at the hotel.
+    /// The price of all nights, with all taxes other than those that are paid at the hotel. A room that was cancelled alone has no added taxes.
     total: Money,
     /// Its entry in the guest register.
     registration: Option<Schema<Registration>>,
@@ -196,7 +201,7 @@ struct RecordCharge {
     /// The taxes in `amount`.
     #[oai(validator(max_items = 15))]
     taxes: Vec<RecordTax>,
-    /// The `reference` with which it was posted. After an import, no caller can post it again.
+    /// The `reference` with which it was posted.
     #[oai(skip_serializing_if_is_none, validator(min_length = 1, max_length = 100))]
     reference: Option<String>,
 }

@@ -1,13 +1,10 @@
 //! Reservations that were made in another system: on a portal, or in the program that the hotel used before.
 
-use domain::{
-    BookedExtra, Date, HotelId, RatePlanId, ReservationId, RoomTypeId, StayDates, TaxAmount, TimeOfDay,
-};
+use domain::{CompanyId, Date, HotelId, RatePlanId, ReservationId, RoomTypeId, StayDates, TaxAmount};
 use protocol::{Request, Route, Timestamp};
 use serde::{Deserialize, Serialize};
 
-use super::{FolioItem, Guest, InvalidField, Note, Owner, Registration, Reservation};
-use crate::search::ReviewText;
+use super::{FolioItem, Guest, InvalidField, Owner, Reservation};
 
 /// The most reservations in one [`RecordReservations`].
 pub const RECORDED_MAX: usize = 200;
@@ -88,59 +85,18 @@ pub struct ExternalReservation {
     pub details: ExternalDetails,
 }
 
-/// The facts that only the export of a hotel has, and a day use.
+/// The facts that portals do not have.
 #[derive(Debug, Clone, Default, PartialEq, Eq, Serialize, Deserialize)]
 pub struct ExternalDetails {
-    /// The id on the server that exported it, from which its booking number follows. It is kept unless it is in use.
-    pub id: Option<ReservationId>,
     /// `None`: now.
     pub booked_at: Option<Timestamp>,
-    /// See [`GuestDetails::language`](super::GuestDetails::language).
-    pub language: String,
-    pub arrival: Option<TimeOfDay>,
-    pub requests: Option<String>,
-    pub notes: Vec<Note>,
-    /// For each stay, its entry in the guest register.
-    pub registrations: Vec<Option<Registration>>,
     /// The charges besides the nights. `None`: they are unknown, so the money of a cancellation is its fee, and a past stay that is
     /// paid has paid its tourist tax too.
     pub charges: Option<Vec<ExternalCharge>>,
     /// [`Reservation::is_day_use`](super::Reservation::is_day_use). Its stays have one night, whose total is the price of the day.
     pub is_day_use: bool,
-    /// For each stay, the number of its room on each night; empty unless it has changed rooms.
-    pub night_rooms: Vec<Vec<String>>,
-    /// For each stay, the room type that it occupies on each night; empty unless that is another than the booked one.
-    pub night_room_types: Vec<Vec<RoomTypeId>>,
-    pub invoices: Vec<ExternalInvoice>,
-    /// Their charges are among `charges`.
-    pub extras: Vec<BookedExtra>,
-    /// Lines of [`FolioItem::PaidElsewhere`]. Their sum is [`ExternalReservation::paid`]; empty if only that is known.
-    pub payments: Vec<ExternalCharge>,
-    pub review: Option<ExternalReview>,
-}
-
-/// A valid invoice of another server. Its charges cannot be invoiced again.
-#[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize)]
-pub struct ExternalInvoice {
-    pub number: String,
-    pub issued_on: Date,
-    /// The nights whose rooms are on it.
-    pub nights: Vec<Date>,
-    /// The nights whose tourist taxes are on it.
-    pub tax_nights: Vec<Date>,
-    /// Positions in [`ExternalDetails::charges`], from 0.
-    pub charges: Vec<u32>,
-    /// In minor units.
-    pub open: i64,
-    /// See [`Invoiced::is_on_account`](super::Invoiced::is_on_account).
-    pub is_on_account: bool,
-}
-
-/// The guest's review of a stay. Like a new one, it waits for an operator's decision.
-#[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize)]
-pub struct ExternalReview {
-    pub content: ReviewText,
-    pub written_at: Timestamp,
+    /// It gets its present commission. The charges go to its account only if nothing is paid: others were settled in the former system.
+    pub company: Option<CompanyId>,
 }
 
 /// A line of a folio other than a night.
@@ -151,9 +107,6 @@ pub struct ExternalCharge {
     /// In minor units, with its taxes.
     pub amount: i64,
     pub taxes: Vec<TaxAmount>,
-    /// See [`LineReference`](super::LineReference).
-    #[serde(default)]
-    pub reference: Option<String>,
 }
 
 /// The status of an [`ExternalReservation`]. Portals know the first two.

@@ -2,8 +2,8 @@
 
 use api_types::Money;
 use contracts::reservations::{
-    BookingNumber, FeeKind, FolioItem, FolioLine, Invoiced, Note, PARTS_MAX, PaymentKind, RegisterEntry,
-    Reservation, RoomStatus, Source, Stay,
+    BookingNumber, Company, FeeKind, FolioItem, FolioLine, Invoiced, Note, PaymentKind, RegisterEntry,
+    Reservation, RoomStatus, Source, Stay, StayStatus,
 };
 use contracts::search::{Review, ReviewStatus, ReviewText};
 use domain::pricing::allocate;
@@ -16,14 +16,14 @@ use super::{
 };
 
 impl ReservationRecord {
-    /// One for each ten rooms. The first has the money and the notes.
     pub(in crate::rest) fn of(
         found: &Reservation,
         hotel: &Hotel,
         rooms: &[RoomStatus],
+        companies: &[Company],
         review: Option<Review>,
         register: &[RegisterEntry],
-    ) -> Vec<Self> {
+    ) -> Self {
         let (guest, details) = (&found.guest, &found.details);
         let filled = |text: &String| Some(text.clone()).filter(|text| !text.is_empty());
         let reference = found
@@ -36,14 +36,15 @@ impl ReservationRecord {
             None
         };
         let standing = || found.folio.standing().map(|(_, line)| line);
-        let numbered = |one: &Stay| {
+        let numbered = |(one, status): (&Stay, StayStatus)| {
             let entry = register.iter().find(|entry| entry.stay == one.number);
             let registration = entry.map(|entry| entry.registration.clone().into());
-            Some((one.number, RecordStay { registration, ..stay(found, one, hotel, rooms)? }))
+            Some((one.number, RecordStay { registration, ..stay(found, one, status, hotel, rooms)? }))
         };
-        let (numbers, stays): (Vec<_>, Vec<_>) = found.stays.iter().filter_map(numbered).unzip();
+        let (numbers, stays): (Vec<_>, Vec<_>) = found.all_stays().filter_map(numbered).unzip();
         let extras = found.extras.iter().flat_map(BookedExtra::each_stay);
-        let whole = Self {
+        let company = companies.iter().find(|company| Some(company.id) == found.company);
+        Self {
             id: Some(found.id.to_string()),
             reference,
             source: found.source.name().to_owned(),
@@ -58,9 +59,10 @@ impl ReservationRecord {
                 language: filled(&details.language),
                 country: details.country.clone(),
             },
+            company_name: company.map(|company| company.details.name.clone()),
             requests: found.requests.clone(),
             arrival_time: details.arrival.map(|time| time.to_string()),
-            stays: Vec::new(),
+            stays,
             charges: standing().filter_map(charge).collect(),
             extras: Some(extras.filter_map(|booked| extra(booked, &numbers)).collect()),
             review: review
@@ -71,44 +73,36 @@ impl ReservationRecord {
                 found.open_invoices().into_iter().map(|(one, open)| invoice(found, one, open)).collect(),
             ),
             notes: found.notes.iter().map(note).collect(),
-        };
-        let part = |(index, stays): (usize, &[RecordStay])| match index {
-            0 => Self { stays: stays.to_vec(), ..whole.clone() },
-            _ => Self {
-                reference: format!("{}/{}", whole.reference, index + 1),
-                stays: stays.to_vec(),
-                id: None,
-                charges: Vec::new(),
-                extras: None,
-                review: None,
-                payments: Vec::new(),
-                invoices: None,
-                notes: Vec::new(),
-                ..whole.clone()
-            },
-        };
-        stays.chunks(PARTS_MAX).enumerate().map(part).collect()
+        }
     }
 }
 
-/// `None` for a room that the guests have left before its first night, while they have slept in another.
-fn stay(found: &Reservation, stay: &Stay, hotel: &Hotel, rooms: &[RoomStatus]) -> Option<RecordStay> {
-    let end = found.last_day();
-    let prices = |stay: &Stay| -> Vec<i64> {
-        stay.nights.iter().filter(|night| night.date < end).map(|night| night.price).collect()
-    };
-    let (night_prices, first_day) = (prices(stay), found.dates().check_in());
-    if night_prices.is_empty() && (end > first_day || stay.check_in() > first_day) {
-        return None;
+/// The price of a stay's nights: those that it keeps if it takes place, and otherwise those that were booked.
+fn total(found: &Reservation, stay: &Stay, status: StayStatus) -> i64 {
+    if !matches!(status, StayStatus::Cancelled | StayStatus::NoShow) {
+        return found.folio.nights_of(&[stay.number]).sum(FolioItem::is_in_room_price);
     }
-    let of_part = if found.status().takes_rooms() {
-        found.folio_of(found.part(stay.part_number)?).sum(FolioItem::is_in_room_price)
-    } else {
-        found.quote_of(found.part(stay.part_number)?).total
+    let price = |stay: &Stay| -> i64 { stay.nights.iter().map(|night| night.price).sum() };
+    let Some(part) = found.stay(stay.number).and_then(|own| found.part(own.part_number)) else {
+        return price(stay);
     };
-    let part: Vec<_> = found.stays.iter().filter(|other| other.part_number == stay.part_number).collect();
-    let weights: Vec<i64> = part.iter().map(|other| prices(other).iter().sum()).collect();
-    let mut totals = part.iter().zip(allocate(of_part, &weights, found.currency.rounding_increment()));
+    let weights: Vec<i64> = found.stays_of(part).map(price).collect();
+    let shares = allocate(found.quote_of(part).total, &weights, found.currency.rounding_increment());
+    let own = found.stays_of(part).zip(shares).find(|(other, _)| other.number == stay.number);
+    own.map_or(0, |(_, share)| share)
+}
+
+/// `None` if its room type was removed.
+fn stay(
+    found: &Reservation,
+    stay: &Stay,
+    status: StayStatus,
+    hotel: &Hotel,
+    rooms: &[RoomStatus],
+) -> Option<RecordStay> {
+    let end = if found.is_day_use { stay.check_in() } else { stay.leaves_on() };
+    let night_prices: Vec<i64> =
+        stay.nights.iter().filter(|night| night.date < end).map(|night| night.price).collect();
     let last = stay.nights[night_prices.len().saturating_sub(1)];
     let type_of = |id| hotel.room_types.iter().find(|known| known.id == id);
     let room_type = type_of(last.room_type)?;
@@ -120,6 +114,7 @@ fn stay(found: &Reservation, stay: &Stay, hotel: &Hotel, rooms: &[RoomStatus]) -
     let has_other_type = nights.iter().any(|night| night.occupied_type() != last.room_type);
     let type_names = nights.iter().map(|night| Some(type_of(night.occupied_type())?.name.clone()));
     Some(RecordStay {
+        status: status.into(),
         night_room_type_names: type_names.collect::<Option<_>>().filter(|_| has_other_type),
         night_room_numbers: has_moved
             .then(|| nights.iter().map(|night| number(night.room).unwrap_or_default()).collect()),
@@ -127,11 +122,11 @@ fn stay(found: &Reservation, stay: &Stay, hotel: &Hotel, rooms: &[RoomStatus]) -
         rate_plan_name: room_type.rate_plan(last.rate_plan).map(|plan| plan.name.clone()),
         room_number: number(last.room),
         check_in: api_types::date(stay.check_in()),
-        check_out: api_types::date(stay.check_out().min(end)),
+        check_out: api_types::date(end),
         adults: stay.adults,
         children: stay.children.clone(),
         guest_name: stay.guest_name.clone(),
-        total: Money::new(totals.find(|(other, _)| other.number == stay.number)?.1, found.currency),
+        total: Money::new(total(found, stay, status), found.currency),
         night_amounts: night_prices,
         registration: None,
     })
@@ -211,12 +206,11 @@ fn invoice(found: &Reservation, invoiced: &Invoiced, open: i64) -> RecordInvoice
     }
 }
 
-/// `numbers` has those of the exported stays. `None` for a compulsory charge of a room that is not in the first record: its lines are
-/// imported as items.
+/// `numbers` has those of the exported stays. `None` for a compulsory charge of another room.
 fn extra(booked: BookedExtra, numbers: &[u16]) -> Option<RecordExtra> {
     let BookedExtra { extra, quantity, from, charges, stays } = booked;
     let stay_index = match stays.first() {
-        Some((stay, _)) => Some(numbers.iter().take(PARTS_MAX).position(|number| number == stay)? as u16),
+        Some((stay, _)) => Some(numbers.iter().position(|number| number == stay)? as u16),
         None => None,
     };
     Some(RecordExtra {

@@ -1,0 +1,68 @@
+//! Writes a reservation of another server as it was there. `transfer` has checked it.
+
+use contracts::reservations::{BookingNumber, InvalidField, MovedReservation};
+use domain::Date;
+use group::Turn;
+
+use crate::booking::dues::collect;
+use crate::booking::guest::register;
+use crate::booking::stay::{accept_review, invite_to_review};
+use crate::booking::{list_for_owner, list_for_staff, write_linked};
+use crate::clock::HotelClock;
+use crate::hotel::limits::QUANTITY_MAX;
+use crate::inventory::taken::{self, Taken};
+use crate::state::{BY_BLOCK, BY_EXTERNAL_ID, BY_NUMBER, Timer};
+use crate::{Reservations, changes, guests, zone};
+
+/// `server_date` is the business date by the server's time. A refusal drops the writes of the turn.
+pub(crate) fn insert(
+    turn: &mut Turn<'_, Reservations>,
+    moved: MovedReservation,
+    server_date: Date,
+) -> Result<(), InvalidField> {
+    let MovedReservation { mut reservation, register: entries, review } = moved;
+    let (id, clock) = (reservation.id, HotelClock::of(turn, reservation.hotel));
+    let now = clock.now;
+    let today = zone::today(&zone::in_turn(turn, &reservation.time_zone), now);
+    for (stay, registration) in entries {
+        // The party may have become smaller since, and the hotel may ask for other details now.
+        register::check(&registration, QUANTITY_MAX, today)?;
+        register::entries::put(turn, &mut reservation, stay, registration);
+    }
+    if let Some((content, written_at)) = review {
+        content.check().map_err(|_| InvalidField::RecordChanged)?;
+        accept_review::send(turn, &mut reservation, content, written_at.min(now));
+    }
+    list_for_owner(turn, &reservation);
+    if let Some(expires_at) = reservation.hold_expires_at() {
+        turn.put(&BY_NUMBER, &(BookingNumber::from(id).0, id), &());
+        clock.schedule(turn, expires_at, id, Timer::ExpireOption(id));
+    } else {
+        list_for_staff(turn, &reservation);
+    }
+    if reservation.source.external_id().is_some() {
+        turn.put(&BY_EXTERNAL_ID, &super::key(reservation.hotel, &reservation.source), &id);
+    } else if reservation.was_confirmed() {
+        // Only timers that are still to come: the other server has fired the earlier ones.
+        collect::schedule(turn, &reservation, now);
+        register::schedule(turn, &reservation);
+        if invite_to_review::due_at(turn, &reservation) > now {
+            invite_to_review::schedule(turn, &reservation);
+        }
+    }
+    if let Some(block) = reservation.block {
+        turn.put(&BY_BLOCK, &(block, id), &());
+    }
+    let rooms = taken::of_reservation(&reservation);
+    taken::exchange(turn, &reservation, &Taken::new(), &rooms, now);
+    taken::mark_overbooked(turn, &rooms, server_date);
+    // Not `save`, which would make the importer the author of its history, and link its guests anew.
+    reservation.version = 0;
+    changes::next_version(turn, &mut reservation, now);
+    collect::update_request(turn, None, &mut reservation);
+    collect::update_balance(turn, None, &reservation);
+    let mut events = Vec::new();
+    guests::import::keep_links(turn, &mut reservation, now, &mut events);
+    write_linked(turn, None, reservation, events, now);
+    Ok(())
+}

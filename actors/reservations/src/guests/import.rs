@@ -1,0 +1,50 @@
+//! Takes over the records of guests from another server, and the links of reservations to them.
+
+use std::collections::BTreeSet;
+
+use contracts::events::Change;
+use contracts::reservations::{GuestRecord, InvalidField, Reservation};
+use group::Turn;
+use protocol::Timestamp;
+
+use super::{find, link, put};
+use crate::state::{GUEST_RESERVATIONS, GUESTS};
+use crate::{Reservations, clock, publish};
+
+/// Adds a record whose id is new.
+pub(crate) fn insert(turn: &mut Turn<'_, Reservations>, record: GuestRecord) -> Result<(), InvalidField> {
+    let (hotel, mut ids) = (record.hotel, BTreeSet::from([record.id]));
+    if !record.merged.iter().all(|id| ids.insert(*id) && find(turn, hotel, *id).is_none()) {
+        return Err(InvalidField::RecordConflict);
+    }
+    let (now, mut events) = (clock::now(turn, hotel), Vec::new());
+    put(turn, GuestRecord { version: 0, ..record }, now, &mut events);
+    publish::publish(turn, hotel, now, events);
+    Ok(())
+}
+
+/// Indexes the links that a new reservation brings along. If a record is missing, as when the guest booked during the export, the
+/// reservation is linked like any other.
+pub(crate) fn keep_links(
+    turn: &mut Turn<'_, Reservations>,
+    reservation: &mut Reservation,
+    now: Timestamp,
+    events: &mut Vec<Change>,
+) {
+    let rows = link::rows(reservation);
+    let is_picked = !reservation.was_confirmed() && reservation.erased_at.is_none();
+    let is_linked = reservation.was_confirmed() && reservation.erased_at.is_none();
+    let is_complete = (is_picked
+        || reservation.guest_id.is_some() == (is_linked && link::has_guest(reservation)))
+        && link::all_stays(reservation)
+            .all(|stay| stay.guest_id.is_some() == (is_linked && stay.guest_name.is_some()))
+        && rows.iter().all(|(guest, ..)| turn.has(&GUESTS, &(reservation.hotel, *guest)));
+    if is_complete {
+        for key in &rows {
+            turn.put(&GUEST_RESERVATIONS, key, &());
+        }
+    } else {
+        reservation.detach_guests();
+        link::update(turn, None, reservation, now, events);
+    }
+}

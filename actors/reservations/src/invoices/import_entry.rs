@@ -1,0 +1,115 @@
+//! Posts an entry of another server to a company's account. An invoice takes its charges in the same turn, and an entry brings its
+//! allocations to earlier ones only, so the account adds up after each entry.
+
+use contracts::reservations::InvalidField::{RecordChanged, RecordOutOfOrder};
+use contracts::reservations::{
+    AccountEntry, Allocation, CompanyInvoiced, InvalidField, Invoice, InvoiceContent, MovedEntry,
+};
+use domain::{CompanyId, Hotel};
+use group::Turn;
+
+use super::account::{item, mark_cancelled};
+use crate::Reservations;
+use crate::booking::{find, save};
+use crate::companies::ledger::Ledger;
+use crate::state::{ACCOUNT_ENTRIES, ENTRIES_BY_INVOICE, INVOICES, INVOICES_BY_CHANGE, LAST_ACCOUNT_ENTRY};
+
+/// Adds the next entry of one of the hotel's companies. A refusal drops the writes of the turn.
+pub(crate) fn insert(
+    turn: &mut Turn<'_, Reservations>,
+    hotel: &Hotel,
+    moved: MovedEntry,
+) -> Result<(), InvalidField> {
+    let MovedEntry { mut entry, business_date, folio_lines } = moved;
+    let (company, number) = (entry.company, entry.number);
+    let (last, date) = turn.get(&LAST_ACCOUNT_ENTRY, &company).unwrap_or((0, entry.date));
+    if number != last + 1 || entry.date < date {
+        return Err(RecordOutOfOrder);
+    }
+    let ledger = Ledger::of(turn, hotel, company).on(business_date);
+    let invoice = entry.document().map(|document| turn.get(&INVOICES, &document.id).ok_or(RecordOutOfOrder));
+    let invoice = invoice.transpose()?;
+    if let Some(Invoice { content, .. }) = &invoice {
+        require(content.hotel == hotel.id && is_entry_of(&entry, content))?;
+        require(!turn.has(&ENTRIES_BY_INVOICE, &content.id))?;
+        entry.item = item(content);
+        // The entry lists it from now on.
+        turn.remove(&INVOICES_BY_CHANGE, &(hotel.id, content.issued_at, content.sequence));
+    }
+    let allocations = std::mem::take(&mut entry.allocations);
+    entry.cancelled_by = None;
+    if let Some(cancelled) = entry.cancels {
+        let other = turn.get(&ACCOUNT_ENTRIES, &(company, cancelled)).ok_or(RecordChanged)?;
+        let named = invoice.as_ref().and_then(|note| note.content.cancels.as_ref());
+        require(other.cancels.or(other.cancelled_by).is_none() && other.document() == named)?;
+        require((-other.amount, other.currency) == (entry.amount, entry.currency))?;
+        if let Some((note, named)) = invoice.as_ref().zip(named) {
+            let issued = turn.get(&INVOICES, &named.id).ok_or(RecordOutOfOrder)?;
+            require(issued.content.bookings == note.content.bookings)?;
+            mark_cancelled(turn, ledger, &note.content, named.id);
+        }
+        ledger.cancel_by(turn, other, entry);
+        return Ok(());
+    }
+    match &invoice {
+        Some(invoice) => take_charges(turn, ledger, company, invoice, folio_lines)?,
+        None => require(entry.amount < 0)?,
+    }
+    for Allocation { entry: earlier, amount, .. } in allocations.into_iter().filter(|one| one.entry < number)
+    {
+        let mut other = turn.get(&ACCOUNT_ENTRIES, &(company, earlier)).ok_or(RecordChanged)?;
+        let (own_open, other_open) = (entry.open(), other.open());
+        require(own_open.signum() == -other_open.signum() && other.currency == entry.currency)?;
+        require((1..=own_open.abs().min(other_open.abs())).contains(&amount))?;
+        let invoice = entry.document().or(other.document()).cloned().ok_or(RecordChanged)?;
+        entry.allocations.push(Allocation { entry: earlier, invoice: invoice.clone(), amount });
+        other.allocations.push(Allocation { entry: number, invoice, amount });
+        ledger.store(turn, &mut other);
+    }
+    ledger.store(turn, &mut entry);
+    Ok(())
+}
+
+fn is_entry_of(entry: &AccountEntry, content: &InvoiceContent) -> bool {
+    let amount = if content.cancels.is_some() { -content.total } else { content.total };
+    content.subject.company() == Some(entry.company)
+        && content.total >= 0
+        && content.cancels.is_some() == entry.cancels.is_some()
+        && (amount, content.currency) == (entry.amount, entry.currency)
+}
+
+/// Notes an invoice on its reservations. Its lines must be charges of the company that are on no other, and add up to its total.
+fn take_charges(
+    turn: &mut Turn<'_, Reservations>,
+    ledger: Ledger,
+    company: CompanyId,
+    Invoice { content, recipient, .. }: &Invoice,
+    folio_lines: Vec<Vec<u32>>,
+) -> Result<(), InvalidField> {
+    require(!folio_lines.is_empty() && folio_lines.len() == content.bookings.len())?;
+    let mut total = 0i128;
+    for (booking, lines) in content.bookings.iter().zip(folio_lines) {
+        let found = find(turn, booking.reservation).filter(|found| found.hotel == content.hotel);
+        let mut reservation = found.ok_or(RecordOutOfOrder)?;
+        require(!lines.is_empty() && lines.is_sorted_by(|one, next| one < next))?;
+        for number in &lines {
+            let line = reservation.folio.line(*number).ok_or(RecordChanged)?;
+            require(line.payer.company() == Some(company) && reservation.invoice_of_line(*number).is_none())?;
+            total += i128::from(line.amount);
+        }
+        reservation.company_invoices.push(CompanyInvoiced {
+            company,
+            invoice: content.reference(),
+            lines,
+            credit_note: None,
+            is_anonymised: recipient.is_none(),
+            updated_at: ledger.now,
+        });
+        save(turn, reservation, ledger.now);
+    }
+    require(total == i128::from(content.total))
+}
+
+fn require(is_valid: bool) -> Result<(), InvalidField> {
+    is_valid.then_some(()).ok_or(RecordChanged)
+}

@@ -1,0 +1,283 @@
+//! The bounds of the values of imported records. The methods of a reservation rely on its structure and add up its amounts, so these
+//! are checked before any is called. Then the [invariants](crate::invariants) of a reservation decide.
+
+use std::collections::BTreeSet;
+
+use contracts::reservations::{
+    ALIASES_MAX, AccountItem, Block, BookedPart, CHILD_AGE_MAX, Company, FolioItem, FolioLine, Guest,
+    GuestRecord, INVOICES_MAX, Invoiced, MERGED_MAX, MovedEntry, NOTE_CHARS_MAX, NOTES_MAX, Nights, Quote,
+    Reservation, Share, Source, State, Stay, StayState,
+};
+use domain::{BookedExtra, Date, Penalty, Percent, StayDates, TaxAmount, TimeOfDay};
+use protocol::{Personal, Timestamp};
+
+use crate::hotel::limits::{AMOUNT_MAX, QUANTITY_MAX};
+use crate::invariants;
+use crate::inventory::calendar::check_bounds;
+
+/// The most stays of a reservation, with those that were cancelled, and the most extras.
+const STAYS_MAX: usize = 500;
+const PARTS_MAX: usize = 100;
+/// The most lines of a folio, and the most entries of a timeline.
+const LINES_MAX: usize = 50_000;
+/// The limit of numbers that grow by one.
+const COUNT_MAX: u32 = 50_000;
+/// The longest name, address or reference, in characters.
+const TEXT_CHARS_MAX: usize = 300;
+
+pub(super) fn is_company(company: &Company) -> bool {
+    let own = &company.details;
+    let optional = [&own.postcode, &own.vat_id, &own.email, &own.language, &own.buyer_reference, &own.code];
+    let mut texts = optional.into_iter().flatten().chain([&own.name, &own.address, &own.city, &own.country]);
+    texts.all(|text| is_line(text))
+        && is_percent(own.commission_percent)
+        && own.rate_plans.len() <= STAYS_MAX
+        && is_time(company.created_at)
+}
+
+pub(super) fn is_guest(record: &GuestRecord) -> bool {
+    let own = &record.details;
+    let texts = [&own.address, &own.postcode, &own.city, &own.country, &own.language];
+    texts.into_iter().flatten().all(|text| is_line(text))
+        && record.aliases.len() <= ALIASES_MAX
+        && record.contacts().all(|guest| is_contact(&guest))
+        && record.merged.len() <= MERGED_MAX
+        && record.notes.len() <= NOTES_MAX
+        && record.notes.iter().all(|note| is_note(&note.text, &note.by, note.at))
+        && record.notes.iter().all(|note| note.number <= record.last_note)
+        && record.last_note <= COUNT_MAX
+        && is_time(record.created_at)
+}
+
+/// `blocks` checks its rooms and its code.
+pub(super) fn is_block(block: &Block) -> bool {
+    is_date(block.details.cut_off)
+        && block.released_at.into_iter().chain([block.cut_off_at, block.created_at]).all(is_time)
+}
+
+/// `invoices` compares it with its document and its account.
+pub(super) fn is_entry(MovedEntry { entry, business_date, .. }: &MovedEntry) -> bool {
+    let has_reference = match &entry.item {
+        AccountItem::Payment { reference, .. } => reference.as_deref().is_none_or(is_line),
+        AccountItem::Document { .. } => true,
+    };
+    has_reference
+        && is_line(&entry.by)
+        && is_date(entry.date)
+        && is_date(*business_date)
+        && (-AMOUNT_MAX..=AMOUNT_MAX).contains(&entry.amount)
+}
+
+/// For one that is [detached](super::detach).
+pub(super) fn is_reservation(found: &Reservation) -> bool {
+    let quotes = || found.parts.iter().map(|part| found.quote_of(part)).collect();
+    has_structure(found)
+        && has_texts(found)
+        && has_times(found)
+        && has_amounts(found)
+        && has_folio(found)
+        && Quote::of_parts(quotes()).is_ok()
+        && invariants::OF_EACH_RESERVATION.iter().all(|check| check(found).is_none())
+        && (found.erased_at.is_none() || is_erased(found.clone()))
+}
+
+fn is_erased(mut found: Reservation) -> bool {
+    let texts = found.texts();
+    found.erase_keeping(true);
+    found.texts() == texts
+}
+
+fn has_structure(found: &Reservation) -> bool {
+    let stays = || found.stays.iter().chain(&found.cancelled_stays);
+    let dates = || found.stays.iter().flat_map(|stay| &stay.nights).map(|night| night.date);
+    let span = dates().min().zip(dates().max());
+    let (mut numbers, mut parts) = (BTreeSet::new(), BTreeSet::new());
+    let has_state = match found.state {
+        State::Held { .. } => found.option_until.is_some() && !found.was_confirmed(),
+        State::Confirmed | State::Cancelled { .. } => found.was_confirmed(),
+        State::Expired => false,
+    };
+    has_state
+        && stays().count() <= STAYS_MAX
+        && stays().all(|stay| numbers.insert(stay.number) && is_stay(stay, found.folio.lines.len()))
+        && span.is_some_and(|(first, last)| StayDates::new(first, last.plus_days(1)).is_ok())
+        && span.is_some_and(|(first, last)| !found.is_day_use || first == last)
+        && found.parts.len() <= PARTS_MAX
+        && found.parts.iter().all(|part| parts.insert(part.number) && found.stays_of(part).next().is_some())
+        && found.parts.iter().all(has_terms)
+        && found.stays.iter().all(|stay| parts.contains(&stay.part_number))
+        && found.extras.len() <= STAYS_MAX
+        && found.extras.iter().all(is_extra)
+        && found.link <= COUNT_MAX
+        && is_percent(found.commission)
+}
+
+/// `lines` is the length of the folio.
+fn is_stay(stay: &Stay, lines: usize) -> bool {
+    let has_ended_in_time = match stay.state {
+        StayState::Expected | StayState::InHouse => true,
+        StayState::Departed { on, .. } => is_date(on),
+        StayState::NoShow { final_at, .. } => is_time(final_at),
+    };
+    let settlement = stay.state.settlement().unwrap_or_default();
+    has_ended_in_time
+        && settlement.lines_before.max(settlement.lines_after) as usize <= lines
+        && (1..=COUNT_MAX).contains(&u32::from(stay.number))
+        && (1..=StayDates::NIGHTS_MAX as usize).contains(&stay.nights.len())
+        && stay.nights.iter().all(|night| is_date(night.date) && night.price >= 0)
+        && stay.nights.is_sorted_by(|one, next| one.date.plus_days(1) == next.date)
+        && stay.adults.max(stay.registered_people) <= QUANTITY_MAX
+        && stay.children.len() <= QUANTITY_MAX as usize
+        && stay.children.iter().all(|age| *age <= CHILD_AGE_MAX)
+        && stay.guests() > 0
+        && stay.meal_amount >= 0
+        && stay.guest_name.iter().chain([&stay.room_name, &stay.plan_name]).all(|text| is_line(text))
+}
+
+fn has_terms(part: &BookedPart) -> bool {
+    let (policy, discounts) = (&part.policy, part.policy.discounts.as_ref());
+    let mut fees = policy.steps.iter().map(|(_, fee)| *fee).chain([policy.penalty]);
+    let steps = policy.steps.iter().map(|(after, _)| *after);
+    let mut times = steps.chain(policy.free_until).chain(part.payment.charge_at).chain([policy.guest_until]);
+    let mut shares = policy.fee_min.into_iter().chain(discounts.and_then(|booked| booked.unearned));
+    let mut stays = discounts.into_iter().flat_map(|booked| booked.kept.into_iter().chain([booked.stay]));
+    let is_share = |Share { part, whole }: Share| {
+        (0..=AMOUNT_MAX).contains(&whole) && (0..=1_000 * whole.max(1)).contains(&part)
+    };
+    policy.steps.len() <= PARTS_MAX
+        && !fees.any(|fee| matches!(fee, Penalty::Percent(101..)))
+        && times.all(is_time)
+        && shares.all(is_share)
+        && stays
+            .all(|stay| is_date(stay.check_in()) && StayDates::new(stay.check_in(), stay.check_out()).is_ok())
+        && part.payment.percent <= 100
+        && part.promo_code.as_deref().is_none_or(is_line)
+        && part.taxes.iter().chain(&part.taxes_at_hotel).all(is_tax)
+}
+
+fn is_extra(booked: &BookedExtra) -> bool {
+    let most = booked.stays.iter().map(|(_, quantity)| *quantity).fold(booked.quantity, u32::saturating_add);
+    let price = i128::from(booked.extra.amount) * i128::from(most) * i128::from(booked.charges);
+    is_line(&booked.extra.name)
+        && (0..=AMOUNT_MAX).contains(&booked.extra.amount)
+        && price <= 2 * i128::from(AMOUNT_MAX)
+        && booked.extra.tax.as_ref().is_none_or(|tax| is_line(&tax.name) && is_percent(tax.rate))
+        && most <= COUNT_MAX
+        && booked.stays.len() <= PARTS_MAX
+        && is_date(booked.from)
+        && (1..=StayDates::NIGHTS_MAX).contains(&i32::from(booked.charges))
+}
+
+fn has_texts(found: &Reservation) -> bool {
+    let (channel, id) = found.source.external_id().unwrap_or_default();
+    let account = found.transfer_account().into_iter();
+    let of_account = account.flat_map(|account| account.bic.iter().chain([&account.holder, &account.iban]));
+    let authors = found.timeline.iter().filter_map(|entry| entry.by.as_ref());
+    let mut lines = found.former_emails.iter().chain(&found.reference).chain(of_account).chain(authors);
+    is_contact(&found.guest)
+        && [found.source.name(), channel, id].into_iter().all(is_line)
+        && lines.all(|text| is_line(text))
+        && found.former_emails.len() <= usize::from(u8::MAX)
+        && found.details.check().is_ok()
+        && found.details.arrival.is_none_or(|time| time.to_string().parse::<TimeOfDay>() == Ok(time))
+        && found.requests.iter().all(|text| text.chars().count() <= NOTE_CHARS_MAX)
+        && found.notes.len() <= 2 * NOTES_MAX
+        && found.notes.iter().all(|note| is_note(&note.text, &note.by, note.at))
+}
+
+fn has_times(found: &Reservation) -> bool {
+    let requested_at = found.payment_request().map(|request| request.at);
+    let others = [found.erased_at, found.hold_expires_at(), requested_at].into_iter().flatten();
+    let due_on = found.deposit.as_ref().map(|deposit| deposit.due_on);
+    found.timeline.len() <= LINES_MAX
+        && found.timeline.iter().map(|entry| entry.at).chain(others).all(is_time)
+        && found.option_until.into_iter().chain(due_on).all(is_date)
+}
+
+/// Whether no sum of its amounts can overflow.
+fn has_amounts(found: &Reservation) -> bool {
+    let stays = || found.stays.iter().chain(&found.cancelled_stays);
+    let of_parts = found.parts.iter().flat_map(|part| part.taxes.iter().chain(&part.taxes_at_hotel));
+    let taxes = found.folio.lines.iter().flat_map(|line| &line.taxes).chain(of_parts);
+    let mut amounts: Vec<i64> = taxes.flat_map(|tax| [tax.amount, tax.base]).collect();
+    amounts.extend(found.folio.lines.iter().map(|line| line.amount));
+    amounts.extend(stays().flat_map(|stay| &stay.nights).map(|night| night.price));
+    amounts.extend(stays().map(|stay| stay.meal_amount));
+    amounts.extend(found.folio.withheld.iter().map(|(_, amount)| *amount));
+    amounts.extend(found.invoices.iter().flat_map(|invoiced| [invoiced.total, invoiced.due]));
+    amounts.extend(found.changes.agreed_total);
+    amounts.extend(found.payment_request().map(|request| request.amount));
+    if let State::Cancelled { refund, .. } = found.state {
+        amounts.push(refund);
+    }
+    if let Source::Channel { commission, .. } = found.source {
+        amounts.push(commission);
+    }
+    amounts.into_iter().map(|amount| i128::from(amount).abs()).sum::<i128>() <= 1_000 * i128::from(AMOUNT_MAX)
+}
+
+fn has_folio(found: &Reservation) -> bool {
+    let (folio, mut invoiced_lines) = (&found.folio, BTreeSet::new());
+    let is_invoice = |invoiced: &Invoiced| {
+        invoiced.documents().all(|document| is_line(&document.number) && is_date(document.issued_on))
+            && invoiced.lines.is_sorted_by(|one, next| one < next)
+            && invoiced.lines.iter().all(|number| folio.line(*number).is_some())
+    };
+    folio.lines.len() <= LINES_MAX
+        && (1..).zip(&folio.lines).all(|(number, line)| is_folio_line(number, line))
+        && crate::booking::dues::payers::moves_change_only_the_payer(found).is_none()
+        && folio.withheld.len() <= STAYS_MAX
+        && folio.withheld.iter().all(|(_, amount)| *amount >= 0)
+        && found.invoices.len() <= INVOICES_MAX
+        && (found.was_confirmed() || found.invoices.is_empty())
+        && found.invoices.iter().all(is_invoice)
+        && found.valid_invoices().flat_map(|one| &one.lines).all(|line| invoiced_lines.insert(*line))
+}
+
+fn is_folio_line(number: u32, line: &FolioLine) -> bool {
+    let is_item = match &line.item {
+        FolioItem::RoomNight { room_name: name } | FolioItem::Tax { name, .. } => is_line(name),
+        FolioItem::Extra { name, quantity } | FolioItem::Incidental { name, quantity } => {
+            is_line(name) && (1..=COUNT_MAX).contains(quantity)
+        }
+        FolioItem::Fee(_) | FolioItem::Discount => true,
+        FolioItem::PaidElsewhere(_) => line.payer.company().is_none(),
+        FolioItem::Payment(_) | FolioItem::Refund(_) => false,
+    };
+    let mut texts = line.by.iter().chain(line.reference.as_ref().map(|reference| &reference.text));
+    is_item
+        && is_date(line.date)
+        && is_time(line.posted_at)
+        && line.reverses.into_iter().chain(line.moved_from).all(|earlier| (1..number).contains(&earlier))
+        && line.taxes.len() <= PARTS_MAX
+        && line.taxes.iter().all(is_tax)
+        && texts.all(|text| is_line(text))
+}
+
+fn is_tax(tax: &TaxAmount) -> bool {
+    is_line(&tax.name) && tax.rate.is_none_or(is_percent)
+}
+
+fn is_contact(Guest { name, email, phone }: &Guest) -> bool {
+    phone.iter().chain([name, email]).all(|text| is_line(text))
+}
+
+fn is_note(text: &str, by: &str, at: Timestamp) -> bool {
+    text.chars().count() <= NOTE_CHARS_MAX && is_line(by) && is_time(at)
+}
+
+fn is_line(text: &str) -> bool {
+    text.chars().count() <= TEXT_CHARS_MAX && !text.contains(['\0', '\r', '\n'])
+}
+
+fn is_percent(percent: Percent) -> bool {
+    percent.millionths() <= Percent::WHOLE
+}
+
+fn is_date(date: Date) -> bool {
+    check_bounds(Nights { from: date, to: date }).is_ok()
+}
+
+fn is_time(at: Timestamp) -> bool {
+    i32::try_from(at.millis().div_euclid(86_400_000)).is_ok_and(|day| is_date(Date(day)))
+}

@@ -1,0 +1,186 @@
+//! Lists the records of a hotel for an export.
+//!
+//! Tests that count with the present bank are exported as real records, because the other server's bank has not seen them.
+
+use contracts::payments::BankMode;
+use contracts::reservations::{
+    AccountEntry, Deadline, ExportRecords, FolioLine, Invoiced, MOVED_RECORDS_MAX, MovedEntry, MovedRecord,
+    MovedReservation, RecordPage, RecordPosition, Refusal, Reservation, RoomNights, Stay,
+};
+use contracts::scope;
+use domain::{BlockId, CompanyId, Date, GuestId, HotelId, ReservationId};
+use group::View;
+use protocol::Principal;
+
+use super::names::Names;
+use crate::state::{
+    ACCOUNT_ENTRIES, BANK, BLOCKS, BLOCKS_BY_END, BY_HOTEL, COMPANIES, COMPANY_PAYMENTS, DEADLINES, GUESTS,
+    HOTELS, INVOICES, REGISTER, RESERVATIONS, ROOMS,
+};
+use crate::{access, companies};
+
+/// The lists, in the order of an export.
+const OF_COMPANIES: u8 = 0;
+const OF_GUESTS: u8 = 1;
+const OF_BLOCKS: u8 = 2;
+const OF_CONFIRMED: u8 = 3;
+const OF_OPTIONS: u8 = 4;
+const OF_ENTRIES: u8 = 5;
+
+/// A page ends with the record that brings it to so many folio lines.
+const PAGE_LINES: usize = 10_000;
+
+pub(crate) fn list(
+    view: &View<'_>,
+    caller: &Principal,
+    request: &ExportRecords,
+) -> Result<RecordPage, Refusal> {
+    access::require(caller, request.hotel, scope::EXPORTS_READ)?;
+    let hotel = view.get(&HOTELS, &request.hotel).ok_or(Refusal::NoSuchHotel)?.hotel;
+    let limit = (request.limit as usize).clamp(1, MOVED_RECORDS_MAX);
+    let mut positions = Vec::new();
+    for list in request.after.map_or(OF_COMPANIES, |after| after.0)..=OF_ENTRIES {
+        let after = request.after.filter(|after| after.0 == list).unwrap_or((list, Date(i32::MIN), 0, 0));
+        positions.extend(positions_after(view, hotel.id, after, limit + 1 - positions.len()));
+    }
+    let rooms: Vec<_> = view.scan(&ROOMS, &(hotel.id,)).map(|(_, room)| room).collect();
+    let names = Names::of(&hotel, &rooms);
+    let (mut page, mut lines) = (RecordPage { items: Vec::new(), next: None }, 0);
+    for (index, position) in positions.iter().enumerate() {
+        if index == limit || lines >= PAGE_LINES {
+            page.next = Some(positions[index - 1]);
+            break;
+        }
+        let Some(record) = read(view, hotel.id, *position) else { continue };
+        lines += match &record {
+            MovedRecord::Reservation(moved) => moved.reservation.folio.lines.len(),
+            MovedRecord::AccountEntry(moved) => moved.folio_lines.iter().map(Vec::len).sum(),
+            MovedRecord::Company(_) | MovedRecord::Guest(_) | MovedRecord::Block(_) => 0,
+        };
+        page.items.push(names.attach(record));
+    }
+    Ok(page)
+}
+
+/// The next positions in the list of `after`.
+fn positions_after(
+    view: &View<'_>,
+    hotel: HotelId,
+    (list, date, id, number): RecordPosition,
+    limit: usize,
+) -> Vec<RecordPosition> {
+    let own = (hotel,);
+    match list {
+        OF_COMPANIES => view
+            .scan_after(&COMPANIES, &own, &(hotel, CompanyId(id)), false)
+            .take(limit)
+            .map(|((_, id), _)| (list, date, id.0, 0))
+            .collect(),
+        OF_GUESTS => view
+            .scan_after(&GUESTS, &own, &(hotel, GuestId(id)), false)
+            .take(limit)
+            .map(|((_, id), _)| (list, date, id.0, 0))
+            .collect(),
+        OF_BLOCKS => view
+            .scan_after(&BLOCKS_BY_END, &own, &(hotel, date, BlockId(id)), false)
+            .take(limit)
+            .map(|((_, date, id), _)| (list, date, id.0, 0))
+            .collect(),
+        OF_CONFIRMED => view
+            .scan_after(&BY_HOTEL, &own, &(hotel, date, ReservationId(id)), false)
+            .take(limit)
+            .map(|((_, date, id), ())| (list, date, id.0, 0))
+            .collect(),
+        OF_OPTIONS => {
+            let options = (hotel, Deadline::OfOption as u8);
+            view.scan_after(&DEADLINES, &options, &(hotel, options.1, date, ReservationId(id)), false)
+                .take(limit)
+                .map(|((_, _, date, id), ())| (list, date, id.0, 0))
+                .collect()
+        }
+        _ => {
+            let (mut found, before) = (Vec::new(), (hotel, CompanyId(id.saturating_sub(1))));
+            for ((_, company), _) in view.scan_after(&COMPANIES, &own, &before, false) {
+                if found.len() == limit {
+                    break;
+                }
+                let (account, after) = ((company,), (company, if company.0 == id { number } else { 0 }));
+                let rows = view.scan_after(&ACCOUNT_ENTRIES, &account, &after, false);
+                let rows = rows.take(limit - found.len());
+                found.extend(rows.map(|((_, number), _)| (list, date, company.0, number)));
+            }
+            found
+        }
+    }
+}
+
+fn read(view: &View<'_>, hotel: HotelId, (list, _, id, number): RecordPosition) -> Option<MovedRecord> {
+    Some(match list {
+        OF_COMPANIES => MovedRecord::Company(Box::new(view.get(&COMPANIES, &(hotel, CompanyId(id)))?)),
+        OF_GUESTS => MovedRecord::Guest(Box::new(view.get(&GUESTS, &(hotel, GuestId(id)))?)),
+        OF_BLOCKS => {
+            let mut block = view.get(&BLOCKS, &BlockId(id))?;
+            // Its pick-ups are counted again.
+            block.picked_up = RoomNights::new();
+            MovedRecord::Block(Box::new(block))
+        }
+        OF_CONFIRMED | OF_OPTIONS => MovedRecord::Reservation(Box::new(reservation(
+            view,
+            view.get(&RESERVATIONS, &ReservationId(id))?,
+        ))),
+        _ => {
+            let found = view.get(&ACCOUNT_ENTRIES, &(CompanyId(id), number))?;
+            MovedRecord::AccountEntry(Box::new(entry(view, hotel, found)))
+        }
+    })
+}
+
+fn reservation(view: &View<'_>, mut found: Reservation) -> MovedReservation {
+    let registration = |stay: &Stay| {
+        let row = view.get(&REGISTER, &(found.hotel, stay.check_in(), found.id, stay.number))?;
+        Some((stay.number, row.registration))
+    };
+    let register =
+        found.stays.iter().filter(|stay| stay.registered_people > 0).filter_map(registration).collect();
+    // Without the payments, nothing shows which invoice each has settled.
+    let open = found.open_invoices().into_iter();
+    let due: Vec<_> = open.map(|(one, open)| (one.invoice.id, open + reversed(&found, one))).collect();
+    for invoiced in &mut found.invoices {
+        if let Some((_, due)) = due.iter().find(|(id, _)| *id == invoiced.invoice.id) {
+            invoiced.due = *due;
+        }
+    }
+    super::detach(&mut found);
+    found.test_bank = discarded(view, found.test_bank);
+    MovedReservation { reservation: found, register, review: None }
+}
+
+/// The charges of an invoice that were reversed since, which [`Reservation::open_invoices`] takes off its due amount.
+fn reversed(found: &Reservation, invoiced: &Invoiced) -> i64 {
+    let is_own = |line: &&FolioLine| line.reverses.is_some_and(|number| invoiced.lines.contains(&number));
+    let lines = found.lines_to_invoice().into_iter().map(|(_, line)| line);
+    lines.filter(is_own).map(|line| -line.amount).sum::<i64>().max(0)
+}
+
+fn entry(view: &View<'_>, hotel: HotelId, mut entry: AccountEntry) -> MovedEntry {
+    let is_posted_on =
+        |date: &Date| view.has(&COMPANY_PAYMENTS, &(hotel, *date, entry.company, entry.number));
+    // The business date is the local date, or next to it.
+    let posted_on = [0, -1, 1].map(|days| entry.date.plus_days(days)).into_iter().find(is_posted_on);
+    let invoice = entry.document().filter(|_| entry.cancels.is_none());
+    let mut folio_lines = Vec::new();
+    if let Some(invoice) = invoice.and_then(|document| view.get(&INVOICES, &document.id)) {
+        for booking in &invoice.content.bookings {
+            let marks = view.get(&RESERVATIONS, &booking.reservation).map(|found| found.company_invoices);
+            let own = marks.into_iter().flatten().find(|one| one.invoice.id == invoice.content.id);
+            folio_lines.push(own.map(|one| one.lines).unwrap_or_default());
+        }
+    }
+    entry.test_bank = discarded(view, entry.test_bank);
+    MovedEntry { business_date: posted_on.unwrap_or(entry.date), entry, folio_lines }
+}
+
+/// The bank of a test that no longer counts.
+fn discarded(view: &View<'_>, test_bank: Option<BankMode>) -> Option<BankMode> {
+    test_bank.filter(|_| !companies::counts(test_bank, view.get(&BANK, &0)))
+}

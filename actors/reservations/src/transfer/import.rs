@@ -1,0 +1,202 @@
+//! Adds the records of an export to a hotel, with their ids.
+
+use contracts::reservations::InvalidField::{RecordChanged, RecordConflict, RecordOutOfOrder};
+use contracts::reservations::{
+    BankAccount, Block, Company, GuestRecord, ImportRecords, Imported, InvalidField, MOVED_RECORDS_MAX,
+    MovedEntry, MovedRecord, MovedReservation, NUMBERED_ROOMS_MAX, Night, Payer, Refusal, Reservation, Room,
+};
+use contracts::{scope, staff_may};
+use domain::{CompanyId, Date, Hotel, HotelId, InvoiceId, RoomTypeId};
+use group::Turn;
+use protocol::Slot;
+
+use super::check;
+use super::names::Names;
+use crate::booking::external;
+use crate::invoices::import_entry;
+use crate::state::{ACCOUNT_ENTRIES, BLOCKS, BY_EXTERNAL_ID, COMPANIES, GUESTS, HOTELS, RESERVATIONS, ROOMS};
+use crate::{Reservations, access, blocks, companies, guests, zone};
+
+/// A record can refer to one before it in the request, so each is written before the next is checked. A refusal drops all writes.
+pub(crate) fn import_records(
+    turn: &mut Turn<'_, Reservations>,
+    request: ImportRecords,
+) -> Result<Imported, Refusal> {
+    let ImportRecords { hotel, originals } = request;
+    access::require(turn.caller(), hotel, scope::IMPORTS_WRITE)?;
+    let hotel = turn.get(&HOTELS, &hotel).ok_or(Refusal::NoSuchHotel)?.hotel;
+    if originals.len() > MOVED_RECORDS_MAX {
+        return Err(Refusal::Invalid(InvalidField::TooManyReservations { max: MOVED_RECORDS_MAX as u32 }));
+    }
+    let rooms = turn.scan(&ROOMS, &(hotel.id,), NUMBERED_ROOMS_MAX);
+    let rooms: Vec<Room> = rooms.into_iter().map(|(_, room)| room).collect();
+    let names = Names::of(&hotel, &rooms);
+    let importer = Importer {
+        neighbours: neighbours(turn, hotel.id),
+        server_date: hotel.times.business_date(&zone::in_turn(turn, &hotel.time_zone), turn.now()),
+        hotel,
+    };
+    let mut imported = Imported { created: 0, updated: 0, unchanged: 0 };
+    for (index, original) in (0..).zip(originals) {
+        let is_new = match names.resolve(original) {
+            MovedRecord::Company(company) => importer.company(turn, *company),
+            MovedRecord::Guest(record) => importer.guest(turn, *record),
+            MovedRecord::Block(block) => importer.block(turn, *block),
+            MovedRecord::Reservation(moved) => importer.reservation(turn, *moved),
+            MovedRecord::AccountEntry(moved) => importer.entry(turn, *moved),
+        };
+        if is_new.map_err(|why| Refusal::InvalidItem { index, why })? {
+            imported.created += 1;
+        } else {
+            imported.unchanged += 1;
+        }
+    }
+    Ok(imported)
+}
+
+/// The other hotels of a slot. Accounts and the reservations of guests are stored by an id alone, so a hotel that took the id of a
+/// neighbour's record could read them.
+fn neighbours(turn: &Turn<'_, Reservations>, hotel: HotelId) -> Vec<HotelId> {
+    let (mut found, mut after) = (Vec::new(), HotelId(hotel.slot().prefix(0)));
+    while let Some((next, _)) = turn.scan_after(&HOTELS, &(), &after, 1).pop()
+        && next.slot() == hotel.slot()
+    {
+        found.extend((next != hotel).then_some(next));
+        after = next;
+    }
+    found
+}
+
+/// Each of its methods for a record returns whether that is new.
+struct Importer {
+    hotel: Hotel,
+    neighbours: Vec<HotelId>,
+    /// The business date by the server's time, to which a hotel with a test clock can come back.
+    server_date: Date,
+}
+
+impl Importer {
+    fn company(&self, turn: &mut Turn<'_, Reservations>, company: Company) -> Result<bool, InvalidField> {
+        self.require_own(company.hotel, company.id.slot())?;
+        if turn.has(&COMPANIES, &(company.hotel, company.id)) {
+            return Ok(false);
+        }
+        require(
+            !self.neighbours.iter().any(|other| turn.has(&COMPANIES, &(*other, company.id))),
+            RecordConflict,
+        )?;
+        require(check::is_company(&company), RecordChanged)?;
+        companies::edit::import(turn, company).map(|()| true).map_err(|_| RecordConflict)
+    }
+
+    fn guest(&self, turn: &mut Turn<'_, Reservations>, record: GuestRecord) -> Result<bool, InvalidField> {
+        self.require_own(record.hotel, record.id.slot())?;
+        if guests::find(turn, record.hotel, record.id).is_some() {
+            return Ok(false);
+        }
+        require(
+            !self.neighbours.iter().any(|other| turn.has(&GUESTS, &(*other, record.id))),
+            RecordConflict,
+        )?;
+        require(check::is_guest(&record), RecordChanged)?;
+        guests::import::insert(turn, record).map(|()| true)
+    }
+
+    fn block(&self, turn: &mut Turn<'_, Reservations>, block: Block) -> Result<bool, InvalidField> {
+        self.require_own(block.hotel, block.id.slot())?;
+        if let Some(known) = turn.get(&BLOCKS, &block.id) {
+            return require(known.hotel == block.hotel, RecordConflict).map(|()| false);
+        }
+        require(check::is_block(&block), RecordChanged)?;
+        let has_types = block.details.rooms.iter().all(|rooms| self.has_room_type(rooms.room_type));
+        require(has_types, InvalidField::UnknownRoomType)?;
+        require(block.details.company.is_none_or(|id| self.has_company(turn, id)), RecordOutOfOrder)?;
+        let imported = blocks::edit::import(turn, &self.hotel, block, self.server_date);
+        imported
+            .map(|()| true)
+            .map_err(|why| if let Refusal::Invalid(why) = why { why } else { RecordChanged })
+    }
+
+    fn reservation(
+        &self,
+        turn: &mut Turn<'_, Reservations>,
+        mut moved: MovedReservation,
+    ) -> Result<bool, InvalidField> {
+        let (new, hotel) = (&mut moved.reservation, self.hotel.id);
+        self.require_own(new.hotel, new.id.slot())?;
+        if let Some(known) = turn.get(&RESERVATIONS, &new.id) {
+            return require(known.hotel == hotel, RecordConflict).map(|()| false);
+        }
+        // Its portal has delivered it here already.
+        if new.source.external_id().is_some() && turn.has(&BY_EXTERNAL_ID, &external::key(hotel, &new.source))
+        {
+            return Ok(false);
+        }
+        super::detach(new);
+        require(check::is_reservation(new) && turn.time_zone(&new.time_zone).is_some(), RecordChanged)?;
+        let is_over = new.taken_nights().all(|night| night.date < self.server_date);
+        require(is_over || new.currency == self.hotel.currency, RecordChanged)?;
+        self.check_references(turn, new)?;
+        let stays = new.stays.iter_mut().chain(&mut new.cancelled_stays);
+        for night in stays.flat_map(|stay| &mut stay.nights) {
+            night.room = night.room.filter(|room| turn.has(&ROOMS, &(hotel, *room)));
+        }
+        // The documents bring their ids. Until then, none may be that of another reservation's.
+        for invoiced in &mut new.invoices {
+            for document in std::iter::once(&mut invoiced.invoice).chain(&mut invoiced.credit_note) {
+                document.id = InvoiceId(turn.fresh_id(hotel.slot()));
+            }
+        }
+        // Guests pay to this account.
+        if let Some(deposit) = new.deposit.as_deref_mut()
+            && deposit.account.is_some()
+            && !staff_may(turn.caller(), hotel, scope::BANK_DETAILS_WRITE)
+        {
+            deposit.account = BankAccount::of(&self.hotel);
+        }
+        external::moved::insert(turn, moved, self.server_date).map(|()| true)
+    }
+
+    fn check_references(&self, turn: &Turn<'_, Reservations>, new: &Reservation) -> Result<(), InvalidField> {
+        let has_types =
+            |night: &Night| self.has_room_type(night.room_type) && self.has_room_type(night.occupied_type());
+        let mut nights = new.all_stays().flat_map(|(stay, _)| &stay.nights);
+        require(nights.all(has_types), InvalidField::UnknownRoomType)?;
+        let routing = new.folio.routing;
+        let payers = new.folio.balances().into_keys().filter_map(Payer::company);
+        let named = [new.company, routing.rooms.company(), routing.others.company()].into_iter().flatten();
+        let has_block = |id| turn.get(&BLOCKS, &id).is_some_and(|block| block.hotel == new.hotel);
+        let has_all =
+            payers.chain(named).all(|id| self.has_company(turn, id)) && new.block.is_none_or(has_block);
+        require(has_all, RecordOutOfOrder)
+    }
+
+    fn entry(&self, turn: &mut Turn<'_, Reservations>, moved: MovedEntry) -> Result<bool, InvalidField> {
+        let entry = &moved.entry;
+        require(self.has_company(turn, entry.company), RecordOutOfOrder)?;
+        if let Some(known) = turn.get(&ACCOUNT_ENTRIES, &(entry.company, entry.number)) {
+            // Otherwise staff has posted to the account during the import.
+            let is_same =
+                (known.date, known.amount, known.document()) == (entry.date, entry.amount, entry.document());
+            return require(is_same, RecordConflict).map(|()| false);
+        }
+        require(check::is_entry(&moved), RecordChanged)?;
+        import_entry::insert(turn, &self.hotel, moved).map(|()| true)
+    }
+
+    fn require_own(&self, hotel: HotelId, slot: Slot) -> Result<(), InvalidField> {
+        require(hotel == self.hotel.id && slot == hotel.slot(), RecordConflict)
+    }
+
+    fn has_company(&self, turn: &Turn<'_, Reservations>, id: CompanyId) -> bool {
+        turn.has(&COMPANIES, &(self.hotel.id, id))
+    }
+
+    fn has_room_type(&self, id: RoomTypeId) -> bool {
+        self.hotel.room_types.iter().any(|known| known.id == id)
+    }
+}
+
+fn require(is_valid: bool, why: InvalidField) -> Result<(), InvalidField> {
+    is_valid.then_some(()).ok_or(why)
+}

@@ -1,0 +1,78 @@
+//! Matches the room types, rate plans and rooms of two servers by their names. Their ids differ if they were renamed, and rooms get
+//! new ones.
+
+use std::collections::BTreeMap;
+
+use contracts::reservations::{MovedRecord, RecordOriginal, Room};
+use domain::Hotel;
+
+/// The names of a hotel's room types, rate plans and rooms.
+pub(super) struct Names {
+    by_id: BTreeMap<u128, String>,
+    by_name: BTreeMap<String, u128>,
+}
+
+impl Names {
+    pub fn of(hotel: &Hotel, rooms: &[Room]) -> Self {
+        // Names are unique on sale only.
+        let named = |name: &str, active: bool| format!("{}{name}", if active { '+' } else { '-' });
+        let mut by_id: BTreeMap<_, _> =
+            rooms.iter().map(|room| (room.id.0, format!("#{}", room.number))).collect();
+        for room_type in &hotel.room_types {
+            let name = named(&room_type.name, room_type.active);
+            for plan in &room_type.rate_plans {
+                by_id.insert(plan.id.0, format!("{name}\n{}", named(&plan.name, plan.active)));
+            }
+            by_id.insert(room_type.id.0, name);
+        }
+        Self { by_name: by_id.iter().map(|(id, name)| (name.clone(), *id)).collect(), by_id }
+    }
+
+    /// Adds the names that a record needs.
+    pub fn attach(&self, mut record: MovedRecord) -> RecordOriginal {
+        let mut names = BTreeMap::new();
+        each_id(&mut record, &mut |id| names.extend(self.by_id.get(&*id).map(|name| (*id, name))));
+        RecordOriginal { record, names: names.into_iter().map(|(id, name)| (id, name.clone())).collect() }
+    }
+
+    /// Gives a record the ids of this server. One without a match stays, like that of a rate plan that was removed.
+    pub fn resolve(&self, RecordOriginal { mut record, names }: RecordOriginal) -> MovedRecord {
+        let is_other = |(id, name): &&(u128, String)| self.by_id.get(id) != Some(name);
+        let others = names.iter().filter(is_other);
+        let ids: BTreeMap<_, _> =
+            others.filter_map(|(id, name)| Some((*id, *self.by_name.get(name)?))).collect();
+        each_id(&mut record, &mut |id| *id = ids.get(&*id).copied().unwrap_or(*id));
+        record
+    }
+}
+
+fn each_id(record: &mut MovedRecord, visit: &mut dyn FnMut(&mut u128)) {
+    match record {
+        MovedRecord::Company(company) => {
+            for plan in &mut company.details.rate_plans {
+                visit(&mut plan.0);
+            }
+        }
+        MovedRecord::Block(block) => {
+            for rooms in &mut block.details.rooms {
+                visit(&mut rooms.room_type.0);
+                visit(&mut rooms.rate_plan.0);
+            }
+        }
+        MovedRecord::Reservation(moved) => {
+            let reservation = &mut moved.reservation;
+            let stays = reservation.stays.iter_mut().chain(&mut reservation.cancelled_stays);
+            for night in stays.flat_map(|stay| &mut stay.nights) {
+                visit(&mut night.room_type.0);
+                visit(&mut night.rate_plan.0);
+                if let Some(upgrade) = &mut night.upgrade {
+                    visit(&mut upgrade.0);
+                }
+                if let Some(room) = &mut night.room {
+                    visit(&mut room.0);
+                }
+            }
+        }
+        MovedRecord::Guest(_) | MovedRecord::AccountEntry(_) => {}
+    }
+}

@@ -1,0 +1,80 @@
+//! Moves a hotel's records to another server in their stored form, so that nothing that was agreed or posted is computed again.
+
+use domain::{Date, HotelId};
+use protocol::{Request, Route};
+use serde::{Deserialize, Serialize};
+
+use super::{AccountEntry, Block, Company, GuestRecord, Imported, Registration, Reservation};
+use crate::search::ReviewText;
+
+/// The most records of one request.
+pub const MOVED_RECORDS_MAX: usize = 100;
+
+/// A record of an export. Each refers only to records of the kinds before it.
+#[derive(Debug, Clone, PartialEq, Serialize, Deserialize)]
+pub enum MovedRecord {
+    Company(Box<Company>),
+    Guest(Box<GuestRecord>),
+    Block(Box<Block>),
+    /// One that was confirmed, or an open option.
+    Reservation(Box<MovedReservation>),
+    /// It also needs its [invoice](super::ImportInvoices), and the earlier entries of its account.
+    AccountEntry(Box<MovedEntry>),
+}
+
+/// A reservation without its owner, its card and the bank's records. Its payments are [paid elsewhere](super::FolioItem::PaidElsewhere).
+#[derive(Debug, Clone, PartialEq, Serialize, Deserialize)]
+pub struct MovedReservation {
+    pub reservation: Reservation,
+    /// Its entries in the guest register, by the numbers of their stays.
+    pub register: Vec<(u16, Registration)>,
+    /// The guest's review, and when it was written. Like a new one, it waits for an operator's decision.
+    pub review: Option<(ReviewText, protocol::Timestamp)>,
+}
+
+/// An entry of a company's account.
+#[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize)]
+pub struct MovedEntry {
+    pub entry: AccountEntry,
+    /// The day on which reports count a payment.
+    pub business_date: Date,
+    /// For each reservation of an invoice, its [lines](super::CompanyInvoiced::lines).
+    pub folio_lines: Vec<Vec<u32>>,
+}
+
+/// A record with the names of its room types, rate plans and rooms, whose ids can differ between servers.
+#[derive(Debug, Clone, PartialEq, Serialize, Deserialize)]
+pub struct RecordOriginal {
+    pub record: MovedRecord,
+    pub names: Vec<(u128, String)>,
+}
+
+/// The place of a record in an export: its list, its date there, its id, and the number of an entry.
+pub type RecordPosition = (u8, Date, u128, u32);
+
+/// Reads one page of a hotel's records, in an order in which they can be imported. The caller adds the reviews.
+#[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize, Request)]
+#[request(reply = RecordPage, route = Route::Slot(self.hotel.slot()), access = crate::any_of!(EXPORTS_READ))]
+pub struct ExportRecords {
+    pub hotel: HotelId,
+    pub after: Option<RecordPosition>,
+    /// 1 to [`MOVED_RECORDS_MAX`]. A page of large records has fewer.
+    pub limit: u32,
+}
+
+/// The reply to [`ExportRecords`].
+#[derive(Debug, Clone, PartialEq, Serialize, Deserialize)]
+pub struct RecordPage {
+    pub items: Vec<RecordOriginal>,
+    pub next: Option<RecordPosition>,
+}
+
+/// Adds records of an export with their ids, all or none. Those that are here already are skipped. The inventory cannot refuse them, and
+/// nobody is mailed.
+#[derive(Debug, Clone, PartialEq, Serialize, Deserialize, Request)]
+#[request(reply = Imported, route = Route::Slot(self.hotel.slot()), access = crate::any_of!(IMPORTS_WRITE))]
+pub struct ImportRecords {
+    pub hotel: HotelId,
+    /// At most [`MOVED_RECORDS_MAX`].
+    pub originals: Vec<RecordOriginal>,
+}
