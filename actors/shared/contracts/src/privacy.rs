@@ -6,6 +6,8 @@ use serde::{Deserialize, Serialize};
 
 /// The name of a guest whose data was erased.
 pub const ERASED_NAME: &str = "Anonymised guest";
+/// The description of a charge whose text was erased. The hashes of invoices include it, so it cannot change.
+pub const ERASED_ITEM: &str = "Incidental";
 
 /// The services that collect and erase personal data, after `users` has authorised the person who asks.
 pub(crate) const COLLECTORS: Access = Access::services(&["ui", "users"]);
@@ -16,9 +18,16 @@ pub const ROWS_SCANNED_MAX: usize = 20_000;
 #[derive(Debug, Clone, Copy, PartialEq, Eq, Serialize, Deserialize)]
 pub struct AddressHash(pub u128);
 
+protocol::without_text!(AddressHash);
+
 impl AddressHash {
     pub fn of(email: &str) -> Self {
         Self(codec::hash128(&[b"address", domain::email::key(email).as_bytes()]))
+    }
+
+    /// Its key in indices. Readers compare the address itself, so a collision discloses nothing.
+    pub const fn key(self) -> u64 {
+        self.0 as u64
     }
 
     /// Whether this is the hash of `email`. An empty one is nobody's address.

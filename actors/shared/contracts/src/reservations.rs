@@ -65,6 +65,7 @@ mod test_clock;
 mod text_field;
 mod timeline;
 mod totals;
+mod transfer;
 mod translated;
 
 pub use account::{
@@ -119,9 +120,9 @@ pub use details::{
 };
 pub use domain::FeeKind;
 pub use external::{
-    EXTERNAL_ID_CHARS_MAX, ExternalCharge, ExternalDetails, ExternalInvoice, ExternalReservation,
-    ExternalReview, ExternalStatus, ExternalStay, GetChannelReservation, PreviewRecording, RECORDED_MAX,
-    RecordOutcome, RecordReservations, Recorded, Source,
+    EXTERNAL_ID_CHARS_MAX, ExternalCharge, ExternalDetails, ExternalReservation, ExternalStatus,
+    ExternalStay, GetChannelReservation, PreviewRecording, RECORDED_MAX, RecordOutcome, RecordReservations,
+    Recorded, Source,
 };
 pub use extras::ExtraChoice;
 pub use feed::{
@@ -166,8 +167,9 @@ pub use payment::{GetPayable, OpenPayment, PaymentAccepted, PaymentFailed, Payme
 pub use payment_page::{PAYMENT_PAGE, is_web_url};
 pub use policy::{BookedDiscounts, FeeStep, Policy, Share};
 pub use privacy::{
-    BeginExport, EraseGuest, ErasureCause, ErasureObstacle, FindGuestReservations, GuestReservation,
-    ListPastRetention, RequestVacuum,
+    BeginExport, EraseGuest, EraseGuestRecord, ErasureCause, ErasureObstacle, FindGuestRecords,
+    FindGuestReservations, FoundGuest, GuestReservation, ListPastRetention, PastRetention, RecordPart,
+    RequestVacuum, RetentionPosition,
 };
 pub use reconciliation::{
     BeginPass, BookingState, ChargePostponed, CompareCaptured, Compared, GetBookingStates, GetReceiptDetails,
@@ -206,6 +208,10 @@ pub use test_clock::{
 pub use text_field::TextField;
 pub use timeline::{TimelineEntry, TimelineEvent};
 pub use totals::Totals;
+pub use transfer::{
+    ExportRecords, ImportRecords, MOVED_RECORDS_MAX, MovedEntry, MovedRecord, MovedReservation,
+    RecordOriginal, RecordPage, RecordPosition,
+};
 
 pub use domain::party::{CHILD_AGE_MAX, PartyError, ROOMS_MAX, check_children, check_party, default_guests};
 use domain::{Hotel, ReservationId};
@@ -315,6 +321,8 @@ protocol::contract! {
         PutBlock,
         ReleaseBlock,
         BookRoomingList,
+        ImportRecords,
+        EraseGuestRecord,
     }
 
     /// The replies to commands.
@@ -412,6 +420,8 @@ protocol::contract! {
         GetBlockedRooms,
         GetBlockInvitation,
         PriceRoomingList,
+        ExportRecords,
+        FindGuestRecords,
     }
 
     /// The replies to queries.
@@ -440,7 +450,7 @@ protocol::contract! {
         CalendarChanges(Vec<RecordedChange>),
         PaymentApplied(bool),
         GuestReservations(Scanned<GuestReservation>),
-        PastRetention(Scanned<ReservationId>),
+        PastRetention(PastRetention),
         Rooms(Vec<RoomStatus>),
         TapeChart(TapeChart),
         ChartRevision(u64),
@@ -473,5 +483,7 @@ protocol::contract! {
         ListedStays(Vec<ListedStay>),
         Day(Day),
         FoundStays(FoundStays),
+        Records(RecordPage),
+        FoundGuests(Vec<FoundGuest>),
     }
 }

@@ -14,7 +14,8 @@ pub use passkey::{
     AddPasskey, GetPasskey, ListPasskeys, NewPasskey, PASSKEYS_MAX, Passkey, RemovePasskey, UsePasskey,
 };
 pub use privacy::{
-    ApplyRetention, DataSubject, Erase, Erasure, FindDataSubject, ListErasures, ListUnverified, RecordExport,
+    ApplyRetention, DataSubject, Erase, Erasure, FindDataSubject, ListErasures, ListUnverified, Person,
+    RecordExport,
 };
 pub use second_factor::{
     DisableSecondFactor, EnableSecondFactor, GetSecondFactor, RECOVERY_CODES, ResetSecondFactor,
@@ -41,8 +42,7 @@ pub const PASSWORD_CHARS_MIN: usize = 10;
 pub const PASSWORD_CHARS_MAX: usize = 128;
 /// The longest email address, in bytes (RFC 5321 §4.5.3.1.3).
 pub const EMAIL_BYTES_MAX: usize = 254;
-/// The longest name, in characters.
-pub const NAME_CHARS_MAX: usize = 120;
+pub use crate::NAME_CHARS_MAX;
 
 /// The part of a link's token that can be in a log: user, expiry and a hash of the tag.
 #[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize)]

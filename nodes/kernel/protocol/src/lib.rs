@@ -1,4 +1,4 @@
-//! The protocol between services: contracts, callers and their access rights, routing to shards, time, and encoding.
+//! The protocol between services: contracts, callers and their access rights, routing to shards, time, personal text, and encoding.
 //!
 //! Invariants:
 //! - everything stored or sent begins with a format version ([`codec`]);
@@ -12,14 +12,16 @@ extern crate self as protocol;
 
 pub mod clock;
 pub mod codec;
+mod personal;
 mod principal;
 mod request;
 pub mod scope;
 mod slot;
 mod time;
 
+pub use personal::{Personal, Walk};
 pub use principal::{Access, Principal, is_actor};
-pub use protocol_derive::Request;
+pub use protocol_derive::{Personal, Request};
 pub use request::{ReplyMessage, Request, RequestMessage, Variant, VariantOf};
 pub use slot::{ReadConsistency, Route, SLOTS, Slot};
 pub use time::Timestamp;

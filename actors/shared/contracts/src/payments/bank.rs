@@ -1,7 +1,7 @@
 //! Reports from the bank.
 
 use domain::{PaymentId, RefundId};
-use protocol::{Access, Request, Route, Slot, codec};
+use protocol::{Access, Personal, Request, Route, Slot, codec};
 use serde::{Deserialize, Serialize};
 
 use super::{FoundRefund, RefundStatus};
@@ -79,7 +79,7 @@ pub struct IntentSnapshot {
 }
 
 /// The bank's ids of a saved card. Each booking has a customer of its own, without a name or an address.
-#[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize)]
+#[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize, Personal)]
 pub struct BankCard {
     /// `cus_…`.
     pub customer: String,

@@ -1,46 +1,60 @@
 //! The amount due for a reservation.
 
 use domain::{Adjustment, Date, HotelId, Money, PaymentId};
-use protocol::{Access, Request, Route};
+use protocol::{Access, Personal, Request, Route};
 use serde::{Deserialize, Serialize};
 
 /// The amount that is owed for a reservation, and the details that the receipt needs.
-#[derive(Debug, Clone, PartialEq, Serialize, Deserialize)]
+#[derive(Debug, Clone, PartialEq, Serialize, Deserialize, Personal)]
 pub struct Payable {
     /// Calculated by `reservations`. It never comes from a client.
     pub amount: Money,
     pub hotel: HotelId,
+    #[impersonal]
     pub hotel_name: String,
+    #[impersonal]
     pub hotel_address: String,
+    #[impersonal]
     pub hotel_city: String,
     /// ISO 3166-1: `DE`.
+    #[impersonal]
     pub hotel_country: String,
     /// The hotel's time zone, for dates on the receipt.
+    #[impersonal]
     pub time_zone: String,
+    #[personal(kept, erased = crate::privacy::ERASED_NAME.to_owned())]
     pub guest_name: String,
     /// Receives the receipt.
     pub guest_email: String,
     /// The language of mails, as a tag of BCP 47; empty if it is not known.
+    #[personal(kept)]
     pub guest_language: String,
     pub rooms: u32,
     /// The name of the room type. Different rooms are one text, such as `Double, 2 × Twin`, and count as one in `rooms`.
+    #[impersonal]
     pub room_name: String,
     /// The name of the rate plan.
+    #[impersonal]
     pub plan_name: String,
     pub check_in: Date,
     pub check_out: Date,
     /// The price of each night for all rooms, in minor units.
     pub nights: Vec<(Date, i64)>,
+    #[impersonal]
     pub taxes: Vec<domain::TaxAmount>,
     /// The owner of the reservation, who also sees payments that others make for it.
+    #[impersonal]
     pub owner: String,
     /// The VAT id, or another tax number, of the hotel.
+    #[impersonal]
     pub hotel_vat_id: Option<String>,
     /// The fees and discounts in the amount, in minor units and without the taxes that are added.
     pub adjustments: Vec<(Adjustment, i64)>,
     /// The nights that were spent in other rooms, each with its [`rooms_text`].
+    #[impersonal]
     pub other_rooms: Vec<(Date, String)>,
     /// The charges for extras in the amount: date, [`rooms_text`] of the extra, and minor units without a tax that is added.
+    #[personal(kept, erased = without_descriptions(extras))]
     pub extras: Vec<(Date, String, i64)>,
     /// Whether the bank saves the card for later charges. Only then the amount can be 0.
     pub saves_card: bool,
@@ -91,4 +105,9 @@ pub struct Quoted {
     pub payment: PaymentId,
     /// The amount due, or why nothing can be paid.
     pub answer: Result<Payable, NotPayable>,
+}
+
+/// [`Payable::extras`] after an erasure: staff and tills write the descriptions of incidentals.
+fn without_descriptions(extras: &[(Date, String, i64)]) -> Vec<(Date, String, i64)> {
+    extras.iter().map(|(date, _, price)| (*date, crate::privacy::ERASED_ITEM.to_owned(), *price)).collect()
 }

@@ -48,6 +48,10 @@ pub struct ErasePayer {
     pub hotel: HotelId,
     /// Only the payments that were made under this address.
     pub address: Option<AddressHash>,
+    /// Only the payments of the guest of the stay with this number.
+    pub stay: Option<u16>,
     /// The documents stay as they were issued.
     pub keeps_documents: bool,
 }
+
+protocol::without_text!(super::BankMode, super::RefundStatus,);

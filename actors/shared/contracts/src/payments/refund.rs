@@ -1,11 +1,11 @@
 //! Refunds of payments.
 
 use domain::{Money, PaymentId, RefundId, ReservationId, TaxAmount};
-use protocol::{Access, Request, Route, Timestamp};
+use protocol::{Access, Personal, Request, Route, Timestamp};
 use serde::{Deserialize, Serialize};
 
 /// Why a payment is refunded.
-#[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize)]
+#[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize, Personal)]
 pub enum RefundReason {
     /// The reservation was cancelled, and its policy grants a refund.
     Cancelled,

@@ -3,7 +3,7 @@
 use std::collections::BTreeSet;
 
 use domain::{CompanyId, Currency, Date, HotelId, Percent, ReservationId};
-use protocol::{Request, Route, Timestamp};
+use protocol::{Personal, Request, Route, Timestamp};
 use serde::{Deserialize, Serialize};
 
 use super::{FolioLine, InvoiceReference, InvoiceStatus, Nights};
@@ -142,7 +142,7 @@ impl AccountEntry {
 }
 
 /// A company's invoice on one of its reservations.
-#[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize)]
+#[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize, Personal)]
 pub struct CompanyInvoiced {
     pub company: CompanyId,
     pub invoice: InvoiceReference,

@@ -2,12 +2,13 @@
 
 use domain::input::Country;
 use input::{Input, Text};
+use protocol::Personal;
 use serde::{Deserialize, Serialize};
 
 use super::{InvalidField, TextField};
 
 /// The address of a company or a person.
-#[derive(Clone, Default, PartialEq, Eq, Serialize, Deserialize, Input)]
+#[derive(Clone, Default, PartialEq, Eq, Serialize, Deserialize, Input, Personal)]
 pub struct PostalAddress {
     /// Street and number.
     #[input(Text<1, 200>, name = "address")]

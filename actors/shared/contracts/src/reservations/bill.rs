@@ -1,7 +1,7 @@
 //! Lines that staff posts to a folio by hand.
 
 use domain::{ExtraId, Percent, ReservationId};
-use protocol::{Request, Route};
+use protocol::{Personal, Request, Route};
 use serde::{Deserialize, Serialize};
 
 use super::{Payer, Reservation};
@@ -14,7 +14,7 @@ pub const LINE_REFERENCE_CHARS_MAX: usize = 100;
 
 /// Appends a line to the folio of a reservation that was confirmed. A till charges only guests who are checked in. The desk also
 /// charges them before the arrival and after the departure. Nobody charges a stay that does not take place.
-#[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize, Request)]
+#[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize, Request, Personal)]
 #[request(reply = PostedLine, route = Route::Slot(self.reservation.slot()), access = crate::any_of!(FOLIO_WRITE))]
 pub struct PostLine {
     pub reservation: ReservationId,
@@ -47,7 +47,7 @@ pub struct PostedLine {
 }
 
 /// A line to post. Amounts are positive, in minor units, with their tax.
-#[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize)]
+#[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize, Personal)]
 pub enum NewLine {
     /// An incidental that is not on the price list.
     Charge { description: String, amount: i64, tax: Percent },

@@ -1,7 +1,7 @@
 //! Bookings that staff make for guests, by phone or at the desk, and payments at the hotel.
 
 use domain::{Date, RoomId};
-use protocol::{Request, Route};
+use protocol::{Personal, Request, Route};
 use serde::{Deserialize, Serialize};
 
 use super::{Guest, GuestDetails, Quote, Reservation};
@@ -9,7 +9,7 @@ use crate::payments::{BankMode, HotelMethod};
 
 /// Books for a guest, with the numbered room and the payment, or not at all. The reservation belongs to the hotel: its owner is the
 /// hotel's id.
-#[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize, Request)]
+#[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize, Request, Personal)]
 #[request(
     reply = Reservation,
     route = Route::Slot(self.quote.hotel.slot()),
@@ -17,6 +17,7 @@ use crate::payments::{BankMode, HotelMethod};
 )]
 pub struct BookForGuest {
     /// Price and conditions, from an opened offer.
+    #[impersonal]
     pub quote: Quote,
     /// The mail address may be empty: then no mails are sent.
     pub guest: Guest,
@@ -25,8 +26,10 @@ pub struct BookForGuest {
     /// Special requests of the guest.
     pub requests: Option<String>,
     /// The hotel's own reference.
+    #[impersonal]
     pub reference: Option<String>,
     pub payment: DeskPayment,
+    #[impersonal]
     pub terms: DeskTerms,
     pub details: GuestDetails,
     /// See [`super::Hold::guest_names`].

@@ -1,7 +1,7 @@
 //! Changes of a stay: other dates, rooms, guests or another rate, with the difference in price.
 
 use domain::{FeeKind, Money, PaymentId, ReservationId};
-use protocol::{Request, Route, Timestamp};
+use protocol::{Personal, Request, Route, Timestamp};
 use serde::{Deserialize, Serialize};
 
 use super::hold::OWNER_OR_STAFF;
@@ -41,11 +41,12 @@ pub const CHANGE_OFFER_CHARS_MAX: usize = 400_000;
 
 /// Staff adds rooms to a reservation that is confirmed or checked in. They have the prices and terms of their offer, and the other
 /// rooms stay as they are. No payment is awaited.
-#[derive(Clone, PartialEq, Eq, Serialize, Deserialize, Request)]
+#[derive(Clone, PartialEq, Eq, Serialize, Deserialize, Request, Personal)]
 #[request(reply = Reservation, route = Route::Slot(self.reservation.slot()), access = crate::any_of!(DESK_WRITE))]
 pub struct AddStays {
     pub reservation: ReservationId,
     /// From an offer for a new booking at the same hotel.
+    #[impersonal]
     pub quote: Quote,
     /// Who sleeps in each new room, in the order of the quote's rooms.
     pub guest_names: Vec<Option<String>>,
@@ -103,10 +104,11 @@ impl ChangeStatus {
 }
 
 /// A change of a stay and its price. Amounts are in minor units of the reservation's currency.
-#[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize)]
+#[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize, Personal)]
 pub struct StayChange {
     pub status: ChangeStatus,
     /// The new stay.
+    #[impersonal]
     pub quote: Quote,
     /// The total of the old stay.
     pub total_before: i64,
@@ -141,7 +143,7 @@ impl StayChange {
 }
 
 /// The changes of a confirmed reservation.
-#[derive(Debug, Clone, Default, PartialEq, Eq, Serialize, Deserialize)]
+#[derive(Debug, Clone, Default, PartialEq, Eq, Serialize, Deserialize, Personal)]
 pub struct Changes {
     /// The number of the latest change.
     pub number: u8,
@@ -156,12 +158,13 @@ pub struct Changes {
 }
 
 /// A change that waits for its payment.
-#[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize)]
+#[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize, Personal)]
 pub struct PendingChange {
     pub change: StayChange,
     /// Whether its payment has already extended the time, which happens once.
     pub extended: bool,
     /// The owner and the admission of the additional rooms.
+    #[impersonal]
     pub admission: Option<(String, AdmissionId)>,
 }
 

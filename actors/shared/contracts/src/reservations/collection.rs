@@ -1,13 +1,13 @@
 //! Collects money after the booking: from the saved card, or by a link that the guest is mailed.
 
 use domain::{Money, PaymentId, ReservationId};
-use protocol::{Access, Request, Route, Timestamp};
+use protocol::{Access, Personal, Request, Route, Timestamp};
 use serde::{Deserialize, Serialize};
 
 use super::Reservation;
 
 /// A card that the bank keeps for later charges.
-#[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize)]
+#[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize, Personal)]
 pub struct SavedCard {
     /// The payment that saved it. `payments` has the bank's ids with it.
     pub payment: PaymentId,
@@ -19,7 +19,7 @@ pub struct SavedCard {
 
 /// The bank has saved the card of a payment. For a payment of 0 this is the report of its success. For others it comes before
 /// [`super::PaymentSucceeded`].
-#[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize, Request)]
+#[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize, Request, Personal)]
 #[request(reply = (), route = Route::Slot(self.reservation.slot()), access = Access::services(&["payments"]))]
 pub struct CardSaved {
     pub reservation: ReservationId,

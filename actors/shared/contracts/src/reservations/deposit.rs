@@ -2,6 +2,7 @@
 //! total in advance make that the deposit.
 
 use domain::{Date, Hotel};
+use protocol::Personal;
 use serde::{Deserialize, Serialize};
 
 use super::schedule::BOOKING;
@@ -17,11 +18,12 @@ pub struct TransferTerms {
 }
 
 /// The deadline and the account that the guest was given. [`Reservation::deposit_due`] is the amount.
-#[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize)]
+#[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize, Personal)]
 pub struct Deposit {
     /// The last day to pay.
     pub due_on: Date,
     /// `None` if the hotel had no IBAN.
+    #[impersonal]
     pub account: Option<BankAccount>,
 }
 

@@ -3,6 +3,7 @@
 
 use domain::TimeOfDay;
 use domain::text::{is_blank, is_language_tag};
+use protocol::Personal;
 use serde::{Deserialize, Serialize};
 
 use super::InvalidField;
@@ -15,13 +16,16 @@ pub const INVOICE_ADDRESS_CHARS_MAX: usize = 500;
 pub const VAT_ID_CHARS_MAX: usize = 40;
 
 /// Details of a stay that guests may give.
-#[derive(Clone, PartialEq, Eq, Default, Serialize, Deserialize)]
+#[derive(Clone, PartialEq, Eq, Default, Serialize, Deserialize, Personal)]
 pub struct GuestDetails {
     /// The language of mails and documents, as a tag of BCP 47: `ja`, `en-US`. Empty if it is not known: then they are in English.
+    #[personal(kept)]
     pub language: String,
     /// When the guest plans to arrive. A time before noon is that of the day after check-in.
+    #[personal(erased = None)]
     pub arrival: Option<TimeOfDay>,
     /// Who receives the invoice. Receipts show it.
+    #[personal(kept, erased = None)]
     pub invoice: Option<InvoiceAddress>,
     /// The country of residence (ISO 3166-1 alpha-2), for statistics.
     pub country: Option<String>,
@@ -35,7 +39,7 @@ impl std::fmt::Debug for GuestDetails {
 }
 
 /// The address of an invoice.
-#[derive(Clone, PartialEq, Eq, Serialize, Deserialize)]
+#[derive(Clone, PartialEq, Eq, Serialize, Deserialize, Personal)]
 pub struct InvoiceAddress {
     /// The company or person.
     pub name: String,
@@ -80,7 +84,7 @@ impl GuestDetails {
 }
 
 /// Changes to [`GuestDetails`]. `None` leaves a field unchanged; `Some(None)` removes its value.
-#[derive(Debug, Clone, PartialEq, Eq, Default, Serialize, Deserialize)]
+#[derive(Debug, Clone, PartialEq, Eq, Default, Serialize, Deserialize, Personal)]
 pub struct DetailsChange {
     pub language: Option<String>,
     pub arrival: Option<Option<TimeOfDay>>,

@@ -2,14 +2,14 @@
 
 use domain::pricing::allocate;
 use domain::{Adjustment, Date, FeeKind, PaymentId, TaxAmount};
-use protocol::Timestamp;
+use protocol::{Personal, Timestamp};
 use serde::{Deserialize, Serialize};
 
 use super::{Payer, PaymentKind, Reservation, Routing};
 use crate::payments::{HotelMethod, RefundSums};
 
 /// Charges and payments, in the order of their posting. Lines are only appended: a correction is a reversing line.
-#[derive(Debug, Clone, Default, PartialEq, Eq, Serialize, Deserialize)]
+#[derive(Debug, Clone, Default, PartialEq, Eq, Serialize, Deserialize, Personal)]
 pub struct Folio {
     /// The first has the number 1. Empty until the reservation is confirmed.
     pub lines: Vec<FolioLine>,
@@ -20,7 +20,7 @@ pub struct Folio {
 }
 
 /// A line of a folio.
-#[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize)]
+#[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize, Personal)]
 pub struct FolioLine {
     pub posted_at: Timestamp,
     /// The night that it is for, or else the business date of its posting.
@@ -29,6 +29,7 @@ pub struct FolioLine {
     /// In minor units, with all taxes. Positive amounts raise the balance.
     pub amount: i64,
     /// The taxes in `amount`.
+    #[impersonal]
     pub taxes: Vec<TaxAmount>,
     /// The number of the line that this one reverses.
     pub reverses: Option<u32>,
@@ -36,15 +37,17 @@ pub struct FolioLine {
     pub stay: Option<u16>,
     pub payer: Payer,
     /// The user or client that posted it by hand. Only staff are shown it.
+    #[impersonal]
     pub by: Option<String>,
     #[serde(default)]
+    #[personal(erased = None)]
     pub reference: Option<Box<LineReference>>,
     /// Of the reversal and the copy by which a charge has moved to another payer: the number of the charge's first line.
     pub moved_from: Option<u32>,
 }
 
 /// The poster's own name for a line, such as the number of a till's check. It prevents a second posting.
-#[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize)]
+#[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize, Personal)]
 pub struct LineReference {
     pub text: String,
     /// The line was posted on another server, where its poster had another id. So the reference applies to all callers.
@@ -52,13 +55,15 @@ pub struct LineReference {
 }
 
 /// The subject of a line. Stored: variants are only appended.
-#[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize)]
+#[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize, Personal)]
 pub enum FolioItem {
     /// One night in one room, with its taxes other than tourist taxes.
+    #[impersonal]
     RoomNight {
         room_name: String,
     },
     /// A tourist tax of one night, or the rounding difference of a tax after a change.
+    #[impersonal]
     Tax {
         name: String,
         at_hotel: bool,
@@ -71,12 +76,14 @@ pub enum FolioItem {
     /// Positive while the money is on its way or has arrived, and negative if it has come back.
     Refund(PaymentId),
     /// One charge of an extra, with its tax.
+    #[impersonal]
     Extra {
         name: String,
         quantity: u32,
     },
     /// A charge that staff has posted, such as the minibar. It is no part of the total, and is due at the hotel.
     Incidental {
+        #[personal(erased = crate::privacy::ERASED_ITEM.to_owned())]
         name: String,
         quantity: u32,
     },

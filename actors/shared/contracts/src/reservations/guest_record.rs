@@ -4,11 +4,11 @@ use domain::input::{Country, Email, Language, Phone};
 use domain::search_words::is_same_name;
 use domain::{GuestId, HotelId, ReservationId};
 use input::{Faults, Input, Text};
-use protocol::{Access, Request, Route, Timestamp};
+use protocol::{Access, Personal, Request, Route, Timestamp};
 use serde::{Deserialize, Serialize};
 
 use super::{Guest, Position, Reservation, ReservationPage};
-use crate::users::NAME_CHARS_MAX;
+use crate::NAME_CHARS_MAX;
 
 /// The most [aliases](GuestAlias) of a record.
 pub const ALIASES_MAX: usize = 20;
@@ -21,7 +21,7 @@ const READERS: Access = crate::any_of!(RESERVATIONS_READ);
 const WRITERS: Access = crate::any_of!(DESK_WRITE);
 
 /// A guest of one hotel. Reservations refer to it, and keep the contact details with which they were made.
-#[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize)]
+#[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize, Personal)]
 pub struct GuestRecord {
     /// Contains the hotel's slot.
     pub id: GuestId,
@@ -30,10 +30,12 @@ pub struct GuestRecord {
     pub version: u32,
     pub details: ContactDetails,
     /// The oldest first; at most [`super::NOTES_MAX`].
+    #[personal(erased = Vec::new())]
     pub notes: Vec<GuestNote>,
     /// The number of the latest note, which may have been removed.
     pub last_note: u32,
     /// The oldest first.
+    #[personal(erased = Vec::new())]
     pub aliases: Vec<GuestAlias>,
     /// The ids of the records that were merged into it.
     pub merged: Vec<GuestId>,
@@ -44,11 +46,12 @@ pub struct GuestRecord {
 }
 
 /// The name of a guest, and the ways to reach them.
-#[derive(Clone, Default, PartialEq, Eq, Serialize, Deserialize, Input)]
+#[derive(Clone, Default, PartialEq, Eq, Serialize, Deserialize, Input, Personal)]
 #[input(check = Self::decode_email)]
 pub struct ContactDetails {
     /// The full name.
     #[input(Text<1, NAME_CHARS_MAX>)]
+    #[personal(erased = crate::privacy::ERASED_NAME.to_owned())]
     pub name: String,
     /// The email address. Reservations with it get this guest.
     #[input(Option<Email>)]
@@ -75,7 +78,7 @@ pub struct ContactDetails {
 
 /// Other contact details with which a guest has booked, or which a merged record had. Searches and later reservations find the record by
 /// them. Anybody can enter them on the website, so they are no proof of identity.
-#[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize)]
+#[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize, Personal)]
 pub struct GuestAlias {
     pub guest: Guest,
     /// The latest reservation with them. The alias is removed when that leaves the record.
@@ -83,12 +86,13 @@ pub struct GuestAlias {
 }
 
 /// A note of staff about a guest.
-#[derive(Clone, PartialEq, Eq, Serialize, Deserialize)]
+#[derive(Clone, PartialEq, Eq, Serialize, Deserialize, Personal)]
 pub struct GuestNote {
     /// Unique within the record.
     pub number: u32,
     pub at: Timestamp,
     /// The user or client that wrote it.
+    #[impersonal]
     pub by: String,
     pub text: String,
 }
@@ -178,7 +182,7 @@ impl Reservation {
 }
 
 /// Adds a guest who has no reservation yet.
-#[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize, Request)]
+#[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize, Request, Personal)]
 #[request(reply = GuestRecord, route = Route::Slot(self.hotel.slot()), access = WRITERS)]
 pub struct CreateGuest {
     pub hotel: HotelId,
@@ -186,7 +190,7 @@ pub struct CreateGuest {
 }
 
 /// Replaces the details of a guest. The guest's reservations keep theirs.
-#[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize, Request)]
+#[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize, Request, Personal)]
 #[request(reply = GuestRecord, route = Route::Slot(self.hotel.slot()), access = WRITERS)]
 pub struct UpdateGuest {
     pub hotel: HotelId,
@@ -197,7 +201,7 @@ pub struct UpdateGuest {
 }
 
 /// Adds a note about a guest, as the last one. Repeating the last note adds nothing.
-#[derive(Clone, PartialEq, Eq, Serialize, Deserialize, Request)]
+#[derive(Clone, PartialEq, Eq, Serialize, Deserialize, Request, Personal)]
 #[request(reply = GuestRecord, route = Route::Slot(self.hotel.slot()), access = WRITERS)]
 pub struct AddGuestNote {
     pub hotel: HotelId,

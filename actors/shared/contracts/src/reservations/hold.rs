@@ -1,7 +1,7 @@
 //! The lifecycle of one reservation: room hold, changes, cancellation, check-in and check-out.
 
 use domain::{Money, ReservationId};
-use protocol::{Access, Request, Route};
+use protocol::{Access, Personal, Request, Route};
 use serde::{Deserialize, Serialize};
 
 use super::{
@@ -10,7 +10,7 @@ use super::{
 use crate::scope;
 
 /// Holds rooms for every night of a stay, or for none.
-#[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize, Request)]
+#[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize, Request, Personal)]
 #[request(
     reply = Reservation,
     route = Route::Slot(self.quote.hotel.slot()),
@@ -18,11 +18,13 @@ use crate::scope;
 )]
 pub struct Hold {
     /// Price and conditions, from an opened offer.
+    #[impersonal]
     pub quote: Quote,
     pub guest: Guest,
     /// Special requests of the guest.
     pub requests: Option<String>,
     /// The booker's own reference.
+    #[impersonal]
     pub reference: Option<String>,
     /// The admission that was counted for it; only callers who manage the hotel need none.
     pub admission: Option<AdmissionId>,
@@ -37,7 +39,7 @@ pub struct Hold {
 }
 
 /// Changes the guest, guest details or special requests: all of them, or none.
-#[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize, Request)]
+#[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize, Request, Personal)]
 #[request(reply = Reservation, route = Route::Slot(self.reservation.slot()), access = OWNER_OR_STAFF)]
 pub struct Modify {
     pub reservation: ReservationId,

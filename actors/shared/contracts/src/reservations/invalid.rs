@@ -124,7 +124,7 @@ pub enum InvalidField {
     DayUseFixed,
     CalendarEdits { max: u32 },
     TooManyFeeds { max: u32 },
-    ExternalDetails { charges_max: u32, notes_max: u32 },
+    ExternalDetails { charges_max: u32 },
     InvoiceChanged,
     InvoiceOutOfOrder,
     InvoiceWithoutReservation,
@@ -161,6 +161,12 @@ pub enum InvalidField {
     /// Of a line of a rooming list.
     RoomTooSmall,
     AlreadyInBlock,
+    /// A record of an export breaks a rule of its kind.
+    RecordChanged,
+    /// It refers to one that is not here.
+    RecordOutOfOrder,
+    /// It is another hotel's, or its id or code is in use.
+    RecordConflict,
 }
 
 impl InvalidField {
@@ -256,6 +262,7 @@ impl InvalidField {
             Self::NoOrganiser => "company_pays",
             Self::RoomingLines { .. } => "csv",
             Self::RoomTooSmall => "guests",
+            Self::RecordChanged | Self::RecordOutOfOrder | Self::RecordConflict => "original",
         }
     }
 }

@@ -3,7 +3,7 @@
 use domain::{
     CompanyId, Currency, Date, DocumentNumber, HotelId, InvoiceId, Invoicing, Percent, ReservationId,
 };
-use protocol::{Access, Request, Route, Timestamp, codec};
+use protocol::{Access, Personal, Request, Route, Timestamp, codec};
 use serde::{Deserialize, Serialize};
 
 use super::{BooksFilter, FolioItem, PostalAddress};
@@ -16,17 +16,18 @@ pub const INVOICES_MAX: usize = 100;
 /// Staff, and whoever has the guest's rights.
 const READERS: Access = crate::any_of!(INVOICES_READ, RESERVATIONS_READ).or_services(&["ui"]);
 
-/// An issued document. Only its recipient is ever removed, when the retention period is over.
-#[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize)]
+/// An issued document. Only its personal texts are ever removed, when the retention period is over.
+#[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize, Personal)]
 pub struct Invoice {
     pub content: InvoiceContent,
+    #[personal(erased = None)]
     pub recipient: Option<Recipient>,
-    /// SHA-256 of the content.
+    /// SHA-256 of the content as an erasure leaves it.
     pub hash: [u8; 32],
 }
 
-/// An invoice without personal data.
-#[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize)]
+/// An invoice without its recipient. Its only personal texts are the descriptions of incidentals.
+#[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize, Personal)]
 pub struct InvoiceContent {
     /// Contains the hotel's slot.
     pub id: InvoiceId,
@@ -36,6 +37,7 @@ pub struct InvoiceContent {
     pub sequence: u64,
     pub position: DocumentNumber,
     /// `position` with the hotel's prefix.
+    #[impersonal]
     pub number: String,
     /// Of a credit note: the invoice that it cancels. Its amounts are those of that invoice, with the same sign.
     pub cancels: Option<InvoiceReference>,
@@ -44,9 +46,12 @@ pub struct InvoiceContent {
     pub issued_on: Date,
     pub due_on: Date,
     /// The user or client that issued it.
+    #[impersonal]
     pub by: String,
+    #[impersonal]
     pub seller: Seller,
     /// A tag of BCP 47; empty for English.
+    #[impersonal]
     pub language: String,
     /// The days of arrival and departure; for a company, the dates of the first and the last charge.
     pub stay: (Date, Date),
@@ -62,7 +67,7 @@ pub struct InvoiceContent {
     pub is_test: bool,
     /// The hash of the hotel's logo and colour at the time.
     pub letterhead: u128,
-    /// SHA-256 of the recipient. It stays when that is removed, so that the chain can still be verified.
+    /// SHA-256 of the recipient and the personal texts. It stays when they are removed, so that the chain can still be verified.
     pub recipient_hash: [u8; 32],
     /// [`Invoice::hash`] of the hotel's previous document; zeros for the first.
     pub previous_hash: [u8; 32],
@@ -99,7 +104,7 @@ pub struct InvoicedBooking {
 }
 
 /// The personal data of an [`InvoicedBooking`].
-#[derive(Clone, PartialEq, Eq, Serialize, Deserialize)]
+#[derive(Clone, PartialEq, Eq, Serialize, Deserialize, Personal)]
 pub struct InvoicedGuests {
     /// Of the first few rooms.
     pub names: Vec<String>,
@@ -108,9 +113,10 @@ pub struct InvoicedGuests {
 }
 
 /// The id, the number and the date of an invoice.
-#[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize)]
+#[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize, Personal)]
 pub struct InvoiceReference {
     pub id: InvoiceId,
+    #[impersonal]
     pub number: String,
     pub issued_on: Date,
 }
@@ -129,7 +135,7 @@ pub struct Seller {
 }
 
 /// The company or person that an invoice is addressed to.
-#[derive(Clone, PartialEq, Eq, Serialize, Deserialize)]
+#[derive(Clone, PartialEq, Eq, Serialize, Deserialize, Personal)]
 pub struct Buyer {
     pub name: String,
     pub address: PostalAddress,
@@ -140,7 +146,7 @@ pub struct Buyer {
 }
 
 /// The personal data on an invoice.
-#[derive(Clone, PartialEq, Eq, Serialize, Deserialize)]
+#[derive(Clone, PartialEq, Eq, Serialize, Deserialize, Personal)]
 pub struct Recipient {
     pub buyer: Buyer,
     /// Empty for a company.
@@ -165,7 +171,7 @@ impl std::fmt::Debug for Recipient {
 }
 
 /// Equal charges at one rate of VAT.
-#[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize)]
+#[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize, Personal)]
 pub struct InvoiceLine {
     /// With a quantity of 1.
     pub item: FolioItem,
@@ -236,7 +242,7 @@ impl InvoiceStatus {
 }
 
 /// Issues an invoice for charges of one payer that are on no valid one. A company is [invoiced on its account](super::InvoiceCompany).
-#[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize, Request)]
+#[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize, Request, Personal)]
 #[request(reply = InvoiceStatus, route = Route::Slot(self.reservation.slot()), access = crate::any_of!(BILLING_WRITE))]
 pub struct IssueInvoice {
     pub reservation: ReservationId,
@@ -250,9 +256,11 @@ pub struct IssueInvoice {
     /// `None`: the hotel's for a buyer with a VAT ID, and otherwise 0. With 0, the open amount is due from the guest at check-out.
     pub payment_days: Option<u8>,
     /// `None`: that of the guest.
+    #[impersonal]
     pub language: Option<String>,
     pub is_test: bool,
     /// The member `brand` of the data of documents, as JSON.
+    #[impersonal]
     pub letterhead: String,
     /// Refused if the reservation has another version.
     #[serde(default)]

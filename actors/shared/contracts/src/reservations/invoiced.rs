@@ -2,14 +2,14 @@
 
 use std::collections::BTreeSet;
 
-use protocol::Timestamp;
+use protocol::{Personal, Timestamp};
 use serde::{Deserialize, Serialize};
 
 use super::{FolioItem, FolioLine, InvoiceReference, Payer, Reservation};
 use crate::payments::HotelMethod;
 
 /// An invoice on its reservation. Amounts are in minor units.
-#[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize)]
+#[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize, Personal)]
 pub struct Invoiced {
     pub invoice: InvoiceReference,
     /// The numbers of its lines on the folio, ascending.
@@ -24,7 +24,7 @@ pub struct Invoiced {
     pub credit_note: Option<InvoiceReference>,
     /// Whether its recipient was removed.
     pub is_anonymised: bool,
-    /// Whether another server has issued it. Its document arrives after the reservation, and a cancelled one names no lines.
+    /// Whether another server has issued it. Its document arrives after the reservation, and has another id until then.
     pub is_imported: bool,
     /// When it, its credit note or its open amount last changed. Saving the reservation sets it.
     #[serde(default)]

@@ -4,13 +4,13 @@
 //! The card is the booker's, and pays only the booker's lines.
 
 use domain::{Hotel, PaymentId};
-use protocol::Timestamp;
+use protocol::{Personal, Timestamp};
 use serde::{Deserialize, Serialize};
 
 use super::{FeeStep, FolioItem, FolioLine, Payer, Reservation, Status};
 
 /// The terms that the guest agreed to with the card, or with a later change. Amounts are in minor units.
-#[derive(Debug, Clone, Default, PartialEq, Eq, Serialize, Deserialize)]
+#[derive(Debug, Clone, Default, PartialEq, Eq, Serialize, Deserialize, Personal)]
 pub struct Mandate {
     /// The part of the agreed total, with the taxes that are due at the hotel, that is not paid yet.
     pub unpaid: i64,

@@ -1,7 +1,7 @@
 //! The notes of staff about a reservation.
 
 use domain::ReservationId;
-use protocol::{Request, Route, Timestamp};
+use protocol::{Personal, Request, Route, Timestamp};
 use serde::{Deserialize, Serialize};
 
 /// The longest note, in characters.
@@ -10,7 +10,7 @@ pub const NOTE_CHARS_MAX: usize = 1_000;
 pub const NOTES_MAX: usize = 100;
 
 /// Adds a note for colleagues. The guest does not see it. Repeating the last note adds nothing.
-#[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize, Request)]
+#[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize, Request, Personal)]
 #[request(
     reply = (),
     route = Route::Slot(self.reservation.slot()),
@@ -37,10 +37,11 @@ pub struct ListNotes {
 }
 
 /// A note of staff about a reservation.
-#[derive(Clone, PartialEq, Eq, Serialize, Deserialize)]
+#[derive(Clone, PartialEq, Eq, Serialize, Deserialize, Personal)]
 pub struct Note {
     pub at: Timestamp,
     /// The user or client that wrote it.
+    #[impersonal]
     pub by: String,
     pub text: String,
     /// Whether it is the reason why restrictions were overridden.

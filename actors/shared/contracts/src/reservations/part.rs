@@ -3,23 +3,27 @@
 use std::borrow::Cow;
 
 use domain::{StayDates, TaxAmount};
-use protocol::Timestamp;
+use protocol::{Personal, Timestamp};
 use serde::{Deserialize, Serialize};
 
 use super::{Folio, PaymentSchedule, Policy, Quote, Reservation, Status, Stay, StayStatus};
 
 /// The terms of the [stays](Stay::part_number) of one [part](Quote::parts) of a booking.
-#[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize)]
+#[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize, Personal)]
 pub struct BookedPart {
     /// From 0, and unique within the reservation.
     pub number: u16,
     /// The taxes of all its nights, each rounded once.
+    #[impersonal]
     pub taxes: Vec<TaxAmount>,
     /// The taxes that are paid at the hotel. They are not part of the total.
+    #[impersonal]
     pub taxes_at_hotel: Vec<TaxAmount>,
+    #[impersonal]
     pub policy: Policy,
     pub payment: PaymentSchedule,
     /// The promotion code whose discount the prices have.
+    #[impersonal]
     pub promo_code: Option<String>,
 }
 

@@ -1,13 +1,13 @@
 //! Export, erasure and retention of the guest's data in reservations.
 
-use domain::{Date, HotelId, ReservationId, UserId};
+use domain::{Date, GuestId, HotelId, ReservationId, UserId};
 use protocol::{Request, Route, Slot};
 use serde::{Deserialize, Serialize};
 
-use super::Reservation;
+use super::{GuestRecord, Reservation};
 use crate::privacy::{AddressHash, COLLECTORS, Retention, Scanned};
 
-/// Finds the reservations of a shard that have or had an address, or that an account owns. There is no index: it would slow down holds.
+/// Finds the reservations of a shard that have or had an address, or that an account owns.
 #[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize, Request)]
 #[request(reply = Scanned<GuestReservation>, route = Route::Slot(self.slot), access = COLLECTORS)]
 pub struct FindGuestReservations {
@@ -15,6 +15,8 @@ pub struct FindGuestReservations {
     pub slot: Slot,
     pub address: Option<AddressHash>,
     pub account: Option<UserId>,
+    /// Instead of those: the reservations that this guest has made or has a room in, and the hotel's holds with their address.
+    pub guest: Option<GuestId>,
     pub after: Option<u128>,
 }
 
@@ -28,8 +30,52 @@ pub struct GuestReservation {
     pub obstacle: Option<ErasureObstacle>,
     /// Without their credit notes, which have the same recipients.
     pub invoices: Vec<super::Invoice>,
-    /// Its entries in the guest register, with the numbers of documents masked.
+    /// The guest's entries in the guest register, with the numbers of documents masked.
     pub register: Vec<super::RegisterEntry>,
+    /// The last day of those, if the hotel keeps them after an erasure.
+    pub register_kept_until: Option<Date>,
+    /// In another person's reservation: the numbers of the guest's stays.
+    pub rooms: Vec<u16>,
+    /// The cause that erases the guest's part.
+    pub cause: ErasureCause,
+}
+
+impl GuestReservation {
+    /// Whether the guest has booked it, so that all its personal data is erased.
+    pub fn is_own(&self) -> bool {
+        !self.is_former && self.rooms.is_empty()
+    }
+}
+
+/// Finds the guest records of a shard that have an address, or the one with an id. A merged id finds the record that has its data.
+#[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize, Request)]
+#[request(reply = Vec<FoundGuest>, route = Route::Slot(self.slot), access = COLLECTORS)]
+pub struct FindGuestRecords {
+    /// Any slot of the shard.
+    pub slot: Slot,
+    pub address: Option<AddressHash>,
+    pub account: Option<UserId>,
+    pub guest: Option<GuestId>,
+}
+
+/// A record with personal data of the guest in question.
+#[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize)]
+pub struct FoundGuest {
+    pub record: GuestRecord,
+    pub part: RecordPart,
+    /// The cause that erases that part.
+    pub cause: ErasureCause,
+}
+
+/// How much of a record a request reaches. Anybody can book with another person's name and phone number, so an address does not lead to
+/// the other reservations of its record.
+#[derive(Debug, Clone, Copy, PartialEq, Eq, Serialize, Deserialize)]
+pub enum RecordPart {
+    Whole,
+    /// The address is its own, but it has reservations without it. Only the address is erased.
+    Address,
+    /// The address is only that of an alias, which is erased.
+    Alias,
 }
 
 /// Why a guest's data is still needed.
@@ -44,14 +90,36 @@ pub enum ErasureObstacle {
     RefundOwed,
 }
 
-/// Lists the reservations of a shard with personal data whose retention period is over.
+/// Lists the reservations and guest records of a shard with personal data whose retention period is over.
 #[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize, Request)]
-#[request(reply = Scanned<ReservationId>, route = Route::Slot(self.slot), access = COLLECTORS)]
+#[request(reply = PastRetention, route = Route::Slot(self.slot), access = COLLECTORS)]
 pub struct ListPastRetention {
     /// Any slot of the shard.
     pub slot: Slot,
     pub retention: Retention,
-    pub after: Option<u128>,
+    /// The `next` of the previous page.
+    pub after: Option<RetentionPosition>,
+}
+
+/// A row in the index of retention: the kind of its period, the day from which that counts, and the id of its record.
+pub type RetentionPosition = (u8, Date, u128);
+
+/// The reply to [`ListPastRetention`]. A page can be empty and still have a next one.
+#[derive(Debug, Clone, Default, PartialEq, Eq, Serialize, Deserialize)]
+pub struct PastRetention {
+    pub reservations: Vec<ReservationId>,
+    pub guests: Vec<(HotelId, GuestId)>,
+    pub next: Option<RetentionPosition>,
+}
+
+/// Removes the record of a guest unless it has a reservation, whose erasure then does it. A request by address removes at least that
+/// address. Does nothing if the cause does not apply.
+#[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize, Request)]
+#[request(reply = (), route = Route::Slot(self.hotel.slot()), access = COLLECTORS)]
+pub struct EraseGuestRecord {
+    pub hotel: HotelId,
+    pub guest: GuestId,
+    pub cause: ErasureCause,
 }
 
 /// Anonymises a reservation, with its payments and its review. Does nothing if the cause does not apply to it.
@@ -62,7 +130,7 @@ pub struct EraseGuest {
     pub cause: ErasureCause,
 }
 
-/// Why a reservation is anonymised.
+/// Why personal data is erased.
 #[derive(Debug, Clone, Copy, PartialEq, Eq, Serialize, Deserialize)]
 pub enum ErasureCause {
     /// Its guest or its owner has asked for it.
@@ -72,6 +140,23 @@ pub enum ErasureCause {
         account: Option<UserId>,
     },
     Retention(Retention),
+    /// The guest with this record has asked for it.
+    Record {
+        hotel: HotelId,
+        guest: GuestId,
+        /// The record's own. It reaches only holds, which have no record yet.
+        address: Option<AddressHash>,
+    },
+}
+
+impl ErasureCause {
+    /// The hotel to which a request is limited.
+    pub const fn hotel(self) -> Option<HotelId> {
+        match self {
+            Self::Request { hotel, .. } | Self::Record { hotel, .. } => Some(hotel),
+            Self::Retention(_) => None,
+        }
+    }
 }
 
 /// Has a shard vacuumed after an erasure, even if it has no reservation of that guest: its log has refused holds, and replaced details.
@@ -116,3 +201,26 @@ impl Reservation {
             .fold(Date(i32::try_from(posted.seconds() / 86_400).unwrap_or(i32::MAX)), Date::max)
     }
 }
+
+protocol::without_text!(
+    super::AdmissionId,
+    super::ChangeStatus,
+    super::Collection,
+    super::DeskPayment,
+    super::EmailCheck,
+    super::FeeStep,
+    super::IdentityDocumentKind,
+    super::InvoiceSubject,
+    super::InvoicedBooking,
+    super::Night,
+    super::Payer,
+    super::PaymentKind,
+    super::PaymentSchedule,
+    super::ReceivedPayment,
+    super::Routing,
+    super::State,
+    super::StayState,
+    super::TimelineEvent,
+    super::UnpaidLimit,
+    super::VatAmount,
+);

@@ -4,7 +4,7 @@
 use domain::input::Country;
 use domain::{Date, HotelId, RegisterSettings, ReservationId, TimeOfDay};
 use input::{Input, List, Text};
-use protocol::{Request, Route};
+use protocol::{Personal, Request, Route};
 use serde::{Deserialize, Serialize};
 
 use super::{Nights, PostalAddress, Reservation, StayStatus};
@@ -19,7 +19,7 @@ pub const REGISTER_PAGE_MAX: u32 = 1_000;
 const MASK: &str = "***";
 
 /// The people in one room.
-#[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize, Input)]
+#[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize, Input, Personal)]
 #[input(name = "RegistrationForm")]
 pub struct Registration {
     /// At most as many as the room is booked for. The first signs the form.
@@ -28,7 +28,7 @@ pub struct Registration {
 }
 
 /// A person in the guest register. The property's `guest_register` decides which details are required; the others are not stored.
-#[derive(Clone, Default, PartialEq, Eq, Serialize, Deserialize, Input)]
+#[derive(Clone, Default, PartialEq, Eq, Serialize, Deserialize, Input, Personal)]
 pub struct RegisteredPerson {
     /// All given names.
     #[input(Text<1, 120>)]
@@ -48,7 +48,7 @@ pub struct RegisteredPerson {
 }
 
 /// A passport or a similar document.
-#[derive(Clone, PartialEq, Eq, Serialize, Deserialize, Input)]
+#[derive(Clone, PartialEq, Eq, Serialize, Deserialize, Input, Personal)]
 pub struct IdentityDocument {
     /// Its kind.
     pub kind: IdentityDocumentKind,
@@ -228,7 +228,7 @@ impl Reservation {
 }
 
 /// Stores or replaces the registration of a stay of a confirmed reservation. Guests can until it is checked in, and staff also later.
-#[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize, Request)]
+#[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize, Request, Personal)]
 #[request(reply = Reservation, route = Route::Slot(self.reservation.slot()), access = super::hold::OWNER_OR_STAFF)]
 pub struct Register {
     pub reservation: ReservationId,

@@ -138,12 +138,6 @@ fn ratio(amount: i64, count: i64) -> i64 {
 }
 
 impl PaymentKind {
-    /// The kind with this [`Self::as_str`].
-    pub fn named(name: &str) -> Option<Self> {
-        let other = || [Self::Online, Self::Elsewhere].into_iter().find(|kind| kind.as_str() == name);
-        HotelMethod::named(name).map(Self::AtHotel).or_else(other)
-    }
-
     /// The name in REST responses.
     pub const fn as_str(self) -> &'static str {
         match self {

@@ -3,7 +3,7 @@
 use domain::{
     BookedExtra, Currency, Date, HotelId, Money, PaymentId, RatePlanId, ReservationId, RoomTypeId, StayDates,
 };
-use protocol::Timestamp;
+use protocol::{Personal, Timestamp};
 use serde::{Deserialize, Serialize};
 
 use super::{
@@ -13,9 +13,10 @@ use super::{
 };
 
 /// The guest who stays.
-#[derive(Clone, PartialEq, Eq, Serialize, Deserialize)]
+#[derive(Clone, PartialEq, Eq, Serialize, Deserialize, Personal)]
 pub struct Guest {
     /// 1 to 120 characters.
+    #[personal(erased = crate::privacy::ERASED_NAME.to_owned())]
     pub name: String,
     /// Receives the confirmation.
     pub email: String,
@@ -30,16 +31,18 @@ impl std::fmt::Debug for Guest {
 }
 
 /// A reservation. It is stored in this form, so new fields are appended.
-#[derive(Debug, Clone, PartialEq, Serialize, Deserialize)]
+#[derive(Debug, Clone, PartialEq, Serialize, Deserialize, Personal)]
 pub struct Reservation {
     /// Contains the hotel's slot.
     pub id: ReservationId,
     /// Grows with each change: the entity tag.
     pub version: u32,
     pub state: State,
+    #[impersonal]
     pub owner: Owner,
     pub hotel: HotelId,
     /// The hotel's time zone. All dates and deadlines are in it.
+    #[impersonal]
     pub time_zone: String,
     /// The currency of all amounts.
     pub currency: Currency,
@@ -62,6 +65,7 @@ pub struct Reservation {
     /// Special requests of the guest.
     pub requests: Option<String>,
     /// The booker's own reference.
+    #[impersonal]
     pub reference: Option<String>,
     pub details: GuestDetails,
     /// The payment that is in progress.
@@ -77,13 +81,16 @@ pub struct Reservation {
     /// The hash of the guest's review. `search` has its text.
     pub review: Option<u128>,
     /// Only staff are shown them: see [`super::ListNotes`].
+    #[personal(erased = Vec::new())]
     pub notes: Vec<Note>,
     /// When the guest's personal data was erased.
     pub erased_at: Option<Timestamp>,
     /// After an early departure, these are still the charges that were booked.
+    #[impersonal]
     pub extras: Vec<BookedExtra>,
     /// The rooms that were cancelled alone, as they were booked.
     pub cancelled_stays: Vec<Stay>,
+    #[personal(erased = None)]
     pub card: Option<SavedCard>,
     pub email_check: EmailCheck,
     pub unpaid_limit: Option<UnpaidLimit>,
@@ -97,6 +104,7 @@ pub struct Reservation {
     pub option_until: Option<Date>,
     /// Whether staff has chosen the cancellation policy. Changes of the stay then keep it.
     pub has_own_policy: bool,
+    #[impersonal]
     pub source: Source,
     /// In the order of their issue.
     pub invoices: Vec<Invoiced>,

@@ -1,7 +1,7 @@
 //! The review that a guest writes after a stay.
 
 use domain::{Date, ReservationId};
-use protocol::{Request, Route};
+use protocol::{Personal, Request, Route};
 use serde::{Deserialize, Serialize};
 
 use super::hold::OWNER_OR_STAFF;
@@ -9,7 +9,7 @@ use super::{Reservation, Status};
 use crate::search::ReviewText;
 
 /// Reviews a stay: once, and only whoever has the guest's rights. `search` publishes it after an operator's decision.
-#[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize, Request)]
+#[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize, Request, Personal)]
 #[request(reply = (), route = Route::Slot(self.reservation.slot()), access = OWNER_OR_STAFF)]
 pub struct ReviewStay {
     pub reservation: ReservationId,

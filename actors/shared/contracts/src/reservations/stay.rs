@@ -3,12 +3,13 @@
 use domain::party::{RoomParty, distribute};
 use domain::pricing::allocate;
 use domain::{Date, MealPlan, RatePlanId, RoomId, RoomTypeId};
+use protocol::Personal;
 use serde::{Deserialize, Serialize};
 
 use super::{Quote, RoomPrices, StayState};
 
 /// One room of a reservation.
-#[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize)]
+#[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize, Personal)]
 pub struct Stay {
     /// From 1, and unique within the reservation.
     pub number: u16,
@@ -16,8 +17,10 @@ pub struct Stay {
     /// The age of each child.
     pub children: Vec<u8>,
     /// The name of the last night's room type, as it was quoted. The folio has those of earlier nights.
+    #[impersonal]
     pub room_name: String,
     /// The name of the last night's rate plan, as it was quoted.
+    #[impersonal]
     pub plan_name: String,
     /// The meals in the price, if the hotel stated them.
     pub meal_plan: Option<MealPlan>,

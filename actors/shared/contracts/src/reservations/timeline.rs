@@ -1,16 +1,17 @@
 //! The history of a reservation.
 
-use protocol::Timestamp;
+use protocol::{Personal, Timestamp};
 use serde::{Deserialize, Serialize};
 
 /// An entry of a reservation's timeline.
-#[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize)]
+#[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize, Personal)]
 pub struct TimelineEntry {
     /// By the hotel's clock.
     pub at: Timestamp,
     pub event: TimelineEvent,
     /// Who caused it: a user, a guest session, a client, or the bearer of the secret link. `None` for services and timers, and
     /// for the owner's own hold. Only staff are shown it.
+    #[impersonal]
     pub by: Option<String>,
     /// The number of the stay, if it happened to one of several.
     pub stay: Option<u16>,

@@ -5,7 +5,7 @@
 
 use domain::text::is_blank;
 use domain::{Date, HotelId, ReservationId, ReviewId};
-use protocol::{Access, Request, Route, Timestamp};
+use protocol::{Access, Personal, Request, Route, Timestamp};
 use serde::{Deserialize, Serialize};
 
 /// The number of published reviews from which on they determine the rating of a hotel.
@@ -22,7 +22,7 @@ pub const REVIEW_AUTHOR_CHARS_MAX: usize = 60;
 pub const REVIEW_ANSWER_CHARS_MAX: usize = 2_000;
 
 /// A guest's review.
-#[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize)]
+#[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize, Personal)]
 pub struct ReviewText {
     /// From 1 to [`RATING_MAX`].
     pub rating: u8,

@@ -1,26 +1,35 @@
 //! Export, erasure and retention of personal data. `users` decides who may ask, and makes an erasure durable.
 
-use domain::{HotelId, ReservationId, UserId};
+use domain::{GuestId, HotelId, UserId};
 use protocol::{Request, Route, Slot, Timestamp};
 use serde::{Deserialize, Serialize};
 
 use super::{Account, Invitation};
 use crate::payments::ErasePayer;
 use crate::privacy::{AddressHash, COLLECTORS, Retention, Scanned};
+use crate::reservations::{EraseGuest, EraseGuestRecord};
 
 /// Determines whose data a request concerns, and how much of it the caller may see. Managers reach the bookings of their hotels, and
 /// administrators everything.
 #[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize, Request)]
 #[request(reply = Box<DataSubject>, route = Route::SINGLE, access = crate::any_of!(PROFILE, EXPORTS_READ, PRIVACY_WRITE, CLUSTER_MANAGE))]
 pub struct FindDataSubject {
-    /// `None`: the caller.
-    pub email: Option<String>,
+    pub person: Person,
+}
+
+/// How a request names the person whose data it concerns.
+#[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize)]
+pub enum Person {
+    Caller,
+    Address(String),
+    /// By their record at one hotel.
+    Guest(GuestId),
 }
 
 /// The person whose data is exported or erased.
 #[derive(Debug, Clone, PartialEq, Serialize, Deserialize)]
 pub struct DataSubject {
-    /// `None` for a user who has not shown that the address is theirs.
+    /// `None` for a guest record, and for a user who has not shown that the address is theirs.
     pub address: Option<AddressHash>,
     /// The request is limited to the bookings of these hotels.
     pub hotels: Option<Vec<HotelId>>,
@@ -51,7 +60,8 @@ pub struct RecordExport {
 pub struct Erase {
     pub address: Option<AddressHash>,
     pub account: Option<UserId>,
-    pub reservations: Vec<(HotelId, ReservationId)>,
+    pub reservations: Vec<EraseGuest>,
+    pub guests: Vec<EraseGuestRecord>,
     /// The payments that erasing those reservations does not reach.
     pub payments: Vec<ErasePayer>,
     /// See [`Erasure::objects`].

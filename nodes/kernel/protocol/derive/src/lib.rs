@@ -1,4 +1,6 @@
-//! `#[derive(Request)]`. Import it from `protocol`, whose trait `Request` documents it.
+//! `#[derive(Request)]` and `#[derive(Personal)]`. Import them from `protocol`, whose traits document them.
+
+mod personal;
 
 use proc_macro::TokenStream;
 use quote::quote;
@@ -9,6 +11,13 @@ use syn::{DeriveInput, Error, Expr, Type, parse_macro_input, parse_quote};
 pub fn derive_request(input: TokenStream) -> TokenStream {
     let input = parse_macro_input!(input as DeriveInput);
     implement(&input).unwrap_or_else(|error| error.into_compile_error().into())
+}
+
+/// Implements `protocol::Personal`.
+#[proc_macro_derive(Personal, attributes(personal, impersonal))]
+pub fn derive_personal(input: TokenStream) -> TokenStream {
+    let input = parse_macro_input!(input as DeriveInput);
+    personal::implement(&input).unwrap_or_else(|error| error.into_compile_error().into())
 }
 
 fn implement(input: &DeriveInput) -> syn::Result<TokenStream> {
