@@ -78,6 +78,19 @@ pub async fn register(server: &TestServer) -> String {
     link.rsplit_once("token=").unwrap().1.to_owned()
 }
 
+/// Staff names the guest on the folio, the receipt and the record of a stay, and adds a guest without an address. Returns the id of that.
+async fn write_at_the_desk(admin: &Caller, hotel: &str, stay: &Value) -> String {
+    let line = json!({"description": "Flowers for Quaxley", "amount": 1200, "tax_percent": 19, "reference": "Quaxley-1"});
+    admin.post(&path(stay, "/folio/lines"), &line).await.expect(201);
+    admin.settled(admin.pay(stay, "cash").await).await;
+    let (guests, note) =
+        (format!("/v1/properties/{hotel}/guests"), json!({"text": "Quaxley likes the garden"}));
+    let record = admin.reservation(stay).await["guest_id"].clone();
+    admin.post(&format!("{guests}/{}/notes", text(&record)), &note).await.expect(201);
+    let walk_in = admin.post(&guests, &json!({"name": "Yolanda Quaxley"})).await.expect(201).json();
+    text(&walk_in["id"]).to_owned()
+}
+
 #[tokio::test]
 async fn an_erased_guest_leaves_no_trace_on_the_disk() {
     let mut server = TestServer::open().await;
@@ -86,6 +99,7 @@ async fn an_erased_guest_leaves_no_trace_on_the_disk() {
     let token = register(&server).await;
     let guest = Person::new(EMAIL, PASSWORD).signed_in(&server, SCOPES).await;
     let (stay, payment) = book(&guest, &river, 2, json!({})).await;
+    let walk_in = write_at_the_desk(&admin, &river, &stay).await;
     let offer = partner.offer(&river, &Stay::from_day(30, 1), "Flexible").await;
     let named = json!({"offer": null, "stays": [{"offer": offer, "guest_name": "Quaxley senior"}]});
     let (cancelled, _) = book(&partner, &river, 30, named).await;
@@ -116,19 +130,24 @@ async fn an_erased_guest_leaves_no_trace_on_the_disk() {
     assert_eq!(export["reservations"][0]["requests"], "A cot for Quaxley junior");
     assert_eq!(export["reservations"][1]["stays"][0]["guest_name"], "Quaxley senior");
     assert_eq!(export["former_reservation_ids"], json!([moved["id"]]));
-    assert_eq!(export["payments"].as_array().unwrap().len(), 3);
+    assert_eq!(export["payments"].as_array().unwrap().len(), 4);
+    assert_eq!(export["reservations"][0]["other_texts"], json!(["Flowers for Quaxley", "Quaxley-1"]));
+    assert_eq!(export["guest_records"][0]["notes"], json!(["Quaxley likes the garden"]));
     let link = server.mail(EMAIL, "confirmed").await.link(&format!("{}/bookings/", server.url)).unwrap();
     assert!(files_with_traces(&server.data).len() > 3);
     let new = json!({"email": {"password": PASSWORD, "new": "quaxley@new.example"}});
     guest.patch("/v1/users/me", &new).await.expect(200);
     server.wait_until_outboxes_empty().await;
 
+    let before = admin.reservation(&stay).await;
+    assert!(server.operate(&["privacy", "export", &walk_in]).done().contains("Yolanda"));
+    assert!(server.operate(&["privacy", "erase", &walk_in]).done().starts_with("Removed: 1 guest record."));
     let erased = server.operate(&["privacy", "erase", EMAIL, "--now"]).done();
-    assert!(erased.contains("Erased: the account, 3 reservations, 3 payments, 1 review."), "{erased}");
+    assert!(erased.contains("Erased: the account, 3 reservations, 4 payments, 1 review."), "{erased}");
     assert_eq!(files_with_traces(&server.data), [] as [PathBuf; 0]);
     let after = admin.reservation(&stay).await;
     assert_eq!(after["guest"], json!({"name": "Anonymised guest"}));
-    assert_eq!((&after["total"], &after["paid"]), (&stay["total"], &stay["paid"]));
+    assert_eq!((&after["total"], &after["paid"]), (&before["total"], &before["paid"]));
     assert_eq!(admin.reservation(&moved).await["guest"]["email"], "ann@guest.example");
     server.anyone().get(link.trim_start_matches(&server.url)).await.expect(410);
     let receipt = admin.get(&format!("/v1/payments/{}/receipt.pdf", text(&payment["id"]))).await.expect(200);

@@ -61,6 +61,17 @@ async fn a_guest_is_found_merged_and_booked_again() {
     let page = open(&mut browser, &guest).await;
     let notes = page.body.split_once("class=\"plain entries\"").unwrap().1;
     assert!(!submit(&mut browser, notes, "/notes", &[]).await.has("Likes the garden"));
+    let page = submit(&mut browser, &page.body, "/privacy", &[]).await;
+    assert!(page.has("Guest record, with its notes") && page.has("cannot be erased yet"), "{}", page.body);
+    let page = open(&mut browser, &format!("{desk}/guests/new")).await;
+    let page = submit(&mut browser, &page.body, "/guests/new", &[("name", "Walter Walkin")]).await;
+    let page = submit(&mut browser, &page.body, "/privacy", &[]).await;
+    let fields = [("csrf", page.hidden("csrf")), ("guest_id", page.hidden("guest_id"))];
+    let mut fields: Vec<(&str, &str)> = fields.iter().map(|(name, value)| (*name, value.as_str())).collect();
+    fields.extend([("action", "erase"), ("confirmed", "1")]);
+    let page = browser.post(&format!("{desk}/privacy"), &fields).await;
+    assert!(page.has("The data has been erased") && page.has("earlier backups"), "{}", page.body);
+    assert!(!open(&mut browser, &format!("{desk}/guests")).await.has("Walkin"));
     browser.language = "de";
     assert!(open(&mut browser, &format!("{desk}/guests")).await.has("Gast anlegen"));
 }
