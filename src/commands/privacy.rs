@@ -16,22 +16,22 @@ const VACUUM_MAX: Duration = Duration::from_secs(3600);
 /// Commands for personal data.
 #[derive(Debug, Subcommand)]
 pub enum Arguments {
-    /// Print, as JSON, the account, reservations, payments and reviews of an email address.
+    /// Print, as JSON, the account, guest records, reservations, payments and reviews of a person.
     Export {
-        /// The guest's email address.
-        email: String,
+        /// The guest's email address, or the id of a guest record (gst_…).
+        person: String,
         /// Print JSON, which is also the default.
         #[arg(long)]
         json: bool,
         #[command(flatten)]
         target: Target,
     },
-    /// Close the account of an email address, and anonymise its reservations and receipts. This cannot be undone.
+    /// Close a person's account, remove their guest records, and anonymise their reservations and receipts. This cannot be undone.
     ///
     /// Refused while a stay is still to come. Amounts, dates and documents with a buyer's address stay.
     Erase {
-        /// The guest's email address.
-        email: String,
+        /// The guest's email address, or the id of a guest record (gst_…).
+        person: String,
         /// Remove the old bytes from all disks now instead of within 24 hours, and wait for it. Exits with 3 if a node cannot do it now.
         #[arg(long)]
         now: bool,
@@ -46,17 +46,22 @@ pub enum Arguments {
 /// Runs the command.
 pub async fn run(arguments: Arguments) -> anyhow::Result<()> {
     match arguments {
-        Arguments::Export { email, target, .. } => {
+        Arguments::Export { person, target, .. } => {
             let server = target.sign_in().await?;
-            output::print_json(&server.post::<Value>("/v1/privacy/exports", &json!({"email": email})).await?)
+            output::print_json(&server.post::<Value>("/v1/privacy/exports", &request(&person)).await?)
         }
-        Arguments::Erase { email, now, json, target } => erase(&email, now, json, &target).await,
+        Arguments::Erase { person, now, json, target } => erase(&person, now, json, &target).await,
     }
 }
 
-async fn erase(email: &str, now: bool, json: bool, target: &Target) -> anyhow::Result<()> {
+fn request(person: &str) -> Value {
+    let is_record = person.starts_with(domain::GuestId::PREFIX) && !person.contains('@');
+    if is_record { json!({"guest_id": person}) } else { json!({"email": person}) }
+}
+
+async fn erase(person: &str, now: bool, json: bool, target: &Target) -> anyhow::Result<()> {
     let mut server = RetryingClient::sign_in(target).await?;
-    let erased: Value = server.post_idempotent("/v1/privacy/erasures", &json!({"email": email})).await?;
+    let erased: Value = server.post_idempotent("/v1/privacy/erasures", &request(person)).await?;
     if json {
         output::print_json(&erased)?;
     } else {
@@ -107,13 +112,21 @@ fn summary(erased: &Value) -> String {
         .into_iter()
         .chain(["reservation", "payment", "review"].into_iter().filter_map(count))
         .collect();
+    let records = match erased["guest_record_count"].as_u64().unwrap_or_default() {
+        0 => String::new(),
+        1 => "Removed: 1 guest record.\n".to_owned(),
+        many => format!("Removed: {many} guest records.\n"),
+    };
     let mut text = match parts.is_empty() {
+        true if !records.is_empty() => String::new(),
         true if erased["kept"] != json!([]) => {
-            "Erased: the address, from invitations and pending changes of accounts.\n".to_owned()
+            "Erased: the address, from guest records, invitations and pending changes of accounts.\n"
+                .to_owned()
         }
-        true => "No account, reservation or payment has this address.\n".to_owned(),
+        true => "No account, guest record, reservation or payment was found.\n".to_owned(),
         false => format!("Erased: {}.\n", parts.join(", ")),
     };
+    text += &records;
     for kept in erased["kept"].as_array().into_iter().flatten() {
         let until = kept["until"].as_str().map(|date| format!(" until {date}")).unwrap_or_default();
         text += &format!("Kept{until}: {}.\n", kept["description"].as_str().unwrap_or_default());

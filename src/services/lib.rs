@@ -391,6 +391,8 @@ pub fn mount_apis(
             ),
         )
         .fast_path(reservations::rest::LIST_OFFERS, reservations::rest::fast_path(client(), offers()))
+        .body_limit(reservations::rest::IMPORT_PATHS[0], reservations::rest::IMPORT_BYTES_MAX)
+        .body_limit(reservations::rest::IMPORT_PATHS[1], reservations::rest::IMPORT_BYTES_MAX)
         .problems(reservations::rest::PROBLEMS);
     #[cfg(feature = "events")]
     let server = server

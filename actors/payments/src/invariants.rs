@@ -1,6 +1,6 @@
 //! The invariants: each check reads the whole store. Unit tests, the simulation and `auberge check` call them.
 
-use std::collections::BTreeMap;
+use std::collections::{BTreeMap, BTreeSet};
 
 use contracts::payments::RefundStatus;
 use domain::{PaymentId, ReservationId};
@@ -15,7 +15,9 @@ use crate::{comparison, numbers};
 pub(crate) fn violations(view: &View<'_>) -> Vec<String> {
     let mut found = Vec::new();
     let mut live: BTreeMap<ReservationId, PaymentId> = BTreeMap::new();
+    let mut addresses = BTreeSet::new();
     for (id, record) in view.all(&PAYMENTS) {
+        addresses.extend(record.address_rows());
         found.extend(refunds_never_exceed_what_was_captured(id, &record));
         found.extend(success_has_an_intent_and_a_receipt(id, &record));
         found.extend(each_refund_that_succeeded_has_a_credit_note(id, &record));
@@ -31,6 +33,9 @@ pub(crate) fn violations(view: &View<'_>) -> Vec<String> {
         }
     }
     found.extend(the_index_equals_the_open_payments(view, &live));
+    if !view.all(&crate::state::BY_ADDRESS).map(|(key, ())| key).eq(addresses) {
+        found.push("the index of addresses differs from the payments".to_owned());
+    }
     found.extend(receipt_numbers_have_no_gap(view));
     found.extend(credit_note_numbers_have_no_gap(view));
     found.extend(comparison::waiting_for_staff(view));

@@ -34,11 +34,13 @@ pub(crate) fn dispatch(view: &View<'_>, caller: &Principal, query: Query) -> Res
         }
         Query::GetReceipt(request) => get_receipt(view, caller, &request)?.into(),
         Query::FindGuestPayments(request) => {
-            let after = PaymentId(request.after.unwrap_or_default());
-            let rows = view.all_after(&PAYMENTS, &after);
+            let prefix = (request.address.key(),);
+            let after = (prefix.0, PaymentId(request.after.unwrap_or_default()));
+            let rows = view.scan_after(&crate::state::BY_ADDRESS, &prefix, &after, false);
+            let rows = rows.filter_map(|((_, id), ())| Some((id.0, view.get(&PAYMENTS, &id)?)));
             let select =
                 |record: Record| record.has_address(request.address).then(|| with_guest(view, &record));
-            Scanned::of(rows.map(|(id, record)| (id.0, record)), select).into()
+            Scanned::of(rows, select).into()
         }
         Query::ListGuestPayments(request) => {
             let records = view

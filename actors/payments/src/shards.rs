@@ -21,6 +21,7 @@ pub(crate) fn distribution() -> Distribution {
         .by_slot(BY_TIME, |(_, _, payment)| payment.slot())
         .by_slot(BY_OWNER, |(_, _, payment)| payment.slot())
         .by_slot(BY_HOTEL, |(hotel, _, _)| hotel.slot())
+        .by_slot(crate::state::BY_ADDRESS, |(_, payment)| payment.slot())
         .by_slot(RECEIPTS, |(hotel, _, _)| hotel.slot())
         .by_slot(LAST_RECEIPT, |hotel| hotel.slot())
         .by_slot(CREDIT_NOTES, |(hotel, _, _)| hotel.slot())

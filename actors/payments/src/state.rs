@@ -6,7 +6,7 @@ use contracts::payments::{
 };
 use domain::{HotelId, Money, PaymentId, RefundId, ReservationId, TaxAmount};
 use group::Tree;
-use protocol::Timestamp;
+use protocol::{Personal, Timestamp};
 use serde::{Deserialize, Serialize};
 
 use crate::numbers::{Documents, LastNumber, Number};
@@ -26,6 +26,8 @@ pub(crate) const ALL: u8 = 0;
 pub(crate) const BY_OWNER: Tree<(String, Timestamp, PaymentId), ()> = Tree::new(36, "payments by owner");
 /// The payments to a hotel, by creation time, once reservations has returned the amount.
 pub(crate) const BY_HOTEL: Tree<(HotelId, Timestamp, PaymentId), ()> = Tree::new(37, "payments by hotel");
+/// The payments by the [key](contracts::privacy::AddressHash::key) of each address that they were made under, until an erasure.
+pub(crate) const BY_ADDRESS: Tree<(u64, PaymentId), ()> = Tree::new(170, "payments by address");
 /// The payment of a receipt number.
 pub(crate) const RECEIPTS: Documents = Tree::new(38, "receipts");
 /// The last receipt number of a hotel.
@@ -122,13 +124,15 @@ pub mod limits {
 }
 
 /// A payment as it is stored.
-#[derive(Debug, Clone, PartialEq, Serialize, Deserialize)]
+#[derive(Debug, Clone, PartialEq, Serialize, Deserialize, Personal)]
 pub(crate) struct Record {
     pub id: PaymentId,
     pub reservation: ReservationId,
     /// The user, OAuth client or guest session that started it.
+    #[impersonal]
     pub owner: String,
     /// `pm_…`, the bank's id of a card.
+    #[impersonal]
     pub payment_method: String,
     pub return_url: String,
     /// The amount that the payer named.
@@ -137,10 +141,14 @@ pub(crate) struct Record {
     pub payable: Option<Payable>,
     pub stage: Stage,
     /// The bank's id of the intent, recorded before the intent is confirmed.
+    #[impersonal]
     pub intent: Option<String>,
     pub mode: Option<BankMode>,
+    #[impersonal]
     pub redirect_url: Option<String>,
+    #[impersonal]
     pub failure: Option<Failure>,
+    #[personal(kept)]
     pub method: Option<String>,
     /// The captured amount in minor units; 0 until the bank has captured it.
     pub captured: i64,
@@ -156,12 +164,14 @@ pub(crate) struct Record {
     pub rechecks: u32,
     pub created_at: Timestamp,
     pub succeeded_at: Option<Timestamp>,
+    #[impersonal]
     pub timeline: Vec<(Timestamp, TimelineEvent)>,
     pub version: u64,
     /// In the order of their numbers.
     pub credit_notes: Vec<CreditNoteRow>,
     /// The failure code that the payment gets once its intent is cancelled at the bank: the guest has abandoned it, or its
     /// hold has ended.
+    #[impersonal]
     pub cancelling: Option<String>,
     /// The captured amount, if it differs from the request, or if the reservation no longer exists.
     pub mismatch: Option<Money>,
@@ -172,14 +182,17 @@ pub(crate) struct Record {
     /// The hotel according to the bank, for a payment that was entered again.
     pub hotel_at_bank: Option<HotelId>,
     /// The guest's address according to the bank, by which an erasure finds such a payment.
+    #[personal(erased = None)]
     pub address_at_bank: Option<contracts::privacy::AddressHash>,
     /// Whether its guest and its documents were anonymised.
     pub is_erased: bool,
     /// The card that it has saved, or the saved card that it charges.
+    #[personal(erased = None)]
     pub card: Option<BankCard>,
     /// Whether the cardholder is away, and so cannot authenticate.
     pub is_off_session: bool,
     /// The user or client that has recorded it at the hotel.
+    #[impersonal]
     pub recorded_by: Option<String>,
     /// The invoice that staff has named for it.
     pub invoice: Option<domain::InvoiceId>,
@@ -224,11 +237,12 @@ impl Stage {
 }
 
 /// A refund as it is stored.
-#[derive(Debug, Clone, PartialEq, Serialize, Deserialize)]
+#[derive(Debug, Clone, PartialEq, Serialize, Deserialize, Personal)]
 pub(crate) struct RefundRow {
     pub id: RefundId,
     /// Minor units of the payment's currency.
     pub amount: i64,
+    #[personal(kept)]
     pub reason: RefundReason,
     pub status: RefundStatus,
     pub created_at: Timestamp,
@@ -238,8 +252,10 @@ pub(crate) struct RefundRow {
     /// The refund that replaces this one, which failed.
     pub retried_as: Option<RefundId>,
     /// How staff paid the guest, if the bank could not. The bank's reports do not count any more then.
+    #[personal(erased = settled_otherwise.as_ref().map(|_| String::new()))]
     pub settled_otherwise: Option<String>,
     /// The taxes in `amount`, if reservations has named them.
+    #[impersonal]
     pub taxes: Option<Vec<TaxAmount>>,
 }
 
@@ -254,6 +270,8 @@ pub(crate) struct CreditNoteRow {
     /// The number of the credit note that this one reverses.
     pub reverses: Option<Number>,
 }
+
+protocol::without_text!(CreditNoteRow, Stage);
 
 /// An entry of a payment's timeline.
 #[derive(Debug, Clone, PartialEq, Serialize, Deserialize)]
@@ -350,6 +368,7 @@ pub(crate) fn is_finished(key: &[u8], value: &[u8]) -> bool {
         || BY_TIME.contains(key)
         || BY_OWNER.contains(key)
         || BY_HOTEL.contains(key)
+        || BY_ADDRESS.contains(key)
         || CAPTURED.contains(key)
         || RECEIPTS.contains(key)
         || CREDIT_NOTES.contains(key)

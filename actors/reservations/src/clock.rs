@@ -35,7 +35,9 @@ impl HotelClock {
         match self.ahead_millis {
             None => turn.schedule(at, timer),
             Some(ahead_millis) => {
-                turn.put(&HOTEL_TIMERS, &(self.hotel, at, reservation), &timer);
+                // The id only tells apart the timers of one instant. A refund and a collection are both due when a day ends.
+                let key = ReservationId(reservation.0 ^ u128::from(matches!(timer, Timer::SendRefund(_))));
+                turn.put(&HOTEL_TIMERS, &(self.hotel, at, key), &timer);
                 turn.schedule(plus_millis(at, -ahead_millis), Timer::TestClock(self.hotel));
             }
         }

@@ -27,7 +27,7 @@ use crate::{changes, guests, zone};
 /// Returns the violation of an invariant of one reservation, if there is one.
 type OfReservation = fn(&Reservation) -> Option<String>;
 
-const OF_EACH_RESERVATION: [OfReservation; 6] = [
+pub(crate) const OF_EACH_RESERVATION: [OfReservation; 6] = [
     stays_have_consecutive_nights,
     the_folio_has_the_nights_of_the_stays,
     the_folio_has_the_accepted_payments,
@@ -47,6 +47,7 @@ pub fn all(view: &View<'_>) -> Vec<String> {
     let (mut of_guests, mut listed) = (0, 0);
     let mut accounts = crate::companies::invariants::Accounts::default();
     let mut stay_indices = StayIndices::default();
+    let mut privacy = crate::booking::guest::privacy_index::Check::default();
     for (_, reservation) in view.all(&RESERVATIONS) {
         for code in promotions::used_by(&reservation) {
             *uses.entry((reservation.hotel, code.to_owned())).or_default() += 1;
@@ -55,6 +56,7 @@ pub fn all(view: &View<'_>) -> Vec<String> {
         violations.extend(a_reservation_is_in_its_indices(view, &reservation));
         violations.extend(stay_indices.add(view, &reservation));
         violations.extend(invoices::a_charge_is_invoiced_once(view, &reservation));
+        violations.extend(privacy.add(view, &reservation));
         accounts.add(view, &reservation);
         violations.extend(crate::booking::dues::payers::moves_change_only_the_payer(&reservation));
         violations.extend(crate::blocks::invariants::a_pick_up_is_indexed(view, &reservation));
@@ -82,6 +84,7 @@ pub fn all(view: &View<'_>) -> Vec<String> {
     violations.extend(crate::blocks::invariants::all(view));
     violations.extend(a_room_has_one_stay_a_night(view, indexed));
     violations.extend(stay_indices.finish(view));
+    violations.extend(privacy.finish(view));
     violations.extend(rooms_taken_are_those_of_live_reservations(view, reserved));
     violations.extend(invoices::documents_form_a_chain(view));
     violations.extend(accounts.violations(view));
@@ -255,7 +258,10 @@ fn the_folio_has_the_accepted_payments(found: &Reservation) -> Option<String> {
     };
     let was_free = found.as_quote().due_now() == 0 || found.changes.number > 0;
     let may_be_unpaid = !found.was_confirmed() || was_free || found.had_credit || found.deposit.is_some();
-    let is_right = found.payments.iter().all(is_posted) && (found.was_paid() || may_be_unpaid);
+    // The payments of a reservation that another server has exported are on its folio only.
+    let was_paid = found.was_paid()
+        || found.folio.lines.iter().any(|line| matches!(line.item, FolioItem::PaidElsewhere(_)));
+    let is_right = found.payments.iter().all(is_posted) && (was_paid || may_be_unpaid);
     (!is_right).then(|| format!("{}: its folio and its payments do not agree", found.id))
 }
 

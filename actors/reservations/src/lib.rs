@@ -13,7 +13,7 @@
 //! - unpaid holds are counted once for their owner and their address, over all shards;
 //! - the quoted price is charged to the cent; a client can only choose to pay a part of a folio.
 //!
-//! Subjects, each built on those before it: `inventory`, `hotel`, `folio`, `rooms`, `guests`, `companies`, `blocks`, `booking`, `invoices`, `feeds`, `reports`. `apply.rs` and `query.rs`
+//! Subjects, each built on those before it: `inventory`, `hotel`, `folio`, `rooms`, `guests`, `companies`, `blocks`, `booking`, `invoices`, `feeds`, `reports`, `transfer`. `apply.rs` and `query.rs`
 //! dispatch to them.
 //!
 //! Deliberately absent: removal of calendar rows of past nights (they are small, and are history); the bank;
@@ -47,6 +47,7 @@ mod shards;
 mod state;
 mod stay_events;
 mod test_clock;
+mod transfer;
 pub mod zone;
 
 pub use documents::booking_links::BookingLinks;
@@ -227,6 +228,7 @@ impl Service for Reservations {
             | Query::ListBlocks(_)
             | Query::ListBlockReservations(_)
             | Query::PriceRoomingList(_)
+            | Query::ExportRecords(_)
             | Query::FindGuestReservations(_)
             | Query::ListPastRetention(_) => Cost::Heavy,
             Query::GetHotel(_)
@@ -260,6 +262,7 @@ impl Service for Reservations {
             | Query::GetChannelReservation(_)
             | Query::ListReservationInvoices(_)
             | Query::GetGuest(_)
+            | Query::FindGuestRecords(_)
             | Query::ListGuestReservations(_)
             | Query::ListFeeds(_)
             | Query::GetFeedKey(_)

@@ -6,7 +6,7 @@ use protocol::Principal;
 
 use crate::blocks::queries as blocks;
 use crate::booking::bank::reconciliation;
-use crate::booking::guest::{erase, register};
+use crate::booking::guest::{privacy_queries, register};
 use crate::booking::lists::{day_list, deadlines, filtered, folio_lines, lookup, of_guest, pages};
 use crate::booking::stay::departure;
 use crate::booking::{external, offers, queries};
@@ -71,8 +71,9 @@ pub(crate) fn dispatch(
         Query::FindBooking(request) => queries::find_booking(view, &request).into(),
         Query::ListHotelReservations(request) => filtered::list(view, caller, &request)?.into(),
         Query::ListCalendarChanges(request) => calendar_queries::list_changes(view, caller, &request)?.into(),
-        Query::FindGuestReservations(request) => erase::find_reservations(view, &request).into(),
-        Query::ListPastRetention(request) => erase::list_past_retention(view, &request).into(),
+        Query::FindGuestReservations(request) => privacy_queries::find_reservations(view, &request).into(),
+        Query::FindGuestRecords(request) => privacy_queries::find_records(view, &request).into(),
+        Query::ListPastRetention(request) => privacy_queries::list_past_retention(view, &request).into(),
         Query::ListRooms(request) => rooms::queries::list_rooms(view, caller, &request)?.into(),
         Query::GetTapeChart(request) => rooms::queries::get_tape_chart(view, caller, &request)?.into(),
         Query::GetChartRevision(request) => rooms::queries::get_revision(view, caller, &request)?.into(),
@@ -80,6 +81,7 @@ pub(crate) fn dispatch(
         Query::GetNightAudit(request) => {
             reports::night_audit::get_night_audit(view, caller, &request)?.into()
         }
+        Query::ExportRecords(request) => crate::transfer::export::list(view, caller, &request)?.into(),
         Query::PreviewRecording(request) => external::preview(view, caller, &request.record)?.into(),
         Query::GetChannelReservation(request) => external::rights::get(view, caller, request)?.into(),
         Query::ListFolioLines(request) => folio_lines::list(view, caller, &request)?.into(),

@@ -1,7 +1,7 @@
 //! The trees of the store: key, value and meaning.
 //!
-//! A hold writes a reservation, the one or two calendar rows of its nights, and an index row of its owner (and one of its
-//! reference, if it has one).
+//! A hold writes a reservation, the one or two calendar rows of its nights, and index rows of its owner and its address (and one of
+//! its reference, if it has one).
 
 use contracts::payments::Reconciled;
 use contracts::reservations::{
@@ -442,6 +442,39 @@ pub(crate) type OccupiedKey = (RoomId, ReservationId, u16, Date);
 pub(crate) const OWED_TO_GUESTS: Tree<(HotelId, ReservationId), ()> =
     Tree::new(75, "reservations with an amount owed to the guest");
 
+/// Reservations by the [key](contracts::privacy::AddressHash::key) of each address that they have or had, until it is erased. One that was
+/// never confirmed is also under the [`guest_key`] of the record that staff has picked.
+pub(crate) const BY_PERSON: Tree<(u64, ReservationId), ()> = Tree::new(170, "reservations by person");
+
+/// The records of guests by the key of each of their addresses, and by the [`guest_key`] of their own and their merged ids.
+pub(crate) const GUESTS_BY_PERSON: Tree<(u64, HotelId, GuestId), ()> = Tree::new(171, "guests by person");
+
+/// The reservations and guest records with personal data that a [`period`] ends, by the day from which that counts.
+pub(crate) const RETENTION: Tree<contracts::reservations::RetentionPosition, HotelId> =
+    Tree::new(172, "personal data by retention");
+
+/// The kinds of periods in [`RETENTION`].
+pub(crate) mod period {
+    /// A reservation that was confirmed, from its booked check-out.
+    pub const STAY: u8 = 0;
+    /// A hold that has ended, from its last change.
+    pub const HOLD: u8 = 1;
+    /// The documents of an erased reservation, from the last of them.
+    pub const DOCUMENTS: u8 = 2;
+    /// A guest record that staff has made or changed, from its last change. Other records end with their last reservation.
+    pub const GUEST: u8 = 3;
+
+    /// The day of an instant. Periods are whole days or more, so they count in UTC.
+    pub const fn day(at: protocol::Timestamp) -> domain::Date {
+        domain::Date(at.millis().div_euclid(86_400_000) as i32)
+    }
+}
+
+/// The random part of a guest's id.
+pub(crate) const fn guest_key(guest: GuestId) -> u64 {
+    guest.0 as u64
+}
+
 /// A short, stable hash for index keys. Readers compare the reservation itself, so a collision discloses nothing.
 pub(crate) fn short_hash(text: &str) -> u64 {
     (codec::hash128(&[text.as_bytes()]) >> 64) as u64
@@ -459,6 +492,9 @@ pub(crate) fn is_finished(key: &[u8], value: &[u8]) -> bool {
     RESERVATIONS.value_of(key, value).is_some_and(has_ended)
         || BY_OWNER.contains(key)
         || BY_REFERENCE.contains(key)
+        || BY_PERSON.contains(key)
+        || GUESTS_BY_PERSON.contains(key)
+        || RETENTION.contains(key)
         || BY_HOTEL.contains(key)
         || BY_NUMBER.contains(key)
         || BY_EXTERNAL_ID.contains(key)

@@ -1,7 +1,7 @@
 //! Reads for export, erasure and retention, and the removal of erased data from stored replies and effects.
 
 use contracts::privacy::{AddressHash, Scanned};
-use contracts::users::{DataSubject, FindDataSubject, ListUnverified, Refusal, Reply, check_email};
+use contracts::users::{DataSubject, FindDataSubject, ListUnverified, Person, Refusal, Reply, check_email};
 use contracts::{hotels_of, may_at_all_hotels, scope};
 use domain::UserId;
 use group::{Turn, View};
@@ -19,14 +19,14 @@ pub(crate) fn find_subject(
     caller: &Principal,
     request: &FindDataSubject,
 ) -> Result<DataSubject, Refusal> {
-    let Some(email) = &request.email else {
+    if request.person == Person::Caller {
         let user = user_of(caller)?;
         if !OWN_SCOPES.iter().all(|scope| caller.has_scope(scope)) {
             return Err(Refusal::PartialAccess);
         }
         let account = query::own_account(view, caller)?;
         return Ok(subject(view, Some(&*account.email).filter(|_| account.verified), Some(user)));
-    };
+    }
     // Managers have both scopes, so that only a client's token decides between them.
     let scope = if scope::grants(&caller.scopes, scope::EXPORTS_READ) {
         scope::EXPORTS_READ
@@ -37,6 +37,9 @@ pub(crate) fn find_subject(
     if hotels.as_ref().is_some_and(Vec::is_empty) {
         return Err(Refusal::NotYourHotel);
     }
+    let Person::Address(email) = &request.person else {
+        return Ok(DataSubject { hotels, ..subject(view, None, None) });
+    };
     check_email(email).map_err(Refusal::Invalid)?;
     if caller.has_scope(scope::CLUSTER_MANAGE) {
         return Ok(subject(view, Some(email), view.get(&ADDRESSES, &address_key(email))));
@@ -131,10 +134,13 @@ mod tests {
     }
 
     fn erase(email: &str, account: Option<UserId>, hotel: HotelId) -> Erase {
+        let address = Some(AddressHash::of(email));
+        let cause = reservations::ErasureCause::Request { hotel, address, account };
         Erase {
-            address: Some(AddressHash::of(email)),
+            address,
             account,
-            reservations: vec![(hotel, ReservationId(1))],
+            reservations: vec![reservations::EraseGuest { reservation: ReservationId(1), cause }],
+            guests: Vec::new(),
             payments: Vec::new(),
             objects: Vec::new(),
             shards: vec![Slot::default()],
@@ -173,8 +179,9 @@ mod tests {
             };
             bench.call(&Principal::anonymous(), register).unwrap();
         }
-        let subject =
-            bench.call(&administrator, FindDataSubject { email: Some("Gone@guest.example".into()) }).unwrap();
+        let subject = bench
+            .call(&administrator, FindDataSubject { person: Person::Address("Gone@guest.example".into()) })
+            .unwrap();
         bench
             .call(
                 &administrator,
@@ -215,7 +222,7 @@ mod tests {
                 .call(&service, ApplyRetention { retention: Retention::default(), accounts: vec![user] })
                 .unwrap();
             assert_eq!(bench.violations(), [] as [String; 0]);
-            let request = FindDataSubject { email: Some(email.clone()) };
+            let request = FindDataSubject { person: Person::Address(email.clone()) };
             bench.call(&staff(scope::CLUSTER_MANAGE, HotelId(1)), request).unwrap().is_pending_address
         };
         assert_eq!([1, 2, 91].map(is_pending_after), [true, false, false]);

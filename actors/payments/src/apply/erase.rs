@@ -1,23 +1,25 @@
 //! Anonymises the payments of a reservation. Documents are drawn from these records, so they are anonymised as well.
 
-use contracts::payments::{ErasePayer, RefundReason};
-use contracts::privacy::ERASED_NAME;
+use contracts::payments::ErasePayer;
+use contracts::reservations::Payer;
+use protocol::Personal;
 
 use super::{T, save};
-use crate::state::{BY_OWNER, OF_RESERVATION, PAYMENTS, Record};
+use crate::state::{BY_ADDRESS, BY_OWNER, OF_RESERVATION, PAYMENTS, Record};
 
 pub(super) fn erase_payer(turn: &mut T<'_>, request: &ErasePayer) {
     for ((_, id), ()) in turn.scan(&OF_RESERVATION, &request.reservation, usize::MAX) {
         let Some(before) = turn.get(&PAYMENTS, &id) else { continue };
         let is_meant = before.hotel().is_none_or(|hotel| hotel == request.hotel)
-            && request.address.is_none_or(|address| before.has_address(address));
+            && request.address.is_none_or(|address| before.has_address(address))
+            && request.stay.is_none_or(|stay| before.payer == Some(Payer::Guest(stay)));
         if !is_meant {
             continue;
         }
         let mut record = before.clone();
         anonymise(&mut record, request.keeps_documents);
-        // With an address, the reservation keeps its owner.
-        if request.address.is_none() {
+        // With an address or a stay, the reservation keeps its owner.
+        if request.address.is_none() && request.stay.is_none() {
             disown(turn, &mut record, &request.hotel.to_string());
         }
         if record != before {
@@ -29,29 +31,19 @@ pub(super) fn erase_payer(turn: &mut T<'_>, request: &ErasePayer) {
 }
 
 pub(super) fn anonymise(record: &mut Record, keeps_documents: bool) {
-    if !record.stage.is_open() {
-        record.return_url.clear();
-    }
-    record.address_at_bank = None;
-    record.card = None;
-    record.payable.iter_mut().for_each(|payable| payable.guest_email.clear());
-    for refund in &mut record.refunds {
-        refund.settled_otherwise.iter_mut().for_each(String::clear);
-    }
-    if keeps_documents {
-        return;
-    }
-    record.is_erased = true;
-    record.method = None;
-    if let Some(payable) = &mut record.payable {
-        ERASED_NAME.clone_into(&mut payable.guest_name);
-        payable.guest_language.clear();
-    }
-    for refund in &mut record.refunds {
-        if let RefundReason::Requested(words) = &mut refund.reason {
-            words.clear();
-        }
-    }
+    // The bank still has to send the guest back from a payment that is open.
+    let return_url = record.stage.is_open().then(|| record.return_url.clone());
+    record.erase_keeping(keeps_documents);
+    record.return_url = return_url.unwrap_or_default();
+    record.is_erased |= !keeps_documents;
+}
+
+/// Keeps [`BY_ADDRESS`] in step with a payment that is about to be stored.
+pub(super) fn update_index(turn: &mut T<'_>, record: &Record) {
+    let old = turn.get(&PAYMENTS, &record.id).map(|before| before.address_rows()).unwrap_or_default();
+    let new = record.address_rows();
+    old.difference(&new).for_each(|key| turn.remove(&BY_ADDRESS, key));
+    new.difference(&old).for_each(|key| turn.put(&BY_ADDRESS, key, &()));
 }
 
 /// Gives the payment of an account or a browser to its hotel. Staff who have recorded a payment stay.

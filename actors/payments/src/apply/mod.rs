@@ -119,6 +119,7 @@ fn save(turn: &mut T<'_>, record: &Record) {
         erase::anonymise(&mut stored, false);
         turn.request_vacuum();
     }
+    erase::update_index(turn, &stored);
     turn.put(&PAYMENTS, &record.id, &stored);
     // Only captured money needs attention, or is compared with reservations.
     if record.captured > 0 {

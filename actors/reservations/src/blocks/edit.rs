@@ -13,7 +13,7 @@ use protocol::Timestamp;
 
 use crate::clock::{self, HotelClock};
 use crate::hotel::limits::AMOUNT_MAX;
-use crate::inventory::calendar::check_bounds;
+use crate::inventory::calendar::{Calendar, check_bounds};
 use crate::inventory::taken;
 use crate::state::{BLOCK_CODES, BLOCKS, BLOCKS_BY_END, CHART_REVISIONS, COMPANIES, HOTELS, Timer};
 use crate::{Reservations, access, companies, publish, rooms, zone};
@@ -22,6 +22,8 @@ use crate::{Reservations, access, companies, publish, rooms, zone};
 const ALPHABET: &[u8; 32] = b"23456789ABCDEFGHJKLMNPQRSTUVWXYZ";
 /// 50 bits: a code cannot be guessed, and no two blocks of a hotel get the same.
 const CODE_CHARS: u32 = 10;
+/// The most rooms that are taken on a night before a further block is refused. The inventory limits neither past nights nor imports.
+const TAKEN_MAX: u32 = 1_000_000;
 
 pub(crate) fn put(turn: &mut Turn<'_, Reservations>, request: PutBlock) -> Result<Block, Refusal> {
     let PutBlock { hotel, block, expect, mut details, new_company } = request;
@@ -60,12 +62,54 @@ pub(crate) fn put(turn: &mut Turn<'_, Reservations>, request: PutBlock) -> Resul
     // By the server's time, because a hotel with a test clock can come back to it.
     let today = hotel.times.business_date(&time_zone, turn.now());
     taken::check(turn, &before.as_ref().map(Block::blocked).unwrap_or_default(), &block.blocked(), today)?;
+    check_taken(turn, &block)?;
     // No refusals below this line.
+    // The old name may be that of a person who has asked for erasure.
+    if before.as_ref().is_some_and(|before| before.details.name != block.details.name) {
+        turn.request_vacuum();
+    }
     if is_new_cut_off {
         schedule(turn, &block);
     }
     let kind = if before.is_some() { EventType::BlockUpdated } else { EventType::BlockCreated };
     Ok(save(turn, before.as_ref(), block, kind, now))
+}
+
+/// Adds a block of another server, whose id is new. Its pick-ups follow, and take their rooms from it again. `server_date` is the
+/// business date by the server's time.
+pub(crate) fn import(
+    turn: &mut Turn<'_, Reservations>,
+    hotel: &Hotel,
+    block: Block,
+    server_date: Date,
+) -> Result<(), Refusal> {
+    let mut block = Block { version: 1, picked_up: RoomNights::new(), ..block };
+    let old = block.details.clone();
+    complete_organiser(turn, hotel.id, &mut block.details, Some(&old))?;
+    complete_rooms(hotel, &mut block.details, Some(&old))?;
+    check_taken(turn, &block)?;
+    let is_code = block.code.strip_prefix(BLOCK_CODE_PREFIX).is_some_and(|random| {
+        random.len() == CODE_CHARS as usize && random.bytes().all(|byte| ALPHABET.contains(&byte))
+    });
+    if !is_code || turn.has(&BLOCK_CODES, &(hotel.id, block.code.clone())) {
+        return Err(Refusal::Invalid(InvalidField::RecordConflict));
+    }
+    // No writes above this line, no refusals below it.
+    if block.released_at.is_none() {
+        schedule(turn, &block);
+    }
+    let now = clock::now(turn, hotel.id);
+    let block = save(turn, None, block, EventType::BlockCreated, now);
+    taken::mark_overbooked(turn, &block.blocked(), server_date);
+    Ok(())
+}
+
+/// Keeps the counters of the calendar from overflowing.
+fn check_taken(turn: &Turn<'_, Reservations>, block: &Block) -> Result<(), Refusal> {
+    let is_full = |&(room_type, night): &(domain::RoomTypeId, Date)| {
+        Calendar::of_turn(turn, room_type, night, night).night(night).taken > TAKEN_MAX
+    };
+    block.blocked().into_keys().find(is_full).map_or(Ok(()), |(_, night)| Err(Refusal::SoldOut { night }))
 }
 
 pub(crate) fn release(turn: &mut Turn<'_, Reservations>, request: &ReleaseBlock) -> Result<Block, Refusal> {

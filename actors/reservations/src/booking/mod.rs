@@ -154,6 +154,17 @@ fn write(
     now: Timestamp,
 ) -> Reservation {
     guests::link::update(turn, before, &mut after, now, &mut other_events);
+    write_linked(turn, before, after, other_events, now)
+}
+
+/// [`write()`], for a reservation that has the records of its guests.
+fn write_linked(
+    turn: &mut Turn<'_, Reservations>,
+    before: Option<&Reservation>,
+    mut after: Reservation,
+    other_events: Vec<Change>,
+    now: Timestamp,
+) -> Reservation {
     guest::register::entries::follow(turn, before, &mut after);
     changes::announce(turn, before, &mut after, other_events, now);
     lists::filtered::update_index(turn, before, &after);
@@ -163,6 +174,7 @@ fn write(
     lists::audit_indices::update(turn, before, &after);
     crate::companies::index::update(turn, before, &after);
     let stored = assignment::write(turn, before, after, |turn, after| Posting::at(turn, after, now).today);
+    guest::privacy_index::update(turn, before, &stored);
     crate::stay_events::announce(turn, before, &stored, now);
     stored
 }

@@ -23,12 +23,28 @@ pub(crate) fn add(
     details: CompanyDetails,
 ) -> Result<Company, Refusal> {
     check(turn, hotel, &details, None)?;
-    if turn.scan(&COMPANIES, &(hotel,), COMPANIES_MAX).len() == COMPANIES_MAX {
-        return Err(CompanyRefusal::TooMany { max: COMPANIES_MAX as u32 }.into());
-    }
+    check_count(turn, hotel)?;
     // No writes above this line, no refusals below it.
     let (id, now) = (CompanyId(turn.fresh_id(hotel.slot())), clock::now(turn, hotel));
     Ok(write(turn, Company { id, hotel, version: 1, details, created_at: now, updated_at: now }))
+}
+
+/// Adds a company of another server, whose id is new.
+pub(crate) fn import(turn: &mut Turn<'_, Reservations>, company: Company) -> Result<(), Refusal> {
+    // Its list can have rate plans that were removed there.
+    let before = CompanyDetails { code: None, ..company.details.clone() };
+    check(turn, company.hotel, &company.details, Some(&before))?;
+    check_count(turn, company.hotel)?;
+    let updated_at = clock::now(turn, company.hotel);
+    write(turn, Company { version: 1, updated_at, ..company });
+    Ok(())
+}
+
+fn check_count(turn: &Turn<'_, Reservations>, hotel: HotelId) -> Result<(), Refusal> {
+    if turn.scan(&COMPANIES, &(hotel,), COMPANIES_MAX).len() == COMPANIES_MAX {
+        return Err(CompanyRefusal::TooMany { max: COMPANIES_MAX as u32 }.into());
+    }
+    Ok(())
 }
 
 pub(crate) fn update(turn: &mut Turn<'_, Reservations>, request: UpdateCompany) -> Result<Company, Refusal> {
@@ -43,6 +59,10 @@ pub(crate) fn update(turn: &mut Turn<'_, Reservations>, request: UpdateCompany) 
     // No writes above this line, no refusals below it.
     if let Some(code) = &before.details.code {
         turn.remove(&COMPANY_CODES, &(hotel, code.clone()));
+    }
+    // A company can be a person, whom staff erases by renaming it.
+    if before.details.name != details.name {
+        turn.request_vacuum();
     }
     let updated_at = clock::now(turn, hotel);
     Ok(write(turn, Company { version: before.version + 1, details, updated_at, ..before }))

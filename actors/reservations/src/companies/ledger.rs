@@ -9,7 +9,7 @@ use contracts::reservations::{
 };
 use domain::{CompanyId, Currency, Date, Hotel, HotelId, InvoiceId};
 use group::Turn;
-use protocol::Timestamp;
+use protocol::{Personal, Timestamp};
 
 use super::counts;
 use crate::state::{
@@ -44,6 +44,11 @@ impl Ledger {
             now,
             today: zone::today(&time_zone, now),
         }
+    }
+
+    /// The same account for the import of a payment, which reports count on the day of its posting.
+    pub const fn on(self, business_date: Date) -> Self {
+        Self { business_date, ..self }
     }
 
     /// Whether a record belongs to the present books.
@@ -120,10 +125,20 @@ impl Ledger {
     pub fn cancel(
         self,
         turn: &mut Turn<'_, Reservations>,
-        mut entry: AccountEntry,
+        entry: AccountEntry,
         item: AccountItem,
     ) -> AccountEntry {
         let next = self.next(turn, item, -entry.amount);
+        self.cancel_by(turn, entry, next)
+    }
+
+    /// [`Self::cancel`] by the `next` entry, which has the opposite amount.
+    pub fn cancel_by(
+        self,
+        turn: &mut Turn<'_, Reservations>,
+        mut entry: AccountEntry,
+        next: AccountEntry,
+    ) -> AccountEntry {
         let mut cancelling = AccountEntry { cancels: Some(entry.number), test_bank: entry.test_bank, ..next };
         self.store(turn, &mut cancelling);
         if let AccountItem::Document { counterpart, .. } = &mut entry.item {
@@ -173,18 +188,19 @@ impl Ledger {
     }
 }
 
-/// The entry of a company's invoice or credit note. One that another server has issued may have none.
+/// The entry of a company's invoice or credit note. One that another server has issued has none until its entry is imported.
 pub(crate) fn entry_of(turn: &Turn<'_, Reservations>, invoice: InvoiceId) -> Option<AccountEntry> {
     turn.get(&ACCOUNT_ENTRIES, &turn.get(&ENTRIES_BY_INVOICE, &invoice)?)
 }
 
-/// Removes the recipient of a company's document, with the names of all its guests.
+/// Removes the recipient of a company's document, with the names of all its guests and the descriptions of incidentals.
 pub(crate) fn anonymise(turn: &mut Turn<'_, Reservations>, id: InvoiceId) {
-    let Some(invoice) = turn.get(&INVOICES, &id).filter(|invoice| invoice.recipient.is_some()) else {
+    let Some(mut invoice) = turn.get(&INVOICES, &id).filter(|invoice| invoice.recipient.is_some()) else {
         return;
     };
     let hotel = turn.get(&HOTELS, &invoice.content.hotel);
-    turn.put(&INVOICES, &id, &Invoice { recipient: None, ..invoice });
+    invoice.erase();
+    turn.put(&INVOICES, &id, &invoice);
     if let Some((row, mut entry)) = hotel.zip(entry_of(turn, id)) {
         let ledger = Ledger::of(turn, &row.hotel, entry.company);
         ledger.store(turn, &mut entry);

@@ -3,11 +3,17 @@
 use contracts::reservations::{FolioItem, FolioLine, Reservation};
 use domain::BookedExtra;
 
-use super::{Posting, post, shares};
+use super::{Posting, post, post_in_place, shares};
 
 impl Posting {
     /// Makes the folio's extras those that the reservation owes. Charges that stay the same keep their lines.
     pub(super) fn extras(self, reservation: &mut Reservation) {
+        let since = reservation.folio.lines.len();
+        self.extras_in_place(reservation, since);
+    }
+
+    /// The same, with the payers of the extras that were reversed after the first `since` lines.
+    pub(super) fn extras_in_place(self, reservation: &mut Reservation, since: usize) {
         let mut new = self.owed_extra_lines(reservation);
         let folio = &mut reservation.folio;
         let mut kept = Vec::new();
@@ -22,7 +28,7 @@ impl Posting {
             }
         }
         self.reverse(folio, |number, line| line.item.is_extra() && !kept.contains(&number));
-        post(folio, new);
+        post_in_place(folio, since, new);
     }
 
     /// Posts the charges of an extra that is no part of the reservation's total.

@@ -14,8 +14,8 @@ pub(crate) mod split;
 use std::collections::{BTreeMap, BTreeSet};
 
 use contracts::reservations::{
-    ExternalCharge, FeeKind, Folio, FolioItem, FolioLine, LineReference, Payer, PaymentKind, Reservation,
-    Settlement, Stay, StayChange,
+    ExternalCharge, FeeKind, Folio, FolioItem, FolioLine, Payer, PaymentKind, Reservation, Settlement, Stay,
+    StayChange,
 };
 use domain::{Date, TaxAmount};
 use group::Turn;
@@ -34,13 +34,20 @@ pub(crate) fn is_full(reservation: &Reservation) -> bool {
     reservation.folio.lines.len() >= LINES_MAX + 3 * of_nights
 }
 
-/// Appends lines. A charge for a night gets the payer of the line that it replaces, and any other charge that of the folio's routing.
+/// Appends lines, with the payers of the folio's routing.
 pub(crate) fn post(folio: &mut Folio, lines: impl IntoIterator<Item = FolioLine>) {
+    let since = folio.lines.len();
+    post_in_place(folio, since, lines);
+}
+
+/// Like [`post`], but a charge for a night gets the payer of the line after the first `since` that it replaces. A night that was
+/// given up earlier does not count: its payer may have left the booking since.
+fn post_in_place(folio: &mut Folio, since: usize, lines: impl IntoIterator<Item = FolioLine>) {
     let key = |line: &FolioLine| match &line.item {
         FolioItem::Extra { name, .. } | FolioItem::Tax { name, .. } => (line.stay, line.date, name.clone()),
         _ => (line.stay, line.date, String::new()),
     };
-    let of_stays = folio.lines.iter().filter(|line| line.item.is_of_stay() && line.reverses.is_none());
+    let of_stays = folio.lines[since..].iter().filter(|line| line.item.is_of_stay());
     let payers: BTreeMap<_, _> = of_stays.map(|line| (key(line), line.payer)).collect();
     for mut line in lines {
         if line.item.is_charge() {
@@ -77,13 +84,12 @@ impl Posting {
         post(folio, (amount != 0).then(|| self.line(item, amount, taxes)));
     }
 
-    /// Appends a charge or a payment with a date of its own, unless its amount is 0.
+    /// Appends a charge with a date of its own, unless its amount is 0.
     pub fn charge(self, folio: &mut Folio, charge: ExternalCharge, by: Option<String>) {
         let since = folio.lines.len();
         Self { today: charge.date, ..self }.append(folio, charge.item, charge.amount, charge.taxes);
         if let Some(line) = folio.lines.get_mut(since) {
             line.by = by;
-            line.reference = charge.reference.map(|text| Box::new(LineReference { text, is_imported: true }));
         }
     }
 
@@ -162,7 +168,7 @@ impl Posting {
 
     /// The stay does not take place: a fee replaces its nights, extras and discounts.
     pub fn void_stay(self, reservation: &mut Reservation, kind: FeeKind, fee: i64) {
-        let goodwill = -reservation.folio.sum_of(Payer::Booker, FolioItem::is_discount);
+        let goodwill = (-reservation.folio.sum_of(Payer::Booker, FolioItem::is_discount)).max(0);
         let since = reservation.folio.lines.len();
         let is_day_cancelled = reservation.is_day_use && kind == FeeKind::Cancellation;
         self.reverse(&mut reservation.folio, |_, line| {
@@ -171,6 +177,10 @@ impl Posting {
                 || (is_day_cancelled && line.item.is_incidental())
         });
         self.fee(reservation, kind, fee, since);
+        if goodwill > 0 {
+            // The refund may have come out of money that the booker had paid for other guests.
+            self.take_back_overpaid_shares(reservation);
+        }
         // Staff may have refunded the fee of an earlier change.
         let waived = reservation.booker_totals().due.min(goodwill);
         self.discount(&mut reservation.folio, waived, Payer::Booker);
@@ -210,13 +220,20 @@ impl Posting {
         };
         let later = (1..).zip(&folio.lines).filter(|(number, line)| is_undone(*number, line));
         let reversed: BTreeSet<u32> = later.filter_map(|(_, line)| line.reverses).collect();
+        // The nights go to the payer that their fee has moved to.
+        let moved_fees = folio.standing().filter(|(number, line)| {
+            is_undone(*number, line) && line.moved_from.is_some() && matches!(line.item, FolioItem::Fee(_))
+        });
+        let payers: BTreeMap<_, _> = moved_fees.map(|(_, line)| (line.stay, line.payer)).collect();
         let again = reversed.into_iter().filter_map(|number| {
             let line = folio.line(number).filter(|line| line.moved_from.unwrap_or(number) <= length)?;
-            Some(FolioLine { posted_at: self.now, moved_from: None, ..line.clone() })
+            let moved = payers.get(&line.stay).filter(|_| line.item.is_in_room_price());
+            let payer = moved.copied().unwrap_or(line.payer);
+            Some(FolioLine { posted_at: self.now, payer, moved_from: None, ..line.clone() })
         });
         let again: Vec<_> = again.collect();
         self.reverse(folio, is_undone);
         folio.lines.extend(again);
-        self.extras(reservation);
+        self.extras_in_place(reservation, length as usize);
     }
 }

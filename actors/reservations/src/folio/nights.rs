@@ -7,7 +7,7 @@ use contracts::reservations::{BookedPart, Folio, FolioItem, FolioLine, Quote, Re
 use domain::pricing::allocate;
 use domain::{Currency, Date, TaxAmount};
 
-use super::{Posting, post, shares};
+use super::{Posting, post_in_place, shares};
 
 impl Posting {
     /// Makes the folio's nights of a part those of its stays. The `fixed` nights keep their lines, and so do others that stay the same
@@ -35,9 +35,10 @@ impl Posting {
             kept.extend(own.into_iter().filter(|_| is_posted));
             !is_posted
         });
+        let since = folio.lines.len();
         self.reverse(folio, |number, line| is_open(line) && !kept.contains(&number));
         self.round_once(&quote, folio.nights_of(&numbers), &mut new);
-        post(folio, new.iter().flat_map(|line| shares::of_night(line, &stays, currency)));
+        post_in_place(folio, since, new.iter().flat_map(|line| shares::of_night(line, &stays, currency)));
     }
 
     /// Makes each tax of the `kept` and the `new` lines add up to that of the quote. The difference goes to the last new line with this

@@ -1,34 +1,54 @@
 //! The part of an erasure that concerns the records of guests. [`link`](super::link) removes a record with its last reservation.
 
-use contracts::privacy::{AddressHash, ERASED_NAME};
-use contracts::reservations::{ContactDetails, GuestRecord};
-use domain::HotelId;
+use std::collections::BTreeSet;
+
+use contracts::privacy::{AddressHash, Retention};
+use contracts::reservations::{EraseGuestRecord, ErasureCause, GuestRecord, RetentionPosition};
+use domain::{GuestId, HotelId};
 use group::Turn;
-use protocol::Timestamp;
+use protocol::{Personal, Timestamp};
 
-use super::{delete, find, has_reservation, put, terms, with_term};
-use crate::{Reservations, publish};
+use super::{delete, find, has_reservation, put};
+use crate::state::{GUESTS_BY_PERSON, RETENTION, guest_key, period};
+use crate::{Reservations, clock, publish};
 
-/// Removes an email address from the records that have it, and the whole record unless it has a reservation.
-pub(crate) fn forget_address(
-    turn: &mut Turn<'_, Reservations>,
-    hotel: HotelId,
-    address: AddressHash,
-    now: Timestamp,
-) {
-    let mut events = Vec::new();
-    for mut record in with_term(turn, hotel, terms::of_email(address)) {
-        let is_own = record.details.email.as_deref().is_some_and(|email| address.matches(email));
-        if is_own && !has_reservation(turn, record.id) {
-            delete(turn, &record, &mut events);
-        } else {
-            record.details.email.take_if(|_| is_own);
-            record.aliases.retain(|alias| !address.matches(&alias.guest.email));
-            put(turn, record, now, &mut events);
-        }
+pub(crate) fn erase_record(turn: &mut Turn<'_, Reservations>, request: &EraseGuestRecord) {
+    let EraseGuestRecord { hotel, guest, cause } = *request;
+    let Some(mut record) = find(turn, hotel, guest) else { return };
+    if cause.hotel().is_some_and(|of| of != hotel) {
+        return;
     }
-    if !events.is_empty() {
+    let now = clock::now(turn, hotel);
+    let (is_meant, address) = match cause {
+        ErasureCause::Request { address, .. } => {
+            (address.is_some() && address == record.details.email.as_deref().map(AddressHash::of), address)
+        }
+        ErasureCause::Record { .. } => (true, None),
+        ErasureCause::Retention(periods) => {
+            (Retention::is_over(periods.stay_days, record.updated_at, now), None)
+        }
+    };
+    if is_meant && !has_reservation(turn, record.id) {
+        remove_unused(turn, hotel, record.id, now);
+    } else if let Some(address) = address {
+        record.details.email.take_if(|_| is_meant);
+        record.aliases.retain(|alias| !address.matches(&alias.guest.email));
+        let mut events = Vec::new();
+        put(turn, record, now, &mut events);
+        if !events.is_empty() {
+            publish::publish(turn, hotel, now, events);
+        }
+        turn.request_vacuum();
+    }
+}
+
+/// Removes a record, unless it has a reservation.
+pub(crate) fn remove_unused(turn: &mut Turn<'_, Reservations>, hotel: HotelId, id: GuestId, now: Timestamp) {
+    if let Some(record) = find(turn, hotel, id).filter(|record| !has_reservation(turn, record.id)) {
+        let mut events = Vec::new();
+        delete(turn, &record, &mut events);
         publish::publish(turn, hotel, now, events);
+        turn.request_vacuum();
     }
 }
 
@@ -36,10 +56,34 @@ pub(crate) fn forget_address(
 pub(crate) fn redact(turn: &Turn<'_, Reservations>, stored: &mut GuestRecord) {
     match find(turn, stored.hotel, stored.id) {
         Some(present) => *stored = present,
-        None => {
-            stored.details = ContactDetails { name: ERASED_NAME.to_owned(), ..ContactDetails::default() };
-            stored.notes.clear();
-            stored.aliases.clear();
-        }
+        None => stored.erase(),
     }
+}
+
+/// Keeps [`GUESTS_BY_PERSON`] and [`RETENTION`] in step with a record that is written or removed.
+pub(super) fn update_index(
+    turn: &mut Turn<'_, Reservations>,
+    before: Option<&GuestRecord>,
+    after: Option<&GuestRecord>,
+) {
+    let [old, new] = [before, after].map(|record| record.map(person_rows).unwrap_or_default());
+    old.difference(&new).for_each(|key| turn.remove(&GUESTS_BY_PERSON, key));
+    new.difference(&old).for_each(|key| turn.put(&GUESTS_BY_PERSON, key, &()));
+    if let Some(key) = before.and_then(retention_row) {
+        turn.remove(&RETENTION, &key);
+    }
+    if let Some((key, record)) = after.and_then(retention_row).zip(after) {
+        turn.put(&RETENTION, &key, &record.hotel);
+    }
+}
+
+pub(crate) fn person_rows(record: &GuestRecord) -> BTreeSet<(u64, HotelId, GuestId)> {
+    let addresses = record.contacts().filter(|guest| !guest.email.is_empty());
+    let addresses = addresses.map(|guest| AddressHash::of(&guest.email).key());
+    let ids = record.merged.iter().copied().chain([record.id]).map(guest_key);
+    addresses.chain(ids).map(|key| (key, record.hotel, record.id)).collect()
+}
+
+pub(crate) fn retention_row(record: &GuestRecord) -> Option<RetentionPosition> {
+    record.is_edited.then_some((period::GUEST, period::day(record.updated_at), record.id.0))
 }

@@ -4,6 +4,7 @@
 
 pub(crate) mod edit;
 pub(crate) mod erase;
+pub(crate) mod import;
 pub(crate) mod invariants;
 pub(crate) mod link;
 pub(crate) mod terms;
@@ -86,6 +87,7 @@ pub(crate) fn put(
     for (kind, text) in new.difference(&old) {
         turn.put(&GUEST_TERMS, &(hotel, *kind, text.clone(), id), &());
     }
+    erase::update_index(turn, before.as_ref(), Some(&record));
     // Merged ids are only appended.
     for merged in record.merged.iter().skip(before.map_or(0, |before| before.merged.len())) {
         turn.put(&MERGED_GUESTS, &(hotel, *merged), &id);
@@ -103,6 +105,7 @@ pub(crate) fn unlist(turn: &mut Turn<'_, Reservations>, stored: &GuestRecord) {
     for merged in &stored.merged {
         turn.remove(&MERGED_GUESTS, &(hotel, *merged));
     }
+    erase::update_index(turn, Some(stored), None);
     turn.remove(&GUESTS, &(hotel, id));
 }
 

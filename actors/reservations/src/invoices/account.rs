@@ -145,15 +145,25 @@ pub(super) fn issue_credit_note(
         ..invoice.content
     };
     let note = chain::append(turn, &hotel, content, recipient);
-    for booking in &note.content.bookings {
+    mark_cancelled(turn, ledger, &note.content, cancelled.id);
+    let entry = ledger.cancel(turn, entry, item(&note.content));
+    Ok(status(note, Some(&entry)))
+}
+
+/// Notes a credit note on the reservations of its invoice, whose charges can then be invoiced again.
+pub(super) fn mark_cancelled(
+    turn: &mut Turn<'_, Reservations>,
+    ledger: Ledger,
+    note: &InvoiceContent,
+    cancelled: InvoiceId,
+) {
+    for booking in &note.bookings {
         let Some(mut reservation) = find(turn, booking.reservation) else { continue };
-        for invoiced in reservation.company_invoices.iter_mut().filter(|one| one.invoice.id == cancelled.id) {
-            (invoiced.credit_note, invoiced.updated_at) = (Some(note.content.reference()), ledger.now);
+        for invoiced in reservation.company_invoices.iter_mut().filter(|one| one.invoice.id == cancelled) {
+            (invoiced.credit_note, invoiced.updated_at) = (Some(note.reference()), ledger.now);
         }
         save(turn, reservation, ledger.now);
     }
-    let entry = ledger.cancel(turn, entry, item(&note.content));
-    Ok(status(note, Some(&entry)))
 }
 
 /// A company's document with the state of its entry.
@@ -173,7 +183,7 @@ pub(super) fn status(invoice: Invoice, entry: Option<&AccountEntry>) -> InvoiceS
     }
 }
 
-fn item(content: &InvoiceContent) -> AccountItem {
+pub(super) fn item(content: &InvoiceContent) -> AccountItem {
     let InvoiceContent { sequence, due_on, paid, .. } = *content;
     AccountItem::Document {
         document: content.reference(),

@@ -4,7 +4,7 @@
 use contracts::reservations::{Invoice, InvoiceContent, Recipient};
 use domain::{DocumentNumber, Hotel, Invoicing};
 use group::Turn;
-use protocol::codec;
+use protocol::{Personal, codec};
 use sha2::{Digest, Sha256};
 
 use crate::Reservations;
@@ -26,8 +26,8 @@ pub(super) fn append(
     content.sequence = last.sequence + 1;
     content.position = last.position.next(last.generation != generation, turn.now());
     content.number = format!("{}{}", prefix.as_deref().unwrap_or(Invoicing::PREFIX), content.position);
-    (content.previous_hash, content.recipient_hash) = (last.hash, hash(&recipient));
-    let invoice = Invoice { hash: hash(&content), content, recipient: Some(recipient) };
+    (content.previous_hash, content.recipient_hash) = (last.hash, personal_hash(&content, &recipient));
+    let invoice = Invoice { hash: hash(&erased(&content)), content, recipient: Some(recipient) };
     store(turn, &invoice);
     invoice
 }
@@ -59,8 +59,24 @@ pub(super) fn follows(content: &InvoiceContent, last: Option<Link>) -> bool {
 
 /// Whether a document has the content and the recipient of its hashes.
 pub(super) fn is_unchanged(Invoice { content, recipient, hash: stored }: &Invoice) -> bool {
-    hash(content) == *stored
-        && recipient.as_ref().is_none_or(|recipient| hash(recipient) == content.recipient_hash)
+    let lasting = erased(content);
+    hash(&lasting) == *stored
+        && match recipient {
+            Some(recipient) => personal_hash(content, recipient) == content.recipient_hash,
+            None => lasting == *content,
+        }
+}
+
+/// The content as an erasure leaves it. The chain has the hashes of these, so that it outlasts the retention period.
+fn erased(content: &InvoiceContent) -> InvoiceContent {
+    let mut content = content.clone();
+    content.erase();
+    content
+}
+
+/// The hash of all that an erasure removes.
+fn personal_hash(content: &InvoiceContent, recipient: &Recipient) -> [u8; 32] {
+    hash(&(recipient, content.clone().texts()))
 }
 
 /// The stored encoding leaves out fields that have their default, so a field that is added later changes no hash.

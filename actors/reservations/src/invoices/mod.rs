@@ -6,6 +6,7 @@ pub(crate) mod account;
 mod chain;
 pub(crate) mod document;
 pub(crate) mod import;
+pub(crate) mod import_entry;
 pub(crate) mod invariants;
 pub(crate) mod issue;
 mod lines;

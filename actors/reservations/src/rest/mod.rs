@@ -34,6 +34,7 @@ use crate::documents::hotel_time;
 
 pub use offers::fast_path::{LIST_OFFERS, fast_path};
 pub use problems::ALL as PROBLEMS;
+pub use transfer::export::{IMPORT_BYTES_MAX, IMPORT_PATHS};
 
 mod problems {
     edge::problems! {

@@ -203,7 +203,6 @@ fn reservation(
         item,
         amount: 595,
         taxes: vec![vat],
-        reference: None,
     }));
     let paid = match status {
         ExternalStatus::CheckedOut => total + charges.iter().map(|charge| charge.amount).sum::<i64>(),

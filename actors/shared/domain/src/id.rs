@@ -64,6 +64,8 @@ macro_rules! ids {
             }
         }
 
+        protocol::without_text!($name);
+
         input::text_form!(
             $name,
             Self,

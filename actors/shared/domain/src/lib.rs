@@ -63,3 +63,15 @@ pub use terms::{
 pub use time_of_day::{TimeOfDay, TimeOfDayError};
 pub use tourist_tax::{TaxDue, TouristTax};
 pub use translation::{Translation, translate};
+
+protocol::without_text!(
+    Adjustment,
+    Currency,
+    Date,
+    DocumentNumber,
+    FeeKind,
+    MealPlan,
+    Money,
+    Percent,
+    TimeOfDay,
+);

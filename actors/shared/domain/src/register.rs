@@ -36,6 +36,11 @@ impl Default for RegisterSettings {
 }
 
 impl RegisterSettings {
+    /// The last day on which the entry of a departure is kept.
+    pub fn kept_until(self, check_out: Date) -> Date {
+        check_out.civil().saturating_add(jiff::Span::new().months(i64::from(self.retention_months))).into()
+    }
+
     /// The earliest departure whose entry is still kept on a date.
     pub fn kept_from(self, today: Date) -> Date {
         today.civil().saturating_sub(jiff::Span::new().months(i64::from(self.retention_months))).into()

@@ -2,7 +2,8 @@
 
 use contracts::payments::{ErasePayer, GuestPayment};
 use contracts::reservations::{
-    BookingNumber, EraseGuest, ErasureCause, ErasureObstacle, RefundStatus, RequestVacuum,
+    BookingNumber, EraseGuest, EraseGuestRecord, ErasureObstacle, FoundGuest, GuestReservation, RecordPart,
+    RefundStatus, RequestVacuum,
 };
 use contracts::search::EraseReview;
 use contracts::users::{Erase, Roles};
@@ -10,7 +11,7 @@ use domain::ReservationId;
 use group::Call;
 use poem_openapi::Object;
 
-use crate::{PersonalData, Records, Result};
+use crate::{Kept, PersonalData, Records, Result};
 
 /// Why a person's data cannot be erased yet.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
@@ -58,20 +59,11 @@ pub struct Erased {
     /// The number of reviews that were removed
     #[oai(rename = "review_count")]
     pub reviews: u32,
+    /// The number of guest records that were removed
+    #[oai(rename = "guest_record_count")]
+    pub guests: u32,
     /// The data that stays
     pub kept: Vec<Kept>,
-}
-
-/// Data that an erasure leaves.
-#[derive(Debug, Clone, Object)]
-#[oai(rename = "PrivacyKept", skip_serializing_if_is_none)]
-pub struct Kept {
-    /// The data, and why it stays
-    pub description: String,
-    /// The reservation, for documents with a buyer's address
-    pub reservation_id: Option<String>,
-    /// The last day on which it is kept. Absent if there is none
-    pub until: Option<edge::Date>,
 }
 
 impl Records {
@@ -80,7 +72,8 @@ impl Records {
         let has_roles =
             self.subject.account.as_ref().is_some_and(|account| account.roles != Roles::default());
         let bookings = self
-            .reservations()
+            .reservations
+            .iter()
             .filter_map(|found| Some(Obstacle::Booking(found.reservation.id, found.obstacle?)));
         let mut obstacles: Vec<_> = bookings.collect();
         for found in self.payments.iter().chain(&self.stray_payments).filter(|found| self.needs_guest(found))
@@ -113,6 +106,7 @@ impl Records {
                 reservation: payment.reservation,
                 hotel: payment.hotel?,
                 address,
+                stay: None,
                 keeps_documents,
             })
         };
@@ -150,14 +144,18 @@ impl PersonalData {
         if !obstacles.is_empty() {
             return Ok(Err(obstacles));
         }
+        let of_reservation =
+            |found: &GuestReservation| EraseGuest { reservation: found.reservation.id, cause: found.cause };
+        let of_record = |found: &FoundGuest| EraseGuestRecord {
+            hotel: found.record.hotel,
+            guest: found.record.id,
+            cause: found.cause,
+        };
         let erase = Erase {
             address: records.subject.address,
             account: records.user(),
-            reservations: records
-                .reservations
-                .iter()
-                .map(|found| (found.reservation.hotel, found.reservation.id))
-                .collect(),
+            reservations: records.reservations.iter().map(of_reservation).collect(),
+            guests: records.guests.iter().map(of_record).collect(),
             payments: records.stray_erasures(),
             objects: records.objects(),
             shards: self.shards("reservations")?,
@@ -174,15 +172,22 @@ impl PersonalData {
 
     /// Sends the commands that the outboxes deliver anyway, so that the data is gone when the response arrives.
     async fn complete(&self, records: &Records, erase: Erase) -> Result<()> {
-        let Erase { address, account, reservations, payments, shards, .. } = erase;
-        for (hotel, reservation) in reservations {
-            self.call(EraseGuest { reservation, cause: ErasureCause::Request { hotel, address, account } })
-                .await?;
+        let Erase { reservations, guests, payments, shards, .. } = erase;
+        for erasure in reservations {
+            self.call(erasure).await?;
         }
-        for found in records.reservations().map(|found| &found.reservation) {
-            let (reservation, hotel, keeps_documents) = (found.id, found.hotel, found.has_invoice());
-            self.call(ErasePayer { reservation, hotel, address: None, keeps_documents }).await?;
-            if found.review.is_some() {
+        for erasure in guests {
+            self.call(erasure).await?;
+        }
+        for found in &records.reservations {
+            let (reservation, hotel) = (found.reservation.id, found.reservation.hotel);
+            let keeps_documents = found.reservation.has_buyer_on_receipts();
+            let mut payers: Vec<_> = found.rooms.iter().copied().map(Some).collect();
+            payers.extend(found.is_own().then_some(None));
+            for stay in payers {
+                self.call(ErasePayer { reservation, hotel, address: None, stay, keeps_documents }).await?;
+            }
+            if found.is_own() && found.reservation.review.is_some() {
                 self.call(EraseReview { reservation }).await?;
             }
         }
@@ -196,36 +201,13 @@ impl PersonalData {
     }
 
     fn result(&self, records: &Records) -> Erased {
-        let general = |description: &str| Kept {
-            description: description.to_owned(),
-            reservation_id: None,
-            until: None,
-        };
-        let invoices =
-            records.reservations.iter().map(|found| &found.reservation).filter(|found| found.has_invoice());
-        let mut kept: Vec<_> = invoices
-            .map(|found| Kept {
-                description: format!(
-                    "The invoices, receipts and credit notes of booking {}, with the guest's name and the buyer's address, as tax law requires",
-                    BookingNumber::from(found.id)
-                ),
-                reservation_id: Some(found.id.to_string()),
-                until: self.retention.invoice_kept_until(found.last_document_date()).map(api_types::date),
-            })
-            .collect();
-        let payments = records.payments.len() + records.stray_payments.len();
-        if payments + records.reservations.len() > 0 {
-            kept.push(general("Dates, rooms, amounts and document numbers, without the guest"));
-        }
-        if !records.is_empty() {
-            kept.push(general("Copies in earlier backups, until these are deleted"));
-        }
         Erased {
             account: records.has_account(),
             reservations: records.reservations.len() as u32,
-            payments: payments as u32,
+            payments: (records.payments.len() + records.stray_payments.len()) as u32,
             reviews: records.reviews.len() as u32,
-            kept,
+            guests: records.guests.iter().filter(|found| found.part == RecordPart::Whole).count() as u32,
+            kept: crate::kept::all(records, self.retention),
         }
     }
 }

@@ -10,6 +10,7 @@
 
 mod erasure;
 mod export;
+mod kept;
 mod records;
 mod retention;
 
@@ -22,8 +23,9 @@ use contracts::users::Refusal;
 use group::{Call, Client, Credentials, Failure, Unavailable, Why};
 use protocol::{Slot, Variant};
 
-pub use erasure::{Erased, Kept, Obstacle};
+pub use erasure::{Erased, Obstacle};
 pub use export::Export;
+pub use kept::{Kept, KeptKind};
 pub use records::Records;
 
 const TIMEOUT: Duration = Duration::from_secs(20);

@@ -1,25 +1,30 @@
 //! Collects the records of one person from all services.
 
 use contracts::payments::{FindGuestPayments, GuestPayment, ListGuestPayments};
-use contracts::reservations::{FindGuestReservations, GuestReservation};
+use contracts::reservations::{
+    FindGuestRecords, FindGuestReservations, FoundGuest, GuestReservation, RecordPart,
+};
 use contracts::search::{GetReviewOfStay, Review};
-use contracts::users::{DataSubject, FindDataSubject};
-use domain::{HotelId, UserId};
+use contracts::users::{DataSubject, FindDataSubject, Person};
+use domain::{GuestId, HotelId, UserId};
 use group::{Call, Unavailable, Why};
 use tokio::sync::Mutex;
 
 use crate::{PersonalData, Result};
 
-/// Anybody can register and ask for their own data, and each search reads all bookings: such searches take one core at most.
+/// Anybody can register and ask for their own data, which may be thousands of bookings: such searches take one core at most.
 static OWN_SEARCH: Mutex<()> = Mutex::const_new(());
 
 /// The records of one person that the caller may see.
 #[derive(Debug)]
 pub struct Records {
     pub(crate) subject: DataSubject,
+    /// Whether the caller is that person.
+    pub(crate) is_own: bool,
+    pub(crate) guests: Vec<FoundGuest>,
     /// The oldest first.
     pub(crate) reservations: Vec<GuestReservation>,
-    /// The payments of those reservations, except where the address is a former one.
+    /// The payments of those reservations. In those of other people, only the person's own.
     pub(crate) payments: Vec<GuestPayment>,
     /// The other payments that were made under the address.
     pub(crate) stray_payments: Vec<GuestPayment>,
@@ -29,7 +34,17 @@ pub struct Records {
 impl Records {
     /// The reservations that are the person's now.
     pub fn reservations(&self) -> impl Iterator<Item = &GuestReservation> {
-        self.reservations.iter().filter(|found| !found.is_former)
+        self.reservations.iter().filter(|found| found.is_own())
+    }
+
+    /// The reservations of other people in which the person has a room.
+    pub fn rooms(&self) -> impl Iterator<Item = &GuestReservation> {
+        self.reservations.iter().filter(|found| !found.rooms.is_empty())
+    }
+
+    /// The person's guest records.
+    pub fn guests(&self) -> impl Iterator<Item = &FoundGuest> {
+        self.guests.iter().filter(|found| found.part != RecordPart::Alias)
     }
 
     /// Whether they include an account.
@@ -41,7 +56,7 @@ impl Records {
     pub fn is_empty(&self) -> bool {
         let has_bookings = !self.reservations.is_empty() || !self.stray_payments.is_empty();
         let is_named = !self.subject.invitations.is_empty() || self.subject.is_pending_address;
-        !has_bookings && !self.has_account() && !is_named
+        !has_bookings && self.guests.is_empty() && !self.has_account() && !is_named
     }
 
     pub(crate) fn user(&self) -> Option<UserId> {
@@ -54,13 +69,14 @@ impl Records {
 }
 
 impl PersonalData {
-    /// The records of an address, or without one those of the caller. Reads all reservations and payments.
+    /// The records of a person, as far as the caller may see them.
     ///
     /// # Errors
     /// If the caller may not ask, the address is invalid, or a service is unavailable.
-    pub async fn find(&self, caller: &Call, email: Option<String>) -> Result<Records> {
-        let is_own = email.is_none();
-        let subject = *self.client.call(caller, FindDataSubject { email }).await?;
+    pub async fn find(&self, caller: &Call, person: Person) -> Result<Records> {
+        let is_own = person == Person::Caller;
+        let guest = if let Person::Guest(guest) = person { Some(guest) } else { None };
+        let subject = *self.client.call(caller, FindDataSubject { person }).await?;
         let _permit = match is_own {
             true => {
                 let waited = tokio::time::timeout_at(caller.deadline, OWN_SEARCH.lock()).await;
@@ -70,38 +86,54 @@ impl PersonalData {
         };
         let mut records = Records {
             subject,
+            is_own,
+            guests: Vec::new(),
             reservations: Vec::new(),
             payments: Vec::new(),
             stray_payments: Vec::new(),
             reviews: Vec::new(),
         };
-        records.reservations = self.find_reservations(&records).await?;
+        self.find_at_hotels(&mut records, guest).await?;
         for found in records.reservations.iter().filter(|found| !found.is_former) {
             let reservation = found.reservation.id;
-            records.payments.extend(self.call(ListGuestPayments { reservation }).await?);
-            if found.reservation.review.is_some() {
+            let mut payments = self.call(ListGuestPayments { reservation }).await?;
+            if !found.is_own() {
+                let stay_of = |one: &GuestPayment| one.payment.payer?.stay();
+                payments.retain(|one| stay_of(one).is_some_and(|stay| found.rooms.contains(&stay)));
+                // It is the booker's.
+                payments.iter_mut().for_each(|one| one.email.clear());
+            } else if found.reservation.review.is_some() {
                 records.reviews.extend(self.call(GetReviewOfStay { reservation }).await?);
             }
+            records.payments.extend(payments);
         }
         records.stray_payments = self.find_stray_payments(&records).await?;
         Ok(records)
     }
 
-    async fn find_reservations(&self, records: &Records) -> Result<Vec<GuestReservation>> {
+    /// Adds the guest records and the reservations.
+    async fn find_at_hotels(&self, records: &mut Records, guest: Option<GuestId>) -> Result<()> {
         let (address, account) = (records.subject.address, records.user());
-        let mut found = Vec::new();
-        for slot in self.shards("reservations")? {
+        let slots = match guest {
+            Some(guest) => vec![guest.slot()],
+            None => self.shards("reservations")?,
+        };
+        let (mut guests, mut reservations) = (Vec::new(), Vec::new());
+        for slot in slots {
+            guests.extend(self.call(FindGuestRecords { slot, address, account, guest }).await?);
             let mut after = Some(0);
             while after.is_some() {
-                let scanned = self.call(FindGuestReservations { slot, address, account, after }).await?;
-                found.extend(
-                    scanned.items.into_iter().filter(|found| records.covers(found.reservation.hotel)),
-                );
+                let scanned =
+                    self.call(FindGuestReservations { slot, address, account, guest, after }).await?;
+                reservations.extend(scanned.items);
                 after = scanned.next;
             }
         }
-        found.sort_by_key(|found: &GuestReservation| found.reservation.created_at);
-        Ok(found)
+        guests.retain(|found: &FoundGuest| records.covers(found.record.hotel));
+        reservations.retain(|found: &GuestReservation| records.covers(found.reservation.hotel));
+        reservations.sort_by_key(|found| found.reservation.created_at);
+        (records.guests, records.reservations) = (guests, reservations);
+        Ok(())
     }
 
     async fn find_stray_payments(&self, records: &Records) -> Result<Vec<GuestPayment>> {

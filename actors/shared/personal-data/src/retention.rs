@@ -1,12 +1,12 @@
 //! Erases the data whose retention period is over.
 
-use contracts::reservations::{EraseGuest, ErasureCause, ListPastRetention};
+use contracts::reservations::{EraseGuest, EraseGuestRecord, ErasureCause, ListPastRetention};
 use contracts::users::{ApplyRetention, Erasure, ListErasures, ListUnverified};
 
 use crate::{PersonalData, Result};
 
 impl PersonalData {
-    /// Reads all reservations and accounts once. Returns how many it has erased data of.
+    /// Reads all accounts, and the reservations and guest records that are due. Returns how many it has erased data of.
     ///
     /// # Errors
     /// If a service is unavailable. Safe to retry.
@@ -19,15 +19,22 @@ impl PersonalData {
             self.call(ApplyRetention { retention, accounts: scanned.items }).await?;
             after = scanned.next;
         }
+        let cause = ErasureCause::Retention(retention);
         for slot in self.shards("reservations")? {
-            let mut after = Some(0);
-            while after.is_some() {
-                let scanned = self.call(ListPastRetention { slot, retention, after }).await?;
-                count += scanned.items.len();
-                for reservation in scanned.items {
-                    self.call(EraseGuest { reservation, cause: ErasureCause::Retention(retention) }).await?;
+            let mut after = None;
+            loop {
+                let past = self.call(ListPastRetention { slot, retention, after }).await?;
+                count += past.reservations.len() + past.guests.len();
+                for reservation in past.reservations {
+                    self.call(EraseGuest { reservation, cause }).await?;
                 }
-                after = scanned.next;
+                for (hotel, guest) in past.guests {
+                    self.call(EraseGuestRecord { hotel, guest, cause }).await?;
+                }
+                after = past.next;
+                if after.is_none() {
+                    break;
+                }
             }
         }
         Ok(count)

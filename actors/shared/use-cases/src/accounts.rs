@@ -2,8 +2,8 @@
 
 use contracts::users::{
     Account, AccountEmail, ChangeEmail, ChangePassword, CloseAccount, GetSecondFactor, HashPassword,
-    ListPasskeys, MailLink, NewPassword, PersonName, Refusal, Register, RequestPasswordReset, ResetPassword,
-    Users, VerifyPassword,
+    ListPasskeys, MailLink, NewPassword, Person, PersonName, Refusal, Register, RequestPasswordReset,
+    ResetPassword, Users, VerifyPassword,
 };
 use domain::UserId;
 use edge::ClientAddress;
@@ -132,7 +132,7 @@ impl Accounts {
     ) -> Result<Result<Erased, Vec<Obstacle>>> {
         self.require_factor(account.id).await?;
         self.require_password(account, password).await?;
-        Ok(erase(data, user, &self.call, None).await?)
+        Ok(erase(data, user, &self.call, Person::Caller).await?)
     }
 
     /// Guards the ways into an account that has a second factor. Otherwise the password alone would be enough to add another.
@@ -179,13 +179,9 @@ pub async fn hash(client: &Client, call: &Call, password: String) -> Result<Stri
     client.call(call, HashPassword { password, salt: std::array::from_fn(|at| random[at]) }).await
 }
 
-/// Exports the data of the person with this address; without one, of the caller.
-pub async fn export(
-    data: &PersonalData,
-    caller: &Call,
-    email: Option<String>,
-) -> Result<Export, Failure<Refusal>> {
-    data.export(caller, data.find(caller, email).await?).await
+/// Exports the data of a person, as far as `caller` may see it.
+pub async fn export(data: &PersonalData, caller: &Call, person: Person) -> Result<Export, Failure<Refusal>> {
+    data.export(caller, data.find(caller, person).await?).await
 }
 
 /// Erases the data that [`export`] gives `caller`, in the name of `eraser`, unless it is still needed.
@@ -193,7 +189,7 @@ pub async fn erase(
     data: &PersonalData,
     caller: &Call,
     eraser: &Call,
-    email: Option<String>,
+    person: Person,
 ) -> Result<Result<Erased, Vec<Obstacle>>, Failure<Refusal>> {
-    data.erase(eraser, &data.find(caller, email).await?).await
+    data.erase(eraser, &data.find(caller, person).await?).await
 }

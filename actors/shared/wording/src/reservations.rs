@@ -266,9 +266,10 @@ impl Coded for InvalidField {
             Self::DayUseFixed => Code::new("invalid-day-use-fixed"),
             Self::CalendarEdits { max } => code!(locale, "invalid-calendar-edits", max),
             Self::TooManyFeeds { max } => code!(locale, "invalid-too-many-feeds", max),
-            Self::ExternalDetails { charges_max: charges, notes_max: notes } => {
-                code!(locale, "invalid-external-details", charges, notes)
-            }
+            Self::ExternalDetails { charges_max: max } => code!(locale, "invalid-external-details", max),
+            Self::RecordChanged => Code::new("invalid-record-changed"),
+            Self::RecordOutOfOrder => Code::new("invalid-record-out-of-order"),
+            Self::RecordConflict => Code::new("invalid-record-conflict"),
             Self::InvoiceChanged => Code::new("invalid-invoice-changed"),
             Self::InvoiceOutOfOrder => Code::new("invalid-invoice-out-of-order"),
             Self::InvoiceWithoutReservation => Code::new("invalid-invoice-without-reservation"),

@@ -1,11 +1,12 @@
 //! Managers answer a guest's request for a copy of their data, or for its erasure.
 
-use contracts::reservations::{BookingNumber, ErasureObstacle, GuestReservation};
+use contracts::reservations::{BookingNumber, ErasureObstacle, GuestRecord, GuestReservation, Payer};
 use contracts::scope;
-use domain::ReservationId;
+use contracts::users::Person;
 use domain::input::Email;
+use domain::{GuestId, ReservationId};
 use input::Input;
-use personal_data::{Kept, Obstacle};
+use personal_data::{Kept, KeptKind, Obstacle, Records};
 use poem::{Response, handler};
 use serde::Serialize;
 
@@ -15,8 +16,10 @@ use crate::kit::{Fields, Form, FormView, Locale, PageContext, PageError, format,
 
 #[derive(Clone, Input)]
 struct PrivacyRequest {
-    #[input(Email)]
-    email: String,
+    #[input(Option<Email>)]
+    email: Option<String>,
+    /// Instead of an address, from the page of a guest.
+    guest_id: Option<GuestId>,
     /// Without one, the data is only looked up.
     action: Option<Action>,
     #[input(default)]
@@ -33,7 +36,8 @@ enum Action {
 struct PrivacyPage {
     form: FormView,
     found: Option<FoundData>,
-    erased: Option<ErasedData>,
+    /// After an erasure.
+    kept: Vec<KeptData>,
 }
 template!(PrivacyPage, "desk/privacy.html");
 
@@ -41,6 +45,8 @@ template!(PrivacyPage, "desk/privacy.html");
 struct FoundData {
     is_empty: bool,
     has_account: bool,
+    /// The page and the name of each guest record.
+    guests: Vec<(String, String)>,
     bookings: Vec<FoundBooking>,
     obstacles: Vec<String>,
 }
@@ -57,66 +63,93 @@ struct FoundBooking {
 }
 
 #[derive(Serialize)]
-struct ErasedData {
-    had_bookings: bool,
-    invoices: Vec<KeptInvoice>,
-}
-
-#[derive(Serialize)]
-struct KeptInvoice {
-    booking: String,
+struct KeptData {
+    text: String,
+    /// The page of a guest record that stays.
+    href: Option<String>,
     until: Option<String>,
 }
 
-/// Looks an address up, and exports or erases its data. Always by POST, so that the address is in no URL.
+/// Looks an address or a guest record up, and exports or erases its data. Always by POST, so that the address is in no URL.
 #[handler]
 pub(super) async fn show(mut context: PageContext, fields: Fields) -> Result<Response, PageError> {
     let desk = Desk::of(&mut context, scope::PRIVACY_WRITE).await?;
     let (data, locale, mut form) = (context.personal_data(), context.locale, Form::new(&context));
-    let (mut found, mut erased) = (None, None);
-    if let Some(PrivacyRequest { email, action, confirmed }) = form.submitted(&context, &fields)?
-        && let Some(records) = form.outcome_beside("/email", data.find(&desk.call, Some(email)).await)?
-    {
-        match action {
-            Some(Action::Export) => return Ok(export_file(&data.export(&desk.call, records).await?)),
-            Some(Action::Erase) if confirmed => erased = data.erase(&desk.call, &records).await?.ok(),
-            Some(Action::Erase) => form.reject("/confirmed", text!(locale, "desk-erasure-unconfirmed")),
-            None => {}
+    let (mut found, mut kept) = (None, Vec::new());
+    if let Some(PrivacyRequest { email, guest_id, action, confirmed }) = form.submitted(&context, &fields)? {
+        // An empty address is refused beside its field.
+        let person = guest_id.map_or_else(|| Person::Address(email.unwrap_or_default()), Person::Guest);
+        if let Some(records) = form.outcome_beside("/email", data.find(&desk.call, person).await)? {
+            let mut erased = None;
+            match action {
+                Some(Action::Export) => return Ok(export_file(&data.export(&desk.call, records).await?)),
+                Some(Action::Erase) if confirmed => erased = data.erase(&desk.call, &records).await?.ok(),
+                Some(Action::Erase) => form.reject("/confirmed", text!(locale, "desk-erasure-unconfirmed")),
+                None => {}
+            }
+            kept.extend(
+                erased.into_iter().flat_map(|all| all.kept).map(|one| kept_data(locale, &records, one)),
+            );
+            found = kept.is_empty().then(|| found_data(locale, &records));
         }
-        found = erased.is_none().then(|| FoundData {
-            is_empty: records.is_empty(),
-            has_account: records.has_account(),
-            bookings: records.reservations().map(|one| booking(locale, one)).collect(),
-            obstacles: records.obstacles().into_iter().map(|one| obstacle(locale, one)).collect(),
-        });
     }
-    let form = if erased.is_some() { Form::new(&context) } else { form };
-    let erased = erased.map(|erased| ErasedData {
-        had_bookings: erased.reservations + erased.payments > 0,
-        invoices: erased.kept.into_iter().filter_map(kept_invoice).collect(),
-    });
-    let page = PrivacyPage { form: form.view(), found, erased };
+    let form = if kept.is_empty() { form } else { Form::new(&context) };
+    let page = PrivacyPage { form: form.view(), found, kept };
     desk.show(&mut context, Section::Privacy, &text!(locale, "desk-privacy-requests"), &page)
+}
+
+fn found_data(locale: Locale, records: &Records) -> FoundData {
+    FoundData {
+        is_empty: records.is_empty(),
+        has_account: records.has_account(),
+        guests: records
+            .guests()
+            .map(|one| (guest_href(&one.record), one.record.details.name.clone()))
+            .collect(),
+        bookings: records.reservations().chain(records.rooms()).map(|one| booking(locale, one)).collect(),
+        obstacles: records.obstacles().into_iter().map(|one| obstacle(locale, one)).collect(),
+    }
+}
+
+fn guest_href(record: &GuestRecord) -> String {
+    format!("/desk/{}/guests/{}", record.hotel, record.id)
 }
 
 fn booking(
     locale: Locale,
-    GuestReservation { reservation, hotel_name, .. }: &GuestReservation,
+    GuestReservation { reservation, hotel_name, rooms, .. }: &GuestReservation,
 ) -> FoundBooking {
+    let payer = rooms.first().map_or(Payer::Booker, |stay| Payer::Guest(*stay));
     FoundBooking {
         href: format!("/desk/{}/bookings/{}", reservation.hotel, reservation.id),
         hotel: hotel_name.clone(),
         number: BookingNumber::from(reservation.id).to_string(),
-        name: reservation.guest.name.clone(),
+        name: reservation.name_of_payer(payer).to_owned(),
         arrival: format::day(locale, reservation.dates().check_in()),
         departure: format::day(locale, reservation.departure()),
         has_invoice: reservation.has_invoice(),
     }
 }
 
-fn kept_invoice(kept: Kept) -> Option<KeptInvoice> {
-    let booking = BookingNumber::from(kept.reservation_id?.parse::<ReservationId>().ok()?).to_string();
-    Some(KeptInvoice { booking, until: kept.until.map(|date| date.to_string()) })
+fn kept_data(locale: Locale, records: &Records, kept: Kept) -> KeptData {
+    let id = kept.reservation_id.and_then(|id| id.parse::<ReservationId>().ok());
+    let number = id.map(|id| BookingNumber::from(id).to_string()).unwrap_or_default();
+    let text = match kept.kind {
+        KeptKind::Documents => text!(locale, "desk-kept-invoices", number = number),
+        KeptKind::Register => text!(locale, "desk-kept-register", number = number),
+        KeptKind::OtherBooking => text!(locale, "desk-kept-other-booking", number = number),
+        KeptKind::Company => text!(locale, "desk-kept-company", number = number),
+        KeptKind::GuestRecord => text!(locale, "desk-kept-guest"),
+        KeptKind::References => text!(locale, "desk-kept-references"),
+        KeptKind::Amounts => text!(locale, "desk-kept-amounts"),
+        KeptKind::Backups => text!(locale, "desk-kept-backups"),
+    };
+    let guest = records.guests().find(|one| kept.guest_id == Some(one.record.id.to_string()));
+    KeptData {
+        text,
+        href: guest.map(|one| guest_href(&one.record)),
+        until: kept.until.map(|date| date.to_string()),
+    }
 }
 
 fn obstacle(locale: Locale, obstacle: Obstacle) -> String {

@@ -1,7 +1,7 @@
 //! Users export and erase their own data.
 
 use contracts::reservations::{BookingNumber, ErasureObstacle};
-use contracts::users::CurrentPassword;
+use contracts::users::{CurrentPassword, Person};
 use input::Input;
 use personal_data::Obstacle;
 use poem::{Response, handler};
@@ -37,7 +37,7 @@ struct KeptInvoice {
 pub(super) async fn export(mut context: PageContext, fields: Fields) -> Result<Response, PageError> {
     context.check_form(&fields)?;
     let call = signed_in(&mut context).await?;
-    Ok(export_file(&use_cases::accounts::export(&context.personal_data(), &call, None).await?))
+    Ok(export_file(&use_cases::accounts::export(&context.personal_data(), &call, Person::Caller).await?))
 }
 
 #[handler]
@@ -56,7 +56,7 @@ pub(super) async fn erase(mut context: PageContext, fields: Fields) -> Result<Re
             Err(error) => return Err(error.into()),
         }
     }
-    let (records, retention) = (data.find(&call, None).await?, context.site.dependencies.retention);
+    let (records, retention) = (data.find(&call, Person::Caller).await?, context.site.dependencies.retention);
     let obstacle = |obstacle| {
         let Obstacle::Booking(id, obstacle) = obstacle else { return text!(locale, "erase-has-roles") };
         let number = BookingNumber::from(id).to_string();

@@ -2,7 +2,7 @@
 
 use contracts::events::{EventType, RecordSecurityEntry, SecurityKind};
 use contracts::privacy::{AddressHash, Retention};
-use contracts::reservations::{EraseGuest, ErasureCause, RequestVacuum};
+use contracts::reservations::RequestVacuum;
 use contracts::users::{ApplyRetention, Erase, Erasure, RecordExport, Refusal};
 use contracts::{scope, staff_may};
 use domain::UserId;
@@ -24,15 +24,14 @@ pub(crate) fn record_export(turn: &mut Turn<'_, Users>, request: &RecordExport) 
 }
 
 pub(crate) fn erase(turn: &mut Turn<'_, Users>, request: Erase) -> Result<(), Refusal> {
-    let Erase { address, account, reservations, payments, objects, shards } = request;
+    let Erase { address, account, reservations, guests, payments, objects, shards } = request;
     let caller = turn.caller();
     let is_own = caller.as_service().is_some();
     let is_everywhere = is_own || caller.has_scope(scope::CLUSTER_MANAGE);
-    let mut hotels =
-        reservations.iter().map(|(hotel, _)| *hotel).chain(payments.iter().map(|payment| payment.hotel));
-    if !is_everywhere
-        && (account.is_some() || !hotels.all(|hotel| staff_may(caller, hotel, scope::PRIVACY_WRITE)))
-    {
+    let causes = reservations.iter().map(|one| one.cause).chain(guests.iter().map(|one| one.cause));
+    let mut hotels = causes.map(|cause| cause.hotel()).chain(payments.iter().map(|one| Some(one.hotel)));
+    let may_erase = |hotel| staff_may(caller, hotel, scope::PRIVACY_WRITE);
+    if !is_everywhere && (account.is_some() || !hotels.all(|hotel| hotel.is_some_and(may_erase))) {
         return Err(Refusal::NotYourHotel);
     }
     let entry = match account.filter(|_| is_own) {
@@ -41,11 +40,11 @@ pub(crate) fn erase(turn: &mut Turn<'_, Users>, request: Erase) -> Result<(), Re
     };
     // No writes above this line, no refusals below it.
     turn.audit(entry.key(), entry);
-    for (hotel, reservation) in reservations {
-        turn.emit(
-            reservation.0,
-            EraseGuest { reservation, cause: ErasureCause::Request { hotel, address, account } },
-        );
+    for erasure in reservations {
+        turn.emit(erasure.reservation.0, erasure);
+    }
+    for erasure in guests {
+        turn.emit(erasure.guest.0, erasure);
     }
     for payment in payments {
         turn.emit(payment.reservation.0, payment);

@@ -153,7 +153,7 @@ pub(super) fn receive(
         Status::Confirmed | Status::CheckedIn | Status::CheckedOut | Status::Cancelled | Status::NoShow => {
             let totals = payer.map_or_else(|| reservation.totals(), |payer| reservation.totals_of(payer));
             let is_due = amount.currency == reservation.currency
-                && amount.amount <= totals.due
+                && (0..=totals.due).contains(&amount.amount)
                 && reservation.changes.payment != Some(payment);
             if !is_due {
                 return false;

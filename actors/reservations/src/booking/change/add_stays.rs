@@ -4,7 +4,7 @@ use contracts::reservations::{AddStays, InvalidField, PaymentSchedule, Quote, Re
 use contracts::scope;
 use group::Turn;
 
-use super::{CHANGES_MAX, check_sold, kept_nights, pending, take_effect, terms};
+use super::{CHANGES_MAX, check_sold, check_stay_count, kept_nights, pending, take_effect, terms};
 use crate::access::require_version;
 use crate::blocks::pick_up;
 use crate::booking::guest::erase::require_guest;
@@ -41,6 +41,7 @@ pub(crate) fn add_stays(
     promotions::require_uses(turn, &added, Some(&reservation))?;
     let last = reservation.all_stays().map(|(stay, _)| stay.number).max().unwrap_or(0);
     let quote = together(&reservation, added, last).map_err(Refusal::Invalid)?;
+    check_stay_count(&reservation, &quote)?;
     let after = taken::after_change(&reservation, &quote);
     let today = Posting::at(turn, &reservation, now).today;
     pick_up::check_change(turn, &reservation, &quote, (&before, &after), today)?;

@@ -92,7 +92,9 @@ pub(crate) fn terms(
                 && (stay.state == StayState::Expected || stay.check_in() >= today) => {}
         status => return Err(Refusal::WrongStatus { status }),
     }
-    if others.is_empty() {
+    // Beside no-shows, its refund would mark the booking as cancelled at the bank, although these can still be undone.
+    let mut other_stays = reservation.stays.iter().filter(|other| other.part_number != stay.part_number);
+    if other_stays.all(|other| matches!(other.state, StayState::NoShow { .. })) {
         return Err(Refusal::Invalid(InvalidField::OnlyRoom));
     }
     let mut quote = Quote::of_parts(others).map_err(Refusal::Invalid)?;

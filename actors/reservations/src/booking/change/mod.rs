@@ -11,8 +11,9 @@ pub(crate) mod terms;
 use std::borrow::Cow;
 
 use contracts::reservations::{
-    AdmissionEnd, ChangeStatus, ChangeStay, ChangedReservation, Collection, PaymentRequest, PreviewChange,
-    Quote, Refusal, RequestReason, Reservation, State, Status, StayChange, TimelineEvent, WithdrawChange,
+    AdmissionEnd, ChangeStatus, ChangeStay, ChangedReservation, Collection, PartyError, PaymentRequest,
+    PreviewChange, Quote, ROOMS_MAX, Refusal, RequestReason, Reservation, State, Status, StayChange,
+    TimelineEvent, WithdrawChange,
 };
 use group::Turn;
 use protocol::Timestamp;
@@ -86,7 +87,9 @@ pub(crate) fn change_stay(
         return Err(Refusal::OfferExpired);
     }
     pick_up::check_change(turn, &reservation, &change.quote, (&before, &after), today)?;
+    check_stay_count(&reservation, &change.quote)?;
     unpaid::check_change(turn, &reservation, &change, Posting { now, today })?;
+    super::dues::company::check_change(turn, &reservation, &change, Posting { now, today })?;
     super::sale::promotions::require_uses(turn, &change.quote, Some(&reservation))?;
     // No writes above this line, no refusals below it.
     taken::exchange(turn, &reservation, &before, &after, now);
@@ -141,6 +144,12 @@ fn made(reservation: &Reservation, quote: &Quote, keep_price: bool) -> Option<St
     let made = reservation.change()?;
     let quote = &Quote { total: if keep_price { made.quote.total } else { quote.total }, ..quote.clone() };
     (made.quote.expires_at == quote.expires_at && terms::is_same(&made.quote, quote)).then(|| made.clone())
+}
+
+/// Rooms that were given up count too: each can end up in a part of its own, and all parts have to fit into one quote.
+fn check_stay_count(reservation: &Reservation, quote: &Quote) -> Result<(), Refusal> {
+    let stays = quote.stays(&reservation.stays, &reservation.cancelled_stays).len();
+    if stays > ROOMS_MAX as usize { Err(Refusal::Invalid(PartyError::Rooms.into())) } else { Ok(()) }
 }
 
 /// Refuses stays that are not on sale. An offer guarantees the price, not that the hotel still sells these nights. Rooms that are

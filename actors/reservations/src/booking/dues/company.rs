@@ -1,7 +1,7 @@
-//! Staff sets, changes or removes the company of a reservation.
+//! Staff sets, changes or removes the company of a reservation. Guests cannot raise its charges unless it allows that.
 
 use contracts::reservations::{
-    CompanyRefusal, FolioLine, PaidBy, Payer, Refusal, Reservation, Routing, SetCompany,
+    CompanyRefusal, FolioLine, PaidBy, Payer, Refusal, Reservation, Routing, SetCompany, StayChange,
 };
 use contracts::scope;
 use domain::Percent;
@@ -11,8 +11,9 @@ use super::collect::require_idle;
 use super::postings::open;
 use crate::access::require_version;
 use crate::booking::{author, find_with_scope, save};
+use crate::folio::Posting;
 use crate::state::COMPANIES;
-use crate::{Reservations, companies};
+use crate::{Reservations, access, companies};
 
 pub(crate) fn set_company(
     turn: &mut Turn<'_, Reservations>,
@@ -53,4 +54,25 @@ pub(crate) fn set_company(
         line.by = author(turn);
     }
     Ok(save(turn, after, posting.now))
+}
+
+/// Refuses a guest's change that raises the charges of a company which lets only staff do so. Offers for a change omit these, but a
+/// guest can also change to an offer for a new booking.
+pub(in crate::booking) fn check_change(
+    turn: &Turn<'_, Reservations>,
+    reservation: &Reservation,
+    change: &StayChange,
+    posting: Posting,
+) -> Result<(), Refusal> {
+    let company = reservation.company.and_then(|id| turn.get(&COMPANIES, &(reservation.hotel, id)));
+    let is_allowed = company.is_some_and(|one| one.details.active && one.details.code_bills_account);
+    if is_allowed || !reservation.was_confirmed() || access::is_desk(turn.caller(), reservation.hotel) {
+        return Ok(());
+    }
+    let mut changed = reservation.clone();
+    posting.change(&mut changed, change);
+    if changed.company_total() > reservation.company_total() {
+        return Err(Refusal::UnpaidGrowsTooMuch);
+    }
+    Ok(())
 }

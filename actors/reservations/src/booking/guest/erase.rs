@@ -1,74 +1,78 @@
-//! Finds and anonymises the guest's data in reservations. Dates, rooms and amounts stay.
+//! Anonymises reservations. Their [types](Personal) decide which texts go; dates, rooms and amounts stay.
 
 use contracts::payments::ErasePayer;
-use contracts::privacy::{AddressHash, ERASED_NAME, Retention, Scanned};
+use contracts::privacy::{AddressHash, Retention};
 use contracts::reservations::{
-    Collection, EraseGuest, ErasureCause, ErasureObstacle, FindGuestReservations, Guest, GuestDetails,
-    GuestReservation, Invoice, ListPastRetention, Owner, RefundStatus, Refusal, Reply, Reservation, Status,
+    Collection, EraseGuest, ErasureCause, ErasureObstacle, FolioLine, Owner, RefundStatus, Refusal, Reply,
+    Reservation, Status, Stay, StayStatus,
 };
 use contracts::search::EraseReview;
-use domain::{Date, ReservationId, UserId};
-use group::{Turn, View};
-use protocol::Timestamp;
+use domain::{Date, GuestId};
+use group::Turn;
+use protocol::{Personal, Timestamp};
 
 use super::links::replace_link;
 use super::register;
 use crate::booking::{find, save};
-use crate::state::{BY_OWNER, BY_REFERENCE, HOTELS, INVOICES, RESERVATIONS, rank, short_hash};
-use crate::{Reservations, clock, guests, zone};
+use crate::state::{BLOCKS, BY_OWNER, BY_REFERENCE, COMPANIES, INVOICES, period, rank, short_hash};
+use crate::{Reservations, clock, guests};
 
 /// How much of a reservation is erased.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
-enum Extent {
+pub(super) enum Extent {
     FormerAddress(AddressHash),
-    /// All personal data but the buyer on its invoices.
+    /// The guest of some rooms, who has not booked them.
+    Rooms(GuestId),
+    /// All personal data but that on its invoices and receipts.
     Guest,
     Everything,
 }
 
-pub(crate) fn find_reservations(
-    view: &View<'_>,
-    request: &FindGuestReservations,
-) -> Scanned<GuestReservation> {
-    Scanned::of(rows(view, &ReservationId(request.after.unwrap_or_default())), |reservation| {
-        let is_former = requested(&reservation, request.address, request.account)? != Extent::Guest;
-        let today = zone::today(&zone::named(&reservation.time_zone), clock::now_in(view, reservation.hotel));
-        let obstacle = obstacle(&reservation, today).filter(|_| !is_former);
-        let hotel_name = view.get(&HOTELS, &reservation.hotel).map(|row| row.hotel.name).unwrap_or_default();
-        let invoices =
-            reservation.invoices.iter().filter_map(|one| view.get(&INVOICES, &one.invoice.id)).collect();
-        let register = register::queries::masked(view, &reservation);
-        Some(GuestReservation { reservation, hotel_name, is_former, obstacle, invoices, register })
-    })
-}
-
-pub(crate) fn list_past_retention(view: &View<'_>, request: &ListPastRetention) -> Scanned<ReservationId> {
-    Scanned::of(rows(view, &ReservationId(request.after.unwrap_or_default())), |reservation| {
-        past_retention(&reservation, request.retention, clock::now_in(view, reservation.hotel))
-            .map(|_| reservation.id)
-    })
-}
-
-fn rows<'a>(view: &'a View<'_>, after: &'a ReservationId) -> impl Iterator<Item = (u128, Reservation)> {
-    view.all_after(&RESERVATIONS, after).map(|(id, reservation)| (id.0, reservation))
-}
-
-/// The extent of a request by the guest with this address or account. `None` if the reservation has nothing of theirs.
-fn requested(
-    reservation: &Reservation,
-    address: Option<AddressHash>,
-    account: Option<UserId>,
-) -> Option<Extent> {
-    let owns = account.is_some_and(|user| reservation.owner.is(&user.to_string()));
-    if owns || address?.matches(&reservation.guest.email) {
-        return Some(Extent::Guest);
+/// The extent of a guest's request. `None` if the reservation has nothing of theirs.
+pub(super) fn requested(reservation: &Reservation, cause: ErasureCause) -> Option<Extent> {
+    let has = |address: Option<AddressHash>| address.is_some_and(|own| own.matches(&reservation.guest.email));
+    if cause.hotel() != Some(reservation.hotel) {
+        return None;
     }
-    address
-        .filter(|address| reservation.former_emails.iter().any(|email| address.matches(email)))
-        .map(Extent::FormerAddress)
+    match cause {
+        ErasureCause::Request { address, account, .. } => {
+            if has(address) || account.is_some_and(|user| reservation.owner.is(&user.to_string())) {
+                return Some(Extent::Guest);
+            }
+            address
+                .filter(|address| reservation.former_emails.iter().any(|email| address.matches(email)))
+                .map(Extent::FormerAddress)
+        }
+        ErasureCause::Record { guest, address, .. } => {
+            // Two records can have one address, so it counts only where there is no record.
+            if reservation.guest_id.map_or_else(|| has(address), |own| own == guest) {
+                return Some(Extent::Guest);
+            }
+            (!rooms_of(reservation, guest).is_empty()).then_some(Extent::Rooms(guest))
+        }
+        ErasureCause::Retention(_) => None,
+    }
 }
 
-fn obstacle(reservation: &Reservation, today: Date) -> Option<ErasureObstacle> {
+/// The numbers of a guest's stays, also of cancelled ones.
+pub(super) fn rooms_of(reservation: &Reservation, guest: GuestId) -> Vec<u16> {
+    let stays = reservation.all_stays().filter(|(stay, _)| stay.guest_id == Some(guest));
+    stays.map(|(stay, _)| stay.number).collect()
+}
+
+pub(super) fn obstacle_of_rooms(
+    reservation: &Reservation,
+    rooms: &[u16],
+    today: Date,
+) -> Option<ErasureObstacle> {
+    let open = reservation.all_stays().filter(|(stay, status)| {
+        rooms.contains(&stay.number) && matches!(status, StayStatus::Expected | StayStatus::InHouse)
+    });
+    let check_out = open.map(|(stay, _)| stay.check_out()).max()?;
+    (today <= check_out).then_some(ErasureObstacle::Stay { check_out })
+}
+
+pub(super) fn obstacle(reservation: &Reservation, today: Date) -> Option<ErasureObstacle> {
     let check_out = reservation.departure();
     let has_stay = match reservation.status() {
         Status::Held => true,
@@ -92,9 +96,13 @@ fn obstacle(reservation: &Reservation, today: Date) -> Option<ErasureObstacle> {
     }
 }
 
-/// The data whose retention period is over. Periods are whole days or more, so they count in UTC.
-fn past_retention(reservation: &Reservation, retention: Retention, now: Timestamp) -> Option<Extent> {
-    let today = Date(i32::try_from(now.seconds() / 86_400).ok()?);
+/// The data whose retention period is over.
+pub(super) fn past_retention(
+    reservation: &Reservation,
+    retention: Retention,
+    now: Timestamp,
+) -> Option<Extent> {
+    let today = period::day(now);
     let is_over = if reservation.was_confirmed() {
         retention.stay_days > 0
             && today > reservation.dates().check_out().plus_days(retention.stay_days.into())
@@ -113,9 +121,8 @@ pub(crate) fn erase_guest(turn: &mut Turn<'_, Reservations>, request: &EraseGues
     let (id, hotel) = (reservation.id, reservation.hotel);
     let now = clock::now(turn, hotel);
     let extent = match request.cause {
-        ErasureCause::Request { hotel: of, .. } if of != hotel => None,
-        ErasureCause::Request { address, account, .. } => requested(&reservation, address, account),
         ErasureCause::Retention(retention) => past_retention(&reservation, retention, now),
+        cause => requested(&reservation, cause),
     };
     match extent {
         None => return,
@@ -127,26 +134,30 @@ pub(crate) fn erase_guest(turn: &mut Turn<'_, Reservations>, request: &EraseGues
                 .filter(|email| address.matches(email))
                 .for_each(String::clear);
         }
+        Some(Extent::Rooms(guest)) => erase_rooms(turn, &mut reservation, guest),
         Some(extent) => {
             let keeps_documents = extent == Extent::Guest && reservation.has_buyer_on_receipts();
             if extent == Extent::Everything {
                 anonymise_invoices(turn, &mut reservation);
             }
             // The retention of reservations does not shorten that of the register.
-            if matches!(request.cause, ErasureCause::Request { .. }) {
-                register::entries::erase(turn, &reservation);
+            if !matches!(request.cause, ErasureCause::Retention(_)) {
+                register::entries::erase(turn, &reservation, None);
             }
             disown(turn, &mut reservation);
             anonymise(&mut reservation, keeps_documents, now);
-            turn.emit(id.0, ErasePayer { reservation: id, hotel, address: None, keeps_documents });
+            turn.emit(
+                id.0,
+                ErasePayer { reservation: id, hotel, address: None, stay: None, keeps_documents },
+            );
             if reservation.review.is_some() {
                 turn.emit(id.0, EraseReview { reservation: id });
             }
         }
     }
     save(turn, reservation, now);
-    if let ErasureCause::Request { address: Some(address), .. } = request.cause {
-        guests::erase::forget_address(turn, hotel, address, now);
+    if let ErasureCause::Record { guest, .. } = request.cause {
+        guests::erase::remove_unused(turn, hotel, guest, now);
     }
     turn.request_vacuum();
 }
@@ -157,25 +168,38 @@ pub(crate) fn require_guest(reservation: &Reservation) -> Result<(), Refusal> {
     if reservation.erased_at.is_some() { Err(Refusal::GuestErased) } else { Ok(()) }
 }
 
-fn anonymise(reservation: &mut Reservation, keeps_invoice: bool, now: Timestamp) {
-    reservation.guest = Guest { name: ERASED_NAME.to_owned(), email: String::new(), phone: None };
+/// Removes the guest of some rooms, with the descriptions of their charges, their entries in the register and their receipts.
+fn erase_rooms(turn: &mut Turn<'_, Reservations>, reservation: &mut Reservation, guest: GuestId) {
+    let (id, hotel, rooms) = (reservation.id, reservation.hotel, rooms_of(reservation, guest));
+    register::entries::erase(turn, reservation, Some(rooms.as_slice()));
+    let stays = reservation.stays.iter_mut().chain(&mut reservation.cancelled_stays);
+    for stay in stays.filter(|stay| rooms.contains(&stay.number)) {
+        stay.erase();
+        stay.guest_id = None;
+    }
+    // A charge that has moved to the guest also has lines of other payers.
+    let is_paid = |line: &&FolioLine| line.payer.stay().is_some_and(|stay| rooms.contains(&stay));
+    let paid: Vec<_> =
+        reservation.folio.lines.iter().filter(is_paid).map(|line| (line.item.clone(), line.stay)).collect();
+    for line in &mut reservation.folio.lines {
+        if line.is_for(&rooms) || paid.iter().any(|(item, stay)| *item == line.item && *stay == line.stay) {
+            line.erase();
+        }
+    }
+    let keeps_documents = reservation.has_buyer_on_receipts();
+    for stay in rooms {
+        turn.emit(
+            id.0,
+            ErasePayer { reservation: id, hotel, address: None, stay: Some(stay), keeps_documents },
+        );
+    }
+}
+
+fn anonymise(reservation: &mut Reservation, keeps_documents: bool, now: Timestamp) {
+    reservation.erase_keeping(keeps_documents);
     // Saving it removes the records that have no other reservation.
     reservation.detach_guests();
-    reservation.former_emails.clear();
-    reservation.requests = None;
-    reservation.notes.clear();
-    reservation.return_url = None;
-    reservation
-        .stays
-        .iter_mut()
-        .chain(&mut reservation.cancelled_stays)
-        .for_each(|stay| stay.guest_name = None);
-    (reservation.card, reservation.collection, reservation.email_check.code) = (None, None, None);
-    let details = std::mem::take(&mut reservation.details);
-    if keeps_invoice {
-        // Its documents are drawn in this language.
-        reservation.details = GuestDetails { arrival: None, country: None, ..details };
-    }
+    (reservation.collection, reservation.email_check.code) = (None, None);
     // The hash of the text.
     reservation.review = reservation.review.and(Some(0));
     if reservation.erased_at.is_none() {
@@ -184,7 +208,7 @@ fn anonymise(reservation: &mut Reservation, keeps_invoice: bool, now: Timestamp)
     }
 }
 
-/// Removes the recipients of a reservation's documents.
+/// Removes the recipients of a reservation's documents, and the descriptions of their incidentals.
 fn anonymise_invoices(turn: &mut Turn<'_, Reservations>, reservation: &mut Reservation) {
     // The retention period of a company's invoice is over with that of its first reservation, which counts from the invoice's date.
     for invoiced in &mut reservation.company_invoices {
@@ -196,8 +220,9 @@ fn anonymise_invoices(turn: &mut Turn<'_, Reservations>, reservation: &mut Reser
     for invoiced in &mut reservation.invoices {
         invoiced.is_anonymised = true;
         for document in std::iter::once(&invoiced.invoice).chain(&invoiced.credit_note) {
-            if let Some(invoice) = turn.get(&INVOICES, &document.id) {
-                turn.put(&INVOICES, &document.id, &Invoice { recipient: None, ..invoice });
+            if let Some(mut invoice) = turn.get(&INVOICES, &document.id) {
+                invoice.erase();
+                turn.put(&INVOICES, &document.id, &invoice);
             }
         }
     }
@@ -221,15 +246,31 @@ fn disown(turn: &mut Turn<'_, Reservations>, reservation: &mut Reservation) {
     }
 }
 
-/// Replaces the reservation in a stored reply by the present one, if data of it has been erased.
+/// Replaces the record in a stored reply by the present one, if data of it has been erased.
 pub(crate) fn redact(turn: &Turn<'_, Reservations>, reply: &mut Reply) {
     let stored = match reply {
         Reply::Reservation(reservation) => reservation,
         Reply::Posted(posted) => &mut posted.reservation,
         Reply::Changed(changed) => &mut changed.reservation,
         Reply::Invoice(status) => {
-            status.invoice.recipient =
-                turn.get(&INVOICES, &status.invoice.content.id).and_then(|present| present.recipient);
+            if let Some(present) = turn.get(&INVOICES, &status.invoice.content.id) {
+                status.invoice = present;
+            }
+            return;
+        }
+        // Staff erases a person who is a company, or names a block, by renaming it.
+        Reply::Company(stored) => {
+            let present = turn.get(&COMPANIES, &(stored.hotel, stored.id));
+            if let Some(present) = present.filter(|present| present.details.name != stored.details.name) {
+                *stored = present;
+            }
+            return;
+        }
+        Reply::Block(stored) => {
+            let present = turn.get(&BLOCKS, &stored.id);
+            if let Some(present) = present.filter(|present| present.details.name != stored.details.name) {
+                *stored = present;
+            }
             return;
         }
         Reply::Guest(record) => {
@@ -238,9 +279,7 @@ pub(crate) fn redact(turn: &Turn<'_, Reservations>, reply: &mut Reply) {
         }
         Reply::Done(())
         | Reply::Feed(_)
-        | Reply::Block(_)
         | Reply::RoomingList(_)
-        | Reply::Company(_)
         | Reply::AccountEntry(_)
         | Reply::Kept(_)
         | Reply::Imported(_)
@@ -253,7 +292,12 @@ pub(crate) fn redact(turn: &Turn<'_, Reservations>, reply: &mut Reply) {
         | Reply::Deleted(_) => return,
     };
     let was_erased = |present: &Reservation| {
-        present.erased_at.is_some() || present.former_emails.iter().any(String::is_empty)
+        let was_named = |stay: &Stay| {
+            stored.all_stays().any(|(old, _)| old.number == stay.number && old.guest_name.is_some())
+        };
+        present.erased_at.is_some()
+            || present.former_emails.iter().any(String::is_empty)
+            || present.all_stays().any(|(stay, _)| stay.guest_name.is_none() && was_named(stay))
     };
     if let Some(present) = find(turn, stored.id).filter(was_erased) {
         *stored = present;

@@ -37,7 +37,7 @@ pub(in crate::booking) fn of_day_use(
     let taxes = of_booking(quote.clone(), price, &hotel)?.taxes;
     *quote = of_booking(quote.clone(), 0, &hotel)?;
     let item = FolioItem::Incidental { name: "Day use".to_owned(), quantity: 1 };
-    Ok(ExternalCharge { date: quote.stay.check_in(), item, amount: price, taxes, reference: None })
+    Ok(ExternalCharge { date: quote.stay.check_in(), item, amount: price, taxes })
 }
 
 /// Gives equal rooms without extras a total with all taxes. The nights share it in proportion to their `weights`, or without any, equally.

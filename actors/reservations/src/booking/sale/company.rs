@@ -1,8 +1,8 @@
 //! Links a new booking to its company.
 
 use contracts::reservations::{
-    Company, CompanyRefusal, DeskPayment, DeskTerms, Folio, Payer, PaymentSchedule, Quote, Refusal,
-    Reservation, Routing,
+    Company, CompanyRefusal, DeskPayment, DeskTerms, Folio, InvalidField, Payer, PaymentSchedule, Quote,
+    Refusal, Reservation, Routing,
 };
 use domain::{CompanyId, Percent};
 use group::Turn;
@@ -25,6 +25,10 @@ impl Agreement {
             return Err(CompanyRefusal::MixedOffers.into());
         }
         let Some(company) = quote.company else { return Ok(None) };
+        // A bug in an API must not charge another account.
+        if quote.routing != quote.routing.company_pays().routing(company) {
+            return Err(Refusal::Invalid(InvalidField::OfferPrices));
+        }
         let (found, is_staff) =
             (turn.get(&COMPANIES, &(quote.hotel, company)), access::is_desk(turn.caller(), quote.hotel));
         // The organiser of a block has agreed to its pick-ups.

@@ -169,6 +169,9 @@ fn check_amounts(quote: &Quote, nights_over_max: u32) -> Result<(), Refusal> {
     if quote.rooms == 0 || quote.rooms > ROOMS_MAX {
         return invalid(PartyError::Rooms.into());
     }
+    if !has_bounded_numbers(quote) {
+        return invalid(InvalidField::OfferPrices);
+    }
     let nightly: i128 = quote.nightly.iter().copied().map(i128::from).sum();
     let added: i128 = quote.taxes.iter().filter(|tax| !tax.included).map(|tax| i128::from(tax.amount)).sum();
     let has_all_nights = quote.nightly.len() == quote.stay.length() as usize;
@@ -185,6 +188,16 @@ fn check_amounts(quote: &Quote, nights_over_max: u32) -> Result<(), Refusal> {
         return invalid(InvalidField::OfferPrices);
     }
     Ok(())
+}
+
+/// The bounds are far beyond any offer. They keep the sums over a reservation's rooms, and the numbers of later parts, from overflowing.
+fn has_bounded_numbers(quote: &Quote) -> bool {
+    let taxes = quote.taxes.iter().chain(&quote.taxes_at_hotel).flat_map(|tax| [tax.amount, tax.base]);
+    let prices = quote.nightly.iter().chain(quote.room_prices.iter().flat_map(|prices| &prices.nightly));
+    let mut amounts = prices.copied().chain(taxes).chain([quote.total]);
+    amounts.all(|amount| amount.unsigned_abs() < (1 << 55))
+        && quote.guests < 1_000_000
+        && quote.part_number < 30_000
 }
 
 fn is_extra_of(quote: &Quote, booked: &BookedExtra) -> bool {

@@ -347,7 +347,7 @@ pub(in crate::rest) fn checked(guest: DeskGuest) -> Result<Guest, ApiError> {
 }
 
 /// [`checked`], of the object at a JSON pointer.
-pub(in crate::rest) fn checked_guest(
+fn checked_guest(
     name: String,
     email: Option<String>,
     phone: Option<String>,

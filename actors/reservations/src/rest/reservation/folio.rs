@@ -133,7 +133,8 @@ impl Folio {
         for line in reservation.folio.lines.iter_mut().filter(|line| !is_staff && line.payer.stay().is_some())
         {
             if line.item.is_incidental() {
-                line.item = FolioItem::Incidental { name: "Incidental".to_owned(), quantity: 1 };
+                line.item =
+                    FolioItem::Incidental { name: contracts::privacy::ERASED_ITEM.to_owned(), quantity: 1 };
                 line.reference = None;
             }
         }

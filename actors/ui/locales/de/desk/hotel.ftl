@@ -66,4 +66,5 @@ desk-column-country = Ein Code wie DE
 desk-column-paid = Standard: bei vergangenen Aufenthalten der Gesamtpreis, sonst 0. Bei Stornierungen die einbehaltene Gebühr.
 desk-column-source = Wo gebucht wurde, für Berichte
 desk-column-room = Die Zimmernummer
+desk-column-company = Der Name einer Ihrer Firmen. Ist nichts bezahlt, geht ihr Anteil auf ihr Konto
 desk-book-now = Jetzt buchen

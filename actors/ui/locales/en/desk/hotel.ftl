@@ -66,4 +66,5 @@ desk-column-country = A code such as DE
 desk-column-paid = By default the total of a past stay, otherwise 0. Of a cancellation, the fee that was kept.
 desk-column-source = Where it was booked, for reports
 desk-column-room = The number of the room
+desk-column-company = The name of one of your companies. If nothing is paid, its share goes to its account
 desk-book-now = Book now

@@ -68,13 +68,20 @@ pub(in crate::booking) fn follow(
     }
 }
 
-/// Removes the entries of a reservation whose guest has asked for erasure, unless the hotel keeps them. The caller requests the vacuum.
-pub(in crate::booking) fn erase(turn: &mut Turn<'_, Reservations>, reservation: &Reservation) {
+/// Removes the entries of a guest who has asked for erasure, unless the hotel keeps them: those of some `rooms`, or else of all. The
+/// caller requests the vacuum.
+pub(in crate::booking) fn erase(
+    turn: &mut Turn<'_, Reservations>,
+    reservation: &Reservation,
+    rooms: Option<&[u16]>,
+) {
     if turn.get(&HOTELS, &reservation.hotel).is_some_and(|row| row.hotel.guest_register.outlives_erasure) {
         return;
     }
     for stay in reservation.stays.iter().filter(|stay| stay.registered_people > 0) {
-        turn.remove(&REGISTER, &key(reservation, stay));
+        if rooms.is_none_or(|rooms| rooms.contains(&stay.number)) {
+            turn.remove(&REGISTER, &key(reservation, stay));
+        }
     }
 }
 

@@ -1,0 +1,165 @@
+//! Finds the personal data of one person, and the data whose retention period is over. All of it is read through indices.
+
+use std::collections::BTreeSet;
+
+use contracts::privacy::{AddressHash, Retention, Scanned};
+use contracts::reservations::{
+    ErasureCause, FindGuestRecords, FindGuestReservations, FoundGuest, GuestRecord, GuestReservation,
+    ListPastRetention, PastRetention, RecordPart, Reservation, RetentionPosition,
+};
+use domain::{Date, GuestId, HotelId, ReservationId};
+use group::View;
+
+use super::erase::{Extent, obstacle, obstacle_of_rooms, past_retention, requested, rooms_of};
+use super::register;
+use crate::state::{
+    BY_OWNER, BY_PERSON, GUEST_RESERVATIONS, GUESTS, GUESTS_BY_PERSON, HOTELS, INVOICES, RESERVATIONS,
+    RETENTION, TEST_CLOCKS, guest_key, period, short_hash,
+};
+use crate::{clock, zone};
+
+/// The rows of [`RETENTION`] that one page reads.
+const PAGE: usize = 200;
+
+pub(crate) fn find_reservations(
+    view: &View<'_>,
+    request: &FindGuestReservations,
+) -> Scanned<GuestReservation> {
+    let FindGuestReservations { address, account, guest, after, .. } = *request;
+    let record = guest.and_then(|guest| with_id(view, guest));
+    let address = record.as_ref().map_or(address, own_address);
+    let mut ids: BTreeSet<ReservationId> = BTreeSet::new();
+    let mut keys: Vec<u64> = address.map(AddressHash::key).into_iter().collect();
+    if let Some(record) = &record {
+        ids.extend(view.scan(&GUEST_RESERVATIONS, &(record.id,)).map(|((.., id), ())| id));
+        keys.extend(record.merged.iter().copied().chain([record.id]).map(guest_key));
+    }
+    for key in keys {
+        ids.extend(view.scan(&BY_PERSON, &(key,)).map(|((_, id), ())| id));
+    }
+    if let Some(user) = account {
+        ids.extend(view.scan(&BY_OWNER, &(short_hash(&user.to_string()),)).map(|((.., id), ())| id));
+    }
+    let ids = ids.into_iter().filter(|id| after.is_none_or(|after| id.0 > after));
+    let rows = ids.filter_map(|id| Some((id.0, view.get(&RESERVATIONS, &id)?)));
+    Scanned::of(rows, |found: Reservation| {
+        let cause = match &record {
+            // A merge does not change holds.
+            Some(record) => {
+                let guest = found.guest_id.filter(|id| record.merged.contains(id)).unwrap_or(record.id);
+                ErasureCause::Record { hotel: record.hotel, guest, address }
+            }
+            None => ErasureCause::Request { hotel: found.hotel, address, account },
+        };
+        with_details(view, found, cause)
+    })
+}
+
+fn with_details(view: &View<'_>, reservation: Reservation, cause: ErasureCause) -> Option<GuestReservation> {
+    let extent = requested(&reservation, cause)?;
+    let today = zone::today(&zone::named(&reservation.time_zone), clock::now_in(view, reservation.hotel));
+    let rooms = if let Extent::Rooms(guest) = extent { rooms_of(&reservation, guest) } else { Vec::new() };
+    let is_own = extent == Extent::Guest;
+    let obstacle =
+        if is_own { obstacle(&reservation, today) } else { obstacle_of_rooms(&reservation, &rooms, today) };
+    let is_theirs = |stay: Option<u16>| is_own || stay.is_some_and(|stay| rooms.contains(&stay));
+    let invoiced =
+        reservation.invoices.iter().filter(|one| is_theirs(reservation.payer_of_invoice(one).stay()));
+    let invoices = invoiced.filter_map(|one| view.get(&INVOICES, &one.invoice.id)).collect();
+    let mut register = register::queries::masked(view, &reservation);
+    register.retain(|entry| is_theirs(Some(entry.stay)));
+    let hotel = view.get(&HOTELS, &reservation.hotel)?.hotel;
+    let last = register.iter().map(|entry| entry.check_out).max();
+    let settings = hotel.guest_register;
+    Some(GuestReservation {
+        reservation,
+        hotel_name: hotel.name,
+        is_former: matches!(extent, Extent::FormerAddress(_)),
+        obstacle,
+        invoices,
+        register,
+        register_kept_until: last.filter(|_| settings.outlives_erasure).map(|last| settings.kept_until(last)),
+        rooms,
+        cause,
+    })
+}
+
+pub(crate) fn find_records(view: &View<'_>, request: &FindGuestRecords) -> Vec<FoundGuest> {
+    if let Some(guest) = request.guest {
+        let Some(record) = with_id(view, guest) else { return Vec::new() };
+        let cause = ErasureCause::Record { hotel: record.hotel, guest: record.id, address: None };
+        return vec![FoundGuest { record, part: RecordPart::Whole, cause }];
+    }
+    let (Some(address), account) = (request.address, request.account) else { return Vec::new() };
+    let mut found = Vec::new();
+    for record in with_key(view, address.key()) {
+        let cause = ErasureCause::Request { hotel: record.hotel, address: Some(address), account };
+        let is_erased = |id: ReservationId| {
+            view.get(&RESERVATIONS, &id).is_none_or(|one| requested(&one, cause) == Some(Extent::Guest))
+        };
+        let part = if own_address(&record) == Some(address) {
+            let is_whole = view.scan(&GUEST_RESERVATIONS, &(record.id,)).all(|((.., id), ())| is_erased(id));
+            if is_whole { RecordPart::Whole } else { RecordPart::Address }
+        } else if record.aliases.iter().any(|alias| address.matches(&alias.guest.email)) {
+            RecordPart::Alias
+        } else {
+            continue;
+        };
+        found.push(FoundGuest { record, part, cause });
+    }
+    found
+}
+
+fn with_key(view: &View<'_>, key: u64) -> Vec<GuestRecord> {
+    let prefix = (key,);
+    let rows = view.scan(&GUESTS_BY_PERSON, &prefix);
+    rows.filter_map(|((_, hotel, id), ())| view.get(&GUESTS, &(hotel, id))).collect()
+}
+
+fn with_id(view: &View<'_>, id: GuestId) -> Option<GuestRecord> {
+    with_key(view, guest_key(id)).into_iter().find(|record| record.id == id || record.merged.contains(&id))
+}
+
+fn own_address(record: &GuestRecord) -> Option<AddressHash> {
+    record.details.email.as_deref().map(AddressHash::of)
+}
+
+pub(crate) fn list_past_retention(view: &View<'_>, request: &ListPastRetention) -> PastRetention {
+    let retention = request.retention;
+    // The periods of a hotel with a test clock follow that.
+    let ahead = view.all(&TEST_CLOCKS).map(|(_, row)| row.ahead_millis).max().unwrap_or(0);
+    let today = period::day(clock::plus_millis(view.now(), ahead));
+    let mut rows: Vec<(RetentionPosition, HotelId)> = Vec::new();
+    for kind in request.after.map_or(period::STAY, |after| after.0)..=period::GUEST {
+        let (prefix, first) = ((kind,), (kind, Date(i32::MIN), 0));
+        let (after, room) = (request.after.map_or(first, |after| after.max(first)), PAGE - rows.len());
+        let all = view.scan_after(&RETENTION, &prefix, &after, false);
+        rows.extend(all.take_while(|(key, _)| may_be_over(*key, retention, today)).take(room));
+    }
+    let mut past =
+        PastRetention { next: rows.get(PAGE - 1).map(|(key, _)| *key), ..PastRetention::default() };
+    for ((kind, _, id), hotel) in rows {
+        let (now, guest) = (clock::now_in(view, hotel), GuestId(id));
+        if kind != period::GUEST {
+            let found = view.get(&RESERVATIONS, &ReservationId(id));
+            let found = found.filter(|found| past_retention(found, retention, now).is_some());
+            past.reservations.extend(found.map(|found| found.id));
+        } else if let Some(record) = view.get(&GUESTS, &(hotel, guest))
+            && Retention::is_over(retention.stay_days, record.updated_at, now)
+            && view.scan(&GUEST_RESERVATIONS, &(guest,)).next().is_none()
+        {
+            past.guests.push((hotel, guest));
+        }
+    }
+    past
+}
+
+/// If not, neither is the period of any later row of its kind.
+fn may_be_over((kind, since, _): RetentionPosition, retention: Retention, today: Date) -> bool {
+    let days = match kind {
+        period::DOCUMENTS => return retention.invoice_kept_until(since).is_some_and(|until| today > until),
+        period::HOLD => retention.hold_days,
+        _ => retention.stay_days,
+    };
+    days > 0 && today >= since.plus_days(days.into())
+}

@@ -1,0 +1,110 @@
+//! The data that an erasure leaves.
+
+use contracts::privacy::Retention;
+use contracts::reservations::{BookingNumber, GuestReservation, RecordPart};
+use poem_openapi::{Enum, Object};
+
+use crate::Records;
+
+/// Data that an erasure leaves.
+#[derive(Debug, Clone, Object)]
+#[oai(rename = "PrivacyKept", skip_serializing_if_is_none)]
+pub struct Kept {
+    /// Its kind
+    pub kind: KeptKind,
+    /// The data, and why it stays
+    pub description: String,
+    /// The reservation that it belongs to
+    pub reservation_id: Option<String>,
+    /// The guest record that stays
+    pub guest_id: Option<String>,
+    /// The last day on which it is kept. Absent if there is none
+    pub until: Option<edge::Date>,
+}
+
+/// The kind of data that an erasure leaves.
+#[derive(Debug, Clone, Copy, PartialEq, Eq, Enum)]
+#[oai(rename = "PrivacyKeptKind", rename_all = "snake_case")]
+pub enum KeptKind {
+    Documents,
+    Register,
+    OtherBooking,
+    Company,
+    GuestRecord,
+    References,
+    Amounts,
+    Backups,
+}
+
+impl Kept {
+    fn new(kind: KeptKind, description: impl Into<String>) -> Self {
+        Self { kind, description: description.into(), reservation_id: None, guest_id: None, until: None }
+    }
+}
+
+pub(crate) fn all(records: &Records, retention: Retention) -> Vec<Kept> {
+    let mut kept: Vec<_> =
+        records.reservations.iter().flat_map(|found| of_booking(found, retention)).collect();
+    for found in records.guests().filter(|found| found.part == RecordPart::Address) {
+        let id = found.record.id;
+        let text = format!(
+            "The guest record {id} without the address, because it has other bookings; erase it by its id"
+        );
+        kept.push(Kept { guest_id: Some(id.to_string()), ..Kept::new(KeptKind::GuestRecord, text) });
+    }
+    if records
+        .reservations()
+        .any(|own| own.reservation.reference.is_some() && !own.reservation.owner.is_guest())
+    {
+        kept.push(Kept::new(
+            KeptKind::References,
+            "The references that partners, portals and staff have given the bookings",
+        ));
+    }
+    if !records.reservations.is_empty() || !records.stray_payments.is_empty() {
+        kept.push(Kept::new(
+            KeptKind::Amounts,
+            "Dates, rooms, amounts and document numbers, without the guest",
+        ));
+    }
+    if !records.is_empty() {
+        kept.push(Kept::new(KeptKind::Backups, "Copies in earlier backups, until these are deleted"));
+    }
+    kept
+}
+
+fn of_booking(found: &GuestReservation, retention: Retention) -> Vec<Kept> {
+    let (booking, number) = (&found.reservation, BookingNumber::from(found.reservation.id));
+    let mut kept = Vec::new();
+    let mut add = |kind: KeptKind, text: String, until: Option<domain::Date>| {
+        let (reservation_id, until) = (Some(booking.id.to_string()), until.map(api_types::date));
+        kept.push(Kept { reservation_id, until, ..Kept::new(kind, text) });
+    };
+    // The booking of another person has to reach the end of its own period first.
+    let ends =
+        (retention.stay_days > 0).then(|| booking.dates().check_out().plus_days(retention.stay_days.into()));
+    if booking.has_invoice() {
+        let text = format!(
+            "The invoices, receipts and credit notes of booking {number}, with the guest's name, the buyer's address and the descriptions of charges, as tax law requires"
+        );
+        let until = retention.invoice_kept_until(booking.last_document_date());
+        let later = until.zip(ends).map(|(until, ends)| until.max(ends));
+        add(KeptKind::Documents, text, if found.is_own() { until } else { later });
+    }
+    if let Some(until) = found.register_kept_until {
+        let text =
+            format!("The entries of booking {number} in the guest register, which the hotel has to keep");
+        add(KeptKind::Register, text, Some(until));
+    }
+    if !found.rooms.is_empty() {
+        let text = format!("The requests and notes of booking {number}, which is another person's");
+        add(KeptKind::OtherBooking, text, ends);
+    }
+    if found.is_own() && (booking.company.is_some() || booking.block.is_some()) {
+        let text = format!(
+            "The company or block of booking {number}, and the references of the company's payments; if it is this person, rename it"
+        );
+        add(KeptKind::Company, text, None);
+    }
+    kept
+}
