@@ -18,7 +18,7 @@ const VACUUM_MAX: Duration = Duration::from_secs(3600);
 pub enum Arguments {
     /// Print, as JSON, the account, guest records, reservations, payments and reviews of a person.
     Export {
-        /// The guest's email address, or the id of a guest record (gst_…).
+        /// The guest's email address, or the id of a guest record (gue_…).
         person: String,
         /// Print JSON, which is also the default.
         #[arg(long)]
@@ -30,7 +30,7 @@ pub enum Arguments {
     ///
     /// Refused while a stay is still to come. Amounts, dates and documents with a buyer's address stay.
     Erase {
-        /// The guest's email address, or the id of a guest record (gst_…).
+        /// The guest's email address, or the id of a guest record (gue_…).
         person: String,
         /// Remove the old bytes from all disks now instead of within 24 hours, and wait for it. Exits with 3 if a node cannot do it now.
         #[arg(long)]

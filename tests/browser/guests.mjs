@@ -58,7 +58,7 @@ export async function guests(page, { desk, day, press, advance }) {
   await shoot(page, "desk-registration");
   await page.goto(family);
   await page.getByRole("link", { name: "Guest’s record" }).click();
-  await page.waitForURL(/\/guests\/gst_/);
+  await page.waitForURL(/\/guests\/gue_/);
   await fill(page, { "New note": "Likes the garden side" });
   await press(page, "Add");
   await shoot(page, "desk-profile");

@@ -247,7 +247,7 @@ async function findGuest(page) {
   await page.getByLabel("Find a guest or a booking").fill("mueller");
   await press(page, "Find");
   await follow(page, "Lena Müller", region(page, "Guests"));
-  await arrive(page, /\/guests\/gst_/);
+  await arrive(page, /\/guests\/gue_/);
   await region(page, "Stays").getByText("Departed").waitFor();
   await shoot(page, "wedding-guest");
 }

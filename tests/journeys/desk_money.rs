@@ -58,6 +58,19 @@ async fn the_desk_shows_money_that_would_be_lost_or_forgotten() {
 
     inn.advance(30, 16).await;
     send("check-in", &[("action", "anyway")]).await;
+
+    // Only staff reads what another guest has consumed, and which record the booker has.
+    let staff = server.admin().await;
+    let line = json!({"description": "Minibar", "amount": 900, "tax_percent": 0, "stay_id": "2", "payer": {"kind": "guest", "stay_id": "2"}});
+    let line = staff.post(&path(&booked, "folio/lines"), &line).await.expect(201).json();
+    for (caller, is_staff) in [(&staff, true), (&inn.partner, false)] {
+        assert_eq!(caller.get(&path(&booked, "folio")).await.text().contains("Minibar"), is_staff);
+        assert_eq!(caller.reservation(&booked).await["guest_id"].is_string(), is_staff);
+    }
+    staff
+        .post(&path(&booked, &format!("folio/lines/{}/reverse", line["number"])), &json!({}))
+        .await
+        .expect(200);
     inn.advance(34, 9).await;
     assert!(page(&today).await.contains("3 nights not on the folio"));
     assert!(send("check-out", &[("action", "anyway")]).await == booking);

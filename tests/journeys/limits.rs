@@ -67,7 +67,7 @@ async fn today_and_the_search_leave_nobody_out_after_a_thousand_arrivals() {
     let first = page("/find?q=Former").await;
     let next =
         first.split_once("\" rel=\"next\"").unwrap().0.rsplit_once('"').unwrap().1.replace("&amp;", "&");
-    let last = &next[next.find("gst_").unwrap()..][..30];
+    let last = &next[next.find("gue_").unwrap()..][..30];
     let second = page(&format!("/find{next}")).await;
     assert!(second.contains("Former Guest") && !second.contains(last));
     let search = format!("/v1/properties/{}/guests?limit=1&q=%40guest.example", inn.id);

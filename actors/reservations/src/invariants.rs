@@ -2,18 +2,15 @@
 
 use std::collections::BTreeMap;
 
-use contracts::reservations::{
-    BookedPart, FolioItem, ReceivedPayment, Reservation, State, Status, Stay, StayState, TimelineEvent,
-};
+use contracts::reservations::{Reservation, Status};
 use domain::{Date, HotelId, RoomTypeId};
 use group::View;
 
 use crate::booking::dues::collect::has_open_balance;
-use crate::booking::external;
 use crate::booking::lists::invariants::StayIndices;
 use crate::booking::lists::{audit_indices, deadlines, filtered};
 use crate::booking::sale::promotions;
-use crate::folio::Posting;
+use crate::booking::{consistency, external};
 use crate::inventory::chunk::night_at;
 use crate::inventory::taken;
 use crate::invoices::invariants as invoices;
@@ -23,18 +20,6 @@ use crate::state::{
     PAYMENT_REQUESTED, PROMOTION_USES, RESERVATIONS, ROOM_TYPES, ROOMS, SEGMENTS, rank, short_hash,
 };
 use crate::{changes, guests, zone};
-
-/// Returns the violation of an invariant of one reservation, if there is one.
-type OfReservation = fn(&Reservation) -> Option<String>;
-
-pub(crate) const OF_EACH_RESERVATION: [OfReservation; 6] = [
-    stays_have_consecutive_nights,
-    the_folio_has_the_nights_of_the_stays,
-    the_folio_has_the_accepted_payments,
-    a_change_waits_for_a_limited_time,
-    the_timeline_is_ordered,
-    links_are_numbered_from_one,
-];
 
 /// A number of rooms for each room type and night.
 type Rooms = BTreeMap<(RoomTypeId, Date), i64>;
@@ -52,13 +37,14 @@ pub fn all(view: &View<'_>) -> Vec<String> {
         for code in promotions::used_by(&reservation) {
             *uses.entry((reservation.hotel, code.to_owned())).or_default() += 1;
         }
-        violations.extend(OF_EACH_RESERVATION.iter().filter_map(|check| check(&reservation)));
+        violations.extend(
+            consistency::violated(&reservation).map(|name| format!("{} violates `{name}`", reservation.id)),
+        );
         violations.extend(a_reservation_is_in_its_indices(view, &reservation));
         violations.extend(stay_indices.add(view, &reservation));
         violations.extend(invoices::a_charge_is_invoiced_once(view, &reservation));
         violations.extend(privacy.add(view, &reservation));
         accounts.add(view, &reservation);
-        violations.extend(crate::booking::dues::payers::moves_change_only_the_payer(&reservation));
         violations.extend(crate::blocks::invariants::a_pick_up_is_indexed(view, &reservation));
         violations.extend(guests::invariants::a_reservation_has_its_guests(view, &reservation));
         violations.extend(a_reservation_is_in_the_list_of_bookings(view, &reservation));
@@ -194,99 +180,6 @@ fn counters_are_the_sums_of_admissions(view: &View<'_>) -> Vec<String> {
             format!("the hold counter {key:032x} is {more} below the number of admitted holds")
         })
         .collect()
-}
-
-/// Each stay has a number of its own and consecutive nights. Only the stays of a confirmed reservation have begun.
-fn stays_have_consecutive_nights(found: &Reservation) -> Option<String> {
-    let is_whole = |stay: &Stay| {
-        !stay.nights.is_empty() && stay.nights.is_sorted_by(|one, next| one.date.plus_days(1) == next.date)
-    };
-    let is_right = found.stays.iter().all(is_whole)
-        && found.stays.iter().all(|stay| found.part(stay.part_number).is_some())
-        && found.stays.is_sorted_by(|one, next| one.number < next.number)
-        && (found.state == State::Confirmed
-            || found
-                .stays
-                .iter()
-                .all(|stay| matches!(stay.state, StayState::Expected | StayState::NoShow { .. })))
-        && found.departure() >= found.dates().check_in();
-    (!is_right).then(|| format!("{}: its stays have gaps or share a number", found.id))
-}
-
-/// A hold has no folio. The folio has one line for each night of a stay that takes a room, with its price, and no other.
-/// Its extras and taxes are those that were quoted.
-fn the_folio_has_the_nights_of_the_stays(found: &Reservation) -> Option<String> {
-    let stays = found.stays.iter().filter(|_| found.status().takes_rooms());
-    let nights = stays
-        .flat_map(|stay| stay.kept_nights().iter().map(|night| (Some(stay.number), night.date, night.price)));
-    let lines = found.folio.standing().filter(|(_, line)| matches!(line.item, FolioItem::RoomNight { .. }));
-    let mut lines: Vec<_> =
-        lines.map(|(_, line)| (line.stay, line.date, crate::folio::nights::price(line))).collect();
-    lines.sort_unstable();
-    let extras = Posting { now: found.updated_at, today: found.departure() }.owed_extra_lines(found);
-    let has_extras =
-        extras.iter().map(|line| line.amount).sum::<i64>() == found.folio.sum(FolioItem::is_extra);
-    let has_nights = has_extras && nights.eq(lines);
-    let totals = (found.folio.sum(FolioItem::is_in_total), found.folio.sum(FolioItem::is_tax_at_hotel));
-    let quoted_at_hotel =
-        found.parts.iter().flat_map(|part| &part.taxes_at_hotel).map(|tax| tax.amount).sum();
-    let is_right = match found.status() {
-        Status::Held => found.folio.lines.is_empty(),
-        _ if found.is_shortened() => has_nights,
-        Status::Confirmed | Status::CheckedIn | Status::CheckedOut => {
-            let is_posted = |part: &BookedPart| {
-                found.folio_of(part).sum(FolioItem::is_in_room_price) == found.quote_of(part).total
-            };
-            has_nights
-                && totals == (found.booked_total(), quoted_at_hotel)
-                && found.parts.iter().all(is_posted)
-        }
-        Status::Expired | Status::Cancelled | Status::NoShow => has_nights && totals == (0, 0),
-    };
-    (!is_right)
-        .then(|| format!("{} is {}, and its folio has other nights", found.id, found.status().as_str()))
-}
-
-/// The folio has each accepted payment with its refunds, and no other. No more than a payment is refunded. A reservation was
-/// confirmed by a payment, unless nothing was due, or its deposit is due by a date.
-fn the_folio_has_the_accepted_payments(found: &Reservation) -> Option<String> {
-    let is_posted = |payment: &ReceivedPayment| {
-        let sum = |item: FolioItem| found.folio.sum(|posted| *posted == item);
-        let posted = (-sum(FolioItem::Payment(payment.id)), sum(FolioItem::Refund(payment.id)));
-        let expected = if payment.is_accepted { (payment.captured, payment.refunds.sent()) } else { (0, 0) };
-        posted == expected && payment.promised <= payment.captured
-    };
-    let was_free = found.as_quote().due_now() == 0 || found.changes.number > 0;
-    let may_be_unpaid = !found.was_confirmed() || was_free || found.had_credit || found.deposit.is_some();
-    // The payments of a reservation that another server has exported are on its folio only.
-    let was_paid = found.was_paid()
-        || found.folio.lines.iter().any(|line| matches!(line.item, FolioItem::PaidElsewhere(_)));
-    let is_right = found.payments.iter().all(is_posted) && (was_paid || may_be_unpaid);
-    (!is_right).then(|| format!("{}: its folio and its payments do not agree", found.id))
-}
-
-/// A change that waits for its payment has an expiry time, and its reservation is confirmed.
-fn a_change_waits_for_a_limited_time(found: &Reservation) -> Option<String> {
-    let change = found.pending_change()?;
-    let is_wrong = found.status() != Status::Confirmed || change.payable <= 0 || change.expires_at.is_none();
-    is_wrong.then(|| format!("{}: a change waits that cannot be paid", found.id))
-}
-
-/// A timeline is in the order of time, from creation to the last change.
-fn the_timeline_is_ordered(found: &Reservation) -> Option<String> {
-    let times: Vec<_> = found.timeline.iter().map(|entry| entry.at).collect();
-    let is_wrong = !times.is_sorted()
-        || times.first() != Some(&found.created_at)
-        || times.last() > Some(&found.updated_at);
-    is_wrong.then(|| format!("the timeline of {} is not in the order of time", found.id))
-}
-
-/// The first link of a reservation has the number 1, and each event that replaced it raised the number.
-fn links_are_numbered_from_one(found: &Reservation) -> Option<String> {
-    let replaced = found.events().filter(|event| *event == TimelineEvent::LinkReplaced).count();
-    // Long timelines do not contain all events.
-    let is_wrong = (found.link as usize) < replaced + 1;
-    is_wrong.then(|| format!("{}: its link has no valid number", found.id))
 }
 
 /// A reservation is in the index of its owner and, once it is confirmed, of its hotel; a paid one in that of paid ones,

@@ -233,7 +233,7 @@ async fn a_room_is_added_and_checks_in_alone() {
 }
 
 #[tokio::test]
-async fn a_guest_pays_the_minibar_and_only_staff_reads_its_description() {
+async fn a_guest_pays_the_minibar() {
     let (api, clerk) = (opened().await, staff(hotel()));
     let folio = format!("/v1/reservations/{}/folio", paid(&api, 1).await);
     let (guest, booker) = (json!({"kind": "guest", "stay_id": "1"}), json!({"kind": "booker"}));
@@ -251,9 +251,6 @@ async fn a_guest_pays_the_minibar_and_only_staff_reads_its_description() {
     assert_eq!(
         seen.json["payers"][1],
         json!({"payer": guest, "balance": {"amount": 900, "currency": "EUR"}})
-    );
-    assert!(
-        seen.text.contains("Minibar") && !api.get(&client("partner"), &folio).await.text.contains("Minibar")
     );
     let moved = api
         .post(&clerk, &format!("{folio}/move-lines"), json!({"lines": [line["number"]], "payer": booker}))

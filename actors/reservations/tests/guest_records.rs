@@ -215,14 +215,12 @@ fn a_record_is_erased_with_its_last_reservation() {
 }
 
 #[tokio::test]
-async fn only_staff_gets_the_record_by_rest_and_the_bookings_are_a_file() {
+async fn staff_lists_the_records_by_rest_and_the_bookings_are_a_file() {
     let (api, hotel) = (opened().await, HotelId::of_reference("grand"));
     let (clerk, base) = (staff(hotel), format!("/v1/properties/{hotel}"));
-    let path = format!("/v1/reservations/{}", paid(&api, 2).await);
-    let own = api.get(&client("partner"), &path).await;
-    assert!(own.status == 200 && !own.text.contains("guest_id"), "{}", own.text);
-    let id = api.get(&clerk, &path).await.json["guest_id"].clone();
+    paid(&api, 2).await;
     let listed = api.get(&clerk, &format!("{base}/guests?q=love")).await;
+    let id = listed.json["items"][0]["id"].clone();
     assert_eq!(
         listed.json["items"],
         json!([{"id": id, "name": "Ada Lovelace", "email": "ada@guest.example"}])

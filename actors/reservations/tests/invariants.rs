@@ -25,7 +25,7 @@ fn a_lost_tree_is_a_violation() {
         bench.memory().commit(Batch { rows: lost.collect() }).unwrap();
 
         let mut violations = bench.violations();
-        violations.retain(|violation| !violation.starts_with("the index of stays"));
+        violations.retain(|violation| !violation.contains(" rows instead of "));
         assert_eq!(violations.len(), 2, "{violations:?}");
         assert!(violations.iter().all(|violation| violation.ends_with(expected)), "{violations:?}");
     }

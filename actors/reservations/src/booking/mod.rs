@@ -3,6 +3,7 @@
 pub(crate) mod bank;
 pub(crate) mod cancel;
 pub(crate) mod change;
+pub(crate) mod consistency;
 pub(crate) mod dues;
 pub(crate) mod expire;
 pub(crate) mod external;
@@ -128,7 +129,7 @@ pub(crate) fn save(
 ) -> Reservation {
     // A change that waits for its payment ends with the reservation, and when the guest arrives.
     if reservation.status() != Status::Confirmed {
-        change::pending::end(turn, &mut reservation, now);
+        end_pending_change(turn, &mut reservation, now);
     }
     changes::next_version(turn, &mut reservation, now);
     let before = find(turn, reservation.id);
@@ -244,6 +245,11 @@ fn list_for_owner(turn: &mut Turn<'_, Reservations>, reservation: &Reservation) 
     if let Some(reference) = &reservation.reference {
         turn.put(&BY_REFERENCE, &(owner, short_hash(reference), rank, reservation.id), &());
     }
+}
+
+/// Ends a change that waits for its payment. Its price is that of the stays as they were.
+fn end_pending_change(turn: &mut Turn<'_, Reservations>, reservation: &mut Reservation, now: Timestamp) {
+    change::pending::end(turn, reservation, now);
 }
 
 /// Gives a hold or a change more time, once.

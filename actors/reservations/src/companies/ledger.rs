@@ -4,7 +4,7 @@
 use contracts::events::{Change, CompanyPaymentChange, EventObject, EventType, InvoiceChange};
 use contracts::payments::BankMode;
 use contracts::reservations::{
-    ALLOCATIONS_MAX, AccountEntry, AccountItem, Allocation, CompanyRefusal, Invoice, InvoiceSubject, Refusal,
+    ALLOCATIONS_MAX, AccountEntry, AccountItem, Allocation, CompanyRefusal, InvoiceSubject, Refusal,
     STATEMENT_ROWS_MAX,
 };
 use domain::{CompanyId, Currency, Date, Hotel, HotelId, InvoiceId};

@@ -113,6 +113,8 @@ enum Tag {
     Companies,
     /// Reports and the night audit, for staff
     Reports,
+    /// All data of a property, to keep or to move to another server
+    Exports,
     /// Test clocks, for simulating the passage of time
     #[oai(rename = "Test clocks")]
     TestClocks,

@@ -1,5 +1,5 @@
 //! The bounds of the values of imported records. The methods of a reservation rely on its structure and add up its amounts, so these
-//! are checked before any is called. Then the [invariants](crate::invariants) of a reservation decide.
+//! are checked before any is called. Then the [invariants](consistency) of a reservation decide.
 
 use std::collections::BTreeSet;
 
@@ -11,8 +11,8 @@ use contracts::reservations::{
 use domain::{BookedExtra, Date, Penalty, Percent, StayDates, TaxAmount, TimeOfDay};
 use protocol::{Personal, Timestamp};
 
+use crate::booking::consistency;
 use crate::hotel::limits::{AMOUNT_MAX, QUANTITY_MAX};
-use crate::invariants;
 use crate::inventory::calendar::check_bounds;
 
 /// The most stays of a reservation, with those that were cancelled, and the most extras.
@@ -77,7 +77,7 @@ pub(super) fn is_reservation(found: &Reservation) -> bool {
         && has_amounts(found)
         && has_folio(found)
         && Quote::of_parts(quotes()).is_ok()
-        && invariants::OF_EACH_RESERVATION.iter().all(|check| check(found).is_none())
+        && consistency::violated(found).is_none()
         && (found.erased_at.is_none() || is_erased(found.clone()))
 }
 
@@ -225,7 +225,6 @@ fn has_folio(found: &Reservation) -> bool {
     };
     folio.lines.len() <= LINES_MAX
         && (1..).zip(&folio.lines).all(|(number, line)| is_folio_line(number, line))
-        && crate::booking::dues::payers::moves_change_only_the_payer(found).is_none()
         && folio.withheld.len() <= STAYS_MAX
         && folio.withheld.iter().all(|(_, amount)| *amount >= 0)
         && found.invoices.len() <= INVOICES_MAX

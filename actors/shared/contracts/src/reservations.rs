@@ -118,7 +118,7 @@ pub use details::{
     DetailsChange, GuestDetails, INVOICE_ADDRESS_CHARS_MAX, INVOICE_NAME_CHARS_MAX, InvoiceAddress,
     VAT_ID_CHARS_MAX,
 };
-pub use domain::FeeKind;
+pub use domain::{FeeKind, Payer};
 pub use external::{
     EXTERNAL_ID_CHARS_MAX, ExternalCharge, ExternalDetails, ExternalReservation, ExternalStatus,
     ExternalStay, GetChannelReservation, PreviewRecording, RECORDED_MAX, RecordOutcome, RecordReservations,
@@ -162,7 +162,7 @@ pub use offer::{
 pub use option::{Deadline, ExtendOption, ListDeadlines};
 pub use owner::Owner;
 pub use part::BookedPart;
-pub use payer::{MoveLines, NAMED_LINES_MAX, PaidBy, Payer, Routing, SetRouting};
+pub use payer::{MoveLines, NAMED_LINES_MAX, PaidBy, Routing, SetRouting};
 pub use payment::{GetPayable, OpenPayment, PaymentAccepted, PaymentFailed, PaymentSucceeded, RefundChanged};
 pub use payment_page::{PAYMENT_PAGE, is_web_url};
 pub use policy::{BookedDiscounts, FeeStep, Policy, Share};

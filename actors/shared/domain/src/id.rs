@@ -111,7 +111,7 @@ ids! {
     /// A portal's calendar feed of a room.
     FeedId "fed_";
     /// A guest's record at a hotel. Contains the hotel's slot.
-    GuestId "gst_";
+    GuestId "gue_";
     /// A firm, travel agent or tour operator that a hotel bills. Contains the hotel's slot.
     CompanyId "com_";
     /// Rooms that are set aside for a group. Contains the hotel's slot.

@@ -21,6 +21,7 @@ mod invoicing;
 mod meal_plan;
 mod money;
 pub mod party;
+mod payer;
 pub mod phone;
 mod price_rules;
 pub mod pricing;
@@ -49,6 +50,7 @@ pub use inventory::Inventory;
 pub use invoicing::{DocumentNumber, Invoicing, iban_in_groups, is_iban};
 pub use meal_plan::{MealPlan, MealPlanError};
 pub use money::{Currency, CurrencyError, Money};
+pub use payer::Payer;
 pub use price_rules::{
     ChildAmount, Days, Derivation, Obstacle, PriceChange, PriceRules, Promotion, Season, SeasonalAmount,
     StayRestriction,
@@ -72,6 +74,7 @@ protocol::without_text!(
     FeeKind,
     MealPlan,
     Money,
+    Payer,
     Percent,
     TimeOfDay,
 );

@@ -115,7 +115,7 @@ fn decomposed(text: &str) -> String {
         match letter {
             '\u{1e9e}' => out.push('ß'),
             '\u{80}'..=CYRILLIC_LAST | '\u{1e00}'..='\u{1eff}' => {
-                decompose_canonical(letter, |part| out.push(part))
+                decompose_canonical(letter, |part| out.push(part));
             }
             '\u{3041}'..='\u{3096}' => out.extend(char::from_u32(u32::from(letter) + 0x60)),
             '\u{ff01}'..='\u{ff5e}' => out.extend(char::from_u32(u32::from(letter) - 0xfee0)),

@@ -15,7 +15,10 @@ use crate::markdown::{Text, slug};
 /// The tags by reader, in the order in which the reader needs them. Others follow in a group of their own.
 const GROUPS: [(&str, &[&str]); 4] = [
     ("Booking", &["Search", "Reservations", "Payments", "Events"]),
-    ("Running hotels", &["Properties", "Guests", "Companies", "Blocks", "Documents", "Test clocks"]),
+    (
+        "Running hotels",
+        &["Properties", "Guests", "Companies", "Blocks", "Exports", "Documents", "Test clocks"],
+    ),
     ("Accounts and access", &["OAuth", "Users", "Sessions"]),
     ("Operating", &["Clients", "Keys", "Cluster"]),
 ];

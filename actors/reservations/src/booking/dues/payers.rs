@@ -3,8 +3,7 @@
 use std::collections::BTreeSet;
 
 use contracts::reservations::{
-    FolioItem, FolioLine, InvalidField, MoveLines, NAMED_LINES_MAX, PaidBy, Payer, Refusal, Reservation,
-    SetRouting,
+    InvalidField, MoveLines, NAMED_LINES_MAX, PaidBy, Payer, Refusal, Reservation, SetRouting,
 };
 use contracts::scope;
 use domain::ReservationId;
@@ -104,20 +103,4 @@ fn finish(
     let new = after.folio.lines[before.folio.lines.len()..].iter_mut();
     new.filter(|line| line.is_moved_away()).for_each(|line| line.by = author(turn));
     Ok(save(turn, after, posting.now))
-}
-
-/// Each move is a reversal and a copy for another payer, and no company has a payment or a refund on a folio.
-pub(crate) fn moves_change_only_the_payer(found: &Reservation) -> Option<String> {
-    let lines = &found.folio.lines;
-    let is_right = |(index, line): (usize, &FolioLine)| {
-        let is_copy = |copy: &FolioLine| {
-            (&copy.item, copy.date, copy.stay, -copy.amount, copy.moved_from)
-                == (&line.item, line.date, line.stay, line.amount, line.moved_from)
-                && copy.payer != line.payer
-        };
-        let is_money = matches!(line.item, FolioItem::Payment(_) | FolioItem::Refund(_));
-        (!line.is_moved_away() || lines.get(index + 1).is_some_and(is_copy))
-            && !(is_money && line.payer.company().is_some())
-    };
-    (!lines.iter().enumerate().all(is_right)).then(|| format!("{}: a line has the wrong payer", found.id))
 }

@@ -11,8 +11,8 @@ use protocol::Timestamp;
 
 use super::choice::{Hours, choose, each, find_for_desk, record_each};
 use super::invite_to_review;
-use crate::booking::change::pending;
 use crate::booking::dues::collect;
+use crate::booking::end_pending_change;
 use crate::booking::{find, save};
 use crate::clock::HotelClock;
 use crate::folio::refund::refund_overpayment;
@@ -47,7 +47,7 @@ pub(crate) fn no_show(turn: &mut Turn<'_, Reservations>, request: NoShow) -> Res
         (stay.state == StayState::Expected).then(|| check_time(now, &zone, from, None))
     })?;
     // No writes above this line, no refusals below it.
-    pending::end(turn, &mut reservation, now);
+    end_pending_change(turn, &mut reservation, now);
     split::before_ending(&mut reservation, &stays);
     let (before, departure) = (taken::of_reservation(&reservation), reservation.departure());
     let is_chosen = |stay: &Stay| stays.contains(&stay.number);

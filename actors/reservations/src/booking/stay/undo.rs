@@ -10,8 +10,8 @@ use group::Turn;
 
 use super::choice::{Hours, choose, each, find_for_desk, record_each};
 use crate::Reservations;
-use crate::booking::change::pending;
 use crate::booking::dues::collect;
+use crate::booking::end_pending_change;
 use crate::booking::guest::erase::require_guest;
 use crate::booking::save;
 use crate::folio::{self, Posting};
@@ -76,7 +76,7 @@ pub(crate) fn undo(turn: &mut Turn<'_, Reservations>, request: &Undo) -> Result<
     for (stay, settlement) in returning.filter_map(|stay| Some((stay.number, stay.state.settlement()?))) {
         settlements.entry(Reverse(settlement.lines_before)).or_insert((settlement, Vec::new())).1.push(stay);
     }
-    pending::end(turn, &mut reservation, now);
+    end_pending_change(turn, &mut reservation, now);
     successors.into_iter().for_each(|row| assignment::move_to(turn, row, None));
     taken::exchange(turn, &reservation, &Taken::new(), &wanted, now);
     each(&mut reservation, &stays).for_each(|stay| stay.state = before);

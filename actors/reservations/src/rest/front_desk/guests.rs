@@ -20,7 +20,7 @@ pub(in crate::rest) struct Api(pub Shared);
 #[derive(Input)]
 #[input(name = "GuestRecord")]
 struct GuestBody {
-    /// `gst_…`
+    /// `gue_…`
     #[input(read_only)]
     id: GuestId,
     #[input(flatten)]
@@ -31,7 +31,7 @@ struct GuestBody {
 #[derive(Object)]
 #[oai(skip_serializing_if_is_none)]
 struct GuestItem {
-    /// `gst_…`
+    /// `gue_…`
     id: String,
     /// The full name.
     name: String,

@@ -51,7 +51,7 @@ impl From<RegisterEntry> for Entry {
     }
 }
 
-#[OpenApi(prefix_path = "/v1", tag = "Tag::Properties")]
+#[OpenApi(prefix_path = "/v1", tag = "Tag::Guests")]
 impl Api {
     /// Get the registration form of a stay
     ///

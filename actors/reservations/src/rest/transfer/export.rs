@@ -83,7 +83,7 @@ struct InvoiceRecords {
     items: Vec<InvoiceRecord>,
 }
 
-#[OpenApi(prefix_path = "/v1", tag = "Tag::Properties")]
+#[OpenApi(prefix_path = "/v1", tag = "Tag::Exports")]
 impl Api {
     /// Export a property
     ///

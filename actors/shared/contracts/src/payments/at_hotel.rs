@@ -61,7 +61,7 @@ pub struct RecordPayment {
     /// The invoice that it settles. `None`: see [`Reservation::open_invoices`](crate::reservations::Reservation::open_invoices).
     pub invoice: Option<InvoiceId>,
     /// See [`GetPayable::payer`](crate::reservations::GetPayable::payer).
-    pub payer: Option<crate::reservations::Payer>,
+    pub payer: Option<domain::Payer>,
 }
 
 /// Staff have taken the money for a reservation as they made it. It is recorded as by [`RecordPayment`]. Repeating it records nothing.

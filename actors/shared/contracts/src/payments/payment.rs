@@ -82,7 +82,7 @@ pub struct Payment {
     /// When it was last written.
     pub changed_at: Timestamp,
     /// See [`GetPayable::payer`](crate::reservations::GetPayable::payer).
-    pub payer: Option<crate::reservations::Payer>,
+    pub payer: Option<domain::Payer>,
 }
 
 impl Payment {
@@ -127,7 +127,7 @@ pub struct StartPayment {
     /// `None`: all that is due. If `reservations` does not accept the amount, nothing is charged.
     pub amount: Option<Money>,
     /// See [`GetPayable::payer`](crate::reservations::GetPayable::payer).
-    pub payer: Option<crate::reservations::Payer>,
+    pub payer: Option<domain::Payer>,
 }
 
 /// Charges a saved card while its holder is away. It becomes a payment like any other, from

@@ -1,8 +1,8 @@
-//! Who pays a line of a folio.
+//! Who pays the new charges of a folio, and how lines move to another payer.
 
 use std::fmt::{self, Display, Formatter};
 
-use domain::{CompanyId, ReservationId};
+use domain::{CompanyId, Payer, ReservationId};
 use input::{Code, Shape, text_form};
 use protocol::{Request, Route};
 use serde::{Deserialize, Serialize};
@@ -11,29 +11,6 @@ use super::{FolioItem, FolioLine, Reservation, Stay};
 
 /// The most lines that one request names.
 pub const NAMED_LINES_MAX: usize = 4_000;
-
-/// The payer of a line. Stored: variants are only appended.
-#[derive(Debug, Clone, Copy, Default, PartialEq, Eq, PartialOrd, Ord, Serialize, Deserialize)]
-pub enum Payer {
-    /// The person who has booked.
-    #[default]
-    Booker,
-    /// The guest of the stay with this number.
-    Guest(u16),
-    /// Its lines go to the company's account. They are no part of the reservation's balance.
-    Company(CompanyId),
-}
-
-impl Payer {
-    pub const fn company(self) -> Option<CompanyId> {
-        if let Self::Company(company) = self { Some(company) } else { None }
-    }
-
-    /// The number of a guest's stay.
-    pub const fn stay(self) -> Option<u16> {
-        if let Self::Guest(stay) = self { Some(stay) } else { None }
-    }
-}
 
 /// The payer of new charges of one kind. Stored: variants are only appended.
 #[derive(Debug, Clone, Copy, Default, PartialEq, Eq, Serialize, Deserialize)]
@@ -73,16 +50,6 @@ impl Routing {
 }
 
 // The texts are the values of forms and of the addresses of pages.
-impl Display for Payer {
-    fn fmt(&self, f: &mut Formatter<'_>) -> fmt::Result {
-        match self {
-            Self::Booker => f.write_str("booker"),
-            Self::Guest(stay) => write!(f, "guest-{stay}"),
-            Self::Company(company) => write!(f, "{company}"),
-        }
-    }
-}
-
 impl Display for PaidBy {
     fn fmt(&self, f: &mut Formatter<'_>) -> fmt::Result {
         match self {
@@ -92,14 +59,6 @@ impl Display for PaidBy {
         }
     }
 }
-
-text_form!(Payer, Self, Shape::line(1, 64), Code::new("not-listed"), Self::Booker, |text| {
-    match text.strip_prefix("guest-") {
-        Some(stay) => stay.parse().ok().map(Self::Guest),
-        None if text == "booker" => Some(Self::Booker),
-        None => text.parse().ok().map(Self::Company),
-    }
-});
 
 text_form!(PaidBy, Self, Shape::line(1, 64), Code::new("not-listed"), Self::Booker, |text| match text {
     "booker" => Some(Self::Booker),

@@ -227,7 +227,7 @@ impl<'a> Bill<'a> {
         for (_, line) in lines {
             match &line.item {
                 FolioItem::Extra { name, .. } | FolioItem::Tax { name, .. } => {
-                    _ = others.insert(name.clone())
+                    others.insert(name.clone());
                 }
                 _ => nights += 1,
             }

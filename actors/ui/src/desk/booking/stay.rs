@@ -126,11 +126,11 @@ async fn page(mut context: PageContext, mut fields: Fields, adds: bool) -> Resul
                     return Ok(context.redirect_with(&link.way_back, tone, done));
                 }
             }
-            Some(_) => form.fail(text!(locale, "desk-nothing-saved"), text!(locale, "desk-check-new-offers")),
-            None if is_submitted => {
-                form.fail(text!(locale, "form-failed"), text!(locale, "desk-rate-required"))
+            None if !is_submitted => {}
+            None if (request.stay, request.guests) == (start.stay, start.guests) => {
+                form.fail(text!(locale, "form-failed"), text!(locale, "desk-rate-required"));
             }
-            None => {}
+            _ => form.fail(text!(locale, "desk-nothing-saved"), text!(locale, "desk-check-new-offers")),
         }
         let found = context.client().call(&desk.call, request.clone()).await;
         let found = outcome(&context, &mut form, found)?.map(|found| found.offers).unwrap_or_default();

@@ -57,7 +57,7 @@ pub(in crate::booking) fn follow(
         turn.remove(&REGISTER, &was.0);
         match (is, row) {
             (Some((key, check_out)), Some(row)) => {
-                turn.put(&REGISTER, &key, &RegisterRow { check_out, ..row })
+                turn.put(&REGISTER, &key, &RegisterRow { check_out, ..row });
             }
             (Some(_), None) => {}
             (None, _) => {

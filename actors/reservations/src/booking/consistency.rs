@@ -1,0 +1,125 @@
+//! The invariants that one reservation has on its own. They also decide whether an import is accepted.
+
+use contracts::reservations::{
+    BookedPart, FolioItem, FolioLine, ReceivedPayment, Reservation, State, Status, Stay, StayState,
+    TimelineEvent,
+};
+
+use crate::folio::Posting;
+
+/// The name of the first invariant that does not hold. Each can rely on those before it.
+pub(crate) fn violated(found: &Reservation) -> Option<&'static str> {
+    macro_rules! first {
+        ($($holds:ident),*) => { None$(.or_else(|| (!$holds(found)).then_some(stringify!($holds))))* };
+    }
+    first!(
+        stays_have_consecutive_nights,
+        the_folio_has_the_nights_of_the_stays,
+        the_folio_has_the_accepted_payments,
+        a_change_waits_for_a_limited_time,
+        the_timeline_is_ordered,
+        links_are_numbered_from_one,
+        moves_change_only_the_payer
+    )
+}
+
+/// Each stay has a number of its own and consecutive nights. Only the stays of a confirmed reservation have begun.
+fn stays_have_consecutive_nights(found: &Reservation) -> bool {
+    let is_whole = |stay: &Stay| {
+        !stay.nights.is_empty() && stay.nights.is_sorted_by(|one, next| one.date.plus_days(1) == next.date)
+    };
+    found.stays.iter().all(is_whole)
+        && found.stays.iter().all(|stay| found.part(stay.part_number).is_some())
+        && found.stays.is_sorted_by(|one, next| one.number < next.number)
+        && (found.state == State::Confirmed
+            || found
+                .stays
+                .iter()
+                .all(|stay| matches!(stay.state, StayState::Expected | StayState::NoShow { .. })))
+        && found.departure() >= found.dates().check_in()
+}
+
+/// A hold has no folio. The folio has one line for each night of a stay that takes a room, with its price, and no other.
+/// Its extras and taxes are those that were quoted.
+fn the_folio_has_the_nights_of_the_stays(found: &Reservation) -> bool {
+    let stays = found.stays.iter().filter(|_| found.status().takes_rooms());
+    let nights = stays
+        .flat_map(|stay| stay.kept_nights().iter().map(|night| (Some(stay.number), night.date, night.price)));
+    let lines = found.folio.standing().filter(|(_, line)| matches!(line.item, FolioItem::RoomNight { .. }));
+    let mut lines: Vec<_> =
+        lines.map(|(_, line)| (line.stay, line.date, crate::folio::nights::price(line))).collect();
+    lines.sort_unstable();
+    let extras = Posting { now: found.updated_at, today: found.departure() }.owed_extra_lines(found);
+    let has_extras =
+        extras.iter().map(|line| line.amount).sum::<i64>() == found.folio.sum(FolioItem::is_extra);
+    let has_nights = has_extras && nights.eq(lines);
+    let totals = (found.folio.sum(FolioItem::is_in_total), found.folio.sum(FolioItem::is_tax_at_hotel));
+    let quoted_at_hotel =
+        found.parts.iter().flat_map(|part| &part.taxes_at_hotel).map(|tax| tax.amount).sum();
+    match found.status() {
+        Status::Held => found.folio.lines.is_empty(),
+        _ if found.is_shortened() => has_nights,
+        Status::Confirmed | Status::CheckedIn | Status::CheckedOut => {
+            let is_posted = |part: &BookedPart| {
+                found.folio_of(part).sum(FolioItem::is_in_room_price) == found.quote_of(part).total
+            };
+            has_nights
+                && totals == (found.booked_total(), quoted_at_hotel)
+                && found.parts.iter().all(is_posted)
+        }
+        Status::Expired | Status::Cancelled | Status::NoShow => has_nights && totals == (0, 0),
+    }
+}
+
+/// The folio has each accepted payment with its refunds, and no other. No more than a payment is refunded. A reservation was
+/// confirmed by a payment, unless nothing was due, or its deposit is due by a date.
+fn the_folio_has_the_accepted_payments(found: &Reservation) -> bool {
+    let is_posted = |payment: &ReceivedPayment| {
+        let sum = |item: FolioItem| found.folio.sum(|posted| *posted == item);
+        let posted = (-sum(FolioItem::Payment(payment.id)), sum(FolioItem::Refund(payment.id)));
+        let expected = if payment.is_accepted { (payment.captured, payment.refunds.sent()) } else { (0, 0) };
+        posted == expected && payment.promised <= payment.captured
+    };
+    let was_free = found.as_quote().due_now() == 0 || found.changes.number > 0;
+    let may_be_unpaid = !found.was_confirmed() || was_free || found.had_credit || found.deposit.is_some();
+    // The payments of a reservation that another server has exported are on its folio only.
+    let was_paid = found.was_paid()
+        || found.folio.lines.iter().any(|line| matches!(line.item, FolioItem::PaidElsewhere(_)));
+    found.payments.iter().all(is_posted) && (was_paid || may_be_unpaid)
+}
+
+/// A change that waits for its payment has an expiry time, and its reservation is confirmed.
+fn a_change_waits_for_a_limited_time(found: &Reservation) -> bool {
+    found.pending_change().is_none_or(|change| {
+        found.status() == Status::Confirmed && change.payable > 0 && change.expires_at.is_some()
+    })
+}
+
+/// A timeline is in the order of time, from creation to the last change.
+fn the_timeline_is_ordered(found: &Reservation) -> bool {
+    let times: Vec<_> = found.timeline.iter().map(|entry| entry.at).collect();
+    times.is_sorted() && times.first() == Some(&found.created_at) && times.last() <= Some(&found.updated_at)
+}
+
+/// The first link of a reservation has the number 1, and each event that replaced it raised the number.
+fn links_are_numbered_from_one(found: &Reservation) -> bool {
+    let replaced = found.events().filter(|event| *event == TimelineEvent::LinkReplaced).count();
+    // Long timelines do not contain all events.
+    found.link as usize > replaced
+}
+
+/// Each move is a reversal and a copy for another payer, and no company has a payment or a refund on a folio.
+fn moves_change_only_the_payer(found: &Reservation) -> bool {
+    let lines = &found.folio.lines;
+    let is_right = |(index, line): (usize, &FolioLine)| {
+        let is_copy = |copy: &FolioLine| {
+            (&copy.item, copy.date, copy.stay, -copy.amount, copy.moved_from)
+                == (&line.item, line.date, line.stay, line.amount, line.moved_from)
+                && copy.payer != line.payer
+        };
+        let is_money = matches!(line.item, FolioItem::Payment(_) | FolioItem::Refund(_));
+        (!line.is_moved_away() || lines.get(index + 1).is_some_and(is_copy))
+            && !(is_money && line.payer.company().is_some())
+    };
+    lines.iter().enumerate().all(is_right)
+}
