@@ -1945,9 +1945,9 @@ type PrivacyAPI struct{ client *Client }
 
 // ErasePersonalData: Erase a person's data.
 //
-// Anonymises everything that the caller's export of this address has, receipts included, and removes the
-// reviews. This cannot be undone. Amounts, dates and documents with a buyer's address stay. Refused while a stay
-// is still to come. The old bytes leave the disks within 24 hours, or with `vacuumCluster`. Safe to retry.
+// Anonymises everything that the caller's export of this person has, receipts included, and removes the reviews.
+// This cannot be undone. Amounts, dates and documents with a buyer's address stay. Refused while a stay is still
+// to come. The old bytes leave the disks within 24 hours, or with `vacuumCluster`. Safe to retry.
 //
 // Scope: `privacy:write` or `cluster:manage` or `hotel:manage`.
 func (group *PrivacyAPI) ErasePersonalData(ctx context.Context, body *PrivacyRequest, options ...Option) (*PrivacyErasure, error) {
@@ -1961,9 +1961,9 @@ func (group *PrivacyAPI) ErasePersonalData(ctx context.Context, body *PrivacyReq
 
 // ExportPersonalData: Export a person's data.
 //
-// Managers get the reservations of their properties with this address, and their payments and reviews.
+// Managers get the person's guest records and reservations at their properties, with payments and reviews.
 // Administrators get those of all properties, and the account. People need a recent sign-in. An unknown address
-// has an empty export.
+// or guest has an empty export.
 //
 // Scope: `exports:read` or `cluster:manage` or `hotel:manage`.
 func (group *PrivacyAPI) ExportPersonalData(ctx context.Context, body *PrivacyRequest, options ...Option) (*PrivacyExport, error) {
@@ -2386,6 +2386,56 @@ func (group *PropertiesAPI) ExportInvoicesAll(ctx context.Context, hotelID strin
 			return nil, err
 		}
 		return &page[InvoiceRecord]{items: result.Items, cursor: result.NextCursor, unreachable: result.Unreachable}, nil
+	}}
+}
+
+// ExportRecordsParams are the parameters of Properties.ExportRecords.
+type ExportRecordsParams struct {
+	// The maximum number of items of the page.
+	Limit int32
+	// The `next_cursor` of the previous page. Valid for the same filters and order only.
+	Cursor string
+}
+
+func (params *ExportRecordsParams) query() url.Values {
+	query := url.Values{}
+	if params != nil {
+		set(query, "limit", params.Limit)
+		set(query, "cursor", params.Cursor)
+	}
+	return query
+}
+
+// ExportRecords: Export records.
+//
+// Companies, guests, blocks, reservations with open options, and the entries of companies' accounts, in this
+// order and in the form that an import takes over. A page can be short and still have a next one. The first page
+// needs a recent sign-in, and is in the security log.
+//
+// Scope: `exports:read` or `hotel:manage`.
+func (group *PropertiesAPI) ExportRecords(ctx context.Context, hotelID string, params *ExportRecordsParams, options ...Option) (*OriginalRecordPage, error) {
+	return send[OriginalRecordPage](ctx, group.client, call{
+		method: http.MethodGet,
+		path:   expand("/v1/properties/{hotel_id}/export/records", hotelID),
+		query:  params.query(),
+	}, options)
+}
+
+// ExportRecordsAll returns what ExportRecords returns, from all pages. Pages are read when they are needed.
+func (group *PropertiesAPI) ExportRecordsAll(ctx context.Context, hotelID string, params *ExportRecordsParams, options ...Option) *Iterator[OriginalRecord] {
+	var next ExportRecordsParams
+	if params != nil {
+		next = *params
+	}
+	return &Iterator[OriginalRecord]{next: func(cursor string) (*page[OriginalRecord], error) {
+		if cursor != "" {
+			next.Cursor = cursor
+		}
+		result, err := group.ExportRecords(ctx, hotelID, &next, options...)
+		if err != nil {
+			return nil, err
+		}
+		return &page[OriginalRecord]{items: result.Items, cursor: result.NextCursor, unreachable: result.Unreachable}, nil
 	}}
 }
 
@@ -2943,7 +2993,7 @@ func (group *PropertiesAPI) ImportAll(ctx context.Context, body []PropertyCreate
 // ImportInvoiceRecords: Import the invoices of an export.
 //
 // For managers, after the reservations. Each must be unchanged, and follow the property's last one. Repeating it
-// changes nothing.
+// changes nothing. The body can have 16 MiB.
 //
 // Scope: `imports:write` or `hotel:manage`.
 func (group *PropertiesAPI) ImportInvoiceRecords(ctx context.Context, hotelID string, body *InvoiceRecords, options ...Option) error {
@@ -2955,30 +3005,17 @@ func (group *PropertiesAPI) ImportInvoiceRecords(ctx context.Context, hotelID st
 	}, options)
 }
 
-// ImportReservationRecordsParams are the parameters of Properties.ImportReservationRecords.
-type ImportReservationRecordsParams struct {
-	// If true, they are only checked
-	DryRun *bool
-}
-
-func (params *ImportReservationRecordsParams) query() url.Values {
-	query := url.Values{}
-	if params != nil {
-		set(query, "dry_run", params.DryRun)
-	}
-	return query
-}
-
-// ImportReservationRecords: Import the reservations of an export.
+// ImportRecords: Import the records of an export.
 //
-// For managers. No mail is sent and nothing is charged. Repeating it changes nothing.
+// For managers of the same property on another server, after its rooms. The entries of accounts come after the
+// invoices. Records keep their ids. No mail is sent and nothing is charged. Repeating it changes nothing. The
+// body can have 16 MiB.
 //
 // Scope: `imports:write` or `hotel:manage`.
-func (group *PropertiesAPI) ImportReservationRecords(ctx context.Context, hotelID string, body *ReservationRecords, params *ImportReservationRecordsParams, options ...Option) (*ReservationRecordsResult, error) {
-	return send[ReservationRecordsResult](ctx, group.client, call{
+func (group *PropertiesAPI) ImportRecords(ctx context.Context, hotelID string, body *OriginalRecords, options ...Option) (*OriginalRecordsResult, error) {
+	return send[OriginalRecordsResult](ctx, group.client, call{
 		method: http.MethodPost,
-		path:   expand("/v1/properties/{hotel_id}/export/reservations", hotelID),
-		query:  params.query(),
+		path:   expand("/v1/properties/{hotel_id}/export/records", hotelID),
 		body:   optional(body),
 		keyed:  true,
 	}, options)
@@ -3002,8 +3039,8 @@ func (params *ImportReservationsParams) query() url.Values {
 //
 // For managers. Each row is one room, with the columns `reference`, `check_in`, `check_out`, `room_type`,
 // `adults`, `total` and `status`, and optionally `children`, `name`, `email`, `phone`, `country`, `paid`,
-// `source` and `room`. No mail is sent and nothing is charged. A file with an error changes nothing, and neither
-// does a second run.
+// `source`, `room` and `company`. No mail is sent and nothing is charged. A file with an error changes nothing,
+// and neither does a second run. Naming a company also needs `reservations:read`.
 //
 // Scope: `imports:write` or `hotel:manage`.
 func (group *PropertiesAPI) ImportReservations(ctx context.Context, hotelID string, body *ReservationImport, params *ImportReservationsParams, options ...Option) (*ReservationImportResult, error) {

@@ -1206,6 +1206,26 @@ type CompanyUpdate struct {
 	VatID *Nullable[string] `json:"vat_id,omitempty"`
 }
 
+// The name of a guest, and the ways to reach them.
+type ContactDetails struct {
+	// Street and number.
+	Address string `json:"address,omitempty"`
+	// The city, town or village.
+	City string `json:"city,omitempty"`
+	// The country of residence (ISO 3166-1 alpha-2).
+	Country string `json:"country,omitempty"`
+	// The email address. Reservations with it get this guest.
+	Email string `json:"email,omitempty"`
+	// The guest's language (ISO 639-1).
+	Language string `json:"language,omitempty"`
+	// The full name.
+	Name string `json:"name"`
+	// The phone number.
+	Phone string `json:"phone,omitempty"`
+	// The postcode.
+	Postcode string `json:"postcode,omitempty"`
+}
+
 // A credit note: it reduces the amount paid on the receipt. Receipts are never changed.
 type CreditNote struct {
 	// The amount of the refund.
@@ -1607,6 +1627,22 @@ type ExportedAccount struct {
 	TwoStep bool `json:"two_step"`
 }
 
+// A guest record in an export.
+type ExportedGuest struct {
+	// The name, and the ways to reach the guest
+	ContactDetails ContactDetails `json:"contact_details"`
+	// When it was made
+	CreatedAt time.Time `json:"created_at"`
+	// The property
+	HotelID string `json:"hotel_id"`
+	// `gst_…`
+	ID string `json:"id"`
+	// Notes of the hotel's staff
+	Notes []string `json:"notes"`
+	// Other names, addresses and phone numbers with which the guest has booked
+	OtherTexts []string `json:"other_texts"`
+}
+
 // A payment in an export.
 type ExportedPayment struct {
 	// An amount of money.
@@ -1673,6 +1709,8 @@ type ExportedReservation struct {
 	InvoiceNumbers []string `json:"invoice_numbers"`
 	// Notes of the hotel's staff
 	Notes []string `json:"notes"`
+	// All its other personal texts, such as the descriptions of charges
+	OtherTexts []string `json:"other_texts"`
 	// The booker's own reference
 	Reference string `json:"reference,omitempty"`
 	// The entries of its rooms in the guest register, with the numbers of documents masked
@@ -1691,6 +1729,20 @@ type ExportedReservation struct {
 	Stays []ExportedStay `json:"stays"`
 	// The price of the stay
 	Total Money `json:"total"`
+}
+
+// A guest's part of another person's reservation in an export.
+type ExportedRooms struct {
+	// The hotel's name
+	HotelName string `json:"hotel_name"`
+	// The descriptions of their charges, and the texts on the guest's invoices
+	OtherTexts []string `json:"other_texts"`
+	// Their entries in the guest register, with the numbers of documents masked
+	Registrations []RegistrationForm `json:"registrations"`
+	// `rsv_…`
+	ReservationID string `json:"reservation_id"`
+	// The guest's rooms
+	Stays []ExportedStay `json:"stays"`
 }
 
 // A room of a reservation in an export.
@@ -2127,7 +2179,7 @@ type Guest struct {
 type GuestItem struct {
 	// The email address.
 	Email string `json:"email,omitempty"`
-	// `gst_…`
+	// `gue_…`
 	ID string `json:"id"`
 	// The full name.
 	Name string `json:"name"`
@@ -2185,7 +2237,7 @@ type GuestRecord struct {
 	Country string `json:"country,omitempty"`
 	// The email address. Reservations with it get this guest.
 	Email string `json:"email,omitempty"`
-	// `gst_…`
+	// `gue_…`
 	ID string `json:"id"`
 	// The guest's language (ISO 639-1).
 	Language string `json:"language,omitempty"`
@@ -3211,6 +3263,50 @@ type OpenAmounts struct {
 	OverdueUpTo90Days Money `json:"overdue_up_to_90_days"`
 }
 
+// A record of a property, in the form that an import takes over.
+type OriginalRecord struct {
+	// The kind of a record in an export. A `reservation` can be an open option.
+	Kind OriginalRecordKind `json:"kind"`
+	// Its stored form, in Base64.
+	Original string `json:"original"`
+}
+
+// The kind of a record in an export. A `reservation` can be an open option.
+type OriginalRecordKind string
+
+const (
+	OriginalRecordKindCompany      OriginalRecordKind = "company"
+	OriginalRecordKindGuest        OriginalRecordKind = "guest"
+	OriginalRecordKindBlock        OriginalRecordKind = "block"
+	OriginalRecordKindReservation  OriginalRecordKind = "reservation"
+	OriginalRecordKindAccountEntry OriginalRecordKind = "account_entry"
+)
+
+// One page of a list.
+type OriginalRecordPage struct {
+	// The items of this page.
+	Items []OriginalRecord `json:"items"`
+	// The cursor of the next page; null after the last page.
+	NextCursor *string `json:"next_cursor"`
+	// Present if shards did not answer, whose items are therefore missing: `reservations/3`. To get all items, list
+	// again later, from the first page.
+	Unreachable []string `json:"unreachable,omitempty"`
+}
+
+// Records of an export.
+type OriginalRecords struct {
+	// In the order of the export. They are imported all or none.
+	Items []OriginalRecord `json:"items"`
+}
+
+// The result of importing records of an export.
+type OriginalRecordsResult struct {
+	// The number of records that are new.
+	Created int32 `json:"created"`
+	// The number of records that were here already.
+	Unchanged int32 `json:"unchanged"`
+}
+
 // A room of a combination.
 type OtherRoom struct {
 	// The id of the rate plan.
@@ -3609,6 +3705,8 @@ const (
 type PrivacyErasure struct {
 	// Whether an account was closed
 	Account bool `json:"account"`
+	// The number of guest records that were removed
+	GuestRecordCount int64 `json:"guest_record_count"`
 	// The data that stays
 	Kept []PrivacyKept `json:"kept"`
 	// The number of payments that were anonymised
@@ -3625,13 +3723,17 @@ type PrivacyExport struct {
 	Account *ExportedAccount `json:"account,omitempty"`
 	// The reservations in which another address has replaced this one
 	FormerReservationIds []string `json:"former_reservation_ids"`
+	// The person's records at properties
+	GuestRecords []ExportedGuest `json:"guest_records"`
 	// The properties to whose staff the address is invited
 	InvitedHotelIds []string `json:"invited_hotel_ids"`
 	// Whether an account has requested the address as its new one
 	IsPendingAddress bool `json:"is_pending_address"`
+	// The guest's rooms in the reservations of other people
+	OtherReservations []ExportedRooms `json:"other_reservations"`
 	// The payments of the reservations, and all others that were made under this address
 	Payments []ExportedPayment `json:"payments"`
-	// The reservations with this address, and those that the account has made, the oldest first
+	// The reservations with this address, and those that the account or the guest has made, the oldest first
 	Reservations []ExportedReservation `json:"reservations"`
 	// The reviews of the stays
 	Reviews []Review `json:"reviews"`
@@ -3641,16 +3743,37 @@ type PrivacyExport struct {
 type PrivacyKept struct {
 	// The data, and why it stays
 	Description string `json:"description"`
-	// The reservation, for documents with a buyer's address
+	// The guest record that stays
+	GuestID string `json:"guest_id,omitempty"`
+	// The kind of data that an erasure leaves.
+	Kind PrivacyKeptKind `json:"kind"`
+	// The reservation that it belongs to
 	ReservationID string `json:"reservation_id,omitempty"`
 	// The last day on which it is kept. Absent if there is none
 	Until string `json:"until,omitempty"`
 }
 
-// The person whose data is meant.
+// The kind of data that an erasure leaves.
+type PrivacyKeptKind string
+
+const (
+	PrivacyKeptKindDocuments    PrivacyKeptKind = "documents"
+	PrivacyKeptKindRegister     PrivacyKeptKind = "register"
+	PrivacyKeptKindOtherBooking PrivacyKeptKind = "other_booking"
+	PrivacyKeptKindCompany      PrivacyKeptKind = "company"
+	PrivacyKeptKindGuestRecord  PrivacyKeptKind = "guest_record"
+	PrivacyKeptKindReferences   PrivacyKeptKind = "references"
+	PrivacyKeptKindAmounts      PrivacyKeptKind = "amounts"
+	PrivacyKeptKindBackups      PrivacyKeptKind = "backups"
+)
+
+// The person whose data is meant: either `email` or `guest_id`.
 type PrivacyRequest struct {
 	// The email address, regardless of case
-	Email string `json:"email"`
+	Email string `json:"email,omitempty"`
+	// The guest's record at one property. It reaches the reservations that the guest has made there, and the guest's
+	// rooms in those of others, but no account
+	GuestID string `json:"guest_id,omitempty"`
 }
 
 // What went wrong: the last part of the type of a problem.
@@ -4472,7 +4595,7 @@ type RecordCharge struct {
 	Kind RecordChargeKind `json:"kind"`
 	// The number of items.
 	Quantity int32 `json:"quantity"`
-	// The `reference` with which it was posted. After an import, no caller can post it again.
+	// The `reference` with which it was posted.
 	Reference string `json:"reference,omitempty"`
 	// The taxes in `amount`.
 	Taxes []RecordTax `json:"taxes"`
@@ -4559,7 +4682,7 @@ type RecordPayment struct {
 	Method string `json:"method"`
 }
 
-// A review in an export. After an import it waits for an operator's decision.
+// A review in an export.
 type RecordReview struct {
 	// The name under which it is published.
 	Author string `json:"author"`
@@ -4579,7 +4702,7 @@ type RecordStay struct {
 	Adults int32 `json:"adults"`
 	// The date of arrival.
 	CheckIn string `json:"check_in"`
-	// The date of departure; that of the arrival for a day use.
+	// The date of departure: as booked, unless the guests have left early. That of the arrival for a day use.
 	CheckOut string `json:"check_out"`
 	// The age of each child.
 	Children []int32 `json:"children"`
@@ -4599,7 +4722,10 @@ type RecordStay struct {
 	RoomNumber string `json:"room_number,omitempty"`
 	// The name of the room type that is booked.
 	RoomTypeName string `json:"room_type_name"`
-	// The price of all nights, with all taxes other than those that are paid at the hotel.
+	// Its own status.
+	Status StayStatus `json:"status"`
+	// The price of all nights, with all taxes other than those that are paid at the hotel. A room that was cancelled
+	// alone has no added taxes.
 	Total Money `json:"total"`
 }
 
@@ -5251,22 +5377,23 @@ type ReservationRecord struct {
 	Charges []RecordCharge `json:"charges"`
 	// The portal's commission.
 	Commission *Money `json:"commission,omitempty"`
+	// The name of the company that has booked.
+	CompanyName string `json:"company_name,omitempty"`
 	// When it was made.
 	CreatedAt time.Time `json:"created_at"`
 	// The extras that were booked with the stay. Their charges are among `charges`.
 	Extras []RecordExtra `json:"extras,omitempty"`
 	// The guest of a reservation in an export.
 	Guest RecordGuest `json:"guest"`
-	// `rsv_…`. An import keeps it, and with it the booking number.
+	// `rsv_…`.
 	ID string `json:"id,omitempty"`
-	// Its valid invoices, whose charges an import does not let staff invoice again.
+	// Its valid invoices, without those of companies.
 	Invoices []RecordInvoice `json:"invoices,omitempty"`
 	// The notes of staff.
 	Notes []RecordNote `json:"notes"`
-	// Payments and refunds. They cannot be refunded after an import, because the bank's records stay behind.
+	// Payments and refunds.
 	Payments []RecordPayment `json:"payments"`
-	// The booking number, or the id in the system that it came from. A second import skips the references that it
-	// knows.
+	// The booking number, or the id in the system that it came from.
 	Reference string `json:"reference"`
 	// Special requests of the guest.
 	Requests string `json:"requests,omitempty"`
@@ -5278,7 +5405,7 @@ type ReservationRecord struct {
 	Source string `json:"source"`
 	// Neither `held` nor `expired`.
 	Status ReservationStatus `json:"status"`
-	// One for each room. A booking with more rooms is exported in parts.
+	// One for each room. Those that were cancelled alone come last.
 	Stays []RecordStay `json:"stays"`
 }
 
@@ -5291,20 +5418,6 @@ type ReservationRecordPage struct {
 	// Present if shards did not answer, whose items are therefore missing: `reservations/3`. To get all items, list
 	// again later, from the first page.
 	Unreachable []string `json:"unreachable,omitempty"`
-}
-
-// Reservations of an export.
-type ReservationRecords struct {
-	// They are recorded all or none.
-	Items []ReservationRecord `json:"items"`
-}
-
-// The result of importing reservations of an export.
-type ReservationRecordsResult struct {
-	// The number of reservations that are new, or have a higher revision.
-	Created int32 `json:"created"`
-	// The number of reservations that are known.
-	Unchanged int32 `json:"unchanged"`
 }
 
 // The state of the refunds.

@@ -195,7 +195,7 @@ mod tests {
         let digest = protocol::codec::hash128(&[&protocol::codec::encode(&hotels)]);
         assert_eq!(
             (hotels.len(), format!("{digest:032x}").as_str()),
-            (3350, "9b5715f5b6a6642c30913712412b45e6")
+            (3350, "e16e8eb2c3c5d727af423805ab7be7ed")
         );
     }
 

@@ -1720,6 +1720,35 @@ pub struct ConfigureClusterParams {
     pub dry_run: Option<bool>,
 }
 
+/// The name of a guest, and the ways to reach them.
+#[derive(Debug, Clone, Default, PartialEq, Serialize, Deserialize)]
+pub struct ContactDetails {
+    /// Street and number.
+    #[serde(rename = "address", skip_serializing_if = "Option::is_none")]
+    pub address: Option<String>,
+    /// The city, town or village.
+    #[serde(rename = "city", skip_serializing_if = "Option::is_none")]
+    pub city: Option<String>,
+    /// The country of residence (ISO 3166-1 alpha-2).
+    #[serde(rename = "country", skip_serializing_if = "Option::is_none")]
+    pub country: Option<String>,
+    /// The email address. Reservations with it get this guest.
+    #[serde(rename = "email", skip_serializing_if = "Option::is_none")]
+    pub email: Option<String>,
+    /// The guest's language (ISO 639-1).
+    #[serde(rename = "language", skip_serializing_if = "Option::is_none")]
+    pub language: Option<String>,
+    /// The full name.
+    #[serde(rename = "name")]
+    pub name: String,
+    /// The phone number.
+    #[serde(rename = "phone", skip_serializing_if = "Option::is_none")]
+    pub phone: Option<String>,
+    /// The postcode.
+    #[serde(rename = "postcode", skip_serializing_if = "Option::is_none")]
+    pub postcode: Option<String>,
+}
+
 /// A credit note: it reduces the amount paid on the receipt. Receipts are never changed.
 #[derive(Debug, Clone, Default, PartialEq, Serialize, Deserialize)]
 pub struct CreditNote {
@@ -2291,6 +2320,17 @@ pub struct ExportInvoicesParams {
 
 /// Query parameters.
 #[derive(Debug, Clone, Default, PartialEq, Serialize, Deserialize)]
+pub struct ExportRecordsParams {
+    /// The maximum number of items of the page.
+    #[serde(rename = "limit", skip_serializing_if = "Option::is_none")]
+    pub limit: Option<i32>,
+    /// The `next_cursor` of the previous page. Valid for the same filters and order only.
+    #[serde(rename = "cursor", skip_serializing_if = "Option::is_none")]
+    pub cursor: Option<String>,
+}
+
+/// Query parameters.
+#[derive(Debug, Clone, Default, PartialEq, Serialize, Deserialize)]
 pub struct ExportReservationsParams {
     /// The maximum number of items of the page.
     #[serde(rename = "limit", skip_serializing_if = "Option::is_none")]
@@ -2327,6 +2367,29 @@ pub struct ExportedAccount {
     /// Whether two-step verification is on
     #[serde(rename = "two_step")]
     pub two_step: bool,
+}
+
+/// A guest record in an export.
+#[derive(Debug, Clone, Default, PartialEq, Serialize, Deserialize)]
+pub struct ExportedGuest {
+    /// The name, and the ways to reach the guest
+    #[serde(rename = "contact_details")]
+    pub contact_details: models::ContactDetails,
+    /// When it was made
+    #[serde(rename = "created_at")]
+    pub created_at: String,
+    /// The property
+    #[serde(rename = "hotel_id")]
+    pub hotel_id: String,
+    /// `gst_…`
+    #[serde(rename = "id")]
+    pub id: String,
+    /// Notes of the hotel's staff
+    #[serde(rename = "notes")]
+    pub notes: Vec<String>,
+    /// Other names, addresses and phone numbers with which the guest has booked
+    #[serde(rename = "other_texts")]
+    pub other_texts: Vec<String>,
 }
 
 /// A payment in an export.
@@ -2427,6 +2490,9 @@ pub struct ExportedReservation {
     /// Notes of the hotel's staff
     #[serde(rename = "notes")]
     pub notes: Vec<String>,
+    /// All its other personal texts, such as the descriptions of charges
+    #[serde(rename = "other_texts")]
+    pub other_texts: Vec<String>,
     /// The booker's own reference
     #[serde(rename = "reference", skip_serializing_if = "Option::is_none")]
     pub reference: Option<String>,
@@ -2454,6 +2520,26 @@ pub struct ExportedReservation {
     /// The price of the stay
     #[serde(rename = "total")]
     pub total: models::Money,
+}
+
+/// A guest's part of another person's reservation in an export.
+#[derive(Debug, Clone, Default, PartialEq, Serialize, Deserialize)]
+pub struct ExportedRooms {
+    /// The hotel's name
+    #[serde(rename = "hotel_name")]
+    pub hotel_name: String,
+    /// The descriptions of their charges, and the texts on the guest's invoices
+    #[serde(rename = "other_texts")]
+    pub other_texts: Vec<String>,
+    /// Their entries in the guest register, with the numbers of documents masked
+    #[serde(rename = "registrations")]
+    pub registrations: Vec<models::RegistrationForm>,
+    /// `rsv_…`
+    #[serde(rename = "reservation_id")]
+    pub reservation_id: String,
+    /// The guest's rooms
+    #[serde(rename = "stays")]
+    pub stays: Vec<models::ExportedStay>,
 }
 
 /// A room of a reservation in an export.
@@ -3140,7 +3226,7 @@ pub struct GuestItem {
     /// The email address.
     #[serde(rename = "email", skip_serializing_if = "Option::is_none")]
     pub email: Option<String>,
-    /// `gst_…`
+    /// `gue_…`
     #[serde(rename = "id")]
     pub id: String,
     /// The full name.
@@ -3221,7 +3307,7 @@ pub struct GuestRecord {
     /// The email address. Reservations with it get this guest.
     #[serde(rename = "email", skip_serializing_if = "Option::is_none")]
     pub email: Option<String>,
-    /// `gst_…`
+    /// `gue_…`
     #[serde(rename = "id")]
     pub id: String,
     /// The guest's language (ISO 639-1).
@@ -3714,14 +3800,6 @@ pub struct ImportProblem {
     /// The type of problem, as a relative URI.
     #[serde(rename = "type")]
     pub r#type: String,
-}
-
-/// Query parameters.
-#[derive(Debug, Clone, Default, PartialEq, Serialize, Deserialize)]
-pub struct ImportReservationRecordsParams {
-    /// If true, they are only checked
-    #[serde(rename = "dry_run", skip_serializing_if = "Option::is_none")]
-    pub dry_run: Option<bool>,
 }
 
 /// Query parameters.
@@ -5581,6 +5659,62 @@ pub struct OpenAmounts {
     pub overdue_up_to_90_days: models::Money,
 }
 
+/// A record of a property, in the form that an import takes over.
+#[derive(Debug, Clone, Default, PartialEq, Serialize, Deserialize)]
+pub struct OriginalRecord {
+    /// The kind of a record in an export. A `reservation` can be an open option.
+    #[serde(rename = "kind")]
+    pub kind: models::OriginalRecordKind,
+    /// Its stored form, in Base64.
+    #[serde(rename = "original")]
+    pub original: String,
+}
+
+crate::values::open_enum! {
+    /// The kind of a record in an export. A `reservation` can be an open option.
+    OriginalRecordKind {
+        Company = "company",
+        Guest = "guest",
+        Block = "block",
+        Reservation = "reservation",
+        AccountEntry = "account_entry",
+    }
+}
+
+/// One page of a list.
+#[derive(Debug, Clone, Default, PartialEq, Serialize, Deserialize)]
+pub struct OriginalRecordPage {
+    /// The items of this page.
+    #[serde(rename = "items")]
+    pub items: Vec<models::OriginalRecord>,
+    /// The cursor of the next page; null after the last page.
+    #[serde(rename = "next_cursor")]
+    pub next_cursor: Option<String>,
+    /// Present if shards did not answer, whose items are therefore missing: `reservations/3`. To get all items, list
+    /// again later, from the first page.
+    #[serde(rename = "unreachable", skip_serializing_if = "Option::is_none")]
+    pub unreachable: Option<Vec<String>>,
+}
+
+/// Records of an export.
+#[derive(Debug, Clone, Default, PartialEq, Serialize, Deserialize)]
+pub struct OriginalRecords {
+    /// In the order of the export. They are imported all or none.
+    #[serde(rename = "items")]
+    pub items: Vec<models::OriginalRecord>,
+}
+
+/// The result of importing records of an export.
+#[derive(Debug, Clone, Default, PartialEq, Serialize, Deserialize)]
+pub struct OriginalRecordsResult {
+    /// The number of records that are new.
+    #[serde(rename = "created")]
+    pub created: i32,
+    /// The number of records that were here already.
+    #[serde(rename = "unchanged")]
+    pub unchanged: i32,
+}
+
 /// A room of a combination.
 #[derive(Debug, Clone, Default, PartialEq, Serialize, Deserialize)]
 pub struct OtherRoom {
@@ -6098,6 +6232,9 @@ pub struct PrivacyErasure {
     /// Whether an account was closed
     #[serde(rename = "account")]
     pub account: bool,
+    /// The number of guest records that were removed
+    #[serde(rename = "guest_record_count")]
+    pub guest_record_count: i64,
     /// The data that stays
     #[serde(rename = "kept")]
     pub kept: Vec<models::PrivacyKept>,
@@ -6121,16 +6258,22 @@ pub struct PrivacyExport {
     /// The reservations in which another address has replaced this one
     #[serde(rename = "former_reservation_ids")]
     pub former_reservation_ids: Vec<String>,
+    /// The person's records at properties
+    #[serde(rename = "guest_records")]
+    pub guest_records: Vec<models::ExportedGuest>,
     /// The properties to whose staff the address is invited
     #[serde(rename = "invited_hotel_ids")]
     pub invited_hotel_ids: Vec<String>,
     /// Whether an account has requested the address as its new one
     #[serde(rename = "is_pending_address")]
     pub is_pending_address: bool,
+    /// The guest's rooms in the reservations of other people
+    #[serde(rename = "other_reservations")]
+    pub other_reservations: Vec<models::ExportedRooms>,
     /// The payments of the reservations, and all others that were made under this address
     #[serde(rename = "payments")]
     pub payments: Vec<models::ExportedPayment>,
-    /// The reservations with this address, and those that the account has made, the oldest first
+    /// The reservations with this address, and those that the account or the guest has made, the oldest first
     #[serde(rename = "reservations")]
     pub reservations: Vec<models::ExportedReservation>,
     /// The reviews of the stays
@@ -6144,7 +6287,13 @@ pub struct PrivacyKept {
     /// The data, and why it stays
     #[serde(rename = "description")]
     pub description: String,
-    /// The reservation, for documents with a buyer's address
+    /// The guest record that stays
+    #[serde(rename = "guest_id", skip_serializing_if = "Option::is_none")]
+    pub guest_id: Option<String>,
+    /// The kind of data that an erasure leaves.
+    #[serde(rename = "kind")]
+    pub kind: models::PrivacyKeptKind,
+    /// The reservation that it belongs to
     #[serde(rename = "reservation_id", skip_serializing_if = "Option::is_none")]
     pub reservation_id: Option<String>,
     /// The last day on which it is kept. Absent if there is none
@@ -6152,12 +6301,30 @@ pub struct PrivacyKept {
     pub until: Option<String>,
 }
 
-/// The person whose data is meant.
+crate::values::open_enum! {
+    /// The kind of data that an erasure leaves.
+    PrivacyKeptKind {
+        Documents = "documents",
+        Register = "register",
+        OtherBooking = "other_booking",
+        Company = "company",
+        GuestRecord = "guest_record",
+        References = "references",
+        Amounts = "amounts",
+        Backups = "backups",
+    }
+}
+
+/// The person whose data is meant: either `email` or `guest_id`.
 #[derive(Debug, Clone, Default, PartialEq, Serialize, Deserialize)]
 pub struct PrivacyRequest {
     /// The email address, regardless of case
-    #[serde(rename = "email")]
-    pub email: String,
+    #[serde(rename = "email", skip_serializing_if = "Option::is_none")]
+    pub email: Option<String>,
+    /// The guest's record at one property. It reaches the reservations that the guest has made there, and the guest's
+    /// rooms in those of others, but no account
+    #[serde(rename = "guest_id", skip_serializing_if = "Option::is_none")]
+    pub guest_id: Option<String>,
 }
 
 crate::values::open_enum! {
@@ -7290,7 +7457,7 @@ pub struct RecordCharge {
     /// The number of items.
     #[serde(rename = "quantity")]
     pub quantity: i32,
-    /// The `reference` with which it was posted. After an import, no caller can post it again.
+    /// The `reference` with which it was posted.
     #[serde(rename = "reference", skip_serializing_if = "Option::is_none")]
     pub reference: Option<String>,
     /// The taxes in `amount`.
@@ -7408,7 +7575,7 @@ pub struct RecordPayment {
     pub method: String,
 }
 
-/// A review in an export. After an import it waits for an operator's decision.
+/// A review in an export.
 #[derive(Debug, Clone, Default, PartialEq, Serialize, Deserialize)]
 pub struct RecordReview {
     /// The name under which it is published.
@@ -7437,7 +7604,7 @@ pub struct RecordStay {
     /// The date of arrival.
     #[serde(rename = "check_in")]
     pub check_in: String,
-    /// The date of departure; that of the arrival for a day use.
+    /// The date of departure: as booked, unless the guests have left early. That of the arrival for a day use.
     #[serde(rename = "check_out")]
     pub check_out: String,
     /// The age of each child.
@@ -7467,7 +7634,11 @@ pub struct RecordStay {
     /// The name of the room type that is booked.
     #[serde(rename = "room_type_name")]
     pub room_type_name: String,
-    /// The price of all nights, with all taxes other than those that are paid at the hotel.
+    /// Its own status.
+    #[serde(rename = "status")]
+    pub status: models::StayStatus,
+    /// The price of all nights, with all taxes other than those that are paid at the hotel. A room that was cancelled
+    /// alone has no added taxes.
     #[serde(rename = "total")]
     pub total: models::Money,
 }
@@ -8380,6 +8551,9 @@ pub struct ReservationRecord {
     /// The portal's commission.
     #[serde(rename = "commission", skip_serializing_if = "Option::is_none")]
     pub commission: Option<models::Money>,
+    /// The name of the company that has booked.
+    #[serde(rename = "company_name", skip_serializing_if = "Option::is_none")]
+    pub company_name: Option<String>,
     /// When it was made.
     #[serde(rename = "created_at")]
     pub created_at: String,
@@ -8389,20 +8563,19 @@ pub struct ReservationRecord {
     /// The guest of a reservation in an export.
     #[serde(rename = "guest")]
     pub guest: models::RecordGuest,
-    /// `rsv_…`. An import keeps it, and with it the booking number.
+    /// `rsv_…`.
     #[serde(rename = "id", skip_serializing_if = "Option::is_none")]
     pub id: Option<String>,
-    /// Its valid invoices, whose charges an import does not let staff invoice again.
+    /// Its valid invoices, without those of companies.
     #[serde(rename = "invoices", skip_serializing_if = "Option::is_none")]
     pub invoices: Option<Vec<models::RecordInvoice>>,
     /// The notes of staff.
     #[serde(rename = "notes")]
     pub notes: Vec<models::RecordNote>,
-    /// Payments and refunds. They cannot be refunded after an import, because the bank's records stay behind.
+    /// Payments and refunds.
     #[serde(rename = "payments")]
     pub payments: Vec<models::RecordPayment>,
-    /// The booking number, or the id in the system that it came from. A second import skips the references that it
-    /// knows.
+    /// The booking number, or the id in the system that it came from.
     #[serde(rename = "reference")]
     pub reference: String,
     /// Special requests of the guest.
@@ -8420,7 +8593,7 @@ pub struct ReservationRecord {
     /// Neither `held` nor `expired`.
     #[serde(rename = "status")]
     pub status: models::ReservationStatus,
-    /// One for each room. A booking with more rooms is exported in parts.
+    /// One for each room. Those that were cancelled alone come last.
     #[serde(rename = "stays")]
     pub stays: Vec<models::RecordStay>,
 }
@@ -8438,25 +8611,6 @@ pub struct ReservationRecordPage {
     /// again later, from the first page.
     #[serde(rename = "unreachable", skip_serializing_if = "Option::is_none")]
     pub unreachable: Option<Vec<String>>,
-}
-
-/// Reservations of an export.
-#[derive(Debug, Clone, Default, PartialEq, Serialize, Deserialize)]
-pub struct ReservationRecords {
-    /// They are recorded all or none.
-    #[serde(rename = "items")]
-    pub items: Vec<models::ReservationRecord>,
-}
-
-/// The result of importing reservations of an export.
-#[derive(Debug, Clone, Default, PartialEq, Serialize, Deserialize)]
-pub struct ReservationRecordsResult {
-    /// The number of reservations that are new, or have a higher revision.
-    #[serde(rename = "created")]
-    pub created: i32,
-    /// The number of reservations that are known.
-    #[serde(rename = "unchanged")]
-    pub unchanged: i32,
 }
 
 /// The state of the refunds.

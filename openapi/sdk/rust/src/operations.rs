@@ -1112,9 +1112,9 @@ pub struct Privacy<'c>(&'c Client);
 impl Privacy<'_> {
     /// Erase a person's data.
     ///
-    /// Anonymises everything that the caller's export of this address has, receipts included, and removes the
-    /// reviews. This cannot be undone. Amounts, dates and documents with a buyer's address stay. Refused while a stay
-    /// is still to come. The old bytes leave the disks within 24 hours, or with `vacuumCluster`. Safe to retry.
+    /// Anonymises everything that the caller's export of this person has, receipts included, and removes the reviews.
+    /// This cannot be undone. Amounts, dates and documents with a buyer's address stay. Refused while a stay is still
+    /// to come. The old bytes leave the disks within 24 hours, or with `vacuumCluster`. Safe to retry.
     ///
     /// Scope: `privacy:write` or `cluster:manage` or `hotel:manage`.
     pub fn erase_personal_data(&self, body: &PrivacyRequest) -> Request<models::PrivacyErasure> {
@@ -1123,9 +1123,9 @@ impl Privacy<'_> {
 
     /// Export a person's data.
     ///
-    /// Managers get the reservations of their properties with this address, and their payments and reviews.
+    /// Managers get the person's guest records and reservations at their properties, with payments and reviews.
     /// Administrators get those of all properties, and the account. People need a recent sign-in. An unknown address
-    /// has an empty export.
+    /// or guest has an empty export.
     ///
     /// Scope: `exports:read` or `cluster:manage` or `hotel:manage`.
     pub fn export_personal_data(&self, body: &PrivacyRequest) -> Request<models::PrivacyExport> {
@@ -1577,6 +1577,34 @@ impl Properties<'_> {
                 json,
             )
             .query(params),
+        )
+    }
+
+    /// Export records.
+    ///
+    /// Companies, guests, blocks, reservations with open options, and the entries of companies' accounts, in this
+    /// order and in the form that an import takes over. A page can be short and still have a next one. The first page
+    /// needs a recent sign-in, and is in the security log.
+    ///
+    /// Scope: `exports:read` or `hotel:manage`.
+    pub fn export_records(
+        &self,
+        hotel_id: &str,
+        params: &models::ExportRecordsParams,
+    ) -> Request<models::OriginalRecordPage> {
+        Request::new(self.0, Method::GET, "/v1/properties/{hotel_id}/export/records", &[&hotel_id], json)
+            .query(params)
+    }
+
+    /// Returns the items of all pages. Pages are read when they are needed.
+    pub fn export_records_all(
+        &self,
+        hotel_id: &str,
+        params: &models::ExportRecordsParams,
+    ) -> Pages<models::OriginalRecord> {
+        Pages::new(
+            Request::new(self.0, Method::GET, "/v1/properties/{hotel_id}/export/records", &[&hotel_id], json)
+                .query(params),
         )
     }
 
@@ -2041,7 +2069,7 @@ impl Properties<'_> {
     /// Import the invoices of an export.
     ///
     /// For managers, after the reservations. Each must be unchanged, and follow the property's last one. Repeating it
-    /// changes nothing.
+    /// changes nothing. The body can have 16 MiB.
     ///
     /// Scope: `imports:write` or `hotel:manage`.
     pub fn import_invoice_records(&self, hotel_id: &str, body: &InvoiceRecords) -> Request<()> {
@@ -2050,35 +2078,29 @@ impl Properties<'_> {
             .body(body)
     }
 
-    /// Import the reservations of an export.
+    /// Import the records of an export.
     ///
-    /// For managers. No mail is sent and nothing is charged. Repeating it changes nothing.
+    /// For managers of the same property on another server, after its rooms. The entries of accounts come after the
+    /// invoices. Records keep their ids. No mail is sent and nothing is charged. Repeating it changes nothing. The
+    /// body can have 16 MiB.
     ///
     /// Scope: `imports:write` or `hotel:manage`.
-    pub fn import_reservation_records(
+    pub fn import_records(
         &self,
         hotel_id: &str,
-        body: &ReservationRecords,
-        params: &models::ImportReservationRecordsParams,
-    ) -> Request<models::ReservationRecordsResult> {
-        Request::new(
-            self.0,
-            Method::POST,
-            "/v1/properties/{hotel_id}/export/reservations",
-            &[&hotel_id],
-            json,
-        )
-        .query(params)
-        .keyed()
-        .body(body)
+        body: &OriginalRecords,
+    ) -> Request<models::OriginalRecordsResult> {
+        Request::new(self.0, Method::POST, "/v1/properties/{hotel_id}/export/records", &[&hotel_id], json)
+            .keyed()
+            .body(body)
     }
 
     /// Import reservations.
     ///
     /// For managers. Each row is one room, with the columns `reference`, `check_in`, `check_out`, `room_type`,
     /// `adults`, `total` and `status`, and optionally `children`, `name`, `email`, `phone`, `country`, `paid`,
-    /// `source` and `room`. No mail is sent and nothing is charged. A file with an error changes nothing, and neither
-    /// does a second run.
+    /// `source`, `room` and `company`. No mail is sent and nothing is charged. A file with an error changes nothing,
+    /// and neither does a second run. Naming a company also needs `reservations:read`.
     ///
     /// Scope: `imports:write` or `hotel:manage`.
     pub fn import_reservations(

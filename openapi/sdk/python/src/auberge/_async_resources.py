@@ -1272,7 +1272,7 @@ class AsyncPrivacy(_Resource):
     ) -> models.PrivacyErasure:
         """Erase a person's data.
 
-        Anonymises everything that the caller's export of this address has, receipts included, and removes the reviews. This cannot be
+        Anonymises everything that the caller's export of this person has, receipts included, and removes the reviews. This cannot be
         undone. Amounts, dates and documents with a buyer's address stay. Refused while a stay is still to come. The old bytes leave the
         disks within 24 hours, or with `vacuumCluster`. Safe to retry.
 
@@ -1288,8 +1288,8 @@ class AsyncPrivacy(_Resource):
     ) -> models.PrivacyExport:
         """Export a person's data.
 
-        Managers get the reservations of their properties with this address, and their payments and reviews. Administrators get those of
-        all properties, and the account. People need a recent sign-in. An unknown address has an empty export.
+        Managers get the person's guest records and reservations at their properties, with payments and reviews. Administrators get those
+        of all properties, and the account. People need a recent sign-in. An unknown address or guest has an empty export.
 
         Scope: `exports:read` or `cluster:manage` or `hotel:manage`.
         """
@@ -1875,6 +1875,7 @@ class AsyncProperties(_Resource):
         """Import the invoices of an export.
 
         For managers, after the reservations. Each must be unchanged, and follow the property's last one. Repeating it changes nothing.
+        The body can have 16 MiB.
 
         Scope: `imports:write` or `hotel:manage`.
         """
@@ -1886,6 +1887,42 @@ class AsyncProperties(_Resource):
                 idempotency_key=idempotency_key or new_key(),
             )
         )
+
+    def export_records(
+        self, hotel_id: str, *, limit: int | None = None
+    ) -> AsyncPages[models.OriginalRecordPage, models.OriginalRecord]:
+        """Export records.
+
+        Companies, guests, blocks, reservations with open options, and the entries of companies' accounts, in this order and in the form
+        that an import takes over. A page can be short and still have a next one. The first page needs a recent sign-in, and is in the
+        security log.
+
+        Scope: `exports:read` or `hotel:manage`.
+
+        - `limit`: The maximum number of items of the page.
+        """
+        call = Call("GET", path("/v1/properties/{}/export/records", hotel_id), query={"limit": limit})
+        return AsyncPages(self._transport, call, models.OriginalRecordPage)
+
+    async def import_records(
+        self, hotel_id: str, body: models.OriginalRecords, *, idempotency_key: str | None = None
+    ) -> models.OriginalRecordsResult:
+        """Import the records of an export.
+
+        For managers of the same property on another server, after its rooms. The entries of accounts come after the invoices. Records
+        keep their ids. No mail is sent and nothing is charged. Repeating it changes nothing. The body can have 16 MiB.
+
+        Scope: `imports:write` or `hotel:manage`.
+        """
+        response = await self._transport.send(
+            Call(
+                "POST",
+                path("/v1/properties/{}/export/records", hotel_id),
+                body=body,
+                idempotency_key=idempotency_key or new_key(),
+            )
+        )
+        return response.model(models.OriginalRecordsResult)
 
     def export_reservations(
         self, hotel_id: str, *, limit: int | None = None
@@ -1901,33 +1938,6 @@ class AsyncProperties(_Resource):
         """
         call = Call("GET", path("/v1/properties/{}/export/reservations", hotel_id), query={"limit": limit})
         return AsyncPages(self._transport, call, models.ReservationRecordPage)
-
-    async def import_reservation_records(
-        self,
-        hotel_id: str,
-        body: models.ReservationRecords,
-        *,
-        dry_run: bool | None = None,
-        idempotency_key: str | None = None,
-    ) -> models.ReservationRecordsResult:
-        """Import the reservations of an export.
-
-        For managers. No mail is sent and nothing is charged. Repeating it changes nothing.
-
-        Scope: `imports:write` or `hotel:manage`.
-
-        - `dry_run`: If true, they are only checked
-        """
-        response = await self._transport.send(
-            Call(
-                "POST",
-                path("/v1/properties/{}/export/reservations", hotel_id),
-                body=body,
-                query={"dry_run": dry_run},
-                idempotency_key=idempotency_key or new_key(),
-            )
-        )
-        return response.model(models.ReservationRecordsResult)
 
     def list_extras(self, hotel_id: str, *, limit: int | None = None) -> AsyncPages[models.ExtraPage, models.Extra]:
         """List the extras.
@@ -2670,8 +2680,9 @@ class AsyncProperties(_Resource):
         """Import reservations.
 
         For managers. Each row is one room, with the columns `reference`, `check_in`, `check_out`, `room_type`, `adults`, `total` and
-        `status`, and optionally `children`, `name`, `email`, `phone`, `country`, `paid`, `source` and `room`. No mail is sent and
-        nothing is charged. A file with an error changes nothing, and neither does a second run.
+        `status`, and optionally `children`, `name`, `email`, `phone`, `country`, `paid`, `source`, `room` and `company`. No mail is
+        sent and nothing is charged. A file with an error changes nothing, and neither does a second run. Naming a company also needs
+        `reservations:read`.
 
         Scope: `imports:write` or `hotel:manage`.
 

@@ -756,6 +756,45 @@ class CompanyUpdate(Model):
     """
 
 
+class ContactDetails(Model):
+    """
+    The name of a guest, and the ways to reach them.
+    """
+
+    address: str | None = None
+    """
+    Street and number.
+    """
+    city: str | None = None
+    """
+    The city, town or village.
+    """
+    country: str | None = None
+    """
+    The country of residence (ISO 3166-1 alpha-2).
+    """
+    email: str | None = None
+    """
+    The email address. Reservations with it get this guest.
+    """
+    language: str | None = None
+    """
+    The guest's language (ISO 639-1).
+    """
+    name: str
+    """
+    The full name.
+    """
+    phone: str | None = None
+    """
+    The phone number.
+    """
+    postcode: str | None = None
+    """
+    The postcode.
+    """
+
+
 class Derivation(Model):
     """
     The difference of a rate plan's prices from those of another one. It has exactly one of `percent`, `amount` and
@@ -973,6 +1012,36 @@ class ExportedAccount(Model):
     two_step: bool
     """
     Whether two-step verification is on
+    """
+
+
+class ExportedGuest(Model):
+    """
+    A guest record in an export.
+
+    - `contact_details`: The name, and the ways to reach the guest
+    """
+
+    contact_details: ContactDetails
+    created_at: datetime
+    """
+    When it was made
+    """
+    hotel_id: str
+    """
+    The property
+    """
+    id: str
+    """
+    `gst_…`
+    """
+    notes: list[str]
+    """
+    Notes of the hotel's staff
+    """
+    other_texts: list[str]
+    """
+    Other names, addresses and phone numbers with which the guest has booked
     """
 
 
@@ -1254,7 +1323,7 @@ class GuestItem(Model):
     """
     id: str
     """
-    `gst_…`
+    `gue_…`
     """
     name: str
     """
@@ -1364,7 +1433,7 @@ class GuestRecord(Model):
     """
     id: str
     """
-    `gst_…`
+    `gue_…`
     """
     language: str | None = None
     """
@@ -2099,6 +2168,21 @@ class OpenAmounts(Model):
     overdue_up_to_90_days: Money
 
 
+class OriginalRecordsResult(Model):
+    """
+    The result of importing records of an export.
+    """
+
+    created: int
+    """
+    The number of records that are new.
+    """
+    unchanged: int
+    """
+    The number of records that were here already.
+    """
+
+
 class OtherRoom(Model):
     """
     A room of a combination.
@@ -2411,36 +2495,22 @@ class PostalAddress(Model):
     """
 
 
-class PrivacyKept(Model):
-    """
-    Data that an erasure leaves.
-    """
-
-    description: str
-    """
-    The data, and why it stays
-    """
-    reservation_id: str | None = None
-    """
-    The reservation, for documents with a buyer's address
-    """
-    until: date_aliased | None = None
-    """
-    The last day on which it is kept. Absent if there is none
-    """
-
-
 class PrivacyRequest(Model):
     """
-    The person whose data is meant.
+    The person whose data is meant: either `email` or `guest_id`.
     """
 
     model_config = ConfigDict(
         extra="forbid",
     )
-    email: str
+    email: str | None = None
     """
     The email address, regardless of case
+    """
+    guest_id: str | None = None
+    """
+    The guest's record at one property. It reaches the reservations that the guest has made there, and the guest's rooms in those of
+    others, but no account
     """
 
 
@@ -2691,7 +2761,7 @@ class RecordPayment(Model):
 
 class RecordReview(Model):
     """
-    A review in an export. After an import it waits for an operator's decision.
+    A review in an export.
     """
 
     author: str
@@ -3355,21 +3425,6 @@ class ReservationNote(Model):
     text: str
     """
     The note.
-    """
-
-
-class ReservationRecordsResult(Model):
-    """
-    The result of importing reservations of an export.
-    """
-
-    created: int
-    """
-    The number of reservations that are new, or have a higher revision.
-    """
-    unchanged: int
-    """
-    The number of reservations that are known.
     """
 
 
@@ -6855,6 +6910,54 @@ class OfferPayment(Model):
     """
 
 
+class OriginalRecord(Model):
+    """
+    A record of a property, in the form that an import takes over.
+    """
+
+    kind: Literal["company", "guest", "block", "reservation", "account_entry"] | str
+    """
+    The kind of a record in an export. A `reservation` can be an open option.
+    """
+    original: str
+    """
+    Its stored form, in Base64.
+    """
+
+
+class OriginalRecordPage(Model):
+    """
+    One page of a list.
+    """
+
+    items: list[OriginalRecord]
+    """
+    The items of this page.
+    """
+    next_cursor: str | None = Field(...)
+    """
+    The cursor of the next page; null after the last page.
+    """
+    unreachable: list[str] | None = None
+    """
+    Present if shards did not answer, whose items are therefore missing: `reservations/3`. To get all items, list again later, from the first page.
+    """
+
+
+class OriginalRecords(Model):
+    """
+    Records of an export.
+    """
+
+    model_config = ConfigDict(
+        extra="forbid",
+    )
+    items: list[OriginalRecord]
+    """
+    In the order of the export. They are imported all or none.
+    """
+
+
 class OutboxRow(Model):
     """
     A mail, a call to the bank or a message that waits or has failed.
@@ -7013,30 +7116,33 @@ class PaymentRequest(Model):
     """
 
 
-class PrivacyErasure(Model):
+class PrivacyKept(Model):
     """
-    The result of an erasure.
+    Data that an erasure leaves.
     """
 
-    account: bool
+    description: str
     """
-    Whether an account was closed
+    The data, and why it stays
     """
-    kept: list[PrivacyKept]
+    guest_id: str | None = None
     """
-    The data that stays
+    The guest record that stays
     """
-    payment_count: int
+    kind: (
+        Literal["documents", "register", "other_booking", "company", "guest_record", "references", "amounts", "backups"]
+        | str
+    )
     """
-    The number of payments that were anonymised
+    The kind of data that an erasure leaves.
     """
-    reservation_count: int
+    reservation_id: str | None = None
     """
-    The number of reservations that were anonymised
+    The reservation that it belongs to
     """
-    review_count: int
+    until: date_aliased | None = None
     """
-    The number of reviews that were removed
+    The last day on which it is kept. Absent if there is none
     """
 
 
@@ -7227,7 +7333,7 @@ class RecordCharge(Model):
     """
     reference: str | None = None
     """
-    The `reference` with which it was posted. After an import, no caller can post it again.
+    The `reference` with which it was posted.
     """
     taxes: list[RecordTax]
     """
@@ -8731,6 +8837,10 @@ class ExportedReservation(Model):
     """
     Notes of the hotel's staff
     """
+    other_texts: list[str]
+    """
+    All its other personal texts, such as the descriptions of charges
+    """
     reference: str | None = None
     """
     The booker's own reference
@@ -8764,6 +8874,33 @@ class ExportedReservation(Model):
     Its rooms
     """
     total: Money
+
+
+class ExportedRooms(Model):
+    """
+    A guest's part of another person's reservation in an export.
+    """
+
+    hotel_name: str
+    """
+    The hotel's name
+    """
+    other_texts: list[str]
+    """
+    The descriptions of their charges, and the texts on the guest's invoices
+    """
+    registrations: list[RegistrationForm]
+    """
+    Their entries in the guest register, with the numbers of documents masked
+    """
+    reservation_id: str
+    """
+    `rsv_…`
+    """
+    stays: list[ExportedStay]
+    """
+    The guest's rooms
+    """
 
 
 class FolioLine(Model):
@@ -9501,6 +9638,37 @@ class PaymentPage(Model):
     """
 
 
+class PrivacyErasure(Model):
+    """
+    The result of an erasure.
+    """
+
+    account: bool
+    """
+    Whether an account was closed
+    """
+    guest_record_count: int
+    """
+    The number of guest records that were removed
+    """
+    kept: list[PrivacyKept]
+    """
+    The data that stays
+    """
+    payment_count: int
+    """
+    The number of payments that were anonymised
+    """
+    reservation_count: int
+    """
+    The number of reservations that were anonymised
+    """
+    review_count: int
+    """
+    The number of reviews that were removed
+    """
+
+
 class PrivacyExport(Model):
     """
     The personal data of one person.
@@ -9513,6 +9681,10 @@ class PrivacyExport(Model):
     """
     The reservations in which another address has replaced this one
     """
+    guest_records: list[ExportedGuest]
+    """
+    The person's records at properties
+    """
     invited_hotel_ids: list[str]
     """
     The properties to whose staff the address is invited
@@ -9521,13 +9693,17 @@ class PrivacyExport(Model):
     """
     Whether an account has requested the address as its new one
     """
+    other_reservations: list[ExportedRooms]
+    """
+    The guest's rooms in the reservations of other people
+    """
     payments: list[ExportedPayment]
     """
     The payments of the reservations, and all others that were made under this address
     """
     reservations: list[ExportedReservation]
     """
-    The reservations with this address, and those that the account has made, the oldest first
+    The reservations with this address, and those that the account or the guest has made, the oldest first
     """
     reviews: list[Review]
     """
@@ -10185,7 +10361,8 @@ class RecordStay(Model):
     One room of a reservation in an export.
 
     - `registration`: Its entry in the guest register.
-    - `total`: The price of all nights, with all taxes other than those that are paid at the hotel.
+    - `status`: Its own status.
+    - `total`: The price of all nights, with all taxes other than those that are paid at the hotel. A room that was cancelled alone has no added taxes.
     """
 
     adults: int
@@ -10198,7 +10375,7 @@ class RecordStay(Model):
     """
     check_out: date_aliased
     """
-    The date of departure; that of the arrival for a day use.
+    The date of departure: as booked, unless the guests have left early. That of the arrival for a day use.
     """
     children: list[int]
     """
@@ -10232,6 +10409,11 @@ class RecordStay(Model):
     room_type_name: str
     """
     The name of the room type that is booked.
+    """
+    status: Literal["expected", "in_house", "departed", "cancelled", "no_show"] | str
+    """
+    The status of a stay. It is `expected` from the hold on, and `cancelled` if it was cancelled alone or with its reservation, or its
+    hold has expired.
     """
     total: Money
 
@@ -10525,6 +10707,10 @@ class ReservationRecord(Model):
     The charges besides the nights.
     """
     commission: Money | None = None
+    company_name: str | None = None
+    """
+    The name of the company that has booked.
+    """
     created_at: datetime
     """
     When it was made.
@@ -10536,11 +10722,11 @@ class ReservationRecord(Model):
     guest: RecordGuest
     id: str | None = None
     """
-    `rsv_…`. An import keeps it, and with it the booking number.
+    `rsv_…`.
     """
     invoices: list[RecordInvoice] | None = None
     """
-    Its valid invoices, whose charges an import does not let staff invoice again.
+    Its valid invoices, without those of companies.
     """
     notes: list[RecordNote]
     """
@@ -10548,11 +10734,11 @@ class ReservationRecord(Model):
     """
     payments: list[RecordPayment]
     """
-    Payments and refunds. They cannot be refunded after an import, because the bank's records stay behind.
+    Payments and refunds.
     """
     reference: str
     """
-    The booking number, or the id in the system that it came from. A second import skips the references that it knows.
+    The booking number, or the id in the system that it came from.
     """
     requests: str | None = None
     """
@@ -10573,7 +10759,7 @@ class ReservationRecord(Model):
     """
     stays: list[RecordStay]
     """
-    One for each room. A booking with more rooms is exported in parts.
+    One for each room. Those that were cancelled alone come last.
     """
 
 
@@ -10593,20 +10779,6 @@ class ReservationRecordPage(Model):
     unreachable: list[str] | None = None
     """
     Present if shards did not answer, whose items are therefore missing: `reservations/3`. To get all items, list again later, from the first page.
-    """
-
-
-class ReservationRecords(Model):
-    """
-    Reservations of an export.
-    """
-
-    model_config = ConfigDict(
-        extra="forbid",
-    )
-    items: list[ReservationRecord]
-    """
-    They are recorded all or none.
     """
 
 

@@ -998,7 +998,7 @@ export class PrivacyResource extends Resource {
   /**
    * Erase a person's data.
    *
-   * Anonymises everything that the caller's export of this address has, receipts included, and removes the reviews. This cannot be
+   * Anonymises everything that the caller's export of this person has, receipts included, and removes the reviews. This cannot be
    * undone. Amounts, dates and documents with a buyer's address stay. Refused while a stay is still to come. The old bytes leave the
    * disks within 24 hours, or with `vacuumCluster`. Safe to retry.
    *
@@ -1011,8 +1011,8 @@ export class PrivacyResource extends Resource {
   /**
    * Export a person's data.
    *
-   * Managers get the reservations of their properties with this address, and their payments and reviews. Administrators get those of
-   * all properties, and the account. People need a recent sign-in. An unknown address has an empty export.
+   * Managers get the person's guest records and reservations at their properties, with payments and reviews. Administrators get those
+   * of all properties, and the account. People need a recent sign-in. An unknown address or guest has an empty export.
    *
    * Scope: `exports:read` or `cluster:manage` or `hotel:manage`.
    */
@@ -1435,11 +1435,37 @@ export class PropertiesResource extends Resource {
    * Import the invoices of an export.
    *
    * For managers, after the reservations. Each must be unchanged, and follow the property's last one. Repeating it changes nothing.
+   * The body can have 16 MiB.
    *
    * Scope: `imports:write` or `hotel:manage`.
    */
   importInvoiceRecords(hotelId: string, body: types.InvoiceRecords, options?: CallOptions & KeyOption): Promise<void> {
     return this.transport.empty({ method: "POST", path: path`/v1/properties/${hotelId}/export/invoices`, body, takesKey: true }, options);
+  }
+
+  /**
+   * Export records.
+   *
+   * Companies, guests, blocks, reservations with open options, and the entries of companies' accounts, in this order and in the form
+   * that an import takes over. A page can be short and still have a next one. The first page needs a recent sign-in, and is in the
+   * security log.
+   *
+   * Scope: `exports:read` or `hotel:manage`.
+   */
+  exportRecords(hotelId: string, query?: types.ExportRecordsQuery, options?: CallOptions): Pages<types.OriginalRecordPage> {
+    return this.transport.pages({ method: "GET", path: path`/v1/properties/${hotelId}/export/records`, query }, options);
+  }
+
+  /**
+   * Import the records of an export.
+   *
+   * For managers of the same property on another server, after its rooms. The entries of accounts come after the invoices. Records
+   * keep their ids. No mail is sent and nothing is charged. Repeating it changes nothing. The body can have 16 MiB.
+   *
+   * Scope: `imports:write` or `hotel:manage`.
+   */
+  importRecords(hotelId: string, body: types.OriginalRecords, options?: CallOptions & KeyOption): Promise<types.OriginalRecordsResult> {
+    return this.transport.json({ method: "POST", path: path`/v1/properties/${hotelId}/export/records`, body, takesKey: true }, options);
   }
 
   /**
@@ -1452,17 +1478,6 @@ export class PropertiesResource extends Resource {
    */
   exportReservations(hotelId: string, query?: types.ExportReservationsQuery, options?: CallOptions): Pages<types.ReservationRecordPage> {
     return this.transport.pages({ method: "GET", path: path`/v1/properties/${hotelId}/export/reservations`, query }, options);
-  }
-
-  /**
-   * Import the reservations of an export.
-   *
-   * For managers. No mail is sent and nothing is charged. Repeating it changes nothing.
-   *
-   * Scope: `imports:write` or `hotel:manage`.
-   */
-  importReservationRecords(hotelId: string, body: types.ReservationRecords, query?: types.ImportReservationRecordsQuery, options?: CallOptions & KeyOption): Promise<types.ReservationRecordsResult> {
-    return this.transport.json({ method: "POST", path: path`/v1/properties/${hotelId}/export/reservations`, body, query, takesKey: true }, options);
   }
 
   /**
@@ -1969,8 +1984,9 @@ export class PropertiesResource extends Resource {
    * Import reservations.
    *
    * For managers. Each row is one room, with the columns `reference`, `check_in`, `check_out`, `room_type`, `adults`, `total` and
-   * `status`, and optionally `children`, `name`, `email`, `phone`, `country`, `paid`, `source` and `room`. No mail is sent and
-   * nothing is charged. A file with an error changes nothing, and neither does a second run.
+   * `status`, and optionally `children`, `name`, `email`, `phone`, `country`, `paid`, `source`, `room` and `company`. No mail is
+   * sent and nothing is charged. A file with an error changes nothing, and neither does a second run. Naming a company also needs
+   * `reservations:read`.
    *
    * Scope: `imports:write` or `hotel:manage`.
    */

@@ -2013,6 +2013,44 @@ export type CompanyUpdate = {
 };
 
 /**
+ * The name of a guest, and the ways to reach them.
+ */
+export type ContactDetails = {
+    /**
+     * Street and number.
+     */
+    address?: string;
+    /**
+     * The city, town or village.
+     */
+    city?: string;
+    /**
+     * The country of residence (ISO 3166-1 alpha-2).
+     */
+    country?: string;
+    /**
+     * The email address. Reservations with it get this guest.
+     */
+    email?: string;
+    /**
+     * The guest's language (ISO 639-1).
+     */
+    language?: string;
+    /**
+     * The full name.
+     */
+    name: string;
+    /**
+     * The phone number.
+     */
+    phone?: string;
+    /**
+     * The postcode.
+     */
+    postcode?: string;
+};
+
+/**
  * A credit note: it reduces the amount paid on the receipt. Receipts are never changed.
  *
  * - `amount`: The amount of the refund.
@@ -2716,6 +2754,35 @@ export type ExportedAccount = {
 };
 
 /**
+ * A guest record in an export.
+ *
+ * - `contact_details`: The name, and the ways to reach the guest
+ */
+export type ExportedGuest = {
+    contact_details: ContactDetails;
+    /**
+     * When it was made
+     */
+    created_at: string;
+    /**
+     * The property
+     */
+    hotel_id: string;
+    /**
+     * `gst_…`
+     */
+    id: string;
+    /**
+     * Notes of the hotel's staff
+     */
+    notes: Array<string>;
+    /**
+     * Other names, addresses and phone numbers with which the guest has booked
+     */
+    other_texts: Array<string>;
+};
+
+/**
  * A payment in an export.
  *
  * - `method`: How it was paid
@@ -2839,6 +2906,10 @@ export type ExportedReservation = {
      */
     notes: Array<string>;
     /**
+     * All its other personal texts, such as the descriptions of charges
+     */
+    other_texts: Array<string>;
+    /**
      * The booker's own reference
      */
     reference?: string;
@@ -2871,6 +2942,32 @@ export type ExportedReservation = {
      */
     stays: Array<ExportedStay>;
     total: Money;
+};
+
+/**
+ * A guest's part of another person's reservation in an export.
+ */
+export type ExportedRooms = {
+    /**
+     * The hotel's name
+     */
+    hotel_name: string;
+    /**
+     * The descriptions of their charges, and the texts on the guest's invoices
+     */
+    other_texts: Array<string>;
+    /**
+     * Their entries in the guest register, with the numbers of documents masked
+     */
+    registrations: Array<RegistrationForm>;
+    /**
+     * `rsv_…`
+     */
+    reservation_id: string;
+    /**
+     * The guest's rooms
+     */
+    stays: Array<ExportedStay>;
 };
 
 /**
@@ -3541,7 +3638,7 @@ export type GuestItem = {
      */
     email?: string;
     /**
-     * `gst_…`
+     * `gue_…`
      */
     id: string;
     /**
@@ -3643,7 +3740,7 @@ export type GuestRecord = {
      */
     email?: string;
     /**
-     * `gst_…`
+     * `gue_…`
      */
     id: string;
     /**
@@ -5332,6 +5429,64 @@ export type OpenAmounts = {
 };
 
 /**
+ * A record of a property, in the form that an import takes over.
+ */
+export type OriginalRecord = {
+    kind: OriginalRecordKind;
+    /**
+     * Its stored form, in Base64.
+     */
+    original: string;
+};
+
+/**
+ * The kind of a record in an export. A `reservation` can be an open option.
+ */
+export type OriginalRecordKind = 'company' | 'guest' | 'block' | 'reservation' | 'account_entry' | (string & {});
+
+/**
+ * One page of a list.
+ */
+export type OriginalRecordPage = {
+    /**
+     * The items of this page.
+     */
+    items: Array<OriginalRecord>;
+    /**
+     * The cursor of the next page; null after the last page.
+     */
+    next_cursor: string | null;
+    /**
+     * Present if shards did not answer, whose items are therefore missing: `reservations/3`. To get all items, list again later, from the first page.
+     */
+    unreachable?: Array<string>;
+};
+
+/**
+ * Records of an export.
+ */
+export type OriginalRecords = {
+    /**
+     * In the order of the export. They are imported all or none.
+     */
+    items: Array<OriginalRecord>;
+};
+
+/**
+ * The result of importing records of an export.
+ */
+export type OriginalRecordsResult = {
+    /**
+     * The number of records that are new.
+     */
+    created: number;
+    /**
+     * The number of records that were here already.
+     */
+    unchanged: number;
+};
+
+/**
  * A room of a combination.
  */
 export type OtherRoom = {
@@ -5891,6 +6046,10 @@ export type PrivacyErasure = {
      */
     account: boolean;
     /**
+     * The number of guest records that were removed
+     */
+    guest_record_count: number;
+    /**
      * The data that stays
      */
     kept: Array<PrivacyKept>;
@@ -5920,6 +6079,10 @@ export type PrivacyExport = {
      */
     former_reservation_ids: Array<string>;
     /**
+     * The person's records at properties
+     */
+    guest_records: Array<ExportedGuest>;
+    /**
      * The properties to whose staff the address is invited
      */
     invited_hotel_ids: Array<string>;
@@ -5928,11 +6091,15 @@ export type PrivacyExport = {
      */
     is_pending_address: boolean;
     /**
+     * The guest's rooms in the reservations of other people
+     */
+    other_reservations: Array<ExportedRooms>;
+    /**
      * The payments of the reservations, and all others that were made under this address
      */
     payments: Array<ExportedPayment>;
     /**
-     * The reservations with this address, and those that the account has made, the oldest first
+     * The reservations with this address, and those that the account or the guest has made, the oldest first
      */
     reservations: Array<ExportedReservation>;
     /**
@@ -5950,7 +6117,12 @@ export type PrivacyKept = {
      */
     description: string;
     /**
-     * The reservation, for documents with a buyer's address
+     * The guest record that stays
+     */
+    guest_id?: string;
+    kind: PrivacyKeptKind;
+    /**
+     * The reservation that it belongs to
      */
     reservation_id?: string;
     /**
@@ -5960,13 +6132,23 @@ export type PrivacyKept = {
 };
 
 /**
- * The person whose data is meant.
+ * The kind of data that an erasure leaves.
+ */
+export type PrivacyKeptKind = 'documents' | 'register' | 'other_booking' | 'company' | 'guest_record' | 'references' | 'amounts' | 'backups' | (string & {});
+
+/**
+ * The person whose data is meant: either `email` or `guest_id`.
  */
 export type PrivacyRequest = {
     /**
      * The email address, regardless of case
      */
-    email: string;
+    email?: string;
+    /**
+     * The guest's record at one property. It reaches the reservations that the guest has made there, and the guest's rooms in those of
+     * others, but no account
+     */
+    guest_id?: string;
 };
 
 /**
@@ -7235,7 +7417,7 @@ export type RecordCharge = {
      */
     quantity: number;
     /**
-     * The `reference` with which it was posted. After an import, no caller can post it again.
+     * The `reference` with which it was posted.
      */
     reference?: string;
     /**
@@ -7375,7 +7557,7 @@ export type RecordPayment = {
 };
 
 /**
- * A review in an export. After an import it waits for an operator's decision.
+ * A review in an export.
  */
 export type RecordReview = {
     /**
@@ -7404,7 +7586,8 @@ export type RecordReview = {
  * One room of a reservation in an export.
  *
  * - `registration`: Its entry in the guest register.
- * - `total`: The price of all nights, with all taxes other than those that are paid at the hotel.
+ * - `status`: Its own status.
+ * - `total`: The price of all nights, with all taxes other than those that are paid at the hotel. A room that was cancelled alone has no added taxes.
  */
 export type RecordStay = {
     /**
@@ -7416,7 +7599,7 @@ export type RecordStay = {
      */
     check_in: string;
     /**
-     * The date of departure; that of the arrival for a day use.
+     * The date of departure: as booked, unless the guests have left early. That of the arrival for a day use.
      */
     check_out: string;
     /**
@@ -7452,6 +7635,7 @@ export type RecordStay = {
      * The name of the room type that is booked.
      */
     room_type_name: string;
+    status: StayStatus;
     total: Money;
 };
 
@@ -8552,6 +8736,10 @@ export type ReservationRecord = {
     charges: Array<RecordCharge>;
     commission?: Money;
     /**
+     * The name of the company that has booked.
+     */
+    company_name?: string;
+    /**
      * When it was made.
      */
     created_at: string;
@@ -8561,11 +8749,11 @@ export type ReservationRecord = {
     extras?: Array<RecordExtra>;
     guest: RecordGuest;
     /**
-     * `rsv_…`. An import keeps it, and with it the booking number.
+     * `rsv_…`.
      */
     id?: string;
     /**
-     * Its valid invoices, whose charges an import does not let staff invoice again.
+     * Its valid invoices, without those of companies.
      */
     invoices?: Array<RecordInvoice>;
     /**
@@ -8573,11 +8761,11 @@ export type ReservationRecord = {
      */
     notes: Array<RecordNote>;
     /**
-     * Payments and refunds. They cannot be refunded after an import, because the bank's records stay behind.
+     * Payments and refunds.
      */
     payments: Array<RecordPayment>;
     /**
-     * The booking number, or the id in the system that it came from. A second import skips the references that it knows.
+     * The booking number, or the id in the system that it came from.
      */
     reference: string;
     /**
@@ -8595,7 +8783,7 @@ export type ReservationRecord = {
     source: string;
     status: ReservationStatus;
     /**
-     * One for each room. A booking with more rooms is exported in parts.
+     * One for each room. Those that were cancelled alone come last.
      */
     stays: Array<RecordStay>;
 };
@@ -8616,30 +8804,6 @@ export type ReservationRecordPage = {
      * Present if shards did not answer, whose items are therefore missing: `reservations/3`. To get all items, list again later, from the first page.
      */
     unreachable?: Array<string>;
-};
-
-/**
- * Reservations of an export.
- */
-export type ReservationRecords = {
-    /**
-     * They are recorded all or none.
-     */
-    items: Array<ReservationRecord>;
-};
-
-/**
- * The result of importing reservations of an export.
- */
-export type ReservationRecordsResult = {
-    /**
-     * The number of reservations that are new, or have a higher revision.
-     */
-    created: number;
-    /**
-     * The number of reservations that are known.
-     */
-    unchanged: number;
 };
 
 /**
@@ -11244,9 +11408,9 @@ export type ExportInvoicesQuery = {
 };
 
 /**
- * Query parameters of `properties.exportReservations`.
+ * Query parameters of `properties.exportRecords`.
  */
-export type ExportReservationsQuery = {
+export type ExportRecordsQuery = {
     /**
      * The maximum number of items of the page.
      */
@@ -11258,13 +11422,17 @@ export type ExportReservationsQuery = {
 };
 
 /**
- * Query parameters of `properties.importReservationRecords`.
+ * Query parameters of `properties.exportReservations`.
  */
-export type ImportReservationRecordsQuery = {
+export type ExportReservationsQuery = {
     /**
-     * If true, they are only checked
+     * The maximum number of items of the page.
      */
-    dry_run?: boolean;
+    limit?: number;
+    /**
+     * The `next_cursor` of the previous page. Valid for the same filters and order only.
+     */
+    cursor?: string;
 };
 
 /**

@@ -15,9 +15,9 @@ public final class PrivacyApi {
     /**
      * Erase a person's data.
      *
-     * Anonymises everything that the caller's export of this address has, receipts included, and removes the
-     * reviews. This cannot be undone. Amounts, dates and documents with a buyer's address stay. Refused while a stay
-     * is still to come. The old bytes leave the disks within 24 hours, or with {@code vacuumCluster}. Safe to retry.
+     * Anonymises everything that the caller's export of this person has, receipts included, and removes the reviews.
+     * This cannot be undone. Amounts, dates and documents with a buyer's address stay. Refused while a stay is still
+     * to come. The old bytes leave the disks within 24 hours, or with {@code vacuumCluster}. Safe to retry.
      *
      * Scope: {@code privacy:write} or {@code cluster:manage} or {@code hotel:manage}.
      */
@@ -33,9 +33,9 @@ public final class PrivacyApi {
     /**
      * Export a person's data.
      *
-     * Managers get the reservations of their properties with this address, and their payments and reviews.
+     * Managers get the person's guest records and reservations at their properties, with payments and reviews.
      * Administrators get those of all properties, and the account. People need a recent sign-in. An unknown address
-     * has an empty export.
+     * or guest has an empty export.
      *
      * Scope: {@code exports:read} or {@code cluster:manage} or {@code hotel:manage}.
      */

@@ -536,6 +536,36 @@ public final class PropertiesApi {
     }
 
     /**
+     * Export records.
+     *
+     * Companies, guests, blocks, reservations with open options, and the entries of companies' accounts, in this
+     * order and in the form that an import takes over. A page can be short and still have a next one. The first page
+     * needs a recent sign-in, and is in the security log.
+     *
+     * Scope: {@code exports:read} or {@code hotel:manage}.
+     */
+    public OriginalRecordPage exportRecords(String hotelId) {
+        return exportRecords(hotelId, null, RequestOptions.NONE);
+    }
+
+    /** The same with parameters. */
+    public OriginalRecordPage exportRecords(String hotelId, ExportRecordsParams params) {
+        return exportRecords(hotelId, params, RequestOptions.NONE);
+    }
+
+    /** The same with options for this request. */
+    public OriginalRecordPage exportRecords(String hotelId, ExportRecordsParams params, RequestOptions options) {
+        return transport.send(new Call("GET", "/v1/properties/{hotel_id}/export/records", List.of(hotelId), params, null, false), options,
+                OriginalRecordPage.class);
+    }
+
+    /** Returns the items of all pages. Pages are read when they are needed. */
+    public Listing<OriginalRecord> exportRecordsAll(String hotelId, ExportRecordsParams params) {
+        return new Listing<>(transport, new Call("GET", "/v1/properties/{hotel_id}/export/records", List.of(hotelId), params, null, false),
+                OriginalRecord.class, false);
+    }
+
+    /**
      * Export reservations.
      *
      * All that were confirmed, by check-in date, with their guests, charges, payments and notes. The first page
@@ -1057,7 +1087,7 @@ public final class PropertiesApi {
      * Import the invoices of an export.
      *
      * For managers, after the reservations. Each must be unchanged, and follow the property's last one. Repeating it
-     * changes nothing.
+     * changes nothing. The body can have 16 MiB.
      *
      * Scope: {@code imports:write} or {@code hotel:manage}.
      */
@@ -1071,27 +1101,22 @@ public final class PropertiesApi {
     }
 
     /**
-     * Import the reservations of an export.
+     * Import the records of an export.
      *
-     * For managers. No mail is sent and nothing is charged. Repeating it changes nothing.
+     * For managers of the same property on another server, after its rooms. The entries of accounts come after the
+     * invoices. Records keep their ids. No mail is sent and nothing is charged. Repeating it changes nothing. The
+     * body can have 16 MiB.
      *
      * Scope: {@code imports:write} or {@code hotel:manage}.
      */
-    public ReservationRecordsResult importReservationRecords(String hotelId, ReservationRecords body) {
-        return importReservationRecords(hotelId, body, null, RequestOptions.NONE);
-    }
-
-    /** The same with parameters. */
-    public ReservationRecordsResult importReservationRecords(
-            String hotelId, ReservationRecords body, ImportReservationRecordsParams params) {
-        return importReservationRecords(hotelId, body, params, RequestOptions.NONE);
+    public OriginalRecordsResult importRecords(String hotelId, OriginalRecords body) {
+        return importRecords(hotelId, body, RequestOptions.NONE);
     }
 
     /** The same with options for this request. */
-    public ReservationRecordsResult importReservationRecords(
-            String hotelId, ReservationRecords body, ImportReservationRecordsParams params, RequestOptions options) {
-        return transport.send(new Call("POST", "/v1/properties/{hotel_id}/export/reservations", List.of(hotelId), params, body, true),
-                options, ReservationRecordsResult.class);
+    public OriginalRecordsResult importRecords(String hotelId, OriginalRecords body, RequestOptions options) {
+        return transport.send(new Call("POST", "/v1/properties/{hotel_id}/export/records", List.of(hotelId), null, body, true), options,
+                OriginalRecordsResult.class);
     }
 
     /**
@@ -1100,8 +1125,8 @@ public final class PropertiesApi {
      * For managers. Each row is one room, with the columns {@code reference}, {@code check_in}, {@code check_out}, {@code room_type},
      * {@code adults}, {@code total} and {@code status}, and optionally {@code children}, {@code name}, {@code email}, {@code phone}, {@code
      * country}, {@code paid},
-     * {@code source} and {@code room}. No mail is sent and nothing is charged. A file with an error changes nothing, and neither
-     * does a second run.
+     * {@code source}, {@code room} and {@code company}. No mail is sent and nothing is charged. A file with an error changes nothing,
+     * and neither does a second run. Naming a company also needs {@code reservations:read}.
      *
      * Scope: {@code imports:write} or {@code hotel:manage}.
      */

@@ -44,6 +44,8 @@ public final class ExportedReservation {
 
     @JsonProperty("notes") private List<String> notes;
 
+    @JsonProperty("other_texts") private List<String> otherTexts;
+
     @JsonProperty("reference") private String reference;
 
     @JsonProperty("registrations") private List<RegistrationForm> registrations;
@@ -280,6 +282,19 @@ public final class ExportedReservation {
     /** Sets {@link #notes()}. */
     public ExportedReservation notes(List<String> notes) {
         this.notes = notes;
+        return this;
+    }
+
+    /**
+     * All its other personal texts, such as the descriptions of charges
+     */
+    public List<String> otherTexts() {
+        return otherTexts;
+    }
+
+    /** Sets {@link #otherTexts()}. */
+    public ExportedReservation otherTexts(List<String> otherTexts) {
+        this.otherTexts = otherTexts;
         return this;
     }
 

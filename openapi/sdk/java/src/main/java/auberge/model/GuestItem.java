@@ -29,7 +29,7 @@ public final class GuestItem {
     }
 
     /**
-     * {@code gst_…}
+     * {@code gue_…}
      */
     public String id() {
         return id;

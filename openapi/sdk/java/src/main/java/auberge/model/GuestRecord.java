@@ -78,7 +78,7 @@ public final class GuestRecord {
     }
 
     /**
-     * {@code gst_…}
+     * {@code gue_…}
      */
     public String id() {
         return id;

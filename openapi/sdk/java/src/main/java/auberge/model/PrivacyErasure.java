@@ -10,6 +10,8 @@ import java.util.List;
 public final class PrivacyErasure {
     @JsonProperty("account") private boolean account;
 
+    @JsonProperty("guest_record_count") private long guestRecordCount;
+
     @JsonProperty("kept") private List<PrivacyKept> kept;
 
     @JsonProperty("payment_count") private long paymentCount;
@@ -28,6 +30,19 @@ public final class PrivacyErasure {
     /** Sets {@link #account()}. */
     public PrivacyErasure account(boolean account) {
         this.account = account;
+        return this;
+    }
+
+    /**
+     * The number of guest records that were removed
+     */
+    public long guestRecordCount() {
+        return guestRecordCount;
+    }
+
+    /** Sets {@link #guestRecordCount()}. */
+    public PrivacyErasure guestRecordCount(long guestRecordCount) {
+        this.guestRecordCount = guestRecordCount;
         return this;
     }
 

@@ -12,9 +12,13 @@ public final class PrivacyExport {
 
     @JsonProperty("former_reservation_ids") private List<String> formerReservationIds;
 
+    @JsonProperty("guest_records") private List<ExportedGuest> guestRecords;
+
     @JsonProperty("invited_hotel_ids") private List<String> invitedHotelIds;
 
     @JsonProperty("is_pending_address") private boolean isPendingAddress;
+
+    @JsonProperty("other_reservations") private List<ExportedRooms> otherReservations;
 
     @JsonProperty("payments") private List<ExportedPayment> payments;
 
@@ -49,6 +53,19 @@ public final class PrivacyExport {
     }
 
     /**
+     * The person's records at properties
+     */
+    public List<ExportedGuest> guestRecords() {
+        return guestRecords;
+    }
+
+    /** Sets {@link #guestRecords()}. */
+    public PrivacyExport guestRecords(List<ExportedGuest> guestRecords) {
+        this.guestRecords = guestRecords;
+        return this;
+    }
+
+    /**
      * The properties to whose staff the address is invited
      */
     public List<String> invitedHotelIds() {
@@ -75,6 +92,19 @@ public final class PrivacyExport {
     }
 
     /**
+     * The guest's rooms in the reservations of other people
+     */
+    public List<ExportedRooms> otherReservations() {
+        return otherReservations;
+    }
+
+    /** Sets {@link #otherReservations()}. */
+    public PrivacyExport otherReservations(List<ExportedRooms> otherReservations) {
+        this.otherReservations = otherReservations;
+        return this;
+    }
+
+    /**
      * The payments of the reservations, and all others that were made under this address
      */
     public List<ExportedPayment> payments() {
@@ -88,7 +118,7 @@ public final class PrivacyExport {
     }
 
     /**
-     * The reservations with this address, and those that the account has made, the oldest first
+     * The reservations with this address, and those that the account or the guest has made, the oldest first
      */
     public List<ExportedReservation> reservations() {
         return reservations;

@@ -10,6 +10,10 @@ import java.time.LocalDate;
 public final class PrivacyKept {
     @JsonProperty("description") private String description;
 
+    @JsonProperty("guest_id") private String guestId;
+
+    @JsonProperty("kind") private PrivacyKeptKind kind;
+
     @JsonProperty("reservation_id") private String reservationId;
 
     @JsonProperty("until") private LocalDate until;
@@ -28,7 +32,33 @@ public final class PrivacyKept {
     }
 
     /**
-     * The reservation, for documents with a buyer's address
+     * The guest record that stays
+     */
+    public String guestId() {
+        return guestId;
+    }
+
+    /** Sets {@link #guestId()}. */
+    public PrivacyKept guestId(String guestId) {
+        this.guestId = guestId;
+        return this;
+    }
+
+    /**
+     * The kind of data that an erasure leaves.
+     */
+    public PrivacyKeptKind kind() {
+        return kind;
+    }
+
+    /** Sets {@link #kind()}. */
+    public PrivacyKept kind(PrivacyKeptKind kind) {
+        this.kind = kind;
+        return this;
+    }
+
+    /**
+     * The reservation that it belongs to
      */
     public String reservationId() {
         return reservationId;

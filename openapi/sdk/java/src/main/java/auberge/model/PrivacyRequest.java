@@ -4,10 +4,12 @@ package auberge.model;
 import com.fasterxml.jackson.annotation.JsonProperty;
 
 /**
- * The person whose data is meant.
+ * The person whose data is meant: either {@code email} or {@code guest_id}.
  */
 public final class PrivacyRequest {
     @JsonProperty("email") private String email;
+
+    @JsonProperty("guest_id") private String guestId;
 
     /**
      * The email address, regardless of case
@@ -19,6 +21,20 @@ public final class PrivacyRequest {
     /** Sets {@link #email()}. */
     public PrivacyRequest email(String email) {
         this.email = email;
+        return this;
+    }
+
+    /**
+     * The guest's record at one property. It reaches the reservations that the guest has made there, and the guest's
+     * rooms in those of others, but no account
+     */
+    public String guestId() {
+        return guestId;
+    }
+
+    /** Sets {@link #guestId()}. */
+    public PrivacyRequest guestId(String guestId) {
+        this.guestId = guestId;
         return this;
     }
 }

@@ -89,7 +89,7 @@ public final class RecordCharge {
     }
 
     /**
-     * The {@code reference} with which it was posted. After an import, no caller can post it again.
+     * The {@code reference} with which it was posted.
      */
     public String reference() {
         return reference;

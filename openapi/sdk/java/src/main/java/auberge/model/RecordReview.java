@@ -5,7 +5,7 @@ import com.fasterxml.jackson.annotation.JsonProperty;
 import java.time.Instant;
 
 /**
- * A review in an export. After an import it waits for an operator's decision.
+ * A review in an export.
  */
 public final class RecordReview {
     @JsonProperty("author") private String author;

@@ -33,6 +33,8 @@ public final class RecordStay {
 
     @JsonProperty("room_type_name") private String roomTypeName;
 
+    @JsonProperty("status") private StayStatus status;
+
     @JsonProperty("total") private Money total;
 
     /**
@@ -62,7 +64,7 @@ public final class RecordStay {
     }
 
     /**
-     * The date of departure; that of the arrival for a day use.
+     * The date of departure: as booked, unless the guests have left early. That of the arrival for a day use.
      */
     public LocalDate checkOut() {
         return checkOut;
@@ -192,7 +194,21 @@ public final class RecordStay {
     }
 
     /**
-     * The price of all nights, with all taxes other than those that are paid at the hotel.
+     * Its own status.
+     */
+    public StayStatus status() {
+        return status;
+    }
+
+    /** Sets {@link #status()}. */
+    public RecordStay status(StayStatus status) {
+        this.status = status;
+        return this;
+    }
+
+    /**
+     * The price of all nights, with all taxes other than those that are paid at the hotel. A room that was cancelled
+     * alone has no added taxes.
      */
     public Money total() {
         return total;

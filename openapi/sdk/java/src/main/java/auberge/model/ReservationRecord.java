@@ -16,6 +16,8 @@ public final class ReservationRecord {
 
     @JsonProperty("commission") private Money commission;
 
+    @JsonProperty("company_name") private String companyName;
+
     @JsonProperty("created_at") private Instant createdAt;
 
     @JsonProperty("extras") private List<RecordExtra> extras;
@@ -84,6 +86,19 @@ public final class ReservationRecord {
     }
 
     /**
+     * The name of the company that has booked.
+     */
+    public String companyName() {
+        return companyName;
+    }
+
+    /** Sets {@link #companyName()}. */
+    public ReservationRecord companyName(String companyName) {
+        this.companyName = companyName;
+        return this;
+    }
+
+    /**
      * When it was made.
      */
     public Instant createdAt() {
@@ -123,7 +138,7 @@ public final class ReservationRecord {
     }
 
     /**
-     * {@code rsv_…}. An import keeps it, and with it the booking number.
+     * {@code rsv_…}.
      */
     public String id() {
         return id;
@@ -136,7 +151,7 @@ public final class ReservationRecord {
     }
 
     /**
-     * Its valid invoices, whose charges an import does not let staff invoice again.
+     * Its valid invoices, without those of companies.
      */
     public List<RecordInvoice> invoices() {
         return invoices;
@@ -162,7 +177,7 @@ public final class ReservationRecord {
     }
 
     /**
-     * Payments and refunds. They cannot be refunded after an import, because the bank's records stay behind.
+     * Payments and refunds.
      */
     public List<RecordPayment> payments() {
         return payments;
@@ -175,8 +190,7 @@ public final class ReservationRecord {
     }
 
     /**
-     * The booking number, or the id in the system that it came from. A second import skips the references that it
-     * knows.
+     * The booking number, or the id in the system that it came from.
      */
     public String reference() {
         return reference;
@@ -254,7 +268,7 @@ public final class ReservationRecord {
     }
 
     /**
-     * One for each room. A booking with more rooms is exported in parts.
+     * One for each room. Those that were cancelled alone come last.
      */
     public List<RecordStay> stays() {
         return stays;

@@ -4,35 +4,35 @@ package auberge.model;
 import com.fasterxml.jackson.annotation.JsonProperty;
 
 /**
- * The result of importing reservations of an export.
+ * The result of importing records of an export.
  */
-public final class ReservationRecordsResult {
+public final class OriginalRecordsResult {
     @JsonProperty("created") private int created;
 
     @JsonProperty("unchanged") private int unchanged;
 
     /**
-     * The number of reservations that are new, or have a higher revision.
+     * The number of records that are new.
      */
     public int created() {
         return created;
     }
 
     /** Sets {@link #created()}. */
-    public ReservationRecordsResult created(int created) {
+    public OriginalRecordsResult created(int created) {
         this.created = created;
         return this;
     }
 
     /**
-     * The number of reservations that are known.
+     * The number of records that were here already.
      */
     public int unchanged() {
         return unchanged;
     }
 
     /** Sets {@link #unchanged()}. */
-    public ReservationRecordsResult unchanged(int unchanged) {
+    public OriginalRecordsResult unchanged(int unchanged) {
         this.unchanged = unchanged;
         return this;
     }

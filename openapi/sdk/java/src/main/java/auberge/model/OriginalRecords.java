@@ -5,20 +5,20 @@ import com.fasterxml.jackson.annotation.JsonProperty;
 import java.util.List;
 
 /**
- * Reservations of an export.
+ * Records of an export.
  */
-public final class ReservationRecords {
-    @JsonProperty("items") private List<ReservationRecord> items;
+public final class OriginalRecords {
+    @JsonProperty("items") private List<OriginalRecord> items;
 
     /**
-     * They are recorded all or none.
+     * In the order of the export. They are imported all or none.
      */
-    public List<ReservationRecord> items() {
+    public List<OriginalRecord> items() {
         return items;
     }
 
     /** Sets {@link #items()}. */
-    public ReservationRecords items(List<ReservationRecord> items) {
+    public OriginalRecords items(List<OriginalRecord> items) {
         this.items = items;
         return this;
     }
