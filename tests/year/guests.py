@@ -53,7 +53,7 @@ class GuestRegister(Comparison):
 
     def observed(self, site: Installation, ledger: Ledger) -> Facts:
         first, facts = ledger.today - REGISTER_DAYS * DAY, Facts()
-        for entry in site.desk.guests.list_register(site.id, from_=first, to=ledger.today, limit=100):
+        for entry in site.desk.properties.list_register(site.id, from_=first, to=ledger.today, limit=100):
             names = [f"{person.given_name} {person.family_name}" for person in entry.people]
             facts[site.reference(entry.reservation_id), "entry"] = (entry.check_in, entry.check_out, names)
         return facts

@@ -47,7 +47,7 @@ def send(site: Installation, entry: Entry) -> None:
             names = {"given_name": given, "family_name": family}
             person = names | {"born_on": "1980-05-17", "nationality": "PT", "home": ADDRESS}
             form = models.RegistrationForm.model_validate({"people": [person]})
-            site.desk.guests.set_registration(id_, desk.get(id_).stays[0].id, form)
+            desk.set_registration(id_, desk.get(id_).stays[0].id, form)
         case steps.Post() as check:
             _post(site, id_, check, after, desk.get(id_).stays[0] if check.by_door else None)
         case steps.MoveToCompany(check) if booking.company:
