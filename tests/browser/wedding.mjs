@@ -151,7 +151,7 @@ async function couplePays(page, amount) {
 async function leaveEarly(page) {
   await openBooking(page, "Eve Early");
   await follow(page, "Early departure");
-  await page.getByLabel("No fee: nothing to pay or refund").check();
+  await page.getByLabel("No fee: €0.00 billed to the company").check();
   await press(page, "Check out early");
   await notice(page, "Eve Early is checked out early.");
   await couplePays(page, "€200.00");

@@ -69,7 +69,7 @@ async fn today_and_the_search_leave_nobody_out_after_a_thousand_arrivals() {
         first.split_once("\" rel=\"next\"").unwrap().0.rsplit_once('"').unwrap().1.replace("&amp;", "&");
     let last = &next[next.find("gue_").unwrap()..][..30];
     let second = page(&format!("/find{next}")).await;
-    assert!(second.contains("Former Guest") && !second.contains(last));
+    assert!(second.contains("Former Guest") && !second.contains(&format!("guests/{last}")), "{second}");
     let search = format!("/v1/properties/{}/guests?limit=1&q=%40guest.example", inn.id);
     let first = inn.staff.get(&search).await.expect(200).json();
     let second =

@@ -44,7 +44,7 @@ async fn three_adults_find_a_double_and_a_single_and_change_and_cancel_one_of_th
     }
     let changed = partner.reservation(&held).await;
     assert_eq!(changed["total"]["amount"], 38_000, "{changed}");
-    assert_eq!(column(&changed["stays"], "status"), json!(["confirmed", "confirmed"]));
+    assert_eq!(column(&changed["stays"], "status"), json!(["expected", "expected"]));
 
     let cancel = path(&held, "stays/1/cancel");
     let preview = partner.post(&format!("{cancel}?dry_run=true"), &json!({})).await.expect(200).json();

@@ -34,7 +34,9 @@ fn an_incidental_is_no_fee_and_outlasts_a_cancellation() {
 fn only_lines_of_staff_are_reversed_and_only_once() {
     let (bench, clerk) = (open(), staff(hotel().id));
     let reservation = confirmed(&bench, &user("ann"), nights("2026-12-24", 2)).id;
-    let discount = |amount| bench.call(&clerk, PostLine::new(reservation, NewLine::Discount { amount }));
+    let discount = |amount| {
+        bench.call(&clerk, PostLine::new(reservation, NewLine::Discount { amount, lines: Vec::new() }))
+    };
     assert!(discount(21_001).is_err());
     let line = discount(1_000).unwrap().number;
     for _ in 0..2 {
@@ -52,7 +54,7 @@ fn a_discount_shrinks_with_the_stay() {
     let (bench, clerk) = (open(), staff(hotel().id));
     let reservation = confirmed(&bench, &user("ann"), nights("2026-12-14", 3)).id;
     let booked = bench
-        .call(&clerk, PostLine::new(reservation, NewLine::Discount { amount: 9_000 }))
+        .call(&clerk, PostLine::new(reservation, NewLine::Discount { amount: 9_000, lines: Vec::new() }))
         .unwrap()
         .reservation;
     crate::change_stay::change(&bench, &clerk, &booked, nights("2026-12-14", 2), 1).unwrap();

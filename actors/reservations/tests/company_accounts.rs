@@ -88,6 +88,31 @@ fn one_invoice_has_the_charges_until_a_date_that_are_on_no_other() {
 }
 
 #[test]
+fn an_invoice_needs_the_address_of_the_company() {
+    let (bench, company) = with_company();
+    book(&bench, &company, DAY, 1);
+    update(&bench, &company, CompanyDetails { address: String::new(), ..details() }).unwrap();
+    assert_eq!(invoice(&bench, &company, END), Err(CompanyRefusal::NoAddress.into()));
+    update(&bench, &company, details()).unwrap();
+    invoice(&bench, &company, END).unwrap();
+}
+
+#[test]
+fn the_rounding_of_an_invoice_does_not_grow_with_its_stays() {
+    let (bench, company) = with_company();
+    change_hotel(&bench, |hotel| hotel.room_types[0].rate_plans[0].amount = 9_000).unwrap();
+    let request = booking(&bench, Some(company.id), DAY, 1);
+    for number in 0..40 {
+        let guest = Guest { name: format!("Guest {number}"), email: String::new(), phone: None };
+        bench.call(&clerk(), BookForGuest { guest, ..request.clone() }).unwrap();
+    }
+    let content = invoice(&bench, &company, END).unwrap().invoice.content;
+    assert_eq!((content.net(), content.vat_total(), content.rounding()), (336_449, 23_551, 0));
+    assert!(content.lines.iter().all(|line| (8_411..=8_412).contains(&line.net)));
+    check(&bench);
+}
+
+#[test]
 fn a_full_invoice_says_that_more_are_left() {
     let (bench, company) = with_company();
     let requests = [DAY, "2026-12-25", "2026-12-26"].map(|day| booking(&bench, Some(company.id), day, 1));

@@ -1,7 +1,8 @@
 //! Compulsory charges: they are in every total, belong to their rooms, and keep their agreed prices.
 
 use contracts::reservations::{
-    CheckIn, ExtraChoice, FolioItem, GetOffers, NoShow, Quote, Refusal, Reservation,
+    CheckIn, ExtraChoice, FolioItem, GetOffers, NoShow, PaidBy, Payer, Quote, Refusal, Reservation, Routing,
+    SetCompany, SetRouting,
 };
 use domain::input::{HotelInput, ImportLine};
 use domain::{Extra, ExtraId, ExtraTax, ExtraUnit, Hotel, Percent};
@@ -10,7 +11,9 @@ use serde_json::json;
 
 use crate::change_stay::{change_to, check};
 use crate::common::*;
+use crate::companies::{self, with_company};
 use crate::price_rules::{book, line, quotes};
+use crate::rooms::clerk;
 use crate::several_rooms::{cancel_room, for_change, one_room};
 
 const DAY: &str = "2026-12-24";
@@ -116,6 +119,27 @@ fn a_room_that_does_not_come_owes_no_charge_and_nights_that_are_over_stay() {
     bench.set_now(at("2026-12-25T10:00:00Z"));
     let alone = change(&bench, &booked, one_room(1, nights(DAY, 4), 1), "Double");
     assert_eq!(charged(&alone), [5_500, 0, 0]);
+}
+
+#[test]
+fn whoever_pays_the_room_pays_its_charges() {
+    let (bench, company) = with_company();
+    change_hotel(&bench, |hotel| hotel.extras = vec![charge("Cleaning", 5_000, ExtraUnit::Stay)]).unwrap();
+    let offers = quotes(&bench, &clerk(), GetOffers { company: Some(company.id), ..request(1, 2, 1) });
+    let offer = offers.unwrap().remove(0);
+    assert_eq!((offer.extras_total(), offer.company_total()), (5_000, offer.total));
+    let booked = companies::book(&bench, &company, DAY, 1);
+    assert_eq!((booked.company_total(), booked.totals().due), (15_700, 0));
+    let reservation = booked.id;
+    let due_with = |company| {
+        let set = SetCompany { reservation, company, pays: None, expect: None };
+        bench.call(&clerk(), set).unwrap().totals().due
+    };
+    assert_eq!([None, Some(company.id)].map(due_with), [15_700, 0]);
+    let routing = Routing { rooms: PaidBy::Guests, others: PaidBy::Booker };
+    let moved = bench.call(&clerk(), SetRouting { reservation, routing, moves_lines: true, expect: None });
+    assert_eq!(moved.unwrap().totals_of(Payer::Guest(1)).due, 15_700);
+    check(&bench);
 }
 
 #[test]

@@ -1,14 +1,14 @@
 //! Erasure of a guest's data.
 
-use contracts::payments::{Command, Payments};
+use contracts::payments::{Command, HotelMethod, Payments, RefundSums};
 use contracts::privacy::{AddressHash, ERASED_NAME, Retention};
 use contracts::reservations::{
     AddNote, BookForGuest, CheckOut, DeskAction, EraseGuest, EraseGuestRecord, ErasureCause, ErasureObstacle,
     FindGuestRecords, FindGuestReservations, GetGuest, GuestReservation, ListPastRetention, MergeGuests,
-    Modify, NewLine, PostLine, RecordPart, Refusal, ReviewStay, Undo,
+    Modify, NewLine, Payer, PaymentSucceeded, PostLine, RecordPart, Refusal, ReverseLine, ReviewStay, Undo,
 };
 use contracts::search::ReviewText;
-use domain::{GuestId, Percent};
+use domain::{GuestId, Money, PaymentId, Percent};
 use protocol::{Personal, Principal};
 
 use crate::common::*;
@@ -93,6 +93,33 @@ fn the_guest_of_a_room_is_erased_alone_also_by_a_merged_id() {
     assert!(!exists(&bench, bob) && exists(&bench, booked.guest_id.unwrap()));
     let is_of_room = |sent: &Command| matches!(sent, Command::ErasePayer(erase) if erase.stay == Some(1));
     assert!(bench.sent::<Payments>().iter().any(is_of_room));
+}
+
+#[test]
+fn the_guest_of_a_room_is_not_erased_while_the_hotel_owes_them_money() {
+    let bench = open();
+    let booking = BookForGuest {
+        quote: quote(&bench, night(1), 2),
+        guest_names: vec![Some("Bob".into()), Some("Carl".into())],
+        ..request(&bench, 1, ["Ann", "ann@example.org", ""])
+    };
+    let booked = bench.call(&clerk(), booking).unwrap();
+    let (reservation, payer) = (booked.id, Some(Payer::Guest(1)));
+    let roses = NewLine::Charge { description: "Roses".into(), amount: 900, tax: Percent::default() };
+    let post = PostLine { stay: Some(1), payer, ..PostLine::new(reservation, roses) };
+    let line = bench.call(&clerk(), post).unwrap().number;
+    let (payment, amount, method) = (PaymentId(1), Money::new(900, booked.currency), Some(HotelMethod::Cash));
+    let paid = PaymentSucceeded { reservation, payment, amount, method, by: None, invoice: None, payer };
+    bench.call(&payments(), paid).unwrap();
+    bench.call(&clerk(), ReverseLine { reservation, line, expect: None }).unwrap();
+    bench.set_now(at("2026-12-10T12:00:00Z"));
+    let obstacle =
+        |room: usize| reservations_of(&bench, None, booked.stays[room].guest_id).remove(0).obstacle;
+    assert_eq!([0, 1].map(obstacle), [Some(ErasureObstacle::RefundOwed), None]);
+    report_refunds(&bench, &booked, 1, RefundSums { failed: 900, at_hotel: 900, ..RefundSums::default() });
+    assert_eq!(obstacle(0), Some(ErasureObstacle::RefundOwed));
+    report_refunds(&bench, &booked, 1, refunded(900));
+    assert_eq!(obstacle(0), None);
 }
 
 #[test]

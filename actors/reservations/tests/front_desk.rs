@@ -182,6 +182,16 @@ fn undoing_is_for_staff_of_the_hotel_for_the_last_action_and_for_the_expected_ve
 }
 
 #[test]
+fn a_check_out_without_a_check_in_is_undone() {
+    let bench = open();
+    let booked = confirmed(&bench, &user("ann"), nights(DAYS[0], 1));
+    bench.set_now(at("2026-11-26T12:00:00Z"));
+    desk(&bench, CheckOut::all(booked.id)).unwrap();
+    assert_eq!(undo(&bench, booked.id, DeskAction::CheckOut).unwrap().status(), Status::CheckedIn);
+    assert_eq!(bench.violations(), [] as [String; 0]);
+}
+
+#[test]
 fn an_undone_departure_takes_its_nights_again_only_if_they_are_free() {
     let (bench, guest) = in_house();
     bench.set_now(at("2026-11-25T08:00:00Z"));

@@ -234,12 +234,15 @@ async fn staff_lists_the_records_by_rest_and_the_bookings_are_a_file() {
     assert_eq!(merge(id.clone()).await.status, 422);
     assert_eq!(merge(twin.json["id"].clone()).await.json["city"], "London");
     assert_eq!(api.get(&clerk, &twin.location.unwrap()).await.json["id"], id);
-    assert_eq!(api.get(&clerk, &format!("{guest}/reservations")).await.json["items"][0]["guest_id"], id);
+    let stays = async || {
+        api.get(&clerk, &format!("{guest}/reservations")).await.json["items"].as_array().unwrap().len()
+    };
+    assert_eq!(stays().await, 1);
 
     let offer = crate::front_desk_api::offers(&api, 5, 1).await[0]["offer"].clone();
     let new = json!({"offer": offer, "guest": {"name": "=Ada"}, "guest_id": id, "payment": "at_hotel"});
     let list = format!("{base}/reservations");
-    assert_eq!(api.post(&clerk, &list, new).await.json["guest_id"], id);
+    assert_eq!((api.post(&clerk, &list, new).await.status, stays().await), (201, 2));
     let file =
         api.send(&clerk, "GET", &format!("{list}?source=front_desk"), None, &[("Accept", "text/csv")]).await;
     let rows: Vec<_> = file.text.lines().collect();

@@ -321,7 +321,7 @@ fn offers_fit_the_guests_are_available_and_are_not_restricted() {
 }
 
 #[test]
-fn a_hold_writes_three_small_rows() {
+fn a_hold_writes_four_small_rows() {
     let bench = open();
     let own = |bench: &ReservationBench| {
         bench.rows().into_iter().filter(|(key, _)| key[0] >= 32).collect::<Vec<_>>()
@@ -343,9 +343,9 @@ fn a_hold_writes_three_small_rows() {
     };
     bench.call(&partner, request).unwrap();
     let written: Vec<_> = own(&bench).into_iter().filter(|row| !before.contains(row)).collect();
-    assert_eq!(written.iter().map(|(key, _)| key[0]).collect::<Vec<_>>(), [34, 35, 36]);
+    assert_eq!(written.iter().map(|(key, _)| key[0]).collect::<Vec<_>>(), [34, 35, 36, 170]);
     let bytes: usize = written.iter().map(|(key, value)| key.len() + value.len()).sum();
-    assert!(bytes < 500, "{bytes}");
+    assert!(bytes < 550, "{bytes}");
 }
 
 #[test]

@@ -174,7 +174,7 @@ fn a_card_is_not_charged_for_what_the_desk_has_settled_in_the_lost_period() {
     let settlements: [fn(&ReservationBench, &Reservation); 2] = [
         |bench, of| drop(receive(bench, of, 9, HotelMethod::Cash, 14_700)),
         |bench, of| {
-            let line = NewLine::Discount { amount: 5_000 };
+            let line = NewLine::Discount { amount: 5_000, lines: Vec::new() };
             bench.call(&staff(hotel().id), PostLine::new(of.id, line)).unwrap();
         },
     ];

@@ -248,8 +248,9 @@ fn no_personal_text_of_any_command_outlasts_an_erasure_and_the_period_of_documen
     let content = ReviewText { rating: 9, title: "Calm".into(), text: "Very".into(), author: "Ann".into() };
     marking.send(&user("ann"), ReviewStay { reservation, content, expect: None });
     let Marking { bench, sent } = marking;
-    // The review is for `search`.
+    // The review is for `search`, and the subject of a payment for `payments`. Each erases its own copy.
     bench.sent::<Search>();
+    bench.sent::<contracts::payments::Payments>();
 
     let mut unknown = commands_with_text();
     assert!(unknown.len() > sent.len());

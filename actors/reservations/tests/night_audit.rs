@@ -53,7 +53,7 @@ fn money_that_is_owed_to_a_guest_is_listed_until_it_is_refunded() {
 fn a_discount_on_a_paid_stay_and_a_failed_refund_of_a_late_payment_are_owed() {
     let bench = open();
     let [discounted, paid_twice] = [0, 1].map(|_| confirmed(&bench, &user("ann"), nights(DAY, 1)));
-    let line = NewLine::Discount { amount: 1_000 };
+    let line = NewLine::Discount { amount: 1_000, lines: Vec::new() };
     bench.call(&clerk(), PostLine::new(discounted.id, line)).unwrap();
     pay(&bench, &paid_twice, 7);
     assert_eq!(tasks(&bench, &paid_twice), []);

@@ -207,6 +207,30 @@ fn only_charges_without_an_invoice_move_and_only_to_known_payers() {
 }
 
 #[test]
+fn a_discount_names_nights_of_one_payer() {
+    let (bench, booked) = party();
+    let moved = bench.call(&clerk(), move_to(&booked, &nights_of(&booked, 2), SECOND)).unwrap();
+    let (night, of_booker, reversed) =
+        (nights_of(&moved, 2)[0], nights_of(&moved, 1)[0], nights_of(&booked, 2)[0]);
+    let drinks = bench.call(&clerk(), minibar(&booked, 2, 900)).unwrap().number;
+    let discount = |amount, lines: &[u32]| {
+        bench.call(&clerk(), PostLine::new(booked.id, NewLine::Discount { amount, lines: lines.to_vec() }))
+    };
+    for (lines, number) in
+        [(vec![of_booker, night], night), (vec![reversed], reversed), (vec![drinks], drinks), (vec![0], 0)]
+    {
+        assert_eq!(discount(500, &lines), Err(Refusal::Invalid(InvalidField::DiscountLine { number })));
+    }
+    let too_much = discount(10_501, &[night, night]);
+    assert!(matches!(too_much, Err(Refusal::Invalid(InvalidField::Amount { max: 10_500, .. }))));
+    let folio = discount(10_500, &[night]).unwrap().reservation.folio;
+    let (line, named) = (folio.lines.last().unwrap(), folio.line(night).unwrap());
+    assert_eq!((line.payer, line.stay), (SECOND, Some(2)));
+    assert!(line.taxes.iter().map(|tax| -tax.amount).eq(named.taxes.iter().map(|tax| tax.amount)));
+    assert_eq!(balances(&bench, &booked), [-20_100, 0, 10_500]);
+}
+
+#[test]
 fn a_till_repeats_and_reverses_its_line_after_a_move() {
     let (bench, booked) = party();
     bench.call(&clerk(), CheckIn::all(booked.id)).unwrap();

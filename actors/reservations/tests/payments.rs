@@ -177,6 +177,17 @@ fn refund_changed(
 }
 
 #[test]
+fn the_sums_of_refunds_stay_within_their_payment() {
+    let bench = open();
+    let paid = confirmed(&bench, &user("ann"), nights("2026-12-24", 2));
+    for (sum, expected) in [(i64::MIN, 0), (i64::MAX, paid.paid())] {
+        report_refunds(&bench, &paid, paid.id.0, RefundSums { pending: i64::MIN, ..refunded(sum) });
+        assert_eq!(read(&bench, &payments(), paid.id).unwrap().refunded(), expected);
+        assert_eq!(bench.violations(), [] as [String; 0]);
+    }
+}
+
+#[test]
 fn a_late_payment_is_refunded_in_full() {
     let bench = open();
     let ann = user("ann");

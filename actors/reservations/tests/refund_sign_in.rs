@@ -13,7 +13,7 @@ fn whatever_gives_money_back_needs_a_recent_sign_in() {
     let booked = confirmed(&bench, &ann, nights("2026-11-24", 3));
     let reservation = booked.id;
     let cancel = |penalty| Cancel { reservation, expect: None, penalty };
-    let discount = PostLine::new(reservation, NewLine::Discount { amount: 1000 });
+    let discount = PostLine::new(reservation, NewLine::Discount { amount: 1000, lines: Vec::new() });
     assert!(bench.needs_recent_sign_in(&clerk, cancel(None)));
     assert!(bench.needs_recent_sign_in(&clerk, discount.clone()));
 

@@ -49,6 +49,8 @@ fn adding_a_room_and_giving_one_up_does_not_lower_the_price_of_the_first() {
     assert_eq!(prices(&two), [(1, 0, vec![10_000; 2]), (2, 0, vec![6_000; 2])]);
     let one = change(&bench, &desk, &paid, nights(DAY, 2), 1).unwrap().reservation;
     assert_eq!((prices(&one), one.total()), (prices(&paid), paid.total()));
+    let again = change(&bench, &desk, &paid, nights(DAY, 2), 2).unwrap().reservation;
+    assert_eq!(again.stays[1].number, 3, "the folio has lines of the room that was given up");
     check(&bench);
 }
 

@@ -56,6 +56,7 @@ async fn an_option_is_offered_extended_accepted_and_paid_by_transfer() {
     let page = open(&mut guest, &link).await;
     assert!(page.has("Accept the offer") && page.has("Decline the offer"), "{}", page.body);
     let page = open(&mut guest, &format!("/bookings/{id}/confirm")).await;
+    assert!(page.has(IBAN) && !page.has("will tell you how to pay"), "{}", page.body);
     let page = submit(&mut guest, &page.body, "/confirm", &[]).await;
     assert!(page.has("is confirmed") && page.has(IBAN) && page.has("To pay by"), "{}", page.body);
 

@@ -28,7 +28,7 @@ impl Posting {
             }
         }
         self.reverse(folio, |number, line| line.item.is_extra() && !kept.contains(&number));
-        post_in_place(folio, since, new);
+        post_in_place(folio, since, &reservation.extras, new);
     }
 
     /// Posts the charges of an extra that is no part of the reservation's total.

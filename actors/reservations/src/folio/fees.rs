@@ -27,7 +27,8 @@ impl Posting {
         let lines = shares::in_proportion(&fee, &self.fee_shares(reservation, since), reservation.currency);
         for line in lines.into_iter().filter(|line| line.amount != 0) {
             let night = given_up.lines.iter().rfind(|night| night.stay == line.stay);
-            let payer = night.map_or_else(|| reservation.folio.routing.payer_of(&line), |night| night.payer);
+            let payer =
+                night.map_or_else(|| reservation.folio.routing.payer_of(&line, &[]), |night| night.payer);
             reservation.folio.lines.push(FolioLine { payer, ..line });
         }
     }
@@ -74,6 +75,15 @@ impl Posting {
         self.discount_line(folio, amount, payer, |item| {
             matches!(item, FolioItem::RoomNight { .. } | FolioItem::Extra { .. } | FolioItem::Fee(_))
         });
+    }
+
+    /// Grants a discount on the `named` lines, with its share of their taxes. It is for their stay, if they have only one.
+    pub fn discount_on(self, folio: &mut Folio, amount: i64, payer: Payer, named: &Folio) {
+        let whole = named.sum(|_| true);
+        let taxes = named.taxes(|_| true).iter().map(|tax| tax.share(-amount, whole)).collect();
+        let stay = named.lines.first().and_then(|line| line.stay);
+        let stay = stay.filter(|_| named.lines.iter().all(|line| line.stay == stay));
+        folio.lines.push(FolioLine { stay, payer, ..self.line(FolioItem::Discount, -amount, taxes) });
     }
 
     /// Sets the discounts off against the amount that a cheaper stay has `saved`. Tourist taxes are no part of that amount, but a

@@ -17,7 +17,7 @@ use contracts::reservations::{
     ExternalCharge, FeeKind, Folio, FolioItem, FolioLine, Payer, PaymentKind, Reservation, Settlement, Stay,
     StayChange,
 };
-use domain::{Date, TaxAmount};
+use domain::{BookedExtra, Date, TaxAmount};
 use group::Turn;
 use protocol::Timestamp;
 
@@ -37,12 +37,17 @@ pub(crate) fn is_full(reservation: &Reservation) -> bool {
 /// Appends lines, with the payers of the folio's routing.
 pub(crate) fn post(folio: &mut Folio, lines: impl IntoIterator<Item = FolioLine>) {
     let since = folio.lines.len();
-    post_in_place(folio, since, lines);
+    post_in_place(folio, since, &[], lines);
 }
 
 /// Like [`post`], but a charge for a night gets the payer of the line after the first `since` that it replaces. A night that was
-/// given up earlier does not count: its payer may have left the booking since.
-fn post_in_place(folio: &mut Folio, since: usize, lines: impl IntoIterator<Item = FolioLine>) {
+/// given up earlier does not count: its payer may have left the booking since. `extras` are those that the lines are for.
+fn post_in_place(
+    folio: &mut Folio,
+    since: usize,
+    extras: &[BookedExtra],
+    lines: impl IntoIterator<Item = FolioLine>,
+) {
     let key = |line: &FolioLine| match &line.item {
         FolioItem::Extra { name, .. } | FolioItem::Tax { name, .. } => (line.stay, line.date, name.clone()),
         _ => (line.stay, line.date, String::new()),
@@ -52,7 +57,7 @@ fn post_in_place(folio: &mut Folio, since: usize, lines: impl IntoIterator<Item 
     for mut line in lines {
         if line.item.is_charge() {
             let former = payers.get(&key(&line)).filter(|_| line.item.is_of_stay());
-            line.payer = former.copied().unwrap_or_else(|| folio.routing.payer_of(&line));
+            line.payer = former.copied().unwrap_or_else(|| folio.routing.payer_of(&line, extras));
         }
         folio.lines.push(line);
     }

@@ -9,7 +9,8 @@ impl Posting {
     /// Sets the payers of new charges, and moves the charges that are on no valid invoice to them.
     pub fn reroute(self, reservation: &mut Reservation, routing: Routing) {
         reservation.folio.routing = routing;
-        self.move_lines(reservation, &|_, line| routing.payer_of(line));
+        let extras = reservation.extras.clone();
+        self.move_lines(reservation, &|_, line| routing.payer_of(line, &extras));
     }
 
     /// Gives each [line that can move](Reservation::movable_lines) the payer that `payer_of` returns for its number and content.

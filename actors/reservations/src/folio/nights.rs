@@ -38,7 +38,8 @@ impl Posting {
         let since = folio.lines.len();
         self.reverse(folio, |number, line| is_open(line) && !kept.contains(&number));
         self.round_once(&quote, folio.nights_of(&numbers), &mut new);
-        post_in_place(folio, since, new.iter().flat_map(|line| shares::of_night(line, &stays, currency)));
+        let lines = new.iter().flat_map(|line| shares::of_night(line, &stays, currency));
+        post_in_place(folio, since, &[], lines);
     }
 
     /// Makes each tax of the `kept` and the `new` lines add up to that of the quote. The difference goes to the last new line with this

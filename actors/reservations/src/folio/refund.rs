@@ -6,6 +6,7 @@ use domain::{Money, PaymentId, ReservationId, TaxAmount};
 use group::Turn;
 
 use super::Posting;
+use crate::hotel::limits::AMOUNT_MAX;
 use crate::{Reservations, clock};
 
 /// Orders the refund of each payer's overpayment, and returns their sum. `since` is the length of the folio before the postings that
@@ -141,12 +142,25 @@ pub(crate) fn reject(
     order(turn, reservation.id, id, amount, RefundReason::TooLate);
 }
 
+/// No sum of a payment's refunds is negative or exceeds it, whatever a report says. So the totals of a folio cannot overflow.
+fn bounded(sums: RefundSums, captured: i64) -> RefundSums {
+    let bound = |sum: i64| sum.clamp(0, captured.clamp(0, 1_000 * AMOUNT_MAX));
+    RefundSums {
+        refunded: bound(sums.refunded),
+        pending: bound(sums.pending),
+        failed: bound(sums.failed),
+        at_hotel: bound(sums.at_hotel),
+        corrections: bound(sums.corrections),
+    }
+}
+
 impl Posting {
     /// Records the totals of a payment's refunds. A staff refund beyond the amount owed to the guest is a discount, unless it
     /// corrects the payment.
     pub fn refunds(self, reservation: &mut Reservation, id: PaymentId, sums: RefundSums) {
         let Some(index) = reservation.payments.iter().position(|payment| payment.id == id) else { return };
         let before = reservation.payments[index];
+        let sums = bounded(sums, before.captured);
         if !before.is_accepted {
             reservation.payments[index].refunds = sums;
             return;

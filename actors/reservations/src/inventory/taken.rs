@@ -25,7 +25,7 @@ pub(crate) fn of_nights<'a>(nights: impl Iterator<Item = &'a Night>) -> Taken {
 /// The rooms of a reservation after a change to `quote`.
 pub(crate) fn after_change(reservation: &Reservation, quote: &Quote) -> Taken {
     of_nights(
-        quote.stays(&reservation.stays, &reservation.cancelled_stays).iter().flat_map(Stay::kept_nights),
+        quote.stays(&reservation.stays, reservation.last_stay_number()).iter().flat_map(Stay::kept_nights),
     )
 }
 

@@ -5,7 +5,8 @@ use contracts::reservations::{
     INVOICED_BOOKINGS_MAX, Invoice, InvoiceCompany, InvoiceContent, InvoiceLine, InvoiceStatus,
     InvoiceSubject, InvoicedBooking, InvoicedGuests, Recipient, Refusal, Reservation,
 };
-use domain::{CompanyId, DocumentNumber, InvoiceId, ReservationId};
+use domain::text::is_blank;
+use domain::{CompanyId, DocumentNumber, InvoiceId, Percent, ReservationId};
 use group::Turn;
 
 use super::issue::seller;
@@ -32,6 +33,8 @@ struct Charges {
     folio_lines: Vec<Vec<u32>>,
     guests: Vec<InvoicedGuests>,
     lines: Vec<InvoiceLine>,
+    /// The charges at each rate of VAT, with that VAT.
+    gross: Vec<(Option<Percent>, i64)>,
     total: i64,
     has_more: bool,
 }
@@ -42,14 +45,19 @@ pub(crate) fn invoice_company(
 ) -> Result<InvoiceStatus, Refusal> {
     let (hotel, ledger) = payments::open(turn, request.hotel, request.company)?;
     let details = companies::find(turn, hotel.id, request.company)?.details;
-    let Charges { bookings, folio_lines, guests, lines, total, has_more } = charges(turn, ledger, request);
+    let Charges { bookings, folio_lines, guests, mut lines, gross, total, has_more } =
+        charges(turn, ledger, request);
     let (first, last) =
         (lines.iter().map(|line| line.dates.0).min(), lines.iter().map(|line| line.dates.1).max());
     let stay = first.zip(last).ok_or(Refusal::NothingToInvoice)?;
     if total < 0 {
         return Err(CompanyRefusal::OnlyReversals.into());
     }
+    if is_blank(&details.address) || is_blank(&details.city) {
+        return Err(CompanyRefusal::NoAddress.into());
+    }
     let seller = seller(&hotel)?;
+    lines::fit_nets(&mut lines, &gross, hotel.currency);
     // No writes above this line, no refusals below it.
     let credits = ledger.open_items(turn, -1);
     let paid = credits.iter().map(|credit| -credit.open()).sum::<i64>().min(total);
@@ -227,6 +235,7 @@ fn charges(turn: &Turn<'_, Reservations>, ledger: Ledger, request: &InvoiceCompa
             break;
         }
         all.total += charges.iter().map(|charge| charge.amount).sum::<i64>();
+        lines::add_gross(&mut all.gross, &charges);
         all.guests.push(guests(&reservation, &charges));
         all.bookings.push(InvoicedBooking { reservation: reservation.id, lines: lines.len() as u32 });
         all.lines.extend(lines);

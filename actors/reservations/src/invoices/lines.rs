@@ -1,7 +1,7 @@
 //! The lines of an invoice. EN 16931 gives each line one rate of VAT, while a charge can have several taxes.
 
 use contracts::reservations::{FolioItem, FolioLine, InvoiceLine, VatAmount};
-use domain::pricing::round;
+use domain::pricing::{allocate, round};
 use domain::{Currency, Percent, PricePart, TaxAmount, TaxBase};
 
 /// Words in the name of a value-added tax, in lower case.
@@ -47,6 +47,36 @@ pub(super) fn of_charges(charges: &[&FolioLine], currency: Currency) -> Vec<Invo
     }
     lines.iter_mut().for_each(|line| line.net = round(line.net.into(), 1, currency));
     lines
+}
+
+/// Adds charges with their VAT to the sum of each rate.
+pub(super) fn add_gross(sums: &mut Vec<(Option<Percent>, i64)>, charges: &[&FolioLine]) {
+    for charge in charges {
+        let nets = parts(charge).into_iter().map(|part| (part.rate, part.net));
+        let taxes = charge.taxes.iter().filter(|tax| is_vat(tax, &charge.taxes));
+        for (rate, amount) in nets.chain(taxes.map(|tax| (tax.rate, tax.amount))) {
+            match sums.iter_mut().find(|sum| sum.0 == rate) {
+                Some(sum) => sum.1 += amount,
+                None => sums.push((rate, amount)),
+            }
+        }
+    }
+}
+
+/// Makes the lines of each rate add up to the net amount of its `gross` sum. Each reservation has rounded its own VAT, and over many
+/// of them the differences would add up.
+pub(super) fn fit_nets(lines: &mut [InvoiceLine], gross: &[(Option<Percent>, i64)], currency: Currency) {
+    for &(rate, amount) in gross {
+        let with_vat = Percent::WHOLE + rate.map_or(0, Percent::millionths);
+        let net = round(i128::from(amount) * Percent::WHOLE, with_vat, currency);
+        let own: Vec<&mut InvoiceLine> = lines.iter_mut().filter(|line| line.rate == rate).collect();
+        let difference = net - own.iter().map(|line| line.net).sum::<i64>();
+        let weights: Vec<i64> = own.iter().map(|line| line.net.abs()).collect();
+        let shares = allocate(difference, &weights, currency.rounding_increment());
+        for (line, share) in own.into_iter().zip(shares) {
+            line.net += share;
+        }
+    }
 }
 
 /// The VAT of each rate, rounded once.

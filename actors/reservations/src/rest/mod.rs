@@ -101,6 +101,9 @@ enum Tag {
     Reservations,
     /// Properties, rates and inventory, for staff
     Properties,
+    /// Arrivals, departures, bookings and bills, for staff
+    #[oai(rename = "Front desk")]
+    FrontDesk,
     /// Numbered rooms, the tape chart and housekeeping, for staff
     Rooms,
     /// Rooms that are set aside for groups, for staff

@@ -247,6 +247,7 @@ fn is_folio_line(number: u32, line: &FolioLine) -> bool {
     is_item
         && is_date(line.date)
         && is_time(line.posted_at)
+        && line.stay.is_none_or(|stay| u32::from(stay) <= COUNT_MAX)
         && line.reverses.into_iter().chain(line.moved_from).all(|earlier| (1..number).contains(&earlier))
         && line.taxes.len() <= PARTS_MAX
         && line.taxes.iter().all(is_tax)

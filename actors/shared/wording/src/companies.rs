@@ -17,6 +17,7 @@ impl Coded for CompanyRefusal {
             Self::UnknownRatePlan => Code::new("refused-no-such-rate-plan"),
             Self::MixedOffers => Code::new("refused-offers-of-several-companies"),
             Self::OnlyReversals => Code::new("refused-only-reversals"),
+            Self::NoAddress => Code::new("refused-company-without-address"),
             Self::NoSuchEntry => Code::new("refused-no-such-account-entry"),
             Self::NotAPayment => Code::new("refused-entry-is-no-payment"),
             Self::PaymentReference { chars_max: max } => code!(locale, "invalid-line", max),

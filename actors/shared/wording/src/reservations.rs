@@ -203,6 +203,7 @@ impl Coded for InvalidField {
             Self::FreeExtra => Code::new("invalid-free-extra"),
             Self::LineNotMovable { number } => code!(locale, "invalid-line-not-movable", number),
             Self::LineInvoiced { number } => code!(locale, "invalid-line-invoiced", number),
+            Self::DiscountLine { number } => code!(locale, "invalid-discount-line", number),
             Self::UnknownPayer => Code::new("invalid-unknown-payer"),
             Self::PayerIsCompany => Code::new("invalid-payer-is-company"),
             Self::ReturnUrl => Code::new("invalid-return-url"),

@@ -63,6 +63,7 @@ schedule-name-advance = Zahlung im Voraus, ohne Karte
 schedule-by = Zu zahlen bis { $date }
 checkout-book-transfer = Buchen und { $amount } bis { $date } überweisen
 checkout-deposit-follows = Sie brauchen keine Karte. Das Hotel teilt Ihnen mit, wie Sie zahlen. Gebühren für Stornierung oder Nichtanreise fallen auch an, wenn Sie noch nicht gezahlt haben.
+checkout-transfer-follows = Sie brauchen keine Karte. Sie zahlen per Überweisung. Gebühren für Stornierung oder Nichtanreise fallen auch an, wenn Sie noch nicht gezahlt haben.
 balance-transfer = Überweisung
 offer-title = Ihr Angebot
 offer-text = Wir halten diese Zimmer bis einschließlich { $date } für Sie frei. Gebucht ist erst, wenn Sie das Angebot annehmen.

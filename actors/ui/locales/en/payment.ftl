@@ -64,6 +64,7 @@ schedule-name-advance = Pay in advance, no card needed
 schedule-by = To pay by { $date }
 checkout-book-transfer = Book and transfer { $amount } by { $date }
 checkout-deposit-follows = No card is needed. The hotel will tell you how to pay. Any cancellation or no-show fee is due even if you have not paid yet.
+checkout-transfer-follows = No card is needed. You pay by bank transfer. Any cancellation or no-show fee is due even if you have not paid yet.
 balance-transfer = Bank transfer
 offer-title = Your offer
 offer-text = We are holding these rooms for you until the end of { $date }. Nothing is booked until you accept.

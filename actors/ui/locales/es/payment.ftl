@@ -63,6 +63,7 @@ schedule-name-advance = Pago por adelantado, sin tarjeta
 schedule-by = A pagar a más tardar el { $date }
 checkout-book-transfer = Reservar y transferir { $amount } a más tardar el { $date }
 checkout-deposit-follows = No necesita tarjeta. El hotel le indicará cómo pagar. Los gastos de cancelación o de no presentación se deben aunque aún no haya pagado.
+checkout-transfer-follows = No necesita tarjeta. El pago se realiza por transferencia bancaria. Los gastos de cancelación o de no presentación se deben aunque aún no haya pagado.
 balance-transfer = Transferencia bancaria
 offer-title = Su oferta
 offer-text = Le guardamos estas habitaciones hasta el { $date } inclusive. No hay reserva hasta que acepte la oferta.

@@ -63,6 +63,7 @@ schedule-name-advance = Paiement d’avance, sans carte
 schedule-by = À payer au plus tard le { $date }
 checkout-book-transfer = Réserver et virer { $amount } au plus tard le { $date }
 checkout-deposit-follows = Aucune carte n’est nécessaire. L’hôtel vous indiquera comment payer. Les éventuels frais d’annulation ou de non-présentation sont dus même si vous n’avez pas encore payé.
+checkout-transfer-follows = Aucune carte n’est nécessaire. Vous payez par virement bancaire. Les éventuels frais d’annulation ou de non-présentation sont dus même si vous n’avez pas encore payé.
 balance-transfer = Virement bancaire
 offer-title = Votre offre
 offer-text = Nous vous gardons ces chambres jusqu’au { $date } inclus. Rien n’est réservé tant que vous n’avez pas accepté.

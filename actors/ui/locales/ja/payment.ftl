@@ -63,6 +63,7 @@ schedule-name-advance = 事前払い(カード不要)
 schedule-by = { $date }までのお支払い
 checkout-book-transfer = 予約して{ $date }までに{ $amount }を振り込む
 checkout-deposit-follows = カードは不要です。お支払い方法はホテルからご案内します。キャンセル料や不泊料は、お支払い前でも発生します。
+checkout-transfer-follows = カードは不要です。お支払いは銀行振込です。キャンセル料や不泊料は、お支払い前でも発生します。
 balance-transfer = 銀行振込
 offer-title = ご提案
 offer-text = { $date }まで、こちらのお部屋をお取り置きしております。ご承諾いただくまでご予約は確定しません。

@@ -63,6 +63,7 @@ schedule-name-advance = Pagamento antecipado, sem cartão
 schedule-by = A pagar até { $date }
 checkout-book-transfer = Reservar e transferir { $amount } até { $date }
 checkout-deposit-follows = Não precisa de cartão. O hotel indicará como pagar. As taxas de cancelamento ou de não comparência são devidas mesmo que ainda não tenha pago.
+checkout-transfer-follows = Não precisa de cartão. O pagamento é feito por transferência bancária. As taxas de cancelamento ou de não comparência são devidas mesmo que ainda não tenha pago.
 balance-transfer = Transferência bancária
 offer-title = A sua proposta
 offer-text = Guardamos estes quartos para si até { $date }, inclusive. Nada fica reservado até aceitar.

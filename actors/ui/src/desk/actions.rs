@@ -2,8 +2,8 @@
 //! offers to undo it.
 
 use contracts::reservations::{
-    CheckIn, CheckOut, DeskAction, NoShow, Payer, Refusal, RoomStatus, State, Stay, StayState, TimelineEvent,
-    Undo,
+    CheckIn, CheckOut, DeskAction, NoShow, Payer, Refusal, Reservation, RoomStatus, State, Stay, StayState,
+    TimelineEvent, Undo,
 };
 use domain::Money;
 use input::{Input, Text};
@@ -81,7 +81,8 @@ async fn act(
                 "desk-check-out-not-done"
             };
             let why = text!(context.locale, key, name = words::subject(context.locale, found, stay, &doors));
-            return Ok(context.redirect_with(&booking, "heed", why));
+            let payer = if wanted == DeskAction::CheckOut { debtor(found, &stays) } else { Payer::Booker };
+            return Ok(context.redirect_with(&opened.tab_href(payer), "heed", why));
         }
     }
     let (call, reservation, expect) = (&desk.call, found.id, None);
@@ -107,6 +108,13 @@ async fn act(
     };
     let why = words::refusal(&context, &refusal);
     Ok(context.redirect_with(&back, "failed", why))
+}
+
+/// The payer to ask at a check-out: a guest who leaves and has to pay, or else the first other one who has.
+fn debtor(reservation: &Reservation, leaving: &[&Stay]) -> Payer {
+    let own = leaving.iter().map(|stay| Payer::Guest(stay.number));
+    let mut payers = own.chain(reservation.totals_by_payer().into_keys());
+    payers.find(|payer| reservation.due_from(*payer) > 0).unwrap_or_default()
 }
 
 /// The name of an action in routes and forms.

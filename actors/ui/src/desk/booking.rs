@@ -133,7 +133,7 @@ fn head(context: &PageContext, opened: &Opened) -> Head {
     };
     let can_change_stay = opened.can_change() && !reservation.is_day_use;
     Head {
-        status: words::status(locale, status),
+        status: words::status_of(locale, reservation),
         dates,
         party: text!(locale, "party", guests = reservation.guests(), rooms = reservation.rooms()),
         number: BookingNumber::from(reservation.id).to_string(),

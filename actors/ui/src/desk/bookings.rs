@@ -51,13 +51,13 @@ pub(super) async fn show(mut context: PageContext, fields: Fields) -> Result<Res
             ListHotelReservations { hotel, filter, after: rows::start(&context), limit: LISTED_MAX };
         found = context.find(&desk.call, request).await?;
     }
-    let from = form.value.from.unwrap_or(desk.today.plus_days(-365));
+    // Blocks that have ended are offered too. If there are too many, the oldest are left out.
+    let from = form.value.from.unwrap_or(desk.today);
+    let nights =
+        Nights { from: from.min(desk.today.plus_days(-365)), to: from.max(desk.today).plus_days(730) };
     let (companies, blocks) = futures::join!(
         context.find(&desk.call, ListCompanies { hotel }),
-        context.find(
-            &desk.call,
-            ListBlocks::on(hotel, Nights { from, to: from.max(desk.today).plus_days(730) })
-        ),
+        context.find(&desk.call, ListBlocks { is_reversed: true, ..ListBlocks::on(hotel, nights) }),
     );
     let companies = companies?.into_iter().map(|company| Choice::new(company.id, company.details.name));
     form.offer("/company", [all(locale)].into_iter().chain(companies));

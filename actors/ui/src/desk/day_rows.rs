@@ -69,7 +69,7 @@ impl Lists<'_> {
     /// `title` is the key of a message.
     pub fn of_stays(&self, id: &'static str, title: &str, stays: Vec<&ListedStay>) -> StayList {
         let title = text!(self.context.locale, title);
-        StayList { id, title, count: stays.len(), rows: self.rows(stays, true), ..StayList::default() }
+        StayList { id, title, count: stays.len(), rows: self.rows(stays, true, None), ..StayList::default() }
     }
 
     /// The tasks of one kind. `title` and `hint` are keys of messages.
@@ -91,12 +91,12 @@ impl Lists<'_> {
             empty: None,
             count,
             cut_to: (count > TASKS_LISTED_MAX).then_some(TASKS_LISTED_MAX),
-            rows: self.rows(stays.collect(), tasks().any(|(.., stay)| stay.is_some())),
+            rows: self.rows(stays.collect(), tasks().any(|(.., stay)| stay.is_some()), Some(kind)),
         }
     }
 
     /// By the name of the booker, and then by door.
-    fn rows(&self, mut stays: Vec<&ListedStay>, lists_rooms: bool) -> Vec<StayRow> {
+    fn rows(&self, mut stays: Vec<&ListedStay>, lists_rooms: bool, task: Option<AuditTask>) -> Vec<StayRow> {
         stays.sort_by_cached_key(|stay| {
             let door = stay.occupant.room_number.clone().unwrap_or_default();
             (language::folded(&stay.booking.guest_name), stay.occupant.reservation, door.len(), door)
@@ -104,25 +104,44 @@ impl Lists<'_> {
         let mut rows = Vec::new();
         for own in stays.chunk_by(|one, next| one.occupant.reservation == next.occupant.reservation) {
             if let [only] = own {
-                rows.push(self.with_booking(self.room(only), only));
+                // The guests of the other rooms have their own rows on their own days.
+                let booking = &only.booking;
+                let due = if booking.stays > 1 { only.due + booking.due_from_booker } else { booking.due };
+                rows.push(self.with_booking(self.room(only), only, due, task));
                 continue;
             }
-            rows.push(self.with_booking(self.booking(own, lists_rooms), own[0]));
-            let member = |stay: &&ListedStay| StayRow { is_member: true, ..self.room(stay) };
+            rows.push(self.with_booking(self.booking(own, lists_rooms), own[0], own[0].booking.due, task));
+            let member = |stay: &&ListedStay| StayRow {
+                is_member: true,
+                due: self.money(stay, stay.due),
+                ..self.room(stay)
+            };
             rows.extend(own.iter().filter(|_| lists_rooms).map(member));
         }
         rows
     }
 
-    fn with_booking(&self, row: StayRow, ListedStay { booking, .. }: &ListedStay) -> StayRow {
-        let money = |sum: i64| (sum > 0).then(|| amount(self.context.locale, sum, booking.currency));
+    /// A list of overdue deposits has the deposit and its date in place of `due` and the stay's end.
+    fn with_booking(&self, row: StayRow, stay: &ListedStay, due: i64, task: Option<AuditTask>) -> StayRow {
+        let (locale, booking) = (self.context.locale, &stay.booking);
+        let (due, until) = match booking.deposit.filter(|_| task == Some(AuditTask::OverdueDeposit)) {
+            Some((sum, date)) => {
+                (sum, text!(locale, "desk-deposit-due-by", date = format::day(locale, date)))
+            }
+            None => (due, row.until.clone()),
+        };
         StayRow {
             booker: (row.name != booking.guest_name).then(|| booking.guest_name.clone()),
             requests: booking.requests.clone(),
-            due: money(booking.due),
-            owed: money(booking.owed),
+            until,
+            due: self.money(stay, due),
+            owed: self.money(stay, booking.owed),
             ..row
         }
+    }
+
+    fn money(&self, stay: &ListedStay, sum: i64) -> Option<String> {
+        (sum > 0).then(|| amount(self.context.locale, sum, stay.booking.currency))
     }
 
     /// The row above several rooms. Its buttons act on all rooms of the booking that they can.

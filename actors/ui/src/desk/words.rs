@@ -26,6 +26,14 @@ pub(super) fn status(locale: Locale, status: Status) -> (String, &'static str) {
     (text!(locale, label), pill)
 }
 
+/// The same for a reservation, whose hold can be an option.
+pub(super) fn status_of(locale: Locale, reservation: &Reservation) -> (String, &'static str) {
+    if reservation.open_option().is_some() {
+        return (text!(locale, "desk-option"), "heed");
+    }
+    status(locale, reservation.status())
+}
+
 /// The same for a stay.
 pub(super) fn stay_status(locale: Locale, of_stay: StayStatus) -> (String, &'static str) {
     let like = match of_stay {

@@ -23,6 +23,11 @@ struct FolioRow {
     amount: String,
 }
 
+/// Whether a payer is the booker, or the guest of a room that names nobody else.
+pub(crate) fn is_booker(reservation: &Reservation, payer: Payer) -> bool {
+    payer == Payer::Booker || reservation.stay_of_payer(payer).is_some_and(|stay| stay.guest_name.is_none())
+}
+
 /// The booker's lines without those that are reversed; `None` if the booker has none. Equal charges of several rooms share a row.
 pub(crate) fn view(
     locale: Locale,
@@ -32,7 +37,7 @@ pub(crate) fn view(
     let folio = &reservation.folio;
     let price = |amount| money(locale, Money::new(amount, reservation.currency));
     let mut rows: Vec<(Date, FolioItem, u32, i64)> = Vec::new();
-    for (_, line) in folio.standing().filter(|(_, line)| line.payer == Payer::Booker) {
+    for (_, line) in folio.standing().filter(|(_, line)| is_booker(reservation, line.payer)) {
         let mut item = line.item.clone();
         let count = match &mut item {
             FolioItem::RoomNight { .. } => 1,
@@ -52,13 +57,14 @@ pub(crate) fn view(
         let text = rooms_text(count.max(1), &guest_texts::folio_text(locale, &item, amount));
         FolioRow { date: format::day(locale, date), text, amount: price(amount) }
     });
-    let balance = folio.sum_of(Payer::Booker, |_| true);
+    let own = || folio.lines.iter().filter(|line| is_booker(reservation, line.payer));
+    let balance: i64 = own().map(|line| line.amount).sum();
     let label = match balance {
         1.. => "folio-due",
         0 => "folio-balance",
         _ => "folio-credit",
     };
-    folio.lines.iter().any(|line| line.payer == Payer::Booker).then(|| FolioView {
+    own().next().is_some().then(|| FolioView {
         lines: lines.collect(),
         label: text!(locale, label),
         balance: price(balance.abs()),

@@ -1,7 +1,7 @@
 //! When a guest pays how much: now, by a date, from the saved card, or at the hotel.
 
 use contracts::reservations::{
-    Deposit, Quote, Reservation, ScheduledCharge, Status, StayChange, TransferTerms,
+    Deposit, FolioItem, Quote, Reservation, ScheduledCharge, Status, StayChange, TransferTerms,
 };
 use domain::{Currency, Date};
 use protocol::Timestamp;
@@ -17,12 +17,14 @@ pub(crate) struct Schedule {
     pub now: i64,
     charges: Vec<ScheduledCharge>,
     at_hotel: i64,
-    /// The part of the total that a company pays. It is in none of the other parts.
+    /// The amount that a company pays, with its fees and discounts. It is in none of the other parts.
     company: i64,
     /// Whether a card is saved, or is going to be.
     has_card: bool,
     /// The agreed date by which `now` is paid.
     due_on: Option<Date>,
+    /// Whether the guest was given an account for transfers.
+    has_account: bool,
     /// Until one is agreed: the terms of a transfer, and the day of arrival.
     transfer: Option<(TransferTerms, Date)>,
     currency: Currency,
@@ -57,6 +59,7 @@ impl Schedule {
             charges,
             has_card: quote.saves_card() && now < quote.total,
             due_on: None,
+            has_account: false,
             transfer: quote.payment.transfer.map(|terms| (terms, quote.stay.check_in())),
             currency: quote.currency,
             time_zone: quote.time_zone.clone(),
@@ -69,6 +72,7 @@ impl Schedule {
         let mut terms =
             Self { has_card: hold.needs_card() && amount < quote.total, ..Self::of_offer(&quote) };
         terms.due_on = hold.deposit_due_on().filter(|_| amount == hold.deposit_due());
+        terms.has_account = hold.transfer_account().is_some();
         terms.transfer.take_if(|_| hold.deposit.is_some() || hold.unpaid_limit.is_some());
         let rest = quote.total - quote.company_total() - amount;
         Self { now: amount, ..terms.for_rest(rest) }
@@ -82,13 +86,16 @@ impl Schedule {
         let overdue = if is_collected { booking.overdue_at(now) } else { 0 };
         let requested = booking.payment_request().map_or(0, |request| request.amount.min(due));
         let charges = booking.scheduled_charges(now);
+        let adjusts = |item: &FolioItem| matches!(item, FolioItem::Fee(_) | FolioItem::Discount);
         let terms = Self {
             now: 0,
             at_hotel: due - overdue - sum(&charges),
-            company: booking.company_total(),
+            company: booking.company_total() + booking.folio.sum(adjusts)
+                - booking.folio.sum_of_guests(adjusts),
             charges,
             has_card: booking.card.is_some(),
             due_on: booking.deposit_due_on().filter(|_| overdue.max(requested) == booking.deposit_due()),
+            has_account: booking.transfer_account().is_some(),
             transfer: None,
             currency: booking.currency,
             time_zone: booking.time_zone.clone(),
@@ -210,6 +217,9 @@ impl Schedule {
         };
         let agreement = match self.has_card {
             true => Some(text!(locale, "checkout-mandate", hotel = hotel)),
+            false if self.is_deferred() && self.has_account => {
+                Some(text!(locale, "checkout-transfer-follows"))
+            }
             false if self.is_deferred() => Some(text!(locale, "checkout-deposit-follows")),
             false => (!is_all_now && self.company == 0).then(|| text!(locale, "checkout-fee-by-link")),
         };
@@ -238,6 +248,7 @@ mod tests {
             company: 0,
             has_card: true,
             due_on: None,
+            has_account: false,
             transfer: None,
             currency: "EUR".parse().unwrap(),
             time_zone: "UTC".into(),

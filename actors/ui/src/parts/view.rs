@@ -158,7 +158,7 @@ impl StaySummary {
     pub fn offered(quote: &Quote, hotel: &HotelView, locale: Locale, now: Timestamp) -> Self {
         let mut summary = Self::of(quote, hotel, locale, now);
         if quote.rooms > 1 {
-            summary.rooms = RoomLine::all(quote, &quote.stays(&[], &[]), hotel, locale, now);
+            summary.rooms = RoomLine::all(quote, &quote.stays(&[], 0), hotel, locale, now);
         }
         summary
     }

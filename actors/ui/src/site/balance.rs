@@ -13,6 +13,7 @@ use super::lookup::{self, Visitor};
 use super::{expected, pay};
 use crate::kit::format::{amount, money};
 use crate::kit::{Fields, FormView, Locale, PageContext, PageError, template, text};
+use crate::parts::folio;
 use crate::parts::schedule::Schedule;
 use crate::parts::view::{PriceLine, StaySummary};
 
@@ -104,14 +105,9 @@ pub(super) fn card(context: &PageContext, booking: &Reservation, visitor: Visito
     let is_asked = booking.deposit_due() > 0 || is_asked_for(booking);
     let transfer = if is_asked { guest_texts::transfer_rows(locale, booking) } else { Vec::new() };
     let reason = reason(locale, booking).filter(|_| to_pay.is_some());
-    Some(Balance {
-        paid: amount(locale, totals.paid, booking.currency),
-        card,
-        lines,
-        transfer,
-        reason,
-        pay: to_pay,
-    })
+    let own = booking.totals_by_payer().into_iter().filter(|(payer, _)| folio::is_booker(booking, *payer));
+    let paid: i64 = own.map(|(_, totals)| totals.paid).sum();
+    Some(Balance { paid: amount(locale, paid, booking.currency), card, lines, transfer, reason, pay: to_pay })
 }
 
 #[handler]

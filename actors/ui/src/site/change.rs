@@ -85,7 +85,7 @@ pub(super) fn stay_to_pay(
     let locale = context.locale;
     let mut stay = StaySummary::of(&change.quote, hotel, locale, context.hotel_now);
     if change.quote.rooms > 1 {
-        let stays = change.quote.stays(&booking.stays, &booking.cancelled_stays);
+        let stays = change.quote.stays(&booking.stays, booking.last_stay_number());
         stay.rooms = RoomLine::all(&change.quote, &stays, hotel, locale, context.hotel_now);
     }
     let price = |amount| money(locale, Money::new(amount, change.quote.currency));

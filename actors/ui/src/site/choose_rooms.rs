@@ -70,7 +70,7 @@ struct RoomRate<'a> {
 pub(super) fn address(hotel: HotelId, search: &str, quote: Option<&Quote>) -> String {
     let mut address = format!("/checkout/rooms?hotel={hotel}&{search}");
     let Some(quote) = quote else { return address };
-    let stays = quote.stays(&[], &[]);
+    let stays = quote.stays(&[], 0);
     let parties: Vec<_> = stays.iter().map(|stay| stay.party()).collect();
     address.extend(places(&parties).iter().map(|room| format!("&in={room}")));
     address.extend(stays.iter().map(|stay| format!("&rate{}={}", stay.number, stay.last_night().rate_plan)));

@@ -38,6 +38,8 @@ struct ConfirmPage<'a> {
     expected: String,
     stay: StaySummary,
     payment: PaymentTerms,
+    /// The account and the reference for the deposit.
+    transfer: Vec<(String, String)>,
     email: &'a str,
     asks_code: bool,
     can_mail: bool,
@@ -128,6 +130,7 @@ pub(super) async fn page(mut context: PageContext, fields: Fields) -> Result<Res
         expected,
         stay: StaySummary::booked(hold, &hotel, locale, now),
         payment: Schedule::of_hold(hold, hold.deposit_due()).form(&hotel.profile.name, locale, now),
+        transfer: if hold.deposit_due() > 0 { guest_texts::transfer_rows(locale, hold) } else { Vec::new() },
         email: &hold.guest.email,
         asks_code,
         can_mail: hold.email_check.mails < EmailCheck::MAILS_MAX,

@@ -227,7 +227,7 @@ pub(super) async fn page(
         combination: combination
             .map(|quote| Rate::of(&context, &hotel, quote, sealed_offer::seal(&context, quote))),
         combined: combination
-            .map_or_else(Vec::new, |quote| RoomLine::all(quote, &quote.stays(&[], &[]), &hotel, locale, now)),
+            .map_or_else(Vec::new, |quote| RoomLine::all(quote, &quote.stays(&[], 0), &hotel, locale, now)),
         can_choose,
         nights: search.stay.map_or(1, |stay| stay.length()),
         notice,

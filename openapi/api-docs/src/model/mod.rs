@@ -17,7 +17,7 @@ const GROUPS: [(&str, &[&str]); 4] = [
     ("Booking", &["Search", "Reservations", "Payments", "Events"]),
     (
         "Running hotels",
-        &["Properties", "Guests", "Companies", "Blocks", "Exports", "Documents", "Test clocks"],
+        &["Properties", "Front desk", "Guests", "Companies", "Blocks", "Exports", "Documents", "Test clocks"],
     ),
     ("Accounts and access", &["OAuth", "Users", "Sessions"]),
     ("Operating", &["Clients", "Keys", "Cluster"]),

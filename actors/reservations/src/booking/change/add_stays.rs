@@ -39,7 +39,7 @@ pub(crate) fn add_stays(
         check_sold(turn, None, &before, part, now)?;
     }
     promotions::require_uses(turn, &added, Some(&reservation))?;
-    let last = reservation.all_stays().map(|(stay, _)| stay.number).max().unwrap_or(0);
+    let last = reservation.last_stay_number();
     let quote = together(&reservation, added, last).map_err(Refusal::Invalid)?;
     check_stay_count(&reservation, &quote)?;
     let after = taken::after_change(&reservation, &quote);

@@ -148,7 +148,7 @@ fn made(reservation: &Reservation, quote: &Quote, keep_price: bool) -> Option<St
 
 /// Rooms that were given up count too: each can end up in a part of its own, and all parts have to fit into one quote.
 fn check_stay_count(reservation: &Reservation, quote: &Quote) -> Result<(), Refusal> {
-    let stays = quote.stays(&reservation.stays, &reservation.cancelled_stays).len();
+    let stays = quote.stays(&reservation.stays, reservation.last_stay_number()).len();
     if stays > ROOMS_MAX as usize { Err(Refusal::Invalid(PartyError::Rooms.into())) } else { Ok(()) }
 }
 

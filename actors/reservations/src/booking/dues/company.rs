@@ -45,7 +45,7 @@ pub(crate) fn set_company(
     require_idle(&before)?;
     // No writes above this line, no refusals below it.
     after.folio.routing = routing;
-    let payer_of = |_: u32, line: &FolioLine| match (line.payer, routing.payer_of(line)) {
+    let payer_of = |_: u32, line: &FolioLine| match (line.payer, routing.payer_of(line, &before.extras)) {
         (Payer::Company(_), new) | (_, new @ Payer::Company(_)) => new,
         (old, _) => old,
     };

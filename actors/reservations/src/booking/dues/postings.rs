@@ -1,8 +1,11 @@
 //! Staff and tills post incidentals and discounts to a folio, and reverse them.
 
+use std::collections::{BTreeMap, BTreeSet};
+
 use contracts::reservations::{
-    DESCRIPTION_CHARS_MAX, FolioItem, FolioLine, InvalidField, LINE_REFERENCE_CHARS_MAX, LineReference,
-    NewLine, Payer, PostLine, PostedLine, Refusal, Reservation, ReverseLine, Status, StayState, StayStatus,
+    DESCRIPTION_CHARS_MAX, Folio, FolioItem, FolioLine, InvalidField, LINE_REFERENCE_CHARS_MAX,
+    LineReference, NewLine, Payer, PostLine, PostedLine, Refusal, Reservation, ReverseLine, Status,
+    StayState, StayStatus,
 };
 use contracts::scope;
 use domain::text::is_blank;
@@ -76,12 +79,19 @@ pub(crate) fn post_line(turn: &mut Turn<'_, Reservations>, request: PostLine) ->
             }
             posting.incidental(&mut reservation, &once(extra, quantity, posting.today), stay);
         }
-        NewLine::Discount { amount } => {
+        NewLine::Discount { amount, lines } => {
             access::require(turn.caller(), reservation.hotel, scope::REFUNDS_WRITE)?;
             require_idle(&reservation)?;
-            let max = reservation.folio.sum(|item| item.is_in_total() || item.is_discount());
-            let payer = payer_of_nights(&reservation, request.stay);
-            posting.discount(&mut reservation.folio, check_amount(amount, max)?, payer);
+            let is_price = |item: &FolioItem| item.is_in_total() || item.is_discount();
+            let max = reservation.folio.sum(is_price);
+            let named = discounted(&reservation.folio, &lines, request.stay, request.payer)?;
+            if let Some(payer) = named.lines.first().map(|line| line.payer) {
+                let max = max.min(named.sum(|_| true)).min(reservation.folio.sum_of(payer, is_price));
+                posting.discount_on(&mut reservation.folio, check_amount(amount, max)?, payer, &named);
+            } else {
+                let payer = payer_of_nights(&reservation, request.stay);
+                posting.discount(&mut reservation.folio, check_amount(amount, max)?, payer);
+            }
         }
     }
     // A folio has no lines of 0.
@@ -159,6 +169,28 @@ fn stay_of(reservation: &Reservation, named: Option<u16>) -> Result<Option<u16>,
     }
 }
 
+/// The lines that a discount names. They have one payer, and the stay and the payer that the request names.
+fn discounted(
+    folio: &Folio,
+    numbers: &[u32],
+    stay: Option<u16>,
+    mut payer: Option<Payer>,
+) -> Result<Folio, Refusal> {
+    let standing: BTreeMap<u32, &FolioLine> = folio.standing().collect();
+    let mut named = Folio::default();
+    for number in numbers.iter().copied().collect::<BTreeSet<u32>>() {
+        let found = standing.get(&number).copied().filter(|line| {
+            matches!(line.item, FolioItem::RoomNight { .. } | FolioItem::Extra { .. })
+                && payer.is_none_or(|payer| payer == line.payer)
+                && (stay.is_none() || stay == line.stay)
+        });
+        let line = found.ok_or(Refusal::Invalid(InvalidField::DiscountLine { number }))?;
+        payer = Some(line.payer);
+        named.lines.push(line.clone());
+    }
+    Ok(named)
+}
+
 /// The payer of all nights of a stay, or of the whole booking. If they have several, it is the booker.
 fn payer_of_nights(reservation: &Reservation, stay: Option<u16>) -> Payer {
     let lines = reservation.folio.standing().map(|(_, line)| line);
@@ -232,7 +264,7 @@ fn is_same(line: &FolioLine, new: &NewLine, hotel: &Hotel) -> bool {
             let listed = hotel.extras.iter().find(|listed| listed.id == *extra);
             quantity == posted && listed.is_none_or(|listed| listed.name == *name)
         }
-        (NewLine::Discount { amount }, FolioItem::Discount) => -line.amount == *amount,
+        (NewLine::Discount { amount, .. }, FolioItem::Discount) => -line.amount == *amount,
         (NewLine::Charge { .. } | NewLine::Extra { .. } | NewLine::Discount { .. }, _) => false,
     }
 }

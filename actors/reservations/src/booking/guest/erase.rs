@@ -3,8 +3,8 @@
 use contracts::payments::ErasePayer;
 use contracts::privacy::{AddressHash, Retention};
 use contracts::reservations::{
-    Collection, EraseGuest, ErasureCause, ErasureObstacle, FolioLine, Owner, RefundStatus, Refusal, Reply,
-    Reservation, Status, Stay, StayStatus,
+    Collection, EraseGuest, ErasureCause, ErasureObstacle, FolioLine, Owner, Payer, RefundStatus, Refusal,
+    Reply, Reservation, Status, Stay, StayStatus,
 };
 use contracts::search::EraseReview;
 use domain::{Date, GuestId};
@@ -68,8 +68,15 @@ pub(super) fn obstacle_of_rooms(
     let open = reservation.all_stays().filter(|(stay, status)| {
         rooms.contains(&stay.number) && matches!(status, StayStatus::Expected | StayStatus::InHouse)
     });
-    let check_out = open.map(|(stay, _)| stay.check_out()).max()?;
-    (today <= check_out).then_some(ErasureObstacle::Stay { check_out })
+    if let Some(check_out) = open.map(|(stay, _)| stay.check_out()).max().filter(|last| today <= *last) {
+        return Some(ErasureObstacle::Stay { check_out });
+    }
+    // A refund in cash counts as failed until it is paid out.
+    let is_owed = |payer: Payer| {
+        reservation.folio.sum_of(payer, |_| true) < 0
+            || reservation.payments.iter().any(|payment| payment.payer == payer && payment.refunds.failed > 0)
+    };
+    rooms.iter().copied().map(Payer::Guest).any(is_owed).then_some(ErasureObstacle::RefundOwed)
 }
 
 pub(super) fn obstacle(reservation: &Reservation, today: Date) -> Option<ErasureObstacle> {

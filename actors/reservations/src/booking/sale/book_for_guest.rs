@@ -126,7 +126,7 @@ fn check_link(quote: &Quote, guest: &Guest) -> Result<(), Refusal> {
 /// The room, if the quote's stay can have it. A room of another type also has to be free for sale.
 fn free_room(turn: &Turn<'_, Reservations>, quote: &Quote, id: RoomId) -> Result<Room, Refusal> {
     let room = turn.get(&ROOMS, &(quote.hotel, id)).ok_or(Refusal::NoSuchRoom)?;
-    let mut stays = quote.stays(&[], &[]);
+    let mut stays = quote.stays(&[], 0);
     let stay = put_into(&mut stays, &room).ok_or(Refusal::NoSuchStay)?;
     assign_room::require_free(turn, &room, stay.check_in(), stay.check_out(), None)?;
     let wanted = taken::of_nights(stays.iter().flat_map(|stay| &stay.nights));

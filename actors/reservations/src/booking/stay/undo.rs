@@ -96,7 +96,8 @@ fn with_companions(reservation: &Reservation, stays: Vec<u16>) -> Vec<u16> {
         stay.state.settlement().map(|settled| settled.lines_before as usize..settled.lines_after as usize)
     };
     let is_shared = |range: &std::ops::Range<usize>| {
-        reservation.folio.lines[range.clone()].iter().any(|line| line.stay.is_none() && !line.item.is_extra())
+        let posted = reservation.folio.lines.get(range.clone()).unwrap_or_default();
+        posted.iter().any(|line| line.stay.is_none() && !line.item.is_extra())
     };
     let shared: Vec<_> =
         stays.iter().filter_map(|stay| lines(reservation.stay(*stay)?)).filter(is_shared).collect();

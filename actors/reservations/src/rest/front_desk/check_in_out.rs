@@ -27,7 +27,7 @@ struct ReservationCheckOut {
     keep_price: bool,
 }
 
-#[OpenApi(prefix_path = "/v1", tag = "Tag::Properties")]
+#[OpenApi(prefix_path = "/v1", tag = "Tag::FrontDesk")]
 impl Api {
     /// Check a guest in
     ///

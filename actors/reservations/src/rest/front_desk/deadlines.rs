@@ -19,7 +19,7 @@ struct ReservationExtendOption {
     option_until: edge::Date,
 }
 
-#[OpenApi(prefix_path = "/v1", tag = "Tag::Properties")]
+#[OpenApi(prefix_path = "/v1", tag = "Tag::FrontDesk")]
 impl Api {
     /// List open options
     ///

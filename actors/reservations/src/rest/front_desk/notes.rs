@@ -67,7 +67,7 @@ impl Api {
         path = "/reservations/:reservation_id/notes",
         method = "post",
         operation_id = "createReservationNote",
-        tag = "Tag::Properties"
+        tag = "Tag::FrontDesk"
     )]
     async fn add_to_reservation(
         &self,

@@ -162,7 +162,7 @@ impl From<RecordedChange> for CalendarChange {
     }
 }
 
-#[OpenApi(prefix_path = "/v1", tag = "Tag::Properties")]
+#[OpenApi(prefix_path = "/v1", tag = "Tag::FrontDesk")]
 impl Api {
     /// Book for a guest
     ///

@@ -79,7 +79,7 @@ impl From<ListedStay> for HotelStay {
     }
 }
 
-#[OpenApi(prefix_path = "/v1", tag = "Tag::Properties")]
+#[OpenApi(prefix_path = "/v1", tag = "Tag::FrontDesk")]
 impl Api {
     /// List stays by status and room
     ///

@@ -27,7 +27,7 @@ struct SavedCardCharge {
     amount: Option<api_types::Money>,
 }
 
-#[OpenApi(prefix_path = "/v1", tag = "Tag::Properties")]
+#[OpenApi(prefix_path = "/v1", tag = "Tag::FrontDesk")]
 impl Api {
     /// Mail the guest a payment link
     ///

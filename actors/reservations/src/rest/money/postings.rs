@@ -37,6 +37,10 @@ struct FolioLineCreate {
     /// negative until staff refunds it.
     #[oai(validator(minimum(value = "1"), maximum(value = "1000000000000")))]
     discount: Option<i64>,
+    /// With `discount`: the numbers of nights and extras of one payer. It is then at most their sum, lowers only their taxes, and goes
+    /// to their payer.
+    #[oai(validator(min_items = 1, max_items = 4000))]
+    lines: Option<Vec<u32>>,
     /// Your own name for the line, such as the number of a check. If you have posted it to this folio before, nothing is posted, and
     /// the response is the first line: also after its reversal, and after the guest has left.
     #[oai(validator(min_length = 1, max_length = 100))]
@@ -61,9 +65,9 @@ struct FolioLinesMove {
 /// The payers of new charges. A `guest`, without `stay_id`, is the guest of each charge's stay.
 #[derive(Debug, Object)]
 struct FolioRoutingCreate {
-    /// Nights with the taxes in their price. Fees and discounts go to the payer of the nights that they concern.
+    /// Nights with the taxes in their price, and compulsory charges. Fees and discounts go to the payer of the nights that they concern.
     room_charges: Payer,
-    /// Extras, incidentals, and taxes that are paid at the hotel.
+    /// Chosen extras, incidentals, and taxes that are paid at the hotel.
     other_charges: Payer,
     /// Whether the charges that are on no valid invoice move to these payers too.
     #[oai(default)]
@@ -74,6 +78,9 @@ impl FolioLineCreate {
     fn into_contract(self) -> Result<NewLine, ApiError> {
         let missing = |pointer| ApiError::invalid(pointer, "required without `extra_id` and `discount`");
         let is_charge = self.description.is_some() || self.amount.is_some() || self.tax_percent.is_some();
+        if self.lines.is_some() && self.discount.is_none() {
+            return Err(ApiError::invalid("/lines", "only with `discount`"));
+        }
         match (self.extra_id, self.quantity, self.discount) {
             (None, None, None) => Ok(NewLine::Charge {
                 description: line(self.description, "/description")?
@@ -86,7 +93,9 @@ impl FolioLineCreate {
                 extra: api_types::id_in_body(&extra, "/extra_id")?,
                 quantity: quantity.unwrap_or(1),
             }),
-            (None, None, Some(amount)) if !is_charge => Ok(NewLine::Discount { amount }),
+            (None, None, Some(amount)) if !is_charge => {
+                Ok(NewLine::Discount { amount, lines: self.lines.unwrap_or_default() })
+            }
             (_, _, Some(_)) => Err(ApiError::invalid("/discount", "not together with other members")),
             (Some(_), ..) => Err(ApiError::invalid(
                 "/extra_id",
@@ -97,7 +106,7 @@ impl FolioLineCreate {
     }
 }
 
-#[OpenApi(prefix_path = "/v1", tag = "Tag::Properties")]
+#[OpenApi(prefix_path = "/v1", tag = "Tag::FrontDesk")]
 impl Api {
     /// Post a line to a folio
     ///

@@ -54,7 +54,10 @@ pub enum NewLine {
     /// An incidental with the price and the tax of an extra.
     Extra { extra: ExtraId, quantity: u32 },
     /// It lowers the nights, extras and fees with their taxes, in proportion. Money that was paid for them is not refunded by itself.
-    Discount { amount: i64 },
+    ///
+    /// With `lines`, the numbers of standing nights and extras of one payer, it lowers only those. Like any discount, it shrinks in
+    /// proportion when the booking becomes cheaper, and so it cannot be for an incidental or a fee.
+    Discount { amount: i64, lines: Vec<u32> },
 }
 
 /// Reverses an incidental or a discount, and returns the reversing line. Repeating it changes nothing.

@@ -107,7 +107,7 @@ pub enum CompanyKind {
     TourOperator,
 }
 
-/// The charges that a company pays: `all`; the `room` with its fees and the taxes in its price; or `nothing`.
+/// The charges that a company pays: `all`; the `room` with its fees, its compulsory charges and the taxes in its price; or `nothing`.
 ///
 /// Stored: variants are only appended.
 #[derive(Debug, Clone, Copy, PartialEq, Eq, Serialize, Deserialize, Input)]
@@ -190,7 +190,8 @@ impl Quote {
     /// The part of the total that a company pays, in minor units.
     pub fn company_total(&self) -> i64 {
         let share = |paid_by, amount| if matches!(paid_by, PaidBy::Company(_)) { amount } else { 0 };
-        let extras = self.extras_total();
+        let chosen = self.extras.iter().filter(|one| !one.is_compulsory());
+        let extras = chosen.map(|one| one.total(self.currency)).fold(0, i64::saturating_add);
         share(self.routing.rooms, self.total - extras) + share(self.routing.others, extras)
     }
 }
@@ -231,6 +232,8 @@ pub enum CompanyRefusal {
     /// The entry is in an earlier currency, or is a test from before the bank was replaced.
     EntryClosed,
     PeriodTooLong { rows_max: u32 },
+    /// An invoice needs one, and the organiser of a block can be created by name alone.
+    NoAddress,
 }
 
 impl CompanyRefusal {
@@ -247,6 +250,7 @@ impl CompanyRefusal {
             Self::PeriodTooLong { .. } => "to",
             Self::NotFound
             | Self::OnlyReversals
+            | Self::NoAddress
             | Self::NoSuchEntry
             | Self::NotAPayment
             | Self::NothingToAllocate

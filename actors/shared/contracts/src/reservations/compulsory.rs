@@ -8,14 +8,14 @@ impl Quote {
     /// Gives each room of a quote for a new booking the compulsory charges of its type, and updates the total.
     #[must_use]
     pub fn with_compulsory_charges(self, hotel: &Hotel) -> Self {
-        self.with_charges_after(&[], &[], &[], hotel)
+        self.with_charges_after(&[], 0, &[], hotel)
     }
 
     /// The same for a change of `booked`. Its rooms keep their charges at the agreed prices, and get no others unless they move to a
     /// room type that has its own. Rooms that are added have the current ones.
     #[must_use]
     pub fn with_charges_of(self, booked: &Reservation, hotel: &Hotel) -> Self {
-        self.with_charges_after(&booked.stays, &booked.cancelled_stays, &booked.extras, hotel)
+        self.with_charges_after(&booked.stays, booked.last_stay_number(), &booked.extras, hotel)
     }
 
     /// Whether its compulsory charges are for the stays that `booked` has after a change to it. An offer for a new booking numbers
@@ -24,7 +24,7 @@ impl Quote {
         if !self.extras.iter().any(BookedExtra::is_compulsory) {
             return true;
         }
-        let stays = self.stays(&booked.stays, &booked.cancelled_stays);
+        let stays = self.stays(&booked.stays, booked.last_stay_number());
         let is_known = |(number, _): &(u16, u32)| stays.iter().any(|stay| stay.number == *number);
         self.extras.iter().flat_map(|one| &one.stays).all(is_known)
     }
@@ -38,13 +38,7 @@ impl Quote {
         extras
     }
 
-    fn with_charges_after(
-        self,
-        before: &[Stay],
-        cancelled: &[Stay],
-        booked: &[BookedExtra],
-        hotel: &Hotel,
-    ) -> Self {
+    fn with_charges_after(self, before: &[Stay], last: u16, booked: &[BookedExtra], hotel: &Hotel) -> Self {
         if !hotel.extras.iter().any(|extra| extra.is_compulsory)
             && !booked.iter().any(BookedExtra::is_compulsory)
         {
@@ -53,7 +47,7 @@ impl Quote {
         let booked: Vec<_> = booked.iter().flat_map(BookedExtra::each_stay).collect();
         let open_from = if self.nights_over > 0 { self.first_open_night() } else { Date(i32::MIN) };
         let mut extras: Vec<_> = self.extras.iter().filter(|one| !one.is_compulsory()).cloned().collect();
-        for stay in self.stays(before, cancelled) {
+        for stay in self.stays(before, last) {
             let is_own = |one: &&BookedExtra| one.stays.iter().any(|(number, _)| *number == stay.number);
             let own: Vec<_> = booked.iter().filter(is_own).collect();
             let old = before.iter().find(|old| old.number == stay.number);

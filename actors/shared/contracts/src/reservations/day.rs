@@ -4,7 +4,7 @@ use domain::{Currency, Date, HotelId, ReservationId, RoomId, RoomTypeId};
 use protocol::{Request, Route, Timestamp};
 use serde::{Deserialize, Serialize};
 
-use super::{AuditTask, NightAudit, Reservation, ReservationPage, Stay, StayStatus, TimelineEvent};
+use super::{AuditTask, NightAudit, Payer, Reservation, ReservationPage, Stay, StayStatus, TimelineEvent};
 
 /// The most tasks of one kind for which a [`Day`] has the stays.
 pub const TASKS_LISTED_MAX: usize = 200;
@@ -42,6 +42,8 @@ pub struct ListedStay {
     pub recorded_at: Option<Timestamp>,
     /// The number of the booking's stays that have this status.
     pub same_status: usize,
+    /// [`Reservation::due_from`] the guest of this room, in minor units.
+    pub due: i64,
     pub booking: BookingSummary,
 }
 
@@ -59,6 +61,10 @@ pub struct BookingSummary {
     pub due: i64,
     /// [`Reservation::owed_to_guest`].
     pub owed: i64,
+    /// The booker's part of `due`.
+    pub due_from_booker: i64,
+    /// The unpaid deposit, and its due date.
+    pub deposit: Option<(i64, Date)>,
 }
 
 impl std::fmt::Debug for Occupant {
@@ -108,6 +114,7 @@ impl ListedStay {
             guests: stay.guests(),
             recorded_at: status.recorded_by().and_then(|event| of.time_for(stay.number, event)),
             same_status: of.all_stays().filter(|(_, other)| *other == status).count(),
+            due: of.due_from(Payer::Guest(stay.number)),
             booking: BookingSummary {
                 guest_name: of.guest.name.clone(),
                 requests: of.requests.clone(),
@@ -117,6 +124,8 @@ impl ListedStay {
                 balance: of.folio.balance(),
                 due: of.due_from_guest(),
                 owed: of.owed_to_guest(),
+                due_from_booker: of.due_from(Payer::Booker),
+                deposit: of.deposit_due_on().map(|date| (of.deposit_due(), date)),
             },
         }
     }

@@ -167,6 +167,8 @@ pub enum InvalidField {
     RecordOutOfOrder,
     /// It is another hotel's, or its id or code is in use.
     RecordConflict,
+    /// It is no standing night or extra, or is of another payer or stay than the discount.
+    DiscountLine { number: u32 },
 }
 
 impl InvalidField {
@@ -197,7 +199,7 @@ impl InvalidField {
             Self::NameTaken => "name",
             Self::ReferenceTaken | Self::LineReference { .. } => "reference",
             Self::FreeExtra => "extra_id",
-            Self::LineNotMovable { .. } | Self::LineInvoiced { .. } => "lines",
+            Self::LineNotMovable { .. } | Self::LineInvoiced { .. } | Self::DiscountLine { .. } => "lines",
             Self::UnknownPayer | Self::PayerIsCompany => "payer",
             Self::ReturnUrl => "return_url",
             Self::UnknownCancellationPolicy => "cancellation_policy",

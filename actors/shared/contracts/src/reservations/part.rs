@@ -58,6 +58,14 @@ impl Reservation {
         Quote::of_parts(parts).expect("the parts were those of one quote").with_extras(self.owed_extras())
     }
 
+    /// The highest number that a stay has had. One that a change has dropped is left only on the folio, where its guest may still
+    /// have a balance.
+    pub fn last_stay_number(&self) -> u16 {
+        let charges = self.folio.lines.iter().filter(|line| line.item.is_charge());
+        let stays = self.all_stays().map(|(stay, _)| stay.number);
+        stays.chain(charges.filter_map(|line| line.stay)).max().unwrap_or(0)
+    }
+
     /// A number that no part has had.
     pub fn next_part_number(&self) -> u16 {
         self.all_stays().map(|(stay, _)| stay.part_number).max().unwrap_or(0).wrapping_add(1)

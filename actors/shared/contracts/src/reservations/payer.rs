@@ -2,7 +2,7 @@
 
 use std::fmt::{self, Display, Formatter};
 
-use domain::{CompanyId, Payer, ReservationId};
+use domain::{BookedExtra, CompanyId, Payer, ReservationId};
 use input::{Code, Shape, text_form};
 use protocol::{Request, Route};
 use serde::{Deserialize, Serialize};
@@ -31,16 +31,21 @@ impl PaidBy {
 /// The payers of new charges. Lines that are posted keep theirs.
 #[derive(Debug, Clone, Copy, Default, PartialEq, Eq, Serialize, Deserialize)]
 pub struct Routing {
-    /// Nights with the taxes in their price. Fees and discounts go to the payer of the nights that they concern.
+    /// Nights with the taxes in their price, and compulsory charges. Fees and discounts go to the payer of the nights that they concern.
     pub rooms: PaidBy,
-    /// Extras, incidentals, and taxes that are paid at the hotel.
+    /// Chosen extras, incidentals, and taxes that are paid at the hotel.
     pub others: PaidBy,
 }
 
 impl Routing {
-    /// The payer of a new charge.
-    pub fn payer_of(self, line: &FolioLine) -> Payer {
-        let is_other = line.item.is_due_at_hotel() || matches!(line.item, FolioItem::Extra { .. });
+    /// The payer of a new charge. The reservation's `extras` tell whether an extra is a compulsory charge.
+    pub fn payer_of(self, line: &FolioLine, extras: &[BookedExtra]) -> Payer {
+        let is_other = match &line.item {
+            FolioItem::Extra { name, .. } => !extras.iter().any(|one| {
+                one.extra.name == *name && one.stays.iter().any(|(stay, _)| Some(*stay) == line.stay)
+            }),
+            item => item.is_due_at_hotel(),
+        };
         match if is_other { self.others } else { self.rooms } {
             PaidBy::Booker => Payer::Booker,
             PaidBy::Guests => line.stay.map_or(Payer::Booker, Payer::Guest),

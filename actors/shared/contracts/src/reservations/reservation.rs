@@ -155,7 +155,7 @@ impl Reservation {
             has_verified_account,
             return_url,
         } = hold;
-        let mut stays = quote.stays(&[], &[]);
+        let mut stays = quote.stays(&[], 0);
         stays.iter_mut().zip(guest_names).for_each(|(stay, name)| stay.guest_name = name);
         Self {
             id,
@@ -215,7 +215,7 @@ impl Reservation {
     /// Takes over the rooms, prices and terms of a quote. The caller exchanges the rooms and posts the difference.
     pub fn accept(&mut self, quote: &Quote) {
         self.had_credit = self.was_confirmed() && self.is_on_credit();
-        self.stays = quote.stays(&self.stays, &self.cancelled_stays);
+        self.stays = quote.stays(&self.stays, self.last_stay_number());
         self.parts = quote.parts().iter().map(BookedPart::from).collect();
         self.time_zone.clone_from(&quote.time_zone);
         self.extras.clone_from(&quote.extras);

@@ -145,10 +145,10 @@ pub fn continued_stays(stays: &[Stay], from: Date, rooms: u32) -> Vec<&Stay> {
 }
 
 impl Quote {
-    /// The stays of a reservation that has `before` and accepts this quote; `before` is empty for a new one. The numbers of `cancelled`
-    /// stays are not used again.
-    pub fn stays(&self, before: &[Stay], cancelled: &[Stay]) -> Vec<Stay> {
-        let mut new_numbers = before.iter().chain(cancelled).map(|stay| stay.number).max().unwrap_or(0) + 1..;
+    /// The stays of a reservation that has `before` and accepts this quote; `before` is empty for a new one. New stays are
+    /// numbered after [`last`](super::Reservation::last_stay_number).
+    pub fn stays(&self, before: &[Stay], last: u16) -> Vec<Stay> {
+        let mut new_numbers = (last..=u16::MAX).skip(1);
         let mut stays = Vec::new();
         for part in self.parts() {
             let own: Vec<_> =

@@ -159,7 +159,7 @@ pub(super) async fn show(mut context: PageContext, fields: Fields) -> Result<Res
             rooms: words::rooms(one),
             doors: words::room_numbers(&one.stays, &doors),
             dates: dates(locale, one.dates()),
-            status: words::status(locale, one.status()),
+            status: words::status_of(locale, one),
             can_check_in: one.state == State::Confirmed && one.stays.iter().any(is_due),
         }
     };

@@ -57,7 +57,7 @@ impl Tab {
 
 impl Opened {
     /// The address of a payer's tab.
-    pub(super) fn tab_href(&self, payer: Payer) -> String {
+    pub(in crate::desk) fn tab_href(&self, payer: Payer) -> String {
         self.href() + &query(payer)
     }
 }
@@ -221,15 +221,20 @@ impl<'a> Bill<'a> {
     fn row(&self, lines: &[(u32, &FolioLine)]) -> Row {
         let (locale, reservation, (number, first)) = (self.context.locale, self.reservation, lines[0]);
         let dates = || lines.iter().map(|(_, line)| line.date);
-        let dates =
+        let mut dates =
             Nights { from: dates().fold(first.date, Ord::min), to: dates().fold(first.date, Ord::max) };
+        // A row of several lines ends like the stay, on the morning after its last night.
+        let is_stay = lines.len() > 1 && !reservation.is_day_use;
         let (mut nights, mut others) = (0_u32, BTreeSet::new());
         for (_, line) in lines {
             match &line.item {
                 FolioItem::Extra { name, .. } | FolioItem::Tax { name, .. } => {
                     others.insert(name.clone());
                 }
-                _ => nights += 1,
+                _ => {
+                    nights += 1;
+                    dates.to = dates.to.max(line.date.plus_days(i32::from(is_stay)));
+                }
             }
         }
         let nights = (nights > 0).then(|| text!(locale, "nights", nights = nights));

@@ -4,8 +4,8 @@ use std::collections::BTreeSet;
 
 use contracts::payments::BankMode;
 use contracts::reservations::{
-    Collection, Confirm, ExtendOption, Payer, PaymentRequest, RequestPayment, RequestReason, Reservation,
-    RetryCharge, Status, WaiveFees,
+    Collection, Confirm, ExtendOption, FolioItem, Payer, PaymentRequest, RequestPayment, RequestReason,
+    Reservation, RetryCharge, Status, WaiveFees,
 };
 use domain::input::Amount;
 use domain::{Date, Money};
@@ -120,8 +120,13 @@ pub(super) async fn view(
     let has_arrived = matches!(status, Status::CheckedIn | Status::CheckedOut);
     let is_owed =
         reservation.totals().due_for_stay > 0 || (has_arrived && reservation.due_from(Payer::Booker) > 0);
-    let names: BTreeSet<_> =
-        reservation.parts.iter().map(|part| words::payment_terms(locale, part.payment)).collect();
+    let is_billed = reservation.folio.routing.rooms.company().is_some()
+        && reservation.folio.sum_of_guests(FolioItem::is_in_room_price) == 0;
+    let names: BTreeSet<String> = if is_billed {
+        BTreeSet::from([text!(locale, "schedule-company")])
+    } else {
+        reservation.parts.iter().map(|part| words::payment_terms(locale, part.payment)).collect()
+    };
     let has_terms = matches!(status, Status::Held | Status::Confirmed) && !reservation.is_day_use;
     let next = reservation.scheduled_charges(now).into_iter().next();
     Ok(TermsView {

@@ -1,6 +1,6 @@
 //! An early departure: its fees to choose from, each with the amount that it leaves to pay or to refund.
 
-use contracts::reservations::{CheckOut, FolioItem, PreviewCheckOut, Reservation, Stay, StayState};
+use contracts::reservations::{CheckOut, FolioItem, Payer, PreviewCheckOut, Reservation, Stay, StayState};
 use domain::Money;
 use poem::{Response, handler};
 use serde::Serialize;
@@ -43,10 +43,17 @@ pub(in crate::desk) async fn show(mut context: PageContext, fields: Fields) -> R
     }
     let (locale, stays) = (context.locale, leaving(reservation, link.stay));
     let price = |minor: i64| format::amount(locale, minor, reservation.currency);
-    let fees = |of: &Reservation| of.folio.sum(|item| matches!(item, FolioItem::Fee(_)));
+    let is_fee = |item: &FolioItem| matches!(item, FolioItem::Fee(_));
     let date = format::today_in(context.hotel_now, &reservation.time_zone);
     let numbers: Vec<_> = stays.iter().map(|stay| stay.number).collect();
-    let whole = reservation.folio.nights_of(&numbers).nights_from(date);
+    let nights = reservation.folio.nights_of(&numbers);
+    let whole = nights.nights_from(date);
+    let given_up = nights.lines.iter().filter(|line| line.date >= date && line.item.is_in_room_price());
+    let (companies, guests): (Vec<Payer>, Vec<Payer>) =
+        given_up.map(|line| line.payer).partition(|payer| payer.company().is_some());
+    // A guest who pays for the room is told nothing about the other rooms.
+    let own =
+        link.stay.map(Payer::Guest).filter(|own| guests.contains(own) && !guests.contains(&Payer::Booker));
     let mut choices: Vec<(i64, String)> = Vec::new();
     for fee in [None, Some(0), Some(whole)] {
         if choices.iter().any(|(known, _)| Some(*known) == fee) {
@@ -63,7 +70,9 @@ pub(in crate::desk) async fn show(mut context: PageContext, fields: Fields) -> R
                 return Ok(context.redirect_with(&link.way_back, "failed", why));
             }
         };
-        let (fee, totals) = (fees(&after) - fees(reservation), after.totals());
+        let fee = after.folio.sum(is_fee) - reservation.folio.sum(is_fee);
+        let billed = fee - (after.folio.sum_of_guests(is_fee) - reservation.folio.sum_of_guests(is_fee));
+        let totals = own.map_or_else(|| after.totals(), |own| after.totals_of(own));
         let terms = match fee {
             0 => text!(locale, "desk-no-fee"),
             _ if fee == whole => text!(locale, "desk-charge-remaining-nights"),
@@ -73,6 +82,14 @@ pub(in crate::desk) async fn show(mut context: PageContext, fields: Fields) -> R
             (0, 0) => text!(locale, "desk-balance-settled"),
             (0, due) => text!(locale, "desk-amount-to-pay", amount = price(due)),
             (refund, _) => text!(locale, "desk-refund-at-day-end", amount = price(refund)),
+        };
+        let billed = text!(locale, "desk-company-billed", amount = price(billed));
+        let result = if companies.is_empty() {
+            result
+        } else if guests.is_empty() && totals.refundable == 0 {
+            billed
+        } else {
+            format!("{billed}, {result}")
         };
         choices.push((fee, format!("{terms}: {result}")));
     }

@@ -4,8 +4,9 @@ use contracts::reservations::{DeskAction, RoomStatus, Status, Stay, StayState, T
 use serde::Serialize;
 
 use super::Opened;
+use super::bill::Tab;
 use crate::desk::{actions, words};
-use crate::kit::{PageContext, text};
+use crate::kit::{PageContext, format, text};
 
 pub(in crate::desk) struct Actions<'a> {
     pub context: &'a PageContext,
@@ -58,8 +59,22 @@ impl Actions<'_> {
         let undo = common.filter(|_| done.is_none()).map(|action| self.undo(action, None));
         let next = actions::ALL.into_iter().filter_map(|action| self.of_all(action));
         let buttons: Vec<_> = undo.into_iter().chain(next).collect();
-        let warnings = buttons.iter().flat_map(|button| button.warnings.clone()).collect();
+        let warnings = match self.warning_of_tab() {
+            Some(own) => vec![own],
+            None => buttons.iter().flat_map(|button| button.warnings.clone()).collect(),
+        };
         NextActions { done, buttons, warnings, overstays: self.overstays() }
+    }
+
+    /// On the tab of a guest who is due to leave, the amount that this guest has to pay.
+    fn warning_of_tab(&self) -> Option<String> {
+        let (locale, reservation) = (self.context.locale, &self.opened.reservation);
+        let payer = Tab::of(self.context).ok()?.payer;
+        let (stay, due) = (Some(payer.stay()?), reservation.due_from(payer));
+        let leaves = !actions::due(self.context, self.opened, DeskAction::CheckOut, stay).is_empty();
+        let amount = format::amount(locale, due, reservation.currency);
+        let unpaid = text!(locale, "desk-still-to-pay", due = amount);
+        (leaves && due > 0).then(|| format!("{}: {unpaid}", self.name(stay)))
     }
 
     /// The buttons in the row of a room. The primary one of the page is in its header.

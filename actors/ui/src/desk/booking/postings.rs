@@ -152,7 +152,8 @@ pub(in crate::desk) async fn post_line(
         }
         "discount" => {
             let new = discount.submitted(&context, &fields)?;
-            (new.map(|new| (new.stay, NewLine::Discount { amount: new.amount })), &mut *discount)
+            let line = |amount| NewLine::Discount { amount, lines: Vec::new() };
+            (new.map(|new| (new.stay, line(new.amount))), &mut *discount)
         }
         _ => return Err(PageError::NotFound),
     };

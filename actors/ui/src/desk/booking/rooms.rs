@@ -81,7 +81,7 @@ fn row(actions: &Actions<'_>, stay: &Stay, status: StayStatus) -> RoomRow {
         status: if is_confirmed || reservation.stay(stay.number).is_none() {
             words::stay_status(locale, status)
         } else {
-            words::status(locale, reservation.status())
+            words::status_of(locale, reservation)
         },
         register: (is_confirmed && !matches!(status, StayStatus::Cancelled | StayStatus::NoShow)).then(
             || match stay.registered_people {

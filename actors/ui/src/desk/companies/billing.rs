@@ -27,6 +27,7 @@ struct InvoicePage {
     href: String,
     form: FormView,
     rows: Vec<UninvoicedRow>,
+    total: String,
 }
 
 template!(InvoicePage, "desk/companies/invoice.html");
@@ -77,7 +78,13 @@ pub(in crate::desk) async fn invoice(
     };
     let listed =
         account.uninvoiced.iter().filter(|one| form.value.reservation.is_none_or(|id| id == one.reservation));
-    let page = InvoicePage { href: href(&desk, company), form: form.view(), rows: listed.map(row).collect() };
+    let sum: i64 = listed.clone().map(|one| one.amount).sum();
+    let page = InvoicePage {
+        href: href(&desk, company),
+        form: form.view(),
+        rows: listed.map(row).collect(),
+        total: format::amount(locale, sum, account.currency),
+    };
     let title = format!("{} · {}", text!(locale, "desk-new-invoice"), found.details.name);
     desk.show(&mut context, Section::Companies, &title, &page)
 }

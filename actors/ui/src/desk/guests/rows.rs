@@ -59,7 +59,7 @@ impl BookingRow {
             source: source(locale, &found.source),
             total: format::money(locale, found.total()),
             due: words::due(context, found),
-            status: words::status(locale, found.status()),
+            status: words::status_of(locale, found),
         }
     }
 }
