@@ -55,7 +55,7 @@ async fn three_adults_find_a_double_and_a_single_and_change_and_cancel_one_of_th
     let left = partner.post(&cancel, &json!({})).await.expect(200).json();
     assert_eq!(
         (column(&left["stays"], "status"), &left["total"]["amount"]),
-        (json!(["confirmed", "cancelled"]), &json!(18_000))
+        (json!(["expected", "cancelled"]), &json!(18_000))
     );
     assert_eq!(partner.offers(&inn.id, &stay).await[0]["rooms_left"], 4);
     partner.post(&path(&held, "stays/2/cancel"), &json!({})).await.problem(422, "unprocessable");

@@ -46,7 +46,9 @@ struct Sums {
 
 impl Sums {
     fn totals(&self, has_left: bool) -> Totals {
-        let Self { balance, charges, at_hotel, fees, .. } = *self;
+        let Self { balance, charges, fees, .. } = *self;
+        // A refund by staff is a discount. Beyond the price of the stay it lowers the other charges, and makes no second refund due.
+        let at_hotel = self.at_hotel.min(charges.max(0));
         let paid_here = self.received - self.given_back;
         let paid = paid_here + self.paid_elsewhere;
         // A share of the booker's payment is usually for the minibar.
