@@ -1134,7 +1134,8 @@ type CompanyPaymentCreate struct {
 	Reference string `json:"reference,omitempty"`
 }
 
-// The charges that a company pays: `all`; the `room` with its fees and the taxes in its price; or `nothing`.
+// The charges that a company pays: `all`; the `room` with its fees, its compulsory charges and the taxes in its
+// price; or `nothing`.
 type CompanyPays string
 
 const (
@@ -2024,6 +2025,9 @@ type FolioLineCreate struct {
 	Discount *int64 `json:"discount,omitempty"`
 	// One of the property's extras, at its present price and with its tax.
 	ExtraID string `json:"extra_id,omitempty"`
+	// With `discount`: the numbers of nights and extras of one payer. It is then at most their sum, lowers only
+	// their taxes, and goes to their payer.
+	Lines []int64 `json:"lines,omitempty"`
 	// By default that of the folio's `routing`. Naming one needs `billing:write`.
 	Payer *Payer `json:"payer,omitempty"`
 	// How many of the extra; 1 by default.
@@ -2093,9 +2097,10 @@ type FolioRouting struct {
 type FolioRoutingCreate struct {
 	// Whether the charges that are on no valid invoice move to these payers too.
 	MoveLines *bool `json:"move_lines,omitempty"`
-	// Extras, incidentals, and taxes that are paid at the hotel.
+	// Chosen extras, incidentals, and taxes that are paid at the hotel.
 	OtherCharges Payer `json:"other_charges"`
-	// Nights with the taxes in their price. Fees and discounts go to the payer of the nights that they concern.
+	// Nights with the taxes in their price, and compulsory charges. Fees and discounts go to the payer of the nights
+	// that they concern.
 	RoomCharges Payer `json:"room_charges"`
 }
 

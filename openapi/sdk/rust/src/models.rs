@@ -1613,7 +1613,8 @@ pub struct CompanyPaymentCreate {
 }
 
 crate::values::open_enum! {
-    /// The charges that a company pays: `all`; the `room` with its fees and the taxes in its price; or `nothing`.
+    /// The charges that a company pays: `all`; the `room` with its fees, its compulsory charges and the taxes in its
+    /// price; or `nothing`.
     CompanyPays {
         All = "all",
         Room = "room",
@@ -2924,6 +2925,10 @@ pub struct FolioLineCreate {
     /// One of the property's extras, at its present price and with its tax.
     #[serde(rename = "extra_id", skip_serializing_if = "Option::is_none")]
     pub extra_id: Option<String>,
+    /// With `discount`: the numbers of nights and extras of one payer. It is then at most their sum, lowers only
+    /// their taxes, and goes to their payer.
+    #[serde(rename = "lines", skip_serializing_if = "Option::is_none")]
+    pub lines: Option<Vec<i64>>,
     /// By default that of the folio's `routing`. Naming one needs `billing:write`.
     #[serde(rename = "payer", skip_serializing_if = "Option::is_none")]
     pub payer: Option<models::Payer>,
@@ -3013,10 +3018,11 @@ pub struct FolioRoutingCreate {
     /// Whether the charges that are on no valid invoice move to these payers too.
     #[serde(rename = "move_lines", skip_serializing_if = "Option::is_none")]
     pub move_lines: Option<bool>,
-    /// Extras, incidentals, and taxes that are paid at the hotel.
+    /// Chosen extras, incidentals, and taxes that are paid at the hotel.
     #[serde(rename = "other_charges")]
     pub other_charges: models::Payer,
-    /// Nights with the taxes in their price. Fees and discounts go to the payer of the nights that they concern.
+    /// Nights with the taxes in their price, and compulsory charges. Fees and discounts go to the payer of the nights
+    /// that they concern.
     #[serde(rename = "room_charges")]
     pub room_charges: models::Payer,
 }

@@ -732,7 +732,7 @@ class CompanyUpdate(Model):
     """
     pays: Literal["all", "room", "nothing"] | str | None = None
     """
-    The charges that a company pays: `all`; the `room` with its fees and the taxes in its price; or `nothing`.
+    The charges that a company pays: `all`; the `room` with its fees, its compulsory charges and the taxes in its price; or `nothing`.
     """
     postcode: str | None = None
     """
@@ -3255,7 +3255,7 @@ class ReservationCompanyCreate(Model):
     """
     pays: Literal["all", "room", "nothing"] | str | None = None
     """
-    The charges that a company pays: `all`; the `room` with its fees and the taxes in its price; or `nothing`.
+    The charges that a company pays: `all`; the `room` with its fees, its compulsory charges and the taxes in its price; or `nothing`.
     """
 
 
@@ -4724,7 +4724,7 @@ class Block(Model):
     """
     company_pays: Literal["all", "room", "nothing"] | str | None = None
     """
-    The charges that a company pays: `all`; the `room` with its fees and the taxes in its price; or `nothing`.
+    The charges that a company pays: `all`; the `room` with its fees, its compulsory charges and the taxes in its price; or `nothing`.
     """
     created_at: datetime
     """
@@ -4792,7 +4792,7 @@ class BlockCreate(Model):
     """
     company_pays: Literal["all", "room", "nothing"] | str | None = None
     """
-    The charges that a company pays: `all`; the `room` with its fees and the taxes in its price; or `nothing`.
+    The charges that a company pays: `all`; the `room` with its fees, its compulsory charges and the taxes in its price; or `nothing`.
     """
     cut_off: date_aliased
     """
@@ -4844,7 +4844,7 @@ class BlockUpdate(Model):
     """
     company_pays: Literal["all", "room", "nothing"] | str | None = None
     """
-    The charges that a company pays: `all`; the `room` with its fees and the taxes in its price; or `nothing`.
+    The charges that a company pays: `all`; the `room` with its fees, its compulsory charges and the taxes in its price; or `nothing`.
     """
     cut_off: date_aliased | None = None
     """
@@ -5501,7 +5501,7 @@ class Company(Model):
     """
     pays: Literal["all", "room", "nothing"] | str
     """
-    The charges that a company pays: `all`; the `room` with its fees and the taxes in its price; or `nothing`.
+    The charges that a company pays: `all`; the `room` with its fees, its compulsory charges and the taxes in its price; or `nothing`.
     """
     postcode: str | None = None
     """
@@ -5628,7 +5628,7 @@ class CompanyCreate(Model):
     """
     pays: Literal["all", "room", "nothing"] | str | None = None
     """
-    The charges that a company pays: `all`; the `room` with its fees and the taxes in its price; or `nothing`.
+    The charges that a company pays: `all`; the `room` with its fees, its compulsory charges and the taxes in its price; or `nothing`.
     """
     postcode: str | None = None
     """
@@ -9013,6 +9013,11 @@ class FolioLineCreate(Model):
     """
     One of the property's extras, at its present price and with its tax.
     """
+    lines: list[int] | None = None
+    """
+    With `discount`: the numbers of nights and extras of one payer. It is then at most their sum, lowers only their taxes, and goes
+    to their payer.
+    """
     payer: Payer | None = None
     quantity: int | None = None
     """
@@ -9096,8 +9101,8 @@ class FolioRoutingCreate(Model):
     """
     The payers of new charges. A `guest`, without `stay_id`, is the guest of each charge's stay.
 
-    - `other_charges`: Extras, incidentals, and taxes that are paid at the hotel.
-    - `room_charges`: Nights with the taxes in their price. Fees and discounts go to the payer of the nights that they concern.
+    - `other_charges`: Chosen extras, incidentals, and taxes that are paid at the hotel.
+    - `room_charges`: Nights with the taxes in their price, and compulsory charges. Fees and discounts go to the payer of the nights that they concern.
     """
 
     model_config = ConfigDict(

@@ -1892,12 +1892,12 @@ export type CompanyPaymentCreate = {
 };
 
 /**
- * The charges that a company pays: `all`; the `room` with its fees and the taxes in its price; or `nothing`.
+ * The charges that a company pays: `all`; the `room` with its fees, its compulsory charges and the taxes in its price; or `nothing`.
  */
 export type CompanyPays = 'all' | 'room' | 'nothing' | (string & {});
 
 /**
- * The charges that a company pays: `all`; the `room` with its fees and the taxes in its price; or `nothing`.
+ * The charges that a company pays: `all`; the `room` with its fees, its compulsory charges and the taxes in its price; or `nothing`.
  */
 export type CompanyPaysOrNull = 'all' | 'room' | 'nothing' | (string & {});
 
@@ -3424,6 +3424,11 @@ export type FolioLineCreate = {
      * One of the property's extras, at its present price and with its tax.
      */
     extra_id?: string;
+    /**
+     * With `discount`: the numbers of nights and extras of one payer. It is then at most their sum, lowers only their taxes, and goes
+     * to their payer.
+     */
+    lines?: Array<number>;
     payer?: Payer;
     /**
      * How many of the extra; 1 by default.
@@ -3504,8 +3509,8 @@ export type FolioRouting = {
 /**
  * The payers of new charges. A `guest`, without `stay_id`, is the guest of each charge's stay.
  *
- * - `other_charges`: Extras, incidentals, and taxes that are paid at the hotel.
- * - `room_charges`: Nights with the taxes in their price. Fees and discounts go to the payer of the nights that they concern.
+ * - `other_charges`: Chosen extras, incidentals, and taxes that are paid at the hotel.
+ * - `room_charges`: Nights with the taxes in their price, and compulsory charges. Fees and discounts go to the payer of the nights that they concern.
  */
 export type FolioRoutingCreate = {
     /**

@@ -5,7 +5,8 @@ import com.fasterxml.jackson.annotation.JsonEnumDefaultValue;
 import com.fasterxml.jackson.annotation.JsonValue;
 
 /**
- * The charges that a company pays: {@code all}; the {@code room} with its fees and the taxes in its price; or {@code nothing}.
+ * The charges that a company pays: {@code all}; the {@code room} with its fees, its compulsory charges and the taxes in its
+ * price; or {@code nothing}.
  */
 public enum CompanyPays {
     ALL("all"),

@@ -2,6 +2,7 @@
 package auberge.model;
 
 import com.fasterxml.jackson.annotation.JsonProperty;
+import java.util.List;
 
 /**
  * A line to post: a charge with {@code description}, {@code amount} and {@code tax_percent}; an extra with {@code extra_id}; or a
@@ -15,6 +16,8 @@ public final class FolioLineCreate {
     @JsonProperty("discount") private Long discount;
 
     @JsonProperty("extra_id") private String extraId;
+
+    @JsonProperty("lines") private List<Long> lines;
 
     @JsonProperty("payer") private Payer payer;
 
@@ -76,6 +79,20 @@ public final class FolioLineCreate {
     /** Sets {@link #extraId()}. */
     public FolioLineCreate extraId(String extraId) {
         this.extraId = extraId;
+        return this;
+    }
+
+    /**
+     * With {@code discount}: the numbers of nights and extras of one payer. It is then at most their sum, lowers only
+     * their taxes, and goes to their payer.
+     */
+    public List<Long> lines() {
+        return lines;
+    }
+
+    /** Sets {@link #lines()}. */
+    public FolioLineCreate lines(List<Long> lines) {
+        this.lines = lines;
         return this;
     }
 

@@ -27,7 +27,7 @@ public final class FolioRoutingCreate {
     }
 
     /**
-     * Extras, incidentals, and taxes that are paid at the hotel.
+     * Chosen extras, incidentals, and taxes that are paid at the hotel.
      */
     public Payer otherCharges() {
         return otherCharges;
@@ -40,7 +40,8 @@ public final class FolioRoutingCreate {
     }
 
     /**
-     * Nights with the taxes in their price. Fees and discounts go to the payer of the nights that they concern.
+     * Nights with the taxes in their price, and compulsory charges. Fees and discounts go to the payer of the nights
+     * that they concern.
      */
     public Payer roomCharges() {
         return roomCharges;
