@@ -21,7 +21,9 @@ pub(super) fn refunds_found(
         return;
     }
     let is_new = |found: &FoundRefund| !record.refunds.iter().any(|row| row.id == found.refund);
-    let refunds: Vec<_> = refunds.into_iter().filter(is_new).collect();
+    // No bank refunds more than it has captured, so larger amounts would only overflow the sums.
+    let is_possible = |found: &FoundRefund| (1..=record.captured).contains(&found.amount);
+    let refunds: Vec<_> = refunds.into_iter().filter(is_new).filter(is_possible).collect();
     let is_pending = |row: &RefundRow| row.status == RefundStatus::Pending;
     // The effect of a pending refund finds the others itself.
     if instead_of.is_none() && record.refunds.iter().any(is_pending) {

@@ -103,6 +103,8 @@ pub(crate) fn admit_hold(
 
 pub(crate) fn admit_rooms(turn: &mut Turn<'_, Reservations>, request: &AdmitHold) -> Admission {
     let AdmitHold { hotel, rooms, address, .. } = *request;
+    // The owner's shard has refused more. Here they could overflow a counter without a limit.
+    let rooms = rooms.min(ROOMS_MAX);
     let (key, now) = (address_key(turn.caller().effective_subject(), request), turn.now());
     if turn.has(&ADMISSIONS, &key) {
         return Admission::Counted;
