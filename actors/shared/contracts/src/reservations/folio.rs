@@ -14,7 +14,7 @@ pub struct Folio {
     /// The first has the number 1. Empty until the reservation is confirmed.
     pub lines: Vec<FolioLine>,
     pub routing: Routing,
-    /// What each payer had paid for charges that have moved to another one, in minor units. Only staff refunds it: a change or a
+    /// The amount that each payer had paid for charges that have moved to another one, in minor units. Only staff refunds it: a change or a
     /// cancellation does not.
     pub withheld: Vec<(Payer, i64)>,
 }

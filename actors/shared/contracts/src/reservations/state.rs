@@ -27,7 +27,7 @@ pub enum State {
     },
 }
 
-/// What the desk has recorded of a stay. Stored: variants are only appended.
+/// The state of a stay, as the desk has recorded it. Stored: variants are only appended.
 #[derive(Debug, Clone, Copy, Default, PartialEq, Eq, Serialize, Deserialize)]
 pub enum StayState {
     #[default]
