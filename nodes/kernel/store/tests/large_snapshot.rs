@@ -15,7 +15,8 @@ fn a_snapshot_of_a_large_state_outlasts_changes_of_all_its_rows() {
     let noise = |n: usize| BuildHasherDefault::<DefaultHasher>::default().hash_one(n).to_be_bytes();
     let value: Vec<u8> = (0..VALUE_BYTES / 8).flat_map(noise).collect();
     let dir = tempfile::tempdir().unwrap();
-    let disk = Disk::open(dir.path(), 8 << 20).unwrap();
+    // Finished rows, as most of a large state are. sled would write each of them several times.
+    let disk = Disk::open_with(dir.path(), 8 << 20, |_, _| true).unwrap();
     disk.replace(&mut (0..ROWS).map(|key| Ok((vec![key], value.clone())))).unwrap();
     let pin = disk.pin(Unbounded).unwrap();
     disk.commit(Batch { rows: (0..ROWS).map(|key| (vec![key], None)).collect() }).unwrap();

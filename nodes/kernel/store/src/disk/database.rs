@@ -6,6 +6,10 @@
 //! a MiB at a time, so this costs no more than the syncs that it replaces. Where the file system has no such mark, the file
 //! is synced after so few changes that sled does not get to the parts that it could use again.
 //!
+//! sled does not slow down a writer that is faster than the disk, and deadlocks if seven of its buffers wait for the disk when it
+//! shortens its file: the writer holds a lock while it waits for that task, and the seven threads that could run it wait for the lock.
+//! So all changes go through [`Database::change`], which keeps the queue shorter.
+//!
 //! Messages of more than about 128 KiB go to files of their own, which sled never syncs. Callers store rows that are
 //! small enough that no page is as large (see [`super::large`]).
 
@@ -28,6 +32,9 @@ pub(super) const DIRTY_FILE: &str = "dirty";
 /// Without synchronous updates, the file is synced after so many bytes of rows. sled uses a part of its file again when it
 /// has written three others, of half a MiB each.
 const UNSYNCED_BYTES_MAX: usize = 128 << 10;
+/// With synchronous updates, the writer waits for the disk after so many bytes of rows. With the pages that sled writes again for
+/// them, they fill fewer than seven of its buffers.
+const QUEUED_BYTES_MAX: usize = 256 << 10;
 /// The overhead that a changed row adds to them, because sled writes whole pages now and then.
 const ROW_COST_BYTES: usize = 1 << 10;
 /// sled's background threads keep the lock of a closed database for a moment.
@@ -40,7 +47,7 @@ pub(crate) struct Database {
     data: File,
     /// Each write is on disk when it returns.
     synchronous: bool,
-    /// Bytes of rows that were written since the last sync, if writes are not synchronous.
+    /// Bytes of rows that were written since the last sync.
     unsynced: AtomicUsize,
     path: PathBuf,
     broken: OnceLock<Fault>,
@@ -139,21 +146,30 @@ impl Database {
         self.broken.get().map_or(Ok(()), |fault| Err(fault.clone()))
     }
 
-    /// To be called after each change of a row, with the length of its value.
-    pub(crate) fn changed(&self, bytes: usize) -> Result<(), Fault> {
-        if self.synchronous {
-            return Ok(());
+    /// Sets or removes a row of one of the database's trees, and returns its previous value. Waits for the disk now and then.
+    pub(crate) fn change(
+        &self,
+        tree: &sled::Tree,
+        key: &[u8],
+        value: Option<&[u8]>,
+    ) -> Result<Option<sled::IVec>, Fault> {
+        let before = self.run(|_| value.map_or_else(|| tree.remove(key), |value| tree.insert(key, value)))?;
+        if before.is_some() || value.is_some() {
+            let bytes = value.map_or(0, <[u8]>::len) + ROW_COST_BYTES;
+            let bytes_max = if self.synchronous { QUEUED_BYTES_MAX } else { UNSYNCED_BYTES_MAX };
+            if self.unsynced.fetch_add(bytes, Ordering::Relaxed) >= bytes_max {
+                self.sync()?;
+            }
         }
-        let unsynced = self.unsynced.fetch_add(bytes + ROW_COST_BYTES, Ordering::Relaxed);
-        if unsynced < UNSYNCED_BYTES_MAX { Ok(()) } else { self.sync() }
+        Ok(before)
     }
 
     /// Returns once all previous writes are on disk.
     pub(crate) fn sync(&self) -> Result<(), Fault> {
         self.run(|db| {
             db.flush()?;
+            self.unsynced.store(0, Ordering::Relaxed);
             if !self.synchronous {
-                self.unsynced.store(0, Ordering::Relaxed);
                 self.data.sync_data()?;
             }
             Ok(())
@@ -258,5 +274,28 @@ fn sled_fault(path: &Path, error: sled::Error) -> Fault {
         sled::Error::Unsupported(text) | sled::Error::ReportableBug(text) => {
             Fault::Corrupt(format!("{at}: {text}"))
         }
+    }
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+
+    #[test]
+    fn a_writer_does_not_run_far_ahead_of_the_disk() {
+        let dir = tempfile::tempdir().unwrap();
+        Database::create(dir.path()).unwrap();
+        let database = Database { synchronous: true, ..Database::open(dir.path(), 0).unwrap() };
+        // Less than one of sled's buffers, so that it writes nothing by itself.
+        let rows = u16::try_from(QUEUED_BYTES_MAX / ROW_COST_BYTES).unwrap() + 1;
+        let mut unwritten = Vec::new();
+        for round in [rows / 2, rows + rows / 2] {
+            database.sync().unwrap();
+            for key in 0..round {
+                database.change(&database.db, &key.to_be_bytes(), Some(&round.to_be_bytes())).unwrap();
+            }
+            unwritten.push(database.db.flush().unwrap());
+        }
+        assert!(unwritten[1] < 2 * unwritten[0], "{unwritten:?}");
     }
 }

@@ -96,10 +96,7 @@ impl Generation {
         for (key, value) in changes {
             let is_finished = value.is_some_and(|value| (self.is_finished)(key, value));
             let live = value.filter(|_| !is_finished);
-            let was_live = self.database.run(|_| self.live.set(key, live, repeated))?;
-            if was_live || live.is_some() {
-                self.database.changed(live.map_or(0, <[u8]>::len))?;
-            }
+            let was_live = self.live.set(&self.database, key, live, repeated)?;
             if is_finished || ((repeated || !was_live) && self.get_finished(key)?.is_some()) {
                 for_finished.push((key, value.filter(|_| is_finished)));
             }

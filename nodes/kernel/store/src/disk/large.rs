@@ -9,6 +9,9 @@
 //! - `parts` of large values. Key: length of the row's key (2 bytes), the row's key, number of the part (4 bytes), both
 //!   big-endian. Value: up to [`PART_BYTES`] of the value.
 
+use super::database::Database;
+use crate::fault::Fault;
+
 /// Longest part of a value, in bytes. 20 of them are below sled's limit.
 pub(crate) const PART_BYTES: usize = 4096;
 const CHECKSUM_BYTES: usize = 4;
@@ -31,34 +34,34 @@ pub(crate) enum Stored<'a> {
 
 impl Rows {
     /// Sets or removes a row. `repeated`: a crash may have interrupted the same change before. Returns whether the row existed.
-    pub(crate) fn set(&self, key: &[u8], value: Option<&[u8]>, repeated: bool) -> sled::Result<bool> {
+    pub(crate) fn set(
+        &self,
+        database: &Database,
+        key: &[u8],
+        value: Option<&[u8]>,
+        repeated: bool,
+    ) -> Result<bool, Fault> {
         let mut parts = 0;
-        let before = match value {
-            Some(value) if key.len() + value.len() <= PART_BYTES => {
-                self.rows.insert(key, encode(key, value, value, SMALL))?
-            }
+        let stored = match value {
+            Some(value) if key.len() + value.len() <= PART_BYTES => Some(encode(key, value, value, SMALL)),
             Some(value) => {
                 for part in value.chunks(PART_BYTES) {
-                    self.parts.insert(part_key(key, parts), part)?;
+                    database.change(&self.parts, &part_key(key, parts), Some(part))?;
                     parts += 1;
                 }
-                self.rows.insert(key, encode(key, value, &(value.len() as u64).to_le_bytes(), LARGE))?
+                Some(encode(key, value, &(value.len() as u64).to_le_bytes(), LARGE))
             }
-            None => self.rows.remove(key)?,
+            None => None,
         };
+        let before = database.change(&self.rows, key, stored.as_deref())?;
         // If the change is repeated, the row may be changed already, and its parts still there.
         if repeated || before.as_ref().is_some_and(|before| before.last() == Some(&LARGE)) {
-            self.remove_parts(key, parts)?;
+            let mut unused = self.parts.range(part_key(key, parts)..=part_key(key, u32::MAX)).keys();
+            while let Some(part) = database.run(|_| unused.next().transpose())? {
+                database.change(&self.parts, &part, None)?;
+            }
         }
         Ok(before.is_some())
-    }
-
-    /// Removes the parts of a row from number `from` on.
-    fn remove_parts(&self, key: &[u8], from: u32) -> sled::Result<()> {
-        for part in self.parts.range(part_key(key, from)..=part_key(key, u32::MAX)).keys() {
-            self.parts.remove(part?)?;
-        }
-        Ok(())
     }
 
     /// Reads a value that is stored in parts. The caller ensures that the row is not changed meanwhile.
