@@ -1,6 +1,7 @@
 // Measures the front desk of a large hotel: `tests/bench/desk` says how to run it.
 import assert from "node:assert/strict";
-import { execFile, spawnSync } from "node:child_process";
+import { execFile, spawn } from "node:child_process";
+import { once } from "node:events";
 import { readdirSync, readFileSync, writeFileSync } from "node:fs";
 import { createRequire } from "node:module";
 import { join } from "node:path";
@@ -112,8 +113,9 @@ const row = (one, index) => [
   one.room, one.name, one.email, one.phone,
 ];
 writeFileSync(file, ["reference,check_in,check_out,room_type,adults,children,total,status,source,room,name,email,phone", ...bookings.map(row)].join("\n"));
-const importMs = await medianMs(1, () => {
-  assert.equal(spawnSync(PROGRAM, ["import", "reservations", file, "--hotel", hotel.id, "--admin", admin], { stdio: ["ignore", 2, 2] }).status, 0);
+const importMs = await medianMs(1, async () => {
+  const importer = spawn(PROGRAM, ["import", "reservations", file, "--hotel", hotel.id, "--admin", admin], { stdio: ["ignore", 2, 2] });
+  assert.deepEqual(await once(importer, "exit"), [0, null]);
 });
 figure(`import of ${bookings.length} bookings for ${DOORS.length} rooms`, importMs / 1000, "s", 120);
 figure("peak memory of the server, with the demo hotels", readFileSync(`/proc/${SERVER_PID}/status`, "utf8").match(/VmHWM:\s*(\d+)/)[1] / 1000, "MB", 500);

@@ -38,6 +38,8 @@ struct Crate {
     tests: BTreeSet<String>,
     /// Whether it enables the feature `testing` of a dependency outside its tests.
     has_test_helpers: bool,
+    /// Not if its library has turned them off.
+    has_doc_tests: bool,
 }
 
 fn crates() -> Vec<Crate> {
@@ -64,7 +66,9 @@ fn read(package: &Value, root: &std::path::Path) -> Crate {
     }
     let manifest = std::path::Path::new(package["manifest_path"].as_str().unwrap());
     let folder = manifest.parent().unwrap().strip_prefix(root).unwrap().to_string_lossy().into_owned();
-    Crate { name, folder, uses, tests, has_test_helpers }
+    let is_off = |target: &Value| target["kind"][0] == "lib" && target["doctest"] == false;
+    let has_doc_tests = !package["targets"].as_array().unwrap().iter().any(is_off);
+    Crate { name, folder, uses, tests, has_test_helpers, has_doc_tests }
 }
 
 #[test]
@@ -146,18 +150,36 @@ fn foreign_crates_have_one_home_each() {
     }
 }
 
-#[test]
-fn no_service_keeps_anything_in_no_order() {
-    fn sources(directory: &std::path::Path, found: &mut Vec<std::path::PathBuf>) {
-        for entry in std::fs::read_dir(directory).into_iter().flatten().flatten() {
-            let path = entry.path();
-            if path.is_dir() {
-                sources(&path, found);
-            } else if path.extension().is_some_and(|end| end == "rs") {
-                found.push(path);
-            }
+fn sources(directory: &std::path::Path, found: &mut Vec<std::path::PathBuf>) {
+    for entry in std::fs::read_dir(directory).into_iter().flatten().flatten() {
+        let path = entry.path();
+        if path.is_dir() {
+            sources(&path, found);
+        } else if path.extension().is_some_and(|end| end == "rs") {
+            found.push(path);
         }
     }
+}
+
+/// Looking for examples takes seconds for each crate, so the larger ones without any turn that off.
+#[test]
+fn no_example_in_the_documentation_is_left_untested() {
+    for one in crates().iter().filter(|one| !one.has_doc_tests) {
+        let mut found = Vec::new();
+        sources(&test_support::workspace().join(&one.folder), &mut found);
+        for file in found {
+            let text = std::fs::read_to_string(&file).unwrap();
+            let fences = text.lines().filter_map(|line| {
+                ["/// ```", "//! ```"].iter().find_map(|fence| line.trim_start().strip_prefix(fence))
+            });
+            let is_tested = fences.step_by(2).any(|language| !["text", "ignore"].contains(&language));
+            assert!(!is_tested, "{} has an example: remove `doctest = false` from its crate", file.display());
+        }
+    }
+}
+
+#[test]
+fn no_service_keeps_anything_in_no_order() {
     for one in crates().iter().filter(|one| SERVICES.contains(&one.name.as_str())) {
         let mut found = Vec::new();
         sources(&test_support::workspace().join(&one.folder).join("src"), &mut found);
