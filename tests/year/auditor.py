@@ -5,7 +5,7 @@ from dataclasses import replace
 from business import Blocks, Commission, CompanyAccounts
 from comparisons import BankStatement, Comparison, DayLists, Facts, Folios, Inventory, Invoices, NightAudit
 from feed import EventFeed
-from guests import GuestRegister, ReturningGuests
+from guests import ErasedGuests, GuestRegister, ReturningGuests
 from installation import Installation
 from ledger import Ledger
 from today import TodayPage
@@ -23,6 +23,7 @@ class Auditor:
             Commission(),
             Blocks(),
             ReturningGuests(),
+            ErasedGuests(),
             GuestRegister(),
             DayLists(),
             NightAudit(),

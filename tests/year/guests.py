@@ -1,4 +1,4 @@
-"""Compares the records of returning guests, and the guest register."""
+"""Compares the records of returning and of erased guests, and the guest register."""
 
 from dataclasses import replace
 
@@ -10,6 +10,7 @@ from steps import REGULARS
 
 # Long enough to see most entries follow an early or a late departure.
 REGISTER_DAYS = 5
+ERASED_NAME = "Anonymised guest"
 
 
 class ReturningGuests(Comparison):
@@ -39,6 +40,42 @@ class ReturningGuests(Comparison):
 
     def _chosen(self, ledger: Ledger) -> set[str]:
         return {ledger.accounts[reference].booking.name for reference in ledger.changed} & REGULARS.keys()
+
+
+class ErasedGuests(Comparison):
+    """Those of today. An erasure is a change of the booking, so the other comparisons check that its figures are the same."""
+
+    name = "the erased guests"
+
+    def expected(self, ledger: Ledger) -> Facts:
+        facts: Facts = {}
+        for one in self._chosen(ledger):
+            facts[one.booking.reference, "name and address"] = (ERASED_NAME, None)
+            facts[one.booking.reference, "buyers of the invoices"] = [one.booking.name] * len(one.invoices)
+        return facts
+
+    def observed(self, site: Installation, ledger: Ledger) -> Facts:
+        facts: Facts = {}
+        for one in self._chosen(ledger):
+            reference = one.booking.reference
+            guest = site.desk.reservations.get(site.ids[reference]).guest
+            facts[reference, "name and address"] = (guest.name, guest.email)
+            invoices = site.accountant.reservations.list_invoices(site.ids[reference])
+            buyers = [invoice.buyer and invoice.buyer.name for invoice in invoices if not invoice.company_id]
+            facts[reference, "buyers of the invoices"] = buyers
+            for text in (one.booking.name, one.booking.email, reference):
+                found = site.desk.properties.list_guests(site.id, q=text, limit=100)
+                # Other guests have the same name.
+                facts[reference, f"found by {text}"] = any(
+                    record.id == site.erased.get(reference) or record.email == one.booking.email for record in found
+                )
+        return facts
+
+    def mistake(self, account: Account) -> Account:
+        return replace(account, is_erased=False)
+
+    def _chosen(self, ledger: Ledger) -> list[Account]:
+        return [ledger.accounts[reference] for reference in ledger.changed if ledger.accounts[reference].is_erased]
 
 
 class GuestRegister(Comparison):

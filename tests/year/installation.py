@@ -23,6 +23,7 @@ from steps import Booking
 from waiting import STUCK_SECS, Failure, attempts
 
 MANAGER = {"email": "manager@hotel.example", "password": "a long year at the front desk"}
+OWNER_SCOPES = "hotel:write imports:write privacy:write"
 BOOKING_SCOPES = "reservations:read reservations:write payments:read payments:write"
 
 
@@ -41,6 +42,8 @@ class Installation:
         """The browsers of the website's guests, by reference."""
         self.paid_again: Counter[str] = Counter()
         """By reference: the card payments that were refunded after a restore, and that the guest has made again."""
+        self.erased: dict[str, str] = {}
+        """The record that each erased guest had, by reference."""
         self.companies: dict[Company, str] = {}
         self.blocks: dict[Group, str] = {}
         self.invoices: dict[tuple[Company, date], str] = {}
@@ -48,7 +51,7 @@ class Installation:
         self.visitor = Auberge(cluster.url, http_client=httpx.Client(transport=self._balancer))
         self.partner = self._client("--name", "Travel agent", "--scope", BOOKING_SCOPES)
         # It creates the hotel, so it cannot name it.
-        self.owner = self._client("--name", "Owner", "--scope", "hotel:write imports:write", "--all-hotels")
+        self.owner = self._client("--name", "Owner", "--scope", OWNER_SCOPES, "--all-hotels")
         self.manager = self.browser()
         form = self.manager.open(re.findall(r"/setup\?key=\S+", banner)[0]).form("/setup")
         self.manager.submit(form, name="Manager", **MANAGER)

@@ -45,6 +45,7 @@ class Account:
     timer: datetime | None = None
     """When the server charges or refunds the card by itself, or ends the option."""
     is_registered: bool = False
+    is_erased: bool = False
     second: "Account | None" = None
     """The second room, with its own guest, status and charges. This account pays them."""
 
@@ -157,6 +158,8 @@ class Account:
                 self.moved_to_company += check.amount
             case steps.Register():
                 self.is_registered = True
+            case steps.Erase():
+                self.is_erased, self.is_registered = True, False
             case steps.Extend():
                 night = self.stay.check_out
                 self.stay = replace(self.stay, check_out=night + DAY)

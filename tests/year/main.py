@@ -40,7 +40,7 @@ def parse() -> argparse.Namespace:
         help="the first arrival, before the move into the future (default: %(default)s)",
     )
     add("--days", type=int, default=10, metavar="N", help="the days with arrivals (default: %(default)s)")
-    add("--every", type=int, default=1, metavar="N", help="play only every Nth row")
+    add("--every", type=int, default=1, metavar="N", help="play only every Nth group, and every Nth other row")
     add("--arrivals", type=int, default=25, metavar="N", help="a day, without a file (default: %(default)s)")
     add("--past", type=int, default=45, metavar="DAYS", help="of imported stays (default: %(default)s)")
     add(
@@ -103,7 +103,8 @@ def introduce(selection: Selection, written: list[stories.Story], script: Script
     days, by_channel = selection.days, Counter(str(story.booking.channel) for story in written)
     print(f"{len(days)} days from {days[0]} to {days[-1]}, moved by {selection.moved_by.days // 7} weeks")
     print(f"{len(written)} bookings in {sum(script.rooms.values())} rooms: {listing(by_channel)}")
-    print(f"{len(script.companies)} companies and agents, {len(script.groups)} groups")
+    sizes = Counter(story.booking.group for story in written if story.booking.group).values()
+    print(f"{len(script.companies)} companies and agents, {len(sizes)} groups of up to {max(sizes, default=0)} rooms")
     for why, numbers in selection.unplayable.items():
         print(f"not played, {why}: {len(numbers)} rows ({', '.join(map(str, numbers))})")
 

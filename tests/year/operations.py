@@ -73,6 +73,8 @@ def send(site: Installation, entry: Entry) -> None:
         case steps.Overcharge():
             with _refused(ProblemCode.NOT_PAYABLE, "the saved card was charged more than the guest has agreed to"):
                 desk.charge_saved_card(id_, models.SavedCardCharge(amount=euros(after.balance)))
+        case steps.Erase():
+            _erase(site, booking)
         case steps.Pay("saved_card") if payment.amount:
             wait_for("the end of the reconciliation", lambda: _charge(site, id_, payment))
         case steps.Pay(method) if payment.amount:
@@ -119,6 +121,15 @@ def _post(site: Installation, id_: str, check: steps.Post, room: Account, stay: 
 def _reference(check: steps.Post, account: Account) -> str:
     """A booking has at most one check of each kind."""
     return f"{account.booking.reference} {check.description}"
+
+
+def _erase(site: Installation, booking: steps.Booking) -> None:
+    """The answer counts nothing if the request had to be repeated, so the night's comparison checks the result."""
+    found = list(site.desk.properties.list_guests(site.id, q=booking.email))
+    if [guest.name for guest in found] != [booking.name]:
+        raise Failure(f"before the erasure, the search for {booking.email} finds {found}")
+    site.erased[booking.reference] = found[0].id
+    site.owner.privacy.erase_personal_data(models.PrivacyRequest(guest_id=found[0].id))
 
 
 def _charge(site: Installation, id_: str, amount: models.Money) -> bool:

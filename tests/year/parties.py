@@ -87,8 +87,8 @@ def groups(rows: list[Row], seed: int, opening: date) -> dict[int, Group]:
     """By the numbers of their rows. The old system knows no groups, so those that were booked before `opening` are none."""
     members = defaultdict(list)
     for row in rows:
-        if row.market_segment == "Groups" and row.booked_on >= opening:
-            members[row.agent, row.booked_on, row.arrival].append(row)
+        if row.group and row.booked_on >= opening:
+            members[row.group].append(row)
     found = [(_group(own, Random(f"{seed} group {own[0].number}")), own) for own in members.values()]
     return {row.number: group for group, own in found for row in own}
 

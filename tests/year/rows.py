@@ -53,6 +53,11 @@ class Row:
     def booked_on(self) -> date:
         return self.arrival - self.lead_time * DAY
 
+    @property
+    def group(self) -> tuple[int | None, date, date] | None:
+        """The same for all rows of one group. Rows without an agent can be a group too."""
+        return (self.agent, self.booked_on, self.arrival) if self.market_segment == "Groups" else None
+
     def moved(self, by: timedelta) -> "Row":
         return replace(self, arrival=self.arrival + by, status_date=self.status_date + by)
 

@@ -30,7 +30,7 @@ def select(options: Namespace) -> Selection:
     last = first + (options.days - 1) * DAY
     if options.bookings:
         source = list(rows.read(options.bookings))
-        chosen = [row for row in source if first <= row.arrival <= last][:: options.every]
+        chosen = _sample([row for row in source if first <= row.arrival <= last], options.every)
         if not chosen:
             raise SystemExit(f"{options.bookings} has no arrivals from {first} to {last}")
         end = last + CLOSING_DAYS * DAY
@@ -39,8 +39,8 @@ def select(options: Namespace) -> Selection:
     else:
         days, lead_time = options.past + options.days, min(options.days / 3, 40)
         source = list(rows.generate(options.seed, first - options.past * DAY, days, options.arrivals, lead_time))
-        chosen, opening, end = [row for row in source if row.arrival >= first][:: options.every], first, last
-    past = [row for row in source if opening - options.past * DAY <= row.arrival < opening][:: options.every]
+        chosen, opening, end = _sample([row for row in source if row.arrival >= first], options.every), first, last
+    past = _sample([row for row in source if opening - options.past * DAY <= row.arrival < opening], options.every)
 
     by = ((date.today() + 2 * DAY - opening).days // 7 + 1) * 7 * DAY
     playable, unplayable = [], defaultdict(list)
@@ -51,6 +51,13 @@ def select(options: Namespace) -> Selection:
         else:
             playable.append(row.moved(by))
     return Selection(playable, unplayable, _days(opening + by, end + by), _days(first + by, last + by), by)
+
+
+def _sample(source: list[Row], every: int) -> list[Row]:
+    """A group is played with all its rows or not at all."""
+    groups = set(list(dict.fromkeys(row.group for row in source if row.group))[::every])
+    others = set([row.number for row in source if not row.group][::every])
+    return [row for row in source if row.group in groups or row.number in others]
 
 
 def _days(first: date, last: date) -> list[date]:

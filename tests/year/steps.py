@@ -147,6 +147,11 @@ class Overcharge:
 
 
 @dataclass(frozen=True)
+class Erase:
+    """The guest has left, and asks the hotel to erase their record."""
+
+
+@dataclass(frozen=True)
 class InSecondRoom:
     """`Book` adds the room. It arrives after the first one and leaves before it, so the booking keeps the status of that."""
 
@@ -172,5 +177,6 @@ Step = (
     | Invoice
     | Pay
     | Overcharge
+    | Erase
     | InSecondRoom
 )

@@ -82,6 +82,7 @@ def _story(row: Row, group: Group | None, seed: int, opening: date) -> Story:
         visit = _visit(row, booking, stay, random, keeps_dates=wish == "second room")
         story += (timed for timed in visit if timed[0].date() >= opening)
         story.sort(key=lambda timed: timed[0])
+        story += _erasure(booking, stay, story, random)
     owes_fee = booking.channel == "desk" and row.status == "No-Show" and booking.company_pays == "nothing"
     if booking.card == steps.DECLINED_LATER or owes_fee:
         story.append((story[-1][0] + 3 * DAY, steps.WaiveFees()))
@@ -168,6 +169,15 @@ def _second_room(first: Stay, added_at: datetime) -> list[Timed]:
         (_at(stay.check_in, EVENING), steps.InSecondRoom(steps.Post("Room service", DINNER_PRICE, by_door=True))),
         (_at(stay.check_out, MORNING), steps.InSecondRoom(steps.CheckOut(waives_fee=False))),
     ]
+
+
+def _erasure(booking: Booking, stay: Stay, story: list[Timed], random: Random) -> list[Timed]:
+    """Money that is on its way or owed would be a reason to refuse it. So it comes after the night's comparison has seen the last
+    payment, and never after an early departure, whose refund follows later."""
+    left_on = next(now.date() for now, step in story if isinstance(step, steps.CheckOut))
+    if booking.name in steps.REGULARS or left_on < stay.check_out or random.random() >= 0.06:
+        return []
+    return [(_at(story[-1][0].date() + DAY, MORNING), steps.Erase())]
 
 
 def _status_before(opening: date, row: Row, stay: Stay, cancelled_on: date | None) -> str:
