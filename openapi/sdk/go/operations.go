@@ -301,7 +301,8 @@ func (group *ClientsAPI) RotateSecret(ctx context.Context, clientID string, body
 // Update: Change a client.
 //
 // Users need not consent again. If the client loses scopes or hotels, its access tokens are revoked, and its
-// sessions, webhooks and invitations lose them too.
+// sessions, webhooks and invitations lose them too. Lists are replaced as a whole. The client type cannot be
+// changed: create another client.
 //
 // Scope: `cluster:manage`.
 func (group *ClientsAPI) Update(ctx context.Context, clientID string, body *OAuthClientUpdate, options ...Option) (*OAuthClient, error) {
@@ -1996,7 +1997,8 @@ func (group *PropertiesAPI) AddCalendarFeed(ctx context.Context, hotelID string,
 
 // AllocateCompanyPayment: Settle invoices with the credit of a payment.
 //
-// Returns the payment; 409 if it has no credit, or no invoice is open. A new invoice takes credit by itself.
+// Up to 200 at a time. Returns the payment; 409 if it has no credit, or no invoice is open. A new invoice takes
+// credit by itself.
 //
 // Scope: `billing:write` or `hotel:manage`.
 func (group *PropertiesAPI) AllocateCompanyPayment(ctx context.Context, hotelID string, companyID string, entryNumber int64, body *CompanyPaymentAllocate, options ...Option) (*CompanyEntry, error) {
@@ -2042,8 +2044,9 @@ func (group *PropertiesAPI) Create(ctx context.Context, body *PropertyCreate, op
 
 // CreateBlock: Create a block.
 //
-// A `definite` block takes its rooms off sale until its cut-off: 409 `sold-out` names the first `night` that has
-// too few. To book one of them, list the hotel's offers with `block_id`, or with the block's `promo_code`.
+// A `definite` block takes its rooms off sale until its cut-off: 409 `sold-out` names the `room_type_id` and the
+// `night` with too few. To book one of them, list the hotel's offers with `block_id`, or with the block's
+// `promo_code`.
 //
 // Scope: `desk:write` or `hotel:manage`.
 func (group *PropertiesAPI) CreateBlock(ctx context.Context, hotelID string, body *BlockCreate, options ...Option) (*Block, error) {
@@ -2072,8 +2075,8 @@ func (group *PropertiesAPI) CreateCompany(ctx context.Context, hotelID string, b
 // CreateCompanyInvoice: Invoice a company.
 //
 // One invoice for all its charges until a date that are on none, in the property's series of invoices. It is due
-// after the company's `payment_days`, and takes the company's credit as paid. It holds the earliest 1,000
-// reservations; if it is `incomplete`, ask again.
+// after the company's `payment_days`, and takes the company's credit as paid. It holds up to 1,000 reservations,
+// the earliest first; if it is `incomplete`, ask again.
 //
 // Scope: `billing:write` or `hotel:manage`.
 func (group *PropertiesAPI) CreateCompanyInvoice(ctx context.Context, hotelID string, companyID string, body *CompanyInvoiceCreate, options ...Option) (*Invoice, error) {
@@ -2088,7 +2091,8 @@ func (group *PropertiesAPI) CreateCompanyInvoice(ctx context.Context, hotelID st
 // CreateCompanyPayment: Record a payment of a company.
 //
 // It belongs to no reservation, and settles up to 200 invoices: those that it names, or else the oldest. The
-// rest stays as credit.
+// rest stays as credit. With `pay_out`, it records a refund of credit. That also needs `refunds:write`, and
+// people need a recent sign-in.
 //
 // Scope: `billing:write` or `hotel:manage`.
 func (group *PropertiesAPI) CreateCompanyPayment(ctx context.Context, hotelID string, companyID string, body *CompanyPaymentCreate, options ...Option) (*CompanyEntry, error) {
@@ -2653,7 +2657,7 @@ func (group *PropertiesAPI) GetCompanyCommission(ctx context.Context, hotelID st
 
 // GetCompanyEntry: Get an entry of an account.
 //
-// An invoice, a credit note, a payment or a reversal, with its open amount and its allocations.
+// An invoice, a credit note, a payment, a refund or a reversal, with its open amount and its allocations.
 //
 // Scope: `invoices:read` or `billing:write` or `books:read` or `exports:read` or `hotel:manage`.
 func (group *PropertiesAPI) GetCompanyEntry(ctx context.Context, hotelID string, companyID string, entryNumber int64, options ...Option) (*CompanyEntry, error) {
@@ -2962,7 +2966,7 @@ func (params *GetTapeChartParams) query() url.Values {
 
 // GetTapeChart: Get the tape chart.
 //
-// The confirmed stays of at most 62 nights, in their rooms.
+// The confirmed stays of at most 62 nights, in their rooms, and those of open options.
 //
 // Scope: `reservations:read` or `desk:write` or `billing:write` or `refunds:write` or `exports:read` or
 // `hotel:manage`.
@@ -4616,8 +4620,8 @@ func (group *PropertiesAPI) ReplaceRoomCalendarLink(ctx context.Context, hotelID
 
 // ReverseCompanyPayment: Reverse a payment of a company.
 //
-// For a payment that was recorded by mistake: no money moves, and its invoices are open again. Returns the
-// reversal. Repeating it changes nothing.
+// For a payment or a refund that was recorded by mistake: no money moves, and the entries that it has settled
+// are open again. Returns the reversal. Repeating it changes nothing.
 //
 // Scope: `billing:write` or `hotel:manage`.
 func (group *PropertiesAPI) ReverseCompanyPayment(ctx context.Context, hotelID string, companyID string, entryNumber int64, options ...Option) (*CompanyEntry, error) {
@@ -5159,16 +5163,17 @@ func (group *ReservationsAPI) CreateNote(ctx context.Context, reservationID stri
 	}, options)
 }
 
-// ExtendOption: Extend an option.
+// ExtendDeadline: Extend an option or the time to pay a deposit.
 //
 // Gives an open option another last day, and mails the guest the offer again. The due date of its deposit moves
-// with it. 409 `wrong-status` once it is accepted, released or expired.
+// with it. 409 `wrong-status` once it is accepted, released or expired. Or gives the unpaid deposit of a
+// confirmed reservation another due date, which sends no mail.
 //
 // Scope: `desk:write` or `hotel:manage`.
-func (group *ReservationsAPI) ExtendOption(ctx context.Context, reservationID string, body *ReservationExtendOption, options ...Option) (*Reservation, error) {
+func (group *ReservationsAPI) ExtendDeadline(ctx context.Context, reservationID string, body *ReservationExtendDeadline, options ...Option) (*Reservation, error) {
 	return send[Reservation](ctx, group.client, call{
 		method: http.MethodPost,
-		path:   expand("/v1/reservations/{reservation_id}/extend-option", reservationID),
+		path:   expand("/v1/reservations/{reservation_id}/extend-deadline", reservationID),
 		body:   optional(body),
 		keyed:  true,
 	}, options)
@@ -5230,8 +5235,8 @@ func (group *ReservationsAPI) GetConfirmation(ctx context.Context, reservationID
 // GetFolio: Get the folio of a reservation.
 //
 // Its charges, payments and refunds. The folio is empty until the reservation is confirmed. The bearer of the
-// secret link in a guest's mail needs no token: the link's `key` is enough. Only staff gets the descriptions of
-// the incidentals that other guests pay.
+// secret link in a guest's mail needs no token: the link's `key` is enough. Only staff gets the lines whose
+// payer is the guest of a room.
 //
 // Scope: `reservations:read` or `desk:write` or `billing:write` or `refunds:write` or `exports:read` or
 // `hotel:manage`.
@@ -5484,7 +5489,8 @@ func (group *ReservationsAPI) NoShowStay(ctx context.Context, reservationID stri
 
 // RemoveCompany: Remove the company of a reservation.
 //
-// The company's charges that are on no invoice move to the booker. Repeating it changes nothing.
+// The company's charges that are on no invoice move to the booker. Repeating it changes nothing. 409 if the
+// company has a valid invoice for the reservation: cancel that first, or set `pays` to `nothing`.
 //
 // Scope: `desk:write` or `hotel:manage`.
 func (group *ReservationsAPI) RemoveCompany(ctx context.Context, reservationID string, options ...Option) error {
@@ -5569,7 +5575,7 @@ func (group *ReservationsAPI) SendPaymentLink(ctx context.Context, reservationID
 //
 // For a reservation that was confirmed. Its prices stay. Its charges that are on no invoice move to the
 // company's account or back, as `pays` states, and so do later ones. Nothing is refunded. A new company brings
-// its present commission.
+// its present commission. 409 if it would replace a company that has a valid invoice for the reservation.
 //
 // Scope: `desk:write` or `hotel:manage`.
 func (group *ReservationsAPI) SetCompany(ctx context.Context, reservationID string, body *ReservationCompanyCreate, options ...Option) (*Reservation, error) {

@@ -981,14 +981,14 @@ type CompanyAccount struct {
 	UninvoicedTotal Balance `json:"uninvoiced_total"`
 }
 
-// The part of a payment that settles an invoice.
+// The part of a payment that settles an invoice, or that was refunded.
 type CompanyAllocation struct {
 	// The part.
 	Amount Money `json:"amount"`
 	// The `number` of the other entry.
 	EntryNumber int64 `json:"entry_number"`
-	// The invoice.
-	InvoiceID string `json:"invoice_id"`
+	// The invoice; absent for a refund.
+	InvoiceID string `json:"invoice_id,omitempty"`
 }
 
 // The room nights of a period that a company's guests have stayed.
@@ -1048,7 +1048,7 @@ type CompanyCreate struct {
 
 // An entry of a company's account.
 type CompanyEntry struct {
-	// Of a payment the invoices that it settles, and of an invoice its payments.
+	// Of a payment its invoices and refunds, and of an invoice or a refund its payments.
 	Allocations []CompanyAllocation `json:"allocations"`
 	// Positive if it raises the company's debt.
 	Amount Balance `json:"amount"`
@@ -1078,14 +1078,17 @@ type CompanyEntry struct {
 	Reference string `json:"reference,omitempty"`
 }
 
-// The kind of an entry. A `credit_note` cancels an invoice, and a `reversal` a payment.
+// The kind of an entry. A `refund` pays out credit. A `credit_note` cancels an invoice, a `reversal` a payment,
+// and a `refund_reversal` a refund.
 type CompanyEntryKind string
 
 const (
-	CompanyEntryKindInvoice    CompanyEntryKind = "invoice"
-	CompanyEntryKindCreditNote CompanyEntryKind = "credit_note"
-	CompanyEntryKindPayment    CompanyEntryKind = "payment"
-	CompanyEntryKindReversal   CompanyEntryKind = "reversal"
+	CompanyEntryKindInvoice        CompanyEntryKind = "invoice"
+	CompanyEntryKindCreditNote     CompanyEntryKind = "credit_note"
+	CompanyEntryKindPayment        CompanyEntryKind = "payment"
+	CompanyEntryKindReversal       CompanyEntryKind = "reversal"
+	CompanyEntryKindRefund         CompanyEntryKind = "refund"
+	CompanyEntryKindRefundReversal CompanyEntryKind = "refund_reversal"
 )
 
 // The charges to invoice.
@@ -1122,7 +1125,7 @@ type CompanyPaymentAllocate struct {
 	InvoiceIds []string `json:"invoice_ids,omitempty"`
 }
 
-// Money that a company has paid.
+// Money that a company has paid, or that it has got back.
 type CompanyPaymentCreate struct {
 	// In the currency of the property.
 	Amount Money `json:"amount"`
@@ -1130,6 +1133,8 @@ type CompanyPaymentCreate struct {
 	InvoiceIds []string `json:"invoice_ids,omitempty"`
 	// By default `bank_transfer`; not `card`.
 	Method PaymentMethodCode `json:"method,omitempty"`
+	// Records a refund instead: the property has paid this much of the company's credit back to it.
+	PayOut *bool `json:"pay_out,omitempty"`
 	// The text of the transfer.
 	Reference string `json:"reference,omitempty"`
 }
@@ -1513,7 +1518,8 @@ type EventObject struct {
 	InvoiceIds []string `json:"invoice_ids,omitempty"`
 	// The date of an invoice.
 	IssuedOn string `json:"issued_on,omitempty"`
-	// Of an invoice: `invoice` or `credit_note`. Of a `company_payment`: `payment` or `reversal`.
+	// Of an invoice: `invoice` or `credit_note`. Of a `company_payment`: `payment`, `reversal`, `refund` or
+	// `refund_reversal`.
 	Kind string `json:"kind,omitempty"`
 	// The new lines of a folio, in the currency of its `balance`.
 	Lines []EventFolioLine `json:"lines,omitempty"`
@@ -2116,7 +2122,7 @@ type FolioTax struct {
 	TaxableAmount *int64 `json:"taxable_amount,omitempty"`
 }
 
-// A grant type.
+// How a client can obtain tokens.
 type GrantType string
 
 const (
@@ -3072,8 +3078,8 @@ type OAuthClient struct {
 
 // A client to create.
 type OAuthClientCreate struct {
-	// The default is `client_credentials` without redirect URIs, and `authorization_code` and `refresh_token` with
-	// redirect URIs.
+	// Grant types that the client can use. A new client by default has `client_credentials` without redirect URIs,
+	// and `authorization_code` and `refresh_token` with redirect URIs.
 	GrantTypes []GrantType `json:"grant_types,omitempty"`
 	// Hotels (`htl_…`) at which the client's scopes apply, or only `*` for all hotels. Without any, a hotel's scopes
 	// allow nothing, and `reservations:read` and `payments:read` cover the client's own bookings only. Staff who
@@ -3099,12 +3105,12 @@ type OAuthClientCredentials struct {
 	ClientSecret string `json:"client_secret,omitempty"`
 }
 
-// The client type.
+// The client type (RFC 6749 §2.1).
 type OAuthClientKind string
 
 const (
-	OAuthClientKindConfidential OAuthClientKind = "confidential"
 	OAuthClientKindPublic       OAuthClientKind = "public"
+	OAuthClientKindConfidential OAuthClientKind = "confidential"
 )
 
 // One page of a list.
@@ -3125,11 +3131,14 @@ type OAuthClientRotateSecret struct {
 	OverlapSecs *int32 `json:"overlap_secs,omitempty"`
 }
 
-// Changes to a client. Lists are replaced as a whole. The client type cannot be changed: create another client.
+// Changes. Absent members are unchanged.
 type OAuthClientUpdate struct {
-	// Grant types that the client can use.
+	// Grant types that the client can use. A new client by default has `client_credentials` without redirect URIs,
+	// and `authorization_code` and `refresh_token` with redirect URIs.
 	GrantTypes *[]GrantType `json:"grant_types,omitempty"`
-	// Hotels (`htl_…`) at which the client's scopes apply, or only `*` for all hotels.
+	// Hotels (`htl_…`) at which the client's scopes apply, or only `*` for all hotels. Without any, a hotel's scopes
+	// allow nothing, and `reservations:read` and `payments:read` cover the client's own bookings only. Staff who
+	// sign in to it keep their roles at these hotels only.
 	Hotels *[]string `json:"hotels,omitempty"`
 	// The name on the consent page.
 	Name *string `json:"name,omitempty"`
@@ -4102,6 +4111,8 @@ type PropertyCreate struct {
 	// The promotion codes. Omitted if there are none, and without the scope `promotions:read`. An import that lacks
 	// it keeps the stored value.
 	Promotions []Promotion `json:"promotions,omitempty"`
+	// The rating by guests, 0 to 10; 0 without a rating.
+	Rating *float64 `json:"rating,omitempty"`
 	// Your own reference of the property.
 	Reference string `json:"reference"`
 	// The region or island, by which guests can search. An import with another city does not keep it. An import that
@@ -4631,7 +4642,7 @@ type RecordExtra struct {
 	Name string `json:"name"`
 	// The number of items or persons.
 	Quantity int32 `json:"quantity"`
-	// For a compulsory charge: the position of its room in `stays`, from 0.
+	// For an extra of one room: the position of that room in `stays`, from 0.
 	StayIndex *int32 `json:"stay_index,omitempty"`
 }
 
@@ -5263,10 +5274,12 @@ type ReservationCreate struct {
 	Stays []StayCreate `json:"stays,omitempty"`
 }
 
-// Another end of an option.
-type ReservationExtendOption struct {
-	// Its last day, from today to the check-in date.
-	OptionUntil string `json:"option_until"`
+// Another end of an option, or another due date of a deposit. Send one of the two.
+type ReservationExtendDeadline struct {
+	// The last day to pay the deposit of a confirmed reservation, from today to the check-in date.
+	DepositDueOn string `json:"deposit_due_on,omitempty"`
+	// The last day of an open option, from today to the check-in date.
+	OptionUntil string `json:"option_until,omitempty"`
 }
 
 // The details by which a guest identifies a booking.
@@ -5653,7 +5666,7 @@ type RoomConditionUpdate struct {
 type RoomCreate struct {
 	// As on the door. Unique in the property.
 	Number string `json:"number"`
-	// The room type.
+	// The room type. When it changes, the room's stays get other rooms, and its periods out of order end.
 	RoomTypeID string `json:"room_type_id"`
 }
 
@@ -5741,11 +5754,11 @@ type RoomTypeCalendarUpdate struct {
 	Updates []CalendarUpdate `json:"updates"`
 }
 
-// Changes to a room. Absent fields are unchanged.
+// Changes. Absent members are unchanged.
 type RoomUpdate struct {
-	// As on the door.
+	// As on the door. Unique in the property.
 	Number *string `json:"number,omitempty"`
-	// Another room type. The room's stays get other rooms, and its periods out of order end.
+	// The room type. When it changes, the room's stays get other rooms, and its periods out of order end.
 	RoomTypeID *string `json:"room_type_id,omitempty"`
 }
 
@@ -6144,6 +6157,8 @@ type TapeChartBar struct {
 	GuestName string `json:"guest_name"`
 	// Whether staff has chosen the room. Otherwise it can change until the guest arrives.
 	Locked bool `json:"locked"`
+	// The last day of an open option. It has no room until it is confirmed.
+	OptionUntil string `json:"option_until,omitempty"`
 	// The reservation.
 	ReservationID string `json:"reservation_id"`
 	// Absent if no room is free for all these nights.
@@ -6422,7 +6437,7 @@ type UserRolesUpdate struct {
 	Role *StaffRole `json:"role,omitempty"`
 }
 
-// A change of an account.
+// Changes. Absent members are unchanged.
 type UserUpdate struct {
 	// A new email address, with the current password. A link is mailed to it; the address changes when the link is
 	// opened
@@ -6518,7 +6533,7 @@ type WebhookEndpointCreate struct {
 	Description string `json:"description,omitempty"`
 	// Is notified when the endpoint is disabled because it fails.
 	Email string `json:"email"`
-	// The types of events to deliver, such as `reservation.confirmed`. By default all that your token can see. A
+	// The types of events to deliver, such as `reservation.confirmed`. Without any, all that your token can see. A
 	// type or a hotel that it can never see gets 403 with the missing scope.
 	EventTypes []string `json:"event_types,omitempty"`
 	// Deliver only events of this hotel.
@@ -6546,13 +6561,14 @@ const (
 	WebhookEndpointStatusDisabled WebhookEndpointStatus = "disabled"
 )
 
-// Changes of a webhook endpoint. Absent members are unchanged.
+// Changes. Absent members are unchanged.
 type WebhookEndpointUpdate struct {
 	// Your own description.
 	Description *Nullable[string] `json:"description,omitempty"`
 	// Is notified when the endpoint is disabled because it fails.
 	Email *string `json:"email,omitempty"`
-	// The types of events to deliver; empty for all.
+	// The types of events to deliver, such as `reservation.confirmed`. Without any, all that your token can see. A
+	// type or a hotel that it can never see gets 403 with the missing scope.
 	EventTypes *[]string `json:"event_types,omitempty"`
 	// Deliver only events of this hotel.
 	HotelID *Nullable[string] `json:"hotel_id,omitempty"`

@@ -1401,7 +1401,7 @@ pub struct CompanyAccount {
     pub uninvoiced_total: models::Balance,
 }
 
-/// The part of a payment that settles an invoice.
+/// The part of a payment that settles an invoice, or that was refunded.
 #[derive(Debug, Clone, Default, PartialEq, Serialize, Deserialize)]
 pub struct CompanyAllocation {
     /// The part.
@@ -1410,9 +1410,9 @@ pub struct CompanyAllocation {
     /// The `number` of the other entry.
     #[serde(rename = "entry_number")]
     pub entry_number: i64,
-    /// The invoice.
-    #[serde(rename = "invoice_id")]
-    pub invoice_id: String,
+    /// The invoice; absent for a refund.
+    #[serde(rename = "invoice_id", skip_serializing_if = "Option::is_none")]
+    pub invoice_id: Option<String>,
 }
 
 /// The room nights of a period that a company's guests have stayed.
@@ -1498,7 +1498,7 @@ pub struct CompanyCreate {
 /// An entry of a company's account.
 #[derive(Debug, Clone, Default, PartialEq, Serialize, Deserialize)]
 pub struct CompanyEntry {
-    /// Of a payment the invoices that it settles, and of an invoice its payments.
+    /// Of a payment its invoices and refunds, and of an invoice or a refund its payments.
     #[serde(rename = "allocations")]
     pub allocations: Vec<models::CompanyAllocation>,
     /// Positive if it raises the company's debt.
@@ -1543,12 +1543,15 @@ pub struct CompanyEntry {
 }
 
 crate::values::open_enum! {
-    /// The kind of an entry. A `credit_note` cancels an invoice, and a `reversal` a payment.
+    /// The kind of an entry. A `refund` pays out credit. A `credit_note` cancels an invoice, a `reversal` a payment,
+    /// and a `refund_reversal` a refund.
     CompanyEntryKind {
         Invoice = "invoice",
         CreditNote = "credit_note",
         Payment = "payment",
         Reversal = "reversal",
+        Refund = "refund",
+        RefundReversal = "refund_reversal",
     }
 }
 
@@ -1595,7 +1598,7 @@ pub struct CompanyPaymentAllocate {
     pub invoice_ids: Option<Vec<String>>,
 }
 
-/// Money that a company has paid.
+/// Money that a company has paid, or that it has got back.
 #[derive(Debug, Clone, Default, PartialEq, Serialize, Deserialize)]
 pub struct CompanyPaymentCreate {
     /// In the currency of the property.
@@ -1607,6 +1610,9 @@ pub struct CompanyPaymentCreate {
     /// By default `bank_transfer`; not `card`.
     #[serde(rename = "method", skip_serializing_if = "Option::is_none")]
     pub method: Option<models::PaymentMethodCode>,
+    /// Records a refund instead: the property has paid this much of the company's credit back to it.
+    #[serde(rename = "pay_out", skip_serializing_if = "Option::is_none")]
+    pub pay_out: Option<bool>,
     /// The text of the transfer.
     #[serde(rename = "reference", skip_serializing_if = "Option::is_none")]
     pub reference: Option<String>,
@@ -2171,7 +2177,8 @@ pub struct EventObject {
     /// The date of an invoice.
     #[serde(rename = "issued_on", skip_serializing_if = "Option::is_none")]
     pub issued_on: Option<String>,
-    /// Of an invoice: `invoice` or `credit_note`. Of a `company_payment`: `payment` or `reversal`.
+    /// Of an invoice: `invoice` or `credit_note`. Of a `company_payment`: `payment`, `reversal`, `refund` or
+    /// `refund_reversal`.
     #[serde(rename = "kind", skip_serializing_if = "Option::is_none")]
     pub kind: Option<String>,
     /// The new lines of a folio, in the currency of its `balance`.
@@ -3145,7 +3152,7 @@ pub struct GetTapeChartParams {
 }
 
 crate::values::open_enum! {
-    /// A grant type.
+    /// How a client can obtain tokens.
     GrantType {
         AuthorizationCode = "authorization_code",
         RefreshToken = "refresh_token",
@@ -5392,8 +5399,8 @@ pub struct OAuthClient {
 /// A client to create.
 #[derive(Debug, Clone, Default, PartialEq, Serialize, Deserialize)]
 pub struct OAuthClientCreate {
-    /// The default is `client_credentials` without redirect URIs, and `authorization_code` and `refresh_token` with
-    /// redirect URIs.
+    /// Grant types that the client can use. A new client by default has `client_credentials` without redirect URIs,
+    /// and `authorization_code` and `refresh_token` with redirect URIs.
     #[serde(rename = "grant_types", skip_serializing_if = "Option::is_none")]
     pub grant_types: Option<Vec<models::GrantType>>,
     /// Hotels (`htl_…`) at which the client's scopes apply, or only `*` for all hotels. Without any, a hotel's scopes
@@ -5430,10 +5437,10 @@ pub struct OAuthClientCredentials {
 }
 
 crate::values::open_enum! {
-    /// The client type.
+    /// The client type (RFC 6749 §2.1).
     OAuthClientKind {
-        Confidential = "confidential",
         Public = "public",
+        Confidential = "confidential",
     }
 }
 
@@ -5461,13 +5468,16 @@ pub struct OAuthClientRotateSecret {
     pub overlap_secs: Option<i32>,
 }
 
-/// Changes to a client. Lists are replaced as a whole. The client type cannot be changed: create another client.
+/// Changes. Absent members are unchanged.
 #[derive(Debug, Clone, Default, PartialEq, Serialize, Deserialize)]
 pub struct OAuthClientUpdate {
-    /// Grant types that the client can use.
+    /// Grant types that the client can use. A new client by default has `client_credentials` without redirect URIs,
+    /// and `authorization_code` and `refresh_token` with redirect URIs.
     #[serde(rename = "grant_types", skip_serializing_if = "Option::is_none")]
     pub grant_types: Option<Vec<models::GrantType>>,
-    /// Hotels (`htl_…`) at which the client's scopes apply, or only `*` for all hotels.
+    /// Hotels (`htl_…`) at which the client's scopes apply, or only `*` for all hotels. Without any, a hotel's scopes
+    /// allow nothing, and `reservations:read` and `payments:read` cover the client's own bookings only. Staff who
+    /// sign in to it keep their roles at these hotels only.
     #[serde(rename = "hotels", skip_serializing_if = "Option::is_none")]
     pub hotels: Option<Vec<String>>,
     /// The name on the consent page.
@@ -6749,6 +6759,9 @@ pub struct PropertyCreate {
     /// it keeps the stored value.
     #[serde(rename = "promotions", skip_serializing_if = "Option::is_none")]
     pub promotions: Option<Vec<models::Promotion>>,
+    /// The rating by guests, 0 to 10; 0 without a rating.
+    #[serde(rename = "rating", skip_serializing_if = "Option::is_none")]
+    pub rating: Option<f64>,
     /// Your own reference of the property.
     #[serde(rename = "reference")]
     pub reference: String,
@@ -7502,7 +7515,7 @@ pub struct RecordExtra {
     /// The number of items or persons.
     #[serde(rename = "quantity")]
     pub quantity: i32,
-    /// For a compulsory charge: the position of its room in `stays`, from 0.
+    /// For an extra of one room: the position of that room in `stays`, from 0.
     #[serde(rename = "stay_index", skip_serializing_if = "Option::is_none")]
     pub stay_index: Option<i32>,
 }
@@ -8391,12 +8404,15 @@ pub struct ReservationCreate {
     pub stays: Option<Vec<models::StayCreate>>,
 }
 
-/// Another end of an option.
+/// Another end of an option, or another due date of a deposit. Send one of the two.
 #[derive(Debug, Clone, Default, PartialEq, Serialize, Deserialize)]
-pub struct ReservationExtendOption {
-    /// Its last day, from today to the check-in date.
-    #[serde(rename = "option_until")]
-    pub option_until: String,
+pub struct ReservationExtendDeadline {
+    /// The last day to pay the deposit of a confirmed reservation, from today to the check-in date.
+    #[serde(rename = "deposit_due_on", skip_serializing_if = "Option::is_none")]
+    pub deposit_due_on: Option<String>,
+    /// The last day of an open option, from today to the check-in date.
+    #[serde(rename = "option_until", skip_serializing_if = "Option::is_none")]
+    pub option_until: Option<String>,
 }
 
 /// The details by which a guest identifies a booking.
@@ -8923,7 +8939,7 @@ pub struct RoomCreate {
     /// As on the door. Unique in the property.
     #[serde(rename = "number")]
     pub number: String,
-    /// The room type.
+    /// The room type. When it changes, the room's stays get other rooms, and its periods out of order end.
     #[serde(rename = "room_type_id")]
     pub room_type_id: String,
 }
@@ -9046,13 +9062,13 @@ pub struct RoomTypeCalendarUpdate {
     pub updates: Vec<models::CalendarUpdate>,
 }
 
-/// Changes to a room. Absent fields are unchanged.
+/// Changes. Absent members are unchanged.
 #[derive(Debug, Clone, Default, PartialEq, Serialize, Deserialize)]
 pub struct RoomUpdate {
-    /// As on the door.
+    /// As on the door. Unique in the property.
     #[serde(rename = "number", skip_serializing_if = "Option::is_none")]
     pub number: Option<String>,
-    /// Another room type. The room's stays get other rooms, and its periods out of order end.
+    /// The room type. When it changes, the room's stays get other rooms, and its periods out of order end.
     #[serde(rename = "room_type_id", skip_serializing_if = "Option::is_none")]
     pub room_type_id: Option<String>,
 }
@@ -9598,6 +9614,9 @@ pub struct TapeChartBar {
     /// Whether staff has chosen the room. Otherwise it can change until the guest arrives.
     #[serde(rename = "locked")]
     pub locked: bool,
+    /// The last day of an open option. It has no room until it is confirmed.
+    #[serde(rename = "option_until", skip_serializing_if = "Option::is_none")]
+    pub option_until: Option<String>,
     /// The reservation.
     #[serde(rename = "reservation_id")]
     pub reservation_id: String,
@@ -9982,7 +10001,7 @@ pub struct UserRolesUpdate {
     pub role: Option<models::StaffRole>,
 }
 
-/// A change of an account.
+/// Changes. Absent members are unchanged.
 #[derive(Debug, Clone, Default, PartialEq, Serialize, Deserialize)]
 pub struct UserUpdate {
     /// A new email address, with the current password. A link is mailed to it; the address changes when the link is
@@ -10115,7 +10134,7 @@ pub struct WebhookEndpointCreate {
     /// Is notified when the endpoint is disabled because it fails.
     #[serde(rename = "email")]
     pub email: String,
-    /// The types of events to deliver, such as `reservation.confirmed`. By default all that your token can see. A
+    /// The types of events to deliver, such as `reservation.confirmed`. Without any, all that your token can see. A
     /// type or a hotel that it can never see gets 403 with the missing scope.
     #[serde(rename = "event_types", skip_serializing_if = "Option::is_none")]
     pub event_types: Option<Vec<String>>,
@@ -10150,7 +10169,7 @@ crate::values::open_enum! {
     }
 }
 
-/// Changes of a webhook endpoint. Absent members are unchanged.
+/// Changes. Absent members are unchanged.
 #[derive(Debug, Clone, Default, PartialEq, Serialize, Deserialize)]
 pub struct WebhookEndpointUpdate {
     /// Your own description.
@@ -10159,7 +10178,8 @@ pub struct WebhookEndpointUpdate {
     /// Is notified when the endpoint is disabled because it fails.
     #[serde(rename = "email", skip_serializing_if = "Option::is_none")]
     pub email: Option<String>,
-    /// The types of events to deliver; empty for all.
+    /// The types of events to deliver, such as `reservation.confirmed`. Without any, all that your token can see. A
+    /// type or a hotel that it can never see gets 403 with the missing scope.
     #[serde(rename = "event_types", skip_serializing_if = "Option::is_none")]
     pub event_types: Option<Vec<String>>,
     /// Deliver only events of this hotel.

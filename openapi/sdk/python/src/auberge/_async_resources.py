@@ -116,7 +116,7 @@ class AsyncClients(_Resource):
         """Change a client.
 
         Users need not consent again. If the client loses scopes or hotels, its access tokens are revoked, and its sessions, webhooks
-        and invitations lose them too.
+        and invitations lose them too. Lists are replaced as a whole. The client type cannot be changed: create another client.
 
         Scope: `cluster:manage`.
         """
@@ -1406,8 +1406,8 @@ class AsyncProperties(_Resource):
     ) -> models.Block:
         """Create a block.
 
-        A `definite` block takes its rooms off sale until its cut-off: 409 `sold-out` names the first `night` that has too few. To
-        book one of them, list the hotel's offers with `block_id`, or with the block's `promo_code`.
+        A `definite` block takes its rooms off sale until its cut-off: 409 `sold-out` names the `room_type_id` and the `night` with too
+        few. To book one of them, list the hotel's offers with `block_id`, or with the block's `promo_code`.
 
         Scope: `desk:write` or `hotel:manage`.
         """
@@ -1700,7 +1700,7 @@ class AsyncProperties(_Resource):
     async def get_company_entry(self, hotel_id: str, company_id: str, entry_number: int) -> models.CompanyEntry:
         """Get an entry of an account.
 
-        An invoice, a credit note, a payment or a reversal, with its open amount and its allocations.
+        An invoice, a credit note, a payment, a refund or a reversal, with its open amount and its allocations.
 
         Scope: `invoices:read` or `billing:write` or `books:read` or `exports:read` or `hotel:manage`.
         """
@@ -1720,7 +1720,7 @@ class AsyncProperties(_Resource):
     ) -> models.CompanyEntry:
         """Settle invoices with the credit of a payment.
 
-        Returns the payment; 409 if it has no credit, or no invoice is open. A new invoice takes credit by itself.
+        Up to 200 at a time. Returns the payment; 409 if it has no credit, or no invoice is open. A new invoice takes credit by itself.
 
         Scope: `billing:write` or `hotel:manage`.
         """
@@ -1739,8 +1739,8 @@ class AsyncProperties(_Resource):
     ) -> models.CompanyEntry:
         """Reverse a payment of a company.
 
-        For a payment that was recorded by mistake: no money moves, and its invoices are open again. Returns the reversal. Repeating it
-        changes nothing.
+        For a payment or a refund that was recorded by mistake: no money moves, and the entries that it has settled are open again.
+        Returns the reversal. Repeating it changes nothing.
 
         Scope: `billing:write` or `hotel:manage`.
         """
@@ -1759,7 +1759,8 @@ class AsyncProperties(_Resource):
         """Invoice a company.
 
         One invoice for all its charges until a date that are on none, in the property's series of invoices. It is due after the company's
-        `payment_days`, and takes the company's credit as paid. It holds the earliest 1,000 reservations; if it is `incomplete`, ask again.
+        `payment_days`, and takes the company's credit as paid. It holds up to 1,000 reservations, the earliest first;
+        if it is `incomplete`, ask again.
 
         Scope: `billing:write` or `hotel:manage`.
         """
@@ -1779,6 +1780,7 @@ class AsyncProperties(_Resource):
         """Record a payment of a company.
 
         It belongs to no reservation, and settles up to 200 invoices: those that it names, or else the oldest. The rest stays as credit.
+        With `pay_out`, it records a refund of credit. That also needs `refunds:write`, and people need a recent sign-in.
 
         Scope: `billing:write` or `hotel:manage`.
         """
@@ -3124,7 +3126,7 @@ class AsyncProperties(_Resource):
     async def get_tape_chart(self, hotel_id: str, *, from_: date, to: date) -> models.TapeChart:
         """Get the tape chart.
 
-        The confirmed stays of at most 62 nights, in their rooms.
+        The confirmed stays of at most 62 nights, in their rooms, and those of open options.
 
         Scope: `reservations:read` or `desk:write` or `billing:write` or `refunds:write` or `exports:read` or `hotel:manage`.
 
@@ -3439,7 +3441,8 @@ class AsyncReservations(_Resource):
     async def remove_company(self, reservation_id: str, *, if_match: str | None = None) -> None:
         """Remove the company of a reservation.
 
-        The company's charges that are on no invoice move to the booker. Repeating it changes nothing.
+        The company's charges that are on no invoice move to the booker. Repeating it changes nothing. 409 if the company has a valid
+        invoice for the reservation: cancel that first, or set `pays` to `nothing`.
 
         Scope: `desk:write` or `hotel:manage`.
         """
@@ -3453,7 +3456,8 @@ class AsyncReservations(_Resource):
         """Set the company of a reservation.
 
         For a reservation that was confirmed. Its prices stay. Its charges that are on no invoice move to the company's account or back,
-        as `pays` states, and so do later ones. Nothing is refunded. A new company brings its present commission.
+        as `pays` states, and so do later ones. Nothing is refunded. A new company brings its present commission. 409 if it would
+        replace a company that has a valid invoice for the reservation.
 
         Scope: `desk:write` or `hotel:manage`.
         """
@@ -3507,25 +3511,26 @@ class AsyncReservations(_Resource):
         )
         return response.content
 
-    async def extend_option(
+    async def extend_deadline(
         self,
         reservation_id: str,
-        body: models.ReservationExtendOption,
+        body: models.ReservationExtendDeadline,
         *,
         if_match: str | None = None,
         idempotency_key: str | None = None,
     ) -> models.Reservation:
-        """Extend an option.
+        """Extend an option or the time to pay a deposit.
 
         Gives an open option another last day, and mails the guest the offer again. The due date of its deposit moves with it.
-        409 `wrong-status` once it is accepted, released or expired.
+        409 `wrong-status` once it is accepted, released or expired. Or gives the unpaid deposit of a confirmed reservation another due
+        date, which sends no mail.
 
         Scope: `desk:write` or `hotel:manage`.
         """
         response = await self._transport.send(
             Call(
                 "POST",
-                path("/v1/reservations/{}/extend-option", reservation_id),
+                path("/v1/reservations/{}/extend-deadline", reservation_id),
                 body=body,
                 if_match=if_match,
                 idempotency_key=idempotency_key or new_key(),
@@ -3537,7 +3542,7 @@ class AsyncReservations(_Resource):
         """Get the folio of a reservation.
 
         Its charges, payments and refunds. The folio is empty until the reservation is confirmed. The bearer of the secret link in a
-        guest's mail needs no token: the link's `key` is enough. Only staff gets the descriptions of the incidentals that other guests pay.
+        guest's mail needs no token: the link's `key` is enough. Only staff gets the lines whose payer is the guest of a room.
 
         Scope: `reservations:read` or `desk:write` or `billing:write` or `refunds:write` or `exports:read` or `hotel:manage`.
 

@@ -2072,7 +2072,7 @@ class OAuthClientRotateSecret(Model):
 
 class OAuthClientUpdate(Model):
     """
-    Changes to a client. Lists are replaced as a whole. The client type cannot be changed: create another client.
+    Changes. Absent members are unchanged.
     """
 
     grant_types: (
@@ -2088,11 +2088,14 @@ class OAuthClientUpdate(Model):
         | None
     ) = None
     """
-    Grant types that the client can use.
+    Grant types that the client can use. A new client by default has `client_credentials` without redirect URIs, and
+    `authorization_code` and `refresh_token` with redirect URIs.
     """
     hotels: list[str] | None = None
     """
-    Hotels (`htl_…`) at which the client's scopes apply, or only `*` for all hotels.
+    Hotels (`htl_…`) at which the client's scopes apply, or only `*` for all hotels. Without any, a hotel's scopes allow nothing,
+    and `reservations:read` and `payments:read` cover the client's own bookings only. Staff who sign in to it keep their roles at
+    these hotels only.
     """
     name: str | None = None
     """
@@ -2656,7 +2659,7 @@ class RecordExtra(Model):
     """
     stay_index: int | None = None
     """
-    For a compulsory charge: the position of its room in `stays`, from 0.
+    For an extra of one room: the position of that room in `stays`, from 0.
     """
 
 
@@ -3278,17 +3281,21 @@ class ReservationConfirm(Model):
     """
 
 
-class ReservationExtendOption(Model):
+class ReservationExtendDeadline(Model):
     """
-    Another end of an option.
+    Another end of an option, or another due date of a deposit. Send one of the two.
     """
 
     model_config = ConfigDict(
         extra="forbid",
     )
-    option_until: date_aliased
+    deposit_due_on: date_aliased | None = None
     """
-    Its last day, from today to the check-in date.
+    The last day to pay the deposit of a confirmed reservation, from today to the check-in date.
+    """
+    option_until: date_aliased | None = None
+    """
+    The last day of an open option, from today to the check-in date.
     """
 
 
@@ -3568,7 +3575,7 @@ class RoomCreate(Model):
     """
     room_type_id: str
     """
-    The room type.
+    The room type. When it changes, the room's stays get other rooms, and its periods out of order end.
     """
 
 
@@ -3619,16 +3626,16 @@ class RoomOutageCreate(Model):
 
 class RoomUpdate(Model):
     """
-    Changes to a room. Absent fields are unchanged.
+    Changes. Absent members are unchanged.
     """
 
     number: str | None = None
     """
-    As on the door.
+    As on the door. Unique in the property.
     """
     room_type_id: str | None = None
     """
-    Another room type. The room's stays get other rooms, and its periods out of order end.
+    The room type. When it changes, the room's stays get other rooms, and its periods out of order end.
     """
 
 
@@ -4066,6 +4073,10 @@ class TapeChartBar(Model):
     locked: bool
     """
     Whether staff has chosen the room. Otherwise it can change until the guest arrives.
+    """
+    option_until: date_aliased | None = None
+    """
+    The last day of an open option. It has no room until it is confirmed.
     """
     reservation_id: str
     """
@@ -4551,7 +4562,7 @@ class UserRolesUpdate(Model):
 
 class UserUpdate(Model):
     """
-    A change of an account.
+    Changes. Absent members are unchanged.
 
     - `email`: A new email address, with the current password. A link is mailed to it; the address changes when the link is opened
     - `password`: A new password, with the current one
@@ -4611,8 +4622,8 @@ class WebhookEndpointCreate(Model):
     """
     event_types: list[str] | None = None
     """
-    The types of events to deliver, such as `reservation.confirmed`. By default all that your token can see. A type or a hotel that
-    it can never see gets 403 with the missing scope.
+    The types of events to deliver, such as `reservation.confirmed`. Without any, all that your token can see. A type or a hotel
+    that it can never see gets 403 with the missing scope.
     """
     hotel_id: str | None = None
     """
@@ -4626,7 +4637,7 @@ class WebhookEndpointCreate(Model):
 
 class WebhookEndpointUpdate(Model):
     """
-    Changes of a webhook endpoint. Absent members are unchanged.
+    Changes. Absent members are unchanged.
 
     - `status`: `enabled` delivers all events since the endpoint was disabled, then the new ones.
     """
@@ -4641,7 +4652,8 @@ class WebhookEndpointUpdate(Model):
     """
     event_types: list[str] | None = None
     """
-    The types of events to deliver; empty for all.
+    The types of events to deliver, such as `reservation.confirmed`. Without any, all that your token can see. A type or a hotel
+    that it can never see gets 403 with the missing scope.
     """
     hotel_id: str | None = None
     """
@@ -5527,7 +5539,7 @@ class Company(Model):
 
 class CompanyAllocation(Model):
     """
-    The part of a payment that settles an invoice.
+    The part of a payment that settles an invoice, or that was refunded.
 
     - `amount`: The part.
     """
@@ -5537,9 +5549,9 @@ class CompanyAllocation(Model):
     """
     The `number` of the other entry.
     """
-    invoice_id: str
+    invoice_id: str | None = None
     """
-    The invoice.
+    The invoice; absent for a refund.
     """
 
 
@@ -5664,7 +5676,7 @@ class CompanyEntry(Model):
 
     allocations: list[CompanyAllocation]
     """
-    Of a payment the invoices that it settles, and of an invoice its payments.
+    Of a payment its invoices and refunds, and of an invoice or a refund its payments.
     """
     amount: Balance
     by: str
@@ -5695,9 +5707,10 @@ class CompanyEntry(Model):
     """
     The number of that document.
     """
-    kind: Literal["invoice", "credit_note", "payment", "reversal"] | str
+    kind: Literal["invoice", "credit_note", "payment", "reversal", "refund", "refund_reversal"] | str
     """
-    The kind of an entry. A `credit_note` cancels an invoice, and a `reversal` a payment.
+    The kind of an entry. A `refund` pays out credit. A `credit_note` cancels an invoice, a `reversal` a payment, and a `refund_reversal`
+    a refund.
     """
     method: Literal["card", "cash", "card_terminal", "bank_transfer"] | str | None = None
     """
@@ -5735,7 +5748,7 @@ class CompanyPage(Model):
 
 class CompanyPaymentCreate(Model):
     """
-    Money that a company has paid.
+    Money that a company has paid, or that it has got back.
 
     - `amount`: In the currency of the property.
     - `method`: By default `bank_transfer`; not `card`.
@@ -5752,6 +5765,10 @@ class CompanyPaymentCreate(Model):
     method: Literal["card", "cash", "card_terminal", "bank_transfer"] | str | None = None
     """
     How a payment is made: by `card` through the bank, or to the hotel directly.
+    """
+    pay_out: bool = False
+    """
+    Records a refund instead: the property has paid this much of the company's credit back to it.
     """
     reference: str | None = None
     """
@@ -6771,9 +6788,9 @@ class OAuthClient(Model):
     """
     Hotels (`htl_…`) at which the client's scopes apply, or only `*` for all hotels.
     """
-    kind: Literal["confidential", "public"] | str
+    kind: Literal["public", "confidential"] | str
     """
-    The client type.
+    The client type (RFC 6749 §2.1).
     """
     name: str
     """
@@ -6820,8 +6837,8 @@ class OAuthClientCreate(Model):
         | None
     ) = None
     """
-    The default is `client_credentials` without redirect URIs, and `authorization_code` and `refresh_token` with
-    redirect URIs.
+    Grant types that the client can use. A new client by default has `client_credentials` without redirect URIs, and
+    `authorization_code` and `refresh_token` with redirect URIs.
     """
     hotels: list[str] | None = None
     """
@@ -6829,9 +6846,9 @@ class OAuthClientCreate(Model):
     and `reservations:read` and `payments:read` cover the client's own bookings only. Staff who sign in to it keep their roles at
     these hotels only.
     """
-    kind: Literal["confidential", "public"] | str | None = None
+    kind: Literal["public", "confidential"] | str | None = None
     """
-    The client type.
+    The client type (RFC 6749 §2.1).
     """
     name: str
     """
@@ -8673,7 +8690,7 @@ class EventObject(Model):
     """
     kind: str | None = None
     """
-    Of an invoice: `invoice` or `credit_note`. Of a `company_payment`: `payment` or `reversal`.
+    Of an invoice: `invoice` or `credit_note`. Of a `company_payment`: `payment`, `reversal`, `refund` or `refund_reversal`.
     """
     lines: list[EventFolioLine] | None = None
     """
@@ -11165,6 +11182,10 @@ class PropertyCreate(Model):
     promotions: list[Promotion] | None = None
     """
     The promotion codes. Omitted if there are none, and without the scope `promotions:read`. An import that lacks it keeps the stored value.
+    """
+    rating: float = 0.0
+    """
+    The rating by guests, 0 to 10; 0 without a rating.
     """
     reference: str
     """

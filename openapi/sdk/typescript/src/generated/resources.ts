@@ -207,7 +207,7 @@ export class ClientsResource extends Resource {
    * Change a client.
    *
    * Users need not consent again. If the client loses scopes or hotels, its access tokens are revoked, and its sessions, webhooks
-   * and invitations lose them too.
+   * and invitations lose them too. Lists are replaced as a whole. The client type cannot be changed: create another client.
    *
    * Scope: `cluster:manage`.
    */
@@ -1106,8 +1106,8 @@ export class PropertiesResource extends Resource {
   /**
    * Create a block.
    *
-   * A `definite` block takes its rooms off sale until its cut-off: 409 `sold-out` names the first `night` that has too few. To
-   * book one of them, list the hotel's offers with `block_id`, or with the block's `promo_code`.
+   * A `definite` block takes its rooms off sale until its cut-off: 409 `sold-out` names the `room_type_id` and the `night` with too
+   * few. To book one of them, list the hotel's offers with `block_id`, or with the block's `promo_code`.
    *
    * Scope: `desk:write` or `hotel:manage`.
    */
@@ -1320,7 +1320,7 @@ export class PropertiesResource extends Resource {
   /**
    * Get an entry of an account.
    *
-   * An invoice, a credit note, a payment or a reversal, with its open amount and its allocations.
+   * An invoice, a credit note, a payment, a refund or a reversal, with its open amount and its allocations.
    *
    * Scope: `invoices:read` or `billing:write` or `books:read` or `exports:read` or `hotel:manage`.
    */
@@ -1331,7 +1331,7 @@ export class PropertiesResource extends Resource {
   /**
    * Settle invoices with the credit of a payment.
    *
-   * Returns the payment; 409 if it has no credit, or no invoice is open. A new invoice takes credit by itself.
+   * Up to 200 at a time. Returns the payment; 409 if it has no credit, or no invoice is open. A new invoice takes credit by itself.
    *
    * Scope: `billing:write` or `hotel:manage`.
    */
@@ -1342,8 +1342,8 @@ export class PropertiesResource extends Resource {
   /**
    * Reverse a payment of a company.
    *
-   * For a payment that was recorded by mistake: no money moves, and its invoices are open again. Returns the reversal. Repeating it
-   * changes nothing.
+   * For a payment or a refund that was recorded by mistake: no money moves, and the entries that it has settled are open again.
+   * Returns the reversal. Repeating it changes nothing.
    *
    * Scope: `billing:write` or `hotel:manage`.
    */
@@ -1355,7 +1355,8 @@ export class PropertiesResource extends Resource {
    * Invoice a company.
    *
    * One invoice for all its charges until a date that are on none, in the property's series of invoices. It is due after the company's
-   * `payment_days`, and takes the company's credit as paid. It holds the earliest 1,000 reservations; if it is `incomplete`, ask again.
+   * `payment_days`, and takes the company's credit as paid. It holds up to 1,000 reservations, the earliest first;
+   * if it is `incomplete`, ask again.
    *
    * Scope: `billing:write` or `hotel:manage`.
    */
@@ -1367,6 +1368,7 @@ export class PropertiesResource extends Resource {
    * Record a payment of a company.
    *
    * It belongs to no reservation, and settles up to 200 invoices: those that it names, or else the oldest. The rest stays as credit.
+   * With `pay_out`, it records a refund of credit. That also needs `refunds:write`, and people need a recent sign-in.
    *
    * Scope: `billing:write` or `hotel:manage`.
    */
@@ -2286,7 +2288,7 @@ export class PropertiesResource extends Resource {
   /**
    * Get the tape chart.
    *
-   * The confirmed stays of at most 62 nights, in their rooms.
+   * The confirmed stays of at most 62 nights, in their rooms, and those of open options.
    *
    * Scope: `reservations:read` or `desk:write` or `billing:write` or `refunds:write` or `exports:read` or `hotel:manage`.
    */
@@ -2480,7 +2482,8 @@ export class ReservationsResource extends Resource {
   /**
    * Remove the company of a reservation.
    *
-   * The company's charges that are on no invoice move to the booker. Repeating it changes nothing.
+   * The company's charges that are on no invoice move to the booker. Repeating it changes nothing. 409 if the company has a valid
+   * invoice for the reservation: cancel that first, or set `pays` to `nothing`.
    *
    * Scope: `desk:write` or `hotel:manage`.
    */
@@ -2492,7 +2495,8 @@ export class ReservationsResource extends Resource {
    * Set the company of a reservation.
    *
    * For a reservation that was confirmed. Its prices stay. Its charges that are on no invoice move to the company's account or back,
-   * as `pays` states, and so do later ones. Nothing is refunded. A new company brings its present commission.
+   * as `pays` states, and so do later ones. Nothing is refunded. A new company brings its present commission. 409 if it would
+   * replace a company that has a valid invoice for the reservation.
    *
    * Scope: `desk:write` or `hotel:manage`.
    */
@@ -2529,22 +2533,23 @@ export class ReservationsResource extends Resource {
   }
 
   /**
-   * Extend an option.
+   * Extend an option or the time to pay a deposit.
    *
    * Gives an open option another last day, and mails the guest the offer again. The due date of its deposit moves with it.
-   * 409 `wrong-status` once it is accepted, released or expired.
+   * 409 `wrong-status` once it is accepted, released or expired. Or gives the unpaid deposit of a confirmed reservation another due
+   * date, which sends no mail.
    *
    * Scope: `desk:write` or `hotel:manage`.
    */
-  extendOption(reservationId: string, body: types.ReservationExtendOption, options?: CallOptions & KeyOption & MatchOption): Promise<types.Reservation> {
-    return this.transport.json({ method: "POST", path: path`/v1/reservations/${reservationId}/extend-option`, body, takesKey: true }, options);
+  extendDeadline(reservationId: string, body: types.ReservationExtendDeadline, options?: CallOptions & KeyOption & MatchOption): Promise<types.Reservation> {
+    return this.transport.json({ method: "POST", path: path`/v1/reservations/${reservationId}/extend-deadline`, body, takesKey: true }, options);
   }
 
   /**
    * Get the folio of a reservation.
    *
    * Its charges, payments and refunds. The folio is empty until the reservation is confirmed. The bearer of the secret link in a
-   * guest's mail needs no token: the link's `key` is enough. Only staff gets the descriptions of the incidentals that other guests pay.
+   * guest's mail needs no token: the link's `key` is enough. Only staff gets the lines whose payer is the guest of a room.
    *
    * Scope: `reservations:read` or `desk:write` or `billing:write` or `refunds:write` or `exports:read` or `hotel:manage`.
    */

@@ -1651,7 +1651,7 @@ export type CompanyAccount = {
 };
 
 /**
- * The part of a payment that settles an invoice.
+ * The part of a payment that settles an invoice, or that was refunded.
  *
  * - `amount`: The part.
  */
@@ -1662,9 +1662,9 @@ export type CompanyAllocation = {
      */
     entry_number: number;
     /**
-     * The invoice.
+     * The invoice; absent for a refund.
      */
-    invoice_id: string;
+    invoice_id?: string;
 };
 
 /**
@@ -1775,7 +1775,7 @@ export type CompanyCreate = {
  */
 export type CompanyEntry = {
     /**
-     * Of a payment the invoices that it settles, and of an invoice its payments.
+     * Of a payment its invoices and refunds, and of an invoice or a refund its payments.
      */
     allocations: Array<CompanyAllocation>;
     amount: Balance;
@@ -1821,9 +1821,10 @@ export type CompanyEntry = {
 };
 
 /**
- * The kind of an entry. A `credit_note` cancels an invoice, and a `reversal` a payment.
+ * The kind of an entry. A `refund` pays out credit. A `credit_note` cancels an invoice, a `reversal` a payment, and a `refund_reversal`
+ * a refund.
  */
-export type CompanyEntryKind = 'invoice' | 'credit_note' | 'payment' | 'reversal' | (string & {});
+export type CompanyEntryKind = 'invoice' | 'credit_note' | 'payment' | 'reversal' | 'refund' | 'refund_reversal' | (string & {});
 
 /**
  * The charges to invoice.
@@ -1873,7 +1874,7 @@ export type CompanyPaymentAllocate = {
 };
 
 /**
- * Money that a company has paid.
+ * Money that a company has paid, or that it has got back.
  *
  * - `amount`: In the currency of the property.
  * - `method`: By default `bank_transfer`; not `card`.
@@ -1885,6 +1886,10 @@ export type CompanyPaymentCreate = {
      */
     invoice_ids?: Array<string>;
     method?: PaymentMethodCode;
+    /**
+     * Records a refund instead: the property has paid this much of the company's credit back to it.
+     */
+    pay_out?: boolean;
     /**
      * The text of the transfer.
      */
@@ -2555,7 +2560,7 @@ export type EventObject = {
      */
     issued_on?: string;
     /**
-     * Of an invoice: `invoice` or `credit_note`. Of a `company_payment`: `payment` or `reversal`.
+     * Of an invoice: `invoice` or `credit_note`. Of a `company_payment`: `payment`, `reversal`, `refund` or `refund_reversal`.
      */
     kind?: string;
     /**
@@ -3544,7 +3549,7 @@ export type FolioTax = {
 };
 
 /**
- * A grant type.
+ * How a client can obtain tokens.
  */
 export type GrantType = 'authorization_code' | 'refresh_token' | 'client_credentials' | 'urn:ietf:params:oauth:grant-type:device_code' | (string & {});
 
@@ -5129,8 +5134,8 @@ export type OAuthClient = {
  */
 export type OAuthClientCreate = {
     /**
-     * The default is `client_credentials` without redirect URIs, and `authorization_code` and `refresh_token` with
-     * redirect URIs.
+     * Grant types that the client can use. A new client by default has `client_credentials` without redirect URIs, and
+     * `authorization_code` and `refresh_token` with redirect URIs.
      */
     grant_types?: Array<GrantType>;
     /**
@@ -5170,9 +5175,9 @@ export type OAuthClientCredentials = {
 };
 
 /**
- * The client type.
+ * The client type (RFC 6749 §2.1).
  */
-export type OAuthClientKind = 'confidential' | 'public' | (string & {});
+export type OAuthClientKind = 'public' | 'confidential' | (string & {});
 
 /**
  * One page of a list.
@@ -5204,15 +5209,18 @@ export type OAuthClientRotateSecret = {
 };
 
 /**
- * Changes to a client. Lists are replaced as a whole. The client type cannot be changed: create another client.
+ * Changes. Absent members are unchanged.
  */
 export type OAuthClientUpdate = {
     /**
-     * Grant types that the client can use.
+     * Grant types that the client can use. A new client by default has `client_credentials` without redirect URIs, and
+     * `authorization_code` and `refresh_token` with redirect URIs.
      */
     grant_types?: Array<GrantType>;
     /**
-     * Hotels (`htl_…`) at which the client's scopes apply, or only `*` for all hotels.
+     * Hotels (`htl_…`) at which the client's scopes apply, or only `*` for all hotels. Without any, a hotel's scopes allow nothing,
+     * and `reservations:read` and `payments:read` cover the client's own bookings only. Staff who sign in to it keep their roles at
+     * these hotels only.
      */
     hotels?: Array<string>;
     /**
@@ -6573,6 +6581,10 @@ export type PropertyCreate = {
      */
     promotions?: Array<Promotion>;
     /**
+     * The rating by guests, 0 to 10; 0 without a rating.
+     */
+    rating?: number;
+    /**
      * Your own reference of the property.
      */
     reference: string;
@@ -7461,7 +7473,7 @@ export type RecordExtra = {
      */
     quantity: number;
     /**
-     * For a compulsory charge: the position of its room in `stays`, from 0.
+     * For an extra of one room: the position of that room in `stays`, from 0.
      */
     stay_index?: number;
 };
@@ -8539,13 +8551,17 @@ export type ReservationCreate = {
 };
 
 /**
- * Another end of an option.
+ * Another end of an option, or another due date of a deposit. Send one of the two.
  */
-export type ReservationExtendOption = {
+export type ReservationExtendDeadline = {
     /**
-     * Its last day, from today to the check-in date.
+     * The last day to pay the deposit of a confirmed reservation, from today to the check-in date.
      */
-    option_until: string;
+    deposit_due_on?: string;
+    /**
+     * The last day of an open option, from today to the check-in date.
+     */
+    option_until?: string;
 };
 
 /**
@@ -9151,7 +9167,7 @@ export type RoomCreate = {
      */
     number: string;
     /**
-     * The room type.
+     * The room type. When it changes, the room's stays get other rooms, and its periods out of order end.
      */
     room_type_id: string;
 };
@@ -9307,15 +9323,15 @@ export type RoomTypeCalendarUpdate = {
 };
 
 /**
- * Changes to a room. Absent fields are unchanged.
+ * Changes. Absent members are unchanged.
  */
 export type RoomUpdate = {
     /**
-     * As on the door.
+     * As on the door. Unique in the property.
      */
     number?: string;
     /**
-     * Another room type. The room's stays get other rooms, and its periods out of order end.
+     * The room type. When it changes, the room's stays get other rooms, and its periods out of order end.
      */
     room_type_id?: string;
 };
@@ -9973,6 +9989,10 @@ export type TapeChartBar = {
      */
     locked: boolean;
     /**
+     * The last day of an open option. It has no room until it is confirmed.
+     */
+    option_until?: string;
+    /**
      * The reservation.
      */
     reservation_id: string;
@@ -10442,7 +10462,7 @@ export type UserRolesUpdate = {
 };
 
 /**
- * A change of an account.
+ * Changes. Absent members are unchanged.
  *
  * - `email`: A new email address, with the current password. A link is mailed to it; the address changes when the link is opened
  * - `password`: A new password, with the current one
@@ -10599,8 +10619,8 @@ export type WebhookEndpointCreate = {
      */
     email: string;
     /**
-     * The types of events to deliver, such as `reservation.confirmed`. By default all that your token can see. A type or a hotel that
-     * it can never see gets 403 with the missing scope.
+     * The types of events to deliver, such as `reservation.confirmed`. Without any, all that your token can see. A type or a hotel
+     * that it can never see gets 403 with the missing scope.
      */
     event_types?: Array<string>;
     /**
@@ -10637,7 +10657,7 @@ export type WebhookEndpointPage = {
 export type WebhookEndpointStatus = 'enabled' | 'disabled' | (string & {});
 
 /**
- * Changes of a webhook endpoint. Absent members are unchanged.
+ * Changes. Absent members are unchanged.
  *
  * - `status`: `enabled` delivers all events since the endpoint was disabled, then the new ones.
  */
@@ -10651,7 +10671,8 @@ export type WebhookEndpointUpdate = {
      */
     email?: string;
     /**
-     * The types of events to deliver; empty for all.
+     * The types of events to deliver, such as `reservation.confirmed`. Without any, all that your token can see. A type or a hotel
+     * that it can never see gets 403 with the missing scope.
      */
     event_types?: Array<string>;
     /**

@@ -120,7 +120,8 @@ public final class ClientsApi {
      * Change a client.
      *
      * Users need not consent again. If the client loses scopes or hotels, its access tokens are revoked, and its
-     * sessions, webhooks and invitations lose them too.
+     * sessions, webhooks and invitations lose them too. Lists are replaced as a whole. The client type cannot be
+     * changed: create another client.
      *
      * Scope: {@code cluster:manage}.
      */

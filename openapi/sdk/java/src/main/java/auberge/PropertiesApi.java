@@ -35,7 +35,8 @@ public final class PropertiesApi {
     /**
      * Settle invoices with the credit of a payment.
      *
-     * Returns the payment; 409 if it has no credit, or no invoice is open. A new invoice takes credit by itself.
+     * Up to 200 at a time. Returns the payment; 409 if it has no credit, or no invoice is open. A new invoice takes
+     * credit by itself.
      *
      * Scope: {@code billing:write} or {@code hotel:manage}.
      */
@@ -117,8 +118,9 @@ public final class PropertiesApi {
     /**
      * Create a block.
      *
-     * A {@code definite} block takes its rooms off sale until its cut-off: 409 {@code sold-out} names the first {@code night} that has
-     * too few. To book one of them, list the hotel's offers with {@code block_id}, or with the block's {@code promo_code}.
+     * A {@code definite} block takes its rooms off sale until its cut-off: 409 {@code sold-out} names the {@code room_type_id} and the
+     * {@code night} with too few. To book one of them, list the hotel's offers with {@code block_id}, or with the block's
+     * {@code promo_code}.
      *
      * Scope: {@code desk:write} or {@code hotel:manage}.
      */
@@ -153,8 +155,8 @@ public final class PropertiesApi {
      * Invoice a company.
      *
      * One invoice for all its charges until a date that are on none, in the property's series of invoices. It is due
-     * after the company's {@code payment_days}, and takes the company's credit as paid. It holds the earliest 1,000
-     * reservations; if it is {@code incomplete}, ask again.
+     * after the company's {@code payment_days}, and takes the company's credit as paid. It holds up to 1,000 reservations,
+     * the earliest first; if it is {@code incomplete}, ask again.
      *
      * Scope: {@code billing:write} or {@code hotel:manage}.
      */
@@ -173,7 +175,8 @@ public final class PropertiesApi {
      * Record a payment of a company.
      *
      * It belongs to no reservation, and settles up to 200 invoices: those that it names, or else the oldest. The
-     * rest stays as credit.
+     * rest stays as credit. With {@code pay_out}, it records a refund of credit. That also needs {@code refunds:write}, and
+     * people need a recent sign-in.
      *
      * Scope: {@code billing:write} or {@code hotel:manage}.
      */
@@ -746,7 +749,7 @@ public final class PropertiesApi {
     /**
      * Get an entry of an account.
      *
-     * An invoice, a credit note, a payment or a reversal, with its open amount and its allocations.
+     * An invoice, a credit note, a payment, a refund or a reversal, with its open amount and its allocations.
      *
      * Scope: {@code invoices:read} or {@code billing:write} or {@code books:read} or {@code exports:read} or {@code hotel:manage}.
      */
@@ -1050,7 +1053,7 @@ public final class PropertiesApi {
     /**
      * Get the tape chart.
      *
-     * The confirmed stays of at most 62 nights, in their rooms.
+     * The confirmed stays of at most 62 nights, in their rooms, and those of open options.
      *
      * Scope: {@code reservations:read} or {@code desk:write} or {@code billing:write} or {@code refunds:write} or {@code exports:read} or
      * {@code hotel:manage}.
@@ -2063,8 +2066,8 @@ public final class PropertiesApi {
     /**
      * Reverse a payment of a company.
      *
-     * For a payment that was recorded by mistake: no money moves, and its invoices are open again. Returns the
-     * reversal. Repeating it changes nothing.
+     * For a payment or a refund that was recorded by mistake: no money moves, and the entries that it has settled
+     * are open again. Returns the reversal. Repeating it changes nothing.
      *
      * Scope: {@code billing:write} or {@code hotel:manage}.
      */

@@ -400,21 +400,23 @@ public final class ReservationsApi {
     }
 
     /**
-     * Extend an option.
+     * Extend an option or the time to pay a deposit.
      *
      * Gives an open option another last day, and mails the guest the offer again. The due date of its deposit moves
-     * with it. 409 {@code wrong-status} once it is accepted, released or expired.
+     * with it. 409 {@code wrong-status} once it is accepted, released or expired. Or gives the unpaid deposit of a
+     * confirmed reservation another due date, which sends no mail.
      *
      * Scope: {@code desk:write} or {@code hotel:manage}.
      */
-    public Reservation extendOption(String reservationId, ReservationExtendOption body) {
-        return extendOption(reservationId, body, RequestOptions.NONE);
+    public Reservation extendDeadline(String reservationId, ReservationExtendDeadline body) {
+        return extendDeadline(reservationId, body, RequestOptions.NONE);
     }
 
     /** The same with options for this request. */
-    public Reservation extendOption(String reservationId, ReservationExtendOption body, RequestOptions options) {
-        return transport.send(new Call("POST", "/v1/reservations/{reservation_id}/extend-option", List.of(reservationId), null, body, true),
-                options, Reservation.class);
+    public Reservation extendDeadline(String reservationId, ReservationExtendDeadline body, RequestOptions options) {
+        return transport.send(
+                new Call("POST", "/v1/reservations/{reservation_id}/extend-deadline", List.of(reservationId), null, body, true), options,
+                Reservation.class);
     }
 
     /**
@@ -491,8 +493,8 @@ public final class ReservationsApi {
      * Get the folio of a reservation.
      *
      * Its charges, payments and refunds. The folio is empty until the reservation is confirmed. The bearer of the
-     * secret link in a guest's mail needs no token: the link's {@code key} is enough. Only staff gets the descriptions of
-     * the incidentals that other guests pay.
+     * secret link in a guest's mail needs no token: the link's {@code key} is enough. Only staff gets the lines whose
+     * payer is the guest of a room.
      *
      * Scope: {@code reservations:read} or {@code desk:write} or {@code billing:write} or {@code refunds:write} or {@code exports:read} or
      * {@code hotel:manage}.
@@ -667,7 +669,8 @@ public final class ReservationsApi {
     /**
      * Remove the company of a reservation.
      *
-     * The company's charges that are on no invoice move to the booker. Repeating it changes nothing.
+     * The company's charges that are on no invoice move to the booker. Repeating it changes nothing. 409 if the
+     * company has a valid invoice for the reservation: cancel that first, or set {@code pays} to {@code nothing}.
      *
      * Scope: {@code desk:write} or {@code hotel:manage}.
      */
@@ -783,7 +786,7 @@ public final class ReservationsApi {
      *
      * For a reservation that was confirmed. Its prices stay. Its charges that are on no invoice move to the
      * company's account or back, as {@code pays} states, and so do later ones. Nothing is refunded. A new company brings
-     * its present commission.
+     * its present commission. 409 if it would replace a company that has a valid invoice for the reservation.
      *
      * Scope: {@code desk:write} or {@code hotel:manage}.
      */

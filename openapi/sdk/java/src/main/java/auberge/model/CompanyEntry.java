@@ -38,7 +38,7 @@ public final class CompanyEntry {
     @JsonProperty("reference") private String reference;
 
     /**
-     * Of a payment the invoices that it settles, and of an invoice its payments.
+     * Of a payment its invoices and refunds, and of an invoice or a refund its payments.
      */
     public List<CompanyAllocation> allocations() {
         return allocations;

@@ -5,13 +5,16 @@ import com.fasterxml.jackson.annotation.JsonEnumDefaultValue;
 import com.fasterxml.jackson.annotation.JsonValue;
 
 /**
- * The kind of an entry. A {@code credit_note} cancels an invoice, and a {@code reversal} a payment.
+ * The kind of an entry. A {@code refund} pays out credit. A {@code credit_note} cancels an invoice, a {@code reversal} a payment,
+ * and a {@code refund_reversal} a refund.
  */
 public enum CompanyEntryKind {
     INVOICE("invoice"),
     CREDIT_NOTE("credit_note"),
     PAYMENT("payment"),
     REVERSAL("reversal"),
+    REFUND("refund"),
+    REFUND_REVERSAL("refund_reversal"),
     /** A value that this version of the package does not know. */
     @JsonEnumDefaultValue UNKNOWN("unknown");
 

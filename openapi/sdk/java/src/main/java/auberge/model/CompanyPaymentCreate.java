@@ -5,7 +5,7 @@ import com.fasterxml.jackson.annotation.JsonProperty;
 import java.util.List;
 
 /**
- * Money that a company has paid.
+ * Money that a company has paid, or that it has got back.
  */
 public final class CompanyPaymentCreate {
     @JsonProperty("amount") private Money amount;
@@ -13,6 +13,8 @@ public final class CompanyPaymentCreate {
     @JsonProperty("invoice_ids") private List<String> invoiceIds;
 
     @JsonProperty("method") private PaymentMethodCode method;
+
+    @JsonProperty("pay_out") private Boolean payOut;
 
     @JsonProperty("reference") private String reference;
 
@@ -52,6 +54,19 @@ public final class CompanyPaymentCreate {
     /** Sets {@link #method()}. */
     public CompanyPaymentCreate method(PaymentMethodCode method) {
         this.method = method;
+        return this;
+    }
+
+    /**
+     * Records a refund instead: the property has paid this much of the company's credit back to it.
+     */
+    public Boolean payOut() {
+        return payOut;
+    }
+
+    /** Sets {@link #payOut()}. */
+    public CompanyPaymentCreate payOut(boolean payOut) {
+        this.payOut = payOut;
         return this;
     }
 

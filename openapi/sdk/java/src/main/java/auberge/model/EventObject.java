@@ -441,7 +441,9 @@ public final class EventObject {
     }
 
     /**
-     * Of an invoice: {@code invoice} or {@code credit_note}. Of a {@code company_payment}: {@code payment} or {@code reversal}.
+     * Of an invoice: {@code invoice} or {@code credit_note}. Of a {@code company_payment}: {@code payment}, {@code reversal}, {@code
+     * refund} or
+     * {@code refund_reversal}.
      */
     public String kind() {
         return kind;

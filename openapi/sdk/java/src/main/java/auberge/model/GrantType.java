@@ -5,7 +5,7 @@ import com.fasterxml.jackson.annotation.JsonEnumDefaultValue;
 import com.fasterxml.jackson.annotation.JsonValue;
 
 /**
- * A grant type.
+ * How a client can obtain tokens.
  */
 public enum GrantType {
     AUTHORIZATION_CODE("authorization_code"),

@@ -21,8 +21,8 @@ public final class OAuthClientCreate {
     @JsonProperty("scope") private String scope;
 
     /**
-     * The default is {@code client_credentials} without redirect URIs, and {@code authorization_code} and {@code refresh_token} with
-     * redirect URIs.
+     * Grant types that the client can use. A new client by default has {@code client_credentials} without redirect URIs,
+     * and {@code authorization_code} and {@code refresh_token} with redirect URIs.
      */
     public List<GrantType> grantTypes() {
         return grantTypes;

@@ -5,11 +5,11 @@ import com.fasterxml.jackson.annotation.JsonEnumDefaultValue;
 import com.fasterxml.jackson.annotation.JsonValue;
 
 /**
- * The client type.
+ * The client type (RFC 6749 §2.1).
  */
 public enum OAuthClientKind {
-    CONFIDENTIAL("confidential"),
     PUBLIC("public"),
+    CONFIDENTIAL("confidential"),
     /** A value that this version of the package does not know. */
     @JsonEnumDefaultValue UNKNOWN("unknown");
 

@@ -5,7 +5,7 @@ import com.fasterxml.jackson.annotation.JsonProperty;
 import java.util.List;
 
 /**
- * Changes to a client. Lists are replaced as a whole. The client type cannot be changed: create another client.
+ * Changes. Absent members are unchanged.
  */
 public final class OAuthClientUpdate {
     @JsonProperty("grant_types") private List<GrantType> grantTypes;
@@ -19,7 +19,8 @@ public final class OAuthClientUpdate {
     @JsonProperty("scope") private String scope;
 
     /**
-     * Grant types that the client can use.
+     * Grant types that the client can use. A new client by default has {@code client_credentials} without redirect URIs,
+     * and {@code authorization_code} and {@code refresh_token} with redirect URIs.
      */
     public OAuthClientUpdate grantTypes(List<GrantType> grantTypes) {
         this.grantTypes = grantTypes;
@@ -27,7 +28,9 @@ public final class OAuthClientUpdate {
     }
 
     /**
-     * Hotels ({@code htl_…}) at which the client's scopes apply, or only {@code *} for all hotels.
+     * Hotels ({@code htl_…}) at which the client's scopes apply, or only {@code *} for all hotels. Without any, a hotel's scopes
+     * allow nothing, and {@code reservations:read} and {@code payments:read} cover the client's own bookings only. Staff who
+     * sign in to it keep their roles at these hotels only.
      */
     public OAuthClientUpdate hotels(List<String> hotels) {
         this.hotels = hotels;

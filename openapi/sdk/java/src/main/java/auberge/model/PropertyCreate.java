@@ -60,6 +60,8 @@ public final class PropertyCreate {
 
     @JsonProperty("promotions") private List<Promotion> promotions;
 
+    @JsonProperty("rating") private Double rating;
+
     @JsonProperty("reference") private String reference;
 
     @JsonProperty("region") private String region;
@@ -423,6 +425,19 @@ public final class PropertyCreate {
     /** Sets {@link #promotions()}. */
     public PropertyCreate promotions(List<Promotion> promotions) {
         this.promotions = promotions;
+        return this;
+    }
+
+    /**
+     * The rating by guests, 0 to 10; 0 without a rating.
+     */
+    public Double rating() {
+        return rating;
+    }
+
+    /** Sets {@link #rating()}. */
+    public PropertyCreate rating(double rating) {
+        this.rating = rating;
         return this;
     }
 

@@ -86,7 +86,7 @@ public final class RecordExtra {
     }
 
     /**
-     * For a compulsory charge: the position of its room in {@code stays}, from 0.
+     * For an extra of one room: the position of that room in {@code stays}, from 0.
      */
     public Integer stayIndex() {
         return stayIndex;

@@ -25,7 +25,7 @@ public final class RoomCreate {
     }
 
     /**
-     * The room type.
+     * The room type. When it changes, the room's stays get other rooms, and its periods out of order end.
      */
     public String roomTypeId() {
         return roomTypeId;

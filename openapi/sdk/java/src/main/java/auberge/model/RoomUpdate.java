@@ -4,7 +4,7 @@ package auberge.model;
 import com.fasterxml.jackson.annotation.JsonProperty;
 
 /**
- * Changes to a room. Absent fields are unchanged.
+ * Changes. Absent members are unchanged.
  */
 public final class RoomUpdate {
     @JsonProperty("number") private String number;
@@ -12,7 +12,7 @@ public final class RoomUpdate {
     @JsonProperty("room_type_id") private String roomTypeId;
 
     /**
-     * As on the door.
+     * As on the door. Unique in the property.
      */
     public RoomUpdate number(String number) {
         this.number = number;
@@ -20,7 +20,7 @@ public final class RoomUpdate {
     }
 
     /**
-     * Another room type. The room's stays get other rooms, and its periods out of order end.
+     * The room type. When it changes, the room's stays get other rooms, and its periods out of order end.
      */
     public RoomUpdate roomTypeId(String roomTypeId) {
         this.roomTypeId = roomTypeId;

@@ -14,6 +14,8 @@ public final class TapeChartBar {
 
     @JsonProperty("locked") private boolean locked;
 
+    @JsonProperty("option_until") private LocalDate optionUntil;
+
     @JsonProperty("reservation_id") private String reservationId;
 
     @JsonProperty("room_id") private String roomId;
@@ -62,6 +64,19 @@ public final class TapeChartBar {
     /** Sets {@link #locked()}. */
     public TapeChartBar locked(boolean locked) {
         this.locked = locked;
+        return this;
+    }
+
+    /**
+     * The last day of an open option. It has no room until it is confirmed.
+     */
+    public LocalDate optionUntil() {
+        return optionUntil;
+    }
+
+    /** Sets {@link #optionUntil()}. */
+    public TapeChartBar optionUntil(LocalDate optionUntil) {
+        this.optionUntil = optionUntil;
         return this;
     }
 

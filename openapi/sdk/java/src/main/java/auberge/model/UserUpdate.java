@@ -4,7 +4,7 @@ package auberge.model;
 import com.fasterxml.jackson.annotation.JsonProperty;
 
 /**
- * A change of an account.
+ * Changes. Absent members are unchanged.
  */
 public final class UserUpdate {
     @JsonProperty("email") private EmailUpdate email;

@@ -45,7 +45,7 @@ public final class WebhookEndpointCreate {
     }
 
     /**
-     * The types of events to deliver, such as {@code reservation.confirmed}. By default all that your token can see. A
+     * The types of events to deliver, such as {@code reservation.confirmed}. Without any, all that your token can see. A
      * type or a hotel that it can never see gets 403 with the missing scope.
      */
     public List<String> eventTypes() {

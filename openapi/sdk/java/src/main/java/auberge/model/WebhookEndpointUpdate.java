@@ -6,7 +6,7 @@ import java.util.List;
 import java.util.Optional;
 
 /**
- * Changes of a webhook endpoint. Absent members are unchanged.
+ * Changes. Absent members are unchanged.
  */
 public final class WebhookEndpointUpdate {
     @JsonProperty("description") private Optional<String> description;
@@ -38,7 +38,8 @@ public final class WebhookEndpointUpdate {
     }
 
     /**
-     * The types of events to deliver; empty for all.
+     * The types of events to deliver, such as {@code reservation.confirmed}. Without any, all that your token can see. A
+     * type or a hotel that it can never see gets 403 with the missing scope.
      */
     public WebhookEndpointUpdate eventTypes(List<String> eventTypes) {
         this.eventTypes = eventTypes;
