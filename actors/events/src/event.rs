@@ -106,7 +106,7 @@ pub struct EventObject {
     pub lines: Option<Vec<EventFolioLine>>,
     /// The number of an invoice or a room.
     pub number: Option<String>,
-    /// Of an invoice: `invoice` or `credit_note`. Of a `company_payment`: `payment` or `reversal`.
+    /// Of an invoice: `invoice` or `credit_note`. Of a `company_payment`: `payment`, `reversal`, `refund` or `refund_reversal`.
     pub kind: Option<String>,
     /// The date of an invoice.
     pub issued_on: Option<Date>,

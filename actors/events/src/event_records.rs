@@ -140,7 +140,7 @@ impl From<&contracts::events::CompanyPaymentChange> for EventObject {
             hotel_id: Some(payment.hotel.to_string()),
             company_id: Some(payment.company.to_string()),
             entry_number: Some(payment.entry),
-            kind: Some(if payment.is_reversal { "reversal" } else { "payment" }.to_owned()),
+            kind: Some(payment.kind.as_str().to_owned()),
             method: Some(Some(payment.method).into()),
             amount: Some(Money::new(payment.amount, payment.currency)),
             credit: Some(Money::new(payment.credit, payment.currency)),

@@ -126,10 +126,6 @@ pub mod limits {
     pub const ROWS_SCANNED_MAX: usize = 10_000;
     /// The most endpoints of an OAuth client.
     pub const ENDPOINTS_MAX: usize = 16;
-    /// The longest URL, in bytes.
-    pub const URL_BYTES_MAX: usize = 2048;
-    /// The longest description, in characters.
-    pub const DESCRIPTION_CHARS_MAX: usize = 200;
     /// How long a delivery is attempted, in seconds. An endpoint without any success for as long is disabled.
     pub const DELIVER_SECS: i64 = 3 * 86_400;
     /// The pause after the first failure, in seconds. It triples each time.

@@ -91,8 +91,6 @@ fn only_oauth_clients_have_endpoints_and_each_sees_its_own() {
     };
     let guest = Principal { client_id: "ui".into(), ..client("usr_1", &[scope::RESERVATIONS_READ], &[]) };
     assert_eq!(bench.call(&guest, request()), Err(Refusal::NotAClient));
-    let invalid = CreateEndpoint { email: "nobody".to_owned(), ..request() };
-    assert!(matches!(bench.call(&partner(), invalid), Err(Refusal::Invalid(_))));
     for _ in 1..limits::ENDPOINTS_MAX {
         bench.call(&partner(), request()).unwrap();
     }

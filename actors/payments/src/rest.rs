@@ -39,6 +39,10 @@ pub use types::{
     PaymentStatus, Refund, RefundCreate, RefundSettle, RefundStatus,
 };
 
+/// Each of these scopes shows some payments.
+const PAYMENT_READERS: edge::AnyScope =
+    edge::AnyScope(&[scope::PAYMENTS_READ, scope::PAYMENTS_WRITE, scope::CLUSTER_MANAGE]);
+
 /// The dependencies of the API, in addition to a client.
 #[derive(Clone)]
 pub struct ApiSettings {
@@ -96,12 +100,7 @@ impl Api {
     #[allow(clippy::too_many_arguments)] // One argument for each query parameter.
     async fn list(
         &self,
-        #[oai(
-            scope = "scope::PAYMENTS_READ",
-            scope = "scope::PAYMENTS_WRITE",
-            scope = "scope::CLUSTER_MANAGE"
-        )]
-        caller: SignedIn,
+        #[oai(scope = "PAYMENT_READERS")] caller: SignedIn,
         /// Only payments of this reservation
         #[oai(validator(max_length = 64))]
         reservation_id: Query<Option<String>>,
@@ -268,12 +267,7 @@ impl Api {
     #[oai(path = "/payments/:payment_id", method = "get", operation_id = "getPayment")]
     async fn get(
         &self,
-        #[oai(
-            scope = "scope::PAYMENTS_READ",
-            scope = "scope::PAYMENTS_WRITE",
-            scope = "scope::CLUSTER_MANAGE"
-        )]
-        caller: SignedIn,
+        #[oai(scope = "PAYMENT_READERS")] caller: SignedIn,
         /// The payment
         payment_id: Path<String>,
     ) -> Result<WithETag<Payment>, ApiError> {
@@ -398,12 +392,7 @@ impl Api {
     #[oai(path = "/payments/:payment_id/receipt.pdf", method = "get", operation_id = "getReceipt")]
     async fn receipt(
         &self,
-        #[oai(
-            scope = "scope::PAYMENTS_READ",
-            scope = "scope::PAYMENTS_WRITE",
-            scope = "scope::CLUSTER_MANAGE"
-        )]
-        caller: SignedIn,
+        #[oai(scope = "PAYMENT_READERS")] caller: SignedIn,
         /// The payment
         payment_id: Path<String>,
     ) -> Result<edge::Pdf, ApiError> {
@@ -421,12 +410,7 @@ impl Api {
     #[oai(path = "/payments/:payment_id/credit-notes", method = "get", operation_id = "listCreditNotes")]
     async fn credit_notes(
         &self,
-        #[oai(
-            scope = "scope::PAYMENTS_READ",
-            scope = "scope::PAYMENTS_WRITE",
-            scope = "scope::CLUSTER_MANAGE"
-        )]
-        caller: SignedIn,
+        #[oai(scope = "PAYMENT_READERS")] caller: SignedIn,
         /// The payment
         payment_id: Path<String>,
         limit: Query<OptionalLimit>,
@@ -448,12 +432,7 @@ impl Api {
     )]
     async fn credit_note(
         &self,
-        #[oai(
-            scope = "scope::PAYMENTS_READ",
-            scope = "scope::PAYMENTS_WRITE",
-            scope = "scope::CLUSTER_MANAGE"
-        )]
-        caller: SignedIn,
+        #[oai(scope = "PAYMENT_READERS")] caller: SignedIn,
         /// The payment
         payment_id: Path<String>,
         /// The number of the credit note: `CN-000123`

@@ -8,30 +8,30 @@ mod staff;
 
 use std::sync::Arc;
 
-use api_types::{invalid, scope};
+use api_types::{Creation, Update, invalid, scope};
 use contracts::privacy::Retention;
 use contracts::users::{
-    Account, AccountEmail, GetOwnAccount, ListAccounts, MailLink, NewPassword, PersonName, Refusal,
-    ResendVerification, UpdateProfile, VerifyEmail,
+    Account, GetOwnAccount, ListAccounts, MailLink, NewPassword, Refusal, ResendVerification, UpdateProfile,
+    VerifyEmail,
 };
 use edge::{
-    ApiError, ClientAddress, CreatedUnversioned, Cursors, IfMatch, Json, Limit, MergePatch, NoContent, Page,
-    Problem, ProblemType, SignedIn, WithETag, problem_types,
+    ApiError, ClientAddress, CreatedUnversioned, Cursors, IfMatch, Json, Limit, NoContent, Page, Problem,
+    ProblemType, SignedIn, Unchecked, WithETag, problem_types,
 };
 use group::{Client, Credentials, Failure};
-use input::{Faults, Input};
+use input::Faults;
 use language::Locale;
 use personal_data::PersonalData;
 use poem::Request;
 use poem_openapi::param::{Header, Query as Parameter};
 use poem_openapi::{OpenApi, Tags};
 use protocol::Timestamp;
-use use_cases::accounts::{AccountError, Accounts, NewAccount, call_anonymously};
+use use_cases::accounts::{AccountError, Accounts, call_anonymously};
 use visitor::attempts::AttemptLimits;
 
 use self::bodies::{
-    EmailVerify, PasswordResetConfirm, PasswordResetCreate, PasswordUpdate, Registration, User, UserClose,
-    UserCreate, UserUpdate,
+    EmailUpdate, EmailVerify, PasswordResetConfirm, PasswordResetCreate, PasswordUpdate, Registration, User,
+    UserClose, UserCreate, UserUpdate,
 };
 
 edge::problems! {
@@ -136,11 +136,6 @@ fn account_failed(error: AccountError, password: &str) -> ApiError {
     }
 }
 
-/// Reads the text at a path of the request.
-fn read<I: Input<String>>(path: &str, text: String, faults: &mut Faults) -> String {
-    faults.at(path, |faults| I::read(&text.into(), faults))
-}
-
 fn link(signatures: &token::MacKey, token: &str) -> Result<MailLink, ApiError> {
     visitor::mail_link::open(signatures, token).ok_or_else(|| problem(Refusal::BadLink).into())
 }
@@ -155,16 +150,11 @@ impl Api {
         &self,
         request: &Request,
         caller: edge::Caller,
-        user: Json<UserCreate>,
+        user: Unchecked<Creation<UserCreate>>,
     ) -> Result<CreatedUnversioned<Registration>, ApiError> {
-        let UserCreate { email, password, name, language } = user.0;
-        let account = serde_json::json!({ "name": name, "email": email, "password": password });
-        let account: NewAccount = input::read(&account).map_err(invalid)?;
+        let UserCreate { account, language } = api_types::read(&user)?;
         let (email, accounts) = (account.email.clone(), self.accounts(request, &caller).await?);
-        accounts
-            .register(account, language.unwrap_or_default())
-            .await
-            .map_err(|error| account_failed(error, ""))?;
+        accounts.register(account, language).await.map_err(|error| account_failed(error, ""))?;
         let registration = Registration { email, status: "verification_sent".to_owned() };
         Ok(CreatedUnversioned { location: "/v1/users/me".to_owned(), value: registration })
     }
@@ -191,16 +181,10 @@ impl Api {
         &self,
         request: &Request,
         caller: edge::Caller,
-        reset: Json<PasswordResetCreate>,
+        reset: Unchecked<Creation<PasswordResetCreate>>,
     ) -> Result<NoContent, ApiError> {
-        let mut faults = Faults::default();
-        let email = read::<AccountEmail>("email", reset.0.email, &mut faults);
-        let email = faults.or(email).map_err(invalid)?;
-        self.accounts(request, &caller)
-            .await?
-            .request_reset(email)
-            .await
-            .map_err(|error| account_failed(error, ""))?;
+        let (email, accounts) = (api_types::read(&reset)?.email, self.accounts(request, &caller).await?);
+        accounts.request_reset(email).await.map_err(|error| account_failed(error, ""))?;
         Ok(NoContent)
     }
 
@@ -212,13 +196,10 @@ impl Api {
         &self,
         request: &Request,
         caller: edge::Caller,
-        reset: Json<PasswordResetConfirm>,
+        reset: Unchecked<Creation<PasswordResetConfirm>>,
     ) -> Result<NoContent, ApiError> {
-        let link = link(&self.link_signatures, &reset.0.token)?;
-        let mut faults = Faults::default();
-        let password = read::<NewPassword>("password", reset.0.password, &mut faults);
-        let (password, accounts) =
-            (faults.or(password).map_err(invalid)?, self.accounts(request, &caller).await?);
+        let PasswordResetConfirm { token, password } = api_types::read(&reset)?;
+        let (link, accounts) = (link(&self.link_signatures, &token)?, self.accounts(request, &caller).await?);
         accounts.reset_password(link, password).await.map_err(|error| account_failed(error, ""))?;
         Ok(NoContent)
     }
@@ -246,25 +227,24 @@ impl Api {
         request: &Request,
         #[oai(scope = "scope::PROFILE")] caller: SignedIn,
         #[oai(name = "If-Match")] if_match: Header<Option<IfMatch>>,
-        change: MergePatch<UserUpdate>,
+        change: Unchecked<Update<UserUpdate>, true>,
     ) -> Result<WithETag<User>, ApiError> {
         let mut expected_version = edge::expected_version(if_match.0.as_ref())?;
-        let UserUpdate { name, password, email, language } = change.0;
+        let UserUpdate { name, password, email, language } = api_types::changes(&change)?;
+        let (name, language) = (change.sent("name", name), change.sent("language", language));
+        let (password, email) = (change.sent("password", password), change.sent("email", email));
         let call = caller.call();
         let mut account = self.account(&call).await?;
         if expected_version.is_some_and(|expected| expected != account.version) {
             return Err(problem(Refusal::Stale(account.version)).into());
         }
         let mut faults = Faults::default();
-        let name = name.map(|name| read::<PersonName>("name", name, &mut faults));
-        let email =
-            email.map(|email| (email.password, read::<AccountEmail>("email/new", email.new, &mut faults)));
         if let Some(PasswordUpdate { new, .. }) = &password {
             NewPassword::check_for(&account.email, "password/new", new, &mut faults);
         }
         faults.or(()).map_err(invalid)?;
         let accounts = self.accounts(request, &caller).await?;
-        if let Some((password, new)) = email {
+        if let Some(EmailUpdate { password, new }) = email {
             let changed = accounts.change_email(&account, password, new, expected_version).await;
             account = changed.map_err(|error| match error {
                 AccountError::Refused(refusal @ Refusal::Invalid(_)) => {
@@ -379,6 +359,7 @@ mod tests {
     use group::NoEffects;
     use group::testing::TestServices;
     use protocol::Principal;
+    use use_cases::accounts::NewAccount;
 
     use super::*;
 

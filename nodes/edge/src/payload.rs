@@ -118,6 +118,13 @@ fn invalid(fields: Vec<FieldError>) -> ApiError {
 #[derive(Debug)]
 pub struct Unchecked<T, const IS_PATCH: bool = false>(pub serde_json::Value, PhantomData<fn() -> T>);
 
+impl<T> Unchecked<T, true> {
+    /// The value that was read for a member, if the body has that member.
+    pub fn sent<V>(&self, member: &str, value: V) -> Option<V> {
+        self.0.get(member).map(|_| value)
+    }
+}
+
 impl<'a, T: ParseFromJSON, const IS_PATCH: bool> ApiExtractor<'a> for Unchecked<T, IS_PATCH> {
     crate::request_body!(T);
 

@@ -1,20 +1,22 @@
 //! Management of OAuth clients, for operators and `auberge client`.
 
 use ::token::random_secret;
-use api_types::scope;
+use api_types::{Creation, Schema, Update, scope};
 use contracts::auth::{
     ClientKind, ClientProfile, CreateClient, GetClient, GrantType, ListClients, Refusal, RevokeClient,
     RotateClientSecret, UpdateClient, client_secret_hash,
 };
 use edge::{
-    ApiError, Cursor, Cursors, IfMatch, Instant, Json, Limit, MergePatch, NoContent, OptionalJson, Page,
-    Problem, ProblemType, Secret, WithETag, problem_types,
+    ApiError, Cursor, Cursors, IfMatch, Instant, Json, Limit, NoContent, OptionalJson, Page, Problem,
+    ProblemType, Secret, Unchecked, WithETag, problem_types,
 };
 use group::Client;
-use poem_openapi::{Enum, Object, OpenApi, param};
+use input::{Input, List, Text};
+use poem_openapi::{Object, OpenApi, param};
 use protocol::Timestamp;
 
 use super::Tag;
+use crate::limits::{HOTELS_MAX, NAME_CHARS_MAX, REDIRECTS_MAX};
 
 /// How long the previous secret stays valid after a rotation unless the request says otherwise: a day (in seconds).
 const OVERLAP_SECS: u32 = 86_400;
@@ -40,55 +42,31 @@ pub(super) struct Clients {
     pub cursors: Cursors,
 }
 
-/// The client type.
-#[derive(Debug, Clone, Copy, PartialEq, Eq, Enum)]
-#[oai(rename_all = "snake_case", rename = "OAuthClientKind", remote = "ClientKind")]
-pub enum Kind {
-    /// Has a secret.
-    Confidential,
-    /// Cannot keep a secret and uses PKCE.
-    Public,
-}
-
-/// A grant type.
-#[derive(Debug, Clone, Copy, PartialEq, Eq, Enum)]
-#[oai(rename_all = "snake_case", rename = "GrantType", remote = "GrantType")]
-pub enum Grant {
-    /// RFC 6749 §4.1, with PKCE.
-    AuthorizationCode,
-    /// RFC 6749 §6.
-    RefreshToken,
-    /// RFC 6749 §4.4.
-    ClientCredentials,
-    /// RFC 8628.
-    #[oai(rename = "urn:ietf:params:oauth:grant-type:device_code")]
-    DeviceCode,
-}
-
 /// A client to create.
-#[derive(Debug, Clone, Object)]
-#[oai(rename = "OAuthClientCreate")]
-pub struct NewClientBody {
+#[derive(Input)]
+#[input(name = "OAuthClientCreate")]
+pub struct ClientInput {
     /// The name on the consent page.
-    #[oai(validator(min_length = 1, max_length = 100))]
+    #[input(Text<1, NAME_CHARS_MAX>)]
     pub name: String,
     /// All scopes that the client can have, separated by spaces.
-    #[oai(validator(min_length = 1, max_length = 500))]
+    #[input(Text<1, 500>)]
     pub scope: String,
     /// The default is `confidential`.
-    pub kind: Option<Kind>,
-    /// The default is `client_credentials` without redirect URIs, and `authorization_code` and `refresh_token` with
-    /// redirect URIs.
-    #[oai(validator(min_items = 1, max_items = 4))]
-    pub grant_types: Option<Vec<Grant>>,
+    #[input(default = ClientKind::Confidential, fixed)]
+    pub kind: ClientKind,
+    /// Grant types that the client can use. A new client by default has `client_credentials` without redirect URIs, and
+    /// `authorization_code` and `refresh_token` with redirect URIs.
+    #[input(List<GrantType, 1, 4>, sparse)]
+    pub grant_types: Vec<GrantType>,
     /// Redirect URIs, compared exactly.
-    #[oai(validator(max_items = 10, max_length = 500))]
-    pub redirect_uris: Option<Vec<String>>,
+    #[input(List<Text<0, 500>, 0, REDIRECTS_MAX>, sparse)]
+    pub redirect_uris: Vec<String>,
     /// Hotels (`htl_…`) at which the client's scopes apply, or only `*` for all hotels. Without any, a hotel's scopes allow nothing,
     /// and `reservations:read` and `payments:read` cover the client's own bookings only. Staff who sign in to it keep their roles at
     /// these hotels only.
-    #[oai(validator(max_items = 100, max_length = 30))]
-    pub hotels: Option<Vec<String>>,
+    #[input(List<Text<0, 30>, 0, HOTELS_MAX>, sparse)]
+    pub hotels: Vec<String>,
 }
 
 /// A client.
@@ -100,11 +78,11 @@ pub struct ClientBody {
     /// The name on the consent page.
     pub name: String,
     /// The client type.
-    pub kind: Kind,
+    pub kind: Schema<ClientKind>,
     /// All scopes that the client can have, separated by spaces.
     pub scope: String,
     /// Grant types that the client can use.
-    pub grant_types: Vec<Grant>,
+    pub grant_types: Vec<Schema<GrantType>>,
     /// Redirect URIs, compared exactly.
     pub redirect_uris: Vec<String>,
     /// Hotels (`htl_…`) at which the client's scopes apply, or only `*` for all hotels.
@@ -115,27 +93,6 @@ pub struct ClientBody {
     pub revoked_at: Option<Instant>,
     /// Until when the previous secret is valid, after a rotation.
     pub previous_secret_expires_at: Option<Instant>,
-}
-
-/// Changes to a client. Lists are replaced as a whole. The client type cannot be changed: create another client.
-#[derive(Debug, Clone, Object)]
-#[oai(rename = "OAuthClientUpdate")]
-pub struct ClientUpdate {
-    /// The name on the consent page.
-    #[oai(validator(min_length = 1, max_length = 100))]
-    pub name: Option<String>,
-    /// All scopes that the client can have, separated by spaces.
-    #[oai(validator(min_length = 1, max_length = 500))]
-    pub scope: Option<String>,
-    /// Grant types that the client can use.
-    #[oai(validator(min_items = 1, max_items = 4))]
-    pub grant_types: Option<Vec<Grant>>,
-    /// Redirect URIs, compared exactly.
-    #[oai(validator(max_items = 10, max_length = 500))]
-    pub redirect_uris: Option<Vec<String>>,
-    /// Hotels (`htl_…`) at which the client's scopes apply, or only `*` for all hotels.
-    #[oai(validator(max_items = 100, max_length = 30))]
-    pub hotels: Option<Vec<String>>,
 }
 
 /// A rotation of a client's secret.
@@ -169,26 +126,19 @@ impl Clients {
     async fn create(
         &self,
         #[oai(scope = "scope::CLUSTER_MANAGE")] caller: edge::SignedIn,
-        body: Json<NewClientBody>,
+        body: Unchecked<Creation<ClientInput>>,
     ) -> Result<Secret<MadeClient>, ApiError> {
-        let body = body.0;
-        let kind = body.kind.unwrap_or(Kind::Confidential);
-        let secret = (kind == Kind::Confidential).then(|| random_secret("sec_"));
-        let redirect_uris = body.redirect_uris.unwrap_or_default();
-        let default_grants = match redirect_uris.is_empty() {
-            true => vec![Grant::ClientCredentials],
-            false => vec![Grant::AuthorizationCode, Grant::RefreshToken],
+        let ClientInput { name, scope, kind, grant_types, redirect_uris, hotels } = api_types::read(&body)?;
+        let secret = (kind == ClientKind::Confidential).then(|| random_secret("sec_"));
+        let grant_types = match (grant_types.is_empty(), redirect_uris.is_empty()) {
+            (true, true) => vec![GrantType::ClientCredentials],
+            (true, false) => vec![GrantType::AuthorizationCode, GrantType::RefreshToken],
+            (false, _) => grant_types,
         };
-        let request = CreateClient {
-            id: None,
-            name: body.name,
-            kind: kind.into(),
-            secret_hash: secret.as_deref().map(client_secret_hash),
-            redirect_uris,
-            scopes: body.scope.split_ascii_whitespace().map(str::to_owned).collect(),
-            grant_types: body.grant_types.unwrap_or(default_grants).into_iter().map(Into::into).collect(),
-            hotels: body.hotels.unwrap_or_default(),
-        };
+        let secret_hash = secret.as_deref().map(client_secret_hash);
+        let scopes = scope.split_ascii_whitespace().map(str::to_owned).collect();
+        let request =
+            CreateClient { id: None, name, kind, secret_hash, redirect_uris, scopes, grant_types, hotels };
         let created = self.client.call(&caller.call(), request).await;
         let client = ClientBody::from(created.map_err(|failure| edge::api_error(failure, problem))?);
         Ok(Secret(MadeClient { client_id: client.client_id.clone(), client_secret: secret, client }))
@@ -242,7 +192,7 @@ impl Clients {
     /// Change a client
     ///
     /// Users need not consent again. If the client loses scopes or hotels, its access tokens are revoked, and its sessions, webhooks
-    /// and invitations lose them too.
+    /// and invitations lose them too. Lists are replaced as a whole. The client type cannot be changed: create another client.
     #[oai(path = "/clients/:client_id", method = "patch", operation_id = "updateClient")]
     async fn update(
         &self,
@@ -250,16 +200,16 @@ impl Clients {
         #[oai(name = "If-Match")] if_match: param::Header<Option<IfMatch>>,
         /// The client's id
         client_id: param::Path<String>,
-        change: MergePatch<ClientUpdate>,
+        change: Unchecked<Update<ClientInput>, true>,
     ) -> Result<WithETag<ClientBody>, ApiError> {
-        let ClientUpdate { name, scope, grant_types, redirect_uris, hotels } = change.0;
+        let new = api_types::changes(&change)?;
         let request = UpdateClient {
             client_id: client_id.0,
-            name,
-            redirect_uris,
-            scopes: scope.map(|scope| scope.split_ascii_whitespace().map(str::to_owned).collect()),
-            grant_types: grant_types.map(|grants| grants.into_iter().map(GrantType::from).collect()),
-            hotels,
+            name: change.sent("name", new.name),
+            redirect_uris: change.sent("redirect_uris", new.redirect_uris),
+            scopes: change.sent("scope", new.scope.split_ascii_whitespace().map(str::to_owned).collect()),
+            grant_types: change.sent("grant_types", new.grant_types),
+            hotels: change.sent("hotels", new.hotels),
             expected_version: edge::expected_version(if_match.0.as_ref())?,
         };
         let changed = self.client.call(&caller.call(), request).await;
@@ -322,7 +272,7 @@ impl From<ClientProfile> for ClientBody {
             name: profile.name,
             kind: profile.kind.into(),
             scope: profile.scopes.join(" "),
-            grant_types: profile.grant_types.into_iter().map(Grant::from).collect(),
+            grant_types: profile.grant_types.into_iter().map(Schema::from).collect(),
             redirect_uris: profile.redirect_uris,
             hotels: profile.hotels,
             created_at: profile.created_at.into(),

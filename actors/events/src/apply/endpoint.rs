@@ -1,10 +1,9 @@
 //! Creates, changes and deletes webhook endpoints.
 
 use contracts::events::{
-    CreateEndpoint, DeleteEndpoint, DisabledBy, Endpoint, EndpointStatus, InvalidField, RecordSecurityEntry,
-    Refusal, RotateSecret, SecurityKind, UpdateEndpoint, Viewer,
+    CreateEndpoint, DeleteEndpoint, DisabledBy, Endpoint, EndpointStatus, RecordSecurityEntry, Refusal,
+    RotateSecret, SecurityKind, UpdateEndpoint, Viewer,
 };
-use contracts::users::check_email;
 use domain::{EndpointId, EventId};
 use protocol::{Principal, Slot};
 
@@ -17,7 +16,6 @@ pub(super) fn create(turn: &mut T<'_>, request: CreateEndpoint) -> Result<Box<En
         return Err(Refusal::NotAClient);
     }
     let CreateEndpoint { url, email, description, filter, key_generation } = request;
-    check(Some(&url), Some(&email), description.as_deref())?;
     filter.check(turn.caller())?;
     if owned(turn, &viewer).len() >= limits::ENDPOINTS_MAX {
         return Err(Refusal::TooManyEndpoints { max: limits::ENDPOINTS_MAX as u32 });
@@ -54,11 +52,6 @@ pub(super) fn create(turn: &mut T<'_>, request: CreateEndpoint) -> Result<Box<En
 pub(super) fn update(turn: &mut T<'_>, request: UpdateEndpoint) -> Result<Box<Endpoint>, Refusal> {
     let UpdateEndpoint { endpoint: id, expect, change } = request;
     let row = find_expected(turn, id, expect)?;
-    check(
-        change.url.as_deref(),
-        change.email.as_deref(),
-        change.description.as_ref().and_then(Option::as_deref),
-    )?;
     let mut endpoint = row.endpoint.clone();
     endpoint.url = change.url.unwrap_or(endpoint.url);
     endpoint.email = change.email.unwrap_or(endpoint.email);
@@ -180,19 +173,4 @@ fn find_expected(turn: &T<'_>, id: EndpointId, expect: Option<u32>) -> Result<En
 /// Whether the caller is an OAuth client in its own name. Only its rights are reported when they change.
 fn is_client(caller: &Principal) -> bool {
     caller.on_behalf_of.is_none() && caller.as_service().is_none() && caller.subject == caller.client_id
-}
-
-/// Checks the state machine's preconditions. The API checks the URL itself.
-fn check(url: Option<&str>, email: Option<&str>, description: Option<&str>) -> Result<(), Refusal> {
-    let invalid = |why| Err(Refusal::Invalid(why));
-    if url.is_some_and(|url| url.len() > limits::URL_BYTES_MAX) {
-        return invalid(InvalidField::Url { bytes_max: limits::URL_BYTES_MAX as u32 });
-    }
-    if email.is_some_and(|email| check_email(email).is_err()) {
-        return invalid(InvalidField::Email);
-    }
-    if description.is_some_and(|text| text.chars().count() > limits::DESCRIPTION_CHARS_MAX) {
-        return invalid(InvalidField::Description { chars_max: limits::DESCRIPTION_CHARS_MAX as u32 });
-    }
-    Ok(())
 }

@@ -1,21 +1,20 @@
 //! Webhook endpoints and their deliveries.
 
+use api_types::{Creation, Update, expected_version};
 use contracts::events::{
     self, CreateEndpoint, DeleteEndpoint, Endpoint, EndpointChange, GetEndpoint, ListDeliveries,
     ListEndpoints, RotateSecret, SendTest, UpdateEndpoint,
 };
 use domain::{EndpointId, EventId};
 use edge::{
-    Accepted, ApiError, Created, Cursor, IfMatch, Json, Limit, MergePatch, NoContent, NoStore, Page,
-    SignedIn, WithETag,
+    Accepted, ApiError, Created, Cursor, IfMatch, Json, Limit, NoContent, NoStore, Page, SignedIn, Unchecked,
+    WithETag,
 };
 use poem_openapi::OpenApi;
 use poem_openapi::param::{Header, Path, Query};
 
-use super::feed::event_types;
 use super::webhook_types::{
-    WebhookDelivery, WebhookDeliveryStatus, WebhookEndpoint, WebhookEndpointCreate, WebhookEndpointStatus,
-    WebhookEndpointUpdate,
+    WebhookDelivery, WebhookDeliveryStatus, WebhookEndpoint, WebhookEndpointStatus, WebhookEndpointUpdate,
 };
 use super::{EVENT_READERS, Shared, Tag};
 use crate::webhook::{AddressRule, Keys, check_url};
@@ -40,19 +39,11 @@ impl Api {
     async fn create(
         &self,
         #[oai(scope = "EVENT_READERS")] caller: SignedIn,
-        endpoint: Json<WebhookEndpointCreate>,
+        endpoint: Unchecked<Creation<CreateEndpoint>>,
     ) -> Result<Created<WebhookEndpoint>, ApiError> {
-        let new = endpoint.0;
-        let request = CreateEndpoint {
-            url: self.checked(new.url)?,
-            email: new.email,
-            description: new.description,
-            filter: events::Filter {
-                types: types(new.event_types.unwrap_or_default())?,
-                hotel: new.hotel_id.map(|id| api_types::id_in_body(&id, "/hotel_id")).transpose()?,
-            },
-            key_generation: self.keys.generation(),
-        };
+        let new = api_types::read(&endpoint)?;
+        let request =
+            CreateEndpoint { url: self.checked(new.url)?, key_generation: self.keys.generation(), ..new };
         let call = caller.call();
         let created = self.shared.call(&call, request).await?;
         let location = format!("/v1/webhook-endpoints/{}", created.id);
@@ -104,20 +95,18 @@ impl Api {
         /// The endpoint's id
         #[oai(validator(max_length = 64))]
         endpoint_id: Path<String>,
-        change: MergePatch<WebhookEndpointUpdate>,
+        change: Unchecked<Update<WebhookEndpointUpdate>, true>,
     ) -> Result<WithETag<WebhookEndpoint>, ApiError> {
         let (endpoint, expect) =
             (api_types::id_in_path(&endpoint_id.0)?, expected_version(if_match.0.as_ref())?);
-        let new = change.0;
-        let hotel: Option<Option<String>> = new.hotel_id.into();
-        let hotel = hotel.map(|id| id.map(|id| api_types::id_in_body(&id, "/hotel_id")).transpose());
+        let WebhookEndpointUpdate { details: new, status } = api_types::changes(&change)?;
         let change = EndpointChange {
-            url: new.url.map(|url| self.checked(url)).transpose()?,
-            email: new.email,
-            description: new.description.into(),
-            types: new.event_types.map(types).transpose()?,
-            hotel: hotel.transpose()?,
-            enabled: new.status.map(|status| status == WebhookEndpointStatus::Enabled),
+            url: change.sent("url", new.url).map(|url| self.checked(url)).transpose()?,
+            email: change.sent("email", new.email),
+            description: change.sent("description", new.description),
+            types: change.sent("event_types", new.filter.types),
+            hotel: change.sent("hotel_id", new.filter.hotel),
+            enabled: change.sent("status", status == WebhookEndpointStatus::Enabled),
         };
         let changed = self.shared.call(&caller.call(), UpdateEndpoint { endpoint, expect, change }).await?;
         Ok(WithETag::new(changed.version.into(), (*changed).into()))
@@ -259,16 +248,7 @@ impl Api {
     }
 }
 
-fn types(names: Vec<String>) -> Result<Vec<events::EventType>, ApiError> {
-    event_types(names.iter().map(String::as_str), |at| format!("/event_types/{at}"))
-}
-
 fn accepted(endpoint: EndpointId, delivery: events::Delivery) -> Accepted<WebhookDelivery> {
     let location = format!("/v1/webhook-endpoints/{endpoint}/deliveries");
     Accepted { location, value: delivery.into() }
-}
-
-fn expected_version(if_match: Option<&IfMatch>) -> Result<Option<u32>, ApiError> {
-    // No version is larger than u32::MAX, so a larger number never matches.
-    Ok(edge::expected_version(if_match)?.map(|version| u32::try_from(version).unwrap_or(u32::MAX)))
 }

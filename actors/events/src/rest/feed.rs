@@ -115,24 +115,12 @@ impl Api {
     }
 }
 
-/// Parses a list of event types.
+/// Parses a list of event types. They are sorted, without duplicates.
 pub(super) fn parse_types(text: Option<&str>, pointer: &str) -> Result<Vec<EventType>, ApiError> {
     let names =
         text.into_iter().flat_map(|text| text.split(',')).map(str::trim).filter(|name| !name.is_empty());
-    event_types(names, |_| pointer.to_owned())
-}
-
-/// The types with these names, sorted and without duplicates. `pointer` names the field of the name at an index.
-pub(super) fn event_types<'a>(
-    names: impl Iterator<Item = &'a str>,
-    pointer: impl Fn(usize) -> String,
-) -> Result<Vec<EventType>, ApiError> {
-    let mut found = BTreeSet::new();
-    for (at, name) in names.enumerate() {
-        let kind = name.parse().map_err(|()| ApiError::invalid(pointer(at), "not an event type"))?;
-        found.insert(kind);
-    }
-    Ok(found.into_iter().collect())
+    let found: Result<BTreeSet<EventType>, ()> = names.map(str::parse).collect();
+    found.map(Vec::from_iter).map_err(|()| ApiError::invalid(pointer, "not an event type"))
 }
 
 fn accepts_stream(request: &Request) -> bool {

@@ -99,14 +99,5 @@ fn problem(refusal: Refusal) -> Problem {
         }
         Refusal::MissingScope { scopes } => Problem::insufficient_scope(&scopes),
         Refusal::Disabled => Problem::new(&ENDPOINT_DISABLED).detail("Enable it first."),
-        Refusal::Invalid(field) => {
-            use contracts::events::InvalidField;
-            let pointer = match field {
-                InvalidField::Url { .. } => "/url",
-                InvalidField::Email => "/email",
-                InvalidField::Description { .. } => "/description",
-            };
-            Problem::new(&problem_types::INVALID).field(pointer, text)
-        }
     }
 }

@@ -1,13 +1,13 @@
 //! Webhook endpoints and deliveries in JSON.
 
-use contracts::events::{self, Endpoint};
+use api_types::Schema;
+use contracts::events::{self, CreateEndpoint, Endpoint};
 use edge::Instant;
-use poem_openapi::types::MaybeUndefined;
+use input::Input;
 use poem_openapi::{Enum, Object};
 
 /// Whether an endpoint gets events.
-#[derive(Debug, Clone, Copy, PartialEq, Eq, Enum)]
-#[oai(rename_all = "snake_case")]
+#[derive(Debug, Clone, Copy, PartialEq, Eq, Input)]
 pub enum WebhookEndpointStatus {
     /// Events are delivered.
     Enabled,
@@ -32,7 +32,7 @@ pub struct WebhookEndpoint {
     /// Only events of this hotel are delivered; absent for all.
     pub hotel_id: Option<String>,
     /// Whether it gets events.
-    pub status: WebhookEndpointStatus,
+    pub status: Schema<WebhookEndpointStatus>,
     /// Why it is disabled: `owner`, or `failures` if no delivery succeeded for three days.
     pub disabled_by: Option<String>,
     /// The secret of the signatures, `whsec_…`. Only when the endpoint is created or its secret is rotated.
@@ -45,49 +45,14 @@ pub struct WebhookEndpoint {
     pub updated_at: Instant,
 }
 
-/// A webhook endpoint to create.
-#[derive(Debug, Clone, Object)]
-#[oai(deny_unknown_fields)]
-pub struct WebhookEndpointCreate {
-    /// The URL that events are posted to: `https`, at a public address.
-    #[oai(validator(min_length = 1, max_length = 2048))]
-    pub url: String,
-    /// Is notified when the endpoint is disabled because it fails.
-    #[oai(validator(min_length = 3, max_length = 254))]
-    pub email: String,
-    /// Your own description.
-    #[oai(validator(max_length = 200))]
-    pub description: Option<String>,
-    /// The types of events to deliver, such as `reservation.confirmed`. By default all that your token can see. A type or a hotel that
-    /// it can never see gets 403 with the missing scope.
-    #[oai(validator(max_items = 50, max_length = 64))]
-    pub event_types: Option<Vec<String>>,
-    /// Deliver only events of this hotel.
-    #[oai(validator(max_length = 64))]
-    pub hotel_id: Option<String>,
-}
-
-/// Changes of a webhook endpoint. Absent members are unchanged.
-#[derive(Debug, Clone, Object)]
-#[oai(deny_unknown_fields)]
+/// Changes of a webhook endpoint. Each member can be absent.
+#[derive(Input)]
+#[input(name = "WebhookEndpoint")]
 pub struct WebhookEndpointUpdate {
-    /// The URL that events are posted to: `https`, at a public address.
-    #[oai(validator(min_length = 1, max_length = 2048))]
-    pub url: Option<String>,
-    /// Is notified when the endpoint is disabled because it fails.
-    #[oai(validator(min_length = 3, max_length = 254))]
-    pub email: Option<String>,
-    /// Your own description.
-    #[oai(nullable, validator(max_length = 200))]
-    pub description: MaybeUndefined<String>,
-    /// The types of events to deliver; empty for all.
-    #[oai(validator(max_items = 50, max_length = 64))]
-    pub event_types: Option<Vec<String>>,
-    /// Deliver only events of this hotel.
-    #[oai(nullable, validator(max_length = 64))]
-    pub hotel_id: MaybeUndefined<String>,
+    #[input(flatten)]
+    pub details: CreateEndpoint,
     /// `enabled` delivers all events since the endpoint was disabled, then the new ones.
-    pub status: Option<WebhookEndpointStatus>,
+    pub status: WebhookEndpointStatus,
 }
 
 /// The status of a delivery.
@@ -153,7 +118,7 @@ impl From<Endpoint> for WebhookEndpoint {
             description: endpoint.description,
             event_types: endpoint.filter.types.iter().map(|kind| kind.as_str().to_owned()).collect(),
             hotel_id: endpoint.filter.hotel.map(|hotel| hotel.to_string()),
-            status,
+            status: status.into(),
             disabled_by: disabled_by.map(str::to_owned),
             secret: None,
             previous_secret_expires_at: endpoint.previous_key_until.map(Into::into),

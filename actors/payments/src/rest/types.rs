@@ -11,7 +11,7 @@ use poem_openapi::{Enum, Object};
 
 /// The status of a payment.
 #[derive(Debug, Clone, Copy, PartialEq, Eq, Enum)]
-#[oai(rename_all = "snake_case")]
+#[oai(rename_all = "snake_case", remote = "payments::PaymentStatus")]
 pub enum PaymentStatus {
     /// Waiting for the bank: read the payment again later.
     Processing,
@@ -26,7 +26,7 @@ pub enum PaymentStatus {
 
 /// The status of a refund.
 #[derive(Debug, Clone, Copy, PartialEq, Eq, Enum)]
-#[oai(rename_all = "snake_case")]
+#[oai(rename_all = "snake_case", remote = "payments::RefundStatus")]
 pub enum RefundStatus {
     Pending,
     Succeeded,
@@ -75,7 +75,7 @@ pub struct Refund {
 
 /// Why staff has to act on a payment.
 #[derive(Debug, Clone, Copy, PartialEq, Eq, Enum)]
-#[oai(rename_all = "snake_case", rename = "PaymentAttention")]
+#[oai(rename_all = "snake_case", rename = "PaymentAttention", remote = "payments::Attention")]
 pub enum Attention {
     /// A refund failed: retry it, or pay the guest in another way and settle it.
     RefundFailed,
@@ -247,8 +247,7 @@ pub struct PartAmount {
 
 impl Type for PartAmount {
     const IS_REQUIRED: bool = true;
-    type RawValueType = Self;
-    type RawElementValueType = Self;
+    edge::own_raw_value!();
 
     fn name() -> std::borrow::Cow<'static, str> {
         "PartAmount".into()
@@ -264,14 +263,6 @@ impl Type for PartAmount {
 
     fn register(registry: &mut Registry) {
         Money::register(registry);
-    }
-
-    fn as_raw_value(&self) -> Option<&Self> {
-        Some(self)
-    }
-
-    fn raw_element_iter<'a>(&'a self) -> Box<dyn Iterator<Item = &'a Self> + 'a> {
-        Box::new(std::iter::once(self))
     }
 }
 
@@ -294,41 +285,6 @@ impl ToJSON for PartAmount {
     }
 }
 
-impl From<payments::PaymentStatus> for PaymentStatus {
-    fn from(status: payments::PaymentStatus) -> Self {
-        match status {
-            payments::PaymentStatus::Processing => Self::Processing,
-            payments::PaymentStatus::RequiresAction => Self::RequiresAction,
-            payments::PaymentStatus::Succeeded => Self::Succeeded,
-            payments::PaymentStatus::Failed => Self::Failed,
-            payments::PaymentStatus::PartiallyRefunded => Self::PartiallyRefunded,
-            payments::PaymentStatus::Refunded => Self::Refunded,
-        }
-    }
-}
-
-impl From<payments::Attention> for Attention {
-    fn from(attention: payments::Attention) -> Self {
-        match attention {
-            payments::Attention::RefundFailed => Self::RefundFailed,
-            payments::Attention::BankMismatch => Self::BankMismatch,
-        }
-    }
-}
-
-impl From<PaymentStatus> for payments::PaymentStatus {
-    fn from(status: PaymentStatus) -> Self {
-        match status {
-            PaymentStatus::Processing => Self::Processing,
-            PaymentStatus::RequiresAction => Self::RequiresAction,
-            PaymentStatus::Succeeded => Self::Succeeded,
-            PaymentStatus::Failed => Self::Failed,
-            PaymentStatus::PartiallyRefunded => Self::PartiallyRefunded,
-            PaymentStatus::Refunded => Self::Refunded,
-        }
-    }
-}
-
 impl Refund {
     /// A refund of `payment`.
     pub fn new(payment: domain::PaymentId, refund: payments::Refund) -> Self {
@@ -336,11 +292,7 @@ impl Refund {
             id: refund.id.to_string(),
             payment_id: payment.to_string(),
             amount: refund.amount.into(),
-            status: match refund.status {
-                payments::RefundStatus::Pending => RefundStatus::Pending,
-                payments::RefundStatus::Succeeded => RefundStatus::Succeeded,
-                payments::RefundStatus::Failed => RefundStatus::Failed,
-            },
+            status: refund.status.into(),
             reason: match refund.reason {
                 RefundReason::Cancelled => "cancelled".to_owned(),
                 RefundReason::TooLate => "too_late".to_owned(),

@@ -1,6 +1,6 @@
 //! Operations on the photos of properties, for their staff.
 
-use api_types::{Bounded, scope};
+use api_types::{Bounded, expected_version, scope};
 use contracts::reservations::{self, GetManagedHotel};
 use contracts::search::{
     CheckUpload, ListPhotos, PHOTO_TEXT_CHARS_MAX, Photo, PhotoSubject, Refusal, RemovePhoto, Search,
@@ -126,11 +126,6 @@ fn subject(room_type_id: Option<String>) -> Result<PhotoSubject, ApiError> {
         .transpose()
         .map_err(|_| ApiError::invalid("/room_type_id", "must be the id of a room type"))?;
     Ok(id.map_or(PhotoSubject::Hotel, PhotoSubject::RoomType))
-}
-
-fn expected_version(if_match: Option<&IfMatch>) -> Result<Option<u32>, ApiError> {
-    // No version is larger than u32::MAX, so a larger number never matches.
-    Ok(edge::expected_version(if_match)?.map(|version| u32::try_from(version).unwrap_or(u32::MAX)))
 }
 
 /// One of the photos, as it is stored now.

@@ -19,3 +19,11 @@ pub fn id_in_path<I: FromStr>(text: &str) -> Result<I, ApiError> {
 pub fn id_in_body<I: FromStr<Err = domain::IdError>>(text: &str, pointer: &str) -> Result<I, ApiError> {
     text.parse().map_err(|error: domain::IdError| ApiError::invalid(pointer, error.to_string()))
 }
+
+/// The version in `If-Match`, for records that count their versions in 32 bits. A larger number never matches.
+///
+/// # Errors
+/// 412 when the tag is not that of a version.
+pub fn expected_version(if_match: Option<&edge::IfMatch>) -> Result<Option<u32>, ApiError> {
+    Ok(edge::expected_version(if_match)?.map(|version| u32::try_from(version).unwrap_or(u32::MAX)))
+}

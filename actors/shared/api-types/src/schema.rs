@@ -2,8 +2,8 @@
 
 use std::borrow::Cow;
 
-use edge::{ApiError, FieldError, Problem, problem_types};
-use input::{Fault, Faults, Input, Member, Presence, Shape, TextKind};
+use edge::{ApiError, FieldError, Problem, Unchecked, problem_types};
+use input::{Fault, Faults, Input, Member, Presence, Record, Shape, TextKind};
 use poem_openapi::registry::{MetaSchema, MetaSchemaRef, Registry};
 use poem_openapi::types::{ParseError, ParseFromJSON, ParseResult, ToJSON, Type};
 use serde_json::Value;
@@ -38,6 +38,24 @@ pub fn invalid(faults: Faults) -> ApiError {
         detail: wording::words(language::Locale::DEFAULT, code),
     };
     Problem::new(&problem_types::INVALID).fields(faults.iter().map(field)).into()
+}
+
+/// Reads a body.
+///
+/// # Errors
+/// 400 with all its faults.
+pub fn read<T: Input>(body: &Unchecked<Creation<T>>) -> Result<T, ApiError> {
+    input::read(&body.0).map_err(invalid)
+}
+
+/// Reads the body of a `PATCH`. The members that it [lacks](Unchecked::sent) are blank.
+///
+/// # Errors
+/// 400 with all its faults.
+pub fn changes<T: Record>(body: &Unchecked<Update<T>, true>) -> Result<T, ApiError> {
+    let (mut record, mut faults) = (T::blank(), Faults::default());
+    input::patch(&mut record, &body.0, &mut faults);
+    faults.or(record).map_err(invalid)
 }
 
 impl<T: Input + Send + Sync, const USE: u8> Type for Schema<T, USE> {
@@ -86,7 +104,7 @@ fn differs(shape: &Shape) -> bool {
 fn name(shape: &Shape, usage: u8) -> Option<String> {
     match (shape, usage) {
         (Shape::Record { .. }, FLAT) => None,
-        (Shape::Record { name, .. }, UPDATE) => Some(format!("{name}Update")),
+        (Shape::Record { name, .. }, UPDATE) => Some(format!("{}Update", name.trim_end_matches("Create"))),
         (Shape::Record { name, .. }, CREATE) if differs(shape) => Some(format!("{name}Create")),
         (Shape::Record { name, .. } | Shape::Choice { name, .. }, _) => Some((*name).to_owned()),
         _ => None,

@@ -12,6 +12,7 @@ mod stay;
 mod viewer;
 
 use domain::{EventId, HotelId};
+use input::{Faults, Input, List};
 use protocol::{Access, ReadConsistency, Request, Route, Timestamp};
 use serde::{Deserialize, Serialize};
 
@@ -21,7 +22,7 @@ pub use delivery::{
 };
 pub use endpoint::{
     CreateEndpoint, DeleteEndpoint, DisabledBy, EndAccess, Endpoint, EndpointChange, EndpointStatus,
-    GetEndpoint, InvalidField, ListEndpoints, RotateSecret, UpdateEndpoint,
+    GetEndpoint, ListEndpoints, RotateSecret, UpdateEndpoint,
 };
 pub use event::{
     AvailabilityChange, Change, Event, EventObject, EventType, PaymentChange, RatesChange, RatesNight,
@@ -89,15 +90,24 @@ pub struct ListEvents {
 }
 
 /// The subscribed events, among those that the caller may see.
-#[derive(Debug, Clone, PartialEq, Eq, Default, Serialize, Deserialize)]
+#[derive(Debug, Clone, PartialEq, Eq, Default, Serialize, Deserialize, Input)]
+#[input(check = Self::sort_types)]
 pub struct Filter {
-    /// Of these types; empty: of all.
+    /// The types of events to deliver, such as `reservation.confirmed`. Without any, all that your token can see. A type or a hotel
+    /// that it can never see gets 403 with the missing scope.
+    #[input(List<EventType, 0, 50>, name = "event_types", sparse)]
     pub types: Vec<EventType>,
-    /// Of this hotel.
+    /// Deliver only events of this hotel.
+    #[input(name = "hotel_id")]
     pub hotel: Option<HotelId>,
 }
 
 impl Filter {
+    fn sort_types(&mut self, _: &mut Faults) {
+        self.types.sort_unstable();
+        self.types.dedup();
+    }
+
     /// Whether a change passes the filter. A gap passes all, because the missing events may be of any type and hotel.
     pub fn matches(&self, change: &Change) -> bool {
         if change.kind == EventType::FeedGap {
@@ -180,8 +190,6 @@ pub enum Refusal {
     Changed,
     #[error("the webhook endpoint is disabled")]
     Disabled,
-    #[error("{0}")]
-    Invalid(InvalidField),
     /// The caller can never see a type or the hotel of its filter. One of these scopes, for the hotel, would allow it.
     #[error("a scope is missing")]
     MissingScope { scopes: Vec<String> },

@@ -10,8 +10,11 @@ use crate::scope;
 /// In a list of hotels: all hotels, including any created later.
 pub const ALL_HOTELS: &str = "*";
 
-/// The role of a member of staff at a hotel. Stored: variants are only appended.
+/// The role of a member of staff at a property.
+///
+/// Stored: variants are only appended.
 #[derive(Debug, Clone, Copy, PartialEq, Eq, Serialize, Deserialize, input::Input)]
+#[input(name = "StaffRole")]
 pub enum HotelRole {
     /// Everything, also the hotel's description and its staff.
     Manager,

@@ -9,7 +9,7 @@ mod security_log;
 mod staff;
 
 pub use check::{InvalidField, check_email, check_name, check_password};
-pub use entered::{AccountEmail, CurrentPassword, NewPassword, PersonName};
+pub use entered::{AccountEmail, CurrentPassword, LanguageTag, NewPassword, PersonName};
 pub use passkey::{
     AddPasskey, GetPasskey, ListPasskeys, NewPasskey, PASSKEYS_MAX, Passkey, RemovePasskey, UsePasskey,
 };
@@ -24,7 +24,7 @@ pub use second_factor::{
 pub use security_log::{FailedSignIn, FindUser, GetAccount, RecordFailedSignIn};
 pub use staff::{
     AcceptInvitations, GetOwnRole, GetStaffNames, INVITATION_DAYS, INVITATIONS_MAX, Invitation, InviteStaff,
-    ListStaff, NAMES_MAX, RemoveStaff, RevokeInvitation, SetStaffRole, Staff, StaffMember,
+    ListStaff, NAMES_MAX, NewInvitation, RemoveStaff, RevokeInvitation, SetStaffRole, Staff, StaffMember,
     WithdrawInvitations,
 };
 

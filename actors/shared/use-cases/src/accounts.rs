@@ -17,10 +17,13 @@ use visitor::attempts::{AttemptLimits, AttemptRefused};
 #[derive(Clone, Input)]
 #[input(check = Self::check_password)]
 pub struct NewAccount {
+    /// The user's name in mails and on pages
     #[input(PersonName)]
     pub name: String,
+    /// The email address
     #[input(AccountEmail)]
     pub email: String,
+    /// 10 to 128 characters
     #[input(NewPassword)]
     pub password: String,
 }

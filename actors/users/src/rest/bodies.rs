@@ -1,24 +1,19 @@
 //! Accounts in requests and responses.
 
 use contracts::ALL_HOTELS;
-use contracts::users::Account;
+use contracts::users::{Account, AccountEmail, CurrentPassword, LanguageTag, NewPassword, PersonName};
+use input::{Input, Text};
 use poem_openapi::Object;
+use use_cases::accounts::NewAccount;
 
 /// An account to create.
-#[derive(Object)]
+#[derive(Input)]
 pub(super) struct UserCreate {
-    /// The email address
-    #[oai(validator(min_length = 3, max_length = 254))]
-    pub email: String,
-    /// 10 to 128 characters
-    #[oai(validator(min_length = 10, max_length = 128))]
-    pub password: String,
-    /// The user's name in mails and on pages
-    #[oai(validator(min_length = 1, max_length = 120))]
-    pub name: String,
+    #[input(flatten)]
+    pub account: NewAccount,
     /// The language of mails to the user, a tag of BCP 47 such as `ja`. English without one
-    #[oai(validator(min_length = 2, max_length = 35, pattern = "^[A-Za-z]{2,8}(-[A-Za-z0-9]{1,8})*$"))]
-    pub language: Option<String>,
+    #[input(LanguageTag, sparse)]
+    pub language: String,
 }
 
 /// The result of a registration. It does not reveal whether the address had an account.
@@ -54,29 +49,30 @@ pub(super) struct User {
     pub language: Option<String>,
 }
 
-/// A change of an account.
-#[derive(Object)]
+/// A change of an account. Each member can be absent.
+#[derive(Input)]
+#[input(name = "User")]
 pub(super) struct UserUpdate {
     /// A new name
-    #[oai(validator(min_length = 1, max_length = 120))]
-    pub name: Option<String>,
+    #[input(PersonName)]
+    pub name: String,
     /// A new password, with the current one
-    pub password: Option<PasswordUpdate>,
+    pub password: PasswordUpdate,
     /// A new email address, with the current password. A link is mailed to it; the address changes when the link is opened
-    pub email: Option<EmailUpdate>,
+    pub email: EmailUpdate,
     /// The language of mails to you, a tag of BCP 47 such as `ja`
-    #[oai(validator(min_length = 2, max_length = 35, pattern = "^[A-Za-z]{2,8}(-[A-Za-z0-9]{1,8})*$"))]
-    pub language: Option<String>,
+    #[input(LanguageTag)]
+    pub language: String,
 }
 
 /// A new email address.
-#[derive(Object)]
+#[derive(Input)]
 pub(super) struct EmailUpdate {
     /// The current password
-    #[oai(validator(max_length = 128))]
+    #[input(CurrentPassword)]
     pub password: String,
     /// The new email address
-    #[oai(validator(min_length = 3, max_length = 254))]
+    #[input(AccountEmail)]
     pub new: String,
 }
 
@@ -89,13 +85,13 @@ pub(super) struct UserClose {
 }
 
 /// A new password.
-#[derive(Object)]
+#[derive(Input)]
 pub(super) struct PasswordUpdate {
     /// The current password
-    #[oai(validator(max_length = 128))]
+    #[input(CurrentPassword)]
     pub current: String,
     /// The new password, 10 to 128 characters
-    #[oai(validator(min_length = 10, max_length = 128))]
+    #[input(NewPassword)]
     pub new: String,
 }
 
@@ -108,21 +104,21 @@ pub(super) struct EmailVerify {
 }
 
 /// A request to reset a password.
-#[derive(Object)]
+#[derive(Input)]
 pub(super) struct PasswordResetCreate {
     /// The account's email address
-    #[oai(validator(min_length = 3, max_length = 254))]
+    #[input(AccountEmail)]
     pub email: String,
 }
 
 /// A new password, authorized by a link from a mail.
-#[derive(Object)]
+#[derive(Input)]
 pub(super) struct PasswordResetConfirm {
     /// The `token` of the link
-    #[oai(validator(min_length = 1, max_length = 200))]
+    #[input(Text<1, 200>)]
     pub token: String,
     /// 10 to 128 characters
-    #[oai(validator(min_length = 10, max_length = 128))]
+    #[input(NewPassword)]
     pub password: String,
 }
 

@@ -2,14 +2,13 @@
 
 use std::collections::BTreeMap;
 
-use api_types::scope;
+use api_types::{Schema, scope};
 use contracts::users::{ResetSecondFactor, Roles, SetRoles};
 use contracts::{ALL_HOTELS, HotelRole};
 use edge::{ApiError, IfMatch, Json, NoContent, SignedIn, WithETag};
 use poem_openapi::param::Header;
 use poem_openapi::{Object, OpenApi};
 
-use super::staff::StaffRole;
 use super::{Tag, User, failed};
 
 /// The operations.
@@ -39,7 +38,7 @@ struct UserRolesUpdate {
     #[oai(default, validator(max_items = 200, max_length = 30))]
     hotels: Vec<String>,
     /// The role at these hotels. Without it, the user keeps the present role at each, and a new hotel is refused.
-    role: Option<StaffRole>,
+    role: Option<Schema<HotelRole>>,
 }
 
 #[OpenApi(prefix_path = "/v1", tag = "Tag::Users")]
@@ -63,7 +62,7 @@ impl RolesApi {
             true => Vec::new(),
             false => hotels.iter().enumerate().map(parse).collect::<Result<Vec<_>, _>>()?,
         };
-        let role = role.map(HotelRole::from);
+        let role = role.map(|role| role.0);
         if all_hotels && role.is_some_and(|role| role != HotelRole::Manager) {
             return Err(ApiError::invalid("/role", "must be `manager` for all hotels"));
         }

@@ -1,15 +1,16 @@
 //! Operations on the staff of a hotel.
 
-use api_types::scope;
+use api_types::{Creation, Schema, scope};
 use contracts::HotelRole;
 use contracts::users::{
-    AcceptInvitations, InviteStaff, ListStaff, RemoveStaff, RevokeInvitation, SetStaffRole, check_email,
+    AcceptInvitations, InviteStaff, ListStaff, NewInvitation, RemoveStaff, RevokeInvitation, SetStaffRole,
+    check_email,
 };
 use domain::HotelId;
-use edge::{ApiError, IfMatch, Json, MergePatch, NoContent, SignedIn};
+use edge::{ApiError, IfMatch, Json, MergePatch, NoContent, SignedIn, Unchecked};
 use group::Client;
 use poem_openapi::param::{Header, Path};
-use poem_openapi::{Enum, Object, OpenApi};
+use poem_openapi::{Object, OpenApi};
 
 use super::{Tag, failed};
 
@@ -18,35 +19,11 @@ pub struct StaffApi {
     pub(super) client: Client,
 }
 
-/// The role of a member of staff at a property.
-#[derive(Debug, Clone, Copy, Enum)]
-#[oai(rename_all = "snake_case", remote = "HotelRole")]
-pub(super) enum StaffRole {
-    /// Everything
-    Manager,
-    /// Guests, bookings and payments
-    Receptionist,
-    /// Prices, rooms on sale and restrictions
-    RevenueManager,
-    /// The condition of rooms, without guests' data
-    Housekeeper,
-}
-
-/// An invitation to send.
-#[derive(Object)]
-struct InvitationCreate {
-    /// The email address
-    #[oai(validator(min_length = 3, max_length = 254))]
-    email: String,
-    /// The role that it gives
-    role: StaffRole,
-}
-
 /// The new role of a member of staff.
 #[derive(Object)]
 struct StaffMemberUpdate {
     /// The role
-    role: StaffRole,
+    role: Schema<HotelRole>,
 }
 
 /// A member of staff.
@@ -61,7 +38,7 @@ struct StaffMember {
     /// Whether two-step verification is on
     two_step: bool,
     /// The role
-    role: StaffRole,
+    role: Schema<HotelRole>,
 }
 
 /// An invitation to the staff of a property.
@@ -72,7 +49,7 @@ struct Invitation {
     /// When the invitation expires
     expires_at: edge::Instant,
     /// The role that it gives
-    role: StaffRole,
+    role: Schema<HotelRole>,
 }
 
 /// The staff of a property.
@@ -125,19 +102,19 @@ impl StaffApi {
         #[oai(scope = "scope::STAFF_WRITE")] caller: SignedIn,
         /// The property
         hotel_id: Path<String>,
-        new: Json<InvitationCreate>,
+        new: Unchecked<Creation<NewInvitation>>,
     ) -> Result<edge::CreatedUnversioned<Invitation>, ApiError> {
         let hotel = api_types::id_in_path::<HotelId>(&hotel_id)?;
-        let InvitationCreate { email, role } = new.0;
-        let request = InviteStaff { hotel, email: email.trim().to_owned(), role: role.into() };
+        let NewInvitation { email, role } = api_types::read(&new)?;
+        let request = InviteStaff { hotel, email: email.clone(), role };
         self.client.call(&caller.call(), request).await.map_err(failed)?;
         let staff = self.client.call(&caller.call(), ListStaff { hotel }).await.map_err(failed)?;
-        let key = domain::email::key(email.trim());
+        let key = domain::email::key(&email);
         let sent = staff.invitations.into_iter().find(|sent| domain::email::key(&sent.email) == key);
         // A retry can come after the invitation was accepted or revoked. It has then expired.
         let expires_at = sent.map_or_else(protocol::Timestamp::wall_clock, |sent| sent.expires_at).into();
-        let location = format!("/v1/properties/{hotel}/invitations/{}", edge::path_segment(email.trim()));
-        let value = Invitation { email: email.trim().to_owned(), expires_at, role };
+        let location = format!("/v1/properties/{hotel}/invitations/{}", edge::path_segment(&email));
+        let value = Invitation { email, expires_at, role: role.into() };
         Ok(edge::CreatedUnversioned { location, value })
     }
 
@@ -195,7 +172,7 @@ impl StaffApi {
         change: MergePatch<StaffMemberUpdate>,
     ) -> Result<NoContent, ApiError> {
         let (hotel, user) = (api_types::id_in_path::<HotelId>(&hotel_id)?, api_types::id_in_path(&user_id)?);
-        let request = SetStaffRole { hotel, user, role: change.0.role.into() };
+        let request = SetStaffRole { hotel, user, role: change.0.role.0 };
         self.client.call(&caller.call(), request).await.map_err(failed)?;
         Ok(NoContent)
     }

@@ -1,67 +1,26 @@
 //! Operations on numbered rooms: the list, housekeeping, and periods out of order.
 
-use api_types::{Bounded, scope};
+use api_types::{Creation, Schema, Update, scope};
 use contracts::reservations::{
-    self, AddOutage, AddRooms, Condition, EndOutage, ListRooms, Nights, REASON_CHARS_MAX,
-    ROOM_NUMBER_CHARS_MAX, Refusal, RemoveRoom, RoomStatus, SetCondition, UpdateRoom,
+    self, AddOutage, AddRooms, Condition, EndOutage, ListRooms, Nights, OutageInput, Refusal, RemoveRoom,
+    RoomInput, RoomStatus, SetCondition, UpdateRoom,
 };
 use domain::{HotelId, RoomId};
 use edge::{
-    ApiError, Created, IfMatch, Json, MergePatch, NoContent, OptionalLimit, Page, Paging, SignedIn, WithETag,
+    ApiError, Created, IfMatch, Json, NoContent, OptionalLimit, Page, Paging, SignedIn, Unchecked, WithETag,
 };
 use poem_openapi::param::{Header, Path, Query as Parameter};
-use poem_openapi::{Enum, Object, OpenApi};
+use poem_openapi::{Object, OpenApi};
 
-use crate::rest::reservation::operations::line;
 use crate::rest::{Shared, Tag, expected_version, problem};
 
 pub(in crate::rest) struct Api(pub Shared);
-
-/// A room to add.
-#[derive(Debug, Object)]
-struct RoomCreate {
-    /// As on the door. Unique in the property.
-    number: Bounded<String, 1, ROOM_NUMBER_CHARS_MAX>,
-    /// The room type.
-    #[oai(validator(max_length = 40))]
-    room_type_id: String,
-}
-
-/// Changes to a room. Absent fields are unchanged.
-#[derive(Debug, Object)]
-struct RoomUpdate {
-    /// As on the door.
-    number: Option<Bounded<String, 1, ROOM_NUMBER_CHARS_MAX>>,
-    /// Another room type. The room's stays get other rooms, and its periods out of order end.
-    #[oai(validator(max_length = 40))]
-    room_type_id: Option<String>,
-}
-
-/// The housekeeping state of a room.
-#[derive(Debug, Clone, Copy, Enum)]
-#[oai(rename_all = "snake_case", remote = "Condition")]
-enum RoomCondition {
-    Dirty,
-    Clean,
-    Inspected,
-}
 
 /// A room's new condition.
 #[derive(Debug, Object)]
 struct RoomConditionUpdate {
     /// The condition.
-    condition: RoomCondition,
-}
-
-/// A period in which a room is out of order.
-#[derive(Debug, Object)]
-struct RoomOutageCreate {
-    /// The first night.
-    from: edge::Date,
-    /// The last night, included.
-    to: edge::Date,
-    /// Why, for colleagues.
-    reason: Bounded<String, 1, REASON_CHARS_MAX>,
+    condition: Schema<Condition>,
 }
 
 /// A period in which a room is out of order.
@@ -87,7 +46,7 @@ pub(in crate::rest) struct Room {
     /// The room type.
     room_type_id: String,
     /// A check-out and each night in the room make it `dirty`.
-    condition: RoomCondition,
+    condition: Schema<Condition>,
     /// When the condition was last set.
     condition_set_at: edge::Instant,
     /// The user or client that last set it.
@@ -165,13 +124,15 @@ impl Api {
         #[oai(scope = "scope::HOTEL_WRITE")] caller: SignedIn,
         /// The property
         hotel_id: Path<String>,
-        new: Json<RoomCreate>,
+        new: Unchecked<Creation<RoomInput>>,
     ) -> Result<Created<Room>, ApiError> {
         let hotel = api_types::id_in_path(&hotel_id)?;
-        let room_type = api_types::id_in_body(&new.0.room_type_id, "/room_type_id")?;
-        let rooms = vec![(line(Some(new.0.number.0), "/number")?.unwrap_or_default(), room_type)];
-        let call = caller.call();
-        let room = self.0.call(&call, AddRooms { hotel, rooms }).await?.remove(0);
+        let RoomInput { number, room_type } = api_types::read(&new)?;
+        let room = self
+            .0
+            .call(&caller.call(), AddRooms { hotel, rooms: vec![(number, room_type)] })
+            .await?
+            .remove(0);
         let read = self.read(&caller, hotel, room.id).await?;
         Ok(Created::new(format!("/v1/properties/{hotel}/rooms/{}", room.id), room.version.into(), read.value))
     }
@@ -204,15 +165,12 @@ impl Api {
         hotel_id: Path<String>,
         /// The room
         room_id: Path<String>,
-        change: MergePatch<RoomUpdate>,
+        change: Unchecked<Update<RoomInput>, true>,
     ) -> Result<WithETag<Room>, ApiError> {
         let (hotel, room) = (api_types::id_in_path(&hotel_id)?, api_types::id_in_path(&room_id)?);
-        let room_type =
-            change.0.room_type_id.map(|id| api_types::id_in_body(&id, "/room_type_id")).transpose()?;
-        let (expect, number) = (
-            expected_version(if_match.0.as_ref())?,
-            line(change.0.number.map(|number| number.0), "/number")?,
-        );
+        let (new, expect) = (api_types::changes(&change)?, expected_version(if_match.0.as_ref())?);
+        let (number, room_type) =
+            (change.sent("number", new.number), change.sent("room_type_id", new.room_type));
         self.0.call(&caller.call(), UpdateRoom { hotel, room, expect, number, room_type }).await?;
         self.read(&caller, hotel, room).await
     }
@@ -256,7 +214,7 @@ impl Api {
     ) -> Result<WithETag<Room>, ApiError> {
         let expect = expected_version(if_match.0.as_ref())?;
         let (hotel, room) = (api_types::id_in_path(&hotel_id)?, api_types::id_in_path(&room_id)?);
-        let condition = change.0.condition.into();
+        let condition = change.0.condition.0;
         self.0.call(&caller.call(), SetCondition { hotel, room, condition, expect }).await?;
         self.read(&caller, hotel, room).await
     }
@@ -279,16 +237,15 @@ impl Api {
         hotel_id: Path<String>,
         /// The room
         room_id: Path<String>,
-        new: Json<RoomOutageCreate>,
+        new: Unchecked<Creation<OutageInput>>,
     ) -> Result<Created<Room>, ApiError> {
         let expect = expected_version(if_match.0.as_ref())?;
         let (hotel, room) = (api_types::id_in_path(&hotel_id)?, api_types::id_in_path(&room_id)?);
-        let nights =
-            Nights { from: api_types::contract_date(new.0.from), to: api_types::contract_date(new.0.to) };
-        let reason = line(Some(new.0.reason.0), "/reason")?.unwrap_or_default();
+        let OutageInput { from, to, reason } = api_types::read(&new)?;
+        let nights = Nights { from, to };
         self.0.call(&caller.call(), AddOutage { hotel, room, nights, reason, expect }).await?;
         let WithETag { etag, value } = self.read(&caller, hotel, room).await?;
-        let location = format!("/v1/properties/{hotel}/rooms/{room}/outages/{}", new.0.from);
+        let location = format!("/v1/properties/{hotel}/rooms/{room}/outages/{from}");
         Ok(Created { location, etag, value })
     }
 

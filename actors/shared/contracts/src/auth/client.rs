@@ -1,12 +1,14 @@
 //! OAuth clients.
 
+use input::Input;
 use protocol::{Access, Request, Route, Timestamp, codec};
 use serde::{Deserialize, Serialize};
 
 use crate::scope;
 
 /// The client type (RFC 6749 §2.1).
-#[derive(Debug, Clone, Copy, PartialEq, Eq, Serialize, Deserialize)]
+#[derive(Debug, Clone, Copy, PartialEq, Eq, Serialize, Deserialize, Input)]
+#[input(name = "OAuthClientKind")]
 pub enum ClientKind {
     /// Cannot keep a secret. It uses PKCE.
     Public,
@@ -15,7 +17,7 @@ pub enum ClientKind {
 }
 
 /// How a client can obtain tokens.
-#[derive(Debug, Clone, Copy, PartialEq, Eq, PartialOrd, Ord, Serialize, Deserialize)]
+#[derive(Debug, Clone, Copy, PartialEq, Eq, PartialOrd, Ord, Serialize, Deserialize, Input)]
 pub enum GrantType {
     /// RFC 6749 §4.1, with PKCE.
     AuthorizationCode,
@@ -24,6 +26,7 @@ pub enum GrantType {
     /// RFC 6749 §4.4.
     ClientCredentials,
     /// RFC 8628.
+    #[input(name = "urn:ietf:params:oauth:grant-type:device_code")]
     DeviceCode,
 }
 

@@ -1,10 +1,12 @@
 //! Webhook endpoints of OAuth clients.
 
 use domain::{EndpointId, HotelId};
+use input::{Input, Text};
 use protocol::{Access, Request, Route, Timestamp};
 use serde::{Deserialize, Serialize};
 
 use super::{EventType, Filter, READERS};
+use crate::users::AccountEmail;
 
 /// A webhook endpoint. It has no secret: the keys of its signatures are derived from its id and the number of the key.
 #[derive(Clone, PartialEq, Eq, Serialize, Deserialize)]
@@ -53,15 +55,26 @@ pub enum DisabledBy {
     Failures,
 }
 
-/// Creates an endpoint for the calling OAuth client. The API has checked the URL.
-#[derive(Clone, PartialEq, Eq, Serialize, Deserialize, Request)]
+/// A webhook endpoint to create.
+///
+/// It belongs to the calling OAuth client. The API has checked the address of the URL.
+#[derive(Clone, PartialEq, Eq, Serialize, Deserialize, Request, Input)]
 #[request(reply = Box<Endpoint>, route = Route::SINGLE, access = READERS.sensitive())]
+#[input(name = "WebhookEndpointCreate")]
 pub struct CreateEndpoint {
+    /// The URL that events are posted to: `https`, at a public address.
+    #[input(Text<1, 2_048>)]
     pub url: String,
+    /// Is notified when the endpoint is disabled because it fails.
+    #[input(AccountEmail)]
     pub email: String,
+    /// Your own description.
+    #[input(Option<Text<0, 200>>)]
     pub description: Option<String>,
+    #[input(flatten)]
     pub filter: Filter,
     /// See [`Endpoint::key_generation`].
+    #[input(skip)]
     pub key_generation: u32,
 }
 
@@ -145,15 +158,4 @@ pub struct ListEndpoints {
     pub after: Option<EndpointId>,
     /// The most endpoints.
     pub limit: u16,
-}
-
-/// An invalid field of an endpoint.
-#[derive(Debug, Clone, Copy, PartialEq, Eq, Serialize, Deserialize, thiserror::Error)]
-pub enum InvalidField {
-    #[error("the URL has more than {bytes_max} bytes")]
-    Url { bytes_max: u32 },
-    #[error("the email address is invalid")]
-    Email,
-    #[error("the description has more than {chars_max} characters")]
-    Description { chars_max: u32 },
 }

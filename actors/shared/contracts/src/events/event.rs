@@ -95,9 +95,9 @@ event_types! {
     BlockReleased = "block.released",
     CompanyCreated = "company.created",
     CompanyUpdated = "company.updated",
-    /// A payment of a company, or the reversal of one.
+    /// A payment of a company, a refund of its credit, or the reversal of either.
     CompanyPaymentCreated = "company_payment.created",
-    /// It settles other invoices, or was reversed.
+    /// It settles other invoices, or was refunded or reversed.
     CompanyPaymentUpdated = "company_payment.updated",
     /// Also when a check-out is undone.
     StayCheckedIn = "stay.checked_in",
@@ -116,6 +116,21 @@ impl std::str::FromStr for EventType {
         Self::ALL.iter().copied().find(|kind| kind.as_str() == text).ok_or(())
     }
 }
+
+impl std::fmt::Display for EventType {
+    fn fmt(&self, f: &mut std::fmt::Formatter<'_>) -> std::fmt::Result {
+        f.write_str(self.as_str())
+    }
+}
+
+input::text_form!(
+    EventType,
+    Self,
+    input::Shape::line(0, 64),
+    input::Code::new("not-an-event-type"),
+    Self::EndpointTest,
+    |text| text.parse().ok()
+);
 
 /// An event of the feed.
 #[derive(Debug, Clone, PartialEq, Serialize, Deserialize)]

@@ -11,7 +11,7 @@ use crate::reservations::{Block, BlockStatus, Condition, FolioItem, FolioLine, N
 pub struct FolioChange {
     pub reservation: ReservationId,
     pub hotel: HotelId,
-    /// The owner of the reservation.
+    /// The owner of the reservation; empty if the guests of its rooms pay the lines.
     pub owner: String,
     /// The sum of all lines of the folio that no company pays.
     pub balance: Money,
@@ -77,7 +77,7 @@ impl PostedLine {
             FolioItem::Refund(payment) => (LineKind::Refund, Some(payment)),
             FolioItem::Extra { .. } => (LineKind::Extra, None),
             FolioItem::Incidental { .. } => (LineKind::Incidental, None),
-            FolioItem::PaidElsewhere(_) => (LineKind::PaidElsewhere, None),
+            FolioItem::PaidElsewhere => (LineKind::PaidElsewhere, None),
         };
         let tax = line.taxes.iter().map(|tax| tax.amount).sum();
         let FolioLine { date, amount, reverses, stay, payer, moved_from, .. } = *line;
@@ -91,7 +91,7 @@ pub struct InvoiceChange {
     pub id: InvoiceId,
     pub hotel: HotelId,
     pub subject: crate::reservations::InvoiceSubject,
-    /// The owner of the reservation; empty for a company.
+    /// The owner of the reservation; empty for a company, and for the guest of a room.
     pub owner: String,
     pub number: String,
     pub issued_on: Date,
@@ -110,14 +110,14 @@ pub struct InvoiceChange {
     pub updated_at: Timestamp,
 }
 
-/// A company's payment or its reversal, without its reference. Amounts are in minor units.
+/// A company's payment, a refund to it, or the reversal of either, without its reference. Amounts are in minor units.
 #[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize)]
 pub struct CompanyPaymentChange {
     pub hotel: HotelId,
     pub company: domain::CompanyId,
     /// The number of its entry.
     pub entry: u32,
-    pub is_reversal: bool,
+    pub kind: crate::reservations::EntryKind,
     pub method: crate::payments::HotelMethod,
     pub currency: Currency,
     /// Positive.

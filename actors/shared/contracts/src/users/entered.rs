@@ -19,6 +19,18 @@ pub struct NewPassword;
 /// A password that is typed to sign in or to confirm a change.
 pub type CurrentPassword = Secret<1, PASSWORD_CHARS_MAX>;
 
+/// A language tag of BCP 47.
+pub struct LanguageTag;
+
+input::text_form!(
+    LanguageTag,
+    String,
+    Shape::matching("^[A-Za-z]{2,8}(-[A-Za-z0-9]{1,8})*$", 2, 35),
+    InvalidField::Language.into(),
+    String::new(),
+    |text| domain::text::is_language_tag(text).then(|| text.to_owned())
+);
+
 macro_rules! checked {
     ($Rule:ident, $kind:ident, $min:expr, $max:expr, $check:expr) => {
         impl Input<String> for $Rule {

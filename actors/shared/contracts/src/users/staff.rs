@@ -1,9 +1,11 @@
 //! Management of a hotel's staff by its own members.
 
 use domain::{HotelId, UserId};
+use input::Input;
 use protocol::{Access, Principal, Request, Route, Timestamp};
 use serde::{Deserialize, Serialize};
 
+use super::AccountEmail;
 use crate::{HotelRole, scope};
 
 /// The most open invitations of a hotel.
@@ -12,6 +14,17 @@ pub const INVITATIONS_MAX: usize = 50;
 pub const INVITATION_DAYS: i64 = 14;
 /// The most users in one [`GetStaffNames`].
 pub const NAMES_MAX: usize = 200;
+
+/// An invitation to send.
+#[derive(Clone, Input)]
+#[input(name = "InvitationCreate")]
+pub struct NewInvitation {
+    /// The email address
+    #[input(AccountEmail)]
+    pub email: String,
+    /// The role that it gives
+    pub role: HotelRole,
+}
 
 /// Invites somebody to the staff of a hotel, by mail. The reply does not reveal whether the address has an account. Another
 /// invitation to the same address replaces the role.

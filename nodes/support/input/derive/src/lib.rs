@@ -8,7 +8,8 @@ use syn::{Attribute, Data, DataEnum, DataStruct, DeriveInput, Expr, Ident, LitSt
 /// Implements `Input` for an enum without data, whose values are its variants in snake case, or `Input` and `Record` for a struct.
 /// Doc comments become the descriptions of the schema.
 ///
-/// `#[input(…)]` on the type takes `name = "Schema"`, and `check = function` for `fn(&mut Self, &mut Faults)`.
+/// `#[input(…)]` on the type takes `name = "Schema"`, and `check = function` for `fn(&mut Self, &mut Faults)`. On a variant it takes
+/// `name = "value"`.
 ///
 /// On a field it takes the type that checks it, if that is not the field's own, and then any of:
 /// - `name = "member"`;
@@ -22,7 +23,7 @@ pub fn derive(item: proc_macro::TokenStream) -> proc_macro::TokenStream {
     let item = syn::parse_macro_input!(item as DeriveInput);
     let derived = Options::of(&item.attrs).and_then(|options| match &item.data {
         Data::Struct(data) => record(&item.ident, &options, data),
-        Data::Enum(data) => Ok(choice(&item.ident, &options, data)),
+        Data::Enum(data) => choice(&item.ident, &options, data),
         Data::Union(_) => Err(syn::Error::new_spanned(&item.ident, "a union is no input")),
     });
     derived.unwrap_or_else(syn::Error::into_compile_error).into()
@@ -143,9 +144,9 @@ fn record(this: &Ident, options: &Options, data: &DataStruct) -> syn::Result<Tok
     })
 }
 
-fn choice(this: &Ident, options: &Options, data: &DataEnum) -> TokenStream {
+fn choice(this: &Ident, options: &Options, data: &DataEnum) -> syn::Result<TokenStream> {
     let variants: Vec<_> = data.variants.iter().map(|variant| &variant.ident).collect();
-    let snake_case = |variant: &&Ident| {
+    let snake_case = |variant: &Ident| {
         let mut name = String::new();
         for letter in variant.to_string().chars() {
             name.extend((letter.is_ascii_uppercase() && !name.is_empty()).then_some('_'));
@@ -153,9 +154,12 @@ fn choice(this: &Ident, options: &Options, data: &DataEnum) -> TokenStream {
         }
         name
     };
-    let (values, first): (Vec<_>, _) = (variants.iter().map(snake_case).collect(), variants.first());
+    let (mut values, first) = (Vec::new(), variants.first());
+    for variant in &data.variants {
+        values.push(Options::of(&variant.attrs)?.name.unwrap_or_else(|| snake_case(&variant.ident)));
+    }
     let (name, doc) = (options.name.clone().unwrap_or_else(|| this.to_string()), &options.doc);
-    quote! {
+    Ok(quote! {
         impl ::input::Input for #this {
             fn shape() -> ::input::Shape { ::input::Shape::Choice { name: #name, doc: #doc, values: &[#(#values),*] } }
             fn read(value: &::input::Value, faults: &mut ::input::Faults) -> Self {
@@ -164,5 +168,5 @@ fn choice(this: &Ident, options: &Options, data: &DataEnum) -> TokenStream {
             fn write(value: &Self) -> ::input::Value { match value { #(Self::#variants => #values.into()),* } }
             fn blank() -> Self { Self::#first }
         }
-    }
+    })
 }
