@@ -14,6 +14,7 @@ use poem::http::{HeaderValue, Method, StatusCode, Uri, header};
 use poem::{FromRequest, Request, RequestBody, Response};
 use protocol::Timestamp;
 use serde::Serialize;
+use serde::de::DeserializeOwned;
 
 use crate::kit::View;
 use crate::kit::brand::Brand;
@@ -41,6 +42,8 @@ pub(crate) struct PageContext {
     /// The languages of the visitor (ISO 639-1): that of the page, then those of the browser.
     pub languages: Vec<String>,
     pub address: ClientAddress,
+    /// Browser and system, as in `Firefox on Linux`.
+    pub browser: String,
     pub now: Timestamp,
     /// The time at the hotel that the page is about. It differs from `now` if the hotel has a test clock.
     pub hotel_now: Timestamp,
@@ -75,12 +78,7 @@ impl Fields {
         self.0.iter().find(|(key, _)| key == name).map_or("", |(_, value)| value.trim())
     }
 
-    /// All fields with this name that are not empty.
-    pub fn all<'a>(&'a self, name: &'a str) -> impl Iterator<Item = &'a str> {
-        self.each(name).filter(|value| !value.is_empty())
-    }
-
-    /// The same with the empty ones.
+    /// All fields with this name, trimmed.
     pub fn each<'a>(&'a self, name: &'a str) -> impl Iterator<Item = &'a str> {
         self.0.iter().filter(move |(key, _)| key == name).map(|(_, value)| value.trim())
     }
@@ -117,6 +115,7 @@ impl PageContext {
             locale: choice.locale,
             languages,
             address: ClientAddress::of(request),
+            browser: text(header::USER_AGENT).map(super::user_agent::describe).unwrap_or_default(),
             now,
             hotel_now: now,
             currency: Currency::EUR,
@@ -202,6 +201,11 @@ impl PageContext {
     pub fn file_param<T: FromStr>(&self, name: &str, extension: &str) -> Result<T, PageError> {
         let text = self.params.get(name).and_then(|text| text.strip_suffix(extension));
         text.and_then(|text| text.parse().ok()).ok_or(PageError::NotFound)
+    }
+
+    /// A parameter that the seal of sessions has made, such as a cursor. `None` if it is absent, forged or expired.
+    pub fn unseal<T: DeserializeOwned>(&self, fields: &Fields, name: &str) -> Option<T> {
+        self.site.dependencies.sessions.open(fields.get(name), self.now).ok()
     }
 
     /// The path to return to after signing in: this page, or the one whose form it answers.
@@ -436,6 +440,6 @@ mod tests {
         let fields =
             Fields(vec![("a".into(), " x ".into()), ("a".into(), String::new()), ("a".into(), "y".into())]);
         assert_eq!((fields.get("a"), fields.raw("a"), fields.get("b")), ("x", " x ", ""));
-        assert_eq!(fields.all("a").collect::<Vec<_>>(), ["x", "y"]);
+        assert_eq!(fields.each("a").collect::<Vec<_>>(), ["x", "", "y"]);
     }
 }

@@ -2,7 +2,6 @@
 
 use std::sync::LazyLock;
 
-use contracts::users::InvalidField;
 use language::{Catalogue, Language, Locale, Value};
 
 use crate::kit::assets::locales;
@@ -35,8 +34,3 @@ macro_rules! text {
 }
 
 pub(crate) use text;
-
-/// Why a field of an account is invalid.
-pub(crate) fn invalid(locale: Locale, why: InvalidField) -> String {
-    wording::Worded::words(&why, locale)
-}

@@ -74,19 +74,16 @@ pub(super) async fn show(
     let mail =
         read(&mut context, Some(name)).await?.and_then(|mut found| found.pop()).ok_or(PageError::NotFound)?;
     let response = Response::builder().header(header::CACHE_CONTROL, "private, no-store");
-    match fields.get("part") {
-        "" => context.show(&mail.subject, &MailPage { here: "inbox", mail: view(&context, &mail) }),
-        "body" => Ok(response
+    match fields.one::<input::Text<1, 8>, String>("part").as_deref() {
+        None => context.show(&mail.subject, &MailPage { here: "inbox", mail: view(&context, &mail) }),
+        Some("body") => Ok(response
             .content_type("text/html; charset=utf-8")
             .header(header::CONTENT_SECURITY_POLICY, MAIL_POLICY)
             .header(header::X_FRAME_OPTIONS, "SAMEORIGIN")
             .body(mail.html.replace("<a ", "<a target=\"_blank\" "))),
-        number => {
-            let file = number
-                .parse()
-                .ok()
-                .and_then(|number| mail.attachments.into_iter().nth(number))
-                .ok_or(PageError::NotFound)?;
+        Some(number) => {
+            let file = number.parse().ok().and_then(|number| mail.attachments.into_iter().nth(number));
+            let file = file.ok_or(PageError::NotFound)?;
             let disposition = format!("attachment; filename*=UTF-8''{}", escape(&file.name));
             Ok(response
                 .content_type("application/octet-stream")

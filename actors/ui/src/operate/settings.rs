@@ -28,8 +28,7 @@ pub(super) async fn page(mut context: PageContext, fields: Fields) -> Result<Res
             if table == Table::Backups {
                 message.push_str(" Download the recovery file again: it names the target.");
             }
-            context.flash("", message);
-            Ok(context.redirect(&format!("/operate/settings/{name}")))
+            Ok(context.redirect_with(&format!("/operate/settings/{name}"), "", message))
         }
     }
 }

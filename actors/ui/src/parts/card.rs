@@ -2,11 +2,9 @@
 
 use std::time::Duration;
 
-use contracts::payments::{
-    self, CancelPayment, GuestReturned, ListReservationPayments, Payment, StartPayment,
-};
-use contracts::reservations::{Awaited, Reservation, StayChange, booking_path};
-use domain::{Money, PaymentId, ReservationId};
+use contracts::payments::{self, CancelPayment, ListReservationPayments, Payment, StartPayment};
+use contracts::reservations::{Awaited, Reservation, StayChange};
+use domain::{Money, ReservationId};
 use group::{Call, Failure};
 use serde::Serialize;
 use use_cases::payments::{CardFailure, pay_by_card};
@@ -115,19 +113,8 @@ impl Due {
     }
 }
 
-/// Starts a payment as the caller. `once` is the idempotency key.
+/// Starts a payment as the caller. `once` is the idempotency key. The guest returns from the bank to the page `paying` below `href`.
 pub(crate) async fn start(
-    context: &PageContext,
-    call: &Call,
-    due: Due,
-    card: &str,
-    once: &str,
-) -> Result<Attempt, PageError> {
-    start_at(context, call, &booking_path(due.reservation), due, card, once).await
-}
-
-/// As [`start`]. The guest returns from the bank to the page `paying` below `href`.
-pub(crate) async fn start_at(
     context: &PageContext,
     call: &Call,
     href: &str,
@@ -210,15 +197,6 @@ pub(crate) async fn settled(
         }
         tokio::time::sleep(POLL_INTERVAL).await;
     }
-}
-
-/// Reports that the guest has returned from the bank's page.
-pub(crate) async fn returned(
-    context: &PageContext,
-    call: &Call,
-    payment: PaymentId,
-) -> Result<(), PageError> {
-    context.attempt(call, GuestReturned { payment }).await.map(drop)
 }
 
 /// The title and text for a failed payment, as keys of messages, by the bank's error code.

@@ -1,11 +1,10 @@
 //! The fields in which guests and staff choose extras.
 
 use contracts::reservations::ExtraChoice;
-use domain::{Currency, Extra, ExtraUnit, Money};
+use domain::{Currency, Extra, ExtraUnit};
 use serde::Serialize;
 
-use crate::kit::format::money;
-use crate::kit::{Fields, Locale, text};
+use crate::kit::{Fields, Locale, format, text};
 
 /// An entry of the macro `extra_fields`.
 #[derive(Serialize)]
@@ -52,7 +51,7 @@ pub(crate) fn chosen(
     guests: u32,
 ) -> Option<Vec<ExtraChoice>> {
     let choice = |extra: &Extra| {
-        let quantity: u32 = fields.get(&extra.id.to_string()).parse().ok()?;
+        let quantity = typed(fields, extra)?;
         Some(ExtraChoice {
             extra: extra.id,
             quantity: Some(quantity.min(most(extra, price_list, booked, guests))),
@@ -64,15 +63,18 @@ pub(crate) fn chosen(
 
 /// Whether the form has the quantities that are booked.
 pub(crate) fn are_as_booked(fields: &Fields, price_list: &[Extra], booked: &[(&Extra, u32)]) -> bool {
-    offered(price_list, booked).all(|extra| {
-        let before = quantity_of(extra, booked);
-        fields.get(&extra.id.to_string()).parse().unwrap_or(before) == before
-    })
+    let is_kept = |extra: &Extra| typed(fields, extra).is_none_or(|new| new == quantity_of(extra, booked));
+    offered(price_list, booked).all(is_kept)
+}
+
+/// The quantity in the field of an extra, which is named by its id.
+fn typed(fields: &Fields, extra: &Extra) -> Option<u32> {
+    fields.one::<input::Int<0, { u32::MAX as i64 }>, u32>(&extra.id.to_string())
 }
 
 /// `€14.00 per person and night`, with a tax that is added.
 pub(crate) fn price(locale: Locale, extra: &Extra, currency: Currency) -> String {
-    let price = money(locale, Money::new(extra.total_in_room(1, 1, currency), currency));
+    let price = format::amount(locale, extra.total_in_room(1, 1, currency), currency);
     match extra.per {
         ExtraUnit::Stay => text!(locale, "extra-per-stay", price = price),
         ExtraUnit::Night => text!(locale, "extra-per-night", price = price),

@@ -2,11 +2,10 @@
 
 use contracts::payments::rooms_text;
 use contracts::reservations::{FolioItem, Payer, Reservation};
-use domain::{Date, Money};
+use domain::Date;
 use serde::Serialize;
 
-use crate::kit::format::{self, money};
-use crate::kit::{Locale, text};
+use crate::kit::{Locale, format, text};
 
 /// The data of the macro `folio_table`.
 #[derive(Serialize)]
@@ -23,11 +22,6 @@ struct FolioRow {
     amount: String,
 }
 
-/// Whether a payer is the booker, or the guest of a room that names nobody else.
-pub(crate) fn is_booker(reservation: &Reservation, payer: Payer) -> bool {
-    payer == Payer::Booker || reservation.stay_of_payer(payer).is_some_and(|stay| stay.guest_name.is_none())
-}
-
 /// The booker's lines without those that are reversed; `None` if the booker has none. Equal charges of several rooms share a row.
 pub(crate) fn view(
     locale: Locale,
@@ -35,9 +29,9 @@ pub(crate) fn view(
     translations: &[domain::Translation],
 ) -> Option<FolioView> {
     let folio = &reservation.folio;
-    let price = |amount| money(locale, Money::new(amount, reservation.currency));
+    let price = |amount| format::amount(locale, amount, reservation.currency);
     let mut rows: Vec<(Date, FolioItem, u32, i64)> = Vec::new();
-    for (_, line) in folio.standing().filter(|(_, line)| is_booker(reservation, line.payer)) {
+    for (_, line) in folio.standing().filter(|(_, line)| line.payer == Payer::Booker) {
         let mut item = line.item.clone();
         let count = match &mut item {
             FolioItem::RoomNight { .. } => 1,
@@ -57,7 +51,7 @@ pub(crate) fn view(
         let text = rooms_text(count.max(1), &guest_texts::folio_text(locale, &item, amount));
         FolioRow { date: format::day(locale, date), text, amount: price(amount) }
     });
-    let own = || folio.lines.iter().filter(|line| is_booker(reservation, line.payer));
+    let own = || folio.lines.iter().filter(|line| line.payer == Payer::Booker);
     let balance: i64 = own().map(|line| line.amount).sum();
     let label = match balance {
         1.. => "folio-due",

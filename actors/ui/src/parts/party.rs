@@ -1,12 +1,10 @@
 //! The party, in words: the ages of children, and the taxes that are paid at the hotel.
 
 use contracts::reservations::Reservation;
-use domain::TaxAmount;
 use domain::party::RoomParty;
-use domain::{Currency, Money, TaxDue, TouristTax};
+use domain::{Currency, TaxAmount, TaxDue, TouristTax};
 
-use crate::kit::format::money;
-use crate::kit::{Locale, text};
+use crate::kit::{Locale, format, text};
 use crate::parts::view::StaySummary;
 
 /// `Children’s ages: 4, 9`; `None` without children.
@@ -30,7 +28,7 @@ pub(crate) fn of_room(locale: Locale, party: &RoomParty) -> String {
 /// `City tax, to pay at the hotel: €12.40`, for each tax.
 pub(crate) fn taxes_at_hotel(locale: Locale, taxes: &[TaxAmount], currency: Currency) -> Vec<String> {
     let text = |tax: &TaxAmount| {
-        let amount = money(locale, Money::new(tax.amount, currency));
+        let amount = format::amount(locale, tax.amount, currency);
         text!(locale, "tax-at-hotel", tax = &tax.name, amount = amount)
     };
     taxes.iter().map(text).collect()
@@ -44,7 +42,7 @@ pub(crate) fn parameter(children: &[u8]) -> String {
 
 /// The tax in words, for the hotel's policies: its amount, when it is paid, and who is exempt.
 pub(crate) fn policy(locale: Locale, tax: &TouristTax, currency: Currency) -> String {
-    let price = money(locale, Money::new(tax.amount, currency));
+    let price = format::amount(locale, tax.amount, currency);
     let key = match tax.due {
         TaxDue::Online => "policy-person-tax-in-totals",
         TaxDue::AtHotel => "policy-person-tax-at-hotel",

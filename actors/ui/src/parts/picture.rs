@@ -6,7 +6,7 @@ use domain::HotelId;
 use protocol::Timestamp;
 use serde::Serialize;
 
-use crate::kit::format::local_hour;
+use crate::kit::format::local_time;
 
 /// The version of the drawing style. Increase it with each change, so that cached pictures are not used.
 pub(crate) const STYLE: u32 = 1;
@@ -78,7 +78,7 @@ pub(crate) struct PictureSource<'a> {
 
 /// The first photo of a hotel, or its generated façade at the hotel's local time.
 pub(crate) fn of_hotel(source: &PictureSource<'_>, now: Timestamp, wide: bool) -> Picture {
-    let hour = local_hour(now, source.time_zone);
+    let hour = local_time(now, source.time_zone).0.unsigned_abs();
     let dark = if (6..=20).contains(&hour) { 21 } else { hour };
     let size = source.population.checked_ilog10().unwrap_or(0);
     let address = |hour: u8| {

@@ -10,6 +10,9 @@ use crate::kit::{Locale, text};
 use crate::parts::view::HotelView;
 use crate::parts::{party, terms};
 
+/// The number of a room within its booking.
+pub(crate) type StayNumber = input::Int<0, { u16::MAX as i64 }>;
+
 /// An entry of the macro `room_list`.
 #[derive(Debug, Clone, Serialize)]
 pub(crate) struct RoomLine {
@@ -48,14 +51,8 @@ impl RoomLine {
     }
 
     /// A line for each of the stays of a quote.
-    pub fn all(
-        quote: &Quote,
-        stays: &[Stay],
-        hotel: &HotelView,
-        locale: Locale,
-        now: Timestamp,
-    ) -> Vec<Self> {
-        let parts = quote.parts();
+    pub fn all(quote: &Quote, stays: &[Stay], hotel: &HotelView, now: Timestamp) -> Vec<Self> {
+        let (parts, locale) = (quote.parts(), hotel.locale);
         let terms_differ = parts.iter().any(|part| part.policy != parts[0].policy);
         let day = |date| format::near_day(locale, date, now);
         let mut lines = Vec::new();

@@ -2,22 +2,18 @@
 
 use contracts::auth::{EndSession, StartBrowserSession, StartSession, refresh_hash};
 use contracts::users::Grants;
-use poem::Request;
-use poem::http::header;
 
 use crate::kit::session::SignedIn;
-use crate::kit::{PageContext, PageError, user_agent};
+use crate::kit::{PageContext, PageError};
 
 /// Starts a session with these grants in this browser. One that it has ends.
 pub(crate) async fn start(
     context: &mut PageContext,
-    request: &Request,
     grants: Grants,
     with_factor: bool,
 ) -> Result<(), PageError> {
-    let browser = request.header(header::USER_AGENT).map(user_agent::describe).unwrap_or_default();
     let ours = context.as_ui().await?;
-    let client = context.client().clone();
+    let (client, browser) = (context.client().clone(), context.browser.clone());
     if let Some(earlier) = context.session.user.take() {
         client.call(&ours, EndSession { refresh_hash: refresh_hash(&earlier.refresh) }).await?;
     }

@@ -158,7 +158,7 @@ impl StaySummary {
     pub fn offered(quote: &Quote, hotel: &HotelView, locale: Locale, now: Timestamp) -> Self {
         let mut summary = Self::of(quote, hotel, locale, now);
         if quote.rooms > 1 {
-            summary.rooms = RoomLine::all(quote, &quote.stays(&[], 0), hotel, locale, now);
+            summary.rooms = RoomLine::all(quote, &quote.stays(&[], 0), hotel, now);
         }
         summary
     }
@@ -177,7 +177,7 @@ impl StaySummary {
         }
         let stays = &reservation.stays;
         if stays.len() + reservation.cancelled_stays.len() > 1 || stays[0].guest_name.is_some() {
-            summary.rooms = RoomLine::all(&reservation.as_quote(), stays, hotel, locale, now);
+            summary.rooms = RoomLine::all(&reservation.as_quote(), stays, hotel, now);
         }
         if reservation.is_shortened() {
             // They would be those of nights that were not stayed.
@@ -185,7 +185,6 @@ impl StaySummary {
         }
         summary.terms = terms::of_booking(reservation, locale, now);
         summary.leave = format::near_day(locale, reservation.departure(), now);
-        summary.nights = text!(locale, "nights", nights = quote.nights_with_rooms().count());
         summary
     }
 }

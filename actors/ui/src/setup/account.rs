@@ -7,7 +7,7 @@ use contracts::users::{
 use domain::HotelId;
 use language::Language;
 use poem::http::StatusCode;
-use poem::{Request, Response, handler};
+use poem::{Response, handler};
 use serde::Serialize;
 use use_cases::accounts::{NewAccount, hash};
 
@@ -36,13 +36,10 @@ struct InvalidLinkPage {
 template!(InvalidLinkPage, "setup/link.html");
 
 #[handler]
-pub(super) async fn page(
-    request: &Request,
-    mut context: PageContext,
-    fields: Fields,
-) -> Result<Response, PageError> {
+pub(super) async fn page(mut context: PageContext, fields: Fields) -> Result<Response, PageError> {
     context.locale = context.locale.among(&DESK_LANGUAGES);
-    let (locale, key, client) = (context.locale, fields.get("key"), context.client().clone());
+    let (locale, client) = (context.locale, context.client().clone());
+    let key = &fields.one::<input::Text<1, 500>, String>("key").unwrap_or_default();
     let installation = context.site.installation.clone().ok_or(PageError::NotFound)?;
     let is_used = client.call(&context.as_ui().await?, HasHadAdministrator).await?;
     if is_used || !installation.is_set_up_key(key) {
@@ -58,13 +55,13 @@ pub(super) async fn page(
         let password = token::random_secret("");
         let message = text!(locale, "setup-demo-account", email = DEMO_EMAIL, password = password.as_str());
         let account = NewAccount { name: "Administrator".to_owned(), email: DEMO_EMAIL.to_owned(), password };
-        if sign_in_as_new(&mut context, request, account).await? {
+        if sign_in_as_new(&mut context, account).await? {
             return Ok(context.redirect_with(&format!("/desk/{hotel}"), "", message));
         }
     }
     let mut form = Form::<NewAccount>::new(&context);
     if let Some(account) = form.submitted(&context, &fields)? {
-        if sign_in_as_new(&mut context, request, account).await? {
+        if sign_in_as_new(&mut context, account).await? {
             let has_hotel = own_hotel(&mut context).await?.is_some();
             return Ok(context.redirect(if has_hotel { "/setup/payments" } else { "/setup/hotel" }));
         }
@@ -93,14 +90,13 @@ pub(super) async fn own_hotel(context: &mut PageContext) -> Result<Option<HotelI
 /// Returns `false` if the account was not created.
 async fn sign_in_as_new(
     context: &mut PageContext,
-    request: &Request,
     NewAccount { name, email, password }: NewAccount,
 ) -> Result<bool, PageError> {
     let (client, ours) = (context.client().clone(), context.as_ui().await?);
     let new = CreateAdministrator { email, name, password_hash: hash(&client, &ours, password).await? };
     let Some(account) = client.call(&ours, new).await? else { return Ok(false) };
     let grants = client.call(&ours, GetGrants { user: account.id }).await?;
-    sign_in::start(context, request, grants, false).await?;
+    sign_in::start(context, grants, false).await?;
     // The language of the account's mails. It can be set later too, so a failure does not stop the set-up.
     let update =
         UpdateProfile { name: None, expected_version: None, language: Some(context.locale.tag().to_owned()) };

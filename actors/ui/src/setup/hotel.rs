@@ -28,9 +28,9 @@ pub(super) async fn page(mut context: PageContext, fields: Fields) -> Result<Res
     let call = super::operator(&mut context).await?.call;
     let at = STEPS.iter().position(|step| context.path().ends_with(step)).ok_or(PageError::NotFound)?;
     // After Back, the first step has no id in its address, and must not make a second hotel.
-    let hotel = match fields.get("hotel").parse() {
-        Ok(hotel) => Some(hotel),
-        Err(_) => super::account::own_hotel(&mut context).await?,
+    let hotel = match fields.one::<domain::HotelId, _>("hotel") {
+        Some(hotel) => Some(hotel),
+        None => super::account::own_hotel(&mut context).await?,
     };
     let stored = match hotel {
         Some(hotel) => Some(

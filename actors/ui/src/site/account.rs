@@ -119,8 +119,11 @@ pub(super) async fn change_password(mut context: PageContext, fields: Fields) ->
         match accounts.change_password(&account, current, new).await {
             Ok(_) => {
                 context.end_visit().await;
-                context.flash("", text!(locale, "reset-done"));
-                return Ok(context.redirect("/sign-in?next=%2Faccount"));
+                return Ok(context.redirect_with(
+                    "/sign-in?next=%2Faccount",
+                    "",
+                    text!(locale, "reset-done"),
+                ));
             }
             Err(AccountError::WrongPassword) => {
                 form.reject("/current-password", text!(locale, "sign-in-not-your-password"));

@@ -13,7 +13,6 @@ use super::lookup::{self, Visitor};
 use super::{expected, pay};
 use crate::kit::format::{amount, money};
 use crate::kit::{Fields, FormView, Locale, PageContext, PageError, template, text};
-use crate::parts::folio;
 use crate::parts::schedule::Schedule;
 use crate::parts::view::{PriceLine, StaySummary};
 
@@ -105,15 +104,14 @@ pub(super) fn card(context: &PageContext, booking: &Reservation, visitor: Visito
     let is_asked = booking.deposit_due() > 0 || is_asked_for(booking);
     let transfer = if is_asked { guest_texts::transfer_rows(locale, booking) } else { Vec::new() };
     let reason = reason(locale, booking).filter(|_| to_pay.is_some());
-    let own = booking.totals_by_payer().into_iter().filter(|(payer, _)| folio::is_booker(booking, *payer));
-    let paid: i64 = own.map(|(_, totals)| totals.paid).sum();
+    let paid = totals.paid;
     Some(Balance { paid: amount(locale, paid, booking.currency), card, lines, transfer, reason, pay: to_pay })
 }
 
 #[handler]
 pub(super) async fn page(mut context: PageContext, fields: Fields) -> Result<Response, PageError> {
     let posted = expected::posted(&context, &fields)?;
-    let opened = lookup::of_route(&mut context, fields.get("key")).await?;
+    let opened = lookup::booking(&mut context, &fields).await?;
     let (booking, href, locale) = (&opened.reservation, opened.href(), context.locale);
     let Some(due) = payable(booking) else { return Ok(context.redirect(&href)) };
     // With the number of payments, because a form that is sent again must not pay another part.

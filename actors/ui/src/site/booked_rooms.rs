@@ -2,14 +2,14 @@
 
 use contracts::reservations::{Modify, Reservation, Status};
 use contracts::users::NAME_CHARS_MAX;
-use input::{Input, Int, List, Text};
+use input::{Input, List, Text};
 use poem::{Response, handler};
 use serde::Serialize;
 
 use super::change;
 use super::lookup::{self, Visitor};
 use crate::kit::{Fields, Form, PageContext, PageError, text};
-use crate::parts::rooms::RoomLine;
+use crate::parts::rooms::{RoomLine, StayNumber};
 use crate::parts::view::HotelView;
 
 /// The most rooms in the form for the names.
@@ -54,7 +54,7 @@ struct GuestNames {
 
 #[derive(Clone, Input)]
 struct GuestName {
-    #[input(Int<0, { u16::MAX as i64 }>)]
+    #[input(StayNumber)]
     number: u16,
     #[input(Option<Text<1, NAME_CHARS_MAX>>)]
     name: Option<String>,
@@ -67,7 +67,7 @@ struct GuestName {
 #[handler]
 pub(super) async fn name_guests(mut context: PageContext, fields: Fields) -> Result<Response, PageError> {
     let names = Form::<GuestNames>::new(&context).submitted(&context, &fields)?;
-    let (opened, locale) = (lookup::of_route(&mut context, "").await?, context.locale);
+    let (opened, locale) = (lookup::booking(&mut context, &fields).await?, context.locale);
     let Some(GuestNames { rooms }) = names else {
         context.flash("failed", text!(locale, "invalid-name-long", max = NAME_CHARS_MAX));
         return Ok(context.redirect(&opened.href()));

@@ -4,14 +4,12 @@ use contracts::payments::{ListReservationPayments, Payment};
 use contracts::reservations::{
     Awaited, BookingNumber, CancelledBy, Guest, Payer, RefundStatus, Reservation, Status, StayChange,
 };
-use domain::Money;
 use poem::{Response, handler};
 use serde::Serialize;
 
 use super::lookup::{self, OpenedBooking, Visitor};
 use super::{balance, booked_rooms, change, check_in, confirm, review, timeline};
-use crate::kit::format::{self, money};
-use crate::kit::{Fields, Locale, PageContext, PageError, template, text};
+use crate::kit::{Fields, Locale, PageContext, PageError, format, template, text};
 use crate::parts::countdown::{self, Countdown};
 use crate::parts::schedule::Schedule;
 use crate::parts::view::{HotelView, StaySummary};
@@ -89,16 +87,15 @@ struct FileLink {
 #[handler]
 pub(super) async fn short(mut context: PageContext) -> Result<Response, PageError> {
     let tag: String = context.param("tag")?;
-    let opened = lookup::of_route(&mut context, &tag).await?;
+    let opened = lookup::open(&mut context, &tag).await?;
     context.save_session();
     Ok(context.redirect(&format!("/bookings/{}?key={tag}", opened.reservation.id)))
 }
 
 #[handler]
 pub(super) async fn show(mut context: PageContext, fields: Fields) -> Result<Response, PageError> {
-    let key = fields.get("key");
-    let opened = lookup::of_route(&mut context, key).await?;
-    let query = if key.is_empty() { String::new() } else { format!("?key={}", crate::kit::escape(key)) };
+    let (key, opened) = (lookup::key(&fields), lookup::booking(&mut context, &fields).await?);
+    let query = if key.is_empty() { String::new() } else { format!("?key={}", crate::kit::escape(&key)) };
     let (booking, visitor, locale, now) =
         (&opened.reservation, opened.visitor, context.locale, context.hotel_now);
     let hotel = lookup::hotel(&mut context, booking.hotel).await?;
@@ -165,7 +162,7 @@ pub(super) fn status_label(reservation: &Reservation) -> StatusLabel {
 fn change_state(locale: Locale, reservation: &Reservation, change: &StayChange) -> State {
     let (stay, day) = (change.quote.stay, |date| format::day(locale, date));
     let text = text!(locale, "change-unpaid-text", from = day(stay.check_in()), to = day(stay.check_out()));
-    let amount = money(locale, Money::new(change.payable, change.quote.currency));
+    let amount = format::amount(locale, change.payable, change.quote.currency);
     let pay = NextStep {
         href: format!("/bookings/{}/pay", reservation.id),
         label: text!(locale, "pay-amount", amount = amount),
@@ -183,6 +180,7 @@ fn state(context: &PageContext, reservation: &Reservation, hotel: &HotelView) ->
     };
     let due = reservation.totals().due_for_stay;
     let booked = || text!(locale, "booking-booked", city = city);
+    let is_all_at_hotel = || Schedule::of_booking(reservation, context.hotel_now).is_all_at_hotel();
     let come_again = || text!(locale, "booking-come-again", city = city);
     let (tone, icon, title, text, primary) = match (reservation.status(), reservation.open_payment) {
         (Status::Held, Some(_)) => {
@@ -200,14 +198,11 @@ fn state(context: &PageContext, reservation: &Reservation, hotel: &HotelView) ->
         (Status::Confirmed, _) if is_over(context, reservation, hotel) => {
             ("", "check", text!(locale, "booking-over"), come_again(), search())
         }
-        (Status::Confirmed, _) if !Schedule::of_booking(reservation, context.hotel_now).is_all_at_hotel() => {
-            ("", "check", booked(), text!(locale, "booking-booked-later", email = email), None)
-        }
-        (Status::Confirmed, _) if reservation.company_total() > 0 => {
+        (Status::Confirmed, _) if !is_all_at_hotel() || reservation.company_total() > 0 => {
             ("", "check", booked(), text!(locale, "booking-booked-later", email = email), None)
         }
         (Status::Confirmed, _) if due > 0 => {
-            let amount = money(locale, Money::new(due, reservation.currency));
+            let amount = format::amount(locale, due, reservation.currency);
             ("", "check", booked(), text!(locale, "booking-booked-due", amount = amount), None)
         }
         (Status::Confirmed, _) => {
@@ -262,7 +257,7 @@ fn held_texts(locale: Locale, hold: &Reservation) -> (String, String) {
             (text!(locale, "booking-needs-confirmation"), text!(locale, "confirm-title"))
         }
         Some(Awaited::Payment) | None => {
-            let amount = money(locale, Money::new(hold.due_now(), hold.currency));
+            let amount = format::amount(locale, hold.due_now(), hold.currency);
             (text!(locale, "booking-unpaid-text"), text!(locale, "pay-amount", amount = amount))
         }
     }
@@ -303,10 +298,10 @@ fn cancelled_text(locale: Locale, reservation: &Reservation) -> String {
         Some(CancelledBy::Partner) => Some(text!(locale, "cancelled-by-partner")),
         Some(CancelledBy::Guest) | None => None,
     };
-    let kept = || money(locale, Money::new(reservation.paid(), reservation.currency));
+    let kept = || format::amount(locale, reservation.paid(), reservation.currency);
     let fee = reservation.booker_totals().charges;
     let what = if reservation.is_on_credit() && fee > 0 {
-        let fee = money(locale, Money::new(fee, reservation.currency));
+        let fee = format::amount(locale, fee, reservation.currency);
         text!(locale, "cancelled-fee", fee = fee)
     } else if reservation.first_payment().is_none() {
         text!(locale, "cancelled-not-charged")
@@ -321,15 +316,17 @@ fn cancelled_text(locale: Locale, reservation: &Reservation) -> String {
 }
 
 fn refund(locale: Locale, reservation: &Reservation) -> String {
-    let sentences = reservation.refunds().map(|refund| {
-        let key = match refund.status {
-            RefundStatus::Pending => "refund-pending",
-            RefundStatus::Succeeded => "refund-done",
-            RefundStatus::DueAtHotel => "refund-owed",
-            RefundStatus::Failed => "refund-failed",
-        };
-        text!(locale, key, amount = money(locale, Money::new(refund.amount, reservation.currency)))
+    let own = reservation.without_paying_guests();
+    let deferred = own.deferred_refund();
+    let refunds = own.refunds().map(|refund| match refund.status {
+        RefundStatus::Pending => ("refund-pending", refund.amount - deferred),
+        RefundStatus::Succeeded => ("refund-done", refund.amount),
+        RefundStatus::DueAtHotel => ("refund-owed", refund.amount),
+        RefundStatus::Failed => ("refund-failed", refund.amount),
     });
+    let refunds = refunds.chain([("refund-at-day-end", deferred)]).filter(|(_, sum)| *sum > 0);
+    let sentences =
+        refunds.map(|(key, sum)| text!(locale, key, amount = format::amount(locale, sum, own.currency)));
     locale.language.join_sentences(&sentences.collect::<Vec<_>>())
 }
 
@@ -374,8 +371,10 @@ fn files(locale: Locale, reservation: &Reservation, payments: &[Payment], query:
     // The documents of other guests are theirs.
     let is_own = |id| reservation.payments.iter().all(|known| known.id != id || known.payer == Payer::Booker);
     let payments: Vec<_> = payments.iter().filter(|payment| is_own(payment.id)).collect();
-    let (first, label) =
-        (reservation.first_payment().filter(|id| is_own(*id)), text!(locale, "booking-receipt-file"));
+    // The receipt of an imported payment is on the other server.
+    let has_receipt = |id| payments.iter().all(|known| known.id != id || known.receipt_number.is_some());
+    let first = reservation.first_payment().filter(|id| is_own(*id) && has_receipt(*id));
+    let label = text!(locale, "booking-receipt-file");
     if first.is_some() {
         files.insert(files.len().min(1), file("receipt.pdf", "sum", label.clone()));
     }

@@ -49,8 +49,7 @@ struct BookingRow {
 
 #[handler]
 pub(super) async fn bookings(mut context: PageContext, fields: Fields) -> Result<Response, PageError> {
-    let after: Option<Position> =
-        context.site.dependencies.sessions.open(fields.get("cursor"), context.now).ok();
+    let after: Option<Position> = context.unseal(&fields, "cursor");
     let call = context.as_visitor().await?;
     let missing = group::Missing::default();
     let (own, next) = list(&context, &call, after, &missing).await?;

@@ -1,14 +1,12 @@
 //! Cancelling a booking. The refund, or the fee that is still to pay, is shown first.
 
 use contracts::reservations::{Cancel, FolioItem, Refusal, Reservation, Status};
-use domain::Money;
 use poem::{Response, handler};
 use serde::Serialize;
 
 use super::expected;
 use super::lookup::{self, OpenedBooking, Visitor};
-use crate::kit::format::{self, money};
-use crate::kit::{Fields, FormView, Locale, PageContext, PageError, template, text};
+use crate::kit::{Fields, FormView, Locale, PageContext, PageError, format, template, text};
 use crate::parts::view::StaySummary;
 
 #[derive(Serialize)]
@@ -31,7 +29,7 @@ template!(CancelPage, "site/cancel.html");
 #[handler]
 pub(super) async fn page(mut context: PageContext, fields: Fields) -> Result<Response, PageError> {
     let posted = expected::posted(&context, &fields)?;
-    let opened = lookup::of_route(&mut context, fields.get("key")).await?;
+    let opened = lookup::booking(&mut context, &fields).await?;
     let (booking, href, locale, now) =
         (&opened.reservation, opened.href(), context.locale, context.hotel_now);
     if !booking.guest_can_cancel_at(now) {
@@ -75,7 +73,7 @@ pub(super) async fn page(mut context: PageContext, fields: Fields) -> Result<Res
         }
         (_, None) => text!(locale, "cancel-never-free"),
     };
-    let (price, kept) = (|amount| money(locale, Money::new(amount, booking.currency)), paid - refund + owed);
+    let (price, kept) = (|amount| format::amount(locale, amount, booking.currency), paid - refund + owed);
     let view = CancelPage {
         href,
         form: expected::view(&context, &fields, None),
@@ -103,7 +101,7 @@ fn owed(opened: &OpenedBooking, now: protocol::Timestamp) -> i64 {
 
 /// How an amount is collected that a cancellation makes due at once.
 pub(super) fn collection_text(locale: Locale, booking: &Reservation, due: i64) -> Option<String> {
-    let amount = money(locale, Money::new(due, booking.currency));
+    let amount = format::amount(locale, due, booking.currency);
     (booking.is_on_credit() && due >= *booking.currency.charge_limits().start()).then(|| {
         match &booking.card {
             Some(card) => text!(locale, "cancel-charges-card", amount = amount, card = &card.label),

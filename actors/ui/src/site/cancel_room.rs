@@ -33,7 +33,7 @@ template!(CancelRoomPage<'_>, "site/cancel-room.html");
 #[handler]
 pub(super) async fn page(mut context: PageContext, fields: Fields) -> Result<Response, PageError> {
     let (posted, room) = (expected::posted(&context, &fields)?, context.param("room")?);
-    let opened = lookup::of_route(&mut context, fields.get("key")).await?;
+    let opened = lookup::booking(&mut context, &fields).await?;
     let (booking, href, locale, now) =
         (&opened.reservation, opened.href(), context.locale, context.hotel_now);
     let request = |expect| CancelRoom { reservation: booking.id, expect, stay: room, penalty: None };
@@ -66,7 +66,7 @@ pub(super) async fn page(mut context: PageContext, fields: Fields) -> Result<Res
         expected,
         hotel: &hotel.profile.name,
         number: room,
-        rooms: RoomLine::all(&booking.as_quote(), &booking.stays, &hotel, locale, now),
+        rooms: RoomLine::all(&booking.as_quote(), &booking.stays, &hotel, now),
         total_before: price(change.total_before),
         total: price(change.quote.total),
         fee: price(change.penalty),

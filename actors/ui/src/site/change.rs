@@ -6,7 +6,7 @@ use contracts::reservations::{
     CHANGE_OFFER_CHARS_MAX, ChangeOffer, ChangeStatus, GetOffers, PreviewChange, Quote, Refusal, Reservation,
     Status, Stay, StayChange, TimelineEvent, WithdrawChange,
 };
-use domain::{Money, StayDates};
+use domain::StayDates;
 use group::Failure;
 use input::{Input, Text};
 use poem::{Response, handler};
@@ -18,10 +18,9 @@ use super::change_offers::{self, OfferCard};
 use super::lookup::{self, OpenedBooking, Visitor};
 use super::search::SearchForm;
 use crate::kit::form::redirect_with_failure;
-use crate::kit::format::money;
-use crate::kit::{Fields, Form, FormView, PageContext, PageError, escape, template, text};
+use crate::kit::{Fields, Form, FormView, PageContext, PageError, escape, format, template, text};
 use crate::parts::extras::{self, ExtraField};
-use crate::parts::rooms::RoomLine;
+use crate::parts::rooms::{RoomLine, StayNumber};
 use crate::parts::view::{HotelView, Price, PriceLine, StaySummary};
 
 /// The fields besides those of the stay and its extras.
@@ -86,9 +85,9 @@ pub(super) fn stay_to_pay(
     let mut stay = StaySummary::of(&change.quote, hotel, locale, context.hotel_now);
     if change.quote.rooms > 1 {
         let stays = change.quote.stays(&booking.stays, booking.last_stay_number());
-        stay.rooms = RoomLine::all(&change.quote, &stays, hotel, locale, context.hotel_now);
+        stay.rooms = RoomLine::all(&change.quote, &stays, hotel, context.hotel_now);
     }
-    let price = |amount| money(locale, Money::new(amount, change.quote.currency));
+    let price = |amount| format::amount(locale, amount, change.quote.currency);
     let line = |text, amount| PriceLine { text, amount, included: false };
     let mut lines = vec![
         line(text!(locale, "change-total"), price(change.quote.total)),
@@ -113,7 +112,7 @@ pub(super) fn stay_to_pay(
 pub(super) async fn page(mut context: PageContext, fields: Fields) -> Result<Response, PageError> {
     let mut form = Form::<OfferChoice>::new(&context);
     let posted = form.submitted(&context, &fields)?;
-    let opened = lookup::of_route(&mut context, fields.get("key")).await?;
+    let opened = lookup::booking(&mut context, &fields).await?;
     let (booking, href, locale, now) =
         (&opened.reservation, opened.href(), context.locale, context.hotel_now);
     if posted.is_some() && fields.has("do") {
@@ -123,7 +122,8 @@ pub(super) async fn page(mut context: PageContext, fields: Fields) -> Result<Res
         return Ok(context.redirect_with(&href, "heed", text!(locale, "refused-late-change")));
     }
     let (hotel, quote) = (lookup::hotel(&mut context, booking.hotel).await?, &booking.as_quote());
-    let room = booking.current_stays().find(|stay| fields.get("room").parse() == Ok(stay.number));
+    let number = fields.one::<StayNumber, u16>("room");
+    let room = booking.current_stays().find(|stay| number == Some(stay.number));
     // Another tab has cancelled it.
     if room.is_none() && fields.has("room") {
         return Ok(context.redirect(&href));
@@ -285,9 +285,8 @@ fn room_form(context: &PageContext, fields: &Fields, booked: &Quote, room: &Stay
     let stay = StayDates::new(room.check_in(), room.check_out()).unwrap_or(booked.stay);
     let own = Quote { stay, guests: room.guests(), rooms: 1, ..booked.clone() };
     let mut form = SearchForm::of_stay(fields, &own, &room.children, context.hotel_now, context.locale);
-    let children = form.children.len() as u16;
-    if children > 0 && (fields.get("adults") == "0" || form.guests == children) {
-        (form.adults, form.guests) = (0, children);
+    if usize::from(form.guests) == form.children.len() {
+        form.adults = 0;
         form.errors.insert("guests", String::new());
     }
     form

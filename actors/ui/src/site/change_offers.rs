@@ -1,12 +1,10 @@
 //! The offers on the page that changes a booking.
 
 use contracts::reservations::{ChangeOffer, PreviewChange, Quote, Refusal, Status};
-use domain::Money;
 use serde::Serialize;
 
 use super::lookup::{OpenedBooking, Visitor};
-use crate::kit::format::{self, money};
-use crate::kit::{PageContext, PageError, text};
+use crate::kit::{PageContext, PageError, format, text};
 use crate::parts::party::taxes_at_hotel;
 use crate::parts::schedule::Schedule;
 use crate::parts::terms;
@@ -41,7 +39,7 @@ pub(super) async fn view(
         PreviewChange { reservation: reservation.id, quote: quote.clone(), penalty: None, keep_price: false };
     let (locale, now) = (context.locale, context.hotel_now);
     let (mut agreed, mut payments) = (quote.clone(), Vec::new());
-    let price = |amount| money(locale, Money::new(amount, quote.currency));
+    let price = |amount| format::amount(locale, amount, quote.currency);
     let (note, expected) = match context.attempt(call, preview).await? {
         Ok(change) => {
             let difference = change.difference();
@@ -53,6 +51,8 @@ pub(super) async fn view(
             if has_terms || change.payable > 0 && !schedule.is_all_now() {
                 payments = schedule.texts(locale, now);
             }
+            // A no-show or an early departure has caused this part, and not the change.
+            let deferred = reservation.deferred_refund().min(change.refund);
             let note = match difference {
                 0 => text!(locale, "change-same"),
                 more if more > 0 && change.due_at_hotel > 0 && !has_terms => {
@@ -61,6 +61,10 @@ pub(super) async fn view(
                 more if more > 0 => text!(locale, "change-more", amount = price(more)),
                 less if change.refund == 0 => {
                     text!(locale, "change-less", amount = price(-less))
+                }
+                _ if deferred > 0 => {
+                    let (amount, deferred) = (price(change.refund), price(deferred));
+                    text!(locale, "change-refund-with-deferred", amount = amount, deferred = deferred)
                 }
                 _ => text!(locale, "change-refund", amount = price(change.refund)),
             };

@@ -7,6 +7,7 @@ use serde::Serialize;
 use super::{details, lookup};
 use crate::kit::{Fields, PageContext, PageError, template, text};
 use crate::parts::registration::{RegistrationView, RoomForm};
+use crate::parts::rooms::StayNumber;
 
 #[derive(Serialize)]
 struct CheckInPage<'a> {
@@ -38,10 +39,10 @@ pub(super) fn is_open(reservation: &Reservation) -> bool {
 #[handler]
 pub(super) async fn page(mut context: PageContext, fields: Fields) -> Result<Response, PageError> {
     // The key is that of the link in the invitation.
-    let opened = lookup::of_route(&mut context, fields.get("key")).await?;
+    let opened = lookup::booking(&mut context, &fields).await?;
     let (booking, href, locale) = (&opened.reservation, opened.href(), context.locale);
     let stays = expected(booking);
-    let number = fields.get("stay").parse().ok().or(booking.unregistered_stay());
+    let number = fields.one::<StayNumber, u16>("stay").or(booking.unregistered_stay());
     let Some(stay) =
         stays.iter().copied().find(|stay| number.is_none_or(|number: u16| number == stay.number))
     else {

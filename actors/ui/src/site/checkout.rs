@@ -21,8 +21,8 @@ use crate::parts::schedule::{PaymentTerms, Schedule};
 use crate::parts::view::{HotelView, StaySummary, savings};
 use crate::parts::{extras, party};
 
-/// The parameters of the address, which the form repeats, and its idempotency key.
-#[derive(Clone, Input)]
+/// The parameters of the address, which the form repeats, and its idempotency key. One that is not valid counts as absent.
+#[derive(Input)]
 struct Parameters {
     #[input(Text<1, 20_000>)]
     offer: String,
@@ -33,15 +33,6 @@ struct Parameters {
     /// The button that chooses a bank transfer.
     #[input(default)]
     by_transfer: bool,
-}
-
-impl Parameters {
-    /// Those that are not valid are checked where they are used.
-    fn of(context: &PageContext, fields: &Fields) -> Self {
-        let mut form = Form::<Self>::new(context);
-        form.read(fields);
-        form.value
-    }
 }
 
 #[derive(Serialize)]
@@ -101,28 +92,21 @@ impl<'a> Checkout<'a> {
             return None;
         }
         let mut quote = self.quote.clone();
-        quote
-            .change_extras(
-                &self.quote,
-                price_list,
-                extras::chosen(fields, price_list, &current, quote.guests).as_deref(),
-            )
-            .ok()?;
+        let chosen = extras::chosen(fields, price_list, &current, quote.guests);
+        quote.change_extras(&self.quote, price_list, chosen.as_deref()).ok()?;
         Some((sealed_offer::seal(context, &quote), quote))
     }
 
     /// Shows the form again with its errors.
     fn retry(&self, context: &mut PageContext, form: Form<GuestForm>) -> Result<Response, PageError> {
-        match form.redirect(context, &address(self.sealed, self.earlier.count())) {
-            Some(response) => Ok(response),
-            None => page(context, self, form),
-        }
+        let again = form.redirect(context, &address(self.sealed, self.earlier.count()));
+        again.map_or_else(|| page(context, self, form), Ok)
     }
 }
 
 #[handler]
 pub(super) async fn show(mut context: PageContext, fields: Fields) -> Result<Response, PageError> {
-    let Parameters { offer, booked, .. } = Parameters::of(&context, &fields);
+    let Parameters { offer, booked, .. } = fields.read::<Parameters>().0;
     if offer.is_empty() {
         return Ok(room_first(&mut context));
     }
@@ -151,9 +135,9 @@ pub(super) async fn show(mut context: PageContext, fields: Fields) -> Result<Res
 #[handler]
 pub(super) async fn book(mut context: PageContext, fields: Fields) -> Result<Response, PageError> {
     context.check_form(&fields)?;
-    let Parameters { offer, booked, once, by_transfer } = Parameters::of(&context, &fields);
+    let Parameters { offer, booked, once, by_transfer } = fields.read::<Parameters>().0;
     let checkout = Checkout::open(&mut context, &offer).await?;
-    if once.len() < 20 {
+    if once.is_empty() {
         return Err(PageError::BadRequest);
     }
     let (quote, locale) = (&checkout.quote, context.locale);
@@ -228,7 +212,7 @@ async fn pay(
         }
         _ => return Ok(context.redirect(&confirm::next_step(held))),
     };
-    match card::start(context, &call, card::Due::of(held, None), card, once).await? {
+    match card::start(context, &call, &booking, card::Due::of(held, None), card, once).await? {
         Attempt::Started => Ok(context.redirect(&format!("{booking}/paying"))),
         Attempt::BadCard => Ok(card::refused(context, &format!("{booking}/pay"))),
         Attempt::TooManyCards(what_to_do) => {

@@ -5,7 +5,7 @@
 
 use contracts::reservations::{GetOffers, Quote, Refusal, RoomChoice};
 use domain::party::{INFANT_BELOW_AGE, RoomParty, distribute};
-use domain::{HotelId, StayDates, combination};
+use domain::{HotelId, RatePlanId, StayDates, combination};
 use futures::future::try_join_all;
 use input::{Input, Int, List, Text};
 use poem::{Response, handler};
@@ -14,7 +14,7 @@ use serde::Serialize;
 use super::hotel::Rate;
 use super::search::{GUESTS_MAX, ROOMS_MAX, SearchForm};
 use super::{checkout, hotel, lookup, sealed_offer};
-use crate::kit::{Fields, Form, PageContext, PageError, format, template, text};
+use crate::kit::{Fields, PageContext, PageError, format, template, text};
 use crate::parts::party;
 use crate::parts::view::HotelView;
 
@@ -22,7 +22,7 @@ use crate::parts::view::HotelView;
 const RATES_MAX: usize = 30;
 
 /// The fields beside those of the search and the rates. One that is not valid counts as absent.
-#[derive(Clone, Input)]
+#[derive(Input)]
 struct Choices {
     hotel: HotelId,
     #[input(List<Int<1, { ROOMS_MAX as i64 }>, 0, { GUESTS_MAX as usize }>, name = "in", default)]
@@ -47,7 +47,7 @@ struct ChooseRoomsPage<'a> {
     places: &'a [usize],
     rooms: Vec<RoomView<'a>>,
     /// The chosen rates, which the form keeps while it cannot list any.
-    kept: Vec<&'a str>,
+    kept: Vec<String>,
 }
 
 template!(ChooseRoomsPage<'_>, "site/choose-rooms.html");
@@ -79,9 +79,7 @@ pub(super) fn address(hotel: HotelId, search: &str, quote: Option<&Quote>) -> St
 
 #[handler]
 pub(super) async fn show(mut context: PageContext, fields: Fields) -> Result<Response, PageError> {
-    let mut form = Form::<Choices>::new(&context);
-    form.read(&fields);
-    let Choices { hotel: id, places, priced, goes_on } = form.value;
+    let (Choices { hotel: id, places, priced, goes_on }, _) = fields.read::<Choices>();
     let hotel = lookup::hotel(&mut context, id).await?;
     lookup::set_time(&mut context, id).await;
     let (locale, now) = (context.locale, context.hotel_now);
@@ -127,6 +125,7 @@ pub(super) async fn show(mut context: PageContext, fields: Fields) -> Result<Res
     if parties.iter().any(|party| party.adults == 0 && shop.rates_for(party).len() > RATES_MAX) {
         notice = notice.or(Some("choose-some-rates"));
     }
+    let kept = |room| asked_rate(&fields, room).map(|rate| rate.to_string()).unwrap_or_default();
     let view = ChooseRoomsPage {
         hotel: &hotel.profile.name,
         hotel_id: id.to_string(),
@@ -138,13 +137,13 @@ pub(super) async fn show(mut context: PageContext, fields: Fields) -> Result<Res
         search: &search,
         places: &places,
         rooms: rooms.iter().zip(&parties).map(|(room, party)| room.view(&context, &hotel, party)).collect(),
-        kept: (0..parties.len()).map(|index| asked_rate(&fields, index)).collect(),
+        kept: (0..parties.len()).map(kept).collect(),
     };
     context.show(&text!(locale, "choose-title"), &view)
 }
 
-fn asked_rate(fields: &Fields, room: usize) -> &str {
-    fields.get(&format!("rate{}", room + 1))
+fn asked_rate(fields: &Fields, room: usize) -> Option<RatePlanId> {
+    fields.one::<RatePlanId, _>(&format!("rate{}", room + 1))
 }
 
 /// The number of each guest's room: adults first, then children by age.
@@ -190,7 +189,7 @@ struct Room {
 
 impl Room {
     fn new(quotes: Vec<Quote>, index: usize, fields: &Fields) -> Self {
-        let asked = asked_rate(fields, index).parse().ok();
+        let asked = asked_rate(fields, index);
         Self { asked: quotes.iter().position(|quote| Some(quote.rate_plan) == asked), quotes }
     }
 

@@ -91,7 +91,7 @@ pub(super) async fn send(
 pub(super) async fn page(mut context: PageContext, fields: Fields) -> Result<Response, PageError> {
     let mut form = Form::<Confirmation>::new(&context);
     let posted = form.submitted(&context, &fields)?;
-    let opened = lookup::of_route(&mut context, fields.get("key")).await?;
+    let opened = lookup::booking(&mut context, &fields).await?;
     let (hold, locale, now) = (&opened.reservation, context.locale, context.hotel_now);
     let (asks_code, expected) = (hold.awaited() == Some(Awaited::EmailCode), Due::expected(hold));
     let by_transfer = posted.as_ref().is_some_and(|typed| typed.by_transfer);

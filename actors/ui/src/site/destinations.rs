@@ -5,13 +5,14 @@ use contracts::search::{
     PlaceKind, SuggestDestinations,
 };
 use domain::HotelId;
+use input::Decimal;
 use poem::http::header;
 use poem::{Response, handler};
 use serde::Serialize;
 
+use super::facts::distance;
 use super::places;
-use super::results::distance;
-use super::search::SearchForm;
+use super::search::{Place, SearchForm};
 use crate::kit::{Fields, Locale, PageContext, PageError, View, template, text};
 
 /// The number of destinations that are suggested for a text, and that are proposed besides the chosen one.
@@ -42,7 +43,7 @@ pub(super) struct Link {
 /// Suggestions for a text, as list items.
 #[handler]
 pub(super) async fn complete(context: PageContext, fields: Fields) -> Result<Response, PageError> {
-    let text: String = fields.get("q").chars().take(120).collect();
+    let text = fields.one::<Place, String>("q").unwrap_or_default();
     let locale = context.locale;
     let option = |found: &Destination| {
         let name = label(locale, found);
@@ -91,7 +92,7 @@ pub(super) async fn suggest(context: &PageContext, text: &str) -> Result<Vec<Des
 
 /// A place from a URL or an input field: coordinates, an id, or else a name.
 pub(super) fn place(text: &str, fields: &Fields) -> CityName {
-    Circle::parse(text, fields.get("radius_km").parse().ok())
+    Circle::parse(text, fields.one::<Decimal<0, 40_000>, f64>("radius_km"))
         .map_or_else(|| CityName::parse(text), CityName::Near)
 }
 

@@ -12,14 +12,14 @@ use crate::kit::{Fields, PageContext, PageError, download};
 
 #[handler]
 pub(super) async fn confirmation(mut context: PageContext, fields: Fields) -> Result<Response, PageError> {
-    let opened = lookup::of_route(&mut context, fields.get("key")).await?;
+    let opened = lookup::booking(&mut context, &fields).await?;
     let made = context.site.dependencies.documents.confirmation(&opened.call, opened.reservation.id).await?;
     Ok(inline_pdf(made.ok_or(PageError::NotFound)?))
 }
 
 #[handler]
 pub(super) async fn calendar(mut context: PageContext, fields: Fields) -> Result<Response, PageError> {
-    let opened = lookup::of_route(&mut context, fields.get("key")).await?;
+    let opened = lookup::booking(&mut context, &fields).await?;
     let made = context.site.dependencies.documents.calendar(&opened.call, opened.reservation.id).await?;
     let File { name, bytes } = made.ok_or(PageError::NotFound)?;
     Ok(download::named("text/calendar; charset=utf-8", "attachment", &name, bytes))
@@ -28,13 +28,13 @@ pub(super) async fn calendar(mut context: PageContext, fields: Fields) -> Result
 /// A receipt: `payments` supplies its data, `pdf` renders it. Without a `number`, that of the first payment.
 #[handler]
 pub(super) async fn receipt(mut context: PageContext, fields: Fields) -> Result<Response, PageError> {
-    let opened = lookup::of_route(&mut context, fields.get("key")).await?;
-    let payment = match fields.get("number") {
-        "" => opened.reservation.first_payment(),
-        number => {
+    let opened = lookup::booking(&mut context, &fields).await?;
+    let payment = match fields.one::<input::Text<1, 100>, String>("number") {
+        None => opened.reservation.first_payment(),
+        Some(number) => {
             let request = ListReservationPayments { reservation: opened.reservation.id };
             let payments = context.client().call(&opened.call, request).await?;
-            let found = payments.iter().find(|payment| payment.receipt_number.as_deref() == Some(number));
+            let found = payments.iter().find(|payment| payment.receipt_number.as_ref() == Some(&number));
             found.map(|payment| payment.id)
         }
     };
@@ -48,7 +48,7 @@ pub(super) async fn receipt(mut context: PageContext, fields: Fields) -> Result<
 #[handler]
 pub(super) async fn credit_note(mut context: PageContext, fields: Fields) -> Result<Response, PageError> {
     let number: String = context.file_param("document", ".pdf")?;
-    let opened = lookup::of_route(&mut context, fields.get("key")).await?;
+    let opened = lookup::booking(&mut context, &fields).await?;
     let client = context.client();
     let reservation = opened.reservation.id;
     let payments = client.call(&opened.call, ListReservationPayments { reservation }).await?;
@@ -64,7 +64,7 @@ pub(super) async fn credit_note(mut context: PageContext, fields: Fields) -> Res
 #[handler]
 pub(super) async fn invoice(mut context: PageContext, fields: Fields) -> Result<Response, PageError> {
     let wanted = context.file_param("document", ".pdf")?;
-    let opened = lookup::of_route(&mut context, fields.get("key")).await?;
+    let opened = lookup::booking(&mut context, &fields).await?;
     let made = context.site.dependencies.documents.invoice(&opened.call, wanted).await?;
     Ok(inline_pdf(made.ok_or(PageError::NotFound)?))
 }
@@ -88,7 +88,7 @@ async fn rendered(
 #[handler]
 pub(super) async fn qr(context: PageContext, fields: Fields) -> Result<Response, PageError> {
     let reservation = context.param("reservation")?;
-    let request = GetReservationByLink { reservation, tag: fields.get("key").to_owned() };
+    let request = GetReservationByLink { reservation, tag: lookup::key(&fields) };
     let found = context.find(&context.anonymous(), request).await?;
     let drawn = svg(&context.site.secret_link(found.link()))
         .ok_or_else(|| PageError::Internal("the link is too long for a QR code".into()))?;

@@ -4,13 +4,13 @@ use contracts::reservations::{
     Guest, GuestDetails, INVOICE_ADDRESS_CHARS_MAX, INVOICE_NAME_CHARS_MAX, InvoiceAddress, Quote,
     VAT_ID_CHARS_MAX,
 };
-use contracts::users::{NAME_CHARS_MAX, check_name};
+use contracts::users::{NAME_CHARS_MAX, check_email, check_name};
 use domain::TimeOfDay;
 use domain::input::{Email, Phone};
 use input::{Input, Lines, Record, Text};
 use use_cases::booking::NewBooking;
+use wording::Worded;
 
-use crate::kit::text::invalid;
 use crate::kit::{Fields, Form, Locale, PageContext, text};
 
 type RoomGuest = Option<Text<0, NAME_CHARS_MAX>>;
@@ -75,9 +75,11 @@ pub(super) fn read<'a>(
     form.read(fields);
     let typed = form.value.clone();
     if let Err(why) = check_name(&typed.name) {
-        form.explain("/name", invalid(locale, why));
+        form.explain("/name", why.words(locale));
     }
-    if let Some(why) = email_error(locale, form.typed("/email")) {
+    if form.typed("/email").is_empty() {
+        form.explain("/email", text!(locale, "checkout-email-missing"));
+    } else if let Some(why) = check_email(form.typed("/email")).err().map(|why| why.words(locale)) {
         form.explain("/email", why);
     }
     let invoice = match (typed.invoice_name, typed.invoice_address, typed.vat_id) {
@@ -109,12 +111,4 @@ pub(super) fn read<'a>(
         guest_names: guests.into_iter().take(quote.rooms as usize).collect(),
         return_url: None,
     }
-}
-
-/// Why an address is not accepted.
-pub(super) fn email_error(locale: Locale, email: &str) -> Option<String> {
-    if email.is_empty() {
-        return Some(text!(locale, "checkout-email-missing"));
-    }
-    contracts::users::check_email(email).err().map(|why| invalid(locale, why))
 }

@@ -12,7 +12,7 @@ use poem::Response;
 use serde::Serialize;
 
 use super::lookup::{self, OpenedBooking, Visitor};
-use crate::kit::{PageContext, PageError, template, text};
+use crate::kit::{Fields, PageContext, PageError, template, text};
 
 /// The link to the partner's site.
 #[derive(Serialize)]
@@ -32,12 +32,12 @@ struct ResultPage {
 template!(ResultPage, "site/paid.html");
 
 /// Opens the booking of a page that pays: on the hosted page by its address, and otherwise as [`lookup::booking`] does.
-pub(super) async fn open(context: &mut PageContext, key: &str) -> Result<OpenedBooking, PageError> {
-    let id: &str = &context.param::<String>("reservation")?;
+pub(super) async fn open(context: &mut PageContext, fields: &Fields) -> Result<OpenedBooking, PageError> {
     if !context.path().starts_with(PAYMENT_PAGE) {
-        return lookup::booking(context, id, key).await;
+        return lookup::booking(context, fields).await;
     }
-    let link = verified(context, id, key).ok_or(PageError::NotFound)?;
+    let id: String = context.param("reservation")?;
+    let link = verified(context, &id, &lookup::key(fields)).ok_or(PageError::NotFound)?;
     let call = context.on_behalf_of(&link.subject()).await?;
     let request = GetReservation { reservation: link.reservation };
     let reservation = match context.client().call(&call, request).await {

@@ -10,10 +10,10 @@ use input::{Input, Text};
 use poem::{Response, handler};
 use serde::Serialize;
 
+use super::facts::{Fact, Rating, amenity, by_popularity, distance, per_night, rating};
 use super::hotel_reviews::{self, Reviews};
 use super::invitation::{self, Invitation};
 use super::price_calendar::{self, PriceCalendar};
-use super::results::{Fact, Rating, amenity, by_popularity, distance, per_night, rating};
 use super::room_details::RoomDetails;
 use super::search::{ROOMS_MAX, SearchForm};
 use super::{checkout, choose_rooms, hotel_map, lookup, sealed_offer, structured_data};
@@ -169,8 +169,8 @@ pub(super) async fn page(
         return Ok(context.redirect(&checkout::address(sealed, 0)));
     }
     let combination = quotes().find(|quote| !quote.combined.is_empty());
-    let can_choose =
-        domain::combination::is_searched(search.guests.into(), search.rooms.into()) && !offers.is_empty();
+    let is_combined = domain::combination::is_searched(search.guests.into(), search.rooms.into());
+    let can_choose = is_combined && !offers.is_empty();
     if pressed.choose && can_choose {
         return Ok(context.redirect(&choose_rooms::address(id, &search.query(), combination)));
     }
@@ -186,6 +186,9 @@ pub(super) async fn page(
     let photos = photos(profile, &uploads);
     let time = format::time(locale, profile.times.check_in);
     let city = locale.language.join([hotel.city.as_str(), hotel.country.as_str()]);
+    let too_many = search.is_valid() && search.rooms > 1 && !is_combined && profile.room_types.len() > 1;
+    let (guests, most) = (domain::combination::GUESTS_MAX, domain::combination::ROOMS_MAX);
+    let limits = too_many.then(|| text!(locale, "hotel-combination-limits", guests = guests, rooms = most));
     let view = HotelPage {
         meta_description: text!(
             locale,
@@ -227,10 +230,10 @@ pub(super) async fn page(
         combination: combination
             .map(|quote| Rate::of(&context, &hotel, quote, sealed_offer::seal(&context, quote))),
         combined: combination
-            .map_or_else(Vec::new, |quote| RoomLine::all(quote, &quote.stays(&[], 0), &hotel, locale, now)),
+            .map_or_else(Vec::new, |quote| RoomLine::all(quote, &quote.stays(&[], 0), &hotel, now)),
         can_choose,
         nights: search.stay.map_or(1, |stay| stay.length()),
-        notice,
+        notice: notice.or(limits),
         is_outdated: pressed.offer.is_some(),
         lowest: quotes()
             .map(|quote| quote.total)
@@ -247,9 +250,9 @@ fn address_with(context: &PageContext, hotel: HotelId, parameters: &str, mut fie
     let pairs = parameters.split('&').filter_map(|pair| pair.split_once('='));
     fields.0.splice(..0, pairs.map(|(name, value)| (name.to_owned(), value.to_owned())));
     let search = SearchForm::of(&fields, context.hotel_now, context.locale);
-    let calendar = ["arrival", "month"].into_iter().filter(|name| fields.has(name));
-    let calendar = calendar.map(|name| format!("&{name}={}", escape(fields.get(name))));
-    format!("/hotels/{hotel}?{}{}", search.query(), calendar.collect::<String>())
+    let kept = |name| Some(crate::kit::parameter(name, &fields.one::<Text<1, 10>, String>(name)?));
+    let calendar: String = ["arrival", "month"].into_iter().filter_map(kept).collect();
+    format!("/hotels/{hotel}?{}{calendar}", search.query())
 }
 
 /// Whether two quotes are for the same rate, dates, party and code. The price of an offer holds until it expires, so it may differ.

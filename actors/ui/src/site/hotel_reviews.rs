@@ -39,7 +39,7 @@ pub(super) async fn of_hotel(
     search: &SearchForm,
 ) -> Option<Reviews> {
     let sessions = &context.site.dependencies.sessions;
-    let after: Option<ReviewPosition> = sessions.open(fields.get("reviews"), context.now).ok();
+    let after: Option<ReviewPosition> = context.unseal(fields, "reviews");
     let request = ListReviews { hotel, after, limit: PAGE };
     let page = context.client().call(&context.anonymous(), request).await.ok()?;
     let locale = context.locale;

@@ -4,6 +4,7 @@ use contracts::reservations::{GetBlockInvitation, block_code};
 use domain::HotelId;
 use serde::Serialize;
 
+use super::search::PromoCode;
 use crate::kit::{Fields, PageContext, format, text};
 
 #[derive(Serialize)]
@@ -14,8 +15,8 @@ pub(super) struct Invitation {
 
 /// `None` without the code of an open block: the offers then say what is wrong with it. A link without dates gets those of the block.
 pub(super) async fn read(context: &PageContext, hotel: HotelId, fields: &mut Fields) -> Option<Invitation> {
-    let request = GetBlockInvitation { hotel, code: block_code(fields.get("promo_code"))? };
-    let found = context.client().call(&context.anonymous(), request).await.ok()?;
+    let code = block_code(&fields.one::<PromoCode, String>("promo_code")?)?;
+    let found = context.client().call(&context.anonymous(), GetBlockInvitation { hotel, code }).await.ok()?;
     if !fields.has("check_in") && !fields.has("check_out") {
         let (from, to) = (found.stay.check_in().to_string(), found.stay.check_out().to_string());
         let defaults = [("check_in", from), ("check_out", to), ("guests", found.guests.to_string())];

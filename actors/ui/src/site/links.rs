@@ -1,28 +1,34 @@
 //! The secret link to a booking: sending a new one, and turning off the old ones.
 
 use contracts::reservations::{Refusal, RevokeLinks, SendLink};
+use input::Input;
 use poem::{Response, handler};
 
 use super::lookup::{self, Visitor};
 use crate::kit::{Fields, PageContext, PageError, text};
 
+#[derive(Clone, Copy, Input)]
+enum Button {
+    Send,
+    Revoke,
+}
+
 /// Sends a new link, or turns off the old ones, by the name of the button.
 #[handler]
 pub(super) async fn change(mut context: PageContext, fields: Fields) -> Result<Response, PageError> {
     context.check_form(&fields)?;
-    let opened = lookup::of_route(&mut context, "").await?;
+    let opened = lookup::booking(&mut context, &fields).await?;
     let (reservation, email) = (opened.reservation.id, opened.reservation.guest.email);
     let (call, locale) = (&opened.call, context.locale);
-    let (result, text) = match fields.get("do") {
-        "send" => (
+    let (result, text) = match fields.one::<Button, Button>("do").ok_or(PageError::BadRequest)? {
+        Button::Send => (
             context.attempt(call, SendLink { reservation, expect: None }).await?,
             text!(locale, "link-sent", email = &email),
         ),
-        "revoke" => (
+        Button::Revoke => (
             context.attempt(call, RevokeLinks { reservation, expect: None }).await?,
             text!(locale, "link-revoked"),
         ),
-        _ => return Err(PageError::BadRequest),
     };
     let (tone, text) = match result {
         // The link with which the visitor came has stopped working too.

@@ -11,7 +11,7 @@ use domain::{Date, HotelId, ReservationId};
 use group::{Call, Failure};
 
 use super::places;
-use crate::kit::{PageContext, PageError};
+use crate::kit::{Fields, PageContext, PageError};
 pub(super) use crate::parts::hotel_time::set_time;
 use crate::parts::view::HotelView;
 
@@ -129,26 +129,21 @@ impl OpenedBooking {
     }
 }
 
-/// [Opens](booking) the booking of the route.
-pub(super) async fn of_route(context: &mut PageContext, key: &str) -> Result<OpenedBooking, PageError> {
-    let id: String = context.param("reservation")?;
-    booking(context, &id, key).await
+/// The tag of a secret link, from the parameter `key`; empty without one.
+pub(super) fn key(fields: &Fields) -> String {
+    fields.one::<input::Text<1, 200>, String>("key").unwrap_or_default()
 }
 
-/// Opens a booking for this visitor, and sets the page's time to that of the hotel.
-pub(super) async fn booking(
-    context: &mut PageContext,
-    id: &str,
-    key: &str,
-) -> Result<OpenedBooking, PageError> {
-    let opened = open(context, id, key).await?;
+/// Opens the booking of the route for this visitor, and sets the page's time to that of the hotel.
+pub(super) async fn booking(context: &mut PageContext, fields: &Fields) -> Result<OpenedBooking, PageError> {
+    let opened = open(context, &key(fields)).await?;
     set_time(context, opened.reservation.hotel).await;
     Ok(opened)
 }
 
 /// With the secret link, given now or earlier in this browser; as its owner; or as staff.
-async fn open(context: &mut PageContext, id: &str, key: &str) -> Result<OpenedBooking, PageError> {
-    let id: ReservationId = id.parse().map_err(|_| PageError::NotFound)?;
+pub(super) async fn open(context: &mut PageContext, key: &str) -> Result<OpenedBooking, PageError> {
+    let id: ReservationId = context.param("reservation")?;
     let mut replaced = false;
     if !key.is_empty() {
         let request = GetReservationByLink { reservation: id, tag: key.to_owned() };

@@ -19,6 +19,7 @@ mod details;
 mod earlier;
 mod error_page;
 mod expected;
+mod facts;
 mod files;
 mod find_booking;
 mod guest_form;

@@ -5,8 +5,7 @@ use contracts::users::{
 };
 use data_encoding::BASE64URL_NOPAD;
 use input::{Input, Int, Text};
-use poem::http::header;
-use poem::{Request, Response, handler};
+use poem::{Response, handler};
 use serde::Serialize;
 use token::{PasskeyPublicKey, PasskeyResponse};
 use visitor::sign_in::SignInError;
@@ -113,11 +112,7 @@ impl Answer {
 }
 
 #[handler]
-pub(super) async fn add(
-    request: &Request,
-    mut context: PageContext,
-    fields: Fields,
-) -> Result<Response, PageError> {
+pub(super) async fn add(mut context: PageContext, fields: Fields) -> Result<Response, PageError> {
     let addition = Form::<Addition>::new(&context).submitted(&context, &fields)?;
     let ((_, account), locale) = (me(&mut context).await?, context.locale);
     accounts(&context).await?.require_factor(account.id).await?;
@@ -135,11 +130,10 @@ pub(super) async fn add(
     else {
         return Ok(back(&mut context, "failed", text!(locale, "passkey-not-added")));
     };
-    let name = request.header(header::USER_AGENT).map(user_agent::describe).unwrap_or_default();
-    let passkey = NewPasskey { credential, key: key.der, algorithm, name };
+    let passkey = NewPasskey { credential, key: key.der, algorithm, name: context.browser.clone() };
     let (tone, message) = match context.attempt(&ours, AddPasskey { user: account.id, passkey }).await? {
         Ok(()) => {
-            after_new_factor(&mut context, request, account.id).await?;
+            after_new_factor(&mut context, account.id).await?;
             ("", text!(locale, "passkey-is-added"))
         }
         Err(Refusal::Unverified) => ("failed", text!(locale, "account-unverified")),
@@ -158,18 +152,14 @@ pub(super) async fn remove(mut context: PageContext, fields: Fields) -> Result<R
 }
 
 #[handler]
-pub(super) async fn sign_in(
-    request: &Request,
-    mut context: PageContext,
-    fields: Fields,
-) -> Result<Response, PageError> {
+pub(super) async fn sign_in(mut context: PageContext, fields: Fields) -> Result<Response, PageError> {
     let (answer, locale) = (Form::<Answer>::of_button(&context, &fields)?, context.locale);
     let (sign_ins, ours) = (&context.site.dependencies.sign_ins, context.as_ui().await?);
     let (credential, signature) = (bytes(&answer.credential)?, bytes(&answer.signature)?);
     let challenge = (&*answer.challenge, &*context.session.guest);
     let (title, text) =
         match sign_ins.passkey(&ours, challenge, credential, &answer.response()?, &signature).await {
-            Ok(signed_in) => return finish(&mut context, request, signed_in, next(&fields)).await,
+            Ok(signed_in) => return finish(&mut context, signed_in, next(&fields)).await,
             Err(SignInError::WrongCode) => {
                 (text!(locale, "sign-in-passkey-unknown"), text!(locale, "sign-in-passkey-unknown-text"))
             }

@@ -39,7 +39,7 @@ template!(PayPage<'_>, "site/pay.html");
 #[handler]
 pub(super) async fn page(mut context: PageContext, fields: Fields) -> Result<Response, PageError> {
     let posted = expected::posted(&context, &fields)?;
-    let opened = hosted::open(&mut context, fields.get("key")).await?;
+    let opened = hosted::open(&mut context, &fields).await?;
     let (reservation, href, locale) = (&opened.reservation, opened.href(), context.locale);
     if opened.is_hosted_and_over() {
         return match posted {
@@ -123,7 +123,7 @@ pub(super) async fn submit(
         Ok(card) => card,
         Err(why) => return Ok(redirect_with_failure(context, &address, &why, "")),
     };
-    Ok(match card::start_at(context, &opened.call, &opened.href(), due, card, &form.once).await? {
+    Ok(match card::start(context, &opened.call, &opened.href(), due, card, &form.once).await? {
         Attempt::Started => context.redirect(&format!("{}/paying", opened.href())),
         Attempt::BadCard => card::refused(context, &address),
         Attempt::TooManyCards(advice) if takes_card(&opened.reservation) => {

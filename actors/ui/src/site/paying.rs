@@ -3,7 +3,7 @@
 
 use std::time::Duration;
 
-use contracts::payments::{Payment, PaymentStatus};
+use contracts::payments::{GuestReturned, Payment, PaymentStatus};
 use contracts::reservations::{Awaited, GetReservation, Reservation, is_web_url};
 use group::Call;
 use poem::{Response, handler};
@@ -39,23 +39,24 @@ template!(WaitingPage<'_>, "site/waiting.html");
 
 #[handler]
 pub(super) async fn paying(mut context: PageContext, fields: Fields) -> Result<Response, PageError> {
-    let opened = hosted::open(&mut context, "").await?;
+    let opened = hosted::open(&mut context, &Fields::default()).await?;
     let (id, call, booking) = (opened.reservation.id, opened.call.clone(), opened.href());
     // Later payments of the booking are not those of the hosted page.
     if opened.is_hosted_and_over() {
         return Ok(context.redirect(&booking));
     }
-    let is_back = fields.get("back") == "1";
+    let is_back = fields.has("back");
     let mut payment = card::settled(&context, &call, id, is_processing).await?;
     if is_back
         && let Some(waiting) =
             payment.as_ref().filter(|payment| payment.status == PaymentStatus::RequiresAction)
     {
-        card::returned(&context, &call, waiting.id).await?;
+        context.attempt(&call, GuestReturned { payment: waiting.id }).await?.ok();
         payment = card::settled(&context, &call, id, |payment| payment.is_open()).await?;
     }
     let Some(payment) = payment else { return Ok(context.redirect(&booking)) };
     let saves_card = opened.reservation.awaited() == Some(Awaited::Card);
+    let again = format!("{booking}/paying");
     match payment.status {
         // Includes a mistaken capture: it is refunded, and another attempt is allowed.
         _ if payment.failure.is_some() => Ok(context.redirect(&next_attempt(&opened, &payment))),
@@ -65,11 +66,9 @@ pub(super) async fn paying(mut context: PageContext, fields: Fields) -> Result<R
         PaymentStatus::Succeeded => match with_result(&context, &call, &payment).await? {
             Some(_) if opened.hosted_at.is_some() => Ok(context.redirect(&booking)),
             Some(reservation) => Ok(context.redirect(&confirm::next_step(&reservation))),
-            None => wait(&mut context, &format!("{booking}/paying"), 1, saves_card),
+            None => wait(&mut context, &again, 1, saves_card),
         },
-        PaymentStatus::Processing => {
-            wait(&mut context, &format!("{booking}/paying"), RELOAD_SECS, saves_card)
-        }
+        PaymentStatus::Processing => wait(&mut context, &again, RELOAD_SECS, saves_card),
         PaymentStatus::RequiresAction => match payment.redirect_url.filter(|url| is_web_url(url)) {
             Some(url) => {
                 let title = if saves_card { "bank-card-title" } else { "bank-title" };
@@ -78,7 +77,7 @@ pub(super) async fn paying(mut context: PageContext, fields: Fields) -> Result<R
                     &BankPage { href: booking, url, is_back, saves_card },
                 )
             }
-            None => wait(&mut context, &format!("{booking}/paying?back=1"), RELOAD_SECS, saves_card),
+            None => wait(&mut context, &format!("{again}?back=1"), RELOAD_SECS, saves_card),
         },
     }
 }
@@ -87,7 +86,7 @@ pub(super) async fn paying(mut context: PageContext, fields: Fields) -> Result<R
 #[handler]
 pub(super) async fn cancel(mut context: PageContext, fields: Fields) -> Result<Response, PageError> {
     context.check_form(&fields)?;
-    let opened = hosted::open(&mut context, "").await?;
+    let opened = hosted::open(&mut context, &Fields::default()).await?;
     let (id, booking) = (opened.reservation.id, opened.href());
     if opened.is_hosted_and_over() {
         return Ok(context.redirect(&booking));

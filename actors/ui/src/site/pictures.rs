@@ -3,7 +3,7 @@
 
 use contracts::search::GetPhotoFile;
 use domain::HotelId;
-use input::{Input, Int, Text};
+use input::{Input, Int};
 use poem::{Response, handler};
 
 use crate::illustration::{self, Scene};
@@ -32,10 +32,8 @@ struct Look {
     size: u32,
     #[input(Int<0, 255>, default)]
     stars: u8,
-    #[input(Text<0, 5>, default)]
-    wide: String,
-    #[input(Text<0, 5>, default)]
-    narrow: String,
+    wide: bool,
+    narrow: bool,
 }
 
 fn look(context: &PageContext, fields: &Fields) -> Result<Look, PageError> {
@@ -47,7 +45,7 @@ pub(super) async fn hotel(context: PageContext, fields: Fields) -> Result<Respon
     let id: HotelId = context.file_param("hotel", ".svg")?;
     let Look { hour, latitude, size, stars, wide, .. } = look(&context, &fields)?;
     let (stars, latitude, population) = (stars.min(5), latitude.into(), population(size));
-    Ok(svg(Scene { id: id.0, stars, latitude, population, hour, wide: wide == "true" }.draw()))
+    Ok(svg(Scene { id: id.0, stars, latitude, population, hour, wide }.draw()))
 }
 
 #[handler]
@@ -60,7 +58,7 @@ pub(super) async fn city(context: PageContext, fields: Fields) -> Result<Respons
 #[handler]
 pub(super) async fn skyline(context: PageContext, fields: Fields) -> Result<Response, PageError> {
     let Look { hour, narrow, .. } = look(&context, &fields)?;
-    Ok(svg(illustration::skyline(hour, narrow == "true")))
+    Ok(svg(illustration::skyline(hour, narrow)))
 }
 
 /// Browsers request this path even though pages link another icon.

@@ -5,6 +5,7 @@ use std::collections::BTreeSet;
 
 use contracts::search::{GetNightPrices, NightPrice, NightPrices, PRICED_NIGHTS_MAX};
 use domain::{Date, HotelId, Money, StayDates};
+use input::Text;
 use serde::Serialize;
 
 use super::search::SearchForm;
@@ -57,8 +58,9 @@ pub(super) async fn of_hotel(
     zone: &str,
 ) -> Option<PriceCalendar> {
     let today = format::today_in(context.hotel_now, zone);
-    let arrival = fields.get("arrival").parse::<Date>().ok().filter(|date| *date >= today);
-    let named = format!("{}-01", fields.get("month")).parse::<Date>().ok();
+    let arrival = fields.one::<Date, Date>("arrival").filter(|date| *date >= today);
+    let named = fields.one::<Text<7, 7>, String>("month");
+    let named = named.and_then(|month| format!("{month}-01").parse::<Date>().ok());
     let shown = named.or(arrival).or(search.stay.map(|stay| stay.check_in())).unwrap_or(today);
     let first = month_start(shown.max(today));
     let (second, end) = (next_month(first), next_month(next_month(first)));
@@ -79,7 +81,7 @@ pub(super) async fn of_hotel(
     let last: Option<Date> = search.last_day.parse().ok();
     let currency = prices.currency.to_string();
     Some(PriceCalendar {
-        open: !fields.get("month").is_empty() || arrival.is_some(),
+        open: named.is_some() || arrival.is_some(),
         hint: picker.hint(),
         note: text!(
             context.locale,

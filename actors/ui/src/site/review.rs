@@ -44,7 +44,7 @@ pub(super) async fn page(mut context: PageContext, fields: Fields) -> Result<Res
     let mut form = Form::<ReviewInput>::new(&context);
     let posted = form.submitted(&context, &fields)?;
     // The key is that of the link in the invitation.
-    let opened = lookup::of_route(&mut context, fields.get("key")).await?;
+    let opened = lookup::booking(&mut context, &fields).await?;
     let (booking, href, locale) = (&opened.reservation, opened.href(), context.locale);
     if let Some(ReviewInput { rating, title, text, author }) = posted {
         let request = ReviewStay {

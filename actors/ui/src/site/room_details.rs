@@ -3,7 +3,7 @@
 use domain::{Bed, RoomType};
 use serde::Serialize;
 
-use super::results::{amenity, by_popularity};
+use super::facts::{amenity, by_popularity};
 use crate::kit::{Locale, text};
 use crate::parts::picture::{self, Photo, is_shown};
 use crate::parts::prose::paragraphs;

@@ -1,15 +1,16 @@
-//! The search form: parsing and validation.
+//! The search form, which the home page, the results, a hotel and the change of a booking share.
 
 use std::collections::BTreeMap;
 
 use contracts::reservations::{CHILD_AGE_MAX, GetOffers, Quote, check_children, check_party};
 use contracts::search::{CityName, FindHotels, Sort};
 use domain::{Date, StayDates};
+use input::{Faults, Input, Int, List, Text};
 use protocol::Timestamp;
 use serde::Serialize;
 
 use crate::kit::format::today_in;
-use crate::kit::{Fields, Locale, escape, text};
+use crate::kit::{Fields, Locale, text};
 use crate::parts::party::parameter;
 
 /// The most guests and rooms in one search.
@@ -22,7 +23,34 @@ const AGE_FIELDS: usize = 4;
 /// How far ahead stays can be booked, in days.
 const HORIZON_DAYS: i32 = 548;
 
-/// The search form as typed, and the parsed stay.
+type Ages = List<Int<0, { CHILD_AGE_MAX as i64 }>, 0, { GUESTS_MAX as usize }>;
+pub(super) type Place = Text<0, 120>;
+pub(super) type PromoCode = Text<0, 30>;
+
+/// The parameters. The form has `adults` and an `age` for each child; links have all `guests`, and the ages as `children`.
+#[derive(Input)]
+struct Search {
+    #[input(Place, default)]
+    city: String,
+    #[input(Place, default)]
+    near: String,
+    check_in: Option<Date>,
+    check_out: Option<Date>,
+    #[input(Option<Int<1, { GUESTS_MAX as i64 }>>)]
+    guests: Option<u16>,
+    #[input(Option<Int<0, { GUESTS_MAX as i64 }>>)]
+    adults: Option<u16>,
+    #[input(Ages, default)]
+    age: Vec<u8>,
+    #[input(Ages, default)]
+    children: Vec<u8>,
+    #[input(Option<Int<1, { ROOMS_MAX as i64 }>>)]
+    rooms: Option<u16>,
+    #[input(PromoCode, default)]
+    promo_code: String,
+}
+
+/// A search as it is shown, with one error each for the place, the dates and the party.
 #[derive(Debug, Clone, Serialize)]
 pub(super) struct SearchForm {
     #[serde(rename = "where")]
@@ -38,8 +66,7 @@ pub(super) struct SearchForm {
     pub children: Vec<u8>,
     /// The fields for ages: one more than there are children.
     pub age_fields: Vec<Option<u8>>,
-    /// The words for the ages from 0 on.
-    pub ages: Vec<String>,
+    pub age_max: u8,
     pub rooms: u16,
     /// As typed, or from the link of a campaign. Only a hotel's own page applies it.
     pub promo_code: String,
@@ -51,48 +78,50 @@ pub(super) struct SearchForm {
 }
 
 impl SearchForm {
-    /// Parses URL parameters. Without dates, a weekend in two weeks is suggested.
+    /// Without dates, a weekend in two weeks is suggested.
     pub fn of(fields: &Fields, now: Timestamp, locale: Locale) -> Self {
+        let (mut search, faults) = fields.read::<Search>();
+        if search.check_in.or(search.check_out).is_none() && !has_fault(&faults, &["/check_"]) {
+            let friday = next_friday(today_in(now, "UTC").plus_days(13));
+            (search.check_in, search.check_out) = (Some(friday), Some(friday.plus_days(2)));
+        }
+        Self::checked(search, &faults, now, locale)
+    }
+
+    fn checked(search: Search, faults: &Faults, now: Timestamp, locale: Locale) -> Self {
         // In some time zones it is still yesterday. The services check against the hotel's local date.
         let today = today_in(now, "UTC").plus_days(-1);
-        let (check_in, check_out) = match (fields.get("check_in"), fields.get("check_out")) {
-            ("", "") => {
-                let friday = next_friday(today.plus_days(14));
-                (friday.to_string(), friday.plus_days(2).to_string())
-            }
-            (check_in, check_out) => (check_in.to_owned(), check_out.to_owned()),
-        };
-        let stay = stay(&check_in, &check_out, today, locale);
-        let (guests, children) = party(fields);
-        let rooms = number(fields.get("rooms"), 1);
-        let party_error = if check_children(guests.into(), &children).is_err() {
+        let stay = stay(&search, today, locale);
+        let (children, rooms) = ([search.age, search.children].concat(), search.rooms.unwrap_or(1));
+        let count = children.len() as u16;
+        let guests = search.adults.map(|adults| adults + count).or(search.guests).unwrap_or(2 + count);
+        let has_wrong_ages = has_fault(faults, &["/age", "/children"]);
+        // A booking that is changed can be larger than a search.
+        let is_within_limits = (1..=GUESTS_MAX).contains(&guests) && rooms <= ROOMS_MAX;
+        let party_error = if has_wrong_ages || check_children(guests.into(), &children).is_err() {
             text!(locale, "search-children-wrong")
-        } else if guests == 0 || guests > GUESTS_MAX || rooms == 0 || rooms > ROOMS_MAX {
+        } else if has_fault(faults, &["/guests", "/adults", "/rooms"]) || !is_within_limits {
             text!(locale, "search-party-limits", guests = GUESTS_MAX, rooms = ROOMS_MAX)
         } else if check_party(guests.into(), rooms.into()).is_err() {
             text!(locale, "search-guests-below-rooms")
         } else {
             String::new()
         };
-        let dates_error = stay.clone().err().unwrap_or_default();
-        let guests = guests.clamp(1, GUESTS_MAX);
-        let children: Vec<u8> = children.into_iter().filter(|age| *age <= CHILD_AGE_MAX).collect();
+        let (guests, dates_error) = (guests.clamp(1, GUESTS_MAX), stay.clone().err().unwrap_or_default());
         let mut age_fields: Vec<_> = children.iter().copied().map(Some).collect();
         age_fields.resize(AGE_FIELDS.max(children.len() + 1), None);
-        let place = [fields.get("city"), fields.get("near")].into_iter().find(|text| !text.is_empty());
-        let ages = (0..=CHILD_AGE_MAX).map(|age| text!(locale, "search-age", age = age));
         Self {
-            adults: guests.saturating_sub(children.len() as u16).max(1),
+            adults: guests.saturating_sub(count).max(1),
             children,
             age_fields,
-            ages: ages.collect(),
-            place: place.unwrap_or_default().chars().take(120).collect(),
+            age_max: CHILD_AGE_MAX,
+            place: if search.city.is_empty() { search.near } else { search.city },
             place_id: String::new(),
-            check_in,
-            check_out,
+            check_in: search.check_in.map(|date| date.to_string()).unwrap_or_default(),
+            check_out: search.check_out.map(|date| date.to_string()).unwrap_or_default(),
             guests,
             rooms: rooms.clamp(1, ROOMS_MAX),
-            promo_code: fields.get("promo_code").chars().take(30).collect(),
+            promo_code: search.promo_code,
             first_day: today.to_string(),
             last_day: today.plus_days(HORIZON_DAYS).to_string(),
             errors: [("city", String::new()), ("dates", dates_error), ("guests", party_error)].into(),
@@ -100,31 +129,22 @@ impl SearchForm {
         }
     }
 
-    /// Parses the form for another stay of a booking. Without dates, it has those of the booking.
+    /// The form for another stay of a booking. It keeps all that the address does not name.
     pub fn of_stay(fields: &Fields, quote: &Quote, children: &[u8], now: Timestamp, locale: Locale) -> Self {
-        let mut fields = fields.clone();
-        // A change keeps all that the address does not name. The form names the whole party, with `adults`.
-        let is_named = |name: &str| fields.0.iter().any(|(key, _)| key == name);
-        let named_children =
-            ["adults", "age", "children"].into_iter().any(is_named).then(|| party(&fields).1);
+        let (mut search, faults) = fields.read::<Search>();
+        // The form names the whole party, with `adults`.
+        let is_named = ["adults", "age", "children"].into_iter().any(|name| fields.has(name));
+        let named = is_named.then(|| [&search.age[..], &search.children[..]].concat());
         let booked = GetOffers {
             children: Some(children.to_vec()),
             ..GetOffers::new(quote.hotel, quote.stay, quote.guests, quote.rooms)
         };
-        let kept = booked.with_party(fields.get("guests").parse().ok(), None, named_children.clone());
-        let ages = if named_children.is_some() { Vec::new() } else { kept.children.unwrap_or_default() };
-        for (name, value) in [
-            ("check_in", quote.stay.check_in().to_string()),
-            ("check_out", quote.stay.check_out().to_string()),
-            ("guests", kept.guests.to_string()),
-            ("rooms", kept.rooms.to_string()),
-            ("children", joined(&ages)),
-        ] {
-            if fields.get(name).is_empty() {
-                fields.0.insert(0, (name.to_owned(), value));
-            }
-        }
-        let mut form = Self::of(&fields, now, locale);
+        let kept = booked.with_party(search.guests.map(u32::from), search.rooms.map(u32::from), named);
+        (search.guests, search.rooms) = (Some(kept.guests as u16), Some(kept.rooms as u16));
+        (search.age, search.children) = (Vec::new(), kept.children.unwrap_or_default());
+        search.check_in = search.check_in.or(Some(quote.stay.check_in()));
+        search.check_out = search.check_out.or(Some(quote.stay.check_out()));
+        let mut form = Self::checked(search, &faults, now, locale);
         // Of a guest who is in the hotel, the check-in date is in the past.
         if form.check_in == quote.stay.check_in().to_string()
             && let Ok(check_out) = form.check_out.parse::<Date>()
@@ -162,43 +182,17 @@ impl SearchForm {
         self.errors.values().all(String::is_empty)
     }
 
-    /// Dates, guests and rooms as URL parameters.
+    /// Dates, guests, rooms, the ages of children and the promotion code as URL parameters.
     pub fn query(&self) -> String {
-        format!("check_in={}&check_out={}&{}", escape(&self.check_in), escape(&self.check_out), self.party())
-    }
-
-    /// Guests, rooms, the ages of children and the promotion code as URL parameters.
-    pub fn party(&self) -> String {
-        let code = crate::kit::parameter("promo_code", &self.promo_code);
-        format!("guests={}&rooms={}{}{code}", self.guests, self.rooms, parameter(&self.children))
+        let Self { check_in, check_out, guests, rooms, .. } = self;
+        let more = [parameter(&self.children), crate::kit::parameter("promo_code", &self.promo_code)];
+        format!("check_in={check_in}&check_out={check_out}&guests={guests}&rooms={rooms}{}", more.concat())
     }
 }
 
-/// The number of all guests and the ages of children. The form has a number of adults and a field for each age, links have the
-/// number of all guests and a list of ages.
-fn party(fields: &Fields) -> (u16, Vec<u8>) {
-    // A value that is not an age is not a child's age either.
-    let age = |text: &str| text.trim().parse().unwrap_or(u8::MAX);
-    let listed = fields.get("children").split(',');
-    let ages = fields.all("age").chain(listed).filter(|text| !text.trim().is_empty());
-    let children: Vec<u8> = ages.take(usize::from(GUESTS_MAX)).map(age).collect();
-    let count = children.len() as u16;
-    let guests = match fields.get("adults") {
-        "" => number(fields.get("guests"), 2 + count),
-        adults => match number(adults, 0) {
-            0 => 0,
-            adults => adults.saturating_add(count),
-        },
-    };
-    (guests, children)
-}
-
-fn joined(ages: &[u8]) -> String {
-    ages.iter().map(u8::to_string).collect::<Vec<_>>().join(",")
-}
-
-fn number(text: &str, otherwise: u16) -> u16 {
-    if text.is_empty() { otherwise } else { text.parse().unwrap_or(0) }
+/// Whether the path of a fault begins with one of these.
+fn has_fault(faults: &Faults, paths: &[&str]) -> bool {
+    faults.iter().any(|fault| paths.iter().any(|path| fault.path.starts_with(*path)))
 }
 
 fn next_friday(from: Date) -> Date {
@@ -206,12 +200,10 @@ fn next_friday(from: Date) -> Date {
     from.plus_days(days)
 }
 
-fn stay(check_in: &str, check_out: &str, today: Date, locale: Locale) -> Result<StayDates, String> {
-    let date = |text: &str, missing: &str| {
-        input::read::<Date>(&text.into()).map_err(|_| text!(locale, missing, example = "2027-05-14"))
-    };
-    let (from, to) =
-        (date(check_in, "search-check-in-missing")?, date(check_out, "search-check-out-missing")?);
+fn stay(search: &Search, today: Date, locale: Locale) -> Result<StayDates, String> {
+    let missing = |key: &str| text!(locale, key, example = "2027-05-14");
+    let from = search.check_in.ok_or_else(|| missing("search-check-in-missing"))?;
+    let to = search.check_out.ok_or_else(|| missing("search-check-out-missing"))?;
     if from < today {
         return Err(text!(locale, "search-past"));
     }
@@ -292,6 +284,6 @@ mod tests {
             assert_eq!(form.is_valid().then_some(found), expected, "{pairs:?}");
         }
         let form = form(&[("adults", "2"), ("age", "4"), ("age", "9")]);
-        assert_eq!(form.party(), "guests=4&rooms=1&children=4,9");
+        assert_eq!(form.query(), "check_in=2026-12-11&check_out=2026-12-13&guests=4&rooms=1&children=4,9");
     }
 }

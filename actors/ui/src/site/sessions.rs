@@ -10,8 +10,7 @@ use protocol::Timestamp;
 use serde::Serialize;
 
 use super::account::signed_in;
-use crate::kit::user_agent;
-use crate::kit::{Fields, Form, Locale, PageContext, PageError, text};
+use crate::kit::{Fields, Form, Locale, PageContext, PageError, text, user_agent};
 
 /// A session or an app; neither for all other sessions.
 #[derive(Clone, Input)]
@@ -75,7 +74,7 @@ impl SessionsView {
 /// Ends one session, all others, or the access of an app.
 #[handler]
 pub(super) async fn end(mut context: PageContext, fields: Fields) -> Result<Response, PageError> {
-    let ending = Form::<Ending>::new(&context).submitted(&context, &fields)?.ok_or(PageError::BadRequest)?;
+    let ending = Form::<Ending>::of_button(&context, &fields)?;
     let call = signed_in(&mut context).await?;
     let own = context.session.user.as_ref().map(|user| user.session.clone());
     let (which, done) = match (&*ending.session, &*ending.app) {
@@ -86,8 +85,7 @@ pub(super) async fn end(mut context: PageContext, fields: Fields) -> Result<Resp
     match context.client().call(&call, EndOwnSessions { which }).await {
         // It has ended already.
         Ok(()) | Err(Failure::Refused(Refusal::NoSuchSession)) => {
-            context.flash("", text!(context.locale, done));
-            Ok(context.redirect("/account"))
+            Ok(context.redirect_with("/account", "", text!(context.locale, done)))
         }
         Err(failure) => Err(failure.into()),
     }

@@ -6,7 +6,7 @@ use contracts::users::{CurrentPassword, GetGrants};
 use domain::UserId;
 use domain::input::Email;
 use input::{Input, Text};
-use poem::{Request, Response, handler};
+use poem::{Response, handler};
 use serde::Serialize;
 use visitor::sign_in::{PasswordStep, SignInError, SignedIn};
 
@@ -56,11 +56,7 @@ pub(super) fn next(fields: &Fields) -> &str {
 }
 
 #[handler]
-pub(super) async fn sign_in(
-    request: &Request,
-    mut context: PageContext,
-    fields: Fields,
-) -> Result<Response, PageError> {
+pub(super) async fn sign_in(mut context: PageContext, fields: Fields) -> Result<Response, PageError> {
     let (mut form, next, locale) = (Form::<SignIn>::new(&context), next(&fields), context.locale);
     // Staff who are signed in follow the link in a mail straight to the booking.
     if !context.is_posted() && !next.is_empty() && !fields.has("again") && context.as_user().await?.is_some()
@@ -70,9 +66,7 @@ pub(super) async fn sign_in(
     if let Some(SignIn { email, password }) = form.submitted(&context, &fields)? {
         let (sign_ins, ours) = (&context.site.dependencies.sign_ins, context.as_ui().await?);
         match sign_ins.password(&ours, &email, &password, context.address).await {
-            Ok(PasswordStep::Complete(signed_in)) => {
-                return finish(&mut context, request, signed_in, next).await;
-            }
+            Ok(PasswordStep::Complete(signed_in)) => return finish(&mut context, signed_in, next).await,
             Ok(PasswordStep::CodeNeeded(proof)) => {
                 let form = Form::showing(&context, SecondStep { proof, code: String::new() }).view();
                 return context.show_form(&text!(locale, "two-step"), &CodePage { form, next });
@@ -88,16 +82,12 @@ pub(super) async fn sign_in(
 
 /// The second step, for users who have two-step verification.
 #[handler]
-pub(super) async fn code(
-    request: &Request,
-    mut context: PageContext,
-    fields: Fields,
-) -> Result<Response, PageError> {
+pub(super) async fn code(mut context: PageContext, fields: Fields) -> Result<Response, PageError> {
     let (mut form, next, locale) = (Form::<SecondStep>::new(&context), next(&fields), context.locale);
     if let Some(step) = form.submitted(&context, &fields)? {
         match context.site.dependencies.sign_ins.code(&context.as_ui().await?, &step.proof, &step.code).await
         {
-            Ok(signed_in) => return finish(&mut context, request, signed_in, next).await,
+            Ok(signed_in) => return finish(&mut context, signed_in, next).await,
             Err(SignInError::Expired) => {
                 return restart(
                     &mut context,
@@ -126,14 +116,13 @@ pub(super) fn explain(locale: Locale, error: SignInError) -> Result<String, Page
 
 pub(super) async fn finish(
     context: &mut PageContext,
-    request: &Request,
     signed_in: SignedIn,
     next: &str,
 ) -> Result<Response, PageError> {
     // Staff of single hotels begin the day at the front desk; administrators have other work too.
     let works_at_hotel = signed_in.grants.hotels.iter().any(|hotel| hotel != ALL_HOTELS);
     let home = if works_at_hotel { "/desk" } else { "/bookings" };
-    start(context, request, signed_in.grants, signed_in.with_factor).await?;
+    start(context, signed_in.grants, signed_in.with_factor).await?;
     if signed_in.limited {
         context.flash("heed", text!(context.locale, "sign-in-second-step-needed"));
         return Ok(context.redirect("/account/two-step"));
@@ -143,13 +132,9 @@ pub(super) async fn finish(
 
 /// Starts a session in this browser after a new factor has ended all others. Staff who had to add one first can do everything from
 /// now on.
-pub(super) async fn after_new_factor(
-    context: &mut PageContext,
-    request: &Request,
-    user: UserId,
-) -> Result<(), PageError> {
+pub(super) async fn after_new_factor(context: &mut PageContext, user: UserId) -> Result<(), PageError> {
     let grants = context.client().call(&context.as_ui().await?, GetGrants { user }).await?;
-    start(context, request, grants, true).await
+    start(context, grants, true).await
 }
 
 #[handler]

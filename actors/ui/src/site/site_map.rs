@@ -23,11 +23,9 @@ pub(super) async fn robots(context: PageContext) -> Response {
         "/pay/",
         "/search",
     ];
-    let mut text = "User-agent: *\n".to_owned();
-    for path in private {
-        text.push_str(&format!("Disallow: {path}\n"));
-    }
-    text.push_str(&format!("\nSitemap: {}/sitemap.xml\n", context.site.dependencies.public_url));
+    let rules = private.map(|path| format!("Disallow: {path}\n")).concat();
+    let text =
+        format!("User-agent: *\n{rules}\nSitemap: {}/sitemap.xml\n", context.site.dependencies.public_url);
     Response::builder().content_type("text/plain; charset=utf-8").body(text)
 }
 

@@ -6,7 +6,7 @@ use contracts::users::{
 use data_encoding::BASE64;
 use group::Failure;
 use input::Input;
-use poem::{Request, Response, handler};
+use poem::{Response, handler};
 use serde::Serialize;
 use token::TotpSecret;
 use visitor::sign_in::PasswordStep;
@@ -67,11 +67,7 @@ pub(super) async fn status(context: &PageContext, account: &Account) -> Result<O
 
 /// Turns it on. The code proves that the app has the secret, and the password that the owner of the account has the app.
 #[handler]
-pub(super) async fn enable(
-    request: &Request,
-    mut context: PageContext,
-    fields: Fields,
-) -> Result<Response, PageError> {
+pub(super) async fn enable(mut context: PageContext, fields: Fields) -> Result<Response, PageError> {
     let (mut form, locale) = (Form::<Confirmation>::new(&context), context.locale);
     let (typed, (_, account)) = (form.submitted(&context, &fields)?, me(&mut context).await?);
     if !context.is_posted() {
@@ -108,7 +104,7 @@ pub(super) async fn enable(
                 }
                 enabled => enabled?,
             }
-            after_new_factor(&mut context, request, account.id).await?;
+            after_new_factor(&mut context, account.id).await?;
             return context.show_form(&text!(locale, "two-step-on"), &RecoveryCodesPage { codes });
         }
     }

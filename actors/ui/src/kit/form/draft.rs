@@ -1,5 +1,5 @@
 //! A draft is a form as it is typed: a tree like its JSON, with the text of each field as a leaf. Fields are named by their path:
-//! `taxes.0.name`. A list of single values repeats its name.
+//! `taxes.0.name`. A list of single values repeats its name; one of whole numbers can have commas instead.
 
 use domain::Currency;
 use input::{Member, Presence, Shape, TextKind, Unit};
@@ -98,9 +98,11 @@ fn typed(shape: &Shape, name: &str, fields: &Fields, units: Units) -> Value {
             kept.collect()
         }
         Shape::List { min, max, .. } if min == max => fields.each(name).take(*max).collect(),
-        Shape::List { max, .. } => {
-            let lines = fields.all(name).flat_map(str::lines).map(str::trim).filter(|line| !line.is_empty());
-            lines.take(max + 1).collect()
+        Shape::List { item, max, .. } => {
+            let is_count = matches!(**item, Shape::Integer { unit: Unit::Count, .. });
+            let separator = if is_count { ',' } else { '\n' };
+            let items = fields.each(name).flat_map(|text| text.split(['\n', separator])).map(str::trim);
+            items.filter(|text| !text.is_empty()).take(max + 1).collect()
         }
         Shape::Text { kind: TextKind::Secret, .. } => fields.raw(name).into(),
         Shape::Integer { unit: Unit::Hours, .. }
@@ -138,7 +140,7 @@ pub(super) fn json_of_members(members: &[&Member], draft: &Value, units: Units) 
     members.iter().map(field).collect()
 }
 
-fn json(shape: &Shape, draft: &Value, units: Units) -> Value {
+pub(super) fn json(shape: &Shape, draft: &Value, units: Units) -> Value {
     let text = draft.as_str().unwrap_or_default();
     let plain = text.replace('−', "-");
     let decimal = || {
@@ -154,7 +156,7 @@ fn json(shape: &Shape, draft: &Value, units: Units) -> Value {
         Shape::List { item, .. } => {
             return draft.as_array().into_iter().flatten().map(|one| json(item, one, units)).collect();
         }
-        Shape::Flag => return (!text.is_empty()).into(),
+        Shape::Flag => return (!matches!(text, "" | "false")).into(),
         _ if text.is_empty() => return Value::Null,
         Shape::Decimal { .. } => return decimal().map_or_else(|| text.into(), Value::from),
         Shape::Integer { unit: Unit::Count, .. } => plain.parse().ok(),

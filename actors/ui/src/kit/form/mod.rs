@@ -15,15 +15,19 @@ mod draft;
 mod field;
 mod state;
 
+use domain::Currency;
 use group::{Call, Failure};
-use input::{Faults, Record};
+use input::{Faults, Input, Record};
 use protocol::{Contract, Variant};
-use serde_json::Map;
+use serde_json::{Map, Value};
 use wording::Worded;
 
 pub(crate) use self::field::{Choice, FormView};
 pub(crate) use self::state::FormState;
-use super::{Fields, PageContext, PageError};
+use super::{Fields, Locale, PageContext, PageError};
+
+/// The parameters of an address are the same in all languages.
+const IN_LINKS: draft::Units = draft::Units { locale: Locale::DEFAULT, currency: Currency::EUR };
 
 /// A form for a `T`, or for some of its members. See [`FormState`] for its errors, its choices and its view.
 pub(crate) struct Form<T> {
@@ -55,7 +59,7 @@ impl<T: Record + Clone> Form<T> {
     /// Reads the fields of a form that changes nothing, such as a search. Returns the value if it is valid.
     pub fn read(&mut self, fields: &Fields) -> Option<T> {
         let (typed, mut faults) = (self.state.read(fields), Faults::default());
-        input::assign(&mut self.value, self.state.members(), &typed, &mut faults);
+        input::assign(&mut self.value, self.state.members.iter().copied(), &typed, &mut faults);
         self.report(&faults);
         self.is_valid().then(|| self.value.clone())
     }
@@ -95,35 +99,7 @@ impl<T: Record + Clone> Form<T> {
         let result: Result<_, Failure<_>> = context.client().call(&self.keyed(context, call), command).await;
         self.outcome(result)
     }
-}
 
-impl<T> std::ops::Deref for Form<T> {
-    type Target = FormState;
-
-    fn deref(&self) -> &FormState {
-        &self.state
-    }
-}
-
-impl<T> std::ops::DerefMut for Form<T> {
-    fn deref_mut(&mut self) -> &mut FormState {
-        &mut self.state
-    }
-}
-
-/// Redirects to a page that [restores](FormState::restore) its form, which is then empty and has this error.
-pub(crate) fn redirect_with_failure(
-    context: &mut PageContext,
-    address: &str,
-    title: &str,
-    text: &str,
-) -> poem::Response {
-    let mut form = FormState::new(context, Vec::new(), None);
-    form.fail(title, text);
-    form.redirect(context, address).unwrap_or_else(|| context.redirect(address))
-}
-
-impl<T: Record + Clone> Form<T> {
     /// The values of a posted form in which nothing is typed, such as a button with the id of an item.
     ///
     /// # Errors
@@ -154,4 +130,52 @@ impl<T: Record + Clone> Form<T> {
         view.fields.values_mut().for_each(|field| field.id = format!("{}-{item}", field.id));
         view
     }
+}
+
+impl Fields {
+    /// Reads the parameters of a link or a search, which lead to a page whatever they are: an invalid one has its default, and a fault.
+    pub fn read<T: Record>(&self) -> (T, Faults) {
+        let (mut value, mut faults) = (T::blank(), Faults::default());
+        let members: Vec<_> = T::members().iter().collect();
+        let typed = draft::typed_members(&members, "", self, IN_LINKS);
+        let typed = draft::json_of_members(&members, &typed, IN_LINKS);
+        input::assign(&mut value, members.into_iter(), &typed, &mut faults);
+        for member in faults.iter().filter_map(|fault| fault.path.split('/').nth(1)) {
+            value.set(member, &Value::Null, &mut Faults::default());
+        }
+        (value, faults)
+    }
+
+    /// A single parameter, if it is there and its type `R` accepts it.
+    pub fn one<R: Input<T>, T>(&self, name: &str) -> Option<T> {
+        let mut faults = Faults::default();
+        let value = R::read(&draft::json(&R::shape(), &self.get(name).into(), IN_LINKS), &mut faults);
+        faults.or(value).ok()
+    }
+}
+
+impl<T> std::ops::Deref for Form<T> {
+    type Target = FormState;
+
+    fn deref(&self) -> &FormState {
+        &self.state
+    }
+}
+
+impl<T> std::ops::DerefMut for Form<T> {
+    fn deref_mut(&mut self) -> &mut FormState {
+        &mut self.state
+    }
+}
+
+/// Redirects to a page that [restores](FormState::restore) its form, which is then empty and has this error.
+pub(crate) fn redirect_with_failure(
+    context: &mut PageContext,
+    address: &str,
+    title: &str,
+    text: &str,
+) -> poem::Response {
+    let mut form = FormState::new(context, Vec::new(), None);
+    form.fail(title, text);
+    form.redirect(context, address).unwrap_or_else(|| context.redirect(address))
 }

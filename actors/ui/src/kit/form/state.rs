@@ -66,10 +66,6 @@ impl FormState {
         }
     }
 
-    pub(super) fn members(&self) -> impl Iterator<Item = &'static Member> + use<> {
-        self.members.clone().into_iter()
-    }
-
     /// Takes over the fields, and returns them as JSON.
     pub(super) fn read(&mut self, fields: &Fields) -> Map<String, Value> {
         self.shown =
@@ -239,9 +235,8 @@ impl FormState {
 
     /// Takes over the form in the page's address, and returns whether there is one.
     pub fn restore(&mut self, context: &PageContext, fields: &Fields) -> bool {
-        let kept =
-            context.site.dependencies.sessions.open::<(String, String)>(fields.get("form"), context.now);
-        let kept = kept.ok().filter(|(browser, _)| *browser == context.session.guest);
+        let kept: Option<(String, String)> = context.unseal(fields, "form");
+        let kept = kept.filter(|(browser, _)| *browser == context.session.guest);
         let shown = kept.and_then(|(_, shown)| serde_json::from_str(&shown).ok());
         shown.map(|shown| self.shown = shown).is_some()
     }

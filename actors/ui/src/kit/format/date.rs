@@ -58,11 +58,6 @@ pub(crate) fn deadline(locale: Locale, at: Timestamp, zone: &str, now: Timestamp
 /// The greatest distance of a date from now that is unambiguous without its year, in days.
 const NEAR_DAYS: i64 = 270;
 
-/// The local hour in a time zone, 0 to 23.
-pub(crate) fn local_hour(at: Timestamp, zone: &str) -> u8 {
-    zoned(at, zone).hour().unsigned_abs()
-}
-
 /// The local hour and minute in a time zone, as [`TimeOfDay::parts`].
 pub(crate) fn local_time(at: Timestamp, zone: &str) -> (i8, i8) {
     let local = zoned(at, zone);
@@ -100,7 +95,7 @@ mod tests {
             ("Nowhere/At_All", "Mon, 23 Nov 2026, 12:00", 12, "2026-11-23"),
         ] {
             assert_eq!(instant(Locale::DEFAULT, at, zone), expected);
-            assert_eq!((local_hour(at, zone), local_time(at, zone)), (hour, (hour as i8, 0)));
+            assert_eq!(local_time(at, zone), (hour, 0));
             assert_eq!(today_in(at, zone).to_string(), today);
         }
     }

@@ -4,8 +4,7 @@ mod date;
 mod money;
 
 pub(crate) use date::{
-    business_date, day, day_month, deadline, instant, local_hour, local_time, month, near_day, time,
-    today_in, weekday,
+    business_date, day, day_month, deadline, instant, local_time, month, near_day, time, today_in, weekday,
 };
 pub(crate) use domain::phone::dialled;
 pub(crate) use language::Locale;

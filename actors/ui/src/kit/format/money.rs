@@ -6,8 +6,7 @@ use super::Locale;
 
 /// Formats an amount: `€1,234.50`, `1.234,50 €`.
 pub(crate) fn money(locale: Locale, money: Money) -> String {
-    let code = money.currency.code();
-    language::money(locale, money.amount, code, render::minor_digits(code).unwrap_or(2))
+    language::money(locale, money.amount, money.currency.code(), minor_digits(money.currency))
 }
 
 /// Formats an amount in whole units, rounded up: `€1,235`.

@@ -39,6 +39,13 @@ struct Preview {
     html: String,
 }
 
+/// The buttons besides the one that saves.
+#[derive(Clone, Copy, PartialEq, input::Input)]
+enum Action {
+    Test,
+    Confirm,
+}
+
 pub(crate) enum Outcome {
     Shown(Box<Settings>),
     /// With the message for the next page.
@@ -88,11 +95,11 @@ impl SettingsRequest<'_> {
         let Some(values) = values(&mut form, &state, locale) else {
             return Ok(self.shown(&form, state, None, None));
         };
-        let (recipient, action) = (form.typed("/recipient").to_owned(), fields.get("action"));
-        let is_test = state.is_fixed || action == "test";
+        let (recipient, action) = (form.typed("/recipient").to_owned(), fields.one::<Action, _>("action"));
+        let is_test = state.is_fixed || action == Some(Action::Test);
         if table == Table::Payments
             && !is_test
-            && action != "confirm"
+            && action != Some(Action::Confirm)
             && let Ok(Some(mode)) = installation.new_bank(values.clone()).await
         {
             if values.get("webhook_secret").is_some_and(String::is_empty) {
