@@ -13,11 +13,12 @@ const LIMITS: Limits = Limits {
     work_bytes_max: 4 << 20,
 };
 
-/// The bytes of data, the limits of the template and the pages of an invoice. That of a company has thousands of lines.
+/// The bytes of data, the limits of the template and the pages of an invoice. An issued invoice must render, and that of a company has
+/// up to 6,000 lines with 600 kB of text.
 const INVOICE_LIMITS: (usize, Limits, usize) = (
     24 << 20,
     Limits { output_bytes_max: 8 << 20, fuel: 8_000_000, work_bytes_max: 64 << 20, ..LIMITS },
-    1_000,
+    3_000,
 );
 
 /// The purpose for which a document is rendered.

@@ -214,6 +214,22 @@ fn long_stays_take_more_pages() {
     }
 }
 
+#[test]
+fn the_invoice_of_a_company_has_a_thousand_stays() {
+    let mut data = crate::tools::example("tax-invoice");
+    let line = |nth: usize| {
+        let text = format!("Guest{nth} Lovelace, Mary Somerville · 7K2M-4QXN · Voucher 4711 · Double room");
+        json!({"text": text, "from": "2026-11-20", "to": "2026-11-20", "quantity": 1, "net": 9_346, "percent": 7})
+    };
+    data["lines"] = (1..=contracts::reservations::INVOICED_BOOKINGS_MAX).map(line).collect();
+    data["booking"]["number"] = serde_json::Value::Null;
+    // As long as the XML of an invoice with the most lines.
+    data["factur_x"] = "x".repeat(1_500 * contracts::reservations::COMPANY_INVOICE_LINES_MAX).into();
+    let Some(words) = crate::tools::words(&built_in("tax-invoice", &data)) else { return };
+    assert_eq!(words.matches("Lovelace,").count(), contracts::reservations::INVOICED_BOOKINGS_MAX);
+    assert!(words.contains("Guest1000") && words.contains("IBAN"));
+}
+
 /// Text that tries to inject Markdown, template or PDF syntax.
 const HOSTILE: [&str; 12] = [
     "((((",

@@ -314,4 +314,8 @@ async fn a_company_is_made_booked_invoiced_and_paid_by_rest() {
     };
     assert_eq!((pay("USD").await, pay("EUR").await), (422, 201));
     assert_eq!(api.get(&clerk, &format!("{path}/account")).await.json["ages"]["not_due"]["amount"], 10_000);
+    assert_eq!(pay("EUR").await, 201);
+    let refund = json!({"amount": {"amount": 20_000, "currency": "EUR"}, "pay_out": true});
+    let refund = api.post(&clerk, &format!("{path}/payments"), refund).await;
+    assert_eq!((refund.status, &refund.json["kind"]), (201, &json!("refund")), "{}", refund.text);
 }

@@ -2,12 +2,15 @@
 
 use contracts::payments::{BankMode, HotelMethod};
 use contracts::reservations::{
-    AccountEntry, AllocateCompanyPayment, BookForGuest, CheckIn, Company, CompanyDetails, CompanyRefusal,
-    GetCommission, GetInvoice, GetReceivables, GetReport, GetStatement, Guest, INVOICED_BOOKINGS_MAX,
-    InvalidField, InvoiceCompany, InvoiceStatus, IssueCreditNote, Nights, PaymentKind, RecordCompanyPayment,
-    Refusal, ReverseCompanyPayment, SetBankMode, SetCompany,
+    ALLOCATIONS_MAX, AccountEntry, AllocateCompanyPayment, BookForGuest, CheckIn, Company, CompanyDetails,
+    CompanyPays, CompanyRefusal, EntryKind, GetCommission, GetInvoice, GetReceivables, GetReport,
+    GetStatement, Guest, INVOICED_BOOKINGS_MAX, InvalidField, InvoiceCompany, InvoiceStatus, IssueCreditNote,
+    NewLine, Nights, PaymentKind, PostLine, RecordCompanyPayment, Refusal, ReverseCompanyPayment,
+    SetBankMode, SetCompany,
 };
+use contracts::scope;
 use domain::{InvoiceId, Percent};
+use protocol::Principal;
 
 use crate::change_stay::check;
 use crate::common::*;
@@ -62,17 +65,20 @@ fn one_invoice_has_the_charges_until_a_date_that_are_on_no_other() {
     assert_eq!(content.bookings.iter().map(|one| one.reservation).collect::<Vec<_>>(), [first.id, second.id]);
     assert_eq!(issued.invoice.recipient.as_ref().unwrap().guests[1].names, [guest().name]);
     assert_eq!(invoice(&bench, &company, "2026-12-25"), Err(Refusal::NothingToInvoice));
-    // An invoiced night stays with the company.
-    let set = |company| {
-        bench.call(&clerk(), SetCompany { reservation: second.id, company, pays: None, expect: None })
+    // An invoiced night keeps the company on the booking. The other night can still go to the guest.
+    let set = |company, pays| {
+        bench.call(&clerk(), SetCompany { reservation: second.id, company, pays, expect: None })
     };
-    assert_eq!(set(None).unwrap().totals().balance, 10_700);
-    set(Some(company.id)).unwrap();
+    assert_eq!(set(None, None), Err(CompanyRefusal::HasInvoice.into()));
+    assert_eq!(set(Some(company.id), Some(CompanyPays::Nothing)).unwrap().totals().balance, 10_700);
+    set(Some(company.id), None).unwrap();
     check(&bench);
 
     let credit = |invoice| bench.call(&clerk(), IssueCreditNote { invoice, expect: None });
     let note = credit(content.id).unwrap();
     assert_eq!((credit(note.invoice.content.id), credit(content.id)), (Err(Refusal::IsCreditNote), Ok(note)));
+    assert_eq!(set(None, None).unwrap().totals().balance, 21_400);
+    set(Some(company.id), None).unwrap();
     assert_eq!(
         (account(&bench, &company).uninvoiced_total, account(&bench, &company).ages.balance()),
         (42_800, 0)
@@ -153,6 +159,10 @@ fn one_transfer_settles_several_invoices_and_a_mistake_is_reversed() {
     for (result, why) in [
         (transfer(&bench, &of, 100, &ids[2..]), CompanyRefusal::InvoiceNotOpen),
         (transfer(&bench, &of, 100, &[InvoiceId(1)]), CompanyRefusal::InvoiceNotOpen),
+        (
+            transfer(&bench, &of, 100, &[ids[0]; ALLOCATIONS_MAX + 1]),
+            CompanyRefusal::TooManyAllocations { max: 200 },
+        ),
         (allocate(named), CompanyRefusal::NothingToAllocate),
         (allocate(oldest), CompanyRefusal::NothingToAllocate),
         (reverse(1), CompanyRefusal::NotAPayment),
@@ -180,6 +190,73 @@ fn one_transfer_settles_several_invoices_and_a_mistake_is_reversed() {
     transfer(&bench, &of, 25_000, &[]).unwrap();
     let next = invoice_a_night(&bench, &of);
     assert_eq!((next.invoice.content.paid, next.open, open()), (4_900, 5_800, ([0; 3], 0)));
+}
+
+#[test]
+fn credit_is_paid_out_by_staff_who_may_refund() {
+    let (bench, of) = with_company();
+    let (hotel, company, method) = (of.hotel, of.id, HotelMethod::BankTransfer);
+    let invoice = invoice_a_night(&bench, &of).invoice.content.id;
+    let paid = transfer(&bench, &of, 15_000, &[]).unwrap().number;
+    let books = || {
+        check(&bench);
+        let (ages, nights) = (account(&bench, &of).ages, period("2026-11-01", "2026-11-30"));
+        let statement = bench.call(&clerk(), GetStatement { hotel, company, period: nights }).unwrap();
+        assert_eq!(statement.closing_balance(), ages.balance());
+        let report = bench.call(&clerk(), GetReport { hotel, nights }).unwrap();
+        let figures = &report.period.payments[0];
+        (ages.credit, ages.balance(), figures.received, figures.refunded)
+    };
+    let refund = RecordCompanyPayment {
+        hotel,
+        company,
+        amount: -4_000,
+        method,
+        reference: None,
+        invoices: Vec::new(),
+    };
+    let biller = Principal { scopes: vec![scope::BILLING_WRITE.into()], ..clerk() };
+    let lacking = Refusal::MissingScope { scope: scope::REFUNDS_WRITE.into() };
+    assert_eq!(bench.call(&biller, refund.clone()), Err(lacking));
+    assert!(bench.needs_recent_sign_in(&clerk(), refund));
+    assert_eq!(transfer(&bench, &of, -4_301, &[]), Err(CompanyRefusal::RefundExceedsCredit.into()));
+    assert_eq!(transfer(&bench, &of, -100, &[invoice]), Err(CompanyRefusal::RefundNamesInvoices.into()));
+
+    let mistake = transfer(&bench, &of, -4_000, &[]).unwrap();
+    assert_eq!((mistake.kind(), mistake.open(), books()), (EntryKind::Refund, 0, (300, -300, 15_000, 4_000)));
+    let reverse = |entry| bench.call(&clerk(), ReverseCompanyPayment { hotel, company, entry }).unwrap();
+    assert_eq!(reverse(mistake.number).kind(), EntryKind::RefundReversal);
+    assert_eq!(books(), (4_300, -4_300, 15_000, 0));
+    // The payment of a cancelled invoice is credit too.
+    bench.call(&clerk(), IssueCreditNote { invoice, expect: None }).unwrap();
+    transfer(&bench, &of, -15_000, &[]).unwrap();
+    assert_eq!(books(), (0, 0, 15_000, 15_000));
+    // The company owes the refund of a payment that it never made.
+    reverse(paid);
+    assert_eq!(books(), (0, 15_000, 0, 15_000));
+    transfer(&bench, &of, 15_000, &[]).unwrap();
+    assert_eq!((books(), account(&bench, &of).open_items), ((0, 0, 15_000, 15_000), Vec::new()));
+}
+
+#[test]
+fn long_texts_fill_an_invoice_before_its_pdf_is_too_large() {
+    let (bench, company) = with_company();
+    update(&bench, &company, CompanyDetails { pays: CompanyPays::All, ..details() }).unwrap();
+    // Each line has 800 bytes of text, so about 29 bookings with 25 charges and a night fit.
+    let long = "𠮷".repeat(98);
+    let request = booking(&bench, Some(company.id), DAY, 1);
+    for number in 0..32 {
+        let guest = Guest { name: format!("Guest {number}"), email: String::new(), phone: None };
+        let request = BookForGuest { guest, reference: Some(format!("{number}{long}")), ..request.clone() };
+        let reservation = bench.call(&clerk(), request).unwrap().id;
+        for nth in 0..25 {
+            let (description, tax) = (format!("{nth}{long}"), Percent::default());
+            let line = NewLine::Charge { description, amount: 100, tax };
+            bench.call(&clerk(), PostLine::new(reservation, line)).unwrap();
+        }
+    }
+    let has_more = [(); 2].map(|()| invoice(&bench, &company, END).unwrap().invoice.content.has_more);
+    assert_eq!(has_more, [true, false]);
 }
 
 #[test]

@@ -63,11 +63,16 @@ async fn a_company_is_added_booked_invoiced_and_paid() {
         submit(&mut browser, &page.body, "/payment", &[("amount", "5000"), ("method", "bank_transfer")])
             .await;
     assert!(page.has("stays as credit"), "{}", page.body);
+    let page = open(&mut browser, &format!("{account}/refund")).await;
+    let page =
+        submit(&mut browser, &page.body, "/refund", &[("amount", "100"), ("method", "bank_transfer")]).await;
+    assert!(page.has("The refund is recorded.") && page.has("Pay out credit"), "{}", page.body);
     assert!(submit(&mut browser, &page.body, "/entries", &[]).await.has("The payment is reversed"));
     assert!(open(&mut browser, &format!("{account}/statement")).await.has("Payment reversed"));
 
     browser.language = "de";
-    let of_company = ["", "/edit", "/statement", "/commission"].map(|page| format!("{account}{page}"));
+    let of_company =
+        ["", "/edit", "/refund", "/statement", "/commission"].map(|page| format!("{account}{page}"));
     for path in of_company
         .into_iter()
         .chain(["companies", "receivables", "invoices"].map(|page| format!("{desk}/{page}")))

@@ -71,7 +71,7 @@ impl Ledger {
         }
     }
 
-    /// The oldest open invoices if `sign` is 1, and the oldest payments with credit if it is -1.
+    /// The oldest open invoices and refunds if `sign` is 1, and the oldest payments with credit if it is -1.
     pub fn open_items(self, turn: &Turn<'_, Reservations>, sign: i64) -> Vec<AccountEntry> {
         let rows = turn.scan(&OPEN_ITEMS, &(self.hotel, self.company), STATEMENT_ROWS_MAX);
         let entries = rows.into_iter().filter_map(|((.., number), _)| self.entry(turn, number).ok());
@@ -108,9 +108,10 @@ impl Ledger {
         let mut changed = Vec::new();
         for mut other in others {
             let amount = entry.open().abs().min(other.open().abs());
-            let Some(invoice) = entry.document().or(other.document()).filter(|_| amount > 0).cloned() else {
+            if amount == 0 {
                 continue;
-            };
+            }
+            let invoice = entry.document().or(other.document()).cloned();
             entry.allocations.push(Allocation { entry: other.number, invoice: invoice.clone(), amount });
             other.allocations.push(Allocation { entry: entry.number, invoice, amount });
             changed.push(other);
@@ -237,12 +238,12 @@ fn event(hotel: HotelId, entry: &AccountEntry, is_new: bool) -> Change {
                 hotel,
                 company,
                 entry: entry.number,
-                is_reversal: entry.cancels.is_some(),
+                kind: entry.kind(),
                 method: *method,
                 currency,
                 amount: entry.amount.abs(),
-                credit: -entry.open(),
-                invoices: entry.allocations.iter().map(|one| one.invoice.id).collect(),
+                credit: (-entry.open()).max(0),
+                invoices: entry.allocations.iter().filter_map(|one| Some(one.invoice.as_ref()?.id)).collect(),
                 updated_at,
             };
             let kind =

@@ -1,5 +1,6 @@
-//! Records the payments of companies, allocates them to invoices, and reverses them.
+//! Records the payments of companies and the refunds of their credit, allocates payments to invoices, and reverses both.
 
+use contracts::events::{RecordSecurityEntry, SecurityKind};
 use contracts::reservations::{
     ALLOCATIONS_MAX, AccountEntry, AccountItem, AllocateCompanyPayment, CompanyRefusal, EntryKind,
     InvalidField, PAYMENT_REFERENCE_CHARS_MAX, RecordCompanyPayment, Refusal, ReverseCompanyPayment,
@@ -14,14 +15,21 @@ use crate::hotel::limits::AMOUNT_MAX;
 use crate::state::HOTELS;
 use crate::{Reservations, access};
 
+const TOO_MANY: Refusal =
+    Refusal::Company(CompanyRefusal::TooManyAllocations { max: ALLOCATIONS_MAX as u32 });
+
 pub(crate) fn record(
     turn: &mut Turn<'_, Reservations>,
     request: RecordCompanyPayment,
 ) -> Result<AccountEntry, Refusal> {
     let RecordCompanyPayment { hotel, company, amount, method, reference, invoices } = request;
     let (hotel, ledger) = open(turn, hotel, company)?;
+    let is_refund = amount < 0;
+    if is_refund {
+        access::require(turn.caller(), hotel.id, scope::REFUNDS_WRITE)?;
+    }
     let increment = hotel.currency.rounding_increment();
-    if !(1..=AMOUNT_MAX).contains(&amount) || amount % increment != 0 {
+    if !(1..=AMOUNT_MAX).contains(&amount.saturating_abs()) || amount % increment != 0 {
         return Err(Refusal::Invalid(InvalidField::Amount { min: increment, max: AMOUNT_MAX, increment }));
     }
     let is_invalid = |text: &String| {
@@ -32,10 +40,21 @@ pub(crate) fn record(
     if reference.as_ref().is_some_and(is_invalid) {
         return Err(CompanyRefusal::PaymentReference { chars_max: PAYMENT_REFERENCE_CHARS_MAX as u32 }.into());
     }
-    let invoices = open_invoices(turn, ledger, company, &invoices)?;
+    if is_refund && !invoices.is_empty() {
+        return Err(CompanyRefusal::RefundNamesInvoices.into());
+    }
+    let settled = if is_refund {
+        credits(turn, ledger, -amount)?
+    } else {
+        open_invoices(turn, ledger, company, &invoices)?
+    };
     // No writes above this line, no refusals below it.
+    if is_refund {
+        let entry = RecordSecurityEntry::new(SecurityKind::RefundCreated, turn.caller(), turn.now());
+        turn.audit(hotel.id.0, RecordSecurityEntry { hotel: Some(hotel.id), ..entry });
+    }
     let mut payment = ledger.next(turn, AccountItem::Payment { method, reference }, -amount);
-    ledger.settle(turn, &mut payment, invoices);
+    ledger.settle(turn, &mut payment, settled);
     Ok(payment)
 }
 
@@ -46,7 +65,7 @@ pub(crate) fn allocate(
     let (_, ledger) = open(turn, request.hotel, request.company)?;
     let mut payment = find_payment(turn, ledger, request.entry)?;
     let invoices = open_invoices(turn, ledger, request.company, &request.invoices)?;
-    if payment.open() == 0 || invoices.is_empty() {
+    if payment.open() >= 0 || invoices.is_empty() {
         return Err(CompanyRefusal::NothingToAllocate.into());
     }
     // No writes above this line, no refusals below it.
@@ -84,7 +103,20 @@ pub(crate) fn open(
 
 fn find_payment(turn: &Turn<'_, Reservations>, ledger: Ledger, number: u32) -> Result<AccountEntry, Refusal> {
     let entry = ledger.entry(turn, number)?;
-    if entry.kind() == EntryKind::Payment { Ok(entry) } else { Err(CompanyRefusal::NotAPayment.into()) }
+    let is_payment = matches!(entry.kind(), EntryKind::Payment | EntryKind::Refund);
+    if is_payment { Ok(entry) } else { Err(CompanyRefusal::NotAPayment.into()) }
+}
+
+/// The oldest payments with credit, if that covers a refund of `amount`.
+fn credits(turn: &Turn<'_, Reservations>, ledger: Ledger, amount: i64) -> Result<Vec<AccountEntry>, Refusal> {
+    let payments = ledger.open_items(turn, -1);
+    if payments.iter().map(|payment| -payment.open()).sum::<i64>() >= amount {
+        Ok(payments)
+    } else if payments.len() == ALLOCATIONS_MAX {
+        Err(TOO_MANY)
+    } else {
+        Err(CompanyRefusal::RefundExceedsCredit.into())
+    }
 }
 
 /// The entries of the `named` invoices, each once, or else of the oldest open ones.
@@ -97,8 +129,11 @@ fn open_invoices(
     if named.is_empty() {
         return Ok(ledger.open_items(turn, 1));
     }
+    if named.len() > ALLOCATIONS_MAX {
+        return Err(TOO_MANY);
+    }
     let mut entries: Vec<AccountEntry> = Vec::new();
-    for invoice in named.iter().take(ALLOCATIONS_MAX) {
+    for invoice in named {
         let is_open = |entry: &AccountEntry| {
             entry.company == company && entry.open() > 0 && ledger.includes(entry.currency, entry.test_bank)
         };

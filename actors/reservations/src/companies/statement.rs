@@ -2,8 +2,8 @@
 
 use contracts::payments::HotelMethod;
 use contracts::reservations::{
-    AccountEntry, AccountItem, BookingCommission, Commission, CompanyRefusal, FolioItem, GetCommission,
-    GetStatement, Nights, Refusal, Reservation, STATEMENT_ROWS_MAX, Statement, StayStatus,
+    AccountEntry, AccountItem, BookingCommission, Commission, CompanyRefusal, EntryKind, FolioItem,
+    GetCommission, GetStatement, Nights, Refusal, Reservation, STATEMENT_ROWS_MAX, Statement, StayStatus,
 };
 use domain::pricing::round;
 use domain::{CompanyId, Hotel, Percent, ReservationId, StayDates};
@@ -97,8 +97,8 @@ fn commission(reservation: &Reservation, nights: Nights) -> Option<BookingCommis
     })
 }
 
-/// The payments of companies on some business dates. Reversals are negative.
-pub(crate) fn payments(view: &View<'_>, hotel: &Hotel, dates: Nights) -> Vec<(HotelMethod, i64)> {
+/// The payments of companies on some business dates, each as the amounts received and refunded. Reversals are negative.
+pub(crate) fn payments(view: &View<'_>, hotel: &Hotel, dates: Nights) -> Vec<(HotelMethod, i64, i64)> {
     let (prefix, bank) = ((hotel.id,), view.get(&BANK, &0));
     let after = (hotel.id, dates.from.plus_days(-1), CompanyId(u128::MAX), u32::MAX);
     let rows = view.scan_after(&COMPANY_PAYMENTS, &prefix, &after, false);
@@ -109,7 +109,8 @@ pub(crate) fn payments(view: &View<'_>, hotel: &Hotel, dates: Nights) -> Vec<(Ho
             && entry.currency == hotel.currency
             && counts(entry.test_bank, bank)
         {
-            payments.push((method, -entry.amount));
+            let is_refund = matches!(entry.kind(), EntryKind::Refund | EntryKind::RefundReversal);
+            payments.push(if is_refund { (method, 0, entry.amount) } else { (method, -entry.amount, 0) });
         }
     }
     payments

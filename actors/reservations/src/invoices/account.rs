@@ -8,6 +8,7 @@ use contracts::reservations::{
 use domain::text::is_blank;
 use domain::{CompanyId, DocumentNumber, InvoiceId, Percent, ReservationId};
 use group::Turn;
+use protocol::codec;
 
 use super::issue::seller;
 use super::{chain, lines};
@@ -20,8 +21,10 @@ use crate::state::{INVOICES, LETTERHEADS, UNINVOICED};
 
 /// The most rows of the index that are read. Those of tests from before going live are skipped.
 const ROWS_MAX: usize = 10 * INVOICED_BOOKINGS_MAX;
-/// The most folio lines of the reservations that one turn writes.
-const FOLIO_LINES_MAX: usize = 200_000;
+/// The most folio lines of the reservations that one turn writes. The credit note writes them again, and both must fit into a turn.
+const FOLIO_LINES_MAX: usize = 50_000;
+/// The most bytes of names, references and descriptions on all lines. The limits of the PDF allow for this much.
+const TEXT_BYTES_MAX: usize = 600_000;
 /// The most guests that are named for a reservation.
 const NAMES_MAX: usize = 3;
 
@@ -215,7 +218,7 @@ fn charges(turn: &Turn<'_, Reservations>, ledger: Ledger, request: &InvoiceCompa
             .collect()
         }
     };
-    let (mut all, mut written) = (Charges::default(), 0);
+    let (mut all, mut written, mut printed) = (Charges::default(), 0, 0);
     for reservation in ids.into_iter().filter_map(|id| find(turn, id)) {
         let own = reservation.lines_on_account().into_iter();
         let (numbers, charges): (Vec<u32>, Vec<&FolioLine>) = own
@@ -226,22 +229,31 @@ fn charges(turn: &Turn<'_, Reservations>, ledger: Ledger, request: &InvoiceCompa
             continue;
         }
         let lines = lines::of_charges(&charges, reservation.currency);
+        let named = guests(&reservation, &charges);
         written += reservation.folio.lines.len();
+        printed += text_bytes(&named, &lines);
         let is_full = all.bookings.len() == INVOICED_BOOKINGS_MAX
             || all.lines.len() + lines.len() > COMPANY_INVOICE_LINES_MAX
-            || written > FOLIO_LINES_MAX;
+            || written > FOLIO_LINES_MAX
+            || printed > TEXT_BYTES_MAX;
         if is_full && !all.bookings.is_empty() {
             all.has_more = true;
             break;
         }
         all.total += charges.iter().map(|charge| charge.amount).sum::<i64>();
         lines::add_gross(&mut all.gross, &charges);
-        all.guests.push(guests(&reservation, &charges));
+        all.guests.push(named);
         all.bookings.push(InvoicedBooking { reservation: reservation.id, lines: lines.len() as u32 });
         all.lines.extend(lines);
         all.folio_lines.push(numbers);
     }
     all
+}
+
+/// About the length of the texts of a reservation's lines. Each of them repeats the guests and the reference.
+fn text_bytes(guests: &InvoicedGuests, lines: &[InvoiceLine]) -> usize {
+    let repeated: usize = guests.names.iter().chain(&guests.reference).map(String::len).sum();
+    lines.iter().map(|line| repeated + codec::encode(&line.item).len()).sum()
 }
 
 /// The guests of the rooms that these charges are for.

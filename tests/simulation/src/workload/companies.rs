@@ -68,8 +68,9 @@ impl World {
         let request = InvoiceCompany { hotel, company, until, reservation: None, is_test: true, letterhead };
         let invoice = self.call::<Reservations, _>(&manager, request)?.ok().map(|one| one.invoice.content.id);
         if self.rng.chance(70) {
-            let (amount, method) = (self.rng.between(1, 400) * 100, HotelMethod::BankTransfer);
-            let invoices = Vec::from_iter(invoice.filter(|_| self.rng.chance(50)));
+            // A negative amount pays out credit.
+            let (amount, method) = ((self.rng.between(1, 460) - 60) * 100, HotelMethod::BankTransfer);
+            let invoices = Vec::from_iter(invoice.filter(|_| self.rng.chance(50) && amount > 0));
             let request = RecordCompanyPayment { hotel, company, amount, method, reference: None, invoices };
             if let Ok(entry) = self.call::<Reservations, _>(&manager, request)? {
                 self.known.company_payments.insert((company, entry.number), amount);

@@ -42,6 +42,13 @@ pub(crate) fn set_company(
     if (after.company, routing) == (before.company, old) {
         return Ok(before);
     }
+    let is_invoiced = |(number, line): (u32, &FolioLine)| {
+        before.company.is_some_and(|id| line.payer == Payer::Company(id))
+            && before.invoice_of_line(number).is_some()
+    };
+    if after.company != before.company && before.folio.standing().any(is_invoiced) {
+        return Err(CompanyRefusal::HasInvoice.into());
+    }
     require_idle(&before)?;
     // No writes above this line, no refusals below it.
     after.folio.routing = routing;

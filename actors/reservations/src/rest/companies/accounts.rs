@@ -28,7 +28,7 @@ struct CompanyInvoiceCreate {
     reservation_id: Option<String>,
 }
 
-/// Money that a company has paid.
+/// Money that a company has paid, or that it has got back.
 #[derive(Object)]
 struct CompanyPaymentCreate {
     /// In the currency of the property.
@@ -41,6 +41,9 @@ struct CompanyPaymentCreate {
     /// The open invoices that it settles, in this order; by default all, the oldest first.
     #[oai(validator(max_items = 200, max_length = 64))]
     invoice_ids: Option<Vec<String>>,
+    /// Records a refund instead: the property has paid this much of the company's credit back to it.
+    #[oai(default)]
+    pay_out: bool,
 }
 
 /// The invoices to settle.
@@ -56,7 +59,8 @@ impl Api {
     /// Invoice a company
     ///
     /// One invoice for all its charges until a date that are on none, in the property's series of invoices. It is due after the company's
-    /// `payment_days`, and takes the company's credit as paid. It holds the earliest 1,000 reservations; if it is `incomplete`, ask again.
+    /// `payment_days`, and takes the company's credit as paid. It holds up to 1,000 reservations, the earliest first;
+    /// if it is `incomplete`, ask again.
     #[oai(
         path = "/properties/:hotel_id/companies/:company_id/invoices",
         method = "post",
@@ -87,6 +91,7 @@ impl Api {
     /// Record a payment of a company
     ///
     /// It belongs to no reservation, and settles up to 200 invoices: those that it names, or else the oldest. The rest stays as credit.
+    /// With `pay_out`, it records a refund of credit. That also needs `refunds:write`, and people need a recent sign-in.
     #[oai(
         path = "/properties/:hotel_id/companies/:company_id/payments",
         method = "post",
@@ -102,7 +107,7 @@ impl Api {
         new: Json<CompanyPaymentCreate>,
     ) -> Result<CreatedUnversioned<CompanyEntry>, ApiError> {
         let (hotel, company) = ids(&hotel_id, &company_id)?;
-        let CompanyPaymentCreate { amount, method, reference, invoice_ids } = new.0;
+        let CompanyPaymentCreate { amount, method, reference, invoice_ids, pay_out } = new.0;
         let method = match method {
             Some(PaymentMethodCode::BankTransfer) | None => HotelMethod::BankTransfer,
             Some(PaymentMethodCode::Cash) => HotelMethod::Cash,
@@ -113,6 +118,7 @@ impl Api {
         };
         let (reference, invoices) = (line(reference, "/reference")?, invoices(invoice_ids)?);
         let amount = amount.amount_in(self.0.hotel(&caller.call(), hotel).await?.currency, "/amount")?;
+        let amount = if pay_out { -amount } else { amount };
         let request = RecordCompanyPayment { hotel, company, amount, method, reference, invoices };
         let entry = self.0.call(&caller.call(), request).await?;
         let location = format!("/v1/properties/{hotel}/companies/{company}/entries/{}", entry.number);
@@ -121,7 +127,7 @@ impl Api {
 
     /// Get an entry of an account
     ///
-    /// An invoice, a credit note, a payment or a reversal, with its open amount and its allocations.
+    /// An invoice, a credit note, a payment, a refund or a reversal, with its open amount and its allocations.
     #[oai(
         path = "/properties/:hotel_id/companies/:company_id/entries/:entry_number",
         method = "get",
@@ -144,8 +150,8 @@ impl Api {
 
     /// Reverse a payment of a company
     ///
-    /// For a payment that was recorded by mistake: no money moves, and its invoices are open again. Returns the reversal. Repeating it
-    /// changes nothing.
+    /// For a payment or a refund that was recorded by mistake: no money moves, and the entries that it has settled are open again.
+    /// Returns the reversal. Repeating it changes nothing.
     #[oai(
         path = "/properties/:hotel_id/companies/:company_id/entries/:entry_number/reverse",
         method = "post",
@@ -168,7 +174,7 @@ impl Api {
 
     /// Settle invoices with the credit of a payment
     ///
-    /// Returns the payment; 409 if it has no credit, or no invoice is open. A new invoice takes credit by itself.
+    /// Up to 200 at a time. Returns the payment; 409 if it has no credit, or no invoice is open. A new invoice takes credit by itself.
     #[oai(
         path = "/properties/:hotel_id/companies/:company_id/entries/:entry_number/allocate",
         method = "post",

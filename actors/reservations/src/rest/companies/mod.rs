@@ -13,9 +13,10 @@ pub(super) fn problem_type(refusal: CompanyRefusal) -> &'static ProblemType {
     match refusal {
         CompanyRefusal::NotFound | CompanyRefusal::NoSuchEntry => &problem_types::NOT_FOUND,
         CompanyRefusal::OnlyReversals | CompanyRefusal::NoAddress => &problems::NOT_INVOICEABLE,
-        CompanyRefusal::NotAPayment | CompanyRefusal::NothingToAllocate | CompanyRefusal::EntryClosed => {
-            &problem_types::CONFLICT
-        }
+        CompanyRefusal::NotAPayment
+        | CompanyRefusal::NothingToAllocate
+        | CompanyRefusal::EntryClosed
+        | CompanyRefusal::HasInvoice => &problem_types::CONFLICT,
         CompanyRefusal::Unknown
         | CompanyRefusal::Inactive
         | CompanyRefusal::TooMany { .. }
@@ -24,6 +25,9 @@ pub(super) fn problem_type(refusal: CompanyRefusal) -> &'static ProblemType {
         | CompanyRefusal::MixedOffers
         | CompanyRefusal::PaymentReference { .. }
         | CompanyRefusal::InvoiceNotOpen
+        | CompanyRefusal::TooManyAllocations { .. }
+        | CompanyRefusal::RefundExceedsCredit
+        | CompanyRefusal::RefundNamesInvoices
         | CompanyRefusal::PeriodTooLong { .. } => &problem_types::UNPROCESSABLE,
     }
 }

@@ -132,7 +132,8 @@ impl Api {
     /// Set the company of a reservation
     ///
     /// For a reservation that was confirmed. Its prices stay. Its charges that are on no invoice move to the company's account or back,
-    /// as `pays` states, and so do later ones. Nothing is refunded. A new company brings its present commission.
+    /// as `pays` states, and so do later ones. Nothing is refunded. A new company brings its present commission. 409 if it would
+    /// replace a company that has a valid invoice for the reservation.
     #[oai(
         path = "/reservations/:reservation_id/company",
         method = "put",
@@ -156,7 +157,8 @@ impl Api {
 
     /// Remove the company of a reservation
     ///
-    /// The company's charges that are on no invoice move to the booker. Repeating it changes nothing.
+    /// The company's charges that are on no invoice move to the booker. Repeating it changes nothing. 409 if the company has a valid
+    /// invoice for the reservation: cancel that first, or set `pays` to `nothing`.
     #[oai(
         path = "/reservations/:reservation_id/company",
         method = "delete",

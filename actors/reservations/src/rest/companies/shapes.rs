@@ -8,7 +8,8 @@ use contracts::reservations::{
 use domain::Currency;
 use poem_openapi::{Enum, Object};
 
-/// The kind of an entry. A `credit_note` cancels an invoice, and a `reversal` a payment.
+/// The kind of an entry. A `refund` pays out credit. A `credit_note` cancels an invoice, a `reversal` a payment, and a `refund_reversal`
+/// a refund.
 #[derive(Debug, Clone, Copy, Enum)]
 #[oai(rename_all = "snake_case")]
 enum CompanyEntryKind {
@@ -16,6 +17,8 @@ enum CompanyEntryKind {
     CreditNote,
     Payment,
     Reversal,
+    Refund,
+    RefundReversal,
 }
 
 /// An entry of a company's account.
@@ -42,7 +45,7 @@ pub(super) struct CompanyEntry {
     method: Option<PaymentMethodCode>,
     /// The text of a transfer.
     reference: Option<String>,
-    /// Of a payment the invoices that it settles, and of an invoice its payments.
+    /// Of a payment its invoices and refunds, and of an invoice or a refund its payments.
     allocations: Vec<CompanyAllocation>,
     /// The `number` of the entry that this one cancels.
     cancels_entry_number: Option<u32>,
@@ -52,13 +55,14 @@ pub(super) struct CompanyEntry {
     by: String,
 }
 
-/// The part of a payment that settles an invoice.
+/// The part of a payment that settles an invoice, or that was refunded.
 #[derive(Object)]
+#[oai(skip_serializing_if_is_none)]
 struct CompanyAllocation {
     /// The `number` of the other entry.
     entry_number: u32,
-    /// The invoice.
-    invoice_id: String,
+    /// The invoice; absent for a refund.
+    invoice_id: Option<String>,
     /// The part.
     amount: Money,
 }
@@ -188,7 +192,7 @@ impl From<AccountEntry> for CompanyEntry {
         };
         let allocation = |one: &Allocation| CompanyAllocation {
             entry_number: one.entry,
-            invoice_id: one.invoice.id.to_string(),
+            invoice_id: one.invoice.as_ref().map(|invoice| invoice.id.to_string()),
             amount: Money::new(one.amount, currency),
         };
         Self {
@@ -198,6 +202,8 @@ impl From<AccountEntry> for CompanyEntry {
                 EntryKind::CreditNote => CompanyEntryKind::CreditNote,
                 EntryKind::Payment => CompanyEntryKind::Payment,
                 EntryKind::Reversal => CompanyEntryKind::Reversal,
+                EntryKind::Refund => CompanyEntryKind::Refund,
+                EntryKind::RefundReversal => CompanyEntryKind::RefundReversal,
             },
             date: date(entry.date),
             amount: Balance::new(entry.amount, currency),

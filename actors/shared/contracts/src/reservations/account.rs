@@ -13,7 +13,7 @@ use crate::payments::{BankMode, HotelMethod};
 pub const INVOICED_BOOKINGS_MAX: usize = 1_000;
 /// The most lines of such an invoice. It takes fewer reservations if these have more.
 pub const COMPANY_INVOICE_LINES_MAX: usize = 6_000;
-/// The most invoices that one request settles, and the most payments that a new invoice takes credit from.
+/// The most invoices that one request settles, and the most payments that a new invoice or a refund takes credit from.
 pub const ALLOCATIONS_MAX: usize = 200;
 /// The most entries of a statement, and the most reservations of a report of commission.
 pub const STATEMENT_ROWS_MAX: usize = 5_000;
@@ -32,7 +32,7 @@ pub struct AccountEntry {
     /// Positive if it raises the company's debt.
     pub amount: i64,
     pub currency: Currency,
-    /// Of an invoice its payments, and of a payment its invoices. An entry that is cancelled has none.
+    /// Of an invoice or a refund its payments, and of a payment these. An entry that is cancelled has none.
     pub allocations: Vec<Allocation>,
     /// The number of the entry that this one cancels.
     pub cancels: Option<u32>,
@@ -56,7 +56,7 @@ pub enum AccountItem {
         /// Of an invoice its credit note, and of a credit note its invoice.
         counterpart: Option<InvoiceReference>,
     },
-    /// A payment, or its reversal.
+    /// A payment, a refund of credit, or the reversal of either. The sign of the amount tells them apart.
     Payment { method: HotelMethod, reference: Option<String> },
 }
 
@@ -70,23 +70,26 @@ impl std::fmt::Debug for AccountItem {
     }
 }
 
-/// The part of a payment that settles an invoice.
+/// The part of a payment that settles an invoice, or that was refunded.
 #[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize)]
 pub struct Allocation {
     /// The number of the other entry.
     pub entry: u32,
-    pub invoice: InvoiceReference,
+    /// `None` for a refund.
+    pub invoice: Option<InvoiceReference>,
     /// Positive.
     pub amount: i64,
 }
 
-/// The kind of an entry, for responses and pages.
-#[derive(Debug, Clone, Copy, PartialEq, Eq)]
+/// The kind of an entry. Stored in events: variants are only appended.
+#[derive(Debug, Clone, Copy, PartialEq, Eq, Serialize, Deserialize)]
 pub enum EntryKind {
     Invoice,
     CreditNote,
     Payment,
     Reversal,
+    Refund,
+    RefundReversal,
 }
 
 impl EntryKind {
@@ -97,6 +100,8 @@ impl EntryKind {
             Self::CreditNote => "credit_note",
             Self::Payment => "payment",
             Self::Reversal => "reversal",
+            Self::Refund => "refund",
+            Self::RefundReversal => "refund_reversal",
         }
     }
 }
@@ -106,12 +111,15 @@ impl AccountEntry {
         match (&self.item, self.cancels) {
             (AccountItem::Document { .. }, None) => EntryKind::Invoice,
             (AccountItem::Document { .. }, Some(_)) => EntryKind::CreditNote,
+            (AccountItem::Payment { .. }, None) if self.amount > 0 => EntryKind::Refund,
             (AccountItem::Payment { .. }, None) => EntryKind::Payment,
+            (AccountItem::Payment { .. }, Some(_)) if self.amount < 0 => EntryKind::RefundReversal,
             (AccountItem::Payment { .. }, Some(_)) => EntryKind::Reversal,
         }
     }
 
     /// The part of the amount that is neither settled nor cancelled: positive for an invoice, and negative for the credit of a payment.
+    /// A refund is open only if its payment was reversed.
     pub fn open(&self) -> i64 {
         if self.cancels.or(self.cancelled_by).is_some() {
             return 0;
@@ -196,21 +204,24 @@ pub struct InvoiceCompany {
 }
 
 /// Records money that a company has paid to the hotel. The part that settles no invoice stays as credit.
+///
+/// A negative amount records a refund: the hotel has paid out that much credit. It also needs `refunds:write` and a recent sign-in.
 #[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize, Request)]
 #[request(reply = AccountEntry, route = Route::Slot(self.hotel.slot()), access = crate::any_of!(BILLING_WRITE))]
 pub struct RecordCompanyPayment {
     pub hotel: HotelId,
     pub company: CompanyId,
-    /// Positive, in the hotel's currency.
+    /// In the hotel's currency, and not 0.
     pub amount: i64,
     pub method: HotelMethod,
     /// The text of the transfer.
     pub reference: Option<String>,
-    /// The open invoices that it settles, in this order. Empty: all, the oldest first.
+    /// The open invoices that it settles, in this order; at most [`ALLOCATIONS_MAX`], and none for a refund. Empty: the oldest.
     pub invoices: Vec<domain::InvoiceId>,
 }
 
-/// Cancels a payment that was recorded by mistake, and opens its invoices again. No money moves. Repeating it returns the same reversal.
+/// Cancels a payment or a refund that was recorded by mistake, and opens again what it has settled. No money moves. Repeating it returns
+/// the same reversal.
 #[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize, Request)]
 #[request(reply = AccountEntry, route = Route::Slot(self.hotel.slot()), access = crate::any_of!(BILLING_WRITE))]
 pub struct ReverseCompanyPayment {
@@ -286,7 +297,8 @@ pub struct Ages {
 impl Ages {
     /// Counts the open amount of an entry on the local date `today`.
     pub fn count(&mut self, entry: &AccountEntry, today: Date) {
-        match entry.due_on() {
+        // An open refund is due at once.
+        match entry.due_on().or((entry.amount > 0).then_some(entry.date)) {
             Some(due_on) => {
                 let age = [0, 30, 60, 90].into_iter().filter(|days| today.0 - due_on.0 > *days).count();
                 self.open[age] += entry.open();

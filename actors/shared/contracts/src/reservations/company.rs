@@ -234,6 +234,12 @@ pub enum CompanyRefusal {
     PeriodTooLong { rows_max: u32 },
     /// An invoice needs one, and the organiser of a block can be created by name alone.
     NoAddress,
+    /// The reservation's company cannot be changed or removed while it has a valid invoice for charges of the reservation.
+    HasInvoice,
+    /// A payment names more invoices, or a refund needs the credit of more payments.
+    TooManyAllocations { max: u32 },
+    RefundExceedsCredit,
+    RefundNamesInvoices,
 }
 
 impl CompanyRefusal {
@@ -246,11 +252,14 @@ impl CompanyRefusal {
             Self::UnknownRatePlan => "rate_plan_ids",
             Self::MixedOffers => "stays",
             Self::PaymentReference { .. } => "reference",
-            Self::InvoiceNotOpen => "invoice_ids",
+            Self::InvoiceNotOpen | Self::RefundNamesInvoices => "invoice_ids",
+            Self::RefundExceedsCredit => "amount",
             Self::PeriodTooLong { .. } => "to",
             Self::NotFound
             | Self::OnlyReversals
             | Self::NoAddress
+            | Self::HasInvoice
+            | Self::TooManyAllocations { .. }
             | Self::NoSuchEntry
             | Self::NotAPayment
             | Self::NothingToAllocate
@@ -300,7 +309,8 @@ pub struct ListCompanies {
 }
 
 /// Sets, changes or removes the company of a reservation that was confirmed. Its prices stay. The charges that are on no invoice move
-/// to the company's account or back, and so do later ones. A new company brings its present commission.
+/// to the company's account or back, and so do later ones. A new company brings its present commission. A company that has been
+/// invoiced for the reservation stays until that invoice is cancelled; `pays` can still change.
 #[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize, Request)]
 #[request(reply = Reservation, route = Route::Slot(self.reservation.slot()), access = crate::any_of!(DESK_WRITE))]
 pub struct SetCompany {

@@ -99,7 +99,14 @@ pub(in crate::desk) async fn choose(mut context: PageContext, fields: Fields) ->
         };
         let result = context.client().call(&form.keyed(&context, &desk.call), command).await;
         if outcome(&context, &mut form, result)?.is_some() {
-            return Ok(context.redirect_with(&link.way_back, "", text!(locale, "desk-company-set")));
+            let is_invoiced = reservation.valid_invoices().next().is_some()
+                || reservation.valid_company_invoices().next().is_some();
+            let (tone, message) = if is_invoiced {
+                ("heed", text!(locale, "desk-company-set-with-invoice"))
+            } else {
+                ("", text!(locale, "desk-company-set"))
+            };
+            return Ok(context.redirect_with(&link.way_back, tone, message));
         }
     }
     let title = opened.title(&context, "desk-company", None).await?;

@@ -2,7 +2,7 @@
 
 use contracts::reservations::{
     AccountEntry, AccountItem, AllocateCompanyPayment, EntryKind, GetAccount, IssueCreditNote,
-    ReverseCompanyPayment,
+    ReverseCompanyPayment, STATEMENT_ROWS_MAX,
 };
 use contracts::scope;
 use domain::{Date, InvoiceId};
@@ -25,6 +25,9 @@ struct AccountPage {
     headings: Vec<String>,
     ages: Vec<String>,
     entries: Vec<EntryRow>,
+    /// Whether there may be more open items than `entries`.
+    is_full: bool,
+    has_credit: bool,
     /// The sum of the charges that are on no invoice, if there are any.
     uninvoiced: Option<String>,
 }
@@ -52,8 +55,10 @@ impl EntryRow {
     /// `has_debt`: an invoice of the account is open.
     pub fn new(locale: Locale, entry: &AccountEntry, today: Date, has_debt: bool) -> Self {
         let number = entry.document().map_or("", |document| document.number.as_str());
-        let settled =
-            || entry.allocations.iter().map(|one| one.invoice.number.as_str()).collect::<Vec<_>>().join(", ");
+        let settled = || {
+            let invoices = entry.allocations.iter().filter_map(|one| one.invoice.as_ref());
+            invoices.map(|invoice| invoice.number.as_str()).collect::<Vec<_>>().join(", ")
+        };
         let (text, detail) = match (&entry.item, entry.kind()) {
             (AccountItem::Document { due_on, .. }, EntryKind::Invoice) => (
                 text!(locale, "desk-company-entry-invoice", number = number),
@@ -74,8 +79,12 @@ impl EntryRow {
                 let parts = [Some(text!(locale, &key)), reference.clone(), Some(settled())];
                 let detail: Vec<String> =
                     parts.into_iter().flatten().filter(|part| !part.is_empty()).collect();
-                let name =
-                    if kind == EntryKind::Payment { "desk-payment" } else { "desk-company-entry-reversal" };
+                let name = match kind {
+                    EntryKind::Payment => "desk-payment",
+                    EntryKind::Refund => "desk-refund",
+                    EntryKind::RefundReversal => "desk-company-entry-refund-reversal",
+                    _ => "desk-company-entry-reversal",
+                };
                 (text!(locale, name), detail.join(" · "))
             }
         };
@@ -87,7 +96,7 @@ impl EntryRow {
             detail,
             amount: amount(entry.amount),
             open: (open != 0).then(|| amount(open)),
-            is_overdue: open > 0 && entry.due_on().is_some_and(|due_on| due_on < today),
+            is_overdue: open > 0 && entry.due_on().unwrap_or(entry.date) < today,
             invoice: entry.document().map(|document| document.id.to_string()),
             can_cancel: entry.cancels.or(entry.cancelled_by).is_none(),
             can_allocate: open < 0 && has_debt,
@@ -123,6 +132,8 @@ pub(in crate::desk) async fn show(mut context: PageContext) -> Result<Response, 
             .iter()
             .map(|entry| EntryRow::new(locale, entry, account.today, has_debt))
             .collect(),
+        is_full: account.open_items.len() == STATEMENT_ROWS_MAX,
+        has_credit: account.ages.credit > 0,
         uninvoiced: (!account.uninvoiced.is_empty())
             .then(|| format::amount(locale, account.uninvoiced_total, account.currency)),
     };
@@ -163,7 +174,13 @@ pub(in crate::desk) async fn act(mut context: PageContext, fields: Fields) -> Re
         context.attempt(&desk.call, command).await?.map(|_| text!(locale, "desk-company-credit-used"))
     } else {
         let reversal = context.attempt(&desk.call, ReverseCompanyPayment { hotel, company, entry }).await?;
-        reversal.map(|_| text!(locale, "desk-company-payment-reversed"))
+        reversal.map(|entry| {
+            if entry.kind() == EntryKind::RefundReversal {
+                text!(locale, "desk-company-refund-reversed")
+            } else {
+                text!(locale, "desk-company-payment-reversed")
+            }
+        })
     };
     let (tone, message) = match result {
         Ok(done) => ("", done),

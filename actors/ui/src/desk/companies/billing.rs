@@ -2,8 +2,8 @@
 
 use contracts::payments::HotelMethod;
 use contracts::reservations::{
-    ALLOCATIONS_MAX, BookingNumber, GetAccount, InvoiceCompany, PAYMENT_REFERENCE_CHARS_MAX,
-    RecordCompanyPayment, Uninvoiced,
+    ALLOCATIONS_MAX, BookingNumber, GetAccount, INVOICED_BOOKINGS_MAX, InvoiceCompany,
+    PAYMENT_REFERENCE_CHARS_MAX, RecordCompanyPayment, Uninvoiced,
 };
 use contracts::scope;
 use domain::{Date, InvoiceId, ReservationId};
@@ -27,6 +27,8 @@ struct InvoicePage {
     href: String,
     form: FormView,
     rows: Vec<UninvoicedRow>,
+    /// Whether the company may have more bookings without an invoice than were read.
+    is_full: bool,
     total: String,
 }
 
@@ -78,11 +80,15 @@ pub(in crate::desk) async fn invoice(
     };
     let listed =
         account.uninvoiced.iter().filter(|one| form.value.reservation.is_none_or(|id| id == one.reservation));
-    let sum: i64 = listed.clone().map(|one| one.amount).sum();
+    let sum: i64 = match form.value.reservation {
+        Some(_) => listed.clone().map(|one| one.amount).sum(),
+        None => account.uninvoiced_total,
+    };
     let page = InvoicePage {
         href: href(&desk, company),
         form: form.view(),
         rows: listed.map(row).collect(),
+        is_full: account.uninvoiced.len() == INVOICED_BOOKINGS_MAX,
         total: format::amount(locale, sum, account.currency),
     };
     let title = format!("{} · {}", text!(locale, "desk-new-invoice"), found.details.name);
@@ -105,20 +111,31 @@ struct NewPayment {
 struct PaymentPage {
     href: String,
     form: FormView,
+    /// The company's credit, on the page that pays it out.
+    credit: Option<String>,
 }
 
 template!(PaymentPage, "desk/companies/payment.html");
 
 #[handler]
-pub(in crate::desk) async fn payment(
-    mut context: PageContext,
-    fields: Fields,
-) -> Result<Response, PageError> {
+pub(in crate::desk) async fn payment(context: PageContext, fields: Fields) -> Result<Response, PageError> {
+    record(context, fields, false).await
+}
+
+#[handler]
+pub(in crate::desk) async fn refund(context: PageContext, fields: Fields) -> Result<Response, PageError> {
+    record(context, fields, true).await
+}
+
+async fn record(mut context: PageContext, fields: Fields, is_refund: bool) -> Result<Response, PageError> {
     let (desk, found) = open(&mut context, scope::BILLING_WRITE).await?;
     let (hotel, company, locale) = (found.hotel, found.id, context.locale);
     let account = context.find(&desk.call, GetAccount { hotel, company }).await?;
     let amount = |minor| format::amount(locale, minor, account.currency);
     let mut form = Form::<NewPayment>::new(&context);
+    if is_refund {
+        form = Form::showing(&context, NewPayment { amount: account.ages.credit, ..form.value });
+    }
     let method = |method: HotelMethod| {
         let key = format!("desk-method-{}", method.as_str());
         Choice::new(method.as_str(), text!(locale, &key))
@@ -127,31 +144,31 @@ pub(in crate::desk) async fn payment(
     form.fill("/method", HotelMethod::BankTransfer.as_str());
     let invoices = account.open_items.iter().filter_map(|entry| Some((entry.document()?, entry.open())));
     let choices = invoices
-        .take(ALLOCATIONS_MAX)
         .map(|(document, open)| Choice::new(document.id, format!("{} · {}", document.number, amount(open))));
     form.offer("/invoice_ids", choices);
     if let Some(new) = form.submitted(&context, &fields)? {
         let command = RecordCompanyPayment {
             hotel,
             company,
-            amount: new.amount,
+            amount: if is_refund { -new.amount } else { new.amount },
             method: HotelMethod::named(&new.method).ok_or(PageError::BadRequest)?,
             reference: new.reference,
             invoices: new.invoice_ids,
         };
         if let Some(entry) = form.send(&context, &desk.call, command).await? {
+            let is_full = entry.allocations.len() == ALLOCATIONS_MAX;
             let message = match -entry.open() {
+                _ if is_refund => text!(locale, "desk-company-refund-recorded"),
                 0 => text!(locale, "desk-company-payment-recorded"),
+                credit if is_full => text!(locale, "desk-company-payment-full", amount = amount(credit)),
                 credit => text!(locale, "desk-company-payment-with-credit", amount = amount(credit)),
             };
             return Ok(context.redirect_with(&href(&desk, company), "", message));
         }
     }
-    let title = format!("{} · {}", text!(locale, "desk-company-record-payment"), found.details.name);
-    desk.show(
-        &mut context,
-        Section::Companies,
-        &title,
-        &PaymentPage { href: href(&desk, company), form: form.view() },
-    )
+    let action = if is_refund { "desk-company-pay-out" } else { "desk-company-record-payment" };
+    let title = format!("{} · {}", text!(locale, action), found.details.name);
+    let credit = is_refund.then(|| amount(account.ages.credit));
+    let page = PaymentPage { href: href(&desk, company), form: form.view(), credit };
+    desk.show(&mut context, Section::Companies, &title, &page)
 }
