@@ -50,7 +50,7 @@ fn refunds_never_exceed_what_was_captured(id: PaymentId, record: &Record) -> Opt
 
 fn success_has_an_intent_and_a_receipt(id: PaymentId, record: &Record) -> Option<String> {
     let paid = record.intent.is_some() || record.hotel_method().is_some();
-    let proof = paid && record.receipt.is_some() && record.captured > 0;
+    let proof = (record.is_imported || (paid && record.receipt.is_some())) && record.captured > 0;
     // A mistaken capture has no receipt.
     if record.stage == Stage::Mismatched {
         let wrong = record.intent.is_none() || record.receipt.is_some() || record.captured <= 0;

@@ -167,6 +167,12 @@ impl Service for Payments {
         apply::fire(turn, timer);
     }
 
+    fn redact(&self, turn: &Turn<'_, Self>, reply: &mut Reply) {
+        if let Reply::Finding(stored) = reply {
+            stored.note = turn.get(&state::FINDINGS, &stored.payment).and_then(|present| present.note);
+        }
+    }
+
     fn timer_secs_max(&self, _turn: &Turn<'_, Self>, timer: &Timer) -> Option<i64> {
         Some(match timer {
             Timer::Expire(_) => limits::PAY_WITHIN_SECS,

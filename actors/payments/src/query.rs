@@ -76,7 +76,7 @@ fn with_guest(view: &View<'_>, record: &Record) -> GuestPayment {
         payment: record.to_payment(),
         name,
         email,
-        is_at_hotel: record.hotel_method().is_some(),
+        is_at_hotel: record.is_refunded_by_hotel(),
         awaits_staff,
     }
 }
@@ -96,13 +96,17 @@ fn list_reservation_payments(
 }
 
 fn get_receipt(view: &View<'_>, caller: &Principal, request: &GetReceipt) -> Result<Receipt, Refusal> {
-    let record = visible(view, caller, request.payment)?;
-    receipt::receipt(&record)
+    receipt::receipt(&with_documents(view, caller, request.payment)?)
 }
 
 fn get_credit_note(view: &View<'_>, caller: &Principal, request: &GetCreditNote) -> Result<Receipt, Refusal> {
-    let record = visible(view, caller, request.payment)?;
-    credit_note::credit_note(&record, &request.number)
+    credit_note::credit_note(&with_documents(view, caller, request.payment)?, &request.number)
+}
+
+/// The payment, if the caller may read its documents.
+fn with_documents(view: &View<'_>, caller: &Principal, payment: PaymentId) -> Result<Record, Refusal> {
+    let record = view.get(&PAYMENTS, &payment).filter(|record| record.shows_documents_to(caller));
+    record.ok_or(Refusal::NoSuchPayment)
 }
 
 /// The payment, if the caller may see it.

@@ -57,6 +57,7 @@ impl Record {
             charge_key: None,
             generation: 0,
             payer: None,
+            is_imported: false,
         }
     }
 
@@ -78,6 +79,11 @@ impl Record {
     /// How the guest paid at the hotel; `None` for payments at the bank.
     pub fn hotel_method(&self) -> Option<HotelMethod> {
         HotelMethod::named(&self.payment_method)
+    }
+
+    /// Whether the bank does not have it, so that the hotel pays out its refunds.
+    pub fn is_refunded_by_hotel(&self) -> bool {
+        self.is_imported || self.hotel_method().is_some()
     }
 
     /// The payment method as guests read it: `Visa •••• 4242`, `Cash`.
@@ -175,7 +181,7 @@ impl Record {
             refunded: self.refunded(),
             pending: self.pending(),
             failed: self.unresolved(),
-            at_hotel: self.hotel_method().map_or(0, |_| self.unresolved()),
+            at_hotel: if self.is_refunded_by_hotel() { self.unresolved() } else { 0 },
             corrections: self.refunds.iter().filter(is_correction).map(|refund| refund.amount).sum(),
         }
     }
@@ -256,22 +262,27 @@ impl Record {
         self.payable.as_ref().map(|payable| payable.owner.as_str())
     }
 
-    /// Whether `caller` may see it: whoever started it, the owner of the reservation, the bearer of its secret link (the
-    /// pages have shown that the link is valid), staff of the hotel, administrators, and `payments` and `reservations` in
-    /// their own name, which have verified access themselves.
+    /// Whether `caller` may see it: whoever started it, those who [read all](Self::is_read_in_full_by), and the booker unless it is
+    /// another guest's. The booker is the owner of the reservation, or the bearer of its secret link (the pages have shown that the
+    /// link is valid).
     pub fn is_visible_to(&self, caller: &Principal) -> bool {
-        self.is_visible_by(caller, self.reservation)
-            || access::may(caller, self.place(), scope::PAYMENTS_READ)
+        let is = |subject: &str| !caller.is_anonymous() && subject == caller.effective_subject();
+        let is_booker = self.reservation_owner().is_some_and(is)
+            || BookingLink::of_caller(caller).is_some_and(|link| link.reservation == self.reservation);
+        is(&self.owner) || (is_booker && !self.is_of_other_guest()) || self.is_read_in_full_by(caller)
     }
 
-    fn is_visible_by(&self, caller: &Principal, linked: ReservationId) -> bool {
-        let subject = caller.effective_subject();
-        let owns =
-            !caller.is_anonymous() && (subject == self.owner || self.reservation_owner() == Some(subject));
-        let by_link = BookingLink::of_caller(caller).is_some_and(|link| link.reservation == linked);
+    /// Whether `caller` may read its receipt and credit notes. Those of another guest list that guest's charges, so a booker does not
+    /// get them by starting the payment.
+    pub fn shows_documents_to(&self, caller: &Principal) -> bool {
+        if self.is_of_other_guest() { self.is_read_in_full_by(caller) } else { self.is_visible_to(caller) }
+    }
+
+    /// Staff of the hotel, administrators, and `payments` and `reservations` in their own name, which have verified access themselves.
+    fn is_read_in_full_by(&self, caller: &Principal) -> bool {
         let trusted =
             caller.on_behalf_of.is_none() && matches!(caller.as_service(), Some("payments" | "reservations"));
-        owns || by_link || trusted
+        trusted || access::may(caller, self.place(), scope::PAYMENTS_READ)
     }
 
     /// The hotel, also before reservations has returned it if the hotel itself takes the payment.

@@ -202,6 +202,8 @@ pub(crate) struct Record {
     pub generation: u32,
     /// The payer that it names.
     pub payer: Option<contracts::reservations::Payer>,
+    /// Whether it has come from another server. It has neither an intent nor a receipt then.
+    pub is_imported: bool,
 }
 
 /// The stage of a payment; more detailed than its status.
@@ -481,6 +483,7 @@ mod tests {
             charge_key: None,
             generation: 0,
             payer: None,
+            is_imported: false,
         }
     }
 

@@ -65,6 +65,20 @@ fn it_succeeds_with_a_receipt_and_without_the_bank() {
 }
 
 #[test]
+fn the_booker_does_not_get_the_payment_or_the_receipt_of_another_guest() {
+    let bench = bench();
+    let booker = protocol::Principal { subject: "cli_partner".into(), ..guest() };
+    for (payer, is_shown) in [(domain::Payer::Booker, true), (domain::Payer::Guest(2), false)] {
+        let request = RecordPayment { payer: Some(payer), ..record(HotelMethod::Cash) };
+        let payment = bench.call(&staff(hotel()), request).unwrap();
+        quote(&bench, payment, 20_000);
+        assert!(bench.call(&staff(hotel()), GetReceipt { payment }).is_ok());
+        assert_eq!(bench.call(&booker, GetReceipt { payment }).is_ok(), is_shown);
+        assert_eq!(bench.call(&booker, GetPayment { payment }).is_ok(), is_shown);
+    }
+}
+
+#[test]
 fn only_staff_records_and_only_what_is_due_at_its_hotel() {
     let bench = bench();
     let other = HotelId::of_reference("other");
@@ -135,4 +149,39 @@ fn money_taken_with_a_booking_is_recorded_once() {
     let found = bench.call(&staff(hotel()), GetPayment { payment }).unwrap();
     assert_eq!(found.status, PaymentStatus::Succeeded);
     assert_invariants(&bench);
+}
+
+#[test]
+fn an_imported_payment_has_no_receipt_and_staff_pays_out_its_refunds() {
+    for method in [Some(HotelMethod::Cash), None] {
+        let (bench, payment, desk) = (bench(), domain::PaymentId(reservation(1).0), staff(hotel()));
+        let request = ImportPayment {
+            payment,
+            reservation: reservation(1),
+            payable: payable(euros(20_000)),
+            method,
+            invoice: None,
+            payer: None,
+            is_test: false,
+            paid_at: bench.now(),
+            refunded: 1_000,
+            refunded_at: bench.now(),
+            owed: 4_000,
+            reason: RefundReason::Changed,
+        };
+        for owed in [19_001, 4_000, 5_000] {
+            bench.call(&from_reservations(), ImportPayment { owed, ..request.clone() }).unwrap();
+        }
+        let read = || bench.call(&desk, GetPayment { payment }).unwrap();
+        assert_eq!((read().receipt_number, read().attention), (None, vec![Attention::RefundFailed]));
+        let (refund, note) = (read().refunds[1].id, "In cash".to_owned());
+        bench.call(&desk, SettleRefund { payment, refund, note, expect: None }).unwrap();
+        assert_eq!((read().refunded, read().attention), (5_000, vec![]));
+        let (amount, reason) = (euros(20_000), RefundReason::Cancelled);
+        let rest = RefundPayment { payment, reservation: reservation(1), amount, reason, credit: None };
+        bench.call(&from_reservations(), rest).unwrap();
+        assert_eq!((read().refunded, read().attention), (5_000, vec![Attention::RefundFailed]));
+        assert_eq!(bench.effects(), [], "nothing is requested from the bank");
+        assert_invariants(&bench);
+    }
 }

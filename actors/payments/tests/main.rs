@@ -10,6 +10,7 @@ mod card_testing;
 mod common;
 mod failed_refunds;
 mod lost_bookings;
+mod markers;
 mod mismatch;
 mod reconciliation;
 mod repeated_charges;

@@ -1,16 +1,17 @@
 //! A hotel's records are exported, and imported into another store.
 
-use contracts::payments::HotelMethod;
+use contracts::payments::{Command, HotelMethod, Payments, RefundReason, RefundSums};
 use contracts::reservations::InvalidField::{RecordChanged, RecordConflict, RecordOutOfOrder};
 use contracts::reservations::{
     AddGuestNote, BlockDetails, BlockRooms, BlockStatus, BookForGuest, CheckIn, CheckOut, Company,
     CompanyPays, ContactDetails, CreateGuest, DeskPayment, DeskTerms, ExportRecords, ExternalStatus,
     GetManagedHotel, GetOffers, GetStatement, ImportHotels, ImportInvoices, ImportRecords, InvalidField,
     InvoiceCompany, InvoiceOriginal, InvoiceStatus, IssueCreditNote, ListInvoices, MovedRecord, Nights,
-    NoShow, PaidBy, PutBlock, RecordCompanyPayment, RecordOriginal, RecordReservations, Refusal, Reservation,
-    ReverseCompanyPayment, Routing, SetRouting, Source, Status, StayStatus,
+    NoShow, PaidBy, PaymentSucceeded, PutBlock, RecordCompanyPayment, RecordOriginal, RecordReservations,
+    RefundStatus, Refusal, Reservation, ReverseCompanyPayment, Routing, SetRouting, Source, Status,
+    StayStatus,
 };
-use domain::{CompanyId, Hotel, RatePlanId, ReservationId, RoomTypeId};
+use domain::{CompanyId, Hotel, PaymentId, RatePlanId, ReservationId, RoomTypeId};
 use protocol::Timestamp;
 
 use crate::change_stay::check;
@@ -92,6 +93,11 @@ fn scene() -> Scene {
     let entry = transfer(1_000);
     bench.call(&clerk(), ReverseCompanyPayment { hotel: inn.id, company: company.id, entry }).unwrap();
     transfer(2_000);
+    // Credit that was paid out, once by mistake.
+    transfer(5_000_000);
+    let entry = transfer(-4_000);
+    bench.call(&clerk(), ReverseCompanyPayment { hotel: inn.id, company: company.id, entry }).unwrap();
+    transfer(-3_000);
     book(&bench, &company, "2027-04-01", 1);
 
     bench.set_now(at("2026-12-24T16:00:00Z"));
@@ -110,7 +116,7 @@ fn described(bench: &ReservationBench) -> Hotel {
 }
 
 /// A store with the same hotel, whose room types and rate plans have other ids.
-fn successor(of: &ReservationBench) -> ReservationBench {
+pub fn successor(of: &ReservationBench) -> ReservationBench {
     let mut inn = described(of);
     for room_type in &mut inn.room_types {
         room_type.id = room_type.id.another();
@@ -159,7 +165,7 @@ fn import_until_entries(from: &ReservationBench, to: &ReservationBench) -> u32 {
     created
 }
 
-fn import(from: &ReservationBench, to: &ReservationBench) -> u32 {
+pub fn import(from: &ReservationBench, to: &ReservationBench) -> u32 {
     import_until_entries(from, to)
         + export(from).iter().filter(|one| is_entry(one)).map(|one| send(to, one).unwrap()).sum::<u32>()
 }
@@ -190,6 +196,7 @@ fn comparable(bench: &ReservationBench) -> Vec<MovedRecord> {
                 let stays = one.stays.iter_mut().chain(&mut one.cancelled_stays);
                 for night in stays.flat_map(|stay| &mut stay.nights) {
                     (night.room_type, night.rate_plan) = (no_type, no_plan);
+                    night.block_type = night.block_type.and(Some(no_type));
                 }
             }
             MovedRecord::AccountEntry(moved) => moved.entry.updated_at = never,
@@ -241,6 +248,55 @@ fn an_imported_hotel_is_the_one_that_was_exported() {
         }
     }
     assert_eq!(status(&new, reservations[4]), Status::Expired);
+}
+
+#[test]
+fn a_refund_that_is_owed_can_be_paid_out_after_an_import() {
+    let (old, _) = with_company();
+    let in_cash = old.call(&clerk(), booking(&old, None, DAY, 1)).unwrap();
+    let (reservation, payment, amount) = (in_cash.id, PaymentId(in_cash.id.0), in_cash.total());
+    let (method, by, invoice, payer) = (Some(HotelMethod::Cash), None, None, None);
+    old.call(&payments(), PaymentSucceeded { reservation, payment, amount, method, by, invoice, payer })
+        .unwrap();
+    cancel(&old, &clerk(), reservation).unwrap();
+    let owed = RefundSums { failed: 10_700, at_hotel: 10_700, ..RefundSums::default() };
+    report_refunds(&old, &in_cash, payment.0, owed);
+    let by_card = confirmed(&old, &user("ann"), nights(WEDDING, 1));
+
+    let new = successor(&old);
+    import(&old, &new);
+    let money = |bench: &ReservationBench| {
+        let found = read(bench, &clerk(), reservation).unwrap();
+        (found.paid(), found.owed_to_guest(), found.refund().map(|refund| refund.status))
+    };
+    assert_eq!([&old, &new].map(money), [(0, 10_700, Some(RefundStatus::DueAtHotel)); 2]);
+    let imported = |command| match command {
+        Command::ImportPayment(one) => Some((one.payment.0, one.method, one.refunded, one.owed)),
+        _ => None,
+    };
+    let sent: Vec<_> = new.sent::<Payments>().into_iter().filter_map(imported).collect();
+    assert_eq!(sent, [(payment.0, method, 0, 10_700), (by_card.id.0, None, 0, 0)]);
+    report_refunds(&new, &in_cash, payment.0, refunded(10_700));
+    assert_eq!(money(&new), (0, 0, Some(RefundStatus::Succeeded)));
+    cancel(&new, &clerk(), by_card.id).unwrap();
+    assert_eq!(refunds_ordered(&new), [(by_card.id.0, by_card.total().amount, RefundReason::Cancelled)]);
+    check(&new);
+
+    let edits: [fn(&mut Reservation); 4] = [
+        |one| one.payments.clear(),
+        |one| one.payments[0].captured += 1,
+        |one| one.payments[0].refunds.failed = i64::MAX,
+        |one| one.payments.extend_from_within(..),
+    ];
+    let other = successor(&old);
+    let is_booking = |one: &RecordOriginal| matches!(one.record, MovedRecord::Reservation(_));
+    let original = export(&old).into_iter().find(is_booking).unwrap();
+    for edit in edits {
+        let mut changed = original.clone();
+        let MovedRecord::Reservation(moved) = &mut changed.record else { unreachable!() };
+        edit(&mut moved.reservation);
+        assert_eq!(send(&other, &changed), Err(Refusal::InvalidItem { index: 0, why: RecordChanged }));
+    }
 }
 
 #[test]

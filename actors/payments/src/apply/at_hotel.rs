@@ -54,7 +54,9 @@ pub(super) fn begin_refund(
 ) {
     let now = turn.now();
     let is_test = bank_mode::is_of_earlier_test(turn, &record);
-    let is_paid = is_test || matches!(reason, RefundReason::Requested(_) | RefundReason::Correction);
+    let is_by_staff = matches!(reason, RefundReason::Requested(_) | RefundReason::Correction);
+    // Staff refunds an imported payment by card in the bank's dashboard, and records that afterwards.
+    let is_paid = is_test || (is_by_staff && record.hotel_method().is_some());
     let status = if is_paid { RefundStatus::Succeeded } else { RefundStatus::Failed };
     record.refunds.push(RefundRow {
         id,

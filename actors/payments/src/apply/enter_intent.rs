@@ -93,7 +93,7 @@ pub(super) fn enter_saved_card(turn: &mut T<'_>, request: EnterSavedCard) {
     }
 }
 
-fn write_indices(turn: &mut T<'_>, record: &Record) {
+pub(super) fn write_indices(turn: &mut T<'_>, record: &Record) {
     let (id, at) = (record.id, record.created_at);
     turn.put(&OF_RESERVATION, &(record.reservation, id), &());
     turn.put(&BY_TIME, &(ALL, at, id), &());

@@ -2,12 +2,14 @@
 
 use contracts::payments::ErasePayer;
 use contracts::reservations::Payer;
+use domain::PaymentId;
 use protocol::Personal;
 
 use super::{T, save};
-use crate::state::{BY_ADDRESS, BY_OWNER, OF_RESERVATION, PAYMENTS, Record};
+use crate::state::{BY_ADDRESS, BY_OWNER, FINDINGS, OF_RESERVATION, PAYMENTS, Record};
 
 pub(super) fn erase_payer(turn: &mut T<'_>, request: &ErasePayer) {
+    erase_notes(turn, request);
     for ((_, id), ()) in turn.scan(&OF_RESERVATION, &request.reservation, usize::MAX) {
         let Some(before) = turn.get(&PAYMENTS, &id) else { continue };
         let is_meant = before.hotel().is_none_or(|hotel| hotel == request.hotel)
@@ -27,6 +29,21 @@ pub(super) fn erase_payer(turn: &mut T<'_>, request: &ErasePayer) {
             save(turn, &record);
             turn.request_vacuum();
         }
+    }
+}
+
+/// Removes the notes of staff on the reservation's findings. A finding may have no payment, so the few of the slot are read.
+fn erase_notes(turn: &mut T<'_>, request: &ErasePayer) {
+    let slot = request.reservation.slot();
+    let mut after = PaymentId(slot.prefix(0));
+    while let Some((id, mut finding)) = turn.scan_after(&FINDINGS, &(), &after, 1).pop()
+        && id.slot() == slot
+    {
+        if finding.reservation == request.reservation && finding.note.take().is_some() {
+            turn.put(&FINDINGS, &id, &finding);
+            turn.request_vacuum();
+        }
+        after = id;
     }
 }
 

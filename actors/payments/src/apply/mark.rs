@@ -10,8 +10,8 @@ use crate::state::{FINDINGS, OF_RESERVATION, PAYMENTS};
 
 /// Also if this group has lost the payment.
 pub(super) fn leave(turn: &mut T<'_>, mark: Mark) {
-    if !turn.get(&PAYMENTS, &mark.payment).is_some_and(|record| bank_mode::is_of_earlier_test(turn, &record))
-    {
+    let record = turn.get(&PAYMENTS, &mark.payment);
+    if !record.is_some_and(|record| record.is_imported || bank_mode::is_of_earlier_test(turn, &record)) {
         turn.effect(
             codec::hash128(&[b"mark", &mark.reservation.0.to_be_bytes()]),
             &Effect::LeaveMark { mark },

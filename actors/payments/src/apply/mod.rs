@@ -12,6 +12,7 @@ mod erase;
 mod expire;
 mod fail;
 mod finding;
+mod import;
 mod intent_reported;
 mod mark;
 mod mismatch;
@@ -53,6 +54,7 @@ pub(crate) fn dispatch(turn: &mut T<'_>, command: Command) -> Result<Reply, Refu
         Command::SettleRefund(request) => refund::settle_refund(turn, request)?.into(),
         Command::RecordPayment(request) => at_hotel::record_payment(turn, request)?.into(),
         Command::PaidAtBooking(request) => at_hotel::paid_at_booking(turn, request).into(),
+        Command::ImportPayment(request) => import::import_payment(turn, request).into(),
         Command::StartReconciliation(_) => pass::start_reconciliation(turn).into(),
         Command::PassAdvanced(request) => pass::pass_advanced(turn, request).into(),
         Command::BeginPass(request) => pass::begin_pass(turn, request).into(),

@@ -12,6 +12,10 @@ use crate::state::{PAYMENTS, Record, RefundRow, Stage};
 /// Compares a payment that is written with the stored one.
 pub(super) fn publish(turn: &mut T<'_>, record: &Record) {
     let before = turn.get(&PAYMENTS, &record.id);
+    // No money moves with an import.
+    if record.is_imported && before.is_none() {
+        return;
+    }
     let refund_before = |refund: &RefundRow| {
         let mut known = before.iter().flat_map(|before| &before.refunds);
         known.find(|known| known.id == refund.id).map(|known| known.status)
@@ -111,9 +115,10 @@ fn of_refund(
     Some(Change { kind, object: EventObject::Refund(Box::new(refund)) })
 }
 
-/// Who started the payment, and who made the reservation.
+/// Who started the payment, and who made the reservation unless the payment is another guest's.
 fn owners(record: &Record) -> Vec<String> {
     let mut owners = vec![record.owner.clone()];
-    owners.extend(record.reservation_owner().filter(|owner| *owner != record.owner).map(str::to_owned));
+    let booker = record.reservation_owner().filter(|_| !record.is_of_other_guest());
+    owners.extend(booker.filter(|owner| *owner != record.owner).map(str::to_owned));
     owners
 }

@@ -158,7 +158,7 @@ pub(super) fn begin(
 ) {
     let now = turn.now();
     let Some(currency) = record.currency() else { return };
-    if record.hotel_method().is_some() || bank_mode::is_of_earlier_test(turn, &record) {
+    if record.is_refunded_by_hotel() || bank_mode::is_of_earlier_test(turn, &record) {
         return at_hotel::begin_refund(turn, record, id, Money::new(minor, currency), reason, taxes);
     }
     record.refunds.push(RefundRow {

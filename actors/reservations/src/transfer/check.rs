@@ -20,6 +20,8 @@ const STAYS_MAX: usize = 500;
 const PARTS_MAX: usize = 100;
 /// The most lines of a folio, and the most entries of a timeline.
 const LINES_MAX: usize = 50_000;
+/// The most payments of a reservation.
+const PAYMENTS_MAX: usize = 1_000;
 /// The limit of numbers that grow by one.
 const COUNT_MAX: u32 = 50_000;
 /// The longest name, address or reference, in characters.
@@ -76,6 +78,7 @@ pub(super) fn is_reservation(found: &Reservation) -> bool {
         && has_times(found)
         && has_amounts(found)
         && has_folio(found)
+        && has_payments(found)
         && Quote::of_parts(quotes()).is_ok()
         && consistency::violated(found).is_none()
         && (found.erased_at.is_none() || is_erased(found.clone()))
@@ -121,6 +124,7 @@ fn is_stay(stay: &Stay, lines: usize) -> bool {
     };
     let settlement = stay.state.settlement().unwrap_or_default();
     has_ended_in_time
+        && settlement.refund_due_at.is_none_or(is_time)
         && settlement.lines_before.max(settlement.lines_after) as usize <= lines
         && (1..=COUNT_MAX).contains(&u32::from(stay.number))
         && (1..=StayDates::NIGHTS_MAX as usize).contains(&stay.nights.len())
@@ -205,6 +209,7 @@ fn has_amounts(found: &Reservation) -> bool {
     amounts.extend(stays().map(|stay| stay.meal_amount));
     amounts.extend(found.folio.withheld.iter().map(|(_, amount)| *amount));
     amounts.extend(found.invoices.iter().flat_map(|invoiced| [invoiced.total, invoiced.due]));
+    amounts.extend(found.payments.iter().map(|payment| payment.captured));
     amounts.extend(found.changes.agreed_total);
     amounts.extend(found.payment_request().map(|request| request.amount));
     if let State::Cancelled { refund, .. } = found.state {
@@ -233,6 +238,20 @@ fn has_folio(found: &Reservation) -> bool {
         && found.valid_invoices().flat_map(|one| &one.lines).all(|line| invoiced_lines.insert(*line))
 }
 
+/// The invariants compare the payments with their lines.
+fn has_payments(found: &Reservation) -> bool {
+    let ids: BTreeSet<_> = found.payments.iter().map(|payment| payment.id).collect();
+    let is_known = |line: &FolioLine| match line.item {
+        FolioItem::Payment(id) | FolioItem::Refund(id) => ids.contains(&id),
+        _ => true,
+    };
+    ids.len() == found.payments.len()
+        && ids.len() <= PAYMENTS_MAX
+        && ids.iter().all(|id| id.slot() == found.id.slot())
+        && found.payments.iter().all(super::payments::is_valid)
+        && found.folio.lines.iter().all(is_known)
+}
+
 fn is_folio_line(number: u32, line: &FolioLine) -> bool {
     let is_item = match &line.item {
         FolioItem::RoomNight { room_name: name } | FolioItem::Tax { name, .. } => is_line(name),
@@ -240,8 +259,9 @@ fn is_folio_line(number: u32, line: &FolioLine) -> bool {
             is_line(name) && (1..=COUNT_MAX).contains(quantity)
         }
         FolioItem::Fee(_) | FolioItem::Discount => true,
-        FolioItem::PaidElsewhere(_) => line.payer.company().is_none(),
-        FolioItem::Payment(_) | FolioItem::Refund(_) => false,
+        FolioItem::Payment(_) | FolioItem::Refund(_) | FolioItem::PaidElsewhere => {
+            line.payer.company().is_none()
+        }
     };
     let mut texts = line.by.iter().chain(line.reference.as_ref().map(|reference| &reference.text));
     is_item

@@ -4,8 +4,8 @@
 
 use contracts::payments::BankMode;
 use contracts::reservations::{
-    AccountEntry, Deadline, ExportRecords, FolioLine, Invoiced, MOVED_RECORDS_MAX, MovedEntry, MovedRecord,
-    MovedReservation, RecordPage, RecordPosition, Refusal, Reservation, RoomNights, Stay,
+    AccountEntry, Deadline, ExportRecords, MOVED_RECORDS_MAX, MovedEntry, MovedRecord, MovedReservation,
+    RecordPage, RecordPosition, Refusal, Reservation, RoomNights, Stay,
 };
 use contracts::scope;
 use domain::{BlockId, CompanyId, Date, GuestId, HotelId, ReservationId};
@@ -142,24 +142,12 @@ fn reservation(view: &View<'_>, mut found: Reservation) -> MovedReservation {
     };
     let register =
         found.stays.iter().filter(|stay| stay.registered_people > 0).filter_map(registration).collect();
-    // Without the payments, nothing shows which invoice each has settled.
-    let open = found.open_invoices().into_iter();
-    let due: Vec<_> = open.map(|(one, open)| (one.invoice.id, open + reversed(&found, one))).collect();
-    for invoiced in &mut found.invoices {
-        if let Some((_, due)) = due.iter().find(|(id, _)| *id == invoiced.invoice.id) {
-            invoiced.due = *due;
-        }
+    for payment in &mut found.payments {
+        *payment = super::payments::exported(*payment);
     }
     super::detach(&mut found);
     found.test_bank = discarded(view, found.test_bank);
     MovedReservation { reservation: found, register, review: None }
-}
-
-/// The charges of an invoice that were reversed since, which [`Reservation::open_invoices`] takes off its due amount.
-fn reversed(found: &Reservation, invoiced: &Invoiced) -> i64 {
-    let is_own = |line: &&FolioLine| line.reverses.is_some_and(|number| invoiced.lines.contains(&number));
-    let lines = found.lines_to_invoice().into_iter().map(|(_, line)| line);
-    lines.filter(is_own).map(|line| -line.amount).sum::<i64>().max(0)
 }
 
 fn entry(view: &View<'_>, hotel: HotelId, mut entry: AccountEntry) -> MovedEntry {

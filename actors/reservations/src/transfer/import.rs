@@ -154,6 +154,7 @@ impl Importer {
         {
             deposit.account = BankAccount::of(&self.hotel);
         }
+        super::payments::send(turn, new, &self.hotel);
         external::moved::insert(turn, moved, self.server_date).map(|()| true)
     }
 

@@ -7,31 +7,18 @@ mod check;
 pub(crate) mod export;
 pub(crate) mod import;
 mod names;
+mod payments;
 
-use contracts::reservations::{
-    Changes, Collection, EmailCheck, FolioItem, Owner, PaymentKind, Reservation, State,
-};
+use contracts::reservations::{Changes, Collection, EmailCheck, Owner, Reservation, State};
 
-/// Removes all that belongs to the server and not to the hotel: accounts, the bank's records, and steps that are in progress. Payments
-/// stay on the folio, with their methods and payers. The invoices of companies come with the entries of their accounts.
+/// Removes all that belongs to the server and not to the hotel: accounts, saved cards, and steps that are in progress. The invoices of
+/// companies come with the entries of their accounts.
 fn detach(reservation: &mut Reservation) {
-    let payments = std::mem::take(&mut reservation.payments);
-    for line in &mut reservation.folio.lines {
-        if let FolioItem::Payment(id) | FolioItem::Refund(id) = line.item {
-            let method = payments.iter().find(|payment| payment.id == id).and_then(|payment| payment.method);
-            line.item = FolioItem::PaidElsewhere(method.map_or(PaymentKind::Online, PaymentKind::AtHotel));
-        }
-        if let Some(reference) = &mut line.reference {
-            reference.is_imported = true;
-        }
-    }
-    for stay in reservation.stays.iter_mut().chain(&mut reservation.cancelled_stays) {
-        if let Some(settlement) = stay.state.settlement_mut() {
-            settlement.refund_due_at = None;
-        }
+    for reference in reservation.folio.lines.iter_mut().filter_map(|line| line.reference.as_mut()) {
+        reference.is_imported = true;
     }
     for invoiced in &mut reservation.invoices {
-        (invoiced.is_imported, invoiced.payments_before) = (true, 0);
+        invoiced.is_imported = true;
     }
     if let State::Held { admission, .. } = &mut reservation.state {
         *admission = None;

@@ -68,6 +68,9 @@ fn each_id(record: &mut MovedRecord, visit: &mut dyn FnMut(&mut u128)) {
                 if let Some(upgrade) = &mut night.upgrade {
                     visit(&mut upgrade.0);
                 }
+                if let Some(block_type) = &mut night.block_type {
+                    visit(&mut block_type.0);
+                }
                 if let Some(room) = &mut night.room {
                     visit(&mut room.0);
                 }

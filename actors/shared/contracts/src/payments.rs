@@ -3,6 +3,7 @@
 mod at_hotel;
 mod bank;
 mod finding;
+mod imported;
 mod invalid;
 mod mark;
 mod payable;
@@ -22,6 +23,7 @@ pub use finding::{
     Finding, FindingDetails, FindingKind, FindingOutcome, GetFinding, ListFindings, MailAffectedGuest,
     ReportFinding, ResolveFinding,
 };
+pub use imported::ImportPayment;
 pub use invalid::InvalidField;
 pub use mark::{EnterMark, LeaveMark, Mark, MarkKind};
 pub use payable::{NotPayable, Payable, Quoted, rooms_text};
@@ -89,6 +91,7 @@ protocol::contract! {
         EnterMark,
         ReportFinding,
         PaidAtBooking,
+        ImportPayment,
     }
 
     /// The replies to commands.

@@ -81,7 +81,7 @@ struct RecordExtra {
     /// The number of daily charges.
     #[oai(validator(minimum(value = "1"), maximum(value = "60")))]
     charge_count: u8,
-    /// For a compulsory charge: the position of its room in `stays`, from 0.
+    /// For an extra of one room: the position of that room in `stays`, from 0.
     #[oai(validator(maximum(value = "499")), skip_serializing_if_is_none)]
     stay_index: Option<u16>,
 }

@@ -58,7 +58,7 @@ pub struct RefundSums {
     pub pending: i64,
     /// Refunds that have failed, and that staff has to resolve.
     pub failed: i64,
-    /// The part of `failed` that was never the bank's to pay, because the hotel has taken the payment itself.
+    /// The part of `failed` that was never the bank's to pay, because the hotel has taken the payment itself, or has imported it.
     pub at_hotel: i64,
     /// Of all these, the refunds with [`RefundReason::Correction`].
     pub corrections: i64,

@@ -22,7 +22,7 @@ pub enum MovedRecord {
     AccountEntry(Box<MovedEntry>),
 }
 
-/// A reservation without its owner, its card and the bank's records. Its payments are [paid elsewhere](super::FolioItem::PaidElsewhere).
+/// A reservation without its owner, its card and the bank's records. Its payments are [imported](crate::payments::ImportPayment) with it.
 #[derive(Debug, Clone, PartialEq, Serialize, Deserialize)]
 pub struct MovedReservation {
     pub reservation: Reservation,

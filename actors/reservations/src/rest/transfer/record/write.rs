@@ -147,7 +147,7 @@ fn charge(line: &FolioLine) -> Option<RecordCharge> {
         | FolioItem::Tax { .. }
         | FolioItem::Payment(_)
         | FolioItem::Refund(_)
-        | FolioItem::PaidElsewhere(_) => return None,
+        | FolioItem::PaidElsewhere => return None,
     };
     let description = match &line.item {
         FolioItem::Extra { name, .. } | FolioItem::Incidental { name, .. } => name.clone(),
@@ -172,7 +172,7 @@ fn payment(found: &Reservation, line: &FolioLine) -> Option<RecordPayment> {
                 found.payments.iter().find(|payment| payment.id == id).and_then(|payment| payment.method);
             method.map_or(PaymentKind::Online, PaymentKind::AtHotel)
         }
-        FolioItem::PaidElsewhere(kind) => kind,
+        FolioItem::PaidElsewhere => PaymentKind::Elsewhere,
         _ => return None,
     };
     Some(RecordPayment {
@@ -206,7 +206,7 @@ fn invoice(found: &Reservation, invoiced: &Invoiced, open: i64) -> RecordInvoice
     }
 }
 
-/// `numbers` has those of the exported stays. `None` for a compulsory charge of another room.
+/// `numbers` has those of the exported stays. `None` for an extra of another room.
 fn extra(booked: BookedExtra, numbers: &[u16]) -> Option<RecordExtra> {
     let BookedExtra { extra, quantity, from, charges, stays } = booked;
     let stay_index = match stays.first() {

@@ -1,0 +1,60 @@
+//! The payments of a reservation move with it. The bank's records do not, so the hotel pays out their later refunds itself.
+
+use contracts::payments::{ImportPayment, RefundReason, RefundSums};
+use contracts::reservations::{FolioItem, Payer, ReceivedPayment, Reservation};
+use domain::Hotel;
+use group::Turn;
+
+use crate::Reservations;
+use crate::folio::receipt;
+
+/// A payment in an export. A refund that is on its way counts as made, and any other that is ordered is due at the hotel.
+pub(super) fn exported(payment: ReceivedPayment) -> ReceivedPayment {
+    let (promised, refunded) = (payment.given_back(), payment.refunds.sent());
+    let owed = promised - refunded;
+    let refunds = RefundSums { refunded, failed: owed, at_hotel: owed, ..RefundSums::default() };
+    ReceivedPayment { promised, refunds, ..payment }
+}
+
+/// Whether the amounts of a payment fit into each other, and it is as [`exported`] leaves it.
+pub(super) fn is_valid(payment: &ReceivedPayment) -> bool {
+    let ReceivedPayment { captured, for_due_at_hotel, promised, refunds, .. } = *payment;
+    let RefundSums { refunded, pending, failed, .. } = refunds;
+    captured > 0
+        && [for_due_at_hotel, promised].iter().all(|amount| (0..=captured).contains(amount))
+        && (0..=promised).contains(&refunded)
+        && (pending, failed) == (0, promised - refunded)
+        && exported(*payment) == *payment
+        && payment.payer.company().is_none()
+}
+
+/// Has `payments` record those of a new reservation, whose lines still have the times of the other server.
+pub(super) fn send(turn: &mut Turn<'_, Reservations>, reservation: &Reservation, hotel: &Hotel) {
+    let times = |item: FolioItem| {
+        reservation.folio.lines.iter().filter(move |line| line.item == item).map(|line| line.posted_at)
+    };
+    for received in &reservation.payments {
+        let ReceivedPayment { id, refunds, payer, .. } = *received;
+        let paid_at = times(FolioItem::Payment(id)).min().unwrap_or(reservation.created_at);
+        let reason = match reservation.status() {
+            _ if !received.is_accepted => RefundReason::TooLate,
+            status if status.takes_rooms() => RefundReason::Changed,
+            _ => RefundReason::Cancelled,
+        };
+        let request = ImportPayment {
+            payment: id,
+            reservation: reservation.id,
+            payable: receipt::of_imported(reservation, received, hotel),
+            method: received.method,
+            invoice: received.invoice,
+            payer: Some(payer).filter(|payer| *payer != Payer::Booker),
+            is_test: reservation.test_bank.is_some(),
+            paid_at,
+            refunded: refunds.refunded,
+            refunded_at: times(FolioItem::Refund(id)).max().unwrap_or(paid_at),
+            owed: refunds.failed,
+            reason,
+        };
+        turn.emit(reservation.id.0, request);
+    }
+}
