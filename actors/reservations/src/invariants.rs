@@ -41,7 +41,9 @@ pub fn all(view: &View<'_>) -> Vec<String> {
             consistency::violated(&reservation).map(|name| format!("{} violates `{name}`", reservation.id)),
         );
         violations.extend(a_reservation_is_in_its_indices(view, &reservation));
-        violations.extend(stay_indices.add(view, &reservation));
+        let rows = segments::of_reservation(&reservation);
+        let occupied: Vec<_> = rows.iter().filter_map(segments::occupied_key).collect();
+        violations.extend(stay_indices.add(view, &reservation, &occupied));
         violations.extend(invoices::a_charge_is_invoiced_once(view, &reservation));
         violations.extend(privacy.add(view, &reservation));
         accounts.add(view, &reservation);
@@ -50,9 +52,9 @@ pub fn all(view: &View<'_>) -> Vec<String> {
         violations.extend(a_reservation_is_in_the_list_of_bookings(view, &reservation));
         of_guests += guests::link::rows(&reservation).len();
         listed += filtered::rows(&reservation).len();
-        indexed += segments::of_reservation(&reservation).len();
+        indexed += rows.len();
         if reservation.status().takes_rooms() {
-            for (place, rooms) in taken::of_reservation(&reservation) {
+            for (place, rooms) in taken::of_reservation(&reservation).taken {
                 *reserved.entry(place).or_default() += i64::from(rooms);
             }
         }

@@ -2,9 +2,10 @@
 
 use contracts::events::{self, EventType, Events};
 use contracts::reservations::{
-    AdvanceTestClock, Block, BlockDetails, BlockRooms, BlockStatus, BookRoomingList, CalendarChange,
-    CompanyDetails, CompanyPays, CompanyRefusal, CreateTestClock, GetBlock, GetOffers, Guest, InvalidField,
-    ListBlocks, Nights, Offer, PriceRoomingList, PutBlock, Refusal, ReleaseBlock, RoomingLine, SetCalendar,
+    AddRooms, AdvanceTestClock, AssignRoom, Block, BlockDetails, BlockRooms, BlockStatus, BookRoomingList,
+    CalendarChange, CompanyDetails, CompanyPays, CompanyRefusal, CreateTestClock, GetBlock, GetOffers, Guest,
+    InvalidField, ListBlocks, Nights, Offer, PriceRoomingList, PutBlock, Refusal, ReleaseBlock, RoomingLine,
+    SetCalendar,
 };
 use domain::{CompanyId, HotelId, RatePlanId, RoomTypeId, StayDates};
 use protocol::Principal;
@@ -89,12 +90,16 @@ fn block_events(bench: &ReservationBench) -> Vec<EventType> {
 }
 
 #[test]
-fn only_a_definite_block_takes_rooms_and_one_that_does_not_fit_names_the_night() {
+fn only_a_definite_block_takes_rooms_and_one_that_does_not_fit_names_the_night_and_the_type() {
     let bench = opened();
     confirmed(&bench, &user("bob"), nights("2026-12-25", 1));
     let block = put(&bench, None, BlockDetails { status: BlockStatus::Tentative, ..definite(4) }).unwrap();
     assert_eq!((counts(&bench, &block), block.details.rooms[0].room_type), (([0, 1, 0], 0), double()));
-    assert_eq!(put(&bench, Some(&block), definite(4)), Err(Refusal::SoldOut { night: date("2026-12-25") }));
+    let (room_type, name, night) = (double(), "Double".to_owned(), date("2026-12-25"));
+    assert_eq!(
+        put(&bench, Some(&block), definite(4)),
+        Err(Refusal::BlockDoesNotFit { room_type, name, night })
+    );
     for _ in 0..2 {
         assert_eq!(put(&bench, Some(&block), definite(3)).unwrap().version, 2);
     }
@@ -122,6 +127,8 @@ fn invalid_blocks_and_changes_are_refused() {
     let quote = by_code(&bench, &block, nights(DAY, 1), 2).unwrap().remove(0).quote;
     hold(&bench, &user("ann"), quote).unwrap();
     let (invalid, rooms) = (Refusal::Invalid, InvalidField::BlockRooms { nights_max: 60 });
+    let below =
+        Refusal::BelowPickUp { room_type: double(), name: "Double".into(), night: date(DAY), picked_up: 2 };
     type Edit = fn(&mut BlockDetails);
     let table: [(Edit, Refusal); 11] = [
         (|block| block.name.clear(), invalid(InvalidField::BlockName { chars_max: 120 })),
@@ -134,7 +141,7 @@ fn invalid_blocks_and_changes_are_refused() {
         (|block| block.company_pays = Some(CompanyPays::All), invalid(InvalidField::NoOrganiser)),
         (|block| block.company = Some(CompanyId(1)), CompanyRefusal::Unknown.into()),
         (|block| block.status = BlockStatus::Cancelled, invalid(InvalidField::BlockHasPickUps)),
-        (|block| block.rooms[0].count = 1, Refusal::BelowPickUp { night: date(DAY), picked_up: 2 }),
+        (|block| block.rooms[0].count = 1, below),
     ];
     for (edit, refusal) in table {
         let mut details = definite(3);
@@ -185,6 +192,39 @@ fn a_pick_up_takes_from_the_block_and_returns_to_it_until_the_release() {
     assert_eq!(by_code(&bench, &block, nights(DAY, 1), 1), Err(Refusal::Invalid(InvalidField::BlockClosed)));
     cancel(&bench, &ann, held.id).unwrap();
     assert_eq!(counts(&bench, &block), ([1, 1, 0], 0));
+}
+
+#[test]
+fn an_upgraded_pick_up_counts_against_the_room_that_it_took() {
+    for is_changed in [false, true] {
+        let (bench, ann, single) = (opened(), user("ann"), hotel().room_types[1].id);
+        let block = put(&bench, None, definite(3)).unwrap();
+        let quote = by_code(&bench, &block, nights(DAY, 2), 1).unwrap().remove(0).quote;
+        let held = hold(&bench, &ann, quote).unwrap();
+        open_payment(&bench, held.id, 1);
+        pay(&bench, &held, 1);
+        if is_changed {
+            let request =
+                GetOffers { change_of: Some(held.id), ..GetOffers::new(block.hotel, nights(DAY, 2), 1, 1) };
+            let offers = bench.call(&clerk(), request).unwrap().offers;
+            let quote = offers.into_iter().find(|offer| offer.quote.room_type == single).unwrap().quote;
+            crate::change_stay::change_to(&bench, &clerk(), &held, quote, None).unwrap();
+        } else {
+            let rooms = vec![("3".to_owned(), single)];
+            let room = Some(bench.call(&clerk(), AddRooms { hotel: block.hotel, rooms }).unwrap()[0].id);
+            let request = AssignRoom { reservation: held.id, expect: None, stay: 1, room, from: None };
+            bench.call(&clerk(), request).unwrap();
+        }
+        assert_eq!((counts(&bench, &block), taken(&bench, single, date(DAY))), (([2, 2, 0], 2), 1));
+        let stored = bench.call(&clerk(), GetBlock { hotel: block.hotel, block: block.id }).unwrap();
+        assert_eq!(stored.remaining()[&(double(), date(DAY))], 2, "{is_changed}");
+        // The room that it left is sold, and is still owed to the block.
+        for name in ["bob", "cy"] {
+            hold(&bench, &user(name), offers(&bench, nights(DAY, 2), 2, 1).unwrap().remove(0).quote).unwrap();
+        }
+        cancel(&bench, &clerk(), held.id).unwrap();
+        assert_eq!((counts(&bench, &block), taken(&bench, single, date(DAY))), (([5, 5, 0], 0), 0));
+    }
 }
 
 #[test]
@@ -278,6 +318,7 @@ async fn a_rooming_list_names_its_wrong_lines_and_can_be_repeated() {
     };
     let refused = api.post(&clerk, &format!("{base}/blocks"), block(3)).await;
     assert_eq!((refused.status, &refused.json["night"]), (409, &json!(from)), "{}", refused.text);
+    assert_eq!(refused.json["room_type_id"], json!(double().to_string()));
     let id = api.post(&clerk, &format!("{base}/blocks"), block(2)).await.json["id"].clone();
     let path = format!("{base}/blocks/{}", id.as_str().unwrap());
 

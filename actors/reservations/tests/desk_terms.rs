@@ -3,8 +3,8 @@
 use contracts::payments::BankMode;
 use contracts::reservations::{
     AdvanceTestClock, AuditTask, Awaited, BookForGuest, Confirm, CreateTestClock, Deadline, DeleteTestClock,
-    DeskPayment, DeskTerms, ExtendOption, GetNightAudit, InvalidField, ListDeadlines, NoShow, Quote, Refusal,
-    Reservation, SetBankMode, Status,
+    DeskPayment, DeskTerms, ExtendDeadline, GetNightAudit, InvalidField, ListDeadlines, NoShow, Quote,
+    Refusal, Reservation, SetBankMode, Status,
 };
 use domain::{
     Cancellation, CancellationPolicy, Hotel, Money, NamedPaymentTerms, PaymentDue, PaymentTerms, RoomId,
@@ -172,6 +172,26 @@ fn an_overdue_deposit_is_listed_until_it_is_paid_and_cancels_nothing() {
 }
 
 #[test]
+fn staff_gives_an_overdue_deposit_more_time() {
+    let bench = open_inn(|_| ());
+    let booked = book(&bench, FLEXIBLE, DeskPayment::Deposit, DeskTerms::default());
+    let extend = |deadline, day: &str| {
+        let request = ExtendDeadline { reservation: booked.id, deadline, until: date(day), expect: None };
+        bench.call(&clerk(), request).map(|found| deposit(&found))
+    };
+    go_to(&bench, "2026-12-08T08:00:00Z");
+    for day in ["2026-12-07", "2026-12-25"] {
+        assert_eq!(extend(Deadline::OfDeposit, day), Err(Refusal::Invalid(InvalidField::DepositDate)));
+    }
+    assert_eq!(extend(Deadline::OfOption, DAY), Err(Refusal::WrongStatus { status: Status::Confirmed }));
+    assert_eq!(extend(Deadline::OfDeposit, "2026-12-12"), Ok(Some((9_000, "2026-12-12".into()))));
+    assert_eq!([false, true].map(|only_overdue| listed(&bench, Deadline::OfDeposit, only_overdue)), [1, 0]);
+    pay_sum(&bench, &booked, 1, Money::new(9_000, booked.currency));
+    assert_eq!(extend(Deadline::OfDeposit, DAY), Err(Refusal::Invalid(InvalidField::NoUnpaidDeposit)));
+    assert_eq!(bench.violations(), [] as [String; 0]);
+}
+
+#[test]
 fn a_guest_chooses_a_transfer_where_the_hotel_offers_one_and_within_the_limits() {
     let refused = Err(Refusal::Invalid(InvalidField::NoTransfer));
     let choose = |bench: &ReservationBench, name: &str| {
@@ -214,7 +234,8 @@ fn an_option_is_offered_and_holds_its_rooms_until_its_last_day_ends() {
         [Effect::Mail { occasion: Occasion::Offered { .. }, to: Recipient::Guest, .. }]
     ));
     let extend = |caller: &Principal, day| {
-        bench.call(caller, ExtendOption { reservation: option.id, until: date(day), expect: None }).map(drop)
+        let (reservation, deadline) = (option.id, Deadline::OfOption);
+        bench.call(caller, ExtendDeadline { reservation, deadline, until: date(day), expect: None }).map(drop)
     };
     let state = || {
         let rooms = taken(&bench, option.room_type(), date(DAY));

@@ -35,7 +35,7 @@ async fn a_block_is_made_filled_by_a_list_and_released() {
     fields.extend([("new_organiser", "St Mary"), ("company_pays", "room"), ("rooms.0.rate_plan_id", &plan)]);
     fields.extend([("rooms.0.check_in", &*from), ("rooms.0.check_out", &to), ("rooms.0.amount", "80")]);
     let too_many = browser.post(&new, &[&fields[..], &[("rooms.0.count", "9000")]].concat()).await;
-    assert!(too_many.has("sold out for the night of"), "{}", too_many.body);
+    assert!(too_many.has(": Too few rooms are free for the night of"), "{}", too_many.body);
     let path = browser.post(&new, &[&fields[..], &[("rooms.0.count", "2")]].concat()).await.location;
 
     let wrong =
@@ -48,6 +48,9 @@ async fn a_block_is_made_filled_by_a_list_and_released() {
     for part in ["One room is booked.", "Ada Lovelace", "2 of 4 room nights", "St Mary"] {
         assert!(page.has(part), "{part}: {}", page.body);
     }
+    let booking = &page.body[page.body.find("rsv_").expect("the pick-up is listed")..][..30];
+    let added = browser.get(&format!("{desk}/bookings/{booking}/rooms/add?guests=1")).await;
+    assert!(added.has("at the block’s price"), "{}", added.body);
     for shown in [path.clone(), format!("{path}/change"), format!("{desk}/blocks"), format!("{desk}/chart")] {
         let page = browser.get(&shown).await;
         assert_well_formed(&page, &shown);

@@ -41,6 +41,9 @@ async fn an_option_is_offered_extended_accepted_and_paid_by_transfer() {
     let page = submit(&mut staff, &page.body, "/option", &[("until", "2025-03-10")]).await;
     assert!(page.has("as an option until the end of Mon, 10 Mar 2025") && page.has(IBAN), "{}", page.body);
 
+    let chart = open(&mut staff, &format!("{desk}/chart?from=2025-04-09")).await;
+    assert!(chart.has("Olga Option") && chart.has("Option until Mon, 10 Mar 2025"), "{}", chart.body);
+    assert!(open(&mut staff, &format!("{desk}/find?q=olga")).await.has("Olga Option"));
     let list = open(&mut staff, &format!("{desk}/options")).await;
     let at = list.body.find("rsv_").expect("the option is listed");
     let id: ReservationId = list.body[at..at + 30].parse().unwrap();
@@ -62,6 +65,8 @@ async fn an_option_is_offered_extended_accepted_and_paid_by_transfer() {
 
     assert!(open(&mut staff, &format!("{desk}/deposits")).await.has("Olga Option"));
     let page = open(&mut staff, &format!("{desk}/bookings/{id}")).await;
+    let page = submit(&mut staff, &page.body, "/option", &[("until", "2025-03-20")]).await;
+    assert!(page.has("Deposit due by Thu, 20 Mar 2025"), "{}", page.body);
     let terms = page.body.split_once("id=\"terms\"").unwrap().1;
     submit(&mut staff, terms, "/payments", &[("method", "bank_transfer")]).await;
     let paid = site.reservation(id).await;

@@ -7,7 +7,7 @@ use contracts::reservations::{
     ReleaseBlock, RoomNights,
 };
 use contracts::scope;
-use domain::{BlockId, Date, Hotel, HotelId, ReservationId, StayDates};
+use domain::{BlockId, Date, Hotel, HotelId, ReservationId, RoomTypeId, StayDates};
 use group::Turn;
 use protocol::Timestamp;
 
@@ -57,12 +57,15 @@ pub(crate) fn put(turn: &mut Turn<'_, Reservations>, request: PutBlock) -> Resul
         block.released_at = None;
     }
     if let Some(before) = &before {
-        keep_pick_up(before, &block)?;
+        keep_pick_up(&hotel, before, &block)?;
     }
     // By the server's time, because a hotel with a test clock can come back to it.
     let today = hotel.times.business_date(&time_zone, turn.now());
-    taken::check(turn, &before.as_ref().map(Block::blocked).unwrap_or_default(), &block.blocked(), today)?;
-    check_taken(turn, &block)?;
+    let blocked = before.as_ref().map(Block::blocked).unwrap_or_default();
+    if let Some(place) = taken::shortage(turn, &blocked, &block.blocked(), today) {
+        return Err(does_not_fit(&hotel, place));
+    }
+    check_taken(turn, &hotel, &block)?;
     // No refusals below this line.
     // The old name may be that of a person who has asked for erasure.
     if before.as_ref().is_some_and(|before| before.details.name != block.details.name) {
@@ -87,7 +90,7 @@ pub(crate) fn import(
     let old = block.details.clone();
     complete_organiser(turn, hotel.id, &mut block.details, Some(&old))?;
     complete_rooms(hotel, &mut block.details, Some(&old))?;
-    check_taken(turn, &block)?;
+    check_taken(turn, hotel, &block)?;
     let is_code = block.code.strip_prefix(BLOCK_CODE_PREFIX).is_some_and(|random| {
         random.len() == CODE_CHARS as usize && random.bytes().all(|byte| ALPHABET.contains(&byte))
     });
@@ -105,11 +108,20 @@ pub(crate) fn import(
 }
 
 /// Keeps the counters of the calendar from overflowing.
-fn check_taken(turn: &Turn<'_, Reservations>, block: &Block) -> Result<(), Refusal> {
-    let is_full = |&(room_type, night): &(domain::RoomTypeId, Date)| {
+fn check_taken(turn: &Turn<'_, Reservations>, hotel: &Hotel, block: &Block) -> Result<(), Refusal> {
+    let is_full = |&(room_type, night): &(RoomTypeId, Date)| {
         Calendar::of_turn(turn, room_type, night, night).night(night).taken > TAKEN_MAX
     };
-    block.blocked().into_keys().find(is_full).map_or(Ok(()), |(_, night)| Err(Refusal::SoldOut { night }))
+    block.blocked().into_keys().find(is_full).map_or(Ok(()), |place| Err(does_not_fit(hotel, place)))
+}
+
+fn does_not_fit(hotel: &Hotel, (room_type, night): (RoomTypeId, Date)) -> Refusal {
+    Refusal::BlockDoesNotFit { room_type, name: name_of(hotel, room_type), night }
+}
+
+fn name_of(hotel: &Hotel, id: RoomTypeId) -> String {
+    let found = hotel.room_types.iter().find(|room_type| room_type.id == id);
+    found.map_or_else(|| id.to_string(), |room_type| room_type.name.clone())
 }
 
 pub(crate) fn release(turn: &mut Turn<'_, Reservations>, request: &ReleaseBlock) -> Result<Block, Refusal> {
@@ -234,7 +246,7 @@ fn complete_rooms(
 }
 
 /// Refuses a change that takes away rooms which are picked up.
-fn keep_pick_up(before: &Block, after: &Block) -> Result<(), Refusal> {
+fn keep_pick_up(hotel: &Hotel, before: &Block, after: &Block) -> Result<(), Refusal> {
     if after.details.status == BlockStatus::Cancelled
         && before.details.status != BlockStatus::Cancelled
         && !before.picked_up.is_empty()
@@ -246,7 +258,13 @@ fn keep_pick_up(before: &Block, after: &Block) -> Result<(), Refusal> {
         // Rooms that were picked up beyond the block came from general inventory.
         let picked_up = old.get(place).copied().unwrap_or(0).min(*picked_up);
         if new.get(place).copied().unwrap_or(0) < picked_up {
-            return Err(Refusal::BelowPickUp { night: place.1, picked_up });
+            let (room_type, night) = *place;
+            return Err(Refusal::BelowPickUp {
+                room_type,
+                name: name_of(hotel, room_type),
+                night,
+                picked_up,
+            });
         }
     }
     Ok(())

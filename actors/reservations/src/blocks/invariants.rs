@@ -13,8 +13,8 @@ pub(crate) fn all(view: &View<'_>) -> Vec<String> {
     for (id, block) in view.all(&BLOCKS) {
         blocks += 1;
         let pick_ups = live_pick_ups(view, id);
-        let rooms =
-            pick_ups.iter().fold(Taken::new(), |all, found| taken::sum(all, &taken::of_reservation(found)));
+        let each = pick_ups.iter().map(|found| taken::of_reservation(found).picked_up);
+        let rooms = each.fold(Taken::new(), |all, rooms| taken::sum(all, &rooms));
         if rooms != block.picked_up || pick_ups.iter().any(|found| found.block != Some(id)) {
             violations.push(format!("the pick-up of {id} is not the rooms of its reservations"));
         }

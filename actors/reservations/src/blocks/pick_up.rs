@@ -9,7 +9,7 @@ use group::Turn;
 use protocol::{Principal, Timestamp};
 
 use crate::inventory::calendar::Calendar;
-use crate::inventory::taken::{self, Taken};
+use crate::inventory::taken::{self, Rooms};
 use crate::state::{BLOCKS, BY_BLOCK};
 use crate::{Reservations, access};
 
@@ -43,18 +43,18 @@ pub(crate) fn check_hold(
     }
     let block = block_of(turn, hold).ok_or(Refusal::NoSuchBlock)?;
     require_open(&block, access::is_desk(turn.caller(), hold.hotel))?;
-    let (none, wanted, first) = (Taken::new(), taken::of_reservation(hold), hold.dates().check_in());
+    let (none, wanted, first) = (Rooms::default(), taken::of_reservation(hold), hold.dates().check_in());
     if !is_overridden {
         check_beyond(turn, hold, &none, &wanted, first)?;
     }
-    taken::check(turn, &block.blocked(), &wanted, first)
+    taken::check(turn, &block.blocked(), &wanted.taken, first)
 }
 
 /// Gives a new hold of a block its rooms.
 pub(crate) fn hold(turn: &mut Turn<'_, Reservations>, hold: &Reservation, now: Timestamp) {
     if let Some(block) = hold.block {
         turn.put(&BY_BLOCK, &(block, hold.id), &());
-        taken::exchange(turn, hold, &Taken::new(), &taken::of_reservation(hold), now);
+        taken::exchange(turn, hold, &Rooms::default(), &taken::of_reservation(hold), now);
     }
 }
 
@@ -63,7 +63,7 @@ pub(crate) fn check_change(
     turn: &Turn<'_, Reservations>,
     reservation: &Reservation,
     quote: &Quote,
-    (before, after): (&Taken, &Taken),
+    (before, after): (&Rooms, &Rooms),
     today: Date,
 ) -> Result<(), Refusal> {
     let is_confined = is_confined(turn.caller(), reservation);
@@ -74,29 +74,31 @@ pub(crate) fn check_change(
         return Err(Refusal::Invalid(InvalidField::OfferOfOtherBlock));
     }
     check_beyond(turn, reservation, before, after, today)?;
-    taken::check(turn, &taken::with_block(turn, reservation.block, before), after, today)
+    taken::check_exchange(turn, reservation.block, before, after, today)
 }
 
 /// Refuses the rooms beyond its block that a pick-up may not take from general inventory.
 fn check_beyond(
     turn: &Turn<'_, Reservations>,
     reservation: &Reservation,
-    before: &Taken,
-    after: &Taken,
+    before: &Rooms,
+    after: &Rooms,
     today: Date,
 ) -> Result<(), Refusal> {
     let Some(block) = block_of(turn, reservation) else { return Ok(()) };
-    let own = taken::sum(block.remaining(), before);
-    for (place @ (room_type, night), rooms) in after {
-        if *night < today || own.get(place).is_some_and(|own| rooms <= own) {
-            continue;
-        }
-        if is_confined(turn.caller(), reservation) {
-            return Err(Refusal::SoldOut { night: *night });
-        }
-        let is_closed = || Calendar::of_turn(turn, *room_type, *night, *night).night(*night).stop_sell;
-        if !before.contains_key(place) && is_closed() {
-            return Err(Refusal::StopSell { night: *night });
+    for (old, new) in [(&before.taken, &after.taken), (&before.picked_up, &after.picked_up)] {
+        let own = taken::sum(block.remaining(), old);
+        for (place @ (room_type, night), rooms) in new {
+            if *night < today || own.get(place).is_some_and(|own| rooms <= own) {
+                continue;
+            }
+            if is_confined(turn.caller(), reservation) {
+                return Err(Refusal::SoldOut { night: *night });
+            }
+            let is_new = after.taken.contains_key(place) && !before.taken.contains_key(place);
+            if is_new && Calendar::of_turn(turn, *room_type, *night, *night).night(*night).stop_sell {
+                return Err(Refusal::StopSell { night: *night });
+            }
         }
     }
     Ok(())

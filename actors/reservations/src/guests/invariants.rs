@@ -9,11 +9,7 @@ use crate::state::{GUEST_RESERVATIONS, GUEST_TERMS, GUESTS, MERGED_GUESTS};
 /// From its confirmation until its erasure, a reservation and each of its named rooms refer to a record of its hotel, and are in the
 /// index of that.
 pub(crate) fn a_reservation_has_its_guests(view: &View<'_>, found: &Reservation) -> Option<String> {
-    let is_linked = found.was_confirmed() && found.erased_at.is_none();
-    let is_picked = !found.was_confirmed() && found.erased_at.is_none();
-    let is_right = (is_picked || found.guest_id.is_some() == (is_linked && link::has_guest(found)))
-        && link::all_stays(found)
-            .all(|stay| stay.guest_id.is_some() == (is_linked && stay.guest_name.is_some()))
+    let is_right = link::has_its_links(found)
         && link::rows(found)
             .iter()
             .all(|key| view.has(&GUEST_RESERVATIONS, key) && view.has(&GUESTS, &(found.hotel, key.0)));

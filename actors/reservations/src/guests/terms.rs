@@ -3,7 +3,7 @@
 use std::collections::BTreeSet;
 
 use contracts::privacy::AddressHash;
-use contracts::reservations::{ContactDetails, GuestRecord};
+use contracts::reservations::{ContactDetails, Guest, GuestRecord, Reservation};
 use domain::search_words::{indexed, sort_key};
 use domain::{email, phone};
 
@@ -23,7 +23,6 @@ pub(crate) const SORTED: u8 = 4;
 const DOMAIN_CHARS_MAX: usize = 60;
 
 pub(crate) fn of_record(record: &GuestRecord) -> BTreeSet<Term> {
-    let words = |kind: u8, text: &str| indexed(text).into_iter().map(|word| (kind, word)).collect::<Vec<_>>();
     let ContactDetails { name, address, postcode, city, .. } = &record.details;
     let mut terms = BTreeSet::from([(SORTED, sort_key(name))]);
     // `1100-148` is typed like a phone number, and then searched as one word.
@@ -32,16 +31,32 @@ pub(crate) fn of_record(record: &GuestRecord) -> BTreeSet<Term> {
         terms.extend(words(DETAIL, text));
     }
     for guest in record.contacts() {
-        terms.extend(words(NAME, &guest.name));
-        if let Some((mailbox, domain)) = guest.email.rsplit_once('@') {
-            terms.extend(words(DETAIL, mailbox));
-            terms.extend([of_domain(domain), of_email(AddressHash::of(&guest.email))]);
-        }
-        if let Some(number) = &guest.phone {
-            terms.extend([(DETAIL, phone::national(number)), of_phone(number)]);
-        }
+        add_guest(&mut terms, &guest);
     }
     terms
+}
+
+/// The terms of the guests of a hold, who have no records yet.
+pub(crate) fn of_hold(hold: &Reservation) -> BTreeSet<Term> {
+    let names = hold.stays.iter().filter_map(|stay| stay.guest_name.as_deref());
+    let mut terms: BTreeSet<Term> = names.flat_map(|name| words(NAME, name)).collect();
+    add_guest(&mut terms, &hold.guest);
+    terms
+}
+
+fn add_guest(terms: &mut BTreeSet<Term>, guest: &Guest) {
+    terms.extend(words(NAME, &guest.name));
+    if let Some((mailbox, domain)) = guest.email.rsplit_once('@') {
+        terms.extend(words(DETAIL, mailbox));
+        terms.extend([of_domain(domain), of_email(AddressHash::of(&guest.email))]);
+    }
+    if let Some(number) = &guest.phone {
+        terms.extend([(DETAIL, phone::national(number)), of_phone(number)]);
+    }
+}
+
+fn words(kind: u8, text: &str) -> Vec<Term> {
+    indexed(text).into_iter().map(|word| (kind, word)).collect()
 }
 
 pub(crate) fn of_email(address: AddressHash) -> Term {

@@ -15,22 +15,38 @@ use crate::state::{BLOCKS, ROOM_TYPES};
 /// The number of rooms by room type and night.
 pub(crate) type Taken = BTreeMap<(RoomTypeId, Date), u32>;
 
+/// The rooms of a reservation. The two counts differ after an upgrade.
+#[derive(Default)]
+pub(crate) struct Rooms {
+    /// As the calendar counts them.
+    pub taken: Taken,
+    /// As its block counts them, if it has one.
+    pub picked_up: Taken,
+}
+
 /// The rooms that these nights take.
-pub(crate) fn of_nights<'a>(nights: impl Iterator<Item = &'a Night>) -> Taken {
-    let mut taken = Taken::new();
-    nights.for_each(|night| *taken.entry((night.occupied_type(), night.date)).or_default() += 1);
-    taken
+pub(crate) fn of_nights<'a>(nights: impl Iterator<Item = &'a Night>) -> Rooms {
+    let mut rooms = Rooms::default();
+    for night in nights {
+        *rooms.taken.entry((night.occupied_type(), night.date)).or_default() += 1;
+        *rooms.picked_up.entry((night.picked_up_type(), night.date)).or_default() += 1;
+    }
+    rooms
 }
 
 /// The rooms of a reservation after a change to `quote`.
-pub(crate) fn after_change(reservation: &Reservation, quote: &Quote) -> Taken {
+pub(crate) fn after_change(reservation: &Reservation, quote: &Quote) -> Rooms {
     of_nights(
         quote.stays(&reservation.stays, reservation.last_stay_number()).iter().flat_map(Stay::kept_nights),
     )
 }
 
 /// The rooms of two stays of which one will be given up: where both need the same rooms, they are taken once.
-pub(crate) fn of_both(one: &Taken, other: &Taken) -> Taken {
+pub(crate) fn of_both(one: &Rooms, other: &Rooms) -> Rooms {
+    Rooms { taken: larger(&one.taken, &other.taken), picked_up: larger(&one.picked_up, &other.picked_up) }
+}
+
+fn larger(one: &Taken, other: &Taken) -> Taken {
     let mut both = one.clone();
     for (place, rooms) in other {
         both.entry(*place).and_modify(|taken| *taken = (*taken).max(*rooms)).or_insert(*rooms);
@@ -39,7 +55,7 @@ pub(crate) fn of_both(one: &Taken, other: &Taken) -> Taken {
 }
 
 /// All rooms that a reservation takes, including any held for a change.
-pub(crate) fn of_reservation(reservation: &Reservation) -> Taken {
+pub(crate) fn of_reservation(reservation: &Reservation) -> Rooms {
     let own = of_nights(reservation.taken_nights());
     match reservation.pending_change() {
         Some(change) if reservation.status() == Status::Confirmed => {
@@ -57,27 +73,56 @@ pub(crate) fn sum(mut one: Taken, other: &Taken) -> Taken {
     one
 }
 
-/// The rooms that are off sale for a booking: its `own`, and those that its block keeps. Pass them to [`check`] as `before`.
-pub(crate) fn with_block(turn: &Turn<'_, Reservations>, block: Option<BlockId>, own: &Taken) -> Taken {
-    let block = block.and_then(|block| turn.get(&BLOCKS, &block));
-    sum(block.map(|block| block.blocked()).unwrap_or_default(), own)
+/// The rooms of `one` that `other` does not have.
+fn without(mut one: Taken, other: &Taken) -> Taken {
+    one.retain(|place, rooms| {
+        *rooms = rooms.saturating_sub(other.get(place).copied().unwrap_or(0));
+        *rooms > 0
+    });
+    one
 }
 
-/// Refuses `after` if rooms are missing that `before` does not have. Nights before `today` are not sold to others any more.
+/// Refuses an [`exchange`] for which rooms are missing, besides those that its `block` gives up.
+pub(crate) fn check_exchange(
+    turn: &Turn<'_, Reservations>,
+    block: Option<BlockId>,
+    before: &Rooms,
+    after: &Rooms,
+    today: Date,
+) -> Result<(), Refusal> {
+    let given = block.and_then(|block| turn.get(&BLOCKS, &block)).map(|mut block| {
+        let blocked = block.blocked();
+        block.count_pick_up(&before.picked_up, &after.picked_up);
+        without(blocked, &block.blocked())
+    });
+    check(turn, &sum(given.unwrap_or_default(), &before.taken), &after.taken, today)
+}
+
+/// Refuses `after` if it has a [`shortage`].
 pub(crate) fn check(
     turn: &Turn<'_, Reservations>,
     before: &Taken,
     after: &Taken,
     today: Date,
 ) -> Result<(), Refusal> {
+    shortage(turn, before, after, today).map_or(Ok(()), |(_, night)| Err(Refusal::SoldOut { night }))
+}
+
+/// The first room type and night that lacks rooms which `after` has beyond `before`. Nights before `today` are not sold to others any more.
+pub(crate) fn shortage(
+    turn: &Turn<'_, Reservations>,
+    before: &Taken,
+    after: &Taken,
+    today: Date,
+) -> Option<(RoomTypeId, Date)> {
     for (place @ (room_type, night), rooms) in after.iter().filter(|((_, night), _)| *night >= today) {
         let more = rooms.saturating_sub(before.get(place).copied().unwrap_or(0));
         let own = inventory(turn, *room_type);
         if more > 0 && Calendar::of_turn(turn, *room_type, *night, *night).free(*night, own) < more {
-            return Err(Refusal::SoldOut { night: *night });
+            return Some(*place);
         }
     }
-    Ok(())
+    None
 }
 
 /// A reservation releases the rooms of `before` and takes those of `after`. The calendar gets only the difference that its block does
@@ -85,17 +130,23 @@ pub(crate) fn check(
 pub(crate) fn exchange(
     turn: &mut Turn<'_, Reservations>,
     reservation: &Reservation,
-    before: &Taken,
-    after: &Taken,
+    before: &Rooms,
+    after: &Rooms,
     now: Timestamp,
 ) {
     let Some(mut block) = reservation.block.and_then(|block| turn.get(&BLOCKS, &block)) else {
-        return replace(turn, reservation.hotel, before, after, now);
+        return replace(turn, reservation.hotel, &before.taken, &after.taken, now);
     };
-    let with_blocked = sum(block.blocked(), before);
-    block.count_pick_up(before, after);
+    let old = sum(block.blocked(), &before.taken);
+    block.count_pick_up(&before.picked_up, &after.picked_up);
     turn.put(&BLOCKS, &block.id, &block);
-    replace(turn, block.hotel, &with_blocked, &sum(block.blocked(), after), now);
+    let blocked = block.blocked();
+    let new = sum(blocked.clone(), &after.taken);
+    replace(turn, block.hotel, &old, &new, now);
+    // The block gets back the room of an upgraded stay, even if that room was sold since.
+    let mut returned = without(new, &old);
+    returned.retain(|place, _| blocked.contains_key(place));
+    mark_overbooked(turn, &returned, Date(0));
 }
 
 /// Releases the rooms of `before` and takes those of `after`, and notifies search and the feed of events of the nights that
@@ -108,7 +159,7 @@ pub(crate) fn replace(
     now: Timestamp,
 ) {
     let mut changed: BTreeMap<RoomTypeId, Vec<(Date, i64)>> = BTreeMap::new();
-    for place in of_both(before, after).into_keys() {
+    for place in larger(before, after).into_keys() {
         let rooms = |taken: &Taken| i64::from(taken.get(&place).copied().unwrap_or(0));
         let more = rooms(after) - rooms(before);
         if more != 0 {

@@ -90,8 +90,8 @@ struct RoomingListResult {
 impl Api {
     /// Create a block
     ///
-    /// A `definite` block takes its rooms off sale until its cut-off: 409 `sold-out` names the first `night` that has too few. To
-    /// book one of them, list the hotel's offers with `block_id`, or with the block's `promo_code`.
+    /// A `definite` block takes its rooms off sale until its cut-off: 409 `sold-out` names the `room_type_id` and the `night` with too
+    /// few. To book one of them, list the hotel's offers with `block_id`, or with the block's `promo_code`.
     #[oai(path = "/properties/:hotel_id/blocks", method = "post", operation_id = "createBlock")]
     async fn create(
         &self,

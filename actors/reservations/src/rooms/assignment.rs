@@ -41,7 +41,8 @@ pub(crate) fn write(
         segments::put(turn, &new);
     }
     turn.put(&RESERVATIONS, &id, &after);
-    if has_rooms {
+    let is_option = before.and_then(Reservation::open_option).or(after.open_option()).is_some();
+    if has_rooms || (is_option && turn.has(&CHART_REVISIONS, &hotel)) {
         count_change(turn, hotel);
     }
     if !has_rooms || !is_changed {

@@ -13,6 +13,7 @@ use protocol::Principal;
 
 use super::segments::{self, Row};
 use crate::access;
+use crate::booking::lists::{deadlines, stay_index};
 use crate::hotel::queries::{business_date, hotel};
 use crate::inventory::calendar::check_bounds;
 use crate::state::{CHART_REVISIONS, RESERVATIONS, ROOMS};
@@ -54,6 +55,7 @@ pub(crate) fn get_tape_chart(
     let types: BTreeMap<_, _> = rooms.iter().map(|status| (status.room.id, status.room.room_type)).collect();
     let bar = |((room_type, until, id, number), segment): Row| {
         let mut found = view.get(&RESERVATIONS, &id)?;
+        let option_until = found.open_option();
         let own_name =
             found.stays.iter_mut().find(|stay| stay.number == number).and_then(|stay| stay.guest_name.take());
         Some(Bar {
@@ -61,16 +63,21 @@ pub(crate) fn get_tape_chart(
             version: found.version,
             stay: number,
             status: segment.status,
-            has_balance: found.totals().due > 0,
+            has_balance: option_until.is_none() && found.totals().due > 0,
             guest_name: own_name.unwrap_or(found.guest.name),
             room_type,
             // The room of a past stay may have been removed since, or have another type.
-            room: segment.room.filter(|room| types.get(room) == Some(&room_type)),
+            room: segment.room.filter(|room| option_until.is_none() && types.get(room) == Some(&room_type)),
             nights: Nights { from: segment.from, to: until.plus_days(-1) },
-            is_locked: segment.is_locked,
+            is_locked: option_until.is_none() && segment.is_locked,
+            option_until,
         })
     };
-    let mut bars: Vec<_> = rows(view, &hotel, nights.from, nights.to.plus_days(1)).filter_map(bar).collect();
+    let options = deadlines::open_options(view, hotel.id);
+    let is_shown = |((_, until, ..), segment): &Row| *until > nights.from && segment.from <= nights.to;
+    let of_options = options.iter().flat_map(segments::of_stays).filter(is_shown);
+    let mut bars: Vec<_> =
+        rows(view, &hotel, nights.from, nights.to.plus_days(1)).chain(of_options).filter_map(bar).collect();
     bars.sort_by_key(|bar| bar.nights.from);
     Ok(TapeChart { revision: view.get(&CHART_REVISIONS, &hotel.id).unwrap_or(0), rooms, bars })
 }
@@ -101,7 +108,10 @@ fn statuses(view: &View<'_>, hotel: &Hotel) -> Vec<RoomStatus> {
     if rooms.is_empty() {
         return Vec::new();
     }
-    for ((_, until, ..), segment) in rows(view, hotel, today.plus_days(-PAST_DAYS), today.plus_days(1)) {
+    // The index is ordered by the end of a stay, so this saves reading the bookings of the coming two months.
+    let (from, last) = (today.plus_days(-PAST_DAYS), stay_index::last_departure(view, hotel.id, today));
+    let rows = hotel.room_types.iter().flat_map(|room_type| segments::ending(view, room_type.id, from, last));
+    for ((_, until, ..), segment) in rows.filter(|(_, segment)| segment.from <= today) {
         let Some(status) = segment.room.and_then(|room| rooms.get_mut(&room)) else { continue };
         let (is_in_house, has_slept) = (
             segment.status == StayStatus::InHouse,

@@ -15,9 +15,11 @@ pub(crate) type Row = (SegmentKey, Segment);
 
 /// The rows of a reservation. A hold has none: it gets a room when it is confirmed.
 pub(crate) fn of_reservation(reservation: &Reservation) -> Vec<Row> {
-    if reservation.state != State::Confirmed {
-        return Vec::new();
-    }
+    if reservation.state == State::Confirmed { of_stays(reservation) } else { Vec::new() }
+}
+
+/// The rows that a reservation has once it is confirmed.
+pub(super) fn of_stays(reservation: &Reservation) -> Vec<Row> {
     let mut rows = Vec::new();
     for stay in &reservation.stays {
         let (nights, status, departure) = (stay.kept_nights(), stay.state.status(), stay.departure());
@@ -84,9 +86,15 @@ pub(crate) fn in_turn(
 
 /// [`in_turn`], in a query.
 pub(crate) fn in_view(view: &View<'_>, room_type: RoomTypeId, from: Date, until: Date) -> Vec<Row> {
+    let mut rows = ending(view, room_type, from, until.plus_days(StayDates::NIGHTS_MAX - 1));
+    rows.retain(|(_, segment)| segment.from < until);
+    rows
+}
+
+/// The rows of a room type that end after `from`, and on `last` at the latest.
+pub(super) fn ending(view: &View<'_>, room_type: RoomTypeId, from: Date, last: Date) -> Vec<Row> {
     let (prefix, after) = ((room_type,), before_first(room_type, from));
-    let rows = view.scan_after(&SEGMENTS, &prefix, &after, false).take_while(|row| can_overlap(row, until));
-    rows.filter(|(_, segment)| segment.from < until).collect()
+    view.scan_after(&SEGMENTS, &prefix, &after, false).take_while(|((_, end, ..), _)| *end <= last).collect()
 }
 
 const fn before_first(room_type: RoomTypeId, night: Date) -> SegmentKey {

@@ -18,7 +18,7 @@
   const begin = (start, bar) => ({ ...start, start, bar });
   const ofBar = (bar) => begin({ row: bar.closest("tr"), from: Number(bar.dataset.from), until: Number(bar.dataset.until) }, bar);
   const isChanged = () => plan && (!plan.bar || ["row", "from", "until"].some((name) => plan[name] !== plan.start[name]));
-  const canMove = (bar) => bar && !bar.classList.contains("departed");
+  const canMove = (bar) => bar && !bar.matches(".departed, .option");
   const shift = (nights) => {
     // Guests who have arrived keep their first night.
     if (plan.bar.classList.contains("in-house")) return;

@@ -52,6 +52,7 @@ struct Group<'a> {
     free: Vec<i64>,
     rooms: Vec<RoomRow<'a>>,
     unassigned: Vec<Lane<'a>>,
+    options: Vec<Lane<'a>>,
     blocks: Vec<BlockLane<'a>>,
 }
 
@@ -100,9 +101,10 @@ struct Lane<'a> {
 #[handler]
 pub(super) async fn show(mut context: PageContext, fields: Fields) -> Result<Response, PageError> {
     let desk = Desk::of(&mut context, scope::DESK_WRITE).await?;
-    let days = WIDTHS.into_iter().find(|days| fields.get("days").parse() == Ok(*days)).unwrap_or(WIDTHS[1]);
+    let days = fields.one::<input::Int<1, 31>, i32>("days");
+    let days = days.filter(|days| WIDTHS.contains(days)).unwrap_or(WIDTHS[1]);
     let is_near = |from: &Date| from.0.abs_diff(desk.today.0) < 20 * 366;
-    let from = fields.get("from").parse().ok().filter(is_near).unwrap_or(desk.today.plus_days(-1));
+    let from = fields.one::<Date, Date>("from").filter(is_near).unwrap_or(desk.today.plus_days(-1));
     let (nights, hotel, client) =
         (Nights { from, to: from.plus_days(days - 1) }, desk.hotel.id, context.client());
     let calendars = desk
@@ -174,18 +176,21 @@ fn group<'a>(
     };
     let rooms: Vec<_> =
         chart.rooms.iter().filter(|status| status.room.room_type == room_type.id).map(room).collect();
-    let mut unassigned: Vec<Vec<(Nights, Cell<'_>)>> = Vec::new();
-    for bar in bars.iter().filter(|bar| bar.room.is_none()) {
-        let cell = (bar.nights, stay(context, bar));
-        match unassigned.iter_mut().find(|row| row.last().is_some_and(|(last, _)| last.to < bar.nights.from))
+    let [unassigned, options] = [false, true].map(|is_option| {
+        let mut rows: Vec<Vec<(Nights, Cell<'a>)>> = Vec::new();
+        for bar in
+            bars.iter().copied().filter(|bar| bar.room.is_none() && bar.option_until.is_some() == is_option)
         {
-            Some(row) => row.push(cell),
-            None => unassigned.push(vec![cell]),
+            let cell = (bar.nights, stay(context, bar));
+            match rows.iter_mut().find(|row| row.last().is_some_and(|(last, _)| last.to < bar.nights.from)) {
+                Some(row) => row.push(cell),
+                None => rows.push(vec![cell]),
+            }
         }
-    }
-    let unassigned: Vec<_> = unassigned.into_iter().map(|cells| lane(cells, nights)).collect();
-    let is_shown = room_type.active || !rooms.is_empty() || !unassigned.is_empty();
-    is_shown.then_some(Group { name: &room_type.name, free, rooms, unassigned, blocks: Vec::new() })
+        rows.into_iter().map(|cells| lane(cells, nights)).collect::<Vec<_>>()
+    });
+    let is_shown = room_type.active || !rooms.is_empty() || !unassigned.is_empty() || !options.is_empty();
+    is_shown.then_some(Group { name: &room_type.name, free, rooms, unassigned, options, blocks: Vec::new() })
 }
 
 /// `None` if the block has no such room left on these nights.
@@ -206,7 +211,12 @@ fn stay<'a>(context: &PageContext, bar: &'a Bar) -> Cell<'a> {
     let kind = match bar.status {
         StayStatus::InHouse => "in-house",
         StayStatus::Departed => "departed",
+        _ if bar.option_until.is_some() => "expected option",
         _ => "expected",
+    };
+    let status = match bar.option_until {
+        Some(until) => text!(context.locale, "desk-option-ends", date = format::day(context.locale, until)),
+        None => words::stay_status(context.locale, bar.status).0,
     };
     let stay = Nights { to: bar.nights.to.plus_days(1), ..bar.nights };
     let marks = [
@@ -221,11 +231,7 @@ fn stay<'a>(context: &PageContext, bar: &'a Bar) -> Cell<'a> {
     Cell {
         kind: format!("{kind}{classes}"),
         text: &bar.guest_name,
-        about: format!(
-            "{}, {}{notes}",
-            words::nights(context, stay),
-            words::stay_status(context.locale, bar.status).0
-        ),
+        about: format!("{}, {status}{notes}", words::nights(context, stay)),
         reservation: bar.reservation.to_string(),
         stay: bar.stay,
         ..Cell::default()

@@ -1,7 +1,8 @@
 //! Random steps of bookings that are not paid at once, and of bookings of several rooms.
 
 use contracts::reservations::{
-    CancelRoom, Confirm, ExtendOption, GetOffers, Night, RequestPayment, RetryCharge, Status, WaiveFees,
+    CancelRoom, Confirm, Deadline, ExtendDeadline, GetOffers, Night, RequestPayment, RetryCharge, Status,
+    WaiveFees,
 };
 use domain::{HotelId, Money, StayDates};
 use protocol::Principal;
@@ -33,9 +34,10 @@ impl World {
     pub fn confirm_or_collect(&mut self) -> Result<(), Violation> {
         let Some((reservation, guest)) = self.some_reservation() else { return Ok(()) };
         let found = self.reservation(reservation)?;
-        if let Some(until) = found.open_option().filter(|_| self.rng.chance(40)) {
+        let deadline = if found.status() == Status::Held { Deadline::OfOption } else { Deadline::OfDeposit };
+        if let Some(until) = found.deadline(deadline).filter(|_| self.rng.chance(40)) {
             let until = until.plus_days(self.rng.between(-1, 2) as i32);
-            let request = ExtendOption { reservation, until, expect: None };
+            let request = ExtendDeadline { reservation, deadline, until, expect: None };
             return self.call::<Reservations, _>(&administrator(), request).map(|_| ());
         }
         if found.status() == Status::Held {

@@ -12,6 +12,9 @@ use crate::hotel::queries::{business_date, hotel};
 use crate::state::{DEADLINES, DeadlineKey};
 use crate::{Reservations, access};
 
+/// The most open options that the tape chart and the search read: those that end first.
+const OPTIONS_MAX: usize = 500;
+
 pub(crate) fn list(
     view: &View<'_>,
     caller: &Principal,
@@ -31,6 +34,13 @@ pub(crate) fn list(
     positions.truncate(limit);
     let items = positions.into_iter().filter_map(|at| Some((at, reservation(view, at.reservation)?)));
     Ok(ReservationPage { items: items.collect(), scanned_to })
+}
+
+/// The open options of a hotel. They are neither in the index of stays nor in that of guests.
+pub(crate) fn open_options(view: &View<'_>, hotel: HotelId) -> Vec<Reservation> {
+    let prefix = (hotel, Deadline::OfOption as u8);
+    let rows = view.scan(&DEADLINES, &prefix).take(OPTIONS_MAX);
+    rows.filter_map(|((.., id), ())| reservation(view, id)).collect()
 }
 
 /// The reservations whose deposit was due before the business date `today`.

@@ -4,19 +4,16 @@ use contracts::reservations::Reservation;
 use group::View;
 
 use super::stay_index;
-use crate::rooms::segments;
-use crate::state::{NO_SHOWS, OCCUPIED_ROOMS, STAYS};
+use crate::state::{NO_SHOWS, OCCUPIED_ROOMS, OccupiedKey, STAYS};
 
 /// The number of rows that the reservations so far have in each index.
 #[derive(Default)]
 pub(crate) struct StayIndices([usize; 3]);
 
 impl StayIndices {
-    /// Finds the rows of a reservation that are missing.
-    pub fn add(&mut self, view: &View<'_>, found: &Reservation) -> Option<String> {
+    /// Finds the rows of a reservation that are missing. `occupied` has its keys in [`OCCUPIED_ROOMS`].
+    pub fn add(&mut self, view: &View<'_>, found: &Reservation, occupied: &[OccupiedKey]) -> Option<String> {
         let (stays, no_shows) = (stay_index::of_reservation(found), stay_index::no_shows(found));
-        let occupied: Vec<_> =
-            segments::of_reservation(found).iter().filter_map(segments::occupied_key).collect();
         for (sum, rows) in self.0.iter_mut().zip([stays.len(), no_shows.len(), occupied.len()]) {
             *sum += rows;
         }

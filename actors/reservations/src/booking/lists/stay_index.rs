@@ -3,7 +3,7 @@
 use std::ops::RangeInclusive;
 
 use contracts::reservations::{Reservation, Stay, StayStatus, TimelineEvent};
-use domain::{Date, HotelId, ReservationId};
+use domain::{Date, HotelId, ReservationId, StayDates};
 use group::{Turn, View};
 use protocol::Timestamp;
 
@@ -60,4 +60,14 @@ pub(crate) fn with_status(
     let (prefix, first) = ((hotel, status as u8), (hotel, status as u8, *dates.start(), ReservationId(0), 0));
     let rows = view.scan_after(&STAYS, &prefix, &first, false);
     rows.take_while(|((_, _, date, ..), _)| date <= dates.end()).collect()
+}
+
+/// The last departure of the stays that begin on `date` or earlier, and at least the next day, on which the night of a day use ends.
+pub(crate) fn last_departure(view: &View<'_>, hotel: HotelId, date: Date) -> Date {
+    use StayStatus::{Departed, Expected, InHouse};
+    let (earliest, latest) = (date.plus_days(-StayDates::NIGHTS_MAX), date.plus_days(StayDates::NIGHTS_MAX));
+    let ranges = [(Expected, earliest..=date), (InHouse, date..=latest), (Departed, date..=latest)];
+    let rows = ranges.into_iter().flat_map(|(status, dates)| with_status(view, hotel, status, dates));
+    let begun = rows.filter(|(_, row)| row.check_in <= date);
+    begun.map(|(_, row)| row.last_day).fold(date.plus_days(1), Date::max)
 }

@@ -107,7 +107,11 @@ impl PickUp {
 
     /// Makes a quote that of a pick-up. A change keeps the payers of its reservation.
     pub fn mark(&self, quote: &mut Quote) {
-        quote.block = Some(self.block.id);
+        // An upgrade is no offer of the block, so that the stay goes on counting against the room that it took.
+        let is_upgrade = !self.booked.is_empty()
+            && !self.is_confined
+            && !self.block.has_rooms(quote.room_type, quote.stay);
+        quote.block = (!is_upgrade).then_some(self.block.id);
         if self.is_by_code {
             quote.promo_code = Some(self.block.code.clone());
         }

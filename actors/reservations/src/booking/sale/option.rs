@@ -1,7 +1,7 @@
 //! Options: holds that staff keeps until a date, and offers by mail. They are accepted, released and expire like other holds.
 
 use contracts::reservations::{
-    BookingNumber, ExtendOption, InvalidField, Refusal, Reservation, State, Status, TimelineEvent,
+    BookingNumber, Deadline, ExtendDeadline, InvalidField, Refusal, Reservation, State, Status, TimelineEvent,
 };
 use contracts::scope;
 use domain::{Date, TimeOfDay};
@@ -17,24 +17,34 @@ use crate::{Occasion, Reservations, zone};
 
 pub(crate) fn extend(
     turn: &mut Turn<'_, Reservations>,
-    request: &ExtendOption,
+    request: &ExtendDeadline,
 ) -> Result<Reservation, Refusal> {
-    let mut option = find_with_scope(turn, request.reservation, scope::DESK_WRITE)?;
-    require_version(option.version, request.expect)?;
-    if option.status() != Status::Held {
-        return Err(Refusal::WrongStatus { status: option.status() });
+    let ExtendDeadline { reservation, deadline, until, expect } = *request;
+    let mut found = find_with_scope(turn, reservation, scope::DESK_WRITE)?;
+    require_version(found.version, expect)?;
+    let (status, missing, wrong_date) = match deadline {
+        Deadline::OfOption => (Status::Held, InvalidField::NotAnOption, InvalidField::OptionDate),
+        Deadline::OfDeposit => (Status::Confirmed, InvalidField::NoUnpaidDeposit, InvalidField::DepositDate),
+    };
+    if found.status() != status {
+        return Err(Refusal::WrongStatus { status: found.status() });
     }
-    if option.option_until.is_none() {
-        return Err(Refusal::Invalid(InvalidField::NotAnOption));
-    }
-    let now = clock::now(turn, option.hotel);
-    let today = zone::today(&zone::in_turn(turn, &option.time_zone), now);
-    if !is_deadline(request.until, today, option.dates().check_in()) {
-        return Err(Refusal::Invalid(InvalidField::OptionDate));
+    let old = found.deadline(deadline).ok_or(Refusal::Invalid(missing))?;
+    let now = clock::now(turn, found.hotel);
+    let today = zone::today(&zone::in_turn(turn, &found.time_zone), now);
+    if !is_deadline(until, today, found.dates().check_in()) {
+        return Err(Refusal::Invalid(wrong_date));
     }
     // No writes above this line, no refusals below it.
-    offer(turn, &mut option, request.until, now);
-    Ok(save(turn, option, now))
+    match deadline {
+        Deadline::OfOption => offer(turn, &mut found, until, now),
+        Deadline::OfDeposit if until == old => return Ok(found),
+        Deadline::OfDeposit => {
+            found.deposit.iter_mut().for_each(|deposit| deposit.due_on = until);
+            record(&mut found, now, TimelineEvent::Changed);
+        }
+    }
+    Ok(save(turn, found, now))
 }
 
 /// Whether an option or a deposit can have this last day.

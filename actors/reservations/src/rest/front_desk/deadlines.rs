@@ -1,7 +1,7 @@
 //! Options and deposits: the reservations that wait for their guests until a date.
 
 use api_types::scope;
-use contracts::reservations::{Deadline, ExtendOption, ListDeadlines, Position};
+use contracts::reservations::{Deadline, ExtendDeadline, ListDeadlines, Position};
 use edge::{ApiError, Cursor, IfMatch, Json, Limit, Page, SignedIn, WithETag};
 use poem_openapi::param::{Header, Path, Query as Parameter};
 use poem_openapi::{Object, OpenApi};
@@ -11,12 +11,14 @@ use crate::rest::{Shared, Tag, expected_version};
 
 pub(in crate::rest) struct Api(pub Shared);
 
-/// Another end of an option.
+/// Another end of an option, or another due date of a deposit. Send one of the two.
 #[derive(Debug, Object)]
 #[oai(deny_unknown_fields)]
-struct ReservationExtendOption {
-    /// Its last day, from today to the check-in date.
-    option_until: edge::Date,
+struct ReservationExtendDeadline {
+    /// The last day of an open option, from today to the check-in date.
+    option_until: Option<edge::Date>,
+    /// The last day to pay the deposit of a confirmed reservation, from today to the check-in date.
+    deposit_due_on: Option<edge::Date>,
 }
 
 #[OpenApi(prefix_path = "/v1", tag = "Tag::FrontDesk")]
@@ -56,14 +58,15 @@ impl Api {
         self.list(&caller, &hotel_id, Deadline::OfDeposit, only_overdue, (limit.0, cursor.0)).await
     }
 
-    /// Extend an option
+    /// Extend an option or the time to pay a deposit
     ///
     /// Gives an open option another last day, and mails the guest the offer again. The due date of its deposit moves with it.
-    /// 409 `wrong-status` once it is accepted, released or expired.
+    /// 409 `wrong-status` once it is accepted, released or expired. Or gives the unpaid deposit of a confirmed reservation another due
+    /// date, which sends no mail.
     #[oai(
-        path = "/reservations/:reservation_id/extend-option",
+        path = "/reservations/:reservation_id/extend-deadline",
         method = "post",
-        operation_id = "extendOption"
+        operation_id = "extendDeadline"
     )]
     async fn extend(
         &self,
@@ -71,12 +74,18 @@ impl Api {
         #[oai(name = "If-Match")] if_match: Header<Option<IfMatch>>,
         /// The reservation
         reservation_id: Path<String>,
-        extension: Json<ReservationExtendOption>,
+        extension: Json<ReservationExtendDeadline>,
     ) -> Result<WithETag<ReservationResponse>, ApiError> {
         let expect = expected_version(if_match.0.as_ref())?;
         let reservation = api_types::id_in_path(&reservation_id)?;
-        let until = api_types::contract_date(extension.0.option_until);
-        let found = self.0.call(&caller.call(), ExtendOption { reservation, until, expect }).await?;
+        let (deadline, until) = match (extension.0.option_until, extension.0.deposit_due_on) {
+            (Some(until), None) => (Deadline::OfOption, until),
+            (None, Some(until)) => (Deadline::OfDeposit, until),
+            _ => return Err(ApiError::invalid("/option_until", "send either this or `deposit_due_on`")),
+        };
+        let request =
+            ExtendDeadline { reservation, deadline, until: api_types::contract_date(until), expect };
+        let found = self.0.call(&caller.call(), request).await?;
         Ok(WithETag::new(found.version.into(), self.0.response(&caller.call(), found).await))
     }
 }

@@ -153,7 +153,7 @@ impl UnpaidDeposit {
 
 /// The next step of a hold.
 #[derive(Debug, Clone, Copy, PartialEq, Eq, Enum)]
-#[oai(rename_all = "snake_case")]
+#[oai(rename_all = "snake_case", remote = "Awaited")]
 pub enum HoldStep {
     Payment,
     Card,
@@ -175,7 +175,7 @@ pub struct PaymentRequest {
 /// Why a guest was asked to pay: staff has sent the link, no card is saved, its charge has failed, it needs 3-D Secure, or the guest has not agreed
 /// to a charge of this amount.
 #[derive(Debug, Clone, Copy, PartialEq, Eq, Enum)]
-#[oai(rename_all = "snake_case")]
+#[oai(rename_all = "snake_case", remote = "RequestReason")]
 pub enum PaymentRequestReason {
     Staff,
     NoCard,
@@ -192,25 +192,14 @@ impl ReservationPayment {
             due: reservation.parts.iter().map(|part| part.payment.due).min().unwrap_or_default().into(),
             now: money(if is_held { reservation.due_now() } else { reservation.overdue_at(now) }),
             later: later(&reservation.scheduled_charges(now), reservation.currency),
-            awaits: reservation.awaited().map(|awaited| match awaited {
-                Awaited::Payment => HoldStep::Payment,
-                Awaited::Card => HoldStep::Card,
-                Awaited::EmailCode => HoldStep::EmailCode,
-                Awaited::Confirmation => HoldStep::Confirmation,
-            }),
+            awaits: reservation.awaited().map(HoldStep::from),
             url: None,
             deposit: UnpaidDeposit::of(reservation),
             card: reservation.card.as_ref().map(|card| card.label.clone()),
             request: reservation.payment_request().map(|request| PaymentRequest {
                 amount: money(request.amount),
                 at: request.at.into(),
-                reason: match request.reason {
-                    RequestReason::Staff => PaymentRequestReason::Staff,
-                    RequestReason::NoCard => PaymentRequestReason::NoCard,
-                    RequestReason::ChargeFailed => PaymentRequestReason::ChargeFailed,
-                    RequestReason::AuthenticationRequired => PaymentRequestReason::AuthenticationRequired,
-                    RequestReason::NotAgreed => PaymentRequestReason::NotAgreed,
-                },
+                reason: request.reason.into(),
             }),
         }
     }

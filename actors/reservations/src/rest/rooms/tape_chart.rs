@@ -54,6 +54,9 @@ struct TapeChartBar {
     to: edge::Date,
     /// Whether staff has chosen the room. Otherwise it can change until the guest arrives.
     locked: bool,
+    /// The last day of an open option. It has no room until it is confirmed.
+    #[oai(skip_serializing_if_is_none)]
+    option_until: Option<edge::Date>,
 }
 
 impl std::fmt::Debug for TapeChartBar {
@@ -75,6 +78,7 @@ impl From<Bar> for TapeChartBar {
             from: api_types::date(bar.nights.from),
             to: api_types::date(bar.nights.to),
             locked: bar.is_locked,
+            option_until: bar.option_until.map(api_types::date),
         }
     }
 }
@@ -83,7 +87,7 @@ impl From<Bar> for TapeChartBar {
 impl Api {
     /// Get the tape chart
     ///
-    /// The confirmed stays of at most 62 nights, in their rooms.
+    /// The confirmed stays of at most 62 nights, in their rooms, and those of open options.
     #[oai(path = "/properties/:hotel_id/tape-chart", method = "get", operation_id = "getTapeChart")]
     async fn get(
         &self,

@@ -128,7 +128,7 @@ pub struct Block {
     pub cut_off_at: Timestamp,
     /// When its remaining rooms went back on sale.
     pub released_at: Option<Timestamp>,
-    /// The rooms that its reservations take, also those beyond the block. It has no entry of 0.
+    /// The rooms that its reservations take, also those beyond the block, by [`super::Night::picked_up_type`]. It has no entry of 0.
     pub picked_up: RoomNights,
     pub created_at: Timestamp,
     pub updated_at: Timestamp,

@@ -9,11 +9,12 @@ use serde::{Deserialize, Serialize};
 
 use super::{Position, Reservation, ReservationPage, State};
 
-/// Gives an open option another last day, and mails the offer again.
+/// Gives an open option another last day and mails the offer again, or gives an unpaid deposit another due date.
 #[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize, Request)]
 #[request(reply = Reservation, route = Route::Slot(self.reservation.slot()), access = crate::any_of!(DESK_WRITE))]
-pub struct ExtendOption {
+pub struct ExtendDeadline {
     pub reservation: ReservationId,
+    pub deadline: Deadline,
     /// From today to the day of arrival.
     pub until: Date,
     /// Refused if the reservation has another version.

@@ -28,7 +28,7 @@ pub struct TapeChart {
     pub bars: Vec<Bar>,
 }
 
-/// Consecutive nights of a confirmed stay in one room.
+/// Consecutive nights of a confirmed stay in one room, or of a stay of an open option.
 #[derive(Clone, PartialEq, Eq, Serialize, Deserialize)]
 pub struct Bar {
     pub reservation: ReservationId,
@@ -47,6 +47,8 @@ pub struct Bar {
     pub is_locked: bool,
     /// Whether the reservation has an amount to pay.
     pub has_balance: bool,
+    /// The last day of an open option. It gets its room when it is confirmed.
+    pub option_until: Option<Date>,
 }
 
 impl std::fmt::Debug for Bar {

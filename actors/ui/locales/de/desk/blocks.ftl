@@ -6,6 +6,7 @@ desk-no-past-blocks = Noch ist kein Kontingent vorbei.
 desk-block-tentative = Vorläufig
 desk-block-definite = Fest
 desk-block-released = Freigegeben
+desk-block-offer = zum Preis des Kontingents
 desk-block-pick-up = Abruf
 desk-block-picked-up =
     { $picked } von { $nights ->

@@ -6,6 +6,7 @@ desk-no-past-blocks = No block is over yet.
 desk-block-tentative = Tentative
 desk-block-definite = Definite
 desk-block-released = Released
+desk-block-offer = at the block’s price
 desk-block-pick-up = Pick-up
 desk-block-picked-up =
     { $picked } of { $nights ->
