@@ -32,12 +32,8 @@ fn city_hotels() -> Vec<Value> {
     for city in CITIES {
         assert!(hotels.iter().any(|hotel| hotel.city == city), "the demo has no hotel in {city}");
     }
-    let line = |hotel: &domain::Hotel| {
-        let mut line = HotelInput::shape().readable(&HotelInput::write(&HotelInput::shown(hotel)));
-        // `readable` leaves it out, because only an import can set it.
-        line["rating"] = (f64::from(hotel.rating_tenths) / 10.0).into();
-        line
-    };
+    let line =
+        |hotel: &domain::Hotel| HotelInput::shape().readable(&HotelInput::write(&HotelInput::shown(hotel)));
     hotels.iter().map(line).collect()
 }
 

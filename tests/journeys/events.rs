@@ -215,6 +215,11 @@ async fn webhooks_do_not_reach_private_addresses_unless_the_operator_allows_it()
     ] {
         create(url).await.complains_of(400, "invalid-request", "/url");
     }
+    let wrong = json!({"url": "", "email": "nobody", "event_types": ["booking"], "hotel_id": "river"});
+    let refused = partner.post("/v1/webhook-endpoints", &wrong).await;
+    for pointer in ["/url", "/email", "/event_types/0", "/hotel_id"] {
+        refused.complains_of(400, "invalid-request", pointer);
+    }
     // Names are resolved when an event is sent.
     let created = create("https://localhost/hooks").await.expect(201);
     let path = created.header("location").to_owned();

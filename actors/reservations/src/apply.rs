@@ -79,7 +79,7 @@ pub(crate) fn dispatch(turn: &mut Turn<'_, Reservations>, command: Command) -> R
         Command::EraseGuest(request) => erase::erase_guest(turn, &request).into(),
         Command::EraseGuestRecord(request) => guests::erase::erase_record(turn, &request).into(),
         Command::Confirm(request) => confirm_unpaid::confirm_hold(turn, &request)?.into(),
-        Command::ExtendOption(request) => option::extend(turn, &request)?.into(),
+        Command::ExtendDeadline(request) => option::extend(turn, &request)?.into(),
         Command::CardSaved(request) => confirm_unpaid::card_saved(turn, request).into(),
         Command::CancelRoom(request) => {
             within_rights(turn, request.reservation, |turn| change::cancel_room::cancel_room(turn, &request))?

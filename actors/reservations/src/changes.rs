@@ -52,7 +52,7 @@ fn new_lines(
     known: usize,
     reservation: &mut Reservation,
     now: Timestamp,
-) -> Option<Change> {
+) -> Vec<Change> {
     let mut dates = BTreeSet::new();
     for line in reservation.folio.lines.iter_mut().skip(known) {
         // The lines that split a part are prepared without a clock.
@@ -62,7 +62,7 @@ fn new_lines(
     for date in &dates {
         turn.put(&FOLIO_DATES, &(reservation.hotel, *date, reservation.id), &());
     }
-    (!dates.is_empty()).then(|| publish::of_folio(reservation, known))
+    publish::of_folio(reservation, known)
 }
 
 fn changed_invoices(

@@ -1,16 +1,19 @@
-//! The change of the bank: test bookings give their rooms back, and demo hotels go off sale. Timers do this in batches.
+//! The change of the bank: test bookings give their rooms back and lose their guest records, and demo hotels go off sale. Timers do this
+//! in batches.
 
 use contracts::payments::BankMode;
 use contracts::reservations::{
-    CancelledBy, Rehearsal, Reservation, SetBankMode, Status, TEST_BOOKINGS_SHOWN, TestBooking,
+    CancelledBy, GuestRecord, Rehearsal, Reservation, SetBankMode, Status, TEST_BOOKINGS_SHOWN, TestBooking,
 };
 use domain::{HotelId, ReservationId};
 use group::{Turn, View};
+use protocol::Timestamp;
 
-use crate::booking::cancel;
+use crate::booking::{cancel, save};
+use crate::companies::counts;
 use crate::hotel::put;
-use crate::state::{BANK, HOTELS, RESERVATIONS, Timer};
-use crate::{Reservations, clock};
+use crate::state::{BANK, GUEST_RESERVATIONS, GUESTS, HOTELS, RESERVATIONS, Timer};
+use crate::{Reservations, clock, guests};
 
 /// The rows that one turn reads.
 const BATCH: usize = 100;
@@ -40,11 +43,39 @@ pub(crate) fn cancel_test_bookings(turn: &mut Turn<'_, Reservations>, after: Res
         turn.schedule(turn.now(), Timer::CancelTestBookings(*last));
     }
     for (id, found) in batch {
-        if found.test_bank.is_some() && found.test_bank != bank && holds_rooms(&found) {
-            // Read again: the cancellation before it may have changed its room.
-            let Some(reservation) = turn.get(&RESERVATIONS, &id) else { continue };
-            let now = clock::now(turn, reservation.hotel);
+        let has_traces = holds_rooms(&found) || (found.was_confirmed() && !found.is_discarded);
+        if counts(found.test_bank, bank) || !has_traces {
+            continue;
+        }
+        // Read again: the cancellation before it may have changed its room.
+        let Some(mut reservation) = turn.get(&RESERVATIONS, &id) else { continue };
+        let now = clock::now(turn, reservation.hotel);
+        release_guests(turn, &reservation, bank, now);
+        reservation.is_discarded = true;
+        if holds_rooms(&reservation) {
             cancel::carry_out(turn, reservation, CancelledBy::Hotel, 0, now);
+        } else {
+            save(turn, reservation, now);
+        }
+    }
+}
+
+/// Lets the records that a test has made end with their last test, even if staff has changed them. Those that staff had entered before,
+/// or has merged, stay.
+fn release_guests(
+    turn: &mut Turn<'_, Reservations>,
+    test: &Reservation,
+    bank: Option<BankMode>,
+    now: Timestamp,
+) {
+    let is_made = |record: &GuestRecord| record.created_at >= test.created_at && record.merged.is_empty();
+    for (guest, ..) in guests::link::rows(test) {
+        let record = turn.get(&GUESTS, &(test.hotel, guest));
+        let Some(record) = record.filter(|record| record.is_edited && is_made(record)) else { continue };
+        let rows = turn.scan(&GUEST_RESERVATIONS, &(guest,), BATCH);
+        let mut own = rows.iter().filter_map(|((.., id), ())| turn.get(&RESERVATIONS, id));
+        if rows.len() < BATCH && own.all(|found| !counts(found.test_bank, bank)) {
+            guests::put(turn, GuestRecord { is_edited: false, ..record }, now, &mut Vec::new());
         }
     }
 }

@@ -4,7 +4,7 @@ use contracts::events::{
     Change, EventObject, EventType, FolioChange, InvoiceChange, PostedLine, Publish, RatesChange, RatesNight,
     ReservationChange,
 };
-use contracts::reservations::{InvoiceContent, Invoiced, Nights, Reservation, Room, Status};
+use contracts::reservations::{InvoiceContent, Invoiced, Nights, Payer, Reservation, Room, Status};
 use domain::{Currency, HotelId, Money, RoomType};
 use group::Turn;
 use protocol::Timestamp;
@@ -56,17 +56,29 @@ pub(crate) fn of_reservation(before: Option<Status>, reservation: &Reservation) 
     kinds.into_iter().flatten().map(change).collect()
 }
 
-/// The event of the lines of a folio after the `known` ones.
-pub(crate) fn of_folio(reservation: &Reservation, known: usize) -> Change {
+/// The events of the lines of a folio after the `known` ones. Those that the guests of its rooms pay have an event of their own,
+/// which only staff gets.
+pub(crate) fn of_folio(reservation: &Reservation, known: usize) -> Vec<Change> {
     let lines = (1..).zip(&reservation.folio.lines).skip(known);
-    let folio = FolioChange {
-        reservation: reservation.id,
-        hotel: reservation.hotel,
-        owner: reservation.owner.subject().into_owned(),
-        balance: Money::new(reservation.folio.balance(), reservation.currency),
-        lines: lines.map(|(number, line)| PostedLine::new(number, line)).collect(),
+    let (of_guests, others): (Vec<_>, Vec<_>) = lines
+        .map(|(number, line)| PostedLine::new(number, line))
+        .partition(|line| line.payer.stay().is_some());
+    let change = |lines: Vec<PostedLine>| {
+        let folio = FolioChange {
+            reservation: reservation.id,
+            hotel: reservation.hotel,
+            owner: owner_for(reservation, lines.first()?.payer),
+            balance: Money::new(reservation.folio.balance(), reservation.currency),
+            lines,
+        };
+        Some(Change { kind: EventType::FolioLinesPosted, object: EventObject::Folio(Box::new(folio)) })
     };
-    Change { kind: EventType::FolioLinesPosted, object: EventObject::Folio(Box::new(folio)) }
+    [others, of_guests].into_iter().filter_map(change).collect()
+}
+
+/// The owner who gets the events of a payer's lines and invoices: none for the guest of a room.
+fn owner_for(reservation: &Reservation, payer: Payer) -> String {
+    if payer.stay().is_some() { String::new() } else { reservation.owner.subject().into_owned() }
 }
 
 /// The event of one of the documents of `invoiced`.
@@ -81,7 +93,7 @@ pub(crate) fn of_invoice(
         id: content.id,
         hotel: content.hotel,
         subject: content.subject,
-        owner: reservation.owner.subject().into_owned(),
+        owner: owner_for(reservation, reservation.payer_of_invoice(invoiced)),
         number: content.number,
         issued_on: content.issued_on,
         due_on: content.due_on,

@@ -10,7 +10,7 @@ use protocol::Principal;
 use crate::change_stay::change_to;
 use crate::common::*;
 use crate::rooms::clerk;
-use crate::several_rooms::{chosen, for_change, one_room, room};
+use crate::several_rooms::{cancel_room, chosen, for_change, one_room, room};
 
 const DAY: &str = "2026-12-24";
 
@@ -61,8 +61,8 @@ fn guests_in_the_house_get_the_same_room_twice_and_each_changes_alone() {
     assert_eq!(bench.violations(), [] as [String; 0]);
 }
 
-#[test]
-fn the_breakfast_of_a_room_stays_with_it() {
+/// A hotel with breakfast at 10.00 for each person and night.
+fn with_breakfast() -> (ReservationBench, ExtraId) {
     let mut hotel = hotel();
     let (id, name) = (ExtraId::of_name(hotel.id, "Breakfast"), "Breakfast".to_owned());
     hotel.extras = vec![Extra {
@@ -75,7 +75,40 @@ fn the_breakfast_of_a_room_stays_with_it() {
         is_compulsory: false,
         room_type_names: Vec::new(),
     }];
-    let bench = open_with(hotel.clone());
+    (open_with(hotel), id)
+}
+
+#[test]
+fn the_breakfast_of_an_added_room_follows_that_room() {
+    let (bench, id) = with_breakfast();
+    let booked = confirmed(&bench, &user("ann"), nights(DAY, 2));
+    let breakfasts = |of: &Reservation| {
+        assert_eq!(bench.violations(), [] as [String; 0]);
+        let lines = of.folio.standing().filter(|(_, line)| line.item.is_extra());
+        lines.map(|(_, line)| (line.stay, line.amount)).collect::<Vec<_>>()
+    };
+    let choice = |quantity| vec![ExtraChoice { extra: id, quantity: Some(quantity) }];
+    let wanted = GetOffers {
+        chosen_rooms: vec![room(1, 1, nights(DAY, 2), 1)],
+        extras: Some(choice(1)),
+        ..GetOffers::new(hotel().id, nights(DAY, 2), 1, 1)
+    };
+    let offer = bench.call(&clerk(), wanted).unwrap().offers.remove(0).quote;
+    let added = bench.call(&clerk(), request(&booked, offer)).unwrap();
+    assert_eq!(breakfasts(&added), [(Some(2), 1_000); 2]);
+    // The desk's form repeats the quantity that is booked.
+    let longer = GetOffers { extras: Some(choice(1)), ..one_room(2, nights(DAY, 3), 1) };
+    let offers = for_change(&bench, &clerk(), &added, longer).unwrap();
+    let changed = change_to(&bench, &clerk(), &added, offers[0].clone(), None).unwrap().reservation;
+    assert_eq!(breakfasts(&changed), [(Some(2), 1_000); 3]);
+    let without = GetOffers { extras: Some(choice(0)), ..one_room(2, nights(DAY, 3), 1) };
+    assert!(for_change(&bench, &clerk(), &changed, without).unwrap()[0].extras.is_empty());
+    assert!(breakfasts(&cancel_room(&bench, &clerk(), &changed, 2).unwrap().reservation).is_empty());
+}
+
+#[test]
+fn the_breakfast_of_a_room_stays_with_it() {
+    let ((bench, id), hotel) = (with_breakfast(), hotel());
     let extras = Some(vec![ExtraChoice { extra: id, quantity: None }]);
     let wanted = GetOffers { extras, ..GetOffers::new(hotel.id, nights(DAY, 2), 2, 1) };
     let offer = bench.call(&Principal::anonymous(), wanted).unwrap().offers.remove(0);

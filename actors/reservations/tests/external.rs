@@ -2,8 +2,9 @@
 
 use contracts::payments::HotelMethod;
 use contracts::reservations::{
-    AuditTask, CheckIn, ExternalReservation, ExternalStatus, ExternalStay, GetNightAudit, GetReport, Nights,
-    PaymentKind, PaymentSucceeded, Performance, RecordOutcome, RecordReservations, Recorded, Source, Status,
+    AddStays, AuditTask, CheckIn, ExternalReservation, ExternalStatus, ExternalStay, GetNightAudit,
+    GetReport, Nights, PaymentKind, PaymentSucceeded, Performance, RecordOutcome, RecordReservations,
+    Recorded, Source, Status,
 };
 use domain::{Money, PaymentId, StayDates};
 use proptest::prelude::*;
@@ -83,6 +84,31 @@ fn only_a_higher_revision_changes_a_portal_s_reservation() {
         );
     }
     assert_eq!((bench.effects(), refunds_ordered(&bench)), (Vec::new(), Vec::new()));
+}
+
+#[test]
+fn a_revision_leaves_the_room_that_the_desk_has_added() {
+    use ExternalStatus::{Cancelled, Confirmed};
+    let (bench, clerk, stay) = (open(), staff(hotel().id), nights("2026-12-24", 2));
+    let reservation = record(&bench, external(portal("A", 1), Confirmed, stay, 9_000, 0)).reservation;
+    let add = AddStays { reservation, quote: quote(&bench, stay, 1), guest_names: Vec::new(), expect: None };
+    let added = bench.call(&clerk, add).unwrap();
+    for (revision, status, rooms, numbers) in [
+        (2, Confirmed, 1, vec![1, 2]),
+        (3, Confirmed, 2, vec![1, 2, 3]),
+        (4, Confirmed, 2, vec![1, 2, 3]),
+        (5, Cancelled, 0, vec![2]),
+        (6, Cancelled, 0, vec![2]),
+        (7, Confirmed, 1, vec![2, 4]),
+    ] {
+        let mut delivered = external(portal("A", revision), status, nights("2026-12-24", 3), 12_000, 0);
+        delivered.stays = vec![delivered.stays[0].clone(); usize::max(rooms, 1)];
+        record(&bench, delivered);
+        let found = read(&bench, &clerk, reservation).unwrap();
+        assert_eq!(found.stays.iter().map(|own| own.number).collect::<Vec<_>>(), numbers, "{revision}");
+        assert_eq!((found.status(), found.stay(2)), (Status::Confirmed, added.stay(2)), "{revision}");
+        assert_eq!(found.totals().charges, added.totals().charges - 9_000 + 12_000 * rooms as i64);
+    }
 }
 
 #[test]

@@ -1,8 +1,8 @@
 //! The calendar feeds of rooms.
 
 use contracts::reservations::{
-    AddFeed, FEED_INTERVAL_SECS, FEED_STALE_SECS, Feed, FeedError, FeedEvent, FeedFetched, GetFeedKey,
-    GetNightAudit, ListBusyPeriods, Refusal, RemoveFeed, ReplaceFeedKey,
+    AddFeed, FEED_EVENTS_MAX, FEED_INTERVAL_SECS, FEED_STALE_SECS, Feed, FeedError, FeedEvent, FeedFetched,
+    GetFeedKey, GetNightAudit, ListBusyPeriods, Refusal, RemoveFeed, ReplaceFeedKey,
 };
 use domain::RoomId;
 use protocol::Principal;
@@ -129,4 +129,19 @@ fn a_feed_that_is_added_again_cancels_the_bookings_that_it_has_lost() {
     bench.call(&clerk(), RemoveFeed { hotel: feed.hotel, feed: feed.id }).unwrap();
     deliver(&bench, &add(&bench, rooms[0]), Ok(&[]));
     assert_eq!(busy(&bench, rooms[0]), [] as [String; 0]);
+}
+
+#[test]
+fn a_full_feed_that_is_added_again_has_all_its_bookings() {
+    let (bench, rooms) = with_rooms();
+    let feed = add(&bench, rooms[0]);
+    // A stay that has begun stays when the feed drops it.
+    deliver(&bench, &feed, Ok(&[(0, "2026-11-23", "2026-11-26")]));
+    bench.set_now(at("2026-11-24T12:00:00Z"));
+    let night = |nth: usize| date("2026-12-01").plus_days(nth as i32);
+    let event = |nth: usize| FeedEvent { uid: nth as u64, check_in: night(nth), check_out: night(nth + 1) };
+    let (hotel, result) = (feed.hotel, Ok((1..=FEED_EVENTS_MAX).map(event).collect()));
+    bench.call(&Principal::service("reservations"), FeedFetched { hotel, feed: feed.id, result }).unwrap();
+    bench.call(&clerk(), RemoveFeed { hotel, feed: feed.id }).unwrap();
+    assert_eq!(add(&bench, rooms[0]).events.len(), FEED_EVENTS_MAX + 1);
 }

@@ -247,7 +247,9 @@ async fn a_guest_pays_the_minibar() {
     let minibar = json!({"description": "Minibar", "amount": 900, "tax_percent": 0, "stay_id": "1"});
     let line = api.post(&clerk, &format!("{folio}/lines"), minibar).await.json;
     assert_eq!((&line["stay_id"], &line["payer"]), (&json!("1"), &guest));
-    let seen = api.get(&clerk, &folio).await;
+    // Its answer is the folio as staff reads it.
+    let routing = json!({"room_charges": booker, "other_charges": {"kind": "guest"}}).to_string();
+    let seen = api.send(&clerk, "PUT", &format!("{folio}/routing"), Some(routing), &[]).await;
     assert_eq!(
         seen.json["payers"][1],
         json!({"payer": guest, "balance": {"amount": 900, "currency": "EUR"}})

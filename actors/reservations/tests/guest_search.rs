@@ -1,8 +1,11 @@
 //! The search for guests, and the list of all bookings.
 
+use std::collections::BTreeSet;
+
 use contracts::reservations::{
     BookForGuest, BookingFilter, BookingNumber, CheckIn, CheckOut, ContactDetails, CreateGuest, DateType,
-    DeskPayment, GuestPage, GuestPosition, ListGuests, ListHotelReservations, Refusal, Reservation, Status,
+    DeskPayment, Guest, GuestPage, GuestPosition, ListGuests, ListHotelReservations, Refusal, Reservation,
+    Status,
 };
 use domain::{CompanyId, HotelId};
 
@@ -68,6 +71,24 @@ fn a_guest_is_found_by_the_details_that_they_give() {
         [booked.id]
     );
     assert_eq!(bench.violations(), [] as [String; 0]);
+}
+
+#[test]
+fn many_bookings_with_one_reference_go_on_in_the_next_page() {
+    let (bench, first) = (open(), request(&open(), 1, ["", "", ""]));
+    let booked = (1..=27).map(|day| {
+        let guest = Guest { name: format!("Guest {day}"), ..first.guest.clone() };
+        let (quote, reference) = (quote(&bench, night(day), 1), Some("TOUR".to_owned()));
+        bench.call(&clerk(), BookForGuest { quote, guest, reference, ..first.clone() }).unwrap().id
+    });
+    let booked: BTreeSet<_> = booked.collect();
+    create(&bench, "Tourneur", "");
+    let page = search(&bench, "tour", None, 30);
+    let next = search(&bench, "tour", page.next.clone(), 30);
+    assert_eq!((page.items.len(), next.items.len(), next.next), (25, 3, None));
+    let listed = page.reservations.iter().chain(&next.reservations).map(|one| one.id);
+    assert_eq!(listed.collect::<BTreeSet<_>>(), booked);
+    assert_eq!(found(&bench, "tour").len(), 28);
 }
 
 #[test]

@@ -1,29 +1,34 @@
 //! Each personal text of each command gets a marker, and no byte of it is left after the erasure.
 
-use std::collections::{BTreeMap, BTreeSet};
+use std::collections::BTreeSet;
 
+use contracts::events::{self, EventObject, Events};
 use contracts::privacy::Retention;
 use contracts::reservations::{
-    AddGuestNote, AddNote, AddStays, BookForGuest, Buyer, CardSaved, ContactDetails, CreateGuest,
-    DeskPayment, DetailsChange, Guest, GuestDetails, Hold, IdentityDocument, IdentityDocumentKind,
-    InvoiceAddress, IssueInvoice, Modify, NewLine, PostLine, PostalAddress, Register, RegisteredPerson,
-    Registration, ReviewStay, SavedCard, UpdateGuest,
+    AddGuestNote, AddNote, AddStays, BlockDetails, BlockRooms, BlockStatus, BookForGuest, BookRoomingList,
+    Buyer, CardSaved, CompanyDetails, CompanyPays, ContactDetails, CreateGuest, DeskPayment, DetailsChange,
+    ExternalCharge, ExternalStatus, FolioItem, GetBlock, GetOffers, Guest, GuestDetails, Hold,
+    IdentityDocument, IdentityDocumentKind, InvoiceAddress, IssueInvoice, Modify, NewLine, PostLine,
+    PostalAddress, PutBlock, RecordReservations, Register, RegisteredPerson, Registration, ReviewStay,
+    SavedCard, Source, UpdateCompany, UpdateGuest,
 };
 use contracts::search::{ReviewText, Search};
-use domain::{GuestId, PaymentId, Percent, ReservationId, RoomId};
-use group::engine::{Engine, Entry, LogEntry, Stamp};
-use protocol::{Personal, Principal, Variant, Walk, codec};
+use domain::{BlockId, GuestId, PaymentId, Percent, ReservationId, RoomId, RoomTypeId};
+use protocol::{Personal, Principal, Variant, codec};
 use reservations::Reservations;
 
+use crate::common::markers::{commands_with_text, has_marker, marked, marked_trees, vacuum};
 use crate::common::*;
 use crate::erasure::{apply_retention, erase_person};
+use crate::external::external;
 use crate::rooms::clerk;
+use crate::transfer::{import, successor};
 
 const DAY: &str = "2026-12-24";
 const EMAIL: &str = "ann@guest.example";
 
 /// The commands with text that the test does not send, and why.
-const NOT_SENT: [(&str, &str); 4] = [
+const NOT_SENT: [(&str, &str); 2] = [
     (
         "they have only the hotel's own texts, and the ids of callers",
         "AddFeed AddOutage AddRoomType AddRooms ChangeStay Configure EndAdmission ImportHotels InvoiceCompany KeepReply \
@@ -32,11 +37,6 @@ const NOT_SENT: [(&str, &str); 4] = [
     (
         "an erasure lists companies and blocks as kept",
         "CreateCompany PutBlock RecordCompanyPayment UpdateCompany",
-    ),
-    ("it consists of `BookForGuest`", "BookRoomingList"),
-    (
-        "they store the same records as the commands that are sent",
-        "ImportInvoices ImportRecords RecordReservations",
     ),
 ];
 
@@ -47,19 +47,13 @@ struct Marking {
 }
 
 impl Marking {
-    fn send<M>(&mut self, caller: &Principal, mut command: M) -> M::Reply
+    fn send<M>(&mut self, caller: &Principal, command: M) -> M::Reply
     where
         M: Personal + Variant<Contract = contracts::reservations::Reservations>,
     {
         let name = std::any::type_name::<M>().rsplit("::").next().unwrap();
-        command.walk(&mut Walk::Visit(&mut |text: &mut String| match text.len() {
-            0 => panic!("{name}: the test leaves a personal text empty"),
-            // The code of a country or a language.
-            2 => {}
-            _ => text.insert_str(text.find('@').unwrap_or(text.len()), "-Quaxley"),
-        }));
         self.sent.insert(name);
-        self.bench.call(caller, command).unwrap_or_else(|refusal| panic!("{name}: {refusal:?}"))
+        self.bench.call(caller, marked(command)).unwrap_or_else(|refusal| panic!("{name}: {refusal:?}"))
     }
 }
 
@@ -85,6 +79,36 @@ fn home() -> PostalAddress {
     }
 }
 
+pub fn registered() -> RegisteredPerson {
+    let passport = IdentityDocument {
+        kind: IdentityDocumentKind::Passport,
+        number: "ZS441".into(),
+        country: text("DE"),
+    };
+    RegisteredPerson {
+        given_name: "Ann".into(),
+        family_name: "Nowak".into(),
+        born_on: Some(date("1980-05-01")),
+        nationality: text("DE"),
+        home: Some(home()),
+        identity_document: Some(passport),
+    }
+}
+
+/// A booking at the desk with every text.
+fn at_desk(bench: &ReservationBench) -> BookForGuest {
+    BookForGuest {
+        guest: person(),
+        requests: text("Quiet"),
+        reference: text("Voucher"),
+        details: details(),
+        guest_names: vec![text("Fred")],
+        override_reason: text("A regular"),
+        room: None,
+        ..crate::book_for_guest::booking(bench, RoomId(0), DeskPayment::AtHotel)
+    }
+}
+
 /// The guest books and pays, and changes the booking.
 fn book(marking: &mut Marking) -> ReservationId {
     let (ann, offered) = (user("ann"), quote(&marking.bench, nights(DAY, 2), 1));
@@ -93,7 +117,7 @@ fn book(marking: &mut Marking) -> ReservationId {
         quote: offered.clone(),
         guest: person(),
         requests: text("A cot"),
-        reference: None,
+        reference: text("Trip"),
         details: details(),
         guest_names: vec![text("Bob")],
         has_verified_account: false,
@@ -101,10 +125,10 @@ fn book(marking: &mut Marking) -> ReservationId {
     };
     let held = marking.send(&ann, hold);
     let (reservation, card) =
-        (held.id, SavedCard { payment: PaymentId(1), label: "Visa".into(), fingerprint: None });
-    open_payment(&marking.bench, reservation, 1);
+        (held.id, SavedCard { payment: PaymentId(held.id.0), label: "Visa".into(), fingerprint: None });
+    open_payment(&marking.bench, reservation, held.id.0);
     marking.send(&payments(), CardSaved { reservation, card, ends_payment: false });
-    pay(&marking.bench, &held, 1);
+    pay(&marking.bench, &held, held.id.0);
     let GuestDetails { language, invoice, country, .. } = details();
     let modify = Modify {
         reservation,
@@ -132,20 +156,7 @@ fn host(marking: &mut Marking, reservation: ReservationId) {
     marking.send(&clerk(), AddNote { reservation, text: "Left a coat".into(), expect: None });
     let line = NewLine::Charge { description: "Flowers".into(), amount: 1_000, tax: Percent::default() };
     marking.send(&clerk(), PostLine { reference: text("check-1"), ..PostLine::new(reservation, line) });
-    let passport = IdentityDocument {
-        kind: IdentityDocumentKind::Passport,
-        number: "ZS441".into(),
-        country: text("DE"),
-    };
-    let people = vec![RegisteredPerson {
-        given_name: "Ann".into(),
-        family_name: "Nowak".into(),
-        born_on: Some(date("1980-05-01")),
-        nationality: text("DE"),
-        home: Some(home()),
-        identity_document: Some(passport),
-    }];
-    let registration = Registration { people };
+    let registration = Registration { people: vec![registered()] };
     marking.send(&clerk(), Register { reservation, stay: 1, registration, arrival: None, expect: None });
     let invoice = IssueInvoice {
         reservation,
@@ -186,54 +197,95 @@ fn book_at_desk(marking: &mut Marking) -> GuestId {
     let booking = BookForGuest {
         guest: Guest { email: "eve@work.example".into(), ..person() },
         guest_id: Some(guest),
-        requests: text("Quiet"),
-        details: details(),
-        guest_names: vec![text("Fred")],
-        override_reason: text("A regular"),
-        room: None,
-        ..crate::book_for_guest::booking(&marking.bench, RoomId(0), DeskPayment::AtHotel)
+        ..at_desk(&marking.bench)
     };
     marking.send(&clerk(), booking);
     guest
 }
 
-/// The numbers of the trees in which a key or a value has the marker. Search words are in lower case.
-fn marked_trees(bench: &ReservationBench) -> BTreeSet<u8> {
-    let has_marker = |bytes: &[u8]| bytes.windows(6).any(|window| window == b"uaxley");
-    bench
-        .rows()
-        .iter()
-        .filter(|(key, value)| has_marker(key) || has_marker(value))
-        .map(|(key, _)| key[0])
-        .collect()
+/// A group whose name and organiser have the marker sends a rooming list.
+fn book_group(marking: &mut Marking) -> BlockId {
+    let (hotel, rate_plan, stay) =
+        (hotel().id, hotel().room_types[0].rate_plans[0].id, nights("2026-12-28", 1));
+    let (room_type, check_in, check_out) = (RoomTypeId(0), stay.check_in(), stay.check_out());
+    let details = BlockDetails {
+        name: "Wedding Quaxley".into(),
+        status: BlockStatus::Definite,
+        cut_off: date(DAY),
+        company: None,
+        company_pays: Some(CompanyPays::Room),
+        rooms: vec![BlockRooms { rate_plan, room_type, check_in, check_out, count: 1, amount: None }],
+    };
+    let new_company = Some(organiser("Ann Quaxley"));
+    let put = PutBlock { hotel, block: None, expect: None, details, new_company };
+    let block = marking.bench.call(&clerk(), put).unwrap().id;
+    let request = GetOffers { block: Some(block), ..GetOffers::new(hotel, stay, 2, 1) };
+    let quote = marking.bench.call(&clerk(), request).unwrap().offers.remove(0).quote;
+    let bookings = vec![BookForGuest { quote, ..at_desk(&marking.bench) }];
+    marking.send(&clerk(), BookRoomingList { hotel, block, bookings });
+    block
 }
 
-/// The commands in which a `String` can occur, from the golden list of all definitions.
-fn commands_with_text() -> Vec<String> {
-    let golden = concat!(env!("CARGO_MANIFEST_DIR"), "/../../tests/goldens/contracts.txt");
-    let listed = std::fs::read_to_string(golden).unwrap();
-    let (mut types, mut name) = (BTreeMap::<&str, Vec<&str>>::new(), "");
-    for line in listed.lines() {
-        match line.strip_prefix("    ") {
-            Some(member) => types.entry(name).or_default().push(member),
-            None => name = line,
+fn organiser(name: &str) -> CompanyDetails {
+    let (name, address) = (name.to_owned(), name.to_owned());
+    CompanyDetails { name, address, rate_plans: Vec::new(), code: None, ..crate::companies::details() }
+}
+
+/// A row of a file, and a portal's booking.
+fn record_external(marking: &mut Marking) {
+    let portal = Source::Channel { name: "portal".into(), id: "B2".into(), revision: 1, commission: 0 };
+    let booking = |(source, day): (Source, &str)| {
+        let mut one = external(source, ExternalStatus::Confirmed, nights(day, 1), 7_000, 0);
+        let item = FolioItem::Incidental { name: "Cake".into(), quantity: 1 };
+        let charge = ExternalCharge { date: date(day), item, amount: 500, taxes: Vec::new() };
+        one.guest = person();
+        one.stays[0].guest_name = text("Gus");
+        one.details.charges = Some(vec![charge]);
+        one
+    };
+    let sources = [(Source::Import { id: "A1".into(), name: None }, DAY), (portal, "2026-12-28")];
+    let reservations = sources.map(booking).to_vec();
+    marking.send(&clerk(), RecordReservations { hotel: hotel().id, reservations, expect: None });
+}
+
+/// Erases the two guests, renames the block and its organiser, and lets the period of documents pass.
+fn erase_all(bench: &ReservationBench, record: GuestId, block: BlockId) {
+    // The review is for `search`, and the subject of a payment for `payments`. Each erases its own copy.
+    bench.sent::<Search>();
+    bench.sent::<contracts::payments::Payments>();
+    assert!(marked_trees(bench).len() > 6);
+    erase_person(bench, Some("ann-Quaxley@guest.example"), None);
+    erase_person(bench, None, Some(record));
+    // Of the service's own trees, those that an erasure lists as kept: the buyer of the receipts in its reservation, the invoice, the
+    // organiser and the block.
+    assert_eq!(marked_trees(bench).split_off(&32), BTreeSet::from([35, 58, 140, 155]));
+    let hotel = hotel().id;
+    let details = BlockDetails {
+        name: "Wedding".into(),
+        ..bench.call(&clerk(), GetBlock { hotel, block }).unwrap().details
+    };
+    let company = details.company.unwrap();
+    bench
+        .call(&clerk(), UpdateCompany { hotel, company, details: organiser("Couple"), expect: None })
+        .unwrap();
+    let renamed = PutBlock { hotel, block: Some(block), expect: None, details, new_company: None };
+    bench.call(&clerk(), renamed).unwrap();
+    bench.set_now(at("2038-01-02T12:00:00Z"));
+    assert_eq!(apply_retention(bench, Retention::default()), (1, 0));
+
+    // The feed keeps the references for 30 days, which an erasure lists too.
+    for mut command in bench.sent::<Events>() {
+        if let events::Command::Publish(published) = &mut command {
+            for change in &mut published.changes {
+                if let EventObject::Reservation(reservation) = &mut change.object {
+                    reservation.reference = None;
+                }
+            }
         }
+        assert!(!has_marker(&codec::encode(&command)), "{command:?}");
     }
-    let definition = |name: &str| {
-        let namesake =
-            || types.iter().find(|(path, _)| path.rsplit("::").next() == Some(name)).map(|(_, own)| own);
-        types.get(format!("reservations::{name}").as_str()).or_else(namesake).cloned().unwrap_or_default()
-    };
-    let has_text = |command: &&str| {
-        let (mut open, mut seen) = (vec![command.to_string()], BTreeSet::new());
-        while let Some(name) = open.pop() {
-            let members = if seen.insert(name.clone()) { definition(&name) } else { Vec::new() };
-            let kinds = members.into_iter().filter_map(|member| Some(member.split_once(": ")?.1));
-            open.extend(kinds.flat_map(str::split_whitespace).map(str::to_owned));
-        }
-        seen.contains("String")
-    };
-    definition("Command").into_iter().filter(has_text).map(str::to_owned).collect()
+    vacuum(bench, Reservations::new(links()));
+    assert_eq!(marked_trees(bench), BTreeSet::new());
 }
 
 #[test]
@@ -244,15 +296,18 @@ fn no_personal_text_of_any_command_outlasts_an_erasure_and_the_period_of_documen
     let reservation = book(&mut marking);
     host(&mut marking, reservation);
     let record = book_at_desk(&mut marking);
+    let block = book_group(&mut marking);
+    record_external(&mut marking);
     marking.bench.set_now(at("2027-01-10T12:00:00Z"));
     let content = ReviewText { rating: 9, title: "Calm".into(), text: "Very".into(), author: "Ann".into() };
     marking.send(&user("ann"), ReviewStay { reservation, content, expect: None });
-    let Marking { bench, sent } = marking;
-    // The review is for `search`, and the subject of a payment for `payments`. Each erases its own copy.
-    bench.sent::<Search>();
-    bench.sent::<contracts::payments::Payments>();
+    let Marking { bench, mut sent } = marking;
+    // The export has all the markers.
+    let imported = successor(&bench);
+    import(&bench, &imported);
+    sent.extend(["ImportInvoices", "ImportRecords"]);
 
-    let mut unknown = commands_with_text();
+    let mut unknown = commands_with_text("reservations");
     assert!(unknown.len() > sent.len());
     let is_declared =
         |name: &str| NOT_SENT.iter().any(|(_, names)| names.split_whitespace().any(|own| own == name));
@@ -261,18 +316,6 @@ fn no_personal_text_of_any_command_outlasts_an_erasure_and_the_period_of_documen
         unknown.is_empty(),
         "derive `Personal` for {unknown:?} and send them here, or add them to `NOT_SENT`"
     );
-
-    assert!(marked_trees(&bench).len() > 4);
-    erase_person(&bench, Some("ann-Quaxley@guest.example"), None);
-    erase_person(&bench, None, Some(record));
-    // Of the service's own trees: the buyer of the receipts in its reservation, and the invoice.
-    assert_eq!(marked_trees(&bench).split_off(&32), BTreeSet::from([35, 58]));
-    bench.set_now(at("2038-01-02T12:00:00Z"));
-    assert_eq!(apply_retention(&bench, Retention::default()), (1, 0));
-
-    let engine = Engine::open(Reservations::new(links()), bench.memory(), Box::new(|_| {})).unwrap();
-    let payload = codec::encode(&Entry::<()>::Vacuum { stamp: Stamp { now: bench.now(), entropy: 1 } });
-    // One for each tree of stored replies.
-    engine.apply(&[LogEntry { index: 1_000, payload: &payload, awaited: false }; 2], Vec::new()).unwrap();
-    assert_eq!(marked_trees(&bench), BTreeSet::new());
+    erase_all(&bench, record, block);
+    erase_all(&imported, record, block);
 }

@@ -231,6 +231,25 @@ fn a_discount_names_nights_of_one_payer() {
 }
 
 #[test]
+fn the_booker_gets_no_event_with_the_lines_of_another_guest() {
+    use contracts::events::{Command, EventObject, Events};
+    let (bench, booked) = party();
+    let line = bench.call(&clerk(), minibar(&booked, 2, 900)).unwrap().number;
+    bench.sent::<Events>();
+    bench.call(&clerk(), move_to(&booked, &[line], SECOND)).unwrap();
+    let mut posted = Vec::new();
+    for command in bench.sent::<Events>() {
+        let Command::Publish(publish) = command else { continue };
+        for change in publish.changes {
+            if let EventObject::Folio(folio) = change.object {
+                posted.extend(folio.lines.iter().map(|line| (line.payer, booked.owner.is(&folio.owner))));
+            }
+        }
+    }
+    assert_eq!(posted, [(Payer::Booker, true), (SECOND, false)]);
+}
+
+#[test]
 fn a_till_repeats_and_reverses_its_line_after_a_move() {
     let (bench, booked) = party();
     bench.call(&clerk(), CheckIn::all(booked.id)).unwrap();

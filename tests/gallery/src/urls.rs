@@ -58,6 +58,7 @@ impl Gallery {
             ("open items", "receivables".to_owned()),
             ("company's invoice", format!("{company}/invoice")),
             ("company's payment", format!("{company}/payment")),
+            ("company's refund", format!("{company}/refund")),
             ("company's statement", format!("{company}/statement")),
             ("company's commission", format!("{company}/commission")),
             ("company of a booking", format!("bookings/{}/company", party.id)),

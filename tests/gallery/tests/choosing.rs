@@ -169,6 +169,8 @@ async fn the_button_of_a_rate_leads_to_the_checkout_only_with_the_search_of_its_
     let other = browser.get(&format!("{hotel}?adults=1&offer={offer}")).await;
     assert_well_formed(&other, "hotel with new prices");
     assert!(other.has("Please choose your room again.") && other.hidden("offer") != offer, "{}", other.body);
+    let group = browser.get(&format!("{hotel}?guests=12&rooms=6")).await;
+    assert!(group.has("Different room types can be combined for up to"), "{}", group.body);
 }
 
 #[tokio::test]

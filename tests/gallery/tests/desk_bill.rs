@@ -30,6 +30,10 @@ async fn the_booker_pays_the_rooms_and_a_guest_the_minibar() {
     assert!(page.has("recorded as paid"), "{}", page.body);
     assert_eq!(balance(Payer::Guest(2)).await, 0);
 
+    // The room names no guest, which the booker could also bring about.
+    let (mut booker, key) = (site.browser(), site.tag(party.id).await);
+    assert!(!open(&mut booker, &format!("/bookings/{}?key={key}", party.id)).await.has("Minibar"));
+
     let page = open(&mut browser, &format!("{booking}/invoice?payer=guest-2")).await;
     let address = [("street", "Kai 1"), ("city", "Hamburg"), ("country", "DE"), ("language", "de")];
     let page = submit(&mut browser, &page.body, "/invoice?payer=guest-2", &address).await;

@@ -82,9 +82,8 @@ fn the_folio_has_the_accepted_payments(found: &Reservation) -> bool {
     };
     let was_free = found.as_quote().due_now() == 0 || found.changes.number > 0;
     let may_be_unpaid = !found.was_confirmed() || was_free || found.had_credit || found.deposit.is_some();
-    // The payments of a reservation that another server has exported are on its folio only.
-    let was_paid = found.was_paid()
-        || found.folio.lines.iter().any(|line| matches!(line.item, FolioItem::PaidElsewhere(_)));
+    let was_paid =
+        found.was_paid() || found.folio.lines.iter().any(|line| line.item == FolioItem::PaidElsewhere);
     found.payments.iter().all(is_posted) && (was_paid || may_be_unpaid)
 }
 

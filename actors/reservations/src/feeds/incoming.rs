@@ -3,7 +3,7 @@
 
 use contracts::reservations::{
     CALENDAR_NIGHTS_MAX, ExternalDetails, ExternalReservation, ExternalStatus, ExternalStay, FEED_EVENTS_MAX,
-    Feed, FeedError, FeedEvent, FeedFetched, Guest, RecordReservations, Room, Source,
+    Feed, FeedError, FeedEvent, FeedFetched, FolioItem, Guest, RecordReservations, Room, Source,
 };
 use domain::{Date, StayDates};
 use group::Turn;
@@ -43,6 +43,7 @@ pub(crate) fn fetched(turn: &mut Turn<'_, Reservations>, request: FeedFetched) {
 }
 
 /// The bookings that an earlier feed with this address has left in a room, here or on the server that the hotel was imported from.
+/// They can be more than a feed may have, but a room has at most one for each night.
 pub(super) fn recorded(turn: &Turn<'_, Reservations>, room: &Room, url: &str) -> Vec<FeedEvent> {
     let Ok(now) = signature(turn, room.hotel) else { return Vec::new() };
     let rows = assignment::stays_in(turn, room, now.date, now.date.plus_days(CALENDAR_NIGHTS_MAX));
@@ -51,14 +52,14 @@ pub(super) fn recorded(turn: &Turn<'_, Reservations>, room: &Room, url: &str) ->
         let (address, uid) = found.source.external_id()?.1.split_once('-')?;
         let (address, uid) = (u64::from_str_radix(address, 16).ok()?, u64::from_str_radix(uid, 16).ok()?);
         // The desk may have added other rooms.
-        let stay = found.stay(number)?;
+        let stay = found.stay(number).filter(|stay| stay.is_external)?;
         (address == short_hash(url)).then(|| FeedEvent {
             uid,
             check_in: stay.check_in(),
             check_out: stay.check_out(),
         })
     };
-    rows.into_iter().filter_map(|((.., id, number), _)| event(id, number)).take(FEED_EVENTS_MAX).collect()
+    rows.into_iter().filter_map(|((.., id, number), _)| event(id, number)).collect()
 }
 
 /// The bookings that are not over, in parts that a stay can have.
@@ -109,13 +110,15 @@ fn record(
     if status == ExternalStatus::Confirmed {
         assignment::make_way(turn, room, dates, known.map(|known| known.id));
     }
+    let own = known.and_then(|known| known.stays.iter().find(|stay| stay.is_external));
+    let nights = known.zip(own).map(|(known, own)| known.folio.nights_of(&[own.number]));
     let stay = ExternalStay {
         room_type: room.room_type,
         rate_plan: None,
         dates,
-        adults: known.map_or(1, |known| known.lead_stay().adults),
-        children: known.map(|known| known.lead_stay().children.clone()).unwrap_or_default(),
-        total: known.map_or(0, |known| known.folio.sum(|item| item.is_in_room_price())),
+        adults: own.map_or(1, |own| own.adults),
+        children: own.map(|own| own.children.clone()).unwrap_or_default(),
+        total: nights.map_or(0, |nights| nights.sum(FolioItem::is_in_room_price)),
         room: Some(room.number.clone()),
         nightly: Vec::new(),
         guest_name: None,

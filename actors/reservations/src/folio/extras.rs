@@ -1,4 +1,4 @@
-//! The lines for the extras of a reservation: one for each charge, or for each stay if it is for persons or compulsory.
+//! The lines for the extras of a reservation: one for each charge, or for each stay if it is for persons or belongs to stays.
 
 use contracts::reservations::{FolioItem, FolioLine, Reservation};
 use domain::BookedExtra;

@@ -14,8 +14,7 @@ pub(crate) mod split;
 use std::collections::{BTreeMap, BTreeSet};
 
 use contracts::reservations::{
-    ExternalCharge, FeeKind, Folio, FolioItem, FolioLine, Payer, PaymentKind, Reservation, Settlement, Stay,
-    StayChange,
+    ExternalCharge, FeeKind, Folio, FolioItem, FolioLine, Payer, Reservation, Settlement, Stay, StayChange,
 };
 use domain::{BookedExtra, Date, TaxAmount};
 use group::Turn;
@@ -122,7 +121,7 @@ impl Posting {
 
     /// Makes the money that a portal has collected this amount.
     pub fn paid_elsewhere(self, folio: &mut Folio, amount: i64) {
-        let item = FolioItem::PaidElsewhere(PaymentKind::Elsewhere);
+        let item = FolioItem::PaidElsewhere;
         if -folio.sum(|other| *other == item) != amount {
             self.reverse(folio, |_, line| line.item == item);
             self.append(folio, item, -amount, Vec::new());

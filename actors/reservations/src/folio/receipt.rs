@@ -3,7 +3,9 @@
 use std::collections::BTreeMap;
 
 use contracts::payments::{NotPayable, Payable, rooms_text};
-use contracts::reservations::{FolioItem, FolioLine, Payer, Quote, Reservation, State, Status, StayChange};
+use contracts::reservations::{
+    FolioItem, FolioLine, Payer, Quote, ReceivedPayment, Reservation, State, Status, StayChange,
+};
 use domain::{Adjustment, Date, Hotel, Money, PaymentId};
 
 use super::Posting;
@@ -126,6 +128,12 @@ pub(crate) fn of_lost_payment(
     }
     let payer = later.first().map(|payment| payment.payer).filter(|payer| *payer != Payer::Booker);
     of_folio(&reservation, amount, payer, hotel)
+}
+
+/// The subject of a payment of another server. It gets no receipt, and so has no lines.
+pub(crate) fn of_imported(reservation: &Reservation, payment: &ReceivedPayment, hotel: &Hotel) -> Payable {
+    let guest_name = reservation.name_of_payer(payment.payer).to_owned();
+    Payable { guest_name, ..itemize(reservation, &[], payment.captured, hotel) }
 }
 
 /// A payment for charges on the folio. The receipt of a guest has the name and the room of that guest.

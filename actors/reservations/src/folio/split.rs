@@ -23,6 +23,11 @@ pub(crate) fn before_ending(reservation: &mut Reservation, stays: &[u16]) {
     apart(reservation, stays, |other| !other.state.has_ended());
 }
 
+/// Separates the stays with these numbers from all others.
+pub(crate) fn off(reservation: &mut Reservation, stays: &[u16]) {
+    apart(reservation, stays, |_| true);
+}
+
 /// Splits each part that has some of these stays, and another one that `counts`.
 fn apart(reservation: &mut Reservation, stays: &[u16], counts: fn(&Stay) -> bool) {
     for index in 0..reservation.parts.len() {

@@ -32,12 +32,7 @@ pub(crate) fn keep_links(
     events: &mut Vec<Change>,
 ) {
     let rows = link::rows(reservation);
-    let is_picked = !reservation.was_confirmed() && reservation.erased_at.is_none();
-    let is_linked = reservation.was_confirmed() && reservation.erased_at.is_none();
-    let is_complete = (is_picked
-        || reservation.guest_id.is_some() == (is_linked && link::has_guest(reservation)))
-        && link::all_stays(reservation)
-            .all(|stay| stay.guest_id.is_some() == (is_linked && stay.guest_name.is_some()))
+    let is_complete = link::has_its_links(reservation)
         && rows.iter().all(|(guest, ..)| turn.has(&GUESTS, &(reservation.hotel, *guest)));
     if is_complete {
         for key in &rows {

@@ -32,7 +32,9 @@ pub(crate) fn update(
         return;
     }
     let (before, is_erased) = (before.filter(|before| before.was_confirmed()), after.erased_at.is_some());
-    if !is_erased {
+    if after.is_discarded {
+        after.detach_guests();
+    } else if !is_erased {
         after.guest_id = has_guest(after).then(|| link_booker(turn, before, after, now, events));
         link_rooms(turn, before, after, now, events);
     }
@@ -58,6 +60,15 @@ pub(crate) fn rows(reservation: &Reservation) -> BTreeSet<(GuestId, Date, Reserv
     let guests = all_stays(reservation).filter_map(|stay| stay.guest_id).chain(reservation.guest_id);
     let check_out = reservation.dates().check_out();
     guests.map(|guest| (guest, check_out, reservation.id)).collect()
+}
+
+/// Whether a reservation and its named rooms refer to records exactly from its confirmation until it is erased or discarded. Before,
+/// staff may have picked the booker's.
+pub(super) fn has_its_links(found: &Reservation) -> bool {
+    let is_picked = !found.was_confirmed() && found.erased_at.is_none();
+    let is_linked = found.was_confirmed() && found.erased_at.is_none() && !found.is_discarded;
+    (is_picked || found.guest_id.is_some() == (is_linked && has_guest(found)))
+        && all_stays(found).all(|stay| stay.guest_id.is_some() == (is_linked && stay.guest_name.is_some()))
 }
 
 /// Whether the name in a reservation is that of a guest. A calendar feed has only the portal's name, and an import may have none.

@@ -53,7 +53,7 @@ pub(crate) fn insert(
     }
     match &invoice {
         Some(invoice) => take_charges(turn, ledger, company, invoice, folio_lines)?,
-        None => require(entry.amount < 0)?,
+        None => require(entry.amount != 0)?,
     }
     for Allocation { entry: earlier, amount, .. } in allocations.into_iter().filter(|one| one.entry < number)
     {
@@ -61,7 +61,7 @@ pub(crate) fn insert(
         let (own_open, other_open) = (entry.open(), other.open());
         require(own_open.signum() == -other_open.signum() && other.currency == entry.currency)?;
         require((1..=own_open.abs().min(other_open.abs())).contains(&amount))?;
-        let invoice = entry.document().or(other.document()).cloned().ok_or(RecordChanged)?;
+        let invoice = entry.document().or(other.document()).cloned();
         entry.allocations.push(Allocation { entry: earlier, invoice: invoice.clone(), amount });
         other.allocations.push(Allocation { entry: number, invoice, amount });
         ledger.store(turn, &mut other);

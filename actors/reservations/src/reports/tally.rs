@@ -55,8 +55,10 @@ impl Tally {
             countries: BTreeMap::new(),
         };
         // A reversal corrects a mistake, so it is no refund.
-        for (method, amount) in crate::companies::statement::payments(view, hotel, nights) {
-            add(&mut tally.method(PaymentKind::AtHotel(method)).received, amount);
+        for (method, received, refunded) in crate::companies::statement::payments(view, hotel, nights) {
+            let figures = tally.method(PaymentKind::AtHotel(method));
+            add(&mut figures.received, received);
+            add(&mut figures.refunded, refunded);
         }
         tally
     }
@@ -138,10 +140,9 @@ impl Tally {
         match line.item {
             FolioItem::Payment(id) => return add(&mut self.method(kind_of(id)).received, -line.amount),
             FolioItem::Refund(id) => return add(&mut self.method(kind_of(id)).refunded, line.amount),
-            FolioItem::PaidElsewhere(kind) if kind != PaymentKind::Elsewhere && line.amount > 0 => {
-                return add(&mut self.method(kind).refunded, line.amount);
+            FolioItem::PaidElsewhere => {
+                return add(&mut self.method(PaymentKind::Elsewhere).received, -line.amount);
             }
-            FolioItem::PaidElsewhere(kind) => return add(&mut self.method(kind).received, -line.amount),
             FolioItem::RoomNight { .. } | FolioItem::Tax { .. } => {
                 add(&mut self.day(date).room_revenue, net);
                 add(&mut self.source(reservation).room_revenue, net);

@@ -16,10 +16,11 @@ use std::collections::{BTreeMap, BTreeSet};
 use std::sync::Arc;
 use std::time::Duration;
 
+use api_types::expected_version;
 use contracts::payments::NotPayable;
 use contracts::reservations::{GetManagedHotel, Refusal, Reservation, Restriction, Status};
 use domain::{Hotel, HotelId};
-use edge::{ApiError, Cursors, IfMatch, Problem, problem_types};
+use edge::{ApiError, Cursors, Problem, problem_types};
 use futures::future::join_all;
 use group::{Call, Client, Credentials};
 use outbound::AddressRule;
@@ -269,11 +270,6 @@ fn now() -> Timestamp {
     Timestamp::wall_clock()
 }
 
-fn expected_version(if_match: Option<&IfMatch>) -> Result<Option<u32>, ApiError> {
-    // No version is larger than u32::MAX, so a larger number never matches.
-    Ok(edge::expected_version(if_match)?.map(|version| u32::try_from(version).unwrap_or(u32::MAX)))
-}
-
 /// Converts a refusal.
 pub(crate) fn problem(refusal: Refusal) -> Problem {
     let of = |kind| api_types::refused(kind, &refusal);
@@ -368,9 +364,13 @@ pub(crate) fn problem(refusal: Refusal) -> Problem {
         Refusal::InventoryBelowTaken { night, taken, .. } => {
             of(&problems::INVENTORY_BELOW_TAKEN).with("night", &night.to_string()).with("taken", &taken)
         }
-        Refusal::BelowPickUp { night, picked_up } => {
-            of(&problems::INVENTORY_BELOW_TAKEN).with("night", &night.to_string()).with("taken", &picked_up)
-        }
+        Refusal::BlockDoesNotFit { room_type, night, .. } => of(&problems::SOLD_OUT)
+            .with("night", &night.to_string())
+            .with("room_type_id", &room_type.to_string()),
+        Refusal::BelowPickUp { room_type, night, picked_up, .. } => of(&problems::INVENTORY_BELOW_TAKEN)
+            .with("night", &night.to_string())
+            .with("room_type_id", &room_type.to_string())
+            .with("taken", &picked_up),
         Refusal::InLine { ref why, .. } => problem((**why).clone()),
         Refusal::TooLateToCancel { until, .. } => {
             of(&problems::CANCELLATION_CLOSED).with("cancellable_until", &edge::Instant::from(until))
@@ -380,7 +380,7 @@ pub(crate) fn problem(refusal: Refusal) -> Problem {
 
 /// The status of a reservation in requests and responses.
 #[derive(Debug, Clone, Copy, PartialEq, Eq, poem_openapi::Enum)]
-#[oai(rename_all = "snake_case", rename = "ReservationStatus")]
+#[oai(rename_all = "snake_case", remote = "Status")]
 pub enum ReservationStatus {
     Held,
     Confirmed,
@@ -389,32 +389,4 @@ pub enum ReservationStatus {
     Expired,
     Cancelled,
     NoShow,
-}
-
-impl From<Status> for ReservationStatus {
-    fn from(status: Status) -> Self {
-        match status {
-            Status::Held => Self::Held,
-            Status::Confirmed => Self::Confirmed,
-            Status::CheckedIn => Self::CheckedIn,
-            Status::CheckedOut => Self::CheckedOut,
-            Status::Expired => Self::Expired,
-            Status::Cancelled => Self::Cancelled,
-            Status::NoShow => Self::NoShow,
-        }
-    }
-}
-
-impl From<ReservationStatus> for Status {
-    fn from(status: ReservationStatus) -> Self {
-        match status {
-            ReservationStatus::Held => Self::Held,
-            ReservationStatus::Confirmed => Self::Confirmed,
-            ReservationStatus::CheckedIn => Self::CheckedIn,
-            ReservationStatus::CheckedOut => Self::CheckedOut,
-            ReservationStatus::Expired => Self::Expired,
-            ReservationStatus::Cancelled => Self::Cancelled,
-            ReservationStatus::NoShow => Self::NoShow,
-        }
-    }
 }

@@ -214,7 +214,7 @@ struct NightAuditTask {
 
 /// Why a reservation needs a decision.
 #[derive(Debug, Clone, Copy, Enum)]
-#[oai(rename_all = "snake_case")]
+#[oai(rename_all = "snake_case", remote = "AuditTask")]
 enum NightAuditTaskKind {
     OverdueArrival,
     OverdueDeparture,
@@ -241,16 +241,7 @@ impl From<reservations::NightAudit> for NightAudit {
     fn from(audit: reservations::NightAudit) -> Self {
         let task =
             |(task, reservation, stay): (AuditTask, domain::ReservationId, Option<u16>)| NightAuditTask {
-                kind: match task {
-                    AuditTask::OverdueArrival => NightAuditTaskKind::OverdueArrival,
-                    AuditTask::OverdueDeparture => NightAuditTaskKind::OverdueDeparture,
-                    AuditTask::NoRoom => NightAuditTaskKind::NoRoom,
-                    AuditTask::PaymentRequested => NightAuditTaskKind::PaymentRequested,
-                    AuditTask::OpenBalance => NightAuditTaskKind::OpenBalance,
-                    AuditTask::CancelledAtPortal => NightAuditTaskKind::CancelledAtPortal,
-                    AuditTask::OwedToGuest => NightAuditTaskKind::OwedToGuest,
-                    AuditTask::OverdueDeposit => NightAuditTaskKind::OverdueDeposit,
-                },
+                kind: task.into(),
                 reservation_id: reservation.to_string(),
                 stay_id: stay.map(|stay| stay.to_string()),
             };

@@ -1,4 +1,6 @@
 //! A hotel, callers, and short functions for requests.
+pub mod markers;
+
 use std::sync::atomic::{AtomicU64, Ordering};
 
 use contracts::payments::{RefundReason, RefundSums};

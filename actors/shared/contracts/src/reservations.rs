@@ -159,7 +159,7 @@ pub use number::{BookingNumber, FindBooking, MailLink, NotABookingNumber};
 pub use offer::{
     GetOffers, LocalTime, OFFER_SECS, Offer, Offers, Quote, Restriction, RoomPrices, kept_children,
 };
-pub use option::{Deadline, ExtendOption, ListDeadlines};
+pub use option::{Deadline, ExtendDeadline, ListDeadlines};
 pub use owner::Owner;
 pub use part::BookedPart;
 pub use payer::{MoveLines, NAMED_LINES_MAX, PaidBy, Routing, SetRouting};
@@ -188,8 +188,9 @@ pub use report::{
 pub use reservation::{Guest, Reservation};
 pub use review::ReviewStay;
 pub use room::{
-    AddOutage, AddRooms, Condition, EndOutage, ListRooms, NUMBERED_ROOMS_MAX, Outage, REASON_CHARS_MAX,
-    ROOM_NUMBER_CHARS_MAX, RemoveRoom, Room, RoomStatus, SetCondition, Signature, UpdateRoom,
+    AddOutage, AddRooms, Condition, EndOutage, ListRooms, NUMBERED_ROOMS_MAX, Outage, OutageInput,
+    REASON_CHARS_MAX, ROOM_NUMBER_CHARS_MAX, RemoveRoom, Room, RoomInput, RoomStatus, SetCondition,
+    Signature, UpdateRoom,
 };
 pub use rooming_list::{
     BookRoomingList, BookedRoomingList, PriceRoomingList, PricedRoomingList, ROOMING_LINES_MAX, RoomingLine,
@@ -309,7 +310,7 @@ protocol::contract! {
         BeginExport,
         MoveLines,
         SetRouting,
-        ExtendOption,
+        ExtendDeadline,
         CreateCompany,
         UpdateCompany,
         SetCompany,

@@ -212,7 +212,7 @@ impl CityName {
 }
 
 /// The order of hotels. Equal ones are ordered by id.
-#[derive(Debug, Clone, Copy, PartialEq, Eq, Hash, Serialize, Deserialize, Default)]
+#[derive(Debug, Clone, Copy, PartialEq, Eq, Hash, Serialize, Deserialize, Default, input::Input)]
 pub enum Sort {
     /// By a score of rating, stars and distance, the best first.
     #[default]

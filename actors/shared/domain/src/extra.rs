@@ -133,21 +133,26 @@ pub struct BookedExtra {
     pub from: Date,
     /// The number of charges; at least 1.
     pub charges: u8,
-    /// For a compulsory charge: the number of each stay that has it, with its part of `quantity`. The tax is rounded for each of them,
-    /// so that a room costs the same whichever others are booked. Empty for an extra that was chosen.
+    /// The number of each stay that has it, with its part of `quantity`. The tax is rounded for each of them, so that a room costs the
+    /// same whichever others are booked. Empty for an extra that was chosen for the whole booking.
     pub stays: Vec<(u16, u32)>,
 }
 
 impl BookedExtra {
     /// Whether it was booked as a compulsory charge.
     pub const fn is_compulsory(&self) -> bool {
+        self.extra.is_compulsory && self.is_of_stays()
+    }
+
+    /// Whether it belongs to some stays and follows them: it is compulsory, or was bought with their offer.
+    pub const fn is_of_stays(&self) -> bool {
         !self.stays.is_empty()
     }
 
-    /// A compulsory charge for each of its stays alone; any other extra as it is.
+    /// Its part for each of its stays alone; an extra of the whole booking as it is.
     pub fn each_stay(&self) -> impl Iterator<Item = Self> {
         let alone = |share: &(u16, u32)| Self { quantity: share.1, stays: vec![*share], ..self.clone() };
-        self.stays.iter().map(alone).chain((!self.is_compulsory()).then(|| self.clone()))
+        self.stays.iter().map(alone).chain((!self.is_of_stays()).then(|| self.clone()))
     }
 
     /// The day after the last charge.

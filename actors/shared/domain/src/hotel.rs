@@ -62,7 +62,7 @@ pub struct Hotel {
     /// The rating by guests, 0 to 10; 0 without a rating.
     ///
     /// Stored in tenths.
-    #[input(Rating, name = "rating", default, read_only)]
+    #[input(Rating, name = "rating", default, fixed)]
     pub rating_tenths: u8,
     /// Plain text.
     #[input(Lines<0, 4_000>, default)]

@@ -28,6 +28,17 @@ fn good() -> Value {
 }
 
 #[test]
+fn a_rating_is_set_by_a_creation_or_an_import_and_is_exported() {
+    let mut line = good();
+    line["rating"] = json!(8.7);
+    let mut created = input::read::<HotelInput>(&line).unwrap();
+    assert_eq!((created.hotel.rating_tenths, new(&exported(&new(&line))).rating_tenths), (87, 87));
+    let mut faults = Faults::default();
+    input::patch(&mut created, &json!({"rating": 10}), &mut faults);
+    assert_eq!((&*faults[0].path, faults[0].code.name), ("/rating", "unknown-member"));
+}
+
+#[test]
 fn a_valid_line_is_a_hotel() {
     let hotel = new(&good());
     assert_eq!(hotel.room_types[0].rate_plans[0].meal_plan, None);

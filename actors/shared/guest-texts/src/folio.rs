@@ -1,7 +1,7 @@
 //! The lines of a folio, worded alike on pages, in documents and in the API.
 
 use contracts::payments::rooms_text;
-use contracts::reservations::{FeeKind, FolioItem, PaymentKind};
+use contracts::reservations::{FeeKind, FolioItem};
 use domain::BookedExtra;
 use language::Locale;
 
@@ -31,9 +31,8 @@ pub const fn folio_key(item: &FolioItem, amount: i64) -> Option<&'static str> {
         FolioItem::Fee(FeeKind::NoShow) => "folio-no-show-fee",
         FolioItem::Fee(FeeKind::EarlyDeparture) => "folio-departure-fee",
         FolioItem::Discount => "folio-discount",
-        FolioItem::PaidElsewhere(PaymentKind::Elsewhere) => "folio-paid-elsewhere",
-        FolioItem::PaidElsewhere(_) if amount > 0 => "folio-refund",
-        FolioItem::Payment(_) | FolioItem::PaidElsewhere(_) => "folio-payment",
+        FolioItem::PaidElsewhere => "folio-paid-elsewhere",
+        FolioItem::Payment(_) => "folio-payment",
         FolioItem::Refund(_) if amount < 0 => "folio-refund-failed",
         FolioItem::Refund(_) => "folio-refund",
     })

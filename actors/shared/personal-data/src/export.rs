@@ -213,7 +213,7 @@ impl PersonalData {
     pub async fn export(&self, caller: &Call, records: Records) -> Result<Export> {
         let caller = Call { deadline: Call::anonymous(crate::TIMEOUT).deadline, ..caller.clone() };
         self.client.call(&caller, RecordExport { account: records.user() }).await?;
-        let Records { subject, is_own, mut guests, reservations, payments, stray_payments, reviews } =
+        let Records { subject, is_own, mut guests, reservations, mut payments, stray_payments, reviews } =
             records;
         // A record with other reservations may be another person's, whom only staff can tell apart.
         guests.retain(|found| {
@@ -223,6 +223,12 @@ impl PersonalData {
             subject;
         let (former, own): (Vec<_>, Vec<_>) = reservations.into_iter().partition(|found| found.is_former);
         let (own, others): (Vec<_>, Vec<_>) = own.into_iter().partition(GuestReservation::is_own);
+        payments.extend(stray_payments);
+        // The payment of a room's guest has the booker's address, and is not the booker's data.
+        payments.retain(|one| {
+            one.payment.payer.is_none_or(|payer| payer.stay().is_none())
+                || others.iter().any(|found| found.reservation.id == one.payment.reservation)
+        });
         Ok(Export {
             account: account.map(|account| ExportedAccount {
                 id: account.id.to_string(),
@@ -240,7 +246,7 @@ impl PersonalData {
             reservations: own.into_iter().map(reservation).collect(),
             other_reservations: others.into_iter().map(rooms).collect(),
             former_reservation_ids: former.iter().map(|found| found.reservation.id.to_string()).collect(),
-            payments: payments.into_iter().chain(stray_payments).map(payment).collect(),
+            payments: payments.into_iter().map(payment).collect(),
             reviews: reviews.into_iter().map(Review::from).collect(),
         })
     }
@@ -296,7 +302,9 @@ fn rooms(found: GuestReservation) -> ExportedRooms {
 }
 
 fn reservation(found: GuestReservation) -> ExportedReservation {
-    let GuestReservation { mut reservation, hotel_name, mut invoices, register, .. } = found;
+    let GuestReservation { reservation: whole, hotel_name, mut invoices, register, .. } = found;
+    let mut reservation = whole.without_paying_guests();
+    invoices.retain(|invoice| reservation.invoices.iter().any(|own| own.invoice.id == invoice.content.id));
     let texts = [reservation.texts(), invoices.texts()].concat();
     let language = Some(reservation.details.language.clone()).filter(|tag| !tag.is_empty());
     let exported = ExportedReservation {
@@ -313,7 +321,7 @@ fn reservation(found: GuestReservation) -> ExportedReservation {
         stays: reservation.stays.iter().map(stay).collect(),
         cancelled_stays: reservation.cancelled_stays.iter().map(stay).collect(),
         saved_card: reservation.card.as_ref().map(|card| card.label.clone()),
-        total: money(reservation.total()),
+        total: money(whole.total()),
         guest: Guest { language, ..reservation.guest.into() },
         former_emails: reservation.former_emails.into_iter().filter(|email| !email.is_empty()).collect(),
         country: reservation.details.country,

@@ -113,8 +113,11 @@ impl Coded for Refusal {
             Self::NotAgreed { chargeable: amount } => code!(locale, "refused-not-agreed", amount),
             Self::Overstayed { .. } => Code::new("refused-overstayed"),
             Self::NoSuchBlock => Code::new("refused-no-such-block"),
-            Self::BelowPickUp { night: date, picked_up: rooms } => {
-                code!(locale, "refused-below-pick-up", date, rooms)
+            Self::BlockDoesNotFit { name: room_type, night: date, .. } => {
+                code!(locale, "refused-block-does-not-fit", room_type, date)
+            }
+            Self::BelowPickUp { name: room_type, night: date, picked_up: rooms, .. } => {
+                code!(locale, "refused-below-pick-up", room_type, date, rooms)
             }
             Self::InLine { why, .. } => why.code(locale),
             Self::Company(why) => why.code(locale),
@@ -211,6 +214,7 @@ impl Coded for InvalidField {
             Self::PaymentTermsAtHotel => Code::new("invalid-terms-at-hotel"),
             Self::DepositDate | Self::OptionDate => Code::new("invalid-deadline"),
             Self::OptionPaid => Code::new("invalid-option-paid"),
+            Self::NoUnpaidDeposit => Code::new("invalid-no-unpaid-deposit"),
             Self::NotAnOption => Code::new("invalid-not-an-option"),
             Self::NoTransfer => Code::new("invalid-no-transfer"),
             Self::Note { chars_max: max } => code!(locale, "invalid-note", max),

@@ -41,6 +41,12 @@
     // An answer to earlier values would undo what was chosen since. Another one follows.
     let isStale = false;
     priced.addEventListener("input", ({ target }) => { isStale ||= target.id !== "f-promo_code"; target.removeAttribute("aria-invalid"); });
+    // An answer replaces the list of errors, and not the fields that they are about.
+    priced.addEventListener("htmx:afterRequest", () => {
+      for (const field of priced.querySelectorAll(".stay-form input")) {
+        if (document.getElementById(`${field.id}-note`)) field.setAttribute("aria-invalid", "true"); else field.removeAttribute("aria-invalid");
+      }
+    });
     priced.addEventListener("htmx:beforeRequest", () => { isStale = false; });
     priced.addEventListener("htmx:beforeSwap", ({ detail }) => { if (isStale) detail.shouldSwap = false; });
   }

@@ -32,5 +32,6 @@ change-more = زيادة { $amount }
 change-more-at-hotel = زيادة { $amount } تُدفع في الفندق
 change-less = أقل بمبلغ { $amount }
 change-refund = يُعاد إليك { $amount }
+change-refund-with-deferred = يُعاد إليك { $amount } مع هذا التغيير، منها { $deferred } كانت ستُعاد في نهاية اليوم
 change-after-fee = { $difference } بعد رسوم قدرها { $fee }
 change-current = حجزك الحالي

@@ -7,6 +7,7 @@ room-change = تغيير هذه الغرفة
 room-cancel = إلغاء هذه الغرفة
 hotel-combination = أقل سعر لمجموعتك
 hotel-book-combination = احجز هذه الغرف
+hotel-combination-limits = يمكن الجمع بين أنواع مختلفة من الغرف حتى { $guests } ضيوف في { $rooms } غرف. لعدد أكبر، يُرجى إجراء عدة حجوزات أو التواصل مع الفندق.
 hotel-choose-rooms = اختر كل غرفة على حدة
 hotel-more-rooms = عرض الأسعار لعدد الغرف: { $rooms }
 choose-title = اختر غرفك

@@ -36,6 +36,7 @@ cancelled-refunded = Der volle Betrag wird auf Ihre Karte erstattet.
 cancelled-kept-by-hotel = Es behält { $kept } ein. Falls das nicht so vereinbart war, wenden Sie sich bitte an das Hotel.
 cancelled-kept = Das Hotel behält { $kept } ein, gemäß den Stornobedingungen Ihrer Rate.
 
+refund-at-day-end = Eine Erstattung von { $amount } wird am Tagesende veranlasst.
 refund-pending = Eine Erstattung von { $amount } auf Ihre Karte ist unterwegs.
 refund-done = { $amount } wurden auf Ihre Karte erstattet. Bis Ihre Bank den Betrag anzeigt, kann es bis zu zehn Tage dauern.
 refund-failed = Ihre Bank konnte die Erstattung von { $amount } nicht gutschreiben. Das Hotel wird sich deshalb bei Ihnen melden.

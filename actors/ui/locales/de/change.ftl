@@ -32,5 +32,6 @@ change-more = { $amount } mehr
 change-more-at-hotel = { $amount } mehr, im Hotel zu zahlen
 change-less = { $amount } weniger
 change-refund = { $amount } zurück
+change-refund-with-deferred = { $amount } zurück mit dieser Änderung, darin { $deferred }, die Sie sonst am Tagesende erhalten
 change-after-fee = { $difference }, nach Abzug von { $fee } Gebühr
 change-current = Ihre Buchung

@@ -7,6 +7,7 @@ room-change = Dieses Zimmer ändern
 room-cancel = Dieses Zimmer stornieren
 hotel-combination = Der günstigste Preis für Ihre Gruppe
 hotel-book-combination = Diese Zimmer buchen
+hotel-combination-limits = Verschiedene Zimmertypen lassen sich für bis zu { $guests } Gäste in { $rooms } Zimmern kombinieren. Für größere Gruppen buchen Sie bitte mehrmals oder wenden Sie sich an das Hotel.
 hotel-choose-rooms = Zimmer einzeln auswählen
 hotel-more-rooms = Preise für { $rooms } Zimmer anzeigen
 choose-title = Wählen Sie Ihre Zimmer

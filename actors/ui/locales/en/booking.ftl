@@ -37,6 +37,7 @@ cancelled-refunded = You get a full refund to your card.
 cancelled-kept-by-hotel = The cancellation fee is { $kept }. If this is not what you agreed, please contact the hotel.
 cancelled-kept = The hotel keeps { $kept } under your rate’s cancellation policy.
 
+refund-at-day-end = A refund of { $amount } will be issued at the end of the day.
 refund-pending = A refund of { $amount } to your card is on its way.
 refund-done = { $amount } has been refunded to your card. It can take up to ten days to appear on your statement.
 refund-failed = Your bank could not credit the refund of { $amount }. The hotel will contact you about it.

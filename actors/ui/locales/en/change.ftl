@@ -32,5 +32,6 @@ change-more = { $amount } more
 change-more-at-hotel = { $amount } more, paid at the hotel
 change-less = { $amount } less
 change-refund = { $amount } refund
+change-refund-with-deferred = { $amount } refund with this change, including { $deferred } that you would otherwise get at the end of the day
 change-after-fee = { $difference }, after a fee of { $fee }
 change-current = Your booking

@@ -8,6 +8,7 @@ room-change = Change this room
 room-cancel = Cancel this room
 hotel-combination = The lowest price for your group
 hotel-book-combination = Book these rooms
+hotel-combination-limits = Different room types can be combined for up to { $guests } guests in { $rooms } rooms. For more, make several bookings or contact the hotel.
 hotel-choose-rooms = Choose each room separately
 hotel-more-rooms = Show prices for { $rooms } rooms
 choose-title = Choose your rooms

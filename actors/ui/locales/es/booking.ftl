@@ -36,6 +36,7 @@ cancelled-refunded = El importe completo se devuelve a su tarjeta.
 cancelled-kept-by-hotel = Retiene { $kept }. Si no es lo acordado, póngase en contacto con el hotel.
 cancelled-kept = El hotel retiene { $kept }, según las condiciones de cancelación de su tarifa.
 
+refund-at-day-end = Al final del día se emitirá una devolución de { $amount }.
 refund-pending = Hay una devolución de { $amount } en camino a su tarjeta.
 refund-done = Se han devuelto { $amount } a su tarjeta. Su banco puede tardar hasta diez días en mostrarlo.
 refund-failed = Su banco no pudo abonar la devolución de { $amount }. El hotel se pondrá en contacto con usted.

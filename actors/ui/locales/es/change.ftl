@@ -32,5 +32,6 @@ change-more = { $amount } más
 change-more-at-hotel = { $amount } más, a pagar en el hotel
 change-less = { $amount } menos
 change-refund = { $amount } de vuelta
+change-refund-with-deferred = { $amount } de vuelta con este cambio, incluidos { $deferred } que de otro modo recibiría al final del día
 change-after-fee = { $difference }, descontado un cargo de { $fee }
 change-current = Su reserva

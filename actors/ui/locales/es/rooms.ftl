@@ -7,6 +7,7 @@ room-change = Modificar esta habitación
 room-cancel = Cancelar esta habitación
 hotel-combination = El precio más bajo para su grupo
 hotel-book-combination = Reservar estas habitaciones
+hotel-combination-limits = Puede combinar distintos tipos de habitación para un máximo de { $guests } huéspedes en { $rooms } habitaciones. Para más, haga varias reservas o contacte con el hotel.
 hotel-choose-rooms = Elegir cada habitación
 hotel-more-rooms = Ver precios para { $rooms } habitaciones
 choose-title = Elija sus habitaciones

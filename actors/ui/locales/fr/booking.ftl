@@ -36,6 +36,7 @@ cancelled-refunded = La totalité du montant est remboursée sur votre carte.
 cancelled-kept-by-hotel = Il retient { $kept }. Si ce n’est pas ce qui était convenu, contactez l’hôtel.
 cancelled-kept = L’hôtel retient { $kept }, conformément aux conditions d’annulation de votre tarif.
 
+refund-at-day-end = Un remboursement de { $amount } sera émis en fin de journée.
 refund-pending = Un remboursement de { $amount } sur votre carte est en cours.
 refund-done = { $amount } ont été remboursés sur votre carte. Votre banque peut mettre jusqu’à dix jours à l’afficher.
 refund-failed = Votre banque n’a pas pu créditer le remboursement de { $amount }. L’hôtel vous contactera à ce sujet.

@@ -32,5 +32,6 @@ change-more = { $amount } de plus
 change-more-at-hotel = { $amount } de plus, à régler à l’hôtel
 change-less = { $amount } de moins
 change-refund = { $amount } remboursés
+change-refund-with-deferred = { $amount } remboursés avec cette modification, dont { $deferred } que vous recevriez sinon en fin de journée
 change-after-fee = { $difference }, frais de { $fee } déduits
 change-current = Votre réservation

@@ -7,6 +7,7 @@ room-change = Modifier cette chambre
 room-cancel = Annuler cette chambre
 hotel-combination = Le meilleur prix pour votre groupe
 hotel-book-combination = Réserver ces chambres
+hotel-combination-limits = Vous pouvez combiner différents types de chambres jusqu’à { $guests } personnes dans { $rooms } chambres. Au-delà, faites plusieurs réservations ou contactez l’hôtel.
 hotel-choose-rooms = Choisir chaque chambre
 hotel-more-rooms = Voir les prix pour { $rooms } chambres
 choose-title = Choisissez vos chambres

@@ -36,6 +36,7 @@ cancelled-refunded = 全額をカードに返金します。
 cancelled-kept-by-hotel = キャンセル料は{ $kept }です。お心当たりがない場合は、ホテルへお問い合わせください。
 cancelled-kept = ご利用プランのキャンセル規定により、キャンセル料は{ $kept }です。
 
+refund-at-day-end = { $amount }の返金は、本日の終わりに手続きいたします。
 refund-pending = カードへの{ $amount }の返金を手続き中です。
 refund-done = { $amount }をカードに返金しました。明細に反映されるまで、最大10日ほどかかることがあります。
 refund-failed = { $amount }の返金を完了できませんでした。ホテルからご連絡いたします。

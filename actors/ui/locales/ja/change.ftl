@@ -32,5 +32,6 @@ change-more = 追加 { $amount }
 change-more-at-hotel = 追加 { $amount }（ホテルでお支払い）
 change-less = { $amount } お安くなります
 change-refund = 返金 { $amount }
+change-refund-with-deferred = この変更による返金 { $amount }（本日の終わりに返金予定の { $deferred } を含む）
 change-after-fee = { $difference }（手数料 { $fee } を差し引き後）
 change-current = 現在のご予約

@@ -7,6 +7,7 @@ room-change = この客室を変更
 room-cancel = この客室をキャンセル
 hotel-combination = ご人数に合う最安の組み合わせ
 hotel-book-combination = この組み合わせで予約
+hotel-combination-limits = 異なる客室タイプの組み合わせは、{ $guests }名・{ $rooms }室までです。それを超える場合は、複数回に分けてご予約いただくか、ホテルにお問い合わせください。
 hotel-choose-rooms = 客室ごとに選ぶ
 hotel-more-rooms = { $rooms }室の料金を見る
 choose-title = 客室を選ぶ

@@ -36,6 +36,7 @@ cancelled-refunded = O valor total é devolvido ao seu cartão.
 cancelled-kept-by-hotel = Ele retém { $kept }. Se não foi isso o combinado, fale com o hotel.
 cancelled-kept = O hotel retém { $kept }, conforme a política de cancelamento da sua tarifa.
 
+refund-at-day-end = Um reembolso de { $amount } será emitido no fim do dia.
 refund-pending = Um reembolso de { $amount } está a caminho do seu cartão.
 refund-done = { $amount } foram devolvidos ao seu cartão. Seu banco pode levar até dez dias para mostrar.
 refund-failed = Seu banco não conseguiu creditar o reembolso de { $amount }. O hotel vai entrar em contato com você.

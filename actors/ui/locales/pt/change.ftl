@@ -32,5 +32,6 @@ change-more = { $amount } a mais
 change-more-at-hotel = { $amount } a mais, pagos no hotel
 change-less = { $amount } a menos
 change-refund = { $amount } de volta
+change-refund-with-deferred = { $amount } de volta com esta alteração, incluindo { $deferred } que, sem ela, você receberia no fim do dia
 change-after-fee = { $difference }, já descontada a taxa de { $fee }
 change-current = Sua reserva

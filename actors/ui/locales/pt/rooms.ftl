@@ -7,6 +7,7 @@ room-change = Alterar este quarto
 room-cancel = Cancelar este quarto
 hotel-combination = O menor preço para o seu grupo
 hotel-book-combination = Reservar estes quartos
+hotel-combination-limits = É possível combinar tipos de quarto diferentes para até { $guests } hóspedes em { $rooms } quartos. Para mais, faça várias reservas ou entre em contato com o hotel.
 hotel-choose-rooms = Escolher cada quarto
 hotel-more-rooms = Ver preços para { $rooms } quartos
 choose-title = Escolha seus quartos

@@ -18,7 +18,7 @@ pub(super) mod registration;
 pub(super) mod rooms;
 pub(super) mod stay;
 
-pub(super) use collection::{change_option, charge_again, send_link, waive};
+pub(super) use collection::{change_deadline, charge_again, send_link, waive};
 pub(super) use money::{give_refund, settle, take_payment};
 
 use contracts::reservations::{BookingNumber, GetReservation, Refusal, Reservation, Source, Status, Stay};

@@ -71,6 +71,10 @@ pub(crate) fn add_to(routes: Route) -> Route {
             get(companies::billing::invoice).post(companies::billing::invoice),
         )
         .at(
+            "/desk/:hotel/companies/:company/refund",
+            get(companies::billing::refund).post(companies::billing::refund),
+        )
+        .at(
             "/desk/:hotel/companies/:company/payment",
             get(companies::billing::payment).post(companies::billing::payment),
         )
@@ -148,7 +152,7 @@ pub(crate) fn add_to(routes: Route) -> Route {
         )
         .at("/desk/:hotel/bookings/:reservation/payment-link", post(booking::send_link))
         .at("/desk/:hotel/bookings/:reservation/charge", post(booking::charge_again))
-        .at("/desk/:hotel/bookings/:reservation/option", post(booking::change_option))
+        .at("/desk/:hotel/bookings/:reservation/option", post(booking::change_deadline))
         .at("/desk/:hotel/bookings/:reservation/waive", post(booking::waive))
         .at("/desk/:hotel/bookings/:reservation/payments", post(booking::take_payment))
         .at("/desk/:hotel/bookings/:reservation/refunds", post(booking::give_refund))

@@ -182,7 +182,7 @@ pub(super) async fn show(mut context: PageContext, mut fields: Fields) -> Result
         }
     }
 
-    let linked = fields.get("linked_room").parse().or(form.typed("/room").parse::<RoomId>()).ok();
+    let linked = fields.one::<RoomId, _>("linked_room").or(fields.one::<RoomId, _>("room"));
     let rooms = if linked.is_some() { desk.rooms(&context).await? } else { Vec::new() };
     let room = rooms.iter().map(|status| &status.room).find(|room| Some(room.id) == linked);
     let in_room = quotes().find(|quote| room.is_some_and(|room| room.room_type == quote.room_type));

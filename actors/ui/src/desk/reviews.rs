@@ -3,7 +3,7 @@
 use contracts::scope;
 use contracts::search::{
     AnswerReview, ListPendingReviews, ListReviews, ModerateReview, REVIEW_ANSWER_CHARS_MAX, Refusal, Review,
-    ReviewPage, ReviewPosition,
+    ReviewPage,
 };
 use domain::ReviewId;
 use group::{Call, Failure};
@@ -82,7 +82,7 @@ struct ReviewEntry<'a> {
 #[handler]
 pub(super) async fn show(mut context: PageContext, fields: Fields) -> Result<Response, PageError> {
     let desk = Desk::of(&mut context, scope::HOTEL_WRITE).await?;
-    let (cursor, mut form) = (fields.get("cursor"), Form::new(&context));
+    let mut form = Form::new(&context);
     if let Some(Answer { review, text }) = form.submitted(&context, &fields)? {
         let done = if text.is_some() { "desk-reply-published" } else { "desk-reply-removed" };
         let result = context.client().call(&desk.call, AnswerReview { review, text }).await;
@@ -90,9 +90,9 @@ pub(super) async fn show(mut context: PageContext, fields: Fields) -> Result<Res
             return Ok(context.redirect(&desk.href("/reviews")));
         }
     }
-    let request = ListReviews { hotel: desk.hotel.id, after: position(&context, cursor), limit: PAGE };
+    let request = ListReviews { hotel: desk.hotel.id, after: context.unseal(&fields, "cursor"), limit: PAGE };
     let page = context.client().call(&desk.call, request).await?;
-    let list = list(&context, &page, cursor, |review| {
+    let list = list(&context, &page, fields.get("cursor"), |review| {
         let text = review.answer.as_ref().map(|answer| answer.text.clone());
         let stored = Form::showing(&context, Answer { review: review.id, text });
         if form.value.review == review.id { &form } else { &stored }.view_for(review.id)
@@ -105,7 +105,7 @@ pub(super) async fn show(mut context: PageContext, fields: Fields) -> Result<Res
 #[handler]
 pub(super) async fn pending(mut context: PageContext, fields: Fields) -> Result<Response, PageError> {
     let call = staff(&mut context).await?;
-    let (cursor, mut form, empty) = (fields.get("cursor"), Form::new(&context), Form::new(&context));
+    let (mut form, empty) = (Form::new(&context), Form::new(&context));
     if let Some(Decision { review, publish, reason }) = form.submitted(&context, &fields)? {
         let done = if publish { "desk-review-published" } else { "desk-review-rejected" };
         let request = ModerateReview { review, rejected_because: reason.filter(|_| !publish) };
@@ -114,9 +114,9 @@ pub(super) async fn pending(mut context: PageContext, fields: Fields) -> Result<
             return Ok(context.redirect("/desk/reviews"));
         }
     }
-    let request = ListPendingReviews { after: position(&context, cursor), limit: PAGE };
+    let request = ListPendingReviews { after: context.unseal(&fields, "cursor"), limit: PAGE };
     let page = context.find(&call, request).await?;
-    let list = list(&context, &page, cursor, |review| {
+    let list = list(&context, &page, fields.get("cursor"), |review| {
         if form.value.review == review.id { &form } else { &empty }.view_for(review.id)
     });
     context
@@ -147,10 +147,6 @@ fn is_settled(
         Err(refusal) => context.flash("failed", refusal.words(context.locale)),
     }
     Ok(true)
-}
-
-fn position(context: &PageContext, cursor: &str) -> Option<ReviewPosition> {
-    context.site.dependencies.sessions.open(cursor, context.now).ok()
 }
 
 fn list<'a>(

@@ -1,8 +1,8 @@
 //! The numbered rooms of the hotel, and their periods out of order.
 
 use contracts::reservations::{
-    AddOutage, AddRooms, EndOutage, Nights, REASON_CHARS_MAX, ROOM_NUMBER_CHARS_MAX, Refusal, RemoveRoom,
-    RoomStatus, UpdateRoom,
+    AddOutage, AddRooms, EndOutage, Nights, OutageInput, Refusal, RemoveRoom, RoomInput, RoomStatus,
+    UpdateRoom,
 };
 use contracts::scope;
 use domain::{Date, RoomTypeId};
@@ -88,21 +88,6 @@ pub(super) async fn list(mut context: PageContext, fields: Fields) -> Result<Res
 }
 
 #[derive(Clone, Input)]
-struct RoomDetails {
-    #[input(Text<1, ROOM_NUMBER_CHARS_MAX>)]
-    number: String,
-    room_type: RoomTypeId,
-}
-
-#[derive(Clone, Input)]
-struct NewOutage {
-    from: Date,
-    to: Date,
-    #[input(Text<1, REASON_CHARS_MAX>)]
-    reason: String,
-}
-
-#[derive(Clone, Input)]
 struct OutageToEnd {
     from: Date,
 }
@@ -137,11 +122,11 @@ pub(super) async fn show(mut context: PageContext, fields: Fields) -> Result<Res
     let (hotel, room, client, locale) = (desk.hotel.id, stored.id, context.client().clone(), context.locale);
     let href = desk.href(&format!("/rooms/{room}"));
     let mut outage =
-        Form::showing(&context, NewOutage { from: desk.today, to: desk.today, reason: String::new() });
+        Form::showing(&context, OutageInput { from: desk.today, to: desk.today, reason: String::new() });
     let mut details =
-        Form::showing(&context, RoomDetails { number: stored.number.clone(), room_type: stored.room_type });
+        Form::showing(&context, RoomInput { number: stored.number.clone(), room_type: stored.room_type });
     details.set_version(stored.version);
-    details.offer("/room_type", desk.hotel.room_types.iter().map(|one| Choice::new(one.id, &one.name)));
+    details.offer("/room_type_id", desk.hotel.room_types.iter().map(|one| Choice::new(one.id, &one.name)));
     let mut done = None;
     if fields.has("reopen") {
         let OutageToEnd { from } = Form::of_button(&context, &fields)?;
@@ -152,13 +137,13 @@ pub(super) async fn show(mut context: PageContext, fields: Fields) -> Result<Res
             &href,
         );
     } else if fields.has("close") {
-        if let Some(NewOutage { from, to, reason }) = outage.submitted(&context, &fields)? {
+        if let Some(OutageInput { from, to, reason }) = outage.submitted(&context, &fields)? {
             let request = AddOutage { hotel, room, nights: Nights { from, to }, reason, expect: None };
             let added = client.call(&outage.keyed(&context, &desk.call), request).await;
             done = is_done(&context, &mut outage, "/to", added)?
                 .then(|| ("desk-room-out-of-order", href.clone()));
         }
-    } else if let Some(RoomDetails { number, room_type }) = details.submitted(&context, &fields)? {
+    } else if let Some(RoomInput { number, room_type }) = details.submitted(&context, &fields)? {
         let (call, expect) = (details.keyed(&context, &desk.call), details.opened_with());
         let (result, success) = if fields.has("remove") {
             (

@@ -174,7 +174,8 @@ async fn translations(settings: Settings) -> Result<Response, PageError> {
     let (hotel, all) = (&settings.stored.hotel, language::Language::ALL);
     let codes = || all.into_iter().map(language::Language::code);
     let other = codes().find(|code| Some(*code) != hotel.language.as_deref());
-    let to = codes().find(|code| *code == settings.fields.get("to")).or(other).unwrap_or_default();
+    let asked = settings.fields.one::<domain::input::Language, String>("to");
+    let to = codes().find(|code| Some(*code) == asked.as_deref()).or(other).unwrap_or_default();
     let find = |code: &str, original: &str| {
         hotel.translations.iter().find(|one| one.language == code && one.original == original)
     };

@@ -1,11 +1,11 @@
 //! The staff of a hotel: members, invitations and removals.
 
 use contracts::users::{
-    AcceptInvitations, InviteStaff, ListStaff, Refusal, RemoveStaff, RevokeInvitation, SetStaffRole,
+    AcceptInvitations, InviteStaff, ListStaff, NewInvitation, Refusal, RemoveStaff, RevokeInvitation,
+    SetStaffRole,
 };
 use contracts::{HotelRole, scope};
 use domain::UserId;
-use domain::input::Email;
 use input::{Input, Text};
 use poem::{Response, handler};
 use serde::Serialize;
@@ -15,14 +15,6 @@ use super::frame::{Desk, Section, staff};
 use super::outcome;
 use crate::kit::form::Choice;
 use crate::kit::{Fields, Form, FormView, Locale, PageContext, PageError, format, template, text};
-
-#[derive(Clone, Input)]
-struct NewInvitation {
-    #[input(Email)]
-    email: String,
-    #[input(default = HotelRole::Receptionist)]
-    role: HotelRole,
-}
 
 #[derive(Clone, Input)]
 struct NewRole {
@@ -82,7 +74,8 @@ fn label(locale: Locale, role: HotelRole) -> String {
 #[handler]
 pub(super) async fn show(mut context: PageContext, fields: Fields) -> Result<Response, PageError> {
     let desk = Desk::of(&mut context, scope::STAFF_WRITE).await?;
-    let (hotel, locale, mut form) = (desk.hotel.id, context.locale, Form::new(&context));
+    let usual = NewInvitation { email: String::new(), role: HotelRole::Receptionist };
+    let (hotel, locale, mut form) = (desk.hotel.id, context.locale, Form::showing(&context, usual));
     if let Some(NewInvitation { email, role }) = form.submitted(&context, &fields)? {
         let request = InviteStaff { hotel, email: email.clone(), role };
         let sent = context.client().call(&form.keyed(&context, &desk.call), request).await;

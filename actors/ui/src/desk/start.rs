@@ -34,7 +34,7 @@ template!(StartPage, "desk/start.html");
 #[handler]
 pub(super) async fn start(mut context: PageContext, fields: Fields) -> Result<Response, PageError> {
     let call = staff(&mut context).await?;
-    let wanted = fields.get("q").to_owned();
+    let wanted = fields.one::<input::Text<1, 200>, String>("q").unwrap_or_default();
     let missing = group::Missing::default();
     let hotels = match hotels(&context, &call, &wanted, &missing).await {
         Ok(hotels) => hotels,

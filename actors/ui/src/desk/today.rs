@@ -15,6 +15,7 @@ use super::booking::next::{Actions, Done};
 use super::day_rows::{Lists, StayList};
 use super::frame::{Desk, Section};
 use crate::kit::{Fields, PageContext, PageError, format, template, text};
+use crate::parts::rooms::StayNumber;
 
 /// The nights for which free rooms are shown.
 const NIGHTS: i32 = 7;
@@ -89,7 +90,7 @@ struct FreeNight {
 #[handler]
 pub(super) async fn show(mut context: PageContext, fields: Fields) -> Result<Response, PageError> {
     let mut desk = Desk::of(&mut context, scope::DESK_WRITE).await?;
-    let (date, locale) = (fields.get("date").parse().unwrap_or(desk.today), context.locale);
+    let (date, locale) = (fields.one::<Date, Date>("date").unwrap_or(desk.today), context.locale);
     let is_today = date == desk.today;
     let (mut lists, mut tasks) =
         (vec![DayList::Arrivals, DayList::Departures, DayList::Overnight], Vec::new());
@@ -101,11 +102,11 @@ pub(super) async fn show(mut context: PageContext, fields: Fields) -> Result<Res
         desk.rooms(&context),
         context.client().call(&desk.call, GetDay { hotel: desk.hotel.id, date, lists, tasks }),
         free_rooms(&context, &desk, date),
-        acted_on(&context, &desk, fields.get("done")),
+        acted_on(&context, &desk, &fields),
     );
     let (doors, day, mut done) = (doors?, day?, None);
     if let Some(reservation) = acted {
-        let (opened, stay) = (Opened { desk, reservation }, fields.get("stay").parse().ok());
+        let (opened, stay) = (Opened { desk, reservation }, fields.one::<StayNumber, u16>("stay"));
         done = Actions { context: &context, opened: &opened, doors: &doors }.done(stay);
         desk = opened.desk;
     }
@@ -196,8 +197,8 @@ fn sections(lists: &Lists<'_>, day: &Day, date: Date) -> ([Sum; 3], Vec<StayList
 }
 
 /// The reservation whose button has led here.
-async fn acted_on(context: &PageContext, desk: &Desk, id: &str) -> Option<Reservation> {
-    let reservation: ReservationId = id.parse().ok()?;
+async fn acted_on(context: &PageContext, desk: &Desk, fields: &Fields) -> Option<Reservation> {
+    let reservation = fields.one::<ReservationId, _>("done")?;
     let found = context.client().call(&desk.call, GetReservation { reservation }).await.ok()?;
     (found.hotel == desk.hotel.id).then_some(found)
 }

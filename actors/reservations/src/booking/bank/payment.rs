@@ -15,7 +15,7 @@ use crate::booking::dues::{collect, mandate};
 use crate::booking::sale::unpaid;
 use crate::booking::{confirm, extend_hold, find, record, save};
 use crate::folio::{Posting, receipt, refund};
-use crate::inventory::taken::{self, Taken};
+use crate::inventory::taken::{self, Rooms};
 use crate::state::HOTELS;
 use crate::{Reservations, clock};
 
@@ -203,11 +203,10 @@ fn take_rooms_again(turn: &mut Turn<'_, Reservations>, reservation: &Reservation
     let now = clock::now(turn, reservation.hotel);
     let (today, rooms) =
         (Posting::at(turn, reservation, now).today, taken::of_nights(reservation.kept_nights()));
-    let blocked = taken::with_block(turn, reservation.block, &Taken::new());
-    let is_free =
-        reservation.dates().check_in() >= today && taken::check(turn, &blocked, &rooms, today).is_ok();
+    let is_free = reservation.dates().check_in() >= today
+        && taken::check_exchange(turn, reservation.block, &Rooms::default(), &rooms, today).is_ok();
     if is_free {
-        taken::exchange(turn, reservation, &Taken::new(), &rooms, now);
+        taken::exchange(turn, reservation, &Rooms::default(), &rooms, now);
     }
     is_free
 }

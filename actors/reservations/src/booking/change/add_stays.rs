@@ -36,7 +36,7 @@ pub(crate) fn add_stays(
     }
     let before = taken::of_reservation(&reservation);
     for part in added.parts() {
-        check_sold(turn, None, &before, part, now)?;
+        check_sold(turn, None, &before.taken, part, now)?;
     }
     promotions::require_uses(turn, &added, Some(&reservation))?;
     let last = reservation.last_stay_number();

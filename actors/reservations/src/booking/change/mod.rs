@@ -78,7 +78,7 @@ pub(crate) fn change_stay(
         let booked = reservation
             .part(part.part_number)
             .map_or(Cow::Borrowed(&reservation), |booked_part| reservation.only(booked_part));
-        check_sold(turn, Some(&*booked), &before, part, now)?;
+        check_sold(turn, Some(&*booked), &before.taken, part, now)?;
     }
     let after = if waits { taken::of_both(&taken::of_nights(reservation.kept_nights()), &new) } else { new };
     let today = Posting::at(turn, &reservation, now).today;

@@ -368,6 +368,7 @@ pub(super) fn require_idle(reservation: &Reservation) -> Result<(), Refusal> {
 /// Whether a reservation belongs into [`OPEN_BALANCES`].
 pub(crate) fn has_open_balance(reservation: &Reservation) -> bool {
     matches!(reservation.status(), Status::CheckedOut | Status::Cancelled | Status::NoShow)
+        && !reservation.is_discarded
         && reservation.totals().due > 0
 }
 

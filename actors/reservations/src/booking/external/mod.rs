@@ -4,6 +4,7 @@
 mod details;
 pub(crate) mod moved;
 mod quote;
+mod revised;
 pub(crate) mod rights;
 
 use contracts::reservations::{
@@ -21,10 +22,10 @@ use protocol::{Principal, codec};
 use self::quote::Priced;
 use super::change::{pending, terms};
 use super::dues::collect;
-use super::{author, find, list_for_owner, list_for_staff, record, save};
+use super::{author, find, list_for_owner, list_for_staff, record, record_for, save};
 use crate::folio::refund::refund_overpayment;
 use crate::folio::{self, Posting};
-use crate::inventory::taken::{self, Taken};
+use crate::inventory::taken::{self, Rooms};
 use crate::state::{BY_EXTERNAL_ID, BY_HOTEL, BY_NUMBER, COMPANIES, HOTELS, RESERVATIONS, ROOMS};
 use crate::{Effect, Occasion, Recipient, Reservations, access, clock, hotel, zone};
 
@@ -160,16 +161,16 @@ impl Recorder<'_> {
             }
             None => (self.create(turn, &external, &priced), RecordOutcome::Created),
         };
-        let mut before = Taken::new();
+        let mut before = Rooms::default();
         if outcome == RecordOutcome::Updated {
             before = taken::of_reservation(&reservation);
-            self.revise(turn, &mut reservation, external, priced.quote);
+            self.revise(turn, &mut reservation, external, &priced.quote);
         } else {
             turn.put(&BY_EXTERNAL_ID, &key, &reservation.id);
         }
         let after = taken::of_reservation(&reservation);
         taken::exchange(turn, &reservation, &before, &after, now);
-        let mut overbooked = taken::mark_overbooked(turn, &after, self.server_date);
+        let mut overbooked = taken::mark_overbooked(turn, &after.taken, self.server_date);
         overbooked.retain(|night| *night >= today);
         let saved = save(turn, reservation, now);
         if !overbooked.is_empty() && matches!(saved.source, Source::Channel { .. }) {
@@ -216,7 +217,7 @@ impl Recorder<'_> {
                 |room: &&Room| room.room_type == wanted.room_type && Some(lower_case(&room.number)) == number;
             let room = self.rooms.iter().find(is_it).map(|room| room.id);
             stay.nights.iter_mut().for_each(|night| night.room = room);
-            stay.is_room_locked = room.is_some();
+            (stay.is_room_locked, stay.is_external) = (room.is_some(), true);
         }
         if let Some(company) = details.company.and_then(|id| turn.get(&COMPANIES, &(self.hotel.id, id))) {
             reservation.company = Some(company.id);
@@ -273,14 +274,14 @@ impl Recorder<'_> {
         reservation
     }
 
-    /// Applies a later revision. Once the desk has recorded the end of a stay, or an arrival that the revision cancels, the desk's
-    /// record stands.
+    /// Applies a later revision to the portal's stays. Once the desk has recorded the end of one, or an arrival that the revision
+    /// cancels, the desk's record stands.
     fn revise(
         &self,
         turn: &mut Turn<'_, Reservations>,
         reservation: &mut Reservation,
         external: ExternalReservation,
-        mut quote: Quote,
+        quote: &Quote,
     ) {
         let (posting, since) = (self.posting, reservation.folio.lines.len());
         reservation.source = external.source;
@@ -290,8 +291,15 @@ impl Recorder<'_> {
         {
             return;
         }
+        let states = || reservation.stays.iter().filter(|stay| stay.is_external).map(|stay| stay.state);
+        let (are_expected, has_ended) =
+            (states().all(|state| state == StayState::Expected), states().any(StayState::has_ended));
+        let has_added_rooms = revised::has_added_rooms(reservation);
         match (reservation.status(), external.status) {
-            (Status::Confirmed, ExternalStatus::Cancelled) => {
+            (_, ExternalStatus::Cancelled) if has_added_rooms && are_expected => {
+                self.cancel_rooms(turn, reservation);
+            }
+            (Status::Confirmed, ExternalStatus::Cancelled) if !has_added_rooms => {
                 posting.void_stay(reservation, FeeKind::Cancellation, 0);
                 posting.paid_elsewhere(&mut reservation.folio, 0);
                 reservation.state = State::Cancelled { by: Some(CancelledBy::Partner), refund: 0 };
@@ -303,16 +311,11 @@ impl Recorder<'_> {
             (
                 status @ (Status::Confirmed | Status::CheckedIn | Status::Cancelled),
                 ExternalStatus::Confirmed,
-            ) if !reservation.stays.iter().any(|stay| stay.state.has_ended()) => {
+            ) if !has_ended => {
+                let Some(quote) = revised::changed(reservation, quote) else {
+                    return record(reservation, posting.now, TimelineEvent::RevisionNotApplied);
+                };
                 turn.remove(&BY_HOTEL, &(reservation.hotel, reservation.dates().check_in(), reservation.id));
-                let is_inside = |extra: &domain::BookedExtra| extra.from >= quote.stay.check_in();
-                let extras = reservation
-                    .extras
-                    .iter()
-                    .filter_map(|extra| extra.before(quote.stay.check_out()))
-                    .filter(is_inside)
-                    .collect();
-                quote = quote.with_extras(extras);
                 let is_changed = !terms::is_same(&reservation.as_quote(), &quote);
                 if status == Status::Cancelled {
                     reservation.state = State::Confirmed;
@@ -320,7 +323,9 @@ impl Recorder<'_> {
                 }
                 if is_changed || status == Status::Cancelled {
                     let change: StayChange = terms::preview(reservation.booked_total(), quote);
+                    let last = reservation.last_stay_number();
                     posting.change(reservation, &change);
+                    reservation.stays.iter_mut().for_each(|stay| stay.is_external |= stay.number > last);
                 }
                 record(
                     reservation,
@@ -336,6 +341,27 @@ impl Recorder<'_> {
             (Status::Cancelled, _) => {}
             _ => record(reservation, posting.now, TimelineEvent::RevisionNotApplied),
         }
+    }
+
+    /// Cancels the portal's stays beside those that the desk has added.
+    fn cancel_rooms(&self, turn: &mut Turn<'_, Reservations>, reservation: &mut Reservation) {
+        let (posting, since) = (self.posting, reservation.folio.lines.len());
+        let stays: Vec<_> = reservation.stays.iter().filter(|stay| stay.is_external).cloned().collect();
+        if !stays.is_empty() {
+            let Some(quote) = revised::cancelled(reservation, self.hotel, posting.today) else {
+                return record(reservation, posting.now, TimelineEvent::RevisionNotApplied);
+            };
+            turn.remove(&BY_HOTEL, &(reservation.hotel, reservation.dates().check_in(), reservation.id));
+            let change = terms::preview(reservation.booked_total(), quote);
+            posting.change(reservation, &change);
+            list_for_staff(turn, reservation);
+        }
+        for stay in stays {
+            record_for(reservation, Some(stay.number), posting.now, TimelineEvent::RoomCancelled);
+            reservation.cancelled_stays.push(stay);
+        }
+        posting.paid_elsewhere(&mut reservation.folio, 0);
+        refund_overpayment(turn, reservation, since);
     }
 }
 

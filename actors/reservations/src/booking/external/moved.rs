@@ -10,7 +10,7 @@ use crate::booking::stay::{accept_review, invite_to_review};
 use crate::booking::{list_for_owner, list_for_staff, write_linked};
 use crate::clock::HotelClock;
 use crate::hotel::limits::QUANTITY_MAX;
-use crate::inventory::taken::{self, Taken};
+use crate::inventory::taken::{self, Rooms};
 use crate::state::{BY_BLOCK, BY_EXTERNAL_ID, BY_NUMBER, Timer};
 use crate::{Reservations, changes, guests, zone};
 
@@ -50,12 +50,15 @@ pub(crate) fn insert(
             invite_to_review::schedule(turn, &reservation);
         }
     }
+    for at in reservation.stays.iter().filter_map(|stay| stay.state.settlement()?.refund_due_at) {
+        clock.schedule(turn, at, id, Timer::SendRefund(id));
+    }
     if let Some(block) = reservation.block {
         turn.put(&BY_BLOCK, &(block, id), &());
     }
     let rooms = taken::of_reservation(&reservation);
-    taken::exchange(turn, &reservation, &Taken::new(), &rooms, now);
-    taken::mark_overbooked(turn, &rooms, server_date);
+    taken::exchange(turn, &reservation, &Rooms::default(), &rooms, now);
+    taken::mark_overbooked(turn, &rooms.taken, server_date);
     // Not `save`, which would make the importer the author of its history, and link its guests anew.
     reservation.version = 0;
     changes::next_version(turn, &mut reservation, now);

@@ -235,8 +235,14 @@ fn anonymise_invoices(turn: &mut Turn<'_, Reservations>, reservation: &mut Reser
     }
 }
 
-/// Gives the reservation of an account or a browser to its hotel: the owner's id would identify the guest.
+/// Gives the reservation of an account or a browser to its hotel: the owner's id would identify the guest. Any owner's reference leaves
+/// its index.
 fn disown(turn: &mut Turn<'_, Reservations>, reservation: &mut Reservation) {
+    let (old, rank, id) =
+        (short_hash(&reservation.owner.subject()), rank(reservation.created_at), reservation.id);
+    if let Some(reference) = &reservation.reference {
+        turn.remove(&BY_REFERENCE, &(old, short_hash(reference), rank, id));
+    }
     if !reservation.owner.is_guest() {
         return;
     }
@@ -244,13 +250,9 @@ fn disown(turn: &mut Turn<'_, Reservations>, reservation: &mut Reservation) {
     for entry in &mut reservation.timeline {
         entry.by.take_if(|by| guest.is(by));
     }
-    let (old, new) = (short_hash(&guest.subject()), short_hash(&reservation.owner.subject()));
-    let (rank, id) = (rank(reservation.created_at), reservation.id);
+    let new = short_hash(&reservation.owner.subject());
     turn.remove(&BY_OWNER, &(old, rank, id));
     turn.put(&BY_OWNER, &(new, rank, id), &());
-    if let Some(reference) = reservation.reference.take() {
-        turn.remove(&BY_REFERENCE, &(old, short_hash(&reference), rank, id));
-    }
 }
 
 /// Replaces the record in a stored reply by the present one, if data of it has been erased.

@@ -25,5 +25,5 @@ pub(crate) fn are_right_for(view: &View<'_>, found: &Reservation) -> bool {
 }
 
 fn is_owed(reservation: &Reservation) -> bool {
-    reservation.owed_to_guest() > 0
+    !reservation.is_discarded && reservation.owed_to_guest() > 0
 }

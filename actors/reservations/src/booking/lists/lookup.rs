@@ -14,7 +14,7 @@ use domain::{Date, GuestId, HotelId, ReservationId, phone, search_words};
 use group::View;
 use protocol::Principal;
 
-use super::of_guest;
+use super::{deadlines, of_guest};
 use crate::access;
 use crate::booking::queries::reservation;
 use crate::guests::terms::{self, DETAIL, NAME, SORTED, Term};
@@ -27,11 +27,12 @@ const ROWS_MAX: usize = 2_000;
 const WORDS_MAX: usize = 3;
 /// The most records that are read for one page.
 const READS_MAX: usize = 250;
-/// The most reservations with one number or reference.
-const NAMED_MAX: usize = 10;
+/// The most reservations with one reference that are read for one page.
+const NAMED_MAX: usize = 25;
 /// Shorter numbers are those of rooms. As words they would find house numbers.
 const DIGITS_MIN: usize = 4;
-/// The kind of the rows of guests whose reservation or room the text names. They come before those of the index.
+/// The kind of the rows of guests whose reservation or room the text names. They come before those of the index. Their term
+/// is the position after which the reservations with the reference are read.
 const NAMED: u8 = 0;
 
 type Row = (HotelId, u8, String, GuestId);
@@ -47,17 +48,37 @@ pub(crate) fn list_guests(
     let (own, text) = (request.hotel, request.text.trim());
     access::require(caller, own, scope::RESERVATIONS_READ)?;
     let today = business_date(view, &hotel(view, own)?.hotel);
-    let named = if text.is_empty() { Vec::new() } else { named_reservations(view, own, text, today) };
+    let at = request.after.as_ref().filter(|at| at.kind == NAMED);
+    let start = at.map_or("", |at| at.term.as_str());
+    let (named, rest) =
+        if text.is_empty() { (Vec::new(), None) } else { named_reservations(view, own, text, today, start) };
+    // The index follows the last reservation with the reference.
+    let rest = rest.filter(|_| request.after.is_none() || at.is_some());
+    let words = if rest.is_some() { Vec::new() } else { words_of(text) };
     let guests: BTreeSet<GuestId> = named.iter().filter_map(|(_, guest)| *guest).collect();
-    let (items, next) = search(view, request, &words_of(text), &guests);
+    let (items, next) = search(view, request, &words, &guests, start);
+    let next = next.or(rest.map(|term| GuestPosition { word: 0, kind: NAMED, term, guest: GuestId(0) }));
     let mut reservations = Vec::new();
     if request.with_reservations {
-        let named = named.into_iter().map(|(found, _)| found).filter(|_| request.after.is_none());
+        let are_new = request.after.is_none() || at.is_some_and(|at| at.guest == GuestId(0));
+        let named = named.into_iter().map(|(found, _)| found).filter(|_| are_new);
         let current = items.iter().flat_map(|record| of_guest::current(view, record.id, today));
+        let options =
+            if request.after.is_none() { options_with(view, own, &words_of(text)) } else { Vec::new() };
         let mut seen = BTreeSet::new();
-        reservations.extend(named.chain(current).filter(|found| seen.insert(found.id)));
+        reservations.extend(named.chain(options).chain(current).filter(|found| seen.insert(found.id)));
     }
     Ok(GuestPage { items, next, reservations })
+}
+
+/// The open options whose guests have all words.
+fn options_with(view: &View<'_>, hotel: HotelId, words: &[Word]) -> Vec<Reservation> {
+    let mut options = if words.is_empty() { Vec::new() } else { deadlines::open_options(view, hotel) };
+    options.retain(|option| {
+        let all = terms::of_hold(option);
+        words.iter().all(|word| all.iter().any(|term| word.matches(term)))
+    });
+    options
 }
 
 /// One page of the `named` guests, and then of those with all words. It follows the rows of the rarest word.
@@ -66,6 +87,7 @@ fn search(
     request: &ListGuests,
     words: &[Word],
     named: &BTreeSet<GuestId>,
+    start: &str,
 ) -> (Vec<GuestRecord>, Option<GuestPosition>) {
     let (own, limit) = (request.hotel, request.limit.clamp(1, 100) as usize);
     let compared = if words.len() > 1 { WORDS_MAX } else { 0 };
@@ -78,7 +100,7 @@ fn search(
         complete.map(|rows| rows.iter().map(|row| row.3).collect()).collect();
 
     let after: Option<Row> = request.after.as_ref().map(|at| (own, at.kind, at.term.clone(), at.guest));
-    let mut rows: Vec<Row> = named.iter().map(|guest| (own, NAMED, String::new(), *guest)).collect();
+    let mut rows: Vec<Row> = named.iter().map(|guest| (own, NAMED, start.to_owned(), *guest)).collect();
     rows.retain(|row| after.as_ref().is_none_or(|after| row > after));
     let indexed = words.get(lead).map(|word| word.rows(view, own, after.as_ref())).unwrap_or_default();
     let mut is_cut = indexed.len() == ROWS_MAX;
@@ -180,31 +202,43 @@ impl Word {
 }
 
 /// The reservations whose id, booking number or reference the text is, or that are in house in the room with this number. Each has
-/// the guest in question.
+/// the guest in question. It continues after the position `start`, and returns the next one if more reservations have the reference.
 fn named_reservations(
     view: &View<'_>,
     own: HotelId,
     text: &str,
     today: Date,
-) -> Vec<(Reservation, Option<GuestId>)> {
-    let mut ids: Vec<(ReservationId, Option<u16>)> = in_room(view, own, text, today);
-    ids.extend(text.to_ascii_lowercase().parse::<ReservationId>().ok().map(|id| (id, None)));
-    if let Ok(number) = text.parse::<BookingNumber>() {
-        let prefix = (number.0,);
-        ids.extend(view.scan(&BY_NUMBER, &prefix).take(NAMED_MAX).map(|((_, id), ())| (id, None)));
+    start: &str,
+) -> (Vec<(Reservation, Option<GuestId>)>, Option<String>) {
+    let parse = |(rank, id): (&str, &str)| rank.parse::<u64>().ok().zip(id.parse::<ReservationId>().ok());
+    let after = start.split_once('-').and_then(parse);
+    let mut ids: Vec<(ReservationId, Option<u16>)> = Vec::new();
+    if after.is_none() {
+        ids.extend(in_room(view, own, text, today));
+        ids.extend(text.to_ascii_lowercase().parse::<ReservationId>().ok().map(|id| (id, None)));
+        if let Ok(number) = text.parse::<BookingNumber>() {
+            let prefix = (number.0,);
+            ids.extend(view.scan(&BY_NUMBER, &prefix).map(|((_, id), ())| (id, None)));
+        }
     }
     // The hotel owns the reservations of its desk, of portals and of imports.
     let owner = short_hash(&Owner::Hotel(own).subject());
+    let (rank, last) = after.unwrap_or((0, ReservationId(0)));
+    let mut rows = BTreeSet::new();
     for reference in BTreeSet::from([text.to_owned(), text.to_ascii_uppercase()]) {
         let prefix = (owner, short_hash(&reference));
-        ids.extend(view.scan(&BY_REFERENCE, &prefix).take(NAMED_MAX).map(|((.., id), ())| (id, None)));
+        let from = (owner, prefix.1, rank, last);
+        let found = view.scan_after(&BY_REFERENCE, &prefix, &from, false).take(NAMED_MAX + 1);
+        rows.extend(found.map(|((_, _, rank, id), ())| (rank, id)));
     }
+    ids.extend(rows.iter().take(NAMED_MAX).map(|(_, id)| (*id, None)));
+    let end = rows.iter().nth(NAMED_MAX - 1).filter(|_| rows.len() > NAMED_MAX);
     let read = |(id, stay): (ReservationId, Option<u16>)| {
         let found = reservation(view, id).filter(|found| found.hotel == own)?;
         let guest = stay.and_then(|stay| found.stay(stay)?.guest_id).or(found.guest_id);
         Some((found, guest))
     };
-    ids.into_iter().filter_map(read).collect()
+    (ids.into_iter().filter_map(read).collect(), end.map(|(rank, id)| format!("{rank}-{id}")))
 }
 
 /// The stays that are in house in the room with this number.

@@ -94,7 +94,7 @@ fn for_one_room(
     let mut own = Own::new(shop, found, changed);
     let others =
         found.stays.iter().filter(|stay| stay.part_number != changed.number).flat_map(Stay::kept_nights);
-    for (place, rooms) in taken::of_nights(others) {
+    for (place, rooms) in taken::of_nights(others).taken {
         own.taken.entry(place).and_modify(|taken| *taken = taken.saturating_sub(rooms));
     }
     let mut offers = Vec::new();

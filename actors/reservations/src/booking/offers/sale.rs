@@ -57,7 +57,7 @@ impl<'a> Own<'a> {
     pub fn new(shop: &Shop<'_>, found: &'a Reservation, part: &BookedPart) -> Self {
         let by_guest = cancelled_by(Caller::of(shop.caller, found), found, None)
             .is_ok_and(|by| by != CancelledBy::Hotel);
-        Self { found: found.only(part), taken: taken::of_reservation(found), by_guest }
+        Self { found: found.only(part), taken: taken::of_reservation(found).taken, by_guest }
     }
 }
 

@@ -17,7 +17,7 @@ use crate::booking::dues::collect;
 use crate::booking::stay::assign_room;
 use crate::booking::{author, record, save};
 use crate::folio::Posting;
-use crate::inventory::taken::{self, Taken};
+use crate::inventory::taken::{self, Rooms};
 use crate::rooms::outages::check_reason;
 use crate::state::{HOTELS, RESERVATIONS, ROOMS};
 use crate::{Reservations, access, clock, guests};
@@ -130,7 +130,7 @@ fn free_room(turn: &Turn<'_, Reservations>, quote: &Quote, id: RoomId) -> Result
     let stay = put_into(&mut stays, &room).ok_or(Refusal::NoSuchStay)?;
     assign_room::require_free(turn, &room, stay.check_in(), stay.check_out(), None)?;
     let wanted = taken::of_nights(stays.iter().flat_map(|stay| &stay.nights));
-    taken::check(turn, &taken::with_block(turn, quote.block, &Taken::new()), &wanted, quote.stay.check_in())?;
+    taken::check_exchange(turn, quote.block, &Rooms::default(), &wanted, quote.stay.check_in())?;
     Ok(room)
 }
 

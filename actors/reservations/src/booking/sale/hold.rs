@@ -203,7 +203,7 @@ fn has_bounded_numbers(quote: &Quote) -> bool {
 fn is_extra_of(quote: &Quote, booked: &BookedExtra) -> bool {
     (0..=AMOUNT_MAX).contains(&booked.extra.amount)
         && (1..=QUANTITY_MAX).contains(&booked.quantity)
-        && (!booked.is_compulsory()
+        && (!booked.is_of_stays()
             || booked.stays.iter().map(|(_, quantity)| u64::from(*quantity)).sum::<u64>()
                 == u64::from(booked.quantity))
         && (quote.stay.check_in()..booked.end()).contains(&booked.from)

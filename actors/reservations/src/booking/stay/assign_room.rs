@@ -52,7 +52,7 @@ pub(crate) fn assign_room(
         return Ok(before);
     }
     let (released, wanted) = (taken::of_reservation(&before), taken::of_reservation(&after));
-    taken::check(turn, &taken::with_block(turn, before.block, &released), &wanted, today)?;
+    taken::check_exchange(turn, before.block, &released, &wanted, today)?;
     // No writes above this line, no refusals below it.
     taken::exchange(turn, &before, &released, &wanted, now);
     if let Some(left) = left.filter(|left| Some(*left) != request.room) {

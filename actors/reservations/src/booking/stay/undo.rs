@@ -15,7 +15,7 @@ use crate::booking::end_pending_change;
 use crate::booking::guest::erase::require_guest;
 use crate::booking::save;
 use crate::folio::{self, Posting};
-use crate::inventory::taken::{self, Taken};
+use crate::inventory::taken::{self, Rooms};
 use crate::rooms::assignment;
 
 /// The length of a timeline after which nothing is undone any more, so that undoing and repeating does not grow a row without
@@ -64,9 +64,9 @@ pub(crate) fn undo(turn: &mut Turn<'_, Reservations>, request: &Undo) -> Result<
     let released: Vec<_> =
         returning.clone().flat_map(|stay| &stay.nights[stay.kept_nights().len()..]).copied().collect();
     let wanted = taken::of_nights(released.iter());
-    let blocked = taken::with_block(turn, reservation.block, &Taken::new());
     // By the server's time, because a hotel can come back to it.
-    taken::check(turn, &blocked, &wanted, times.business_date(&zone, turn.now()))?;
+    let server_date = times.business_date(&zone, turn.now());
+    taken::check_exchange(turn, reservation.block, &Rooms::default(), &wanted, server_date)?;
     // Guests who return to their room must find it free.
     let is_return = request.action == DeskAction::CheckOut;
     let successors =
@@ -78,7 +78,7 @@ pub(crate) fn undo(turn: &mut Turn<'_, Reservations>, request: &Undo) -> Result<
     }
     end_pending_change(turn, &mut reservation, now);
     successors.into_iter().for_each(|row| assignment::move_to(turn, row, None));
-    taken::exchange(turn, &reservation, &Taken::new(), &wanted, now);
+    taken::exchange(turn, &reservation, &Rooms::default(), &wanted, now);
     each(&mut reservation, &stays).for_each(|stay| stay.state = before);
     for (settlement, stays) in settlements.into_values() {
         Posting { now, today }.restore(&mut reservation, &stays, settlement);

@@ -10,21 +10,11 @@ use crate::rest::{Shared, problem};
 
 /// The dates of a reservation that a filter applies to.
 #[derive(Debug, Clone, Copy, PartialEq, Eq, Enum)]
-#[oai(rename_all = "snake_case")]
+#[oai(rename_all = "snake_case", remote = "DateType")]
 pub(super) enum BookingDateType {
     Arrival,
     Stay,
     Booking,
-}
-
-impl From<BookingDateType> for DateType {
-    fn from(date_type: BookingDateType) -> Self {
-        match date_type {
-            BookingDateType::Arrival => Self::Arrival,
-            BookingDateType::Stay => Self::Stay,
-            BookingDateType::Booking => Self::Booking,
-        }
-    }
 }
 
 pub(super) async fn list(

@@ -56,7 +56,7 @@ struct StayCancel {
 
 /// How far a change is.
 #[derive(Debug, Clone, Copy, PartialEq, Eq, poem_openapi::Enum)]
-#[oai(rename_all = "snake_case")]
+#[oai(rename_all = "snake_case", remote = "reservations::ChangeStatus")]
 pub enum StayChangeStatus {
     Preview,
     AwaitingPayment,
@@ -107,11 +107,7 @@ impl From<StayChange> for StayChangeResponse {
         let money = |amount| Money::new(amount, quote.currency);
         let unless_zero = |amount| Some(amount).filter(|amount| *amount > 0).map(money);
         Self {
-            status: match change.status {
-                reservations::ChangeStatus::Preview => StayChangeStatus::Preview,
-                reservations::ChangeStatus::AwaitingPayment => StayChangeStatus::AwaitingPayment,
-                reservations::ChangeStatus::Done => StayChangeStatus::Done,
-            },
+            status: change.status.into(),
             check_in: api_types::date(quote.stay.check_in()),
             check_out: api_types::date(quote.stay.check_out()),
             rooms: quote.rooms,

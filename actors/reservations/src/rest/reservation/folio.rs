@@ -98,6 +98,21 @@ pub struct FolioLine {
 
 impl From<Reservation> for Folio {
     fn from(reservation: Reservation) -> Self {
+        Self::new(&reservation, true)
+    }
+}
+
+impl Folio {
+    /// The folio for a caller whose token the query has verified. Only staff reads the lines that the guests of the rooms pay.
+    pub(in crate::rest) fn shown_to(caller: Option<protocol::Principal>, reservation: &Reservation) -> Self {
+        let is_staff = caller.is_some_and(|caller| {
+            contracts::staff_may(&caller, reservation.hotel, contracts::scope::RESERVATIONS_READ)
+        });
+        Self::new(reservation, is_staff)
+    }
+
+    fn new(reservation: &Reservation, is_staff: bool) -> Self {
+        let shows = |payer: reservations::Payer| is_staff || payer.stay().is_none();
         let balance = Balance::new(reservation.folio.balance(), reservation.currency);
         let line = |(number, line): (u32, &reservations::FolioLine)| {
             FolioLine::new(number, line.clone(), reservation.invoice_of_line(number).map(|id| id.to_string()))
@@ -108,37 +123,18 @@ impl From<Reservation> for Folio {
         };
         let routing = reservation.folio.routing;
         let on_account = reservation.totals().due - reservation.due_from_guest();
+        let lines = (1_u32..).zip(&reservation.folio.lines).filter(|(_, own)| shows(own.payer));
+        let payers = reservation.folio.balances().into_iter().filter(|(own, _)| shows(*own));
         Self {
-            lines: (1..).zip(&reservation.folio.lines).map(line).collect(),
+            lines: lines.map(line).collect(),
             balance,
             due_on_account: Balance::new(on_account, reservation.currency),
-            payers: reservation.folio.balances().into_iter().map(payer).collect(),
+            payers: payers.map(payer).collect(),
             routing: FolioRouting {
                 room_charges: routing.rooms.into(),
                 other_charges: routing.others.into(),
             },
         }
-    }
-}
-
-impl Folio {
-    /// The folio for a caller whose token the query has verified. Only staff reads what the other guests have consumed.
-    pub(in crate::rest) fn shown_to(
-        caller: Option<protocol::Principal>,
-        mut reservation: Reservation,
-    ) -> Self {
-        let is_staff = caller.is_some_and(|caller| {
-            contracts::staff_may(&caller, reservation.hotel, contracts::scope::RESERVATIONS_READ)
-        });
-        for line in reservation.folio.lines.iter_mut().filter(|line| !is_staff && line.payer.stay().is_some())
-        {
-            if line.item.is_incidental() {
-                line.item =
-                    FolioItem::Incidental { name: contracts::privacy::ERASED_ITEM.to_owned(), quantity: 1 };
-                line.reference = None;
-            }
-        }
-        reservation.into()
     }
 }
 
@@ -153,7 +149,7 @@ impl FolioLine {
             FolioItem::Payment(_) => FolioLineKind::Payment,
             FolioItem::Refund(_) => FolioLineKind::Refund,
             FolioItem::Incidental { .. } => FolioLineKind::Incidental,
-            FolioItem::PaidElsewhere(_) => FolioLineKind::PaidElsewhere,
+            FolioItem::PaidElsewhere => FolioLineKind::PaidElsewhere,
         };
         Self {
             number,

@@ -237,7 +237,7 @@ impl Api {
     /// Get the folio of a reservation
     ///
     /// Its charges, payments and refunds. The folio is empty until the reservation is confirmed. The bearer of the secret link in a
-    /// guest's mail needs no token: the link's `key` is enough. Only staff gets the descriptions of the incidentals that other guests pay.
+    /// guest's mail needs no token: the link's `key` is enough. Only staff gets the lines whose payer is the guest of a room.
     #[oai(path = "/reservations/:reservation_id/folio", method = "get", operation_id = "getFolio")]
     async fn folio(
         &self,
@@ -250,7 +250,7 @@ impl Api {
     ) -> Result<WithETag<Folio>, ApiError> {
         let reader = caller.unverified_principal().filter(|_| key.0.is_none());
         let found = self.find(&caller, &reservation_id, key.0).await?;
-        Ok(WithETag::new(found.version.into(), Folio::shown_to(reader, found)))
+        Ok(WithETag::new(found.version.into(), Folio::shown_to(reader, &found)))
     }
 
     /// Change guest details or special requests

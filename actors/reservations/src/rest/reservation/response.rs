@@ -159,21 +159,11 @@ pub struct RefundResponse {
 
 /// Who cancelled a reservation.
 #[derive(Debug, Clone, Copy, PartialEq, Eq, poem_openapi::Enum)]
-#[oai(rename_all = "snake_case")]
+#[oai(rename_all = "snake_case", remote = "reservations::CancelledBy")]
 pub enum CancelledBy {
     Guest,
     Hotel,
     Partner,
-}
-
-impl From<reservations::CancelledBy> for CancelledBy {
-    fn from(by: reservations::CancelledBy) -> Self {
-        match by {
-            reservations::CancelledBy::Guest => Self::Guest,
-            reservations::CancelledBy::Hotel => Self::Hotel,
-            reservations::CancelledBy::Partner => Self::Partner,
-        }
-    }
 }
 
 /// The guest of a reservation.

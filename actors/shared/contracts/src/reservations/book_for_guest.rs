@@ -26,7 +26,6 @@ pub struct BookForGuest {
     /// Special requests of the guest.
     pub requests: Option<String>,
     /// The hotel's own reference.
-    #[impersonal]
     pub reference: Option<String>,
     pub payment: DeskPayment,
     #[impersonal]

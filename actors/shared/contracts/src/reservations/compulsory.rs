@@ -1,4 +1,4 @@
-//! The compulsory charges of a quote, such as final cleaning. They are extras that belong to stays, and that nobody chooses.
+//! The extras that belong to stays: compulsory charges such as final cleaning, and those that were bought with the offer of a room.
 
 use domain::{BookedExtra, Date, Extra, Hotel};
 
@@ -11,17 +11,17 @@ impl Quote {
         self.with_charges_after(&[], 0, &[], hotel)
     }
 
-    /// The same for a change of `booked`. Its rooms keep their charges at the agreed prices, and get no others unless they move to a
+    /// The same for a change of `booked`. Its rooms keep their own extras at the agreed prices, and get no others unless they move to a
     /// room type that has its own. Rooms that are added have the current ones.
     #[must_use]
     pub fn with_charges_of(self, booked: &Reservation, hotel: &Hotel) -> Self {
         self.with_charges_after(&booked.stays, booked.last_stay_number(), &booked.extras, hotel)
     }
 
-    /// Whether its compulsory charges are for the stays that `booked` has after a change to it. An offer for a new booking numbers
+    /// Whether the extras of its stays are for those that `booked` has after a change to it. An offer for a new booking numbers
     /// its rooms from 1, so its charges may not be.
     pub fn has_charges_for(&self, booked: &Reservation) -> bool {
-        if !self.extras.iter().any(BookedExtra::is_compulsory) {
+        if !self.extras.iter().any(BookedExtra::is_of_stays) {
             return true;
         }
         let stays = self.stays(&booked.stays, booked.last_stay_number());
@@ -29,9 +29,15 @@ impl Quote {
         self.extras.iter().flat_map(|one| &one.stays).all(is_known)
     }
 
-    /// Its extras, for a reservation in which the numbers of its stays are higher by `offset`.
+    /// The extras of an offer for a new booking, for a reservation in which the numbers of its stays are higher by `offset`. The chosen
+    /// ones then belong to these stays too, so that no other room gets them.
     pub fn extras_after(&self, offset: u16) -> Vec<BookedExtra> {
-        let mut extras = self.extras.clone();
+        let (mut extras, chosen): (Vec<_>, Vec<_>) =
+            self.extras.iter().cloned().partition(BookedExtra::is_of_stays);
+        if !chosen.is_empty() {
+            let stays = self.stays(&[], 0);
+            extras.extend(chosen.iter().flat_map(|one| given_to(&stays, one)));
+        }
         for (number, _) in extras.iter_mut().flat_map(|one| &mut one.stays) {
             *number = number.saturating_add(offset);
         }
@@ -40,13 +46,13 @@ impl Quote {
 
     fn with_charges_after(self, before: &[Stay], last: u16, booked: &[BookedExtra], hotel: &Hotel) -> Self {
         if !hotel.extras.iter().any(|extra| extra.is_compulsory)
-            && !booked.iter().any(BookedExtra::is_compulsory)
+            && !booked.iter().any(BookedExtra::is_of_stays)
         {
             return self;
         }
         let booked: Vec<_> = booked.iter().flat_map(BookedExtra::each_stay).collect();
         let open_from = if self.nights_over > 0 { self.first_open_night() } else { Date(i32::MIN) };
-        let mut extras: Vec<_> = self.extras.iter().filter(|one| !one.is_compulsory()).cloned().collect();
+        let mut extras: Vec<_> = self.extras.iter().filter(|one| !one.is_of_stays()).cloned().collect();
         for stay in self.stays(before, last) {
             let is_own = |one: &&BookedExtra| one.stays.iter().any(|(number, _)| *number == stay.number);
             let own: Vec<_> = booked.iter().filter(is_own).collect();
@@ -55,6 +61,29 @@ impl Quote {
         }
         self.with_extras(extras)
     }
+}
+
+/// Divides an extra among the stays of each of its dates, in their order: one item for a room, or one for each person. The first stay
+/// gets the rest.
+fn given_to(stays: &[Stay], booked: &BookedExtra) -> Vec<BookedExtra> {
+    let mut periods: Vec<BookedExtra> = Vec::new();
+    for from in (booked.from.0..booked.end().0).map(Date) {
+        let (mut shares, mut left) = (Vec::new(), booked.quantity);
+        for stay in stays.iter().filter(|stay| stay.night(from).is_some()) {
+            let share = left.min(booked.extra.quantity_in_room(stay.party().persons()));
+            shares.push((stay.number, share));
+            left -= share;
+        }
+        if let Some((_, first)) = shares.first_mut() {
+            *first += left;
+        }
+        shares.retain(|(_, share)| *share > 0);
+        match periods.last_mut() {
+            Some(last) if last.stays == shares => last.charges += 1,
+            _ => periods.push(BookedExtra { from, charges: 1, stays: shares, ..booked.clone() }),
+        }
+    }
+    periods
 }
 
 /// The charges of a stay that was `old` with the `booked` ones. Those before `open_from` are over, and stay as they are.
@@ -75,7 +104,10 @@ fn charges_of(
     let from = stay.check_in().max(open_from);
     let Ok(nights @ 1..) = u8::try_from(stay.check_out().0 - from.0) else { return charges };
     for extra in terms(stay, old, booked, hotel) {
-        let mut quantity = extra.quantity_in_room(stay.party().persons());
+        let mut quantity = match old {
+            Some(old) if !extra.is_compulsory => chosen_quantity(extra, stay, old, booked),
+            _ => extra.quantity_in_room(stay.party().persons()),
+        };
         let is_nightly = extra.per.is_nightly();
         if !is_nightly {
             let charged = charges.iter().filter(|one| one.extra.id == extra.id).map(|one| one.quantity);
@@ -99,7 +131,23 @@ fn charges_of(
     charges
 }
 
-/// The compulsory extras of a stay from now on, each with the price that applies.
+/// The quantity of an extra that was bought for a stay. One that all its persons have follows their number.
+fn chosen_quantity(extra: &Extra, stay: &Stay, old: &Stay, booked: &[&BookedExtra]) -> u32 {
+    let own = booked.iter().filter(|one| one.extra.id == extra.id && lasts(one, old));
+    let agreed: u32 = own.map(|one| one.quantity).sum();
+    match extra.per.is_per_person() {
+        true if agreed == old.party().persons() => stay.party().persons(),
+        true => agreed.min(stay.guests()),
+        false => agreed,
+    }
+}
+
+/// Whether a stay has this extra of its own until its check-out.
+fn lasts(booked: &BookedExtra, stay: &Stay) -> bool {
+    !booked.extra.per.is_nightly() || booked.end() == stay.check_out()
+}
+
+/// The extras of a stay from now on, each with the price that applies.
 fn terms<'a>(
     stay: &'a Stay,
     old: Option<&'a Stay>,
@@ -114,12 +162,13 @@ fn terms<'a>(
     let name = type_name(stay);
     let Some(old) = old else { return hotel.compulsory_charges(name).collect() };
     let has_moved = old.last_night().room_type != stay.last_night().room_type;
-    let lasts = |one: &&BookedExtra| !one.extra.per.is_nightly() || one.end() == old.check_out();
     let applies = |agreed: &&Extra| {
         let listed = hotel.extras.iter().find(|listed| listed.id == agreed.id);
-        !has_moved || listed.map_or_else(|| agreed.is_for(name), |listed| listed.is_for(name))
+        !has_moved
+            || !agreed.is_compulsory
+            || listed.map_or_else(|| agreed.is_for(name), |listed| listed.is_for(name))
     };
-    let agreed = booked.iter().copied().filter(lasts).map(|one| &one.extra).filter(applies);
+    let agreed = booked.iter().copied().filter(|one| lasts(one, old)).map(|one| &one.extra).filter(applies);
     let of_new_type = hotel.compulsory_charges(name).filter(|listed| !listed.is_for(type_name(old)));
     let mut terms: Vec<&Extra> = Vec::new();
     for extra in agreed.chain(of_new_type) {
@@ -130,13 +179,13 @@ fn terms<'a>(
     terms
 }
 
-/// Extras in their one form: by date and name, and with equal compulsory charges of several stays as one.
+/// Extras in their one form: by date and name, and with equal ones of several stays as one.
 pub(super) fn in_order(extras: Vec<BookedExtra>) -> Vec<BookedExtra> {
     let mut all: Vec<BookedExtra> = Vec::with_capacity(extras.len());
     for one in extras {
         let is_equal = |known: &&mut BookedExtra| {
-            one.is_compulsory()
-                && known.is_compulsory()
+            one.is_of_stays()
+                && known.is_of_stays()
                 && (&known.extra, known.from, known.charges) == (&one.extra, one.from, one.charges)
         };
         match all.iter_mut().find(is_equal) {

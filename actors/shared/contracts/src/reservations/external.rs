@@ -1,7 +1,7 @@
 //! Reservations that were made in another system: on a portal, or in the program that the hotel used before.
 
 use domain::{CompanyId, Date, HotelId, RatePlanId, ReservationId, RoomTypeId, StayDates, TaxAmount};
-use protocol::{Request, Route, Timestamp};
+use protocol::{Personal, Request, Route, Timestamp};
 use serde::{Deserialize, Serialize};
 
 use super::{FolioItem, Guest, InvalidField, Owner, Reservation};
@@ -68,10 +68,12 @@ impl Source {
 }
 
 /// A reservation as another system has it.
-#[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize)]
+#[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize, Personal)]
 pub struct ExternalReservation {
     /// [`Source::Channel`] or [`Source::Import`].
+    #[impersonal]
     pub source: Source,
+    #[impersonal]
     pub status: ExternalStatus,
     /// The email address may be empty.
     pub guest: Guest,
@@ -86,7 +88,7 @@ pub struct ExternalReservation {
 }
 
 /// The facts that portals do not have.
-#[derive(Debug, Clone, Default, PartialEq, Eq, Serialize, Deserialize)]
+#[derive(Debug, Clone, Default, PartialEq, Eq, Serialize, Deserialize, Personal)]
 pub struct ExternalDetails {
     /// `None`: now.
     pub booked_at: Option<Timestamp>,
@@ -100,12 +102,13 @@ pub struct ExternalDetails {
 }
 
 /// A line of a folio other than a night.
-#[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize)]
+#[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize, Personal)]
 pub struct ExternalCharge {
     pub date: Date,
     pub item: FolioItem,
     /// In minor units, with its taxes.
     pub amount: i64,
+    #[impersonal]
     pub taxes: Vec<TaxAmount>,
 }
 
@@ -120,11 +123,12 @@ pub enum ExternalStatus {
 }
 
 /// One room of an [`ExternalReservation`].
-#[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize)]
+#[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize, Personal)]
 pub struct ExternalStay {
     pub room_type: RoomTypeId,
     /// It gives the stay its meals and its cancellation policy. `None`: the first of the room type.
     pub rate_plan: Option<RatePlanId>,
+    #[impersonal]
     pub dates: StayDates,
     pub adults: u32,
     /// The age of each child.
@@ -132,6 +136,7 @@ pub struct ExternalStay {
     /// The price of all its nights in minor units, with all taxes other than those that are due at the hotel.
     pub total: i64,
     /// The number of its room. If that is taken, the stay gets another.
+    #[impersonal]
     pub room: Option<String>,
     /// The price of each night, by which they share the total; empty for equal shares.
     pub nightly: Vec<i64>,
@@ -143,7 +148,7 @@ pub struct ExternalStay {
 ///
 /// A known reservation changes only with a higher revision, so an import never changes one. Only the client that has delivered it
 /// may revise it, and callers with `desk:write`.
-#[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize, Request)]
+#[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize, Request, Personal)]
 #[request(reply = Vec<Recorded>, route = Route::Slot(self.hotel.slot()), access = crate::any_of!(CHANNEL_WRITE, IMPORTS_WRITE))]
 pub struct RecordReservations {
     pub hotel: HotelId,

@@ -27,12 +27,17 @@ impl Quote {
         chosen: &[ExtraChoice],
     ) -> Result<(), InvalidField> {
         let wanted = self.resolve(price_list, chosen, &[])?;
+        let compulsory = self.extras_where(&BookedExtra::is_compulsory);
         self.set_extras(&[], wanted);
+        self.add_extras(compulsory);
         Ok(())
     }
 
     /// Gives an offer for a change the extras of the `booked` stay, or the `chosen` ones. The items that were booked keep their
     /// price on their nights, and charges for nights that are over stay. Further items and nights have the current price.
+    ///
+    /// The offer [already has](Self::with_charges_of) the extras that belong to its stays. They stay, unless another quantity is
+    /// chosen: that is for the whole booking, and replaces them.
     ///
     /// # Errors
     /// See [`Self::choose_extras`].
@@ -42,9 +47,28 @@ impl Quote {
         price_list: &[Extra],
         chosen: Option<&[ExtraChoice]>,
     ) -> Result<(), InvalidField> {
+        let all = booked.current_extras();
+        let chosen = chosen.map(|chosen| self.resolve(price_list, chosen, &all)).transpose()?;
+        let is_replaced = |id: ExtraId| {
+            chosen.as_ref().is_some_and(|chosen| {
+                chosen.iter().find(|(extra, _)| extra.id == id).map_or(0, |one| one.1)
+                    != quantity_of(&all, id)
+            })
+        };
+        let is_kept =
+            |one: &BookedExtra| one.is_compulsory() || (one.is_of_stays() && !is_replaced(one.extra.id));
+        let (of_stays, were_of_stays) = (self.extras_where(&is_kept), booked.extras_where(&is_kept));
+        let booked = &booked.clone().with_extras(booked.extras_where(&|one| !is_kept(one)));
         let current = booked.current_extras();
         let wanted = match chosen {
-            Some(chosen) => self.resolve(price_list, chosen, &current)?,
+            Some(mut chosen) => {
+                for (extra, quantity) in &mut chosen {
+                    if were_of_stays.iter().any(|one| !one.is_compulsory() && one.extra.id == extra.id) {
+                        *quantity = quantity_of(&current, extra.id);
+                    }
+                }
+                chosen
+            }
             None => {
                 let follow_party = |(extra, quantity): (&Extra, u32)| {
                     let quantity = match extra.per.is_per_person() {
@@ -63,16 +87,24 @@ impl Quote {
         if !booked.combined.is_empty() {
             self.keep_shorter_extras(booked);
         }
+        self.add_extras(of_stays);
         Ok(())
+    }
+
+    fn extras_where(&self, wanted: &dyn Fn(&BookedExtra) -> bool) -> Vec<BookedExtra> {
+        self.extras.iter().filter(|one| wanted(one)).cloned().collect()
+    }
+
+    fn add_extras(&mut self, more: Vec<BookedExtra>) {
+        let extras = self.extras.iter().cloned().chain(more).collect();
+        self.replace_extras(extras);
     }
 
     /// Rooms that leave before the others keep their nightly extras, which are no [current](Self::current_extras) ones of the
     /// booking. A choice of the same extra for all nights replaces them.
     fn keep_shorter_extras(&mut self, booked: &Self) {
         let current = [booked.current_extras(), self.current_extras()].concat();
-        let is_shorter = |one: &BookedExtra| {
-            !one.is_compulsory() && current.iter().all(|(extra, _)| extra.id != one.extra.id)
-        };
+        let is_shorter = |one: &BookedExtra| current.iter().all(|(extra, _)| extra.id != one.extra.id);
         let kept = booked.extras.iter().filter(|one| is_shorter(one) && one.from >= self.stay.check_in());
         let kept = kept.filter_map(|one| one.before(self.stay.check_out()));
         let extras = self.extras.iter().filter(|one| !is_shorter(one)).cloned().chain(kept).collect();
@@ -179,10 +211,10 @@ impl Quote {
         Ok(wanted)
     }
 
+    /// Replaces all extras. `booked` has none that stay with their rooms.
     fn set_extras(&mut self, booked: &[BookedExtra], wanted: Vec<(Extra, u32)>) {
         let (from, check_out) = (self.first_open_night(), self.stay.check_out());
         let is_any_over = self.nights_over > 0;
-        let booked: Vec<_> = booked.iter().filter(|one| !one.is_compulsory()).cloned().collect();
         let mut extras: Vec<_> =
             booked.iter().filter(|_| is_any_over).filter_map(|one| one.before(from)).collect();
         for (extra, mut quantity) in wanted.into_iter().filter(|_| from < check_out) {
@@ -207,7 +239,9 @@ impl Quote {
                 };
                 for (terms, quantity) in by_price(booked.iter().filter(is_agreed), &extra, quantity) {
                     let continues = |one: &&mut BookedExtra| {
-                        is_nightly && (&one.extra, one.quantity, one.end()) == (terms, quantity, date)
+                        is_nightly
+                            && !one.is_of_stays()
+                            && (&one.extra, one.quantity, one.end()) == (terms, quantity, date)
                     };
                     match extras.iter_mut().find(continues) {
                         Some(one) => one.charges += 1,
@@ -222,7 +256,6 @@ impl Quote {
                 }
             }
         }
-        extras.extend(self.extras.iter().filter(|one| one.is_compulsory()).cloned());
         self.replace_extras(extras);
     }
 
@@ -239,6 +272,10 @@ impl Quote {
         self.extras = in_order(extras);
         self.total = without.saturating_add(self.extras_total());
     }
+}
+
+fn quantity_of(extras: &[(&Extra, u32)], id: ExtraId) -> u32 {
+    extras.iter().find(|(extra, _)| extra.id == id).map_or(0, |(_, quantity)| *quantity)
 }
 
 /// A booked extra as it is on the price list now, unless it was withdrawn, has another unit or has become compulsory.

@@ -5,7 +5,7 @@ use domain::{Adjustment, Date, FeeKind, PaymentId, TaxAmount};
 use protocol::{Personal, Timestamp};
 use serde::{Deserialize, Serialize};
 
-use super::{Payer, PaymentKind, Reservation, Routing};
+use super::{Payer, Reservation, Routing};
 use crate::payments::{HotelMethod, RefundSums};
 
 /// Charges and payments, in the order of their posting. Lines are only appended: a correction is a reversing line.
@@ -87,9 +87,9 @@ pub enum FolioItem {
         name: String,
         quantity: u32,
     },
-    /// Money that a portal has collected, or that was paid before an import. Negative, unless it was refunded there. It cannot be
-    /// refunded here. Only the export of a hotel names another kind than [`PaymentKind::Elsewhere`].
-    PaidElsewhere(PaymentKind),
+    /// Money that a portal has collected, or that was paid in a former system. Negative, unless it was refunded there. It cannot be
+    /// refunded here.
+    PaidElsewhere,
 }
 
 /// A payment that has succeeded, with its refunds. Amounts are in minor units.
@@ -119,7 +119,7 @@ pub enum RefundStatus {
     Succeeded,
     /// The bank could not refund the money, possibly after the refund had succeeded. Staff has to resolve it.
     Failed,
-    /// The hotel has taken the payment itself, and has not paid the refund out yet.
+    /// The hotel has taken the payment itself or has imported it, and has not paid the refund out yet.
     DueAtHotel,
 }
 
@@ -160,7 +160,7 @@ impl FolioItem {
 
     /// Whether it is neither a payment nor a refund.
     pub const fn is_charge(&self) -> bool {
-        !matches!(self, Self::Payment(_) | Self::Refund(_) | Self::PaidElsewhere(_))
+        !matches!(self, Self::Payment(_) | Self::Refund(_) | Self::PaidElsewhere)
     }
 
     pub const fn is_extra(&self) -> bool {
@@ -305,7 +305,7 @@ impl Folio {
 
     /// The money that others have collected, as a positive amount.
     pub fn paid_elsewhere(&self) -> i64 {
-        -self.sum(|item| matches!(item, FolioItem::PaidElsewhere(_)))
+        -self.sum(|item| matches!(item, FolioItem::PaidElsewhere))
     }
 
     /// The sum of the room nights from `date` on: the most that an early departure can cost.
@@ -404,7 +404,7 @@ impl Reservation {
     /// The refunds by status, the most urgent first. A refund that waits for the end of the hotel's day is pending.
     pub fn refunds(&self) -> impl Iterator<Item = Refund> {
         let (mut failed, mut at_hotel) = (0, 0);
-        let mut pending = self.refund_due_at().map_or(0, |_| self.totals().refundable);
+        let mut pending = self.deferred_refund();
         for payment in self.shown_payments() {
             *(if payment.refunds.at_hotel > 0 { &mut at_hotel } else { &mut failed }) +=
                 payment.refunds.failed;

@@ -278,7 +278,7 @@ pub struct ListGuests {
 pub struct GuestPage {
     pub items: Vec<GuestRecord>,
     pub next: Option<GuestPosition>,
-    /// Those that the text names, and the next few of each guest that are in house or expected.
+    /// Those that the text names, which go on in the next page if they are many, and the next few of each guest that are in house or expected.
     pub reservations: Vec<Reservation>,
 }
 

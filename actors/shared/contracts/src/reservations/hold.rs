@@ -24,7 +24,6 @@ pub struct Hold {
     /// Special requests of the guest.
     pub requests: Option<String>,
     /// The booker's own reference.
-    #[impersonal]
     pub reference: Option<String>,
     /// The admission that was counted for it; only callers who manage the hotel need none.
     pub admission: Option<AdmissionId>,

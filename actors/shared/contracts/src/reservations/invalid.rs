@@ -145,6 +145,7 @@ pub enum InvalidField {
     OptionDate,
     OptionPaid,
     NotAnOption,
+    NoUnpaidDeposit,
     /// The hotel does not offer it for these rooms, or a limit of unpaid bookings is reached.
     NoTransfer,
     /// A block's code does not work after its release, and a cancelled block takes no bookings at all.
@@ -204,7 +205,7 @@ impl InvalidField {
             Self::ReturnUrl => "return_url",
             Self::UnknownCancellationPolicy => "cancellation_policy",
             Self::UnknownPaymentTerms | Self::PaymentTermsAtHotel => "payment_terms",
-            Self::DepositDate => "deposit_due_on",
+            Self::DepositDate | Self::NoUnpaidDeposit => "deposit_due_on",
             Self::OptionDate | Self::OptionPaid | Self::NotAnOption => "option_until",
             Self::NoTransfer => "by_transfer",
             Self::RatePlans

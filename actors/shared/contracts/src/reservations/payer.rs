@@ -42,7 +42,9 @@ impl Routing {
     pub fn payer_of(self, line: &FolioLine, extras: &[BookedExtra]) -> Payer {
         let is_other = match &line.item {
             FolioItem::Extra { name, .. } => !extras.iter().any(|one| {
-                one.extra.name == *name && one.stays.iter().any(|(stay, _)| Some(*stay) == line.stay)
+                one.is_compulsory()
+                    && one.extra.name == *name
+                    && one.stays.iter().any(|(stay, _)| Some(*stay) == line.stay)
             }),
             item => item.is_due_at_hotel(),
         };
@@ -105,6 +107,17 @@ impl Reservation {
     /// The name of a guest who pays, if it is known, and otherwise the booker's.
     pub fn name_of_payer(&self, payer: Payer) -> &str {
         self.stay_of_payer(payer).and_then(|stay| stay.guest_name.as_deref()).unwrap_or(&self.guest.name)
+    }
+
+    /// Without the lines, payments and invoices that the guests of its rooms have as payers. The booker can edit the names of these
+    /// guests, so a name decides nothing. Only for display: the remaining lines lose their numbers.
+    #[must_use]
+    pub fn without_paying_guests(&self) -> Self {
+        let mut own = self.clone();
+        own.invoices.retain(|one| self.payer_of_invoice(one).stay().is_none());
+        own.payments.retain(|payment| payment.payer.stay().is_none());
+        own.folio.lines.retain(|line| line.payer.stay().is_none());
+        own
     }
 
     /// The standing charges that are on no valid invoice, with their numbers.

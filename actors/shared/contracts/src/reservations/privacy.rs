@@ -213,7 +213,6 @@ protocol::without_text!(
     super::InvoiceSubject,
     super::InvoicedBooking,
     super::Night,
-    super::PaymentKind,
     super::PaymentSchedule,
     super::ReceivedPayment,
     super::Routing,

@@ -59,6 +59,11 @@ impl Reservation {
         self.stays.iter().filter_map(|stay| stay.state.settlement()?.refund_due_at).min()
     }
 
+    /// The amount that waits for [that time](Self::refund_due_at), in minor units. A change of the stay sends it earlier.
+    pub fn deferred_refund(&self) -> i64 {
+        self.refund_due_at().map_or(0, |_| self.totals().refundable)
+    }
+
     /// The date of the last departure: earlier than booked after an early check-out. If nobody came, it is the booked one.
     pub fn departure(&self) -> Date {
         let stays = self.stays.iter().filter(|stay| stay.state.status() != StayStatus::NoShow);
@@ -102,16 +107,17 @@ impl Reservation {
         self.kept_nights().filter(move |_| takes_rooms)
     }
 
-    /// Divides the quantity of an extra on a date among the stays of that night, if it is for persons. A compulsory charge names
+    /// Divides the quantity of an extra on a date among the stays of that night, if it is for persons and does not name
     /// its stays. Others belong to the booking.
     pub fn shares_of(&self, booked: &BookedExtra, date: Date) -> Vec<(Option<u16>, u32)> {
-        if booked.is_compulsory() {
+        if booked.is_of_stays() {
             return booked.stays.iter().map(|(stay, quantity)| (Some(*stay), *quantity)).collect();
         }
         let has_share = |stay: &&Stay| booked.extra.per.is_per_person() && stay.night(date).is_some();
         // The first stays that have enough persons, so that a room which is added takes no share from the others.
-        let is_same =
-            |one: &&BookedExtra| one.extra.id == booked.extra.id && (one.from..one.end()).contains(&date);
+        let is_same = |one: &&BookedExtra| {
+            !one.is_of_stays() && one.extra.id == booked.extra.id && (one.from..one.end()).contains(&date)
+        };
         let mut left =
             self.extras.iter().filter(is_same).map(|one| one.quantity).fold(0, u32::saturating_add);
         let is_needed = |stay: &&Stay| {

@@ -1,6 +1,6 @@
 //! Why `reservations` refuses a request.
 
-use domain::{Currency, Date, Money};
+use domain::{Currency, Date, Money, RoomTypeId};
 use serde::{Deserialize, Serialize};
 
 use super::offer::Restriction;
@@ -137,8 +137,10 @@ pub enum Refusal {
     TooManyToMerge { max: u32 },
     Company(super::CompanyRefusal),
     NoSuchBlock,
-    /// A block would have fewer rooms of a type on `night` than are picked up.
-    BelowPickUp { night: Date, picked_up: u32 },
+    /// A room type has too few rooms for a block on `night`. `name` is that of the room type.
+    BlockDoesNotFit { room_type: RoomTypeId, name: String, night: Date },
+    /// A block would have fewer rooms of a type on `night` than are picked up. `name` is that of the room type.
+    BelowPickUp { room_type: RoomTypeId, name: String, night: Date, picked_up: u32 },
     /// A line of a rooming list is refused; `index` counts from 0.
     InLine { index: u32, why: Box<Refusal> },
 }

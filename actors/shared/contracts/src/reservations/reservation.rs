@@ -64,8 +64,7 @@ pub struct Reservation {
     pub link: u32,
     /// Special requests of the guest.
     pub requests: Option<String>,
-    /// The booker's own reference.
-    #[impersonal]
+    /// The booker's own reference. It can contain a name.
     pub reference: Option<String>,
     pub details: GuestDetails,
     /// The payment that is in progress.
@@ -133,6 +132,9 @@ pub struct Reservation {
     pub company_invoices: Vec<super::CompanyInvoiced>,
     /// The block that it is a pick-up of. It never changes.
     pub block: Option<domain::BlockId>,
+    /// Whether it is a test whose bank has been replaced. It then has no guest records, no entries in the register, and no balance in
+    /// the night audit.
+    pub is_discarded: bool,
 }
 
 impl Reservation {
@@ -208,6 +210,7 @@ impl Reservation {
             commission: domain::Percent::default(),
             company_invoices: Vec::new(),
             block: quote.block,
+            is_discarded: false,
             return_url,
         }
     }

@@ -1,6 +1,7 @@
 //! Numbered rooms: their condition, and the periods in which they are out of order.
 
 use domain::{Date, HotelId, RoomId, RoomTypeId};
+use input::{Input, Text};
 use protocol::{Request, Route, Timestamp};
 use serde::{Deserialize, Serialize};
 
@@ -36,8 +37,36 @@ pub struct Room {
     pub updated_at: Timestamp,
 }
 
-/// The housekeeping state of a room. Stored: variants are only appended.
-#[derive(Debug, Clone, Copy, PartialEq, Eq, Serialize, Deserialize, input::Input)]
+/// A room to add.
+#[derive(Debug, Clone, Input)]
+#[input(name = "RoomCreate")]
+pub struct RoomInput {
+    /// As on the door. Unique in the property.
+    #[input(Text<1, ROOM_NUMBER_CHARS_MAX>)]
+    pub number: String,
+    /// The room type. When it changes, the room's stays get other rooms, and its periods out of order end.
+    #[input(name = "room_type_id")]
+    pub room_type: RoomTypeId,
+}
+
+/// A period in which a room is out of order.
+#[derive(Debug, Clone, Input)]
+#[input(name = "RoomOutageCreate")]
+pub struct OutageInput {
+    /// The first night.
+    pub from: Date,
+    /// The last night, included.
+    pub to: Date,
+    /// Why, for colleagues.
+    #[input(Text<1, REASON_CHARS_MAX>)]
+    pub reason: String,
+}
+
+/// The housekeeping state of a room.
+///
+/// Stored: variants are only appended.
+#[derive(Debug, Clone, Copy, PartialEq, Eq, Serialize, Deserialize, Input)]
+#[input(name = "RoomCondition")]
 pub enum Condition {
     Dirty,
     Clean,

@@ -1,7 +1,7 @@
 //! Rooming lists: the guests of a block, each of whom gets a reservation.
 
 use domain::{BlockId, Date, HotelId, ReservationId, RoomTypeId};
-use protocol::{Request, Route};
+use protocol::{Personal, Request, Route};
 use serde::{Deserialize, Serialize};
 
 use super::{BookForGuest, Guest, Refusal};
@@ -48,7 +48,7 @@ pub struct PricedRoomingList {
 }
 
 /// Makes all these bookings, or none. [`Refusal::InLine`] names the first that is refused.
-#[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize, Request)]
+#[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize, Request, Personal)]
 #[request(reply = BookedRoomingList, route = Route::Slot(self.hotel.slot()), access = crate::any_of!(DESK_WRITE))]
 pub struct BookRoomingList {
     pub hotel: HotelId,

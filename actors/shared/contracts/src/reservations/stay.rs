@@ -39,6 +39,8 @@ pub struct Stay {
     pub state: StayState,
     /// The number of people who were entered into the guest register for it. It outlasts the retention of their entry.
     pub registered_people: u32,
+    /// Whether a portal or an import has delivered it. A portal's revision changes only these stays.
+    pub is_external: bool,
 }
 
 /// A night in one room. Its taxes are on the folio.
@@ -54,12 +56,20 @@ pub struct Night {
     pub room: Option<RoomId>,
     /// The room type that the guest gets in place of `room_type`, at the same price.
     pub upgrade: Option<RoomTypeId>,
+    /// The type of the room that a pick-up has taken from its block. It outlasts a change to a type that the block lacks.
+    #[serde(default)]
+    pub block_type: Option<RoomTypeId>,
 }
 
 impl Night {
     /// The room type whose inventory it takes.
     pub fn occupied_type(&self) -> RoomTypeId {
         self.upgrade.unwrap_or(self.room_type)
+    }
+
+    /// The room type as which it counts against the block of its reservation.
+    pub fn picked_up_type(&self) -> RoomTypeId {
+        self.block_type.unwrap_or(self.room_type)
     }
 }
 
@@ -202,6 +212,9 @@ impl Quote {
                 let kept = continued.get(index).and_then(|old| old.night(date));
                 let kept = kept.filter(|old| old.room_type == room_type || old.upgrade == Some(room_type));
                 let upgrade = kept.and_then(|old| old.upgrade).filter(|upgrade| *upgrade != room_type);
+                // Only a change to another of the block's room types gives the block its room back.
+                let nearest = continued.get(index).map(|old| old.night_around(date));
+                let nearest = nearest.filter(|old| self.block.is_none() || old.room_type == room_type);
                 stay.nights.push(Night {
                     date,
                     room_type,
@@ -209,6 +222,7 @@ impl Quote {
                     price,
                     room: kept.and_then(|old| old.room),
                     upgrade,
+                    block_type: nearest.and_then(|old| old.block_type).or(self.block.map(|_| room_type)),
                 });
             }
         }
@@ -247,6 +261,7 @@ impl Quote {
             is_room_locked: false,
             state: StayState::Expected,
             registered_people: 0,
+            is_external: false,
         };
         distribute(self.guests, &self.children, rooms).into_iter().map(stay).collect()
     }

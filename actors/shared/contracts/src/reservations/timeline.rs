@@ -35,7 +35,7 @@ pub enum TimelineEvent {
     PaidTooLate,
     Refunded,
     RefundFailed,
-    /// Guest details or special requests were changed.
+    /// Guest details, special requests or the due date of the deposit were changed.
     Changed,
     CheckedIn,
     CheckedOut,

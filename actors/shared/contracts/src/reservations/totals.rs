@@ -119,7 +119,7 @@ impl Reservation {
             own.charges += if line.item.is_charge() { amount } else { 0 };
             match &line.item {
                 FolioItem::Payment(_) => own.received -= amount,
-                FolioItem::PaidElsewhere(_) => own.paid_elsewhere -= amount,
+                FolioItem::PaidElsewhere => own.paid_elsewhere -= amount,
                 FolioItem::Fee(_) => own.fees += amount,
                 item if item.is_due_at_hotel() => own.at_hotel += amount,
                 _ => {}

@@ -2,7 +2,7 @@
 
 use input::{Faults, Input, Record, Value, keep};
 
-use super::{HotelInput, RatePlanInput, Rating};
+use super::{HotelInput, RatePlanInput};
 use crate::Hotel;
 
 /// A hotel as an import describes it.
@@ -15,13 +15,9 @@ pub struct ImportLine {
 impl ImportLine {
     /// # Errors
     /// The faults that do not depend on the stored hotel.
-    pub fn read(mut json: Value) -> Result<Self, Faults> {
+    pub fn read(json: Value) -> Result<Self, Faults> {
         let mut faults = Faults::default();
-        // Only an import can set it.
-        let rating = json.as_object_mut().and_then(|members| members.remove("rating")).unwrap_or_default();
-        let mut input = HotelInput::read(&json, &mut faults);
-        let rating = faults.at("rating", |faults| Option::<Rating>::read(&rating, faults));
-        input.hotel.rating_tenths = rating.unwrap_or_default();
+        let input = HotelInput::read(&json, &mut faults);
         if !faults.is_empty() {
             report_unknown_names(&input, &json, &mut faults);
         }

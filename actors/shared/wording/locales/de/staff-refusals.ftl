@@ -215,6 +215,10 @@ refused-company-code-taken = Eine Aktion oder eine Firma hat diesen Code schon. 
 refused-offers-of-several-companies = Alle Angebote einer Buchung müssen für dieselbe Firma gelten.
 refused-only-reversals = Die Stornierungen übersteigen die neuen Leistungen. Bitte warten Sie weitere Leistungen ab, oder stornieren Sie die frühere Rechnung und stellen Sie eine neue aus.
 refused-company-without-address = Für eine Rechnung fehlt die Anschrift der Firma. Bitte tragen Sie sie unter „Angaben und Konditionen“ ein.
+refused-company-has-invoice = Die Firma hat eine Rechnung über Leistungen dieser Buchung. Bitte heben Sie diese zuerst mit einer Stornorechnung auf. Stimmt die Rechnung, behalten Sie die Firma und lassen Sie sie nichts zahlen: Die übrigen Leistungen gehen dann an den Gast.
+refused-too-many-allocations = Eine Zahlung gleicht höchstens { $max } Rechnungen aus, und eine Erstattung nimmt das Guthaben aus höchstens ebenso vielen Zahlungen. Bitte erfassen Sie sie in Teilen.
+refused-refund-exceeds-credit = Das ist mehr als das Guthaben der Firma.
+refused-refund-names-invoices = Eine Erstattung zahlt Guthaben aus und gleicht keine Rechnungen aus.
 refused-no-such-account-entry = Diesen Eintrag gibt es im Konto nicht.
 refused-entry-is-no-payment = Dieser Eintrag ist keine Zahlung. Eine Rechnung wird mit einer Stornorechnung aufgehoben.
 refused-company-invoice-not-open = Eine dieser Rechnungen ist bezahlt, storniert oder an jemand anderen gerichtet.
@@ -224,8 +228,9 @@ refused-statement-too-long = Der Zeitraum hat mehr als { $max } Zeilen. Bitte w�
 refused-currency-in-accounts = Die Währung bleibt { $currency }, solange Firmen offene Posten oder Leistungen ohne Rechnung haben.
 
 refused-no-such-block = Dieses Kontingent gibt es nicht.
+refused-block-does-not-fit = { $room_type }: In der Nacht vom { $date } sind zu wenige Zimmer frei. Wählen Sie weniger, oder machen Sie das Kontingent vorläufig.
 refused-below-pick-up =
-    Für die Nacht vom { $date } { $rooms ->
+    { $room_type }: Für die Nacht vom { $date } { $rooms ->
         [one] ist ein Zimmer
        *[other] sind { $rooms } Zimmer
     } abgerufen, daher kann das Kontingent nicht weniger haben.
@@ -244,4 +249,5 @@ invalid-unknown-terms = Das Hotel hat keine Bedingungen mit diesem Namen.
 invalid-terms-at-hotel = Wer im Hotel zahlt, hat keine anderen Zahlungsbedingungen. Bitte wählen Sie eines von beiden.
 invalid-deadline = Bitte wählen Sie ein Datum von heute bis zum Anreisetag.
 invalid-option-paid = Eine Buchung, die sofort bezahlt wird, kann keine Option sein.
+invalid-no-unpaid-deposit = Diese Buchung hat keine offene Anzahlung.
 invalid-not-an-option = Diese Reservierung ist keine Option.

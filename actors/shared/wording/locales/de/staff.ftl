@@ -11,6 +11,7 @@ not-a-boolean = Bitte ja oder nein angeben
 not-a-list = Hier wird eine Liste erwartet
 not-an-object = Hier wird ein Objekt erwartet
 not-a-choice = Möglich sind { $values }
+not-an-event-type = Bitte einen Ereignistyp wie reservation.confirmed angeben
 not-an-id = Bitte eine Kennung angeben, die mit { $prefix } beginnt
 null = Darf nicht leer sein
 unknown-member = Dieses Feld ist unbekannt

@@ -218,6 +218,10 @@ refused-company-code-taken = A promotion or a company already has this code. Ple
 refused-offers-of-several-companies = All offers of a booking must be for the same company.
 refused-only-reversals = The reversals exceed the new charges. Please wait for further charges, or cancel the earlier invoice and issue a new one.
 refused-company-without-address = An invoice needs the company’s address. Please enter it under “Details and terms”.
+refused-company-has-invoice = The company has an invoice for charges of this booking. Please cancel that with a credit note first. If the invoice is right, keep the company and let it pay nothing: the other charges then go to the guest.
+refused-too-many-allocations = A payment settles at most { $max } invoices, and a refund takes the credit of at most as many payments. Please record it in parts.
+refused-refund-exceeds-credit = This is more than the company’s credit.
+refused-refund-names-invoices = A refund pays out credit, and settles no invoices.
 refused-no-such-account-entry = The account has no such entry.
 refused-entry-is-no-payment = This entry is not a payment. An invoice is cancelled with a credit note.
 refused-company-invoice-not-open = One of these invoices is paid, cancelled, or addressed to somebody else.
@@ -227,8 +231,9 @@ refused-statement-too-long = The period has more than { $max } rows. Please choo
 refused-currency-in-accounts = The currency stays { $currency } as long as companies have open items or charges without an invoice.
 
 refused-no-such-block = There is no such block.
+refused-block-does-not-fit = { $room_type }: Too few rooms are free for the night of { $date }. Block fewer, or make the block tentative.
 refused-below-pick-up =
-    { $rooms ->
+    { $room_type }: { $rooms ->
         [one] One room is
        *[other] { $rooms } rooms are
     } picked up for the night of { $date }, so the block cannot have fewer.
@@ -247,4 +252,5 @@ invalid-unknown-terms = The hotel has no terms of this name.
 invalid-terms-at-hotel = A guest who pays at the hotel has no other payment terms. Please choose one or the other.
 invalid-deadline = Please choose a date from today to the day of arrival.
 invalid-option-paid = A booking that is paid now cannot be an option.
+invalid-no-unpaid-deposit = This booking has no unpaid deposit.
 invalid-not-an-option = This reservation is not an option.

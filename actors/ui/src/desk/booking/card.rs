@@ -92,7 +92,8 @@ async fn charge(
         Ok(token) => token,
         Err(why) => return Ok(Err(why)),
     };
-    match card::start(context, call, Due { reservation, amount }, token, &entry.once).await? {
+    let href = contracts::reservations::booking_path(reservation);
+    match card::start(context, call, &href, Due { reservation, amount }, token, &entry.once).await? {
         Attempt::Started => {}
         Attempt::BadCard => return Ok(Err(text!(locale, "pay-bad-card"))),
         Attempt::TooLate => return Ok(Err(text!(context.locale, "desk-nothing-due"))),

@@ -4,8 +4,8 @@ use std::collections::BTreeSet;
 
 use contracts::payments::BankMode;
 use contracts::reservations::{
-    Collection, Confirm, ExtendOption, FolioItem, Payer, PaymentRequest, RequestPayment, RequestReason,
-    Reservation, RetryCharge, Status, WaiveFees,
+    Collection, Confirm, Deadline, ExtendDeadline, FolioItem, Payer, PaymentRequest, RequestPayment,
+    RequestReason, Reservation, RetryCharge, Status, WaiveFees,
 };
 use domain::input::Amount;
 use domain::{Date, Money};
@@ -27,7 +27,9 @@ pub(super) struct TermsView {
     payment: Vec<String>,
     /// As the guest reads them, until the arrival.
     cancellation: Option<String>,
-    option: Option<OpenOption>,
+    option: Option<LastDay>,
+    /// The due date of the deposit, if staff can change it.
+    deposit_day: Option<LastDay>,
     deposit: Option<UnpaidDeposit>,
     request: Option<Request>,
     card: Option<String>,
@@ -47,7 +49,7 @@ pub(super) struct TermsView {
 }
 
 #[derive(Serialize)]
-struct OpenOption {
+struct LastDay {
     until: String,
     /// The value and the limits of the date's field.
     value: String,
@@ -98,7 +100,7 @@ pub(super) async fn view(
         at: has_email.then(|| time(request.at)),
     };
     let today = format::today_in(now, &reservation.time_zone);
-    let option = |until: Date| OpenOption {
+    let last_day = |until: Date| LastDay {
         until: format::day(locale, until),
         value: until.to_string(),
         min: today.to_string(),
@@ -132,7 +134,8 @@ pub(super) async fn view(
     Ok(TermsView {
         payment: names.into_iter().collect(),
         cancellation: has_terms.then(|| terms::of_booking(reservation, locale, now)),
-        option: reservation.open_option().map(option),
+        option: reservation.open_option().map(last_day),
+        deposit_day: reservation.deadline(Deadline::OfDeposit).map(last_day),
         deposit: reservation.deposit_due_on().map(deposit),
         request: reservation.payment_request().map(request),
         card: reservation.card.as_ref().map(|card| card.label.clone()),
@@ -218,22 +221,25 @@ pub(in crate::desk) async fn waive(mut context: PageContext, fields: Fields) -> 
 }
 
 #[derive(Clone, Input)]
-struct OptionChange {
+struct DeadlineChange {
     until: Date,
     /// The button that accepts the option for the guest.
     #[input(default)]
     confirm: bool,
+    /// Whether the date is that of the deposit.
+    #[input(default)]
+    deposit: bool,
 }
 
-/// Extends or confirms an option. It is released like any other hold.
+/// Extends or confirms an option, or extends the time to pay a deposit. An option is released like any other hold.
 #[handler]
-pub(in crate::desk) async fn change_option(
+pub(in crate::desk) async fn change_deadline(
     mut context: PageContext,
     fields: Fields,
 ) -> Result<Response, PageError> {
     let opened = Opened::of(&mut context).await?;
-    let mut form = Form::<OptionChange>::new(&context);
-    let Some(OptionChange { until, confirm }) = form.submitted(&context, &fields)? else {
+    let mut form = Form::<DeadlineChange>::new(&context);
+    let Some(DeadlineChange { until, confirm, deposit }) = form.submitted(&context, &fields)? else {
         return Ok(context.redirect_with(
             &opened.href(),
             "failed",
@@ -247,9 +253,14 @@ pub(in crate::desk) async fn change_option(
         let confirmed = context.client().call(&opened.desk.call, command).await;
         confirmed.map(|booked| text!(locale, "desk-booking-made", name = &booked.guest.name))
     } else {
-        let extended =
-            context.client().call(&opened.desk.call, ExtendOption { reservation, until, expect }).await;
-        extended.map(|_| text!(locale, "desk-option-until", date = format::day(locale, until)))
+        let date = format::day(locale, until);
+        let (deadline, done) = if deposit {
+            (Deadline::OfDeposit, text!(locale, "desk-deposit-due-by", date = date))
+        } else {
+            (Deadline::OfOption, text!(locale, "desk-option-until", date = date))
+        };
+        let command = ExtendDeadline { reservation, deadline, until, expect };
+        context.client().call(&opened.desk.call, command).await.map(|_| done)
     };
     opened.show_result(context, result, "")
 }

@@ -125,7 +125,7 @@ fn message(event: TimelineEvent, reservation: &Reservation) -> &'static str {
         TimelineEvent::PaidTooLate => "desk-paid-too-late",
         TimelineEvent::Refunded => "desk-refunded",
         TimelineEvent::RefundFailed => "desk-refund-failed-at-bank",
-        TimelineEvent::Changed => "desk-guest-details-changed",
+        TimelineEvent::Changed => "desk-booking-details-changed",
         TimelineEvent::CheckedIn => "desk-checked-in",
         TimelineEvent::CheckedOut => "desk-checked-out",
         TimelineEvent::NoShow => "desk-no-show-recorded",

@@ -20,7 +20,6 @@ use crate::desk::invoices;
 use crate::desk::outcome::redirect;
 use crate::kit::form::{Choice, FormState};
 use crate::kit::{Fields, Form, FormView, PageContext, PageError, template, text};
-use crate::parts::folio;
 use crate::parts::registration::countries;
 
 #[derive(Clone, Input)]
@@ -156,7 +155,8 @@ pub(in crate::desk) async fn show(mut context: PageContext, fields: Fields) -> R
 /// The company that the booker has named, or else the payer, with the address from the guest register.
 async fn usual_buyer(bill: &Bill<'_>) -> Result<Buyer, PageError> {
     let (reservation, payer) = (bill.reservation, bill.tab.payer);
-    let of_booker = reservation.details.country.clone().filter(|_| folio::is_booker(reservation, payer));
+    let is_booker = reservation.stay_of_payer(payer).is_none_or(|stay| stay.guest_name.is_none());
+    let of_booker = reservation.details.country.clone().filter(|_| is_booker && payer.company().is_none());
     let country = of_booker.unwrap_or_else(|| bill.desk.hotel.country.clone());
     let unknown = PostalAddress { country, ..PostalAddress::default() };
     if let (Payer::Booker, Some(company)) = (payer, reservation.details.invoice.clone()) {

@@ -3,11 +3,12 @@
 //! It is one form, which acts only on the values that it shows. For that, an offer is sealed with the request that it answers.
 
 use contracts::reservations::{
-    AddStays, AssignRoom, CHANGE_OFFER_CHARS_MAX, ChangeStay, GetOffers, PreviewChange, Quote, ROOMS_MAX,
-    Status,
+    AddStays, AssignRoom, CHANGE_OFFER_CHARS_MAX, ChangeStay, GetOffers, Offer, PreviewChange, Quote,
+    ROOMS_MAX, Refusal, Status,
 };
 use domain::{Date, RatePlanId, RoomId, StayDates};
 use futures::future::join_all;
+use group::Failure;
 use input::{Input, Int, Lines, Text};
 use poem::{Response, handler};
 use serde::Serialize;
@@ -70,6 +71,7 @@ struct OfferRow {
     difference: String,
     refund: Option<String>,
     is_booked_rate: bool,
+    is_of_block: bool,
     is_chosen: bool,
     #[serde(skip)]
     rate_plan: RatePlanId,
@@ -132,8 +134,7 @@ async fn page(mut context: PageContext, mut fields: Fields, adds: bool) -> Resul
             }
             _ => form.fail(text!(locale, "desk-nothing-saved"), text!(locale, "desk-check-new-offers")),
         }
-        let found = context.client().call(&desk.call, request.clone()).await;
-        let found = outcome(&context, &mut form, found)?.map(|found| found.offers).unwrap_or_default();
+        let found = find_offers(&context, &opened, &mut form, &request).await?;
         let rows = found.iter().map(|offer| row(&context, &opened, &request, &offer.quote));
         offers.extend(join_all(rows).await.into_iter().flatten());
     }
@@ -167,6 +168,34 @@ fn new_room(Opened { desk, reservation }: &Opened) -> Result<GetOffers, PageErro
     let dates = StayDates::new(first, reservation.departure().max(first.plus_days(1)));
     let request = GetOffers::new(desk.hotel.id, dates.map_err(|_| PageError::BadRequest)?, 2, 1);
     Ok(GetOffers { company: reservation.company, ..request })
+}
+
+/// A room for a pick-up is offered at the rates of its block first, in place of the usual prices of these rate plans.
+async fn find_offers(
+    context: &PageContext,
+    Opened { desk, reservation }: &Opened,
+    form: &mut Form<Wanted>,
+    request: &GetOffers,
+) -> Result<Vec<Offer>, PageError> {
+    let mut request = request.clone();
+    let mut usual = context.client().call(&desk.call, request.clone()).await;
+    // The company is not active any more.
+    if matches!(usual, Err(Failure::Refused(Refusal::Company(_)))) {
+        request.company = None;
+        usual = context.client().call(&desk.call, request.clone()).await;
+    }
+    let Some(usual) = outcome(context, form, usual)? else { return Ok(Vec::new()) };
+    if request.change_of.is_some() || reservation.block.is_none() {
+        return Ok(usual.offers);
+    }
+    // Refused if the block has none of these nights.
+    let of_block = context.attempt(&desk.call, GetOffers { block: reservation.block, ..request }).await?;
+    let mut offers = of_block.map(|found| found.offers).unwrap_or_default();
+    let plans: Vec<_> = offers.iter().map(|offer| offer.quote.rate_plan).collect();
+    let is_other =
+        |offer: &Offer| !offer.quote.combined.is_empty() || !plans.contains(&offer.quote.rate_plan);
+    offers.extend(usual.offers.into_iter().filter(is_other));
+    Ok(offers)
 }
 
 /// A link names only the values that change, and the form lacks the fields that cannot.
@@ -214,8 +243,20 @@ async fn row(
             1.. => format!("+ {}", price(difference)),
             _ => format!("− {}", price(difference)),
         },
-        refund: (refund > 0).then(|| price(refund)),
+        refund: (refund > 0).then(|| match reservation.deferred_refund().min(refund) {
+            0 => text!(context.locale, "desk-refund-preview", refund = price(refund)),
+            deferred => {
+                let (refund, deferred) = (price(refund), price(deferred));
+                text!(
+                    context.locale,
+                    "desk-refund-preview-with-deferred",
+                    refund = refund,
+                    deferred = deferred
+                )
+            }
+        }),
         is_booked_rate: false,
+        is_of_block: request.change_of.is_none() && quote.block.is_some(),
         is_chosen: false,
         rate_plan: quote.rate_plan,
     })

@@ -49,9 +49,9 @@ struct Line {
 
 /// Completes the address of a link, which can have `nights` in place of `check_out`. Without dates it is for tonight.
 pub(super) fn add_defaults(fields: &mut Fields, today: Date) {
-    let check_in = fields.get("check_in").parse().unwrap_or(today);
-    let nights = fields.get("nights").parse().unwrap_or(1).clamp(1, StayDates::NIGHTS_MAX);
-    let guests = fields.get("rooms").parse().unwrap_or(1).max(2);
+    let check_in = fields.one::<Date, Date>("check_in").unwrap_or(today);
+    let nights = fields.one::<Int<1, 1_000>, i32>("nights").unwrap_or(1).min(StayDates::NIGHTS_MAX);
+    let guests = fields.one::<Rooms, u32>("rooms").unwrap_or(1).max(2);
     let defaults =
         [check_in.to_string(), check_in.plus_days(nights).to_string(), guests.to_string(), "1".to_owned()];
     fields.0.extend(["check_in", "check_out", "guests", "rooms"].map(String::from).into_iter().zip(defaults));

@@ -16,9 +16,10 @@ pub(super) fn key(reservation: &Reservation, stay: &Stay) -> RegisterKey {
     (reservation.hotel, stay.check_in(), reservation.id, stay.number)
 }
 
-/// Whether the guests of a stay have come, or are expected.
+/// Whether the guests of a stay have come, or are expected. Those of a discarded test have not.
 pub(super) fn takes_place(reservation: &Reservation, stay: &Stay) -> bool {
-    !matches!(reservation.status_of(stay), StayStatus::Cancelled | StayStatus::NoShow)
+    !reservation.is_discarded
+        && !matches!(reservation.status_of(stay), StayStatus::Cancelled | StayStatus::NoShow)
 }
 
 /// Stores the entry of the stay with this number, if that takes place. The caller saves the reservation.
