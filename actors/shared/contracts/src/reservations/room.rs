@@ -51,7 +51,7 @@ pub struct RoomInput {
 
 /// A period in which a room is out of order.
 #[derive(Debug, Clone, Input)]
-#[input(name = "RoomOutageCreate")]
+#[input(name = "RoomOutageCreate", check = Self::check_period)]
 pub struct OutageInput {
     /// The first night.
     pub from: Date,
@@ -60,6 +60,12 @@ pub struct OutageInput {
     /// Why, for colleagues.
     #[input(Text<1, REASON_CHARS_MAX>)]
     pub reason: String,
+}
+
+impl OutageInput {
+    fn check_period(&self, faults: &mut input::Faults) {
+        faults.require("to", self.from <= self.to, input::Code::new("ends-before-start"));
+    }
 }
 
 /// The housekeeping state of a room.
