@@ -123,6 +123,34 @@ fn the_breakfast_of_a_room_stays_with_it() {
 }
 
 #[test]
+fn the_first_room_takes_its_breakfast_along_and_an_added_one_gets_none() {
+    const LATER: &str = "2027-01-10";
+    let all = GetOffers::new(hotel().id, nights(LATER, 3), 3, 2);
+    for (added, change, expected) in [
+        (nights("2026-12-25", 2), all, nights(LATER, 2)),
+        (nights(DAY, 2), one_room(1, nights(LATER, 2), 2), nights(LATER, 2)),
+        (nights(DAY, 2), one_room(2, nights(DAY, 3), 1), nights(DAY, 2)),
+        (nights("2026-12-25", 2), one_room(1, nights(DAY, 3), 2), nights(DAY, 3)),
+    ] {
+        let (bench, id) = with_breakfast();
+        let extras = Some(vec![ExtraChoice { extra: id, quantity: None }]);
+        let wanted = GetOffers { extras, ..GetOffers::new(hotel().id, nights(DAY, 2), 2, 1) };
+        let offer = bench.call(&Principal::anonymous(), wanted).unwrap().offers.remove(0);
+        let held = hold(&bench, &user("ann"), offer.quote).unwrap();
+        pay(&bench, &held, 1);
+        let both = bench.call(&clerk(), request(&held, single(&bench, added))).unwrap();
+        let quote = for_change(&bench, &clerk(), &both, change).unwrap().remove(0);
+        let changed = change_to(&bench, &clerk(), &both, quote, None).unwrap().reservation;
+        let lines = changed.folio.standing().filter(|(_, line)| line.item.is_extra());
+        assert_eq!(
+            lines.map(|(_, line)| (line.stay, line.date, line.amount)).collect::<Vec<_>>(),
+            expected.nights().map(|night| (Some(1), night, 2_000)).collect::<Vec<_>>()
+        );
+        assert_eq!(bench.violations(), [] as [String; 0]);
+    }
+}
+
+#[test]
 fn a_room_that_could_not_be_booked_is_not_added() {
     let bench = open();
     let [booked, cancelled] = [0, 1].map(|_| confirmed(&bench, &user("ann"), nights(DAY, 2)));

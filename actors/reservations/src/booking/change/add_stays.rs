@@ -80,9 +80,9 @@ fn check(reservation: &Reservation, added: &Quote) -> Result<(), Refusal> {
     Ok(())
 }
 
-/// The quote of the whole reservation with the added rooms, whose stays are numbered after `last`. Its total is the sum of both.
+/// The quote of the whole reservation with the added rooms, whose stays are numbered after `last`. Each keeps its extras.
 fn together(reservation: &Reservation, added: Quote, last: u16) -> Result<Quote, InvalidField> {
-    let extras = [reservation.extras.clone(), added.extras_after(last)].concat();
+    let extras = [reservation.extras_of_stays(), added.extras_after(last)].concat();
     let added = added.with_extras(Vec::new());
     let mut parts: Vec<_> =
         reservation.parts.iter().map(|part| kept_nights::kept(reservation, part)).collect();

@@ -32,12 +32,8 @@ impl Quote {
     /// The extras of an offer for a new booking, for a reservation in which the numbers of its stays are higher by `offset`. The chosen
     /// ones then belong to these stays too, so that no other room gets them.
     pub fn extras_after(&self, offset: u16) -> Vec<BookedExtra> {
-        let (mut extras, chosen): (Vec<_>, Vec<_>) =
-            self.extras.iter().cloned().partition(BookedExtra::is_of_stays);
-        if !chosen.is_empty() {
-            let stays = self.stays(&[], 0);
-            extras.extend(chosen.iter().flat_map(|one| given_to(&stays, one)));
-        }
+        let mut extras =
+            if self.extras.is_empty() { Vec::new() } else { of_stays(&self.extras, &self.stays(&[], 0)) };
         for (number, _) in extras.iter_mut().flat_map(|one| &mut one.stays) {
             *number = number.saturating_add(offset);
         }
@@ -63,13 +59,29 @@ impl Quote {
     }
 }
 
+impl Reservation {
+    /// Its extras, all of which belong to its present stays. They then follow these, and not the rooms that are added.
+    pub fn extras_of_stays(&self) -> Vec<BookedExtra> {
+        of_stays(&self.extras, &self.stays)
+    }
+}
+
+fn of_stays(extras: &[BookedExtra], stays: &[Stay]) -> Vec<BookedExtra> {
+    let given = |one: &BookedExtra| if one.is_of_stays() { vec![one.clone()] } else { given_to(stays, one) };
+    extras.iter().flat_map(given).collect()
+}
+
 /// Divides an extra among the stays of each of its dates, in their order: one item for a room, or one for each person. The first stay
 /// gets the rest.
 fn given_to(stays: &[Stay], booked: &BookedExtra) -> Vec<BookedExtra> {
     let mut periods: Vec<BookedExtra> = Vec::new();
     for from in (booked.from.0..booked.end().0).map(Date) {
         let (mut shares, mut left) = (Vec::new(), booked.quantity);
-        for stay in stays.iter().filter(|stay| stay.night(from).is_some()) {
+        // The share of persons who have left early stays theirs, and has lapsed.
+        let has_share = |stay: &&Stay| {
+            stay.night(from).is_some() && (booked.extra.per.is_per_person() || from < stay.departure())
+        };
+        for stay in stays.iter().filter(has_share) {
             let share = left.min(booked.extra.quantity_in_room(stay.party().persons()));
             shares.push((stay.number, share));
             left -= share;
