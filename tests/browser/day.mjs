@@ -152,7 +152,6 @@ export async function day() {
   await rico.notice("Walter Walk-in is checked in.");
   await rico.page.getByRole("link", { name: "Change the stay" }).click();
   await rico.page.locator("#f-check_out").fill(plusDays(today, 3));
-  await rico.page.getByRole("button", { name: "Show prices" }).click();
   await rico.page.locator(".choice:has(:checked) .total", { hasText: /\+ .*120/ }).waitFor();
   await rico.page.getByRole("button", { name: "Change the stay" }).click();
   await rico.page.waitForURL((url) => !url.pathname.endsWith("/change"));

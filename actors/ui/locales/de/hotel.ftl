@@ -60,6 +60,8 @@ hotel-too-small = Kein Zimmer ist groß genug
 hotel-too-small-text = Das größte Zimmer dieses Hotels ist für { $sleeps } Personen. Bitte suchen Sie nach mehreren Zimmern.
 hotel-full = Zu diesen Terminen sind keine Zimmer frei
 hotel-full-text = Jedes Zimmer ist in mindestens einer der Nächte ausgebucht. Bitte versuchen Sie es mit anderen Terminen.
+hotel-group-full = Für die Gruppe ist zu diesen Terminen kein Zimmer mehr frei
+hotel-group-full-text = Versuchen Sie andere Termine, oder entfernen Sie den Code, um die übrigen Zimmer des Hotels zu sehen.
 
 amenity-wifi = WLAN
 amenity-breakfast = Frühstück

@@ -69,4 +69,5 @@ offer-title = Ihr Angebot
 offer-text = Wir halten diese Zimmer bis einschließlich { $date } für Sie frei. Gebucht ist erst, wenn Sie das Angebot annehmen.
 offer-accept = Angebot annehmen
 offer-decline = Angebot ablehnen
+offer-not-binding = Diese Bedingungen gelten erst, wenn Sie annehmen. Ablehnen kostet nichts.
 event-offered = Angebot gesendet

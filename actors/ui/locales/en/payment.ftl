@@ -70,4 +70,5 @@ offer-title = Your offer
 offer-text = We are holding these rooms for you until the end of { $date }. Nothing is booked until you accept.
 offer-accept = Accept the offer
 offer-decline = Decline the offer
+offer-not-binding = These terms apply once you accept. Declining costs nothing.
 event-offered = Offer sent

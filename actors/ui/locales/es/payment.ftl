@@ -69,4 +69,5 @@ offer-title = Su oferta
 offer-text = Le guardamos estas habitaciones hasta el { $date } inclusive. No hay reserva hasta que acepte la oferta.
 offer-accept = Aceptar la oferta
 offer-decline = Rechazar la oferta
+offer-not-binding = Estas condiciones se aplican cuando acepte. Rechazar la oferta no cuesta nada.
 event-offered = Oferta enviada

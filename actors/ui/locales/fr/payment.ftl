@@ -69,4 +69,5 @@ offer-title = Votre offre
 offer-text = Nous vous gardons ces chambres jusqu’au { $date } inclus. Rien n’est réservé tant que vous n’avez pas accepté.
 offer-accept = Accepter l’offre
 offer-decline = Refuser l’offre
+offer-not-binding = Ces conditions s’appliquent une fois l’offre acceptée. La refuser ne coûte rien.
 event-offered = Offre envoyée

@@ -57,6 +57,8 @@ hotel-too-small = ご利用人数に合う客室がありません
 hotel-too-small-text = このホテルの客室の定員は最大{ $sleeps }名です。部屋数を増やしてお探しください。
 hotel-full = ご指定の日程に空室はありません
 hotel-full-text = ご滞在中のいずれかの日が、全室満室です。別の日程でお試しください。
+hotel-group-full = ご指定の日程にグループ用の空室はありません
+hotel-group-full-text = 別の日程でお試しいただくか、コードを削除してホテルのほかの客室をご覧ください。
 
 amenity-wifi = Wi-Fi
 amenity-breakfast = 朝食

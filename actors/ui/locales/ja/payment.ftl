@@ -69,4 +69,5 @@ offer-title = ご提案
 offer-text = { $date }まで、こちらのお部屋をお取り置きしております。ご承諾いただくまでご予約は確定しません。
 offer-accept = ご提案を承諾する
 offer-decline = ご提案を辞退する
+offer-not-binding = この条件は、ご承諾いただいた時点から適用されます。ご辞退に料金はかかりません。
 event-offered = ご提案を送信

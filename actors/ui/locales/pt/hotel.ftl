@@ -60,6 +60,8 @@ hotel-too-small = Nenhum quarto é grande o suficiente
 hotel-too-small-text = O maior quarto deste hotel acomoda { $sleeps } pessoas. Busque mais quartos.
 hotel-full = Nenhum quarto livre nestas datas
 hotel-full-text = Todos os quartos estão esgotados em pelo menos uma das noites. Tente outras datas.
+hotel-group-full = O grupo não tem mais quartos nestas datas
+hotel-group-full-text = Tente outras datas ou remova o código para ver os outros quartos do hotel.
 
 amenity-wifi = Wi-Fi
 amenity-breakfast = Café da manhã

@@ -69,4 +69,5 @@ offer-title = A sua proposta
 offer-text = Guardamos estes quartos para si até { $date }, inclusive. Nada fica reservado até aceitar.
 offer-accept = Aceitar a proposta
 offer-decline = Recusar a proposta
+offer-not-binding = Estas condições valem depois de aceitar a oferta. Recusar não custa nada.
 event-offered = Proposta enviada

@@ -12,7 +12,7 @@ permission-cluster-read = Den Zustand des Systems sehen
 permission-cluster-manage = Das System betreiben
 permission-unknown = Eine unbekannte Berechtigung
 
-permission-hotel-read = Angaben, Zimmertypen und Tarife Ihrer Hotels sehen
+permission-hotel-read = Angaben, Zimmerkategorien und Tarife Ihrer Hotels sehen
 permission-hotel-write = Angaben, Zimmer, Tarife und Fotos Ihrer Hotels ändern
 permission-rates-read = Preise und Verfügbarkeit Ihrer Hotels sehen
 permission-rates-write = Preise und Verfügbarkeit Ihrer Hotels ändern

@@ -14,7 +14,7 @@ desk-block-picked-up =
        *[other] { $nights } Zimmernächten
     }
 desk-block-grid = Gebucht / im Kontingent
-desk-block-is-definite = Die übrigen Zimmer gehen nach dem Stichtag ({ $date }) zurück in den Verkauf.
+desk-block-is-definite = Die übrigen Zimmer gehen nach der Abruffrist ({ $date }) zurück in den Verkauf.
 desk-block-is-tentative = Die Zimmer bleiben für alle im Verkauf, bis Sie das Kontingent fest machen. Der Link gilt bis { $date }.
 desk-block-released-at = Die übrigen Zimmer gingen zurück in den Verkauf: { $at }. Eine neue Abruffrist hält sie wieder frei.
 desk-block-organiser = Veranstalter: { $name }. { $pays }.

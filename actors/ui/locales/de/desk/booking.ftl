@@ -240,5 +240,5 @@ desk-method-bank_transfer = Überweisung
 desk-payment-for = Zahlung für
 desk-guest-part = Anteil des Gastes
 desk-revision-not-applied = Im Portal storniert oder geändert; hier nicht übernommen
-desk-yourself = Ihnen
+desk-yourself = Sie
 desk-room-free = frei
