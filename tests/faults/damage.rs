@@ -60,8 +60,7 @@ async fn damage_is_found_and_named() {
     assert!(groups.len() >= 7, "{groups:?}");
     for name in ["reservations", "auth"] {
         let file = groups.iter().find(|file| file.to_string_lossy().contains(name)).unwrap();
-        let whole = fs::read(file).unwrap();
-        spoil(file);
+        let repair = spoil_for_a_while(file);
         let ran = check();
         assert_eq!(ran.code, Some(1), "damage in {} went unseen: {}{}", file.display(), ran.out, ran.err);
         assert!(
@@ -70,7 +69,7 @@ async fn damage_is_found_and_named() {
             ran.out,
             ran.err
         );
-        fs::write(file, whole).unwrap();
+        repair();
         assert!(check().done().contains("no invariant violated"), "{name} is whole again");
     }
     let log = server.data.join("log");
@@ -87,8 +86,7 @@ async fn a_server_serves_all_groups_but_the_damaged_one() {
     let stores: Vec<_> =
         files(&server.data.join("groups")).into_iter().filter(|file| is_store(file)).collect();
     let store_of = |name| stores.iter().find(|file| file.to_string_lossy().contains(name)).unwrap();
-    let reservations = fs::read(store_of("reservations")).unwrap();
-    spoil(store_of("reservations"));
+    let repair = spoil_for_a_while(store_of("reservations"));
     server.try_start().await.expect("the other groups are whole");
 
     let (anyone, stay) = (server.anyone(), Stay::from_day(30, 2).query());
@@ -101,8 +99,8 @@ async fn a_server_serves_all_groups_but_the_damaged_one() {
     assert!(created.code == Some(3) && created.err.contains("reservations/0"), "{}", created.err);
     server.stop();
 
-    // Nothing was written to the damaged store.
-    fs::write(store_of("reservations"), reservations).unwrap();
+    // The group's journal and log are as they were.
+    repair();
     server.start().await;
     server.assert_invariants().await;
     server.stop();
@@ -211,6 +209,18 @@ pub fn spoil_group(data: &Path, group: &str) {
 /// Whether this is the file with the rows of a store.
 fn is_store(file: &Path) -> bool {
     file.file_name().is_some_and(|name| name == "db")
+}
+
+/// Returns a function that puts all of sled's files back. When sled opens a damaged file of more than one segment, it also replaces its
+/// snapshot.
+fn spoil_for_a_while(path: &Path) -> impl FnOnce() + use<> {
+    let folder = path.parent().unwrap().to_owned();
+    let whole: Vec<_> = files(&folder).into_iter().map(|file| (fs::read(&file).unwrap(), file)).collect();
+    spoil(path);
+    move || {
+        files(&folder).into_iter().for_each(|file| fs::remove_file(file).unwrap());
+        whole.into_iter().for_each(|(bytes, file)| fs::write(file, bytes).unwrap());
+    }
 }
 
 /// Inverts every 97th byte of a file, up to its last byte that is not zero.
