@@ -1,4 +1,4 @@
-//! Runs 30 seeds. `tests/run all-seeds` runs thousands, and `tests/run planted-defects` shows that they find defects in the product.
+//! Runs ten seeds. `tests/run all-seeds` runs thousands, and `tests/run planted-defects` shows that they find defects in the product.
 
 use std::process::Command;
 
@@ -10,14 +10,28 @@ pub fn simulate(arguments: &str) -> (bool, String) {
     (output.status.success(), String::from_utf8([output.stdout, output.stderr].concat()).unwrap())
 }
 
-#[test]
-fn every_invariant_holds_in_thirty_seeds() {
-    let (_, output) = simulate("--seeds 30 --steps 200");
+/// Runs some seeds, and checks that they do enough for their number.
+fn every_invariant_holds(seeds: usize) {
+    let (_, output) = simulate(&format!("--seeds {seeds} --steps 200"));
     let sum: Tally = serde_json::from_str(&output).unwrap_or_else(|_| panic!("{output}"));
+    let is_more = |count: usize, in_thirty: usize| count * 30 > in_thirty * seeds;
     assert!(
-        sum.held > 100 && sum.charged > 20 && sum.refunds > 2 && sum.mails > 100,
+        is_more(sum.held, 100)
+            && is_more(sum.charged, 20)
+            && is_more(sum.refunds, 2)
+            && is_more(sum.mails, 100),
         "the runs do too little: {sum:?}"
     );
+}
+
+#[test]
+fn every_invariant_holds_in_ten_seeds() {
+    every_invariant_holds(10);
+}
+
+#[test]
+fn every_invariant_holds_in_thirty_seeds() {
+    every_invariant_holds(30);
 }
 
 #[test]
