@@ -63,13 +63,17 @@ fn guests_in_the_house_get_the_same_room_twice_and_each_changes_alone() {
 
 /// A hotel with breakfast at 10.00 for each person and night.
 fn with_breakfast() -> (ReservationBench, ExtraId) {
+    with_breakfast_for(ExtraUnit::PersonNight)
+}
+
+fn with_breakfast_for(per: ExtraUnit) -> (ReservationBench, ExtraId) {
     let mut hotel = hotel();
     let (id, name) = (ExtraId::of_name(hotel.id, "Breakfast"), "Breakfast".to_owned());
     hotel.extras = vec![Extra {
         id,
         name,
         amount: 1_000,
-        per: ExtraUnit::PersonNight,
+        per,
         quantity_max: None,
         tax: None,
         is_compulsory: false,
@@ -147,6 +151,25 @@ fn the_first_room_takes_its_breakfast_along_and_an_added_one_gets_none() {
             expected.nights().map(|night| (Some(1), night, 2_000)).collect::<Vec<_>>()
         );
         assert_eq!(bench.violations(), [] as [String; 0]);
+    }
+}
+
+#[test]
+fn adding_a_room_replaces_no_line_of_an_extra() {
+    for per in [ExtraUnit::Night, ExtraUnit::PersonNight] {
+        for rooms in [1, 2] {
+            let (bench, id) = with_breakfast_for(per);
+            let extras = Some(vec![ExtraChoice { extra: id, quantity: Some(rooms) }]);
+            let wanted = GetOffers { extras, ..GetOffers::new(hotel().id, nights(DAY, 2), 2, rooms) };
+            let offer = bench.call(&Principal::anonymous(), wanted).unwrap().offers.remove(0);
+            let held = hold(&bench, &user("ann"), offer.quote).unwrap();
+            pay(&bench, &held, 1);
+            let before = read(&bench, &clerk(), held.id).unwrap().folio.lines.len();
+            let added =
+                bench.call(&clerk(), request(&held, single(&bench, nights("2026-12-27", 1)))).unwrap();
+            assert!(added.folio.lines[before..].iter().all(|line| !line.item.is_extra()), "{per:?} {rooms}");
+            assert_eq!(bench.violations(), [] as [String; 0]);
+        }
     }
 }
 

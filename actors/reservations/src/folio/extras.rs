@@ -18,9 +18,10 @@ impl Posting {
         let folio = &mut reservation.folio;
         let mut kept = Vec::new();
         for (number, line) in folio.standing().filter(|(_, line)| line.item.is_extra()) {
+            // An extra of the whole booking that has passed to a stay keeps its line, and with that its payer and its invoice.
             let is_same = |wanted: &FolioLine| {
                 (wanted.date, wanted.stay, &wanted.item, wanted.amount, &wanted.taxes)
-                    == (line.date, line.stay, &line.item, line.amount, &line.taxes)
+                    == (line.date, line.stay.or(wanted.stay), &line.item, line.amount, &line.taxes)
             };
             if let Some(index) = new.iter().position(is_same) {
                 new.remove(index);

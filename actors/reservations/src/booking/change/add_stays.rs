@@ -82,7 +82,7 @@ fn check(reservation: &Reservation, added: &Quote) -> Result<(), Refusal> {
 
 /// The quote of the whole reservation with the added rooms, whose stays are numbered after `last`. Each keeps its extras.
 fn together(reservation: &Reservation, added: Quote, last: u16) -> Result<Quote, InvalidField> {
-    let extras = [reservation.extras_of_stays(), added.extras_after(last)].concat();
+    let extras = [own_extras(reservation), added.extras_after(last)].concat();
     let added = added.with_extras(Vec::new());
     let mut parts: Vec<_> =
         reservation.parts.iter().map(|part| kept_nights::kept(reservation, part)).collect();
@@ -101,6 +101,16 @@ fn together(reservation: &Reservation, added: Quote, last: u16) -> Result<Quote,
         ..part.clone()
     }));
     Ok(Quote::of_parts(parts)?.with_extras(extras))
+}
+
+/// The extras of a reservation, as those of its stays. Several items for several rooms remain the booking's, because dividing them would
+/// replace lines that may be moved or invoiced.
+fn own_extras(reservation: &Reservation) -> Vec<domain::BookedExtra> {
+    let (shared, extras): (Vec<_>, Vec<_>) =
+        reservation.extras.iter().cloned().partition(|one| {
+            reservation.stays.len() > 1 && one.quantity > 1 && !one.extra.per.is_per_person()
+        });
+    [shared, Reservation { extras, ..reservation.clone() }.extras_of_stays()].concat()
 }
 
 /// Whether the latest change has added the rooms of this very offer.
