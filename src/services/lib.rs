@@ -379,7 +379,7 @@ pub fn mount_apis(
         .service(
             "reservations",
             "Auberge reservations",
-            reservations::api(
+            reservations_api::api(
                 client(),
                 credentials(),
                 offers(),
@@ -390,10 +390,10 @@ pub fn mount_apis(
                 apis.outbound_addresses(),
             ),
         )
-        .fast_path(reservations::rest::LIST_OFFERS, reservations::rest::fast_path(client(), offers()))
-        .body_limit(reservations::rest::IMPORT_PATHS[0], reservations::rest::IMPORT_BYTES_MAX)
-        .body_limit(reservations::rest::IMPORT_PATHS[1], reservations::rest::IMPORT_BYTES_MAX)
-        .problems(reservations::rest::PROBLEMS);
+        .fast_path(reservations_api::LIST_OFFERS, reservations_api::fast_path(client(), offers()))
+        .body_limit(reservations_api::IMPORT_PATHS[0], reservations_api::IMPORT_BYTES_MAX)
+        .body_limit(reservations_api::IMPORT_PATHS[1], reservations_api::IMPORT_BYTES_MAX)
+        .problems(reservations_api::PROBLEMS);
     #[cfg(feature = "events")]
     let server = server
         .service(

@@ -122,7 +122,7 @@ fn problem_types_are_those_that_clients_know() {
         edge::problem_types::ALL,
         users::PROBLEMS,
         search::rest::ALL,
-        reservations::rest::PROBLEMS,
+        reservations_api::PROBLEMS,
         payments::rest::ALL,
         events::rest::ALL,
         pdf::PROBLEMS,

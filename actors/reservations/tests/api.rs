@@ -668,7 +668,7 @@ fn the_openapi_document_describes_the_operations() {
         key: key.mac("booking-link"),
         sandbox: false,
     };
-    let api = reservations::api(
+    let api = reservations_api::api(
         services.client(),
         std::sync::Arc::new(services.clone()),
         key.seal("offers"),

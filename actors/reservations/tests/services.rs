@@ -153,7 +153,7 @@ pub fn test_api(sandbox: bool) -> TestApi {
     services.add(Payments, NoEffects);
     services.add(Pdf, NoEffects);
     services.add(Events, NoEffects);
-    let api = reservations::rest::api(
+    let api = reservations_api::api(
         services.client(),
         Arc::new(services.clone()),
         key.seal("offers"),
@@ -163,12 +163,12 @@ pub fn test_api(sandbox: bool) -> TestApi {
         visitor::attempts::AttemptLimits::in_memory(),
         outbound::AddressRule::Public,
     );
-    let fast_path = reservations::rest::fast_path(services.client(), key.seal("offers"));
+    let fast_path = reservations_api::fast_path(services.client(), key.seal("offers"));
     let server = edge::Server::new(edge::Settings::default())
         .service("reservations", "Reservations", api)
-        .fast_path(reservations::rest::LIST_OFFERS, fast_path);
+        .fast_path(reservations_api::LIST_OFFERS, fast_path);
     let server =
-        Box::new(poem::endpoint::ToDynEndpoint(server.problems(reservations::rest::PROBLEMS).endpoint()));
+        Box::new(poem::endpoint::ToDynEndpoint(server.problems(reservations_api::PROBLEMS).endpoint()));
     TestApi { services, links, outbox, server }
 }
 

@@ -60,7 +60,7 @@ impl BookingLinks {
         if host.is_empty() { "localhost" } else { host }
     }
 
-    pub(crate) fn root(&self) -> &str {
+    pub fn root(&self) -> &str {
         self.public_url.trim_end_matches('/')
     }
 }

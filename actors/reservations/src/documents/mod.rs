@@ -1,10 +1,10 @@
 //! The data for templates of mails and PDF documents about a reservation.
 
-pub(crate) mod booking_links;
+pub mod booking_links;
 mod cancellation_text;
 pub(crate) mod change;
 mod dues;
-pub(crate) mod ics;
+pub mod ics;
 pub(crate) mod rooms;
 
 use contracts::pdf::{self, RenderDocument};
@@ -46,12 +46,7 @@ pub async fn link_for(
 }
 
 /// The time at a hotel. Only stores with the sandbox bank have test clocks, so others need no query.
-pub(crate) async fn hotel_time(
-    client: &Client,
-    call: &Call,
-    links: &BookingLinks,
-    hotel: HotelId,
-) -> Timestamp {
+pub async fn hotel_time(client: &Client, call: &Call, links: &BookingLinks, hotel: HotelId) -> Timestamp {
     let now = Timestamp::wall_clock();
     if links.sandbox { client.call(call, GetHotelTime { hotel }).await.unwrap_or(now) } else { now }
 }

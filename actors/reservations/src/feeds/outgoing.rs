@@ -71,7 +71,7 @@ pub(crate) fn list_busy_periods(
 }
 
 /// The feed as a file. `host` makes its ids unique.
-pub(crate) fn file(room: RoomId, periods: &[BusyPeriod], host: &str, now: Timestamp) -> String {
+pub fn file(room: RoomId, periods: &[BusyPeriod], host: &str, now: Timestamp) -> String {
     let mut calendar = ics::calendar();
     for BusyPeriod { from, until, reservation } in periods {
         let day = |name, date: &domain::Date| {

@@ -80,7 +80,7 @@ pub(super) fn buyer(invoice: &Invoice) -> Buyer {
 }
 
 /// A line with its text.
-pub(crate) struct Described<'a> {
+pub struct Described<'a> {
     pub line: &'a InvoiceLine,
     pub text: String,
     /// Only on the invoice of a company.
@@ -88,7 +88,7 @@ pub(crate) struct Described<'a> {
 }
 
 /// The lines of an invoice. Those for a company name their guests, their booking and its reference.
-pub(crate) fn described(invoice: &Invoice) -> Vec<Described<'_>> {
+pub fn described(invoice: &Invoice) -> Vec<Described<'_>> {
     let (content, locale) = (&invoice.content, guest_texts::locale(&invoice.content.language));
     let mut bookings = content
         .bookings

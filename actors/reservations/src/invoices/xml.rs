@@ -12,7 +12,7 @@ const ROOT: &str = r#"<?xml version="1.0" encoding="UTF-8"?>
 <rsm:CrossIndustryInvoice xmlns:rsm="urn:un:unece:uncefact:data:standard:CrossIndustryInvoice:100" xmlns:ram="urn:un:unece:uncefact:data:standard:ReusableAggregateBusinessInformationEntity:100" xmlns:qdt="urn:un:unece:uncefact:data:standard:QualifiedDataType:100" xmlns:udt="urn:un:unece:uncefact:data:standard:UnqualifiedDataType:100">"#;
 
 /// The XML file.
-pub(crate) fn of(invoice: &Invoice) -> String {
+pub fn of(invoice: &Invoice) -> String {
     let content = &invoice.content;
     let (locale, booking) =
         (guest_texts::locale(&content.language), content.subject.reservation().map(BookingNumber::from));

@@ -1,0 +1,298 @@
+//! Operations on the account of a company.
+
+use api_types::{Money, PaymentMethodCode, contract_date, id_in_body, id_in_path, scope};
+use contracts::payments::HotelMethod;
+use contracts::reservations::{
+    AllocateCompanyPayment, GetAccount, GetAccountEntry, GetCommission, GetReceivables, GetStatement,
+    InvoiceCompany, Nights, RecordCompanyPayment, ReverseCompanyPayment,
+};
+use domain::{CompanyId, HotelId, InvoiceId};
+use edge::{ApiError, Created, CreatedUnversioned, Json, SignedIn};
+use poem_openapi::param::{Path, Query as Parameter};
+use poem_openapi::{Object, OpenApi};
+
+use super::shapes::{CompanyAccount, CompanyCommission, CompanyEntry, CompanyStatement, ReceivablesReport};
+use crate::money::invoices::{Invoice, created};
+use crate::reservation::operations::line;
+use crate::{Shared, Tag};
+
+pub(crate) struct Api(pub Shared);
+
+/// The charges to invoice.
+#[derive(Object)]
+struct CompanyInvoiceCreate {
+    /// The last date of the charges. A night has the date on which it begins, and can be invoiced in advance.
+    until: edge::Date,
+    /// Only the charges of this reservation.
+    #[oai(validator(max_length = 64))]
+    reservation_id: Option<String>,
+}
+
+/// Money that a company has paid, or that it has got back.
+#[derive(Object)]
+struct CompanyPaymentCreate {
+    /// In the currency of the property.
+    amount: Money,
+    /// By default `bank_transfer`; not `card`.
+    method: Option<PaymentMethodCode>,
+    /// The text of the transfer.
+    #[oai(validator(min_length = 1, max_length = 100))]
+    reference: Option<String>,
+    /// The open invoices that it settles, in this order; by default all, the oldest first.
+    #[oai(validator(max_items = 200, max_length = 64))]
+    invoice_ids: Option<Vec<String>>,
+    /// Records a refund instead: the property has paid this much of the company's credit back to it.
+    #[oai(default)]
+    pay_out: bool,
+}
+
+/// The invoices to settle.
+#[derive(Object)]
+struct CompanyPaymentAllocate {
+    /// In this order; by default all that are open, the oldest first.
+    #[oai(validator(max_items = 200, max_length = 64))]
+    invoice_ids: Option<Vec<String>>,
+}
+
+#[OpenApi(prefix_path = "/v1", tag = "Tag::Companies")]
+impl Api {
+    /// Invoice a company
+    ///
+    /// One invoice for all its charges until a date that are on none, in the property's series of invoices. It is due after the company's
+    /// `payment_days`, and takes the company's credit as paid. It holds up to 1,000 reservations, the earliest first;
+    /// if it is `incomplete`, ask again.
+    #[oai(
+        path = "/properties/:hotel_id/companies/:company_id/invoices",
+        method = "post",
+        operation_id = "createCompanyInvoice"
+    )]
+    async fn invoice(
+        &self,
+        #[oai(scope = "scope::BILLING_WRITE")] caller: SignedIn,
+        /// The property
+        hotel_id: Path<String>,
+        /// The company
+        company_id: Path<String>,
+        new: Json<CompanyInvoiceCreate>,
+    ) -> Result<Created<Invoice>, ApiError> {
+        let (hotel, company) = ids(&hotel_id, &company_id)?;
+        let CompanyInvoiceCreate { until, reservation_id } = new.0;
+        let request = InvoiceCompany {
+            hotel,
+            company,
+            until: contract_date(until),
+            reservation: reservation_id.map(|id| id_in_body(&id, "/reservation_id")).transpose()?,
+            is_test: self.0.links.sandbox,
+            letterhead: guest_texts::brand(&self.0.client, &caller.call(), hotel).await.to_string(),
+        };
+        Ok(created(self.0.call(&caller.call(), request).await?))
+    }
+
+    /// Record a payment of a company
+    ///
+    /// It belongs to no reservation, and settles up to 200 invoices: those that it names, or else the oldest. The rest stays as credit.
+    /// With `pay_out`, it records a refund of credit. That also needs `refunds:write`, and people need a recent sign-in.
+    #[oai(
+        path = "/properties/:hotel_id/companies/:company_id/payments",
+        method = "post",
+        operation_id = "createCompanyPayment"
+    )]
+    async fn pay(
+        &self,
+        #[oai(scope = "scope::BILLING_WRITE")] caller: SignedIn,
+        /// The property
+        hotel_id: Path<String>,
+        /// The company
+        company_id: Path<String>,
+        new: Json<CompanyPaymentCreate>,
+    ) -> Result<CreatedUnversioned<CompanyEntry>, ApiError> {
+        let (hotel, company) = ids(&hotel_id, &company_id)?;
+        let CompanyPaymentCreate { amount, method, reference, invoice_ids, pay_out } = new.0;
+        let method = match method {
+            Some(PaymentMethodCode::BankTransfer) | None => HotelMethod::BankTransfer,
+            Some(PaymentMethodCode::Cash) => HotelMethod::Cash,
+            Some(PaymentMethodCode::CardTerminal) => HotelMethod::CardTerminal,
+            Some(PaymentMethodCode::Card) => {
+                return Err(ApiError::unprocessable("/method", "a company pays the property directly"));
+            }
+        };
+        let (reference, invoices) = (line(reference, "/reference")?, invoices(invoice_ids)?);
+        let amount = amount.amount_in(self.0.hotel(&caller.call(), hotel).await?.currency, "/amount")?;
+        let amount = if pay_out { -amount } else { amount };
+        let request = RecordCompanyPayment { hotel, company, amount, method, reference, invoices };
+        let entry = self.0.call(&caller.call(), request).await?;
+        let location = format!("/v1/properties/{hotel}/companies/{company}/entries/{}", entry.number);
+        Ok(CreatedUnversioned { location, value: entry.into() })
+    }
+
+    /// Get an entry of an account
+    ///
+    /// An invoice, a credit note, a payment, a refund or a reversal, with its open amount and its allocations.
+    #[oai(
+        path = "/properties/:hotel_id/companies/:company_id/entries/:entry_number",
+        method = "get",
+        operation_id = "getCompanyEntry"
+    )]
+    async fn entry(
+        &self,
+        #[oai(scope = "scope::INVOICES_READ")] caller: SignedIn,
+        /// The property
+        hotel_id: Path<String>,
+        /// The company
+        company_id: Path<String>,
+        /// The `number` of the entry
+        entry_number: Path<u32>,
+    ) -> Result<Json<CompanyEntry>, ApiError> {
+        let (hotel, company) = ids(&hotel_id, &company_id)?;
+        let request = GetAccountEntry { hotel, company, entry: entry_number.0 };
+        Ok(Json(self.0.call(&caller.call(), request).await?.into()))
+    }
+
+    /// Reverse a payment of a company
+    ///
+    /// For a payment or a refund that was recorded by mistake: no money moves, and the entries that it has settled are open again.
+    /// Returns the reversal. Repeating it changes nothing.
+    #[oai(
+        path = "/properties/:hotel_id/companies/:company_id/entries/:entry_number/reverse",
+        method = "post",
+        operation_id = "reverseCompanyPayment"
+    )]
+    async fn reverse(
+        &self,
+        #[oai(scope = "scope::BILLING_WRITE")] caller: SignedIn,
+        /// The property
+        hotel_id: Path<String>,
+        /// The company
+        company_id: Path<String>,
+        /// The `number` of the entry
+        entry_number: Path<u32>,
+    ) -> Result<Json<CompanyEntry>, ApiError> {
+        let (hotel, company) = ids(&hotel_id, &company_id)?;
+        let request = ReverseCompanyPayment { hotel, company, entry: entry_number.0 };
+        Ok(Json(self.0.call(&caller.call(), request).await?.into()))
+    }
+
+    /// Settle invoices with the credit of a payment
+    ///
+    /// Up to 200 at a time. Returns the payment; 409 if it has no credit, or no invoice is open. A new invoice takes credit by itself.
+    #[oai(
+        path = "/properties/:hotel_id/companies/:company_id/entries/:entry_number/allocate",
+        method = "post",
+        operation_id = "allocateCompanyPayment"
+    )]
+    async fn allocate(
+        &self,
+        #[oai(scope = "scope::BILLING_WRITE")] caller: SignedIn,
+        /// The property
+        hotel_id: Path<String>,
+        /// The company
+        company_id: Path<String>,
+        /// The `number` of the entry
+        entry_number: Path<u32>,
+        wanted: Json<CompanyPaymentAllocate>,
+    ) -> Result<Json<CompanyEntry>, ApiError> {
+        let (hotel, company) = ids(&hotel_id, &company_id)?;
+        let invoices = invoices(wanted.0.invoice_ids)?;
+        let request = AllocateCompanyPayment { hotel, company, entry: entry_number.0, invoices };
+        Ok(Json(self.0.call(&caller.call(), request).await?.into()))
+    }
+
+    /// Get the account of a company
+    ///
+    /// Its open items by age, and the reservations with charges that are on no invoice.
+    #[oai(
+        path = "/properties/:hotel_id/companies/:company_id/account",
+        method = "get",
+        operation_id = "getCompanyAccount"
+    )]
+    async fn account(
+        &self,
+        #[oai(scope = "scope::INVOICES_READ")] caller: SignedIn,
+        /// The property
+        hotel_id: Path<String>,
+        /// The company
+        company_id: Path<String>,
+    ) -> Result<Json<CompanyAccount>, ApiError> {
+        let (hotel, company) = ids(&hotel_id, &company_id)?;
+        Ok(Json(self.0.call(&caller.call(), GetAccount { hotel, company }).await?.into()))
+    }
+
+    /// Get the statement of a company
+    ///
+    /// The opening balance, the invoices, credit notes and payments of a period, and the closing balance; 422 for more than 5,000 entries.
+    #[oai(
+        path = "/properties/:hotel_id/companies/:company_id/statement",
+        method = "get",
+        operation_id = "getCompanyStatement"
+    )]
+    async fn statement(
+        &self,
+        #[oai(scope = "scope::INVOICES_READ")] caller: SignedIn,
+        /// The property
+        hotel_id: Path<String>,
+        /// The company
+        company_id: Path<String>,
+        /// The first date
+        from: Parameter<edge::Date>,
+        /// The last date, included; at most 731 days later
+        to: Parameter<edge::Date>,
+    ) -> Result<Json<CompanyStatement>, ApiError> {
+        let (hotel, company) = ids(&hotel_id, &company_id)?;
+        let period = Nights { from: contract_date(from.0), to: contract_date(to.0) };
+        let statement = self.0.call(&caller.call(), GetStatement { hotel, company, period }).await?;
+        Ok(Json(CompanyStatement::new(period, statement)))
+    }
+
+    /// Get the commission of a company
+    ///
+    /// It is earned on the nights of a period that are over, in rooms that were checked in, whoever pays them. It is not posted to the
+    /// account. 422 for more than 5,000 reservations.
+    #[oai(
+        path = "/properties/:hotel_id/companies/:company_id/commission",
+        method = "get",
+        operation_id = "getCompanyCommission"
+    )]
+    async fn commission(
+        &self,
+        #[oai(scope = "scope::INVOICES_READ")] caller: SignedIn,
+        /// The property
+        hotel_id: Path<String>,
+        /// The company
+        company_id: Path<String>,
+        /// The first date
+        from: Parameter<edge::Date>,
+        /// The last date, included; at most 731 days later
+        to: Parameter<edge::Date>,
+    ) -> Result<Json<CompanyCommission>, ApiError> {
+        let (hotel, company) = ids(&hotel_id, &company_id)?;
+        let period = Nights { from: contract_date(from.0), to: contract_date(to.0) };
+        let found = self.0.call(&caller.call(), GetCommission { hotel, company, period }).await?;
+        Ok(Json(CompanyCommission::new(period, &found)))
+    }
+
+    /// Get the open items of all companies
+    ///
+    /// By the days since their invoices were due, for each company and in total.
+    #[oai(
+        path = "/properties/:hotel_id/reports/receivables",
+        method = "get",
+        operation_id = "getReceivablesReport"
+    )]
+    async fn receivables(
+        &self,
+        #[oai(scope = "scope::INVOICES_READ")] caller: SignedIn,
+        /// The property
+        hotel_id: Path<String>,
+    ) -> Result<Json<ReceivablesReport>, ApiError> {
+        Ok(Json(self.0.call(&caller.call(), GetReceivables { hotel: id_in_path(&hotel_id)? }).await?.into()))
+    }
+}
+
+fn ids(hotel: &str, company: &str) -> Result<(HotelId, CompanyId), ApiError> {
+    Ok((id_in_path(hotel)?, id_in_path(company)?))
+}
+
+fn invoices(ids: Option<Vec<String>>) -> Result<Vec<InvoiceId>, ApiError> {
+    let ids = ids.into_iter().flatten().enumerate();
+    ids.map(|(index, id)| id_in_body(&id, &format!("/invoice_ids/{index}"))).collect()
+}

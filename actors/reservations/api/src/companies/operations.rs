@@ -1,0 +1,178 @@
+//! Operations on companies, and on the company of a reservation.
+
+use api_types::{Creation, Schema, Update, id_in_path, scope};
+use contracts::reservations::{
+    Company, CompanyDetails, CompanyPays, CreateCompany, GetCompany, ListCompanies, SetCompany, UpdateCompany,
+};
+use domain::{CompanyId, HotelId};
+use edge::{
+    ApiError, Created, IfMatch, Json, NoContent, OptionalLimit, Page, Paging, SignedIn, Unchecked, WithETag,
+};
+use input::{Faults, Input};
+use poem_openapi::OpenApi;
+use poem_openapi::param::{Header, Path, Query as Parameter};
+
+use crate::reservation::response::ReservationResponse;
+use crate::{Shared, Tag, expected_version};
+
+pub(crate) struct Api(pub Shared);
+
+/// A firm, travel agent or tour operator that a property has rates for, bills, or pays commission.
+#[derive(Input)]
+#[input(name = "Company")]
+struct CompanyBody {
+    /// `com_…`
+    #[input(read_only)]
+    id: CompanyId,
+    /// The property.
+    #[input(read_only)]
+    hotel_id: HotelId,
+    #[input(flatten)]
+    details: CompanyDetails,
+}
+
+/// The company of a reservation.
+#[derive(Input)]
+struct ReservationCompanyCreate {
+    /// The company.
+    company_id: CompanyId,
+    /// The charges that go to its account; by default as for its other reservations.
+    pays: Option<CompanyPays>,
+}
+
+fn body(company: Company) -> Schema<CompanyBody> {
+    Schema(CompanyBody { id: company.id, hotel_id: company.hotel, details: company.details })
+}
+
+fn with_etag(company: Company) -> WithETag<Schema<CompanyBody>> {
+    WithETag::new(company.version.into(), body(company))
+}
+
+#[OpenApi(prefix_path = "/v1", tag = "Tag::Companies")]
+impl Api {
+    /// Add a company
+    ///
+    /// By default it pays the rooms of its reservations, within 30 days of an invoice, and gets no commission.
+    #[oai(path = "/properties/:hotel_id/companies", method = "post", operation_id = "createCompany")]
+    async fn create(
+        &self,
+        #[oai(scope = "scope::BILLING_WRITE")] caller: SignedIn,
+        /// The property
+        hotel_id: Path<String>,
+        new: Unchecked<Creation<CompanyBody>>,
+    ) -> Result<Created<Schema<CompanyBody>>, ApiError> {
+        let hotel = id_in_path(&hotel_id)?;
+        let details = input::read::<CompanyBody>(&new.0).map_err(api_types::invalid)?.details;
+        let company = self.0.call(&caller.call(), CreateCompany { hotel, details }).await?;
+        let location = format!("/v1/properties/{}/companies/{}", company.hotel, company.id);
+        Ok(Created::new(location, company.version.into(), body(company)))
+    }
+
+    /// List the companies
+    ///
+    /// By name, including those that are not active.
+    #[oai(path = "/properties/:hotel_id/companies", method = "get", operation_id = "listCompanies")]
+    async fn list(
+        &self,
+        #[oai(scope = "scope::INVOICES_READ", scope = "scope::RESERVATIONS_READ")] caller: SignedIn,
+        /// The property
+        hotel_id: Path<String>,
+        limit: Parameter<OptionalLimit>,
+        #[oai(name = "cursor")] paging: Paging,
+    ) -> Result<Json<Page<Schema<CompanyBody>>>, ApiError> {
+        let found = self.0.call(&caller.call(), ListCompanies { hotel: id_in_path(&hotel_id)? }).await?;
+        Ok(Json(paging.page(&self.0.cursors, limit.0, found, |company| company.id)?.map(body)))
+    }
+
+    /// Get a company
+    ///
+    /// Its details and its terms. Its account is a resource of its own.
+    #[oai(path = "/properties/:hotel_id/companies/:company_id", method = "get", operation_id = "getCompany")]
+    async fn get(
+        &self,
+        #[oai(scope = "scope::INVOICES_READ", scope = "scope::RESERVATIONS_READ")] caller: SignedIn,
+        /// The property
+        hotel_id: Path<String>,
+        /// The company
+        company_id: Path<String>,
+    ) -> Result<WithETag<Schema<CompanyBody>>, ApiError> {
+        let request = GetCompany { hotel: id_in_path(&hotel_id)?, company: id_in_path(&company_id)? };
+        self.0.call(&caller.call(), request).await.map(with_etag)
+    }
+
+    /// Change a company
+    ///
+    /// Its reservations keep their prices, payers and commission, and its invoices their address. A company cannot be deleted: set
+    /// `active` to false.
+    #[oai(
+        path = "/properties/:hotel_id/companies/:company_id",
+        method = "patch",
+        operation_id = "updateCompany"
+    )]
+    async fn update(
+        &self,
+        #[oai(scope = "scope::BILLING_WRITE")] caller: SignedIn,
+        #[oai(name = "If-Match")] if_match: Header<Option<IfMatch>>,
+        /// The property
+        hotel_id: Path<String>,
+        /// The company
+        company_id: Path<String>,
+        change: Unchecked<Update<CompanyBody>, true>,
+    ) -> Result<WithETag<Schema<CompanyBody>>, ApiError> {
+        let (hotel, company, call) = (id_in_path(&hotel_id)?, id_in_path(&company_id)?, caller.call());
+        let expect = expected_version(if_match.0.as_ref())?;
+        let found = self.0.call(&call, GetCompany { hotel, company }).await?;
+        let (mut details, mut faults) = (found.details, Faults::default());
+        input::patch(&mut details, &change.0, &mut faults);
+        let details = faults.or(details).map_err(api_types::invalid)?;
+        let request = UpdateCompany { hotel, company, details, expect: expect.or(Some(found.version)) };
+        self.0.call(&call, request).await.map(with_etag)
+    }
+
+    /// Set the company of a reservation
+    ///
+    /// For a reservation that was confirmed. Its prices stay. Its charges that are on no invoice move to the company's account or back,
+    /// as `pays` states, and so do later ones. Nothing is refunded. A new company brings its present commission. 409 if it would
+    /// replace a company that has a valid invoice for the reservation.
+    #[oai(
+        path = "/reservations/:reservation_id/company",
+        method = "put",
+        operation_id = "setReservationCompany"
+    )]
+    async fn set(
+        &self,
+        #[oai(scope = "scope::DESK_WRITE")] caller: SignedIn,
+        #[oai(name = "If-Match")] if_match: Header<Option<IfMatch>>,
+        /// The reservation
+        reservation_id: Path<String>,
+        new: Unchecked<Creation<ReservationCompanyCreate>>,
+    ) -> Result<WithETag<ReservationResponse>, ApiError> {
+        let (reservation, expect) = (id_in_path(&reservation_id)?, expected_version(if_match.0.as_ref())?);
+        let ReservationCompanyCreate { company_id, pays } =
+            input::read(&new.0).map_err(api_types::invalid)?;
+        let request = SetCompany { reservation, company: Some(company_id), pays, expect };
+        let changed = self.0.call(&caller.call(), request).await?;
+        Ok(WithETag::new(changed.version.into(), self.0.response(&caller.call(), changed).await))
+    }
+
+    /// Remove the company of a reservation
+    ///
+    /// The company's charges that are on no invoice move to the booker. Repeating it changes nothing. 409 if the company has a valid
+    /// invoice for the reservation: cancel that first, or set `pays` to `nothing`.
+    #[oai(
+        path = "/reservations/:reservation_id/company",
+        method = "delete",
+        operation_id = "removeReservationCompany"
+    )]
+    async fn remove(
+        &self,
+        #[oai(scope = "scope::DESK_WRITE")] caller: SignedIn,
+        #[oai(name = "If-Match")] if_match: Header<Option<IfMatch>>,
+        /// The reservation
+        reservation_id: Path<String>,
+    ) -> Result<NoContent, ApiError> {
+        let (reservation, expect) = (id_in_path(&reservation_id)?, expected_version(if_match.0.as_ref())?);
+        self.0.call(&caller.call(), SetCompany { reservation, company: None, pays: None, expect }).await?;
+        Ok(NoContent)
+    }
+}

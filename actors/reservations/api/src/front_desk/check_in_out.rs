@@ -1,0 +1,359 @@
+//! Check-in, check-out, no-show, and undoing them: for one stay, or for all stays of a reservation for which it is possible.
+
+use api_types::scope;
+use contracts::reservations::{
+    CheckIn, CheckOut, DeskAction, GetReservation, ListRooms, NoShow, PreviewCheckOut, Refusal, Reservation,
+    RoomWarning, Status, Undo,
+};
+use domain::ReservationId;
+use edge::{ApiError, IfMatch, OptionalJson, SignedIn, WithETag};
+use poem_openapi::param::{Header, Path, Query as Parameter};
+use poem_openapi::{Object, OpenApi};
+
+use crate::reservation::response::{ReservationResponse, Warning};
+use crate::{Shared, Tag, expected_version, problem};
+
+pub(crate) struct Api(pub Shared);
+
+/// The terms of an early departure.
+#[derive(Debug, Default, Object)]
+#[oai(deny_unknown_fields)]
+struct ReservationCheckOut {
+    /// The fee for the nights that are left, up to their price. 0 waives it. By default that of the cancellation policy.
+    penalty: Option<api_types::Money>,
+    /// In place of `penalty`: the guest pays for all nights, without the tourist taxes of those that are left. After the
+    /// booked departure: the nights since cost nothing.
+    #[oai(default)]
+    keep_price: bool,
+}
+
+#[OpenApi(prefix_path = "/v1", tag = "Tag::FrontDesk")]
+impl Api {
+    /// Check a guest in
+    ///
+    /// Checks in all rooms whose time has come: from the beginning of their check-in date to 11:00 on their check-out date, the hotel's local time; otherwise 409
+    /// `wrong-day` with `from` and `until`. `warnings` says if a room is dirty, still occupied or missing.
+    #[oai(path = "/reservations/:reservation_id/check-in", method = "post", operation_id = "checkIn")]
+    async fn check_in(
+        &self,
+        #[oai(scope = "scope::DESK_WRITE")] caller: SignedIn,
+        #[oai(name = "If-Match")] if_match: Header<Option<IfMatch>>,
+        /// The reservation
+        reservation_id: Path<String>,
+    ) -> Result<WithETag<ReservationResponse>, ApiError> {
+        self.arrive(&caller, (&reservation_id.0, None), if_match.0.as_ref()).await
+    }
+
+    /// Check a guest out
+    ///
+    /// Checks out all rooms that are in house. Before the last night it is an early departure: the nights from `departed_on` on are released and taken off the folio,
+    /// with their tourist taxes. They incur the fee of the cancellation policy, unless the body sets another. The rest is refunded
+    /// at the end of the hotel's day. After the stay, a confirmed reservation can be checked
+    /// out too: its check-in was not recorded. `warnings` has `open_balance` if an amount is still due. A guest who is still checked in after
+    /// the day of departure gets 409 `overstayed`: extend the stay first, or send `keep_price`.
+    #[oai(path = "/reservations/:reservation_id/check-out", method = "post", operation_id = "checkOut")]
+    async fn check_out(
+        &self,
+        #[oai(scope = "scope::DESK_WRITE")] caller: SignedIn,
+        #[oai(name = "If-Match")] if_match: Header<Option<IfMatch>>,
+        /// The reservation
+        reservation_id: Path<String>,
+        /// If true, nothing changes: the response shows the reservation as it would be
+        #[oai(default)]
+        dry_run: Parameter<bool>,
+        departure: OptionalJson<ReservationCheckOut>,
+    ) -> Result<WithETag<ReservationResponse>, ApiError> {
+        self.depart(&caller, (&reservation_id.0, None), if_match.0.as_ref(), dry_run.0, departure.0).await
+    }
+
+    /// Mark a reservation as a no-show
+    ///
+    /// For all rooms that are still expected, from the time of their check-in date at which check-in begins. Incurs the cancellation fee at that time, and
+    /// releases the rooms. The rest is refunded at the end of the day, because until then the no-show can be undone.
+    #[oai(path = "/reservations/:reservation_id/no-show", method = "post", operation_id = "noShow")]
+    async fn no_show(
+        &self,
+        #[oai(scope = "scope::DESK_WRITE")] caller: SignedIn,
+        #[oai(name = "If-Match")] if_match: Header<Option<IfMatch>>,
+        /// The reservation
+        reservation_id: Path<String>,
+    ) -> Result<WithETag<ReservationResponse>, ApiError> {
+        self.miss(&caller, (&reservation_id.0, None), if_match.0.as_ref()).await
+    }
+
+    /// Undo a check-in
+    ///
+    /// Allowed until the hotel's day ends (`day_end_time`). The reservation is confirmed again. Repeating it changes nothing.
+    #[oai(path = "/reservations/:reservation_id/check-in", method = "delete", operation_id = "undoCheckIn")]
+    async fn undo_check_in(
+        &self,
+        #[oai(scope = "scope::DESK_WRITE")] caller: SignedIn,
+        #[oai(name = "If-Match")] if_match: Header<Option<IfMatch>>,
+        /// The reservation
+        reservation_id: Path<String>,
+    ) -> Result<WithETag<ReservationResponse>, ApiError> {
+        self.undo(&caller, (&reservation_id.0, None), if_match.0.as_ref(), DeskAction::CheckIn).await
+    }
+
+    /// Undo a check-out
+    ///
+    /// Allowed until the hotel's day ends (`day_end_time`). The guest is checked in again. Nights that an early departure released are taken
+    /// again if they are free; otherwise 409 `sold-out` with the `night`, and nothing changes.
+    #[oai(path = "/reservations/:reservation_id/check-out", method = "delete", operation_id = "undoCheckOut")]
+    async fn undo_check_out(
+        &self,
+        #[oai(scope = "scope::DESK_WRITE")] caller: SignedIn,
+        #[oai(name = "If-Match")] if_match: Header<Option<IfMatch>>,
+        /// The reservation
+        reservation_id: Path<String>,
+    ) -> Result<WithETag<ReservationResponse>, ApiError> {
+        self.undo(&caller, (&reservation_id.0, None), if_match.0.as_ref(), DeskAction::CheckOut).await
+    }
+
+    /// Undo a no-show
+    ///
+    /// Allowed until the hotel's day ends (`day_end_time`). The reservation is confirmed again, and nothing is kept or refunded. Its nights are
+    /// taken again if they are free; otherwise 409 `sold-out` with the `night`, and nothing changes.
+    #[oai(path = "/reservations/:reservation_id/no-show", method = "delete", operation_id = "undoNoShow")]
+    async fn undo_no_show(
+        &self,
+        #[oai(scope = "scope::DESK_WRITE")] caller: SignedIn,
+        #[oai(name = "If-Match")] if_match: Header<Option<IfMatch>>,
+        /// The reservation
+        reservation_id: Path<String>,
+    ) -> Result<WithETag<ReservationResponse>, ApiError> {
+        self.undo(&caller, (&reservation_id.0, None), if_match.0.as_ref(), DeskAction::NoShow).await
+    }
+
+    /// Check one room in
+    ///
+    /// Like `checkIn`, and the other rooms stay as they are. 409 `wrong-status` with the `stay_status` if the room is not expected.
+    #[oai(
+        path = "/reservations/:reservation_id/stays/:stay_id/check-in",
+        method = "post",
+        operation_id = "checkInStay"
+    )]
+    async fn check_in_stay(
+        &self,
+        #[oai(scope = "scope::DESK_WRITE")] caller: SignedIn,
+        #[oai(name = "If-Match")] if_match: Header<Option<IfMatch>>,
+        /// The reservation
+        reservation_id: Path<String>,
+        /// The room, from `stays`
+        stay_id: Path<String>,
+    ) -> Result<WithETag<ReservationResponse>, ApiError> {
+        self.arrive(&caller, (&reservation_id.0, Some(&stay_id.0)), if_match.0.as_ref()).await
+    }
+
+    /// Check one room out
+    ///
+    /// Like `checkOut`, and the other rooms stay as they are. An early departure releases the nights of this room, and has the fee of
+    /// its own cancellation policy.
+    #[oai(
+        path = "/reservations/:reservation_id/stays/:stay_id/check-out",
+        method = "post",
+        operation_id = "checkOutStay"
+    )]
+    async fn check_out_stay(
+        &self,
+        #[oai(scope = "scope::DESK_WRITE")] caller: SignedIn,
+        #[oai(name = "If-Match")] if_match: Header<Option<IfMatch>>,
+        /// The reservation
+        reservation_id: Path<String>,
+        /// The room, from `stays`
+        stay_id: Path<String>,
+        /// If true, nothing changes: the response shows the reservation as it would be
+        #[oai(default)]
+        dry_run: Parameter<bool>,
+        departure: OptionalJson<ReservationCheckOut>,
+    ) -> Result<WithETag<ReservationResponse>, ApiError> {
+        self.depart(
+            &caller,
+            (&reservation_id.0, Some(&stay_id.0)),
+            if_match.0.as_ref(),
+            dry_run.0,
+            departure.0,
+        )
+        .await
+    }
+
+    /// Mark one room as a no-show
+    ///
+    /// Like `noShow`, and the other rooms stay as they are. It has the fee of its own cancellation policy.
+    #[oai(
+        path = "/reservations/:reservation_id/stays/:stay_id/no-show",
+        method = "post",
+        operation_id = "noShowStay"
+    )]
+    async fn no_show_stay(
+        &self,
+        #[oai(scope = "scope::DESK_WRITE")] caller: SignedIn,
+        #[oai(name = "If-Match")] if_match: Header<Option<IfMatch>>,
+        /// The reservation
+        reservation_id: Path<String>,
+        /// The room, from `stays`
+        stay_id: Path<String>,
+    ) -> Result<WithETag<ReservationResponse>, ApiError> {
+        self.miss(&caller, (&reservation_id.0, Some(&stay_id.0)), if_match.0.as_ref()).await
+    }
+
+    /// Undo the check-in of one room
+    ///
+    /// Like `undoCheckIn`: the room is expected again.
+    #[oai(
+        path = "/reservations/:reservation_id/stays/:stay_id/check-in",
+        method = "delete",
+        operation_id = "undoStayCheckIn"
+    )]
+    async fn undo_stay_check_in(
+        &self,
+        #[oai(scope = "scope::DESK_WRITE")] caller: SignedIn,
+        #[oai(name = "If-Match")] if_match: Header<Option<IfMatch>>,
+        /// The reservation
+        reservation_id: Path<String>,
+        /// The room, from `stays`
+        stay_id: Path<String>,
+    ) -> Result<WithETag<ReservationResponse>, ApiError> {
+        self.undo(&caller, (&reservation_id.0, Some(&stay_id.0)), if_match.0.as_ref(), DeskAction::CheckIn)
+            .await
+    }
+
+    /// Undo the check-out of one room
+    ///
+    /// Like `undoCheckOut`. Rooms that were checked out together return together if that has changed a charge of the whole booking,
+    /// such as a discount.
+    #[oai(
+        path = "/reservations/:reservation_id/stays/:stay_id/check-out",
+        method = "delete",
+        operation_id = "undoStayCheckOut"
+    )]
+    async fn undo_stay_check_out(
+        &self,
+        #[oai(scope = "scope::DESK_WRITE")] caller: SignedIn,
+        #[oai(name = "If-Match")] if_match: Header<Option<IfMatch>>,
+        /// The reservation
+        reservation_id: Path<String>,
+        /// The room, from `stays`
+        stay_id: Path<String>,
+    ) -> Result<WithETag<ReservationResponse>, ApiError> {
+        self.undo(&caller, (&reservation_id.0, Some(&stay_id.0)), if_match.0.as_ref(), DeskAction::CheckOut)
+            .await
+    }
+
+    /// Undo the no-show of one room
+    ///
+    /// Like `undoNoShow`. Rooms that were marked together return together if that has changed a charge of the whole booking, such as
+    /// a discount.
+    #[oai(
+        path = "/reservations/:reservation_id/stays/:stay_id/no-show",
+        method = "delete",
+        operation_id = "undoStayNoShow"
+    )]
+    async fn undo_stay_no_show(
+        &self,
+        #[oai(scope = "scope::DESK_WRITE")] caller: SignedIn,
+        #[oai(name = "If-Match")] if_match: Header<Option<IfMatch>>,
+        /// The reservation
+        reservation_id: Path<String>,
+        /// The room, from `stays`
+        stay_id: Path<String>,
+    ) -> Result<WithETag<ReservationResponse>, ApiError> {
+        self.undo(&caller, (&reservation_id.0, Some(&stay_id.0)), if_match.0.as_ref(), DeskAction::NoShow)
+            .await
+    }
+}
+
+/// The ids in a path: of the reservation, and of one of its stays.
+type Ids<'a> = (&'a str, Option<&'a str>);
+
+/// The reservation, the number of the stay, and the version that is expected.
+fn read(
+    (reservation, stay): Ids<'_>,
+    if_match: Option<&IfMatch>,
+) -> Result<(ReservationId, Option<u16>, Option<u32>), ApiError> {
+    let stay = stay.map(str::parse::<u16>).transpose().map_err(|_| problem(Refusal::NoSuchStay))?;
+    Ok((api_types::id_in_path(reservation)?, stay, expected_version(if_match)?))
+}
+
+impl Api {
+    async fn arrive(
+        &self,
+        caller: &SignedIn,
+        ids: Ids<'_>,
+        if_match: Option<&IfMatch>,
+    ) -> Result<WithETag<ReservationResponse>, ApiError> {
+        let ((reservation, stay, expect), call) = (read(ids, if_match)?, caller.call());
+        let found = self.0.call(&call, GetReservation { reservation }).await?;
+        let rooms = self.0.call(&call, ListRooms { hotel: found.hotel }).await?;
+        let warnings = match stay {
+            Some(number) => {
+                found.stay(number).and_then(|stay| stay.room_warning(&rooms)).into_iter().collect()
+            }
+            None => found.room_warnings(&rooms),
+        };
+        let warnings = warnings.into_iter().map(|warning| match warning {
+            RoomWarning::NoRoom => Warning::NoRoom,
+            RoomWarning::Occupied(_) => Warning::RoomOccupied,
+            RoomWarning::Dirty(_) => Warning::RoomDirty,
+        });
+        // After the check-in, the guests occupy their own rooms.
+        let warnings: Vec<_> = warnings.collect();
+        let warnings = api_types::first_value(&self.0.client, &call, found.hotel.slot(), warnings).await?;
+        let done = self.0.call(&caller.call(), CheckIn { reservation, stay, expect }).await?;
+        Ok(self.response(caller, done, warnings).await)
+    }
+
+    async fn depart(
+        &self,
+        caller: &SignedIn,
+        ids: Ids<'_>,
+        if_match: Option<&IfMatch>,
+        dry_run: bool,
+        terms: Option<ReservationCheckOut>,
+    ) -> Result<WithETag<ReservationResponse>, ApiError> {
+        let ((reservation, stay, expect), call) = (read(ids, if_match)?, caller.call());
+        let ReservationCheckOut { penalty, keep_price } = terms.unwrap_or_default();
+        let penalty = penalty.map(|penalty| penalty.into_contract("/penalty")).transpose()?;
+        let check_out = CheckOut { reservation, stay, penalty, keep_price, expect };
+        let done = if dry_run {
+            self.0.call(&call, PreviewCheckOut { check_out }).await?
+        } else {
+            self.0.call(&call, check_out).await?
+        };
+        let is_open = done.status() == Status::CheckedOut && done.due_from_guest() > 0;
+        Ok(self.response(caller, done, Vec::from_iter(is_open.then_some(Warning::OpenBalance))).await)
+    }
+
+    async fn miss(
+        &self,
+        caller: &SignedIn,
+        ids: Ids<'_>,
+        if_match: Option<&IfMatch>,
+    ) -> Result<WithETag<ReservationResponse>, ApiError> {
+        let (reservation, stay, expect) = read(ids, if_match)?;
+        let done = self.0.call(&caller.call(), NoShow { reservation, stay, expect }).await?;
+        Ok(self.response(caller, done, Vec::new()).await)
+    }
+
+    async fn undo(
+        &self,
+        caller: &SignedIn,
+        ids: Ids<'_>,
+        if_match: Option<&IfMatch>,
+        action: DeskAction,
+    ) -> Result<WithETag<ReservationResponse>, ApiError> {
+        let (reservation, stay, expect) = read(ids, if_match)?;
+        let undone = self.0.call(&caller.call(), Undo { reservation, stay, expect, action }).await?;
+        Ok(self.response(caller, undone, Vec::new()).await)
+    }
+
+    async fn response(
+        &self,
+        caller: &SignedIn,
+        reservation: Reservation,
+        warnings: Vec<Warning>,
+    ) -> WithETag<ReservationResponse> {
+        let version = reservation.version.into();
+        WithETag::new(version, self.0.response(&caller.call(), reservation).await.with_warnings(warnings))
+    }
+}

@@ -1,0 +1,208 @@
+//! Operations on the records of guests.
+
+use api_types::{Creation, Schema, Update, id_in_path, scope};
+use contracts::reservations::{
+    ContactDetails, CreateGuest, GetGuest, GuestPosition, GuestRecord, ListGuestReservations, ListGuests,
+    MergeGuests, Position, UpdateGuest,
+};
+use domain::{GuestId, HotelId};
+use edge::{ApiError, Created, Cursor, IfMatch, Json, Limit, Page, SignedIn, Unchecked, WithETag};
+use input::{Faults, Input};
+use poem_openapi::param::{Header, Path, Query as Parameter};
+use poem_openapi::{Object, OpenApi};
+
+use crate::reservation::response::ReservationResponse;
+use crate::{Shared, Tag, expected_version};
+
+pub(crate) struct Api(pub Shared);
+
+/// A guest of a property. Reservations refer to it, and keep the contact details with which they were made.
+#[derive(Input)]
+#[input(name = "GuestRecord")]
+struct GuestBody {
+    /// `gue_…`
+    #[input(read_only)]
+    id: GuestId,
+    #[input(flatten)]
+    details: ContactDetails,
+}
+
+/// A guest in a list.
+#[derive(Object)]
+#[oai(skip_serializing_if_is_none)]
+struct GuestItem {
+    /// `gue_…`
+    id: String,
+    /// The full name.
+    name: String,
+    /// The email address.
+    email: Option<String>,
+    /// The phone number.
+    phone: Option<String>,
+}
+
+/// The second record of a guest.
+#[derive(Object)]
+struct GuestMerge {
+    /// The record that ends.
+    #[oai(validator(max_length = 64))]
+    duplicate_id: String,
+}
+
+fn body(record: GuestRecord) -> Schema<GuestBody> {
+    Schema(GuestBody { id: record.id, details: record.details })
+}
+
+fn with_etag(record: GuestRecord) -> WithETag<Schema<GuestBody>> {
+    WithETag::new(record.version.into(), body(record))
+}
+
+fn item(record: GuestRecord) -> GuestItem {
+    let ContactDetails { name, email, phone, .. } = record.details;
+    GuestItem { id: record.id.to_string(), name, email, phone }
+}
+
+#[OpenApi(prefix_path = "/v1", tag = "Tag::Guests")]
+impl Api {
+    /// List or find guests
+    ///
+    /// Without `q`, all guests by name. A search reads a bounded part of the index for each page, so a page
+    /// can be short, even empty, and still have a next page.
+    #[oai(path = "/properties/:hotel_id/guests", method = "get", operation_id = "listGuests")]
+    async fn list(
+        &self,
+        #[oai(scope = "scope::RESERVATIONS_READ")] caller: SignedIn,
+        /// The property
+        hotel_id: Path<String>,
+        /// The beginnings of words of the name or the postal address (`muller` and `mueller` find Müller), the phone number in national
+        /// or international form, the email address, a booking number, or the room of a guest in house
+        #[oai(validator(max_length = 254))]
+        q: Parameter<Option<String>>,
+        limit: Parameter<Limit>,
+        cursor: Parameter<Option<Cursor>>,
+    ) -> Result<Json<Page<GuestItem>>, ApiError> {
+        let (hotel, text) = (id_in_path::<HotelId>(&hotel_id)?, q.0.unwrap_or_default());
+        let (cursors, list) = (self.0.cursors.of(&caller), ("listGuests", hotel, text.clone()));
+        let after = cursors.decode::<GuestPosition>(&list, cursor.0)?;
+        let request =
+            ListGuests { hotel, text, after, limit: limit.0.get() as u32, with_reservations: false };
+        let page = self.0.call(&caller.call(), request).await?;
+        let next = page.next.map(|next| cursors.encode(&list, &next));
+        Ok(Json(Page::new(page.items.into_iter().map(item).collect(), next)))
+    }
+
+    /// Add a guest
+    ///
+    /// For a guest who has no reservation yet. A reservation gets its record by itself when it is confirmed.
+    #[oai(path = "/properties/:hotel_id/guests", method = "post", operation_id = "createGuest")]
+    async fn create(
+        &self,
+        #[oai(scope = "scope::DESK_WRITE")] caller: SignedIn,
+        /// The property
+        hotel_id: Path<String>,
+        new: Unchecked<Creation<GuestBody>>,
+    ) -> Result<Created<Schema<GuestBody>>, ApiError> {
+        let hotel = id_in_path(&hotel_id)?;
+        let details = input::read::<GuestBody>(&new.0).map_err(api_types::invalid)?.details;
+        let record = self.0.call(&caller.call(), CreateGuest { hotel, details }).await?;
+        let location = format!("/v1/properties/{}/guests/{}", record.hotel, record.id);
+        Ok(Created::new(location, record.version.into(), body(record)))
+    }
+
+    /// Get a guest
+    ///
+    /// The id of a record that was merged into another one returns that one, with its own `id`.
+    #[oai(path = "/properties/:hotel_id/guests/:guest_id", method = "get", operation_id = "getGuest")]
+    async fn get(
+        &self,
+        #[oai(scope = "scope::RESERVATIONS_READ")] caller: SignedIn,
+        /// The property
+        hotel_id: Path<String>,
+        /// The guest
+        guest_id: Path<String>,
+    ) -> Result<WithETag<Schema<GuestBody>>, ApiError> {
+        let request = GetGuest { hotel: id_in_path(&hotel_id)?, guest: id_in_path(&guest_id)? };
+        self.0.call(&caller.call(), request).await.map(with_etag)
+    }
+
+    /// Change a guest
+    ///
+    /// The guest's reservations keep their own contact details, to which their mails are sent.
+    #[oai(path = "/properties/:hotel_id/guests/:guest_id", method = "patch", operation_id = "updateGuest")]
+    async fn update(
+        &self,
+        #[oai(scope = "scope::DESK_WRITE")] caller: SignedIn,
+        #[oai(name = "If-Match")] if_match: Header<Option<IfMatch>>,
+        /// The property
+        hotel_id: Path<String>,
+        /// The guest
+        guest_id: Path<String>,
+        change: Unchecked<Update<GuestBody>, true>,
+    ) -> Result<WithETag<Schema<GuestBody>>, ApiError> {
+        let (hotel, guest, call) = (id_in_path(&hotel_id)?, id_in_path(&guest_id)?, caller.call());
+        let expect = expected_version(if_match.0.as_ref())?;
+        let found = self.0.call(&call, GetGuest { hotel, guest }).await?;
+        let (mut details, mut faults) = (found.details, Faults::default());
+        input::patch(&mut details, &change.0, &mut faults);
+        let details = faults.or(details).map_err(api_types::invalid)?;
+        let request = UpdateGuest { hotel, guest, details, expect: expect.or(Some(found.version)) };
+        self.0.call(&call, request).await.map(with_etag)
+    }
+
+    /// List the reservations of a guest
+    ///
+    /// Those that the guest has made or has a room in, the latest check-out first.
+    #[oai(
+        path = "/properties/:hotel_id/guests/:guest_id/reservations",
+        method = "get",
+        operation_id = "listGuestReservations"
+    )]
+    async fn reservations(
+        &self,
+        #[oai(scope = "scope::RESERVATIONS_READ")] caller: SignedIn,
+        /// The property
+        hotel_id: Path<String>,
+        /// The guest
+        guest_id: Path<String>,
+        limit: Parameter<Limit>,
+        cursor: Parameter<Option<Cursor>>,
+    ) -> Result<Json<Page<ReservationResponse>>, ApiError> {
+        let (hotel, guest, call) = (id_in_path(&hotel_id)?, id_in_path::<GuestId>(&guest_id)?, caller.call());
+        let (cursors, list) = (self.0.cursors.of(&caller), ("listGuestReservations", guest));
+        let after = cursors.decode::<Position>(&list, cursor.0)?;
+        let request = ListGuestReservations { hotel, guest, after, limit: limit.0.get() as u32 };
+        let page = self.0.call(&call, request).await?;
+        let next = page.scanned_to.map(|next| cursors.encode(&list, &next));
+        let found = page.items.into_iter().map(|(_, one)| one).collect();
+        Ok(Json(Page::new(self.0.responses(&call, found).await, next)))
+    }
+
+    /// Merge a duplicate into a guest
+    ///
+    /// The reservations and notes of the duplicate move to the guest, whose details keep their values and get those that they lack.
+    /// The id of the duplicate then stands for the guest. It cannot be undone, and repeating it changes nothing. 422 if the duplicate
+    /// has more than 200 reservations: merge the other way round.
+    #[oai(
+        path = "/properties/:hotel_id/guests/:guest_id/merge",
+        method = "post",
+        operation_id = "mergeGuests"
+    )]
+    async fn merge(
+        &self,
+        #[oai(scope = "scope::DESK_WRITE")] caller: SignedIn,
+        #[oai(name = "If-Match")] if_match: Header<Option<IfMatch>>,
+        /// The property
+        hotel_id: Path<String>,
+        /// The guest whose record stays
+        guest_id: Path<String>,
+        merge: Json<GuestMerge>,
+    ) -> Result<WithETag<Schema<GuestBody>>, ApiError> {
+        let request = MergeGuests {
+            hotel: id_in_path(&hotel_id)?,
+            guest: id_in_path(&guest_id)?,
+            duplicate: api_types::id_in_body(&merge.0.duplicate_id, "/duplicate_id")?,
+            expect: expected_version(if_match.0.as_ref())?,
+        };
+        self.0.call(&caller.call(), request).await.map(with_etag)
+    }
+}

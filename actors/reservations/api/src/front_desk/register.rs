@@ -1,0 +1,160 @@
+//! Operations on the guest register.
+
+use api_types::{Schema, scope};
+use contracts::reservations::{
+    BookingNumber, GetRegistrations, GetReservation, ListRegister, Nights, Register, RegisterEntry,
+    RegisteredPerson, Registration, Reservation,
+};
+use edge::{
+    ApiError, Csv, Cursor, IfMatch, JsonOrCsv, Limit, Page, Problem, SignedIn, Unchecked, WithETag,
+    problem_types,
+};
+use group::Call;
+use poem_openapi::param::{Header, Path, Query as Parameter};
+use poem_openapi::{Object, OpenApi};
+
+use crate::{Shared, Tag, expected_version, problem};
+
+pub(crate) struct Api(pub Shared);
+
+/// A stay in the guest register.
+#[derive(Object)]
+#[oai(rename = "RegisterEntry", skip_serializing_if_is_none)]
+struct Entry {
+    /// The reservation.
+    reservation_id: String,
+    /// Its booking number.
+    booking_number: String,
+    /// The stay.
+    stay_id: String,
+    /// The date of arrival.
+    check_in: edge::Date,
+    /// The day on which its guests leave, or have left.
+    check_out: edge::Date,
+    /// The number on the door of its first night. Absent if the stay has no room.
+    room_number: Option<String>,
+    /// The people in the room.
+    people: Vec<Schema<RegisteredPerson>>,
+}
+
+impl From<RegisterEntry> for Entry {
+    fn from(entry: RegisterEntry) -> Self {
+        Self {
+            reservation_id: entry.reservation.to_string(),
+            booking_number: BookingNumber::from(entry.reservation).to_string(),
+            stay_id: entry.stay.to_string(),
+            check_in: api_types::date(entry.check_in),
+            check_out: api_types::date(entry.check_out),
+            room_number: entry.room_number,
+            people: entry.registration.people.into_iter().map(Into::into).collect(),
+        }
+    }
+}
+
+#[OpenApi(prefix_path = "/v1", tag = "Tag::Guests")]
+impl Api {
+    /// Get the registration form of a stay
+    ///
+    /// 404 until the guest has checked in online or staff has entered it, and after its retention. The `ETag` is the version of the
+    /// reservation.
+    #[oai(
+        path = "/reservations/:reservation_id/stays/:stay_id/registration",
+        method = "get",
+        operation_id = "getRegistration"
+    )]
+    async fn registration(
+        &self,
+        #[oai(scope = "scope::RESERVATIONS_READ")] caller: SignedIn,
+        /// The reservation
+        reservation_id: Path<String>,
+        /// The stay
+        stay_id: Path<String>,
+    ) -> Result<WithETag<Schema<Registration>>, ApiError> {
+        let (reservation, stay) = (api_types::id_in_path(&reservation_id)?, stay_number(&stay_id)?);
+        let call = caller.call();
+        let found = self.0.call(&call, GetReservation { reservation }).await?;
+        self.stored(&call, &found, stay).await
+    }
+
+    /// Fill in the registration form of a stay
+    ///
+    /// Enters the people of one room into the guest register, in place of earlier ones. The guest can from the confirmation until the
+    /// room is checked in, and staff also later.
+    #[oai(
+        path = "/reservations/:reservation_id/stays/:stay_id/registration",
+        method = "put",
+        operation_id = "setRegistration"
+    )]
+    async fn register(
+        &self,
+        #[oai(scope = "scope::RESERVATIONS_WRITE", scope = "scope::DESK_WRITE")] caller: SignedIn,
+        #[oai(name = "If-Match")] if_match: Header<Option<IfMatch>>,
+        /// The reservation
+        reservation_id: Path<String>,
+        /// The stay
+        stay_id: Path<String>,
+        form: Unchecked<Schema<Registration>>,
+    ) -> Result<WithETag<Schema<Registration>>, ApiError> {
+        let expect = expected_version(if_match.0.as_ref())?;
+        let (reservation, stay) = (api_types::id_in_path(&reservation_id)?, stay_number(&stay_id)?);
+        let registration = input::read::<Registration>(&form.0).map_err(api_types::invalid)?;
+        let (call, request) =
+            (caller.call(), Register { reservation, stay, registration, arrival: None, expect });
+        let saved = self.0.call(&call, request).await?;
+        self.stored(&call, &saved, stay).await
+    }
+
+    /// List the guest register
+    ///
+    /// The registered stays that begin in a period of at most two years, by their date of arrival. Stays that were cancelled or did not
+    /// come have no entry. With `Accept: text/csv` it is one file for the whole period, with a row for each person.
+    #[oai(path = "/properties/:hotel_id/register", method = "get", operation_id = "listRegister")]
+    #[allow(clippy::too_many_arguments, reason = "each is a parameter of the operation")]
+    async fn list(
+        &self,
+        #[oai(scope = "scope::DESK_WRITE", scope = "scope::EXPORTS_READ")] caller: SignedIn,
+        request: &poem::Request,
+        /// The property
+        hotel_id: Path<String>,
+        /// The first date of arrival
+        from: Parameter<edge::Date>,
+        /// The last date of arrival, included
+        to: Parameter<edge::Date>,
+        limit: Parameter<Limit>,
+        cursor: Parameter<Option<Cursor>>,
+    ) -> Result<JsonOrCsv<Page<Entry>>, ApiError> {
+        let (call, hotel) = (caller.call(), api_types::id_in_path(&hotel_id)?);
+        let arrivals = Nights { from: api_types::contract_date(from.0), to: api_types::contract_date(to.0) };
+        let empty = || Csv { name: String::new(), bytes: String::new().into() };
+        let wants_csv = matches!(JsonOrCsv::negotiate(request, || (), empty), JsonOrCsv::Csv(_));
+        if wants_csv {
+            let file = spreadsheets::register::csv(&self.0.client, &call, hotel, arrivals).await;
+            let (name, text) = file.map_err(|failure| edge::api_error(failure, problem))?;
+            return Ok(JsonOrCsv::Csv(Csv { name, bytes: text.into() }));
+        }
+        let (cursors, list) = (self.0.cursors.of(&caller), ("listRegister", hotel, arrivals));
+        let after = cursors.decode(&list, cursor.0)?;
+        let request = ListRegister { hotel, arrivals, after, limit: limit.0.get() as u32 + 1 };
+        let found = self.0.call(&call, request).await?;
+        Ok(JsonOrCsv::Json(cursors.page(found, limit.0, &list, RegisterEntry::position).map(Entry::from)))
+    }
+}
+
+impl Api {
+    async fn stored(
+        &self,
+        call: &Call,
+        reservation: &Reservation,
+        stay: u16,
+    ) -> Result<WithETag<Schema<Registration>>, ApiError> {
+        let entries = self.0.call(call, GetRegistrations { reservation: reservation.id }).await?;
+        let missing =
+            || Problem::new(&problem_types::NOT_FOUND).detail("The register has no entry for this stay.");
+        let entry = entries.into_iter().find(|entry| entry.stay == stay).ok_or_else(missing)?;
+        Ok(WithETag::new(reservation.version.into(), entry.registration.into()))
+    }
+}
+
+fn stay_number(id: &str) -> Result<u16, ApiError> {
+    id.parse().map_err(|_| Problem::new(&problem_types::NOT_FOUND).into())
+}

@@ -1,0 +1,392 @@
+//! Operations of the front desk's pages: bookings that staff make, the history of a reservation, and the changes of a
+//! calendar.
+
+use api_types::scope;
+use contracts::reservations::{
+    BookForGuest, BookingFilter, DeskPayment, DeskTerms, GetReservation, Guest, GuestDetails,
+    ListCalendarChanges, ListNotes, Note, RecordedChange, Reservation, TimelineEntry, UndoCalendarChange,
+};
+use domain::HotelId;
+use edge::{
+    ApiError, Created, Cursor, Json, JsonOrCsv, Limit, NoContent, OptionalLimit, Page, Paging, SignedIn,
+};
+use poem_openapi::param::{Path, Query as Parameter};
+use poem_openapi::{Enum, Object, OpenApi};
+
+use super::booking_list::{self, BookingDateType};
+use crate::reservation::operations::{line, prose};
+use crate::reservation::response::ReservationResponse;
+use crate::reservation::stays::StayCreate;
+use crate::{ReservationStatus, Shared, Tag};
+
+pub(crate) struct Api(pub Shared);
+
+/// A guest for whom staff books.
+#[derive(Object)]
+pub(crate) struct DeskGuest {
+    /// The full name.
+    #[oai(validator(min_length = 1, max_length = 120))]
+    name: String,
+    /// The email address; without one, no mails are sent.
+    #[oai(validator(min_length = 3, max_length = 254))]
+    email: Option<String>,
+    /// The phone number, with country code.
+    #[oai(validator(max_length = 32))]
+    phone: Option<String>,
+    /// The language of mails and documents, a tag of BCP 47 such as `ja`. English without one.
+    #[oai(validator(min_length = 2, max_length = 35, pattern = "^[A-Za-z]{2,8}(-[A-Za-z0-9]{1,8})*$"))]
+    language: Option<String>,
+    /// The country of residence (ISO 3166-1 alpha-2), for statistics.
+    #[oai(validator(min_length = 2, max_length = 2, pattern = "^[A-Z]{2}$"))]
+    pub country: Option<String>,
+}
+
+/// How a guest for whom staff books pays.
+#[derive(Debug, Clone, Copy, PartialEq, Eq, Enum)]
+#[oai(rename_all = "snake_case")]
+enum DeskPaymentPlace {
+    /// By card: the rooms are held until `POST /v1/payments` has succeeded.
+    Card,
+    /// Nothing before the arrival, in place of the payment terms: the reservation is confirmed at once.
+    AtHotel,
+    /// As `deposit`, and the guest is mailed a link to pay the deposit, or the stay if there is none. It needs `guest.email`.
+    Link,
+    /// By the payment terms: the reservation is confirmed at once, and its deposit is due by a date.
+    Deposit,
+}
+
+/// A reservation that staff makes for a guest.
+#[derive(Object)]
+struct DeskReservationCreate {
+    /// The sealed offer. Required without `stays`.
+    #[oai(validator(min_length = 10, max_length = 20000))]
+    offer: Option<String>,
+    /// In place of `offer`: several offers of one hotel, whose dates leave no night out. All are held, or none.
+    #[oai(validator(min_items = 1, max_items = 10))]
+    stays: Option<Vec<StayCreate>>,
+    /// Extras to book, in place of those in the offer. They are added to its total at the hotel's current prices.
+    #[oai(validator(max_items = 20))]
+    extras: Option<Vec<api_types::ExtraChoice>>,
+    /// The guest.
+    guest: DeskGuest,
+    /// The record of a returning guest. By default the one with the email address, else with the name and the phone number, else a
+    /// new one.
+    #[oai(validator(max_length = 64))]
+    guest_id: Option<String>,
+    /// Special requests of the guest.
+    #[oai(validator(max_length = 1000))]
+    requests: Option<String>,
+    /// The hotel's own reference.
+    #[oai(validator(min_length = 1, max_length = 100))]
+    reference: Option<String>,
+    /// How the guest pays. By default `deposit`, and for an option `card`. `deposit`: confirmed at once, and the amount that the terms
+    /// ask for in advance is due by a date, by transfer if the property has an IBAN. `link`: the same, with a payment link by mail.
+    /// `at_hotel`: confirmed at once, with nothing due before the arrival. `card`: held until it is paid.
+    payment: Option<DeskPaymentPlace>,
+    /// The name of one of the property's `cancellation_policies`, in place of the rate plan's.
+    #[oai(validator(min_length = 1, max_length = 200))]
+    cancellation_policy: Option<String>,
+    /// The name of one of the property's `payment_terms`, in place of the rate plan's. Not with `at_hotel`.
+    #[oai(validator(min_length = 1, max_length = 200))]
+    payment_terms: Option<String>,
+    /// The last day to pay the deposit, from today to the check-in date. By default after the property's `transfer_days`.
+    deposit_due_on: Option<edge::Date>,
+    /// Makes it an option: the rooms are held until the end of this day, from today to the check-in date. The guest is mailed an
+    /// offer, and accepts it as `payment` says. A reservation for 0 is confirmed all the same.
+    option_until: Option<edge::Date>,
+    /// The price of the rooms with all taxes, in place of that of the offer. Extras are added to it.
+    agreed_price: Option<api_types::Money>,
+    /// Why restrictions and closed nights do not apply. Such offers are listed with `override_restrictions`.
+    #[oai(validator(min_length = 1, max_length = 200))]
+    override_reason: Option<String>,
+    /// Whether the guests leave on the day of their arrival. The offer is for that night, and `payment` is `at_hotel`. The price is an
+    /// incidental on the folio. The rooms are taken until the guests are checked out, and reports count no night.
+    #[oai(default)]
+    day_use: bool,
+    /// The numbered room for the first stay of its type, or else for the first stay. If it is not free, nothing is booked: 409
+    /// `room-taken`. A reservation that is held gets it when it is paid, if it is still free.
+    #[oai(validator(max_length = 64))]
+    room_id: Option<String>,
+    /// The company that it is for; by default that of the offer. If the company pays the room, the reservation is confirmed without
+    /// a payment or a deposit.
+    #[oai(validator(max_length = 64))]
+    company_id: Option<String>,
+}
+
+/// An entry in the history of a reservation.
+#[derive(Debug, Clone, Object)]
+#[oai(skip_serializing_if_is_none)]
+struct HistoryEntry {
+    /// When it happened.
+    at: edge::Instant,
+    /// The event, as in `timeline` of the reservation; `note` for a note; `restrictions_overridden`, `line_posted` and `line_moved`.
+    what: String,
+    /// Who did it: a user, a client, a guest's session or the bearer of the secret link. Absent if a service or a timer did it.
+    by: Option<String>,
+    /// The text of a note, the reason for an override, or the description of a line.
+    text: Option<String>,
+    /// The room, if it happened to one of several, or if a line was posted to one.
+    stay_id: Option<String>,
+}
+
+/// A change of a calendar that was made.
+#[derive(Debug, Clone, Object)]
+struct CalendarChange {
+    /// Counts the changes of the property.
+    number: u32,
+    /// When it was made.
+    at: edge::Instant,
+    /// The user or client that made it.
+    by: String,
+    /// The room types.
+    room_type_ids: Vec<String>,
+    /// The first night.
+    from: edge::Date,
+    /// The last night, included.
+    to: edge::Date,
+    /// Whether it was undone.
+    undone: bool,
+}
+
+impl From<RecordedChange> for CalendarChange {
+    fn from(change: RecordedChange) -> Self {
+        Self {
+            number: change.number,
+            at: change.at.into(),
+            by: change.by,
+            room_type_ids: change.room_types.iter().map(ToString::to_string).collect(),
+            from: api_types::date(change.nights.from),
+            to: api_types::date(change.nights.to),
+            undone: change.undone,
+        }
+    }
+}
+
+#[OpenApi(prefix_path = "/v1", tag = "Tag::FrontDesk")]
+impl Api {
+    /// Book for a guest
+    ///
+    /// For staff, by phone or at the desk. The reservation belongs to the hotel, and has the deposit and the fees of its rate plan
+    /// unless the request names others. Record a payment with `POST /v1/payments` and the payment method `cash`, `card_terminal` or `bank_transfer`. Refused like other
+    /// reservations: 409 `sold-out`, `stop-sell`, `stay-restricted` or `inactive`, 410 `offer-expired`.
+    #[oai(path = "/properties/:hotel_id/reservations", method = "post", operation_id = "bookForGuest")]
+    async fn book(
+        &self,
+        #[oai(scope = "scope::DESK_WRITE")] caller: SignedIn,
+        /// The property
+        hotel_id: Path<String>,
+        new: Json<DeskReservationCreate>,
+    ) -> Result<Created<ReservationResponse>, ApiError> {
+        let hotel = api_types::id_in_path::<HotelId>(&hotel_id)?;
+        let new = new.0;
+        let (offer, guest_names) = self.0.open_offers(new.offer, new.stays)?;
+        if offer.hotel != hotel {
+            return Err(ApiError::invalid("/offer", "not a valid offer of this property"));
+        }
+        let language = new.guest.language.clone().unwrap_or_default();
+        let details =
+            GuestDetails { language, country: new.guest.country.clone(), ..GuestDetails::default() };
+        let room = new.room_id.map(|id| id.parse()).transpose();
+        let agreed_price =
+            new.agreed_price.map(|price| price.amount_in(offer.currency, "/agreed_price")).transpose()?;
+        let request = BookForGuest {
+            quote: self.0.with_extras(&caller.call(), offer, new.extras).await?,
+            guest: checked(new.guest)?,
+            guest_id: new.guest_id.map(|id| api_types::id_in_body(&id, "/guest_id")).transpose()?,
+            requests: prose(new.requests, "/requests")?,
+            reference: line(new.reference, "/reference")?,
+            payment: match new.payment {
+                Some(DeskPaymentPlace::Card) => DeskPayment::Card,
+                None if new.option_until.is_some() => DeskPayment::Card,
+                Some(DeskPaymentPlace::AtHotel) => DeskPayment::AtHotel,
+                Some(DeskPaymentPlace::Link) => DeskPayment::Link,
+                Some(DeskPaymentPlace::Deposit) | None => DeskPayment::Deposit,
+            },
+            terms: DeskTerms {
+                cancellation_policy: new.cancellation_policy,
+                payment_terms: new.payment_terms,
+                deposit_due_on: new.deposit_due_on.map(api_types::contract_date),
+                option_until: new.option_until.map(api_types::contract_date),
+            },
+            details,
+            guest_names,
+            agreed_price,
+            override_reason: line(new.override_reason, "/override_reason")?,
+            is_day_use: new.day_use,
+            company: new.company_id.map(|id| api_types::id_in_body(&id, "/company_id")).transpose()?,
+            room: room.map_err(|_| ApiError::invalid("/room_id", "not the id of a room"))?,
+        };
+        let call = caller.call();
+        let booked = self.0.call(&call, request).await?;
+        let (location, version) = (format!("/v1/reservations/{}", booked.id), booked.version.into());
+        Ok(Created::new(location, version, self.0.response(&caller.call(), booked).await))
+    }
+
+    /// List the reservations of a property
+    ///
+    /// All that were confirmed: by check-in date, or with `date_type=booking` in the order of their creation. A page can be short,
+    /// even empty, and still have a next page. With `Accept: text/csv` it is one file with all that match, and a row for each.
+    #[oai(
+        path = "/properties/:hotel_id/reservations",
+        method = "get",
+        operation_id = "listPropertyReservations"
+    )]
+    #[allow(clippy::too_many_arguments, reason = "each is a parameter of the operation")]
+    async fn list(
+        &self,
+        #[oai(scope = "scope::RESERVATIONS_READ")] caller: SignedIn,
+        request: &poem::Request,
+        /// The property
+        hotel_id: Path<String>,
+        /// The dates that `from` and `to` apply to: the arrival (the default), any night of the stay, or the day of the booking
+        date_type: Parameter<Option<BookingDateType>>,
+        /// The first date
+        from: Parameter<Option<edge::Date>>,
+        /// The last date, included
+        to: Parameter<Option<edge::Date>>,
+        /// Only with this status
+        status: Parameter<Option<ReservationStatus>>,
+        /// Only from `website`, `front_desk`, `partner`, `channel` or `import`, or from the channel with this name
+        #[oai(validator(min_length = 1, max_length = 100))]
+        source: Parameter<Option<String>>,
+        /// Only of this company
+        #[oai(validator(max_length = 64))]
+        company_id: Parameter<Option<String>>,
+        /// Only pick-ups of this block
+        #[oai(validator(max_length = 64))]
+        block_id: Parameter<Option<String>>,
+        limit: Parameter<Limit>,
+        cursor: Parameter<Option<Cursor>>,
+    ) -> Result<JsonOrCsv<Page<ReservationResponse>>, ApiError> {
+        let hotel = api_types::id_in_path(&hotel_id)?;
+        let filter = BookingFilter {
+            date_type: date_type.0.map(Into::into).unwrap_or_default(),
+            from: from.0.map(api_types::contract_date),
+            to: to.0.map(api_types::contract_date),
+            status: status.0.map(Into::into),
+            source: source.0,
+            company: company_id.0.map(|id| api_types::id_in_body(&id, "/company_id")).transpose()?,
+            block: block_id.0.map(|id| api_types::id_in_body(&id, "/block_id")).transpose()?,
+        };
+        booking_list::list(&self.0, &caller, request, hotel, filter, (limit.0, cursor.0)).await
+    }
+
+    /// Get the history of a reservation
+    ///
+    /// For staff: events, who caused them, and colleagues' notes, in chronological order.
+    #[oai(
+        path = "/reservations/:reservation_id/history",
+        method = "get",
+        operation_id = "listReservationHistory"
+    )]
+    async fn history(
+        &self,
+        #[oai(scope = "scope::RESERVATIONS_READ")] caller: SignedIn,
+        /// The reservation
+        reservation_id: Path<String>,
+        limit: Parameter<OptionalLimit>,
+        #[oai(name = "cursor")] paging: Paging,
+    ) -> Result<Json<Page<HistoryEntry>>, ApiError> {
+        let (reservation, call) = (api_types::id_in_path(&reservation_id)?, caller.call());
+        let notes = self.0.call(&call, ListNotes { reservation }).await?;
+        let found = self.0.call(&call, GetReservation { reservation }).await?;
+        let key = |entry: &HistoryEntry| (entry.at.0, entry.what.clone());
+        paging.page(&self.0.cursors, limit.0, entries(found, notes), key).map(Json)
+    }
+
+    /// List the latest changes of the calendars
+    ///
+    /// The latest 200 changes of rates, inventory and restrictions of all room types, the newest first. Older ones are not kept.
+    #[oai(
+        path = "/properties/:hotel_id/calendar-changes",
+        method = "get",
+        operation_id = "listCalendarChanges"
+    )]
+    async fn changes(
+        &self,
+        #[oai(scope = "scope::RATES_READ")] caller: SignedIn,
+        /// The property
+        hotel_id: Path<String>,
+        limit: Parameter<OptionalLimit>,
+        #[oai(name = "cursor")] paging: Paging,
+    ) -> Result<Json<Page<CalendarChange>>, ApiError> {
+        let hotel = api_types::id_in_path::<HotelId>(&hotel_id)?;
+        let request = ListCalendarChanges { hotel, limit: contracts::reservations::CALENDAR_CHANGES_KEPT };
+        let found = self.0.call(&caller.call(), request).await?;
+        Ok(Json(
+            paging.page(&self.0.cursors, limit.0, found, |change| change.number)?.map(CalendarChange::from),
+        ))
+    }
+
+    /// Undo a change of a calendar
+    ///
+    /// Its nights get the values that they had before. 409 `changed-later` if a later change concerns the same nights: undo that
+    /// one first. Repeating it changes nothing.
+    #[oai(
+        path = "/properties/:hotel_id/calendar-changes/:change_number",
+        method = "delete",
+        operation_id = "undoCalendarChange"
+    )]
+    async fn undo_change(
+        &self,
+        #[oai(scope = "scope::RATES_WRITE")] caller: SignedIn,
+        /// The property
+        hotel_id: Path<String>,
+        /// The number of the change
+        change_number: Path<u32>,
+    ) -> Result<NoContent, ApiError> {
+        let hotel = api_types::id_in_path::<HotelId>(&hotel_id)?;
+        self.0.call(&caller.call(), UndoCalendarChange { hotel, number: change_number.0 }).await?;
+        Ok(NoContent)
+    }
+}
+
+/// The guest, validated like other guests; the address may be missing.
+pub(crate) fn checked(guest: DeskGuest) -> Result<Guest, ApiError> {
+    checked_guest(guest.name, guest.email, guest.phone, "/guest")
+}
+
+/// [`checked`], of the object at a JSON pointer.
+fn checked_guest(
+    name: String,
+    email: Option<String>,
+    phone: Option<String>,
+    at: &str,
+) -> Result<Guest, ApiError> {
+    let has_email = email.is_some();
+    let email = email.unwrap_or_else(|| "none@none.invalid".to_owned());
+    let guest = api_types::Guest { name, email, phone, language: None }.checked(at)?;
+    let email = if has_email { guest.email } else { String::new() };
+    Ok(Guest { name: guest.name, email, phone: guest.phone })
+}
+
+fn entries(reservation: Reservation, notes: Vec<Note>) -> Vec<HistoryEntry> {
+    let events = reservation.timeline.into_iter().map(|TimelineEntry { at, event, by, stay }| HistoryEntry {
+        stay_id: stay.map(|stay| stay.to_string()),
+        at: at.into(),
+        what: event.as_str().to_owned(),
+        by,
+        text: None,
+    });
+    let notes = notes.into_iter().map(|Note { at, by, text, is_override, .. }| HistoryEntry {
+        at: at.into(),
+        what: if is_override { "restrictions_overridden" } else { "note" }.to_owned(),
+        by: Some(by),
+        text: Some(text),
+        stay_id: None,
+    });
+    // The copy of a line that has moved has the author of the first posting.
+    let lines =
+        reservation.folio.lines.into_iter().filter(|line| line.moved_from.is_none() || line.is_moved_away());
+    let lines = lines.filter(|line| line.by.is_some()).map(|line| HistoryEntry {
+        at: line.posted_at.into(),
+        what: if line.is_moved_away() { "line_moved" } else { "line_posted" }.to_owned(),
+        text: Some(guest_texts::folio_text(guest_texts::Locale::DEFAULT, &line.item, line.amount)),
+        by: line.by,
+        stay_id: line.stay.map(|stay| stay.to_string()),
+    });
+    let mut entries: Vec<_> = events.chain(notes).chain(lines).collect();
+    // Stable: events of one instant keep their order.
+    entries.sort_by_key(|entry| entry.at);
+    entries
+}

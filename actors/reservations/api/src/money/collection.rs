@@ -1,0 +1,103 @@
+//! Staff collects money after the booking: payment links, charges of the saved card, and waived fees.
+
+use api_types::scope;
+use contracts::reservations::{RequestPayment, RetryCharge, WaiveFees};
+use edge::{ApiError, IfMatch, OptionalJson, SignedIn, WithETag};
+use poem_openapi::param::{Header, Path};
+use poem_openapi::{Object, OpenApi};
+
+use crate::reservation::response::ReservationResponse;
+use crate::{Shared, Tag, expected_version};
+
+pub(crate) struct Api(pub Shared);
+
+/// A payment link to mail.
+#[derive(Debug, Object)]
+#[oai(deny_unknown_fields)]
+struct PaymentLinkCreate {
+    /// By default the amount that was requested before, or the unpaid deposit, or else all that is due without `taxes_at_hotel`.
+    amount: Option<api_types::Money>,
+}
+
+/// A charge of the saved card.
+#[derive(Debug, Object)]
+#[oai(deny_unknown_fields)]
+struct SavedCardCharge {
+    /// A part of the balance. By default as much of `payment.now` as the guest has agreed to.
+    amount: Option<api_types::Money>,
+}
+
+#[OpenApi(prefix_path = "/v1", tag = "Tag::FrontDesk")]
+impl Api {
+    /// Mail the guest a payment link
+    ///
+    /// At most once a minute. Until it is paid, the reservation has a `payment.request`. 409 `not-payable` if nothing is due or a
+    /// payment is open.
+    #[oai(
+        path = "/reservations/:reservation_id/payment-link",
+        method = "post",
+        operation_id = "sendPaymentLink"
+    )]
+    async fn send_link(
+        &self,
+        #[oai(scope = "scope::BILLING_WRITE")] caller: SignedIn,
+        #[oai(name = "If-Match")] if_match: Header<Option<IfMatch>>,
+        /// The reservation
+        reservation_id: Path<String>,
+        link: OptionalJson<PaymentLinkCreate>,
+    ) -> Result<WithETag<ReservationResponse>, ApiError> {
+        let expect = expected_version(if_match.0.as_ref())?;
+        let reservation = api_types::id_in_path(&reservation_id)?;
+        let amount =
+            link.0.and_then(|link| link.amount).map(|amount| amount.into_contract("/amount")).transpose()?;
+        let call = caller.call();
+        let found = self.0.call(&call, RequestPayment { reservation, amount, expect }).await?;
+        Ok(WithETag::new(found.version.into(), self.0.response(&caller.call(), found).await))
+    }
+
+    /// Charge the saved card
+    ///
+    /// After a charge has failed, or with an `amount` to settle the bill. The bank answers later: read the
+    /// reservation or its payments. 409 `not-payable` without a card, if nothing is due, or while a payment is open.
+    ///
+    /// The card is charged at most the stay and the fees that the guest has agreed to, and from check-in on, incidentals up to the
+    /// property's `card_incidentals_max`. More is refused with 409 `not-payable`, which names the `chargeable` amount. Each charge is
+    /// in the security log.
+    #[oai(path = "/reservations/:reservation_id/charge", method = "post", operation_id = "chargeSavedCard")]
+    async fn charge(
+        &self,
+        #[oai(scope = "scope::BILLING_WRITE")] caller: SignedIn,
+        #[oai(name = "If-Match")] if_match: Header<Option<IfMatch>>,
+        /// The reservation
+        reservation_id: Path<String>,
+        charge: OptionalJson<SavedCardCharge>,
+    ) -> Result<WithETag<ReservationResponse>, ApiError> {
+        let expect = expected_version(if_match.0.as_ref())?;
+        let reservation = api_types::id_in_path(&reservation_id)?;
+        let amount = charge
+            .0
+            .and_then(|charge| charge.amount)
+            .map(|amount| amount.into_contract("/amount"))
+            .transpose()?;
+        let call = caller.call();
+        let found = self.0.call(&call, RetryCharge { reservation, amount, expect }).await?;
+        Ok(WithETag::new(found.version.into(), self.0.response(&caller.call(), found).await))
+    }
+
+    /// Waive unpaid fees
+    ///
+    /// The folio gets a negative fee for the part of cancellation and no-show fees that is not paid. Repeating it changes nothing.
+    #[oai(path = "/reservations/:reservation_id/waive-fees", method = "post", operation_id = "waiveFees")]
+    async fn waive_fees(
+        &self,
+        #[oai(scope = "scope::REFUNDS_WRITE")] caller: SignedIn,
+        #[oai(name = "If-Match")] if_match: Header<Option<IfMatch>>,
+        /// The reservation
+        reservation_id: Path<String>,
+    ) -> Result<WithETag<ReservationResponse>, ApiError> {
+        let expect = expected_version(if_match.0.as_ref())?;
+        let reservation = api_types::id_in_path(&reservation_id)?;
+        let found = self.0.call(&caller.call(), WaiveFees { reservation, expect }).await?;
+        Ok(WithETag::new(found.version.into(), self.0.response(&caller.call(), found).await))
+    }
+}

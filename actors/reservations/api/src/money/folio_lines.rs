@@ -1,0 +1,59 @@
+//! The lines of all folios of a property.
+
+use api_types::scope;
+use contracts::reservations::{BooksFilter, ListFolioLines};
+use edge::{ApiError, Cursor, Json, Limit, Page, SignedIn};
+use poem_openapi::OpenApi;
+use poem_openapi::param::{Path, Query as Parameter};
+
+use crate::reservation::folio::FolioLine;
+use crate::{Shared, Tag};
+
+pub(crate) struct Api(pub Shared);
+
+#[OpenApi(prefix_path = "/v1", tag = "Tag::Invoices")]
+impl Api {
+    /// List the folio lines of a property
+    ///
+    /// Charges, payments and refunds of all reservations, by `date`; with `updated_since`, in the order in which their reservations last
+    /// changed. `reservation_id` and `number` identify a line. Only its `invoice_id` ever changes. A page can be short, even empty, and
+    /// still have a next page.
+    #[oai(path = "/properties/:hotel_id/folio-lines", method = "get", operation_id = "listFolioLines")]
+    #[allow(clippy::too_many_arguments)] // One argument for each parameter.
+    async fn list(
+        &self,
+        #[oai(scope = "scope::INVOICES_READ")] caller: SignedIn,
+        /// The property
+        hotel_id: Path<String>,
+        /// Only with this `date` or a later one
+        from: Parameter<Option<edge::Date>>,
+        /// Only with this `date` or an earlier one
+        to: Parameter<Option<edge::Date>>,
+        /// Only if posted at or after this instant, or if its invoice has changed since
+        updated_since: Parameter<Option<edge::Instant>>,
+        limit: Parameter<Limit>,
+        cursor: Parameter<Option<Cursor>>,
+    ) -> Result<Json<Page<FolioLine>>, ApiError> {
+        let (hotel, filter) =
+            (api_types::id_in_path(&hotel_id)?, books_filter(from.0, to.0, updated_since.0)?);
+        let (cursors, list) = (self.0.cursors.of(&caller), ("listFolioLines", hotel, filter));
+        let after = cursors.decode(&list, cursor.0)?;
+        let request = ListFolioLines { hotel, filter, after, limit: limit.0.get() as u32 };
+        let found = self.0.call(&caller.call(), request).await?;
+        let next_cursor = found.next.map(|next| cursors.encode(&list, &next));
+        Ok(Json(Page::new(found.items, next_cursor).map(FolioLine::from)))
+    }
+}
+
+/// Reads the parameters that the lists of lines and of invoices share.
+pub(super) fn books_filter(
+    from: Option<edge::Date>,
+    to: Option<edge::Date>,
+    updated_since: Option<edge::Instant>,
+) -> Result<BooksFilter, ApiError> {
+    let (from, to) = (from.map(api_types::contract_date), to.map(api_types::contract_date));
+    if from.zip(to).is_some_and(|(from, to)| to < from) {
+        return Err(ApiError::invalid("/to", "must not be before `from`"));
+    }
+    Ok(BooksFilter { from, to, updated_since: updated_since.map(Into::into) })
+}

@@ -1,0 +1,366 @@
+//! Operations on invoices and credit notes.
+
+use api_types::{Balance, Buyer, Money, Payer, scope};
+use contracts::reservations::{
+    self, GetInvoice, GetReservation, InvoiceDocument, InvoiceStatus, IssueCreditNote, IssueInvoice,
+    ListInvoices, ListReservationInvoices,
+};
+use domain::Percent;
+use edge::{
+    ApiError, Created, Cursor, IfMatch, Json, Limit, OptionalLimit, Page, Paging, Pdf, SignedIn, WithETag,
+    Xml,
+};
+use poem_openapi::param::{Header, Path, Query as Parameter};
+use poem_openapi::{Enum, Object, OpenApi};
+use protocol::Timestamp;
+
+use super::folio_lines::books_filter;
+use crate::{Shared, Tag, expected_version};
+use ::reservations::invoice_xml;
+use ::reservations::{Described, described, invoice_file_name, invoice_pdf};
+
+pub(crate) struct Api(pub Shared);
+
+/// An invoice to issue.
+#[derive(Object)]
+struct InvoiceCreate {
+    /// The company or person that it is addressed to.
+    buyer: Buyer,
+    /// The booker or a guest, whose charges it has; by default the payer of the `lines`, or else the booker. The charges of a company
+    /// are invoiced on its account.
+    payer: Option<Payer>,
+    /// The numbers of charges on the folio; by default all of the payer that are on no valid invoice.
+    #[oai(validator(min_items = 1, max_items = 4000))]
+    lines: Option<Vec<u32>>,
+    /// The part of its total that is paid already. By default its nights are paid as far as the stay is.
+    paid: Option<Money>,
+    /// The days until the rest is due; by default 0, or the property's `payment_days` for a buyer with a `vat_id`. With 0, it
+    /// stays the guest's balance: the saved card is charged on schedule, and check-out warns of it.
+    #[oai(validator(minimum(value = "0"), maximum(value = "180")))]
+    payment_days: Option<u8>,
+    /// The language of the document, a tag of BCP 47; by default the guest's.
+    #[oai(validator(min_length = 2, max_length = 35, pattern = "^[A-Za-z]{2,8}(-[A-Za-z0-9]{1,8})*$"))]
+    language: Option<String>,
+}
+
+/// The kind of a document.
+#[derive(Debug, Clone, Copy, Enum)]
+#[oai(rename_all = "snake_case")]
+enum InvoiceKind {
+    Invoice,
+    CreditNote,
+}
+
+/// An invoice, or the credit note that cancels one. Only `open` and `credit_note_id` ever change.
+#[derive(Object)]
+#[oai(skip_serializing_if_is_none)]
+pub(crate) struct Invoice {
+    /// `inv_…`
+    id: String,
+    /// Consecutive for each property, with its prefix. After a restore, a new series begins.
+    number: String,
+    /// A `credit_note` has the amounts of the invoice that it cancels, with the same sign.
+    kind: InvoiceKind,
+    /// The reservation; absent on the invoice of a company.
+    reservation_id: Option<String>,
+    /// The company whose account it is on.
+    company_id: Option<String>,
+    /// Of a company's invoice: whether charges of the requested dates were left for another invoice, because this one was full.
+    incomplete: Option<bool>,
+    /// The local date of its issue.
+    issued_on: edge::Date,
+    /// The date by which it is to be paid.
+    due_on: edge::Date,
+    /// The user or client that issued it.
+    by: String,
+    /// Absent once its retention period is over.
+    buyer: Option<Buyer>,
+    /// The payer of its charges.
+    payer: Payer,
+    /// Equal charges share a line.
+    lines: Vec<InvoiceLine>,
+    /// The numbers of its charges on the folio. For a company it is empty: each folio line names its invoice.
+    folio_lines: Vec<u32>,
+    /// One for each rate.
+    vat: Vec<InvoiceVat>,
+    /// The difference between `total` and the net amounts with their VAT.
+    rounding: Balance,
+    /// The sum of its charges on the folio.
+    total: Money,
+    /// The part that was paid when it was issued.
+    paid: Money,
+    /// The part that is still to be paid.
+    open: Money,
+    /// Of a credit note: the invoice that it cancels.
+    cancels_id: Option<String>,
+    /// Of an invoice: the credit note that has cancelled it.
+    credit_note_id: Option<String>,
+    /// SHA-256 of its content with `previous_hash`, in hexadecimal.
+    hash: String,
+    /// The `hash` of the property's previous document; zeros for the first.
+    previous_hash: String,
+    /// When it was issued or imported, or last changed.
+    updated_at: edge::Instant,
+}
+
+/// Equal charges at one rate of VAT.
+#[derive(Debug, Object)]
+#[oai(skip_serializing_if_is_none)]
+struct InvoiceLine {
+    /// As on the document.
+    description: String,
+    /// The reservation, on the invoice of a company.
+    reservation_id: Option<String>,
+    /// The date of the first charge.
+    from: edge::Date,
+    /// The date of the last charge.
+    to: edge::Date,
+    /// The number of nights or items.
+    quantity: u32,
+    /// In minor units; negative for a discount or a reversal.
+    net_amount: i64,
+    /// The rate of VAT; absent if it is not subject to VAT.
+    percent: Option<f64>,
+}
+
+/// The VAT at one rate.
+#[derive(Debug, Object)]
+#[oai(skip_serializing_if_is_none)]
+struct InvoiceVat {
+    /// The rate; absent for amounts that are not subject to VAT.
+    percent: Option<f64>,
+    /// The sum of the lines, in minor units.
+    net_amount: i64,
+    /// The tax, in minor units.
+    amount: i64,
+}
+
+impl From<InvoiceStatus> for Invoice {
+    fn from(
+        InvoiceStatus { invoice, folio_lines, open, credit_note, updated_at, payer }: InvoiceStatus,
+    ) -> Self {
+        let content = &invoice.content;
+        let line = |Described { line, text, reservation }: Described<'_>| InvoiceLine {
+            description: text,
+            reservation_id: reservation.map(|id| id.to_string()),
+            from: api_types::date(line.dates.0),
+            to: api_types::date(line.dates.1),
+            quantity: line.quantity,
+            net_amount: line.net,
+            percent: line.rate.map(Percent::to_f64),
+        };
+        let vat = |vat: &reservations::VatAmount| InvoiceVat {
+            percent: vat.rate.map(Percent::to_f64),
+            net_amount: vat.net,
+            amount: vat.amount,
+        };
+        let hexadecimal = |hash: [u8; 32]| hash.map(|byte| format!("{byte:02x}")).concat();
+        Self {
+            id: content.id.to_string(),
+            number: content.number.clone(),
+            kind: if content.cancels.is_some() { InvoiceKind::CreditNote } else { InvoiceKind::Invoice },
+            reservation_id: content.subject.reservation().map(|id| id.to_string()),
+            company_id: content.subject.company().map(|id| id.to_string()),
+            incomplete: content.subject.company().map(|_| content.has_more),
+            issued_on: api_types::date(content.issued_on),
+            due_on: api_types::date(content.due_on),
+            by: content.by.clone(),
+            lines: described(&invoice).into_iter().map(line).collect(),
+            folio_lines,
+            payer: payer.into(),
+            vat: content.vat.iter().map(vat).collect(),
+            rounding: Balance::new(content.rounding(), content.currency),
+            total: Money::new(content.total, content.currency),
+            paid: Money::new(content.paid, content.currency),
+            open: Money::new(open, content.currency),
+            cancels_id: content.cancels.as_ref().map(|invoice| invoice.id.to_string()),
+            credit_note_id: credit_note.map(|note| note.id.to_string()),
+            hash: hexadecimal(invoice.hash),
+            previous_hash: hexadecimal(content.previous_hash),
+            updated_at: updated_at.into(),
+            buyer: invoice.recipient.map(|recipient| recipient.buyer.into()),
+        }
+    }
+}
+
+#[OpenApi(prefix_path = "/v1", tag = "Tag::Invoices")]
+impl Api {
+    /// Issue an invoice
+    ///
+    /// It has the charges of one `payer`, or some of them. With days to pay, its open amount is neither asked of the guest nor charged to the saved
+    /// card; record its `bank_transfer` with `POST /v1/payments`. The property needs a `vat_id`.
+    #[oai(path = "/reservations/:reservation_id/invoices", method = "post", operation_id = "createInvoice")]
+    async fn create(
+        &self,
+        #[oai(scope = "scope::BILLING_WRITE")] caller: SignedIn,
+        #[oai(name = "If-Match")] if_match: Header<Option<IfMatch>>,
+        /// The reservation
+        reservation_id: Path<String>,
+        new: Json<InvoiceCreate>,
+    ) -> Result<Created<Invoice>, ApiError> {
+        let expect = expected_version(if_match.0.as_ref())?;
+        let (reservation, InvoiceCreate { buyer, payer, lines, paid, payment_days, language }) =
+            (api_types::id_in_path(&reservation_id)?, new.0);
+        let buyer = buyer.into_contract()?;
+        let reservations::Reservation { hotel, currency, .. } =
+            self.0.call(&caller.call(), GetReservation { reservation }).await?;
+        let paid = paid.map(|paid| paid.amount_in(currency, "/paid")).transpose()?;
+        let letterhead = guest_texts::brand(&self.0.client, &caller.call(), hotel).await.to_string();
+        let request = IssueInvoice {
+            reservation,
+            buyer,
+            payer: payer.map(Payer::into_contract).transpose()?,
+            lines,
+            paid,
+            payment_days,
+            language,
+            is_test: self.0.links.sandbox,
+            letterhead,
+            expect,
+        };
+        Ok(created(self.0.call(&caller.call(), request).await?))
+    }
+
+    /// List the invoices of a reservation
+    ///
+    /// With their credit notes, in the order of their issue.
+    #[oai(
+        path = "/reservations/:reservation_id/invoices",
+        method = "get",
+        operation_id = "listReservationInvoices"
+    )]
+    async fn of_reservation(
+        &self,
+        #[oai(scope = "scope::INVOICES_READ", scope = "scope::RESERVATIONS_READ")] caller: SignedIn,
+        /// The reservation
+        reservation_id: Path<String>,
+        limit: Parameter<OptionalLimit>,
+        #[oai(name = "cursor")] paging: Paging,
+    ) -> Result<Json<Page<Invoice>>, ApiError> {
+        let request = ListReservationInvoices { reservation: api_types::id_in_path(&reservation_id)? };
+        let found = self.0.call(&caller.call(), request).await?;
+        Ok(Json(
+            paging
+                .page(&self.0.cursors, limit.0, found, |status| status.invoice.content.id)?
+                .map(Invoice::from),
+        ))
+    }
+
+    /// List the invoices of a property
+    ///
+    /// With their credit notes, the newest first; with `updated_since`, the latest change first.
+    #[oai(path = "/properties/:hotel_id/invoices", method = "get", operation_id = "listInvoices")]
+    #[allow(clippy::too_many_arguments)] // One argument for each parameter.
+    async fn list(
+        &self,
+        #[oai(scope = "scope::INVOICES_READ")] caller: SignedIn,
+        /// The property
+        hotel_id: Path<String>,
+        /// Only those with an open amount
+        #[oai(default)]
+        only_open: Parameter<bool>,
+        /// Only if issued on or after this date
+        from: Parameter<Option<edge::Date>>,
+        /// Only if issued on or before this date
+        to: Parameter<Option<edge::Date>>,
+        /// Only if issued, imported, paid, cancelled or otherwise changed at or after this instant
+        updated_since: Parameter<Option<edge::Instant>>,
+        limit: Parameter<Limit>,
+        cursor: Parameter<Option<Cursor>>,
+    ) -> Result<Json<Page<Invoice>>, ApiError> {
+        let (hotel, only_open) = (api_types::id_in_path(&hotel_id)?, only_open.0);
+        let filter = books_filter(from.0, to.0, updated_since.0)?;
+        let (cursors, list) = (self.0.cursors.of(&caller), ("listInvoices", hotel, only_open, filter));
+        let (before, before_updated_at) = cursors.decode::<(u64, Timestamp)>(&list, cursor.0)?.unzip();
+        let request = ListInvoices {
+            hotel,
+            before,
+            only_open,
+            limit: limit.0.get() as u32 + 1,
+            filter,
+            before_updated_at,
+        };
+        let found = self.0.call(&caller.call(), request).await?;
+        let position = |status: &InvoiceStatus| (status.invoice.content.sequence, status.updated_at);
+        Ok(Json(cursors.page(found, limit.0, &list, position).map(Invoice::from)))
+    }
+
+    /// Get an invoice or a credit note
+    ///
+    /// Returns it as data. It is also available as PDF and as XML.
+    #[oai(path = "/invoices/:invoice_id", method = "get", operation_id = "getInvoice")]
+    async fn get(
+        &self,
+        #[oai(scope = "scope::INVOICES_READ", scope = "scope::RESERVATIONS_READ")] caller: SignedIn,
+        /// The invoice or credit note
+        invoice_id: Path<String>,
+    ) -> Result<WithETag<Invoice>, ApiError> {
+        let status = self.read(&caller, &invoice_id).await?.status;
+        Ok(WithETag::new(status.version(), status.into()))
+    }
+
+    /// Get an invoice as PDF
+    ///
+    /// A PDF/A-3 with the XML inside (Factur-X, ZUGFeRD; profile EN 16931).
+    #[oai(path = "/invoices/:invoice_id/invoice.pdf", method = "get", operation_id = "getInvoiceDocument")]
+    async fn document(
+        &self,
+        #[oai(scope = "scope::INVOICES_READ", scope = "scope::RESERVATIONS_READ")] caller: SignedIn,
+        /// The invoice or credit note
+        invoice_id: Path<String>,
+    ) -> Result<Pdf, ApiError> {
+        let document = self.read(&caller, &invoice_id).await?;
+        let rendered = invoice_pdf(&self.0.client, &self.0.service_call().await?, &document).await;
+        let bytes = rendered.map_err(|failure| {
+            edge::api_error(failure, |_| edge::Problem::new(&edge::problem_types::INTERNAL))
+        })?;
+        Ok(Pdf { name: invoice_file_name(&document.status.invoice) + ".pdf", bytes })
+    }
+
+    /// Get an invoice as XML
+    ///
+    /// EN 16931, in the syntax UN/CEFACT Cross Industry Invoice.
+    #[oai(path = "/invoices/:invoice_id/invoice.xml", method = "get", operation_id = "getInvoiceXml")]
+    async fn xml(
+        &self,
+        #[oai(scope = "scope::INVOICES_READ", scope = "scope::RESERVATIONS_READ")] caller: SignedIn,
+        /// The invoice or credit note
+        invoice_id: Path<String>,
+    ) -> Result<Xml, ApiError> {
+        let invoice = self.read(&caller, &invoice_id).await?.status.invoice;
+        Ok(Xml { name: invoice_file_name(&invoice) + ".xml", bytes: invoice_xml(&invoice).into_bytes() })
+    }
+
+    /// Cancel an invoice with a credit note
+    ///
+    /// Its charges can then be invoiced again, for example with another address. No money is refunded, and the folio does not change.
+    /// Repeating it returns the same credit note.
+    #[oai(path = "/invoices/:invoice_id/credit-note", method = "post", operation_id = "cancelInvoice")]
+    async fn cancel(
+        &self,
+        #[oai(scope = "scope::BILLING_WRITE")] caller: SignedIn,
+        #[oai(name = "If-Match")] if_match: Header<Option<IfMatch>>,
+        /// The invoice or credit note
+        invoice_id: Path<String>,
+    ) -> Result<Created<Invoice>, ApiError> {
+        let expect = edge::expected_version(if_match.0.as_ref())?;
+        Ok(created(
+            self.0
+                .call(
+                    &caller.call(),
+                    IssueCreditNote { invoice: api_types::id_in_path(&invoice_id)?, expect },
+                )
+                .await?,
+        ))
+    }
+}
+
+impl Api {
+    async fn read(&self, caller: &SignedIn, id: &str) -> Result<InvoiceDocument, ApiError> {
+        self.0.call(&caller.call(), GetInvoice { invoice: api_types::id_in_path(id)? }).await
+    }
+}
+
+pub(crate) fn created(status: InvoiceStatus) -> Created<Invoice> {
+    Created::new(format!("/v1/invoices/{}", status.invoice.content.id), status.version(), status.into())
+}

@@ -1,0 +1,224 @@
+//! Staff and tills post lines to a folio, and reverse them. Replies have the one line, because a till may not read the folio. Staff also
+//! moves lines to other payers.
+
+use api_types::{Payer, scope};
+use contracts::reservations::{MoveLines, NewLine, PostLine, PostedLine, ReverseLine, Routing, SetRouting};
+use domain::Percent;
+use edge::{ApiError, Created, IfMatch, Json, SignedIn, WithETag};
+use poem_openapi::param::{Header, Path};
+use poem_openapi::{Object, OpenApi};
+
+use crate::reservation::folio::{Folio, FolioLine};
+use crate::reservation::operations::line;
+use crate::reservation::stays;
+use crate::{Shared, Tag, expected_version};
+
+pub(crate) struct Api(pub Shared);
+
+/// A line to post: a charge with `description`, `amount` and `tax_percent`; an extra with `extra_id`; or a `discount`.
+#[derive(Debug, Object)]
+struct FolioLineCreate {
+    /// The text on the folio and on receipts.
+    #[oai(validator(min_length = 1, max_length = 100))]
+    description: Option<String>,
+    /// With its tax, in minor units.
+    #[oai(validator(minimum(value = "1"), maximum(value = "1000000000000")))]
+    amount: Option<i64>,
+    /// The rate of the tax in `amount`; 0 for none.
+    #[oai(validator(minimum(value = "0"), maximum(value = "100")))]
+    tax_percent: Option<f64>,
+    /// One of the property's extras, at its present price and with its tax.
+    #[oai(validator(max_length = 40))]
+    extra_id: Option<String>,
+    /// How many of the extra; 1 by default.
+    #[oai(validator(minimum(value = "1"), maximum(value = "1000")))]
+    quantity: Option<u32>,
+    /// An amount to take off the stay, in minor units. It lowers the taxes in proportion. If it was paid, the balance becomes
+    /// negative until staff refunds it.
+    #[oai(validator(minimum(value = "1"), maximum(value = "1000000000000")))]
+    discount: Option<i64>,
+    /// With `discount`: the numbers of nights and extras of one payer. It is then at most their sum, lowers only their taxes, and goes
+    /// to their payer.
+    #[oai(validator(min_items = 1, max_items = 4000))]
+    lines: Option<Vec<u32>>,
+    /// Your own name for the line, such as the number of a check. If you have posted it to this folio before, nothing is posted, and
+    /// the response is the first line: also after its reversal, and after the guest has left.
+    #[oai(validator(min_length = 1, max_length = 100))]
+    reference: Option<String>,
+    /// The stay that it is for. By default the only one, or else the whole booking.
+    #[oai(validator(min_length = 1, max_length = 5))]
+    stay_id: Option<String>,
+    /// By default that of the folio's `routing`. Naming one needs `billing:write`.
+    payer: Option<Payer>,
+}
+
+/// Charges to move to another payer.
+#[derive(Debug, Object)]
+struct FolioLinesMove {
+    /// Their numbers. A charge that has moved before can be named by any number that it has had.
+    #[oai(validator(min_items = 1, max_items = 4000))]
+    lines: Vec<u32>,
+    /// The new payer.
+    payer: Payer,
+}
+
+/// The payers of new charges. A `guest`, without `stay_id`, is the guest of each charge's stay.
+#[derive(Debug, Object)]
+struct FolioRoutingCreate {
+    /// Nights with the taxes in their price, and compulsory charges. Fees and discounts go to the payer of the nights that they concern.
+    room_charges: Payer,
+    /// Chosen extras, incidentals, and taxes that are paid at the hotel.
+    other_charges: Payer,
+    /// Whether the charges that are on no valid invoice move to these payers too.
+    #[oai(default)]
+    move_lines: bool,
+}
+
+impl FolioLineCreate {
+    fn into_contract(self) -> Result<NewLine, ApiError> {
+        let missing = |pointer| ApiError::invalid(pointer, "required without `extra_id` and `discount`");
+        let is_charge = self.description.is_some() || self.amount.is_some() || self.tax_percent.is_some();
+        if self.lines.is_some() && self.discount.is_none() {
+            return Err(ApiError::invalid("/lines", "only with `discount`"));
+        }
+        match (self.extra_id, self.quantity, self.discount) {
+            (None, None, None) => Ok(NewLine::Charge {
+                description: line(self.description, "/description")?
+                    .ok_or_else(|| missing("/description"))?,
+                amount: self.amount.ok_or_else(|| missing("/amount"))?,
+                tax: Percent::from_f64(self.tax_percent.ok_or_else(|| missing("/tax_percent"))?)
+                    .ok_or_else(|| ApiError::invalid("/tax_percent", "at most four decimals"))?,
+            }),
+            (Some(extra), quantity, None) if !is_charge => Ok(NewLine::Extra {
+                extra: api_types::id_in_body(&extra, "/extra_id")?,
+                quantity: quantity.unwrap_or(1),
+            }),
+            (None, None, Some(amount)) if !is_charge => {
+                Ok(NewLine::Discount { amount, lines: self.lines.unwrap_or_default() })
+            }
+            (_, _, Some(_)) => Err(ApiError::invalid("/discount", "not together with other members")),
+            (Some(_), ..) => Err(ApiError::invalid(
+                "/extra_id",
+                "not together with `description`, `amount` or `tax_percent`",
+            )),
+            (None, ..) => Err(ApiError::invalid("/quantity", "only with `extra_id`")),
+        }
+    }
+}
+
+#[OpenApi(prefix_path = "/v1", tag = "Tag::FrontDesk")]
+impl Api {
+    /// Post a line to a folio
+    ///
+    /// A charge or an extra becomes an `incidental`: it is due at the hotel, and is no part of the reservation's `total`. With
+    /// `folio:write` alone, only guests who are checked in can be charged. With `desk:write`, so can one that is `confirmed` or
+    /// `checked_out`. Any other gets 409 `wrong-status`. A discount needs `refunds:write`. A `reference` that you have used with other
+    /// content gets 409 `line-reference-taken`. `If-Match` and `ETag` have the version of the reservation.
+    #[oai(
+        path = "/reservations/:reservation_id/folio/lines",
+        method = "post",
+        operation_id = "createFolioLine"
+    )]
+    async fn post(
+        &self,
+        #[oai(scope = "scope::FOLIO_WRITE")] caller: SignedIn,
+        #[oai(name = "If-Match")] if_match: Header<Option<IfMatch>>,
+        /// The reservation
+        reservation_id: Path<String>,
+        new: Json<FolioLineCreate>,
+    ) -> Result<Created<FolioLine>, ApiError> {
+        let (reservation, mut new) = (api_types::id_in_path(&reservation_id)?, new.0);
+        let (reference, expect) =
+            (line(new.reference.take(), "/reference")?, expected_version(if_match.0.as_ref())?);
+        let stay = new.stay_id.take().map(|id| stays::number(&id, "/stay_id")).transpose()?;
+        let payer = new.payer.take().map(Payer::into_contract).transpose()?;
+        let request = PostLine { reservation, stay, line: new.into_contract()?, reference, expect, payer };
+        let (version, posted) = versioned(self.0.call(&caller.call(), request).await?);
+        Ok(Created::new(format!("/v1/reservations/{reservation}/folio"), version, posted))
+    }
+
+    /// Reverse a line of a folio
+    ///
+    /// Appends the opposite of a line that staff or a till has posted, and returns the new line; other lines get 409 `not-reversible`.
+    /// Without `desk:write`, only your own lines can be reversed. Repeating it changes nothing. `If-Match` and `ETag` have the version
+    /// of the reservation.
+    #[oai(
+        path = "/reservations/:reservation_id/folio/lines/:line_number/reverse",
+        method = "post",
+        operation_id = "reverseFolioLine"
+    )]
+    async fn reverse(
+        &self,
+        #[oai(scope = "scope::FOLIO_WRITE")] caller: SignedIn,
+        #[oai(name = "If-Match")] if_match: Header<Option<IfMatch>>,
+        /// The reservation
+        reservation_id: Path<String>,
+        /// The `number` of the line
+        line_number: Path<u32>,
+    ) -> Result<WithETag<FolioLine>, ApiError> {
+        let reservation = api_types::id_in_path(&reservation_id)?;
+        let request =
+            ReverseLine { reservation, line: line_number.0, expect: expected_version(if_match.0.as_ref())? };
+        let (version, reversal) = versioned(self.0.call(&caller.call(), request).await?);
+        Ok(WithETag::new(version, reversal))
+    }
+
+    /// Move charges to another payer
+    ///
+    /// Each gets a reversal and a copy with `moved_from`. Payments, and charges on a valid invoice, cannot move. A payer who has paid
+    /// for the charges is then owed that money: it is refunded only when staff refunds the payment. 409 `not-payable` while a payment
+    /// is open. Repeating it changes nothing. `If-Match` and `ETag` have the version of the reservation.
+    #[oai(
+        path = "/reservations/:reservation_id/folio/move-lines",
+        method = "post",
+        operation_id = "moveFolioLines"
+    )]
+    async fn move_lines(
+        &self,
+        #[oai(scope = "scope::BILLING_WRITE")] caller: SignedIn,
+        #[oai(name = "If-Match")] if_match: Header<Option<IfMatch>>,
+        /// The reservation
+        reservation_id: Path<String>,
+        moved: Json<FolioLinesMove>,
+    ) -> Result<WithETag<Folio>, ApiError> {
+        let (reservation, FolioLinesMove { lines, payer }) =
+            (api_types::id_in_path(&reservation_id)?, moved.0);
+        let expect = expected_version(if_match.0.as_ref())?;
+        let request = MoveLines { reservation, lines, payer: payer.into_contract()?, expect };
+        let changed = self.0.call(&caller.call(), request).await?;
+        Ok(WithETag::new(changed.version.into(), changed.into()))
+    }
+
+    /// Set the payers of new charges
+    ///
+    /// For example, the booker pays the rooms, and each guest their own minibar. With `move_lines`, the charges so far are moved as by
+    /// `moveFolioLines`. `If-Match` and `ETag` have the version of the reservation.
+    #[oai(
+        path = "/reservations/:reservation_id/folio/routing",
+        method = "put",
+        operation_id = "setFolioRouting"
+    )]
+    async fn set_routing(
+        &self,
+        #[oai(scope = "scope::BILLING_WRITE")] caller: SignedIn,
+        #[oai(name = "If-Match")] if_match: Header<Option<IfMatch>>,
+        /// The reservation
+        reservation_id: Path<String>,
+        new: Json<FolioRoutingCreate>,
+    ) -> Result<WithETag<Folio>, ApiError> {
+        let (reservation, new) = (api_types::id_in_path(&reservation_id)?, new.0);
+        let expect = expected_version(if_match.0.as_ref())?;
+        let routing = Routing {
+            rooms: new.room_charges.into_paid_by("/room_charges")?,
+            others: new.other_charges.into_paid_by("/other_charges")?,
+        };
+        let request = SetRouting { reservation, routing, moves_lines: new.move_lines, expect };
+        let changed = self.0.call(&caller.call(), request).await?;
+        Ok(WithETag::new(changed.version.into(), changed.into()))
+    }
+}
+
+/// The version of the reservation, and the line as the folio shows it.
+fn versioned(PostedLine { reservation, number }: PostedLine) -> (u64, FolioLine) {
+    (reservation.version.into(), Folio::from(reservation).lines.swap_remove(number as usize - 1))
+}

@@ -1,0 +1,109 @@
+//! The body of an import: a JSON array of properties, or a property on each line (NDJSON), as exports and log tools
+//! write. The client's content type is ignored.
+
+use edge::{ApiError, Problem, problem_types};
+use poem::{Request, RequestBody, Result};
+use poem_openapi::registry::{MetaRequest, MetaSchema, MetaSchemaRef};
+use poem_openapi::types::Type;
+use poem_openapi::{ApiExtractor, ExtractParamOptions};
+use serde::de::IgnoredAny;
+
+use super::import::{BYTES_MAX, ITEMS_MAX};
+
+type PropertyCreate = api_types::Creation<domain::input::HotelInput>;
+
+/// The JSON text of each property with its number from 1: its position in the array, or its line.
+pub(crate) struct ImportItems(pub Vec<(u32, String)>);
+
+impl<'a> ApiExtractor<'a> for ImportItems {
+    edge::request_body!(PropertyCreate);
+
+    /// NDJSON is not in the document: some generators refuse a document with a media type that they do not know.
+    fn request_meta() -> Option<MetaRequest> {
+        let schema = MetaSchema {
+            description: Some("The properties to create or to update."),
+            items: Some(Box::new(PropertyCreate::schema_ref())),
+            min_items: Some(1),
+            max_items: Some(ITEMS_MAX),
+            ..MetaSchema::new("array")
+        };
+        Some(edge::request_meta("application/json", MetaSchemaRef::Inline(Box::new(schema))))
+    }
+
+    async fn from_request(
+        _: &'a Request,
+        body: &mut RequestBody,
+        _: ExtractParamOptions<()>,
+    ) -> Result<Self> {
+        let bytes = body.take()?.into_bytes_limit(BYTES_MAX).await;
+        let large = |_| {
+            ApiError::from(Problem::new(&problem_types::TOO_LARGE).detail("A request takes at most 1 MiB."))
+        };
+        let text = edge::text_file::decode(&bytes.map_err(large)?);
+        let text = text.map_err(|_| ApiError::bad_request("The body is not UTF-8."))?;
+        let items = match text.trim_start().strip_prefix('[') {
+            Some(rest) => array_items(rest).ok_or_else(|| {
+                ApiError::bad_request(
+                    "The body is neither an array of JSON objects nor one JSON object on each line.",
+                )
+            })?,
+            None => text.lines().collect(),
+        };
+        let numbered = (1u32..).zip(items).filter(|(_, item)| !item.trim().is_empty());
+        let items: Vec<_> = numbered.map(|(number, item)| (number, item.to_owned())).collect();
+        if items.is_empty() {
+            return Err(ApiError::bad_request("The body contains no property.").into());
+        }
+        Ok(Self(items))
+    }
+}
+
+/// The texts of the objects of an array, whose `[` was read. They are parsed one by one later, so that one with an invalid member
+/// fails alone.
+fn array_items(mut rest: &str) -> Option<Vec<&str>> {
+    let mut items = Vec::new();
+    if let Some(end) = rest.trim_start().strip_prefix(']') {
+        return end.trim().is_empty().then_some(items);
+    }
+    loop {
+        rest = rest.trim_start();
+        if !rest.starts_with('{') {
+            return None;
+        }
+        let mut values = serde_json::Deserializer::from_str(rest).into_iter::<IgnoredAny>();
+        values.next()?.ok()?;
+        let (item, after) = rest.split_at(values.byte_offset());
+        items.push(item);
+        rest = after.trim_start();
+        match rest.strip_prefix(',') {
+            Some(next) => rest = next,
+            None => return (rest.strip_prefix(']')?.trim().is_empty()).then_some(items),
+        }
+    }
+}
+
+#[cfg(test)]
+mod tests {
+    use super::array_items;
+
+    #[test]
+    fn arrays_are_split_into_the_texts_of_their_objects() {
+        for (array, expected) in [
+            ("[]", Some(vec![])),
+            (" ] \n", Some(vec![])),
+            (
+                "{\"a\":[1,{}]} , {\"b\":\"},{\",\"b\":2}\n]",
+                Some(vec!["{\"a\":[1,{}]}", "{\"b\":\"},{\",\"b\":2}"]),
+            ),
+            ("{}]x", None),
+            ("{},]", None),
+            ("{} {}]", None),
+            ("{}", None),
+            ("{\"a\":}]", None),
+            ("7]", None),
+            ("", None),
+        ] {
+            assert_eq!(array_items(array.strip_prefix('[').unwrap_or(array)), expected, "{array}");
+        }
+    }
+}

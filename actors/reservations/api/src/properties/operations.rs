@@ -1,0 +1,273 @@
+//! Operations on hotels and their room types, for staff. The API calls hotels properties.
+
+use api_types::{Creation, Members, Schema, Update, scope};
+use contracts::reservations::{GetManagedHotel, ListManagedHotels, ManagedHotel};
+use domain::HotelId;
+use domain::input::{HotelInput, RoomTypeInput};
+use edge::{
+    ApiError, Created, Cursor, IfMatch, Json, Limit, OptionalLimit, Page, Paging, SignedIn, Unchecked,
+    WithETag, WrittenBack,
+};
+use group::Call;
+use input::{Faults, Input};
+use poem_openapi::param::{Header, Path, Query as Parameter};
+use poem_openapi::{Object, OpenApi};
+use protocol::Timestamp;
+use use_cases::hotels::{self, Edit, Rejected};
+
+use super::entries::{Entries, Entry};
+use super::import::{ImportResults, import};
+use super::import_items::ImportItems;
+use super::warnings::{self, PropertyWarning};
+use crate::{Shared, Tag, expected_version, problem};
+
+/// A property.
+#[derive(Debug, Clone, Object)]
+#[oai(rename = "Property", skip_serializing_if_is_none)]
+struct HotelResponse {
+    #[oai(flatten)]
+    hotel: Members<HotelInput>,
+    /// When it was last changed.
+    updated_at: edge::Instant,
+    /// Values of the location that do not fit the coordinates. Omitted if there are none.
+    warnings: Option<Vec<PropertyWarning>>,
+}
+
+impl From<ManagedHotel> for HotelResponse {
+    fn from(ManagedHotel { hotel, updated_at, .. }: ManagedHotel) -> Self {
+        Self {
+            hotel: HotelInput::shown(&hotel).into(),
+            updated_at: updated_at.into(),
+            warnings: warnings::of(&hotel),
+        }
+    }
+}
+
+/// `body` is the path of the request's body within the hotel.
+pub(super) fn rejection(rejected: Rejected, body: &str) -> ApiError {
+    match rejected {
+        Rejected::Invalid(faults) => api_types::invalid(faults.below(body)),
+        Rejected::Failed(failure) => edge::api_error(failure, problem),
+    }
+}
+
+pub(crate) struct Api(pub Shared);
+
+#[OpenApi(prefix_path = "/v1", tag = "Tag::Properties")]
+impl Api {
+    /// Create a property
+    ///
+    /// With its room types and rate plans. The id follows from the `reference`, which must be new: 409 `reference-taken`
+    /// otherwise.
+    #[oai(path = "/properties", method = "post", operation_id = "createProperty")]
+    async fn create(
+        &self,
+        #[oai(scope = "scope::HOTEL_WRITE")] caller: SignedIn,
+        new: Unchecked<Creation<HotelInput>>,
+    ) -> Result<Created<HotelResponse>, ApiError> {
+        let mut edit = Edit::from(HotelInput::blank());
+        edit.input = HotelInput::read(&new.0, &mut edit.faults);
+        let call = caller.call().part(&edit.input.hotel.id.to_string());
+        let created =
+            hotels::save(&self.0.client, &call, None, edit).await.map_err(|why| rejection(why, ""))?;
+        Ok(Created::new(
+            format!("/v1/properties/{}", created.hotel.id),
+            created.version.into(),
+            created.into(),
+        ))
+    }
+
+    /// List the properties that you manage
+    ///
+    /// Sorted by id, including those that cannot be booked.
+    #[oai(path = "/properties", method = "get", operation_id = "listProperties")]
+    async fn list(
+        &self,
+        #[oai(scope = "scope::HOTEL_READ")] caller: SignedIn,
+        /// Only if changed at or after this instant. A page may then have few items, or none, and still have a next page.
+        updated_since: Parameter<Option<edge::Instant>>,
+        limit: Parameter<Limit>,
+        cursor: Parameter<Option<Cursor>>,
+    ) -> Result<Json<Page<HotelResponse>>, ApiError> {
+        let updated_since = updated_since.0.map(Timestamp::from);
+        let operation = ("listProperties", updated_since);
+        let cursors = self.0.cursors.of(&caller);
+        let after = cursors.decode::<HotelId>(&operation, cursor.0)?;
+        // With a filter, larger pages need fewer calls. One more hotel shows whether there is a next page.
+        let size = 1 + if updated_since.is_some() { usize::from(Limit::MAX) } else { limit.0.get() };
+        let (call, missing) = (&caller.call(), &group::Missing::default());
+        let read = |after: Option<HotelId>| async move {
+            let request = ListManagedHotels { after, limit: u32::try_from(size).unwrap_or(101) };
+            let pages = self.0.call_available_shards(call, request).await?;
+            // Each hotel is in one shard, so there are no duplicates.
+            let mut found: Vec<_> = missing.note(pages).into_iter().flatten().collect();
+            found.sort_by_key(|managed| managed.hotel.id);
+            found.truncate(size);
+            let more = found.len() == size;
+            Ok::<_, ApiError>((found, more))
+        };
+        let matches = |managed: &ManagedHotel| updated_since.is_none_or(|since| managed.updated_at >= since);
+        let found = edge::read_matching(limit.0.get(), after, |managed| managed.hotel.id, matches, read);
+        let (found, next) = found.await?;
+        let next_cursor = next.map(|next| cursors.encode(&operation, &next));
+        Ok(Json(Page {
+            items: found.into_iter().map(Into::into).collect(),
+            next_cursor,
+            unreachable: missing.groups(),
+        }))
+    }
+
+    /// Import properties
+    ///
+    /// Creates or updates the property with the `reference` of each item, at most 200 or 1 MiB. The response has one result for
+    /// each; an item that fails does not affect the others and can be retried. Instead of an array, the body may have one JSON
+    /// object on each line (NDJSON, `application/x-ndjson`).
+    #[oai(path = "/properties/import", method = "post", operation_id = "importProperties")]
+    async fn import(
+        &self,
+        #[oai(scope = "scope::HOTEL_WRITE")] caller: SignedIn,
+        items: ImportItems,
+    ) -> Result<Json<ImportResults>, ApiError> {
+        let call = caller.call();
+        // Lines are refused one by one. This call refuses callers who may not import at all, even with an empty file.
+        self.0.call_available_shards(&call, ListManagedHotels { after: None, limit: 1 }).await?;
+        import(&self.0, &call, items.0).await.map(Json)
+    }
+
+    /// Get a property
+    ///
+    /// With all of its room types and rate plans, including those that are off sale.
+    #[oai(path = "/properties/:hotel_id", method = "get", operation_id = "getProperty")]
+    async fn get(
+        &self,
+        #[oai(scope = "scope::HOTEL_READ")] caller: SignedIn,
+        /// The property
+        hotel_id: Path<String>,
+    ) -> Result<WithETag<HotelResponse>, ApiError> {
+        self.read(&caller.call(), &hotel_id).await.map(with_etag)
+    }
+
+    /// Change a property
+    ///
+    /// Its reference and its currency cannot be changed. Rate plans follow the seasons and terms that they name.
+    #[oai(path = "/properties/:hotel_id", method = "patch", operation_id = "updateProperty")]
+    async fn update(
+        &self,
+        #[oai(scope = "scope::HOTEL_WRITE")] caller: SignedIn,
+        #[oai(name = "If-Match")] if_match: Header<Option<IfMatch>>,
+        /// The property
+        hotel_id: Path<String>,
+        change: Unchecked<Update<HotelInput>, true>,
+    ) -> Result<WithETag<HotelResponse>, ApiError> {
+        let expect = expected_version(if_match.0.as_ref())?;
+        let (hotel, call) = (api_types::id_in_path(&hotel_id)?, caller.call());
+        let changed = hotels::change(&self.0.client, &call, (hotel, expect), |found| {
+            let mut edit = Edit::from(HotelInput::of(&found.hotel));
+            input::patch(&mut edit.input, &change.0, &mut edit.faults);
+            Ok::<_, ApiError>(edit)
+        });
+        changed.await?.map(with_etag).map_err(|why| rejection(why, ""))
+    }
+
+    /// List the room types
+    ///
+    /// Including those that are off sale.
+    #[oai(path = "/properties/:hotel_id/room-types", method = "get", operation_id = "listRoomTypes")]
+    async fn list_room_types(
+        &self,
+        #[oai(scope = "scope::HOTEL_READ")] caller: SignedIn,
+        /// The property
+        hotel_id: Path<String>,
+        limit: Parameter<OptionalLimit>,
+        #[oai(name = "cursor")] paging: Paging,
+    ) -> Result<Json<Page<Schema<RoomTypeInput>>>, ApiError> {
+        Entries::of(&self.0, &caller, &hotel_id)?.list::<RoomTypeInput>(limit.0, paging).await
+    }
+
+    /// Add a room type
+    ///
+    /// With its rate plans. The `ETag` is the version of the property.
+    #[oai(path = "/properties/:hotel_id/room-types", method = "post", operation_id = "createRoomType")]
+    async fn add_room_type(
+        &self,
+        #[oai(scope = "scope::HOTEL_WRITE")] caller: SignedIn,
+        #[oai(name = "If-Match")] if_match: Header<Option<IfMatch>>,
+        /// The property
+        hotel_id: Path<String>,
+        new: Unchecked<Creation<RoomTypeInput>>,
+    ) -> Result<Created<Schema<RoomTypeInput>>, ApiError> {
+        let expect = expected_version(if_match.0.as_ref())?;
+        let (found, mut faults) = (self.read(&caller.call(), &hotel_id).await?, Faults::default());
+        let new = faults.at("room_types/0", |faults| RoomTypeInput::read(&new.0, faults));
+        let call = caller.call();
+        let added = hotels::add_room_type(&self.0.client, &call, &found, (new, faults), expect).await;
+        let (stored, id) = added.map_err(|why| rejection(why, "/room_types/0"))?;
+        let id = id.map(|id| id.to_string()).unwrap_or_default();
+        let WithETag { etag, value } =
+            Entries::of(&self.0, &caller, &hotel_id)?.entry_of::<RoomTypeInput>(&stored, &id)?;
+        Ok(Created { location: format!("/v1/properties/{}/room-types/{id}", stored.hotel.id), etag, value })
+    }
+
+    /// Get a room type
+    ///
+    /// With its rate plans. The `ETag` is the version of the property.
+    #[oai(
+        path = "/properties/:hotel_id/room-types/:room_type_id",
+        method = "get",
+        operation_id = "getRoomType"
+    )]
+    async fn get_room_type(
+        &self,
+        #[oai(scope = "scope::HOTEL_READ")] caller: SignedIn,
+        /// The property
+        hotel_id: Path<String>,
+        /// The room type
+        room_type_id: Path<String>,
+    ) -> Result<WithETag<Schema<RoomTypeInput>>, ApiError> {
+        Entries::of(&self.0, &caller, &hotel_id)?.get::<RoomTypeInput>(&room_type_id).await
+    }
+
+    /// Change a room type
+    ///
+    /// A number of rooms below the rooms held or sold on a night is refused; the problem names the night.
+    #[oai(
+        path = "/properties/:hotel_id/room-types/:room_type_id",
+        method = "patch",
+        operation_id = "updateRoomType"
+    )]
+    async fn update_room_type(
+        &self,
+        #[oai(scope = "scope::HOTEL_WRITE")] caller: SignedIn,
+        #[oai(name = "If-Match")] if_match: Header<Option<IfMatch>>,
+        /// The property
+        hotel_id: Path<String>,
+        /// The room type
+        room_type_id: Path<String>,
+        request: &poem::Request,
+        change: Unchecked<Update<RoomTypeInput>, true>,
+    ) -> Result<WithETag<Schema<RoomTypeInput>>, ApiError> {
+        let sent = request.data::<WrittenBack>().and_then(|sent| sent.0["rate_plans"].as_array());
+        let patch = |room_type: &mut RoomTypeInput, faults: &mut Faults| {
+            let stored: Vec<_> = room_type.rate_plans.iter().map(|input| input.plan.id).collect();
+            room_type.patch(&change.0, faults);
+            // Rate plans that are written back keep their ids under new names.
+            let sent = sent.filter(|_| change.0.get("rate_plans").is_some()).into_iter().flatten();
+            for (input, sent) in room_type.rate_plans.iter_mut().zip(sent) {
+                let id = sent["id"].as_str().and_then(|id| id.parse().ok());
+                input.plan.id = id.filter(|id| stored.contains(id)).unwrap_or(input.plan.id);
+            }
+        };
+        let entries = Entries::of(&self.0, &caller, &hotel_id)?.if_match(if_match.0.as_ref())?;
+        entries.update::<RoomTypeInput>(&room_type_id, patch).await
+    }
+}
+
+impl Api {
+    async fn read(&self, call: &Call, id: &str) -> Result<ManagedHotel, ApiError> {
+        self.0.call(call, GetManagedHotel { hotel: api_types::id_in_path(id)? }).await
+    }
+}
+
+fn with_etag(hotel: ManagedHotel) -> WithETag<HotelResponse> {
+    WithETag::new(hotel.version.into(), hotel.into())
+}

@@ -1,0 +1,323 @@
+//! Operations on rate plans, extras and promotion codes.
+
+use api_types::{Creation, Schema, Update, scope};
+use domain::input::{PromotionRule, RatePlanInput};
+use domain::{Extra, Promotion};
+use edge::{
+    ApiError, Created, IfMatch, Json, NoContent, OptionalLimit, Page, Paging, SignedIn, Unchecked, WithETag,
+};
+use poem_openapi::OpenApi;
+use poem_openapi::param::{Header, Path, Query as Parameter};
+
+use super::entries::{Entries, Entry};
+use crate::{Shared, Tag};
+
+pub(crate) struct Api(pub Shared);
+
+#[OpenApi(prefix_path = "/v1", tag = "Tag::Properties")]
+impl Api {
+    /// List the rate plans of a room type
+    ///
+    /// Including those that are off sale.
+    #[oai(
+        path = "/properties/:hotel_id/room-types/:room_type_id/rate-plans",
+        method = "get",
+        operation_id = "listRatePlans"
+    )]
+    async fn list_rate_plans(
+        &self,
+        #[oai(scope = "scope::HOTEL_READ")] caller: SignedIn,
+        /// The property
+        hotel_id: Path<String>,
+        /// The room type
+        room_type_id: Path<String>,
+        limit: Parameter<OptionalLimit>,
+        #[oai(name = "cursor")] paging: Paging,
+    ) -> Result<Json<Page<Schema<RatePlanInput>>>, ApiError> {
+        Entries::of(&self.0, &caller, &hotel_id)?
+            .of_room_type(&room_type_id)?
+            .list::<RatePlanInput>(limit.0, paging)
+            .await
+    }
+
+    /// Add a rate plan
+    ///
+    /// Its name must differ from those of the other rate plans of the room type that are on sale.
+    #[oai(
+        path = "/properties/:hotel_id/room-types/:room_type_id/rate-plans",
+        method = "post",
+        operation_id = "createRatePlan"
+    )]
+    async fn add_rate_plan(
+        &self,
+        #[oai(scope = "scope::HOTEL_WRITE")] caller: SignedIn,
+        #[oai(name = "If-Match")] if_match: Header<Option<IfMatch>>,
+        /// The property
+        hotel_id: Path<String>,
+        /// The room type
+        room_type_id: Path<String>,
+        new: Unchecked<Creation<RatePlanInput>>,
+    ) -> Result<Created<Schema<RatePlanInput>>, ApiError> {
+        let entries = Entries::of(&self.0, &caller, &hotel_id)?
+            .of_room_type(&room_type_id)?
+            .if_match(if_match.0.as_ref())?;
+        entries.create::<RatePlanInput>(&new.0).await
+    }
+
+    /// Get a rate plan
+    ///
+    /// The `ETag` is the version of the property.
+    #[oai(
+        path = "/properties/:hotel_id/room-types/:room_type_id/rate-plans/:rate_plan_id",
+        method = "get",
+        operation_id = "getRatePlan"
+    )]
+    async fn get_rate_plan(
+        &self,
+        #[oai(scope = "scope::HOTEL_READ")] caller: SignedIn,
+        /// The property
+        hotel_id: Path<String>,
+        /// The room type
+        room_type_id: Path<String>,
+        /// The rate plan
+        rate_plan_id: Path<String>,
+    ) -> Result<WithETag<Schema<RatePlanInput>>, ApiError> {
+        Entries::of(&self.0, &caller, &hotel_id)?
+            .of_room_type(&room_type_id)?
+            .get::<RatePlanInput>(&rate_plan_id)
+            .await
+    }
+
+    /// Change a rate plan
+    ///
+    /// It keeps its id, and the rate plans that are derived from it follow. Reservations keep their prices and terms.
+    #[oai(
+        path = "/properties/:hotel_id/room-types/:room_type_id/rate-plans/:rate_plan_id",
+        method = "patch",
+        operation_id = "updateRatePlan"
+    )]
+    async fn update_rate_plan(
+        &self,
+        #[oai(scope = "scope::HOTEL_WRITE")] caller: SignedIn,
+        #[oai(name = "If-Match")] if_match: Header<Option<IfMatch>>,
+        /// The property
+        hotel_id: Path<String>,
+        /// The room type
+        room_type_id: Path<String>,
+        /// The rate plan
+        rate_plan_id: Path<String>,
+        change: Unchecked<Update<RatePlanInput>, true>,
+    ) -> Result<WithETag<Schema<RatePlanInput>>, ApiError> {
+        let entries = Entries::of(&self.0, &caller, &hotel_id)?
+            .of_room_type(&room_type_id)?
+            .if_match(if_match.0.as_ref())?;
+        entries.update::<RatePlanInput>(&rate_plan_id, |entry, faults| entry.patch(&change.0, faults)).await
+    }
+
+    /// Take a rate plan off sale
+    ///
+    /// Its reservations stay valid, and it can still be read, with `active` false. Repeating it changes nothing.
+    #[oai(
+        path = "/properties/:hotel_id/room-types/:room_type_id/rate-plans/:rate_plan_id",
+        method = "delete",
+        operation_id = "deleteRatePlan"
+    )]
+    async fn remove_rate_plan(
+        &self,
+        #[oai(scope = "scope::HOTEL_WRITE")] caller: SignedIn,
+        #[oai(name = "If-Match")] if_match: Header<Option<IfMatch>>,
+        /// The property
+        hotel_id: Path<String>,
+        /// The room type
+        room_type_id: Path<String>,
+        /// The rate plan
+        rate_plan_id: Path<String>,
+    ) -> Result<NoContent, ApiError> {
+        let entries = Entries::of(&self.0, &caller, &hotel_id)?
+            .of_room_type(&room_type_id)?
+            .if_match(if_match.0.as_ref())?;
+        entries.remove::<RatePlanInput>(&rate_plan_id).await
+    }
+
+    /// List the extras
+    ///
+    /// In the order in which guests see them.
+    #[oai(path = "/properties/:hotel_id/extras", method = "get", operation_id = "listExtras")]
+    async fn list_extras(
+        &self,
+        #[oai(scope = "scope::HOTEL_READ")] caller: SignedIn,
+        /// The property
+        hotel_id: Path<String>,
+        limit: Parameter<OptionalLimit>,
+        #[oai(name = "cursor")] paging: Paging,
+    ) -> Result<Json<Page<Schema<Extra>>>, ApiError> {
+        Entries::of(&self.0, &caller, &hotel_id)?.list::<Extra>(limit.0, paging).await
+    }
+
+    /// Add an extra
+    ///
+    /// Its name must be new. A property has at most 20.
+    #[oai(path = "/properties/:hotel_id/extras", method = "post", operation_id = "createExtra")]
+    async fn add_extra(
+        &self,
+        #[oai(scope = "scope::HOTEL_WRITE")] caller: SignedIn,
+        #[oai(name = "If-Match")] if_match: Header<Option<IfMatch>>,
+        /// The property
+        hotel_id: Path<String>,
+        new: Unchecked<Creation<Extra>>,
+    ) -> Result<Created<Schema<Extra>>, ApiError> {
+        let entries = Entries::of(&self.0, &caller, &hotel_id)?.if_match(if_match.0.as_ref())?;
+        entries.create::<Extra>(&new.0).await
+    }
+
+    /// Get an extra
+    ///
+    /// The `ETag` is the version of the property.
+    #[oai(path = "/properties/:hotel_id/extras/:extra_id", method = "get", operation_id = "getExtra")]
+    async fn get_extra(
+        &self,
+        #[oai(scope = "scope::HOTEL_READ")] caller: SignedIn,
+        /// The property
+        hotel_id: Path<String>,
+        /// The extra
+        extra_id: Path<String>,
+    ) -> Result<WithETag<Schema<Extra>>, ApiError> {
+        Entries::of(&self.0, &caller, &hotel_id)?.get::<Extra>(&extra_id).await
+    }
+
+    /// Change an extra
+    ///
+    /// With another name it gets another id. Reservations keep the price that they have booked.
+    #[oai(path = "/properties/:hotel_id/extras/:extra_id", method = "patch", operation_id = "updateExtra")]
+    async fn update_extra(
+        &self,
+        #[oai(scope = "scope::HOTEL_WRITE")] caller: SignedIn,
+        #[oai(name = "If-Match")] if_match: Header<Option<IfMatch>>,
+        /// The property
+        hotel_id: Path<String>,
+        /// The extra
+        extra_id: Path<String>,
+        change: Unchecked<Update<Extra>, true>,
+    ) -> Result<WithETag<Schema<Extra>>, ApiError> {
+        let entries = Entries::of(&self.0, &caller, &hotel_id)?.if_match(if_match.0.as_ref())?;
+        entries.update::<Extra>(&extra_id, |entry, faults| entry.patch(&change.0, faults)).await
+    }
+
+    /// Remove an extra
+    ///
+    /// Reservations that have it keep it.
+    #[oai(path = "/properties/:hotel_id/extras/:extra_id", method = "delete", operation_id = "deleteExtra")]
+    async fn remove_extra(
+        &self,
+        #[oai(scope = "scope::HOTEL_WRITE")] caller: SignedIn,
+        #[oai(name = "If-Match")] if_match: Header<Option<IfMatch>>,
+        /// The property
+        hotel_id: Path<String>,
+        /// The extra
+        extra_id: Path<String>,
+    ) -> Result<NoContent, ApiError> {
+        let entries = Entries::of(&self.0, &caller, &hotel_id)?.if_match(if_match.0.as_ref())?;
+        entries.remove::<Extra>(&extra_id).await
+    }
+
+    /// List the promotion codes
+    ///
+    /// Including those that have expired.
+    #[oai(
+        path = "/properties/:hotel_id/promotion-codes",
+        method = "get",
+        operation_id = "listPromotionCodes"
+    )]
+    async fn list_promotions(
+        &self,
+        #[oai(scope = "scope::PROMOTIONS_READ")] caller: SignedIn,
+        /// The property
+        hotel_id: Path<String>,
+        limit: Parameter<OptionalLimit>,
+        #[oai(name = "cursor")] paging: Paging,
+    ) -> Result<Json<Page<Schema<PromotionRule>>>, ApiError> {
+        Entries::of(&self.0, &caller, &hotel_id)?.list::<Promotion>(limit.0, paging).await
+    }
+
+    /// Add a promotion code
+    ///
+    /// The code must be new, and is its id. A property has at most 100.
+    #[oai(
+        path = "/properties/:hotel_id/promotion-codes",
+        method = "post",
+        operation_id = "createPromotionCode"
+    )]
+    async fn add_promotion(
+        &self,
+        #[oai(scope = "scope::HOTEL_WRITE")] caller: SignedIn,
+        #[oai(name = "If-Match")] if_match: Header<Option<IfMatch>>,
+        /// The property
+        hotel_id: Path<String>,
+        new: Unchecked<Creation<PromotionRule>>,
+    ) -> Result<Created<Schema<PromotionRule>>, ApiError> {
+        let entries = Entries::of(&self.0, &caller, &hotel_id)?.if_match(if_match.0.as_ref())?;
+        entries.create::<Promotion>(&new.0).await
+    }
+
+    /// Get a promotion code
+    ///
+    /// The `ETag` is the version of the property.
+    #[oai(
+        path = "/properties/:hotel_id/promotion-codes/:promo_code",
+        method = "get",
+        operation_id = "getPromotionCode"
+    )]
+    async fn get_promotion(
+        &self,
+        #[oai(scope = "scope::PROMOTIONS_READ")] caller: SignedIn,
+        /// The property
+        hotel_id: Path<String>,
+        /// The promotion code
+        promo_code: Path<String>,
+    ) -> Result<WithETag<Schema<PromotionRule>>, ApiError> {
+        Entries::of(&self.0, &caller, &hotel_id)?.get::<Promotion>(&promo_code).await
+    }
+
+    /// Change a promotion code
+    ///
+    /// To replace `percent` by `amount`, or the other way round, set the old one to null.
+    #[oai(
+        path = "/properties/:hotel_id/promotion-codes/:promo_code",
+        method = "patch",
+        operation_id = "updatePromotionCode"
+    )]
+    async fn update_promotion(
+        &self,
+        #[oai(scope = "scope::HOTEL_WRITE")] caller: SignedIn,
+        #[oai(name = "If-Match")] if_match: Header<Option<IfMatch>>,
+        /// The property
+        hotel_id: Path<String>,
+        /// The promotion code
+        promo_code: Path<String>,
+        change: Unchecked<Update<PromotionRule>, true>,
+    ) -> Result<WithETag<Schema<PromotionRule>>, ApiError> {
+        let entries = Entries::of(&self.0, &caller, &hotel_id)?.if_match(if_match.0.as_ref())?;
+        entries.update::<Promotion>(&promo_code, |entry, faults| entry.patch(&change.0, faults)).await
+    }
+
+    /// Remove a promotion code
+    ///
+    /// Reservations that have it keep their prices.
+    #[oai(
+        path = "/properties/:hotel_id/promotion-codes/:promo_code",
+        method = "delete",
+        operation_id = "deletePromotionCode"
+    )]
+    async fn remove_promotion(
+        &self,
+        #[oai(scope = "scope::HOTEL_WRITE")] caller: SignedIn,
+        #[oai(name = "If-Match")] if_match: Header<Option<IfMatch>>,
+        /// The property
+        hotel_id: Path<String>,
+        /// The promotion code
+        promo_code: Path<String>,
+    ) -> Result<NoContent, ApiError> {
+        let entries = Entries::of(&self.0, &caller, &hotel_id)?.if_match(if_match.0.as_ref())?;
+        entries.remove::<Promotion>(&promo_code).await
+    }
+}

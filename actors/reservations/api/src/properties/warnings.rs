@@ -1,0 +1,28 @@
+//! Warnings about the location of a property.
+
+use domain::Hotel;
+use gazetteer::{Cities, Whereabouts};
+use poem_openapi::Object;
+
+/// A value that was accepted, but is probably wrong.
+#[derive(Debug, Clone, Object)]
+pub struct PropertyWarning {
+    /// A JSON pointer to the member: `/city`, `/country` or `/time_zone`.
+    pub pointer: String,
+    /// Why the value is doubtful.
+    pub detail: String,
+}
+
+/// `None` if there is no warning.
+pub(crate) fn of(hotel: &Hotel) -> Option<Vec<PropertyWarning>> {
+    let doubts = Cities::new().doubts(&Whereabouts {
+        city: &hotel.city,
+        country: &hotel.country,
+        position: (hotel.latitude, hotel.longitude),
+        time_zone: &hotel.time_zone,
+    });
+    let warnings = doubts
+        .into_iter()
+        .map(|doubt| PropertyWarning { pointer: format!("/{}", doubt.field), detail: doubt.why });
+    Some(warnings.collect::<Vec<_>>()).filter(|warnings| !warnings.is_empty())
+}

@@ -1,0 +1,285 @@
+//! Changes of a stay: other dates, rooms, guests or another rate.
+
+use api_types::{Money, scope};
+use contracts::reservations::{
+    self, AddStays, CancelRoom, ChangeOffer, GetReservation, PreviewCancelRoom, PreviewChange, Quote,
+    StayChange, WithdrawChange,
+};
+use domain::ReservationId;
+use edge::{ApiError, ClientAddress, Created, IfMatch, Json, OptionalJson, SignedIn, WithETag};
+use poem_openapi::param::{Header, Path, Query as Parameter};
+use poem_openapi::{Object, OpenApi};
+use use_cases::changes::{self, StayChangeOutcome};
+
+use super::response::ReservationResponse;
+use super::stays::StayCreate;
+use crate::{Shared, Tag, expected_version, now, problem};
+
+pub(crate) struct Api(pub Shared);
+
+/// How to change a stay.
+#[derive(Debug, Object)]
+#[oai(deny_unknown_fields)]
+struct ReservationChange {
+    /// The sealed offer of the new stay, from `GET /v1/hotels/{hotel_id}/offers` with this `reservation_id`.
+    #[oai(validator(min_length = 10, max_length = 400000))]
+    offer: String,
+    /// The part of the difference that the hotel keeps if the new stay costs less. Only for the hotel, which by default keeps
+    /// nothing.
+    penalty: Option<Money>,
+    /// Only for the hotel, in place of `penalty`: the guest pays the old price, and a fee or a discount makes up for the
+    /// difference. Tourist taxes follow the new stay.
+    #[oai(default)]
+    keep_price: bool,
+}
+
+/// The rooms to add.
+#[derive(Debug, Object)]
+#[oai(deny_unknown_fields)]
+struct ReservationStaysCreate {
+    /// A sealed offer for a new booking, from `GET /v1/hotels/{hotel_id}/offers` without `reservation_id`.
+    #[oai(validator(min_length = 10, max_length = 20000))]
+    offer: Option<String>,
+    /// In place of `offer`: up to ten offers, each with the name of its guest.
+    #[oai(validator(min_items = 1, max_items = 10))]
+    stays: Option<Vec<StayCreate>>,
+}
+
+/// How to cancel one room.
+#[derive(Debug, Default, Object)]
+#[oai(deny_unknown_fields)]
+struct StayCancel {
+    /// The cancellation fee that the hotel keeps. Only for the hotel, which by default keeps nothing; guests and partners pay the fee
+    /// that the room's policy sets.
+    penalty: Option<Money>,
+}
+
+/// How far a change is.
+#[derive(Debug, Clone, Copy, PartialEq, Eq, poem_openapi::Enum)]
+#[oai(rename_all = "snake_case", remote = "reservations::ChangeStatus")]
+pub enum StayChangeStatus {
+    Preview,
+    AwaitingPayment,
+    Done,
+}
+
+/// A change of the stay, and its cost.
+#[derive(Debug, Clone, Object)]
+#[oai(rename = "StayChange", skip_serializing_if_is_none)]
+pub struct StayChangeResponse {
+    /// `preview` for a dry run; `awaiting_payment` while the rooms of both stays are held; `done` when the reservation has the new
+    /// stay.
+    pub status: StayChangeStatus,
+    /// The check-in date of the new stay.
+    pub check_in: edge::Date,
+    /// The check-out date of the new stay.
+    pub check_out: edge::Date,
+    /// The number of rooms.
+    pub rooms: u32,
+    /// The number of guests.
+    pub guests: u32,
+    /// The name of the room type.
+    pub room_type_name: String,
+    /// The name of the rate plan.
+    pub rate_plan_name: String,
+    /// The total of the stay before the change.
+    pub total_before: Money,
+    /// The total of the new stay.
+    pub total: Money,
+    /// The amount due for the change to take effect: `POST /v1/payments` with the reservation. 0 for a hold, of which the new
+    /// total has to be paid.
+    pub payable: Money,
+    /// The amount refunded to the guest.
+    pub refundable: Money,
+    /// The part of the difference that the hotel keeps: the fee of the rate plan for the released nights.
+    pub penalty: Option<Money>,
+    /// The part of earlier refunds by staff that is deducted from the refund.
+    pub discount_used: Option<Money>,
+    /// The amount that is still due afterwards, without `taxes_at_hotel`. The reservation's `payment` tells when.
+    pub due_at_hotel: Option<Money>,
+    /// Until when it has to be paid. Then the reservation stays as it was.
+    pub hold_expires_at: Option<edge::Instant>,
+}
+
+impl From<StayChange> for StayChangeResponse {
+    fn from(change: StayChange) -> Self {
+        let quote = change.quote;
+        let money = |amount| Money::new(amount, quote.currency);
+        let unless_zero = |amount| Some(amount).filter(|amount| *amount > 0).map(money);
+        Self {
+            status: change.status.into(),
+            check_in: api_types::date(quote.stay.check_in()),
+            check_out: api_types::date(quote.stay.check_out()),
+            rooms: quote.rooms,
+            guests: quote.guests,
+            total_before: money(change.total_before),
+            total: money(quote.total),
+            payable: money(change.payable),
+            refundable: money(change.refund),
+            penalty: unless_zero(change.penalty),
+            discount_used: unless_zero(change.discount_used),
+            due_at_hotel: unless_zero(change.due_at_hotel),
+            hold_expires_at: change.expires_at.map(Into::into),
+            room_type_name: quote.room_name,
+            rate_plan_name: quote.plan_name,
+        }
+    }
+}
+
+#[OpenApi(prefix_path = "/v1", tag = "Tag::Reservations")]
+impl Api {
+    /// Change the stay
+    ///
+    /// To other dates, rooms, guests, extras or another rate of the same hotel. `change` in the response shows the cost; with `dry_run`
+    /// nothing else happens. A hold gets the new stay and total. If a paid stay gets cheaper, the difference is refunded. If it
+    /// gets dearer, guests and partners pay the difference first: the rooms of both stays are held for 15 minutes, and without the
+    /// payment the reservation stays as it was. When the hotel changes the stay, the difference is due at the hotel; it can also
+    /// change the stay of a guest who is there. Guests and partners change anything while cancellation is free. After that they can
+    /// make the stay longer or shorter, and the part given up incurs the cancellation fee. 409 `change-closed` if the dates
+    /// cannot change any more, `sold-out`, `stop-sell` or `stay-restricted` if the new stay is not available, 410
+    /// `offer-expired`.
+    #[oai(path = "/reservations/:reservation_id/change", method = "post", operation_id = "changeReservation")]
+    async fn change(
+        &self,
+        #[oai(scope = "scope::RESERVATIONS_WRITE", scope = "scope::DESK_WRITE")] caller: SignedIn,
+        request: &poem::Request,
+        #[oai(name = "If-Match")] if_match: Header<Option<IfMatch>>,
+        /// The reservation
+        reservation_id: Path<String>,
+        /// If true, nothing changes: the response shows the cost of the change
+        #[oai(default)]
+        dry_run: Parameter<bool>,
+        change: Json<ReservationChange>,
+    ) -> Result<WithETag<ReservationResponse>, ApiError> {
+        let reservation = api_types::id_in_path::<ReservationId>(&reservation_id)?;
+        let ReservationChange { offer, penalty, keep_price } = change.0;
+        let quote = self.quote(reservation, &offer)?;
+        let penalty = penalty.map(|penalty| penalty.into_contract("/penalty")).transpose()?;
+        let expect = expected_version(if_match.0.as_ref())?;
+        let change = PreviewChange { reservation, quote, penalty, keep_price };
+        if dry_run.0 {
+            let call = caller.call();
+            let change = self.0.call(&call, change).await?;
+            let found = self.0.call(&call, GetReservation { reservation }).await?;
+            if expect.is_some_and(|version| version != found.version) {
+                return Err(problem(contracts::reservations::Refusal::Changed).into());
+            }
+            return Ok(self.response(&caller, found, change).await);
+        }
+        let call = caller.call();
+        let address = ClientAddress::of(request).hashed(&self.0.addresses);
+        match changes::change_stay(&self.0.client, &call, address, change, expect).await {
+            Ok(StayChangeOutcome::Accepted(changed)) => {
+                Ok(self.response(&caller, changed.reservation, changed.change).await)
+            }
+            Ok(StayChangeOutcome::Later(seconds)) => Err(super::admission::later(seconds)),
+            Err(failure) => Err(edge::api_error(failure, problem)),
+        }
+    }
+
+    /// Add rooms
+    ///
+    /// For staff: adds rooms of any type and dates to a reservation that is confirmed or checked in. They have the price and the terms
+    /// of their offer, and are the last of `stays`; the other rooms stay as they are. No payment is awaited. A reservation has up to 50
+    /// rooms within 60 nights (422). 409 `sold-out`, `stop-sell` or `stay-restricted`, 410 `offer-expired`. Repeating it adds nothing,
+    /// unless `If-Match` has the present version.
+    #[oai(path = "/reservations/:reservation_id/stays", method = "post", operation_id = "addStays")]
+    async fn add_stays(
+        &self,
+        #[oai(scope = "scope::DESK_WRITE")] caller: SignedIn,
+        #[oai(name = "If-Match")] if_match: Header<Option<IfMatch>>,
+        /// The reservation
+        reservation_id: Path<String>,
+        new: Json<ReservationStaysCreate>,
+    ) -> Result<Created<ReservationResponse>, ApiError> {
+        let reservation = api_types::id_in_path::<ReservationId>(&reservation_id)?;
+        let ReservationStaysCreate { offer, stays } = new.0;
+        let (quote, guest_names) = self.0.open_offers(offer, stays)?;
+        let (call, expect) = (caller.call(), expected_version(if_match.0.as_ref())?);
+        let added = self.0.call(&call, AddStays { reservation, quote, guest_names, expect }).await?;
+        let (location, version) = (format!("/v1/reservations/{reservation}"), added.version.into());
+        Ok(Created::new(location, version, self.0.response(&call, added).await))
+    }
+
+    /// Cancel one room
+    ///
+    /// The other rooms stay as they are, and extras for each person follow the guests who are left. `change` in the response shows
+    /// the fee and the refund; with `dry_run` nothing else happens. The last room cannot be cancelled alone (422): cancel the
+    /// reservation. Repeating it changes nothing.
+    #[oai(
+        path = "/reservations/:reservation_id/stays/:stay_id/cancel",
+        method = "post",
+        operation_id = "cancelStay"
+    )]
+    async fn cancel_stay(
+        &self,
+        #[oai(scope = "scope::RESERVATIONS_WRITE", scope = "scope::DESK_WRITE")] caller: SignedIn,
+        #[oai(name = "If-Match")] if_match: Header<Option<IfMatch>>,
+        /// The reservation
+        reservation_id: Path<String>,
+        /// The room, from `stays`
+        stay_id: Path<String>,
+        /// If true, nothing changes: the response shows the cost
+        #[oai(default)]
+        dry_run: Parameter<bool>,
+        cancellation: OptionalJson<StayCancel>,
+    ) -> Result<WithETag<ReservationResponse>, ApiError> {
+        let reservation = api_types::id_in_path::<ReservationId>(&reservation_id)?;
+        let stay = stay_id.parse().map_err(|_| problem(reservations::Refusal::NoSuchStay))?;
+        let StayCancel { penalty } = cancellation.0.unwrap_or_default();
+        let penalty = penalty.map(|penalty| penalty.into_contract("/penalty")).transpose()?;
+        let (call, expect) = (caller.call(), expected_version(if_match.0.as_ref())?);
+        let cancel = CancelRoom { reservation, expect, stay, penalty };
+        if dry_run.0 {
+            let change = self.0.call(&call, PreviewCancelRoom { cancel }).await?;
+            let found = self.0.call(&call, GetReservation { reservation }).await?;
+            return Ok(self.response(&caller, found, change).await);
+        }
+        let changed = self.0.client.call(&call, cancel).await;
+        let changed = changed.map_err(|failure| edge::api_error(failure, problem))?;
+        Ok(self.response(&caller, changed.reservation, changed.change).await)
+    }
+
+    /// Give up a change that is not paid
+    ///
+    /// The rooms of the new stay are released, and the reservation stays as it was. Does nothing if no change waits for a payment.
+    #[oai(
+        path = "/reservations/:reservation_id/change",
+        method = "delete",
+        operation_id = "withdrawReservationChange"
+    )]
+    async fn withdraw(
+        &self,
+        #[oai(scope = "scope::RESERVATIONS_WRITE", scope = "scope::DESK_WRITE")] caller: SignedIn,
+        #[oai(name = "If-Match")] if_match: Header<Option<IfMatch>>,
+        /// The reservation
+        reservation_id: Path<String>,
+    ) -> Result<WithETag<ReservationResponse>, ApiError> {
+        let expect = expected_version(if_match.0.as_ref())?;
+        let reservation = api_types::id_in_path::<ReservationId>(&reservation_id)?;
+        let found = self.0.call(&caller.call(), WithdrawChange { reservation, expect }).await?;
+        Ok(WithETag::new(found.version.into(), self.0.response(&caller.call(), found).await))
+    }
+}
+
+impl Api {
+    /// The quote of an offer: for a change of this reservation, or for a new one.
+    fn quote(&self, reservation: ReservationId, offer: &str) -> Result<Quote, ApiError> {
+        let quote = match self.0.offers.open::<ChangeOffer>(offer, now()) {
+            Ok(found) => (found.change_of == reservation).then_some(found.new_stay),
+            Err(_) => self.0.offers.open(offer, now()).ok(),
+        };
+        quote.ok_or_else(|| ApiError::invalid("/offer", "not a valid offer for this reservation"))
+    }
+
+    async fn response(
+        &self,
+        caller: &SignedIn,
+        reservation: reservations::Reservation,
+        change: StayChange,
+    ) -> WithETag<ReservationResponse> {
+        let version = reservation.version.into();
+        let response = self.0.response(&caller.call(), reservation).await;
+        WithETag::new(version, ReservationResponse { change: Some(change.into()), ..response })
+    }
+}

@@ -1,0 +1,97 @@
+//! Confirms a hold for which nothing is due now.
+
+use api_types::scope;
+use contracts::reservations::{Awaited, EmailCode, Reservation, UnpaidLimit};
+use edge::{ApiError, IfMatch, OptionalJson, Problem, SignedIn, WithETag, problem_types};
+use poem_openapi::param::{Header, Path};
+use poem_openapi::{Object, OpenApi};
+
+use super::response::ReservationResponse;
+use crate::{Shared, Tag, expected_version, problems};
+
+pub(crate) struct Api(pub Shared);
+
+/// The proof of a guest's email address, and the choice of a transfer.
+#[derive(Object)]
+#[oai(deny_unknown_fields)]
+struct ReservationConfirm {
+    /// The six digits that the guest was mailed.
+    #[oai(validator(min_length = 6, max_length = 20))]
+    email_code: Option<String>,
+    /// Whether the guest pays the amount that is due now by bank transfer: see `payment.transfer_days` of the offer. The reservation
+    /// then has a `payment.deposit`, and counts as unpaid for the limits until that has arrived.
+    #[oai(default)]
+    by_transfer: bool,
+}
+
+#[OpenApi(prefix_path = "/v1", tag = "Tag::Reservations")]
+impl Api {
+    /// Confirm a reservation without a payment
+    ///
+    /// For a hold for which nothing is due now. 409 `payment-required` if it needs a payment or a card, by its rate plan or because a
+    /// limit of unpaid bookings is reached. Unless it is the verified address of the user's account, the guest is mailed a code, at most once a minute: 409
+    /// `email-code-required`, and 422 for a wrong code. 409 `too-many-holds` if a limit is reached and nothing can be paid.
+    /// Partners and staff have no limits and need no code. Confirming again returns the same reservation.
+    ///
+    /// It also accepts an option. If staff confirms one that awaits a payment, that amount becomes a deposit with a due date.
+    #[oai(
+        path = "/reservations/:reservation_id/confirm",
+        method = "post",
+        operation_id = "confirmReservation"
+    )]
+    async fn confirm(
+        &self,
+        #[oai(scope = "scope::RESERVATIONS_WRITE", scope = "scope::DESK_WRITE")] caller: SignedIn,
+        #[oai(name = "If-Match")] if_match: Header<Option<IfMatch>>,
+        /// The reservation
+        reservation_id: Path<String>,
+        proof: OptionalJson<ReservationConfirm>,
+    ) -> Result<WithETag<ReservationResponse>, ApiError> {
+        let expect = expected_version(if_match.0.as_ref())?;
+        let reservation = api_types::id_in_path(&reservation_id)?;
+        let by_transfer = proof.0.as_ref().is_some_and(|proof| proof.by_transfer);
+        let code =
+            proof.0.and_then(|proof| proof.email_code).map(|code| code.parse::<EmailCode>()).transpose();
+        let code = code.map_err(|why| ApiError::invalid("/email_code", why.to_string()))?;
+        let call = caller.call();
+        let found = use_cases::confirmation::confirm(
+            &self.0.client,
+            &call,
+            &call,
+            reservation,
+            code,
+            by_transfer,
+            expect,
+        )
+        .await;
+        let found = found.map_err(|failure| edge::api_error(failure, crate::problem))?;
+        match obstacle(&found, code.is_some()) {
+            Some(problem) => Err(problem.into()),
+            None => Ok(WithETag::new(found.version.into(), self.0.response(&caller.call(), found).await)),
+        }
+    }
+}
+
+/// Why a reservation is still held.
+fn obstacle(hold: &Reservation, had_code: bool) -> Option<Problem> {
+    let awaited = hold.awaited()?;
+    let required =
+        |detail| Problem::new(&problems::PAYMENT_REQUIRED).detail(detail).with("awaits", &awaited.as_str());
+    Some(match (awaited, hold.unpaid_limit) {
+        (Awaited::Payment, Some(UnpaidLimit::OfGuest)) => {
+            required("The guest has too many unpaid rooms at this hotel. Pay the total now.")
+        }
+        (Awaited::Payment, _) => required("Pay the amount `payment.now` of the reservation."),
+        (Awaited::Card, _) => required(
+            "It needs a card as guarantee. Create a payment without an amount, which saves the card.",
+        ),
+        _ if hold.email_check.is_used_up() => {
+            required("No more codes can be tried. Pay the total, or book again.")
+        }
+        _ if had_code => {
+            Problem::new(&problem_types::UNPROCESSABLE).field("/email_code", "not the code that was mailed")
+        }
+        _ => Problem::new(&problems::EMAIL_CODE_REQUIRED)
+            .detail("The guest was mailed six digits. Send them as `email_code`."),
+    })
+}

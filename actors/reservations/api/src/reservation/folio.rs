@@ -1,0 +1,209 @@
+//! Folios in responses.
+
+use api_types::{Balance, Payer, Tax};
+use contracts::reservations::{self, FolioItem, Reservation};
+use guest_texts::Locale;
+use poem_openapi::{Enum, Object};
+
+/// The account of a reservation.
+#[derive(Debug, Clone, Object)]
+pub struct Folio {
+    /// In the order of their posting. Lines are only appended: a correction is a line that `reverses` another.
+    pub lines: Vec<FolioLine>,
+    /// The sum of the lines that no company pays.
+    pub balance: Balance,
+    /// The part of the balance that the buyers of invoices pay later. The guest owes the rest.
+    pub due_on_account: Balance,
+    /// The booker, and each other payer who has a line.
+    pub payers: Vec<FolioPayer>,
+    /// The payers of new charges.
+    pub routing: FolioRouting,
+}
+
+/// One payer's part of a folio.
+#[derive(Debug, Clone, Object)]
+pub struct FolioPayer {
+    /// The payer.
+    pub payer: Payer,
+    /// The sum of the payer's lines; negative if the payer is owed money. A company's payments are on its account, not here.
+    pub balance: Balance,
+}
+
+/// The payers of new charges. A `guest` is the guest of the charge's stay; the booker then pays the charges without a stay.
+#[derive(Debug, Clone, Object)]
+pub struct FolioRouting {
+    /// Nights with the taxes in their price. Fees and discounts go to the payer of the nights that they concern.
+    pub room_charges: Payer,
+    /// Extras, incidentals, and taxes that are paid at the hotel.
+    pub other_charges: Payer,
+}
+
+/// The subject of a line.
+#[derive(Debug, Clone, Copy, PartialEq, Eq, Enum)]
+#[oai(rename_all = "snake_case")]
+pub enum FolioLineKind {
+    RoomNight,
+    Extra,
+    Tax,
+    Fee,
+    Discount,
+    Payment,
+    Refund,
+    Incidental,
+    PaidElsewhere,
+}
+
+/// A line of a folio.
+#[derive(Debug, Clone, Object)]
+#[oai(skip_serializing_if_is_none)]
+pub struct FolioLine {
+    /// Counts the lines, from 1.
+    pub number: u32,
+    /// A `room_night` has its taxes; tourist taxes have lines of the kind `tax`. Staff posts an `incidental`. A portal or a
+    /// former system has collected `paid_elsewhere`.
+    pub kind: FolioLineKind,
+    /// The night that it is for, or else the hotel's business date when it was posted.
+    pub date: edge::Date,
+    /// The name of the room type, the extra or the tax, or a text in English.
+    pub description: String,
+    /// In minor units, with all taxes. Charges and refunds are positive; payments and discounts are negative.
+    pub amount: i64,
+    /// `amount` without its taxes.
+    pub net_amount: i64,
+    /// The taxes in `amount`.
+    pub taxes: Vec<FolioTax>,
+    /// The stay that it is for; absent if it is for the whole booking.
+    pub stay_id: Option<String>,
+    /// Who pays the charge, or for whom the payment or refund is.
+    pub payer: Payer,
+    /// Of the reversal and the copy by which a charge has moved to another payer: the number of the charge's first line.
+    pub moved_from: Option<u32>,
+    /// Of a tax: whether it is paid at the hotel, outside the reservation's `total`.
+    pub paid_at_hotel: Option<bool>,
+    /// The payment, of a payment or a refund.
+    pub payment_id: Option<String>,
+    /// The number of the line that this one reverses.
+    pub reverses: Option<u32>,
+    /// The reference with which it was posted.
+    pub reference: Option<String>,
+    /// The valid invoice that it is on.
+    pub invoice_id: Option<String>,
+    /// When it was posted.
+    pub posted_at: edge::Instant,
+    /// The reservation. Only in the list of a property's lines.
+    pub reservation_id: Option<String>,
+    /// The currency of its amounts. Only in the list of a property's lines.
+    pub currency: Option<String>,
+}
+
+impl From<Reservation> for Folio {
+    fn from(reservation: Reservation) -> Self {
+        Self::new(&reservation, true)
+    }
+}
+
+impl Folio {
+    /// The folio for a caller whose token the query has verified. Only staff reads the lines that the guests of the rooms pay.
+    pub(crate) fn shown_to(caller: Option<protocol::Principal>, reservation: &Reservation) -> Self {
+        let is_staff = caller.is_some_and(|caller| {
+            contracts::staff_may(&caller, reservation.hotel, contracts::scope::RESERVATIONS_READ)
+        });
+        Self::new(reservation, is_staff)
+    }
+
+    fn new(reservation: &Reservation, is_staff: bool) -> Self {
+        let shows = |payer: reservations::Payer| is_staff || payer.stay().is_none();
+        let balance = Balance::new(reservation.folio.balance(), reservation.currency);
+        let line = |(number, line): (u32, &reservations::FolioLine)| {
+            FolioLine::new(number, line.clone(), reservation.invoice_of_line(number).map(|id| id.to_string()))
+        };
+        let payer = |(payer, sum): (reservations::Payer, i64)| FolioPayer {
+            payer: payer.into(),
+            balance: Balance::new(sum, reservation.currency),
+        };
+        let routing = reservation.folio.routing;
+        let on_account = reservation.totals().due - reservation.due_from_guest();
+        let lines = (1_u32..).zip(&reservation.folio.lines).filter(|(_, own)| shows(own.payer));
+        let payers = reservation.folio.balances().into_iter().filter(|(own, _)| shows(*own));
+        Self {
+            lines: lines.map(line).collect(),
+            balance,
+            due_on_account: Balance::new(on_account, reservation.currency),
+            payers: payers.map(payer).collect(),
+            routing: FolioRouting {
+                room_charges: routing.rooms.into(),
+                other_charges: routing.others.into(),
+            },
+        }
+    }
+}
+
+impl FolioLine {
+    fn new(number: u32, line: reservations::FolioLine, invoice_id: Option<String>) -> Self {
+        let kind = match &line.item {
+            FolioItem::RoomNight { .. } => FolioLineKind::RoomNight,
+            FolioItem::Extra { .. } => FolioLineKind::Extra,
+            FolioItem::Tax { .. } => FolioLineKind::Tax,
+            FolioItem::Fee(_) => FolioLineKind::Fee,
+            FolioItem::Discount => FolioLineKind::Discount,
+            FolioItem::Payment(_) => FolioLineKind::Payment,
+            FolioItem::Refund(_) => FolioLineKind::Refund,
+            FolioItem::Incidental { .. } => FolioLineKind::Incidental,
+            FolioItem::PaidElsewhere => FolioLineKind::PaidElsewhere,
+        };
+        Self {
+            number,
+            kind,
+            date: api_types::date(line.date),
+            description: guest_texts::folio_text(Locale::DEFAULT, &line.item, line.amount),
+            amount: line.amount,
+            net_amount: line.amount - line.taxes.iter().map(|tax| tax.amount).sum::<i64>(),
+            paid_at_hotel: (kind == FolioLineKind::Tax).then(|| line.item.is_tax_at_hotel()),
+            payment_id: match line.item {
+                FolioItem::Payment(payment) | FolioItem::Refund(payment) => Some(payment.to_string()),
+                _ => None,
+            },
+            taxes: line.taxes.into_iter().map(FolioTax::from).collect(),
+            stay_id: line.stay.map(|stay| stay.to_string()),
+            payer: line.payer.into(),
+            moved_from: line.moved_from,
+            reverses: line.reverses,
+            reference: line.reference.map(|reference| reference.text),
+            invoice_id,
+            posted_at: line.posted_at.into(),
+            reservation_id: None,
+            currency: None,
+        }
+    }
+}
+
+impl From<reservations::ListedLine> for FolioLine {
+    fn from(listed: reservations::ListedLine) -> Self {
+        Self {
+            reservation_id: Some(listed.reservation.to_string()),
+            currency: Some(listed.currency.to_string()),
+            ..Self::new(listed.number, listed.line, listed.invoice.map(|id| id.to_string()))
+        }
+    }
+}
+
+/// A tax in a line of a folio.
+#[derive(Debug, Clone, Object)]
+#[oai(skip_serializing_if_is_none)]
+pub struct FolioTax {
+    /// The name, as shown to guests.
+    pub name: String,
+    /// In minor units, with the sign of the line.
+    pub amount: i64,
+    /// The rate. Absent for a tax with an amount for each person.
+    pub percent: Option<f64>,
+    /// The amount on which `percent` is due, in minor units.
+    pub taxable_amount: Option<i64>,
+}
+
+impl From<domain::TaxAmount> for FolioTax {
+    fn from(tax: domain::TaxAmount) -> Self {
+        let Tax { name, amount, percent, taxable_amount, .. } = tax.into();
+        Self { name, amount, percent, taxable_amount }
+    }
+}

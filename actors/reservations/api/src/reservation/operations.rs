@@ -1,0 +1,544 @@
+//! Operations on reservations: create, read, change, cancel, and their documents.
+
+use api_types::details::{InvoiceAddress, arrival_time};
+use api_types::{Money, scope};
+use contracts::reservations::{
+    Cancel, DetailsChange, GetReservation, GetReservationByLink, Guest, GuestDetails, ListBy,
+    ListReservations, Modify, Position, Quote, Refusal, Reservation, RevokeLinks, SendLink, merge_pages,
+};
+use domain::{HotelId, ReservationId};
+use edge::{
+    ApiError, Caller, ClientAddress, Created, Cursor, IfMatch, Json, Limit, MergePatch, NoContent,
+    OptionalJson, Page, SignedIn, WithETag,
+};
+use group::{Call, Failure};
+use poem_openapi::param::{Header, Path, Query as Parameter};
+use poem_openapi::types::MaybeUndefined;
+use poem_openapi::{Object, OpenApi};
+use protocol::Timestamp;
+use use_cases::booking::{self, NewBooking, NotHeld};
+use use_cases::congestion::Channel;
+
+use super::folio::Folio;
+use super::response::ReservationResponse;
+use super::stays::{self, StayCreate, StayUpdate};
+use crate::{ReservationStatus, Shared, Tag, expected_version, problem};
+use reservations::documents;
+use reservations::documents::ics;
+
+pub(crate) struct Api(pub Shared);
+
+/// A reservation to create.
+#[derive(Debug, Object)]
+struct ReservationCreate {
+    /// The sealed offer. Required without `stays`.
+    #[oai(validator(min_length = 10, max_length = 20000))]
+    offer: Option<String>,
+    /// In place of `offer`: several offers of one hotel, whose dates leave no night out. All are held, or none.
+    #[oai(validator(min_items = 1, max_items = 10))]
+    stays: Option<Vec<StayCreate>>,
+    /// Extras to book, in place of those in the offer. They are added to its total at the hotel's current prices.
+    #[oai(validator(max_items = 20))]
+    extras: Option<Vec<api_types::ExtraChoice>>,
+    /// The guest.
+    guest: api_types::Guest,
+    /// Special requests of the guest.
+    #[oai(validator(max_length = 1000))]
+    requests: Option<String>,
+    /// Your own reference.
+    #[oai(validator(min_length = 1, max_length = 100))]
+    reference: Option<String>,
+    /// When the guest plans to arrive, in the hotel's time: `22:30`. A time before noon is that of the next day.
+    #[oai(validator(pattern = "^([01][0-9]|2[0-3]):[0-5][0-9]$", max_length = 5))]
+    arrival_time: Option<String>,
+    /// Who receives the invoice.
+    invoice_address: Option<InvoiceAddress>,
+    /// Your page to which the guest returns from the payment page at `payment.url`.
+    #[oai(validator(min_length = 8, max_length = 2048, pattern = "^https?://[!-~]+$"))]
+    return_url: Option<String>,
+}
+
+/// Changes to the guest's details. Absent fields are unchanged.
+#[derive(Debug, Object)]
+struct GuestUpdate {
+    /// First and last name.
+    #[oai(validator(min_length = 1, max_length = 120))]
+    name: Option<String>,
+    /// The mail address.
+    #[oai(validator(min_length = 3, max_length = 254))]
+    email: Option<String>,
+    /// The phone number, for the hotel; null removes it.
+    #[oai(nullable, validator(max_length = 32))]
+    phone: MaybeUndefined<String>,
+    /// The language of mails and documents, a tag of BCP 47 such as `ja`.
+    #[oai(validator(min_length = 2, max_length = 35, pattern = "^[A-Za-z]{2,8}(-[A-Za-z0-9]{1,8})*$"))]
+    language: Option<String>,
+    /// The country of residence (ISO 3166-1 alpha-2), for statistics.
+    #[oai(validator(min_length = 2, max_length = 2, pattern = "^[A-Z]{2}$"))]
+    country: Option<String>,
+}
+
+/// Changes to a reservation. Absent fields are unchanged.
+#[derive(Debug, Object)]
+struct ReservationUpdate {
+    /// Changes to the guest's details.
+    guest: Option<GuestUpdate>,
+    /// Special requests; null removes them.
+    #[oai(nullable, validator(max_length = 1000))]
+    requests: MaybeUndefined<String>,
+    /// When the guest plans to arrive, in the hotel's time; null removes it.
+    #[oai(nullable, validator(pattern = "^([01][0-9]|2[0-3]):[0-5][0-9]$", max_length = 5))]
+    arrival_time: MaybeUndefined<String>,
+    /// Who receives the invoice; null removes it. It cannot be changed once a payment has started, because receipts are never changed.
+    #[oai(nullable)]
+    invoice_address: MaybeUndefined<InvoiceAddress>,
+    /// The names of the guests in these rooms. Other rooms are unchanged.
+    #[oai(validator(max_items = 50))]
+    stays: Option<Vec<StayUpdate>>,
+}
+
+/// How to cancel a reservation.
+#[derive(Debug, Object)]
+#[oai(deny_unknown_fields)]
+struct ReservationCancel {
+    /// The cancellation fee that the hotel keeps, at most the amount paid, or the price if the guest may pay later. Only for the hotel, which by default keeps nothing;
+    /// guests and partners pay the fee that the policy sets.
+    penalty: Option<Money>,
+}
+
+#[OpenApi(prefix_path = "/v1", tag = "Tag::Reservations")]
+impl Api {
+    /// Create a reservation
+    ///
+    /// Holds the rooms for 15 minutes at the price of the offer. `payment.awaits` names the step that confirms it. A
+    /// reservation with a total of 0 is `confirmed` at once, unless a user has to prove an address first.
+    /// 409 `sold-out`, `stop-sell`, `stay-restricted` or `inactive`, with alternatives; 409
+    /// `too-many-holds` with the `limit`; 410 `offer-expired`, with a fresh offer. 429 when too many unpaid rooms are held from
+    /// a visitor's network; holds that were released count for up to 25 minutes.
+    #[oai(path = "/reservations", method = "post", operation_id = "createReservation")]
+    async fn create(
+        &self,
+        #[oai(scope = "scope::RESERVATIONS_WRITE")] caller: SignedIn,
+        request: &poem::Request,
+        new: Json<ReservationCreate>,
+    ) -> Result<Created<ReservationResponse>, ApiError> {
+        let new = new.0;
+        let guest = new.guest.checked("/guest")?;
+        let details = GuestDetails {
+            language: guest.language.unwrap_or_default(),
+            arrival: new.arrival_time.as_deref().map(arrival_time).transpose()?,
+            invoice: new.invoice_address.map(InvoiceAddress::checked).transpose()?,
+            country: None,
+        };
+        let guest = Guest { name: guest.name, email: guest.email, phone: guest.phone };
+        let (quote, guest_names) = self.0.open_offers(new.offer, new.stays)?;
+        let quote = self.0.with_extras(&caller.call(), quote, new.extras).await?;
+        let requests = prose(new.requests, "/requests")?;
+        let reference = line(new.reference, "/reference")?;
+        let call = caller.call().part(&quote.hotel.to_string());
+        let address = ClientAddress::of(request).hashed(&self.0.addresses);
+        let booking = NewBooking {
+            quote: &quote,
+            guest,
+            requests,
+            reference,
+            details,
+            guest_names,
+            return_url: new.return_url,
+        };
+        let held = match booking::hold(&self.0.client, &call, Channel::Api, address, booking).await {
+            Ok(held) => held,
+            Err(NotHeld::Later(seconds)) => return Err(super::admission::later(seconds)),
+            // Boxed, so that the future of each successful hold is not as large as this one.
+            Err(NotHeld::Failed(failure)) => {
+                return Err(Box::pin(self.hold_error(&caller.call(), &quote, failure)).await);
+            }
+        };
+        let (location, version) = (format!("/v1/reservations/{}", held.id), held.version.into());
+        Ok(Created::new(location, version, self.0.response(&caller.call(), held).await))
+    }
+
+    /// List reservations
+    ///
+    /// Your own reservations, newest first. With `hotel_id`, for staff of the hotel: its confirmed reservations by check-in
+    /// date. A client of one hotel that lacks `reservations:write` can omit `hotel_id`. A page can be short, even empty, and still have a next page.
+    #[oai(path = "/reservations", method = "get", operation_id = "listReservations")]
+    #[allow(clippy::too_many_arguments)]
+    async fn list(
+        &self,
+        #[oai(scope = "scope::RESERVATIONS_READ")] caller: SignedIn,
+        /// Only reservations of this hotel, for its staff
+        #[oai(validator(max_length = 64))]
+        hotel_id: Parameter<Option<String>>,
+        /// Only with this status
+        status: Parameter<Option<ReservationStatus>>,
+        /// Only with a check-in on or after this date
+        check_in_from: Parameter<Option<edge::Date>>,
+        /// Only with a check-in on or before this date
+        check_in_to: Parameter<Option<edge::Date>>,
+        /// Only with this reference of yours
+        #[oai(validator(max_length = 100))]
+        reference: Parameter<Option<String>>,
+        /// Only if changed at or after this instant. With `hotel_id`, the list is then in the order of the last changes
+        updated_since: Parameter<Option<edge::Instant>>,
+        limit: Parameter<Limit>,
+        cursor: Parameter<Option<Cursor>>,
+    ) -> Result<Json<Page<ReservationResponse>>, ApiError> {
+        let hotel = match hotel_id.0 {
+            Some(id) => Some(api_types::id_in_body::<HotelId>(&id, "/hotel_id")?),
+            None => only_hotel(&caller)?,
+        };
+        if hotel.is_some() && matches!(status.0, Some(ReservationStatus::Held | ReservationStatus::Expired)) {
+            return Err(ApiError::invalid(
+                "/status",
+                "with `hotel_id`, only reservations that were confirmed are listed",
+            ));
+        }
+        let mut listing = ListReservations {
+            by: hotel.map_or(ListBy::Owner, ListBy::Hotel),
+            status: status.0.map(Into::into),
+            check_in_from: check_in_from.0.map(api_types::contract_date),
+            check_in_to: check_in_to.0.map(api_types::contract_date),
+            reference: reference.0,
+            updated_since: updated_since.0.map(Timestamp::from),
+            after: None,
+            limit: u32::try_from(limit.0.get()).unwrap_or(20),
+        };
+        let filters = ("listReservations", ListReservations { limit: 0, ..listing.clone() });
+        let cursors = self.0.cursors.of(&caller);
+        listing.after = cursors.decode::<Position>(&filters, cursor.0)?;
+        let pages = self.list_pages(&caller.call(), listing).await?;
+        let (found, next) = merge_pages(pages.replies, limit.0.get());
+        let next_cursor = next.map(|next| cursors.encode(&filters, &next));
+        Ok(Json(Page {
+            items: self.0.responses(&caller.call(), found).await,
+            next_cursor,
+            unreachable: pages.missing,
+        }))
+    }
+
+    /// Get a reservation
+    ///
+    /// The bearer of the secret link in a guest's mail needs no token: the link's `key` is enough.
+    #[oai(path = "/reservations/:reservation_id", method = "get", operation_id = "getReservation")]
+    async fn get(
+        &self,
+        #[oai(scope = "scope::RESERVATIONS_READ")] caller: Caller,
+        /// The reservation
+        reservation_id: Path<String>,
+        /// The key of the secret link in the guest's mail, for callers without an access token
+        #[oai(validator(max_length = 64))]
+        key: Parameter<Option<String>>,
+    ) -> Result<WithETag<ReservationResponse>, ApiError> {
+        let found = self.find(&caller, &reservation_id, key.0).await?;
+        Ok(WithETag::new(found.version.into(), self.0.response(&caller.call(), found).await))
+    }
+
+    /// Get the folio of a reservation
+    ///
+    /// Its charges, payments and refunds. The folio is empty until the reservation is confirmed. The bearer of the secret link in a
+    /// guest's mail needs no token: the link's `key` is enough. Only staff gets the lines whose payer is the guest of a room.
+    #[oai(path = "/reservations/:reservation_id/folio", method = "get", operation_id = "getFolio")]
+    async fn folio(
+        &self,
+        #[oai(scope = "scope::RESERVATIONS_READ")] caller: Caller,
+        /// The reservation
+        reservation_id: Path<String>,
+        /// The key of the secret link in the guest's mail, for callers without an access token
+        #[oai(validator(max_length = 64))]
+        key: Parameter<Option<String>>,
+    ) -> Result<WithETag<Folio>, ApiError> {
+        let reader = caller.unverified_principal().filter(|_| key.0.is_none());
+        let found = self.find(&caller, &reservation_id, key.0).await?;
+        Ok(WithETag::new(found.version.into(), Folio::shown_to(reader, &found)))
+    }
+
+    /// Change guest details or special requests
+    ///
+    /// A new mail address gets a new secret link by mail, and the link that the old mailbox has stops working.
+    #[oai(path = "/reservations/:reservation_id", method = "patch", operation_id = "updateReservation")]
+    async fn update(
+        &self,
+        #[oai(scope = "scope::RESERVATIONS_WRITE", scope = "scope::DESK_WRITE")] caller: SignedIn,
+        #[oai(name = "If-Match")] if_match: Header<Option<IfMatch>>,
+        /// The reservation
+        reservation_id: Path<String>,
+        change: MergePatch<ReservationUpdate>,
+    ) -> Result<WithETag<ReservationResponse>, ApiError> {
+        let expected = expected_version(if_match.0.as_ref())?;
+        let requests = match change.0.requests {
+            MaybeUndefined::Undefined => None,
+            MaybeUndefined::Null => Some(None),
+            MaybeUndefined::Value(requests) => Some(prose(Some(requests), "/requests")?),
+        };
+        let id = api_types::id_in_path::<ReservationId>(&reservation_id)?;
+        let call = caller.call();
+        // The changed fields are merged with the guest as read here, so no other change may happen in between.
+        let mut details = DetailsChange {
+            language: change.0.guest.as_ref().and_then(|guest| guest.language.clone()),
+            country: change.0.guest.as_ref().and_then(|guest| guest.country.clone()).map(Some),
+            ..DetailsChange::default()
+        };
+        details.arrival = changed(change.0.arrival_time, |text| arrival_time(&text))?;
+        details.invoice = changed(change.0.invoice_address, InvoiceAddress::checked)?;
+        let guest_names = stays::guest_names(change.0.stays.unwrap_or_default())?;
+        let (guest, expect) = match change.0.guest {
+            None => (None, expected),
+            Some(guest) => {
+                let found = self.0.call(&call, GetReservation { reservation: id }).await?;
+                (Some(merged(found.guest, guest)?), Some(expected.unwrap_or(found.version)))
+            }
+        };
+        let changed = self
+            .0
+            .call(&call, Modify { reservation: id, expect, guest, requests, details, guest_names })
+            .await?;
+        Ok(WithETag::new(changed.version.into(), self.0.response(&caller.call(), changed).await))
+    }
+
+    /// Cancel a reservation
+    ///
+    /// A hold is released free of charge. A guest or partner who cancels a confirmed reservation gets
+    /// `refund_if_cancelled_now` back, until `cancellation.cancellable_until`. When the hotel cancels, with `hotel:manage`,
+    /// everything is refunded unless it sets a `penalty`; it can cancel until check-out. 409 `cancellation-closed` afterwards,
+    /// `wrong-status` after check-in or a no-show. Cancelling again returns the same reservation. Staff who sign in as
+    /// people need a recent sign-in if money is refunded.
+    #[oai(path = "/reservations/:reservation_id/cancel", method = "post", operation_id = "cancelReservation")]
+    async fn cancel(
+        &self,
+        #[oai(scope = "scope::RESERVATIONS_WRITE", scope = "scope::DESK_WRITE")] caller: SignedIn,
+        #[oai(name = "If-Match")] if_match: Header<Option<IfMatch>>,
+        /// The reservation
+        reservation_id: Path<String>,
+        cancellation: OptionalJson<ReservationCancel>,
+    ) -> Result<WithETag<ReservationResponse>, ApiError> {
+        let reservation = api_types::id_in_path::<ReservationId>(&reservation_id)?;
+        let call = caller.call();
+        let expect = expected_version(if_match.0.as_ref())?;
+        let penalty = cancellation.0.and_then(|cancellation| cancellation.penalty);
+        let penalty = penalty.map(|penalty| penalty.into_contract("/penalty")).transpose()?;
+        let cancelled = self.0.call(&call, Cancel { reservation, expect, penalty }).await?;
+        Ok(WithETag::new(cancelled.version.into(), self.0.response(&caller.call(), cancelled).await))
+    }
+
+    /// Get the confirmation as PDF
+    ///
+    /// It contains the guest's secret link only for whoever has the guest's rights: the owner with the scope
+    /// `reservations:write`, or a caller with the link's `key`.
+    #[oai(
+        path = "/reservations/:reservation_id/confirmation.pdf",
+        method = "get",
+        operation_id = "getConfirmation"
+    )]
+    async fn confirmation(
+        &self,
+        #[oai(scope = "scope::RESERVATIONS_READ")] caller: Caller,
+        /// The reservation
+        reservation_id: Path<String>,
+        /// The key of the secret link in the guest's mail, for callers without an access token
+        #[oai(validator(max_length = 64))]
+        key: Parameter<Option<String>>,
+    ) -> Result<edge::Pdf, ApiError> {
+        let by_link = key.0.is_some();
+        let found = self.find(&caller, &reservation_id, key.0).await?;
+        let link = if by_link {
+            self.0.links.secret_link(found.link())
+        } else {
+            let link = documents::link_for(&self.0.client, &caller.call(), &self.0.links, found.id).await;
+            link.map_err(|unavailable| ApiError::unavailable(unavailable.retry_after_secs))?
+        };
+        let call = self.0.service_call().await?;
+        let hotel = self.0.hotel(&call, found.hotel).await?;
+        let rendered =
+            documents::confirmation_pdf(&self.0.client, &call, &self.0.links, &found, &hotel, &link).await;
+        let bytes = rendered.map_err(|failure| {
+            edge::api_error(failure, |_| {
+                edge::Problem::new(&edge::problem_types::INTERNAL)
+                    .detail("The template of the confirmation does not fit its data.")
+            })
+        })?;
+        Ok(edge::Pdf { name: format!("{}.pdf", found.id), bytes })
+    }
+
+    /// Get the stay as a calendar file
+    ///
+    /// iCalendar (RFC 5545), for the guest's calendar.
+    #[oai(
+        path = "/reservations/:reservation_id/calendar.ics",
+        method = "get",
+        operation_id = "getReservationCalendar"
+    )]
+    async fn calendar(
+        &self,
+        #[oai(scope = "scope::RESERVATIONS_READ")] caller: Caller,
+        /// The reservation
+        reservation_id: Path<String>,
+        /// The key of the secret link in the guest's mail, for callers without an access token
+        #[oai(validator(max_length = 64))]
+        key: Parameter<Option<String>>,
+    ) -> Result<edge::Calendar, ApiError> {
+        let found = self.find(&caller, &reservation_id, key.0).await?;
+        let call = self.0.service_call().await?;
+        let hotel = self.0.hotel(&call, found.hotel).await?;
+        let text = ics::calendar_file(&self.0.links, &found, &hotel);
+        Ok(edge::Calendar { name: format!("{}.ics", found.id), bytes: text.into_bytes() })
+    }
+
+    /// Mail the guest a new link
+    ///
+    /// Links and QR codes from earlier mails and documents stop working. The response does not contain the link. For the
+    /// owner and staff, once the reservation was confirmed; at most once a minute.
+    #[oai(
+        path = "/reservations/:reservation_id/links",
+        method = "post",
+        operation_id = "sendReservationLink"
+    )]
+    async fn send_link(
+        &self,
+        #[oai(scope = "scope::RESERVATIONS_WRITE", scope = "scope::DESK_WRITE")] caller: SignedIn,
+        #[oai(name = "If-Match")] if_match: Header<Option<IfMatch>>,
+        /// The reservation
+        reservation_id: Path<String>,
+    ) -> Result<WithETag<ReservationResponse>, ApiError> {
+        let reservation = api_types::id_in_path::<ReservationId>(&reservation_id)?;
+        let call = caller.call();
+        let expect = expected_version(if_match.0.as_ref())?;
+        let changed = self.0.call(&call, SendLink { reservation, expect }).await?;
+        Ok(WithETag::new(changed.version.into(), self.0.response(&caller.call(), changed).await))
+    }
+
+    /// Turn off the guest's links
+    ///
+    /// Links and QR codes from all earlier mails and documents stop working. The next mail to the guest contains a new
+    /// link. For the owner and staff.
+    #[oai(
+        path = "/reservations/:reservation_id/links",
+        method = "delete",
+        operation_id = "revokeReservationLinks"
+    )]
+    async fn revoke_links(
+        &self,
+        #[oai(scope = "scope::RESERVATIONS_WRITE", scope = "scope::DESK_WRITE")] caller: SignedIn,
+        #[oai(name = "If-Match")] if_match: Header<Option<IfMatch>>,
+        /// The reservation
+        reservation_id: Path<String>,
+    ) -> Result<NoContent, ApiError> {
+        let reservation = api_types::id_in_path::<ReservationId>(&reservation_id)?;
+        let expect = expected_version(if_match.0.as_ref())?;
+        self.0.call(&caller.call(), RevokeLinks { reservation, expect }).await?;
+        Ok(NoContent)
+    }
+}
+
+impl Api {
+    async fn find(&self, caller: &Caller, id: &str, key: Option<String>) -> Result<Reservation, ApiError> {
+        let reservation = api_types::id_in_path::<ReservationId>(id)?;
+        match key {
+            Some(tag) => self.0.call(&caller.call(), GetReservationByLink { reservation, tag }).await,
+            None => self.0.call(&caller.call(), GetReservation { reservation }).await,
+        }
+    }
+
+    async fn list_pages(
+        &self,
+        call: &Call,
+        listing: ListReservations,
+    ) -> Result<group::Partial<contracts::reservations::ReservationPage>, ApiError> {
+        match listing.by {
+            ListBy::Owner => self.0.call_available_shards(call, listing).await,
+            ListBy::Hotel(_) => {
+                Ok(group::Partial { replies: vec![self.0.call(call, listing).await?], missing: Vec::new() })
+            }
+        }
+    }
+
+    /// The problem of a failed hold, with alternatives if the offer is not available any more.
+    async fn hold_error(&self, call: &Call, quote: &Quote, failure: Failure<Refusal>) -> ApiError {
+        let expired = matches!(failure, Failure::Refused(Refusal::OfferExpired));
+        let unavailable = matches!(
+            failure,
+            Failure::Refused(
+                Refusal::SoldOut { .. }
+                    | Refusal::StopSell { .. }
+                    | Refusal::Restricted { .. }
+                    | Refusal::Inactive
+            )
+        );
+        let error = edge::api_error(failure, problem);
+        if !expired && !unavailable {
+            return error;
+        }
+        let alternatives = self.0.alternatives(call, quote).await;
+        let problem = edge::Problem::from(error);
+        if unavailable {
+            return problem.with("alternatives", &alternatives).into();
+        }
+        let (room_type, plan) = (quote.room_type.to_string(), quote.rate_plan.to_string());
+        let is_same = |offer: &&super::response::OfferItem| {
+            (&offer.room_type_id, &offer.rate_plan_id, offer.parts.is_none())
+                == (&room_type, &plan, quote.combined.is_empty())
+        };
+        match alternatives.iter().find(is_same) {
+            Some(fresh) => problem.with("offer", &fresh.offer).with("fresh_offer", fresh).into(),
+            None => problem.with("alternatives", &alternatives).into(),
+        }
+    }
+}
+
+/// The hotel of a client that works for hotels rather than as a partner: its own list would be empty, or nearly so.
+fn only_hotel(caller: &Caller) -> Result<Option<HotelId>, ApiError> {
+    let is_of_hotels = |token: &protocol::Principal| {
+        token.subject == token.client_id
+            && !token.resources.is_empty()
+            && !token.has_scope(scope::RESERVATIONS_WRITE.0)
+    };
+    let Some(token) = caller.unverified_principal().filter(is_of_hotels) else { return Ok(None) };
+    match contracts::hotels_of(&token, scope::RESERVATIONS_READ.0)[..] {
+        [hotel] => Ok(Some(hotel)),
+        _ => Err(ApiError::invalid("/hotel_id", "required, because the access token names several hotels")),
+    }
+}
+
+fn merged(guest: Guest, change: GuestUpdate) -> Result<Guest, ApiError> {
+    let phone = match change.phone {
+        MaybeUndefined::Undefined => guest.phone,
+        MaybeUndefined::Null => None,
+        MaybeUndefined::Value(phone) => Some(phone),
+    };
+    let (name, email) = (change.name.unwrap_or(guest.name), change.email.unwrap_or(guest.email));
+    let guest = api_types::Guest { name, email, phone, language: None }.checked("/guest")?;
+    Ok(Guest { name: guest.name, email: guest.email, phone: guest.phone })
+}
+
+/// A member of a `PATCH`: absent, null, or a new value.
+fn changed<T, U>(
+    member: MaybeUndefined<T>,
+    read: impl FnOnce(T) -> Result<U, ApiError>,
+) -> Result<Option<Option<U>>, ApiError> {
+    Ok(match member {
+        MaybeUndefined::Undefined => None,
+        MaybeUndefined::Null => Some(None),
+        MaybeUndefined::Value(value) => Some(Some(read(value)?)),
+    })
+}
+
+/// Text of several lines; `None` if it is empty.
+pub(crate) fn prose(text: Option<String>, pointer: &str) -> Result<Option<String>, ApiError> {
+    let text = text.map(|text| api_types::details::with_line_feeds(&text)).filter(|text| !text.is_empty());
+    match &text {
+        Some(text) if text.contains(|letter: char| letter.is_control() && letter != '\n') => {
+            Err(ApiError::invalid(pointer, "no control characters except line breaks"))
+        }
+        _ => Ok(text),
+    }
+}
+
+/// Text of one line; `None` if it is absent.
+pub(crate) fn line(text: Option<String>, pointer: &str) -> Result<Option<String>, ApiError> {
+    match text {
+        Some(text) if text.contains(char::is_control) || text.trim().is_empty() => {
+            Err(ApiError::invalid(pointer, "one line of text"))
+        }
+        text => Ok(text.map(|text| text.trim().to_owned())),
+    }
+}

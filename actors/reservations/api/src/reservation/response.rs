@@ -1,0 +1,409 @@
+//! Offers and reservations in responses.
+
+use api_types::details::InvoiceAddress;
+use api_types::{Balance, BookedExtra, Money, Nightly, Tax, TaxAtHotel, TimelineEntry};
+use contracts::reservations::{self, BookingNumber, ChangeOffer, Offer, Quote, Reservation};
+use domain::{Date, ReservationId, RoomTypeId};
+use poem_openapi::Object;
+use protocol::Timestamp;
+use serde::Serialize;
+use token::Seal;
+
+use super::change::StayChangeResponse;
+use super::stays::{OfferPart, ReservationStay, stays};
+use super::terms::{CancellationTerms, OfferPayment, ReservationPayment};
+use crate::ReservationStatus;
+
+/// A room type at a rate plan that is available for the whole stay, or a combination of different rooms.
+// `Serialize` is for the fast path, and must agree with `Object`: see docs/adr/0009-json.md.
+#[derive(Debug, Clone, Object, Serialize)]
+#[oai(rename = "Offer", skip_serializing_if_is_none)]
+pub struct OfferItem {
+    /// The room type.
+    pub room_type_id: String,
+    /// The rate plan.
+    pub rate_plan_id: String,
+    /// The names of the room type and the rate plan.
+    pub name: String,
+    /// The name of the room type.
+    pub room_type_name: String,
+    /// The name of the rate plan.
+    pub rate_plan_name: String,
+    /// The most guests in one room.
+    pub sleeps: u32,
+    /// The least number of available rooms on any night of the stay.
+    pub rooms_left: u32,
+    /// The check-in date.
+    pub check_in: edge::Date,
+    /// The check-out date.
+    pub check_out: edge::Date,
+    /// The number of rooms.
+    pub rooms: u32,
+    /// The number of guests, with the children.
+    pub guests: u32,
+    /// The age of each child. Omitted if there are none.
+    #[serde(skip_serializing_if = "Option::is_none")]
+    pub children: Option<Vec<u8>>,
+    /// The price of each night for all rooms, in minor units.
+    pub nightly: Vec<Nightly>,
+    /// The discounts for the length of the stay and the promotion code, which `nightly` is without. Omitted if there are none.
+    #[serde(skip_serializing_if = "Option::is_none")]
+    pub savings: Option<Money>,
+    /// The promotion code. Omitted if there is none, or if the rate plan excludes it.
+    #[serde(skip_serializing_if = "Option::is_none")]
+    pub promo_code: Option<String>,
+    /// The part of the total that goes to a company's account. Omitted if there is none.
+    #[serde(skip_serializing_if = "Option::is_none")]
+    pub company_total: Option<Money>,
+    /// The extras in the total. Omitted if there are none.
+    #[serde(skip_serializing_if = "Option::is_none")]
+    pub extras: Option<Vec<BookedExtra>>,
+    /// Mandatory taxes and fees, of the nights and the extras.
+    pub taxes: Vec<Tax>,
+    /// The total price, with all taxes and fees except `taxes_at_hotel`.
+    pub total: Money,
+    /// The taxes that guests pay at the hotel. They are not part of the total. Omitted if there are none.
+    #[serde(skip_serializing_if = "Option::is_none")]
+    pub taxes_at_hotel: Option<Vec<TaxAtHotel>>,
+    /// The cancellation terms.
+    pub cancellation: CancellationTerms,
+    /// When it is paid.
+    pub payment: OfferPayment,
+    /// The different rooms of a combination. Its own room type and rate plan are those of the first, or of the room that changes, and
+    /// its names list all. Omitted for equal rooms.
+    #[serde(skip_serializing_if = "Option::is_none")]
+    pub parts: Option<Vec<OfferPart>>,
+    /// The meals in the price, if the hotel states them.
+    #[serde(skip_serializing_if = "Option::is_none")]
+    pub meal_plan: Option<api_types::MealPlan>,
+    /// The hotel's time zone.
+    pub time_zone: String,
+    /// The sealed quote: pass it to `POST /v1/reservations`.
+    pub offer: String,
+    /// The quote is valid until this instant.
+    pub offer_expires_at: edge::Instant,
+}
+
+impl OfferItem {
+    /// An offer for the change of a reservation is valid for it only.
+    pub(crate) fn seal(offer: &Offer, seal: &Seal, change_of: Option<ReservationId>) -> Self {
+        let quote = &offer.quote;
+        // The seal itself does not expire; the turn decides whether the quote is still valid. So a late retry under the same
+        // idempotency key returns the first reply.
+        let sealed = match change_of {
+            None => seal.seal(quote, None),
+            Some(change_of) => seal.seal(&ChangeOffer { change_of, new_stay: quote.clone() }, None),
+        };
+        Self {
+            room_type_id: quote.room_type.to_string(),
+            rate_plan_id: quote.rate_plan.to_string(),
+            name: format!("{}, {}", quote.room_name, quote.plan_name),
+            room_type_name: quote.room_name.clone(),
+            rate_plan_name: quote.plan_name.clone(),
+            sleeps: offer.sleeps.into(),
+            rooms_left: offer.rooms_left,
+            check_in: api_types::date(quote.stay.check_in()),
+            check_out: api_types::date(quote.stay.check_out()),
+            rooms: quote.rooms,
+            guests: quote.guests,
+            children: children(quote),
+            nightly: nightly(quote, |_| None),
+            savings: (quote.savings > 0).then(|| Money::new(quote.savings, quote.currency)),
+            company_total: (quote.company_total() > 0)
+                .then(|| Money::new(quote.company_total(), quote.currency)),
+            promo_code: quote.promo_code.clone(),
+            extras: BookedExtra::of(quote),
+            taxes: quote.all_taxes().into_iter().map(Tax::from).collect(),
+            total: Money::new(quote.total, quote.currency),
+            taxes_at_hotel: taxes_at_hotel(quote),
+            cancellation: quote.into(),
+            payment: quote.into(),
+            parts: (!quote.combined.is_empty()).then(|| quote.combined.iter().map(OfferPart::from).collect()),
+            meal_plan: quote.meal_plan.map(Into::into),
+            time_zone: quote.time_zone.clone(),
+            offer: sealed,
+            offer_expires_at: quote.expires_at.into(),
+        }
+    }
+}
+
+fn nightly(quote: &Quote, room_type_on: impl Fn(Date) -> Option<RoomTypeId>) -> Vec<Nightly> {
+    let nightly = |(night, amount)| {
+        let other = room_type_on(night).filter(|room_type| *room_type != quote.room_type);
+        Nightly { date: api_types::date(night), amount, room_type_id: other.map(|id| id.to_string()) }
+    };
+    quote.priced_nights().map(nightly).collect()
+}
+
+fn children(quote: &Quote) -> Option<Vec<u8>> {
+    Some(quote.children.clone()).filter(|children| !children.is_empty())
+}
+
+fn taxes_at_hotel(quote: &Quote) -> Option<Vec<TaxAtHotel>> {
+    let taxes = || quote.taxes_at_hotel.iter().cloned().map(TaxAtHotel::from).collect();
+    (!quote.taxes_at_hotel.is_empty()).then(taxes)
+}
+
+/// The state of the refunds.
+#[derive(Debug, Clone, Object)]
+#[oai(rename = "ReservationRefund")]
+pub struct RefundResponse {
+    /// The sum of the refunds with this `status`.
+    pub amount: Money,
+    /// The first of `failed`, `due_at_hotel`, `pending` and `succeeded` that a refund has. The hotel pays out refunds of payments
+    /// that it has taken itself. For these and after a failure, staff has to act: see `attention` of the payment.
+    pub status: String,
+    /// The sum of all refunds, whatever their status is.
+    pub total: Money,
+}
+
+/// Who cancelled a reservation.
+#[derive(Debug, Clone, Copy, PartialEq, Eq, poem_openapi::Enum)]
+#[oai(rename_all = "snake_case", remote = "reservations::CancelledBy")]
+pub enum CancelledBy {
+    Guest,
+    Hotel,
+    Partner,
+}
+
+/// The guest of a reservation.
+#[derive(Clone, Object)]
+#[oai(skip_serializing_if_is_none)]
+pub struct ReservationGuest {
+    /// The full name.
+    pub name: String,
+    /// The email address. Absent if staff booked for a guest without one, and after an erasure.
+    pub email: Option<String>,
+    /// The phone number, with country code.
+    pub phone: Option<String>,
+    /// The language of mails and documents, a tag of BCP 47.
+    pub language: Option<String>,
+    /// The country of residence, if it is known.
+    pub country: Option<String>,
+}
+
+/// A reservation.
+#[derive(Clone, Object)]
+#[oai(rename = "Reservation", skip_serializing_if_is_none)]
+pub struct ReservationResponse {
+    /// Its id.
+    pub id: String,
+    /// The booking number that the guest has, short enough to be said over the phone.
+    pub booking_number: String,
+    /// The status.
+    pub status: ReservationStatus,
+    /// The hotel.
+    pub hotel_id: String,
+    /// The room type; for different rooms, of the first. See `stays`.
+    pub room_type_id: String,
+    /// The rate plan; for different rooms, of the first.
+    pub rate_plan_id: String,
+    /// The name of the room type at the time of booking.
+    pub room_type_name: String,
+    /// The name of the rate plan at the time of booking.
+    pub rate_plan_name: String,
+    /// The check-in date.
+    pub check_in: edge::Date,
+    /// The check-out date.
+    pub check_out: edge::Date,
+    /// The number of rooms.
+    pub rooms: u32,
+    /// The number of guests, with the children.
+    pub guests: u32,
+    /// The age of each child. Omitted if there are none.
+    pub children: Option<Vec<u8>>,
+    /// The guest.
+    pub guest: ReservationGuest,
+    /// The guest's record at the property, once the reservation is confirmed. Only for its staff with `reservations:read`.
+    pub guest_id: Option<String>,
+    /// Special requests.
+    pub requests: Option<String>,
+    /// The booker's own reference.
+    pub reference: Option<String>,
+    /// When the guest plans to arrive, in the hotel's time. A time before noon is that of the next day.
+    pub arrival_time: Option<String>,
+    /// Who receives the invoice.
+    pub invoice_address: Option<InvoiceAddress>,
+    /// The meals in the price, as they were offered. Absent if the hotel did not state them.
+    pub meal_plan: Option<api_types::MealPlan>,
+    /// One for each room, and for each that was cancelled alone.
+    pub stays: Vec<ReservationStay>,
+    /// The price of each night for all rooms, in minor units.
+    pub nightly: Vec<Nightly>,
+    /// The promotion code whose discount the prices have.
+    pub promo_code: Option<String>,
+    /// The extras in the total. Omitted if there are none.
+    pub extras: Option<Vec<BookedExtra>>,
+    /// Mandatory taxes and fees, of the nights and the extras.
+    pub taxes: Vec<Tax>,
+    /// The total price.
+    pub total: Money,
+    /// The taxes that guests pay at the hotel. They are not part of the total. Omitted if there are none.
+    pub taxes_at_hotel: Option<Vec<TaxAtHotel>>,
+    /// The cancellation terms as quoted.
+    pub cancellation: CancellationTerms,
+    /// When it is paid, and what a hold waits for.
+    pub payment: ReservationPayment,
+    /// All payments, less the refunds that were made or ordered.
+    pub paid: Money,
+    /// The sum of the folio, with the taxes that are paid at the hotel; for a hold, its total. A refund counts from when it is on its
+    /// way.
+    pub balance: Balance,
+    /// The open payment, or the first that succeeded.
+    pub payment_id: Option<String>,
+    /// When the hold ends; only while held.
+    pub hold_expires_at: Option<edge::Instant>,
+    /// The last day of an option, in the hotel's time zone. It stays when the option is accepted or has ended.
+    pub option_until: Option<edge::Date>,
+    /// The company that has booked, or whose rate it has.
+    pub company_id: Option<String>,
+    /// The part of the total that goes to the accounts of companies, and is no part of `balance`. Omitted if there is none.
+    pub company_total: Option<Money>,
+    /// The block that it is a pick-up of.
+    pub block_id: Option<String>,
+    /// The refund if the guest or partner cancelled it now.
+    pub refund_if_cancelled_now: Money,
+    /// The fee if the guest or partner cancelled it now. It can exceed `paid`: then the saved card is charged the rest.
+    pub fee_if_cancelled_now: Money,
+    /// Who cancelled it: `guest`, `hotel` or `partner` (the OAuth client that made it).
+    pub cancelled_by: Option<CancelledBy>,
+    /// The fee of a cancellation, a no-show or an early departure.
+    pub penalty: Option<Money>,
+    /// The hotel's local date of check-out; only after check-out. Before the booked date it is an early departure, which
+    /// releases the nights that are left: `nightly`, the taxes and `total` are then those of the nights stayed.
+    pub departed_on: Option<edge::Date>,
+    /// The state of the refunds; absent if there are none. The refund of a no-show or an early departure is sent at the end of
+    /// the hotel's day, because until then these can be undone.
+    pub refund: Option<RefundResponse>,
+    /// The change of the stay that waits for its payment, else the latest one.
+    pub change: Option<StayChangeResponse>,
+    /// The history.
+    pub timeline: Vec<TimelineEntry>,
+    /// The hotel's time zone.
+    pub time_zone: String,
+    /// When it was created.
+    pub created_at: edge::Instant,
+    /// When it was last changed.
+    pub updated_at: edge::Instant,
+    /// Where it was made: `website`, `front_desk`, `partner`, `import`, or the name of a channel.
+    pub source: String,
+    /// Present and true if the guests leave on the day of their arrival. The price is then on the folio, and `check_out` is the next day.
+    pub day_use: Option<bool>,
+    /// Only in the response to a check-in, a check-out or a portal's delivery that staff should look into.
+    pub warnings: Option<Vec<Warning>>,
+}
+
+/// A circumstance that did not prevent a request.
+#[derive(Debug, Clone, Copy, PartialEq, Eq, poem_openapi::Enum)]
+#[oai(rename_all = "snake_case", rename = "ReservationWarning")]
+pub enum Warning {
+    NoRoom,
+    RoomOccupied,
+    RoomDirty,
+    OpenBalance,
+    Overbooked,
+    OldRevision,
+    NotApplied,
+}
+
+impl ReservationResponse {
+    pub(crate) fn with_warnings(self, warnings: impl IntoIterator<Item = Warning>) -> Self {
+        Self { warnings: Some(Vec::from_iter(warnings)).filter(|warnings| !warnings.is_empty()), ..self }
+    }
+
+    pub(crate) fn new(reservation: Reservation, now: Timestamp) -> Self {
+        let refund_if_cancelled_now = reservation.refund_at(now).into();
+        let payment = ReservationPayment::new(&reservation, now);
+        let fee_now = match reservation.status() {
+            reservations::Status::Confirmed => reservation.penalty_at(now),
+            _ => 0,
+        };
+        let (totals, penalty, refund) = (reservation.totals(), reservation.penalty(), reservation.refund());
+        let payment_id = reservation.open_payment.or(reservation.first_payment()).map(|id| id.to_string());
+        let (change, quote) = (reservation.change().cloned().map(Into::into), reservation.price());
+        let departed_on = reservation.departed_on().map(api_types::date);
+        // The terms are those of all nights that were booked.
+        let cancellation =
+            if reservation.is_shortened() { (&reservation.standing_quote()).into() } else { (&quote).into() };
+        let dates = reservation.dates();
+        let hold_expires_at = reservation.hold_expires_at().map(Into::into);
+        let (status, cancelled_by) = (reservation.status(), reservation.cancelled_by().map(Into::into));
+        let stays = stays(&reservation);
+        let refund_total = reservation.refunds().map(|refund| refund.amount).sum();
+        let nightly = nightly(&quote, |date| Some(reservation.nights_on(date).next()?.room_type));
+        let company_total = reservation.company_total();
+        let Reservation { id, guest, details, .. } = reservation;
+        let money = |amount| Money::new(amount, quote.currency);
+        let refund = refund.map(|refund| RefundResponse {
+            amount: money(refund.amount),
+            status: refund.status.as_str().to_owned(),
+            total: money(refund_total),
+        });
+        Self {
+            id: id.to_string(),
+            booking_number: BookingNumber::from(id).to_string(),
+            status: status.into(),
+            hotel_id: quote.hotel.to_string(),
+            room_type_id: quote.room_type.to_string(),
+            rate_plan_id: quote.rate_plan.to_string(),
+            check_in: api_types::date(dates.check_in()),
+            check_out: api_types::date(dates.check_out()),
+            rooms: quote.rooms,
+            guests: quote.guests,
+            children: children(&quote),
+            guest: ReservationGuest {
+                name: guest.name,
+                email: Some(guest.email).filter(|email| !email.is_empty()),
+                phone: guest.phone,
+                language: Some(details.language).filter(|tag| !tag.is_empty()),
+                country: details.country,
+            },
+            source: reservation.source.name().to_owned(),
+            day_use: reservation.is_day_use.then_some(true),
+            warnings: None,
+            requests: reservation.requests,
+            reference: reservation.reference,
+            arrival_time: details.arrival.map(|time| time.to_string()),
+            invoice_address: details.invoice.map(Into::into),
+            meal_plan: quote.meal_plan.map(Into::into),
+            stays,
+            nightly,
+            promo_code: quote.promo_code.clone(),
+            extras: BookedExtra::of(&quote),
+            taxes: quote.all_taxes().into_iter().map(Tax::from).collect(),
+            total: money(quote.total),
+            taxes_at_hotel: taxes_at_hotel(&quote),
+            cancellation,
+            payment,
+            paid: money(totals.paid),
+            balance: Balance::new(totals.balance, quote.currency),
+            payment_id,
+            hold_expires_at,
+            option_until: reservation.option_until.map(api_types::date),
+            guest_id: reservation.guest_id.map(|guest| guest.to_string()),
+            company_id: reservation.company.map(|company| company.to_string()),
+            company_total: (company_total > 0).then(|| money(company_total)),
+            block_id: reservation.block.map(|block| block.to_string()),
+            refund_if_cancelled_now,
+            fee_if_cancelled_now: money(fee_now),
+            cancelled_by,
+            penalty: Some(money(penalty)).filter(|penalty| penalty.amount > 0),
+            departed_on,
+            refund,
+            change,
+            timeline: reservation
+                .timeline
+                .iter()
+                .map(|entry| TimelineEntry {
+                    stay_id: entry.stay.map(|stay| stay.to_string()),
+                    ..TimelineEntry::new(entry.at, entry.event.as_str())
+                })
+                .collect(),
+            time_zone: quote.time_zone.clone(),
+            created_at: reservation.created_at.into(),
+            updated_at: reservation.updated_at.into(),
+            room_type_name: quote.room_name,
+            rate_plan_name: quote.plan_name,
+        }
+    }
+}

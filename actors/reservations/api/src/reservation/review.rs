@@ -1,0 +1,94 @@
+//! The guest's review of a stay.
+
+use api_types::{Review, scope};
+use contracts::reservations::{GetReservation, ReviewStay};
+use contracts::search::{GetReviewOfStay, ReviewText};
+use domain::ReservationId;
+use edge::{ApiError, IfMatch, Json, NoContent, SignedIn};
+use poem_openapi::param::{Header, Path};
+use poem_openapi::{Object, OpenApi};
+
+use crate::{Shared, Tag, expected_version};
+
+pub(crate) struct Api(pub Shared);
+
+/// A review as the guest writes it.
+#[derive(Debug, Object)]
+#[oai(deny_unknown_fields)]
+struct ReviewCreate {
+    /// How the guest rates the stay, from 1 to 10.
+    #[oai(validator(minimum(value = "1"), maximum(value = "10")))]
+    rating: u8,
+    /// The title.
+    #[oai(validator(max_length = 100))]
+    title: Option<String>,
+    /// The text.
+    #[oai(validator(max_length = 3000))]
+    text: Option<String>,
+    /// The name under which it is published.
+    #[oai(validator(min_length = 1, max_length = 60))]
+    author: String,
+}
+
+#[OpenApi(prefix_path = "/v1", tag = "Tag::Reservations")]
+impl Api {
+    /// Review a stay
+    ///
+    /// Once for each stay, from the check-out on. The review is published after an operator's decision. Repeating the same request
+    /// changes nothing; another review is refused with 409.
+    #[oai(path = "/reservations/:reservation_id/review", method = "put", operation_id = "reviewStay")]
+    async fn put(
+        &self,
+        #[oai(scope = "scope::RESERVATIONS_WRITE")] caller: SignedIn,
+        #[oai(name = "If-Match")] if_match: Header<Option<IfMatch>>,
+        /// The reservation
+        reservation_id: Path<String>,
+        review: Json<ReviewCreate>,
+    ) -> Result<NoContent, ApiError> {
+        let expect = expected_version(if_match.0.as_ref())?;
+        let reservation = api_types::id_in_path::<ReservationId>(&reservation_id)?;
+        let ReviewCreate { rating, title, text, author } = review.0;
+        let trimmed = |text: String| text.trim().to_owned();
+        let content = ReviewText {
+            rating,
+            title: title.map(trimmed).unwrap_or_default(),
+            text: text.map(trimmed).unwrap_or_default(),
+            author: trimmed(author),
+        };
+        self.0.call(&caller.call(), ReviewStay { reservation, content, expect }).await?;
+        Ok(NoContent)
+    }
+
+    /// Get the review of a stay
+    ///
+    /// The response says whether it is published. 404 if the stay has no review; a new one can take a second to appear.
+    #[oai(path = "/reservations/:reservation_id/review", method = "get", operation_id = "getReviewOfStay")]
+    async fn get(
+        &self,
+        #[oai(scope = "scope::RESERVATIONS_READ")] caller: SignedIn,
+        /// The reservation
+        reservation_id: Path<String>,
+    ) -> Result<Json<Review>, ApiError> {
+        let reservation = api_types::id_in_path::<ReservationId>(&reservation_id)?;
+        // Whoever may not see the reservation does not see its review.
+        self.0.call(&caller.call(), GetReservation { reservation }).await?;
+        let found = self.0.review_of(reservation).await?;
+        let review = found.ok_or_else(|| ApiError::not_found("The stay has no review."))?;
+        Ok(Json(Review::from(review)))
+    }
+}
+
+impl Shared {
+    /// The review of a stay that the caller may see.
+    pub(crate) async fn review_of(
+        &self,
+        reservation: ReservationId,
+    ) -> Result<Option<contracts::search::Review>, ApiError> {
+        let found = self.client.call(&self.service_call().await?, GetReviewOfStay { reservation }).await;
+        found.map_err(|failure| {
+            edge::api_error(failure, |refusal: contracts::search::Refusal| {
+                api_types::refused(&edge::problem_types::NOT_FOUND, &refusal)
+            })
+        })
+    }
+}

@@ -1,0 +1,211 @@
+//! The rooms of a reservation or an offer, one by one.
+
+use api_types::Money;
+use contracts::reservations::{self as contract, Night, Quote, Reservation, Stay, StayState};
+use edge::ApiError;
+use poem_openapi::{Enum, Object};
+use serde::Serialize;
+
+use super::operations::line;
+use crate::{Shared, now};
+
+/// The status of a stay. It is `expected` from the hold on, and `cancelled` if it was cancelled alone or with its reservation, or its
+/// hold has expired.
+#[derive(Debug, Clone, Copy, PartialEq, Eq, Enum)]
+#[oai(rename_all = "snake_case", remote = "contract::StayStatus")]
+pub enum StayStatus {
+    Expected,
+    InHouse,
+    Departed,
+    Cancelled,
+    NoShow,
+}
+
+/// One room of a reservation.
+#[derive(Debug, Clone, Object)]
+#[oai(skip_serializing_if_is_none)]
+pub struct ReservationStay {
+    /// Unique within the reservation. A change keeps the ids of the rooms that it keeps.
+    pub id: String,
+    /// Its own status. That of the reservation follows from those of its stays.
+    pub status: StayStatus,
+    /// The date of its first night.
+    pub check_in: edge::Date,
+    /// The day after its last night.
+    pub check_out: edge::Date,
+    /// The number of adults. The guests of an offer are spread evenly over its rooms.
+    pub adults: u32,
+    /// The age of each child.
+    pub children: Vec<u8>,
+    /// The name of the room type at the time of booking.
+    pub room_type_name: String,
+    /// The name of the rate plan at the time of booking.
+    pub rate_plan_name: String,
+    /// Who sleeps there, if that is not the guest who has booked.
+    pub guest_name: Option<String>,
+    /// The record of `guest_name` at the property, like `guest_id` of the reservation.
+    pub guest_id: Option<String>,
+    /// Its nights; after an early departure, the nights stayed. A room that was cancelled alone has none.
+    pub nights: Vec<StayNight>,
+}
+
+/// A night in one room.
+#[derive(Debug, Clone, Object)]
+pub struct StayNight {
+    /// The date on which it begins.
+    pub date: edge::Date,
+    /// The room type.
+    pub room_type_id: String,
+    /// The rate plan.
+    pub rate_plan_id: String,
+    /// The price of the room, in minor units, without the taxes that are added.
+    pub amount: i64,
+    /// The numbered room, once staff has chosen it or the guest has arrived.
+    #[oai(skip_serializing_if_is_none)]
+    pub room_id: Option<String>,
+}
+
+pub(crate) fn stays(reservation: &Reservation) -> Vec<ReservationStay> {
+    let night = |stay: &Stay, night: &Night| StayNight {
+        date: api_types::date(night.date),
+        room_type_id: night.room_type.to_string(),
+        rate_plan_id: night.rate_plan.to_string(),
+        amount: night.price,
+        room_id: night
+            .room
+            .filter(|_| {
+                matches!(stay.state, StayState::InHouse | StayState::Departed { .. }) || stay.is_room_locked
+            })
+            .map(|room| room.to_string()),
+    };
+    let stay = |(stay, status): (&Stay, contract::StayStatus)| {
+        // A guest who leaves on the day of arrival has a room, and no night.
+        let check_out = stay.leaves_on();
+        let nights = stay
+            .nights
+            .iter()
+            .filter(|night| night.date < check_out && reservation.stay(stay.number).is_some());
+        ReservationStay {
+            id: stay.number.to_string(),
+            status: status.into(),
+            check_in: api_types::date(stay.check_in()),
+            check_out: api_types::date(check_out),
+            adults: stay.adults,
+            children: stay.children.clone(),
+            room_type_name: stay.room_name.clone(),
+            rate_plan_name: stay.plan_name.clone(),
+            guest_name: stay.guest_name.clone(),
+            guest_id: stay.guest_id.map(|guest| guest.to_string()),
+            nights: nights.map(|one| night(stay, one)).collect(),
+        }
+    };
+    reservation.all_stays().map(stay).collect()
+}
+
+/// Equal rooms in a combination.
+#[derive(Debug, Clone, Object, Serialize)]
+pub struct OfferPart {
+    /// The room type.
+    pub room_type_id: String,
+    /// The rate plan.
+    pub rate_plan_id: String,
+    /// The name of the room type.
+    pub room_type_name: String,
+    /// The name of the rate plan.
+    pub rate_plan_name: String,
+    /// The number of rooms.
+    pub rooms: u32,
+    /// The number of guests, with the children.
+    pub guests: u32,
+    /// The age of each child.
+    pub children: Vec<u8>,
+    /// The price of these rooms with their taxes, without extras.
+    pub total: Money,
+}
+
+impl From<&Quote> for OfferPart {
+    fn from(part: &Quote) -> Self {
+        Self {
+            room_type_id: part.room_type.to_string(),
+            rate_plan_id: part.rate_plan.to_string(),
+            room_type_name: part.room_name.clone(),
+            rate_plan_name: part.plan_name.clone(),
+            rooms: part.rooms,
+            guests: part.guests,
+            children: part.children.clone(),
+            total: Money::new(part.total, part.currency),
+        }
+    }
+}
+
+/// An offer to book together with others.
+#[derive(Debug, Object)]
+pub(crate) struct StayCreate {
+    /// The sealed offer.
+    #[oai(validator(min_length = 10, max_length = 20000))]
+    offer: String,
+    /// Who sleeps in its room, or in the first of its rooms.
+    #[oai(validator(min_length = 1, max_length = 120))]
+    guest_name: Option<String>,
+}
+
+/// A change to one room.
+#[derive(Debug, Object)]
+pub(crate) struct StayUpdate {
+    /// The id of the stay.
+    #[oai(validator(min_length = 1, max_length = 5))]
+    id: String,
+    /// Who sleeps there. Without it, the name is removed.
+    #[oai(validator(min_length = 1, max_length = 120))]
+    guest_name: Option<String>,
+}
+
+/// Reads the id of a stay.
+pub(crate) fn number(id: &str, pointer: &str) -> Result<u16, ApiError> {
+    id.parse().map_err(|_| ApiError::invalid(pointer, "not the id of a stay"))
+}
+
+/// [`Modify::guest_names`](contracts::reservations::Modify::guest_names).
+pub(crate) fn guest_names(stays: Vec<StayUpdate>) -> Result<Vec<(u16, Option<String>)>, ApiError> {
+    let read = |(nth, stay): (usize, StayUpdate)| {
+        Ok((
+            number(&stay.id, &format!("/stays/{nth}/id"))?,
+            line(stay.guest_name, &format!("/stays/{nth}/guest_name"))?,
+        ))
+    };
+    stays.into_iter().enumerate().map(read).collect()
+}
+
+impl Shared {
+    /// Opens the members `offer` and `stays` of a new reservation. Returns one quote, and the name for each of its rooms.
+    pub(crate) fn open_offers(
+        &self,
+        offer: Option<String>,
+        stays: Option<Vec<StayCreate>>,
+    ) -> Result<(Quote, Vec<Option<String>>), ApiError> {
+        // The seal itself does not expire. The turn decides whether the quote is still valid.
+        let open = |offer: &str, pointer: &str| {
+            self.offers
+                .open::<Quote>(offer, now())
+                .map_err(|_| ApiError::invalid(pointer, "not a valid offer"))
+        };
+        let stays = match (offer, stays) {
+            (Some(offer), None) => return Ok((open(&offer, "/offer")?, Vec::new())),
+            (None, Some(stays)) => stays,
+            (None, None) => return Err(ApiError::invalid("/offer", "required without `stays`")),
+            (Some(_), Some(_)) => return Err(ApiError::invalid("/stays", "not together with `offer`")),
+        };
+        let (mut quotes, mut names) = (Vec::new(), Vec::new());
+        for (nth, stay) in stays.into_iter().enumerate() {
+            let quote = open(&stay.offer, &format!("/stays/{nth}/offer"))?;
+            names.push(line(stay.guest_name, &format!("/stays/{nth}/guest_name"))?);
+            names.extend((1..quote.rooms).map(|_| None));
+            quotes.push(quote);
+        }
+        let refused = |why: contracts::reservations::InvalidField| {
+            edge::Problem::new(&edge::problem_types::UNPROCESSABLE)
+                .fields([api_types::refused_field("/stays", &why)])
+        };
+        Ok((Quote::combine(quotes).map_err(refused)?, names))
+    }
+}

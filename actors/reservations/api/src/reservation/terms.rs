@@ -1,0 +1,206 @@
+//! The cancellation and payment terms of offers and reservations in responses.
+
+use api_types::{Money, PaymentDue};
+use contracts::reservations::{self, Awaited, BookingNumber, Quote, RequestReason, Reservation, Status};
+use domain::Currency;
+use poem_openapi::{Enum, Object};
+use protocol::Timestamp;
+use serde::Serialize;
+
+/// The cancellation terms.
+#[derive(Debug, Clone, Object, Serialize)]
+pub struct CancellationTerms {
+    /// Cancellation is free until this instant; null: never free.
+    #[oai(nullable)]
+    pub free_until: Option<edge::Instant>,
+    /// The cancellation fee after that.
+    pub penalty: Money,
+    /// Higher fees that begin later, the earliest first. Omitted if there are none.
+    #[oai(skip_serializing_if_is_none)]
+    #[serde(skip_serializing_if = "Option::is_none")]
+    pub steps: Option<Vec<CancellationStep>>,
+    /// Guests and partners can cancel until this instant, the end of the check-in day at the hotel.
+    pub cancellable_until: edge::Instant,
+}
+
+/// A later cancellation fee.
+#[derive(Debug, Clone, Object, Serialize)]
+pub struct CancellationStep {
+    /// The fee applies after this instant.
+    pub begins_at: edge::Instant,
+    /// The fee for all rooms.
+    pub penalty: Money,
+}
+
+impl From<&Quote> for CancellationTerms {
+    fn from(quote: &Quote) -> Self {
+        let (fees, money) = (quote.fee_steps(), |amount| Money::new(amount, quote.currency));
+        let later = fees.iter().skip(1).filter_map(|fee| {
+            Some(CancellationStep { begins_at: fee.after?.into(), penalty: money(fee.amount) })
+        });
+        Self {
+            free_until: fees.first().map_or(quote.policy.free_until, |fee| fee.after).map(Into::into),
+            penalty: money(fees.first().map_or(0, |fee| fee.amount)),
+            steps: (fees.len() > 1).then(|| later.collect()),
+            cancellable_until: quote.policy.guest_until.into(),
+        }
+    }
+}
+
+/// When an offer is paid. Whatever is charged neither now nor later is paid at the hotel.
+#[derive(Debug, Clone, Object, Serialize)]
+#[oai(skip_serializing_if_is_none)]
+pub struct OfferPayment {
+    /// What confirms the booking; for different rooms, the most that one of them asks for.
+    pub due: PaymentDue,
+    /// The amount that confirms the booking.
+    pub now: Money,
+    /// The later charges of the saved card. Omitted if there are none.
+    #[serde(skip_serializing_if = "Option::is_none")]
+    pub later: Option<Vec<ScheduledCharge>>,
+    /// Present if `now` can be paid by bank transfer instead, within so many days and before the arrival: confirm the hold with
+    /// `by_transfer`.
+    #[serde(skip_serializing_if = "Option::is_none")]
+    pub transfer_days: Option<u8>,
+    /// Present and true if no cards are taken. The hold then has a `payment.deposit`, and only awaits its confirmation.
+    #[serde(skip_serializing_if = "Option::is_none")]
+    pub by_transfer: Option<bool>,
+}
+
+/// A later charge of the saved card. Without a card, the guest is mailed a payment link then.
+#[derive(Debug, Clone, Object, Serialize)]
+pub struct ScheduledCharge {
+    /// When it is due.
+    pub at: edge::Instant,
+    /// The amount.
+    pub amount: Money,
+}
+
+fn later(charges: &[reservations::ScheduledCharge], currency: Currency) -> Option<Vec<ScheduledCharge>> {
+    let charges = charges
+        .iter()
+        .map(|charge| ScheduledCharge { at: charge.at.into(), amount: Money::new(charge.amount, currency) });
+    Some(charges.collect::<Vec<_>>()).filter(|charges| !charges.is_empty())
+}
+
+impl From<&Quote> for OfferPayment {
+    fn from(quote: &Quote) -> Self {
+        Self {
+            due: quote.payment.due.into(),
+            now: Money::new(quote.due_now(), quote.currency),
+            later: later(&quote.scheduled_charges(), quote.currency),
+            transfer_days: quote.payment.transfer.map(|transfer| transfer.days),
+            by_transfer: quote.payment.needs_transfer().then_some(true),
+        }
+    }
+}
+
+/// When a reservation is paid. Whatever is charged neither now nor later is paid at the hotel.
+#[derive(Debug, Clone, Object)]
+#[oai(skip_serializing_if_is_none)]
+pub struct ReservationPayment {
+    /// The terms of its rate plan, or those that staff has chosen; for different rooms, the most that one of them asks for.
+    pub due: PaymentDue,
+    /// The amount that confirms a hold. Afterwards, the amount that is due by now and not paid.
+    pub now: Money,
+    /// The later charges of the saved card. Omitted if there are none.
+    pub later: Option<Vec<ScheduledCharge>>,
+    /// The next step of a hold. `payment` and `card`: create a payment, which is for 0 if it only saves the card. `confirmation` and
+    /// `email_code`: confirm the reservation, the latter with the code that the guest was mailed.
+    pub awaits: Option<HoldStep>,
+    /// The page on which the guest pays for the hold or gives a card, without an account. Present while the hold awaits `payment` or
+    /// `card`, for its owner with `reservations:write` or `payments:write`. Give it to the guest only.
+    pub url: Option<String>,
+    /// The saved card, masked: `Visa •••• 4242`.
+    pub card: Option<String>,
+    /// Present while a payment link that the guest was mailed is unpaid.
+    pub request: Option<PaymentRequest>,
+    /// Present while a deposit that is due by a date is unpaid, until the arrival. After the confirmation it is a part of `now`.
+    pub deposit: Option<UnpaidDeposit>,
+}
+
+/// A deposit that is due by a date.
+#[derive(Debug, Clone, Object)]
+#[oai(skip_serializing_if_is_none)]
+pub struct UnpaidDeposit {
+    /// The part that is still unpaid.
+    pub amount: Money,
+    /// The last day to pay.
+    pub due_on: edge::Date,
+    /// The reference for the transfer: the booking number.
+    pub reference: String,
+    /// The holder of the hotel's account. Absent, like `iban`, if the hotel had not entered one.
+    pub account_holder: Option<String>,
+    /// The account.
+    pub iban: Option<String>,
+    /// Its bank.
+    pub bic: Option<String>,
+}
+
+impl UnpaidDeposit {
+    fn of(reservation: &Reservation) -> Option<Self> {
+        let (due_on, account) = (reservation.deposit_due_on()?, reservation.transfer_account());
+        Some(Self {
+            amount: Money::new(reservation.deposit_due(), reservation.currency),
+            due_on: api_types::date(due_on),
+            reference: BookingNumber::from(reservation.id).to_string(),
+            account_holder: account.map(|account| account.holder.clone()),
+            iban: account.map(|account| account.iban.clone()),
+            bic: account.and_then(|account| account.bic.clone()),
+        })
+    }
+}
+
+/// The next step of a hold.
+#[derive(Debug, Clone, Copy, PartialEq, Eq, Enum)]
+#[oai(rename_all = "snake_case", remote = "Awaited")]
+pub enum HoldStep {
+    Payment,
+    Card,
+    EmailCode,
+    Confirmation,
+}
+
+/// An amount that the guest was asked to pay.
+#[derive(Debug, Clone, Object)]
+pub struct PaymentRequest {
+    /// The part that is still unpaid.
+    pub amount: Money,
+    /// When the link was mailed.
+    pub at: edge::Instant,
+    /// Why it was mailed.
+    pub reason: PaymentRequestReason,
+}
+
+/// Why a guest was asked to pay: staff has sent the link, no card is saved, its charge has failed, it needs 3-D Secure, or the guest has not agreed
+/// to a charge of this amount.
+#[derive(Debug, Clone, Copy, PartialEq, Eq, Enum)]
+#[oai(rename_all = "snake_case", remote = "RequestReason")]
+pub enum PaymentRequestReason {
+    Staff,
+    NoCard,
+    ChargeFailed,
+    AuthenticationRequired,
+    NotAgreed,
+}
+
+impl ReservationPayment {
+    pub(crate) fn new(reservation: &Reservation, now: Timestamp) -> Self {
+        let money = |amount| Money::new(amount, reservation.currency);
+        let is_held = reservation.status() == Status::Held;
+        Self {
+            due: reservation.parts.iter().map(|part| part.payment.due).min().unwrap_or_default().into(),
+            now: money(if is_held { reservation.due_now() } else { reservation.overdue_at(now) }),
+            later: later(&reservation.scheduled_charges(now), reservation.currency),
+            awaits: reservation.awaited().map(HoldStep::from),
+            url: None,
+            deposit: UnpaidDeposit::of(reservation),
+            card: reservation.card.as_ref().map(|card| card.label.clone()),
+            request: reservation.payment_request().map(|request| PaymentRequest {
+                amount: money(request.amount),
+                at: request.at.into(),
+                reason: request.reason.into(),
+            }),
+        }
+    }
+}

@@ -1,0 +1,165 @@
+//! Operations on the stays in numbered rooms.
+
+use api_types::scope;
+use contracts::reservations::{AssignRoom, Bar, GetTapeChart, Nights};
+use edge::{ApiError, IfMatch, Json, SignedIn, WithETag};
+use poem_openapi::param::{Header, Path, Query as Parameter};
+use poem_openapi::{Object, OpenApi};
+
+use super::operations::Room;
+use crate::reservation::response::ReservationResponse;
+use crate::reservation::stays::StayStatus;
+use crate::{Shared, Tag, expected_version};
+
+pub(crate) struct Api(pub Shared);
+
+/// The room for a stay.
+#[derive(Debug, Object)]
+struct RoomAssignment {
+    /// The room. One of another type is an upgrade at the same price.
+    #[oai(validator(max_length = 40))]
+    room_id: String,
+    /// The first night in this room, for a move during the stay. By default the first night that is not over.
+    from: Option<edge::Date>,
+}
+
+/// The rooms of a property, and their stays.
+#[derive(Debug, Object)]
+struct TapeChart {
+    /// By number.
+    rooms: Vec<Room>,
+    /// By their first night.
+    bars: Vec<TapeChartBar>,
+}
+
+/// Consecutive nights of a stay in one room.
+#[derive(Object)]
+struct TapeChartBar {
+    /// The reservation.
+    reservation_id: String,
+    /// The stay.
+    stay_id: String,
+    /// That of the reservation.
+    status: StayStatus,
+    /// Who sleeps there.
+    guest_name: String,
+    /// The type of the room.
+    room_type_id: String,
+    /// Absent if no room is free for all these nights.
+    #[oai(skip_serializing_if_is_none)]
+    room_id: Option<String>,
+    /// The first night.
+    from: edge::Date,
+    /// The last night, included.
+    to: edge::Date,
+    /// Whether staff has chosen the room. Otherwise it can change until the guest arrives.
+    locked: bool,
+    /// The last day of an open option. It has no room until it is confirmed.
+    #[oai(skip_serializing_if_is_none)]
+    option_until: Option<edge::Date>,
+}
+
+impl std::fmt::Debug for TapeChartBar {
+    // Personal data is never logged.
+    fn fmt(&self, f: &mut std::fmt::Formatter<'_>) -> std::fmt::Result {
+        f.write_str("TapeChartBar")
+    }
+}
+
+impl From<Bar> for TapeChartBar {
+    fn from(bar: Bar) -> Self {
+        Self {
+            reservation_id: bar.reservation.to_string(),
+            stay_id: bar.stay.to_string(),
+            status: bar.status.into(),
+            guest_name: bar.guest_name,
+            room_type_id: bar.room_type.to_string(),
+            room_id: bar.room.map(|room| room.to_string()),
+            from: api_types::date(bar.nights.from),
+            to: api_types::date(bar.nights.to),
+            locked: bar.is_locked,
+            option_until: bar.option_until.map(api_types::date),
+        }
+    }
+}
+
+#[OpenApi(prefix_path = "/v1", tag = "Tag::Rooms")]
+impl Api {
+    /// Get the tape chart
+    ///
+    /// The confirmed stays of at most 62 nights, in their rooms, and those of open options.
+    #[oai(path = "/properties/:hotel_id/tape-chart", method = "get", operation_id = "getTapeChart")]
+    async fn get(
+        &self,
+        #[oai(scope = "scope::RESERVATIONS_READ")] caller: SignedIn,
+        /// The property
+        hotel_id: Path<String>,
+        /// The first night
+        from: Parameter<edge::Date>,
+        /// The last night, included
+        to: Parameter<edge::Date>,
+    ) -> Result<Json<TapeChart>, ApiError> {
+        let hotel = api_types::id_in_path(&hotel_id)?;
+        let nights = Nights { from: api_types::contract_date(from.0), to: api_types::contract_date(to.0) };
+        let chart = self.0.call(&caller.call(), GetTapeChart { hotel, nights }).await?;
+        Ok(Json(TapeChart {
+            rooms: chart.rooms.into_iter().map(Room::from).collect(),
+            bars: chart.bars.into_iter().map(TapeChartBar::from).collect(),
+        }))
+    }
+
+    /// Put a stay into a room
+    ///
+    /// The stay is then locked there. 409 `room-taken` with the `night` if another stay has the room or it is out of order; 409
+    /// `sold-out` if the room type of an upgrade has no room left.
+    #[oai(
+        path = "/reservations/:reservation_id/stays/:stay_id/room",
+        method = "put",
+        operation_id = "assignRoom"
+    )]
+    async fn assign(
+        &self,
+        #[oai(scope = "scope::DESK_WRITE")] caller: SignedIn,
+        #[oai(name = "If-Match")] if_match: Header<Option<IfMatch>>,
+        /// The reservation
+        reservation_id: Path<String>,
+        /// The stay
+        stay_id: Path<String>,
+        new: Json<RoomAssignment>,
+    ) -> Result<WithETag<ReservationResponse>, ApiError> {
+        let (reservation, stay) = (api_types::id_in_path(&reservation_id)?, api_types::id_in_path(&stay_id)?);
+        let (room, from) = (
+            Some(api_types::id_in_body(&new.0.room_id, "/room_id")?),
+            new.0.from.map(api_types::contract_date),
+        );
+        let expect = expected_version(if_match.0.as_ref())?;
+        let found = self.0.call(&caller.call(), AssignRoom { reservation, expect, stay, room, from }).await?;
+        Ok(WithETag::new(found.version.into(), self.0.response(&caller.call(), found).await))
+    }
+
+    /// Unlock the room of a stay
+    ///
+    /// Before check-in. The stay gets its room automatically again, and an upgrade ends.
+    #[oai(
+        path = "/reservations/:reservation_id/stays/:stay_id/room",
+        method = "delete",
+        operation_id = "unlockRoom"
+    )]
+    async fn unlock(
+        &self,
+        #[oai(scope = "scope::DESK_WRITE")] caller: SignedIn,
+        #[oai(name = "If-Match")] if_match: Header<Option<IfMatch>>,
+        /// The reservation
+        reservation_id: Path<String>,
+        /// The stay
+        stay_id: Path<String>,
+    ) -> Result<WithETag<ReservationResponse>, ApiError> {
+        let (reservation, stay) = (api_types::id_in_path(&reservation_id)?, api_types::id_in_path(&stay_id)?);
+        let expect = expected_version(if_match.0.as_ref())?;
+        let found = self
+            .0
+            .call(&caller.call(), AssignRoom { reservation, expect, stay, room: None, from: None })
+            .await?;
+        Ok(WithETag::new(found.version.into(), self.0.response(&caller.call(), found).await))
+    }
+}

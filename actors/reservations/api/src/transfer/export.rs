@@ -1,0 +1,315 @@
+//! Operations that `auberge export` and `auberge import folder` need besides the usual lists.
+
+use api_types::scope;
+use contracts::reservations::{
+    BeginExport, ExportRecords, GetInvoice, GetManagedHotel, GetRegistrations, ImportInvoices, ImportRecords,
+    InvoiceOriginal, InvoiceStatus, ListBy, ListCompanies, ListInvoices, ListReservations, ListRooms,
+    MovedRecord, merge_pages,
+};
+use contracts::search::ReviewStatus;
+use data_encoding::BASE64;
+use edge::{ApiError, Cursor, Json, JsonLines, Limit, NoContent, Page, SignedIn, Unread};
+use poem_openapi::param::{Path, Query as Parameter};
+use poem_openapi::types::ToJSON;
+use poem_openapi::{Enum, Object, OpenApi};
+use protocol::codec;
+use serde::de::DeserializeOwned;
+
+use super::record::ReservationRecord;
+use crate::{Shared, Tag};
+
+/// The paths that take bodies of [`IMPORT_BYTES_MAX`].
+pub const IMPORT_PATHS: [&str; 2] =
+    ["/v1/properties/:hotel_id/export/records", "/v1/properties/:hotel_id/export/invoices"];
+/// An invoice for 1,000 stays, or the folio of 50 rooms, exceeds the usual limit.
+pub const IMPORT_BYTES_MAX: usize = 16 << 20;
+
+pub(crate) struct Api(pub Shared);
+
+/// The kind of a record in an export. A `reservation` can be an open option.
+#[derive(Debug, Clone, Copy, Enum)]
+#[oai(rename_all = "snake_case")]
+enum OriginalRecordKind {
+    Company,
+    Guest,
+    Block,
+    Reservation,
+    AccountEntry,
+}
+
+/// A record of a property, in the form that an import takes over.
+#[derive(Object)]
+struct OriginalRecord {
+    /// Its kind.
+    kind: OriginalRecordKind,
+    /// Its stored form, in Base64.
+    #[oai(validator(max_length = 16000000))]
+    original: String,
+}
+
+/// Records of an export.
+#[derive(Object)]
+struct OriginalRecords {
+    /// In the order of the export. They are imported all or none.
+    #[oai(validator(min_items = 1, max_items = 100))]
+    items: Vec<OriginalRecord>,
+}
+
+/// The result of importing records of an export.
+#[derive(Debug, Object)]
+struct OriginalRecordsResult {
+    /// The number of records that are new.
+    created: u32,
+    /// The number of records that were here already.
+    unchanged: u32,
+}
+
+/// An invoice or a credit note in an export.
+#[derive(Object)]
+struct InvoiceRecord {
+    /// Its number.
+    #[oai(validator(max_length = 100))]
+    number: String,
+    /// The bytes from which its hash, PDF and XML are made, in Base64.
+    #[oai(validator(max_length = 16000000))]
+    original: String,
+}
+
+/// Invoices and credit notes of an export.
+#[derive(Object)]
+struct InvoiceRecords {
+    /// The oldest first. They are imported all or none.
+    #[oai(validator(min_items = 1, max_items = 100))]
+    items: Vec<InvoiceRecord>,
+}
+
+#[OpenApi(prefix_path = "/v1", tag = "Tag::Exports")]
+impl Api {
+    /// Export a property
+    ///
+    /// One line for `auberge import hotels`. Its invoices continue after the last number here. It needs a recent sign-in, and is in the security log.
+    #[oai(path = "/properties/:hotel_id/export/hotel.jsonl", method = "get", operation_id = "exportProperty")]
+    async fn hotel(
+        &self,
+        #[oai(scope = "scope::EXPORTS_READ")] caller: SignedIn,
+        /// The property
+        hotel_id: Path<String>,
+    ) -> Result<JsonLines, ApiError> {
+        let mut hotel = self.0.hotel(&caller.call(), api_types::id_in_path(&hotel_id)?).await?;
+        self.0.call(&caller.call(), BeginExport { hotel: hotel.id }).await?;
+        let last = self
+            .0
+            .call(
+                &caller.call(),
+                ListInvoices {
+                    hotel: hotel.id,
+                    before: None,
+                    only_open: false,
+                    limit: 1,
+                    filter: Default::default(),
+                    before_updated_at: None,
+                },
+            )
+            .await?;
+        let next =
+            last.first().and_then(|last| u32::try_from(last.invoice.content.position.position + 1).ok());
+        hotel.invoicing.first_number = next.or(hotel.invoicing.first_number);
+        let line =
+            api_types::Creation::from(domain::input::HotelInput::shown(&hotel)).to_json_string() + "\n";
+        Ok(JsonLines { name: "hotel.jsonl".to_owned(), bytes: line.into_bytes() })
+    }
+
+    /// Export reservations
+    ///
+    /// All that were confirmed, by check-in date, with their guests, charges, payments and notes. The first page needs a recent sign-in, and
+    /// is in the security log.
+    #[oai(
+        path = "/properties/:hotel_id/export/reservations",
+        method = "get",
+        operation_id = "exportReservations"
+    )]
+    async fn reservations(
+        &self,
+        #[oai(scope = "scope::EXPORTS_READ")] caller: SignedIn,
+        /// The property
+        hotel_id: Path<String>,
+        limit: Parameter<Limit>,
+        cursor: Parameter<Option<Cursor>>,
+    ) -> Result<Json<Page<ReservationRecord>>, ApiError> {
+        let (call, cursors) = (caller.call(), self.0.cursors.of(&caller));
+        let hotel = self.0.hotel(&call, api_types::id_in_path(&hotel_id)?).await?;
+        if cursor.0.is_none() {
+            self.0.call(&call, BeginExport { hotel: hotel.id }).await?;
+        }
+        let list = ("exportReservations", hotel.id);
+        let request = ListReservations {
+            by: ListBy::Hotel(hotel.id),
+            status: None,
+            check_in_from: None,
+            check_in_to: None,
+            reference: None,
+            updated_since: None,
+            after: cursors.decode(&list, cursor.0)?,
+            limit: limit.0.get() as u32,
+        };
+        let (found, next) = merge_pages(vec![self.0.call(&call, request).await?], limit.0.get());
+        let rooms = self.0.call(&call, ListRooms { hotel: hotel.id }).await?;
+        let (mut items, mut companies) = (Vec::new(), Vec::new());
+        if found.iter().any(|found| found.company.is_some()) {
+            companies = self.0.call(&call, ListCompanies { hotel: hotel.id }).await?;
+        }
+        for found in &found {
+            let review = if found.review.is_some() { self.0.review_of(found.id).await? } else { None };
+            let mut register = Vec::new();
+            if found.stays.iter().any(|stay| stay.registered_people > 0) {
+                register = self.0.call(&call, GetRegistrations { reservation: found.id }).await?;
+            }
+            items.push(ReservationRecord::of(found, &hotel, &rooms, &companies, review, &register));
+        }
+        Ok(Json(Page::new(items, next.map(|next| cursors.encode(&list, &next)))))
+    }
+
+    /// Export records
+    ///
+    /// Companies, guests, blocks, reservations with open options, and the entries of companies' accounts, in this order and in the form
+    /// that an import takes over. A page can be short and still have a next one. The first page needs a recent sign-in, and is in the
+    /// security log.
+    #[oai(path = "/properties/:hotel_id/export/records", method = "get", operation_id = "exportRecords")]
+    async fn records(
+        &self,
+        #[oai(scope = "scope::EXPORTS_READ")] caller: SignedIn,
+        /// The property
+        hotel_id: Path<String>,
+        limit: Parameter<Limit>,
+        cursor: Parameter<Option<Cursor>>,
+    ) -> Result<Json<Page<OriginalRecord>>, ApiError> {
+        let (hotel, cursors) = (api_types::id_in_path(&hotel_id)?, self.0.cursors.of(&caller));
+        let (call, list) = (caller.call(), ("exportRecords", hotel));
+        if cursor.0.is_none() {
+            self.0.call(&call, BeginExport { hotel }).await?;
+        }
+        let after = cursors.decode(&list, cursor.0)?;
+        let page = self.0.call(&call, ExportRecords { hotel, after, limit: limit.0.get() as u32 }).await?;
+        let mut items = Vec::new();
+        for mut original in page.items {
+            if let MovedRecord::Reservation(moved) = &mut original.record
+                && moved.reservation.review.is_some()
+            {
+                let review = self.0.review_of(moved.reservation.id).await?;
+                let review = review.filter(|review| !matches!(review.status, ReviewStatus::Rejected { .. }));
+                moved.review = review.map(|review| (review.content, review.written_at));
+            }
+            let kind = match original.record {
+                MovedRecord::Company(_) => OriginalRecordKind::Company,
+                MovedRecord::Guest(_) => OriginalRecordKind::Guest,
+                MovedRecord::Block(_) => OriginalRecordKind::Block,
+                MovedRecord::Reservation(_) => OriginalRecordKind::Reservation,
+                MovedRecord::AccountEntry(_) => OriginalRecordKind::AccountEntry,
+            };
+            items.push(OriginalRecord { kind, original: BASE64.encode(&codec::encode(&original)) });
+        }
+        Ok(Json(Page::new(items, page.next.map(|next| cursors.encode(&list, &next)))))
+    }
+
+    /// Import the records of an export
+    ///
+    /// For managers of the same property on another server, after its rooms. The entries of accounts come after the invoices. Records
+    /// keep their ids. No mail is sent and nothing is charged. Repeating it changes nothing. The body can have 16 MiB.
+    #[oai(path = "/properties/:hotel_id/export/records", method = "post", operation_id = "importRecords")]
+    async fn import(
+        &self,
+        #[oai(scope = "scope::IMPORTS_WRITE")] caller: SignedIn,
+        /// The property
+        hotel_id: Path<String>,
+        records: Unread<OriginalRecords>,
+    ) -> Result<Json<OriginalRecordsResult>, ApiError> {
+        let hotel = api_types::id_in_path(&hotel_id)?;
+        // Only bytes from the hotel's staff are read.
+        self.0.call(&caller.call(), GetManagedHotel { hotel }).await?;
+        let originals = decoded(records.read().await?.items.into_iter().map(|item| item.original))?;
+        let imported = self.0.call(&caller.call(), ImportRecords { hotel, originals }).await?;
+        Ok(Json(OriginalRecordsResult { created: imported.created, unchanged: imported.unchanged }))
+    }
+
+    /// Export invoices
+    ///
+    /// With their credit notes, the newest first, in the form that an import takes over unchanged. The first page needs a recent
+    /// sign-in, and is in the security log.
+    #[oai(path = "/properties/:hotel_id/export/invoices", method = "get", operation_id = "exportInvoices")]
+    async fn invoices(
+        &self,
+        #[oai(scope = "scope::EXPORTS_READ")] caller: SignedIn,
+        /// The property
+        hotel_id: Path<String>,
+        limit: Parameter<Limit>,
+        cursor: Parameter<Option<Cursor>>,
+    ) -> Result<Json<Page<InvoiceRecord>>, ApiError> {
+        let (hotel, cursors) = (api_types::id_in_path(&hotel_id)?, self.0.cursors.of(&caller));
+        if cursor.0.is_none() {
+            self.0.call(&caller.call(), BeginExport { hotel }).await?;
+        }
+        let (list, wanted) = (("exportInvoices", hotel), limit.0.get() as u32 + 1);
+        let request = ListInvoices {
+            hotel,
+            before: cursors.decode(&list, cursor.0)?,
+            only_open: false,
+            limit: wanted,
+            filter: Default::default(),
+            before_updated_at: None,
+        };
+        let found = self.0.call(&caller.call(), request).await?;
+        let Page { items: found, next_cursor, .. } =
+            cursors.page(found, limit.0, &list, |status| status.invoice.content.sequence);
+        let (mut items, mut before) = (Vec::new(), None);
+        for InvoiceStatus { invoice, .. } in found.into_iter().rev() {
+            let mut letterhead = None;
+            if before.replace(invoice.content.letterhead) != before {
+                letterhead = Some(
+                    self.0.call(&caller.call(), GetInvoice { invoice: invoice.content.id }).await?.letterhead,
+                );
+            }
+            let number = invoice.content.number.clone();
+            items.push(InvoiceRecord {
+                number,
+                original: BASE64.encode(&codec::encode(&InvoiceOriginal { invoice, letterhead })),
+            });
+        }
+        items.reverse();
+        Ok(Json(Page::new(items, next_cursor)))
+    }
+
+    /// Import the invoices of an export
+    ///
+    /// For managers, after the reservations. Each must be unchanged, and follow the property's last one. Repeating it changes nothing.
+    /// The body can have 16 MiB.
+    #[oai(
+        path = "/properties/:hotel_id/export/invoices",
+        method = "post",
+        operation_id = "importInvoiceRecords"
+    )]
+    async fn import_invoices(
+        &self,
+        #[oai(scope = "scope::IMPORTS_WRITE")] caller: SignedIn,
+        /// The property
+        hotel_id: Path<String>,
+        records: Unread<InvoiceRecords>,
+    ) -> Result<NoContent, ApiError> {
+        let hotel = api_types::id_in_path(&hotel_id)?;
+        // Only bytes from the hotel's staff are read.
+        self.0.call(&caller.call(), GetManagedHotel { hotel }).await?;
+        let originals = decoded(records.read().await?.items.into_iter().map(|item| item.original))?;
+        self.0.call(&caller.call(), ImportInvoices { hotel, originals }).await?;
+        Ok(NoContent)
+    }
+}
+
+/// Reads the `original` of each item.
+fn decoded<T: DeserializeOwned>(originals: impl Iterator<Item = String>) -> Result<Vec<T>, ApiError> {
+    let read = |(nth, text): (usize, String)| {
+        let original = BASE64.decode(text.as_bytes()).ok().and_then(|bytes| codec::decode(&bytes).ok());
+        original.ok_or_else(|| {
+            ApiError::unprocessable(format!("/items/{nth}/original"), "not an original of an export")
+        })
+    };
+    originals.enumerate().map(read).collect()
+}

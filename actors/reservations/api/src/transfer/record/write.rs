@@ -1,0 +1,235 @@
+//! Writes a reservation for an export.
+
+use api_types::Money;
+use contracts::reservations::{
+    BookingNumber, Company, FeeKind, FolioItem, FolioLine, Invoiced, Note, PaymentKind, RegisterEntry,
+    Reservation, RoomStatus, Source, Stay, StayStatus,
+};
+use contracts::search::{Review, ReviewStatus, ReviewText};
+use domain::pricing::allocate;
+use domain::{BookedExtra, Hotel, Percent, TaxAmount};
+use guest_texts::Locale;
+
+use super::{
+    RecordCharge, RecordChargeKind, RecordExtra, RecordGuest, RecordInvoice, RecordNote, RecordPayment,
+    RecordReview, RecordStay, RecordTax, ReservationRecord,
+};
+
+impl ReservationRecord {
+    pub(crate) fn of(
+        found: &Reservation,
+        hotel: &Hotel,
+        rooms: &[RoomStatus],
+        companies: &[Company],
+        review: Option<Review>,
+        register: &[RegisterEntry],
+    ) -> Self {
+        let (guest, details) = (&found.guest, &found.details);
+        let filled = |text: &String| Some(text.clone()).filter(|text| !text.is_empty());
+        let reference = found
+            .source
+            .external_id()
+            .map_or_else(|| BookingNumber::from(found.id).to_string(), |(_, id)| id.to_owned());
+        let channel = if let Source::Channel { revision, commission, .. } = found.source {
+            Some((revision, commission))
+        } else {
+            None
+        };
+        let standing = || found.folio.standing().map(|(_, line)| line);
+        let numbered = |(one, status): (&Stay, StayStatus)| {
+            let entry = register.iter().find(|entry| entry.stay == one.number);
+            let registration = entry.map(|entry| entry.registration.clone().into());
+            Some((one.number, RecordStay { registration, ..stay(found, one, status, hotel, rooms)? }))
+        };
+        let (numbers, stays): (Vec<_>, Vec<_>) = found.all_stays().filter_map(numbered).unzip();
+        let extras = found.extras.iter().flat_map(BookedExtra::each_stay);
+        let company = companies.iter().find(|company| Some(company.id) == found.company);
+        Self {
+            id: Some(found.id.to_string()),
+            reference,
+            source: found.source.name().to_owned(),
+            revision: channel.map(|(revision, _)| revision),
+            commission: channel.map(|(_, commission)| Money::new(commission, found.currency)),
+            status: found.status().into(),
+            created_at: found.created_at.into(),
+            guest: RecordGuest {
+                name: guest.name.clone(),
+                email: filled(&guest.email),
+                phone: guest.phone.clone(),
+                language: filled(&details.language),
+                country: details.country.clone(),
+            },
+            company_name: company.map(|company| company.details.name.clone()),
+            requests: found.requests.clone(),
+            arrival_time: details.arrival.map(|time| time.to_string()),
+            stays,
+            charges: standing().filter_map(charge).collect(),
+            extras: Some(extras.filter_map(|booked| extra(booked, &numbers)).collect()),
+            review: review
+                .filter(|review| !matches!(review.status, ReviewStatus::Rejected { .. }))
+                .map(Into::into),
+            payments: standing().filter_map(|line| payment(found, line)).collect(),
+            invoices: Some(
+                found.open_invoices().into_iter().map(|(one, open)| invoice(found, one, open)).collect(),
+            ),
+            notes: found.notes.iter().map(note).collect(),
+        }
+    }
+}
+
+/// The price of a stay's nights: those that it keeps if it takes place, and otherwise those that were booked.
+fn total(found: &Reservation, stay: &Stay, status: StayStatus) -> i64 {
+    if !matches!(status, StayStatus::Cancelled | StayStatus::NoShow) {
+        return found.folio.nights_of(&[stay.number]).sum(FolioItem::is_in_room_price);
+    }
+    let price = |stay: &Stay| -> i64 { stay.nights.iter().map(|night| night.price).sum() };
+    let Some(part) = found.stay(stay.number).and_then(|own| found.part(own.part_number)) else {
+        return price(stay);
+    };
+    let weights: Vec<i64> = found.stays_of(part).map(price).collect();
+    let shares = allocate(found.quote_of(part).total, &weights, found.currency.rounding_increment());
+    let own = found.stays_of(part).zip(shares).find(|(other, _)| other.number == stay.number);
+    own.map_or(0, |(_, share)| share)
+}
+
+/// `None` if its room type was removed.
+fn stay(
+    found: &Reservation,
+    stay: &Stay,
+    status: StayStatus,
+    hotel: &Hotel,
+    rooms: &[RoomStatus],
+) -> Option<RecordStay> {
+    let end = if found.is_day_use { stay.check_in() } else { stay.leaves_on() };
+    let night_prices: Vec<i64> =
+        stay.nights.iter().filter(|night| night.date < end).map(|night| night.price).collect();
+    let last = stay.nights[night_prices.len().saturating_sub(1)];
+    let type_of = |id| hotel.room_types.iter().find(|known| known.id == id);
+    let room_type = type_of(last.room_type)?;
+    let number = |room| {
+        rooms.iter().find(|status| Some(status.room.id) == room).map(|status| status.room.number.clone())
+    };
+    let nights = &stay.nights[..night_prices.len()];
+    let has_moved = nights.iter().any(|night| night.room != last.room);
+    let has_other_type = nights.iter().any(|night| night.occupied_type() != last.room_type);
+    let type_names = nights.iter().map(|night| Some(type_of(night.occupied_type())?.name.clone()));
+    Some(RecordStay {
+        status: status.into(),
+        night_room_type_names: type_names.collect::<Option<_>>().filter(|_| has_other_type),
+        night_room_numbers: has_moved
+            .then(|| nights.iter().map(|night| number(night.room).unwrap_or_default()).collect()),
+        room_type_name: room_type.name.clone(),
+        rate_plan_name: room_type.rate_plan(last.rate_plan).map(|plan| plan.name.clone()),
+        room_number: number(last.room),
+        check_in: api_types::date(stay.check_in()),
+        check_out: api_types::date(end),
+        adults: stay.adults,
+        children: stay.children.clone(),
+        guest_name: stay.guest_name.clone(),
+        total: Money::new(total(found, stay, status), found.currency),
+        night_amounts: night_prices,
+        registration: None,
+    })
+}
+
+fn charge(line: &FolioLine) -> Option<RecordCharge> {
+    let (kind, quantity) = match line.item {
+        FolioItem::Extra { quantity, .. } => (RecordChargeKind::Extra, quantity),
+        FolioItem::Incidental { quantity, .. } => (RecordChargeKind::Item, quantity),
+        FolioItem::Discount => (RecordChargeKind::Discount, 1),
+        FolioItem::Fee(FeeKind::Change) => (RecordChargeKind::ChangeFee, 1),
+        FolioItem::Fee(FeeKind::Cancellation | FeeKind::RoomCancellation) => {
+            (RecordChargeKind::CancellationFee, 1)
+        }
+        FolioItem::Fee(FeeKind::NoShow) => (RecordChargeKind::NoShowFee, 1),
+        FolioItem::Fee(FeeKind::EarlyDeparture) => (RecordChargeKind::EarlyDepartureFee, 1),
+        FolioItem::RoomNight { .. }
+        | FolioItem::Tax { .. }
+        | FolioItem::Payment(_)
+        | FolioItem::Refund(_)
+        | FolioItem::PaidElsewhere => return None,
+    };
+    let description = match &line.item {
+        FolioItem::Extra { name, .. } | FolioItem::Incidental { name, .. } => name.clone(),
+        item => guest_texts::folio_text(Locale::DEFAULT, item, line.amount),
+    };
+    let tax = |tax: &TaxAmount| RecordTax {
+        name: tax.name.clone(),
+        percent: tax.rate.map(Percent::to_f64),
+        taxable_amount: tax.base,
+        amount: tax.amount,
+        included: tax.included,
+    };
+    let (date, taxes) = (api_types::date(line.date), line.taxes.iter().map(tax).collect());
+    let reference = line.reference.as_ref().map(|reference| reference.text.clone());
+    Some(RecordCharge { date, kind, description, quantity, amount: line.amount, taxes, reference })
+}
+
+fn payment(found: &Reservation, line: &FolioLine) -> Option<RecordPayment> {
+    let kind = match line.item {
+        FolioItem::Payment(id) | FolioItem::Refund(id) => {
+            let method =
+                found.payments.iter().find(|payment| payment.id == id).and_then(|payment| payment.method);
+            method.map_or(PaymentKind::Online, PaymentKind::AtHotel)
+        }
+        FolioItem::PaidElsewhere => PaymentKind::Elsewhere,
+        _ => return None,
+    };
+    Some(RecordPayment {
+        date: api_types::date(line.date),
+        method: kind.as_str().to_owned(),
+        amount: -line.amount,
+    })
+}
+
+fn invoice(found: &Reservation, invoiced: &Invoiced, open: i64) -> RecordInvoice {
+    let is_on_it = |number: u32| invoiced.lines.contains(&number);
+    let nights = |is_tax: bool| {
+        let lines =
+            found.folio.standing().filter(|(number, line)| is_on_it(*number) && line.item.is_of_night());
+        let lines = lines.filter(|(_, line)| matches!(line.item, FolioItem::Tax { .. }) == is_tax);
+        let dates: std::collections::BTreeSet<_> = lines.map(|(_, line)| line.date).collect();
+        dates.into_iter().map(api_types::date).collect()
+    };
+    let charges = (0..).zip(found.folio.standing().filter(|(_, line)| charge(line).is_some()));
+    RecordInvoice {
+        number: invoiced.invoice.number.clone(),
+        issued_on: api_types::date(invoiced.invoice.issued_on),
+        room_nights: nights(false),
+        tax_nights: nights(true),
+        charge_indexes: charges
+            .filter(|(_, (number, _))| is_on_it(*number))
+            .map(|(index, _)| index)
+            .collect(),
+        open: Money::new(open, found.currency),
+        on_account: invoiced.is_on_account,
+    }
+}
+
+/// `numbers` has those of the exported stays. `None` for an extra of another room.
+fn extra(booked: BookedExtra, numbers: &[u16]) -> Option<RecordExtra> {
+    let BookedExtra { extra, quantity, from, charges, stays } = booked;
+    let stay_index = match stays.first() {
+        Some((stay, _)) => Some(numbers.iter().position(|number| number == stay)? as u16),
+        None => None,
+    };
+    Some(RecordExtra {
+        name: extra.name,
+        amount: extra.amount,
+        quantity,
+        from: api_types::date(from),
+        charge_count: charges,
+        stay_index,
+    })
+}
+
+impl From<Review> for RecordReview {
+    fn from(Review { content, written_at, .. }: Review) -> Self {
+        let ReviewText { rating, title, text, author } = content;
+        Self { rating, title, text, author, written_at: written_at.into() }
+    }
+}
+
+fn note(note: &Note) -> RecordNote {
+    RecordNote { at: note.at.into(), by: note.by.clone(), text: note.text.clone() }
+}
