@@ -215,7 +215,7 @@ async fn webhooks_do_not_reach_private_addresses_unless_the_operator_allows_it()
     ] {
         create(url).await.complains_of(400, "invalid-request", "/url");
     }
-    let wrong = json!({"url": "", "email": "nobody", "event_types": ["booking"], "hotel_id": "river"});
+    let wrong = json!({"url": "http://example.com/", "email": "nobody", "event_types": ["booking"], "hotel_id": "river"});
     let refused = partner.post("/v1/webhook-endpoints", &wrong).await;
     for pointer in ["/url", "/email", "/event_types/0", "/hotel_id"] {
         refused.complains_of(400, "invalid-request", pointer);

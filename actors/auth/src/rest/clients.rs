@@ -3,20 +3,22 @@
 use ::token::random_secret;
 use api_types::{Creation, Schema, Update, scope};
 use contracts::auth::{
-    ClientKind, ClientProfile, CreateClient, GetClient, GrantType, ListClients, Refusal, RevokeClient,
-    RotateClientSecret, UpdateClient, client_secret_hash,
+    ClientKind, ClientProfile, CreateClient, GetClient, GrantType, InvalidRedirect, ListClients, Refusal,
+    RevokeClient, RotateClientSecret, UpdateClient, client_secret_hash,
 };
+use domain::HotelId;
 use edge::{
     ApiError, Cursor, Cursors, IfMatch, Instant, Json, Limit, NoContent, OptionalJson, Page, Problem,
     ProblemType, Secret, Unchecked, WithETag, problem_types,
 };
 use group::Client;
-use input::{Input, List, Text};
+use input::{Code, Faults, Input, List, Text};
 use poem_openapi::{Object, OpenApi, param};
 use protocol::Timestamp;
 
 use super::Tag;
 use crate::limits::{HOTELS_MAX, NAME_CHARS_MAX, REDIRECTS_MAX};
+use crate::uri;
 
 /// How long the previous secret stays valid after a rotation unless the request says otherwise: a day (in seconds).
 const OVERLAP_SECS: u32 = 86_400;
@@ -44,7 +46,7 @@ pub(super) struct Clients {
 
 /// A client to create.
 #[derive(Input)]
-#[input(name = "OAuthClientCreate")]
+#[input(name = "OAuthClientCreate", check = Self::check_values)]
 pub struct ClientInput {
     /// The name on the consent page.
     #[input(Text<1, NAME_CHARS_MAX>)]
@@ -67,6 +69,38 @@ pub struct ClientInput {
     /// these hotels only.
     #[input(List<Text<0, 30>, 0, HOTELS_MAX>, sparse)]
     pub hotels: Vec<String>,
+}
+
+impl ClientInput {
+    /// The state machine checks these again, for its other callers, but stops at the first fault.
+    fn check_values(&self, faults: &mut Faults) {
+        let are_known = self.scope.split_ascii_whitespace().all(|name| contracts::scope::ALL.contains(&name));
+        faults.require("scope", are_known, Code::new("unknown-scope"));
+        for (index, redirect) in self.redirect_uris.iter().enumerate() {
+            if let Err(why) = uri::check(redirect) {
+                faults.require(&format!("redirect_uris/{index}"), false, redirect_code(why));
+            }
+        }
+        for (index, hotel) in self.hotels.iter().enumerate() {
+            let (is_valid, code) = if hotel == contracts::ALL_HOTELS {
+                (self.hotels.len() == 1, Code::new("all-hotels-and-others"))
+            } else {
+                (hotel.parse::<HotelId>().is_ok(), Code::new("not-a-hotel-id"))
+            };
+            faults.require(&format!("hotels/{index}"), is_valid, code);
+        }
+    }
+}
+
+fn redirect_code(why: InvalidRedirect) -> Code {
+    match why {
+        InvalidRedirect::Length { bytes_max } => Code::new("redirect-length").with("max", bytes_max),
+        InvalidRedirect::Characters => Code::new("redirect-characters"),
+        InvalidRedirect::Relative => Code::new("url-not-absolute"),
+        InvalidRedirect::Host => Code::new("redirect-host"),
+        InvalidRedirect::Http => Code::new("redirect-not-https"),
+        InvalidRedirect::Scheme => Code::new("redirect-scheme"),
+    }
 }
 
 /// A client.

@@ -79,6 +79,24 @@ async fn operators_create_list_and_revoke_clients() {
         assert_eq!(got.status, StatusCode::BAD_REQUEST, "{body}: {}", got.body);
         assert_eq!(got.json()["errors"][0]["pointer"], pointer, "{body}: {}", got.body);
     }
+    let body =
+        r#"{"name":"","scope":"root","redirect_uris":["http://a.example/","back"],"hotels":["*","river"]}"#;
+    let got = web.as_caller(&operator(), Method::POST, "/v1/clients", body).await;
+    for (pointer, code) in [
+        ("/name", "missing"),
+        ("/scope", "unknown-scope"),
+        ("/redirect_uris/0", "redirect-not-https"),
+        ("/redirect_uris/1", "url-not-absolute"),
+        ("/hotels/0", "all-hotels-and-others"),
+        ("/hotels/1", "not-a-hotel-id"),
+    ] {
+        let problem = got.json();
+        let mut errors = problem["errors"].as_array().expect("a list").iter();
+        assert!(
+            errors.any(|error| error["pointer"] == pointer && error["code"] == code),
+            "{pointer}: {problem}"
+        );
+    }
 }
 
 #[tokio::test]

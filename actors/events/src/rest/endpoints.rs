@@ -10,6 +10,8 @@ use edge::{
     Accepted, ApiError, Created, Cursor, IfMatch, Json, Limit, NoContent, NoStore, Page, SignedIn, Unchecked,
     WithETag,
 };
+use input::{Code, Faults, Input};
+use outbound::UrlError;
 use poem_openapi::OpenApi;
 use poem_openapi::param::{Header, Path, Query};
 
@@ -41,9 +43,11 @@ impl Api {
         #[oai(scope = "EVENT_READERS")] caller: SignedIn,
         endpoint: Unchecked<Creation<CreateEndpoint>>,
     ) -> Result<Created<WebhookEndpoint>, ApiError> {
-        let new = api_types::read(&endpoint)?;
-        let request =
-            CreateEndpoint { url: self.checked(new.url)?, key_generation: self.keys.generation(), ..new };
+        let mut faults = Faults::default();
+        let new: CreateEndpoint = input::read_record(&endpoint.0, &mut faults);
+        self.check_address(&new.url, &mut faults);
+        let new = faults.or(new).map_err(api_types::invalid)?;
+        let request = CreateEndpoint { key_generation: self.keys.generation(), ..new };
         let call = caller.call();
         let created = self.shared.call(&call, request).await?;
         let location = format!("/v1/webhook-endpoints/{}", created.id);
@@ -99,9 +103,14 @@ impl Api {
     ) -> Result<WithETag<WebhookEndpoint>, ApiError> {
         let (endpoint, expect) =
             (api_types::id_in_path(&endpoint_id.0)?, expected_version(if_match.0.as_ref())?);
-        let WebhookEndpointUpdate { details: new, status } = api_types::changes(&change)?;
+        let (mut read, mut faults) = (<WebhookEndpointUpdate as Input>::blank(), Faults::default());
+        input::patch(&mut read, &change.0, &mut faults);
+        if let Some(url) = change.sent("url", &read.details.url) {
+            self.check_address(url, &mut faults);
+        }
+        let WebhookEndpointUpdate { details: new, status } = faults.or(read).map_err(api_types::invalid)?;
         let change = EndpointChange {
-            url: change.sent("url", new.url).map(|url| self.checked(url)).transpose()?,
+            url: change.sent("url", new.url),
             email: change.sent("email", new.email),
             description: change.sent("description", new.description),
             types: change.sent("event_types", new.filter.types),
@@ -236,9 +245,17 @@ impl Api {
 }
 
 impl Api {
-    fn checked(&self, url: String) -> Result<String, ApiError> {
-        check_url(&url, self.rule).map_err(|error| ApiError::invalid("/url", error.to_string()))?;
-        Ok(url)
+    /// The allowed addresses are a setting of the server, so the type of the input cannot check them.
+    fn check_address(&self, url: &str, faults: &mut Faults) {
+        let code = match check_url(url, self.rule) {
+            Ok(_) => return,
+            Err(UrlError::Malformed) => Code::new("url-not-absolute"),
+            Err(UrlError::Scheme) => Code::new("url-not-https"),
+            Err(UrlError::Credentials) => Code::new("url-with-credentials"),
+            Err(UrlError::Fragment) => Code::new("url-with-fragment"),
+            Err(UrlError::Private) => Code::new("url-not-public"),
+        };
+        faults.require("url", false, code);
     }
 
     /// The secret is derived, so a repeated request gets it again.
