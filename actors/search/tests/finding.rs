@@ -20,8 +20,8 @@ fn totals_equal_the_price_calculation_of_reservations() {
     );
     grand.taxes = vec![
         TaxRule::new("VAT", domain::Percent::from_basis_points(700), true),
-        TaxRule::new("City", domain::Percent::from_basis_points(535), false),
-        TaxRule::new("Fee", domain::Percent::from_basis_points(1_475), false),
+        TaxRule::new("City", domain::Percent::from_basis_points(535), false).of_kind(domain::TaxKind::Sales),
+        TaxRule::new("Fee", domain::Percent::from_basis_points(1_475), false).of_kind(domain::TaxKind::Sales),
     ];
     for room in &mut grand.room_types {
         room.season = SeasonFactors {

@@ -324,7 +324,14 @@ fn any_command() -> impl Strategy<Value = Command> {
     let tax = (1..2_000i64, proptest::option::of(1..5u16), any::<bool>()).prop_map(
         |(amount, nights_max, online)| {
             let due = if online { TaxDue::Online } else { TaxDue::AtHotel };
-            TouristTax { name: "tax".into(), amount, exempt_below_age: None, nights_max, due }
+            TouristTax {
+                id: String::new(),
+                name: "tax".into(),
+                amount,
+                exempt_below_age: None,
+                nights_max,
+                due,
+            }
         },
     );
     let hotel = (any_hotel(), proptest::collection::vec(tax, 0..3), 0..20i64).prop_map(

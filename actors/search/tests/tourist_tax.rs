@@ -9,6 +9,7 @@ use serde_json::{Value, json};
 
 fn taxes() -> Vec<TouristTax> {
     let tax = |name: &str, due| TouristTax {
+        id: String::new(),
         name: name.into(),
         amount: 300,
         exempt_below_age: Some(10),

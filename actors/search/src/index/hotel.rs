@@ -142,7 +142,7 @@ impl IndexedHotel {
     pub fn new(profile: &Hotel, place: &Location, amenities: &mut AmenityBits, zones: &mut Zones) -> Self {
         let metres = metres_between(place.centre, (profile.latitude, profile.longitude));
         let distance_metres = metres.round() as u32;
-        let has_flat_taxes = profile.taxes.iter().all(|tax| tax.included || tax.is_flat());
+        let has_flat_taxes = profile.night_taxes().all(|tax| tax.included || tax.is_flat());
         let mut hotel = Self {
             id: profile.id,
             active: profile.active,
@@ -153,7 +153,7 @@ impl IndexedHotel {
             currency: profile.currency,
             has_flat_taxes,
             has_charges: profile.extras.iter().any(|extra| extra.is_compulsory),
-            taxes: profile.taxes.iter().filter(|tax| !(has_flat_taxes && tax.included)).cloned().collect(),
+            taxes: profile.night_taxes().filter(|tax| !(has_flat_taxes && tax.included)).cloned().collect(),
             tourist_taxes: profile.tourist_taxes.as_slice().into(),
             zone: zones.add(&profile.time_zone),
             check_in: profile.times.check_in,

@@ -55,7 +55,7 @@ pub struct Hotel {
     pub vat_id: Option<String>,
     /// The currency code (ISO 4217) of all prices of this hotel.
     pub currency: String,
-    /// The mandatory taxes and fees.
+    /// The mandatory taxes and fees on nights.
     pub taxes: Vec<Schema<domain::TaxRule>>,
     /// The taxes with an amount for each person and night.
     pub tourist_taxes: Vec<Schema<domain::TouristTax>>,
@@ -136,7 +136,7 @@ impl From<HotelDetails> for Hotel {
             phone: profile.phone,
             vat_id: profile.vat_id,
             currency: profile.currency.to_string(),
-            taxes: profile.taxes.into_iter().map(Into::into).collect(),
+            taxes: profile.taxes.into_iter().filter(domain::TaxRule::is_for_nights).map(Into::into).collect(),
             tourist_taxes: profile.tourist_taxes.into_iter().map(Into::into).collect(),
             room_types: profile
                 .room_types

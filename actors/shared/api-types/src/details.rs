@@ -5,7 +5,7 @@ use domain::{TimeOfDay, TimeOfDayError};
 use edge::ApiError;
 use poem_openapi::Object;
 
-/// Who receives the invoice. Receipts and credit notes show it.
+/// Who receives the invoice. Receipts show it too.
 #[derive(Clone, Object)]
 pub struct InvoiceAddress {
     /// The company or person.

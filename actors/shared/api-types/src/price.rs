@@ -1,8 +1,10 @@
 //! Price breakdowns.
 
-use domain::{Percent, TaxAmount};
+use domain::{Percent, TaxAmount, TaxKind};
 use poem_openapi::Object;
-use serde::Serialize;
+use serde::{Serialize, Serializer};
+
+use crate::Schema;
 
 /// The price of one night for all rooms.
 #[derive(Debug, Clone, PartialEq, Eq, Object, Serialize)]
@@ -23,6 +25,9 @@ pub struct Nightly {
 pub struct Tax {
     /// The name, as shown to guests.
     pub name: String,
+    /// Its kind.
+    #[serde(serialize_with = "write_kind")]
+    pub kind: Schema<TaxKind>,
     /// The amount, in minor units of the currency.
     pub amount: i64,
     /// Whether the amounts of the nights include this tax.
@@ -38,6 +43,11 @@ pub struct Tax {
 impl From<TaxAmount> for Tax {
     fn from(tax: TaxAmount) -> Self {
         let (percent, taxable_amount) = (tax.rate.map(Percent::to_f64), tax.rate.map(|_| tax.base));
-        Self { name: tax.name, amount: tax.amount, included: tax.included, percent, taxable_amount }
+        let kind = tax.kind.into();
+        Self { name: tax.name, kind, amount: tax.amount, included: tax.included, percent, taxable_amount }
     }
+}
+
+fn write_kind<S: Serializer>(kind: &Schema<TaxKind>, serializer: S) -> Result<S::Ok, S::Error> {
+    serializer.serialize_str(kind.0.as_str())
 }

@@ -32,6 +32,7 @@ operation_scopes!(
     REFUNDS_WRITE,
     INVOICES_READ,
     REPORTS_READ,
+    BOOKS_READ,
     CHANNEL_WRITE,
     FEEDS_READ,
     FEEDS_WRITE,
@@ -40,5 +41,6 @@ operation_scopes!(
     PRIVACY_WRITE,
     STAFF_READ,
     STAFF_WRITE,
+    BANK_DETAILS_WRITE,
     TEMPLATES_MANAGE
 );

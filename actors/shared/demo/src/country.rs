@@ -3,7 +3,7 @@
 use std::collections::BTreeMap;
 use std::sync::LazyLock;
 
-use domain::{Currency, Percent, TaxRule};
+use domain::{Currency, Percent, TaxKind, TaxRule};
 use serde::Deserialize;
 
 use crate::culture::Culture;
@@ -38,6 +38,7 @@ struct CountryData {
 #[serde(deny_unknown_fields)]
 struct TaxData {
     name: String,
+    kind: Option<String>,
     percent: f64,
     included: bool,
 }
@@ -52,7 +53,10 @@ impl From<CountryData> for Country {
     fn from(data: CountryData) -> Self {
         let exponent = iso_currency::Currency::from_code(&data.currency).and_then(|known| known.exponent());
         let tax = |tax: TaxData| {
+            let kinds = [TaxKind::Vat, TaxKind::Sales, TaxKind::ServiceCharge, TaxKind::Tourist];
+            let kind = kinds.into_iter().find(|kind| kind.as_str() == tax.kind.as_deref().unwrap_or("vat"));
             TaxRule::new(&tax.name, Percent::from_f64(tax.percent).expect("a percentage"), tax.included)
+                .of_kind(kind.expect("a kind of tax"))
         };
         Self {
             calling_code: data.calling_code,
@@ -90,6 +94,13 @@ mod tests {
     fn every_entry_is_a_country() {
         for code in COUNTRIES.keys() {
             assert!(gazetteer::country(code).is_some(), "{code}");
+        }
+    }
+
+    #[test]
+    fn no_country_has_two_vats() {
+        for (code, country) in &*COUNTRIES {
+            assert!(country.taxes.iter().filter(|tax| tax.kind == TaxKind::Vat).count() <= 1, "{code}");
         }
     }
 

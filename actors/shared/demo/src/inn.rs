@@ -52,11 +52,7 @@ const DEMAND: [usize; 12] = [22, 24, 30, 42, 55, 60, 68, 70, 58, 45, 28, 58];
 pub fn hotel() -> Hotel {
     let (reference, model) = ("demo-inn", crate::hotels().next().expect("there are demo hotels"));
     let id = HotelId::of_reference(reference);
-    let vat = |basis_points| ExtraTax {
-        name: "VAT".into(),
-        rate: Percent::from_basis_points(basis_points),
-        included: true,
-    };
+    let vat = |basis_points| ExtraTax::new("VAT", Percent::from_basis_points(basis_points), true);
     let extra = |name: &str, amount, per, rate| Extra {
         id: ExtraId::of_name(id, name),
         name: name.into(),
@@ -128,6 +124,7 @@ pub fn hotel() -> Hotel {
         },
         ..model
     }
+    .with_listed_taxes()
 }
 
 /// The number and the type of each room.

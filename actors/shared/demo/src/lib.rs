@@ -133,7 +133,7 @@ fn hotel(
         hotel.taxes.retain(|tax| tax.included);
     }
     selling::add_to(&mut hotel, country);
-    hotel
+    hotel.with_listed_taxes()
 }
 
 /// A name that is unique in the city.
@@ -195,7 +195,7 @@ mod tests {
         let digest = protocol::codec::hash128(&[&protocol::codec::encode(&hotels)]);
         assert_eq!(
             (hotels.len(), format!("{digest:032x}").as_str()),
-            (3350, "e16e8eb2c3c5d727af423805ab7be7ed")
+            (3350, "c6fd00cbe344191a0010e8dabdeb6462")
         );
     }
 

@@ -21,11 +21,7 @@ pub(crate) fn add_to(hotel: &mut Hotel, country: &Country) {
             add_rules(room_type, country);
         }
     }
-    let vat = hotel.taxes.first().map(|tax| ExtraTax {
-        name: tax.name.clone(),
-        rate: tax.rate,
-        included: tax.included,
-    });
+    let vat = hotel.taxes.first().map(ExtraTax::from);
     let level = (country.double_room_dollars / 110.0).clamp(0.4, 1.4) * (0.7 + 0.15 * f64::from(hotel.stars));
     let list = [
         ("Breakfast", 14.0, ExtraUnit::PersonNight, None, 90),

@@ -17,6 +17,7 @@ const CITIES: [City; 4] = [
 pub(crate) fn tourist_taxes(hotel: &Hotel) -> Vec<TouristTax> {
     let city = CITIES.iter().find(|city| (city.0, city.1) == (hotel.city.as_str(), hotel.country.as_str()));
     let tax = |(_, _, name, amounts, age, nights_max, due): &City| TouristTax {
+        id: String::new(),
         name: (*name).to_owned(),
         amount: amounts[usize::from(hotel.stars.clamp(1, 5)) - 1],
         exempt_below_age: Some(*age),

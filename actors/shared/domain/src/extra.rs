@@ -1,11 +1,11 @@
 //! Extras: services that a hotel sells with a stay, such as breakfast, parking or a dog, and compulsory charges such as final cleaning.
 
-use input::{Input, Int, List};
+use input::{Input, Int, List, Via};
 use serde::{Deserialize, Serialize};
 
-use crate::input::{Amount, Name, TaxName};
+use crate::input::{Amount, ExtraTaxRule, Name};
 use crate::pricing::round;
-use crate::{Currency, Date, ExtraId, Hotel, Percent, TaxAmount, TaxRule, tax};
+use crate::{Currency, Date, ExtraId, Hotel, Percent, TaxAmount, TaxKind, TaxRule, tax};
 
 /// A service that guests can add to a stay, such as breakfast or parking, or a compulsory charge, such as final cleaning.
 #[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize, Input)]
@@ -24,7 +24,8 @@ pub struct Extra {
     /// The most items or persons in one reservation. Absent: 9 items, or all guests.
     #[input(Option<Int<1, 1_000>>, name = "max_quantity")]
     pub quantity_max: Option<u32>,
-    /// Its tax. The hotel's taxes on rooms do not apply.
+    /// Its only tax: one of the property's `taxes`, whose changes it follows.
+    #[input(Option<Via<ExtraTaxRule>>)]
     pub tax: Option<ExtraTax>,
     /// Whether each room that is booked has it: once, or for each of its guests aged 2 and over. It is then in every total, and cannot
     /// be chosen or removed.
@@ -56,18 +57,40 @@ impl ExtraUnit {
     }
 }
 
-/// The tax on an extra.
-#[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize, Input)]
+/// The tax on an extra: a copy of one of the hotel's taxes, so that a booking keeps it.
+#[derive(Debug, Clone, Default, PartialEq, Eq, Serialize, Deserialize)]
 pub struct ExtraTax {
-    /// The name on receipts.
-    #[input(TaxName)]
+    /// [`TaxRule::id`].
+    pub id: String,
+    /// Empty in an input that has only the id.
     pub name: String,
-    /// Percent, with at most four decimals.
-    #[input(name = "percent")]
+    pub kind: TaxKind,
     pub rate: Percent,
     /// Whether the price includes it.
-    #[input(default)]
     pub included: bool,
+}
+
+impl ExtraTax {
+    /// A VAT without an id.
+    pub fn new(name: &str, rate: Percent, included: bool) -> Self {
+        Self { name: name.to_owned(), rate, included, ..Self::default() }
+    }
+
+    /// An included sales tax at a rate that the hotel does not list.
+    pub fn unlisted_sales_tax(rate: Percent) -> Self {
+        Self { kind: TaxKind::Sales, ..Self::new("Sales tax", rate, true) }
+    }
+
+    /// The same as a tax on a whole price.
+    pub(crate) fn rule(&self) -> TaxRule {
+        TaxRule { id: self.id.clone(), kind: self.kind, ..TaxRule::new(&self.name, self.rate, self.included) }
+    }
+}
+
+impl From<&TaxRule> for ExtraTax {
+    fn from(rule: &TaxRule) -> Self {
+        Self { id: rule.id.clone(), kind: rule.kind, ..Self::new(&rule.name, rule.rate, rule.included) }
+    }
 }
 
 impl Extra {
@@ -201,8 +224,7 @@ impl BookedExtra {
     }
 
     fn tax_of(&self, charges: u8, currency: Currency) -> Option<TaxAmount> {
-        let ExtraTax { name, rate, included } = self.extra.tax.as_ref()?;
-        let rule = [TaxRule::new(name, *rate, *included)];
+        let rule = [self.extra.tax.as_ref()?.rule()];
         let of_quantity = |quantity| {
             let price = [(self.from, self.extra.price(quantity, charges.into(), currency))];
             tax::taxes(&rule, &price, 0, currency).pop()

@@ -14,9 +14,9 @@ use crate::input::{
 };
 use crate::party::beds_needed;
 use crate::{
-    Cancellation, CancellationPolicy, Colour, Currency, Date, Extra, HotelId, Inventory, Invoicing, MealPlan,
-    NamedPaymentTerms, PaymentTerms, PriceRules, Promotion, RatePlanId, RegisterSettings, RoomDetails,
-    RoomTypeId, Season, TaxRule, TimeOfDay, TouristTax, Translation,
+    Accounting, Cancellation, CancellationPolicy, Colour, Currency, Date, Extra, HotelId, Inventory,
+    Invoicing, MealPlan, NamedPaymentTerms, PaymentTerms, PriceRules, Promotion, RatePlanId,
+    RegisterSettings, RoomDetails, RoomTypeId, Season, TaxRule, TimeOfDay, TouristTax, Translation,
 };
 
 /// A hotel with its room types and rate plans.
@@ -73,8 +73,9 @@ pub struct Hotel {
     /// The currency of all its prices (ISO 4217).
     #[input(fixed)]
     pub currency: Currency,
-    /// Mandatory taxes and fees.
-    #[input(List<TaxRule, 0, 10>, default)]
+    /// The taxes and service charges in percent: at most 10 on nights, and those for extras and posted charges. The tax of an extra
+    /// is added if the list lacks it.
+    #[input(List<TaxRule, 0, { Hotel::TAXES_MAX }>, default)]
     pub taxes: Vec<TaxRule>,
     /// The address for mails to the hotel.
     #[input(Option<Email>)]
@@ -95,7 +96,7 @@ pub struct Hotel {
     /// The phone number for guests, with country code.
     #[input(Option<Phone>, kept)]
     pub phone: Option<String>,
-    /// The VAT id, or another tax number, for receipts.
+    /// The VAT id, or another tax number, for invoices and receipts.
     #[input(Option<VatId>, kept)]
     pub vat_id: Option<String>,
     /// Taxes with an amount for each person and night.
@@ -138,17 +139,42 @@ pub struct Hotel {
     /// Absent: only staff can agree to a transfer, within 7 days by default.
     #[input(Option<Int<1, 60>>, kept)]
     pub transfer_days: Option<u8>,
+    /// The numbers of the journal's accounts, and the details for DATEV.
+    #[input(default, kept)]
+    pub accounting: Accounting,
+    /// Whether the fees for cancellations, no-shows, changes and early departures contain the VAT of the nights that they replace. Their
+    /// amount is the same without it. It applies to the fees that are posted from then on.
+    #[input(default = true, kept)]
+    pub vat_on_fees: bool,
+    /// Whether staff can record payments in cash. Turn it off where the law requires a certified cash register.
+    #[input(default, kept)]
+    pub cash_payments: CashPayments,
+}
+
+/// Whether a property records payments in cash: `on` or `off`.
+///
+/// Stored: variants are only appended.
+#[derive(Debug, Clone, Copy, PartialEq, Eq, Serialize, Deserialize, Input)]
+pub enum CashPayments {
+    On,
+    Off,
 }
 
 impl Hotel {
     /// The most room types that are on sale or in one input.
     pub const ROOM_TYPES_MAX: usize = 50;
 
-    /// The hotel as everybody may see it: without promotion codes, and with its private rate plans off sale. These stay, because public
-    /// ones can be derived from them.
+    /// See [`Self::cash_payments`].
+    pub const fn takes_cash(&self) -> bool {
+        matches!(self.cash_payments, CashPayments::On)
+    }
+
+    /// The hotel as everybody may see it: without promotion codes and account numbers, and with its private rate plans off sale. These
+    /// stay, because public ones can be derived from them.
     #[must_use]
     pub fn public(mut self) -> Self {
         self.promotions.clear();
+        self.accounting = Accounting::default();
         for plan in self.room_types.iter_mut().flat_map(|room_type| &mut room_type.rate_plans) {
             plan.active &= !plan.is_private;
         }
@@ -299,7 +325,7 @@ pub struct RatePlan {
     pub reference: Option<String>,
     /// The meals in the price, if the hotel states them. If a request lacks it, the stored value is kept.
     pub meal_plan: Option<MealPlan>,
-    /// The part of a night's price that is for the meals of each guest, in minor units. Only taxes depend on it.
+    /// The part of a night's price that is for the meals of each guest, in minor units. Taxes and room revenue depend on it.
     #[input(Amount, sparse)]
     pub meal_amount: i64,
     #[input(flatten)]

@@ -12,7 +12,7 @@ pub struct Invoicing {
     /// The company or person that runs the hotel; by default the hotel's name.
     #[input(Option<Text<1, 200>>)]
     pub legal_name: Option<String>,
-    /// The start of each number; `INV-` by default. Numbers go on when it changes.
+    /// The start of each number; `INV-` by default. Numbers go on when it changes. Those of tests have `TEST-` before it.
     #[input(Option<NumberPrefix>)]
     pub prefix: Option<String>,
     /// The number of the first invoice, to continue the series of an earlier system; 1 by default.
@@ -32,6 +32,9 @@ pub struct Invoicing {
     /// Legal notices, such as the entry in the trade register.
     #[input(Option<Text<1, 500>>)]
     pub footer: Option<String>,
+    /// Whether no invoices are issued, automatically or by staff: for places where the law requires a certified system.
+    #[input(sparse)]
+    pub disabled: bool,
 }
 
 impl Invoicing {

@@ -6,12 +6,13 @@
 //!
 //! Deliberately absent: requests between services (see `contracts`), I/O, and HTTP (see `api-types`).
 
-mod adjustment;
+mod accounting;
 mod colour;
 pub mod combination;
 mod date;
 pub mod email;
 mod extra;
+mod fee_kind;
 mod hotel;
 mod id;
 pub mod identity;
@@ -30,17 +31,20 @@ mod register;
 mod room_details;
 pub mod search_words;
 mod tax;
+mod tax_kind;
+mod tax_list;
 mod terms;
 pub mod text;
 mod time_of_day;
 pub mod tourist_tax;
 mod translation;
 
-pub use adjustment::{Adjustment, FeeKind};
+pub use accounting::{AccountNumber, Accounting, ChartOfAccounts};
 pub use colour::{Colour, ColourError};
 pub use date::{Date, StayDates, StayError};
 pub use extra::{BookedExtra, Extra, ExtraTax, ExtraUnit};
-pub use hotel::{Hotel, HotelTimes, RatePlan, RoomType, SeasonFactors, with_postcode};
+pub use fee_kind::FeeKind;
+pub use hotel::{CashPayments, Hotel, HotelTimes, RatePlan, RoomType, SeasonFactors, with_postcode};
 pub use id::{
     BlockId, CompanyId, EndpointId, EventId, ExtraId, FeedId, GuestId, HotelId, IdError, InvoiceId,
     PaymentId, PhotoId, RatePlanId, RefundId, ReservationId, ReviewId, RoomId, RoomTypeId, SecurityEntryId,
@@ -59,6 +63,7 @@ pub use rates::{DERIVATIONS_MAX, Rates, RoomUse};
 pub use register::RegisterSettings;
 pub use room_details::{Bed, RoomDetails};
 pub use tax::{Percent, PricePart, TaxAmount, TaxBase, TaxRule, TaxedNights};
+pub use tax_kind::{TaxKey, TaxKind, slug};
 pub use terms::{
     Cancellation, CancellationPolicy, CancellationStep, NamedPaymentTerms, PaymentDue, PaymentTerms, Penalty,
 };
@@ -66,15 +71,4 @@ pub use time_of_day::{TimeOfDay, TimeOfDayError};
 pub use tourist_tax::{TaxDue, TouristTax};
 pub use translation::{Translation, translate};
 
-protocol::without_text!(
-    Adjustment,
-    Currency,
-    Date,
-    DocumentNumber,
-    FeeKind,
-    MealPlan,
-    Money,
-    Payer,
-    Percent,
-    TimeOfDay,
-);
+protocol::without_text!(Currency, Date, DocumentNumber, FeeKind, MealPlan, Money, Payer, Percent, TimeOfDay,);

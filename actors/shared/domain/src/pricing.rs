@@ -55,7 +55,8 @@ pub fn share(amount: i64, percent: u8, currency: Currency) -> i64 {
 /// It equals the total of [`price_stay`] if every tax that is added [is flat](TaxRule::is_flat).
 pub fn total(sum_of_nights: i64, taxes: &[TaxRule], currency: Currency) -> i64 {
     let added = |sum: i64, rule: &TaxRule| sum.saturating_add(rule.added_to(sum_of_nights.into(), currency));
-    sum_of_nights.saturating_add(taxes.iter().filter(|rule| !rule.included).fold(0, added))
+    let due = taxes.iter().filter(|rule| !rule.included && rule.is_for_nights());
+    sum_of_nights.saturating_add(due.fold(0, added))
 }
 
 /// `numerator` / `denominator`, rounded half up to an amount that can be charged.

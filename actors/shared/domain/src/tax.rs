@@ -2,17 +2,17 @@
 //!
 //! A stay is divided into periods in which the same rules are valid, and each period into its room and its meals. Most stays are
 //! one such part. The included taxes are taken out of each part, which leaves its net price. An added tax is rounded once, on
-//! the sum of its bases in all parts, so a receipt's base times its rate is its amount.
+//! the sum of its bases in all parts, so a confirmation's base times its rate is its amount.
 
 use input::Input;
 use serde::{Deserialize, Serialize};
 
-use crate::input::TaxName;
+use crate::input::{TaxId, TaxName};
 use crate::pricing::{half_up, round};
-use crate::{Currency, Date};
+use crate::{Currency, Date, TaxKey, TaxKind};
 
 /// A percentage from 0 to 100 with up to four decimals.
-#[derive(Debug, Clone, Copy, Default, PartialEq, Eq, Serialize, Deserialize)]
+#[derive(Debug, Clone, Copy, Default, PartialEq, Eq, PartialOrd, Ord, Serialize, Deserialize)]
 pub struct Percent(u32);
 
 impl Percent {
@@ -45,9 +45,16 @@ impl Percent {
 /// A tax or service charge that is a percentage of the price.
 #[derive(Debug, Clone, Default, PartialEq, Eq, Serialize, Deserialize, Input)]
 pub struct TaxRule {
-    /// The name on receipts. Taxes of the same name must be for different nights, or for different parts of the price.
+    /// Unique among the property's taxes, and part of the name of its account in the journal. Send it again with a new name or rate.
+    /// Absent: that of the stored tax with the same name or rate, or else one that is made of the name.
+    #[input(TaxId, sparse)]
+    pub id: String,
+    /// The name that guests see. Taxes of the same name must be for different nights, or for different parts of the price.
     #[input(TaxName)]
     pub name: String,
+    /// Its kind. Absent: `vat`. Each part of a night has at most one VAT.
+    #[input(default)]
+    pub kind: TaxKind,
     /// Percent, with at most four decimals.
     #[input(name = "percent")]
     pub rate: Percent,
@@ -57,16 +64,13 @@ pub struct TaxRule {
     /// The amount on which it is due. Absent: `price`.
     #[input(sparse)]
     pub base: TaxBase,
-    /// The part of the price on which it is due. Absent: `all`.
+    /// The part of the price on which it is due. Absent: `all`. With `other` it is due on no night: it is for extras and posted charges.
     #[input(sparse)]
     pub applies_to: PricePart,
     /// The first night for which it is due.
     pub valid_from: Option<Date>,
     /// The last night for which it is due.
     pub valid_until: Option<Date>,
-    /// Whether it is owed only for nights stayed, and so is never part of a cancellation fee. Absent: no.
-    #[input(name = "tourist_tax", sparse)]
-    pub is_tourist_tax: bool,
 }
 
 /// The amount on which a tax is due.
@@ -95,6 +99,8 @@ pub enum PricePart {
     Room,
     /// See [`RatePlan::meal_amount`](crate::RatePlan::meal_amount).
     Meals,
+    /// No part of a night: extras and posted charges.
+    Other,
 }
 
 /// The amount of a tax for a stay.
@@ -107,10 +113,9 @@ pub struct TaxAmount {
     pub included: bool,
     /// `None` for a tax with an amount for each person.
     pub rate: Option<Percent>,
-    /// The amount on which `rate` is due, in minor units.
+    /// The amount on which `rate` is due, in minor units. Without a rate: the nights of all persons who owe it.
     pub base: i64,
-    /// Whether it is owed only for nights stayed. Such a tax is never part of a fee.
-    pub is_tourist_tax: bool,
+    pub kind: TaxKind,
     pub nights: TaxedNights,
     /// [`TaxRule::base`].
     pub due_on: TaxBase,
@@ -118,6 +123,8 @@ pub struct TaxAmount {
     /// Children below this age owe no tax that has an amount for each person.
     #[serde(default)]
     pub exempt_below_age: u8,
+    /// It tells the hotel's taxes of one kind apart, and outlasts a new name. Empty: it follows from the name.
+    pub id: String,
 }
 
 /// The nights of a stay for which a tax is due. Stored: variants are only appended.
@@ -147,7 +154,18 @@ impl TaxedNights {
 impl TaxAmount {
     /// Whether both are amounts of the same tax at the same rate.
     pub fn is_same_tax(&self, other: &Self) -> bool {
-        (&self.name, self.included, self.rate) == (&other.name, other.included, other.rate)
+        (self.kind, self.included, self.rate) == (other.kind, other.included, other.rate)
+            && ((&self.id, &self.name) == (&other.id, &other.name) || self.key() == other.key())
+    }
+
+    /// Its identity in the books.
+    pub fn key(&self) -> TaxKey {
+        TaxKey::new(self.kind, &self.id, &self.name)
+    }
+
+    /// Whether it is owed only for nights stayed. Such a tax is never part of a fee.
+    pub fn is_tourist_tax(&self) -> bool {
+        self.kind == TaxKind::Tourist
     }
 
     /// Its amount and base times `part` / `whole`, rounded half up to a minor unit. `whole` is positive.
@@ -174,7 +192,11 @@ impl TaxAmount {
             TaxedNights::Between(first, last) => (first, last),
             TaxedNights::All | TaxedNights::First(_) => (None, None),
         };
-        let rule = TaxRule::new(&self.name, self.rate?, self.included);
+        let rule = TaxRule {
+            kind: self.kind,
+            id: self.id.clone(),
+            ..TaxRule::new(&self.name, self.rate?, self.included)
+        };
         Some(TaxRule { base: self.due_on, applies_to: self.applies_to, valid_from, valid_until, ..rule })
     }
 
@@ -189,9 +211,15 @@ impl TaxAmount {
 }
 
 impl TaxRule {
-    /// A tax on the whole price of every night.
+    /// A VAT on the whole price of every night.
     pub fn new(name: &str, rate: Percent, included: bool) -> Self {
         Self { name: name.to_owned(), rate, included, ..Self::default() }
+    }
+
+    /// The same as a tax of another kind.
+    #[must_use]
+    pub fn of_kind(self, kind: TaxKind) -> Self {
+        Self { kind, ..self }
     }
 
     /// Whether it is due for this night.
@@ -200,11 +228,16 @@ impl TaxRule {
             && self.valid_until.is_none_or(|last| night <= last)
     }
 
+    /// Whether it is due on nights, and not only on the extras and charges that choose it.
+    pub fn is_for_nights(&self) -> bool {
+        self.applies_to != PricePart::Other
+    }
+
     /// Whether some part of some night has both taxes.
     pub fn overlaps(&self, other: &Self) -> bool {
         let first = self.valid_from.max(other.valid_from).unwrap_or(Date(i32::MIN));
         let same_part = other.applies_to == PricePart::All || self.covers(other.applies_to);
-        same_part && self.is_valid(first) && other.is_valid(first)
+        same_part && [self, other].iter().all(|tax| tax.is_for_nights() && tax.is_valid(first))
     }
 
     /// Whether it is due on all of the sum of the nightly prices, whatever the dates, the meals and the other taxes are.
@@ -235,7 +268,8 @@ pub fn taxes(rules: &[TaxRule], nightly: &[(Date, i64)], meals: i64, currency: C
         .map(|rule| Line { rule, applies: false, was_applied: false, base: 0, amount: 0 })
         .collect();
     // Taxes that do not tell the parts apart are not rounded for each.
-    let meals = if rules.iter().all(|rule| rule.applies_to == PricePart::All) { 0 } else { meals };
+    let is_of_part = |rule: &TaxRule| matches!(rule.applies_to, PricePart::Room | PricePart::Meals);
+    let meals = if rules.iter().any(is_of_part) { meals } else { 0 };
     let same_rules = |one: &(Date, i64), other: &(Date, i64)| {
         rules.iter().all(|rule| rule.is_valid(one.0) == rule.is_valid(other.0))
     };
@@ -278,7 +312,8 @@ impl Line<'_> {
             included: self.rule.included,
             rate: Some(self.rule.rate),
             base: narrow(self.base),
-            is_tourist_tax: self.rule.is_tourist_tax,
+            kind: self.rule.kind,
+            id: self.rule.id.clone(),
             nights: match (self.rule.valid_from, self.rule.valid_until) {
                 (None, None) => TaxedNights::All,
                 (first, last) => TaxedNights::Between(first, last),

@@ -4,9 +4,9 @@
 use input::{Input, Int, Money};
 use serde::{Deserialize, Serialize};
 
-use crate::input::TaxName;
+use crate::input::{TaxId, TaxName};
 use crate::pricing::round;
-use crate::{Currency, TaxAmount, TaxedNights};
+use crate::{Currency, TaxAmount, TaxKind, TaxedNights};
 
 /// The most such taxes of a hotel.
 pub const TOURIST_TAXES_MAX: usize = 5;
@@ -14,6 +14,10 @@ pub const TOURIST_TAXES_MAX: usize = 5;
 /// A tax with an amount for each person and night.
 #[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize, Input)]
 pub struct TouristTax {
+    /// Unique among the property's taxes, and part of the name of its account in the journal. Send it again with a new name.
+    /// Absent: that of the stored tax with the same name or amount, or else one that is made of the name.
+    #[input(TaxId, sparse)]
+    pub id: String,
     /// The name, as shown to guests.
     #[input(TaxName)]
     pub name: String,
@@ -55,20 +59,27 @@ pub struct Occupancy<'a> {
 impl TouristTax {
     /// The amount due for a stay, in minor units.
     pub fn amount_for(&self, stay: Occupancy<'_>, currency: Currency) -> i64 {
+        round(i128::from(self.amount) * i128::from(self.taxable_nights(stay)), 1, currency)
+    }
+
+    /// The nights of all persons who owe it.
+    fn taxable_nights(&self, stay: Occupancy<'_>) -> i64 {
         let is_exempt = |age: &&u8| self.exempt_below_age.is_some_and(|limit| **age < limit);
         let exempt = stay.children.iter().filter(is_exempt).count() as u32;
         let people = stay.guests.saturating_sub(exempt);
         let nights = self.nights_max.map_or(stay.nights, |max| stay.nights.min(max.into()));
-        round(i128::from(self.amount) * i128::from(people) * i128::from(nights), 1, currency)
+        i64::from(people).saturating_mul(nights.into())
     }
 }
 
 /// The taxes that are due at this time, each with its amount. Those of 0 are left out.
 pub fn due(taxes: &[TouristTax], due: TaxDue, stay: Occupancy<'_>, currency: Currency) -> Vec<TaxAmount> {
     let amount = |tax: &TouristTax| TaxAmount {
+        id: tax.id.clone(),
         name: tax.name.clone(),
         amount: tax.amount_for(stay, currency),
-        is_tourist_tax: true,
+        base: tax.taxable_nights(stay),
+        kind: TaxKind::Tourist,
         nights: tax.nights_max.map_or(TaxedNights::All, TaxedNights::First),
         exempt_below_age: tax.exempt_below_age.unwrap_or(0),
         ..TaxAmount::default()
@@ -87,7 +98,14 @@ mod tests {
     use super::*;
 
     fn tax(exempt_below_age: Option<u8>, nights_max: Option<u16>, due: TaxDue) -> TouristTax {
-        TouristTax { name: "City tax".into(), amount: 310, exempt_below_age, nights_max, due }
+        TouristTax {
+            id: String::new(),
+            name: "City tax".into(),
+            amount: 310,
+            exempt_below_age,
+            nights_max,
+            due,
+        }
     }
 
     #[test]

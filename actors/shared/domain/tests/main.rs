@@ -2,4 +2,5 @@
 
 mod hotel_input;
 mod prices;
+mod tax_list;
 mod taxes;

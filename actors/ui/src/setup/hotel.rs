@@ -3,7 +3,7 @@
 
 use contracts::reservations::GetManagedHotel;
 use domain::input::HotelInput;
-use domain::{Cancellation, CancellationPolicy, Days, NamedPaymentTerms, Season, TaxRule};
+use domain::{Cancellation, CancellationPolicy, Days, NamedPaymentTerms, Season};
 use input::Input;
 use poem::{Response, handler};
 use serde::Serialize;
@@ -67,9 +67,6 @@ pub(super) async fn page(mut context: PageContext, fields: Fields) -> Result<Res
 fn suggest(input: &mut HotelInput, step: &str, locale: Locale) {
     let hotel = &mut input.hotel;
     match step {
-        "taxes" if hotel.taxes.is_empty() => {
-            hotel.taxes.push(TaxRule::new(&text!(locale, "settings-vat"), Default::default(), true));
-        }
         "seasons" if hotel.seasons.is_empty() => {
             // The nights from Friday and from Saturday.
             hotel.seasons.push(Season {

@@ -13,14 +13,7 @@ pub(crate) fn hotel(hotel: &mut Hotel, faults: &mut Faults) {
     sort_amenities(&mut hotel.amenities);
     faults.require("city", !gazetteer::normalize(&hotel.city).is_empty(), Code::new("not-a-place"));
     faults.require("day_end_time", hotel.times.day_end < TimeOfDay::hour(12), Code::new("not-before-noon"));
-    for (index, tax) in hotel.taxes.iter().enumerate() {
-        let has_nights = tax.valid_from.is_none_or(|first| tax.is_valid(first));
-        faults.require(&format!("taxes/{index}/valid_until"), has_nights, Code::new("ends-before-start"));
-        let is_repeated =
-            hotel.taxes[..index].iter().any(|above| above.name == tax.name && above.overlaps(tax));
-        faults.require(&format!("taxes/{index}/name"), !is_repeated, Code::new("tax-repeated"));
-    }
-    faults.require_unique("tourist_taxes", "name", hotel.tourist_taxes.iter().map(|tax| Some(&tax.name)));
+    super::taxes::check(hotel, faults);
     faults.require_unique("extras", "name", hotel.extras.iter().map(|extra| Some(&extra.name)));
     for (index, extra) in hotel.extras.iter().enumerate() {
         let is_clear = extra.is_compulsory || extra.room_type_names.is_empty();

@@ -40,7 +40,7 @@ impl HotelInput {
             rate_plans: stored.rate_plans.iter().map(|plan| RatePlanInput::of(plan, stored)).collect(),
         };
         let room_types = hotel.room_types.iter().map(room_type).collect();
-        Self { hotel: Hotel { room_types: Vec::new(), ..hotel.clone() }, room_types }
+        Self { hotel: Hotel { room_types: Vec::new(), ..hotel.clone() }.with_listed_taxes(), room_types }
     }
 
     /// A stored hotel, to be read: named terms are spelled out too.
@@ -65,6 +65,7 @@ impl HotelInput {
     pub fn resolve(mut self, stored: Option<&Hotel>, mut faults: Faults) -> Result<Hotel, Faults> {
         self.identify(stored);
         self.follow_room_types(stored, &mut faults);
+        super::taxes::resolve(&mut self.hotel, stored, &mut faults);
         let mut room_types = Vec::new();
         for (index, RoomTypeInput { mut room_type, rate_plans }) in self.room_types.into_iter().enumerate() {
             faults.at(&format!("room_types/{index}"), |faults| {

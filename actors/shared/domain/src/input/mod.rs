@@ -7,6 +7,7 @@ mod hotel;
 mod import;
 mod prices;
 mod rate_plan;
+mod taxes;
 mod terms;
 mod values;
 
@@ -14,5 +15,6 @@ pub use hotel::{HotelInput, RoomTypeInput};
 pub use import::ImportLine;
 pub use prices::{AdultAmounts, DerivationRule, PromotionRule, StayDiscount, Weekday, Weekdays};
 pub use rate_plan::RatePlanInput;
+pub use taxes::ExtraTaxRule;
 pub use terms::{CancellationRule, PaymentRule};
 pub use values::*;

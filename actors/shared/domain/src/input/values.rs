@@ -57,6 +57,11 @@ strings! {
     };
     /// A VAT id, or another tax number.
     VatId: Shape::line(0, 30), Code::new("not-a-vat-id"), |text| made_of(text, 0..=30, " -./");
+    /// The id of a tax, which is part of the name of an account.
+    TaxId: Shape::line(1, 64), Code::new("not-a-tax-key"), |text| {
+        (text.chars().count() <= 64 && !text.contains(char::is_control) && crate::slug(text) == text)
+            .then(|| text.to_owned())
+    };
     /// Read in capitals.
     PromotionCode: Shape::line(3, 30), Code::new("not-a-promotion-code"),
         |text| made_of(&text.to_uppercase(), 3..=30, "-_");

@@ -4,6 +4,8 @@ pub(crate) mod location;
 pub(crate) mod rate_plans;
 pub(crate) mod rooms;
 pub(crate) mod subjects;
+pub(crate) mod taxes;
+mod usual_taxes;
 
 use contracts::reservations::ManagedHotel;
 use domain::input::HotelInput;

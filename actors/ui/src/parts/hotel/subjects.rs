@@ -5,20 +5,21 @@ use std::collections::BTreeMap;
 use domain::input::HotelInput;
 use domain::{CancellationPolicy, Hotel, NamedPaymentTerms};
 
-use super::{Editor, Outcome, location, rooms};
+use super::{Editor, Outcome, location, rooms, taxes};
 use crate::kit::form::Choice;
 use crate::kit::{Form, Locale, PageError, text};
 use crate::parts::amenities;
 
 /// Each subject with its members. A member's label is the message `settings-field-NAME`, and its hint the same with `-hint`.
-const SUBJECTS: [(&str, &[&str]); 9] = [
+const SUBJECTS: [(&str, &[&str]); 7] = [
     ("profile", &["name", "stars", "email", "phone", "description", "amenities", "active"]),
-    ("front-desk", &["check_in_time", "check_out_time", "day_end_time", "card_incidentals_max"]),
+    (
+        "front-desk",
+        &["check_in_time", "check_out_time", "day_end_time", "card_incidentals_max", "cash_payments"],
+    ),
     ("register", &["guest_register"]),
     ("seasons", &["seasons"]),
     ("terms", &["cancellation_policies", "payment_terms", "transfer_days"]),
-    ("taxes", &["taxes", "tourist_taxes"]),
-    ("extras", &["extras"]),
     ("promotions", &["promotions"]),
     ("invoicing", &["vat_id", "invoicing"]),
 ];
@@ -28,6 +29,8 @@ pub(crate) async fn edit(mut editor: Editor<'_>, subject: &str) -> Result<Outcom
     let locale = editor.context.locale;
     let (subject, members) = match subject {
         "location" => return location::edit(editor).await,
+        "taxes" => return taxes::edit(editor).await,
+        "extras" => return taxes::edit_extras(editor).await,
         "room-types" => return rooms::edit_all(editor).await,
         _ => SUBJECTS.into_iter().find(|(known, _)| *known == subject).ok_or(PageError::NotFound)?,
     };
@@ -38,8 +41,6 @@ pub(crate) async fn edit(mut editor: Editor<'_>, subject: &str) -> Result<Outcom
     form.offer("/amenities", amenities::choices(locale, amenities::OF_HOTELS));
     let stars = (1..=5).map(|stars| Choice::new(stars, text!(locale, "stars", stars = stars)));
     form.offer("/stars", [Choice::new(0, text!(locale, "settings-no-stars"))].into_iter().chain(stars));
-    let on_sale = editor.input.room_types.iter().map(|input| &input.room_type).filter(|one| one.active);
-    form.offer("/extras/room_type_names", on_sale.map(|one| Choice::new(&one.name, &one.name)));
     let saved = editor.submit(subject, form, |hotel, form, edit| {
         let old = std::mem::replace(&mut edit.input.hotel, hotel);
         follow_names(&mut edit.input, &old, form, locale);

@@ -1,0 +1,178 @@
+//! A hotel's numbers for the accounts of its journal, and its details for DATEV.
+
+use input::{Input, Int, List, Text};
+use serde::{Deserialize, Serialize};
+
+use crate::Percent;
+
+/// The usual numbers in SKR 03 and SKR 04, by account and rate of VAT in percent. A name that ends with a colon stands for all that
+/// begin with it. The first match counts.
+const STANDARD: [(&str, Option<u16>, [u32; 2]); 22] = [
+    ("revenue:", Some(7), [8300, 4300]),
+    ("revenue:", Some(19), [8400, 4400]),
+    ("revenue:", None, [8000, 4000]),
+    ("tax:vat:7", None, [1771, 3801]),
+    ("tax:vat:19", None, [1776, 3806]),
+    ("tax:vat:", None, [1770, 3800]),
+    ("tax:", None, [1736, 3700]),
+    ("deposits", None, [1710, 3250]),
+    // DATEV takes no postings to 1400 and 1200, which sum up the accounts of single debtors.
+    ("guests", None, [1410, 1210]),
+    ("companies", None, [1411, 1211]),
+    ("portals", None, [1412, 1212]),
+    ("agents", None, [1610, 3310]),
+    ("commission", None, [4760, 6770]),
+    ("cash", None, [1000, 1600]),
+    ("bank", None, [1200, 1800]),
+    ("cash_in_transit", None, [1360, 1460]),
+    ("terminal", None, [1361, 1461]),
+    ("card_clearing", None, [1362, 1462]),
+    ("disputes", None, [1500, 1300]),
+    ("paid_outs", None, [4980, 6850]),
+    ("cash_differences", None, [4900, 6300]),
+    ("opening", None, [9000, 9000]),
+];
+
+/// Other operating expenses: the numbers of any further account, such as `rounding`.
+const OTHER: [u32; 2] = [4900, 6300];
+
+/// The settings of the files for the accountant. They change no entry.
+#[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize, Input)]
+pub struct Accounting {
+    /// The chart whose usual numbers the accounts without one of their own have. Absent: they have none, except in CSV files and DATEV
+    /// batches, which then use SKR 03.
+    pub chart: Option<ChartOfAccounts>,
+    /// The property's own numbers.
+    #[input(List<AccountNumber, 0, { Accounting::NUMBERS_MAX }>, default)]
+    pub account_numbers: Vec<AccountNumber>,
+    /// The number of the tax adviser at DATEV (Beraternummer).
+    #[input(Int<1_001, 9_999_999>, default = 1_001)]
+    pub consultant_number: u32,
+    /// The number of the property at the tax adviser (Mandantennummer).
+    #[input(Int<1, 99_999>, default = 1)]
+    pub client_number: u32,
+    /// The month with which the fiscal year begins; 1 is January.
+    #[input(Int<1, 12>, default = 1)]
+    pub fiscal_year_month: u8,
+    /// The length of the numbers of general ledger accounts at DATEV (Sachkontenlänge).
+    #[input(Int<4, 8>, default = 4)]
+    pub account_digits: u8,
+}
+
+/// A standard chart of accounts of DATEV.
+///
+/// Stored: variants are only appended.
+#[derive(Debug, Clone, Copy, PartialEq, Eq, Serialize, Deserialize, Input)]
+pub enum ChartOfAccounts {
+    #[input(name = "skr03")]
+    Skr03,
+    #[input(name = "skr04")]
+    Skr04,
+}
+
+/// The number of an account of the journal.
+#[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize, Input)]
+pub struct AccountNumber {
+    /// Its name in the journal, such as `revenue:rooms`.
+    #[input(Text<1, 120>)]
+    pub account: String,
+    /// Only for the postings with this rate. Absent: for those whose rate has no number of its own.
+    #[input(name = "tax_percent")]
+    pub rate: Option<Percent>,
+    /// DATEV takes only digits.
+    #[input(Text<1, 20>)]
+    pub number: String,
+    /// Whether DATEV would add VAT to its postings (Automatikkonto). The usual ones of the chart are known without this.
+    #[input(name = "automatic", sparse)]
+    pub is_automatic: bool,
+}
+
+impl Default for Accounting {
+    fn default() -> Self {
+        Self::blank()
+    }
+}
+
+impl Accounting {
+    pub const NUMBERS_MAX: usize = 300;
+
+    /// The number of an account in the journal, if it has one.
+    pub fn number(&self, account: &str, rate: Option<Percent>) -> Option<String> {
+        let own = self.own(account, rate).map(|own| own.number.clone());
+        own.or_else(|| self.chart.map(|_| self.standard_number(account, rate)))
+    }
+
+    /// The number of an account in DATEV batches, and whether it is an automatic one.
+    pub fn datev_number(&self, account: &str, rate: Option<Percent>) -> (String, bool) {
+        let own = self.own(account, rate);
+        let number = own.map_or_else(|| self.standard_number(account, rate), |own| own.number.clone());
+        let in_chart = number.parse::<u64>().unwrap_or(0) / self.scale();
+        // Revenue, and then deposits, at 7 % and 19 %.
+        let is_automatic = if self.is_skr04() {
+            matches!(in_chart, 4300..=4319 | 4400..=4410 | 3260 | 3272)
+        } else {
+            matches!(in_chart, 8300..=8319 | 8400..=8410 | 1711 | 1718)
+        };
+        (number, is_automatic || own.is_some_and(|own| own.is_automatic))
+    }
+
+    /// The usual number of an account, in the length of the hotel's numbers.
+    pub fn standard_number(&self, account: &str, rate: Option<Percent>) -> String {
+        let found = STANDARD.iter().find(|(name, percent, _)| {
+            (if name.ends_with(':') { account.starts_with(name) } else { account == *name })
+                && percent.is_none_or(|percent| rate == Some(Percent::from_basis_points(percent * 100)))
+        });
+        let numbers = found.map_or(OTHER, |(.., numbers)| *numbers);
+        (u64::from(numbers[usize::from(self.is_skr04())]) * self.scale()).to_string()
+    }
+
+    pub fn is_skr04(&self) -> bool {
+        self.chart == Some(ChartOfAccounts::Skr04)
+    }
+
+    fn own(&self, account: &str, rate: Option<Percent>) -> Option<&AccountNumber> {
+        let with = |rate| self.account_numbers.iter().find(|own| own.account == account && own.rate == rate);
+        with(rate).or_else(|| with(None))
+    }
+
+    /// Longer numbers are those of the chart with zeros after them.
+    fn scale(&self) -> u64 {
+        10_u64.pow(u32::from(self.account_digits.clamp(4, 8)) - 4)
+    }
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+
+    #[test]
+    fn an_account_has_the_number_for_its_rate_or_its_own_or_that_of_the_chart() {
+        let percent = |percent: u16| Some(Percent::from_basis_points(percent * 100));
+        let own = |rate, number: &str, is_automatic| AccountNumber {
+            account: "revenue:meals".to_owned(),
+            rate,
+            number: number.to_owned(),
+            is_automatic,
+        };
+        let settings = Accounting {
+            chart: Some(ChartOfAccounts::Skr04),
+            account_numbers: vec![own(None, "40010", true), own(percent(19), "44010", false)],
+            account_digits: 5,
+            ..Accounting::default()
+        };
+        for (account, rate, number, is_automatic) in [
+            ("revenue:meals", percent(19), "44010", true),
+            ("revenue:meals", percent(7), "40010", true),
+            ("revenue:rooms", percent(7), "43000", true),
+            ("revenue:rooms", None, "40000", false),
+            ("tax:vat:7", percent(7), "38010", false),
+            ("tax:vat:7.7", None, "38000", false),
+            ("cash_in_transit", None, "14600", false),
+        ] {
+            assert_eq!(settings.datev_number(account, rate), (number.to_owned(), is_automatic), "{account}");
+            assert_eq!(settings.number(account, rate).as_deref(), Some(number));
+        }
+        assert_eq!(Accounting::default().number("cash", None), None);
+        assert_eq!(Accounting::default().datev_number("cash", None), ("1000".to_owned(), false));
+    }
+}

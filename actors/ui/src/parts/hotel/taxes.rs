@@ -1,0 +1,71 @@
+//! The forms of a hotel's taxes, and of its extras, which choose one of them.
+
+use domain::{ExtraTax, Hotel, TaxKind, TaxRule};
+
+use super::{Editor, Outcome, usual_taxes};
+use crate::kit::form::Choice;
+use crate::kit::{Form, Locale, PageError, text};
+
+/// A tax in a list to choose from: `VAT 19 %`.
+pub(crate) fn label(locale: Locale, tax: &TaxRule) -> String {
+    let percent = language::percentage(locale, tax.rate.to_f64());
+    text!(locale, "settings-tax-rate", name = &tax.name, percent = percent)
+}
+
+/// Without taxes, the form begins with the usual ones of the hotel's country.
+pub(super) async fn edit(editor: Editor<'_>) -> Result<Outcome, PageError> {
+    let (locale, mut hotel) = (editor.context.locale, editor.input.hotel.clone());
+    let is_suggested = hotel.taxes.is_empty();
+    if is_suggested {
+        let language = hotel.language.as_deref().unwrap_or(locale.language.code());
+        let unknown = || vec![TaxRule::new(&text!(locale, "settings-vat"), Default::default(), true)];
+        hotel.taxes = usual_taxes::of_country(&hotel.country, language).unwrap_or_else(unknown);
+    }
+    let lacks_rate = is_suggested && hotel.taxes.first().is_some_and(|tax| tax.rate.millionths() == 0);
+    let mut form = Form::showing_only(editor.context, hotel, &["taxes", "tourist_taxes", "vat_on_fees"]);
+    form.hide(&["/taxes/id", "/tourist_taxes/id"]);
+    if lacks_rate {
+        form.fill("/taxes/0/percent", "");
+    }
+    let saved = editor.submit("taxes", form, |hotel, form, edit| {
+        // Saving would add the tax to the list again.
+        if let Some(extra) = extra_without_its_tax(&hotel) {
+            let why = text!(locale, "settings-tax-in-use", extra = extra);
+            form.fail(text!(locale, "desk-nothing-saved"), why);
+        }
+        edit.input.hotel = hotel;
+    });
+    let mut outcome = saved.await?;
+    if is_suggested && let Outcome::Shown(sheet) = &mut outcome {
+        sheet.warnings.push(text!(locale, "settings-taxes-suggested"));
+    }
+    Ok(outcome)
+}
+
+pub(super) async fn edit_extras(editor: Editor<'_>) -> Result<Outcome, PageError> {
+    let (locale, mut hotel) = (editor.context.locale, editor.input.hotel.clone());
+    // The form has only the id of each tax.
+    for tax in hotel.extras.iter_mut().filter_map(|extra| extra.tax.as_mut()) {
+        *tax = ExtraTax { id: tax.id.clone(), ..ExtraTax::default() };
+    }
+    let mut form = Form::showing_only(editor.context, hotel, &["extras"]);
+    form.hide(&["/extras/tax/name", "/extras/tax/kind", "/extras/tax/percent", "/extras/tax/included"]);
+    let choice = |tax: &TaxRule| {
+        let key = if tax.included { "settings-tax-included" } else { "settings-tax-added" };
+        Choice::new(&tax.id, text!(locale, key, tax = label(locale, tax)))
+    };
+    let taxes = editor.input.hotel.taxes.iter().filter(|tax| tax.kind != TaxKind::Tourist).map(choice);
+    let none = Choice::new("", text!(locale, "settings-no-tax"));
+    form.offer("/extras/tax/id", std::iter::once(none).chain(taxes));
+    let on_sale = editor.input.room_types.iter().map(|input| &input.room_type).filter(|one| one.active);
+    form.offer("/extras/room_type_names", on_sale.map(|one| Choice::new(&one.name, &one.name)));
+    editor.submit("extras", form, |hotel, _, edit| edit.input.hotel = hotel).await
+}
+
+/// The name of an extra whose tax has left the list, or has become a tourist tax.
+fn extra_without_its_tax(hotel: &Hotel) -> Option<String> {
+    let is_listed =
+        |own: &ExtraTax| hotel.taxes.iter().any(|tax| tax.id == own.id && tax.kind != TaxKind::Tourist);
+    let found = hotel.extras.iter().find(|extra| !extra.tax.as_ref().is_none_or(is_listed));
+    found.map(|extra| extra.name.clone())
+}
