@@ -38,9 +38,9 @@ pub struct EventData {
 #[oai(skip_serializing_if_is_none)]
 pub struct EventObject {
     /// The kind of object: `reservation`, `stay`, `folio`, `invoice`, `payment`, `refund`, `guest`, `room`, `block`, `availability`, `rates`, `hotel`, `user`,
-    /// `company`, `company_payment`, `webhook_endpoint` or `feed`.
+    /// `company`, `company_payment`, `business_day`, `webhook_endpoint` or `feed`.
     pub object: String,
-    /// The id of the resource; absent for `folio`, `company_payment`, `availability`, `rates` and `feed`.
+    /// The id of the resource; absent for `folio`, `company_payment`, `business_day`, `availability`, `rates` and `feed`.
     pub id: Option<String>,
     /// The version of the resource, as in its `ETag`; for a stay, that of its reservation.
     pub version: Option<u64>,
@@ -142,6 +142,12 @@ pub struct EventObject {
     pub room_id: Option<String>,
     /// The number of that room.
     pub room_number: Option<String>,
+    /// The date of a `business_day`.
+    pub date: Option<Date>,
+    /// The number of its entries in the journal.
+    pub entry_count: Option<u32>,
+    /// SHA-256 of its entries, its statistics and the hash of the day before, in hexadecimal.
+    pub hash: Option<String>,
 }
 
 /// A night of `availability` or `rates`.
@@ -221,6 +227,13 @@ impl From<&events::EventObject> for EventObject {
                 hotel_id: Some(hotel.to_string()),
                 merged_into_id: merged_into.map(|id| id.to_string()),
                 ..Self::of("guest")
+            },
+            events::EventObject::BusinessDay { hotel, seal } => Self {
+                hotel_id: Some(hotel.to_string()),
+                date: Some(api_types::date(seal.date)),
+                entry_count: Some(seal.entries),
+                hash: Some(data_encoding::HEXLOWER.encode(&seal.hash)),
+                ..Self::of("business_day")
             },
             events::EventObject::User(user) => Self { id: Some(user.to_string()), ..Self::of("user") },
             events::EventObject::Endpoint(endpoint) => {

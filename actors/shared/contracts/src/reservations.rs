@@ -11,6 +11,7 @@ mod booking_filter;
 mod books;
 mod calendar;
 mod calendar_history;
+mod cash_book;
 mod change;
 mod collection;
 mod combined;
@@ -21,9 +22,11 @@ mod day;
 mod deposit;
 mod desk;
 mod details;
+mod discount;
 mod external;
 mod extras;
 mod feed;
+mod figures;
 mod folio;
 mod going_live;
 mod guest_record;
@@ -31,7 +34,9 @@ mod hold;
 mod hotel;
 mod invalid;
 mod invoice;
+mod invoice_issue;
 mod invoiced;
+mod journal;
 mod kept_reply;
 mod link;
 mod list;
@@ -53,6 +58,7 @@ mod refusal;
 mod register;
 mod report;
 mod reservation;
+mod revenue;
 mod review;
 mod room;
 mod rooming_list;
@@ -95,6 +101,10 @@ pub use calendar::{
     GetCalendar, Nights, SetCalendar,
 };
 pub use calendar_history::{CALENDAR_CHANGES_KEPT, ListCalendarChanges, RecordedChange, UndoCalendarChange};
+pub use cash_book::{
+    CASH_AMOUNT_MAX, CASH_PAGE_MAX, CASH_REASON_CHARS_MAX, CashDay, CashEntry, CashKind, CashOfPerson,
+    CashRefusal, GetCashDay, MovedCashEntry, RecordCash, ReverseCashEntry,
+};
 pub use change::{
     AddStays, CHANGE_OFFER_CHARS_MAX, ChangeOffer, ChangeStatus, ChangeStay, ChangedReservation, Changes,
     PendingChange, PreviewChange, StayChange, WithdrawChange,
@@ -118,6 +128,7 @@ pub use details::{
     DetailsChange, GuestDetails, INVOICE_ADDRESS_CHARS_MAX, INVOICE_NAME_CHARS_MAX, InvoiceAddress,
     VAT_ID_CHARS_MAX,
 };
+pub use discount::{DiscountKind, WAIVER_REASON_CHARS_MAX};
 pub use domain::{FeeKind, Payer};
 pub use external::{
     EXTERNAL_ID_CHARS_MAX, ExternalCharge, ExternalDetails, ExternalReservation, ExternalStatus,
@@ -130,6 +141,7 @@ pub use feed::{
     Feed, FeedError, FeedEvent, FeedFetched, FeedKey, GetFeedKey, ListBusyPeriods, ListFeeds, RefreshFeed,
     RemoveFeed, ReplaceFeedKey,
 };
+pub use figures::{Breakdown, ClosedDay, Figures, JournalRow, Measure};
 pub use folio::{Folio, FolioItem, FolioLine, LineReference, ReceivedPayment, Refund, RefundStatus};
 pub use going_live::{GetRehearsal, Rehearsal, SetBankMode, TEST_BOOKINGS_SHOWN, TestBooking};
 pub use guest_record::{
@@ -145,11 +157,16 @@ pub use hotel::{
 pub use invalid::InvalidField;
 pub use invoice::{
     Buyer, GetInvoice, INVOICE_LINES_MAX, INVOICES_MAX, ImportInvoices, Invoice, InvoiceContent,
-    InvoiceDocument, InvoiceLine, InvoiceOriginal, InvoiceReference, InvoiceStatus, InvoiceSubject,
-    InvoicedBooking, InvoicedGuests, IssueCreditNote, IssueInvoice, ListInvoices, ListReservationInvoices,
-    Recipient, Seller, VatAmount,
+    InvoiceDocument, InvoiceForm, InvoiceLine, InvoiceOriginal, InvoicePayment, InvoiceReference,
+    InvoiceStatus, InvoiceSubject, InvoicedBooking, InvoicedGuests, IssueCreditNote, IssueInvoice, LineTax,
+    ListInvoices, ListReservationInvoices, Recipient, Seller, VatAmount,
 };
 pub use invoiced::Invoiced;
+pub use journal::{
+    Balances, BooksStatus, ClosedDays, DaySeal, GetBalances, GetJournal, JOURNAL_PAGE_MAX, JournalEntry,
+    JournalPage, JournalPosition, JournalPosting, LEDGER_PAGE_MAX, LedgerAccount, ListClosedDays, Origin,
+    Subject,
+};
 pub use kept_reply::KeepReply;
 pub use link::{BookingLink, GetGuestContact, GuestContact, RevokeLinks, SendLink, booking_path};
 pub use list::{ListBy, ListReservations, Position, ReservationPage, merge_pages};
@@ -182,10 +199,11 @@ pub use register::{
     REGISTERED_MAX, Register, RegisterEntry, RegisterPosition, RegisteredPerson, Registration,
 };
 pub use report::{
-    AuditTask, Comparison, CountryFigures, GetNightAudit, GetReport, NightAudit, Overbooking, PICK_UP_DAYS,
-    PaymentFigures, PaymentKind, Performance, Report, ReportDay, SourceFigures,
+    AuditTask, Comparison, CountryFigures, GetNightAudit, GetReport, GroupFigures, NightAudit, Overbooking,
+    PICK_UP_DAYS, PaymentFigures, PaymentKind, Performance, Report, ReportDay, TaxFigures, TouristTaxFigures,
 };
 pub use reservation::{Guest, Reservation};
+pub use revenue::{Reduction, Revenue, RevenueKind, tourist_taxes_with_vat, vat_due_on};
 pub use review::ReviewStay;
 pub use room::{
     AddOutage, AddRooms, Condition, EndOutage, ListRooms, NUMBERED_ROOMS_MAX, Outage, OutageInput,
@@ -210,8 +228,8 @@ pub use text_field::TextField;
 pub use timeline::{TimelineEntry, TimelineEvent};
 pub use totals::Totals;
 pub use transfer::{
-    ExportRecords, ImportRecords, MOVED_RECORDS_MAX, MovedEntry, MovedRecord, MovedReservation,
-    RecordOriginal, RecordPage, RecordPosition,
+    BooksHeader, ExportRecords, ImportRecords, MOVED_RECORDS_MAX, MovedBooks, MovedEntry, MovedRecord,
+    MovedReservation, RecordOriginal, RecordPage, RecordPosition,
 };
 
 pub use domain::party::{CHILD_AGE_MAX, PartyError, ROOMS_MAX, check_children, check_party, default_guests};
@@ -324,6 +342,8 @@ protocol::contract! {
         BookRoomingList,
         ImportRecords,
         EraseGuestRecord,
+        RecordCash,
+        ReverseCashEntry,
     }
 
     /// The replies to commands.
@@ -350,6 +370,7 @@ protocol::contract! {
         AccountEntry(AccountEntry),
         Block(Block),
         RoomingList(BookedRoomingList),
+        CashEntry(CashEntry),
     }
 
     /// Queries.
@@ -423,6 +444,10 @@ protocol::contract! {
         PriceRoomingList,
         ExportRecords,
         FindGuestRecords,
+        GetJournal,
+        ListClosedDays,
+        GetBalances,
+        GetCashDay,
     }
 
     /// The replies to queries.
@@ -486,5 +511,9 @@ protocol::contract! {
         FoundStays(FoundStays),
         Records(RecordPage),
         FoundGuests(Vec<FoundGuest>),
+        Journal(JournalPage),
+        ClosedDays(ClosedDays),
+        Balances(Balances),
+        CashDay(CashDay),
     }
 }

@@ -60,7 +60,8 @@ scopes! {
             EXPORTS_READ IMPORTS_WRITE PRIVACY_WRITE;
     STAFF_READ = "staff:read", "See the staff and open invitations";
     STAFF_WRITE = "staff:write", "Invite and remove staff, and change roles", includes STAFF_READ;
-    BANK_DETAILS_WRITE = "bank_details:write", "Change the IBAN and BIC on invoices, together with `hotel:write`";
+    BANK_DETAILS_WRITE = "bank_details:write", "See and change the hotel's Stripe account. Together with `hotel:write`, change the IBAN \
+        and BIC on invoices";
 
     TEMPLATES_MANAGE = "templates:manage", "Change document templates";
     CLUSTER_READ = scope::CLUSTER_READ, "See the cluster's state";

@@ -107,6 +107,14 @@ event_types! {
     StayCancelled = "stay.cancelled",
     /// It is expected again, or its dates or its room have changed while its guests are in the house.
     StayUpdated = "stay.updated",
+    /// A chargeback or an inquiry.
+    PaymentDisputed = "payment.disputed",
+    /// Any change of a dispute other than a decision.
+    PaymentDisputeUpdated = "payment.dispute_updated",
+    PaymentDisputeWon = "payment.dispute_won",
+    PaymentDisputeLost = "payment.dispute_lost",
+    /// The night audit has sealed a day of the books.
+    BusinessDayClosed = "business_day.closed",
 }
 
 impl std::str::FromStr for EventType {
@@ -188,6 +196,10 @@ pub enum EventObject {
     },
     CompanyPayment(Box<super::CompanyPaymentChange>),
     Stay(Box<StayProgress>),
+    BusinessDay {
+        hotel: HotelId,
+        seal: crate::reservations::DaySeal,
+    },
 }
 
 impl EventObject {
@@ -205,7 +217,7 @@ impl EventObject {
             Self::Room(room) => Some(room.hotel),
             Self::Block(block) => Some(block.hotel),
             Self::Stay(stay) => Some(stay.hotel),
-            Self::Company { hotel, .. } => Some(*hotel),
+            Self::Company { hotel, .. } | Self::BusinessDay { hotel, .. } => Some(*hotel),
             Self::CompanyPayment(payment) => Some(payment.hotel),
             Self::User(_) | Self::Endpoint(_) | Self::Gap { .. } => None,
         }
@@ -220,7 +232,7 @@ impl EventObject {
             Self::Refund(refund) => refund.payment.0,
             Self::Availability(availability) => availability.room_type.0,
             Self::Rates(rates) => rates.room_type.0,
-            Self::Hotel { hotel, .. } => hotel.0,
+            Self::Hotel { hotel, .. } | Self::BusinessDay { hotel, .. } => hotel.0,
             Self::User(user) => user.0,
             Self::Endpoint(endpoint) => endpoint.0,
             Self::Gap { .. } => 0,

@@ -47,6 +47,7 @@ pub enum LineKind {
     Extra,
     Incidental,
     PaidElsewhere,
+    Chargeback,
 }
 
 impl LineKind {
@@ -62,6 +63,7 @@ impl LineKind {
             Self::Extra => "extra",
             Self::Incidental => "incidental",
             Self::PaidElsewhere => "paid_elsewhere",
+            Self::Chargeback => "chargeback",
         }
     }
 }
@@ -78,6 +80,7 @@ impl PostedLine {
             FolioItem::Extra { .. } => (LineKind::Extra, None),
             FolioItem::Incidental { .. } => (LineKind::Incidental, None),
             FolioItem::PaidElsewhere => (LineKind::PaidElsewhere, None),
+            FolioItem::Chargeback(payment) => (LineKind::Chargeback, Some(payment)),
         };
         let tax = line.taxes.iter().map(|tax| tax.amount).sum();
         let FolioLine { date, amount, reverses, stay, payer, moved_from, .. } = *line;

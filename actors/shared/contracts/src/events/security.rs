@@ -91,6 +91,10 @@ kinds! {
     InboxRead = "inbox.read",
     /// Staff has given a paid booking another address, and so its secret link another reader.
     GuestEmailChanged = "guest_email.changed",
+    /// Keys or the webhook secret of a hotel's own account at the bank were entered, or the account was removed.
+    StripeAccountChanged = "stripe_account.changed",
+    /// Staff has recorded the decision of an imported dispute.
+    DisputeDecided = "dispute.decided",
 }
 
 /// The role in an entry about a role or an invitation.

@@ -27,13 +27,14 @@ pub struct Viewer {
 }
 
 /// The scopes by which a hotel's events are read. Stored by position: only appended.
-const READING: [&str; 6] = [
+const READING: [&str; 7] = [
     scope::RESERVATIONS_READ,
     scope::PAYMENTS_READ,
     scope::HOTEL_READ,
     scope::RATES_READ,
     scope::ROOMS_READ,
     scope::INVOICES_READ,
+    scope::BOOKS_READ,
 ];
 
 /// A set of the scopes by which a hotel's events are read: one bit for each.
@@ -54,6 +55,7 @@ enum Topic {
     Companies,
     CompanyPayments,
     Account,
+    Books,
 }
 
 impl Topic {
@@ -76,6 +78,10 @@ impl Topic {
             | PaymentSucceeded
             | PaymentFailed
             | PaymentUpdated
+            | PaymentDisputed
+            | PaymentDisputeUpdated
+            | PaymentDisputeWon
+            | PaymentDisputeLost
             | RefundCreated
             | RefundSucceeded
             | RefundFailed => Self::Payments,
@@ -87,6 +93,7 @@ impl Topic {
             CompanyPaymentCreated | CompanyPaymentUpdated => Self::CompanyPayments,
             GuestCreated | GuestUpdated | GuestMerged | GuestDeleted => Self::Guests,
             UserCreated | UserUpdated | UserDeleted => Self::Account,
+            BusinessDayClosed => Self::Books,
             EndpointTest | FeedGap => return None,
         })
     }
@@ -102,6 +109,7 @@ impl Topic {
             Self::Hotel => &[scope::HOTEL_READ],
             Self::Rooms => &[scope::ROOMS_READ],
             Self::Account => &[scope::PROFILE],
+            Self::Books => &[scope::BOOKS_READ],
         }
     }
 }
@@ -201,6 +209,7 @@ impl Viewer {
             EventObject::Company { .. } => (Topic::Companies, false),
             EventObject::CompanyPayment(_) => (Topic::CompanyPayments, false),
             EventObject::Guest { .. } => (Topic::Guests, false),
+            EventObject::BusinessDay { .. } => (Topic::Books, false),
             EventObject::Endpoint(_) => return false,
             EventObject::Gap { .. } => return true,
         };
@@ -213,7 +222,7 @@ impl Viewer {
             Topic::Reservations | Topic::Billing => self.reservations,
             Topic::Payments => self.payments,
             Topic::Account => self.profile,
-            Topic::Companies | Topic::CompanyPayments => false,
+            Topic::Books | Topic::Companies | Topic::CompanyPayments => false,
             Topic::Calendar | Topic::Guests | Topic::Hotel | Topic::Rooms => false,
         }
     }
@@ -245,6 +254,7 @@ pub fn audiences(object: &EventObject) -> Vec<u64> {
         EventObject::Availability(_)
         | EventObject::Room(_)
         | EventObject::Block(_)
+        | EventObject::BusinessDay { .. }
         | EventObject::Company { .. }
         | EventObject::CompanyPayment(_)
         | EventObject::Guest { .. }

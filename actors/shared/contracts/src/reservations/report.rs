@@ -1,10 +1,10 @@
 //! Reports, and the night audit. Amounts are in minor units of the hotel's currency.
 
-use domain::{Date, HotelId, ReservationId, RoomTypeId, TaxAmount};
+use domain::{Date, HotelId, Percent, ReservationId, RoomTypeId, TaxKind};
 use protocol::{Request, Route};
 use serde::{Deserialize, Serialize};
 
-use super::Nights;
+use super::{BooksStatus, Nights};
 use crate::payments::HotelMethod;
 
 /// The days over which [`Performance::pick_up`] is counted.
@@ -24,54 +24,91 @@ pub struct GetReport {
 pub struct Comparison {
     pub period: Report,
     pub last_year: Report,
+    pub books: BooksStatus,
 }
 
-/// The figures of a period. A night counts on its date, whether it is over or only booked. Any other folio line counts on the
-/// business date of its posting, or on the day of departure if it was posted later.
+/// The figures of a period, from the books. A night counts on its date, whether it is over or only booked. Any other line of a folio,
+/// and any correction of a closed day, counts on the business date of its posting.
 #[derive(Debug, Clone, Default, PartialEq, Eq, Serialize, Deserialize)]
 pub struct Report {
     /// One for each date.
     pub days: Vec<ReportDay>,
     /// By revenue, the highest first.
-    pub sources: Vec<SourceFigures>,
-    /// By tax and rate, with the revenue on which each is due. Without tourist taxes.
-    pub taxes: Vec<TaxAmount>,
-    /// The revenue that has no tax.
+    pub room_types: Vec<GroupFigures>,
+    /// By [source](super::Source::name), the highest revenue first.
+    pub sources: Vec<GroupFigures>,
+    /// By kind and rate. Without tourist taxes, and without service charges, which are revenue.
+    pub taxes: Vec<TaxFigures>,
+    /// The revenue that is not subject to VAT.
     pub untaxed_revenue: i64,
-    pub tourist_taxes: Vec<TaxAmount>,
+    pub tourist_taxes: Vec<TouristTaxFigures>,
     pub payments: Vec<PaymentFigures>,
     /// By nights, the most first.
     pub countries: Vec<CountryFigures>,
-    /// The amount that is still due for stays that ended in the period.
-    pub open_balance: i64,
 }
 
-/// The figures of a date, or their sums.
+/// The figures of a date, or their sums. Revenue is without taxes, and after discounts.
 #[derive(Debug, Clone, Copy, Default, PartialEq, Eq, Serialize, Deserialize)]
 pub struct Performance {
     /// The inventory, without rooms that are out of order.
     pub rooms_available: i64,
-    /// Without holds, cancellations and no-shows.
+    /// Out of order.
+    pub rooms_closed: i64,
+    /// Without holds, cancellations, no-shows and day use.
     pub rooms_sold: i64,
-    /// Without taxes, and before discounts on the folio.
+    /// The rooms sold whose price is unknown or 0.
+    pub unpriced_rooms: i64,
+    /// One for each person and night.
+    pub guest_nights: i64,
+    /// Nights without their meals, and day use.
     pub room_revenue: i64,
-    /// Extras, incidentals and fees, less discounts. Without taxes.
+    /// The meals in the price of nights.
+    pub meal_revenue: i64,
+    /// Extras and incidentals.
     pub other_revenue: i64,
-    /// The room nights that were booked in the last [`PICK_UP_DAYS`] days, less those that were cancelled.
+    pub fee_revenue: i64,
+    pub service_charges: i64,
+    /// That of a portal counts on the day of arrival, and that of an agent on the day of departure.
+    pub commission: i64,
+    /// The room nights that were booked in the last [`PICK_UP_DAYS`] days, less those that were cancelled. For a closed day, these are
+    /// the days before its end.
     pub pick_up: i64,
 }
 
 /// A date of a report.
 pub type ReportDay = (Date, Performance);
 
-/// The room nights of one [source](super::Source::name).
-#[derive(Debug, Clone, Default, PartialEq, Eq, Serialize, Deserialize)]
-pub struct SourceFigures {
+/// The room nights of one room type or source.
+#[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize)]
+pub struct GroupFigures {
     pub name: String,
-    pub rooms_sold: i64,
-    pub room_revenue: i64,
-    /// A reservation's commission counts on its check-in date.
-    pub commission: i64,
+    /// Only its rooms, guests and room revenue. A room type also has its inventory, and a source its commission.
+    pub sums: Performance,
+}
+
+/// A tax at one rate.
+#[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize)]
+pub struct TaxFigures {
+    pub kind: TaxKind,
+    /// The name that most of its charges have.
+    pub name: String,
+    pub rate: Option<Percent>,
+    /// The amount on which it is due.
+    pub base: i64,
+    pub amount: i64,
+}
+
+/// A tourist tax. Its nights are those of persons.
+#[derive(Debug, Clone, Default, PartialEq, Eq, Serialize, Deserialize)]
+pub struct TouristTaxFigures {
+    pub name: String,
+    pub taxable_nights: i64,
+    /// All other nights: of children, beyond the most that are taxed, and those that are waived.
+    pub exempt_nights: i64,
+    pub waived_nights: i64,
+    /// The amount on which it is due, if it is a percentage.
+    pub base: i64,
+    pub amount: i64,
 }
 
 /// The money that came in one way.
@@ -103,15 +140,22 @@ pub struct CountryFigures {
     pub guest_nights: i64,
 }
 
+impl Comparison {
+    /// Whether the night audit has closed a date. The days before the first of the books are never closed.
+    pub fn is_closed(&self, date: Date) -> bool {
+        (self.books.first_day..self.books.open_day).contains(&date)
+    }
+}
+
 impl Performance {
     /// The share of the available rooms that is sold, in thousandths.
     pub fn occupancy_permille(self) -> i64 {
-        ratio(self.rooms_sold * 1_000, self.rooms_available)
+        ratio(self.rooms_sold.saturating_mul(1_000), self.rooms_available)
     }
 
-    /// The average daily rate: the room revenue for each room sold.
+    /// The average daily rate: the room revenue for each room that is sold at a price.
     pub fn adr(self) -> i64 {
-        ratio(self.room_revenue, self.rooms_sold)
+        ratio(self.room_revenue, self.rooms_sold.saturating_sub(self.unpriced_rooms))
     }
 
     /// The room revenue for each available room.
@@ -119,14 +163,26 @@ impl Performance {
         ratio(self.room_revenue, self.rooms_available)
     }
 
+    pub fn total_revenue(self) -> i64 {
+        let others = [self.meal_revenue, self.other_revenue, self.fee_revenue, self.service_charges];
+        others.into_iter().fold(self.room_revenue, i64::saturating_add)
+    }
+
     /// The sums of some days.
     pub fn sum(days: &[ReportDay]) -> Self {
         let sum = |of: fn(&Self) -> i64| days.iter().map(|(_, day)| of(day)).fold(0, i64::saturating_add);
         Self {
             rooms_available: sum(|day| day.rooms_available),
+            rooms_closed: sum(|day| day.rooms_closed),
             rooms_sold: sum(|day| day.rooms_sold),
+            unpriced_rooms: sum(|day| day.unpriced_rooms),
+            guest_nights: sum(|day| day.guest_nights),
             room_revenue: sum(|day| day.room_revenue),
+            meal_revenue: sum(|day| day.meal_revenue),
             other_revenue: sum(|day| day.other_revenue),
+            fee_revenue: sum(|day| day.fee_revenue),
+            service_charges: sum(|day| day.service_charges),
+            commission: sum(|day| day.commission),
             pick_up: sum(|day| day.pick_up),
         }
     }
@@ -187,6 +243,10 @@ pub enum AuditTask {
     OwedToGuest,
     /// The due date of its [deposit](super::Deposit) has passed.
     OverdueDeposit,
+    /// See [`Reservation::open_dispute`](super::Reservation::open_dispute).
+    Dispute,
+    /// See [`Reservation::has_outdated_invoice`](super::Reservation::has_outdated_invoice).
+    OutdatedInvoice,
 }
 
 /// A night on which more rooms of a type are taken than exist.

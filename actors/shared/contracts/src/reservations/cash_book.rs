@@ -1,0 +1,184 @@
+//! The cash book: each movement of the cash in a hotel's drawer. Amounts are in minor units.
+
+use domain::{Currency, Date, HotelId};
+use protocol::{Request, Route, Timestamp};
+use serde::{Deserialize, Serialize};
+
+use super::{Origin, PaymentFigures};
+
+/// The greatest amount that staff can enter.
+pub const CASH_AMOUNT_MAX: i64 = 1_000_000_000_000;
+/// The longest reason of an entry, in characters.
+pub const CASH_REASON_CHARS_MAX: usize = 200;
+/// The most entries of a [`CashDay`].
+pub const CASH_PAGE_MAX: usize = 2_000;
+
+/// The kind of an entry. Stored: variants are only appended.
+#[derive(Debug, Clone, Copy, PartialEq, Eq, Serialize, Deserialize)]
+pub enum CashKind {
+    /// The opening float, or other cash from the safe or the bank.
+    CashIn,
+    /// Cash for the safe or the bank.
+    CashOut,
+    /// An expense.
+    Payout,
+    /// Its amount is the difference, and its balance the cash that was counted.
+    Count,
+    Reversal,
+    /// From a guest or a company. It is negative if it corrects a mistake.
+    Payment,
+    Refund,
+}
+
+impl CashKind {
+    /// The kinds of [`RecordCash`].
+    pub const BY_HAND: [Self; 4] = [Self::CashIn, Self::CashOut, Self::Payout, Self::Count];
+
+    /// The name in REST responses and on pages.
+    pub const fn as_str(self) -> &'static str {
+        match self {
+            Self::CashIn => "cash_in",
+            Self::CashOut => "cash_out",
+            Self::Payout => "payout",
+            Self::Count => "count",
+            Self::Reversal => "reversal",
+            Self::Payment => "payment",
+            Self::Refund => "refund",
+        }
+    }
+}
+
+/// An entry. Entries are only appended: a correction is an entry that reverses another.
+#[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize)]
+pub struct CashEntry {
+    pub hotel: HotelId,
+    /// From 1.
+    pub number: u32,
+    pub at: Timestamp,
+    /// The business date. It is never before that of the previous entry.
+    pub date: Date,
+    pub kind: CashKind,
+    /// Positive if cash came into the drawer.
+    pub amount: i64,
+    /// The cash in the drawer after it.
+    pub balance: i64,
+    pub currency: Currency,
+    /// The user or client that has handled the cash, if that is known.
+    pub by: Option<String>,
+    /// The hotel's own text, which an erasure keeps. It must not name a guest.
+    pub reason: Option<String>,
+    /// Of a payment or a refund: its record.
+    pub origin: Option<Origin>,
+    pub reverses: Option<u32>,
+    /// The only field that is written later.
+    pub reversed_by: Option<u32>,
+}
+
+impl CashEntry {
+    /// Of a count: the cash that the drawer should have had.
+    pub fn expected(&self) -> Option<i64> {
+        (self.kind == CashKind::Count).then(|| self.balance.wrapping_sub(self.amount))
+    }
+
+    /// Whether [`ReverseCashEntry`] applies to it.
+    pub fn is_reversible(&self) -> bool {
+        CashKind::BY_HAND.contains(&self.kind) && self.reversed_by.is_none()
+    }
+}
+
+/// Why the cash book refuses a request. Stored: variants are only appended.
+#[derive(Debug, Clone, Copy, PartialEq, Eq, Serialize, Deserialize)]
+pub enum CashRefusal {
+    /// See [`domain::Hotel::cash_payments`].
+    TurnedOff,
+    /// The kind is not [entered by hand](CashKind::BY_HAND), or an entry of such a kind cannot be reversed.
+    NotByHand,
+    Amount,
+    /// It is missing from a payout, or is not one line.
+    Reason,
+    /// The drawer has only `balance`.
+    NotEnough {
+        balance: domain::Money,
+    },
+    NoSuchEntry,
+}
+
+impl From<CashRefusal> for super::Refusal {
+    fn from(why: CashRefusal) -> Self {
+        Self::Cash(why)
+    }
+}
+
+/// Adds an entry on the open day.
+#[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize, Request)]
+#[request(reply = CashEntry, route = Route::Slot(self.hotel.slot()), access = crate::any_of!(BILLING_WRITE))]
+pub struct RecordCash {
+    pub hotel: HotelId,
+    /// One of [`CashKind::BY_HAND`].
+    pub kind: CashKind,
+    /// Positive. For a count it is all cash in the drawer, and can be 0.
+    pub amount: i64,
+    /// A payout needs one.
+    pub reason: Option<String>,
+}
+
+/// Reverses an entry that was made by hand, on the open day. Repeating it returns the same reversal.
+#[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize, Request)]
+#[request(reply = CashEntry, route = Route::Slot(self.hotel.slot()), access = crate::any_of!(BILLING_WRITE))]
+pub struct ReverseCashEntry {
+    pub hotel: HotelId,
+    pub entry: u32,
+}
+
+/// Reads the sums of a business day, and one page of its entries.
+#[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize, Request)]
+#[request(
+    reply = CashDay,
+    route = Route::Slot(self.hotel.slot()),
+    access = crate::any_of!(BILLING_WRITE, BOOKS_READ),
+)]
+pub struct GetCashDay {
+    pub hotel: HotelId,
+    /// `None`: the day of the entry `after`, or else the open day.
+    pub date: Option<Date>,
+    /// Only the entries after this number.
+    pub after: u32,
+    /// At most [`CASH_PAGE_MAX`].
+    pub limit: u32,
+}
+
+/// The reply to [`GetCashDay`].
+#[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize)]
+pub struct CashDay {
+    pub currency: Currency,
+    pub date: Date,
+    /// The day of new entries.
+    pub open_day: Date,
+    /// The cash in the drawer before the day's first entry, and after its last.
+    pub opening: i64,
+    pub closing: i64,
+    /// The day's payments and refunds by each method that has any.
+    pub takings: Vec<PaymentFigures>,
+    pub people: Vec<CashOfPerson>,
+    /// By number.
+    pub entries: Vec<CashEntry>,
+}
+
+/// The cash that one person has handled on a day. A reversal counts for the person and the kind of the entry that it reverses.
+#[derive(Debug, Clone, Default, PartialEq, Eq, Serialize, Deserialize)]
+pub struct CashOfPerson {
+    pub by: Option<String>,
+    pub received: i64,
+    pub refunded: i64,
+    pub paid_out: i64,
+    /// The sum of the differences of counts. It is negative if cash was short.
+    pub difference: i64,
+}
+
+/// An entry in an export.
+#[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize)]
+pub struct MovedCashEntry {
+    pub entry: CashEntry,
+    /// Whether the cash book ends with it.
+    pub is_last: bool,
+}

@@ -1,0 +1,288 @@
+//! The journal: a hotel's double-entry books. Amounts are in minor units, and debits are positive.
+
+use domain::{
+    CompanyId, Currency, Date, HotelId, InvoiceId, PaymentId, Percent, ReservationId, TaxKey, TaxKind, slug,
+};
+use protocol::{Request, Route};
+use serde::{Deserialize, Serialize};
+
+use super::{Nights, RevenueKind};
+use crate::payments::HotelMethod;
+
+/// The most entries of a [`JournalPage`].
+pub const JOURNAL_PAGE_MAX: usize = 5_000;
+/// The most rows of a ledger in [`Balances`].
+pub const LEDGER_PAGE_MAX: usize = 5_000;
+
+/// An account of the journal. Stored: variants are only appended.
+#[derive(Debug, Clone, PartialEq, Eq, PartialOrd, Ord, Serialize, Deserialize)]
+pub enum LedgerAccount {
+    Revenue(RevenueKind),
+    /// A tax that the hotel owes.
+    Tax(TaxKey),
+    /// Prepayments, until check-in, cancellation or no-show.
+    Deposits,
+    /// The amount that guests owe.
+    Guests,
+    /// The amount that a company owes, invoiced or not.
+    Company(CompanyId),
+    /// The money that a portal has collected, less its commission.
+    Portal(String),
+    /// The commission that the hotel owes to a travel agent.
+    Agent(CompanyId),
+    /// An expense.
+    Commission,
+    Cash,
+    Terminal,
+    Bank,
+    /// Card payments at the bank, less their refunds and disputes.
+    CardClearing,
+    /// The money that the bank keeps during a dispute.
+    Disputes,
+    /// The differences between the VAT of invoices, which is rounded once for each rate, and that of their charges.
+    Rounding,
+    /// The other side of balances that come from another system, or from earlier books.
+    Opening,
+    /// Expenses that were paid in cash.
+    PaidOuts,
+    /// Cash on its way between the drawer and the safe or the bank.
+    CashInTransit,
+    /// Cash that was over or short at a count.
+    CashDifferences,
+}
+
+impl LedgerAccount {
+    /// The account of the money that the hotel takes in this way; `None` is a card at the bank.
+    pub const fn of_method(method: Option<HotelMethod>) -> Self {
+        match method {
+            Some(HotelMethod::Cash) => Self::Cash,
+            Some(HotelMethod::CardTerminal) => Self::Terminal,
+            Some(HotelMethod::BankTransfer) => Self::Bank,
+            None => Self::CardClearing,
+        }
+    }
+
+    /// Whether it holds the balance of a payer.
+    pub const fn is_of_payer(&self) -> bool {
+        matches!(self, Self::Deposits | Self::Guests | Self::Company(_))
+    }
+}
+
+/// One side of an entry, or the balance of an account.
+#[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize)]
+pub struct JournalPosting {
+    pub account: LedgerAccount,
+    /// The rate of a tax. For revenue and deposits, that of their VAT.
+    pub rate: Option<Percent>,
+    pub amount: i64,
+}
+
+impl JournalPosting {
+    /// The name of its account: `revenue:rooms`, `tax:vat:7`, `tax:tourist:city-tax`, `deposits`. All companies share one, and so do
+    /// all portals and all agents.
+    pub fn account_name(&self) -> String {
+        let name = match &self.account {
+            LedgerAccount::Revenue(RevenueKind::Extra(name)) => {
+                return format!("revenue:extras:{}", slug(name));
+            }
+            LedgerAccount::Tax(TaxKey { kind: TaxKind::Vat, .. }) => {
+                return format!("tax:vat:{}", self.rate.unwrap_or_default().to_f64());
+            }
+            LedgerAccount::Tax(TaxKey { kind, id }) => return format!("tax:{}:{id}", kind.as_str()),
+            LedgerAccount::Revenue(RevenueKind::Rooms) => "revenue:rooms",
+            LedgerAccount::Revenue(RevenueKind::Meals) => "revenue:meals",
+            LedgerAccount::Revenue(RevenueKind::Other) => "revenue:other",
+            LedgerAccount::Revenue(RevenueKind::Fees) => "revenue:fees",
+            LedgerAccount::Revenue(RevenueKind::ServiceCharges) => "revenue:service_charges",
+            LedgerAccount::Deposits => "deposits",
+            LedgerAccount::Guests => "guests",
+            LedgerAccount::Company(_) => "companies",
+            LedgerAccount::Portal(_) => "portals",
+            LedgerAccount::Agent(_) => "agents",
+            LedgerAccount::Commission => "commission",
+            LedgerAccount::Cash => "cash",
+            LedgerAccount::Terminal => "terminal",
+            LedgerAccount::Bank => "bank",
+            LedgerAccount::CardClearing => "card_clearing",
+            LedgerAccount::Disputes => "disputes",
+            LedgerAccount::Rounding => "rounding",
+            LedgerAccount::Opening => "opening",
+            LedgerAccount::PaidOuts => "paid_outs",
+            LedgerAccount::CashInTransit => "cash_in_transit",
+            LedgerAccount::CashDifferences => "cash_differences",
+        };
+        name.to_owned()
+    }
+}
+
+/// The record that an entry comes from. Stored: variants are only appended.
+#[derive(Debug, Clone, Copy, PartialEq, Eq, PartialOrd, Ord, Serialize, Deserialize)]
+pub enum Origin {
+    Reservation(ReservationId),
+    /// The number of an entry of the company's account.
+    CompanyPayment(CompanyId, u32),
+    Invoice(InvoiceId),
+    /// The number of an entry of the cash book.
+    CashBook(u32),
+}
+
+impl Origin {
+    /// Its place among the entries of a day.
+    pub const fn key(self) -> (u128, u32) {
+        match self {
+            Self::Reservation(id) => (id.0, 0),
+            Self::CompanyPayment(company, number) => (company.0, number),
+            Self::Invoice(id) => (id.0, u32::MAX),
+            Self::CashBook(number) => (0, number),
+        }
+    }
+
+    pub const fn reservation(self) -> Option<ReservationId> {
+        if let Self::Reservation(id) = self { Some(id) } else { None }
+    }
+}
+
+/// The subject of an entry. An origin has at most one entry a day for each. Stored: variants are only appended.
+#[derive(Debug, Clone, Copy, PartialEq, Eq, PartialOrd, Ord, Serialize, Deserialize)]
+pub enum Subject {
+    /// All that was due before the origin was entered in these books.
+    Opening,
+    /// Charges, discounts and their reversals.
+    Charges,
+    Payment(PaymentId),
+    Refund(PaymentId),
+    /// Money that a portal or a former system has collected.
+    PaidElsewhere,
+    Dispute(PaymentId),
+    Commission,
+    CompanyPayment,
+    Rounding,
+    CashBook,
+}
+
+/// An entry. Its postings add up to zero, and it has no personal text.
+#[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize)]
+pub struct JournalEntry {
+    pub date: Date,
+    pub origin: Origin,
+    pub subject: Subject,
+    pub postings: Vec<JournalPosting>,
+}
+
+impl JournalEntry {
+    /// The name of its kind in REST responses and on pages.
+    pub fn kind(&self) -> &'static str {
+        let moves_no_money = self.postings.iter().all(|posting| posting.account.is_of_payer());
+        match self.subject {
+            Subject::Opening => "opening",
+            Subject::Charges => "charges",
+            _ if moves_no_money => "deposit_transfer",
+            Subject::Payment(_) | Subject::PaidElsewhere => "payment",
+            Subject::Refund(_) => "refund",
+            Subject::Dispute(_) => "dispute",
+            Subject::Commission => "commission",
+            Subject::CompanyPayment => "company_payment",
+            Subject::Rounding => "rounding",
+            Subject::CashBook => "cash_book",
+        }
+    }
+
+    pub const fn position(&self) -> JournalPosition {
+        JournalPosition { date: self.date, origin: self.origin.key(), subject: self.subject }
+    }
+}
+
+/// The place of an entry in the journal. It is unique within a hotel's books.
+#[derive(Debug, Clone, Copy, PartialEq, Eq, PartialOrd, Ord, Serialize, Deserialize)]
+pub struct JournalPosition {
+    pub date: Date,
+    pub origin: (u128, u32),
+    pub subject: Subject,
+}
+
+/// The state of a hotel's books.
+#[derive(Debug, Clone, Copy, PartialEq, Eq, Serialize, Deserialize)]
+pub struct BooksStatus {
+    pub currency: Currency,
+    /// The day on which they begin. That of a hotel without any booking is today.
+    pub first_day: Date,
+    /// The first day that is not closed.
+    pub open_day: Date,
+    /// Whether the bank is one for tests. Going live may then start new books.
+    pub is_test: bool,
+}
+
+/// Reads one page of the entries of closed days, in the order of their [positions](JournalPosition).
+#[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize, Request)]
+#[request(reply = JournalPage, route = Route::Slot(self.hotel.slot()), access = crate::any_of!(BOOKS_READ))]
+pub struct GetJournal {
+    pub hotel: HotelId,
+    pub days: Nights,
+    /// Also the entries that the open day has so far. They can still change.
+    pub with_open_day: bool,
+    pub after: Option<JournalPosition>,
+    /// 1 to [`JOURNAL_PAGE_MAX`].
+    pub limit: u32,
+}
+
+/// The reply to [`GetJournal`].
+#[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize)]
+pub struct JournalPage {
+    pub books: BooksStatus,
+    pub items: Vec<JournalEntry>,
+    pub next: Option<JournalPosition>,
+}
+
+/// Reads the closed days of a period.
+#[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize, Request)]
+#[request(reply = ClosedDays, route = Route::Slot(self.hotel.slot()), access = crate::any_of!(BOOKS_READ))]
+pub struct ListClosedDays {
+    pub hotel: HotelId,
+    /// At most [`CALENDAR_NIGHTS_MAX`](super::CALENDAR_NIGHTS_MAX).
+    pub days: Nights,
+}
+
+/// The reply to [`ListClosedDays`].
+#[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize)]
+pub struct ClosedDays {
+    pub books: BooksStatus,
+    /// By date.
+    pub items: Vec<DaySeal>,
+}
+
+/// The proof that a closed day is unchanged.
+#[derive(Debug, Clone, Copy, PartialEq, Eq, Serialize, Deserialize)]
+pub struct DaySeal {
+    pub date: Date,
+    /// The number of its entries.
+    pub entries: u32,
+    /// SHA-256 of its entries, its statistics and the hash of the day before.
+    pub hash: [u8; 32],
+}
+
+/// Reads the balances at the end of a day. For the open day or a later one, they are those of the open day so far.
+#[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize, Request)]
+#[request(reply = Balances, route = Route::Slot(self.hotel.slot()), access = crate::any_of!(BOOKS_READ))]
+pub struct GetBalances {
+    pub hotel: HotelId,
+    pub date: Date,
+    /// [`LedgerAccount::Deposits`] or [`LedgerAccount::Guests`], to get its balance for each reservation too.
+    pub ledger: Option<LedgerAccount>,
+    /// Only the reservations after this one.
+    pub after: Option<ReservationId>,
+    /// The most reservations: 1 to [`LEDGER_PAGE_MAX`].
+    pub limit: u32,
+}
+
+/// The reply to [`GetBalances`]. Balances of 0 are left out.
+#[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize)]
+pub struct Balances {
+    pub books: BooksStatus,
+    /// The trial balance. Each company, portal and agent has a row of its own, and so has each rate of an account.
+    pub accounts: Vec<JournalPosting>,
+    /// The names of the companies and agents among them.
+    pub companies: Vec<(CompanyId, String)>,
+    /// By id. A deposit has a balance for each rate of VAT.
+    pub ledger: Vec<(ReservationId, Vec<JournalPosting>)>,
+    pub next: Option<ReservationId>,
+}
