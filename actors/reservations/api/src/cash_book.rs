@@ -1,0 +1,274 @@
+//! Operations on the cash book.
+
+use api_types::{Balance, Money, contract_date, date, id_in_path, scope};
+use contracts::reservations::{
+    self as contract, CashKind, CashOfPerson, GetCashDay, Origin, PaymentFigures, RecordCash,
+    ReverseCashEntry,
+};
+use edge::{ApiError, CreatedUnversioned, Cursor, Json, Limit, Page, SignedIn};
+use poem_openapi::param::{Path, Query as Parameter};
+use poem_openapi::{Enum, Object, OpenApi};
+
+use crate::reservation::operations::line;
+use crate::{Shared, Tag};
+
+pub(crate) struct Api(pub Shared);
+
+/// The kind of an entry: `cash_in` is the opening float or other cash from the safe, `cash_out` goes to the safe or the bank, and a
+/// `payout` is an expense. A `payment` or a `refund` follows that of a reservation or a company.
+#[derive(Debug, Clone, Copy, Enum)]
+#[oai(rename_all = "snake_case", remote = "CashKind")]
+enum CashEntryKind {
+    CashIn,
+    CashOut,
+    Payout,
+    Count,
+    Reversal,
+    Payment,
+    Refund,
+}
+
+/// An entry that staff makes.
+#[derive(Object)]
+struct CashEntryCreate {
+    /// `cash_in`, `cash_out`, `payout` or `count`.
+    kind: CashEntryKind,
+    /// In the currency of the property. For a `count`, all cash in the drawer.
+    amount: Money,
+    /// Required for a `payout`. An erasure keeps it, so it must not name a guest.
+    #[oai(validator(min_length = 1, max_length = 200))]
+    reason: Option<String>,
+}
+
+/// An entry of the cash book.
+#[derive(Clone, Object)]
+#[oai(skip_serializing_if_is_none)]
+struct CashEntry {
+    /// From 1, without gaps.
+    number: u32,
+    /// When it was made.
+    at: edge::Instant,
+    /// The business date.
+    date: edge::Date,
+    /// Its kind.
+    kind: CashEntryKind,
+    /// In minor units; negative if cash has left the drawer. For a `count` it is the difference.
+    amount: i64,
+    /// The cash in the drawer after it. For a `count` it is the cash that was counted.
+    balance: Balance,
+    /// For a `count`: the cash that the drawer should have had, in minor units.
+    expected_amount: Option<i64>,
+    /// The user or client that has handled the cash, if that is known.
+    by: Option<String>,
+    /// The text that staff has given.
+    reason: Option<String>,
+    /// The reservation of a payment or a refund.
+    reservation_id: Option<String>,
+    /// The company of a payment or a refund.
+    company_id: Option<String>,
+    /// The `number` of the entry that it reverses.
+    reverses: Option<u32>,
+    /// The `number` of its reversal.
+    reversed_by: Option<u32>,
+}
+
+/// The sums of a business day.
+#[derive(Object)]
+struct CashDay {
+    /// The business date.
+    date: edge::Date,
+    /// The cash in the drawer before the day's first entry.
+    opening_balance: Balance,
+    /// The cash in the drawer after the day's last entry so far.
+    closing_balance: Balance,
+    /// The payments and refunds by each method that has any.
+    takings: Vec<CashDayMethod>,
+    /// The cash that each person has handled. A reversal counts for the person whose entry it reverses.
+    cashiers: Vec<CashDayPerson>,
+}
+
+/// The takings of a day by one method.
+#[derive(Clone, Object)]
+struct CashDayMethod {
+    /// The method, as in reports.
+    paid_by: String,
+    /// The payments, in minor units.
+    received_amount: i64,
+    /// The refunds, in minor units.
+    refunded_amount: i64,
+}
+
+/// The cash that one person has handled on a day.
+#[derive(Clone, Object)]
+#[oai(skip_serializing_if_is_none)]
+struct CashDayPerson {
+    /// The user or client, if that is known.
+    by: Option<String>,
+    /// The payments, in minor units.
+    received_amount: i64,
+    /// The refunds, in minor units.
+    refunded_amount: i64,
+    /// The payouts, in minor units.
+    payout_amount: i64,
+    /// The differences of counts, in minor units; negative if cash was short.
+    difference_amount: i64,
+}
+
+impl From<contract::CashEntry> for CashEntry {
+    fn from(entry: contract::CashEntry) -> Self {
+        Self {
+            number: entry.number,
+            at: entry.at.into(),
+            date: date(entry.date),
+            kind: entry.kind.into(),
+            amount: entry.amount,
+            balance: Balance::new(entry.balance, entry.currency),
+            expected_amount: entry.expected(),
+            by: entry.by,
+            reason: entry.reason,
+            reservation_id: entry.origin.and_then(Origin::reservation).map(|id| id.to_string()),
+            company_id: match entry.origin {
+                Some(Origin::CompanyPayment(company, _)) => Some(company.to_string()),
+                _ => None,
+            },
+            reverses: entry.reverses,
+            reversed_by: entry.reversed_by,
+        }
+    }
+}
+
+#[OpenApi(prefix_path = "/v1", tag = "Tag::CashBook")]
+impl Api {
+    /// Get a day of the cash book
+    ///
+    /// The cash in the drawer, the takings by method, and the cash that each person has handled.
+    #[oai(path = "/properties/:hotel_id/cash-book", method = "get", operation_id = "getCashDay")]
+    async fn day(
+        &self,
+        #[oai(scope = "scope::BILLING_WRITE", scope = "scope::BOOKS_READ")] caller: SignedIn,
+        /// The property
+        hotel_id: Path<String>,
+        /// The business date; by default the present one
+        #[oai(name = "date")]
+        day: Parameter<Option<edge::Date>>,
+    ) -> Result<Json<CashDay>, ApiError> {
+        let request =
+            GetCashDay { hotel: id_in_path(&hotel_id)?, date: day.0.map(contract_date), after: 0, limit: 0 };
+        let found = self.0.call(&caller.call(), request).await?;
+        let method = |sums: PaymentFigures| CashDayMethod {
+            paid_by: sums.method.as_str().to_owned(),
+            received_amount: sums.received,
+            refunded_amount: sums.refunded,
+        };
+        let person = |sums: CashOfPerson| CashDayPerson {
+            by: sums.by,
+            received_amount: sums.received,
+            refunded_amount: sums.refunded,
+            payout_amount: sums.paid_out,
+            difference_amount: sums.difference,
+        };
+        Ok(Json(CashDay {
+            date: date(found.date),
+            opening_balance: Balance::new(found.opening, found.currency),
+            closing_balance: Balance::new(found.closing, found.currency),
+            takings: found.takings.into_iter().map(method).collect(),
+            cashiers: found.people.into_iter().map(person).collect(),
+        }))
+    }
+
+    /// List the entries of the cash book
+    ///
+    /// Those of one business day, the oldest first. Payments and refunds in cash are entered automatically.
+    #[oai(path = "/properties/:hotel_id/cash-book/entries", method = "get", operation_id = "listCashEntries")]
+    async fn list(
+        &self,
+        #[oai(scope = "scope::BILLING_WRITE", scope = "scope::BOOKS_READ")] caller: SignedIn,
+        /// The property
+        hotel_id: Path<String>,
+        /// The business date; by default the present one
+        #[oai(name = "date")]
+        day: Parameter<Option<edge::Date>>,
+        limit: Parameter<Limit>,
+        cursor: Parameter<Option<Cursor>>,
+    ) -> Result<Json<Page<CashEntry>>, ApiError> {
+        let (hotel, wanted) = (id_in_path(&hotel_id)?, day.0.map(contract_date));
+        let (cursors, list) = (self.0.cursors.of(&caller), ("listCashEntries", hotel, wanted));
+        // The cursor has the date, because the day can end between two pages.
+        let position: Option<(domain::Date, u32)> = cursors.decode(&list, cursor.0)?;
+        let (date, after) = position.map_or((wanted, 0), |(date, number)| (Some(date), number));
+        let request = GetCashDay { hotel, date, after, limit: limit.0.get() as u32 + 1 };
+        let found = self.0.call(&caller.call(), request).await?.entries;
+        Ok(Json(cursors.page(found, limit.0, &list, |entry| (entry.date, entry.number)).map(CashEntry::from)))
+    }
+
+    /// Add an entry to the cash book
+    ///
+    /// It counts on the present business day, and goes into the journal without its reason. A `count` enters its difference, so that the
+    /// balance is the cash that was counted. 422 if more would leave the drawer than it has.
+    #[oai(
+        path = "/properties/:hotel_id/cash-book/entries",
+        method = "post",
+        operation_id = "createCashEntry"
+    )]
+    async fn create(
+        &self,
+        #[oai(scope = "scope::BILLING_WRITE")] caller: SignedIn,
+        /// The property
+        hotel_id: Path<String>,
+        new: Json<CashEntryCreate>,
+    ) -> Result<CreatedUnversioned<CashEntry>, ApiError> {
+        let (hotel, CashEntryCreate { kind, amount, reason }) = (id_in_path(&hotel_id)?, new.0);
+        let reason = line(reason, "/reason")?;
+        let amount = amount.amount_in(self.0.hotel(&caller.call(), hotel).await?.currency, "/amount")?;
+        let request = RecordCash { hotel, kind: kind.into(), amount, reason };
+        let entry = self.0.call(&caller.call(), request).await?;
+        let location = format!("/v1/properties/{hotel}/cash-book/entries/{}", entry.number);
+        Ok(CreatedUnversioned { location, value: entry.into() })
+    }
+
+    /// Get an entry of the cash book
+    ///
+    /// With the number of its reversal, if it has one.
+    #[oai(
+        path = "/properties/:hotel_id/cash-book/entries/:entry_number",
+        method = "get",
+        operation_id = "getCashEntry"
+    )]
+    async fn entry(
+        &self,
+        #[oai(scope = "scope::BILLING_WRITE", scope = "scope::BOOKS_READ")] caller: SignedIn,
+        /// The property
+        hotel_id: Path<String>,
+        /// The `number` of the entry
+        entry_number: Path<u32>,
+    ) -> Result<Json<CashEntry>, ApiError> {
+        let (hotel, number) = (id_in_path(&hotel_id)?, entry_number.0);
+        let request = GetCashDay { hotel, date: None, after: number, limit: 0 };
+        let day = self.0.call(&caller.call(), request).await?.date;
+        let request = GetCashDay { hotel, date: Some(day), after: number.saturating_sub(1), limit: 1 };
+        let found = self.0.call(&caller.call(), request).await?.entries.pop();
+        let entry = found.filter(|entry| entry.number == number);
+        Ok(Json(entry.ok_or_else(|| ApiError::not_found("The cash book has no such entry."))?.into()))
+    }
+
+    /// Reverse an entry of the cash book
+    ///
+    /// For one that staff has made by mistake. Returns the reversal, which counts on the present business day. Repeating it changes
+    /// nothing. A payment or a refund is corrected on its reservation or company.
+    #[oai(
+        path = "/properties/:hotel_id/cash-book/entries/:entry_number/reverse",
+        method = "post",
+        operation_id = "reverseCashEntry"
+    )]
+    async fn reverse(
+        &self,
+        #[oai(scope = "scope::BILLING_WRITE")] caller: SignedIn,
+        /// The property
+        hotel_id: Path<String>,
+        /// The `number` of the entry
+        entry_number: Path<u32>,
+    ) -> Result<Json<CashEntry>, ApiError> {
+        let request = ReverseCashEntry { hotel: id_in_path(&hotel_id)?, entry: entry_number.0 };
+        Ok(Json(self.0.call(&caller.call(), request).await?.into()))
+    }
+}

@@ -1,0 +1,178 @@
+//! The cash book of the present books. Payments and refunds follow the journal's cash account, and the entries of staff go into the
+//! journal. So both have the same balance.
+//!
+//! An import brings the journal's postings first and the entries afterwards. Until the last entry is here or a day closes, the two can
+//! differ.
+
+pub(crate) mod by_hand;
+pub(crate) mod invariants;
+pub(crate) mod moved;
+pub(crate) mod queries;
+
+use std::collections::BTreeMap;
+
+use contracts::reservations::{
+    CashEntry, CashKind, Figures, FolioItem, LedgerAccount, Measure, Origin, Reservation, Subject,
+};
+use domain::{Date, HotelId};
+use group::Turn;
+use serde::{Deserialize, Serialize};
+
+use super::state::{CASH_DAYS, CASH_ENTRIES, DRAWERS};
+use super::{Books, Dated, Entering, hotel_of};
+use crate::{Reservations, clock, zone};
+
+/// The balance of the journal's cash account, in balances and in the figures of a day.
+const CASH: Measure = Measure::Account(LedgerAccount::Cash, None);
+
+/// See [`DRAWERS`].
+#[derive(Debug, Clone, Copy, Default, PartialEq, Eq, Serialize, Deserialize)]
+pub(crate) struct Drawer {
+    /// The number and the date of the last entry.
+    last: u32,
+    date: Option<Date>,
+    balance: i64,
+    /// Whether an import has brought postings whose entries are still to come.
+    is_moving: bool,
+}
+
+impl Drawer {
+    fn of(turn: &Turn<'_, Reservations>, books: &Books) -> Self {
+        turn.get(&DRAWERS, &(books.hotel, books.series)).unwrap_or_else(|| Self {
+            is_moving: books.is_restored && moved::journal_cash(turn, books) != 0,
+            ..Self::default()
+        })
+    }
+
+    fn store(self, turn: &mut Turn<'_, Reservations>, books: &Books) {
+        turn.put(&DRAWERS, &(books.hotel, books.series), &self);
+    }
+
+    /// The next entry, by nobody.
+    fn next(self, turn: &Turn<'_, Reservations>, books: &Books, kind: CashKind, amount: i64) -> CashEntry {
+        let (at, mut today) = (clock::now(turn, books.hotel), books.open_day);
+        // On the day of an import, the open day is still that of the export.
+        if books.is_restored {
+            let hotel = hotel_of(turn, books.hotel);
+            today = today.max(hotel.times.business_date(&zone::in_turn(turn, &hotel.time_zone), at));
+        }
+        CashEntry {
+            hotel: books.hotel,
+            number: self.last + 1,
+            at,
+            date: self.date.map_or(today, |date| date.max(today)),
+            kind,
+            amount,
+            balance: self.balance.wrapping_add(amount),
+            currency: books.currency,
+            by: None,
+            reason: None,
+            origin: None,
+            reverses: None,
+            reversed_by: None,
+        }
+    }
+
+    /// Writes the next entry, and marks the one that it reverses. Returns the kind of that one, or else its own.
+    fn append(mut self, turn: &mut Turn<'_, Reservations>, books: &Books, entry: &CashEntry) -> CashKind {
+        turn.put(&CASH_ENTRIES, &books.cash_key(entry.number), entry);
+        if self.date != Some(entry.date) {
+            turn.put(&CASH_DAYS, &books.day_key(entry.date), &entry.number);
+        }
+        (self.last, self.date, self.balance) = (entry.number, Some(entry.date), entry.balance);
+        self.store(turn, books);
+        let reversed = entry.reverses.and_then(|number| turn.get(&CASH_ENTRIES, &books.cash_key(number)));
+        let Some(mut reversed) = reversed else { return entry.kind };
+        reversed.reversed_by = Some(entry.number);
+        turn.put(&CASH_ENTRIES, &books.cash_key(reversed.number), &reversed);
+        reversed.kind
+    }
+}
+
+impl Books {
+    const fn cash_key(&self, number: u32) -> (HotelId, u32, u32) {
+        (self.hotel, self.series, number)
+    }
+}
+
+/// Writes the next entry. Unless it is a payment or a refund, which have postings of their own, it goes into the journal too.
+fn post(
+    turn: &mut Turn<'_, Reservations>,
+    books: &mut Books,
+    drawer: Drawer,
+    entry: &CashEntry,
+    entering: Entering,
+) {
+    let other = match drawer.append(turn, books, entry) {
+        CashKind::CashIn | CashKind::CashOut => LedgerAccount::CashInTransit,
+        CashKind::Payout => LedgerAccount::PaidOuts,
+        CashKind::Count => LedgerAccount::CashDifferences,
+        CashKind::Reversal | CashKind::Payment | CashKind::Refund => return,
+    };
+    let mut figures = Figures::default();
+    figures.transfer(Subject::CashBook, LedgerAccount::Cash, other, entry.amount);
+    books.enter(turn, Origin::CashBook(entry.number), Dated::from([(entry.date, figures)]), entering);
+}
+
+/// The changes of the cash account by one write of a record.
+#[derive(Default)]
+pub(super) struct Takings {
+    amounts: BTreeMap<Subject, i64>,
+    has_refund: bool,
+}
+
+impl Takings {
+    /// Adds the figures of a row of the journal.
+    pub fn add(&mut self, figures: &Figures) {
+        for (measure, amount) in &figures.0 {
+            if let Measure::Posting(subject, LedgerAccount::Cash, _) = measure {
+                let sum = self.amounts.entry(*subject).or_default();
+                *sum = sum.wrapping_add(*amount);
+            }
+            self.has_refund |= matches!(measure, Measure::Refunded(_));
+        }
+    }
+
+    /// Makes an entry for each payment and refund, unless the record is moved: an export has those entries. Call it before the rows are
+    /// written.
+    pub fn enter(
+        self,
+        turn: &mut Turn<'_, Reservations>,
+        books: &Books,
+        origin: Origin,
+        is_moved: bool,
+        by: &dyn Fn(Subject) -> Option<String>,
+    ) {
+        if matches!(origin, Origin::CashBook(_)) {
+            return;
+        }
+        for (subject, amount) in self.amounts.into_iter().filter(|(_, amount)| *amount != 0) {
+            let drawer = Drawer::of(turn, books);
+            if is_moved {
+                return Drawer { is_moving: true, ..drawer }.store(turn, books);
+            }
+            let is_refund = match subject {
+                Subject::Payment(_) => false,
+                Subject::CompanyPayment => self.has_refund,
+                _ => true,
+            };
+            let kind = if is_refund { CashKind::Refund } else { CashKind::Payment };
+            let next = drawer.next(turn, books, kind, amount);
+            drawer.append(turn, books, &CashEntry { by: by(subject), origin: Some(origin), ..next });
+        }
+    }
+}
+
+/// The person who has just taken or refunded a payment. The turn's caller is usually `payments`.
+pub(super) fn cashier(reservation: &Reservation, subject: Subject) -> Option<String> {
+    let item = match subject {
+        Subject::Payment(id) => FolioItem::Payment(id),
+        Subject::Refund(id) => FolioItem::Refund(id),
+        _ => return None,
+    };
+    match reservation.folio.lines.iter().rfind(|line| line.item == item) {
+        Some(line) => line.by.clone(),
+        // A payment that came too late has no line.
+        None => reservation.timeline.last()?.by.clone(),
+    }
+}
