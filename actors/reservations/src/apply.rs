@@ -10,6 +10,7 @@ use crate::booking::guest::{erase, links, merge, notes, register};
 use crate::booking::sale::{admission, book_for_guest, confirm_unpaid, hold, option};
 use crate::booking::stay::{accept_review, arrival, assign_room, departure, undo};
 use crate::booking::{cancel, change, external, modify};
+use crate::books::cash_book;
 use crate::hotel::{put, reindex};
 use crate::inventory::{calendar_history, set_calendar};
 use crate::invoices::issue;
@@ -125,6 +126,8 @@ pub(crate) fn dispatch(turn: &mut Turn<'_, Reservations>, command: Command) -> R
         Command::RecordCompanyPayment(request) => companies::payments::record(turn, request)?.into(),
         Command::ReverseCompanyPayment(request) => companies::payments::reverse(turn, &request)?.into(),
         Command::AllocateCompanyPayment(request) => companies::payments::allocate(turn, &request)?.into(),
+        Command::RecordCash(request) => cash_book::by_hand::record(turn, request)?.into(),
+        Command::ReverseCashEntry(request) => cash_book::by_hand::reverse(turn, &request)?.into(),
         Command::KeepReply(request) => request.json.into(),
         Command::RequestVacuum(_) => turn.request_vacuum().into(),
         Command::WithdrawChange(request) => change::withdraw_change(turn, request)?.into(),

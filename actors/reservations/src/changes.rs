@@ -39,7 +39,10 @@ pub(crate) fn announce(
             turn.remove(&BY_CHANGE, &(after.hotel, before.updated_at, after.id));
         }
         turn.put(&BY_CHANGE, &(after.hotel, after.updated_at, after.id), &());
-        changes.extend(new_lines(turn, before.map_or(0, |before| before.folio.lines.len()), after, now));
+        // The lines of a reservation from another server keep their times.
+        let (known, not_before) =
+            before.map_or((0, Timestamp(i64::MIN)), |before| (before.folio.lines.len(), now));
+        changes.extend(new_lines(turn, known, after, not_before));
         changes.extend(changed_invoices(turn, before, after));
     }
     changes.extend(others);
@@ -51,12 +54,12 @@ fn new_lines(
     turn: &mut Turn<'_, Reservations>,
     known: usize,
     reservation: &mut Reservation,
-    now: Timestamp,
+    not_before: Timestamp,
 ) -> Vec<Change> {
     let mut dates = BTreeSet::new();
     for line in reservation.folio.lines.iter_mut().skip(known) {
         // The lines that split a part are prepared without a clock.
-        line.posted_at = line.posted_at.max(now);
+        line.posted_at = line.posted_at.max(not_before);
         dates.insert(line.date);
     }
     for date in &dates {

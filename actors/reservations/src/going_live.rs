@@ -24,8 +24,10 @@ pub(crate) fn set_bank_mode(turn: &mut Turn<'_, Reservations>, SetBankMode { mod
         return;
     }
     turn.put(&BANK, &0, &mode);
+    turn.schedule(turn.now(), Timer::FollowBank(HotelId(0)));
     let Some(before) = before else { return };
     if before.is_test() {
+        crate::test_clock::end_all(turn);
         turn.schedule(turn.now(), Timer::CancelTestBookings(ReservationId(0)));
     }
     if !mode.is_test() {

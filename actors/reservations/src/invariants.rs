@@ -32,8 +32,11 @@ pub fn all(view: &View<'_>) -> Vec<String> {
     let (mut of_guests, mut listed) = (0, 0);
     let mut accounts = crate::companies::invariants::Accounts::default();
     let mut stay_indices = StayIndices::default();
+    let to_invoice = invoices::due_reservations(view);
     let mut privacy = crate::booking::guest::privacy_index::Check::default();
+    let mut books = crate::books::invariants::Check::new(view);
     for (_, reservation) in view.all(&RESERVATIONS) {
+        violations.extend(books.add(&reservation));
         for code in promotions::used_by(&reservation) {
             *uses.entry((reservation.hotel, code.to_owned())).or_default() += 1;
         }
@@ -45,6 +48,7 @@ pub fn all(view: &View<'_>) -> Vec<String> {
         let occupied: Vec<_> = rows.iter().filter_map(segments::occupied_key).collect();
         violations.extend(stay_indices.add(view, &reservation, &occupied));
         violations.extend(invoices::a_charge_is_invoiced_once(view, &reservation));
+        violations.extend(invoices::missing_documents_are_listed(view, &reservation, &to_invoice));
         violations.extend(privacy.add(view, &reservation));
         accounts.add(view, &reservation);
         violations.extend(crate::blocks::invariants::a_pick_up_is_indexed(view, &reservation));
@@ -76,6 +80,8 @@ pub fn all(view: &View<'_>) -> Vec<String> {
     violations.extend(rooms_taken_are_those_of_live_reservations(view, reserved));
     violations.extend(invoices::documents_form_a_chain(view));
     violations.extend(accounts.violations(view));
+    violations.extend(books.finish(view));
+    violations.extend(crate::books::cash_book::invariants::all(view));
     violations.extend(guests::invariants::records_are_indexed(view, of_guests));
     violations.extend(the_list_of_bookings_has_no_other_rows(view, listed));
     violations.extend(counters_are_the_sums_of_admissions(view));

@@ -8,12 +8,15 @@
 //! - a numbered room has at most one stay a night;
 //! - a folio has the nights of its quote and the payments that were accepted; a hold has no folio, and has an expiry time;
 //! - a charge is on at most one valid invoice, and a hotel's invoices form a chain of hashes without a gap in their numbers;
+//! - a payer's valid invoices exceed the charges only while the night audit lists that;
+//! - each entry of the journal balances, the entries of a reservation add up to its folio, and a closed day keeps its hash;
+//! - the balance of the cash book is that of the journal's cash account;
 //! - a company's account adds up to its open items, and has the invoices that its reservations have;
 //! - a confirmed reservation refers to the record of its guest until it is erased, and so does each room with a named guest;
 //! - unpaid holds are counted once for their owner and their address, over all shards;
 //! - the quoted price is charged to the cent; a client can only choose to pay a part of a folio.
 //!
-//! Subjects, each built on those before it: `inventory`, `hotel`, `folio`, `rooms`, `guests`, `companies`, `blocks`, `booking`, `invoices`, `feeds`, `reports`, `transfer`. `apply.rs` and `query.rs`
+//! Subjects, each built on those before it: `inventory`, `books`, `hotel`, `folio`, `rooms`, `guests`, `companies`, `blocks`, `booking`, `invoices`, `feeds`, `reports`, `transfer`. `apply.rs` and `query.rs`
 //! dispatch to them.
 //!
 //! Deliberately absent: removal of calendar rows of past nights (they are small, and are history); the bank;
@@ -23,6 +26,7 @@ mod access;
 mod apply;
 mod blocks;
 mod booking;
+mod books;
 mod changes;
 mod clock;
 mod companies;
@@ -86,6 +90,8 @@ pub enum Effect {
     Mail { reservation: domain::ReservationId, occasion: Occasion, to: Recipient },
     /// Reads a portal's calendar feed.
     FetchFeed { hotel: domain::HotelId, feed: domain::FeedId },
+    /// Sends an invoice or a credit note to its payer.
+    MailInvoice { invoice: domain::InvoiceId },
 }
 
 /// The subject matter of a mail.
@@ -129,6 +135,16 @@ pub enum Occasion {
     Offered {
         version: u32,
     },
+    /// A dispute of a payment has reached this state, after this version.
+    Dispute {
+        version: u32,
+        state: contracts::payments::DisputeState,
+    },
+    /// A refund that was made in the bank's dashboard has succeeded.
+    RefundAtBank {
+        refund: domain::RefundId,
+        amount: domain::Money,
+    },
 }
 
 impl Occasion {
@@ -158,7 +174,8 @@ impl Service for Reservations {
     type Note = ();
 
     const TIME_ZONES: bool = true;
-    const IS_FINISHED: Option<group::IsFinished> = Some(state::is_finished);
+    const IS_FINISHED: Option<group::IsFinished> =
+        Some(|key, value| state::is_finished(key, value) || books::state::is_finished(key));
 
     fn distribution() -> Option<Distribution> {
         Some(shards::distribution())
@@ -181,6 +198,12 @@ impl Service for Reservations {
             Timer::CloseDemoHotels(first) => going_live::close_demo_hotels(turn, first),
             Timer::Reindex(after) => hotel::reindex::send_next(turn, after),
             Timer::ExpireRegister(hotel) => booking::guest::register::entries::expire(turn, hotel),
+            Timer::CloseDay(hotel) => {
+                books::close::wake(turn, hotel);
+                invoices::automatic::issue_due(turn, hotel);
+            }
+            Timer::CreditInvoices(reservation) => invoices::automatic::credit_outdated(turn, reservation),
+            Timer::FollowBank(after) => books::restart::follow_bank(turn, after),
             Timer::TestClock(hotel) => test_clock::wake(turn, hotel),
             Timer::CutOffBlock(block) => blocks::edit::cut_off(turn, block),
             Timer::InviteToReview(reservation) => {
@@ -217,6 +240,10 @@ impl Service for Reservations {
             | Query::GetStatement(_)
             | Query::GetCommission(_)
             | Query::GetReport(_)
+            | Query::GetJournal(_)
+            | Query::GetCashDay(_)
+            | Query::ListClosedDays(_)
+            | Query::GetBalances(_)
             | Query::GetRehearsal(_)
             | Query::GetNightAudit(_)
             | Query::ListRooms(_)

@@ -12,7 +12,7 @@ use crate::booking::stay::departure;
 use crate::booking::{external, offers, queries};
 use crate::inventory::calendar_queries;
 use crate::state::RECONCILED;
-use crate::{Reservations, clock, companies, feeds, hotel, invoices, reports, rooms, test_clock};
+use crate::{Reservations, books, clock, companies, feeds, hotel, invoices, reports, rooms, test_clock};
 
 pub(crate) fn dispatch(
     service: &Reservations,
@@ -77,6 +77,10 @@ pub(crate) fn dispatch(
         Query::ListRooms(request) => rooms::queries::list_rooms(view, caller, &request)?.into(),
         Query::GetTapeChart(request) => rooms::queries::get_tape_chart(view, caller, &request)?.into(),
         Query::GetChartRevision(request) => rooms::queries::get_revision(view, caller, &request)?.into(),
+        Query::GetCashDay(request) => books::cash_book::queries::get_day(view, caller, &request)?.into(),
+        Query::GetJournal(request) => books::queries::get_journal(view, caller, &request)?.into(),
+        Query::ListClosedDays(request) => books::queries::list_closed_days(view, caller, &request)?.into(),
+        Query::GetBalances(request) => books::queries::get_balances(view, caller, &request)?.into(),
         Query::GetReport(request) => reports::get_report(view, caller, &request)?.into(),
         Query::GetNightAudit(request) => {
             reports::night_audit::get_night_audit(view, caller, &request)?.into()

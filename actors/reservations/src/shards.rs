@@ -5,6 +5,7 @@ use contracts::reservations::Reply;
 use group::Distribution;
 use protocol::Slot;
 
+use crate::books::state as books;
 use crate::state::{
     ADMISSIONS, BANK, BOOKING_LIST, BY_CHANGE, BY_EXTERNAL_ID, BY_HOTEL, BY_NUMBER, BY_OWNER, BY_REFERENCE,
     CALENDAR, CALENDAR_CHANGES, CHART_REVISIONS, COUNTERS, DEADLINES, FEEDS, FOLIO_DATES, GUEST_RESERVATIONS,
@@ -52,6 +53,8 @@ pub(crate) fn distribution() -> Distribution {
         .by_slot(BY_CHANGE, |(hotel, ..)| hotel.slot())
         .by_slot(FOLIO_DATES, |(hotel, ..)| hotel.slot())
         .by_slot(LAST_INVOICE, |hotel| hotel.slot())
+        .by_slot(crate::state::INVOICES_DUE, |(hotel, ..)| hotel.slot())
+        .by_slot(crate::state::OUTDATED_INVOICES, |(hotel, _)| hotel.slot())
         .by_slot(LETTERHEADS, |(hotel, _)| hotel.slot())
         .by_slot(NO_SHOWS, |(hotel, ..)| hotel.slot())
         .by_slot(PROMOTION_USES, |(hotel, _)| hotel.slot())
@@ -63,6 +66,7 @@ pub(crate) fn distribution() -> Distribution {
         .by_slot(STAYS, |(hotel, ..)| hotel.slot())
         .by_slot(OCCUPIED_ROOMS, |(room, ..)| room.slot())
         .by_slot(OWED_TO_GUESTS, |(hotel, _)| hotel.slot())
+        .by_slot(crate::state::DISPUTED, |(hotel, _)| hotel.slot())
         .by_slot(FEEDS, |(hotel, _)| hotel.slot())
         .by_slot(crate::state::BY_PERSON, |(_, reservation)| reservation.slot())
         .by_slot(crate::state::GUESTS_BY_PERSON, |(_, hotel, _)| hotel.slot())
@@ -82,11 +86,22 @@ pub(crate) fn distribution() -> Distribution {
         .by_slot(crate::state::OPEN_ITEMS, |(hotel, ..)| hotel.slot())
         .by_slot(crate::state::ENTRIES_BY_INVOICE, |invoice| invoice.slot())
         .by_slot(crate::state::COMPANY_PAYMENTS, |(hotel, ..)| hotel.slot())
+        .by_slot(books::CASH_ENTRIES, |(hotel, ..)| hotel.slot())
+        .by_slot(books::CASH_DAYS, |(hotel, ..)| hotel.slot())
+        .by_slot(books::DRAWERS, |(hotel, _)| hotel.slot())
+        .by_slot(books::BOOKS, |hotel| hotel.slot())
+        .by_slot(books::JOURNAL, |(hotel, ..)| hotel.slot())
+        .by_slot(books::OPEN_DAYS, |(hotel, ..)| hotel.slot())
+        .by_slot(books::CLOSED_DAYS, |(hotel, ..)| hotel.slot())
+        .by_slot(books::PAST_DAYS, |(hotel, ..)| hotel.slot())
+        .by_slot(books::BALANCES, |(hotel, ..)| hotel.slot())
+        .by_slot(books::CARRIED, |(hotel, ..)| hotel.slot())
 }
 
 fn of_effect(effect: &Effect) -> Slot {
     match effect {
         Effect::Mail { reservation, .. } => reservation.slot(),
+        Effect::MailInvoice { invoice } => invoice.slot(),
         Effect::FetchFeed { hotel, .. } => hotel.slot(),
     }
 }
@@ -97,12 +112,15 @@ fn of_timer(timer: &Timer) -> Slot {
         | Timer::ExpireOption(reservation)
         | Timer::SendRefund(reservation)
         | Timer::Collect(reservation)
+        | Timer::CreditInvoices(reservation)
         | Timer::CancelTestBookings(reservation)
         | Timer::InviteToRegister(reservation)
         | Timer::InviteToReview(reservation) => reservation.slot(),
         Timer::TestClock(hotel)
         | Timer::CloseDemoHotels(hotel)
         | Timer::Reindex(hotel)
+        | Timer::CloseDay(hotel)
+        | Timer::FollowBank(hotel)
         | Timer::ExpireRegister(hotel)
         | Timer::FetchFeed(hotel, _) => hotel.slot(),
         Timer::CutOffBlock(block) => block.slot(),
@@ -126,6 +144,7 @@ fn of_reply(reply: &Reply) -> Option<Slot> {
         Reply::RoomingList(booked) => booked.reservations.first().map(|reservation| reservation.slot()),
         Reply::Company(company) => Some(company.id.slot()),
         Reply::AccountEntry(entry) => Some(entry.company.slot()),
+        Reply::CashEntry(entry) => Some(entry.hotel.slot()),
         Reply::Done(())
         | Reply::Kept(_)
         | Reply::Imported(_)

@@ -1,4 +1,4 @@
-//! The trees of the store: key, value and meaning.
+//! The trees of the store: key, value and meaning. Those of the books are in [`crate::books::state`].
 //!
 //! A hold writes a reservation, the one or two calendar rows of its nights, and index rows of its owner and its address (and one of
 //! its reference, if it has one).
@@ -132,6 +132,13 @@ pub(crate) const FOLIO_DATES: Tree<(HotelId, Date, ReservationId), ()> = Tree::n
 /// The end of a hotel's chain of invoices.
 pub(crate) const LAST_INVOICE: Tree<HotelId, LastInvoice> = Tree::new(60, "last invoices");
 
+/// The reservations that lack an automatic document, by the business day at whose end it is issued. A row can be out of date.
+pub(crate) const INVOICES_DUE: Tree<(HotelId, Date, ReservationId), ()> = Tree::new(195, "invoices due");
+
+/// The reservations of a hotel with an invoice whose charges have changed.
+pub(crate) const OUTDATED_INVOICES: Tree<(HotelId, ReservationId), ()> =
+    Tree::new(196, "reservations with an outdated invoice");
+
 /// The logos and colours on invoices, as JSON, by their hash.
 pub(crate) const LETTERHEADS: Tree<(HotelId, u128), String> = Tree::new(61, "letterheads");
 
@@ -252,14 +259,21 @@ pub(crate) struct RegisterRow {
     pub registration: contracts::reservations::Registration,
 }
 
-/// See [`LAST_INVOICE`].
+/// See [`LAST_INVOICE`]. Real documents and tests are in one chain, but are numbered separately.
 #[derive(Debug, Clone, Copy, Default, PartialEq, Eq, Serialize, Deserialize)]
 pub(crate) struct LastInvoice {
     pub sequence: u64,
+    pub hash: [u8; 32],
+    pub real: Option<LastNumber>,
+    pub test: Option<LastNumber>,
+}
+
+/// See [`LastInvoice`].
+#[derive(Debug, Clone, Copy, PartialEq, Eq, Serialize, Deserialize)]
+pub(crate) struct LastNumber {
     pub position: DocumentNumber,
     /// The [generation](group::Turn::generation) that issued it.
     pub generation: u32,
-    pub hash: [u8; 32],
 }
 
 /// The room type that is occupied, the day after the last night, the reservation, and the number of the stay.
@@ -365,6 +379,8 @@ pub(crate) struct RoomTypeFacts {
     pub times: HotelTimes,
     /// [`domain::RoomType::overbooking_max`].
     pub overbooking_max: u32,
+    /// [`domain::Hotel::vat_on_fees`].
+    pub vat_on_fees: bool,
 }
 
 impl RoomTypeFacts {
@@ -411,6 +427,12 @@ pub enum Timer {
     CutOffBlock(domain::BlockId),
     /// The last day of an option has ended. By then it may have been accepted, released or extended.
     ExpireOption(ReservationId),
+    /// A hotel's business day has ended, or its books have further work.
+    CloseDay(HotelId),
+    /// The bank has changed: the books after those of this hotel follow it.
+    FollowBank(HotelId),
+    /// The charges of an invoice have changed, and it can be cancelled without a decision of staff.
+    CreditInvoices(ReservationId),
 }
 
 /// Under key 0: the kind of bank, once it is set.
@@ -437,6 +459,9 @@ pub(crate) const OCCUPIED_ROOMS: Tree<OccupiedKey, ()> = Tree::new(111, "stays i
 
 /// The room, the reservation, the number of the stay, and the day after the last night in this room.
 pub(crate) type OccupiedKey = (RoomId, ReservationId, u16, Date);
+
+/// The reservations of a hotel that have a payment with an open dispute.
+pub(crate) const DISPUTED: Tree<(HotelId, ReservationId), ()> = Tree::new(205, "disputed reservations");
 
 /// The reservations of a hotel of which an amount is owed to the guest.
 pub(crate) const OWED_TO_GUESTS: Tree<(HotelId, ReservationId), ()> =

@@ -12,6 +12,7 @@ use group::Turn;
 use protocol::{Personal, Timestamp};
 
 use super::counts;
+use crate::books::{Books, Entering};
 use crate::state::{
     ACCOUNT_ENTRIES, BANK, COMPANY_PAYMENTS, ENTRIES_BY_INVOICE, HOTELS, INVOICES, INVOICES_BY_CHANGE,
     LAST_ACCOUNT_ENTRY, OPEN_ITEMS,
@@ -26,6 +27,7 @@ pub(crate) struct Ledger {
     currency: Currency,
     bank: Option<BankMode>,
     business_date: Date,
+    entering: Entering,
     /// The time at the hotel.
     pub now: Timestamp,
     /// The local date.
@@ -41,6 +43,7 @@ impl Ledger {
             currency: hotel.currency,
             bank: turn.get(&BANK, &0),
             business_date: hotel.times.business_date(&time_zone, now),
+            entering: Entering::Posted,
             now,
             today: zone::today(&time_zone, now),
         }
@@ -48,7 +51,7 @@ impl Ledger {
 
     /// The same account for the import of a payment, which reports count on the day of its posting.
     pub const fn on(self, business_date: Date) -> Self {
-        Self { business_date, ..self }
+        Self { business_date, entering: Entering::Moved, ..self }
     }
 
     /// Whether a record belongs to the present books.
@@ -181,6 +184,12 @@ impl Ledger {
                 turn.put(&INVOICES_BY_CHANGE, &(hotel, self.now, *sequence), &document.id);
             }
             (AccountItem::Payment { .. }, None) => {
+                Books::current(turn, hotel).enter_company_payment(
+                    turn,
+                    entry,
+                    self.business_date,
+                    self.entering,
+                );
                 turn.put(&COMPANY_PAYMENTS, &(hotel, self.business_date, company, entry.number), &());
             }
             (AccountItem::Payment { .. }, Some(_)) => {}

@@ -1,9 +1,11 @@
 //! Records the payments of companies and the refunds of their credit, allocates payments to invoices, and reverses both.
 
 use contracts::events::{RecordSecurityEntry, SecurityKind};
+use contracts::payments::HotelMethod;
 use contracts::reservations::{
-    ALLOCATIONS_MAX, AccountEntry, AccountItem, AllocateCompanyPayment, CompanyRefusal, EntryKind,
-    InvalidField, PAYMENT_REFERENCE_CHARS_MAX, RecordCompanyPayment, Refusal, ReverseCompanyPayment,
+    ALLOCATIONS_MAX, AccountEntry, AccountItem, AllocateCompanyPayment, CashRefusal, CompanyRefusal,
+    EntryKind, InvalidField, PAYMENT_REFERENCE_CHARS_MAX, RecordCompanyPayment, Refusal,
+    ReverseCompanyPayment,
 };
 use contracts::scope;
 use domain::text::is_blank;
@@ -24,6 +26,9 @@ pub(crate) fn record(
 ) -> Result<AccountEntry, Refusal> {
     let RecordCompanyPayment { hotel, company, amount, method, reference, invoices } = request;
     let (hotel, ledger) = open(turn, hotel, company)?;
+    if method == HotelMethod::Cash && !hotel.takes_cash() {
+        return Err(CashRefusal::TurnedOff.into());
+    }
     let is_refund = amount < 0;
     if is_refund {
         access::require(turn.caller(), hotel.id, scope::REFUNDS_WRITE)?;

@@ -1,12 +1,11 @@
-//! The figures of a period: a company's statement and its commission, and the payments of all companies.
+//! The figures of a period: a company's statement and its commission.
 
-use contracts::payments::HotelMethod;
 use contracts::reservations::{
-    AccountEntry, AccountItem, BookingCommission, Commission, CompanyRefusal, EntryKind, FolioItem,
-    GetCommission, GetStatement, Nights, Refusal, Reservation, STATEMENT_ROWS_MAX, Statement, StayStatus,
+    AccountEntry, BookingCommission, Commission, CompanyRefusal, GetCommission, GetStatement, Nights,
+    Refusal, Reservation, RevenueKind, STATEMENT_ROWS_MAX, Statement, StayStatus,
 };
 use domain::pricing::round;
-use domain::{CompanyId, Hotel, Percent, ReservationId, StayDates};
+use domain::{Percent, ReservationId, StayDates};
 use group::View;
 use protocol::Principal;
 
@@ -14,7 +13,7 @@ use super::counts;
 use super::queries::{hotel_of, open_items};
 use crate::hotel::queries::business_date;
 use crate::inventory::calendar::check_bounds;
-use crate::state::{ACCOUNT_ENTRIES, BANK, BY_COMPANY, COMPANY_PAYMENTS, RESERVATIONS};
+use crate::state::{ACCOUNT_ENTRIES, BANK, BY_COMPANY, RESERVATIONS};
 
 const TOO_LONG: Refusal =
     Refusal::Company(CompanyRefusal::PeriodTooLong { rows_max: STATEMENT_ROWS_MAX as u32 });
@@ -72,46 +71,38 @@ pub(crate) fn get_commission(
     Ok(Commission { currency: hotel.currency, bookings })
 }
 
-/// `None` if none of these nights was stayed.
+/// `None` if none of these nights was stayed. After the check-out, its periods add up to the commission in the journal.
 fn commission(reservation: &Reservation, nights: Nights) -> Option<BookingCommission> {
     let has_arrived = |status: StayStatus| matches!(status, StayStatus::InHouse | StayStatus::Departed);
     let stays = || reservation.stays.iter().filter(|stay| has_arrived(stay.state.status()));
+    stays().next()?;
     let kept = stays().flat_map(|stay| stay.kept_nights()).filter(|night| nights.contains(night.date));
-    let (room_nights, numbers) = (kept.count() as u32, stays().map(|stay| stay.number).collect::<Vec<_>>());
-    let mut room_revenue = 0;
-    for line in
-        reservation.folio.lines.iter().filter(|line| line.is_for(&numbers) && nights.contains(line.date))
-    {
-        if matches!(line.item, FolioItem::RoomNight { .. }) {
-            room_revenue += line.amount - line.taxes.iter().map(|tax| tax.amount).sum::<i64>();
+    let room_nights = kept.count() as u32;
+    let expected = reservation.stays.iter().filter(|stay| stay.state.status() == StayStatus::Expected);
+    let expected: Vec<_> = expected.map(|stay| stay.number).collect();
+    let (folio, stay) = (&reservation.folio, (reservation.dates().check_in(), reservation.last_day()));
+    let (mut earlier, mut room_revenue) = (0, 0);
+    let charges = folio.lines.iter().filter(|line| line.item.is_charge());
+    for (part, reduction) in charges.flat_map(|line| folio.parts_of(line)) {
+        // A discount counts with the night that it lowers, however late it is granted.
+        let date = reduction.and_then(|one| folio.line(one.line)).map_or(part.date, |line| line.date);
+        let night = date.min(stay.1.plus_days(-1)).max(stay.0);
+        if night <= nights.to && !part.is_for(&expected) {
+            let rooms = part.revenue().into_iter().filter(|revenue| revenue.kind == RevenueKind::Rooms);
+            let sum: &mut i64 = if night < nights.from { &mut earlier } else { &mut room_revenue };
+            *sum += rooms.map(|revenue| revenue.net).sum::<i64>();
         }
     }
     let percent = reservation.commission;
-    (room_nights > 0).then(|| BookingCommission {
+    let share = |revenue: i64| {
+        round(i128::from(revenue.max(0)) * percent.millionths(), Percent::WHOLE, reservation.currency)
+    };
+    (room_nights > 0 || room_revenue != 0).then(|| BookingCommission {
         reservation: reservation.id,
-        stay: (reservation.dates().check_in(), reservation.last_day()),
+        stay,
         room_nights,
         room_revenue,
         percent,
-        amount: round(i128::from(room_revenue) * percent.millionths(), Percent::WHOLE, reservation.currency),
+        amount: share(earlier + room_revenue) - share(earlier),
     })
-}
-
-/// The payments of companies on some business dates, each as the amounts received and refunded. Reversals are negative.
-pub(crate) fn payments(view: &View<'_>, hotel: &Hotel, dates: Nights) -> Vec<(HotelMethod, i64, i64)> {
-    let (prefix, bank) = ((hotel.id,), view.get(&BANK, &0));
-    let after = (hotel.id, dates.from.plus_days(-1), CompanyId(u128::MAX), u32::MAX);
-    let rows = view.scan_after(&COMPANY_PAYMENTS, &prefix, &after, false);
-    let mut payments = Vec::new();
-    for ((.., company, number), ()) in rows.take_while(|((_, date, ..), ())| *date <= dates.to) {
-        if let Some(entry) = view.get(&ACCOUNT_ENTRIES, &(company, number))
-            && let AccountItem::Payment { method, .. } = entry.item
-            && entry.currency == hotel.currency
-            && counts(entry.test_bank, bank)
-        {
-            let is_refund = matches!(entry.kind(), EntryKind::Refund | EntryKind::RefundReversal);
-            payments.push(if is_refund { (method, 0, entry.amount) } else { (method, -entry.amount, 0) });
-        }
-    }
-    payments
 }

@@ -36,7 +36,7 @@ pub(crate) fn check_change(
     if has_open_accounts(turn, before) {
         return refuse(CurrencyUse::Accounts);
     }
-    Ok(())
+    crate::books::restart::check_currency(turn, before.id)
 }
 
 /// Whether a company has open items, or charges that are on no invoice. Tests from before going live do not count.

@@ -143,6 +143,9 @@ fn upsert(turn: &mut Turn<'_, Reservations>, mut hotel: Hotel) -> Result<(HotelR
         check_inventory(turn, &hotel, room_type)?;
     }
     // No writes above this line, no refusals below it.
+    if let Some(row) = &found {
+        crate::books::restart::follow_hotel(turn, &row.hotel, &hotel);
+    }
     for room_type in hotel.room_types.iter().chain(&removed.room_types) {
         keep_oversold_nights(turn, &hotel, room_type);
         turn.put(&ROOM_TYPES, &room_type.id, &facts(&hotel, room_type));
@@ -185,6 +188,7 @@ fn facts(hotel: &Hotel, room_type: &RoomType) -> RoomTypeFacts {
         currency: hotel.currency,
         times: hotel.times,
         overbooking_max: room_type.overbooking_max,
+        vat_on_fees: hotel.vat_on_fees,
     }
 }
 

@@ -22,10 +22,12 @@ use crate::clock::{HotelClock, plus_millis};
 use crate::state::{
     BY_HOTEL, DEADLINES, HOTEL_TIMERS, HOTELS, RESERVATIONS, SETTINGS, TEST_CLOCKS, TestClockRow, Timer,
 };
-use crate::{Reservations, access, clock, zone};
+use crate::{Reservations, access, books, clock, zone};
 
 /// The most timers that one turn fires.
 const FIRED_MAX: usize = 256;
+/// So many rows of the books count as one timer.
+const ROWS_OF_TIMER: usize = 20;
 
 /// The refund of a no-show that was recorded before its hotel got a test clock follows the clock if the stay began at most so many
 /// days ago. Others are sent at the server's time.
@@ -75,16 +77,45 @@ pub(crate) fn delete(turn: &mut Turn<'_, Reservations>, request: &DeleteTestCloc
     let is_done = turn.scan(&HOTEL_TIMERS, &(hotel,), 1).is_empty();
     if is_done {
         turn.remove(&TEST_CLOCKS, &hotel);
+        // The days that the clock has closed stay closed, and are sealed without waiting for them.
+        let mut books = books::Books::current(turn, hotel);
+        if books.has_work() {
+            books.wake_at(turn, turn.now());
+            books.store(turn);
+        }
     } else {
         arm(turn, hotel);
     }
     Ok(is_done)
 }
 
+/// The bank has changed: all hotels are back at the server's time, so that their new books do not begin in the future.
+pub(crate) fn end_all(turn: &mut Turn<'_, Reservations>) {
+    for (hotel, _) in turn.scan(&TEST_CLOCKS, &(), usize::MAX) {
+        turn.remove(&TEST_CLOCKS, &hotel);
+        turn.schedule(turn.now(), Timer::TestClock(hotel));
+    }
+}
+
+/// Gives the next timers of a clock that has [ended](end_all) to the kernel.
+fn hand_over(turn: &mut Turn<'_, Reservations>, hotel: HotelId) {
+    let timers = turn.scan(&HOTEL_TIMERS, &(hotel,), FIRED_MAX);
+    if timers.len() == FIRED_MAX {
+        turn.schedule(turn.now(), Timer::TestClock(hotel));
+    }
+    for (key, timer) in timers {
+        turn.remove(&HOTEL_TIMERS, &key);
+        turn.schedule(key.1, timer);
+    }
+}
+
 /// A timer of a hotel may be due, although nobody has advanced its clock.
 pub(crate) fn wake(turn: &mut Turn<'_, Reservations>, hotel: HotelId) {
+    if !turn.has(&TEST_CLOCKS, &hotel) {
+        return hand_over(turn, hotel);
+    }
     // After an advance there are timers of the kernel that are too late: they find nothing, and set no further ones.
-    if turn.has(&TEST_CLOCKS, &hotel) && run(turn, hotel, Some(clock::now(turn, hotel))) > 0 {
+    if run(turn, hotel, Some(clock::now(turn, hotel))) > 0 {
         arm(turn, hotel);
     }
 }
@@ -114,11 +145,14 @@ fn read(turn: &Turn<'_, Reservations>, hotel: HotelId) -> TestClock {
 /// Fires the hotel's timers that are due until `to`, or all of them, each at its time, and then sets the clock to `to`. Returns how
 /// many have fired. If that are [`FIRED_MAX`], more may be due, and the clock stays at the time of the last one.
 fn run(turn: &mut Turn<'_, Reservations>, hotel: HotelId, to: Option<Timestamp>) -> usize {
-    let timers = turn.scan(&HOTEL_TIMERS, &(hotel,), FIRED_MAX);
-    let due: Vec<_> =
-        timers.into_iter().take_while(|((_, at, _), _)| to.is_none_or(|to| *at <= to)).collect();
-    for (key, timer) in &due {
-        turn.remove(&HOTEL_TIMERS, key);
+    let mut fired = 0;
+    // One at a time, because the end of a day sets the timer of the next.
+    while fired < FIRED_MAX
+        && let Some((key, timer)) = turn.scan(&HOTEL_TIMERS, &(hotel,), 1).pop()
+        && to.is_none_or(|to| key.1 <= to)
+    {
+        fired += 1;
+        turn.remove(&HOTEL_TIMERS, &key);
         // Without the clock, stays of the next months are still to come.
         if to.is_none()
             && matches!(
@@ -128,34 +162,41 @@ fn run(turn: &mut Turn<'_, Reservations>, hotel: HotelId, to: Option<Timestamp>)
                     | Timer::InviteToReview(_)
                     | Timer::Collect(_)
                     | Timer::CutOffBlock(_)
+                    | Timer::CloseDay(_)
             )
         {
-            turn.schedule(key.1, *timer);
+            turn.schedule(key.1, timer);
             continue;
         }
         set_forward(turn, hotel, key.1);
-        match *timer {
+        match timer {
             Timer::ExpireHold(reservation) | Timer::ExpireOption(reservation) => expire(turn, reservation),
             Timer::SendRefund(reservation) => send_refund(turn, reservation),
             Timer::InviteToReview(reservation) => invite_to_review::invite_to_review(turn, reservation),
             Timer::InviteToRegister(reservation) => register::invite(turn, reservation),
             Timer::Collect(reservation) => collect::wake(turn, reservation),
             Timer::CutOffBlock(block) => crate::blocks::edit::cut_off(turn, block),
+            Timer::CloseDay(_) => {
+                fired += books::close::wake(turn, hotel) / ROWS_OF_TIMER;
+                fired += crate::invoices::automatic::issue_due(turn, hotel);
+            }
             // Not of a hotel: see `HotelClock::schedule`.
             Timer::ForgetAdmission(_)
             | Timer::ForgetRefusals(_)
             | Timer::TestClock(_)
             | Timer::CancelTestBookings(_)
             | Timer::CloseDemoHotels(_)
+            | Timer::CreditInvoices(_)
             | Timer::Reindex(_)
+            | Timer::FollowBank(_)
             | Timer::ExpireRegister(_)
             | Timer::FetchFeed(..) => {}
         }
     }
-    if let Some(to) = to.filter(|_| due.len() < FIRED_MAX) {
+    if let Some(to) = to.filter(|_| fired < FIRED_MAX) {
         set_forward(turn, hotel, to);
     }
-    due.len()
+    fired
 }
 
 /// Sets the clock to `to`, unless it is later already.
@@ -179,6 +220,11 @@ fn arm(turn: &mut Turn<'_, Reservations>, hotel: HotelId) {
 /// nothing to do if the clock was faster.
 fn adopt_timers(turn: &mut Turn<'_, Reservations>, hotel: HotelId) {
     let clock = HotelClock::of(turn, hotel);
+    // The days that the clock closes are tests too.
+    let mut books = books::Books::current(turn, hotel);
+    books.has_tests = true;
+    books.wake_at(turn, books.wakes_at);
+    books.store(turn);
     let settings = turn.get(&SETTINGS, &0).unwrap_or_default();
     // An id begins with the slot and the time of its creation.
     let oldest = turn.now().plus_secs(-hold_secs_max(&settings)).millis().unsigned_abs();

@@ -1,0 +1,146 @@
+//! The night audit: seals the days that are over. Each gets its statistics, and a hash that contains the one of the day before.
+
+use contracts::events::{Change, EventObject, EventType};
+use contracts::reservations::{
+    ClosedDay, DaySeal, Figures, JournalRow, LedgerAccount, Measure, NUMBERED_ROOMS_MAX, Room,
+};
+use domain::{Date, Hotel, HotelId};
+use group::Turn;
+use protocol::codec;
+use sha2::{Digest, Sha256};
+
+use super::state::{BALANCES, BOOKS, CLOSED_DAYS, JOURNAL, OPEN_DAYS, Sealing};
+use super::{Books, cash_book, days, first_pick_up_day, hotel_of, restart};
+use crate::clock::HotelClock;
+use crate::inventory::calendar::Calendar;
+use crate::publish::publish;
+use crate::state::ROOMS;
+use crate::{Reservations, zone};
+
+/// The rows that one turn reads, so that holds go on between the turns of a large day.
+const ROWS_MAX: usize = 500;
+/// The rows that the sealing of a day counts for.
+const ROWS_OF_DAY: usize = 10;
+
+/// Does the next part of the work that is due, and returns its size in rows.
+pub(crate) fn wake(turn: &mut Turn<'_, Reservations>, hotel: HotelId) -> usize {
+    if !turn.has(&BOOKS, &hotel) {
+        return 0;
+    }
+    let (mut books, now) = (Books::current(turn, hotel), HotelClock::of(turn, hotel).now);
+    // A later timer has replaced this one.
+    if books.wakes_at > now {
+        return 0;
+    }
+    let rows =
+        if books.entering.is_some() { restart::enter_next(turn, &mut books) } else { seal(turn, &mut books) };
+    let at = if books.has_work() { now } else { books.closes_at };
+    books.wake_at(turn, at);
+    books.store(turn);
+    rows
+}
+
+fn seal(turn: &mut Turn<'_, Reservations>, books: &mut Books) -> usize {
+    if !books.has_work() {
+        return 0;
+    }
+    let hotel = hotel_of(turn, books.hotel);
+    let rooms: Vec<Room> =
+        turn.scan(&ROOMS, &(hotel.id,), NUMBERED_ROOMS_MAX).into_iter().map(|row| row.1).collect();
+    let (mut done, mut closed) = (0, Vec::new());
+    while books.has_work() && done < ROWS_MAX {
+        let Sealing { date, last, .. } = books.sealing;
+        let after =
+            last.map_or(books.before_day(date), |(id, number)| (hotel.id, books.series, date, id, number));
+        let rows = turn.scan_after(&JOURNAL, &books.day_key(date), &after, ROWS_MAX);
+        let rows: Vec<_> = rows.into_iter().map(|(_, row)| row).collect();
+        books.seal_rows(turn, &rows);
+        done += rows.len() + ROWS_OF_DAY;
+        if rows.len() < ROWS_MAX {
+            let figures = statistics(turn, books, &hotel, &rooms);
+            let object = EventObject::BusinessDay { hotel: hotel.id, seal: books.seal_day(turn, figures) };
+            closed.push(Change { kind: EventType::BusinessDayClosed, object });
+        }
+    }
+    if !closed.is_empty() {
+        cash_book::moved::finish(turn, books);
+        let now = HotelClock::of(turn, hotel.id).now;
+        publish(turn, hotel.id, now, closed);
+    }
+    done
+}
+
+/// The figures of the day that is being sealed, with the rooms that its night has had.
+fn statistics(turn: &Turn<'_, Reservations>, books: &Books, hotel: &Hotel, rooms: &[Room]) -> Figures {
+    let date = books.sealing.date;
+    let mut day = [(date, turn.get(&OPEN_DAYS, &books.day_key(date)).unwrap_or_default())];
+    days::add_rooms(&mut day, hotel, rooms, &|room_type| Calendar::of_turn(turn, room_type, date, date));
+    let [(_, mut figures)] = day;
+    let ended_at = hotel.times.day_end.on(date.plus_days(1), &zone::in_turn(turn, &hotel.time_zone));
+    figures
+        .0
+        .retain(|measure, _| !matches!(measure, Measure::PickUp(day) if *day < first_pick_up_day(ended_at)));
+    figures
+}
+
+impl Books {
+    /// Adds the next rows of the day that is being sealed to its hash, and to the balances of its month.
+    pub fn seal_rows(&mut self, turn: &mut Turn<'_, Reservations>, rows: &[JournalRow]) {
+        let month = first_of_month(self.sealing.date);
+        let key = self.day_key(month);
+        if rows.is_empty() && turn.has(&BALANCES, &key) {
+            return;
+        }
+        let earlier = || turn.get(&BALANCES, &self.day_key(first_of_month(month.plus_days(-1))));
+        let mut balances = turn.get(&BALANCES, &key).or_else(earlier).unwrap_or_default();
+        for row in rows {
+            self.sealing.add(row);
+            add_to_balances(&mut balances, row);
+        }
+        turn.put(&BALANCES, &key, &balances);
+    }
+
+    /// Ends the sealing of a day, after its last [rows](Self::seal_rows). The caller stores the books.
+    pub fn seal_day(&mut self, turn: &mut Turn<'_, Reservations>, figures: Figures) -> DaySeal {
+        let seal = self.sealing.finish(&figures);
+        turn.remove(&OPEN_DAYS, &self.day_key(seal.date));
+        turn.put(&CLOSED_DAYS, &self.day_key(seal.date), &ClosedDay { seal, figures });
+        seal
+    }
+}
+
+impl Sealing {
+    pub fn add(&mut self, row: &JournalRow) {
+        self.entries = self.entries.saturating_add(row.entries(self.date).len() as u32);
+        (self.last, self.hash) = (Some(row.origin.key()), chained(self.hash, &codec::encode(row)));
+    }
+
+    /// Returns the seal of its day, and begins the next.
+    pub fn finish(&mut self, figures: &Figures) -> DaySeal {
+        let hash = chained(self.hash, &codec::encode(&(self.date, figures)));
+        let seal = DaySeal { date: self.date, entries: self.entries, hash };
+        *self = Self::after(self.date.plus_days(1), hash);
+        seal
+    }
+}
+
+fn chained(hash: [u8; 32], bytes: &[u8]) -> [u8; 32] {
+    Sha256::new().chain_update(hash).chain_update(bytes).finalize().into()
+}
+
+/// Adds the postings of a row to their accounts, and to the ledger of its reservation.
+pub(super) fn add_to_balances(balances: &mut Figures, row: &JournalRow) {
+    for (measure, amount) in row.posted().0 {
+        let Measure::Posting(_, account, rate) = measure else { continue };
+        if let (Some(id), LedgerAccount::Deposits | LedgerAccount::Guests) =
+            (row.origin.reservation(), &account)
+        {
+            balances.add(Measure::Ledger(id, account.clone(), rate), amount);
+        }
+        balances.add(Measure::Account(account, rate), amount);
+    }
+}
+
+pub(super) fn first_of_month(date: Date) -> Date {
+    date.civil().first_of_month().into()
+}

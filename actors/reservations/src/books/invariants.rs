@@ -1,0 +1,155 @@
+//! The invariants of the books.
+
+use std::collections::BTreeMap;
+
+use contracts::reservations::{Figures, JournalRow, Measure, Origin, Reservation};
+use domain::{Date, HotelId, ReservationId};
+use group::View;
+use protocol::codec;
+
+use super::close::{add_to_balances, first_of_month};
+use super::state::{BALANCES, BOOKS, CARRIED, CLOSED_DAYS, JOURNAL, OPEN_DAYS, Sealing};
+use super::{Books, Dated, reservation};
+
+/// Compares the books with the reservations, which it is given one by one.
+pub(crate) struct Check {
+    books: BTreeMap<HotelId, Books>,
+    /// For each reservation, the [`fingerprint`] of its figures less that of its rows. All of them must end as 0.
+    unentered: BTreeMap<(HotelId, ReservationId), u64>,
+    /// The rooms and guests of the nights that are open.
+    nights: BTreeMap<(HotelId, Date), Figures>,
+}
+
+impl Check {
+    pub fn new(view: &View<'_>) -> Self {
+        Self { books: view.all(&BOOKS).collect(), unentered: BTreeMap::new(), nights: BTreeMap::new() }
+    }
+
+    pub fn add(&mut self, found: &Reservation) -> Option<String> {
+        let Some(books) = self.books.get(&found.hotel) else {
+            return (!found.folio.lines.is_empty()).then(|| format!("{}: its hotel has no books", found.id));
+        };
+        let (mut dated, mut sum) = (Dated::new(), 0u64);
+        reservation::add(&mut dated, books, found, 1);
+        for (date, figures) in dated {
+            sum = sum.wrapping_add(fingerprint(date.max(books.open_day), &figures));
+            if date >= books.open_day {
+                self.nights.entry((found.hotel, date)).or_default().add_all(only(figures, is_counted));
+            }
+        }
+        self.unentered.insert((found.hotel, found.id), sum);
+        None
+    }
+
+    pub fn finish(mut self, view: &View<'_>) -> Vec<String> {
+        let mut violations = Vec::new();
+        for books in std::mem::take(&mut self.books).into_values() {
+            let found = self.of_books(view, &books);
+            violations.extend(found.into_iter().map(|text| format!("{}: {text}", books.hotel)));
+        }
+        let differing = self.unentered.iter().filter(|(_, rest)| **rest != 0);
+        violations
+            .extend(differing.map(|((_, id), _)| format!("{id}: the journal does not add up to its folio")));
+        let uncounted = self.nights.iter().filter(|(_, figures)| !figures.is_empty());
+        violations.extend(
+            uncounted.map(|((hotel, date), _)| format!("{hotel}: the rooms of {date} are not counted")),
+        );
+        violations
+    }
+
+    /// Each entry balances. A closed day has its hash. The figures of each day and the balances of each month are the sums of the rows.
+    fn of_books(&mut self, view: &View<'_>, books: &Books) -> Vec<String> {
+        let (mut violations, prefix) = (Vec::new(), (books.hotel, books.series));
+        let mut rows = view.scan(&JOURNAL, &prefix).peekable();
+        let (mut sealing, mut balances) = (Sealing::after(books.first_day, [0; 32]), Figures::default());
+        let mut unsealed: BTreeMap<Date, Figures> = BTreeMap::new();
+        for date in (books.first_day.0..books.sealing.date.0).map(Date) {
+            let mut sums = Figures::default();
+            while let Some((key, row)) = rows.next_if(|(key, _)| key.2 <= date) {
+                violations.extend(self.add_row(books, key.2, &row, &mut sums));
+                sealing.add(&row);
+                add_to_balances(&mut balances, &row);
+            }
+            let Some(day) = view.get(&CLOSED_DAYS, &books.day_key(date)) else {
+                violations.push(format!("the closed day {date} is missing"));
+                return violations;
+            };
+            if sealing.finish(&day.figures) != day.seal || only(day.figures, |one| !one.is_of_night()) != sums
+            {
+                violations.push(format!("{date} was changed after it was closed"));
+                sealing.hash = day.seal.hash;
+            }
+            let (next, month) = (date.plus_days(1), books.day_key(first_of_month(date)));
+            let is_stored =
+                next == first_of_month(next) || (next == books.sealing.date && books.sealing.last.is_none());
+            if is_stored && view.get(&BALANCES, &month).as_ref() != Some(&balances) {
+                violations.push(format!("the balances of {date} are not the sums of the journal"));
+            }
+        }
+        for ((_, _, date, id, number), row) in rows {
+            violations.extend(self.add_row(books, date, &row, unsealed.entry(date).or_default()));
+            if date == books.sealing.date && Some((id, number)) <= books.sealing.last {
+                sealing.add(&row);
+            }
+        }
+        // A restored journal can have rows of reservations that are not imported, or not yet.
+        for ((_, _, id, number), carried) in view.scan(&CARRIED, &prefix) {
+            if id != 0 && number == 0 {
+                let rest = self.unentered.entry((books.hotel, ReservationId(id))).or_default();
+                *rest = rest.wrapping_add(fingerprint(books.open_day, &carried));
+            }
+        }
+        if sealing != books.sealing {
+            violations.push(format!("{} does not follow the closed days", books.sealing.date));
+        }
+        for ((.., date), figures) in view.scan(&OPEN_DAYS, &prefix) {
+            let booked = self.nights.remove(&(books.hotel, date)).unwrap_or_default();
+            let has_rooms = date < books.open_day || only(figures.clone(), is_counted) == booked;
+            if !has_rooms
+                || only(figures, |one| !one.is_of_night()) != unsealed.remove(&date).unwrap_or_default()
+            {
+                violations.push(format!("the figures of {date} are not those of its reservations"));
+            }
+        }
+        unsealed.retain(|_, sums| !sums.is_empty());
+        violations.extend(unsealed.keys().map(|date| format!("the figures of {date} are missing")));
+        violations
+    }
+
+    fn add_row(&mut self, books: &Books, date: Date, row: &JournalRow, sums: &mut Figures) -> Option<String> {
+        sums.add_all(row.posted().by_account());
+        if let Origin::Reservation(id) = row.origin {
+            let (rest, due) =
+                (self.unentered.entry((books.hotel, id)).or_default(), date.max(books.open_day));
+            *rest = rest
+                .wrapping_sub(fingerprint(due, &row.figures))
+                .wrapping_sub(fingerprint(due, &row.opening));
+        }
+        (!is_balanced(row)).then(|| format!("an entry of {date} does not balance"))
+    }
+}
+
+/// Whether the postings of each of its entries add up to zero.
+pub(crate) fn is_balanced(row: &JournalRow) -> bool {
+    let entries = row.entries(Date(0));
+    entries.iter().all(|entry| entry.postings.iter().fold(0i64, |sum, one| sum.wrapping_add(one.amount)) == 0)
+}
+
+/// Pick-up depends on the time of reading.
+const fn is_counted(measure: &Measure) -> bool {
+    measure.is_of_night() && !matches!(measure, Measure::PickUp(_))
+}
+
+fn only(mut figures: Figures, wanted: fn(&Measure) -> bool) -> Figures {
+    figures.0.retain(|measure, _| wanted(measure));
+    figures
+}
+
+/// A hash of the figures that are in rows. That of a sum is the sum of those of its parts.
+fn fingerprint(date: Date, figures: &Figures) -> u64 {
+    let of_rows = figures.0.iter().filter(|(measure, _)| !measure.is_of_night());
+    let hash = |measure| codec::hash128(&[&date.0.to_be_bytes(), &codec::encode(measure)]) as u64 | 1;
+    of_rows.fold(0, |sum, (measure, amount)| {
+        sum.wrapping_add(hash(measure).wrapping_mul(amount.cast_unsigned()))
+    })
+}

@@ -1,0 +1,321 @@
+//! A hotel's books: the journal, the figures of each day, and the night audit that closes it.
+//!
+//! No transition writes an entry itself. [`reservation`] derives the figures that a reservation has on each date, and each write
+//! [enters](Books::enter) the difference to those before. A difference for a closed day counts on the open one. So a closed day has no
+//! writer, a night that is reversed before its date leaves nothing, and the books always add up to the folios.
+//!
+//! A day is closed in two steps: the open day moves on at once, and [`close`] then hashes the rows in batches.
+
+pub(crate) mod cash_book;
+pub(crate) mod close;
+pub(crate) mod days;
+pub(crate) mod invariants;
+pub(crate) mod queries;
+mod reservation;
+pub(crate) mod restart;
+pub(crate) mod state;
+
+use std::collections::BTreeMap;
+
+use contracts::payments::BankMode;
+use contracts::reservations::{
+    AccountEntry, AccountItem, EntryKind, Figures, JournalRow, LedgerAccount, Measure, Origin, PICK_UP_DAYS,
+    PaymentKind, Reservation, Source, Subject,
+};
+use domain::{Date, Hotel, HotelId, ReservationId};
+use group::Turn;
+use protocol::Timestamp;
+
+pub(crate) use self::state::Books;
+use self::state::{BOOKS, CARRIED, JOURNAL, OPEN_DAYS, PAST_DAYS, Sealing};
+use crate::clock::HotelClock;
+use crate::state::{BANK, HOTELS, Timer, period};
+use crate::{Reservations, zone};
+
+/// Figures by the date on which they are due.
+pub(crate) type Dated = BTreeMap<Date, Figures>;
+
+/// The date of a figure that has none of its own, and so is due at once.
+pub(crate) const AT_ONCE: Date = Date(i32::MIN);
+
+/// How a record comes into the books.
+#[derive(Debug, Clone, Copy, PartialEq, Eq)]
+pub(crate) enum Entering {
+    /// It is made or changed here.
+    Posted,
+    /// It has a past in another system, or in earlier books. That becomes an opening entry, and statistics outside the hashes.
+    Opening,
+    /// It comes from the export of another server, whose closed days may be here already.
+    Moved,
+    /// The same for a record that the other server had as [`Self::Opening`].
+    MovedOpening,
+}
+
+/// Enters the change of a reservation. `is_moved`: it comes from another server.
+pub(crate) fn update(
+    turn: &mut Turn<'_, Reservations>,
+    before: Option<&Reservation>,
+    after: &Reservation,
+    is_moved: bool,
+) {
+    if after.folio.lines.is_empty() && after.payments.is_empty() {
+        return;
+    }
+    let (mut books, mut difference) = (Books::current(turn, after.hotel), Dated::new());
+    for (found, sign) in before.map(|before| (before, -1)).into_iter().chain([(after, 1)]) {
+        reservation::add(&mut difference, &books, found, sign);
+    }
+    let entering = match (before.is_none() && matches!(after.source, Source::Import { .. }), is_moved) {
+        (false, false) => Entering::Posted,
+        (true, false) => Entering::Opening,
+        (false, true) => Entering::Moved,
+        (true, true) => Entering::MovedOpening,
+    };
+    let by = |subject| cash_book::cashier(after, subject);
+    books.enter_by(turn, Origin::Reservation(after.id), difference, entering, &by);
+}
+
+impl Books {
+    /// The books as they are now: of the present bank, and with the right day open. A hotel's first posting opens them.
+    pub fn current(turn: &mut Turn<'_, Reservations>, hotel: HotelId) -> Self {
+        let (stored, bank) = (turn.get(&BOOKS, &hotel), turn.get(&BANK, &0));
+        let now = HotelClock::of(turn, hotel).now;
+        let mut books = match stored {
+            Some(books) if books.bank == bank && now < books.closes_at => return books,
+            // The import of a journal was given up. It can begin again in the new books.
+            Some(books) if books.restoring.is_some() && now >= books.closes_at => {
+                return restart::begin(turn, &hotel_of(turn, hotel), Some(&books));
+            }
+            Some(books) if books.bank == bank => books,
+            Some(books) if books.has_tests => {
+                return restart::begin(turn, &hotel_of(turn, hotel), Some(&books));
+            }
+            Some(books) => Self { bank, ..books },
+            None => return restart::begin(turn, &hotel_of(turn, hotel), None),
+        };
+        if now >= books.closes_at {
+            books.follow_clock(turn, &hotel_of(turn, hotel));
+        }
+        books.store(turn);
+        books
+    }
+
+    /// Empty books whose first day is `today`.
+    pub fn empty(hotel: &Hotel, series: u32, bank: Option<BankMode>, today: Date) -> Self {
+        let on_sale = hotel.room_types.iter().filter(|room_type| room_type.active);
+        Self {
+            hotel: hotel.id,
+            series,
+            bank,
+            currency: hotel.currency,
+            first_day: today,
+            open_day: today,
+            closes_at: Timestamp::default(),
+            wakes_at: Timestamp::default(),
+            sealing: Sealing::after(today, [0; 32]),
+            rooms_before: on_sale.map(|room_type| (room_type.name.clone(), room_type.rooms)).collect(),
+            entering: None,
+            has_tests: false,
+            has_rows: false,
+            is_restored: false,
+            restoring: None,
+        }
+    }
+
+    /// Opens the hotel's business date, unless a later day is open already, and sets the timer for its end. The caller stores the books.
+    pub fn follow_clock(&mut self, turn: &mut Turn<'_, Reservations>, hotel: &Hotel) {
+        let (zone, now) = (zone::in_turn(turn, &hotel.time_zone), HotelClock::of(turn, hotel.id).now);
+        let day = self.restoring.unwrap_or(self.open_day).max(hotel.times.business_date(&zone, now));
+        if self.restoring.is_none() {
+            self.open_day = day;
+        }
+        self.closes_at = hotel.times.day_end.on(day.plus_days(1), &zone);
+        let at = if self.has_work() { now } else { self.closes_at };
+        self.wake_at(turn, at);
+    }
+
+    /// Whether a timer has more to do before the open day ends.
+    pub fn has_work(&self) -> bool {
+        (self.sealing.date < self.open_day && self.restoring.is_none()) || self.entering.is_some()
+    }
+
+    /// Sets a timer, by the hotel's clock. Earlier ones then find nothing to do.
+    pub fn wake_at(&mut self, turn: &mut Turn<'_, Reservations>, at: Timestamp) {
+        self.wakes_at = at;
+        HotelClock::of(turn, self.hotel).schedule(
+            turn,
+            at,
+            ReservationId(self.hotel.0),
+            Timer::CloseDay(self.hotel),
+        );
+    }
+
+    pub fn store(&self, turn: &mut Turn<'_, Reservations>) {
+        turn.put(&BOOKS, &self.hotel, self);
+    }
+
+    /// Whether a record with this currency, made with this bank for tests, belongs into these books.
+    pub fn includes(&self, currency: domain::Currency, test_bank: Option<BankMode>) -> bool {
+        currency == self.currency && (test_bank.is_none() || test_bank == self.bank)
+    }
+
+    /// Adds the figures of an origin, whose postings balance for each subject and date.
+    pub fn enter(
+        &mut self,
+        turn: &mut Turn<'_, Reservations>,
+        origin: Origin,
+        figures: Dated,
+        entering: Entering,
+    ) {
+        self.enter_by(turn, origin, figures, entering, &|_| None);
+    }
+
+    /// [`Self::enter`], with the person who has handled the cash of each subject.
+    fn enter_by(
+        &mut self,
+        turn: &mut Turn<'_, Reservations>,
+        origin: Origin,
+        figures: Dated,
+        entering: Entering,
+        by: &dyn Fn(Subject) -> Option<String>,
+    ) {
+        let (id, number) = origin.key();
+        let is_moved = matches!(entering, Entering::Moved | Entering::MovedOpening);
+        let carried_key = (self.hotel, self.series, id, number);
+        let carried = if is_moved { turn.get(&CARRIED, &carried_key) } else { None };
+        let is_opening = carried.is_none()
+            && match entering {
+                Entering::Posted => false,
+                Entering::Opening | Entering::MovedOpening => true,
+                Entering::Moved => !self.is_restored || self.begin_after(&figures),
+            };
+        let recent = first_pick_up_day(HotelClock::of(turn, self.hotel).now);
+        let mut changes: BTreeMap<Date, (JournalRow, Figures)> = BTreeMap::new();
+        let empty = || (JournalRow::new(origin), Figures::default());
+        if let Some(carried) = carried {
+            turn.remove(&CARRIED, &carried_key);
+            let (row, _) = changes.entry(self.open_day).or_insert_with(empty);
+            carried
+                .0
+                .into_iter()
+                .for_each(|(measure, amount)| row.figures.add(measure, amount.wrapping_neg()));
+        }
+        for (date, mut figures) in figures.into_iter().filter(|(_, figures)| !figures.is_empty()) {
+            let is_past = date < self.open_day;
+            figures
+                .0
+                .retain(|measure, _| !matches!(measure, Measure::PickUp(day) if is_past || *day < recent));
+            // An export has the statistics of the past.
+            if is_past && is_opening && date != AT_ONCE && !(is_moved && self.is_restored) {
+                let key = (self.hotel, self.series, date);
+                let mut past = turn.get(&PAST_DAYS, &key).unwrap_or_default();
+                past.add_all(figures.by_account());
+                turn.put(&PAST_DAYS, &key, &past);
+            }
+            let (row, night) = changes.entry(date.max(self.open_day)).or_insert_with(empty);
+            for (measure, amount) in figures.0 {
+                match (measure.is_of_night(), is_past) {
+                    (true, true) => {}
+                    (true, false) => night.add(measure, amount),
+                    (false, true) if is_opening => row.opening.add(measure, amount),
+                    (false, _) => row.figures.add(measure, amount),
+                }
+            }
+        }
+        let is_test = entering == Entering::Posted && self.bank.is_some_and(BankMode::is_test);
+        if !changes.is_empty() && (!self.has_rows || (is_test && !self.has_tests)) {
+            (self.has_rows, self.has_tests) = (true, self.has_tests || is_test);
+            self.store(turn);
+        }
+        let mut takings = cash_book::Takings::default();
+        for (row, _) in changes.values() {
+            takings.add(&row.figures);
+        }
+        takings.enter(turn, self, origin, is_moved, by);
+        for (date, (row, night)) in changes {
+            self.add_to_day(turn, date, row, night, recent);
+        }
+    }
+
+    /// Whether a record is older than the books, so that the exported ones had it as an opening entry. The date of a commission is not
+    /// that of its posting.
+    fn begin_after(&self, figures: &Dated) -> bool {
+        let earlier = figures.range(..self.first_day).filter(|(date, _)| **date != AT_ONCE);
+        earlier.flat_map(|(_, figures)| figures.0.keys()).any(
+            |measure| matches!(measure, Measure::Posting(subject, ..) if *subject != Subject::Commission),
+        )
+    }
+
+    fn add_to_day(
+        &self,
+        turn: &mut Turn<'_, Reservations>,
+        date: Date,
+        added: JournalRow,
+        night: Figures,
+        recent: Date,
+    ) {
+        let day_key = (self.hotel, self.series, date);
+        let mut day = turn.get(&OPEN_DAYS, &day_key).unwrap_or_default();
+        day.0.retain(|measure, _| !matches!(measure, Measure::PickUp(day) if *day < recent));
+        day.add_all(night);
+        day.add_all(added.posted().by_account());
+        if day.is_empty() {
+            turn.remove(&OPEN_DAYS, &day_key);
+        } else {
+            turn.put(&OPEN_DAYS, &day_key, &day);
+        }
+        if added.figures.is_empty() && added.opening.is_empty() {
+            return;
+        }
+        let (id, number) = added.origin.key();
+        let key = (self.hotel, self.series, date, id, number);
+        let mut row = turn.get(&JOURNAL, &key).unwrap_or_else(|| JournalRow::new(added.origin));
+        row.figures.add_all(added.figures);
+        row.opening.add_all(added.opening);
+        if row.figures.is_empty() && row.opening.is_empty() {
+            turn.remove(&JOURNAL, &key);
+        } else {
+            turn.put(&JOURNAL, &key, &row);
+        }
+    }
+
+    /// Enters a new payment of a company, a refund of its credit, or the reversal of either. `date` is the business date of its posting.
+    pub fn enter_company_payment(
+        &mut self,
+        turn: &mut Turn<'_, Reservations>,
+        entry: &AccountEntry,
+        date: Date,
+        entering: Entering,
+    ) {
+        let AccountItem::Payment { method, .. } = entry.item else { return };
+        if !self.includes(entry.currency, entry.test_bank) {
+            return;
+        }
+        let (mut figures, kind) = (Figures::default(), PaymentKind::AtHotel(method));
+        let (company, money) =
+            (LedgerAccount::Company(entry.company), LedgerAccount::of_method(Some(method)));
+        figures.transfer(Subject::CompanyPayment, company, money, entry.amount);
+        // A reversal corrects a mistake, so it is no refund.
+        if matches!(entry.kind(), EntryKind::Refund | EntryKind::RefundReversal) {
+            figures.add(Measure::Refunded(kind), entry.amount);
+        } else {
+            figures.add(Measure::Received(kind), -entry.amount);
+        }
+        self.enter_by(
+            turn,
+            Origin::CompanyPayment(entry.company, entry.number),
+            Dated::from([(date, figures)]),
+            entering,
+            &|_| Some(entry.by.clone()),
+        );
+    }
+}
+
+/// The first day whose bookings count as [pick-up](Measure::PickUp).
+const fn first_pick_up_day(now: Timestamp) -> Date {
+    period::day(now).plus_days(1 - PICK_UP_DAYS as i32)
+}
+
+fn hotel_of(turn: &Turn<'_, Reservations>, hotel: HotelId) -> Hotel {
+    turn.get(&HOTELS, &hotel).expect("a hotel is never removed").hotel
+}

@@ -1,0 +1,145 @@
+//! Reads the journal, the closed days and the balances.
+
+use std::collections::BTreeSet;
+
+use contracts::payments::BankMode;
+use contracts::reservations::{
+    Balances, BooksStatus, ClosedDays, Figures, GetBalances, GetJournal, JOURNAL_PAGE_MAX, JournalEntry,
+    JournalPage, JournalPosting, LEDGER_PAGE_MAX, LedgerAccount, ListClosedDays, Measure, Refusal,
+};
+use contracts::scope;
+use domain::{Date, Hotel, HotelId, ReservationId};
+use group::View;
+use protocol::Principal;
+
+use super::Books;
+use super::close::{add_to_balances, first_of_month};
+use super::state::{BALANCES, BOOKS, CLOSED_DAYS, JOURNAL};
+use crate::inventory::calendar::check_bounds;
+use crate::state::{BANK, COMPANIES, HOTELS};
+use crate::{access, clock, zone};
+
+impl Books {
+    /// The stored books, or empty ones that begin today.
+    pub fn in_view(view: &View<'_>, hotel: &Hotel) -> Self {
+        let today =
+            || hotel.times.business_date(&zone::named(&hotel.time_zone), clock::now_in(view, hotel.id));
+        let empty = || Self::empty(hotel, 0, view.get(&BANK, &0), today());
+        view.get(&BOOKS, &hotel.id).unwrap_or_else(empty)
+    }
+
+    /// Readers are told that a day is closed once it is sealed.
+    pub fn status(&self) -> BooksStatus {
+        BooksStatus {
+            currency: self.currency,
+            first_day: self.first_day,
+            open_day: self.sealing.date,
+            is_test: self.bank.is_some_and(BankMode::is_test),
+        }
+    }
+}
+
+fn books(view: &View<'_>, caller: &Principal, id: HotelId) -> Result<Books, Refusal> {
+    access::require(caller, id, scope::BOOKS_READ)?;
+    match view.get(&BOOKS, &id) {
+        Some(books) => Ok(books),
+        None => Ok(Books::in_view(view, &view.get(&HOTELS, &id).ok_or(Refusal::NoSuchHotel)?.hotel)),
+    }
+}
+
+pub(crate) fn get_journal(
+    view: &View<'_>,
+    caller: &Principal,
+    request: &GetJournal,
+) -> Result<JournalPage, Refusal> {
+    let books = books(view, caller, request.hotel)?;
+    let last = request.days.to.min(if request.with_open_day {
+        books.open_day
+    } else {
+        books.sealing.date.plus_days(-1)
+    });
+    let mut start = books.before_day(request.days.from);
+    if let Some(after) = request.after {
+        // The row of that entry can have further ones.
+        let (id, number) = after.origin;
+        let before = match (number.checked_sub(1), id.checked_sub(1)) {
+            (Some(number), _) => (books.hotel, books.series, after.date, id, number),
+            (None, Some(id)) => (books.hotel, books.series, after.date, id, u32::MAX),
+            (None, None) => books.before_day(after.date),
+        };
+        start = start.max(before);
+    }
+    let (prefix, limit) = ((books.hotel, books.series), (request.limit as usize).clamp(1, JOURNAL_PAGE_MAX));
+    let rows = view.scan_after(&JOURNAL, &prefix, &start, false).take_while(|(key, _)| key.2 <= last);
+    let entries = rows.flat_map(|(key, row)| row.entries(key.2));
+    let mut items: Vec<_> =
+        entries.filter(|entry| Some(entry.position()) > request.after).take(limit + 1).collect();
+    let has_more = items.len() > limit;
+    items.truncate(limit);
+    let next = items.last().filter(|_| has_more).map(JournalEntry::position);
+    Ok(JournalPage { books: books.status(), items, next })
+}
+
+pub(crate) fn list_closed_days(
+    view: &View<'_>,
+    caller: &Principal,
+    request: &ListClosedDays,
+) -> Result<ClosedDays, Refusal> {
+    let books = books(view, caller, request.hotel)?;
+    check_bounds(request.days)?;
+    let items =
+        request.days.each().filter_map(|date| Some(view.get(&CLOSED_DAYS, &books.day_key(date))?.seal));
+    Ok(ClosedDays { books: books.status(), items: items.collect() })
+}
+
+pub(crate) fn get_balances(
+    view: &View<'_>,
+    caller: &Principal,
+    request: &GetBalances,
+) -> Result<Balances, Refusal> {
+    let books = books(view, caller, request.hotel)?;
+    let limit = (request.limit as usize).clamp(1, LEDGER_PAGE_MAX);
+    let (mut accounts, mut ledger, mut next) = (Vec::new(), Vec::<(ReservationId, Vec<_>)>::new(), None);
+    for (measure, amount) in balances_after(view, &books, request.date.min(books.open_day)).0 {
+        match measure {
+            Measure::Account(account, rate) => accounts.push(JournalPosting { account, rate, amount }),
+            Measure::Ledger(id, account, rate)
+                if Some(&account) == request.ledger.as_ref() && Some(id) > request.after =>
+            {
+                let (posting, last) =
+                    (JournalPosting { account, rate, amount }, ledger.last().map(|row| row.0));
+                match ledger.len() {
+                    rows if last == Some(id) => ledger[rows - 1].1.push(posting),
+                    rows if rows < limit => ledger.push((id, vec![posting])),
+                    _ => next = last,
+                }
+            }
+            _ => {}
+        }
+    }
+    let company = |balance: &JournalPosting| match balance.account {
+        LedgerAccount::Company(id) | LedgerAccount::Agent(id) => Some(id),
+        _ => None,
+    };
+    let ids: BTreeSet<_> = accounts.iter().filter_map(company).collect();
+    let named = |id| Some((id, view.get(&COMPANIES, &(books.hotel, id))?.details.name));
+    let companies = ids.into_iter().filter_map(named).collect();
+    Ok(Balances { books: books.status(), accounts, companies, ledger, next })
+}
+
+/// The balances at the end of a day: the latest that are stored, and the rows since, which are those of a month at most.
+pub(super) fn balances_after(view: &View<'_>, books: &Books, date: Date) -> Figures {
+    if date < books.first_day {
+        return Figures::default();
+    }
+    let unsealed = books.sealing.date;
+    let end = date.plus_days(1).min(unsealed);
+    let from = if end == unsealed && books.sealing.last.is_none() { end } else { first_of_month(end) };
+    let stored = view.get(&BALANCES, &books.day_key(first_of_month(from.plus_days(-1))));
+    let (mut balances, prefix, start) =
+        (stored.unwrap_or_default(), (books.hotel, books.series), books.before_day(from));
+    for (_, row) in view.scan_after(&JOURNAL, &prefix, &start, false).take_while(|(key, _)| key.2 <= date) {
+        add_to_balances(&mut balances, &row);
+    }
+    balances
+}

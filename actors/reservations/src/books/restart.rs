@@ -1,0 +1,87 @@
+//! Starts books: a hotel's first, or new ones after tests. The records that still count are entered in them with opening entries.
+
+use contracts::payments::BankMode;
+use contracts::reservations::{CurrencyUse, Origin, Refusal};
+use domain::{Hotel, HotelId, ReservationId};
+use group::Turn;
+
+use super::state::BOOKS;
+use super::{Books, Dated, Entering, reservation};
+use crate::state::{ACCOUNT_ENTRIES, BANK, COMPANY_PAYMENTS, RESERVATIONS, TEST_CLOCKS, Timer};
+use crate::{Reservations, clock, zone};
+
+/// The rows that one turn reads.
+const BATCH: usize = 100;
+
+/// Stores and returns the books that follow the `earlier` ones.
+pub(crate) fn begin(turn: &mut Turn<'_, Reservations>, hotel: &Hotel, earlier: Option<&Books>) -> Books {
+    let today = hotel.times.business_date(&zone::in_turn(turn, &hotel.time_zone), clock::now(turn, hotel.id));
+    let series = earlier.map_or(0, |earlier| earlier.series + 1);
+    let mut books = Books::empty(hotel, series, turn.get(&BANK, &0), today);
+    books.has_tests = turn.has(&TEST_CLOCKS, &hotel.id);
+    if earlier.is_some_and(|earlier| earlier.has_rows || earlier.entering.is_some()) {
+        books.entering = Some(ReservationId(hotel.id.slot().prefix(0)));
+        for ((_, date, company, number), ()) in turn.scan(&COMPANY_PAYMENTS, &(hotel.id,), usize::MAX) {
+            if let Some(entry) = turn.get(&ACCOUNT_ENTRIES, &(company, number)) {
+                books.enter_company_payment(turn, &entry, date, Entering::Opening);
+            }
+        }
+    }
+    books.follow_clock(turn, hotel);
+    books.store(turn);
+    books
+}
+
+/// Enters the next reservations in new books, and returns how many it has read. The caller stores the books.
+pub(super) fn enter_next(turn: &mut Turn<'_, Reservations>, books: &mut Books) -> usize {
+    let Some(after) = books.entering else { return 0 };
+    let batch = turn.scan_after(&RESERVATIONS, &books.hotel.slot().number(), &after, BATCH);
+    books.entering = batch.last().filter(|_| batch.len() == BATCH).map(|(id, _)| *id);
+    let hotel = books.hotel;
+    for (id, found) in batch.iter().filter(|(_, found)| found.hotel == hotel) {
+        let mut figures = Dated::new();
+        reservation::add(&mut figures, books, found, 1);
+        books.has_tests |= found.test_bank.is_some() && !figures.is_empty();
+        let by = |subject| super::cash_book::cashier(found, subject);
+        books.enter_by(turn, Origin::Reservation(*id), figures, Entering::Opening, &by);
+    }
+    batch.len()
+}
+
+/// The bank has changed: the books after those of this hotel follow it.
+pub(crate) fn follow_bank(turn: &mut Turn<'_, Reservations>, after: HotelId) {
+    let batch = turn.scan_after(&BOOKS, &(), &after, BATCH);
+    if let Some((last, _)) = batch.last() {
+        turn.schedule(turn.now(), Timer::FollowBank(*last));
+    }
+    for (hotel, _) in batch {
+        Books::current(turn, hotel);
+    }
+}
+
+/// Refuses another currency for books that are not tests, once closed days have entries.
+pub(crate) fn check_currency(turn: &Turn<'_, Reservations>, hotel: HotelId) -> Result<(), Refusal> {
+    let Some(books) = turn.get(&BOOKS, &hotel) else { return Ok(()) };
+    let first = turn.scan(&super::state::JOURNAL, &(hotel, books.series), 1).pop();
+    if first.is_some_and(|((_, _, date, ..), _)| date < books.open_day)
+        && !books.bank.is_some_and(BankMode::is_test)
+    {
+        return Err(Refusal::CurrencyInUse { currency: books.currency, used: CurrencyUse::Books });
+    }
+    Ok(())
+}
+
+/// The hotel is about to be written as `after`. The days that are over close by its settings so far.
+pub(crate) fn follow_hotel(turn: &mut Turn<'_, Reservations>, before: &Hotel, after: &Hotel) {
+    if !turn.has(&BOOKS, &after.id) {
+        return;
+    }
+    super::close::wake(turn, after.id);
+    let mut books = Books::current(turn, after.id);
+    if books.currency != after.currency {
+        begin(turn, after, Some(&books));
+    } else if (before.times.day_end, &before.time_zone) != (after.times.day_end, &after.time_zone) {
+        books.follow_clock(turn, after);
+        books.store(turn);
+    }
+}

@@ -1,0 +1,116 @@
+//! The trees of the books: key, value and meaning. Most keys begin with the hotel and the [series](Books::series) of its books.
+
+use contracts::payments::BankMode;
+use contracts::reservations::{CashEntry, ClosedDay, Figures, JournalRow};
+use domain::{Currency, Date, HotelId, ReservationId};
+use group::Tree;
+use protocol::Timestamp;
+use serde::{Deserialize, Serialize};
+
+use super::cash_book::Drawer;
+
+/// The present books of each hotel that has had a posting.
+pub(crate) const BOOKS: Tree<HotelId, Books> = Tree::new(180, "books");
+
+/// The journal. The rows of the open day and of later ones are drafts.
+pub(crate) const JOURNAL: Tree<JournalKey, JournalRow> = Tree::new(181, "journal");
+
+/// The hotel, the series, the date, and the [key of the origin](contracts::reservations::Origin::key).
+pub(crate) type JournalKey = (HotelId, u32, Date, u128, u32);
+
+/// The hotel, the series and the date.
+pub(crate) type DayKey = (HotelId, u32, Date);
+
+/// For each day that is not sealed: the sums of its rows by account, and the rooms and guests that are booked for its night.
+pub(crate) const OPEN_DAYS: Tree<DayKey, Figures> = Tree::new(182, "open days");
+
+/// The days that are sealed: one for each date from the first day on.
+pub(crate) const CLOSED_DAYS: Tree<DayKey, ClosedDay> = Tree::new(183, "closed days");
+
+/// The statistics that imports have brought for days which were over. Reports add them; they are in no entry and in no hash.
+pub(crate) const PAST_DAYS: Tree<DayKey, Figures> = Tree::new(184, "imported days");
+
+/// The balances of the accounts and of the ledgers after the sealed rows of a month, by its first day.
+pub(crate) const BALANCES: Tree<DayKey, Figures> = Tree::new(185, "balances");
+
+/// During the import of an export: the sum of an origin's rows on the closed days, until the origin itself arrives.
+pub(crate) const CARRIED: Tree<(HotelId, u32, u128, u32), Figures> = Tree::new(186, "carried figures");
+
+/// The entries of the cash book, by the hotel, the series of its books, and their numbers.
+pub(crate) const CASH_ENTRIES: Tree<(HotelId, u32, u32), CashEntry> = Tree::new(190, "cash entries");
+
+/// The number of the first entry of each day that has one.
+pub(crate) const CASH_DAYS: Tree<DayKey, u32> = Tree::new(191, "cash days");
+
+/// The end of each cash book, by the hotel and the series.
+pub(crate) const DRAWERS: Tree<(HotelId, u32), Drawer> = Tree::new(192, "cash drawers");
+
+/// See [`BOOKS`].
+#[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize)]
+pub(crate) struct Books {
+    pub hotel: HotelId,
+    /// It grows when new books start. The rows of earlier ones, which were tests, are not read any more.
+    pub series: u32,
+    /// Only the tests of this bank count.
+    pub bank: Option<BankMode>,
+    pub currency: Currency,
+    pub first_day: Date,
+    /// The rows of earlier days never change. It never moves back, even if the hotel's clock does.
+    pub open_day: Date,
+    /// The end of the open day, by the hotel's clock.
+    pub closes_at: Timestamp,
+    /// The time of the timer that counts.
+    pub wakes_at: Timestamp,
+    pub sealing: Sealing,
+    /// The rooms of each type on the days before the first.
+    pub rooms_before: Vec<(String, u32)>,
+    /// In new books: the reservations after this one are still to be entered, and their changes are not.
+    pub entering: Option<ReservationId>,
+    /// Whether something was posted with a bank for tests. Another bank then starts new books.
+    pub has_tests: bool,
+    /// Whether anything was ever entered.
+    pub has_rows: bool,
+    /// Whether their closed days come from an export.
+    pub is_restored: bool,
+    /// The open day of that export, until all days before it have arrived. The night audit closes no day meanwhile.
+    pub restoring: Option<Date>,
+}
+
+/// The progress of the hash of the first day that is not sealed.
+#[derive(Debug, Clone, Copy, PartialEq, Eq, Serialize, Deserialize)]
+pub(crate) struct Sealing {
+    pub date: Date,
+    /// The origin of the last row that is in `hash`.
+    pub last: Option<(u128, u32)>,
+    pub entries: u32,
+    pub hash: [u8; 32],
+}
+
+impl Sealing {
+    /// At the start of a day. `hash` is that of the day before.
+    pub const fn after(date: Date, hash: [u8; 32]) -> Self {
+        Self { date, last: None, entries: 0, hash }
+    }
+}
+
+impl Books {
+    pub const fn day_key(&self, date: Date) -> DayKey {
+        (self.hotel, self.series, date)
+    }
+
+    /// The key after which the rows of a day begin.
+    pub const fn before_day(&self, date: Date) -> JournalKey {
+        (self.hotel, self.series, date.plus_days(-1), u128::MAX, u32::MAX)
+    }
+}
+
+/// The rows that are rarely written again.
+pub(crate) fn is_finished(key: &[u8]) -> bool {
+    JOURNAL.contains(key)
+        || CLOSED_DAYS.contains(key)
+        || PAST_DAYS.contains(key)
+        || BALANCES.contains(key)
+        || CASH_ENTRIES.contains(key)
+        || CASH_DAYS.contains(key)
+        || CARRIED.contains(key)
+}
