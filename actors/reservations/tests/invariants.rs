@@ -26,6 +26,10 @@ fn a_lost_tree_is_a_violation() {
 
         let mut violations = bench.violations();
         violations.retain(|violation| !violation.contains(" rows instead of "));
+        let is_of_books =
+            |found: &String| found.contains(": the journal ") || found.contains(": the figures of ");
+        assert_eq!(violations.iter().any(is_of_books), tree == RESERVATIONS, "{violations:?}");
+        violations.retain(|found| !is_of_books(found));
         assert_eq!(violations.len(), 2, "{violations:?}");
         assert!(violations.iter().all(|violation| violation.ends_with(expected)), "{violations:?}");
     }

@@ -32,7 +32,7 @@ const NOT_SENT: [(&str, &str); 2] = [
     (
         "they have only the hotel's own texts, and the ids of callers",
         "AddFeed AddOutage AddRoomType AddRooms ChangeStay Configure EndAdmission ImportHotels InvoiceCompany KeepReply \
-         PaymentSucceeded PutHotel UpdateRoom",
+         PaymentSucceeded PutHotel RecordCash RefundChanged UpdateRoom",
     ),
     (
         "an erasure lists companies and blocks as kept",

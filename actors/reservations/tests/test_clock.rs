@@ -264,7 +264,9 @@ fn only_staff_moves_a_clock_and_only_forward() {
     assert_eq!(create_at(now.plus_secs(90)), Err(Refusal::TestClockExists));
     assert_eq!(call(now.plus_secs(59)), Err(Refusal::TestClockIsLater { now: now.plus_secs(60) }));
     assert_eq!(call(limit.plus_secs(1)), too_far);
-    assert_eq!(call(limit).unwrap().now, limit);
+    // The end of each day is a timer, and one turn fires only some.
+    assert!(call(limit).unwrap().now < limit);
+    assert!((0..days_max / 100).any(|_| call(limit).unwrap().now == limit));
     let list = |caller: &Principal| bench.call(caller, ListTestClocks { after: None, limit: 10 }).unwrap();
     let read = bench.call(&desk, GetTestClock { hotel: id }).unwrap();
     assert_eq!((list(&desk), list(&administrator()), list(&stranger)), (vec![read], vec![read], vec![]));

@@ -10,8 +10,9 @@ use domain::{Hotel, StayDates, TaxDue, TouristTax};
 use protocol::Principal;
 use serde_json::{Value, json};
 
-fn tax(name: &str, due: TaxDue) -> TouristTax {
-    TouristTax { name: name.into(), amount: 300, exempt_below_age: Some(10), nights_max: Some(5), due }
+pub fn tax(name: &str, due: TaxDue) -> TouristTax {
+    let (id, name) = (String::new(), name.into());
+    TouristTax { id, name, amount: 300, exempt_below_age: Some(10), nights_max: Some(5), due }
 }
 
 /// A hotel with a tax that is paid online, and one that is paid at the hotel.
@@ -174,7 +175,7 @@ fn a_change_of_the_stay_computes_the_taxes_anew() {
 fn line() -> Value {
     json!({"reference": "inn", "name": "Inn by the Lake", "city": "Annecy", "country": "FR", "latitude": 45.899, "longitude": 6.128,
         "time_zone": "Europe/Paris", "currency": "EUR",
-        "tourist_taxes": [{"name": "Taxe de séjour", "amount": 310, "exempt_below_age": 18, "max_nights": 7, "due": "at_hotel"}],
+        "tourist_taxes": [{"id": "city", "name": "Taxe de séjour", "amount": 310, "exempt_below_age": 18, "max_nights": 7, "due": "at_hotel"}],
         "room_types": [{"name": "Double", "sleeps": 4, "rooms": 2, "rate_plans": [
             {"name": "Flexible", "amount": 10000, "cancellation": {"free_until_hours": 24, "penalty_percent": 80}}]}]})
 }

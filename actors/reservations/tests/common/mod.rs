@@ -111,7 +111,8 @@ pub fn hotel_in(reference: &str, zone: &str) -> Hotel {
         currency: Currency::EUR,
         taxes: vec![
             TaxRule::new("VAT", domain::Percent::from_basis_points(700), true),
-            TaxRule::new("City tax", domain::Percent::from_basis_points(500), false),
+            TaxRule::new("City tax", domain::Percent::from_basis_points(500), false)
+                .of_kind(domain::TaxKind::Sales),
         ],
         email: Some("desk@grand.example".into()),
         photos: Vec::new(),
@@ -306,7 +307,10 @@ pub fn status(bench: &ReservationBench, id: ReservationId) -> Status {
 pub fn open_payment(bench: &ReservationBench, reservation: ReservationId, payment: u128) {
     let payment = PaymentId(payment);
     bench
-        .call(&payments(), OpenPayment { reservation, payment, amount: None, at_hotel: false, payer: None })
+        .call(
+            &payments(),
+            OpenPayment { reservation, payment, amount: None, at_hotel: false, payer: None, is_cash: false },
+        )
         .unwrap();
 }
 
@@ -337,7 +341,17 @@ pub fn pay_sum(bench: &ReservationBench, reservation: &Reservation, payment: u12
 pub fn report_refunds(bench: &ReservationBench, of: &Reservation, payment: u128, sums: RefundSums) {
     let (reservation, payment, amount) = (of.id, PaymentId(payment), Money::new(1, of.currency));
     let status = contracts::payments::RefundStatus::Succeeded;
-    let changed = RefundChanged { reservation, payment, refund: domain::RefundId(1), amount, status, sums };
+    let changed = RefundChanged {
+        reservation,
+        payment,
+        refund: domain::RefundId(1),
+        amount,
+        status,
+        sums,
+        lines: Vec::new(),
+        by: None,
+        is_at_bank: false,
+    };
     bench.call(&payments(), changed).unwrap();
 }
 
