@@ -1,6 +1,6 @@
 //! The lines for the extras of a reservation: one for each charge, or for each stay if it is for persons or belongs to stays.
 
-use contracts::reservations::{FolioItem, FolioLine, Reservation};
+use contracts::reservations::{FolioItem, FolioLine, Reservation, RevenueKind};
 use domain::BookedExtra;
 
 use super::{Posting, post, post_in_place, shares};
@@ -36,12 +36,13 @@ impl Posting {
     pub fn incidental(self, reservation: &mut Reservation, booked: &BookedExtra, stay: Option<u16>) {
         let item = FolioItem::Incidental { name: booked.extra.name.clone(), quantity: booked.quantity };
         let (amount, tax) = (booked.total(reservation.currency), booked.tax(reservation.currency));
-        let line = FolioLine { stay, ..self.line(item, amount, tax.into_iter().collect()) };
+        let revenue_kind = (booked.extra.id.0 != 0).then(|| RevenueKind::Extra(booked.extra.name.clone()));
+        let line = FolioLine { stay, revenue_kind, ..self.line(item, amount, tax.into_iter().collect()) };
         post(&mut reservation.folio, Some(line).filter(|_| amount != 0));
     }
 
     /// The lines for the extras as they were booked.
-    pub(super) fn extra_lines(self, reservation: &Reservation) -> Vec<FolioLine> {
+    fn extra_lines(self, reservation: &Reservation) -> Vec<FolioLine> {
         let (mut lines, currency) = (Vec::new(), reservation.currency);
         for booked in reservation.extras.iter().flat_map(BookedExtra::each_stay) {
             for (date, amount, tax) in booked.each_charge(currency) {

@@ -1,10 +1,13 @@
-//! Fees for nights that are given up, and discounts.
+//! Fees for nights that are given up.
 
-use std::collections::{BTreeMap, BTreeSet};
+use std::collections::BTreeMap;
 
-use contracts::reservations::{FeeKind, Folio, FolioItem, FolioLine, Payer, Reservation};
-use domain::pricing::allocate;
+use contracts::reservations::{
+    DiscountKind, FeeKind, Folio, FolioItem, FolioLine, Payer, Reduction, Reservation, tourist_taxes_with_vat,
+};
 
+use super::discounts::reducing;
+use super::rests::Rests;
 use super::{Posting, shares};
 
 impl Posting {
@@ -14,11 +17,14 @@ impl Posting {
         let is_given_up =
             |line: &&FolioLine| line.reverses.is_some() && matches!(line.item, FolioItem::RoomNight { .. });
         let given_up: Folio = reservation.folio.lines[since..].iter().filter(is_given_up).cloned().collect();
-        let (tourist, taxes): (Vec<_>, Vec<_>) =
-            given_up.taxes(|_| true).into_iter().partition(|tax| tax.is_tourist_tax);
-        let whole = tourist.iter().map(|tax| tax.amount).sum::<i64>() - given_up.sum(|_| true);
+        let (mut taxes, mut whole) = (given_up.taxes(|_| true), -given_up.sum(|_| true));
+        for tax in tourist_taxes_with_vat(&taxes, reservation.currency) {
+            whole += tax.amount;
+            tax.add_to(&mut taxes, -1);
+        }
+        taxes.retain(|tax| !tax.is_tourist_tax());
         let mut kept = Vec::new();
-        for tax in taxes {
+        for tax in taxes.into_iter().filter(|tax| self.vat_on_fees || tax.kind != domain::TaxKind::Vat) {
             // Rounded like the credit note for the rest.
             tax.share(amount - whole, whole).add_to(&mut kept, -1);
             tax.add_to(&mut kept, -1);
@@ -56,55 +62,18 @@ impl Posting {
 
     /// Takes `amount` off the fees of a payer, in proportion, with its share of their taxes.
     pub fn waive(self, reservation: &mut Reservation, payer: Payer, amount: i64) {
-        let mut fees: BTreeMap<Option<u16>, Folio> = BTreeMap::new();
-        let is_fee = |line: &&FolioLine| matches!(line.item, FolioItem::Fee(_)) && line.payer == payer;
-        for line in reservation.folio.lines.iter().filter(is_fee) {
-            fees.entry(line.stay).or_default().lines.push(line.clone());
+        let is_own = |line: &FolioLine| matches!(line.item, FolioItem::Fee(_)) && line.payer == payer;
+        let mut rests = Rests::of(reservation);
+        let mut by_stay: BTreeMap<Option<u16>, (FolioItem, Vec<Reduction>)> = BTreeMap::new();
+        for reduction in rests.spread(amount, &|_, line| is_own(line).then_some(0)).into_iter().rev() {
+            let Some(fee) = reservation.folio.line(reduction.line) else { continue };
+            by_stay.entry(fee.stay).or_insert_with(|| (fee.item.clone(), Vec::new())).1.push(reduction);
         }
-        let sums: Vec<_> = fees.values().map(|own| own.balance().max(0)).collect();
-        let waived = allocate(amount, &sums, reservation.currency.rounding_increment());
-        for ((stay, own), amount) in fees.into_iter().zip(waived).filter(|(_, amount)| *amount != 0) {
-            let taxes = own.taxes(|_| true).iter().map(|tax| tax.share(-amount, own.balance())).collect();
-            let item = own.lines[own.lines.len() - 1].item.clone();
-            reservation.folio.lines.push(FolioLine { stay, payer, ..self.line(item, -amount, taxes) });
+        for (stay, (item, reduces)) in by_stay {
+            let line =
+                FolioLine { stay, payer, discount: DiscountKind::Named, ..self.line(item, 0, Vec::new()) };
+            let line = reducing(&reservation.folio, line, reduces, 0);
+            reservation.folio.lines.push(line);
         }
-    }
-
-    /// Grants a discount. It lowers the taxes of the nights, extras and fees in proportion.
-    pub fn discount(self, folio: &mut Folio, amount: i64, payer: Payer) {
-        self.discount_line(folio, amount, payer, |item| {
-            matches!(item, FolioItem::RoomNight { .. } | FolioItem::Extra { .. } | FolioItem::Fee(_))
-        });
-    }
-
-    /// Grants a discount on the `named` lines, with its share of their taxes. It is for their stay, if they have only one.
-    pub fn discount_on(self, folio: &mut Folio, amount: i64, payer: Payer, named: &Folio) {
-        let whole = named.sum(|_| true);
-        let taxes = named.taxes(|_| true).iter().map(|tax| tax.share(-amount, whole)).collect();
-        let stay = named.lines.first().and_then(|line| line.stay);
-        let stay = stay.filter(|_| named.lines.iter().all(|line| line.stay == stay));
-        folio.lines.push(FolioLine { stay, payer, ..self.line(FolioItem::Discount, -amount, taxes) });
-    }
-
-    /// Sets the discounts off against the amount that a cheaper stay has `saved`. Tourist taxes are no part of that amount, but a
-    /// discount may have refunded them too: it never exceeds the charges.
-    pub(super) fn use_up_discount(self, folio: &mut Folio, saved: i64) {
-        let excess = -folio.sum(|item| item.is_charge() && !item.is_due_at_hotel());
-        let mut left = saved.max(excess).min(folio.discount()).max(0);
-        let discounts = folio.lines.iter().filter(|line| line.item.is_discount());
-        for payer in discounts.map(|line| line.payer).collect::<BTreeSet<_>>() {
-            let amount = left.min(-folio.sum_of(payer, FolioItem::is_discount)).max(0);
-            self.discount_line(folio, -amount, payer, FolioItem::is_discount);
-            left -= amount;
-        }
-    }
-
-    /// A line that takes `amount` off the lines of which it is a part, with its share of their taxes.
-    fn discount_line(self, folio: &mut Folio, amount: i64, payer: Payer, is_base: fn(&FolioItem) -> bool) {
-        let whole = folio.sum(is_base).abs();
-        let taxes =
-            folio.taxes(is_base).iter().map(|tax| tax.share(-amount.abs().min(whole), whole)).collect();
-        let line = FolioLine { payer, ..self.line(FolioItem::Discount, -amount, taxes) };
-        folio.lines.extend((amount != 0).then_some(line));
     }
 }

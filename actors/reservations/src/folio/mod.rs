@@ -1,36 +1,46 @@
 //! Postings to folios. [`Reservation::totals`] reads them.
 
 pub(crate) mod agreement;
+pub(crate) mod discounts;
+mod dispute;
 mod extras;
 mod fees;
 mod moves;
 pub(crate) mod nights;
 mod payment;
 pub(crate) mod receipt;
+mod refit;
 pub(crate) mod refund;
+pub(crate) mod rests;
 mod shares;
 pub(crate) mod split;
 
 use std::collections::{BTreeMap, BTreeSet};
 
 use contracts::reservations::{
-    ExternalCharge, FeeKind, Folio, FolioItem, FolioLine, Payer, Reservation, Settlement, Stay, StayChange,
+    DiscountKind, ExternalCharge, FeeKind, Folio, FolioItem, FolioLine, Payer, Reduction, Reservation,
+    RevenueKind, Settlement, Stay, StayChange,
 };
 use domain::{BookedExtra, Date, TaxAmount};
 use group::Turn;
 use protocol::Timestamp;
 
+use self::refit::Cause;
 use crate::state::ROOM_TYPES;
 use crate::{Reservations, zone};
 
 /// The number of lines that a folio can have beside those of its nights.
 pub(crate) const LINES_MAX: usize = 2000;
 
+/// The description of the incidental that is the price of a day use.
+pub(crate) const DAY_USE: &str = "Day use";
+
 /// Whether a folio is so long that its stays cannot be changed any more, so that a row does not grow without bound.
 pub(crate) fn is_full(reservation: &Reservation) -> bool {
     let of_nights = reservation.folio.standing().filter(|(_, line)| line.item.is_of_stay()).count();
-    // Each can be replaced once.
-    reservation.folio.lines.len() >= LINES_MAX + 3 * of_nights
+    let reductions: usize = reservation.folio.lines.iter().map(|line| line.reduces.len()).sum();
+    // Each can be replaced once, and reduced ten times.
+    reservation.folio.lines.len() >= LINES_MAX + 3 * of_nights || reductions >= 10 * (LINES_MAX + of_nights)
 }
 
 /// Appends lines, with the payers of the folio's routing.
@@ -68,6 +78,8 @@ pub(crate) struct Posting {
     pub now: Timestamp,
     /// The business date.
     pub today: Date,
+    /// The hotel's present setting.
+    pub vat_on_fees: bool,
 }
 
 impl Posting {
@@ -75,7 +87,13 @@ impl Posting {
         let facts = turn
             .get(&ROOM_TYPES, &reservation.room_type())
             .expect("a reservation's room type is never removed");
-        Self { now, today: facts.times.business_date(&zone::in_turn(turn, &facts.time_zone), now) }
+        let today = facts.times.business_date(&zone::in_turn(turn, &facts.time_zone), now);
+        Self { now, today, vat_on_fees: facts.vat_on_fees }
+    }
+
+    /// Without the hotel's settings: for a preview of amounts, or for lines other than new fees.
+    pub const fn on(now: Timestamp, today: Date) -> Self {
+        Self { now, today, vat_on_fees: true }
     }
 
     /// A line of today.
@@ -91,9 +109,10 @@ impl Posting {
     /// Appends a charge with a date of its own, unless its amount is 0.
     pub fn charge(self, folio: &mut Folio, charge: ExternalCharge, by: Option<String>) {
         let since = folio.lines.len();
+        let is_day_use = matches!(&charge.item, FolioItem::Incidental { name, .. } if name == DAY_USE);
         Self { today: charge.date, ..self }.append(folio, charge.item, charge.amount, charge.taxes);
         if let Some(line) = folio.lines.get_mut(since) {
-            line.by = by;
+            (line.by, line.revenue_kind) = (by, is_day_use.then_some(RevenueKind::Rooms));
         }
     }
 
@@ -108,6 +127,9 @@ impl Posting {
             by: None,
             reference: None,
             moved_from: None,
+            replaces: None,
+            meals: -line.meals,
+            reduces: line.reduces.iter().map(Reduction::reversed).collect(),
             ..line.clone()
         }
     }
@@ -117,6 +139,13 @@ impl Posting {
         let lines = folio.standing().filter(|(number, line)| wanted(*number, line));
         let reversals: Vec<_> = lines.map(|(number, line)| self.reversal(number, line)).collect();
         folio.lines.extend(reversals);
+    }
+
+    /// Reverses one line that staff has posted. The discounts on it lapse.
+    pub fn reverse_posted(self, reservation: &mut Reservation, number: u32) {
+        let since = reservation.folio.lines.len();
+        self.reverse(&mut reservation.folio, |own, _| own == number);
+        self.refit(reservation, since, Cause::Correction);
     }
 
     /// Makes the money that a portal has collected this amount.
@@ -167,27 +196,33 @@ impl Posting {
         }
         self.extras(reservation);
         self.fee(reservation, change.fee_kind(), change.penalty, since);
-        self.use_up_discount(&mut reservation.folio, change.discount_used);
+        let (price, saved) =
+            (before.fee_base(), before.fee_base() - change.quote.fee_base() - change.penalty);
+        self.refit(reservation, since, Cause::Change { saved, price });
     }
 
-    /// The stay does not take place: a fee replaces its nights, extras and discounts.
+    /// The stay does not take place: a fee replaces its nights and extras. The discounts on these cover only the unpaid fees.
     pub fn void_stay(self, reservation: &mut Reservation, kind: FeeKind, fee: i64) {
-        let goodwill = (-reservation.folio.sum_of(Payer::Booker, FolioItem::is_discount)).max(0);
+        let goodwill = refit::granted_on_stay(&reservation.folio);
         let since = reservation.folio.lines.len();
         let is_day_cancelled = reservation.is_day_use && kind == FeeKind::Cancellation;
         self.reverse(&mut reservation.folio, |_, line| {
+            // Another system can have taken a discount back by a positive one.
             line.item.is_of_stay()
-                || line.item.is_discount()
+                || (line.item.is_discount() && line.amount > 0)
                 || (is_day_cancelled && line.item.is_incidental())
         });
         self.fee(reservation, kind, fee, since);
+        self.refit(reservation, since, Cause::Void);
         if goodwill > 0 {
             // The refund may have come out of money that the booker had paid for other guests.
             self.take_back_overpaid_shares(reservation);
         }
         // Staff may have refunded the fee of an earlier change.
-        let waived = reservation.booker_totals().due.min(goodwill);
-        self.discount(&mut reservation.folio, waived, Payer::Booker);
+        let waived = reservation.booker_totals().due_for_stay.min(goodwill);
+        self.discount(reservation, waived, Payer::Booker, DiscountKind::Spread, &|_, line| {
+            (!line.item.is_due_at_hotel()).then(|| discounts::rank(line, Payer::Booker))
+        });
     }
 
     /// Some stays have left early or have not come: a fee replaces their released nights, whose tourist taxes and extras lapse.
@@ -195,16 +230,15 @@ impl Posting {
         let shortened = reservation.stays.iter().filter(|stay| stay.is_shortened());
         let departures: BTreeMap<_, _> =
             shortened.map(|stay: &Stay| (Some(stay.number), stay.departure())).collect();
-        let (folio, increment) = (&mut reservation.folio, reservation.currency.rounding_increment());
+        let folio = &mut reservation.folio;
         let (whole, since) = (folio.nights_from(Date(i32::MIN)), folio.lines.len());
         self.reverse(folio, |_, line| {
             line.item.is_of_night() && departures.get(&line.stay).is_some_and(|from| line.date >= *from)
         });
-        let lapsing =
-            folio.discount_lapsing(whole - folio.nights_from(Date(i32::MIN)) - fee, whole, increment);
+        let saved = whole - folio.nights_from(Date(i32::MIN)) - fee;
         self.extras(reservation);
         self.fee(reservation, kind, fee, since);
-        self.use_up_discount(&mut reservation.folio, lapsing);
+        self.refit(reservation, since, Cause::Change { saved, price: whole });
     }
 
     /// Returns some stays, whose states are those from before again, to the charges that they had before a settlement. So it does with
@@ -212,11 +246,13 @@ impl Posting {
     pub fn restore(self, reservation: &mut Reservation, stays: &[u16], settlement: Settlement) {
         let (folio, length) = (&mut reservation.folio, settlement.lines_before);
         let last = if stays.len() == reservation.stays.len() { u32::MAX } else { settlement.lines_after };
+        let since = folio.lines.len();
+        let is_later = |number: u32, line: &FolioLine| {
+            number > length && (line.is_for(stays) || (line.stay.is_none() && number <= last))
+        };
         let is_undone = |number: u32, line: &FolioLine| {
-            let number = line.moved_from.unwrap_or(number);
-            let is_own = line.is_for(stays) || (line.stay.is_none() && number <= last);
-            number > length
-                && is_own
+            is_later(line.moved_from.unwrap_or(number), line)
+                && !line.is_reducing()
                 && !line.is_moved_away()
                 && line.item.is_charge()
                 && !line.item.is_incidental()
@@ -239,5 +275,6 @@ impl Posting {
         self.reverse(folio, is_undone);
         folio.lines.extend(again);
         self.extras_in_place(reservation, length as usize);
+        self.refit(reservation, since, Cause::Undo { settlement, stays, later: &is_later });
     }
 }

@@ -4,6 +4,7 @@
 use contracts::reservations::{FolioLine, Payer, Reservation, Routing, Totals};
 
 use super::Posting;
+use super::refit::Cause;
 
 impl Posting {
     /// Sets the payers of new charges, and moves the charges that are on no valid invoice to them.
@@ -14,11 +15,12 @@ impl Posting {
     }
 
     /// Gives each [line that can move](Reservation::movable_lines) the payer that `payer_of` returns for its number and content.
+    /// Discounts go with their charges.
     pub fn move_lines(self, reservation: &mut Reservation, payer_of: &dyn Fn(u32, &FolioLine) -> Payer) {
         let mut new = Vec::new();
         for (number, line) in reservation.movable_lines() {
             let (payer, moved_from) = (payer_of(number, line), line.moved_from.or(Some(number)));
-            if payer != line.payer {
+            if payer != line.payer && line.reduces.is_empty() {
                 new.push(FolioLine { moved_from, ..self.reversal(number, line) });
                 // The copy keeps its author and its reference, so that a till can still reverse it.
                 new.push(FolioLine { posted_at: self.now, payer, moved_from, ..line.clone() });
@@ -27,8 +29,9 @@ impl Posting {
         if new.is_empty() {
             return;
         }
-        let before = reservation.totals_by_payer();
+        let (before, since) = (reservation.totals_by_payer(), reservation.folio.lines.len());
         reservation.folio.lines.extend(new);
+        self.refit(reservation, since, Cause::Correction);
         self.take_back_overpaid_shares(reservation);
         // Otherwise the next change or cancellation would refund it, and moving a line needs no right to refund.
         let withheld = |(payer, after): (Payer, Totals)| {

@@ -3,9 +3,11 @@
 
 use std::collections::{BTreeMap, BTreeSet};
 
-use contracts::reservations::{BookedPart, Folio, FolioItem, FolioLine, Quote, Reservation, Stay};
+use contracts::reservations::{
+    BookedPart, Folio, FolioItem, FolioLine, Quote, Reservation, Stay, vat_due_on,
+};
 use domain::pricing::allocate;
-use domain::{Currency, Date, TaxAmount};
+use domain::{Currency, Date, TaxAmount, TaxKind};
 
 use super::{Posting, post_in_place, shares};
 
@@ -39,7 +41,12 @@ impl Posting {
         self.reverse(folio, |number, line| is_open(line) && !kept.contains(&number));
         self.round_once(&quote, folio.nights_of(&numbers), &mut new);
         let lines = new.iter().flat_map(|line| shares::of_night(line, &stays, currency));
-        post_in_place(folio, since, &[], lines);
+        let with_meals = |line: FolioLine| {
+            let stay = stays.iter().find(|stay| is_room(&line) && Some(stay.number) == line.stay);
+            let meals = stay.map_or(0, |stay| quote.meal_amount.saturating_mul(stay.guests().into()));
+            FolioLine { meals: meals.min(price(&line)).max(0), ..line }
+        };
+        post_in_place(folio, since, &[], lines.map(with_meals));
     }
 
     /// Makes each tax of the `kept` and the `new` lines add up to that of the quote. The difference goes to the last new line with this
@@ -53,7 +60,9 @@ impl Posting {
             kept.taxes(is_wanted).into_iter().for_each(|tax| tax.add_to(&mut missing, -1));
             for tax in missing.into_iter().filter(|tax| (tax.amount, tax.base) != (0, 0)) {
                 let has_tax = |line: &&mut FolioLine| {
-                    is_wanted(&line.item) && line.taxes.iter().any(|own| own.is_same_tax(&tax))
+                    is_wanted(&line.item)
+                        && (tax.kind != TaxKind::Vat || is_room(line))
+                        && line.taxes.iter().any(|own| own.is_same_tax(&tax))
                 };
                 if let Some(line) = new.iter_mut().rfind(has_tax) {
                     add(line, tax);
@@ -111,8 +120,10 @@ impl Posting {
             let parts =
                 allocate(tax.amount, &weights, increment).into_iter().zip(allocate(tax.base, &weights, 1));
             let own_item = FolioItem::Tax { name: tax.name.clone(), at_hotel };
-            let has_own_line = at_hotel || (tax.is_tourist_tax && !tax.included);
-            for ((night, _), (amount, base)) in nights.into_iter().zip(parts) {
+            let has_own_line = at_hotel || (tax.is_tourist_tax() && !tax.included);
+            let fills_price = shares::fills(tax, nights.iter().map(|(_, price)| *price).sum());
+            for ((night, price), (amount, base)) in nights.into_iter().zip(parts) {
+                let base = if fills_price { price - amount } else { base };
                 // The room of a night comes before its taxes.
                 let is_its =
                     |line: &FolioLine| line.date == night && (!has_own_line || line.item == own_item);
@@ -123,7 +134,40 @@ impl Posting {
                 add(&mut lines[index], TaxAmount { amount, base, ..tax.clone() });
             }
         }
+        for tax in taxes.iter().filter(|tax| tax.is_tourist_tax() && !tax.included) {
+            for vat in vat_due_on(&taxes, tax, quote.currency) {
+                move_vat(lines, tax, &vat, quote.currency);
+            }
+        }
     }
+}
+
+/// Moves the VAT on a tourist tax from the rooms to the lines of that tax, so that both are waived, refunded and invoiced together.
+fn move_vat(lines: &mut [FolioLine], tax: &TaxAmount, vat: &TaxAmount, currency: Currency) {
+    let amount_of = |line: &FolioLine, wanted: &TaxAmount| {
+        line.taxes.iter().find(|own| own.is_same_tax(wanted)).map(|own| own.amount)
+    };
+    let (mut pairs, mut weights) = (Vec::new(), Vec::new());
+    for (own, line) in lines.iter().enumerate() {
+        let is_its =
+            |room: &FolioLine| room.date == line.date && is_room(room) && amount_of(room, vat).is_some();
+        if let Some(amount) = amount_of(line, tax)
+            && let Some(room) = lines.iter().position(is_its)
+        {
+            pairs.push((room, own));
+            weights.push(amount.abs());
+        }
+    }
+    let amounts = allocate(vat.amount, &weights, currency.rounding_increment());
+    let shares = amounts.into_iter().zip(allocate(vat.base, &weights, 1));
+    for ((room, own), (amount, base)) in pairs.into_iter().zip(shares) {
+        add(&mut lines[room], TaxAmount { amount: -amount, base: -base, ..vat.clone() });
+        add(&mut lines[own], TaxAmount { amount, base, ..vat.clone() });
+    }
+}
+
+const fn is_room(line: &FolioLine) -> bool {
+    matches!(line.item, FolioItem::RoomNight { .. })
 }
 
 /// Whether the lines of a night's rooms can stand for the one that is wanted for all of them, whose taxes may be rounded differently.

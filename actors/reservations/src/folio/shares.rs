@@ -46,6 +46,7 @@ pub(super) fn in_proportion(
         .iter_mut()
         .zip(allocate(line.amount, &weights, increment))
         .for_each(|(line, amount)| line.amount = amount);
+    fit_bases(&mut lines, line);
     lines
 }
 
@@ -86,5 +87,22 @@ fn divide(
             own.taxes.push(TaxAmount { amount, base, ..tax.clone() });
         }
     }
+    fit_bases(&mut lines, line);
     lines
+}
+
+/// Whether a tax and its base make up a price. They must then do so in each share of it.
+pub(super) const fn fills(tax: &TaxAmount, price: i64) -> bool {
+    tax.included && tax.rate.is_some() && tax.base + tax.amount == price
+}
+
+/// Gives the shares of such a tax of the `whole` the rest of their prices as bases.
+fn fit_bases(lines: &mut [FolioLine], whole: &FolioLine) {
+    let sum: i64 = lines.iter().map(price).sum();
+    for (index, _) in whole.taxes.iter().enumerate().filter(|(_, tax)| fills(tax, sum)) {
+        for line in &mut *lines {
+            let base = price(line) - line.taxes[index].amount;
+            line.taxes[index].base = base;
+        }
+    }
 }

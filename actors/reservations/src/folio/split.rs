@@ -46,7 +46,7 @@ fn split(reservation: &mut Reservation, index: usize, stays: &[u16]) {
         reservation.folio.nights_of(stays)
     } else {
         let mut opened = reservation.clone();
-        Posting { now: opened.updated_at, today: opened.dates().check_in() }.open(&mut opened);
+        Posting::on(opened.updated_at, opened.dates().check_in()).open(&mut opened);
         opened.folio.nights_of(stays)
     };
     let (taxes, taxes_at_hotel) =

@@ -2,9 +2,11 @@
 //! moves lines to other payers.
 
 use api_types::{Payer, scope};
-use contracts::reservations::{MoveLines, NewLine, PostLine, PostedLine, ReverseLine, Routing, SetRouting};
+use contracts::reservations::{
+    InvalidField, MoveLines, NewLine, PostLine, PostedLine, Refusal, ReverseLine, Routing, SetRouting,
+};
 use domain::Percent;
-use edge::{ApiError, Created, IfMatch, Json, SignedIn, WithETag};
+use edge::{ApiError, Created, IfMatch, Json, Problem, SignedIn, WithETag, problem_types};
 use poem_openapi::param::{Header, Path};
 use poem_openapi::{Object, OpenApi};
 
@@ -15,7 +17,8 @@ use crate::{Shared, Tag, expected_version};
 
 pub(crate) struct Api(pub Shared);
 
-/// A line to post: a charge with `description`, `amount` and `tax_percent`; an extra with `extra_id`; or a `discount`.
+/// A line to post: a charge with `description`, `amount` and `tax_percent`; an extra with `extra_id`; a `discount`; or a waiver of
+/// tourist tax with `exempt_persons` and `reason`.
 #[derive(Debug, Object)]
 struct FolioLineCreate {
     /// The text on the folio and on receipts.
@@ -24,7 +27,8 @@ struct FolioLineCreate {
     /// With its tax, in minor units.
     #[oai(validator(minimum(value = "1"), maximum(value = "1000000000000")))]
     amount: Option<i64>,
-    /// The rate of the tax in `amount`; 0 for none.
+    /// The rate of the tax in `amount`; 0 for none. It is the property's VAT or sales tax with this rate. Any other rate is a VAT, or
+    /// a sales tax if the property has sales taxes and no VAT.
     #[oai(validator(minimum(value = "0"), maximum(value = "100")))]
     tax_percent: Option<f64>,
     /// One of the property's extras, at its present price and with its tax.
@@ -33,14 +37,21 @@ struct FolioLineCreate {
     /// How many of the extra; 1 by default.
     #[oai(validator(minimum(value = "1"), maximum(value = "1000")))]
     quantity: Option<u32>,
-    /// An amount to take off the stay, in minor units. It lowers the taxes in proportion. If it was paid, the balance becomes
-    /// negative until staff refunds it.
+    /// An amount to take off the stay, in minor units. It is spread over the nights with their taxes and percentage tourist taxes, and
+    /// over other charges only if these do not suffice. If it was paid, the balance becomes negative until staff refunds it.
     #[oai(validator(minimum(value = "1"), maximum(value = "1000000000000")))]
     discount: Option<i64>,
-    /// With `discount`: the numbers of nights and extras of one payer. It is then at most their sum, lowers only their taxes, and goes
-    /// to their payer.
+    /// With `discount`: the numbers of standing charges of one payer. It is then at most their rest, lowers only these lines, goes
+    /// to their payer, and lapses only with them.
     #[oai(validator(min_items = 1, max_items = 4000))]
     lines: Option<Vec<u32>>,
+    /// So many guests of the stay owe no tourist tax, with those of earlier waivers. It covers the nights that the stay has now: post it
+    /// again after an extension. Each payer of the taxes gets a `discount` line, and the response is the first.
+    #[oai(validator(minimum(value = "1"), maximum(value = "1000")))]
+    exempt_persons: Option<u32>,
+    /// With `exempt_persons`: why they are exempt. Only staff reads it, and it is erased with the guest.
+    #[oai(validator(min_length = 1, max_length = 200))]
+    reason: Option<String>,
     /// Your own name for the line, such as the number of a check. If you have posted it to this folio before, nothing is posted, and
     /// the response is the first line: also after its reversal, and after the guest has left.
     #[oai(validator(min_length = 1, max_length = 100))]
@@ -81,6 +92,21 @@ impl FolioLineCreate {
         if self.lines.is_some() && self.discount.is_none() {
             return Err(ApiError::invalid("/lines", "only with `discount`"));
         }
+        if let Some(persons) = self.exempt_persons {
+            if is_charge || self.extra_id.is_some() || self.quantity.is_some() || self.discount.is_some() {
+                return Err(ApiError::invalid(
+                    "/exempt_persons",
+                    "not together with a charge, an extra or a discount",
+                ));
+            }
+            let reason = line(self.reason, "/reason")?;
+            let reason =
+                reason.ok_or_else(|| ApiError::invalid("/reason", "required with `exempt_persons`"))?;
+            return Ok(NewLine::TaxWaiver { persons, reason });
+        }
+        if self.reason.is_some() {
+            return Err(ApiError::invalid("/reason", "only with `exempt_persons`"));
+        }
         match (self.extra_id, self.quantity, self.discount) {
             (None, None, None) => Ok(NewLine::Charge {
                 description: line(self.description, "/description")?
@@ -96,7 +122,17 @@ impl FolioLineCreate {
             (None, None, Some(amount)) if !is_charge => {
                 Ok(NewLine::Discount { amount, lines: self.lines.unwrap_or_default() })
             }
-            (_, _, Some(_)) => Err(ApiError::invalid("/discount", "not together with other members")),
+            (extra, _, Some(_)) => {
+                let members = [
+                    ("/description", self.description.is_some()),
+                    ("/amount", self.amount.is_some()),
+                    ("/tax_percent", self.tax_percent.is_some()),
+                    ("/extra_id", extra.is_some()),
+                ];
+                let other =
+                    members.into_iter().find(|member| member.1).map_or("/quantity", |member| member.0);
+                Err(ApiError::invalid(other, "not together with `discount`"))
+            }
             (Some(_), ..) => Err(ApiError::invalid(
                 "/extra_id",
                 "not together with `description`, `amount` or `tax_percent`",
@@ -106,13 +142,22 @@ impl FolioLineCreate {
     }
 }
 
+/// The amount of a discount is in its member `discount`.
+fn discount_problem(refusal: Refusal) -> Problem {
+    if !matches!(refusal, Refusal::Invalid(InvalidField::Amount { .. })) {
+        return crate::problem(refusal);
+    }
+    let field = api_types::refused_field("/discount", &refusal);
+    Problem::new(&problem_types::UNPROCESSABLE).detail(field.detail.clone()).fields([field])
+}
+
 #[OpenApi(prefix_path = "/v1", tag = "Tag::FrontDesk")]
 impl Api {
     /// Post a line to a folio
     ///
     /// A charge or an extra becomes an `incidental`: it is due at the hotel, and is no part of the reservation's `total`. With
     /// `folio:write` alone, only guests who are checked in can be charged. With `desk:write`, so can one that is `confirmed` or
-    /// `checked_out`. Any other gets 409 `wrong-status`. A discount needs `refunds:write`. A `reference` that you have used with other
+    /// `checked_out`. Any other gets 409 `wrong-status`. A discount or a waiver needs `refunds:write`. A `reference` that you have used with other
     /// content gets 409 `line-reference-taken`. `If-Match` and `ETag` have the version of the reservation.
     #[oai(
         path = "/reservations/:reservation_id/folio/lines",
@@ -133,7 +178,10 @@ impl Api {
         let stay = new.stay_id.take().map(|id| stays::number(&id, "/stay_id")).transpose()?;
         let payer = new.payer.take().map(Payer::into_contract).transpose()?;
         let request = PostLine { reservation, stay, line: new.into_contract()?, reference, expect, payer };
-        let (version, posted) = versioned(self.0.call(&caller.call(), request).await?);
+        let is_discount = matches!(request.line, NewLine::Discount { .. });
+        let refused = if is_discount { discount_problem } else { crate::problem };
+        let reply = self.0.client.call(&caller.call(), request).await;
+        let (version, posted) = versioned(reply.map_err(|failure| edge::api_error(failure, refused))?);
         Ok(Created::new(format!("/v1/reservations/{reservation}/folio"), version, posted))
     }
 
@@ -165,7 +213,8 @@ impl Api {
 
     /// Move charges to another payer
     ///
-    /// Each gets a reversal and a copy with `moved_from`. Payments, and charges on a valid invoice, cannot move. A payer who has paid
+    /// Each gets a reversal and a copy with `moved_from`. Payments, and charges on a valid invoice, cannot move. Discounts go with
+    /// their charges. A payer who has paid
     /// for the charges is then owed that money: it is refunded only when staff refunds the payment. 409 `not-payable` while a payment
     /// is open. Repeating it changes nothing. `If-Match` and `ETag` have the version of the reservation.
     #[oai(

@@ -1,7 +1,7 @@
 //! Folios in responses.
 
 use api_types::{Balance, Payer, Tax};
-use contracts::reservations::{self, FolioItem, Reservation};
+use contracts::reservations::{self, DiscountKind, FolioItem, Reservation};
 use guest_texts::Locale;
 use poem_openapi::{Enum, Object};
 
@@ -51,6 +51,7 @@ pub enum FolioLineKind {
     Refund,
     Incidental,
     PaidElsewhere,
+    Chargeback,
 }
 
 /// A line of a folio.
@@ -60,7 +61,7 @@ pub struct FolioLine {
     /// Counts the lines, from 1.
     pub number: u32,
     /// A `room_night` has its taxes; tourist taxes have lines of the kind `tax`. Staff posts an `incidental`. A portal or a
-    /// former system has collected `paid_elsewhere`.
+    /// former system has collected `paid_elsewhere`. A `chargeback` is a dispute that the hotel has lost.
     pub kind: FolioLineKind,
     /// The night that it is for, or else the hotel's business date when it was posted.
     pub date: edge::Date,
@@ -80,10 +81,16 @@ pub struct FolioLine {
     pub moved_from: Option<u32>,
     /// Of a tax: whether it is paid at the hotel, outside the reservation's `total`.
     pub paid_at_hotel: Option<bool>,
-    /// The payment, of a payment or a refund.
+    /// The payment, of a payment, a refund or a chargeback.
     pub payment_id: Option<String>,
     /// The number of the line that this one reverses.
     pub reverses: Option<u32>,
+    /// Of a discount or a waived fee: its share of each line that it reduces. Its `taxes` are those of these shares.
+    pub reduces: Option<Vec<FolioReduction>>,
+    /// Of the reversal and the new line by which a discount has followed a change of its charges: the number of its first line.
+    pub replaces: Option<u32>,
+    /// Of a waiver of tourist tax: why the guests are exempt. Only for staff, and not in the list of a property's lines.
+    pub reason: Option<String>,
     /// The reference with which it was posted.
     pub reference: Option<String>,
     /// The valid invoice that it is on.
@@ -94,6 +101,15 @@ pub struct FolioLine {
     pub reservation_id: Option<String>,
     /// The currency of its amounts. Only in the list of a property's lines.
     pub currency: Option<String>,
+}
+
+/// The share of one charge in a discount.
+#[derive(Debug, Clone, Object)]
+pub struct FolioReduction {
+    /// The number of the charge's line.
+    pub number: u32,
+    /// In minor units, with its taxes and with the sign of the discount.
+    pub amount: i64,
 }
 
 impl From<Reservation> for Folio {
@@ -115,7 +131,12 @@ impl Folio {
         let shows = |payer: reservations::Payer| is_staff || payer.stay().is_none();
         let balance = Balance::new(reservation.folio.balance(), reservation.currency);
         let line = |(number, line): (u32, &reservations::FolioLine)| {
-            FolioLine::new(number, line.clone(), reservation.invoice_of_line(number).map(|id| id.to_string()))
+            let reason = match &line.discount {
+                DiscountKind::Waiver { reason } if is_staff && !reason.is_empty() => Some(reason.clone()),
+                _ => None,
+            };
+            let invoice_id = reservation.invoice_of_line(number).map(|id| id.to_string());
+            FolioLine { reason, ..FolioLine::new(number, line.clone(), invoice_id) }
         };
         let payer = |(payer, sum): (reservations::Payer, i64)| FolioPayer {
             payer: payer.into(),
@@ -150,17 +171,25 @@ impl FolioLine {
             FolioItem::Refund(_) => FolioLineKind::Refund,
             FolioItem::Incidental { .. } => FolioLineKind::Incidental,
             FolioItem::PaidElsewhere => FolioLineKind::PaidElsewhere,
+            FolioItem::Chargeback(_) => FolioLineKind::Chargeback,
         };
+        let share =
+            |share: &reservations::Reduction| FolioReduction { number: share.line, amount: share.amount };
         Self {
             number,
             kind,
+            reduces: (!line.reduces.is_empty()).then(|| line.reduces.iter().map(share).collect()),
+            replaces: line.replaces,
+            reason: None,
             date: api_types::date(line.date),
             description: guest_texts::folio_text(Locale::DEFAULT, &line.item, line.amount),
             amount: line.amount,
             net_amount: line.amount - line.taxes.iter().map(|tax| tax.amount).sum::<i64>(),
             paid_at_hotel: (kind == FolioLineKind::Tax).then(|| line.item.is_tax_at_hotel()),
             payment_id: match line.item {
-                FolioItem::Payment(payment) | FolioItem::Refund(payment) => Some(payment.to_string()),
+                FolioItem::Payment(payment) | FolioItem::Refund(payment) | FolioItem::Chargeback(payment) => {
+                    Some(payment.to_string())
+                }
                 _ => None,
             },
             taxes: line.taxes.into_iter().map(FolioTax::from).collect(),
@@ -193,6 +222,8 @@ impl From<reservations::ListedLine> for FolioLine {
 pub struct FolioTax {
     /// The name, as shown to guests.
     pub name: String,
+    /// Its kind.
+    pub kind: api_types::Schema<domain::TaxKind>,
     /// In minor units, with the sign of the line.
     pub amount: i64,
     /// The rate. Absent for a tax with an amount for each person.
@@ -203,7 +234,7 @@ pub struct FolioTax {
 
 impl From<domain::TaxAmount> for FolioTax {
     fn from(tax: domain::TaxAmount) -> Self {
-        let Tax { name, amount, percent, taxable_amount, .. } = tax.into();
-        Self { name, amount, percent, taxable_amount }
+        let Tax { name, kind, amount, percent, taxable_amount, .. } = tax.into();
+        Self { name, kind, amount, percent, taxable_amount }
     }
 }

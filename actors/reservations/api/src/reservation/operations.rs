@@ -89,7 +89,8 @@ struct ReservationUpdate {
     /// When the guest plans to arrive, in the hotel's time; null removes it.
     #[oai(nullable, validator(pattern = "^([01][0-9]|2[0-3]):[0-5][0-9]$", max_length = 5))]
     arrival_time: MaybeUndefined<String>,
-    /// Who receives the invoice; null removes it. It cannot be changed once a payment has started, because receipts are never changed.
+    /// Who receives the invoice; null removes it. Once a payment has started it can only be added: alone, that is possible
+    /// after the stay too, and a simplified invoice is then replaced when the day closes.
     #[oai(nullable)]
     invoice_address: MaybeUndefined<InvoiceAddress>,
     /// The names of the guests in these rooms. Other rooms are unchanged.

@@ -90,11 +90,13 @@ pub(in crate::booking) fn collect(
         Some(Collection::Charging { .. }) => {
             request(turn, reservation, amount, RequestReason::ChargeFailed, now);
         }
-        _ if reservation.card.is_some() => match amount.min(reservation.chargeable_for_stay()) {
-            // The timer of this charge asks the guest for any rest.
-            agreed if agreed >= min => charge(turn, reservation, agreed),
-            _ => request(turn, reservation, amount, RequestReason::NotAgreed, now),
-        },
+        _ if reservation.card.is_some() => {
+            match (amount - reservation.charged_back()).min(reservation.chargeable_for_stay()) {
+                // The timer of this charge asks the guest for any rest.
+                agreed if agreed >= min => charge(turn, reservation, agreed),
+                _ => request(turn, reservation, amount, RequestReason::NotAgreed, now),
+            }
+        }
         _ => request(turn, reservation, amount, RequestReason::NoCard, now),
     }
 }

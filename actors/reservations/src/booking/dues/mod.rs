@@ -3,6 +3,7 @@
 pub(crate) mod collect;
 pub(crate) mod company;
 pub(crate) mod credit;
+mod discounts;
 pub(super) mod mandate;
 pub(crate) mod payers;
 pub(crate) mod postings;

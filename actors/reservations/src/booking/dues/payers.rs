@@ -24,7 +24,7 @@ pub(crate) fn move_lines(
     let (before, posting) = find_open(turn, request.reservation, request.expect)?;
     require_known(turn, &before, request.payer)?;
     let charges = before.folio.standing().filter(|(_, line)| line.item.is_charge());
-    let (charges, mut chosen): (BTreeSet<_>, _) =
+    let (charges, mut chosen): (BTreeSet<_>, BTreeSet<u32>) =
         (charges.map(|(number, _)| number).collect(), BTreeSet::new());
     for (index, &number) in request.lines.iter().enumerate() {
         let latest = before.folio.latest_copy(number);
@@ -35,6 +35,17 @@ pub(crate) fn move_lines(
             return Err(Refusal::Invalid(InvalidField::LineInvoiced { number }));
         }
         chosen.insert(latest);
+    }
+    // A discount moves only with its charges.
+    let stays_behind = |number: &&u32| {
+        before.folio.line(**number).is_some_and(|line| {
+            line.payer != request.payer
+                && !line.reduces.is_empty()
+                && !line.reduces.iter().any(|reduction| chosen.contains(&reduction.line))
+        })
+    };
+    if let Some(&number) = chosen.iter().find(stays_behind) {
+        return Err(Refusal::Invalid(InvalidField::LineNotMovable { number }));
     }
     let mut after = before.clone();
     posting.move_lines(&mut after, &|number, line| {

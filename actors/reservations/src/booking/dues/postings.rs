@@ -1,11 +1,9 @@
 //! Staff and tills post incidentals and discounts to a folio, and reverse them.
 
-use std::collections::{BTreeMap, BTreeSet};
-
 use contracts::reservations::{
-    DESCRIPTION_CHARS_MAX, Folio, FolioItem, FolioLine, InvalidField, LINE_REFERENCE_CHARS_MAX,
-    LineReference, NewLine, Payer, PostLine, PostedLine, Refusal, Reservation, ReverseLine, Status,
-    StayState, StayStatus,
+    DESCRIPTION_CHARS_MAX, DiscountKind, FolioItem, FolioLine, InvalidField, LINE_REFERENCE_CHARS_MAX,
+    LineReference, NewLine, PostLine, PostedLine, Refusal, Reservation, ReverseLine, Status, StayState,
+    StayStatus,
 };
 use contracts::scope;
 use domain::text::is_blank;
@@ -13,6 +11,7 @@ use domain::{BookedExtra, Date, Extra, ExtraId, ExtraTax, ExtraUnit, Hotel, Perc
 use group::Turn;
 
 use super::collect::require_idle;
+use super::discounts;
 use super::payers::require_known;
 use crate::booking::guest::erase;
 use crate::booking::{author, find_with_scope, save};
@@ -21,7 +20,7 @@ use crate::hotel::limits::{AMOUNT_MAX, QUANTITY_MAX};
 use crate::state::HOTELS;
 use crate::{Reservations, access, clock};
 
-/// The name of a tax at a rate that the hotel has no other tax with.
+/// The name of the VAT of a hotel that lists none.
 const TAX_NAME: &str = "VAT";
 
 pub(crate) fn post_line(turn: &mut Turn<'_, Reservations>, request: PostLine) -> Result<PostedLine, Refusal> {
@@ -37,7 +36,10 @@ pub(crate) fn post_line(turn: &mut Turn<'_, Reservations>, request: PostLine) ->
         access::require(turn.caller(), reservation.hotel, scope::BILLING_WRITE)?;
         require_known(turn, &reservation, payer)?;
     }
-    if !matches!(request.line, NewLine::Discount { .. }) {
+    if matches!(request.line, NewLine::Discount { .. } | NewLine::TaxWaiver { .. }) {
+        access::require(turn.caller(), reservation.hotel, scope::REFUNDS_WRITE)?;
+        require_idle(&reservation)?;
+    } else {
         require_chargeable(turn, &reservation, stay)?;
     }
     let (currency, since) = (reservation.currency, reservation.folio.lines.len());
@@ -50,7 +52,7 @@ pub(crate) fn post_line(turn: &mut Turn<'_, Reservations>, request: PostLine) ->
             increment,
         }))
     };
-    match request.line {
+    match request.line.clone() {
         NewLine::Charge { description, amount, tax } => {
             if is_blank(&description) || description.chars().count() > DESCRIPTION_CHARS_MAX {
                 return Err(Refusal::Invalid(InvalidField::Description {
@@ -80,23 +82,19 @@ pub(crate) fn post_line(turn: &mut Turn<'_, Reservations>, request: PostLine) ->
             posting.incidental(&mut reservation, &once(extra, quantity, posting.today), stay);
         }
         NewLine::Discount { amount, lines } => {
-            access::require(turn.caller(), reservation.hotel, scope::REFUNDS_WRITE)?;
-            require_idle(&reservation)?;
-            let is_price = |item: &FolioItem| item.is_in_total() || item.is_discount();
-            let max = reservation.folio.sum(is_price);
-            let named = discounted(&reservation.folio, &lines, request.stay, request.payer)?;
-            if let Some(payer) = named.lines.first().map(|line| line.payer) {
-                let max = max.min(named.sum(|_| true)).min(reservation.folio.sum_of(payer, is_price));
-                posting.discount_on(&mut reservation.folio, check_amount(amount, max)?, payer, &named);
-            } else {
-                let payer = payer_of_nights(&reservation, request.stay);
-                posting.discount(&mut reservation.folio, check_amount(amount, max)?, payer);
-            }
+            discounts::grant(posting, &mut reservation, &request, amount, &lines)
+                .map_err(Refusal::Invalid)?;
+        }
+        NewLine::TaxWaiver { persons, reason } => {
+            discounts::waive_tax(posting, &mut reservation, stay, persons, &reason)
+                .map_err(Refusal::Invalid)?;
         }
     }
     // A folio has no lines of 0.
     let line = reservation.folio.lines.get_mut(since).ok_or(Refusal::Invalid(InvalidField::FreeExtra))?;
-    (line.stay, line.payer) = (line.stay.or(request.stay), request.payer.unwrap_or(line.payer));
+    // A waiver is for the payer of the tax.
+    let payer = request.payer.filter(|_| !line.discount.is_waiver());
+    (line.stay, line.payer) = (line.stay.or(request.stay), payer.unwrap_or(line.payer));
     line.reference = request.reference.map(|text| Box::new(LineReference { text, is_imported: false }));
     Ok(sign(turn, reservation, since, posting))
 }
@@ -120,10 +118,7 @@ pub(crate) fn reverse_line(
     if is_posted && let Some((number, _)) = reversal {
         return Ok(PostedLine { reservation, number });
     }
-    if !is_posted
-        || (line.item == FolioItem::Discount
-            && folio.sum_of(line.payer, FolioItem::is_discount) > line.amount)
-    {
+    if !is_posted {
         return Err(Refusal::NotReversible);
     }
     // After the departure the bill is settled, and only the desk corrects it.
@@ -132,7 +127,7 @@ pub(crate) fn reverse_line(
             .map_err(|_| Refusal::WrongStatus { status: reservation.status() })?;
     }
     require_idle(&reservation)?;
-    posting.reverse(&mut reservation.folio, |number, _| number == reversed);
+    posting.reverse_posted(&mut reservation, reversed);
     Ok(sign(turn, reservation, since, posting))
 }
 
@@ -167,36 +162,6 @@ fn stay_of(reservation: &Reservation, named: Option<u16>) -> Result<Option<u16>,
         (None, [only]) => Ok(Some(only.number)),
         (None, _) => Ok(None),
     }
-}
-
-/// The lines that a discount names. They have one payer, and the stay and the payer that the request names.
-fn discounted(
-    folio: &Folio,
-    numbers: &[u32],
-    stay: Option<u16>,
-    mut payer: Option<Payer>,
-) -> Result<Folio, Refusal> {
-    let standing: BTreeMap<u32, &FolioLine> = folio.standing().collect();
-    let mut named = Folio::default();
-    for number in numbers.iter().copied().collect::<BTreeSet<u32>>() {
-        let found = standing.get(&number).copied().filter(|line| {
-            matches!(line.item, FolioItem::RoomNight { .. } | FolioItem::Extra { .. })
-                && payer.is_none_or(|payer| payer == line.payer)
-                && (stay.is_none() || stay == line.stay)
-        });
-        let line = found.ok_or(Refusal::Invalid(InvalidField::DiscountLine { number }))?;
-        payer = Some(line.payer);
-        named.lines.push(line.clone());
-    }
-    Ok(named)
-}
-
-/// The payer of all nights of a stay, or of the whole booking. If they have several, it is the booker.
-fn payer_of_nights(reservation: &Reservation, stay: Option<u16>) -> Payer {
-    let lines = reservation.folio.standing().map(|(_, line)| line);
-    let nights = lines.filter(|line| line.item.is_in_room_price() && (stay.is_none() || line.stay == stay));
-    let payers = nights.map(|line| line.payer);
-    payers.reduce(|one, other| if one == other { one } else { Payer::Booker }).unwrap_or_default()
 }
 
 /// Whether the guests of a stay are checked in; for the whole booking, those of any.
@@ -265,18 +230,23 @@ fn is_same(line: &FolioLine, new: &NewLine, hotel: &Hotel) -> bool {
             quantity == posted && listed.is_none_or(|listed| listed.name == *name)
         }
         (NewLine::Discount { amount, .. }, FolioItem::Discount) => -line.amount == *amount,
+        (NewLine::TaxWaiver { reason, .. }, _) => {
+            matches!(&line.discount, DiscountKind::Waiver { reason: own } if own == reason)
+        }
         (NewLine::Charge { .. } | NewLine::Extra { .. } | NewLine::Discount { .. }, _) => false,
     }
 }
 
-/// Saves a reservation with the caller as the author of the line after the first `since`.
+/// Saves a reservation with the caller as the author of the lines after the first `since`. A discount that is replaced
+/// keeps its own.
 fn sign(
     turn: &mut Turn<'_, Reservations>,
     mut reservation: Reservation,
     since: usize,
     posting: Posting,
 ) -> PostedLine {
-    reservation.folio.lines[since..].iter_mut().for_each(|line| line.by = author(turn));
+    let posted = reservation.folio.lines[since..].iter_mut().filter(|line| line.replaces.is_none());
+    posted.for_each(|line| line.by = author(turn));
     PostedLine { reservation: save(turn, reservation, posting.now), number: since as u32 + 1 }
 }
 
@@ -284,11 +254,19 @@ const fn once(extra: Extra, quantity: u32, from: Date) -> BookedExtra {
     BookedExtra { extra, quantity, from, charges: 1, stays: Vec::new() }
 }
 
-/// The tax in a gross amount. It has the name of the hotel's tax with this rate, so that reports add them up.
+/// The tax in a gross amount: the hotel's tax with this rate, or else a VAT. A hotel with sales taxes and no VAT gets a sales tax.
 fn included_tax(hotel: &Hotel, rate: Percent) -> Option<ExtraTax> {
-    let of_extras =
-        hotel.extras.iter().filter_map(|extra| extra.tax.as_ref()).map(|tax| (&tax.name, tax.rate));
-    let mut known = of_extras.chain(hotel.taxes.iter().map(|tax| (&tax.name, tax.rate)));
-    let name = known.find(|(_, known)| *known == rate).map_or(TAX_NAME, |(name, _)| name);
-    (rate.millionths() > 0).then(|| ExtraTax { name: name.to_owned(), rate, included: true })
+    // A name with a digit may state another rate.
+    let is_plain = |name: &&str| !name.contains(|letter: char| letter.is_ascii_digit());
+    let vats = hotel.taxes.iter().filter(|tax| tax.kind == domain::TaxKind::Vat);
+    let name = vats.map(|vat| vat.name.as_str()).find(is_plain).unwrap_or(TAX_NAME);
+    let has = |kind: domain::TaxKind| hotel.taxes.iter().any(|tax| tax.kind == kind);
+    let tax = match hotel.tax_of_charge(rate) {
+        Some(listed) => ExtraTax::from(listed),
+        None if has(domain::TaxKind::Sales) && !has(domain::TaxKind::Vat) => {
+            ExtraTax::unlisted_sales_tax(rate)
+        }
+        None => ExtraTax::new(name, rate, true),
+    };
+    (rate.millionths() > 0).then_some(ExtraTax { included: true, ..tax })
 }

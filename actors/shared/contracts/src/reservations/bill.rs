@@ -53,11 +53,14 @@ pub enum NewLine {
     Charge { description: String, amount: i64, tax: Percent },
     /// An incidental with the price and the tax of an extra.
     Extra { extra: ExtraId, quantity: u32 },
-    /// It lowers the nights, extras and fees with their taxes, in proportion. Money that was paid for them is not refunded by itself.
+    /// It lowers the nights with their taxes, in proportion, and the other charges only if the nights do not suffice. Money that was paid
+    /// for them is not refunded by itself.
     ///
-    /// With `lines`, the numbers of standing nights and extras of one payer, it lowers only those. Like any discount, it shrinks in
-    /// proportion when the booking becomes cheaper, and so it cannot be for an incidental or a fee.
+    /// With `lines`, the numbers of standing charges of one payer, it lowers only those, and lapses only with them.
     Discount { amount: i64, lines: Vec<u32> },
+    /// So many guests of a stay owe no tourist tax for the nights that it has now. Those of earlier waivers count, so posting it again
+    /// covers the nights that were added since. It is a discount, with a line for each payer of the taxes.
+    TaxWaiver { persons: u32, reason: String },
 }
 
 /// Reverses an incidental or a discount, and returns the reversing line. Repeating it changes nothing.

@@ -1,12 +1,11 @@
 //! The folio: the account of a confirmed reservation. Everything that states an amount reads [`Reservation::totals`].
 
-use domain::pricing::allocate;
-use domain::{Adjustment, Date, FeeKind, PaymentId, TaxAmount};
+use domain::{Date, FeeKind, PaymentId, TaxAmount};
 use protocol::{Personal, Timestamp};
 use serde::{Deserialize, Serialize};
 
-use super::{Payer, Reservation, Routing};
-use crate::payments::{HotelMethod, RefundSums};
+use super::{DiscountKind, Payer, Reduction, Reservation, RevenueKind, Routing};
+use crate::payments::{DisputeState, HotelMethod, RefundSums};
 
 /// Charges and payments, in the order of their posting. Lines are only appended: a correction is a reversing line.
 #[derive(Debug, Clone, Default, PartialEq, Eq, Serialize, Deserialize, Personal)]
@@ -44,6 +43,18 @@ pub struct FolioLine {
     pub reference: Option<Box<LineReference>>,
     /// Of the reversal and the copy by which a charge has moved to another payer: the number of the charge's first line.
     pub moved_from: Option<u32>,
+    /// Of a night: the part of its price that is for meals, as prices are quoted.
+    pub meals: i64,
+    /// Its kind of revenue, if that does not follow from `item`. It outlasts the erasure of a description.
+    #[impersonal]
+    pub revenue_kind: Option<RevenueKind>,
+    /// Of a discount or a waived fee: its share of each line that it reduces. Its `taxes` are the sum of theirs.
+    #[impersonal]
+    pub reduces: Vec<Reduction>,
+    /// Of such a line: how it has come by these.
+    pub discount: DiscountKind,
+    /// Of the reversal and the new line by which it has followed its charges: the number of its first line.
+    pub replaces: Option<u32>,
 }
 
 /// The poster's own name for a line, such as the number of a till's check. It prevents a second posting.
@@ -62,7 +73,7 @@ pub enum FolioItem {
     RoomNight {
         room_name: String,
     },
-    /// A tourist tax of one night, or the rounding difference of a tax after a change.
+    /// A tourist tax of one night with any VAT on it, or the rounding difference of a tax after a change.
     #[impersonal]
     Tax {
         name: String,
@@ -70,7 +81,7 @@ pub enum FolioItem {
     },
     /// It has its share of the taxes of the nights that it replaces. Negative if staff waives it.
     Fee(FeeKind),
-    /// Staff has lowered the price, or refunded money that was not owed. Negative if it is granted, and positive if a cheaper stay uses it up. It lowers no fee.
+    /// Staff has lowered some charges, waived a tourist tax, or refunded money that was not owed. It is negative.
     Discount,
     Payment(PaymentId),
     /// Positive while the money is on its way or has arrived, and negative if it has come back.
@@ -90,6 +101,8 @@ pub enum FolioItem {
     /// Money that a portal has collected, or that was paid in a former system. Negative, unless it was refunded there. It cannot be
     /// refunded here.
     PaidElsewhere,
+    /// The cardholder has got back money of this payment by a dispute. Negative if the hotel has won it after all.
+    Chargeback(PaymentId),
 }
 
 /// A payment that has succeeded, with its refunds. Amounts are in minor units.
@@ -101,7 +114,7 @@ pub struct ReceivedPayment {
     pub captured: i64,
     /// The part that paid charges which [are due at the hotel](FolioItem::is_due_at_hotel).
     pub for_due_at_hotel: i64,
-    /// The total of its refunds that the reservation has ordered.
+    /// The total of its refunds that the reservation has ordered. Disputes that were lost count towards it.
     pub promised: i64,
     pub refunds: RefundSums,
     /// `None`: by card, at the bank.
@@ -143,24 +156,15 @@ pub struct Refund {
     pub status: RefundStatus,
 }
 
-impl From<Adjustment> for FolioItem {
-    fn from(adjustment: Adjustment) -> Self {
-        match adjustment {
-            Adjustment::Fee(kind) => Self::Fee(kind),
-            Adjustment::Discount => Self::Discount,
-        }
-    }
-}
-
 impl FolioItem {
     /// Whether it is the price or a tax of a night.
     pub const fn is_of_night(&self) -> bool {
         matches!(self, Self::RoomNight { .. } | Self::Tax { .. })
     }
 
-    /// Whether it is neither a payment nor a refund.
+    /// Whether it is not a payment, a refund or a chargeback.
     pub const fn is_charge(&self) -> bool {
-        !matches!(self, Self::Payment(_) | Self::Refund(_) | Self::PaidElsewhere)
+        !matches!(self, Self::Payment(_) | Self::Refund(_) | Self::PaidElsewhere | Self::Chargeback(_))
     }
 
     pub const fn is_extra(&self) -> bool {
@@ -215,6 +219,11 @@ impl FolioLine {
             by: None,
             reference: None,
             moved_from: None,
+            meals: 0,
+            revenue_kind: None,
+            reduces: Vec::new(),
+            discount: DiscountKind::Spread,
+            replaces: None,
         }
     }
 
@@ -265,11 +274,14 @@ impl Folio {
         self.lines.get((number as usize).checked_sub(1)?)
     }
 
-    /// The number of the latest copy of a charge that has moved, and otherwise `number`.
+    /// The number of the latest copy of a charge that has moved or of a discount that was replaced, and otherwise `number`.
     pub fn latest_copy(&self, number: u32) -> u32 {
         let Some(line) = self.line(number).filter(|line| line.reverses.is_none()) else { return number };
-        let first = line.moved_from.or(Some(number));
-        let copy = self.lines.iter().rposition(|line| line.moved_from == first && line.reverses.is_none());
+        let is_replaced = line.is_reducing()
+            && self.lines.iter().any(|other| other.reverses == Some(number) && other.replaces.is_some());
+        let first_of = |line: &FolioLine| if is_replaced { line.replaces } else { line.moved_from };
+        let first = first_of(line).or(Some(number));
+        let copy = self.lines.iter().rposition(|line| first_of(line) == first && line.reverses.is_none());
         copy.map_or(number, |index| index as u32 + 1)
     }
 
@@ -288,19 +300,6 @@ impl Folio {
     /// The discounts that are left, as a positive amount.
     pub fn discount(&self) -> i64 {
         -self.sum(FolioItem::is_discount)
-    }
-
-    /// The part of the discounts that lapses when a stay with this `price` becomes cheaper by `saved`. Money that was given back
-    /// counts as a part of the saving. A discount that staff has posted shrinks in proportion.
-    pub fn discount_lapsing(&self, saved: i64, price: i64, increment: i64) -> i64 {
-        let is_given_back =
-            |line: &FolioLine| line.item.is_discount() && line.amount < 0 && line.by.is_none();
-        let all: i64 =
-            self.standing().filter(|(_, line)| is_given_back(line)).map(|(_, line)| -line.amount).sum();
-        let (left, saved) = (self.discount().max(0), saved.max(0));
-        let given_back = all.min(left);
-        let share = allocate(left - given_back, &[saved, (price - saved).max(0)], increment)[0];
-        (given_back + share).min(saved)
     }
 
     /// The money that others have collected, as a positive amount.
@@ -345,9 +344,14 @@ impl Folio {
 }
 
 impl ReceivedPayment {
-    /// The amount that is refunded or is to be. Staff can refund more than was promised.
+    /// The amount that is refunded or is to be. Staff can refund more than was promised. With chargebacks it can exceed the payment.
     pub fn given_back(&self) -> i64 {
-        self.promised.max(self.refunds.sent() + self.refunds.failed)
+        self.promised.max(self.refunds.returned())
+    }
+
+    /// The part that the hotel keeps.
+    pub fn left(&self) -> i64 {
+        (self.captured - self.given_back()).max(0)
     }
 }
 
@@ -384,6 +388,17 @@ impl Reservation {
         self.payments.iter().filter(move |payment| payment.is_accepted || shows_all)
     }
 
+    /// The most urgent dispute of its payments that is open.
+    pub fn open_dispute(&self) -> Option<DisputeState> {
+        let disputes = self.payments.iter().filter_map(|payment| payment.refunds.disputes.current);
+        disputes.filter(|dispute| dispute.status.is_open()).min_by_key(DisputeState::urgency)
+    }
+
+    /// The money that the booker has got back by disputes, in minor units. A saved card is never charged for it.
+    pub fn charged_back(&self) -> i64 {
+        self.folio.sum_of(Payer::Booker, |item| matches!(item, FolioItem::Chargeback(_)))
+    }
+
     /// The first payment that has succeeded.
     pub fn first_payment(&self) -> Option<PaymentId> {
         self.shown_payments().next().map(|payment| payment.id)
@@ -401,14 +416,15 @@ impl Reservation {
         self.shown_payments().map(|payment| payment.refunds.refunded).sum()
     }
 
-    /// The refunds by status, the most urgent first. A refund that waits for the end of the hotel's day is pending.
+    /// The refunds by status, the most urgent first. A refund that waits for the end of the hotel's day, or of a dispute, is pending.
     pub fn refunds(&self) -> impl Iterator<Item = Refund> {
         let (mut failed, mut at_hotel) = (0, 0);
         let mut pending = self.deferred_refund();
         for payment in self.shown_payments() {
-            *(if payment.refunds.at_hotel > 0 { &mut at_hotel } else { &mut failed }) +=
-                payment.refunds.failed;
-            pending += payment.given_back() - payment.refunds.refunded - payment.refunds.failed;
+            let sums = payment.refunds;
+            let unpaid = if sums.disputes.blocks_refunds { 0 } else { sums.failed };
+            *(if sums.at_hotel > 0 { &mut at_hotel } else { &mut failed }) += unpaid;
+            pending += payment.given_back() - sums.disputes.lost - sums.refunded - unpaid;
         }
         let states = [
             (failed, RefundStatus::Failed),

@@ -47,7 +47,7 @@ impl Reservation {
             Status::Held | Status::Expired | Status::Confirmed | Status::Cancelled | Status::NoShow => 0,
         };
         let left =
-            self.folio.sum_of(Payer::Booker, FolioItem::is_incidental).min(limit) - mandate.incidentals;
+            self.folio.net_of(Payer::Booker, FolioItem::is_incidental).min(limit) - mandate.incidentals;
         let unpaid = self.booker_totals().due - self.due_without_incidentals();
         let amount = self.chargeable_for_stay() + left.min(unpaid).max(0);
         amount - amount % self.currency.rounding_increment()
@@ -64,13 +64,13 @@ impl Reservation {
         let fees = self.folio.standing().filter(|(_, line)| is_fee(&line.item) && line.amount > 0);
         let agreed = mandate.fees + fees.map(incurred_at).max().map_or(0, |at| mandate.fee_at(at));
         let excess = (self.folio.sum_of(Payer::Booker, is_fee) - agreed).max(0);
-        (self.due_without_incidentals() - excess).min(mandate.unpaid).max(0)
+        (self.due_without_incidentals() - excess - self.charged_back()).min(mandate.unpaid).max(0)
     }
 
     /// The amount that is due for the stay, its taxes and its fees, in minor units. Payments cover incidentals last.
     pub fn due_without_incidentals(&self) -> i64 {
         let (totals, incidentals) =
-            (self.booker_totals(), self.folio.sum_of(Payer::Booker, FolioItem::is_incidental));
+            (self.booker_totals(), self.folio.net_of(Payer::Booker, FolioItem::is_incidental));
         (totals.due - incidentals.max(0)).max(totals.due_for_stay)
     }
 }

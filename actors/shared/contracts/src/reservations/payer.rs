@@ -1,5 +1,6 @@
 //! Who pays the new charges of a folio, and how lines move to another payer.
 
+use std::collections::BTreeMap;
 use std::fmt::{self, Display, Formatter};
 
 use domain::{BookedExtra, CompanyId, Payer, ReservationId};
@@ -74,7 +75,8 @@ text_form!(PaidBy, Self, Shape::line(1, 64), Code::new("not-listed"), Self::Book
 });
 
 /// Moves charges that are on no valid invoice to another payer: each gets a reversal and a copy. Payments stay with their payer, who
-/// is then owed what was paid for these charges: see [`Folio::withheld`](super::Folio::withheld). Repeating it changes nothing.
+/// is then owed what was paid for these charges: see [`Folio::withheld`](super::Folio::withheld). Discounts go with their charges.
+/// Repeating it changes nothing.
 #[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize, Request)]
 #[request(reply = Reservation, route = Route::Slot(self.reservation.slot()), access = crate::any_of!(BILLING_WRITE))]
 pub struct MoveLines {
@@ -116,7 +118,14 @@ impl Reservation {
         let mut own = self.clone();
         own.invoices.retain(|one| self.payer_of_invoice(one).stay().is_none());
         own.payments.retain(|payment| payment.payer.stay().is_none());
+        let kept = (1..).zip(&self.folio.lines).filter(|(_, line)| line.payer.stay().is_none());
+        let numbers: BTreeMap<u32, u32> = kept.map(|(number, _)| number).zip(1..).collect();
+        let renumbered = |number: u32| numbers.get(&number).copied().unwrap_or(0);
         own.folio.lines.retain(|line| line.payer.stay().is_none());
+        for line in &mut own.folio.lines {
+            line.reverses = line.reverses.map(renumbered);
+            line.reduces.iter_mut().for_each(|reduction| reduction.line = renumbered(reduction.line));
+        }
         own
     }
 

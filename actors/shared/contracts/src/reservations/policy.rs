@@ -5,7 +5,7 @@ use domain::{Currency, Penalty, StayDates};
 use protocol::Timestamp;
 use serde::{Deserialize, Serialize};
 
-use super::Quote;
+use super::{Quote, tourist_taxes_with_vat};
 
 /// The cancellation policy of equal rooms, with the deadlines of their stay.
 #[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize)]
@@ -125,9 +125,9 @@ impl Quote {
             .fold(self.policy.fee_min.map_or(0, |least| least.of(given_up, self.currency)), i64::max)
     }
 
-    /// The amount of which fees are a share: the total without tourist taxes and extras, which are owed only for nights stayed.
+    /// The amount of which fees are a share: the total without tourist taxes, their VAT and extras, which are owed only for nights stayed.
     pub fn fee_base(&self) -> i64 {
-        let tourist_taxes = self.taxes.iter().filter(|tax| tax.is_tourist_tax);
-        self.total - self.extras_total() - tourist_taxes.map(|tax| tax.amount).sum::<i64>()
+        let tourist_taxes = tourist_taxes_with_vat(&self.taxes, self.currency);
+        self.total - self.extras_total() - tourist_taxes.iter().map(|tax| tax.amount).sum::<i64>()
     }
 }

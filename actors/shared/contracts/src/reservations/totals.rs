@@ -47,7 +47,7 @@ struct Sums {
 impl Sums {
     fn totals(&self, has_left: bool) -> Totals {
         let Self { balance, charges, fees, .. } = *self;
-        // A refund by staff is a discount. Beyond the price of the stay it lowers the other charges, and makes no second refund due.
+        // A discount on the lines of other payers can exceed the price of the stay. It makes no second refund due.
         let at_hotel = self.at_hotel.min(charges.max(0));
         let paid_here = self.received - self.given_back;
         let paid = paid_here + self.paid_elsewhere;
@@ -120,9 +120,10 @@ impl Reservation {
             match &line.item {
                 FolioItem::Payment(_) => own.received -= amount,
                 FolioItem::PaidElsewhere => own.paid_elsewhere -= amount,
-                FolioItem::Fee(_) => own.fees += amount,
-                item if item.is_due_at_hotel() => own.at_hotel += amount,
-                _ => {}
+                _ => {
+                    own.fees += self.folio.amount_for(line, |item| matches!(item, FolioItem::Fee(_)));
+                    own.at_hotel += self.folio.amount_for(line, FolioItem::is_due_at_hotel);
+                }
             }
         }
         for payment in self.accepted_payments() {
