@@ -3,9 +3,9 @@
 use contracts::payments::HotelMethod;
 use contracts::privacy::{AddressHash, Retention};
 use contracts::reservations::{
-    BookForGuest, Buyer, Collection, DeskPayment, EraseGuest, ErasureCause, GetInvoice, InvalidField,
-    InvoiceStatus, IssueCreditNote, IssueInvoice, ListInvoices, NewLine, PaymentSucceeded, PostLine,
-    PostalAddress, Refusal, Reservation, ReverseLine,
+    BookForGuest, Buyer, Collection, DeskPayment, EraseGuest, ErasureCause, GetInvoice, GetJournal,
+    InvalidField, InvoiceStatus, IssueCreditNote, IssueInvoice, ListInvoices, NewLine, Nights,
+    PaymentSucceeded, PostLine, PostalAddress, Refusal, Reservation, ReverseLine,
 };
 use domain::{Hotel, Money, PaymentDue, PaymentId, PaymentTerms, Percent, PricePart, TaxRule};
 use store::{Batch, State};
@@ -20,24 +20,28 @@ const INVOICES: u8 = 58;
 /// The folio lines of two nights, each with its tourist tax.
 const STAY: [u32; 4] = [1, 2, 3, 4];
 
+pub fn open_inn() -> ReservationBench {
+    open_with(taxed_inn())
+}
+
 /// Rooms have 7 % VAT and a tourist tax of 5 % on top; the breakfast in their price has 19 %. Companies have 14 days to pay.
-fn open_inn() -> ReservationBench {
+fn taxed_inn() -> Hotel {
     let mut inn = hotel();
     let vat = |name, rate, applies_to| TaxRule {
         applies_to,
         ..TaxRule::new(name, Percent::from_basis_points(rate), true)
     };
-    let city = TaxRule { is_tourist_tax: true, ..inn.taxes[1].clone() };
+    let city = TaxRule { kind: domain::TaxKind::Tourist, ..inn.taxes[1].clone() };
     inn.taxes = vec![vat("VAT", 700, PricePart::Room), vat("VAT on meals", 1_900, PricePart::Meals), city];
     inn.room_types[0].rate_plans[0].meal_amount = 595;
     (inn.vat_id, inn.invoicing.prefix, inn.invoicing.first_number) =
         (Some("DE123456789".into()), Some("RE-".into()), Some(41));
     inn.invoicing.payment_days = Some(14);
-    open_with(inn)
+    inn
 }
 
 /// Two unpaid nights for 210.00, and a minibar for 11.90 as line 5.
-fn unpaid(bench: &ReservationBench) -> Reservation {
+pub fn unpaid(bench: &ReservationBench) -> Reservation {
     let request = BookForGuest {
         quote: quote(bench, nights("2026-12-24", 2), 1),
         guest: guest(),
@@ -57,7 +61,7 @@ fn unpaid(bench: &ReservationBench) -> Reservation {
     with_minibar(bench, &bench.call(&clerk(), request).unwrap())
 }
 
-fn with_minibar(bench: &ReservationBench, booked: &Reservation) -> Reservation {
+pub fn with_minibar(bench: &ReservationBench, booked: &Reservation) -> Reservation {
     let line = NewLine::Charge {
         description: "Minibar".into(),
         amount: 1_190,
@@ -74,7 +78,7 @@ fn issue(
     bench.call(&clerk(), to_company(booked, lines))
 }
 
-fn to_company(booked: &Reservation, lines: Option<&[u32]>) -> IssueInvoice {
+pub fn to_company(booked: &Reservation, lines: Option<&[u32]>) -> IssueInvoice {
     let address = PostalAddress {
         street: "Kai 1".into(),
         postcode: "20457".into(),
@@ -299,12 +303,6 @@ fn the_chain_survives_anonymising_and_shows_a_change() {
 }
 
 #[test]
-fn a_hotel_without_a_tax_number_issues_none() {
-    let bench = open();
-    assert_eq!(issue(&bench, &unpaid(&bench), None), Err(Refusal::NoTaxNumber));
-}
-
-#[test]
 fn the_guest_and_the_company_each_pay_their_own_part() {
     let bench = open_inn();
     let booked = unpaid(&bench);
@@ -326,4 +324,116 @@ fn the_guest_and_the_company_each_pay_their_own_part() {
     let paid = read(&bench, &clerk(), booked.id).unwrap();
     assert_eq!(paid.timeline.last().unwrap().by.as_deref(), Some("usr_clerk"));
     assert_eq!(dues(paid), (190, 20_900));
+}
+
+/// The invoice for two nights at 100.00, of which 11.90 are for meals, with a discount on the first night. The inn has these taxes.
+fn with_taxes(taxes: Vec<TaxRule>, discount: i64) -> contracts::reservations::Invoice {
+    let bench = open_inn();
+    change_hotel(&bench, |hotel| hotel.taxes.clone_from(&taxes)).unwrap();
+    let booked = confirmed(&bench, &user("ann"), nights("2026-12-24", 2));
+    if discount > 0 {
+        let line = NewLine::Discount { amount: discount, lines: vec![1] };
+        bench.call(&clerk(), PostLine::new(booked.id, line)).unwrap();
+    }
+    let invoice = issue(&bench, &booked, None).unwrap().invoice;
+    assert_eq!((invoice.content.rounding(), bench.violations()), (0, Vec::new()));
+    invoice
+}
+
+#[test]
+fn the_kind_of_a_tax_decides_its_place_and_it_keeps_its_name() {
+    use domain::TaxKind::{Sales, ServiceCharge, Tourist};
+    let added = |name, percent| TaxRule::new(name, Percent::from_f64(percent).unwrap(), false);
+    let on_top = |name, percent, applies_to| TaxRule {
+        base: domain::TaxBase::Compound,
+        applies_to,
+        ..added(name, percent)
+    };
+    let city = TaxRule { applies_to: PricePart::Room, ..added("City tax", 5.0).of_kind(Tourist) };
+    let table = [
+        (
+            vec![added("Service", 15.0).of_kind(ServiceCharge), on_top("消費税", 10.0, PricePart::All)],
+            0,
+            vec![17_620, 2_380, 3_000],
+            "Service 15 %",
+            vec![("消費税", 23_000, 2_300)],
+        ),
+        (
+            vec![added("State tax", 8.875).of_kind(Sales), added("Occupancy tax", 5.875).of_kind(Sales)],
+            0,
+            vec![17_620, 2_380, 1_775, 1_175],
+            "Occupancy tax 5.875 %",
+            vec![("", 22_950, 0)],
+        ),
+        (
+            vec![city, on_top("USt", 7.0, PricePart::Room), on_top("USt Speisen", 19.0, PricePart::Meals)],
+            0,
+            vec![17_620, 2_380, 881],
+            "City tax 5 %",
+            vec![("USt", 18_501, 1_295), ("USt Speisen", 2_380, 452)],
+        ),
+        // The discount is a tenth of a night.
+        (
+            vec![added("Service", 10.0).of_kind(ServiceCharge), on_top("GST", 9.0, PricePart::All)],
+            1_199,
+            vec![17_620, 2_380, -881, -119, 1_900],
+            "Service 10 %",
+            vec![("GST", 20_900, 1_881)],
+        ),
+    ];
+    for (taxes, discount, nets, last, vat) in table {
+        let invoice = with_taxes(taxes, discount);
+        let lines = reservations::described(&invoice);
+        assert_eq!(lines.iter().map(|one| one.line.net).collect::<Vec<_>>(), nets, "{last}");
+        assert_eq!(lines.last().unwrap().text, last);
+        let stated = invoice.content.vat.iter().map(|vat| (vat.name.as_str(), vat.net, vat.amount));
+        assert_eq!(stated.collect::<Vec<_>>(), vat, "{last}");
+    }
+}
+
+#[test]
+fn the_journal_has_the_rounding_of_an_invoice_until_its_credit_note() {
+    let bench = open_inn();
+    let booked = unpaid(&bench);
+    // Each has 0.16 of VAT, and together they have 0.81.
+    for (description, amount) in [("Tea", 100), ("Milk", 100), ("Soda", 100), ("Juice", 103), ("Cola", 103)] {
+        let tax = Percent::from_basis_points(1_900);
+        let line = NewLine::Charge { description: description.into(), amount, tax };
+        bench.call(&clerk(), PostLine::new(booked.id, line)).unwrap();
+    }
+    let content = issue(&bench, &booked, Some(&[6, 7, 8, 9, 10])).unwrap().invoice.content;
+    assert_eq!((content.net(), content.vat_total(), content.vat[0].difference), (425, 81, 1));
+    let rounding = || {
+        let days = Nights { from: content.issued_on.plus_days(-1), to: content.issued_on.plus_days(1) };
+        let request = GetJournal { hotel: booked.hotel, days, with_open_day: true, after: None, limit: 100 };
+        let entries = bench.call(&staff(booked.hotel), request).unwrap().items.into_iter();
+        let postings = entries.filter(|entry| entry.kind() == "rounding").flat_map(|entry| entry.postings);
+        postings.filter(|one| one.account_name() == "tax:vat:19").map(|one| one.amount).collect::<Vec<_>>()
+    };
+    assert_eq!(rounding(), [-1]);
+    bench.call(&clerk(), IssueCreditNote { invoice: content.id, expect: None }).unwrap();
+    assert_eq!((rounding().len(), rounding().iter().sum::<i64>()), (2, 0));
+    assert_eq!(bench.violations(), [] as [String; 0]);
+}
+
+#[test]
+fn an_invoice_lists_its_own_payments_and_names_their_means() {
+    let mut inn = taxed_inn();
+    inn.invoicing.iban = Some("DE89370400440532013000".into());
+    let bench = open_with(inn);
+    let booked = unpaid(&bench);
+    receive(&bench, &booked, 1, HotelMethod::CardTerminal, 21_000);
+    receive(&bench, &booked, 2, HotelMethod::Cash, 1_190);
+    for (lines, method, amount, code) in
+        [(&[5][..], "cash", 1_190, "10"), (&STAY[..], "card_terminal", 21_000, "48")]
+    {
+        let invoice = issue(&bench, &booked, Some(lines)).unwrap().invoice;
+        let listed = invoice.content.payments.iter().map(|one| (one.method.as_str(), one.amount));
+        assert_eq!(listed.collect::<Vec<_>>(), [(method, amount)]);
+        let xml = reservations::invoice_xml(&invoice);
+        assert!(
+            xml.contains(&format!("PaymentMeans><ram:TypeCode>{code}<")) && !xml.contains("IBAN"),
+            "{xml}"
+        );
+    }
 }

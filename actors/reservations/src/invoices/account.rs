@@ -6,12 +6,12 @@ use contracts::reservations::{
     InvoiceSubject, InvoicedBooking, InvoicedGuests, Recipient, Refusal, Reservation,
 };
 use domain::text::is_blank;
-use domain::{CompanyId, DocumentNumber, InvoiceId, Percent, ReservationId};
+use domain::{CompanyId, DocumentNumber, InvoiceId, ReservationId};
 use group::Turn;
 use protocol::codec;
 
 use super::issue::seller;
-use super::{chain, lines};
+use super::{chain, lines, settled};
 use crate::Reservations;
 use crate::access::{require_staff, require_version};
 use crate::booking::{find, save};
@@ -35,9 +35,7 @@ struct Charges {
     /// For each reservation, the numbers of the charges on its folio.
     folio_lines: Vec<Vec<u32>>,
     guests: Vec<InvoicedGuests>,
-    lines: Vec<InvoiceLine>,
-    /// The charges at each rate of VAT, with that VAT.
-    gross: Vec<(Option<Percent>, i64)>,
+    draft: lines::Draft,
     total: i64,
     has_more: bool,
 }
@@ -48,8 +46,10 @@ pub(crate) fn invoice_company(
 ) -> Result<InvoiceStatus, Refusal> {
     let (hotel, ledger) = payments::open(turn, request.hotel, request.company)?;
     let details = companies::find(turn, hotel.id, request.company)?.details;
-    let Charges { bookings, folio_lines, guests, mut lines, gross, total, has_more } =
+    let Charges { bookings, folio_lines, guests, mut draft, total, has_more } =
         charges(turn, ledger, request);
+    draft.fit(hotel.currency);
+    let lines::Draft { lines, vat } = draft;
     let (first, last) =
         (lines.iter().map(|line| line.dates.0).min(), lines.iter().map(|line| line.dates.1).max());
     let stay = first.zip(last).ok_or(Refusal::NothingToInvoice)?;
@@ -60,7 +60,6 @@ pub(crate) fn invoice_company(
         return Err(CompanyRefusal::NoAddress.into());
     }
     let seller = seller(&hotel)?;
-    lines::fit_nets(&mut lines, &gross, hotel.currency);
     // No writes above this line, no refusals below it.
     let credits = ledger.open_items(turn, -1);
     let paid = credits.iter().map(|credit| -credit.open()).sum::<i64>().min(total);
@@ -84,16 +83,18 @@ pub(crate) fn invoice_company(
         language: details.language.clone().or_else(|| hotel.language.clone()).unwrap_or_default(),
         stay,
         currency: hotel.currency,
-        vat: lines::vat(&lines, hotel.currency),
         lines,
+        vat,
         total,
         paid,
+        payments: settled::of_credits(&credits, paid),
         is_test: request.is_test || hotel.demo || ledger.test_bank().is_some(),
         letterhead,
         recipient_hash: [0; 32],
         previous_hash: [0; 32],
         bookings,
         has_more,
+        form: contracts::reservations::InvoiceForm::Written,
     };
     let recipient =
         Recipient { buyer: details.buyer(), guest_name: String::new(), guests, salt: turn.fresh_random() };
@@ -152,6 +153,7 @@ pub(super) fn issue_credit_note(
         due_on: ledger.today,
         by: turn.caller().effective_subject().to_owned(),
         paid: 0,
+        payments: Vec::new(),
         has_more: false,
         ..invoice.content
     };
@@ -228,12 +230,12 @@ fn charges(turn: &Turn<'_, Reservations>, ledger: Ledger, request: &InvoiceCompa
         if numbers.is_empty() || !ledger.includes(reservation.currency, reservation.test_bank) {
             continue;
         }
-        let lines = lines::of_charges(&charges, reservation.currency);
+        let draft = lines::of_charges(&reservation.folio, &charges);
         let named = guests(&reservation, &charges);
         written += reservation.folio.lines.len();
-        printed += text_bytes(&named, &lines);
+        printed += text_bytes(&named, &draft.lines);
         let is_full = all.bookings.len() == INVOICED_BOOKINGS_MAX
-            || all.lines.len() + lines.len() > COMPANY_INVOICE_LINES_MAX
+            || all.draft.lines.len() + draft.lines.len() > COMPANY_INVOICE_LINES_MAX
             || written > FOLIO_LINES_MAX
             || printed > TEXT_BYTES_MAX;
         if is_full && !all.bookings.is_empty() {
@@ -241,10 +243,9 @@ fn charges(turn: &Turn<'_, Reservations>, ledger: Ledger, request: &InvoiceCompa
             break;
         }
         all.total += charges.iter().map(|charge| charge.amount).sum::<i64>();
-        lines::add_gross(&mut all.gross, &charges);
         all.guests.push(named);
-        all.bookings.push(InvoicedBooking { reservation: reservation.id, lines: lines.len() as u32 });
-        all.lines.extend(lines);
+        all.bookings.push(InvoicedBooking { reservation: reservation.id, lines: draft.lines.len() as u32 });
+        all.draft.append(draft);
         all.folio_lines.push(numbers);
     }
     all

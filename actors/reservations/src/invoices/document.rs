@@ -1,13 +1,15 @@
 //! An invoice as a PDF/A-3 file with its XML inside (Factur-X, ZUGFeRD). Only the invoice's own data is used, so the file never changes.
 
+use contracts::payments::HotelMethod;
 use contracts::pdf::{self, RenderDocument};
 use contracts::privacy::ERASED_NAME;
 use contracts::reservations::{
-    BookingNumber, Buyer, Invoice, InvoiceDocument, InvoiceLine, PostalAddress, VatAmount,
+    BookingNumber, Buyer, Invoice, InvoiceContent, InvoiceDocument, InvoiceForm, InvoiceLine, InvoicePayment,
+    PaymentKind, PostalAddress, VatAmount,
 };
-use domain::{Percent, ReservationId};
+use domain::{Colour, Percent, ReservationId};
 use group::{Call, Client, Failure};
-use guest_texts::{Locale, text};
+use guest_texts::{Locale, tax_name, text};
 use serde_json::{Value, json};
 
 /// Renders the file. `call` is in the name of `reservations`.
@@ -28,6 +30,17 @@ pub fn invoice_file_name(invoice: &Invoice) -> String {
     invoice.content.number.replace(|letter: char| !letter.is_ascii_alphanumeric(), "-")
 }
 
+/// The kind of a document, in its language.
+pub(crate) fn title(content: &InvoiceContent) -> String {
+    let locale = guest_texts::locale(&content.language);
+    match content.form {
+        _ if content.cancels.is_some() => text!(locale, "invoice-credit-note"),
+        _ if content.seller.vat_id.is_empty() => text!(locale, "invoice-bill"),
+        InvoiceForm::Simplified => text!(locale, "invoice-simplified"),
+        InvoiceForm::Written | InvoiceForm::Automatic => text!(locale, "invoice"),
+    }
+}
+
 /// The data for the template.
 fn data(document: &InvoiceDocument) -> Value {
     let invoice @ Invoice { content, recipient, .. } = &document.status.invoice;
@@ -39,7 +52,10 @@ fn data(document: &InvoiceDocument) -> Value {
             "quantity": line.quantity, "net": line.net, "percent": line.rate.map(Percent::to_f64),
         })
     };
-    let vat = |vat: &VatAmount| json!({ "percent": vat.rate.map(Percent::to_f64), "net": vat.net, "amount": vat.amount });
+    let locale = guest_texts::locale(&content.language);
+    let vat =
+        |vat: &VatAmount| json!({ "text": vat_text(content, vat), "net": vat.net, "amount": vat.amount });
+    let payment = |one: &InvoicePayment| json!({ "date": one.date.to_string(), "method": method_text(locale, one.method), "amount": one.amount });
     let terms = &seller.invoicing;
     json!({
         "language": content.language, "number": content.number, "test": content.is_test,
@@ -59,10 +75,58 @@ fn data(document: &InvoiceDocument) -> Value {
         },
         "currency": content.currency.code(), "lines": described(invoice).into_iter().map(line).collect::<Vec<_>>(),
         "vat": content.vat.iter().map(vat).collect::<Vec<_>>(), "net": content.net(), "rounding": content.rounding(),
+        "vat_name": content.vat.iter().any(|vat| vat.rate.is_some()).then(|| vat_name(content)),
+        "subtotal": subtotal(content), "payments": content.payments.iter().map(payment).collect::<Vec<_>>(),
         "total": content.total, "paid": content.paid, "due": content.total - content.paid,
-        "brand": serde_json::from_str::<Value>(&document.letterhead).unwrap_or_default(),
-        "factur_x": super::xml::of(invoice),
+        "brand": brand(&document.letterhead),
+        "factur_x": content.has_xml().then(|| super::xml::of(invoice)), "title": title(content),
+        "is_simplified": content.form == InvoiceForm::Simplified,
+        // The country of an address that the guest has typed is only a guess.
+        "is_typed": content.form == InvoiceForm::Automatic,
     })
+}
+
+/// The letterhead of an automatic invoice has the hotel's colour as it was entered, because a turn computes no contrast.
+fn brand(letterhead: &str) -> Value {
+    let mut brand = serde_json::from_str::<Value>(letterhead).unwrap_or_default();
+    if let Some(colour) = brand["colour"].as_str().and_then(|text| text.parse::<Colour>().ok()) {
+        brand["colour"] = colour.readable_on(Colour::WHITE).to_string().into();
+    }
+    brand
+}
+
+/// The number and the sum of the lines before the taxes. A company's invoice has these after each of its reservations instead.
+fn subtotal(content: &InvoiceContent) -> Option<Value> {
+    let count = content.lines.iter().position(InvoiceLine::is_tax);
+    let count = count.filter(|count| *count > 0 && content.bookings.len() <= 1)?;
+    Some(json!({ "lines": count, "net": content.lines[..count].iter().map(|line| line.net).sum::<i64>() }))
+}
+
+/// The hotel's word for VAT. A name with a digit is that of one rate.
+fn vat_name(content: &InvoiceContent) -> String {
+    let is_plain =
+        |name: &&String| !name.is_empty() && !name.contains(|letter: char| letter.is_ascii_digit());
+    let own = content.vat.iter().map(|vat| &vat.name).find(is_plain);
+    own.cloned().unwrap_or_else(|| text!(guest_texts::locale(&content.language), "invoice-vat"))
+}
+
+/// A VAT with its rate, or the words for the amounts without one.
+pub(super) fn vat_text(content: &InvoiceContent, vat: &VatAmount) -> String {
+    let locale = guest_texts::locale(&content.language);
+    match vat.rate {
+        Some(_) => tax_name(locale, &vat.name, vat.rate),
+        None => text!(locale, "invoice-no-vat", tax = vat_name(content)),
+    }
+}
+
+pub(super) fn method_text(locale: Locale, method: PaymentKind) -> String {
+    match method {
+        PaymentKind::Online => text!(locale, "method-card"),
+        PaymentKind::AtHotel(HotelMethod::CardTerminal) => text!(locale, "method-card-at-hotel"),
+        PaymentKind::AtHotel(HotelMethod::Cash) => text!(locale, "method-cash"),
+        PaymentKind::AtHotel(HotelMethod::BankTransfer) => text!(locale, "method-bank-transfer"),
+        PaymentKind::Elsewhere => text!(locale, "folio-paid-elsewhere"),
+    }
 }
 
 /// The buyer, or a placeholder once the invoice is anonymised.
@@ -116,5 +180,16 @@ pub fn described(invoice: &Invoice) -> Vec<Described<'_>> {
 
 fn description(locale: Locale, line: &InvoiceLine) -> String {
     let item = guest_texts::folio_text(locale, &line.item, line.net);
-    if line.is_meals { text!(locale, "line", label = item, value = text!(locale, "meals")) } else { item }
+    let item = match line.tax {
+        Some(tax) => tax_name(locale, &item, tax.rate),
+        None if line.is_meals => text!(locale, "line", label = item, value = text!(locale, "meals")),
+        None => item,
+    };
+    if line.is_exemption {
+        format!("{} ({item})", text!(locale, "invoice-exemption"))
+    } else if line.is_discount {
+        format!("{} ({item})", text!(locale, "folio-discount"))
+    } else {
+        item
+    }
 }

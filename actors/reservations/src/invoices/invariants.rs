@@ -2,16 +2,18 @@
 
 use std::collections::{BTreeMap, BTreeSet};
 
-use contracts::reservations::Reservation;
-use domain::HotelId;
+use contracts::reservations::{FolioItem, Payer, Reservation};
+use domain::{HotelId, ReservationId};
 use group::View;
 
-use super::chain::{Link, follows, is_unchanged, letterhead_hash};
-use crate::state::{INVOICE_SEQUENCE, INVOICES, LAST_INVOICE, LETTERHEADS};
+use super::chain::{after, follows, is_unchanged, letterhead_hash};
+use crate::state::{
+    INVOICE_SEQUENCE, INVOICES, INVOICES_DUE, LAST_INVOICE, LETTERHEADS, LastInvoice, OUTDATED_INVOICES,
+};
 
 /// Each hotel's documents are unchanged, and form one chain without a gap in a series.
 pub(crate) fn documents_form_a_chain(view: &View<'_>) -> Vec<String> {
-    let (mut violations, mut ends) = (Vec::new(), BTreeMap::<HotelId, Link>::new());
+    let (mut violations, mut ends) = (Vec::new(), BTreeMap::<HotelId, LastInvoice>::new());
     for ((hotel, sequence), id) in view.all(&INVOICE_SEQUENCE) {
         let Some(invoice) = view.get(&INVOICES, &id) else {
             violations.push(format!("{hotel}: invoice {id} is missing"));
@@ -24,21 +26,26 @@ pub(crate) fn documents_form_a_chain(view: &View<'_>) -> Vec<String> {
         {
             violations.push(format!("{hotel}: invoice {} was changed after its issue", content.number));
         }
-        let last = ends.insert(hotel, (sequence, content.position, invoice.hash));
-        if sequence != content.sequence || !follows(content, last) {
+        let last = ends.get(&hotel).copied().unwrap_or_default();
+        ends.insert(hotel, after(last, &invoice, 0));
+        if sequence != content.sequence || !follows(content, &last) {
             violations.push(format!("{hotel}: invoice {} does not follow the one before it", content.number));
         }
     }
+    let end = |last: LastInvoice| {
+        (last.sequence, last.hash, [last.real, last.test].map(|number| number.map(|number| number.position)))
+    };
     for (hotel, last) in view.all(&LAST_INVOICE) {
-        if ends.remove(&hotel) != Some((last.sequence, last.position, last.hash)) {
-            violations.push(format!("{hotel}: the last invoice should be number {}", last.position));
+        if ends.remove(&hotel).map(end) != Some(end(last)) {
+            violations.push(format!("{hotel}: the last of its documents should be number {}", last.sequence));
         }
     }
     violations.extend(ends.keys().map(|hotel| format!("{hotel}: the number of its last invoice is missing")));
     violations
 }
 
-/// The invoices of a reservation exist and have the sum of their charges, and no charge is on two valid ones.
+/// The invoices of a reservation exist and have the sum of their charges, and no charge is on two valid ones. Their VAT is that of
+/// the charges and of their entry in the journal.
 pub(crate) fn a_charge_is_invoiced_once(view: &View<'_>, reservation: &Reservation) -> Option<String> {
     let mut seen = BTreeSet::new();
     let is_once =
@@ -46,9 +53,47 @@ pub(crate) fn a_charge_is_invoiced_once(view: &View<'_>, reservation: &Reservati
     let are_stored = reservation.invoices.iter().filter(|invoiced| !invoiced.is_imported).all(|invoiced| {
         let charges =
             (1..).zip(&reservation.folio.lines).filter(|(number, _)| invoiced.lines.contains(number));
-        let sum: i64 = charges.map(|(_, line)| line.amount).sum();
-        let has_sum = |id| view.get(&INVOICES, id).is_some_and(|invoice| invoice.content.total == sum);
+        let sum: i64 = charges.clone().map(|(_, line)| line.amount).sum();
+        let taxes = charges.flat_map(|(_, line)| &line.taxes).filter(|tax| super::lines::is_vat(tax));
+        let vat: i64 = taxes.map(|tax| tax.amount).sum();
+        let has_sum = |id| {
+            view.get(&INVOICES, id).is_some_and(|invoice| {
+                let charged: i64 = invoice.content.vat.iter().map(|one| one.amount - one.difference).sum();
+                (invoice.content.total, charged) == (sum, vat)
+            })
+        };
         has_sum(&invoiced.invoice.id) && invoiced.credit_note.as_ref().is_none_or(|note| has_sum(&note.id))
     });
     (!is_once || !are_stored).then(|| format!("{}: its invoices do not match its folio", reservation.id))
+}
+
+/// The reservations that wait for the end of a day.
+pub(crate) fn due_reservations(view: &View<'_>) -> BTreeSet<ReservationId> {
+    view.all(&INVOICES_DUE).map(|((.., id), ())| id).collect()
+}
+
+/// A reservation that lacks an automatic document is among the `due` ones, and the valid invoices of a payer exceed the charges only if
+/// the night audit has a task for that.
+pub(crate) fn missing_documents_are_listed(
+    view: &View<'_>,
+    found: &Reservation,
+    due: &BTreeSet<ReservationId>,
+) -> Option<String> {
+    let sum = |lines: &[u32]| -> i64 {
+        lines.iter().filter_map(|number| found.folio.line(*number)).map(|line| line.amount).sum()
+    };
+    let of_guests = found.valid_invoices().map(|one| (found.payer_of_invoice(one), sum(&one.lines)));
+    let of_companies =
+        found.valid_company_invoices().map(|one| (Payer::Company(one.company), sum(&one.lines)));
+    let mut invoiced = BTreeMap::<Payer, i64>::new();
+    for (payer, total) in of_guests.chain(of_companies) {
+        *invoiced.entry(payer).or_default() += total;
+    }
+    let exceeds =
+        invoiced.into_iter().any(|(payer, total)| total > found.folio.sum_of(payer, FolioItem::is_charge));
+    let has_task = view.has(&OUTDATED_INVOICES, &(found.hotel, found.id));
+    let is_wrong = has_task != found.has_outdated_invoice()
+        || (exceeds && !has_task && !found.is_discarded)
+        || (found.next_invoice_day().is_some() && !due.contains(&found.id));
+    is_wrong.then(|| format!("{}: a missing invoice or credit note is not listed", found.id))
 }

@@ -1,102 +1,174 @@
-//! The lines of an invoice. EN 16931 gives each line one rate of VAT, while a charge can have several taxes.
+//! The lines of an invoice: the revenue and the taxes of its charges, divided as in the journal. EN 16931 knows no tax but VAT, and
+//! gives each line one rate of it. So every other tax is a line of its own.
 
-use contracts::reservations::{FolioItem, FolioLine, InvoiceLine, VatAmount};
+use std::collections::BTreeMap;
+
+use contracts::reservations::{Folio, FolioItem, FolioLine, InvoiceLine, LineTax, RevenueKind, VatAmount};
 use domain::pricing::{allocate, round};
-use domain::{Currency, Percent, PricePart, TaxAmount, TaxBase};
+use domain::{Currency, Percent, TaxAmount, TaxKind};
 
-/// Words in the name of a value-added tax, in lower case.
-const VAT_NAMES: [&str; 18] = [
-    "alv",
-    "btw",
-    "ddv",
-    "dph",
-    "gst",
-    "hst",
-    "igic",
-    "iva",
-    "kdv",
-    "mehrwertsteuer",
-    "moms",
-    "mva",
-    "mwst",
-    "pdv",
-    "tva",
-    "umsatzsteuer",
-    "ust",
-    "vat",
-];
+/// The lines of an invoice, and its VAT. Until it is [fitted](Self::fit), `vat` has only the names and the sums of the charges, and as
+/// `net` the part of their net amounts that is on no line.
+#[derive(Default)]
+pub(super) struct Draft {
+    pub lines: Vec<InvoiceLine>,
+    pub vat: Vec<VatAmount>,
+}
 
-/// The most by which a night's bases and taxes miss its amount, because each is spread over the nights separately.
-const SPREAD_ERROR_MAX: i64 = 2;
+/// By the index of a line: the VAT that its charges have above the exact one, times [`Percent::WHOLE`].
+type Excess = BTreeMap<usize, i128>;
 
-/// Equal charges share a line. Net amounts can be charged, so they have at most the two decimals that EN 16931 allows.
-pub(super) fn of_charges(charges: &[&FolioLine], currency: Currency) -> Vec<InvoiceLine> {
-    let mut lines: Vec<InvoiceLine> = Vec::new();
-    for part in charges.iter().flat_map(|charge| parts(charge)).filter(|part| part.net != 0) {
-        let is_same = |line: &&mut InvoiceLine| {
-            (&line.item, line.is_meals, line.rate, line.net < 0)
-                == (&part.item, part.is_meals, part.rate, part.net < 0)
+/// The lines for some charges of a folio. Equal charges share a line. Service charges follow them, and taxes come last.
+pub(super) fn of_charges(folio: &Folio, charges: &[&FolioLine]) -> Draft {
+    let (mut draft, mut excess) = (Draft::default(), Excess::new());
+    for &charge in charges {
+        for (part, reduction) in folio.parts_of(charge) {
+            draft.add_charge(&part, reduction.is_some(), charge.discount.is_waiver(), &mut excess);
+        }
+    }
+    draft.follow_gross(excess);
+    draft.lines.retain(|line| line.net != 0);
+    // A change can leave a rounding difference of VAT as the only charge at its rate.
+    for vat in draft.vat.iter().filter(|vat| vat.amount != 0) {
+        if let Some(charge) = charges.first()
+            && draft.lines.iter().all(|line| line.rate != vat.rate)
+        {
+            let item = FolioItem::Tax { name: vat.name.clone(), at_hotel: false };
+            draft.lines.push(InvoiceLine { item, quantity: 1, rate: vat.rate, ..empty_line(charge) });
+        }
+    }
+    draft.lines.sort_by_key(|line| (line.is_tax(), line.tax.is_some()));
+    draft
+}
+
+/// Whether an invoice states a tax in its breakdown of VAT.
+pub(super) fn is_vat(tax: &TaxAmount) -> bool {
+    tax.kind == TaxKind::Vat && tax.rate.is_some()
+}
+
+impl Draft {
+    /// Appends the lines of another reservation.
+    pub fn append(&mut self, other: Self) {
+        self.lines.extend(other.lines);
+        for vat in other.vat {
+            let sum = sum_at(&mut self.vat, vat.rate, &vat.name);
+            (sum.net, sum.amount) = (sum.net + vat.net, sum.amount + vat.amount);
+        }
+    }
+
+    /// Rounds the VAT of each rate once, and makes the lines add up to the rest of its gross amount. So the net amounts and the VAT
+    /// add up to the charges. All amounts can be charged, and so have at most the two decimals that EN 16931 allows.
+    pub fn fit(&mut self, currency: Currency) {
+        let mut sums = Vec::new();
+        for line in &mut self.lines {
+            let charged = self.vat.iter().find(|vat| vat.rate == line.rate);
+            let sum = sum_at(&mut sums, line.rate, charged.map_or("", |vat| vat.name.as_str()));
+            (sum.net, sum.amount) = (sum.net + line.net, charged.map_or(0, |vat| vat.amount));
+            line.net = round(line.net.into(), 1, currency);
+        }
+        let mut carried = 0;
+        for sum in &mut sums {
+            sum.net += self.vat.iter().find(|vat| vat.rate == sum.rate).map_or(0, |vat| vat.net);
+            let (exact, rate) = (sum.net + sum.amount + carried, sum.rate.map_or(0, Percent::millionths));
+            let gross = round(exact.into(), 1, currency);
+            let amount =
+                gross.signum() * round(i128::from(gross.abs()) * rate, Percent::WHOLE + rate, currency);
+            carried = exact - gross;
+            (sum.net, sum.amount, sum.difference) = (gross - amount, amount, amount - sum.amount);
+            fit_nets(&mut self.lines, sum, currency);
+        }
+        self.vat = sums;
+    }
+
+    /// Gives each line the net amount that follows from its own gross amount. Otherwise the rounding of many small charges would
+    /// end up on the largest line.
+    fn follow_gross(&mut self, excess: Excess) {
+        for (index, excess) in excess {
+            let line = &mut self.lines[index];
+            let whole = Percent::WHOLE + line.rate.map_or(0, Percent::millionths);
+            let change = (excess.signum() * ((2 * excess.abs() + whole) / (2 * whole))) as i64;
+            if change.abs() < line.net.abs() {
+                line.net += change;
+                sum_at(&mut self.vat, line.rate, "").net -= change;
+            }
+        }
+    }
+
+    /// Adds a charge, or the part of a discount for one.
+    fn add_charge(&mut self, charge: &FolioLine, is_discount: bool, is_waiver: bool, excess: &mut Excess) {
+        let whole = InvoiceLine { is_discount, ..empty_line(charge) };
+        // The charge's own sums, and the rate, the amount and the line of each part of its revenue.
+        let (mut sums, mut parts) = (Vec::<VatAmount>::new(), Vec::new());
+        for revenue in charge.revenue().into_iter().filter(|one| one.kind != RevenueKind::ServiceCharges) {
+            let is_meals = revenue.kind == RevenueKind::Meals && charge.item.is_of_night();
+            let (net, rate) = (revenue.net, revenue.vat);
+            sum_at(&mut sums, rate, "").net += net;
+            if let Some(index) = self.add(InvoiceLine { is_meals, net, rate, ..whole.clone() }) {
+                parts.push((rate, net.abs(), index));
+            }
+        }
+        for tax in &charge.taxes {
+            if is_vat(tax) {
+                sum_at(&mut self.vat, tax.rate, &tax.name).amount += tax.amount;
+                sum_at(&mut sums, tax.rate, "").amount += tax.amount;
+                continue;
+            }
+            for (rate, net) in charge.shares_by_vat(tax) {
+                sum_at(&mut sums, rate, "").net += net;
+                self.add(InvoiceLine {
+                    item: FolioItem::Tax { name: tax.name.clone(), at_hotel: false },
+                    tax: Some(LineTax { kind: tax.kind, rate: tax.rate }),
+                    is_discount: is_discount && tax.rate.is_none(),
+                    is_exemption: is_waiver && tax.rate.is_none(),
+                    quantity: if tax.rate.is_some() {
+                        1
+                    } else {
+                        tax.base.unsigned_abs().clamp(1, 1_000) as u32
+                    },
+                    net,
+                    rate,
+                    ..whole.clone()
+                });
+            }
+        }
+        for sum in sums {
+            let largest = parts.iter().filter(|part| part.0 == sum.rate).max_by_key(|part| part.1);
+            if let (Some(rate), Some(&(_, _, index))) = (sum.rate, largest) {
+                *excess.entry(index).or_default() +=
+                    i128::from(sum.amount) * Percent::WHOLE - i128::from(sum.net) * rate.millionths();
+            }
+        }
+    }
+
+    /// Returns the index of the line that has got the amount. A percentage has one line for all its charges, discounts and reversals.
+    fn add(&mut self, mut new: InvoiceLine) -> Option<usize> {
+        if new.net == 0 {
+            return None;
+        }
+        let is_percentage = new.tax.is_some_and(|tax| tax.rate.is_some());
+        let is_counted = !is_percentage && !new.is_discount && !new.item.is_discount();
+        let is_same = |line: &InvoiceLine| {
+            (&line.item, line.tax, line.is_meals, line.is_discount, line.rate)
+                == (&new.item, new.tax, new.is_meals, new.is_discount, new.rate)
+                && line.is_exemption == new.is_exemption
+                && (is_percentage || (line.net < 0) == (new.net < 0))
         };
-        match lines.iter_mut().find(is_same) {
-            Some(line) => {
-                line.dates = (line.dates.0.min(part.dates.0), line.dates.1.max(part.dates.1));
-                (line.quantity, line.net) = (line.quantity + part.quantity, line.net + part.net);
-            }
-            None => lines.push(part),
-        }
-    }
-    lines.iter_mut().for_each(|line| line.net = round(line.net.into(), 1, currency));
-    lines
-}
-
-/// Adds charges with their VAT to the sum of each rate.
-pub(super) fn add_gross(sums: &mut Vec<(Option<Percent>, i64)>, charges: &[&FolioLine]) {
-    for charge in charges {
-        let nets = parts(charge).into_iter().map(|part| (part.rate, part.net));
-        let taxes = charge.taxes.iter().filter(|tax| is_vat(tax, &charge.taxes));
-        for (rate, amount) in nets.chain(taxes.map(|tax| (tax.rate, tax.amount))) {
-            match sums.iter_mut().find(|sum| sum.0 == rate) {
-                Some(sum) => sum.1 += amount,
-                None => sums.push((rate, amount)),
-            }
+        if let Some(index) = self.lines.iter().position(is_same) {
+            let line = &mut self.lines[index];
+            line.dates = (line.dates.0.min(new.dates.0), line.dates.1.max(new.dates.1));
+            line.quantity += if is_counted { new.quantity } else { 0 };
+            line.net += new.net;
+            Some(index)
+        } else {
+            new.quantity = if is_counted { new.quantity } else { 1 };
+            self.lines.push(new);
+            Some(self.lines.len() - 1)
         }
     }
 }
 
-/// Makes the lines of each rate add up to the net amount of its `gross` sum. Each reservation has rounded its own VAT, and over many
-/// of them the differences would add up.
-pub(super) fn fit_nets(lines: &mut [InvoiceLine], gross: &[(Option<Percent>, i64)], currency: Currency) {
-    for &(rate, amount) in gross {
-        let with_vat = Percent::WHOLE + rate.map_or(0, Percent::millionths);
-        let net = round(i128::from(amount) * Percent::WHOLE, with_vat, currency);
-        let own: Vec<&mut InvoiceLine> = lines.iter_mut().filter(|line| line.rate == rate).collect();
-        let difference = net - own.iter().map(|line| line.net).sum::<i64>();
-        let weights: Vec<i64> = own.iter().map(|line| line.net.abs()).collect();
-        let shares = allocate(difference, &weights, currency.rounding_increment());
-        for (line, share) in own.into_iter().zip(shares) {
-            line.net += share;
-        }
-    }
-}
-
-/// The VAT of each rate, rounded once.
-pub(super) fn vat(lines: &[InvoiceLine], currency: Currency) -> Vec<VatAmount> {
-    let mut sums: Vec<VatAmount> = Vec::new();
-    for InvoiceLine { rate, net, .. } in lines {
-        match sums.iter_mut().find(|sum| sum.rate == *rate) {
-            Some(sum) => sum.net += net,
-            None => sums.push(VatAmount { rate: *rate, net: *net, amount: 0 }),
-        }
-    }
-    for sum in &mut sums {
-        let rate = sum.rate.map_or(0, Percent::millionths);
-        sum.amount = round(i128::from(sum.net) * rate, Percent::WHOLE, currency);
-    }
-    sums
-}
-
-/// A part for each VAT of a charge, and one for the rest: other taxes, or a price without VAT.
-fn parts(charge: &FolioLine) -> Vec<InvoiceLine> {
+/// A line with the item, the date and the quantity of a charge, and without an amount.
+fn empty_line(charge: &FolioLine) -> InvoiceLine {
     let mut item = charge.item.clone();
     let quantity = match &mut item {
         FolioItem::Extra { quantity, .. } | FolioItem::Incidental { quantity, .. } => {
@@ -104,51 +176,38 @@ fn parts(charge: &FolioLine) -> Vec<InvoiceLine> {
         }
         _ => 1,
     };
-    let whole = InvoiceLine {
+    let dates = (charge.date, charge.date);
+    InvoiceLine {
         item,
         is_meals: false,
-        dates: (charge.date, charge.date),
+        dates,
         quantity,
         net: 0,
         rate: None,
-    };
-    let (vat, others): (Vec<_>, Vec<_>) = charge.taxes.iter().partition(|tax| is_vat(tax, &charge.taxes));
-    let taxed = |tax: &&TaxAmount| InvoiceLine {
-        is_meals: tax.applies_to == PricePart::Meals && charge.item.is_of_night(),
-        net: tax.base,
-        rate: tax.rate,
-        ..whole.clone()
-    };
-    let mut parts: Vec<_> = vat.iter().map(taxed).collect();
-    let rest = charge.amount - vat.iter().map(|tax| tax.base + tax.amount).sum::<i64>();
-    match parts.first_mut() {
-        Some(first) if rest.abs() <= SPREAD_ERROR_MAX => first.net += rest,
-        Some(_) if !others.is_empty() => {
-            let name = others.iter().map(|tax| tax.name.as_str()).collect::<Vec<_>>().join(", ");
-            parts.push(InvoiceLine { item: FolioItem::Tax { name, at_hotel: false }, net: rest, ..whole });
-        }
-        _ => parts.push(InvoiceLine { net: rest, ..whole }),
+        is_discount: false,
+        tax: None,
+        is_exemption: false,
     }
-    parts
 }
 
-/// Whether a tax is the VAT of its part of a charge with `all` these taxes. Hotels do not mark it, so of several percentages it is the one
-/// with the name of a VAT, else the compound one, else the one for a part of the price, else the first.
-fn is_vat(tax: &TaxAmount, all: &[TaxAmount]) -> bool {
-    let rank = |tax: &TaxAmount| {
-        let name = tax.name.to_ascii_lowercase();
-        let has_name =
-            name.split(|letter: char| !letter.is_ascii_alphabetic()).any(|word| VAT_NAMES.contains(&word));
-        (has_name, tax.due_on == TaxBase::Compound, tax.applies_to != PricePart::All)
-    };
-    let is_candidate = |tax: &TaxAmount| tax.rate.is_some() && !tax.is_tourist_tax;
-    let overlaps = |other: &TaxAmount| {
-        other.applies_to == tax.applies_to || [other.applies_to, tax.applies_to].contains(&PricePart::All)
-    };
-    // Each rate of a tax that changes during the stay has a base of its own.
-    let is_rival = |other: &&TaxAmount| {
-        is_candidate(other) && overlaps(other) && (other.name != tax.name || other.rate == tax.rate)
-    };
-    let best = all.iter().filter(is_rival).rev().max_by_key(|other| rank(other));
-    is_candidate(tax) && best.is_some_and(|best| std::ptr::eq(best, tax))
+/// The sum of a rate. It has the name that came first.
+fn sum_at<'a>(sums: &'a mut Vec<VatAmount>, rate: Option<Percent>, name: &str) -> &'a mut VatAmount {
+    let index = sums.iter().position(|sum| sum.rate == rate).unwrap_or_else(|| {
+        sums.push(VatAmount { rate, net: 0, amount: 0, name: name.to_owned(), difference: 0 });
+        sums.len() - 1
+    });
+    &mut sums[index]
+}
+
+/// Makes the lines of a rate add up to its net amount. Other taxes keep their amounts, unless there is no other line.
+fn fit_nets(lines: &mut [InvoiceLine], vat: &VatAmount, currency: Currency) {
+    let mut own: Vec<&mut InvoiceLine> = lines.iter_mut().filter(|line| line.rate == vat.rate).collect();
+    let difference = vat.net - own.iter().map(|line| line.net).sum::<i64>();
+    if own.iter().any(|line| line.tax.is_none()) {
+        own.retain(|line| line.tax.is_none());
+    }
+    let weights: Vec<i64> = own.iter().map(|line| line.net.abs()).collect();
+    for (line, share) in own.into_iter().zip(allocate(difference, &weights, currency.rounding_increment())) {
+        line.net += share;
+    }
 }

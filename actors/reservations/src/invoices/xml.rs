@@ -1,15 +1,25 @@
 //! An invoice in the syntax UN/CEFACT Cross Industry Invoice, with the profile EN 16931 of Factur-X 1.0. The schema fixes the order of
-//! the elements. Comments name the business terms (BT) and rules (BR) of EN 16931-1.
+//! the elements. Comments name the business terms (BT) and rules (BR) of EN 16931-1, and the rules that XRechnung adds (BR-DE, PEPPOL).
 
-use contracts::reservations::{BookingNumber, Invoice, InvoiceContent, InvoiceLine, PostalAddress};
+use contracts::payments::HotelMethod;
+use contracts::reservations::{
+    BookingNumber, Buyer, Invoice, InvoiceContent, InvoiceLine, PaymentKind, PostalAddress, Seller,
+};
 use domain::{Currency, Date, Percent};
 use guest_texts::{Locale, text};
 use quick_xml::escape::escape;
 
-use super::document::{buyer, described};
+use super::document::{buyer, described, method_text, vat_text};
 
 const ROOT: &str = r#"<?xml version="1.0" encoding="UTF-8"?>
 <rsm:CrossIndustryInvoice xmlns:rsm="urn:un:unece:uncefact:data:standard:CrossIndustryInvoice:100" xmlns:ram="urn:un:unece:uncefact:data:standard:ReusableAggregateBusinessInformationEntity:100" xmlns:qdt="urn:un:unece:uncefact:data:standard:QualifiedDataType:100" xmlns:udt="urn:un:unece:uncefact:data:standard:UnqualifiedDataType:100">"#;
+
+/// The usual process of billing (PEPPOL-EN16931-R001).
+const PROCESS: &str = "urn:fdc:peppol.eu:2017:poacc:billing:01:1.0";
+
+/// The schemes of electronic addresses (EAS) that are VAT ids, by the prefix of the id.
+const VAT_SCHEMES: &str = "AT:9914 BE:9925 BG:9926 CH:9927 CY:9928 CZ:9929 DE:9930 EE:9931 EL:9933 ES:9920 FR:9957 GB:9932 HR:9934 \
+    HU:9910 IE:9935 IT:0211 LI:9936 LT:9937 LU:9938 LV:9939 MT:9943 NL:9944 PL:9945 PT:9946 RO:9947 SI:9949 SK:9950";
 
 /// The XML file.
 pub fn of(invoice: &Invoice) -> String {
@@ -32,7 +42,7 @@ pub fn of(invoice: &Invoice) -> String {
         // UNTDID 1001: a credit note, or a commercial invoice.
         leaf("TypeCode", if content.cancels.is_some() { "381" } else { "380" }),
         date("IssueDateTime", "udt", content.issued_on),
-        notes.iter().flatten().map(|note| node("IncludedNote", [leaf("Content", note)])).collect(),
+        notes.into_iter().flatten().chain(amount_notes(content, locale)).map(|text| note(&text)).collect(),
     ];
     let lines: String = (1..)
         .zip(described(invoice))
@@ -41,14 +51,35 @@ pub fn of(invoice: &Invoice) -> String {
     let delivery =
         node("ActualDeliverySupplyChainEvent", [date("OccurrenceDateTime", "udt", content.stay.1)]);
     format!(
-        "{ROOT}<rsm:ExchangedDocumentContext>{}</rsm:ExchangedDocumentContext><rsm:ExchangedDocument>{}</rsm:ExchangedDocument>\
+        "{ROOT}<rsm:ExchangedDocumentContext>{}{}</rsm:ExchangedDocumentContext><rsm:ExchangedDocument>{}</rsm:ExchangedDocument>\
          <rsm:SupplyChainTradeTransaction>{lines}{}{}{}</rsm:SupplyChainTradeTransaction></rsm:CrossIndustryInvoice>\n",
+        node("BusinessProcessSpecifiedDocumentContextParameter", [leaf("ID", PROCESS)]),
         node("GuidelineSpecifiedDocumentContextParameter", [leaf("ID", "urn:cen.eu:en16931:2017")]),
         document.concat(),
         agreement(invoice),
         node("ApplicableHeaderTradeDelivery", [delivery]),
-        settlement(content, locale),
+        settlement(content, &payment_means(invoice, locale)),
     )
+}
+
+/// EN 16931 has no terms for the names of taxes and for single payments, so they are notes.
+fn amount_notes(content: &InvoiceContent, locale: Locale) -> Vec<String> {
+    let taxed = content.vat.iter().filter(|vat| vat.rate.is_some());
+    let paid = content.payments.iter().map(|one| {
+        (
+            [text!(locale, "payment"), one.date.to_string(), method_text(locale, one.method)].join(" · "),
+            one.amount,
+        )
+    });
+    let currency = content.currency;
+    let text = |(label, minor): (String, i64)| {
+        text!(locale, "line", label = label, value = format!("{} {currency}", amount(minor, currency)))
+    };
+    taxed.map(|vat| (vat_text(content, vat), vat.amount)).chain(paid).map(text).collect()
+}
+
+fn note(text: &str) -> String {
+    node("IncludedNote", [leaf("Content", text)])
 }
 
 fn line(number: u32, line: &InvoiceLine, text: &str, currency: Currency) -> String {
@@ -89,6 +120,7 @@ fn agreement(invoice: &Invoice) -> String {
     };
     let (seller_vat, buyer_vat) = (vat_id(&seller.vat_id), buyer.vat_id.as_deref().and_then(vat_id));
     let legal_name = seller.invoicing.legal_name.as_ref();
+    let routing = buyer_address(&buyer).filter(|_| is_xrechnung(invoice));
     let seller = [
         // Another tax number (BT-32) does not identify the seller by itself (BR-CO-26).
         if seller_vat.is_none() { leaf("ID", &seller.vat_id) } else { String::new() },
@@ -97,6 +129,7 @@ fn agreement(invoice: &Invoice) -> String {
             "SpecifiedLegalOrganization",
             legal_name.map(|_| leaf("TradingBusinessName", &seller.trading_name)),
         ),
+        contact(seller),
         address(&seller.address),
         node(
             "URIUniversalCommunication",
@@ -109,6 +142,7 @@ fn agreement(invoice: &Invoice) -> String {
         leaf("Name", &buyer.name),
         node("SpecifiedLegalOrganization", other_id.map(|id| leaf("ID", id))),
         address(&buyer.address),
+        node("URIUniversalCommunication", routing),
         buyer_vat.map(|id| registration("VA", &id)).unwrap_or_default(),
     ];
     node(
@@ -121,21 +155,78 @@ fn agreement(invoice: &Invoice) -> String {
     )
 }
 
-/// Payment, VAT and totals.
-fn settlement(content: &InvoiceContent, locale: Locale) -> String {
-    let (currency, terms) = (content.currency, &content.seller.invoicing);
-    let money = |name: &str, minor: i64| leaf(name, &amount(minor, currency));
-    let transfer = |iban: &String| {
-        let bank = node(
-            "PayeeSpecifiedCreditorFinancialInstitution",
-            terms.bic.as_ref().map(|bic| leaf("BICID", bic)),
-        );
-        // UNTDID 4461: a credit transfer.
-        [leaf("TypeCode", "30"), node("PayeePartyCreditorFinancialAccount", [leaf("IBANID", iban)]), bank]
-            .concat()
+/// Whether XRechnung's rules are meant to apply. They are German, and need the buyer's reference (BR-DE-15).
+fn is_xrechnung(invoice: &Invoice) -> bool {
+    invoice.content.seller.address.country == "DE" && buyer(invoice).reference.is_some()
+}
+
+/// The seller's contact (BR-DE-2).
+fn contact(seller: &Seller) -> String {
+    let ways = [
+        node(
+            "TelephoneUniversalCommunication",
+            seller.phone.as_ref().map(|phone| leaf("CompleteNumber", phone)),
+        ),
+        node("EmailURIUniversalCommunication", seller.email.as_ref().map(|email| leaf("URIID", email))),
+    ]
+    .concat();
+    if ways.is_empty() {
+        ways
+    } else {
+        node("DefinedTradeContact", [leaf("DepartmentName", &seller.trading_name), ways])
+    }
+}
+
+/// The buyer's electronic address (PEPPOL-EN16931-R010) is its VAT id. A German authority has none, and its reference is its Leitweg-ID.
+fn buyer_address(buyer: &Buyer) -> Option<String> {
+    let by_vat_id = buyer.vat_id.as_deref().and_then(vat_id).and_then(|id| {
+        let mut schemes = VAT_SCHEMES.split(' ').filter_map(|entry| entry.split_once(':'));
+        let (_, scheme) = schemes.find(|(prefix, _)| id.starts_with(*prefix))?;
+        Some((scheme, id))
+    });
+    let by_reference =
+        buyer.reference.clone().filter(|_| buyer.address.country == "DE").map(|id| ("0204", id));
+    by_vat_id.or(by_reference).map(|(scheme, id)| with("URIID", &format!(r#" schemeID="{scheme}""#), &id))
+}
+
+/// An invoice has one means of payment (CII-SR-467): a transfer for an open amount, or else that of its largest payment. The codes are
+/// those of UNTDID 4461.
+fn payment_means(invoice: &Invoice, locale: Locale) -> String {
+    let (content, terms) = (&invoice.content, &invoice.content.seller.invoicing);
+    let transfer = PaymentKind::AtHotel(HotelMethod::BankTransfer);
+    let asks_for_transfer = content.cancels.is_none() && content.paid < content.total && terms.iban.is_some();
+    let largest = content.payments.iter().max_by_key(|one| one.amount).map(|one| one.method);
+    let method = if asks_for_transfer { Some(transfer) } else { largest };
+    let code = match method {
+        Some(PaymentKind::AtHotel(HotelMethod::Cash)) => "10",
+        // A credit transfer needs the account (BR-61). Without that, it is a payment to a bank account.
+        Some(PaymentKind::AtHotel(HotelMethod::BankTransfer)) if terms.iban.is_some() => "30",
+        Some(PaymentKind::AtHotel(HotelMethod::BankTransfer)) => "42",
+        // A bank card needs digits of its number (BR-DE-24), which are not known here. So it is an online payment, or as in the text.
+        Some(PaymentKind::Online) if is_xrechnung(invoice) => "68",
+        Some(PaymentKind::AtHotel(HotelMethod::CardTerminal)) if is_xrechnung(invoice) => "ZZZ",
+        Some(PaymentKind::Online | PaymentKind::AtHotel(HotelMethod::CardTerminal)) => "48",
+        // Not defined. Every document has a code (BR-DE-1).
+        Some(PaymentKind::Elsewhere) | None => "1",
     };
+    let account = terms.iban.as_ref().filter(|_| method == Some(transfer)).map(|iban| {
+        let bank = terms.bic.as_ref().map(|bic| leaf("BICID", bic));
+        let account = node("PayeePartyCreditorFinancialAccount", [leaf("IBANID", iban)]);
+        [account, node("PayeeSpecifiedCreditorFinancialInstitution", bank)].concat()
+    });
+    let text = method.map(|method| leaf("Information", &method_text(locale, method)));
+    node(
+        "SpecifiedTradeSettlementPaymentMeans",
+        [Some(leaf("TypeCode", code)), text, account].into_iter().flatten(),
+    )
+}
+
+/// Payment, VAT and totals.
+fn settlement(content: &InvoiceContent, means: &str) -> String {
+    let currency = content.currency;
+    let money = |name: &str, minor: i64| leaf(name, &amount(minor, currency));
     let breakdown = content.vat.iter().map(|vat| {
-        let reason = vat.rate.map_or_else(|| text!(locale, "invoice-no-vat"), |_| String::new());
+        let reason = vat.rate.map_or_else(|| vat_text(content, vat), |_| String::new());
         let (amount, base) = (money("CalculatedAmount", vat.amount), money("BasisAmount", vat.net));
         let exemption = leaf("ExemptionReason", &reason);
         node(
@@ -151,7 +242,6 @@ fn settlement(content: &InvoiceContent, locale: Locale) -> String {
             &format!(r#" currencyID="{currency}""#),
             &amount(content.vat_total(), currency),
         ),
-        money("RoundingAmount", content.rounding()),
         money("GrandTotalAmount", content.net() + content.vat_total()),
         money("TotalPrepaidAmount", content.paid),
         money("DuePayableAmount", content.total - content.paid),
@@ -165,10 +255,7 @@ fn settlement(content: &InvoiceContent, locale: Locale) -> String {
         [
             leaf("PaymentReference", &content.number),
             leaf("InvoiceCurrencyCode", currency.code()),
-            node(
-                "SpecifiedTradeSettlementPaymentMeans",
-                terms.iban.as_ref().filter(|_| cancelled.is_none()).map(transfer),
-            ),
+            means.to_owned(),
             breakdown.collect(),
             // The invoicing period (BG-14).
             content.subject.company().map(|_| period(content.stay)).unwrap_or_default(),
@@ -238,5 +325,9 @@ fn with(name: &str, attributes: &str, text: &str) -> String {
     // XML 1.0 cannot express these.
     let text =
         text.replace(|letter: char| letter.is_control() || matches!(letter, '\u{fffe}' | '\u{ffff}'), " ");
-    if text.is_empty() { text } else { format!("<ram:{name}{attributes}>{}</ram:{name}>", escape(&text)) }
+    if text.trim().is_empty() {
+        String::new()
+    } else {
+        format!("<ram:{name}{attributes}>{}</ram:{name}>", escape(&text))
+    }
 }
