@@ -5,7 +5,7 @@ use group::{EffectContext, EffectDescription, EffectKind, Effects, Outcome, View
 use outbound::AddressRule;
 
 use crate::feeds::fetch::Fetcher;
-use crate::mails::{MailError, Mails};
+use crate::mails::{InvoiceMail, MailError, Mails};
 use crate::state::{FEEDS, HOTELS, RESERVATIONS};
 use crate::{Effect, Occasion, Recipient, Reservations};
 
@@ -30,12 +30,9 @@ impl Effects<Reservations> for ReservationEffects {
     async fn perform(&self, context: &EffectContext, effect: Effect) -> Outcome<Command> {
         match effect {
             Effect::Mail { reservation, occasion, to } => {
-                match self.mails.send(context, reservation, occasion, to).await {
-                    Ok(()) => Outcome::Done,
-                    Err(MailError::Transient(why)) => Outcome::Retry(why),
-                    Err(MailError::Permanent(why)) => Outcome::Poison(why),
-                }
+                outcome(self.mails.send(context, reservation, occasion, to).await)
             }
+            Effect::MailInvoice { invoice } => outcome(self.mails.send_invoice(context, invoice).await),
             Effect::FetchFeed { hotel, feed } => {
                 match context.read(move |view| view.get(&FEEDS, &(hotel, feed))).await {
                     // A failure is reported, not retried: the next fetch is scheduled already.
@@ -71,7 +68,23 @@ impl Effects<Reservations> for ReservationEffects {
                 });
                 EffectDescription::mail(occasion, address.as_deref()).about(id)
             }
+            Effect::MailInvoice { invoice } => {
+                let mail = InvoiceMail::read(view, *invoice);
+                let about =
+                    mail.as_ref().and_then(|mail| mail.document.status.invoice.content.subject.reservation());
+                let description =
+                    EffectDescription::mail(effect, mail.as_ref().map(|mail| mail.email.as_str()));
+                description.about(about.map_or_else(|| invoice.to_string(), |id| id.to_string()))
+            }
             Effect::FetchFeed { feed, .. } => EffectDescription::named(EffectKind::Other, effect).about(feed),
         }
+    }
+}
+
+fn outcome(sent: Result<(), MailError>) -> Outcome<Command> {
+    match sent {
+        Ok(()) => Outcome::Done,
+        Err(MailError::Transient(why)) => Outcome::Retry(why),
+        Err(MailError::Permanent(why)) => Outcome::Poison(why),
     }
 }

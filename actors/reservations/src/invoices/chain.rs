@@ -7,10 +7,14 @@ use group::Turn;
 use protocol::{Personal, codec};
 use sha2::{Digest, Sha256};
 
-use crate::Reservations;
-use crate::state::{INVOICE_SEQUENCE, INVOICES, INVOICES_BY_DATE, LAST_INVOICE, LastInvoice};
+use crate::books::Entering;
+use crate::state::{INVOICE_SEQUENCE, INVOICES, INVOICES_BY_DATE, LAST_INVOICE, LastInvoice, LastNumber};
+use crate::{Effect, Reservations};
 
-/// Numbers a document, links it to the hotel's last one, and stores it.
+/// The start of the numbers of tests.
+const TEST_PREFIX: &str = "TEST-";
+
+/// Numbers a document, links it to the hotel's last one, stores it, and mails it to its payer.
 pub(super) fn append(
     turn: &mut Turn<'_, Reservations>,
     hotel: &Hotel,
@@ -18,43 +22,52 @@ pub(super) fn append(
     recipient: Recipient,
 ) -> Invoice {
     let Invoicing { prefix, first_number, .. } = &hotel.invoicing;
-    let last = turn.get(&LAST_INVOICE, &hotel.id).unwrap_or_else(|| LastInvoice {
-        position: DocumentNumber { series: 0, position: first_number.unwrap_or(1).saturating_sub(1).into() },
-        ..LastInvoice::default()
+    let last = turn.get(&LAST_INVOICE, &hotel.id).unwrap_or_default();
+    let (mark, first) = if content.is_test { (TEST_PREFIX, 1) } else { ("", first_number.unwrap_or(1)) };
+    let number = last_number(&last, &content).unwrap_or(LastNumber {
+        position: DocumentNumber { series: 0, position: first.saturating_sub(1).into() },
+        generation: 0,
     });
-    let generation = turn.generation();
     content.sequence = last.sequence + 1;
-    content.position = last.position.next(last.generation != generation, turn.now());
-    content.number = format!("{}{}", prefix.as_deref().unwrap_or(Invoicing::PREFIX), content.position);
+    content.position = number.position.next(number.generation != turn.generation(), turn.now());
+    content.number = format!("{mark}{}{}", prefix.as_deref().unwrap_or(Invoicing::PREFIX), content.position);
     (content.previous_hash, content.recipient_hash) = (last.hash, personal_hash(&content, &recipient));
     let invoice = Invoice { hash: hash(&erased(&content)), content, recipient: Some(recipient) };
-    store(turn, &invoice);
+    store(turn, &invoice, Entering::Posted);
+    // The mail follows the earlier ones about its reservation.
+    let subject = invoice.content.subject;
+    let key = subject.reservation().map(|id| id.0).or(subject.company().map(|id| id.0)).unwrap_or_default();
+    turn.effect(key, &Effect::MailInvoice { invoice: invoice.content.id });
     invoice
 }
 
-/// Stores the next document of its hotel.
-pub(super) fn store(turn: &mut Turn<'_, Reservations>, invoice: &Invoice) {
-    let InvoiceContent { id, hotel, sequence, position, .. } = invoice.content;
-    let last = LastInvoice { sequence, position, generation: turn.generation(), hash: invoice.hash };
+/// Stores the next document of its hotel, and enters its rounding in the journal.
+pub(super) fn store(turn: &mut Turn<'_, Reservations>, invoice: &Invoice, entering: Entering) {
+    let InvoiceContent { id, hotel, sequence, .. } = invoice.content;
+    let last = after(turn.get(&LAST_INVOICE, &hotel).unwrap_or_default(), invoice, turn.generation());
     turn.put(&INVOICES, &id, invoice);
     turn.put(&INVOICE_SEQUENCE, &(hotel, sequence), &id);
     turn.put(&INVOICES_BY_DATE, &(hotel, invoice.content.issued_on, sequence), &id);
     turn.put(&LAST_INVOICE, &hotel, &last);
+    super::rounding::enter(turn, &invoice.content, entering);
 }
 
-/// The sequence, the position and the hash of a document.
-pub(super) type Link = (u64, DocumentNumber, [u8; 32]);
+/// The end of a chain with one more document.
+pub(super) fn after(last: LastInvoice, invoice: &Invoice, generation: u32) -> LastInvoice {
+    let number = Some(LastNumber { position: invoice.content.position, generation });
+    let (real, test) = if invoice.content.is_test { (last.real, number) } else { (number, last.test) };
+    LastInvoice { sequence: invoice.content.sequence, hash: invoice.hash, real, test }
+}
 
-/// Whether a document comes next after `last`, or first.
-pub(super) fn follows(content: &InvoiceContent, last: Option<Link>) -> bool {
-    match last {
-        Some((sequence, position, hash)) => {
-            content.sequence == sequence + 1
-                && content.position.follows(position)
-                && content.previous_hash == hash
-        }
-        None => content.sequence == 1 && content.previous_hash == [0; 32],
-    }
+/// Whether a document comes next in the chain and in its series.
+pub(super) fn follows(content: &InvoiceContent, last: &LastInvoice) -> bool {
+    content.sequence == last.sequence + 1
+        && content.previous_hash == last.hash
+        && last_number(last, content).is_none_or(|number| content.position.follows(number.position))
+}
+
+const fn last_number(last: &LastInvoice, next: &InvoiceContent) -> Option<LastNumber> {
+    if next.is_test { last.test } else { last.real }
 }
 
 /// Whether a document has the content and the recipient of its hashes.

@@ -3,14 +3,15 @@
 use std::collections::{BTreeMap, BTreeSet};
 
 use contracts::reservations::{
-    COMPANY_INVOICE_LINES_MAX, INVOICE_LINES_MAX, INVOICES_MAX, ImportInvoices, InvalidField, Invoice,
-    InvoiceContent, InvoiceOriginal, Invoiced, Refusal, Reservation,
+    ALLOCATIONS_MAX, COMPANY_INVOICE_LINES_MAX, INVOICE_LINES_MAX, INVOICES_MAX, ImportInvoices,
+    InvalidField, Invoice, InvoiceContent, InvoiceOriginal, Invoiced, Refusal, Reservation,
 };
 use contracts::scope;
 use group::Turn;
 
 use super::chain;
 use crate::booking::{find, save};
+use crate::books::Entering;
 use crate::hotel::limits::AMOUNT_MAX;
 use crate::state::{INVOICES, INVOICES_BY_CHANGE, LAST_INVOICE, LETTERHEADS};
 use crate::{Reservations, access, clock};
@@ -21,7 +22,7 @@ pub(crate) fn import_invoices(
 ) -> Result<(), Refusal> {
     let ImportInvoices { hotel, originals } = request;
     access::require(turn.caller(), hotel, scope::IMPORTS_WRITE)?;
-    let mut last = turn.get(&LAST_INVOICE, &hotel).map(|last| (last.sequence, last.position, last.hash));
+    let mut last = turn.get(&LAST_INVOICE, &hotel).unwrap_or_default();
     let (mut new, mut letterheads, mut reservations) = (Vec::new(), BTreeMap::new(), BTreeMap::new());
     let mut ids = BTreeSet::new();
     for (index, InvoiceOriginal { invoice, letterhead }) in (0..).zip(originals) {
@@ -37,7 +38,7 @@ pub(crate) fn import_invoices(
             return refuse(InvalidField::InvoiceChanged);
         }
         let is_of_hotel = content.hotel == hotel && content.id.slot() == hotel.slot();
-        if known.is_some() || !ids.insert(content.id) || !is_of_hotel || !chain::follows(content, last) {
+        if known.is_some() || !ids.insert(content.id) || !is_of_hotel || !chain::follows(content, &last) {
             return refuse(InvalidField::InvoiceOutOfOrder);
         }
         if let Some(id) = content.subject.reservation() {
@@ -50,7 +51,7 @@ pub(crate) fn import_invoices(
             }
             reservations.insert(reservation.id, reservation);
         }
-        last = Some((content.sequence, content.position, invoice.hash));
+        last = chain::after(last, &invoice, 0);
         new.push(invoice);
     }
     // No writes above this line, no refusals below it.
@@ -59,7 +60,7 @@ pub(crate) fn import_invoices(
         if let Some(text) = letterheads.remove(&hash) {
             turn.put(&LETTERHEADS, &(hotel, hash), &text);
         }
-        chain::store(turn, invoice);
+        chain::store(turn, invoice, Entering::Moved);
         // Saving its reservation lists any other document.
         let InvoiceContent { id, subject, issued_at, sequence, .. } = invoice.content;
         if subject.company().is_some() {
@@ -75,13 +76,14 @@ pub(crate) fn import_invoices(
 
 /// Anybody can compute a hash, so it does not show that sums of the amounts cannot overflow.
 fn is_within_limits(content: &InvoiceContent) -> bool {
-    let vat = content.vat.iter().flat_map(|vat| [vat.net, vat.amount]);
-    let mut amounts =
-        content.lines.iter().map(|line| line.net).chain(vat).chain([content.total, content.paid]);
+    let vat = content.vat.iter().flat_map(|vat| [vat.net, vat.amount, vat.difference]);
+    let paid = content.payments.iter().map(|payment| payment.amount).chain([content.total, content.paid]);
+    let mut amounts = content.lines.iter().map(|line| line.net).chain(vat).chain(paid);
     // The first reservation on a company's invoice is taken whole, whatever its lines.
     let lines_max =
         if content.subject.company().is_some() { 2 * COMPANY_INVOICE_LINES_MAX } else { INVOICE_LINES_MAX };
     content.lines.len().max(content.vat.len()).max(content.bookings.len()) <= lines_max
+        && content.payments.len() <= ALLOCATIONS_MAX
         && content.lines.iter().all(|line| line.quantity > 0)
         && amounts.all(|amount| (-AMOUNT_MAX..=AMOUNT_MAX).contains(&amount))
 }
@@ -108,6 +110,7 @@ fn mark(reservation: &mut Reservation, invoice: &Invoice) -> Result<(), InvalidF
             is_on_account: false,
             payments_before: 0,
             credit_note: None,
+            form: content.form,
             is_anonymised: invoice.recipient.is_none(),
             is_imported: true,
             updated_at: Default::default(),

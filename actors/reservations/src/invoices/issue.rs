@@ -1,16 +1,16 @@
 //! Issues invoices and credit notes.
 
 use contracts::reservations::{
-    Buyer, FolioLine, INVOICE_LINES_MAX, INVOICE_NAME_CHARS_MAX, INVOICES_MAX, InvalidField, InvoiceContent,
-    InvoiceStatus, InvoiceSubject, Invoiced, IssueCreditNote, IssueInvoice, Payer, PostalAddress, Recipient,
-    Refusal, Reservation, Seller, TextField, VAT_ID_CHARS_MAX,
+    Buyer, FolioLine, INVOICE_LINES_MAX, INVOICE_NAME_CHARS_MAX, INVOICES_MAX, InvalidField, Invoice,
+    InvoiceContent, InvoiceForm, InvoiceStatus, InvoiceSubject, Invoiced, IssueCreditNote, IssueInvoice,
+    Payer, PostalAddress, Recipient, Refusal, Reservation, Seller, TextField, VAT_ID_CHARS_MAX,
 };
 use contracts::scope;
 use domain::text::is_language_tag;
 use domain::{DocumentNumber, Hotel, InvoiceId};
 use group::Turn;
 
-use super::{chain, lines, status};
+use super::{chain, lines, settled, status};
 use crate::access::require_version;
 use crate::booking::dues::collect;
 use crate::booking::guest::erase;
@@ -28,13 +28,29 @@ pub(crate) fn issue_invoice(
     let hotel = turn.get(&HOTELS, &reservation.hotel).ok_or(Refusal::NoSuchHotel)?.hotel;
     check(&request, &reservation).map_err(Refusal::Invalid)?;
     let payer = payer(&request, &reservation)?;
-    let (numbers, charges) = charges(&reservation, payer, request.lines.as_deref())?;
+    // A refusal drops these credit notes with the other writes of the turn.
+    cancel_simplified(turn, &hotel, &mut reservation, payer, request.lines.as_deref(), InvoiceForm::Written)?;
+    let invoice = write_invoice(turn, &hotel, &mut reservation, payer, request, InvoiceForm::Written)?;
+    let now = invoice.content.issued_at;
+    Ok(status(invoice, &save(turn, reservation, now)))
+}
+
+/// Issues an invoice, and notes it on the reservation, which the caller saves.
+pub(super) fn write_invoice(
+    turn: &mut Turn<'_, Reservations>,
+    hotel: &Hotel,
+    reservation: &mut Reservation,
+    payer: Payer,
+    request: IssueInvoice,
+    form: InvoiceForm,
+) -> Result<Invoice, Refusal> {
+    let (numbers, charges) = charges(reservation, payer, request.lines.as_deref())?;
     let (total, currency) = (charges.iter().map(|charge| charge.amount).sum(), reservation.currency);
-    let lines = lines::of_charges(&charges, currency);
-    if total < 0 || lines.is_empty() {
+    let mut draft = lines::of_charges(&reservation.folio, &charges);
+    if total < 0 || draft.lines.is_empty() {
         return Err(Refusal::NothingToInvoice);
     }
-    if lines.len() > INVOICE_LINES_MAX {
+    if draft.lines.len() > INVOICE_LINES_MAX {
         return Err(Refusal::Invalid(InvalidField::TooManyInvoiceLines { max: INVOICE_LINES_MAX as u32 }));
     }
     let paid = request.paid.unwrap_or_else(|| reservation.paid_of_lines(payer, &charges));
@@ -42,7 +58,9 @@ pub(crate) fn issue_invoice(
     if !(min..=max).contains(&paid) || (request.paid.is_some() && paid % currency.rounding_increment() != 0) {
         return Err(Refusal::Invalid(InvalidField::InvoicePaid { min, max }));
     }
-    let seller = seller(&hotel)?;
+    let seller = seller(hotel)?;
+    let payments = settled::of_payer(turn, reservation, payer, &charges, paid);
+    draft.fit(currency);
     // No writes above this line, no refusals below it.
     let now = clock::now(turn, hotel.id);
     let issued_on = zone::today(&zone::in_turn(turn, &hotel.time_zone), now);
@@ -64,7 +82,7 @@ pub(crate) fn issue_invoice(
         issued_at: now,
         issued_on,
         due_on: issued_on.plus_days(if paid < total { days.into() } else { 0 }),
-        by: turn.caller().effective_subject().to_owned(),
+        by: author(turn, form),
         seller,
         language: request.language.unwrap_or_else(|| reservation.details.language.clone()),
         stay: match reservation.stay_of_payer(payer) {
@@ -72,24 +90,27 @@ pub(crate) fn issue_invoice(
             None => (reservation.dates().check_in(), reservation.last_day()),
         },
         currency,
-        vat: lines::vat(&lines, currency),
-        lines,
+        lines: draft.lines,
+        vat: draft.vat,
         total,
         paid,
+        payments,
         is_test: request.is_test || hotel.demo || reservation.test_bank.is_some(),
         letterhead,
         recipient_hash: [0; 32],
         previous_hash: [0; 32],
         bookings: Vec::new(),
         has_more: false,
+        form,
     };
+    let guest_name = if form == InvoiceForm::Simplified { "" } else { reservation.name_of_payer(payer) };
     let recipient = Recipient {
         buyer: request.buyer,
-        guest_name: reservation.name_of_payer(payer).to_owned(),
+        guest_name: guest_name.to_owned(),
         guests: Vec::new(),
         salt: turn.fresh_random(),
     };
-    let invoice = chain::append(turn, &hotel, content, recipient);
+    let invoice = chain::append(turn, hotel, content, recipient);
     reservation.invoices.push(Invoiced {
         invoice: invoice.content.reference(),
         lines: numbers,
@@ -98,11 +119,12 @@ pub(crate) fn issue_invoice(
         is_on_account: days > 0,
         payments_before: reservation.payments.len() as u32,
         credit_note: None,
+        form,
         is_anonymised: false,
         is_imported: false,
         updated_at: Default::default(),
     });
-    Ok(status(invoice, &save(turn, reservation, now)))
+    Ok(invoice)
 }
 
 pub(crate) fn issue_credit_note(
@@ -129,8 +151,43 @@ pub(crate) fn issue_credit_note(
     {
         return Ok(status(note, &reservation));
     }
-    let recipient = invoice.recipient.ok_or(Refusal::GuestErased)?;
     let hotel = turn.get(&HOTELS, &reservation.hotel).ok_or(Refusal::NoSuchHotel)?.hotel;
+    let note = write_credit_note(turn, &hotel, &mut reservation, request.invoice, InvoiceForm::Written)?;
+    let now = note.content.issued_at;
+    Ok(status(note, &save(turn, reservation, now)))
+}
+
+/// Cancels a payer's simplified invoices, or those of them that have one of the `lines`, for a new invoice of this form.
+pub(super) fn cancel_simplified(
+    turn: &mut Turn<'_, Reservations>,
+    hotel: &Hotel,
+    reservation: &mut Reservation,
+    payer: Payer,
+    lines: Option<&[u32]>,
+    form: InvoiceForm,
+) -> Result<(), Refusal> {
+    let is_replaced = |one: &&Invoiced| {
+        lines.is_none_or(|lines| lines.iter().any(|number| one.lines.binary_search(number).is_ok()))
+    };
+    let replaced: Vec<_> =
+        reservation.simplified_invoices(payer).filter(is_replaced).map(|one| one.invoice.id).collect();
+    replaced.into_iter().try_for_each(|id| write_credit_note(turn, hotel, reservation, id, form).map(drop))
+}
+
+/// Cancels a valid invoice of the reservation, which the caller saves. `form` tells only whether staff does so.
+pub(super) fn write_credit_note(
+    turn: &mut Turn<'_, Reservations>,
+    hotel: &Hotel,
+    reservation: &mut Reservation,
+    id: InvoiceId,
+    form: InvoiceForm,
+) -> Result<Invoice, Refusal> {
+    let index = reservation.invoices.iter().position(|invoiced| invoiced.invoice.id == id);
+    // The document of an imported invoice may not have arrived.
+    let (index, invoice) = index.zip(turn.get(&INVOICES, &id)).ok_or(Refusal::NoSuchInvoice)?;
+    // A simplified invoice names nobody, so it can be cancelled after an erasure too.
+    let nobody = (invoice.content.form == InvoiceForm::Simplified).then(Recipient::default);
+    let recipient = invoice.recipient.or(nobody).ok_or(Refusal::GuestErased)?;
     // No writes above this line, no refusals below it.
     let now = clock::now(turn, hotel.id);
     let issued_on = zone::today(&zone::in_turn(turn, &hotel.time_zone), now);
@@ -140,17 +197,23 @@ pub(crate) fn issue_credit_note(
         issued_at: now,
         issued_on,
         due_on: issued_on,
-        by: turn.caller().effective_subject().to_owned(),
+        by: author(turn, form),
         paid: 0,
+        payments: Vec::new(),
         ..invoice.content
     };
-    let note = chain::append(turn, &hotel, content, recipient);
+    let note = chain::append(turn, hotel, content, recipient);
     reservation.invoices[index].credit_note = Some(note.content.reference());
     if reservation.invoices[index].is_on_account {
         // The guest owes this part again. But a corrected invoice usually follows at once.
         collect::wait(turn, reservation.id);
     }
-    Ok(status(note, &save(turn, reservation, now)))
+    Ok(note)
+}
+
+/// Whoever advances a test clock is not the author of the documents that are due.
+fn author(turn: &Turn<'_, Reservations>, form: InvoiceForm) -> String {
+    if form == InvoiceForm::Written { turn.caller().effective_subject().to_owned() } else { String::new() }
 }
 
 fn check(request: &IssueInvoice, reservation: &Reservation) -> Result<(), InvalidField> {
@@ -210,6 +273,9 @@ fn charges<'a>(
 }
 
 pub(super) fn seller(hotel: &Hotel) -> Result<Seller, Refusal> {
+    if hotel.invoicing.disabled {
+        return Err(Refusal::InvoicesDisabled);
+    }
     Ok(Seller {
         trading_name: hotel.name.clone(),
         address: PostalAddress {
@@ -218,7 +284,7 @@ pub(super) fn seller(hotel: &Hotel) -> Result<Seller, Refusal> {
             city: hotel.city.clone(),
             country: hotel.country.clone(),
         },
-        vat_id: hotel.vat_id.clone().ok_or(Refusal::NoTaxNumber)?,
+        vat_id: hotel.vat_id.clone().unwrap_or_default(),
         email: hotel.email.clone(),
         phone: hotel.phone.clone(),
         invoicing: hotel.invoicing.clone(),

@@ -1,8 +1,10 @@
 //! Invoices and credit notes. They are issued in the turn that marks their charges on the reservation, so no charge is on two valid ones.
 //!
 //! [`lines`] turns charges into net amounts and VAT, [`chain`] numbers and links the documents, and [`xml`] and [`document`] write them.
+//! [`issue`] has the commands of staff, and [`automatic`] the documents that follow by themselves.
 
 pub(crate) mod account;
+pub(crate) mod automatic;
 mod chain;
 pub(crate) mod document;
 pub(crate) mod import;
@@ -11,6 +13,8 @@ pub(crate) mod invariants;
 pub(crate) mod issue;
 mod lines;
 pub(crate) mod queries;
+mod rounding;
+mod settled;
 pub(crate) mod xml;
 
 use contracts::reservations::{Invoice, InvoiceStatus, Reservation};

@@ -2,7 +2,7 @@
 
 use contracts::reservations::{
     GetInvoice, Invoice, InvoiceDocument, InvoiceStatus, InvoiceSubject, ListInvoices,
-    ListReservationInvoices, Payer, Refusal,
+    ListReservationInvoices, Payer, Refusal, Reservation,
 };
 use contracts::scope;
 use domain::{Date, InvoiceId};
@@ -23,15 +23,27 @@ pub(crate) fn get_invoice(
     request: &GetInvoice,
 ) -> Result<InvoiceDocument, Refusal> {
     let invoice = view.get(&INVOICES, &request.invoice).ok_or(Refusal::NoSuchInvoice)?;
-    let hotel = invoice.content.hotel;
-    let letterhead = view.get(&LETTERHEADS, &(hotel, invoice.content.letterhead)).unwrap_or_default();
-    let found = match invoice.content.subject {
-        InvoiceSubject::Reservation(id) => invoiced(view, caller, id).map(|found| status(invoice, &found)),
+    let reservation = match invoice.content.subject {
+        InvoiceSubject::Reservation(id) => invoiced(view, caller, id).map(Some),
         // It names other guests, so none of them may read it.
-        InvoiceSubject::Company(_) => require_reader(caller, hotel).map(|()| of_company(view, invoice)),
+        InvoiceSubject::Company(_) => require_reader(caller, invoice.content.hotel).map(|()| None),
     };
-    let status = found.ok().filter(|status| is_shown_to(caller, status)).ok_or(Refusal::NoSuchInvoice)?;
-    Ok(InvoiceDocument { status, letterhead })
+    let found = reservation.ok().map(|reservation| document(view, invoice, reservation.as_ref()));
+    found.filter(|found| is_shown_to(caller, &found.status)).ok_or(Refusal::NoSuchInvoice)
+}
+
+/// `reservation` is that of the invoice; `None` for a company's.
+pub(crate) fn document(
+    view: &View<'_>,
+    invoice: Invoice,
+    reservation: Option<&Reservation>,
+) -> InvoiceDocument {
+    let letterhead = view.get(&LETTERHEADS, &(invoice.content.hotel, invoice.content.letterhead));
+    let status = match reservation {
+        Some(reservation) => status(invoice, reservation),
+        None => of_company(view, invoice),
+    };
+    InvoiceDocument { status, letterhead: letterhead.unwrap_or_default() }
 }
 
 /// The invoice of another guest has that guest's address and charges, so the booker does not get it.
@@ -102,11 +114,7 @@ pub(crate) fn list_of_hotel(
 }
 
 /// The reservation, if the caller may see its invoices.
-fn invoiced(
-    view: &View<'_>,
-    caller: &Principal,
-    id: domain::ReservationId,
-) -> Result<contracts::reservations::Reservation, Refusal> {
+fn invoiced(view: &View<'_>, caller: &Principal, id: domain::ReservationId) -> Result<Reservation, Refusal> {
     let may_see = |found: &_| {
         [scope::RESERVATIONS_READ, scope::INVOICES_READ]
             .iter()

@@ -1,6 +1,7 @@
 //! Mails to guests and hotels, with the confirmation as PDF and a calendar file.
 
 mod attachments;
+mod invoice;
 mod occasions;
 mod templates;
 
@@ -13,6 +14,7 @@ use guest_texts::{Locale, MailTemplates, text};
 use mail::{Address, Mailer, Message, SendError};
 use serde_json::json;
 
+pub(crate) use self::invoice::InvoiceMail;
 use self::templates::TEMPLATES;
 use crate::documents::booking_links::BookingLinks;
 use crate::documents::rooms::Reader;
@@ -83,7 +85,11 @@ impl Mails {
         let Some(message) = self.message(context, &booking, occasion, to).await? else {
             return Ok(());
         };
-        self.mailer.send(&message).await.map_err(|error| match error {
+        self.deliver(&message).await
+    }
+
+    async fn deliver(&self, message: &Message) -> Result<(), MailError> {
+        self.mailer.send(message).await.map_err(|error| match error {
             SendError::Permanent(why) => MailError::Permanent(why),
             SendError::Transient(why) => MailError::Transient(why),
         })
@@ -159,6 +165,12 @@ impl Mails {
                 "transfer": guest_texts::transfer_rows(locale, reservation),
             });
         }
+        if let Occasion::Dispute { state, .. } = occasion {
+            data["dispute"] = dispute_data(state, &hotel.time_zone);
+        }
+        if let Occasion::RefundAtBank { amount, .. } = occasion {
+            data["bank_refund"] = json!({"amount": amount.amount, "currency": amount.currency.code()});
+        }
         let parts = self.templates.of_mail(locale, &data);
         let render = |name: &str| parts.render(name).map_err(|error| MailError::Permanent(error.to_string()));
         let (text, html) = (render(form.text)?, form.html.map(render).transpose()?.unwrap_or_default());
@@ -198,6 +210,14 @@ impl Mails {
 struct Booking {
     reservation: Reservation,
     hotel: Hotel,
+}
+
+fn dispute_data(state: contracts::payments::DisputeState, zone: &str) -> serde_json::Value {
+    let respond_by = state.respond_by.map(|at| guest_texts::instant(Locale::DEFAULT, at.millis(), zone));
+    json!({
+        "amount": state.amount.amount, "currency": state.amount.currency.code(), "status": state.status.as_str(),
+        "is_inquiry": state.is_inquiry, "respond_by": respond_by.unwrap_or_default(),
+    })
 }
 
 /// Before anything is rendered, so that no template, header or attachment can show them.

@@ -28,6 +28,8 @@ pub(super) fn is_outdated(occasion: Occasion, reservation: &Reservation) -> bool
         Occasion::Cancelled
         | Occasion::StayChanged { .. }
         | Occasion::LinkRequested { .. }
+        | Occasion::Dispute { .. }
+        | Occasion::RefundAtBank { .. }
         | Occasion::EmailReplaced { .. } => false,
     }
 }
@@ -69,7 +71,12 @@ pub(super) const fn form(occasion: Occasion, to: Recipient) -> Option<Form> {
         (Occasion::StayChanged { .. }, Recipient::Hotel) => ("changed-booking", "hotel_changed.txt", None),
         (Occasion::Cancelled, Recipient::Hotel) => ("cancellation", "hotel_cancelled.txt", None),
         (Occasion::Overbooked { .. }, Recipient::Hotel) => ("overbooked", "hotel_overbooked.txt", None),
-        (Occasion::Overbooked { .. }, Recipient::Guest) => return None,
+        (Occasion::Dispute { .. }, Recipient::Hotel) => ("dispute", "hotel_dispute.txt", None),
+        (Occasion::RefundAtBank { .. }, Recipient::Hotel) => ("bank-refund", "hotel_refund.txt", None),
+        (
+            Occasion::Overbooked { .. } | Occasion::Dispute { .. } | Occasion::RefundAtBank { .. },
+            Recipient::Guest,
+        ) => return None,
         // The hotel's link contains no secret, so it is never replaced.
         (
             Occasion::LinkReplaced { .. }
@@ -89,9 +96,11 @@ pub(super) fn message_name(kind: &str, occasion: Occasion) -> String {
     match occasion {
         Occasion::LinkReplaced { number }
         | Occasion::Overbooked { version: number }
+        | Occasion::Dispute { version: number, .. }
         | Occasion::Offered { version: number } => {
             format!("{kind}-{number}")
         }
+        Occasion::RefundAtBank { refund, .. } => format!("{kind}-{refund}"),
         Occasion::LinkRequested { at } | Occasion::PaymentRequested { at } => {
             format!("{kind}-{}", at.seconds())
         }
@@ -139,6 +148,13 @@ pub(super) fn subject(
             format!("Payment outstanding: {}, {days}", BookingNumber::from(reservation.id))
         }
         (Occasion::Overbooked { .. }, _) => format!("Overbooking: {days}"),
+        (Occasion::Dispute { state, .. }, _) => {
+            let event = if state.status.is_open() { "opened" } else { state.status.as_str() };
+            format!("Card dispute {event}: {}, {days}", BookingNumber::from(reservation.id))
+        }
+        (Occasion::RefundAtBank { .. }, _) => {
+            format!("Refund made at Stripe: {}, {days}", BookingNumber::from(reservation.id))
+        }
         (Occasion::Confirmed, Recipient::Hotel) => format!("New booking: {days}"),
         (Occasion::StayChanged { .. }, Recipient::Hotel) if is_room_cancelled => {
             format!("One room cancelled: {days}")

@@ -1,6 +1,6 @@
 //! The invoices of the hotel.
 
-use contracts::reservations::{InvoiceStatus, InvoiceSubject, ListInvoices};
+use contracts::reservations::{InvoiceForm, InvoiceStatus, InvoiceSubject, ListInvoices};
 use contracts::scope;
 use poem::{Response, handler};
 use serde_json::{Value, json};
@@ -28,6 +28,7 @@ pub(super) async fn list(mut context: PageContext, fields: Fields) -> Result<Res
     let found = context.client().call(&desk.call, request).await?;
     let view = json!({
         "invoices": found.iter().take(PAGE).map(|status| row(&context, &desk, status)).collect::<Vec<_>>(), "only_open": only_open,
+        "is_disabled": desk.hotel.invoicing.disabled,
         "older": (found.len() > PAGE).then(|| found[PAGE - 1].invoice.content.sequence),
     });
     desk.page(&mut context, "desk/invoices.html", Section::Invoices, "desk-invoices", view)
@@ -54,6 +55,12 @@ pub(super) fn row(context: &PageContext, desk: &Desk, status: &InvoiceStatus) ->
             "heed",
         ),
     };
+    let buyer = match content.form {
+        InvoiceForm::Simplified => Some(text!(context.locale, "desk-invoice-simplified")),
+        InvoiceForm::Written | InvoiceForm::Automatic => {
+            status.invoice.buyer().map(|buyer| buyer.name.clone())
+        }
+    };
     let (file, source) = match content.subject {
         InvoiceSubject::Reservation(id) => {
             let tab = desk.href(&format!("/bookings/{id}?payer={}#invoices", status.payer));
@@ -65,9 +72,9 @@ pub(super) fn row(context: &PageContext, desk: &Desk, status: &InvoiceStatus) ->
     };
     json!({
         "id": content.id.to_string(), "number": content.number, "date": format::day(context.locale, content.issued_on),
-        "buyer": status.invoice.recipient.as_ref().map(|recipient| &recipient.buyer.name), "word": word, "pill": pill,
+        "buyer": buyer, "word": word, "pill": pill,
         "total": price(if content.cancels.is_some() { -content.total } else { content.total }),
         "file": file, "source": source,
-        "can_cancel": content.cancels.is_none() && status.credit_note.is_none() && status.invoice.recipient.is_some(),
+        "can_cancel": content.cancels.is_none() && status.credit_note.is_none() && buyer.is_some(),
     })
 }

@@ -57,7 +57,8 @@ enum InvoiceKind {
 pub(crate) struct Invoice {
     /// `inv_…`
     id: String,
-    /// Consecutive for each property, with its prefix. After a restore, a new series begins.
+    /// Consecutive for each property, with its prefix. After a restore, a new series begins. Tests have a series of their own, which
+    /// begins with `TEST-`.
     number: String,
     /// A `credit_note` has the amounts of the invoice that it cancels, with the same sign.
     kind: InvoiceKind,
@@ -71,9 +72,13 @@ pub(crate) struct Invoice {
     issued_on: edge::Date,
     /// The date by which it is to be paid.
     due_on: edge::Date,
-    /// The user or client that issued it.
-    by: String,
-    /// Absent once its retention period is over.
+    /// The user or client that issued it; absent if it was issued automatically.
+    by: Option<String>,
+    /// Whether it names no buyer. Issue an invoice for its charges to replace it with a full one.
+    simplified: bool,
+    /// Whether it is available as XML: it is not `simplified`, and the property had a `vat_id`.
+    has_xml: bool,
+    /// Absent if it is `simplified`, and once its retention period is over.
     buyer: Option<Buyer>,
     /// The payer of its charges.
     payer: Payer,
@@ -83,12 +88,14 @@ pub(crate) struct Invoice {
     folio_lines: Vec<u32>,
     /// One for each rate.
     vat: Vec<InvoiceVat>,
-    /// The difference between `total` and the net amounts with their VAT.
+    /// The part of `total` that is too small to be charged, such as 5 fils. Otherwise the net amounts and the VAT add up to `total`.
     rounding: Balance,
     /// The sum of its charges on the folio.
     total: Money,
     /// The part that was paid when it was issued.
     paid: Money,
+    /// The payments that make up `paid`, by date.
+    payments: Vec<InvoicePayment>,
     /// The part that is still to be paid.
     open: Money,
     /// Of a credit note: the invoice that it cancels.
@@ -121,12 +128,31 @@ struct InvoiceLine {
     net_amount: i64,
     /// The rate of VAT; absent if it is not subject to VAT.
     percent: Option<f64>,
+    /// If the line is a service charge or a tax other than VAT: its name.
+    tax_name: Option<String>,
+    /// With `tax_name`: `sales`, `service_charge` or `tourist`.
+    tax_kind: Option<String>,
+    /// With `tax_name`: its rate. Absent for a tax with an amount for each person and night.
+    tax_percent: Option<f64>,
+}
+
+/// A payment, or the part of one, that an invoice settles.
+#[derive(Debug, Object)]
+struct InvoicePayment {
+    /// The date of its posting.
+    date: edge::Date,
+    /// `card`, `cash`, `card_terminal`, `bank_transfer` or `paid_elsewhere`.
+    paid_by: String,
+    /// In minor units, less its refunds.
+    amount: i64,
 }
 
 /// The VAT at one rate.
 #[derive(Debug, Object)]
 #[oai(skip_serializing_if_is_none)]
 struct InvoiceVat {
+    /// The property's name for it; absent without a rate.
+    tax_name: Option<String>,
     /// The rate; absent for amounts that are not subject to VAT.
     percent: Option<f64>,
     /// The sum of the lines, in minor units.
@@ -148,8 +174,20 @@ impl From<InvoiceStatus> for Invoice {
             quantity: line.quantity,
             net_amount: line.net,
             percent: line.rate.map(Percent::to_f64),
+            tax_name: match &line.item {
+                reservations::FolioItem::Tax { name, .. } => line.tax.map(|_| name.clone()),
+                _ => None,
+            },
+            tax_kind: line.tax.map(|tax| tax.kind.as_str().to_owned()),
+            tax_percent: line.tax.and_then(|tax| tax.rate).map(Percent::to_f64),
+        };
+        let payment = |one: &reservations::InvoicePayment| InvoicePayment {
+            date: api_types::date(one.date),
+            paid_by: one.method.as_str().to_owned(),
+            amount: one.amount,
         };
         let vat = |vat: &reservations::VatAmount| InvoiceVat {
+            tax_name: vat.rate.map(|_| vat.name.clone()),
             percent: vat.rate.map(Percent::to_f64),
             net_amount: vat.net,
             amount: vat.amount,
@@ -164,7 +202,9 @@ impl From<InvoiceStatus> for Invoice {
             incomplete: content.subject.company().map(|_| content.has_more),
             issued_on: api_types::date(content.issued_on),
             due_on: api_types::date(content.due_on),
-            by: content.by.clone(),
+            by: Some(content.by.clone()).filter(|by| !by.is_empty()),
+            simplified: content.form == reservations::InvoiceForm::Simplified,
+            has_xml: content.has_xml(),
             lines: described(&invoice).into_iter().map(line).collect(),
             folio_lines,
             payer: payer.into(),
@@ -172,13 +212,14 @@ impl From<InvoiceStatus> for Invoice {
             rounding: Balance::new(content.rounding(), content.currency),
             total: Money::new(content.total, content.currency),
             paid: Money::new(content.paid, content.currency),
+            payments: content.payments.iter().map(payment).collect(),
             open: Money::new(open, content.currency),
             cancels_id: content.cancels.as_ref().map(|invoice| invoice.id.to_string()),
             credit_note_id: credit_note.map(|note| note.id.to_string()),
             hash: hexadecimal(invoice.hash),
             previous_hash: hexadecimal(content.previous_hash),
             updated_at: updated_at.into(),
-            buyer: invoice.recipient.map(|recipient| recipient.buyer.into()),
+            buyer: invoice.buyer().cloned().map(Into::into),
         }
     }
 }
@@ -188,7 +229,8 @@ impl Api {
     /// Issue an invoice
     ///
     /// It has the charges of one `payer`, or some of them. With days to pay, its open amount is neither asked of the guest nor charged to the saved
-    /// card; record its `bank_transfer` with `POST /v1/payments`. The property needs a `vat_id`.
+    /// card; record its `bank_transfer` with `POST /v1/payments`. It replaces the `simplified` invoices of these charges, which get
+    /// credit notes, and is mailed to its payer. Without a `vat_id` of the property it is a plain bill.
     #[oai(path = "/reservations/:reservation_id/invoices", method = "post", operation_id = "createInvoice")]
     async fn create(
         &self,
@@ -319,7 +361,7 @@ impl Api {
 
     /// Get an invoice as XML
     ///
-    /// EN 16931, in the syntax UN/CEFACT Cross Industry Invoice.
+    /// EN 16931, in the syntax UN/CEFACT Cross Industry Invoice. It is not found unless the invoice `has_xml`.
     #[oai(path = "/invoices/:invoice_id/invoice.xml", method = "get", operation_id = "getInvoiceXml")]
     async fn xml(
         &self,
@@ -328,6 +370,11 @@ impl Api {
         invoice_id: Path<String>,
     ) -> Result<Xml, ApiError> {
         let invoice = self.read(&caller, &invoice_id).await?.status.invoice;
+        if !invoice.content.has_xml() {
+            let why = "This document has no XML, because it names no buyer or the property had no `vat_id`. Get its PDF, or issue a full \
+                       invoice.";
+            return Err(edge::Problem::new(&edge::problem_types::NOT_FOUND).detail(why).into());
+        }
         Ok(Xml { name: invoice_file_name(&invoice) + ".xml", bytes: invoice_xml(&invoice).into_bytes() })
     }
 

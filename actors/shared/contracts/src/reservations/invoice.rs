@@ -1,12 +1,12 @@
 //! Invoices, and the credit notes that cancel them. Amounts are in minor units. The terms are those of EN 16931.
 
 use domain::{
-    CompanyId, Currency, Date, DocumentNumber, HotelId, InvoiceId, Invoicing, Percent, ReservationId,
+    CompanyId, Currency, Date, DocumentNumber, HotelId, InvoiceId, Invoicing, Percent, ReservationId, TaxKind,
 };
 use protocol::{Access, Personal, Request, Route, Timestamp, codec};
 use serde::{Deserialize, Serialize};
 
-use super::{BooksFilter, FolioItem, PostalAddress};
+use super::{BooksFilter, FolioItem, PaymentKind, PostalAddress};
 
 /// The most lines of an invoice. Equal charges share a line.
 pub const INVOICE_LINES_MAX: usize = 150;
@@ -36,7 +36,7 @@ pub struct InvoiceContent {
     /// Counts the hotel's invoices and credit notes over all series, from 1.
     pub sequence: u64,
     pub position: DocumentNumber,
-    /// `position` with the hotel's prefix.
+    /// `position` with the hotel's prefix. Tests have positions of their own, and begin with `TEST-`.
     #[impersonal]
     pub number: String,
     /// Of a credit note: the invoice that it cancels. Its amounts are those of that invoice, with the same sign.
@@ -45,7 +45,7 @@ pub struct InvoiceContent {
     /// The local date at the hotel.
     pub issued_on: Date,
     pub due_on: Date,
-    /// The user or client that issued it.
+    /// The user or client that issued it; empty if it was issued automatically.
     #[impersonal]
     pub by: String,
     #[impersonal]
@@ -58,11 +58,15 @@ pub struct InvoiceContent {
     pub currency: Currency,
     pub lines: Vec<InvoiceLine>,
     /// One for each rate of the lines.
+    #[impersonal]
     pub vat: Vec<VatAmount>,
-    /// The sum of the folio's lines. The net amounts and the VAT differ from it by [`Self::rounding`].
+    /// The sum of the folio's lines, and of the net amounts and the VAT.
     pub total: i64,
     /// The part of the total that was paid when it was issued.
     pub paid: i64,
+    /// The payments that make up `paid`, by date; at most [`ALLOCATIONS_MAX`](super::ALLOCATIONS_MAX).
+    #[impersonal]
+    pub payments: Vec<InvoicePayment>,
     /// Whether it was issued with the sandbox bank, or by a demo hotel.
     pub is_test: bool,
     /// The hash of the hotel's logo and colour at the time.
@@ -75,6 +79,22 @@ pub struct InvoiceContent {
     pub bookings: Vec<InvoicedBooking>,
     /// For a company: whether the limits of an invoice have left charges of the requested dates for another one.
     pub has_more: bool,
+    /// A credit note has that of its invoice.
+    #[impersonal]
+    pub form: InvoiceForm,
+}
+
+/// How an invoice came about, and so whom it is addressed to. Stored: variants are only appended.
+#[derive(Debug, Clone, Copy, Default, PartialEq, Eq, Serialize, Deserialize)]
+pub enum InvoiceForm {
+    /// Staff has named the buyer.
+    #[default]
+    Written,
+    /// Issued at the end of a day, to the guest's [invoice address](super::GuestDetails::invoice).
+    Automatic,
+    /// Issued at the end of a day, to nobody: the texts of its recipient are empty. The erasure of its guest
+    /// removes the descriptions of its incidentals.
+    Simplified,
 }
 
 /// The source of an invoice's charges. Stored: variants are only appended.
@@ -127,7 +147,7 @@ pub struct Seller {
     /// The hotel's own name.
     pub trading_name: String,
     pub address: PostalAddress,
-    /// Or another tax number.
+    /// Or another tax number. Without one it is empty, and the document is a plain bill.
     pub vat_id: String,
     pub email: Option<String>,
     pub phone: Option<String>,
@@ -135,7 +155,7 @@ pub struct Seller {
 }
 
 /// The company or person that an invoice is addressed to.
-#[derive(Clone, PartialEq, Eq, Serialize, Deserialize, Personal)]
+#[derive(Clone, Default, PartialEq, Eq, Serialize, Deserialize, Personal)]
 pub struct Buyer {
     pub name: String,
     pub address: PostalAddress,
@@ -146,7 +166,7 @@ pub struct Buyer {
 }
 
 /// The personal data on an invoice.
-#[derive(Clone, PartialEq, Eq, Serialize, Deserialize, Personal)]
+#[derive(Clone, Default, PartialEq, Eq, Serialize, Deserialize, Personal)]
 pub struct Recipient {
     pub buyer: Buyer,
     /// Empty for a company.
@@ -184,18 +204,68 @@ pub struct InvoiceLine {
     pub net: i64,
     /// `None`: not subject to VAT, like a tourist tax.
     pub rate: Option<Percent>,
+    /// Whether it is the part of discounts that reduces `item`.
+    pub is_discount: bool,
+    /// Of a service charge, or of a tax other than VAT. `item` has its name.
+    #[impersonal]
+    pub tax: Option<LineTax>,
+    /// Whether it is a tourist tax that staff has waived.
+    #[serde(default)]
+    pub is_exemption: bool,
+}
+
+/// The tax that an [`InvoiceLine`] is for.
+#[derive(Debug, Clone, Copy, PartialEq, Eq, Serialize, Deserialize)]
+pub struct LineTax {
+    pub kind: TaxKind,
+    /// `None` for a tax with an amount for each person. The quantity of its line is the nights of these persons.
+    pub rate: Option<Percent>,
+}
+
+impl InvoiceLine {
+    /// Whether the hotel owes its amount to an authority.
+    pub fn is_tax(&self) -> bool {
+        self.tax.is_some_and(|tax| tax.kind != TaxKind::ServiceCharge)
+    }
+}
+
+/// A payment, or the part of one, that an invoice settles.
+#[derive(Debug, Clone, Copy, PartialEq, Eq, Serialize, Deserialize)]
+pub struct InvoicePayment {
+    pub date: Date,
+    pub method: PaymentKind,
+    /// Positive.
+    pub amount: i64,
 }
 
 /// The VAT at one rate.
-#[derive(Debug, Clone, Copy, PartialEq, Eq, Serialize, Deserialize)]
+#[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize)]
 pub struct VatAmount {
     /// As in [`InvoiceLine`].
     pub rate: Option<Percent>,
     pub net: i64,
+    /// Taken out of the gross amount at this rate, and rounded once.
     pub amount: i64,
+    /// The hotel's name for it; empty without a rate.
+    pub name: String,
+    /// `amount` less the VAT of the charges, each of which has rounded its own. The journal has an entry for it.
+    pub difference: i64,
+}
+
+impl Invoice {
+    /// `None` for a simplified invoice, and after the retention period.
+    pub fn buyer(&self) -> Option<&Buyer> {
+        let recipient = self.recipient.as_ref().filter(|_| self.content.form != InvoiceForm::Simplified);
+        recipient.map(|recipient| &recipient.buyer)
+    }
 }
 
 impl InvoiceContent {
+    /// Whether it has a buyer and the seller's tax number, which EN 16931 requires.
+    pub fn has_xml(&self) -> bool {
+        self.form != InvoiceForm::Simplified && !self.seller.vat_id.is_empty()
+    }
+
     /// The sum of the lines.
     pub fn net(&self) -> i64 {
         self.vat.iter().map(|vat| vat.net).sum()
@@ -205,7 +275,7 @@ impl InvoiceContent {
         self.vat.iter().map(|vat| vat.amount).sum()
     }
 
-    /// The difference between the folio, which rounds each charge's tax, and the invoice, which rounds once for each rate.
+    /// The part of the total that is too small to be charged, such as 5 fils. It is 0 for any total that can be paid.
     pub fn rounding(&self) -> i64 {
         self.total - self.net() - self.vat_total()
     }
@@ -242,6 +312,7 @@ impl InvoiceStatus {
 }
 
 /// Issues an invoice for charges of one payer that are on no valid one. A company is [invoiced on its account](super::InvoiceCompany).
+/// It first cancels the payer's [simplified](InvoiceForm::Simplified) invoices that have any of these charges.
 #[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize, Request, Personal)]
 #[request(reply = InvoiceStatus, route = Route::Slot(self.reservation.slot()), access = crate::any_of!(BILLING_WRITE))]
 pub struct IssueInvoice {

@@ -22,6 +22,8 @@ pub struct Invoiced {
     /// The length of [`Reservation::payments`] when it was issued.
     pub payments_before: u32,
     pub credit_note: Option<InvoiceReference>,
+    #[impersonal]
+    pub form: super::InvoiceForm,
     /// Whether its recipient was removed.
     pub is_anonymised: bool,
     /// Whether another server has issued it. Its document arrives after the reservation, and has another id until then.
@@ -94,7 +96,7 @@ impl Reservation {
         }
         open.iter_mut().for_each(|(one, amount)| *amount = (*amount).min(one.due).max(0));
         for (index, payment) in (0..).zip(&self.payments).filter(|(_, payment)| payment.is_accepted) {
-            let paid = payment.captured - payment.given_back();
+            let paid = payment.left();
             let is_meant = |(one, amount): &&mut (&Invoiced, i64)| match payment.invoice {
                 Some(named) => one.invoice.id == named,
                 None => {
@@ -155,7 +157,7 @@ impl Reservation {
     /// The part of some charges that is paid: the stay as far as it is, and the charges that are due at the hotel as far as they are.
     pub fn paid_of_lines(&self, payer: Payer, lines: &[&FolioLine]) -> i64 {
         let sum = |wanted: fn(&FolioItem) -> bool| -> i64 {
-            lines.iter().filter(|line| wanted(&line.item)).map(|line| line.amount).sum()
+            lines.iter().map(|line| self.folio.amount_for(line, wanted)).sum()
         };
         let (total, at_hotel, totals) =
             (sum(|_| true), sum(FolioItem::is_due_at_hotel), self.totals_of(payer));

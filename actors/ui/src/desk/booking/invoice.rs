@@ -1,7 +1,7 @@
 //! The invoices of one payer. An invoice can have some of the payer's charges only.
 
 use contracts::reservations::{
-    Buyer, GetRegistrations, INVOICE_NAME_CHARS_MAX, InvalidField, InvoiceStatus, IssueCreditNote,
+    Buyer, FolioLine, GetRegistrations, INVOICE_NAME_CHARS_MAX, InvalidField, InvoiceStatus, IssueCreditNote,
     IssueInvoice, ListReservationInvoices, Payer, PostalAddress, Refusal, Reservation, VAT_ID_CHARS_MAX,
 };
 use domain::InvoiceId;
@@ -16,8 +16,8 @@ use serde_json::Value;
 use super::Opened;
 use super::bill::{self, Bill, Row, Tab, Ticked};
 use crate::desk::frame::{Desk, Section};
-use crate::desk::invoices;
 use crate::desk::outcome::redirect;
+use crate::desk::{companies, invoices};
 use crate::kit::form::{Choice, FormState};
 use crate::kit::{Fields, Form, FormView, PageContext, PageError, template, text};
 use crate::parts::registration::countries;
@@ -59,6 +59,9 @@ pub(super) struct Invoices {
     issued: Vec<Value>,
     can_issue: bool,
     is_outdated: bool,
+    /// Whether a new invoice replaces a simplified one.
+    replaces: bool,
+    is_disabled: bool,
 }
 
 #[derive(Serialize)]
@@ -71,6 +74,8 @@ struct InvoicePage {
     unticked: Vec<String>,
     paid: String,
     has_tax_number: bool,
+    replaces: bool,
+    is_disabled: bool,
     company_days: Option<u8>,
     form: FormView,
 }
@@ -88,13 +93,19 @@ pub(super) async fn issued(
 }
 
 pub(super) fn list(bill: &Bill<'_>, issued: &[InvoiceStatus]) -> Invoices {
-    let (payer, mut open) = (bill.tab.payer, bill.reservation.lines_to_invoice());
-    open.retain(|(_, line)| line.payer == payer && payer.company().is_none());
+    let (payer, reservation) = (bill.tab.payer, bill.reservation);
+    let is_disabled = bill.desk.hotel.invoicing.disabled;
+    let has_charges = !reservation.lines_for_new_invoice(payer).is_empty();
     let own = issued.iter().filter(|status| status.payer == payer);
     Invoices {
         issued: own.map(|status| invoices::row(bill.context, bill.desk, status)).collect(),
-        can_issue: !open.is_empty() && bill.reservation.erased_at.is_none(),
-        is_outdated: open.iter().any(|(_, line)| line.reverses.is_some()),
+        can_issue: has_charges && !is_disabled && reservation.erased_at.is_none(),
+        is_outdated: reservation
+            .outdated_invoices()
+            .into_iter()
+            .any(|one| reservation.payer_of_invoice(one) == payer),
+        replaces: reservation.simplified_invoices(payer).next().is_some(),
+        is_disabled: has_charges && is_disabled,
     }
 }
 
@@ -107,11 +118,22 @@ pub(in crate::desk) async fn show(mut context: PageContext, fields: Fields) -> R
     // An invoice that was just cancelled is usually issued again with a correction.
     let last = issued(&context, desk, reservation).await?.into_iter().rfind(|status| status.payer == payer);
     let cancelled = last.filter(|last| last.invoice.content.cancels.is_some());
-    let mut ticked = cancelled.as_ref().map(|note| note.folio_lines.clone());
-    let Buyer { name, address, vat_id, reference } = match cancelled.and_then(|note| note.invoice.recipient) {
-        Some(recipient) => recipient.buyer,
-        None => usual_buyer(&bill).await?,
-    };
+    let lines_to_invoice = reservation.lines_for_new_invoice(payer);
+    // If its charges have changed, the new ones belong on it too.
+    let is_open = |number: &u32| lines_to_invoice.iter().any(|(own, _)| own == number);
+    let mut ticked =
+        cancelled.as_ref().map(|note| note.folio_lines.clone()).filter(|lines| lines.iter().all(is_open));
+    if let Some(ticked) = &mut ticked {
+        let reduces = |line: &FolioLine| line.reduces.iter().any(|share| ticked.contains(&share.line));
+        let discounts: Vec<_> =
+            lines_to_invoice.iter().filter(|(_, line)| reduces(line)).map(|(number, _)| *number).collect();
+        ticked.extend(discounts);
+    }
+    let Buyer { name, address, vat_id, reference } =
+        match cancelled.and_then(|note| note.invoice.buyer().cloned()) {
+            Some(buyer) => buyer,
+            None => usual_buyer(&bill).await?,
+        };
     let PostalAddress { street, postcode, city, country } = address;
     let language =
         Language::of_tag(&reservation.details.language).unwrap_or(locale.language).code().to_owned();
@@ -130,9 +152,7 @@ pub(in crate::desk) async fn show(mut context: PageContext, fields: Fields) -> R
     }
     form.offer("/country", countries(locale).into_iter().map(|(code, name)| Choice::new(code, name)));
     form.offer("/language", Language::ALL.map(|language| Choice::new(language.code(), language.name())));
-    let mut lines = reservation.lines_to_invoice();
-    lines.retain(|(_, line)| line.payer == payer);
-    let rows = bill.rows(lines, reservation.stays.len() > 1);
+    let rows = bill.rows(lines_to_invoice, reservation.stays.len() > 1);
     let is_unticked = |value: &String| {
         ticked.as_ref().is_some_and(|ticked| {
             bill::numbers(std::slice::from_ref(value)).iter().all(|line| !ticked.contains(line))
@@ -146,6 +166,8 @@ pub(in crate::desk) async fn show(mut context: PageContext, fields: Fields) -> R
         rows,
         paid: bill.price(reservation.totals_of(payer).paid),
         has_tax_number: desk.hotel.vat_id.is_some(),
+        replaces: reservation.simplified_invoices(payer).next().is_some(),
+        is_disabled: desk.hotel.invoicing.disabled,
         company_days: desk.hotel.invoicing.payment_days.filter(|days| *days > 0),
         form: form.view(),
     };
@@ -219,4 +241,28 @@ pub(in crate::desk) async fn cancel(mut context: PageContext, fields: Fields) ->
     let done = issued
         .map(|note| text!(context.locale, "desk-credit-note-issued", number = &note.invoice.content.number));
     redirect(&mut context, done, &opened.tab_href(tab.payer))
+}
+
+/// The action of the task for an outdated invoice: cancels a guest's, and leads to the new one.
+#[handler]
+pub(in crate::desk) async fn correct(
+    mut context: PageContext,
+    fields: Fields,
+) -> Result<Response, PageError> {
+    context.check_form(&fields)?;
+    let opened = Opened::of(&mut context).await?;
+    let (reservation, locale) = (&opened.reservation, context.locale);
+    let Some(outdated) = reservation.outdated_invoices().into_iter().next() else {
+        let Some(company) = reservation.company_with_outdated_invoice() else {
+            return Ok(context.redirect(&opened.href()));
+        };
+        // It may have many other bookings, so staff chooses between a credit note and a deduction.
+        let account = companies::href(&opened.desk, company);
+        return Ok(context.redirect_with(&account, "heed", text!(locale, "desk-company-invoice-outdated")));
+    };
+    let (invoice, payer) = (outdated.invoice.id, reservation.payer_of_invoice(outdated));
+    let issued = context.client().call(&opened.desk.call, IssueCreditNote { invoice, expect: None }).await;
+    let done =
+        issued.map(|note| text!(locale, "desk-credit-note-issued", number = &note.invoice.content.number));
+    redirect(&mut context, done, &format!("{}/invoice{}", opened.href(), bill::query(payer)))
 }

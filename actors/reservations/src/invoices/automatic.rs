@@ -1,0 +1,152 @@
+//! The documents that need no decision of staff: the invoices at the end of a day, and some credit notes.
+//! [`Reservation::payers_to_invoice`] has the rules.
+
+use contracts::payments::BankMode;
+use contracts::reservations::{InvalidField, InvoiceForm, IssueInvoice, Payer, Refusal, Reservation};
+use domain::{Date, Hotel, HotelId, ReservationId};
+use group::Turn;
+
+use super::issue::{cancel_simplified, write_credit_note, write_invoice};
+use crate::Reservations;
+use crate::booking::{find, save};
+use crate::books::state::BOOKS;
+use crate::clock::{self, HotelClock};
+use crate::state::{
+    BANK, HOTELS, INVOICE_SEQUENCE, INVOICES, INVOICES_DUE, LAST_INVOICE, LETTERHEADS, RESERVATIONS, Timer,
+};
+
+/// The rooms whose reservations one turn writes, so that holds go on between the turns of a large day.
+const ROOMS_MAX: usize = 25;
+
+/// Issues the next documents of the days that are closed, and returns the number of their rooms.
+pub(crate) fn issue_due(turn: &mut Turn<'_, Reservations>, id: HotelId) -> usize {
+    let Some(open_day) = turn.get(&BOOKS, &id).map(|books| books.open_day) else { return 0 };
+    let next = |turn: &Turn<'_, Reservations>| {
+        turn.scan(&INVOICES_DUE, &(id,), 1).pop().map(|(key, ())| key).filter(|key| key.1 < open_day)
+    };
+    let Some(hotel) = next(turn).and_then(|_| turn.get(&HOTELS, &id)).map(|row| row.hotel) else { return 0 };
+    let (letterhead, mut done) = (letterhead(turn, &hotel), 0);
+    while let Some(key) = next(turn) {
+        if done >= ROOMS_MAX {
+            let clock = HotelClock::of(turn, id);
+            clock.schedule(turn, clock.now, ReservationId(id.0), Timer::CloseDay(id));
+            break;
+        }
+        turn.remove(&INVOICES_DUE, &key);
+        let found = find(turn, key.2);
+        done += found.as_ref().map_or(1, |found| found.stays.len());
+        if let Some(reservation) = found {
+            issue_for(turn, &hotel, reservation, open_day, &letterhead);
+        }
+    }
+    done
+}
+
+/// Cancels the invoices of a reservation that are certainly wrong. Their charges are invoiced again when the day closes.
+pub(crate) fn credit_outdated(turn: &mut Turn<'_, Reservations>, id: ReservationId) {
+    let Some(mut reservation) = find(turn, id) else { return };
+    let Some(hotel) = turn.get(&HOTELS, &reservation.hotel).map(|row| row.hotel) else { return };
+    let before = reservation.invoices.clone();
+    // If this is refused, the night audit keeps its task.
+    let _ = credit(turn, &hotel, &mut reservation);
+    if reservation.invoices != before {
+        let now = clock::now(turn, hotel.id);
+        save(turn, reservation, now);
+    }
+}
+
+fn credit(
+    turn: &mut Turn<'_, Reservations>,
+    hotel: &Hotel,
+    reservation: &mut Reservation,
+) -> Result<(), Refusal> {
+    if hotel.invoicing.disabled {
+        return Err(Refusal::InvoicesDisabled);
+    }
+    while let Some(id) = reservation.invoice_to_credit().map(|one| one.invoice.id) {
+        write_credit_note(turn, hotel, reservation, id, InvoiceForm::Automatic)?;
+    }
+    Ok(())
+}
+
+fn issue_for(
+    turn: &mut Turn<'_, Reservations>,
+    hotel: &Hotel,
+    mut reservation: Reservation,
+    open_day: Date,
+    letterhead: &str,
+) {
+    if reservation.next_invoice_day().is_none_or(|day| day >= open_day) {
+        return;
+    }
+    let before = reservation.invoices.clone();
+    // If invoices are turned on later, another system has invoiced this stay.
+    reservation.is_invoiced_by_staff =
+        write_all(turn, hotel, &mut reservation, open_day, letterhead).is_err();
+    if reservation.invoices == before {
+        // No reader sees a change, so it keeps its version.
+        turn.put(&RESERVATIONS, &reservation.id, &reservation);
+    } else {
+        let now = clock::now(turn, hotel.id);
+        save(turn, reservation, now);
+    }
+}
+
+fn write_all(
+    turn: &mut Turn<'_, Reservations>,
+    hotel: &Hotel,
+    reservation: &mut Reservation,
+    open_day: Date,
+    letterhead: &str,
+) -> Result<(), Refusal> {
+    credit(turn, hotel, reservation)?;
+    // Each round adds an invoice, and a reservation has a limited number of them.
+    while let Some((_, payer)) = reservation.payers_to_invoice().into_iter().find(|(day, _)| *day < open_day)
+    {
+        let address = reservation.details.invoice.as_ref().filter(|_| payer == Payer::Booker);
+        let country = reservation.details.country.as_deref().unwrap_or(&hotel.country);
+        let named = address.map(|address| address.to_buyer(country));
+        let form = if named.is_some() { InvoiceForm::Automatic } else { InvoiceForm::Simplified };
+        if named.is_some() {
+            cancel_simplified(turn, hotel, reservation, payer, None, form)?;
+        }
+        let own = reservation.lines_to_invoice().into_iter().filter(|(_, line)| line.payer == payer);
+        let mut lines: Vec<u32> = own.map(|(number, _)| number).collect();
+        loop {
+            let request = IssueInvoice {
+                reservation: reservation.id,
+                buyer: named.clone().unwrap_or_default(),
+                payer: Some(payer),
+                lines: Some(lines.clone()),
+                paid: None,
+                // Days to pay would stop the charges of the saved card.
+                payment_days: Some(0),
+                language: None,
+                is_test: turn.get(&BANK, &0).is_some_and(BankMode::is_test),
+                letterhead: letterhead.to_owned(),
+                expect: None,
+            };
+            match write_invoice(turn, hotel, reservation, payer, request, form) {
+                Ok(_) => break,
+                // The other charges get a further invoice.
+                Err(Refusal::Invalid(InvalidField::TooManyInvoiceLines { .. })) => {
+                    lines.truncate(lines.len() / 2);
+                }
+                Err(refusal) => return Err(refusal),
+            }
+        }
+    }
+    Ok(())
+}
+
+/// Only `search` has the logo, and a turn cannot ask for it. So it is that of the hotel's last document, if that has one.
+fn letterhead(turn: &Turn<'_, Reservations>, hotel: &Hotel) -> String {
+    let last = turn.get(&LAST_INVOICE, &hotel.id).and_then(|last| {
+        let id = turn.get(&INVOICE_SEQUENCE, &(hotel.id, last.sequence))?;
+        turn.get(&LETTERHEADS, &(hotel.id, turn.get(&INVOICES, &id)?.content.letterhead))
+    });
+    last.filter(|text| text.contains("jpeg")).unwrap_or_else(|| {
+        let colour = hotel.colour.map_or_else(|| "null".to_owned(), |colour| format!("\"{colour}\""));
+        format!("{{\"colour\":{colour},\"logo\":null}}")
+    })
+}

@@ -1,0 +1,128 @@
+//! The mail with an invoice or a credit note. Only its payer gets it.
+
+use contracts::reservations::{
+    BookingLink, InvoiceDocument, InvoiceForm, InvoiceSubject, Payer, Reservation, Source,
+};
+use domain::{Hotel, InvoiceId};
+use group::{EffectContext, Failure, View};
+use guest_texts::text;
+use mail::{Address, Attachment, Message};
+use serde_json::json;
+
+use super::{MailError, Mails, TIMEOUT};
+use crate::invoices::document::{invoice_file_name, invoice_pdf, title};
+use crate::invoices::queries;
+use crate::state::{COMPANIES, GUESTS, HOTELS, INVOICES, RESERVATIONS};
+
+/// A document with its addressee.
+pub(crate) struct InvoiceMail {
+    pub document: InvoiceDocument,
+    pub email: String,
+    hotel: Hotel,
+    /// For the greeting; empty if the mail may not have it.
+    name: String,
+    /// Only for a booker who can still enter an address.
+    link: Option<BookingLink>,
+}
+
+impl InvoiceMail {
+    /// `None` if nobody gets the document by mail.
+    pub fn read(view: &View<'_>, id: InvoiceId) -> Option<Self> {
+        let invoice = view.get(&INVOICES, &id)?;
+        let (hotel, subject, form) = (invoice.content.hotel, invoice.content.subject, invoice.content.form);
+        let is_credit_note = invoice.content.cancels.is_some();
+        let reservation = subject.reservation().and_then(|id| view.get(&RESERVATIONS, &id));
+        let document = queries::document(view, invoice, reservation.as_ref());
+        let payer = document.status.payer;
+        let email = match subject {
+            InvoiceSubject::Company(company) => view.get(&COMPANIES, &(hotel, company))?.details.email?,
+            InvoiceSubject::Reservation(_) => email_of(view, reservation.as_ref()?, payer, form)?,
+        };
+        let lacks_address = |found: &Reservation| {
+            form == InvoiceForm::Simplified
+                && !is_credit_note
+                && payer == Payer::Booker
+                && found.details.invoice.is_none()
+        };
+        let name = match &reservation {
+            Some(found) if found.may_mail_typed_texts() => found.name_of_payer(payer).to_owned(),
+            Some(_) => String::new(),
+            None => document.status.invoice.buyer().map(|buyer| buyer.name.clone()).unwrap_or_default(),
+        };
+        let link = reservation.filter(lacks_address).map(|found| found.link());
+        Some(Self { document, email, hotel: view.get(&HOTELS, &hotel)?.hotel, name, link })
+    }
+}
+
+fn email_of(view: &View<'_>, reservation: &Reservation, payer: Payer, form: InvoiceForm) -> Option<String> {
+    // The guest may have paid another price to the portal, and has a receipt for that.
+    let is_paid_to_portal =
+        matches!(reservation.source, Source::Channel { .. }) && reservation.folio.paid_elsewhere() > 0;
+    let is_unproven = form == InvoiceForm::Automatic && !reservation.may_mail_typed_texts();
+    if is_unproven || (is_paid_to_portal && form != InvoiceForm::Written) {
+        return None;
+    }
+    let of_booker = &reservation.guest.email;
+    let email = match reservation.stay_of_payer(payer) {
+        Some(stay) => {
+            let record = view.get(&GUESTS, &(reservation.hotel, stay.guest_id?))?;
+            record.details.email.filter(|email| !email.eq_ignore_ascii_case(of_booker))?
+        }
+        None => of_booker.clone(),
+    };
+    Some(email).filter(|email| !email.is_empty())
+}
+
+impl Mails {
+    pub(crate) async fn send_invoice(&self, context: &EffectContext, id: InvoiceId) -> Result<(), MailError> {
+        let found = context.read(move |view| InvoiceMail::read(view, id)).await;
+        let found = found.map_err(|unavailable| MailError::Transient(unavailable.to_string()))?;
+        let Some(InvoiceMail { document, email, hotel, name, link }) = found else { return Ok(()) };
+        let to = Address::new(String::new(), email)
+            .map_err(|_| MailError::Permanent("the recipient's mail address is invalid".to_owned()))?;
+        let call = context.call(TIMEOUT).await;
+        let call = call.map_err(|unavailable| MailError::Transient(unavailable.to_string()))?;
+        let bytes =
+            invoice_pdf(&context.client, &call, &document).await.map_err(|failure| match failure {
+                Failure::Refused(refusal) => {
+                    MailError::Permanent(format!("the template of the invoice: {refusal}"))
+                }
+                failure => MailError::Transient(failure.to_string()),
+            })?;
+        let (invoice, content) = (&document.status.invoice, &document.status.invoice.content);
+        let locale = guest_texts::locale(&content.language);
+        let subject = format!("{} {} · {}", title(content), content.number, hotel.name);
+        let brand = guest_texts::brand(&context.client, &call, hotel.id).await;
+        let money = |amount: i64| json!({"amount": amount, "currency": content.currency.code()});
+        let due = Some(document.status.open).filter(|open| *open > 0 && content.cancels.is_none());
+        let data = json!({
+            "total": money(content.total), "due": due.map(money),
+            "title": subject, "test": content.is_test, "public_url": self.links.root(), "time_zone": hotel.time_zone, "brand": brand,
+            "hotel": {"name": hotel.name, "address": hotel.address, "city": hotel.city, "country": hotel.country},
+            "booking": {"guest_name": name, "url": link.map(|link| self.links.secret_link(link))},
+            "cancels": content.cancels.as_ref().map(|one| json!({"number": one.number, "issued_on": one.issued_on.to_string()})),
+        });
+        let (text, html) = {
+            let parts = self.templates.of_mail(locale, &data);
+            let render =
+                |name: &str| parts.render(name).map_err(|error| MailError::Permanent(error.to_string()));
+            (render("invoice.txt")?, render("invoice.html")?)
+        };
+        let name = invoice_file_name(invoice) + ".pdf";
+        let message = Message {
+            to,
+            cc: Vec::new(),
+            from: self.from.clone(),
+            reply_to: hotel
+                .email
+                .as_ref()
+                .and_then(|email| Address::new(hotel.name.clone(), email.clone()).ok()),
+            subject: if content.is_test { text!(locale, "test-subject", subject = subject) } else { subject },
+            text,
+            html,
+            attachments: vec![Attachment { name, content_type: "application/pdf".into(), bytes }],
+            message_id: format!("invoice.{id}@{}", self.links.host()),
+        };
+        self.deliver(&message).await
+    }
+}

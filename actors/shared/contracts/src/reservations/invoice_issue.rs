@@ -1,0 +1,179 @@
+//! The documents that a reservation lacks: invoices for its open charges, and credit notes for invoices whose charges have changed.
+
+use std::collections::{BTreeMap, BTreeSet};
+
+use domain::text::is_space;
+use domain::{CompanyId, Date};
+
+use super::{
+    Buyer, FolioLine, INVOICES_MAX, InvoiceAddress, InvoiceForm, Invoiced, Payer, PostalAddress, Reservation,
+    Source, State,
+};
+
+/// The countries whose VAT ids begin with their code. Turns read this list, so it never changes.
+const VAT_ID_COUNTRIES: &str =
+    "AT BE BG CH CY CZ DE DK EE ES FI FR GB HR HU IE IT LT LU LV MT NL NO PL PT RO SE SI SK";
+
+/// The last day of a stay that is over. Its invoice is due when the open day closes.
+const ENDED: Date = Date(i32::MIN);
+
+impl Reservation {
+    /// The valid invoices of guests with a charge that was reversed or reduced since, unless a later invoice deducts that.
+    pub fn outdated_invoices(&self) -> Vec<&Invoiced> {
+        let mut valid: Vec<_> = self.valid_invoices().collect();
+        if !valid.is_empty() {
+            let open = self.lines_to_invoice();
+            valid.retain(|one| {
+                let payer = self.payer_of_invoice(one);
+                self.is_outdated(
+                    &one.lines,
+                    open.iter().map(|(_, line)| *line).filter(|line| line.payer == payer),
+                )
+            });
+        }
+        valid
+    }
+
+    /// A company with such an invoice.
+    pub fn company_with_outdated_invoice(&self) -> Option<CompanyId> {
+        self.valid_company_invoices().next()?;
+        let open = self.lines_on_account();
+        let outdated = self.valid_company_invoices().find(|one| {
+            let own = open.iter().filter(|(company, ..)| *company == one.company);
+            self.is_outdated(&one.lines, own.map(|(.., line)| *line))
+        });
+        outdated.map(|one| one.company)
+    }
+
+    /// Whether an invoice of a guest or a company has to be corrected.
+    pub fn has_outdated_invoice(&self) -> bool {
+        !self.is_discarded
+            && (!self.outdated_invoices().is_empty() || self.company_with_outdated_invoice().is_some())
+    }
+
+    /// Whether one of a payer's `open` charges corrects one of the `invoiced` lines, or the others add up to less than nothing.
+    fn is_outdated<'a>(&self, invoiced: &[u32], open: impl Iterator<Item = &'a FolioLine>) -> bool {
+        let mut others = 0;
+        for line in open {
+            let corrected = || line.reverses.into_iter().chain(line.reduces.iter().map(|share| share.line));
+            if corrected().any(|number| invoiced.binary_search(&number).is_ok()) {
+                return true;
+            }
+            let is_on_other_invoice = |number: u32| {
+                self.invoice_of_line(number).is_some()
+                    && self.folio.line(number).is_some_and(|own| own.payer == line.payer)
+            };
+            if !corrected().any(is_on_other_invoice) {
+                others += line.amount;
+            }
+        }
+        others < 0
+    }
+
+    /// Whether documents are issued for it without staff.
+    pub fn has_automatic_invoices(&self) -> bool {
+        !self.folio.lines.is_empty()
+            && !self.is_invoiced_by_staff
+            && !self.is_discarded
+            && self.erased_at.is_none()
+            && self.invoices.len() < INVOICES_MAX
+            && !matches!(self.source, Source::Import { .. })
+    }
+
+    /// An outdated invoice that needs no decision: it was automatic, or a cancellation has left its payer no charges.
+    pub fn invoice_to_credit(&self) -> Option<&Invoiced> {
+        let is_free = |one: &Invoiced| {
+            matches!(self.state, State::Cancelled { .. })
+                && self.folio.sum_of(self.payer_of_invoice(one), super::FolioItem::is_charge) == 0
+        };
+        let mut outdated = self.outdated_invoices().into_iter().filter(|_| self.has_automatic_invoices());
+        outdated.find(|one| one.form != InvoiceForm::Written || is_free(one))
+    }
+
+    /// The valid invoices of a payer that have no buyer.
+    pub fn simplified_invoices(&self, payer: Payer) -> impl Iterator<Item = &Invoiced> {
+        self.valid_invoices()
+            .filter(move |one| one.form == InvoiceForm::Simplified && self.payer_of_invoice(one) == payer)
+    }
+
+    /// [`Self::lines_to_invoice`] of a payer, with the charges of the simplified invoices that a new one replaces.
+    pub fn lines_for_new_invoice(&self, payer: Payer) -> Vec<(u32, &FolioLine)> {
+        let mut without = self.clone();
+        without.invoices.retain(|one| one.form != InvoiceForm::Simplified);
+        let numbers: BTreeSet<u32> =
+            without.lines_to_invoice().into_iter().map(|(number, _)| number).collect();
+        (1..)
+            .zip(&self.folio.lines)
+            .filter(|(number, line)| line.payer == payer && numbers.contains(number))
+            .collect()
+    }
+
+    /// The payers who lack an automatic document, each with the day at whose end it is issued. A payer whose outdated invoice waits for
+    /// staff gets none.
+    pub fn payers_to_invoice(&self) -> Vec<(Date, Payer)> {
+        if !self.has_automatic_invoices() {
+            return Vec::new();
+        }
+        let mut sums = BTreeMap::<Payer, i64>::new();
+        for (_, line) in self.lines_to_invoice() {
+            *sums.entry(line.payer).or_default() += line.amount;
+        }
+        let mut payers: BTreeSet<_> =
+            sums.into_iter().filter(|(_, sum)| *sum > 0).map(|(payer, _)| payer).collect();
+        if self.details.invoice.is_some() && self.simplified_invoices(Payer::Booker).next().is_some() {
+            payers.insert(Payer::Booker);
+        }
+        for outdated in self.outdated_invoices() {
+            payers.remove(&self.payer_of_invoice(outdated));
+        }
+        let to_credit = self.invoice_to_credit().map(|one| (ENDED, self.payer_of_invoice(one)));
+        payers.into_iter().map(|payer| (self.last_day_of_payer(payer), payer)).chain(to_credit).collect()
+    }
+
+    /// The first day of [`Self::payers_to_invoice`].
+    pub fn next_invoice_day(&self) -> Option<Date> {
+        self.payers_to_invoice().into_iter().map(|(day, _)| day).min()
+    }
+
+    /// Not every hotel records the check-out, so the booked departure counts too.
+    fn last_day_of_payer(&self, payer: Payer) -> Date {
+        let stays = self.stays.iter().filter(|stay| payer.stay().is_none_or(|own| own == stay.number));
+        let open = stays.filter(|stay| self.state == State::Confirmed && !stay.state.has_ended());
+        open.map(|stay| self.last_day_of(stay)).max().unwrap_or(ENDED)
+    }
+}
+
+impl InvoiceAddress {
+    /// Guests enter an address as one text. Its town begins with the postcode, or else is its last part. Its country is that of the
+    /// VAT id, if that names one.
+    pub fn to_buyer(&self, usual_country: &str) -> Buyer {
+        let parts = self.address.split(['\n', ',']).map(|part| part.trim_matches(is_space));
+        let parts: Vec<&str> = parts.filter(|part| !part.is_empty()).collect();
+        let has_postcode = |part: &str| {
+            part.split_once(' ').is_some_and(|(code, _)| code.bytes().filter(u8::is_ascii_digit).count() >= 4)
+        };
+        let coded = (1..parts.len()).rfind(|index| has_postcode(parts[*index]));
+        let (street, town) =
+            parts.split_at(coded.unwrap_or(parts.len().saturating_sub(1).max(1)).min(parts.len()));
+        let town = town.join(", ");
+        let (postcode, city) =
+            town.split_once(' ').filter(|_| coded.is_some()).unwrap_or(("", town.as_str()));
+        let country = match self.vat_id.as_deref().and_then(|id| id.get(..2)) {
+            Some("EL") => "GR",
+            Some("XI") => "GB",
+            Some(code) if VAT_ID_COUNTRIES.split(' ').any(|known| known == code) => code,
+            _ => usual_country,
+        };
+        Buyer {
+            name: self.name.clone(),
+            address: PostalAddress {
+                street: street.join(", "),
+                postcode: postcode.to_owned(),
+                city: city.to_owned(),
+                country: country.to_ascii_uppercase(),
+            },
+            vat_id: self.vat_id.clone(),
+            reference: None,
+        }
+    }
+}
