@@ -16,10 +16,13 @@ pub(crate) fn describe(view: &View<'_>, effect: &Effect) -> EffectDescription {
         Effect::CreateIntent { payment, .. }
         | Effect::Confirm { payment, .. }
         | Effect::Check { payment, .. }
+        | Effect::FindRefunds { payment, .. }
+        | Effect::FindDisputes { payment, .. }
         | Effect::Cancel { payment, .. } => bank().about(payment),
         Effect::Refund { refund, .. } | Effect::RefundAll { refund, .. } => bank().about(refund),
         Effect::LeaveMark { mark } => bank().about(mark.reservation),
         Effect::Reconcile { .. } => bank(),
+        Effect::ReconcileAccount { account, .. } => bank().about(account.0),
         Effect::MailReceipt { payment } | Effect::MailLoss { payment, .. } => mail(payment).about(payment),
         Effect::MailRefund { payment, refund } => mail(payment).about(refund),
     }

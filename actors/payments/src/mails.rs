@@ -138,7 +138,7 @@ impl Mails {
                 data["brand"].clone(),
             );
             let document = document(context, pdf::CREDIT_NOTE, data_json).await?;
-            attachments.push(attachment(format!("credit-note-{number}.pdf"), document));
+            attachments.push(attachment(format!("refund-receipt-{number}.pdf"), document));
             credit_note = Some(number);
         }
         let locale = contact.locale();

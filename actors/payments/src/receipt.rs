@@ -1,15 +1,14 @@
-//! The data of a receipt, for the PDF document and the mail.
+//! The data of a receipt, for the PDF document and the mail. It states no tax: only invoices do.
 
 use contracts::payments::{BankMode, HotelMethod, Payable, Receipt, RefundReason, Refusal};
 use contracts::reservations::BookingNumber;
-use domain::{Adjustment, Date};
 use guest_texts::Locale;
 use protocol::Timestamp;
 use serde_json::{Value, json};
 
 use crate::state::{Record, receipt_number};
 
-/// The receipt of a payment that succeeded. Nothing that happens later changes it: refunds have credit notes.
+/// The receipt of a payment that succeeded. Nothing that happens later changes it: refunds have receipts of their own.
 pub(crate) fn receipt(record: &Record) -> Result<Receipt, Refusal> {
     let (Some(number), Some(payable), Some(data)) = (record.receipt, &record.payable, data(record)) else {
         return Err(Refusal::NoReceipt);
@@ -32,16 +31,6 @@ pub(crate) fn data(record: &Record) -> Option<Value> {
     let paid_in = paid_in.code();
     let currency = payable.amount.currency.code();
     let rooms = payable.rooms_text();
-    let line = |date: &Date, item: &str, amount: &i64| json!({"text": format!("{date} · {item}"), "date": date.to_string(), "room": item, "quantity": 1, "amount": amount});
-    let nights = payable.nights.iter().map(|(night, amount)| {
-        let other = payable.other_rooms.iter().find(|(date, _)| date == night);
-        line(night, other.map_or(&rooms, |(_, rooms)| rooms), amount)
-    });
-    let extras = payable.extras.iter().map(|(date, item, amount)| line(date, item, amount));
-    let lines: Vec<Value> = nights.chain(extras).collect();
-    let adjustment = |&(kind, amount): &(Adjustment, i64)| json!({"key": guest_texts::folio_key(&kind.into(), amount), "amount": amount});
-    let adjustments: Vec<Value> = payable.adjustments.iter().map(adjustment).collect();
-    let taxes: Vec<Value> = payable.taxes.iter().map(guest_texts::tax_data).collect();
     Some(json!({
         "number": record.receipt.map(receipt_number),
         "hotel": hotel(payable),
@@ -53,10 +42,6 @@ pub(crate) fn data(record: &Record) -> Option<Value> {
             "check_in": payable.check_in.to_string(),
             "check_out": payable.check_out.to_string(),
         },
-        "lines": lines,
-        "adjustments": adjustments,
-        "taxes": taxes,
-        "total": {"amount": payable.amount.amount, "currency": currency},
         "remaining": (payable.remaining > 0).then(|| json!({"amount": payable.remaining, "currency": currency})),
         "paid": {
             "amount": record.captured,
@@ -96,6 +81,7 @@ pub(crate) fn reason_key(reason: &RefundReason) -> &'static str {
         RefundReason::BookingLost => "reason-booking-lost",
         RefundReason::Changed => "reason-changed",
         RefundReason::Correction => "reason-correction",
+        RefundReason::AtBank => "reason-by-hotel",
         RefundReason::Requested(text) if text.trim().is_empty() => "reason-by-hotel",
         RefundReason::Requested(_) => "",
     }

@@ -34,35 +34,33 @@
 //! number       of the receipt
 //! hotel        as above
 //! guest_name
-//! booking      { number, check_in, check_out }
-//! lines        [ { text, quantity, amount, date?, room? } ]   amount: of the whole line; date and room replace text
-//! adjustments? [ { key, amount } ]                        fees and discounts; key: the message with its name
-//! taxes        as above
-//! total        { amount, currency }
+//! booking      { number, room, check_in, check_out }
+//! remaining?   { amount, currency }                       still due after a part payment
 //! paid         { amount, currency, method, method_key?, at }  method in words: "Visa …4242"; method_key: its message, if it has one
 //! time_zone?   UTC if it is missing
 //! test, issued_at
 //! ```
-//! A receipt is never changed after the payment; refunds have credit notes.
+//! A receipt is never changed after the payment; refunds have receipts of their own. Neither states tax.
 //!
-//! `credit-note`:
+//! `credit-note`, the refund receipt:
 //! ```text
 //! language?, invoice?   as above
-//! number       of the credit note
+//! number       of the refund receipt
 //! receipt      { number, issued_at }                      the receipt that it reduces
-//! reverses?    number of the credit note that this one reverses; empty for the credit note of a refund
+//! reverses?    number of the refund receipt that this one reverses; empty otherwise
 //! hotel        as above
 //! guest_name
 //! booking      { number, room, check_in, check_out }
 //! reason       of the refund, in words; reason_key?: its message, if it has one
 //! credit       { amount, currency }                       positive
-//! taxes        as above                                   the taxes in the credited amount; positive
 //! method, method_key?   as above
 //! time_zone?   UTC if it is missing
 //! test, issued_at
 //! ```
-//! `report`, which is in English:
+//! `report`:
 //! ```text
+//! language?    as above
+//! title, note  texts
 //! hotel        { name }
 //! from, to     dates
 //! tables       [ { title, headings, rows: [ { name, figures } ] } ]   headings and figures: texts

@@ -67,11 +67,11 @@ fn names_are_found_again_in_every_script() {
 #[test]
 fn built_in_documents_are_in_the_language_of_the_guest() {
     for (language, expected) in [
-        ("de", ["Buchungsbestätigung", "Zahlungsbeleg", "Gutschrift"]),
+        ("de", ["Buchungsbestätigung", "Zahlungsbeleg", "Erstattungsbeleg"]),
         ("ja", ["予約確認書", "領収書", "返金明細書"]),
-        ("ar", ["تأكيد الحجز", "الإيصال", "إشعار دائن"]),
+        ("ar", ["تأكيد الحجز", "الإيصال", "إيصال استرداد"]),
         // There are no texts in this language.
-        ("ko", ["Booking confirmation", "Receipt", "Credit note"]),
+        ("ko", ["Booking confirmation", "Receipt", "Refund receipt"]),
     ] {
         for (name, title) in ["confirmation", "receipt", "credit-note"].into_iter().zip(expected) {
             let mut data = crate::tools::example(name);
@@ -186,12 +186,12 @@ fn the_document_of_a_cancelled_booking_says_so() {
 }
 
 #[test]
-fn a_credit_note_that_reverses_another_says_so() {
+fn a_refund_receipt_that_reverses_another_says_so() {
     let mut data = crate::tools::example("credit-note");
     data["reverses"] = "CN-000003".into();
     let document = built_in("credit-note", &data);
     let Some(words) = crate::tools::words(&document) else { return };
-    assert!(words.contains("Reversal of a credit note") && words.contains("CN-000003 is void"), "{words}");
+    assert!(words.contains("Reversal of a refund receipt") && words.contains("CN-000003 is void"), "{words}");
 }
 
 #[test]
@@ -269,16 +269,13 @@ fn hostile_text_stays_text() {
                 &[
                     "/hotel/name",
                     "/guest_name",
-                    "/lines/0/text",
+                    "/booking/room",
                     "/number",
                     "/paid/method",
                     "/booking/number",
                 ],
             ),
-            (
-                "credit-note",
-                &["/hotel/name", "/guest_name", "/number", "/reason", "/method", "/taxes/0/name"],
-            ),
+            ("credit-note", &["/hotel/name", "/guest_name", "/number", "/reason", "/method"]),
         ] {
             let mut data = crate::tools::example(name);
             for pointer in pointers {

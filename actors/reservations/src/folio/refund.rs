@@ -1,32 +1,26 @@
 //! Refunds: orders to payments, and its reports. A refund is on the folio from when payments has sent the money.
 
-use contracts::payments::{RefundPayment, RefundReason, RefundSums};
-use contracts::reservations::{Folio, FolioItem, FolioLine, Payer, ReceivedPayment, Reservation, Status};
-use domain::{Money, PaymentId, ReservationId, TaxAmount};
+use contracts::payments::{RefundPayment, RefundReason, RefundSums, SettledRefunds};
+use contracts::reservations::{FolioItem, Payer, ReceivedPayment, Reservation, Status};
+use domain::{Money, PaymentId, ReservationId};
 use group::Turn;
 
 use super::Posting;
 use crate::hotel::limits::AMOUNT_MAX;
 use crate::{Reservations, clock};
 
-/// Orders the refund of each payer's overpayment, and returns their sum. `since` is the length of the folio before the postings that
-/// cause it.
-pub(crate) fn refund_overpayment(
-    turn: &mut Turn<'_, Reservations>,
-    reservation: &mut Reservation,
-    since: usize,
-) -> i64 {
+/// Orders the refund of each payer's overpayment, and returns their sum.
+pub(crate) fn refund_overpayment(turn: &mut Turn<'_, Reservations>, reservation: &mut Reservation) -> i64 {
     Posting::at(turn, reservation, clock::now(turn, reservation.hotel))
         .take_back_overpaid_shares(reservation);
     let overpaid = reservation.totals_by_payer().into_iter().filter(|(_, totals)| totals.refundable > 0);
-    overpaid.map(|(payer, totals)| refund_payer(turn, reservation, since, payer, totals.refundable)).sum()
+    overpaid.map(|(payer, totals)| refund_payer(turn, reservation, payer, totals.refundable)).sum()
 }
 
 /// Orders the refund of `amount` from a payer's payments, the latest first, and returns it.
 fn refund_payer(
     turn: &mut Turn<'_, Reservations>,
     reservation: &mut Reservation,
-    since: usize,
     payer: Payer,
     amount: i64,
 ) -> i64 {
@@ -35,15 +29,12 @@ fn refund_payer(
     let stay_amount = amount - tax_left;
     let has_ended = matches!(reservation.status(), Status::Cancelled | Status::NoShow);
     let reason = if has_ended { RefundReason::Cancelled } else { RefundReason::Changed };
-    // The credit note of a cancellation has a share of the receipt's taxes, unless extras are refunded, which are no part of the fee.
-    let names_taxes = !has_ended || !reservation.extras.is_empty();
-    let taxes = names_taxes.then(|| taxes_of_refund(reservation, payer, since, stay_amount));
     let (id, currency, mut stay_left) = (reservation.id, reservation.currency, stay_amount);
     let accepted = reservation.payments.iter_mut().rev().filter(|payment| payment.is_accepted);
     let mut payments: Vec<_> = accepted.filter(|payment| payment.payer == payer).collect();
     let mut parts = Vec::new();
     for payment in &mut payments {
-        let left = payment.captured - payment.given_back();
+        let left = payment.left();
         let tax = tax_left.min(payment.for_due_at_hotel).min(left);
         payment.for_due_at_hotel -= tax;
         let stay = stay_left.min((left - tax - payment.for_due_at_hotel).max(0));
@@ -53,18 +44,15 @@ fn refund_payer(
     // Staff may have refunded a payment that would have covered it.
     let mut uncovered = tax_left + stay_left;
     for (payment, (tax, stay)) in payments.into_iter().zip(parts) {
-        let other = uncovered.min(payment.captured - payment.given_back() - tax - stay);
+        let other = uncovered.min(payment.left() - tax - stay);
         uncovered -= other;
         if tax + stay + other > 0 {
             payment.promised = payment.given_back() + tax + stay + other;
             // The order is for the total, so it includes the refunds that have failed.
             payment.refunds.failed = 0;
-            let credit = taxes
-                .as_ref()
-                .map(|taxes| (stay, taxes.iter().map(|tax| tax.share(stay, stay_amount)).collect()));
             let reason = reason.clone();
             let amount = Money::new(payment.promised, currency);
-            turn.emit(id.0, RefundPayment { payment: payment.id, reservation: id, amount, reason, credit });
+            turn.emit(id.0, RefundPayment { payment: payment.id, reservation: id, amount, reason });
         }
     }
     amount
@@ -74,39 +62,7 @@ fn refund_payer(
 fn unpaid_at_hotel(reservation: &Reservation, payer: Payer) -> i64 {
     let payments = reservation.accepted_payments().filter(|payment| payment.payer == payer);
     let paid: i64 = payments.map(|payment| payment.for_due_at_hotel).sum();
-    reservation.folio.sum_of(payer, FolioItem::is_due_at_hotel) - paid
-}
-
-/// The taxes for the credit note. If the guest has left without paying the taxes that are due at the hotel, these are kept from the
-/// refund, and the note charges them.
-fn taxes_of_refund(reservation: &Reservation, payer: Payer, since: usize, amount: i64) -> Vec<TaxAmount> {
-    let (lines, is_own) = (&reservation.folio.lines, |line: &&FolioLine| line.payer == payer);
-    let kept =
-        if reservation.status() == Status::CheckedOut { unpaid_at_hotel(reservation, payer) } else { 0 };
-    let posted: Folio =
-        lines[since..].iter().filter(is_own).filter(|line| line.moved_from.is_none()).cloned().collect();
-    let mut taxes = credited_taxes(&posted, amount + kept.max(0));
-    if kept > 0 {
-        let own: Folio = lines.iter().filter(is_own).cloned().collect();
-        let owed = own.sum(FolioItem::is_due_at_hotel);
-        taxes.extend(own.taxes(FolioItem::is_due_at_hotel).iter().map(|tax| tax.share(-kept, owed)));
-    }
-    taxes
-}
-
-/// The taxes in a refund of `amount` for the lines that were `posted`. Tourist taxes come first: they are no part of a fee.
-fn credited_taxes(posted: &Folio, amount: i64) -> Vec<TaxAmount> {
-    let is_price = |item: &FolioItem| item.is_charge() && !item.is_due_at_hotel();
-    let (given_up, taxes) = (-posted.sum(is_price), posted.taxes(is_price));
-    let tourist = -taxes.iter().filter(|tax| tax.is_tourist_tax).map(|tax| tax.amount).sum::<i64>();
-    let first = amount.min(tourist);
-    let credited = |tax: &TaxAmount| {
-        let (part, whole) =
-            if tax.is_tourist_tax { (first, tourist) } else { (amount - first, given_up - tourist) };
-        // A tax that has grown is set off in full.
-        if whole > 0 { tax.share(-part.min(whole), whole) } else { tax.share(-1, 1) }
-    };
-    taxes.iter().map(credited).collect()
+    reservation.folio.net_of(payer, FolioItem::is_due_at_hotel) - paid
 }
 
 /// Orders a refund, so that `amount` of a payment is refunded in total.
@@ -117,7 +73,7 @@ pub(crate) fn order(
     amount: Money,
     reason: RefundReason,
 ) {
-    turn.emit(reservation.0, RefundPayment { payment, reservation, amount, reason, credit: None });
+    turn.emit(reservation.0, RefundPayment { payment, reservation, amount, reason });
 }
 
 /// Refunds a payment that is not due in full.
@@ -151,13 +107,21 @@ fn bounded(sums: RefundSums, captured: i64) -> RefundSums {
         failed: bound(sums.failed),
         at_hotel: bound(sums.at_hotel),
         corrections: bound(sums.corrections),
+        settled: SettledRefunds::new(|method| bound(sums.settled.of(method))),
+        disputes: sums.disputes.bounded(captured.min(100 * AMOUNT_MAX)),
     }
 }
 
 impl Posting {
     /// Records the totals of a payment's refunds. A staff refund beyond the amount owed to the guest is a discount, unless it
-    /// corrects the payment.
-    pub fn refunds(self, reservation: &mut Reservation, id: PaymentId, sums: RefundSums) {
+    /// corrects the payment. `named` has the amounts and the lines of staff refunds, the oldest first.
+    pub fn refunds(
+        self,
+        reservation: &mut Reservation,
+        id: PaymentId,
+        sums: RefundSums,
+        named: &[(i64, Vec<u32>)],
+    ) {
         let Some(index) = reservation.payments.iter().position(|payment| payment.id == id) else { return };
         let before = reservation.payments[index];
         let sums = bounded(sums, before.captured);
@@ -175,8 +139,8 @@ impl Posting {
         let goodwill = payment.given_back() - before.given_back() - corrected - owed;
         if goodwill > 0 {
             // If `payments` loses the refund in a recovery, reconciliation orders it again.
-            payment.promised = payment.given_back();
-            self.discount(&mut reservation.folio, goodwill, payer);
+            payment.promised = payment.given_back().min(payment.captured);
+            self.goodwill(reservation, goodwill, payer, named);
         }
         self.append_money(
             &mut reservation.folio,

@@ -10,7 +10,7 @@ pub fn with_details(data_json: &str, details: &GuestDetails) -> String {
     data.to_string()
 }
 
-/// Adds the details to the data of a receipt or a credit note.
+/// Adds the details to the data of the receipt of a payment or a refund.
 pub fn add_details(data: &mut Value, details: &GuestDetails) {
     data["language"] = crate::locale(&details.language).tag().into();
     // The address is the booker's.

@@ -20,7 +20,7 @@ pub fn folio_text(locale: Locale, item: &FolioItem, amount: i64) -> String {
 }
 
 /// The key of the message in [`folio_text`]; `None` for rooms, extras and taxes, which the hotel names.
-pub const fn folio_key(item: &FolioItem, amount: i64) -> Option<&'static str> {
+const fn folio_key(item: &FolioItem, amount: i64) -> Option<&'static str> {
     Some(match item {
         FolioItem::RoomNight { .. }
         | FolioItem::Extra { .. }
@@ -35,6 +35,8 @@ pub const fn folio_key(item: &FolioItem, amount: i64) -> Option<&'static str> {
         FolioItem::Payment(_) => "folio-payment",
         FolioItem::Refund(_) if amount < 0 => "folio-refund-failed",
         FolioItem::Refund(_) => "folio-refund",
+        FolioItem::Chargeback(_) if amount < 0 => "folio-chargeback-reversed",
+        FolioItem::Chargeback(_) => "folio-chargeback",
     })
 }
 

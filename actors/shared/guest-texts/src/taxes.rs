@@ -14,6 +14,17 @@ pub fn tax_label(locale: Locale, tax: &TaxAmount, currency: Currency) -> String 
     text!(locale, "tax-on", tax = &tax.name, percent = percent, base = base)
 }
 
+/// The name of a tax with its rate, unless the name has that already: `VAT 7 %`.
+pub fn tax_name(locale: Locale, name: &str, rate: Option<Percent>) -> String {
+    let Some(rate) = rate.filter(|_| !name.contains(['%', '％'])) else { return name.to_owned() };
+    let percent = language::percentage(locale, rate.to_f64());
+    if name.ends_with(|letter: char| letter.is_ascii_digit()) {
+        format!("{name} ({percent} %)")
+    } else {
+        format!("{name} {percent} %")
+    }
+}
+
 /// A tax in the data of a template.
 pub fn tax_data(tax: &TaxAmount) -> Value {
     json!({

@@ -332,7 +332,7 @@ fn reservation(found: GuestReservation) -> ExportedReservation {
         invoice_numbers: reservation.invoices.into_iter().map(|one| one.invoice.number).collect(),
         invoice_buyers: invoices
             .into_iter()
-            .filter_map(|invoice| Some(invoice.recipient?.buyer.into()))
+            .filter_map(|invoice| invoice.buyer().cloned().map(Into::into))
             .collect(),
         reference: reservation.reference,
         notes: reservation.notes.into_iter().map(|note| note.text).collect(),

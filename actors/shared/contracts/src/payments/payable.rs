@@ -1,6 +1,6 @@
 //! The amount due for a reservation.
 
-use domain::{Adjustment, Date, HotelId, Money, PaymentId};
+use domain::{Date, HotelId, Money, PaymentId};
 use protocol::{Access, Personal, Request, Route};
 use serde::{Deserialize, Serialize};
 
@@ -38,24 +38,12 @@ pub struct Payable {
     pub plan_name: String,
     pub check_in: Date,
     pub check_out: Date,
-    /// The price of each night for all rooms, in minor units.
-    pub nights: Vec<(Date, i64)>,
-    #[impersonal]
-    pub taxes: Vec<domain::TaxAmount>,
     /// The owner of the reservation, who also sees payments that others make for it.
     #[impersonal]
     pub owner: String,
     /// The VAT id, or another tax number, of the hotel.
     #[impersonal]
     pub hotel_vat_id: Option<String>,
-    /// The fees and discounts in the amount, in minor units and without the taxes that are added.
-    pub adjustments: Vec<(Adjustment, i64)>,
-    /// The nights that were spent in other rooms, each with its [`rooms_text`].
-    #[impersonal]
-    pub other_rooms: Vec<(Date, String)>,
-    /// The charges for extras in the amount: date, [`rooms_text`] of the extra, and minor units without a tax that is added.
-    #[personal(kept, erased = without_descriptions(extras))]
-    pub extras: Vec<(Date, String, i64)>,
     /// Whether the bank saves the card for later charges. Only then the amount can be 0.
     pub saves_card: bool,
     /// The part of the reservation's charges that is still due after this payment, without the taxes that are paid at the hotel, in
@@ -96,6 +84,8 @@ pub enum NotPayable {
     BeyondBankLimits {
         amount: Money,
     },
+    /// See [`domain::Hotel::cash_payments`].
+    CashTurnedOff,
 }
 
 /// The reply of `reservations` to [`crate::reservations::OpenPayment`], sent as an event.
@@ -105,9 +95,4 @@ pub struct Quoted {
     pub payment: PaymentId,
     /// The amount due, or why nothing can be paid.
     pub answer: Result<Payable, NotPayable>,
-}
-
-/// [`Payable::extras`] after an erasure: staff and tills write the descriptions of incidentals.
-fn without_descriptions(extras: &[(Date, String, i64)]) -> Vec<(Date, String, i64)> {
-    extras.iter().map(|(date, _, price)| (*date, crate::privacy::ERASED_ITEM.to_owned(), *price)).collect()
 }

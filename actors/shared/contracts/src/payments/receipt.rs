@@ -1,4 +1,4 @@
-//! Receipts of payments that succeeded, and credit notes of refunds.
+//! Receipts of payments that succeeded, and of refunds. They state no tax: only invoices do.
 
 use domain::{Money, PaymentId, RefundId};
 use protocol::{Request, Route, Timestamp};
@@ -13,7 +13,7 @@ pub struct GetReceipt {
     pub payment: PaymentId,
 }
 
-/// Reads the data of a credit note, for the template `credit-note` of the pdf service.
+/// Reads the data of a refund receipt, for the template `credit-note` of the pdf service.
 #[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize, Request)]
 #[request(reply = Receipt, route = Route::Slot(self.payment.slot()), access = READERS)]
 pub struct GetCreditNote {
@@ -22,8 +22,9 @@ pub struct GetCreditNote {
     pub number: String,
 }
 
-/// A credit note: a refund that succeeded reduces the amount paid on the receipt. The receipt itself is never changed. If the
-/// bank returns the money of a refund later, another credit note reverses the first one. Numbers are consecutive for each hotel.
+/// A refund receipt, which the API calls a credit note. A refund that succeeded reduces the amount paid, but the receipt of the
+/// payment is never changed. If the bank returns the money of a refund later, another refund receipt reverses the first one.
+/// Numbers are consecutive for each hotel.
 #[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize)]
 pub struct CreditNote {
     /// `CN-000123`.

@@ -36,7 +36,7 @@ amount = Amount
 number = Number
 issued = Issued
 receipt = Receipt
-credit-note = Credit note
+refund-receipt = Refund receipt
 invoice-to = Invoice to
 vat-id = VAT ID { $number }
 # When guests can arrive, and by when they depart.
@@ -60,4 +60,6 @@ folio-discount = Discount
 folio-paid-elsewhere = Paid elsewhere
 folio-payment = Payment
 folio-refund = Refund
+folio-chargeback = Chargeback
+folio-chargeback-reversed = Chargeback reversed
 folio-refund-failed = Refund failed

@@ -1,11 +1,11 @@
-# The mails about payments and refunds; receipts and credit notes as PDF.
+# The mails about payments and refunds; their receipts, and invoices, as PDF.
 
 receipt-title = Receipt { $number } from { $hotel }
 receipt-text = Thank you for your payment of { $amount }. Your receipt is attached.
 refund-title = Refund from { $hotel }
 refund-text = We have refunded { $amount } to your original payment method. Banks usually take 5 to 10 days to show it.
 refund-part-text = We have refunded { $amount } of the { $paid } that you paid, to your original payment method. Banks usually take 5 to 10 days to show it.
-credit-note-attached = Your credit note { $number } is attached.
+refund-receipt-attached = Your refund receipt { $number } is attached.
 loss-title = Important: your booking at { $hotel }
 loss-booking-text = We are sorry: after a technical failure, your booking, or your last change to it, is no longer in our system.
 loss-card-text = Your card was saved for this booking. Please contact the hotel, which will book your stay again.
@@ -34,27 +34,34 @@ description = Description
 quantity = Quantity
 payment = Payment
 date = Date
-receipt-part = This is a part payment. The amounts above are the shares of the booking that it covers, earliest charges first.
+receipt-part = This is a part payment.
+receipt-no-tax = This receipt is not an invoice and states no tax. Taxes are stated on the invoice for your stay.
+receipt-to = Issued to
 receipt-thanks = Thank you for staying with us.
 
-credit-note-heading = Credit note for your refund
-reversal-heading = Reversal of a credit note
-banner-credit-note = TEST – this is not a valid credit note, and no money has moved.
+refund-receipt-heading = Receipt for your refund
+reversal-heading = Reversal of a refund receipt
+banner-refund-receipt = TEST – this is not a valid refund receipt, and no money has moved.
 reverses = Reverses
 refund = Refund
 reversed-amount = Reversed amount
 refund-returned = The bank returned the refund
-included-in-credit = Included: { $tax } { $amount }
-reduces-receipt = This credit note reduces receipt { $number } by { $amount }.
-reversal-text = The refund in credit note { $number } could not be paid out, so { $number } is void. You will receive a new credit note with your refund.
+reduces-receipt = Of the payment on receipt { $number }, { $amount } has been refunded.
+reversal-text = The refund on receipt { $number } could not be paid out, so { $number } is void. You will receive a new receipt with your refund.
 
 invoice = Invoice
+invoice-simplified = Simplified invoice
+invoice-bill = Bill
+invoice-exemption = Exemption
+invoice-attached = The document is attached as a PDF file.
+invoice-add-address = Do you need an invoice with your name and address? Enter them on the page of your booking.
 banner-invoice = TEST – this is not a valid invoice
 invoice-period = Period
 invoice-reference = Your reference
 invoice-cancels = This credit note cancels invoice { $number } of { $date } in full.
 invoice-vat = VAT
-invoice-no-vat = Not subject to VAT
+invoice-no-vat = Not subject to { $tax }
+invoice-subtotal = Subtotal
 invoice-net = Net
 invoice-net-total = Net total
 invoice-rounding = Rounding
